@@ -4,13 +4,7 @@ import type { Cause } from '../contracts/trace/index.ts';
 import type { Lease, Node } from '../contracts/k8s/index.ts';
 import type { AddonDoors } from './addons/addon.ts';
 import { applyManifests, chosenAddons, installLater } from './addons/index.ts';
-import { etcdProgram } from './addons/control-plane/etcd-server.ts';
-import type { EtcdPlaces } from './addons/control-plane/etcdctl/call.ts';
-import { etcdctlProgram } from './addons/control-plane/etcdctl/etcdctl.ts';
-import { apiServerProgram } from './addons/control-plane/api-server/program.ts';
-import { etcdutlProgram } from './addons/control-plane/etcdutl.ts';
-import { CONTROLLER_MANAGER, SCHEDULER } from './addons/control-plane/clients/flags.ts';
-import { clientProgram } from './addons/control-plane/clients/program.ts';
+import { controlPlanePrograms } from './addons/control-plane/programs.ts';
 import { admissionPlugins } from './apiserver/admission/index.ts';
 import { APISERVER, ensureBootstrapObjects } from './apiserver/bootstrap.ts';
 import { Entrance } from './apiserver/http/entrance.ts';
@@ -166,9 +160,11 @@ export class SimCluster {
       transport, kubelets, extend: (api) => this.apiServer.extend(api), kubeProxy: (name) => nodeOf(name)?.kubeProxy, setFilter: (name, filter) => this.network.setFilter(name, filter),
       cloudDisks: { disks, zoneOf: (name) => account.instances.get(name)?.zone, format: (disk, bytes) => sharedVolumes.format(disk, bytes) }, registerStorage: (name, plugin) => nodeOf(name)?.kubelet.plugins.open(plugin),
     };
-    const hosted = Object.assign(this.#controlPlanePrograms(), ...chosen.map((addon) => addon.programs(doors))) as HostedPrograms;
-    this.scheduler = new Scheduler({ transport, clock, ids, random, trace, node: CONTROL_PLANE, ...this.#identityOf('kube-scheduler') });
-    this.controllerManager = new ControllerManager({ transport, clock, ids, random, rootCertificate: certificates.authority.certificate, electionHost: CONTROL_PLANE, ...this.#identityOf('kube-controller-manager'), signer: certificates.authority, signToken: (request) => this.apiServer.tokens.issueLasting(request) });
+    const means = { transport, clock, ids, random, trace, rootCertificate: certificates.authority.certificate, signer: certificates.authority, signToken: this.apiServer.tokens.issueLasting.bind(this.apiServer.tokens) };
+    const scheduler = (this.scheduler = new Scheduler({ ...means, node: CONTROL_PLANE, ...this.#identityOf('kube-scheduler') }));
+    const controllerManager = (this.controllerManager = new ControllerManager({ ...means, electionHost: CONTROL_PLANE, ...this.#identityOf('kube-controller-manager') }));
+    const database = { etcd: this.etcd, addressOf: (name: string) => nodeOf(name)?.config.address, valueOf: writtenValue };
+    const hosted = Object.assign(controlPlanePrograms({ machine: machines[0]!, certificates, apiServer: this.apiServer, scheduler, controllerManager, means, database, storedValue, ended: this.#ended }), ...chosen.map((addon) => addon.programs(doors))) as HostedPrograms;
     this.nodes = machines.map((config, subnet) => {
       const files = installedFiles({ config, controlPlane: machines[0]!.address, certificates, tokenKey });
       const images = config.role === 'control-plane' ? CONTROL_PLANE_IMAGES : config.role === 'etcd' ? [ETCD_IMAGE] : [];
@@ -185,7 +181,7 @@ export class SimCluster {
     }));
     for (const component of this.components) {
       this.#life.add(component.onDidChange(() => {
-        if (this.#isUp) records.put(STOPPED, { parts: this.components.filter((part) => !part.running && !(part === this.etcd && this.#hasMembers)).map(({ id }) => id), ended: [...this.#ended] } satisfies Stopped);
+        if (this.#isUp) records.put(STOPPED, { parts: this.components.filter((part) => !part.running && !(part === this.etcd && this.#hasMembers)).map(({ id }) => id).concat(this.#managers.flatMap(({ switchedOff }) => switchedOff)), ended: [...this.#ended] } satisfies Stopped);
         this.#onDidChangeComponents.fire();
       }));
     }
@@ -258,16 +254,6 @@ export class SimCluster {
     return identity ? { identity } : {};
   }
 
-  /** What runs in the containers of the control plane's static Pods. */
-  #controlPlanePrograms(): HostedPrograms {
-    const places = (): EtcdPlaces => ({ etcd: this.etcd, addressOf: (name) => this.nodes.find(({ config }) => config.name === name)?.config.address, valueOf: writtenValue });
-    const server = (): string => `https://${this.nodes[0]!.config.address}:6443`;
-    return {
-      etcd: etcdProgram(() => this.etcd, this.#ended, storedValue), 'kube-apiserver': apiServerProgram(() => this.apiServer, this.#ended, this.certificates.server.certificate, places), 'kube-controller-manager': clientProgram(CONTROLLER_MANAGER, () => this.controllerManager, this.#ended, server), 'kube-scheduler': clientProgram(SCHEDULER, () => this.scheduler, this.#ended, server),
-      etcdctl: etcdctlProgram(places), etcdutl: etcdutlProgram,
-    };
-  }
-
   /** The ports of kubeadm's parts, and what it is like to knock where nobody listens. */
   #partHealth(): readonly PartHealth[] {
     const refused = (port: number): string => `Get "https://127.0.0.1:${port}/healthz": dial tcp 127.0.0.1:${port}: connect: connection refused`;
@@ -285,9 +271,14 @@ export class SimCluster {
     return [this.apiServer, this.etcd, ...(this.#hasMembers ? this.etcd.switches : []), this.scheduler, this.controllerManager, ...(this.cloud ? [this.cloud.controller] : []), ...this.nodes.flatMap((node) => node.components)];
   }
 
+  get #managers(): readonly ControllerManager[] {
+    return [this.controllerManager];
+  }
+
   component(id: string): Component | undefined {
     // Loops have switches, but are no parts of the diagram.
-    if (id.startsWith('kube-controller-manager/')) return this.controllerManager.loop(id.slice('kube-controller-manager/'.length));
+    const manager = this.#managers.find((one) => id.startsWith(`${one.id}/`));
+    if (manager) return manager.loop(id.slice(manager.id.length + 1));
     return this.components.find((candidate) => candidate.id === id);
   }
 

@@ -12,6 +12,8 @@ export interface LoopView {
   readonly lastReconcileAt?: number | undefined;
   readonly lastKey?: string | undefined;
   readonly lastError?: string | undefined;
+  /** Why its manager does not start it, whatever its switch says: `is left out by --controllers`. */
+  readonly leftOut?: string | undefined;
 }
 
 /** kube-controller-manager */

@@ -8,7 +8,7 @@ import type { KubeletConnections } from '../machinery/kubelet-server.ts';
 import type { Connection } from '../machinery/streams.ts';
 import type { TraceRecorder } from '../machinery/recorder.ts';
 import { StatusError } from '../machinery/status.ts';
-import { ConnectionRefusedError, type Caller, type Transport } from '../machinery/transport.ts';
+import { ConnectionRefusedError, type Caller, type Transport, type UserInfo } from '../machinery/transport.ts';
 import type { ResourceDefinition } from '../resources/definition.ts';
 import type { BuiltInSchemas } from '../resources/schemas/index.ts';
 import { AdmissionChain } from './admission/chain.ts';
@@ -33,8 +33,8 @@ import { PageNotFound } from './handlers/page-not-found.ts';
 import type { PartHealth } from './handlers/component-status.ts';
 import { Router } from './handlers/router.ts';
 import type { Entrance } from './http/entrance.ts';
-import { FrontDoor } from './http/front-door.ts';
-import type { AdmissionPlugin, Authenticator, Authorizer } from './interfaces.ts';
+import { ANONYMOUS, FrontDoor } from './http/front-door.ts';
+import type { AdmissionPlugin, Authenticator, Authorizer, Credentials } from './interfaces.ts';
 import { RequestMetrics } from './filters/request-metrics.ts';
 import { OpenApiV2 } from './openapi/openapi-v2.ts';
 import { OpenApiV3 } from './openapi/openapi-v3.ts';
@@ -186,6 +186,11 @@ export class ApiServer implements Component {
   /** The door for a component in this process. */
   transport(caller: Caller): Transport {
     return new InProcessTransport(caller, (request) => this.#handle(request), this.#options.trace, this.#options.clock);
+  }
+
+  /** Who shows this, for a component in this process that has to prove it. Anonymous when it convinces nobody. */
+  identify(credentials: Credentials): UserInfo {
+    return this.#authenticators().map((authenticator) => authenticator.authenticate(credentials)).find((found) => typeof found === 'object') ?? ANONYMOUS;
   }
 
   /** Writes down when a lasting token was used. A note that is lost is written with the next use. */

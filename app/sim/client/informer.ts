@@ -1,5 +1,5 @@
 import type { Clock } from '../../base/clock/index.ts';
-import { toDisposable, type Disposable } from '../../base/lifecycle/index.ts';
+import { toDisposable, type Disposable, type DisposableStore } from '../../base/lifecycle/index.ts';
 import type { Stored } from '../../contracts/k8s/index.ts';
 import type { Cause } from '../../contracts/trace/index.ts';
 import { keyOf } from '../machinery/objects.ts';
@@ -16,6 +16,9 @@ export interface InformerOptions {
   readonly fieldSelector?: string;
   readonly labelSelector?: string;
 }
+
+/** An informer as one of those has it who share it. */
+export type SharedInformer<T> = Pick<Informer<T>, 'type' | 'synced' | 'whenSynced' | 'get' | 'list' | 'inNamespace' | 'by' | 'handle'>;
 
 const NONE: readonly string[] = [];
 
@@ -95,6 +98,27 @@ export class Informer<T> implements Disposable {
   handle(handler: InformerHandler<T>): void {
     this.#handlers.add(handler);
     for (const object of this.#objects.values()) handler.onAdd?.(object, []);
+  }
+
+  /** For one who ends before the informer does: after `life` it hears nothing more, and nothing of it is held. */
+  sharedFor(life: DisposableStore): SharedInformer<T> {
+    const isSynced = (): boolean => this.#synced;
+    return {
+      type: this.type,
+      get synced() {
+        return isSynced();
+      },
+      whenSynced: (callback) => this.whenSynced(() => life.isDisposed || callback()),
+      get: (key) => this.get(key),
+      list: () => this.list(),
+      inNamespace: (namespace) => this.inNamespace(namespace),
+      by: (index, value) => this.by(index, value),
+      handle: (handler) => {
+        if (life.isDisposed) return;
+        life.add({ dispose: () => void this.#handlers.delete(handler) });
+        this.handle(handler);
+      },
+    };
   }
 
   start(): void {

@@ -3,7 +3,7 @@ import type { Lease } from '../../contracts/k8s/index.ts';
 import { createTestApiServer, type TestApiServer } from '../apiserver/testing.ts';
 import type { Transport } from '../machinery/transport.ts';
 import { ApiClient } from './api-client.ts';
-import { LeaderElector } from './leader-election.ts';
+import { LeaderElector, usualElection } from './leader-election.ts';
 import { events, leases } from './resource-types.ts';
 
 let api: TestApiServer;
@@ -26,7 +26,7 @@ afterEach(async () => {
 function start(name: string): LeaderElector {
   const transport: Transport = { ...api.admin, send: (request) => (cut.has(name) ? Promise.reject(new Error('cut off')) : api.admin.send(request)), watch: api.admin.watch.bind(api.admin) };
   const { clock, ids, random } = api;
-  const elector = new LeaderElector({ client: new ApiClient(transport), clock, ids, random, lease: 'kube-scheduler', host: name, component: 'default-scheduler' }, { onStartedLeading: () => log.push(`${name} leads`), onStoppedLeading: () => log.push(`${name} stopped`) });
+  const elector = new LeaderElector({ client: new ApiClient(transport), clock, ids, random, ...usualElection('kube-scheduler'), host: name, component: 'default-scheduler' }, { onStartedLeading: () => log.push(`${name} leads`), onStoppedLeading: () => log.push(`${name} stopped`) });
   electors.push(elector);
   return elector;
 }

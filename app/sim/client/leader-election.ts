@@ -6,24 +6,32 @@ import type { ApiClient } from './api-client.ts';
 import { EventRecorder } from './event-recorder.ts';
 import { leases } from './resource-types.ts';
 
-/** models component-base: the defaults of --leader-elect-lease-duration, -renew-deadline and -retry-period */
-const LEASE_MS = 15_000;
-const RENEW_DEADLINE_MS = 10_000;
-const RETRY_MS = 2_000;
+/** For which Lease processes compete, and how. models component-base/config: LeaderElectionConfiguration */
+export interface Election {
+  readonly lease: string;
+  readonly namespace: string;
+  readonly leaseMs: number;
+  readonly renewDeadlineMs: number;
+  readonly retryMs: number;
+}
+
+/** models component-base/config/v1alpha1: RecommendedDefaultLeaderElectionConfiguration */
+export function usualElection(lease: string): Election {
+  return { lease, namespace: 'kube-system', leaseMs: 15_000, renewDeadlineMs: 10_000, retryMs: 2_000 };
+}
+
 const JITTER = 1.2;
 
-export interface LeaderElectionOptions {
+export interface LeaderElectionOptions extends Election {
   readonly client: ApiClient;
   readonly clock: Clock;
   readonly ids: Ids;
   readonly random: Random;
-  /** Of the Lease in kube-system: `kube-scheduler`. */
-  readonly lease: string;
   readonly host: string;
   /** Source of the events. */
   readonly component: string;
   /** Who held the Lease already as this very process; otherwise a new name. */
-  readonly identity?: string;
+  readonly identity?: string | undefined;
 }
 
 export interface LeaderCallbacks {
@@ -77,7 +85,7 @@ export class LeaderElector implements Disposable {
     while (!signal.aborted) {
       if (await this.#try()) await this.#lead();
       if (signal.aborted) return;
-      await clock.sleep(Math.round(RETRY_MS * (1 + random.next() * JITTER)), signal).catch(() => {});
+      await clock.sleep(Math.round(this.#options.retryMs * (1 + random.next() * JITTER)), signal).catch(() => {});
     }
   }
 
@@ -88,10 +96,10 @@ export class LeaderElector implements Disposable {
     this.#leading = true;
     this.#callbacks.onStartedLeading();
     for (let renewedAt = clock.now(); !signal.aborted; ) {
-      await clock.sleep(RETRY_MS, signal).catch(() => {});
+      await clock.sleep(this.#options.retryMs, signal).catch(() => {});
       if (signal.aborted) return;
       if (await this.#try()) renewedAt = clock.now();
-      else if (clock.now() - renewedAt >= RENEW_DEADLINE_MS) break;
+      else if (clock.now() - renewedAt >= this.#options.renewDeadlineMs) break;
     }
     if (!this.#leading) return;
     this.#leading = false;
@@ -100,15 +108,15 @@ export class LeaderElector implements Disposable {
 
   /** Takes or renews the Lease. models tryAcquireOrRenew */
   async #try(): Promise<boolean> {
-    const { client, clock, lease: name } = this.#options;
+    const { client, clock, lease: name, namespace } = this.#options;
     try {
       const known = this.#leading ? this.#seen?.lease : await this.#read();
       const now = clock.now();
       if (!known) {
-        this.#seen = { lease: await client.create(leases, 'kube-system', { metadata: { name }, spec: this.#record(now, undefined) }, []), at: now };
+        this.#seen = { lease: await client.create(leases, namespace, { metadata: { name }, spec: this.#record(now, undefined) }, []), at: now };
       } else {
         const holder = known.spec?.holderIdentity;
-        if (holder && holder !== this.identity && this.#seen!.at + (known.spec?.leaseDurationSeconds ?? LEASE_MS / 1000) * 1000 > now) return false;
+        if (holder && holder !== this.identity && this.#seen!.at + (known.spec?.leaseDurationSeconds ?? Math.trunc(this.#options.leaseMs / 1000)) * 1000 > now) return false;
         this.#seen = { lease: await client.update(leases, { ...known, spec: this.#record(now, known) }, []), at: now };
       }
       if (!this.#leading && !this.#abort.signal.aborted) this.#events.event({ kind: 'Lease', apiVersion: 'coordination.k8s.io/v1', metadata: this.#seen.lease.metadata }, 'Normal', 'LeaderElection', `${this.identity} became leader`, []);
@@ -121,9 +129,9 @@ export class LeaderElector implements Disposable {
   }
 
   async #read(): Promise<Stored<Lease> | undefined> {
-    const { client, clock, lease: name } = this.#options;
+    const { client, clock, lease: name, namespace } = this.#options;
     try {
-      const lease = await client.get(leases, 'kube-system', name);
+      const lease = await client.get(leases, namespace, name);
       if (this.#seen?.lease.metadata.resourceVersion !== lease.metadata.resourceVersion) this.#seen = { lease, at: clock.now() };
       return lease;
     } catch (error) {
@@ -136,7 +144,7 @@ export class LeaderElector implements Disposable {
     const { acquireTime, holderIdentity, leaseTransitions = 0 } = known?.spec ?? {};
     const isMine = holderIdentity === this.identity;
     return {
-      holderIdentity: this.identity, leaseDurationSeconds: LEASE_MS / 1000, acquireTime: isMine && acquireTime ? acquireTime : rfc3339Micro(now),
+      holderIdentity: this.identity, leaseDurationSeconds: Math.trunc(this.#options.leaseMs / 1000), acquireTime: isMine && acquireTime ? acquireTime : rfc3339Micro(now),
       renewTime: rfc3339Micro(now), leaseTransitions: known && !isMine ? leaseTransitions + 1 : leaseTransitions,
     };
   }

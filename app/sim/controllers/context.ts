@@ -3,10 +3,12 @@ import type { DisposableStore } from '../../base/lifecycle/index.ts';
 import { ApiClient, type ResourceType } from '../client/api-client.ts';
 import type { ControlLoop } from '../client/control-loop.ts';
 import type { EventRecorder } from '../client/event-recorder.ts';
-import { Informer } from '../client/informer.ts';
+import { Informer, type SharedInformer } from '../client/informer.ts';
 import { controllerOf } from '../machinery/objects.ts';
 import { claimKeysOf } from '../machinery/persistent-volumes.ts';
 import type { TransportFactory } from '../machinery/transport.ts';
+import type { FeatureGate } from '../machinery/feature-gates.ts';
+import type { ControllerSettings } from './settings.ts';
 
 /** What a loop gets to work with. It talks to the API as its own service account. */
 export interface ControllerContext {
@@ -15,7 +17,8 @@ export interface ControllerContext {
   readonly random: Random;
   readonly client: ApiClient;
   readonly events: EventRecorder;
-  readonly informers: SharedInformers;
+  readonly informers: LoopInformers;
+  readonly settings: ControllerSettings;
   /** Disposed when the loop is switched off. */
   readonly life: DisposableStore;
   /** PEM of the cluster's authority, for kube-root-ca.crt. */
@@ -31,11 +34,22 @@ export type SignToken = (request: { readonly namespace: string; readonly secret:
 
 /** One control loop of kube-controller-manager. `start` wires informers to the queue of the loop that it returns. */
 export interface Controller {
-  /** As on kube-controller-manager's --controllers flag: `replicaset`. */
+  /** Of its switch: `replicaset`. */
   readonly name: string;
+  /** As --controllers knows it, today and of old. Absent: by its name alone. models cmd/kube-controller-manager/names */
+  readonly flagNames?: readonly string[];
+  /** `--controllers=*` does not mean this one. */
+  readonly isOffByDefault?: true;
+  /** It runs only where this is switched on. */
+  readonly featureGate?: FeatureGate;
   /** Its service account in kube-system: `replicaset-controller`. Absent: it acts as the manager itself. */
   readonly serviceAccount?: string;
   start(context: ControllerContext): ControlLoop;
+}
+
+/** The manager's informers as one loop has them: its handlers end with it. */
+export interface LoopInformers {
+  of<T>(type: ResourceType<T>): SharedInformer<T>;
 }
 
 /** Informers that all loops of the manager share. */
@@ -49,6 +63,17 @@ export class SharedInformers {
     this.#client = client;
     this.#clock = clock;
     this.#life = life;
+  }
+
+  sharedFor(life: DisposableStore): LoopInformers {
+    const known = new WeakMap<ResourceType<any>, SharedInformer<any>>();
+    return {
+      of: (type) => {
+        let shared = known.get(type);
+        if (!shared) known.set(type, (shared = this.of(type).sharedFor(life)));
+        return shared;
+      },
+    };
   }
 
   of<T>(type: ResourceType<T>): Informer<T> {

@@ -1,8 +1,6 @@
 import type { Clock, Random } from '../../base/clock/index.ts';
 import type { DisposableStore } from '../../base/lifecycle/index.ts';
-import type { Pod, Stored } from '../../contracts/k8s/index.ts';
 import type { ApiClient, ResourceType } from '../client/api-client.ts';
-import type { EventSubject, NewEventRecorder } from '../client/event-recorder.ts';
 import { Informer } from '../client/informer.ts';
 import {
   csiNodes, deviceClasses, namespaces, persistentVolumeClaims, persistentVolumes, podDisruptionBudgets, replicaSets, replicationControllers, resourceClaims, resourceSlices, services, statefulSets, storageClasses,
@@ -17,17 +15,14 @@ interface Tools {
   readonly client: ApiClient;
   readonly clock: Clock;
   readonly random: Random;
-  readonly events: NewEventRecorder;
 }
-
-const subjectOf = ({ metadata }: Stored<Pod>): EventSubject => ({ kind: 'Pod', apiVersion: 'v1', metadata });
 
 /**
  * What the scheduler knows of the cluster besides nodes and Pods, as informers keep it.
  * @param tell hears of changes that waiting Pods may have waited for
  */
 export function watchCluster(tools: Tools, life: DisposableStore, tell: (event: ClusterEvent, cause: readonly number[]) => void): { readonly view: ClusterView; readonly whenSynced: Promise<void> } {
-  const { client, clock, random, events } = tools;
+  const { client, clock, random } = tools;
   const informers: Informer<any>[] = [];
   const follow = <T>(type: ResourceType<T>, resource?: ClusterEvent['resource']): Informer<T> => {
     const informer = life.add(new Informer<T>(client, clock, type));
@@ -48,7 +43,6 @@ export function watchCluster(tools: Tools, life: DisposableStore, tell: (event: 
     csiNodes: follow(csiNodes, 'CSINode'), services: follow(services), replicaSets: follow(replicaSets), replicationControllers: follow(replicationControllers),
     statefulSets: follow(statefulSets), namespaces: follow(namespaces), budgets: follow(podDisruptionBudgets), resourceClaims: follow(resourceClaims, 'ResourceClaim'),
     resourceSlices: follow(resourceSlices, 'ResourceSlice'), deviceClasses: follow(deviceClasses, 'DeviceClass'), assumedDevices: new Map(),
-    record: (pod, type, reason, action, note, cause) => events.event(subjectOf(pod), type, reason, action, note, cause),
   };
   // A volume that its claim now shows is assumed no longer.
   view.volumes.handle({ onUpdate: ({ metadata, spec }) => spec?.claimRef && view.assumed.forget(metadata.name), onDelete: ({ metadata }) => view.assumed.forget(metadata.name) });

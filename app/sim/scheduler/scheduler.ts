@@ -1,13 +1,14 @@
 import { rfc3339, type Clock, type Ids, type Random } from '../../base/clock/index.ts';
-import { DisposableStore, Emitter } from '../../base/lifecycle/index.ts';
+import { Emitter, type DisposableStore } from '../../base/lifecycle/index.ts';
 import type { Node, Pod, PodCondition, Stored } from '../../contracts/k8s/index.ts';
 import type { Cause, PartId } from '../../contracts/trace/index.ts';
 import { ApiClient } from '../client/api-client.ts';
 import { NewEventRecorder } from '../client/event-recorder.ts';
 import { Informer } from '../client/informer.ts';
-import { LeaderElector } from '../client/leader-election.ts';
+import { Leadership } from '../client/leadership.ts';
 import { nodes, pods } from '../client/resource-types.ts';
 import type { Component, Inspection } from '../machinery/component.ts';
+import { deepEqual } from '../machinery/objects.ts';
 import type { TraceRecorder } from '../machinery/recorder.ts';
 import { isNotFound } from '../machinery/status.ts';
 import type { TransportFactory } from '../machinery/transport.ts';
@@ -15,11 +16,11 @@ import { watchCluster } from './cluster-view.ts';
 import { nodeChanges, podChanges, type ClusterEvent } from './framework/cluster-events.ts';
 import { Framework } from './framework/framework.ts';
 import { schedulePod, type Decision, type Rotation } from './framework/schedule-pod.ts';
-import type { ClusterView, CycleState } from './framework/types.ts';
+import type { ClusterView, CycleState, RecordEvent } from './framework/types.ts';
 import { evictVictims } from './preemption/evict.ts';
-import { defaultProfile } from './profiles/default-profile.ts';
-import type { Profile } from './profiles/profile.ts';
+import { profileOf, type ProfileSettings } from './profiles/profile.ts';
 import { SchedulingQueue, type QueuedPod } from './queue/scheduling-queue.ts';
+import { USUAL_SETTINGS, type SchedulerSettings } from './settings.ts';
 
 const NAME = 'default-scheduler';
 const KEPT_DECISIONS = 20;
@@ -38,14 +39,21 @@ export interface SchedulerOptions {
   readonly ids?: Ids;
   /** By which it held its Lease already: it is that process, after its machine was switched off and on. */
   readonly identity?: string;
-  /** One scheduler for each name that Pods may ask for; the default profile when absent. */
-  readonly profiles?: readonly Profile[];
+  /** Who it is in the trace, when it is not the control plane's own. */
+  readonly part?: PartId;
+}
+
+/** One profile at work. */
+interface RunningProfile {
+  readonly framework: Framework;
+  readonly record: RecordEvent;
 }
 
 interface Run {
+  /** By the name that Pods ask for. */
+  readonly profiles: ReadonlyMap<string, RunningProfile>;
   readonly queue: SchedulingQueue;
   readonly cluster: ClusterView;
-  readonly life: DisposableStore;
   readonly rotation: Rotation;
 }
 
@@ -56,43 +64,59 @@ interface Run {
  * models pkg/scheduler: Scheduler.ScheduleOne
  */
 export class Scheduler implements Component {
-  readonly id: PartId = 'kube-scheduler';
+  readonly id: PartId;
   readonly #onDidChange = new Emitter<boolean>();
   readonly onDidChange = this.#onDidChange.event;
   readonly #options: SchedulerOptions;
   readonly #client: ApiClient;
-  readonly #events: NewEventRecorder;
-  readonly #frameworks: ReadonlyMap<string, Framework>;
+  readonly #leadership: Leadership<Run>;
   readonly #decisions: Decision[] = [];
-  #elector: LeaderElector | undefined;
-  #run: Run | undefined;
+  #settings = USUAL_SETTINGS;
 
   constructor(options: SchedulerOptions) {
+    const { clock, ids, random, node: host, identity, part = 'kube-scheduler' } = options;
+    this.id = part;
     this.#options = options;
-    const transport = options.transport({ part: this.id, user: { name: 'system:kube-scheduler', groups: ['system:authenticated'] }, userAgent: 'kube-scheduler/v1.36.2' });
-    this.#client = new ApiClient(transport);
-    this.#events = new NewEventRecorder(this.#client, options.clock, NAME, `${NAME}-${options.node}`);
-    this.#frameworks = new Map((options.profiles ?? [defaultProfile]).map((profile) => [profile.schedulerName, new Framework(profile)]));
+    const client = (this.#client = new ApiClient(options.transport({ part, user: { name: 'system:kube-scheduler', groups: ['system:authenticated'] }, userAgent: 'kube-scheduler/v1.36.2' })));
+    this.#leadership = new Leadership(ids && { client, clock, ids, random, host, component: NAME, identity }, USUAL_SETTINGS.election, (life) => this.#lead(life));
   }
 
   get running(): boolean {
-    return this.#run !== undefined || this.#elector !== undefined;
+    return this.#leadership.running;
+  }
+
+  get #run(): Run | undefined {
+    return this.#leadership.work;
+  }
+
+  /** What its configuration says. When that is news, it begins anew. */
+  configure(settings: SchedulerSettings): void {
+    if (deepEqual(settings, this.#settings)) return;
+    this.#settings = settings;
+    this.#leadership.renew(settings.election);
   }
 
   start(): void {
     if (this.running) return;
-    const { clock, ids, random, node: host, identity } = this.#options;
-    if (!ids) this.#lead();
-    else this.#elector = new LeaderElector({ client: this.#client, clock, ids, random, lease: this.id, host, component: NAME, ...(identity ? { identity } : {}) }, { onStartedLeading: () => this.#lead(), onStoppedLeading: () => this.#stepDown() });
+    this.#leadership.start();
     this.#onDidChange.fire(true);
   }
 
-  #lead(): void {
+  #open(settings: ProfileSettings): RunningProfile {
+    const { schedulerName } = settings;
+    const events = new NewEventRecorder(this.#client, this.#options.clock, schedulerName, `${schedulerName}-${this.#options.node}`);
+    return { framework: new Framework(profileOf(settings)), record: ({ metadata }, ...told) => events.event({ kind: 'Pod', apiVersion: 'v1', metadata }, ...told) };
+  }
+
+  #lead(life: DisposableStore): Run {
     const { clock, random } = this.#options;
-    const life = new DisposableStore();
-    const queue = life.add(new SchedulingQueue(clock, { gate: (pod) => this.#gate(pod, view), less: (a, b) => this.#less(a, b) }));
-    const { view, whenSynced } = watchCluster({ client: this.#client, clock, random, events: this.#events }, life, (event, cause) => this.#tell(event, cause));
-    const run: Run = (this.#run = { queue, cluster: view, life, rotation: { next: 0 } });
+    const { profiles: wanted, backoff } = this.#settings;
+    const profiles = new Map(wanted.map((profile) => [profile.schedulerName, this.#open(profile)]));
+    // All profiles share one queue, and so must sort alike.
+    const [sorter] = profiles.get(wanted[0]!.schedulerName)!.framework.profile.at.queueSort;
+    const queue = life.add(new SchedulingQueue(clock, { backoff, gate: (pod) => gateOf(pod, run), less: (a, b) => sorter!.less!(a, b) }));
+    const { view, whenSynced } = watchCluster({ client: this.#client, clock, random }, life, (event, cause) => this.#tell(event, cause));
+    const run: Run = { profiles, queue, cluster: view, rotation: { next: 0 } };
     const nodeInformer = life.add(new Informer(this.#client, clock, nodes));
     const podInformer = life.add(new Informer(this.#client, clock, pods));
     this.#followNodes(nodeInformer, run);
@@ -105,57 +129,35 @@ export class Scheduler implements Component {
     // Nodes and volumes first: a Pod must not be judged against a half-known cluster.
     nodeInformer.whenSynced(() => void whenSynced.then(() => podInformer.start()));
     podInformer.whenSynced(() => void this.#work(run));
+    return run;
   }
 
   stop(): void {
     if (!this.running) return;
-    this.#stepDown();
-    this.#elector?.dispose();
-    this.#elector = undefined;
+    this.#leadership.stop();
     this.#onDidChange.fire(false);
-  }
-
-  #stepDown(): void {
-    const run = this.#run;
-    this.#run = undefined;
-    run?.life.dispose();
   }
 
   inspect(): Inspection {
     const sizes = this.#run?.queue.sizes ?? { active: 0, backoff: 0, unschedulable: 0, gated: 0 };
     const waiting = sizes.active + sizes.backoff + sizes.unschedulable;
     return {
-      now: !this.#run ? (this.#elector ? 'waits for the Lease: another one leads' : 'stopped: new Pods stay Pending') : waiting === 0 ? 'waiting for Pods without a node' : `${waiting} ${waiting === 1 ? 'Pod waits' : 'Pods wait'} for a node`,
+      now: !this.#run ? (this.running ? 'waits for the Lease: another one leads' : 'stopped: new Pods stay Pending') : waiting === 0 ? 'waiting for Pods without a node' : `${waiting} ${waiting === 1 ? 'Pod waits' : 'Pods wait'} for a node`,
       facts: [
         { name: 'Active', value: sizes.active },
         { name: 'Backing off', value: sizes.backoff },
         { name: 'Unschedulable', value: sizes.unschedulable },
         { name: 'Gated', value: sizes.gated },
+        { name: 'Profiles', value: this.#settings.profiles.map(({ schedulerName }) => schedulerName).join(', ') },
         { name: 'Nodes known', value: this.#run?.cluster.cache.nodes.length ?? 0 },
       ],
-      detail: { queues: this.#run?.queue.names, decisions: [...this.#decisions], profiles: [...this.#frameworks.values()].map(({ profile }) => ({ name: profile.schedulerName, plugins: profile.plugins.map(({ name }) => name) })) },
+      detail: { queues: this.#run?.queue.names, decisions: [...this.#decisions] },
     };
   }
 
   dispose(): void {
     this.stop();
     this.#onDidChange.dispose();
-  }
-
-  #frameworkOf(pod: Stored<Pod>): Framework | undefined {
-    return this.#frameworks.get(pod.spec?.schedulerName ?? NAME);
-  }
-
-  #gate(pod: Stored<Pod>, cluster: ClusterView): string | undefined {
-    for (const plugin of this.#frameworkOf(pod)?.plugins ?? []) {
-      const refusal = plugin.preEnqueue?.(pod, cluster);
-      if (refusal !== undefined) return refusal;
-    }
-    return undefined;
-  }
-
-  #less(a: Stored<Pod>, b: Stored<Pod>): number {
-    return this.#frameworkOf(a)?.plugins.find((plugin) => plugin.less)?.less!(a, b) ?? 0;
   }
 
   #followNodes(informer: Informer<Node>, { cluster }: Run): void {
@@ -179,7 +181,7 @@ export class Scheduler implements Component {
     const { queue, cluster } = run;
     const isDone = pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed';
     if (pod.spec?.nodeName) return this.#seenAssigned(pod, previous, isDone, cause, run);
-    const isMine = this.#frameworkOf(pod) !== undefined && !pod.metadata.deletionTimestamp;
+    const isMine = runningProfileOf(pod, run) !== undefined && !pod.metadata.deletionTimestamp;
     if (!isMine || isDone) {
       cluster.nominator.remove(pod.metadata.uid);
       return queue.remove(pod.metadata.uid);
@@ -217,12 +219,13 @@ export class Scheduler implements Component {
   #tell(event: ClusterEvent, cause: Cause): void {
     const run = this.#run;
     if (event.resource === 'ResourceClaim') run?.queue.reviewGated(cause);
-    run?.queue.move((entry) => this.#isWorth(entry, event, run.cluster), cause);
+    run?.queue.move((entry) => this.#isWorth(entry, event, run), cause);
   }
 
-  #isWorth({ pod, refusedBy }: QueuedPod, event: ClusterEvent, cluster: ClusterView): boolean {
-    return (this.#frameworkOf(pod)?.plugins ?? []).some(
-      (plugin) => refusedBy.includes(plugin.name) && (plugin.interests ?? []).some((interest) => interest.event === event.resource && interest.actions.includes(event.action) && (interest.hint?.(pod, event, cluster) ?? true)),
+  #isWorth({ pod, refusedBy }: QueuedPod, event: ClusterEvent, run: Run): boolean {
+    const { plugins, args } = runningProfileOf(pod, run)!.framework.profile;
+    return plugins.some(
+      (plugin) => refusedBy.includes(plugin.name) && (plugin.interests ?? []).some((interest) => interest.event === event.resource && interest.actions.includes(event.action) && (interest.hint?.(pod, event, run.cluster, args) ?? true)),
     );
   }
 
@@ -242,13 +245,13 @@ export class Scheduler implements Component {
   async #scheduleOne(entry: QueuedPod, run: Run): Promise<void> {
     const { pod, cause } = entry;
     const { queue, cluster } = run;
-    const framework = this.#frameworkOf(pod)!;
+    const { framework } = runningProfileOf(pod, run)!;
     const state = framework.newCycle(pod, cluster);
     const decision = schedulePod(state, framework, run.rotation);
     const seq = this.#remember(decision, cause);
     if (decision.chosen === undefined) {
       queue.giveBack(entry, { refusedBy: decision.refusedBy, failed: false });
-      return this.#refused(pod, decision, [seq], cluster);
+      return this.#refused(pod, decision, [seq], run);
     }
     // Assumed: the next decision counts with it, before the API knows.
     cluster.cache.setPod(pod, decision.chosen);
@@ -256,7 +259,8 @@ export class Scheduler implements Component {
     const binding = this.#bindingCycle(entry, state, decision.chosen, [seq], run);
     // Volumes may take minutes: meanwhile others are scheduled.
     const node = cluster.cache.node(decision.chosen)!;
-    if (!framework.plugins.some((plugin) => plugin.needsPreBind?.(state, node) ?? plugin.permit !== undefined)) await binding;
+    const { permit, preBind } = framework.profile.at;
+    if (permit.length === 0 && !preBind.some((plugin) => plugin.needsPreBind?.(state, node))) await binding;
   }
 
   #remember(decision: Decision, cause: Cause): number {
@@ -274,31 +278,31 @@ export class Scheduler implements Component {
 
   /** models bindingCycle: reserve, permit, preBind, bind; what fails is undone and tried again. */
   async #bindingCycle(entry: QueuedPod, state: CycleState, nodeName: string, cause: Cause, run: Run): Promise<void> {
-    const { plugins } = this.#frameworkOf(entry.pod)!;
+    const { framework: { profile: { at } }, record } = runningProfileOf(entry.pod, run)!;
     const { cluster, queue } = run;
     const { pod } = entry;
     const node = cluster.cache.node(nodeName)!;
     let failure: string | undefined;
-    for (const plugin of plugins) failure ??= plugin.reserve?.(state, node);
+    for (const plugin of at.reserve) failure ??= plugin.reserve!(state, node);
     try {
       // What may take time is announced: autoscalers of nodes look at it.
-      if (failure === undefined && plugins.some((plugin) => plugin.needsPreBind?.(state, node))) await this.#nominate(pod, nodeName, cause);
-      for (const plugin of plugins) {
+      if (failure === undefined && at.preBind.some((plugin) => plugin.needsPreBind?.(state, node))) await this.#nominate(pod, nodeName, cause);
+      for (const plugin of at.permit) {
         const verdict = failure === undefined ? plugin.permit?.(state, node) : undefined;
         if (typeof verdict === 'string') failure = verdict;
         else if (verdict) await cluster.clock.sleep(verdict);
       }
       if (failure !== undefined) throw new Error(failure);
-      for (const plugin of plugins) if (plugin.preBind && (plugin.needsPreBind?.(state, node) ?? true)) await plugin.preBind(state, node, cause).catch((error: unknown) => { throw new Error(`running PreBind plugin ${JSON.stringify(plugin.name)}: ${(error as Error).message}`); });
-      await plugins.find((plugin) => plugin.bind)!.bind!(state, node, cause);
+      for (const plugin of at.preBind) if (plugin.needsPreBind?.(state, node) ?? true) await plugin.preBind!(state, node, cause).catch((error: unknown) => { throw new Error(`running PreBind plugin ${JSON.stringify(plugin.name)}: ${(error as Error).message}`); });
+      await at.bind[0]!.bind!(state, node, cause);
       const { namespace, name } = pod.metadata;
-      cluster.record(pod, 'Normal', 'Scheduled', 'Binding', `Successfully assigned ${namespace}/${name} to ${nodeName}`, cause);
+      record(pod, 'Normal', 'Scheduled', 'Binding', `Successfully assigned ${namespace}/${name} to ${nodeName}`, cause);
     } catch (error) {
       if (this.#run !== run) return;
-      for (const plugin of plugins) plugin.unreserve?.(state);
+      for (const plugin of at.reserve) plugin.unreserve?.(state);
       cluster.cache.removePod(pod);
       queue.giveBack(entry, { refusedBy: [], failed: true });
-      if (!isNotFound(error)) await this.#report(entry.pod, 'SchedulerError', (error as Error).message, '', cause);
+      if (!isNotFound(error)) await this.#report(pod, record, 'SchedulerError', (error as Error).message, '', cause);
     }
   }
 
@@ -307,13 +311,15 @@ export class Scheduler implements Component {
     await this.#client.patch(pods, namespace, name, { status: { nominatedNodeName: node || null } }, cause, 'status').catch(() => {});
   }
 
-  async #refused(pod: Stored<Pod>, decision: Decision, cause: Cause, cluster: ClusterView): Promise<void> {
+  async #refused(pod: Stored<Pod>, decision: Decision, cause: Cause, run: Run): Promise<void> {
+    const { cluster } = run;
+    const { record } = runningProfileOf(pod, run)!;
     const { nominated } = decision;
     if (nominated) {
       cluster.nominator.set(pod, nominated.node);
     } else if (decision.withdraws) cluster.nominator.remove(pod.metadata.uid);
     const promise = nominated ? nominated.node : decision.withdraws ? '' : undefined;
-    await this.#report(pod, 'Unschedulable', decision.message!, promise, cause);
+    await this.#report(pod, record, 'Unschedulable', decision.message!, promise, cause);
     if (!nominated) return;
     // Less important Pods that were promised this room look for another. models prepareCandidate
     for (const other of cluster.nominator.on(nominated.node)) {
@@ -321,12 +327,12 @@ export class Scheduler implements Component {
       cluster.nominator.remove(other.metadata.uid);
       await this.#nominate(other, '', cause);
     }
-    await evictVictims(pod, nominated.node, nominated.victims, cluster, cause);
+    await evictVictims(pod, nominated.node, nominated.victims, cluster, record, cause);
   }
 
   /** @param nominated a node's name, '' to take a promise back, undefined to leave it */
-  async #report(pod: Stored<Pod>, reason: string, message: string, nominated: string | undefined, cause: Cause): Promise<void> {
-    this.#events.event({ kind: 'Pod', apiVersion: 'v1', metadata: pod.metadata }, 'Warning', 'FailedScheduling', 'Scheduling', message.length > NOTE_LENGTH ? `${message.slice(0, NOTE_LENGTH - 4)} ...` : message, cause);
+  async #report(pod: Stored<Pod>, record: RecordEvent, reason: string, message: string, nominated: string | undefined, cause: Cause): Promise<void> {
+    record(pod, 'Warning', 'FailedScheduling', 'Scheduling', message.length > NOTE_LENGTH ? `${message.slice(0, NOTE_LENGTH - 4)} ...` : message, cause);
     const known = pod.status?.conditions?.find((condition) => condition.type === 'PodScheduled');
     const promised = pod.status?.nominatedNodeName ?? '';
     const isNews = nominated !== undefined && nominated !== promised;
@@ -339,4 +345,18 @@ export class Scheduler implements Component {
     const patch = { status: { conditions: [condition], ...(isNews ? { nominatedNodeName: nominated === '' ? null : nominated } : {}) } };
     await this.#client.patch(pods, pod.metadata.namespace, pod.metadata.name, patch, cause, 'status').catch(() => {});
   }
+}
+
+/** Undefined: the Pod asks for another scheduler. */
+function runningProfileOf(pod: Stored<Pod>, { profiles }: Run): RunningProfile | undefined {
+  return profiles.get(pod.spec?.schedulerName ?? NAME);
+}
+
+/** Why a Pod is not even queued. */
+function gateOf(pod: Stored<Pod>, run: Run): string | undefined {
+  for (const plugin of runningProfileOf(pod, run)!.framework.profile.at.preEnqueue) {
+    const refusal = plugin.preEnqueue!(pod, run.cluster);
+    if (refusal !== undefined) return refusal;
+  }
+  return undefined;
 }

@@ -1,6 +1,8 @@
 import type { HostedProgram } from '../../container-runtime/processes/hosted.ts';
 import { openHealthPorts, type HealthPort } from '../../container-runtime/images/health-ports.ts';
 import type { Component } from '../../machinery/component.ts';
+import type { Process } from '../../container-runtime/processes/process.ts';
+import { klog } from '../klog.ts';
 
 /**
  * A part of the control plane in its container: it runs as long as the container does. Taking its manifest away stops it,
@@ -21,5 +23,19 @@ export function partProgram(component: () => Component, ended: Set<string>, port
     if (part.running) ended.add(part.id);
     part.stop();
     return 0;
+  };
+}
+
+/** Says in a part's log that something which a real one would act on changes nothing here. */
+export function passingOver(process: Process): (what: string) => void {
+  return (what) => klog(process)('W', 'orrery.go:1', `"Not simulated, and so without effect" setting=${JSON.stringify(what)}`);
+}
+
+/** For a part that there is one of on each of its machines: the same image in another Pod must not take it over. */
+export function onlyAsStaticPod(machines: readonly string[], program: HostedProgram): HostedProgram {
+  return (process, pod) => {
+    if (pod.namespace === 'kube-system' && pod.name.endsWith(`-${pod.node}`) && machines.includes(pod.node)) return program(process, pod);
+    process.error(`${process.argv[0]}: only the control plane's own is simulated, not one more in another Pod\n`);
+    return Promise.resolve(1);
   };
 }

@@ -28,18 +28,26 @@ export class ClientCertificates {
   of(socket: TLSSocket, now: number): Credentials['certificate'] | undefined {
     let known = this.#known.get(socket);
     if (known === undefined) {
-      known = this.#read(socket) ?? false;
+      const raw = socket.getPeerCertificate()?.raw;
+      known = (raw && this.#read(new X509Certificate(raw))) ?? false;
       this.#known.set(socket, known);
     }
-    return known && known.notBefore <= now && now <= known.notAfter ? known.subject : undefined;
+    return validAt(known, now);
   }
 
-  #read(socket: TLSSocket): Known | undefined {
-    const peer = socket.getPeerCertificate();
-    if (!peer?.raw) return undefined;
-    const certificate = new X509Certificate(peer.raw);
+  /** The same for a certificate in PEM, which a part in this process found in its kubeconfig. */
+  ofText(text: string, now: number): Credentials['certificate'] | undefined {
+    try {
+      return validAt(this.#read(new X509Certificate(text)), now);
+    } catch {
+      // What cannot be read proves nothing.
+      return undefined;
+    }
+  }
+
+  #read(certificate: X509Certificate): Known | undefined {
     if (!certificate.checkIssued(this.#authority) || !certificate.verify(this.#key)) return undefined;
-    const subject = peer.subject as { CN?: string; O?: string | string[] } | undefined;
+    const subject = certificate.toLegacyObject().subject as { CN?: string; O?: string | string[] } | undefined;
     if (!subject?.CN) return undefined;
     return {
       subject: { commonName: subject.CN, organizations: subject.O === undefined ? [] : [subject.O].flat(), fingerprint: certificate.fingerprint256.replaceAll(':', '').toLowerCase() },
@@ -47,6 +55,10 @@ export class ClientCertificates {
       notAfter: parse(certificate.validTo),
     };
   }
+}
+
+function validAt(known: Known | false | undefined, now: number): Known['subject'] | undefined {
+  return known && known.notBefore <= now && now <= known.notAfter ? known.subject : undefined;
 }
 
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];

@@ -26,7 +26,7 @@ import { statusBody, writeAnswer, writeStatus } from './respond.ts';
 const SESSION_MEGABYTES = 256;
 const BODY_LIMIT = 3 * 1024 * 1024;
 /** Who shows nothing: RBAC lets him see little more than whether the server is well. */
-const ANONYMOUS: UserInfo = { name: 'system:anonymous', groups: ['system:unauthenticated'] };
+export const ANONYMOUS: UserInfo = { name: 'system:anonymous', groups: ['system:unauthenticated'] };
 
 export interface FrontDoorOptions {
   readonly handle: (request: HandledRequest) => Promise<Handled>;

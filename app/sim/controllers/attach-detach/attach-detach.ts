@@ -16,6 +16,7 @@ import { NodeAttachments } from './node-attachments.ts';
  */
 export const attachDetachController: Controller = {
   name: 'persistentvolume-attach-detach-controller',
+  flagNames: ['persistentvolume-attach-detach-controller', 'attachdetach'],
   serviceAccount: 'attachdetach-controller',
   start(context) {
     const { informers, clock } = context;

@@ -2,7 +2,7 @@ import type { Pod, Stored } from '../../../contracts/k8s/index.ts';
 import { csiDrivers, persistentVolumeClaims, persistentVolumes, pods } from '../../client/resource-types.ts';
 import { attachmentName, mayBeAtSeveralNodes, mustBeAttached, uniqueVolumeName } from '../../machinery/csi-volumes.ts';
 import { claimKeysOf } from '../../machinery/persistent-volumes.ts';
-import type { SharedInformers } from '../context.ts';
+import type { LoopInformers } from '../context.ts';
 
 /** A volume that Pods of a node need there. */
 export interface WantedVolume {
@@ -21,7 +21,7 @@ export interface WantedVolume {
  *
  * models pkg/controller/volume/attachdetach: desiredStateOfWorld, util.ProcessPodVolumes
  */
-export function wantedAt(node: string, informers: SharedInformers): Map<string, WantedVolume> {
+export function wantedAt(node: string, informers: LoopInformers): Map<string, WantedVolume> {
   const wanted = new Map<string, WantedVolume>();
   for (const pod of informers.of(pods).by('node', node)) {
     if (isOver(pod)) continue;
@@ -35,7 +35,7 @@ export function wantedAt(node: string, informers: SharedInformers): Map<string, 
 }
 
 /** The Pods at other nodes that use a volume. models GetVolumePodsOnNodes */
-export function podsElsewhere({ persistentVolume }: WantedVolume, nodes: ReadonlySet<string>, informers: SharedInformers): Stored<Pod>[] {
+export function podsElsewhere({ persistentVolume }: WantedVolume, nodes: ReadonlySet<string>, informers: LoopInformers): Stored<Pod>[] {
   const claim = informers.of(persistentVolumes).get(persistentVolume)?.spec?.claimRef;
   return claim ? informers.of(pods).by('claim', `${claim.namespace}/${claim.name}`).filter((pod) => nodes.has(pod.spec?.nodeName ?? '') && !isOver(pod)) : [];
 }
@@ -44,7 +44,7 @@ function isOver({ status }: Stored<Pod>): boolean {
   return status?.phase === 'Succeeded' || status?.phase === 'Failed';
 }
 
-function volumesOf(pod: Stored<Pod>, informers: SharedInformers): WantedVolume[] {
+function volumesOf(pod: Stored<Pod>, informers: LoopInformers): WantedVolume[] {
   return claimKeysOf(pod).flatMap((key) => {
     const claim = informers.of(persistentVolumeClaims).get(key);
     const volume = claim?.status?.phase === 'Bound' && claim.spec?.volumeName ? informers.of(persistentVolumes).get(claim.spec.volumeName) : undefined;

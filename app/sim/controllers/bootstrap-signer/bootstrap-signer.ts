@@ -15,6 +15,8 @@ const SIGNATURE = 'jws-kubeconfig-';
  */
 export const bootstrapSigner: Controller = {
   name: 'bootstrap-signer-controller',
+  flagNames: ['bootstrap-signer-controller', 'bootstrapsigner'],
+  isOffByDefault: true,
   serviceAccount: 'bootstrap-signer',
   start({ client, clock, informers }) {
     const maps = informers.of(configMaps);

@@ -10,6 +10,7 @@ const MANAGER = 'clusterrole-aggregation-controller';
 /** Fills roles that have an aggregationRule with the rules of the roles that it selects. models pkg/controller/clusterroleaggregation */
 export const clusterRoleAggregationController: Controller = {
   name: 'clusterrole-aggregation-controller',
+  flagNames: ['clusterrole-aggregation-controller', 'clusterrole-aggregation'],
   serviceAccount: 'clusterrole-aggregation-controller',
   start({ client, clock, informers }) {
     const roles = informers.of(clusterRoles);

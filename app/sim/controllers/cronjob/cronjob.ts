@@ -14,6 +14,7 @@ import { jobName, missedStarts, nextStartInMs } from './schedule.ts';
 /** Makes Jobs by the clock. models pkg/controller/cronjob */
 export const cronJobController: Controller = {
   name: 'cronjob',
+  flagNames: ['cronjob-controller', 'cronjob'],
   serviceAccount: 'cronjob-controller',
   start(context) {
     const { informers } = context;

@@ -15,6 +15,7 @@ const RECOGNIZERS = [
 /** Approves the client certificates of kubelets that join. models pkg/controller/certificates/approver */
 export const csrApprovingController: Controller = {
   name: 'certificatesigningrequest-approving-controller',
+  flagNames: ['certificatesigningrequest-approving-controller', 'csrapproving'],
   serviceAccount: 'certificate-controller',
   start(context) {
     const { client, clock, informers } = context;

@@ -16,6 +16,7 @@ const PENDING_MS = 24 * HOUR_MS;
 /** Clears away requests that are settled, that nobody looked at, or whose certificate is over. */
 export const csrCleaningController: Controller = {
   name: 'certificatesigningrequest-cleaner-controller',
+  flagNames: ['certificatesigningrequest-cleaner-controller', 'csrcleaner'],
   serviceAccount: 'certificate-controller',
   start({ client, clock, informers }) {
     const requests = informers.of(certificateSigningRequests);

@@ -8,9 +8,6 @@ import type { Controller } from '../context.ts';
 import { hasCondition, isApproved, kubeletClientProblem, kubeletServingProblem, parseRequest } from '../csr-approving/requests.ts';
 import { signCertificate } from './certificate.ts';
 
-const DAY_MS = 86_400_000;
-/** --cluster-signing-duration */
-const LONGEST_MS = 365 * DAY_MS;
 const SHORTEST_MS = 600_000;
 /** Clocks differ: certificates begin a little earlier, and all but short ones end as much earlier. models signer: Backdate, Short */
 const BACKDATE_MS = 300_000;
@@ -26,8 +23,9 @@ const SIGNERS: Readonly<Record<string, (request: x509.Pkcs10CertificateRequest, 
 /** Signs approved requests for the built-in signers with the cluster's authority. models pkg/controller/certificates/signer */
 export const csrSigningController: Controller = {
   name: 'certificatesigningrequest-signing-controller',
+  flagNames: ['certificatesigningrequest-signing-controller', 'csrsigning'],
   serviceAccount: 'certificate-controller',
-  start({ client, clock, random, informers, signer }) {
+  start({ client, clock, random, informers, signer, settings }) {
     const requests = informers.of(certificateSigningRequests);
     const loop = new ControlLoop('certificatesigningrequest-signing-controller', clock, {
       async reconcile(name, cause) {
@@ -40,7 +38,7 @@ export const csrSigningController: Controller = {
         const now = clock.now();
         const status = problem
           ? { ...csr.status, conditions: [...(csr.status?.conditions ?? []), { type: 'Failed', status: 'True', reason: 'SignerValidationFailure', message: problem, lastUpdateTime: rfc3339(now) }] }
-          : { ...csr.status, certificate: Buffer.from(signCertificate(signer, { request, usages: csr.spec.usages ?? [], notBefore: now - BACKDATE_MS, notAfter: now + durationOf(csr), serialNumber: serialNumber(() => random.next()) })).toString('base64') };
+          : { ...csr.status, certificate: Buffer.from(signCertificate(signer, { request, usages: csr.spec.usages ?? [], notBefore: now - BACKDATE_MS, notAfter: now + durationOf(csr, settings.clusterSigningDurationMs), serialNumber: serialNumber(() => random.next()) })).toString('base64') };
         await client.update(certificateSigningRequests, { ...csr, status } as typeof csr, cause, 'status');
       },
     });
@@ -49,8 +47,8 @@ export const csrSigningController: Controller = {
   },
 };
 
-function durationOf({ spec }: Stored<CertificateSigningRequest>): number {
-  const wanted = spec.expirationSeconds === undefined ? LONGEST_MS : Math.max(SHORTEST_MS, Math.min(spec.expirationSeconds * 1000, LONGEST_MS));
+function durationOf({ spec }: Stored<CertificateSigningRequest>, longestMs: number): number {
+  const wanted = spec.expirationSeconds === undefined ? longestMs : Math.max(SHORTEST_MS, Math.min(spec.expirationSeconds * 1000, longestMs));
   return wanted < SHORT_MS ? wanted : wanted - BACKDATE_MS;
 }
 

@@ -21,6 +21,7 @@ const BURST = 250;
 /** One Pod on each node that fits. models pkg/controller/daemon */
 export const daemonSetController: Controller = {
   name: 'daemonset',
+  flagNames: ['daemonset-controller', 'daemonset'],
   serviceAccount: 'daemon-set-controller',
   start(context) {
     const { informers } = context;

@@ -17,6 +17,7 @@ import { sameTemplate } from './template.ts';
 /** Rolls a Deployment's template out over ReplicaSets, one for each version. models pkg/controller/deployment */
 export const deploymentController: Controller = {
   name: 'deployment',
+  flagNames: ['deployment-controller', 'deployment'],
   serviceAccount: 'deployment-controller',
   start(context) {
     const { informers } = context;

@@ -23,6 +23,7 @@ type Condition = NonNullable<PodDisruptionBudgetStatus['conditions']>[number];
 /** Keeps count of how many Pods of a budget may go. models pkg/controller/disruption */
 export const disruptionController: Controller = {
   name: 'disruption',
+  flagNames: ['disruption-controller', 'disruption'],
   serviceAccount: 'disruption-controller',
   start(context) {
     const { informers } = context;

@@ -15,6 +15,7 @@ const LEADER = 'control-plane.alpha.kubernetes.io/leader';
 /** The older, flat list of which Pods stand behind a Service. models pkg/controller/endpoint */
 export const endpointsController: Controller = {
   name: 'endpoints',
+  flagNames: ['endpoints-controller', 'endpoint'],
   serviceAccount: 'endpoint-controller',
   start(context) {
     const loop = startServiceLoop('endpoints', context, new EndpointsWorker(context));

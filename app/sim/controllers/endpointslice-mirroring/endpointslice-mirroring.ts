@@ -22,6 +22,7 @@ const MOST_PER_SUBSET = 1000;
  */
 export const endpointSliceMirroringController: Controller = {
   name: 'endpointslice-mirroring',
+  flagNames: ['endpointslice-mirroring-controller', 'endpointslicemirroring'],
   serviceAccount: 'endpointslicemirroring-controller',
   start(context) {
     const { informers } = context;

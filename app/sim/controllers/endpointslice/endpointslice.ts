@@ -12,12 +12,12 @@ import { TopologyHints, type HintEvent } from './topology-hints.ts';
 import { distributeTraffic, isDistributed, removeHints } from './traffic-distribution.ts';
 
 const MANAGER = 'endpointslice-controller.k8s.io';
-const MOST_ENDPOINTS_PER_SLICE = 100;
 const RESERVED = [MANAGED_BY, SERVICE_NAME, 'service.kubernetes.io/headless'];
 
 /** Writes down which Pods stand behind a Service. models pkg/controller/endpointslice */
 export const endpointSliceController: Controller = {
   name: 'endpointslice',
+  flagNames: ['endpointslice-controller', 'endpointslice'],
   serviceAccount: 'endpointslice-controller',
   start(context) {
     const { informers } = context;
@@ -76,7 +76,7 @@ class SliceWorker {
     const labels = labelsOf(service);
     const placement: Placement = { create: [], update: [], remove: slices.filter((slice) => !owned.includes(slice)) };
     for (const [portKey, { ports, endpoints }] of wanted) {
-      const part = place(owned.filter((slice) => portsKey(slice.ports) === portKey), endpoints, labels, () => draft(ports), MOST_ENDPOINTS_PER_SLICE);
+      const part = place(owned.filter((slice) => portsKey(slice.ports) === portKey), endpoints, labels, () => draft(ports), this.#context.settings.maxEndpointsPerSlice);
       placement.create.push(...part.create);
       placement.update.push(...part.update);
       placement.remove.push(...part.remove);

@@ -8,6 +8,7 @@ import type { Controller, ControllerContext } from '../context.ts';
 /** Makes the claims of generic ephemeral volumes; they go with their Pod. models pkg/controller/volume/ephemeral */
 export const ephemeralVolumeController: Controller = {
   name: 'ephemeral-volume-controller',
+  flagNames: ['ephemeral-volume-controller', 'ephemeral-volume'],
   serviceAccount: 'ephemeral-volume-controller',
   start(context) {
     const { clock, informers, events } = context;

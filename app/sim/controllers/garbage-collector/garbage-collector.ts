@@ -15,6 +15,7 @@ import { Monitors } from './monitors.ts';
  */
 export const garbageCollector: Controller = {
   name: 'garbagecollector',
+  flagNames: ['garbage-collector-controller', 'garbagecollector'],
   serviceAccount: 'generic-garbage-collector',
   start(context) {
     const collector = new Collector(context);

@@ -2,7 +2,7 @@ import type { Clock } from '../../../base/clock/index.ts';
 import type { Disposable } from '../../../base/lifecycle/index.ts';
 import { apiVersionOf, type ResourceType } from '../../client/api-client.ts';
 import { discoverTypes, type DiscoveredType } from '../../client/discovery.ts';
-import { Informer, type InformerHandler } from '../../client/informer.ts';
+import { Informer, type InformerHandler, type SharedInformer } from '../../client/informer.ts';
 import { customResourceDefinitions } from '../../client/resource-types.ts';
 import type { ControllerContext } from '../context.ts';
 
@@ -15,7 +15,7 @@ const PATIENCE_MS = 30_000;
 const GATHER_MS = 500;
 
 interface Monitor {
-  readonly informer: Informer<object>;
+  readonly informer: SharedInformer<object>;
   readonly since: number;
   readonly life?: Disposable;
 }

@@ -33,7 +33,7 @@ describe('what a metric proposes', () => {
 
 describe('how far it may go', () => {
   const autoscaler = (behavior?: object): Stored<V2HorizontalPodAutoscaler> => ({ metadata: {}, spec: { minReplicas: 1, maxReplicas: 100, scaleTargetRef: { kind: 'Deployment', name: 'd' }, ...(behavior ? { behavior } : {}) } }) as never;
-  const limits = new ScaleLimits();
+  const limits = new ScaleLimits(300_000);
   const ask = (key: string, current: number, desired: number, at: number, behavior?: object): [number, string | undefined] => {
     const status = new AutoscalerStatus(autoscaler(behavior), at);
     const replicas = limits.normalize(key, autoscaler(behavior), current, desired, status, at);

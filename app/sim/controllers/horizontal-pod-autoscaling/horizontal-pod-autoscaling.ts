@@ -10,19 +10,17 @@ import { ScaleLimits } from './limits.ts';
 import { judgeMetric, MetricError } from './metrics.ts';
 import { findScaleTarget } from './scale-target.ts';
 
-/** models --horizontal-pod-autoscaler-sync-period */
-const PERIOD_MS = 15_000;
-
 /** Makes Deployments and their like as big as their load asks for. models pkg/controller/podautoscaler */
 export const horizontalPodAutoscalingController: Controller = {
   name: 'horizontal-pod-autoscaling',
+  flagNames: ['horizontal-pod-autoscaler-controller', 'horizontalpodautoscaling'],
   serviceAccount: 'horizontal-pod-autoscaler',
   start(context) {
     const worker = new AutoscalingWorker(context);
     const loop = new ControlLoop('horizontal-pod-autoscaling', context.clock, worker, 5);
     context.informers.of(horizontalPodAutoscalers).handle({
-      onAdd: (autoscaler, cause) => (worker.note(autoscaler), loop.queue.addAfter(keyOf(autoscaler), PERIOD_MS, cause)),
-      onUpdate: (autoscaler, _, cause) => loop.queue.addAfter(keyOf(autoscaler), PERIOD_MS, cause),
+      onAdd: (autoscaler, cause) => (worker.note(autoscaler), loop.queue.addAfter(keyOf(autoscaler), context.settings.autoscalerSyncPeriodMs, cause)),
+      onUpdate: (autoscaler, _, cause) => loop.queue.addAfter(keyOf(autoscaler), context.settings.autoscalerSyncPeriodMs, cause),
       onDelete: (autoscaler) => worker.forget(keyOf(autoscaler)),
     });
     context.informers.of(pods);
@@ -32,12 +30,13 @@ export const horizontalPodAutoscalingController: Controller = {
 
 class AutoscalingWorker implements Reconciler {
   readonly #context: ControllerContext;
-  readonly #limits = new ScaleLimits();
+  readonly #limits: ScaleLimits;
   /** key → selector of its target, to find two autoscalers on the same Pods. */
   readonly #selectors = new Map<string, string>();
 
   constructor(context: ControllerContext) {
     this.#context = context;
+    this.#limits = new ScaleLimits(context.settings.autoscalerDownscaleStabilizationMs);
   }
 
   note(autoscaler: Stored<V2HorizontalPodAutoscaler>): void {
@@ -54,7 +53,7 @@ class AutoscalingWorker implements Reconciler {
     if (!autoscaler) return this.forget(key);
     // Whatever came out: again after the period.
     await this.#autoscale(key, autoscaler, cause).catch(() => {});
-    return { requeueAfterMs: PERIOD_MS };
+    return { requeueAfterMs: this.#context.settings.autoscalerSyncPeriodMs };
   }
 
   /** models reconcileAutoscaler */

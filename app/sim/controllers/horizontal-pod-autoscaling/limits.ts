@@ -1,8 +1,6 @@
 import type { V2HorizontalPodAutoscaler, V2HPAScalingRules, Stored } from '../../../contracts/k8s/index.ts';
 import type { AutoscalerStatus } from './conditions.ts';
 
-/** models --horizontal-pod-autoscaler-downscale-stabilization */
-const STABILIZATION_MS = 5 * 60_000;
 const FASTER = 'the desired replica count is increasing faster than the maximum scale rate';
 const SLOWER = 'the desired replica count is decreasing faster than the maximum scale rate';
 const TOO_MANY = ['TooManyReplicas', 'the desired replica count is more than the maximum replica count'] as const;
@@ -16,6 +14,12 @@ interface Memory {
 /** What was recommended and done lately, for each autoscaler: how far it may go now follows from it. */
 export class ScaleLimits {
   readonly #memory = new Map<string, Memory>();
+  readonly #stabilizationMs: number;
+
+  /** @param stabilizationMs how long an autoscaler that says nothing about it waits before it scales down */
+  constructor(stabilizationMs: number) {
+    this.#stabilizationMs = stabilizationMs;
+  }
 
   forget(key: string): void {
     this.#memory.delete(key);
@@ -31,7 +35,7 @@ export class ScaleLimits {
     const memory = this.#of(key);
     if (memory.recommendations.length === 0) memory.recommendations.push({ replicas: current, at: now });
     const upWindow = (behavior?.scaleUp?.stabilizationWindowSeconds ?? 0) * 1000;
-    const downWindow = behavior?.scaleDown?.stabilizationWindowSeconds === undefined ? STABILIZATION_MS : behavior.scaleDown.stabilizationWindowSeconds * 1000;
+    const downWindow = behavior?.scaleDown?.stabilizationWindowSeconds === undefined ? this.#stabilizationMs : behavior.scaleDown.stabilizationWindowSeconds * 1000;
     const within = (window: number): number[] => memory.recommendations.filter(({ at }) => at > now - window).map(({ replicas }) => replicas);
     const lowest = Math.min(desired, ...within(upWindow));
     const highest = Math.max(desired, ...within(downWindow));

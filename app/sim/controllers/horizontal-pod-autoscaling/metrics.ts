@@ -68,7 +68,7 @@ async function judgeResource(context: ControllerContext, autoscaler: Stored<V2Ho
     const usage = await fetchUsage(context, namespace!, name, selector, byContainer, cause);
     const matches = parseSelector(selector);
     const selected = context.informers.of(pods).inNamespace(namespace!).filter(({ metadata }) => matches.matches(metadata.labels)) as Stored<Pod>[];
-    const proposal = proposeReplicas(current, selected, usage, targetOf(autoscaler, metric), context.clock.now());
+    const proposal = proposeReplicas(current, selected, usage, targetOf(autoscaler, metric, context.settings.autoscalerTolerance), context.clock.now());
     const isMemory = name === 'memory';
     const averageValue = isMemory ? new Quantity(BigInt(proposal.averageMillis) * 1_000_000n, 'BinarySI').toString() : Quantity.fromMillis(proposal.averageMillis).toString();
     const values = { ...(proposal.utilization === undefined ? {} : { averageUtilization: proposal.utilization }), averageValue };
@@ -83,12 +83,10 @@ async function judgeResource(context: ControllerContext, autoscaler: Stored<V2Ho
   }
 }
 
-const DEFAULT_TOLERANCE = 0.1;
-
-function targetOf({ spec }: Stored<V2HorizontalPodAutoscaler>, metric: Readonly<V2MetricSpec>): Target {
+function targetOf({ spec }: Stored<V2HorizontalPodAutoscaler>, metric: Readonly<V2MetricSpec>, usualTolerance: number): Target {
   const { name, target } = metric.resource ?? metric.containerResource!;
   const millis = (text: string): number => Number(parseQuantity(text).nano / 1_000_000n);
-  const tolerance = (text: string | undefined): number => (text === undefined ? DEFAULT_TOLERANCE : millis(text) / 1000);
+  const tolerance = (text: string | undefined): number => (text === undefined ? usualTolerance : millis(text) / 1000);
   return {
     resource: name, ...(metric.containerResource ? { container: metric.containerResource.container } : {}),
     ...(target.averageUtilization === undefined ? {} : { utilization: target.averageUtilization }),

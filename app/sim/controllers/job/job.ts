@@ -26,6 +26,7 @@ const NO_FAILURES: BackoffRecord = { failures: 0, lastFailureAt: 0 };
 /** Runs Pods to their end. models pkg/controller/job */
 export const jobController: Controller = {
   name: 'job',
+  flagNames: ['job-controller', 'job'],
   serviceAccount: 'job-controller',
   start(context) {
     const { informers } = context;

@@ -21,6 +21,7 @@ const TYPE = 'kubernetes.io/service-account-token';
  */
 export const legacyTokenCleaningController: Controller = {
   name: 'legacy-serviceaccount-token-cleaner-controller',
+  flagNames: ['legacy-serviceaccount-token-cleaner-controller', 'legacy-service-account-token-cleaner'],
   serviceAccount: 'legacy-service-account-token-cleaner',
   start(context) {
     const { clock, informers } = context;

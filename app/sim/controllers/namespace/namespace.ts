@@ -16,6 +16,7 @@ const NEWS_DELAY_MS = 5_000;
 /** Empties a namespace that is being deleted, then lets it go. models pkg/controller/namespace: namespacedResourcesDeleter */
 export const namespaceController: Controller = {
   name: 'namespace',
+  flagNames: ['namespace-controller', 'namespace'],
   serviceAccount: 'namespace-controller',
   start(context) {
     const loop = new ControlLoop('namespace', context.clock, new NamespaceWorker(context), 5);

@@ -9,6 +9,7 @@ const CLUSTER = { prefix: '10.244.', ranges: 256 };
 /** Gives each node without one the lowest free range of Pod addresses. models pkg/controller/nodeipam: rangeAllocator */
 export const nodeIpamController: Controller = {
   name: 'node-ipam-controller',
+  flagNames: ['node-ipam-controller', 'nodeipam'],
   serviceAccount: 'node-controller',
   start(context) {
     const { informers, clock } = context;

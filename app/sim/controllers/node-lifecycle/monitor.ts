@@ -13,14 +13,16 @@ const NOT_COUNTED = 'node.kubernetes.io/exclude-disruption';
 /** Looks at all nodes every few seconds, and decides whose Pods have to go. models nodelifecycle: monitorNodeHealth, doNoExecuteTaintingPass */
 export class NodeMonitor {
   readonly #context: ControllerContext;
-  readonly #health = new NodeHealth();
-  readonly #zones = new Zones();
+  readonly #health: NodeHealth;
+  readonly #zones: Zones;
   #known = new Map<string, Stored<Node>>();
   /** What was heard of a node since the last look at it. */
   readonly #news = new Map<string, Cause>();
 
   constructor(context: ControllerContext) {
     this.#context = context;
+    this.#health = new NodeHealth(context.settings);
+    this.#zones = new Zones(context.settings);
   }
 
   heard(name: string, cause: Cause): void {

@@ -1,9 +1,7 @@
 import { parseTime, rfc3339 } from '../../../base/clock/index.ts';
 import type { Lease, Node, NodeCondition, Stored } from '../../../contracts/k8s/index.ts';
+import type { ControllerSettings } from '../settings.ts';
 
-/** How long a node may be silent. models kube-controller-manager: --node-monitor-grace-period, --node-startup-grace-period */
-const GRACE_MS = 50_000;
-const STARTUP_GRACE_MS = 60_000;
 /** Conditions that only a kubelet can vouch for. */
 const WATCHED: readonly string[] = ['Ready', 'MemoryPressure', 'DiskPressure', 'PIDPressure'];
 
@@ -23,6 +21,11 @@ export const readyOf = (node: Stored<Node>): NodeCondition | undefined => node.s
  */
 export class NodeHealth {
   readonly #nodes = new Map<string, Health>();
+  readonly #settings: ControllerSettings;
+
+  constructor(settings: ControllerSettings) {
+    this.#settings = settings;
+  }
 
   /** Looks at a node. Returns its conditions when they have to be changed, because nothing was heard of it for too long. */
   observe(node: Stored<Node>, lease: Stored<Lease> | undefined, now: number): NodeCondition[] | undefined {
@@ -35,7 +38,7 @@ export class NodeHealth {
     const isRenewed = renewed !== undefined && (known?.renewed === undefined || known.renewed < renewed);
     const health = { ready, heardAt: isNews || isRenewed ? now : heardAt, renewed: isRenewed ? renewed : known?.renewed };
     this.#nodes.set(name, health);
-    if (now <= health.heardAt + (ready ? GRACE_MS : STARTUP_GRACE_MS) || ready?.status === 'Unknown') return undefined;
+    if (now <= health.heardAt + (ready ? this.#settings.nodeMonitorGracePeriodMs : this.#settings.nodeStartupGracePeriodMs) || ready?.status === 'Unknown') return undefined;
     const conditions = silent(node, now);
     this.#nodes.set(name, { ...health, ready: conditions.find(({ type }) => type === 'Ready') });
     return conditions;

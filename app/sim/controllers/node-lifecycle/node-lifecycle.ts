@@ -6,8 +6,6 @@ import { NodeMonitor } from './monitor.ts';
 import { staleLabels } from './node-labels.ts';
 import { staleNoScheduleTaints, swapTaints } from './node-taints.ts';
 
-/** How often nodes are looked at. models nodelifecycle: NodeMonitorPeriod */
-const MONITOR_PERIOD_MS = 5_000;
 /** How often it is seen whether a node's turn has come. models nodelifecycle/scheduler: NodeEvictionPeriod */
 const EVICTION_PERIOD_MS = 100;
 /** Keys beside the names of nodes: no node is called so. */
@@ -27,6 +25,7 @@ const EVICTIONS = '(evictions)';
  */
 export const nodeLifecycleController: Controller = {
   name: 'nodelifecycle',
+  flagNames: ['node-lifecycle-controller', 'nodelifecycle'],
   serviceAccount: 'node-controller',
   start(context) {
     const worker = new NodeWorker(context);
@@ -71,7 +70,7 @@ class NodeWorker {
     if (!informers.of(nodes).synced || !informers.of(leases).synced) return { requeueAfterMs: EVICTION_PERIOD_MS };
     await this.monitor.look();
     this.wake();
-    return { requeueAfterMs: MONITOR_PERIOD_MS };
+    return { requeueAfterMs: this.#context.settings.nodeMonitorPeriodMs };
   }
 
   async #evict(): Promise<{ requeueAfterMs: number } | void> {

@@ -1,10 +1,5 @@
 import type { Node, NodeCondition, Stored } from '../../../contracts/k8s/index.ts';
-
-/** models kube-controller-manager: --node-eviction-rate, --secondary-node-eviction-rate, --unhealthy-zone-threshold, --large-cluster-size-threshold */
-const RATE_PER_SECOND = 0.1;
-const SECONDARY_RATE_PER_SECOND = 0.01;
-const UNHEALTHY_SHARE = 0.55;
-const LARGE_CLUSTER = 50;
+import type { ControllerSettings } from '../settings.ts';
 
 export type ZoneState = 'Initial' | 'Normal' | 'PartialDisruption' | 'FullDisruption';
 
@@ -14,8 +9,12 @@ class Zone {
   readonly waiting: string[] = [];
   /** Waiting, or had its turn. */
   readonly known = new Set<string>();
-  #rate = RATE_PER_SECOND;
+  #rate: number;
   #nextAt = -Infinity;
+
+  constructor(rate: number) {
+    this.#rate = rate;
+  }
 
   set rate(rate: number) {
     this.#rate = rate;
@@ -23,7 +22,7 @@ class Zone {
 
   /** When the next one may go; never at a rate of zero. */
   get nextAt(): number {
-    return this.#rate === 0 ? Infinity : this.#nextAt;
+    return this.#rate <= 0 ? Infinity : this.#nextAt;
   }
 
   spend(now: number): void {
@@ -43,6 +42,11 @@ class Zone {
  */
 export class Zones {
   readonly #zones = new Map<string, Zone>();
+  readonly #settings: ControllerSettings;
+
+  constructor(settings: ControllerSettings) {
+    this.#settings = settings;
+  }
 
   /** Its turn comes. False: it waits already, or had its turn. */
   add(node: Stored<Node>): boolean {
@@ -76,7 +80,7 @@ export class Zones {
    * models nodelifecycle: handleDisruption
    */
   count(conditions: ReadonlyMap<string, readonly (NodeCondition | undefined)[]>): 'entered' | 'left' | undefined {
-    const states = new Map([...conditions].map(([name, ofZone]) => [name, { state: stateOf(ofZone), size: ofZone.length }]));
+    const states = new Map([...conditions].map(([name, ofZone]) => [name, { state: stateOf(ofZone, this.#settings), size: ofZone.length }]));
     for (const name of states.keys()) this.#named(name);
     for (const name of this.#zones.keys()) if (!states.has(name)) this.#zones.delete(name);
     const isSilent = [...states.values()].every(({ state }) => state === 'FullDisruption');
@@ -84,7 +88,7 @@ export class Zones {
     if (isSilent && wasSilent) return undefined;
     for (const [name, zone] of this.#zones) {
       const { state, size } = states.get(name)!;
-      zone.rate = isSilent ? 0 : rateOf(state, size);
+      zone.rate = isSilent ? 0 : rateOf(state, size, this.#settings);
       zone.state = state;
     }
     return isSilent ? 'entered' : wasSilent ? 'left' : undefined;
@@ -96,21 +100,21 @@ export class Zones {
 
   #named(name: string): Zone {
     let zone = this.#zones.get(name);
-    if (!zone) this.#zones.set(name, (zone = new Zone()));
+    if (!zone) this.#zones.set(name, (zone = new Zone(this.#settings.nodeEvictionRate)));
     return zone;
   }
 }
 
-function stateOf(conditions: readonly (NodeCondition | undefined)[]): ZoneState {
+function stateOf(conditions: readonly (NodeCondition | undefined)[], settings: ControllerSettings): ZoneState {
   const ready = conditions.filter((condition) => condition?.status === 'True').length;
   const notReady = conditions.length - ready;
   if (ready === 0 && notReady > 0) return 'FullDisruption';
-  return notReady > 2 && notReady / conditions.length >= UNHEALTHY_SHARE ? 'PartialDisruption' : 'Normal';
+  return notReady > 2 && notReady / conditions.length >= settings.unhealthyZoneThreshold ? 'PartialDisruption' : 'Normal';
 }
 
-function rateOf(state: ZoneState, size: number): number {
-  if (state !== 'PartialDisruption') return RATE_PER_SECOND;
-  return size > LARGE_CLUSTER ? SECONDARY_RATE_PER_SECOND : 0;
+function rateOf(state: ZoneState, size: number, settings: ControllerSettings): number {
+  if (state !== 'PartialDisruption') return settings.nodeEvictionRate;
+  return size > settings.largeClusterSizeThreshold ? settings.secondaryNodeEvictionRate : 0;
 }
 
 export function zoneOf({ metadata }: Stored<Node>): string {

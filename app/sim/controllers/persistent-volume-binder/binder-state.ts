@@ -1,6 +1,6 @@
 import type { PersistentVolume, PersistentVolumeClaim, Stored } from '../../../contracts/k8s/index.ts';
 import type { Cause } from '../../../contracts/trace/index.ts';
-import type { Informer } from '../../client/informer.ts';
+import type { SharedInformer } from '../../client/informer.ts';
 import { persistentVolumeClaims, persistentVolumes } from '../../client/resource-types.ts';
 import { clone } from '../../machinery/objects.ts';
 import type { ControllerContext } from '../context.ts';
@@ -11,8 +11,8 @@ export type PV = Stored<PersistentVolume>;
 /** What the parts of the binder share: its view of the API, and how it writes. */
 export class BinderState {
   readonly context: ControllerContext;
-  readonly claims: Informer<PersistentVolumeClaim>;
-  readonly volumes: Informer<PersistentVolume>;
+  readonly claims: SharedInformer<PersistentVolumeClaim>;
+  readonly volumes: SharedInformer<PersistentVolume>;
 
   constructor(context: ControllerContext) {
     this.context = context;

@@ -18,6 +18,7 @@ const RESYNC = 'resync';
  */
 export const persistentVolumeBinder: Controller = {
   name: 'persistentvolume-binder-controller',
+  flagNames: ['persistentvolume-binder-controller', 'persistentvolume-binder'],
   serviceAccount: 'persistent-volume-binder',
   start(context) {
     const { informers, clock } = context;

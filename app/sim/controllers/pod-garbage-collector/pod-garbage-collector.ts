@@ -10,8 +10,6 @@ import type { Controller, ControllerContext } from '../context.ts';
 const PERIOD_MS = 20_000;
 /** A node must be away for this long before its Pods are given up. models podgc: quarantineTime */
 const QUARANTINE_MS = 40_000;
-/** So many Pods that are over may lie about. models --terminated-pod-gc-threshold */
-const TERMINATED_THRESHOLD = 12_500;
 const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service';
 const TICK = 'tick';
 
@@ -21,6 +19,7 @@ const TICK = 'tick';
  */
 export const podGarbageCollector: Controller = {
   name: 'podgc',
+  flagNames: ['pod-garbage-collector-controller', 'podgc'],
   serviceAccount: 'pod-garbage-collector',
   start(context) {
     const { clock, informers } = context;
@@ -33,7 +32,7 @@ export const podGarbageCollector: Controller = {
         if (key !== TICK) return remove(key, found.get(key)?.isOrphan ?? false, context, cause);
         if (!informers.of(nodes).synced || !informers.of(pods).synced) return { requeueAfterMs: PERIOD_MS };
         found.clear();
-        for (const pod of overThreshold(informers.of(pods).list())) found.set(keyOf(pod), { isOrphan: false });
+        for (const pod of overThreshold(informers.of(pods).list(), context.settings.terminatedPodThreshold)) found.set(keyOf(pod), { isOrphan: false });
         for (const pod of informers.of(pods).list()) {
           const name = pod.spec?.nodeName;
           const node = name ? informers.of(nodes).get(name) : undefined;
@@ -75,9 +74,9 @@ function isOutOfService({ spec, status }: { readonly spec?: { readonly taints?: 
 }
 
 /** Evicted ones first, then the oldest. models gcTerminated, byEvictionAndCreationTimestamp */
-function overThreshold(all: readonly Stored<Pod>[]): readonly Stored<Pod>[] {
+function overThreshold(all: readonly Stored<Pod>[], threshold: number): readonly Stored<Pod>[] {
   const over = all.filter(isOver);
-  if (over.length <= TERMINATED_THRESHOLD) return [];
+  if (threshold <= 0 || over.length <= threshold) return [];
   const rank = ({ status }: Stored<Pod>): number => (status?.reason === 'Evicted' ? 0 : 1);
-  return over.sort((a, b) => rank(a) - rank(b) || parseTime(a.metadata.creationTimestamp) - parseTime(b.metadata.creationTimestamp) || (a.metadata.name < b.metadata.name ? -1 : 1)).slice(0, over.length - TERMINATED_THRESHOLD);
+  return over.sort((a, b) => rank(a) - rank(b) || parseTime(a.metadata.creationTimestamp) - parseTime(b.metadata.creationTimestamp) || (a.metadata.name < b.metadata.name ? -1 : 1)).slice(0, over.length - threshold);
 }

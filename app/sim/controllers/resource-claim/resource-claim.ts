@@ -15,6 +15,7 @@ const LONGEST_NAME = 57;
 /** Makes the claims that Pods ask for by a template, and takes devices back that nobody uses any more. models pkg/controller/resourceclaim */
 export const resourceClaimController: Controller = {
   name: 'resourceclaim-controller',
+  flagNames: ['resourceclaim-controller', 'resource-claim-controller'],
   serviceAccount: 'resource-claim-controller',
   start(context) {
     const users = context.informers.of(pods);

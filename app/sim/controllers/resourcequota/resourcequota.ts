@@ -2,7 +2,7 @@ import type { Pod, ResourceQuota, Stored } from '../../../contracts/k8s/index.ts
 import type { Cause } from '../../../contracts/trace/index.ts';
 import type { ResourceType } from '../../client/api-client.ts';
 import { ControlLoop } from '../../client/control-loop.ts';
-import type { Informer } from '../../client/informer.ts';
+import type { SharedInformer } from '../../client/informer.ts';
 import { resourceQuotas } from '../../client/resource-types.ts';
 import { deepEqual, keyOf, splitKey } from '../../machinery/objects.ts';
 import { amountsOf } from '../../machinery/pod-resources.ts';
@@ -20,6 +20,7 @@ const RESYNC_MS = 5 * 60_000;
  */
 export const resourceQuotaController: Controller = {
   name: 'resourcequota-controller',
+  flagNames: ['resourcequota-controller', 'resourcequota'],
   serviceAccount: 'resourcequota-controller',
   start(context) {
     const { client, clock, informers } = context;
@@ -55,7 +56,7 @@ export const resourceQuotaController: Controller = {
 
 interface Counted {
   readonly type: ResourceType<object>;
-  readonly informer: Informer<object>;
+  readonly informer: SharedInformer<object>;
 }
 
 /** The kinds that quotas count, watched from when one first asks for them. */

@@ -9,6 +9,7 @@ const DESCRIPTION = 'Contains a CA bundle that can be used to verify the kube-ap
 /** Puts the cluster's authority into each namespace, where Pods mount it. models pkg/controller/certificates/rootcacertpublisher */
 export const rootCaPublisher: Controller = {
   name: 'root-ca-cert-publisher',
+  flagNames: ['root-ca-certificate-publisher-controller', 'root-ca-cert-publisher'],
   serviceAccount: 'root-ca-cert-publisher',
   start({ client, clock, informers, rootCertificate }) {
     const data = { 'ca.crt': rootCertificate };

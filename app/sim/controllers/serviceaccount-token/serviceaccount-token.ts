@@ -18,6 +18,7 @@ const UID = 'kubernetes.io/service-account.uid';
  */
 export const serviceAccountTokenController: Controller = {
   name: 'serviceaccount-token-controller',
+  flagNames: ['serviceaccount-token-controller', 'serviceaccount-token'],
   start(context) {
     const { clock, informers, client } = context;
     const accounts = informers.of(serviceAccounts);

@@ -6,6 +6,7 @@ import type { Controller } from '../context.ts';
 /** Every namespace has a service account named default. models pkg/controller/serviceaccount */
 export const serviceAccountController: Controller = {
   name: 'serviceaccount',
+  flagNames: ['serviceaccount-controller', 'serviceaccount'],
   serviceAccount: 'service-account-controller',
   start({ client, clock, informers }) {
     const loop = new ControlLoop('serviceaccount', clock, {

@@ -16,6 +16,7 @@ import { updateMembers } from './update.ts';
 /** Keeps numbered Pods, each with a name and claims of its own, in order. models pkg/controller/statefulset */
 export const statefulSetController: Controller = {
   name: 'statefulset',
+  flagNames: ['statefulset-controller', 'statefulset'],
   serviceAccount: 'statefulset-controller',
   start(context) {
     const { informers } = context;

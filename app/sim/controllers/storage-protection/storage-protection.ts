@@ -30,6 +30,7 @@ function isHeldOnlyBy(object: KubeObject | undefined, finalizer: string): object
 /** A claim in use by a Pod that has a node stays until the Pod is gone. models pkg/controller/volume/pvcprotection */
 export const claimProtection: Controller = {
   name: 'persistentvolumeclaim-protection-controller',
+  flagNames: ['persistentvolumeclaim-protection-controller', 'pvc-protection'],
   serviceAccount: 'pvc-protection-controller',
   start(context) {
     const { informers, clock } = context;
@@ -54,6 +55,7 @@ export const claimProtection: Controller = {
 /** A bound volume stays until its claim is gone. models pkg/controller/volume/pvprotection */
 export const volumeProtection: Controller = {
   name: 'persistentvolume-protection-controller',
+  flagNames: ['persistentvolume-protection-controller', 'pv-protection'],
   serviceAccount: 'pv-protection-controller',
   start(context) {
     const { informers, clock } = context;

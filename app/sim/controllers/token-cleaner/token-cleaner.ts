@@ -7,6 +7,8 @@ import type { Controller } from '../context.ts';
 /** Deletes bootstrap tokens whose time is over. models pkg/controller/bootstrap: TokenCleaner */
 export const tokenCleaner: Controller = {
   name: 'token-cleaner-controller',
+  flagNames: ['token-cleaner-controller', 'tokencleaner'],
+  isOffByDefault: true,
   serviceAccount: 'token-cleaner',
   start({ client, clock, informers }) {
     const all = informers.of(secrets);

@@ -10,6 +10,7 @@ import type { Controller, ControllerContext } from '../context.ts';
 /** Removes finished Jobs after their ttlSecondsAfterFinished. models pkg/controller/ttlafterfinished */
 export const ttlAfterFinishedController: Controller = {
   name: 'ttl-after-finished-controller',
+  flagNames: ['ttl-after-finished-controller', 'ttl-after-finished'],
   serviceAccount: 'ttl-after-finished-controller',
   start(context) {
     const loop = new ControlLoop('ttl-after-finished-controller', context.clock, { reconcile: (key, cause) => cleanUp(context, key, cause) });

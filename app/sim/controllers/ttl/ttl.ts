@@ -9,6 +9,7 @@ const STEPS = [[100, 15], [500, 30], [1_000, 60], [2_000, 300]] as const;
 /** Tells kubelets of large clusters to ask more rarely. models pkg/controller/ttl */
 export const ttlController: Controller = {
   name: 'ttl-controller',
+  flagNames: ['ttl-controller', 'ttl'],
   serviceAccount: 'ttl-controller',
   start({ client, clock, informers }) {
     const all = informers.of(nodes);

@@ -13,6 +13,7 @@ import type { Controller } from '../context.ts';
  */
 export const volumeExpandController: Controller = {
   name: 'persistentvolume-expander-controller',
+  flagNames: ['persistentvolume-expander-controller', 'persistentvolume-expander'],
   serviceAccount: 'expand-controller',
   start({ client, clock, informers, events }) {
     const claims = informers.of(persistentVolumeClaims);

@@ -8,7 +8,8 @@ import { deepFreeze } from '../../machinery/objects.ts';
 import { NodeCache } from '../cache/node-cache.ts';
 import { Nominator } from '../cache/nominator.ts';
 import { defaultPlugins } from '../plugins/index.ts';
-import type { Profile } from '../profiles/profile.ts';
+import { profileOf } from '../profiles/profile.ts';
+import { DEFAULT_PROFILE } from '../settings.ts';
 import { AssumedVolumes } from '../volumes/assumed-volumes.ts';
 import { Framework } from './framework.ts';
 import { schedulePod, type Decision } from './schedule-pod.ts';
@@ -48,9 +49,9 @@ function decide(steps: readonly Step[], plugins: readonly Plugin[]): Decision[] 
   const cache = new NodeCache();
   const cluster: ClusterView = {
     cache, nominator: new Nominator(), assumed: new AssumedVolumes(), client: undefined as never, clock, random: new SeededRandom(1), claims: nothing, volumes: nothing, classes: nothing, csiNodes: nothing, services: nothing,
-    replicaSets: nothing, replicationControllers: nothing, statefulSets: nothing, namespaces: nothing, budgets: nothing, resourceClaims: nothing, resourceSlices: nothing, deviceClasses: nothing, assumedDevices: new Map(), record() {},
+    replicaSets: nothing, replicationControllers: nothing, statefulSets: nothing, namespaces: nothing, budgets: nothing, resourceClaims: nothing, resourceSlices: nothing, deviceClasses: nothing, assumedDevices: new Map(),
   };
-  const framework = new Framework({ schedulerName: 'default-scheduler', plugins, weights: {} } satisfies Profile);
+  const framework = new Framework(profileOf(DEFAULT_PROFILE, plugins));
   const rotation = { next: 0 };
   const placed: Stored<Pod>[] = [];
   return steps.flatMap((taken, number) => {

@@ -31,7 +31,6 @@ export class Scores {
  */
 export class Framework {
   readonly profile: Profile;
-  readonly #plugins: readonly Plugin[];
   readonly #nearFilters: readonly Plugin[];
   readonly #filters: readonly Plugin[];
   readonly #signers: readonly Plugin[];
@@ -39,20 +38,15 @@ export class Framework {
 
   constructor(profile: Profile) {
     this.profile = profile;
-    this.#plugins = profile.plugins;
-    const filters = profile.plugins.filter((plugin) => plugin.filter);
+    const filters = profile.at.filter;
     const far = filters.findIndex((plugin) => !plugin.sign);
     this.#nearFilters = far < 0 ? filters : filters.slice(0, far);
     this.#filters = filters.slice(this.#nearFilters.length);
     this.#signers = profile.plugins.filter((plugin) => plugin.sign);
   }
 
-  get plugins(): readonly Plugin[] {
-    return this.#plugins;
-  }
-
   newCycle(pod: Stored<Pod>, cluster: ClusterView): CycleState {
-    const state: CycleState = { pod, nodes: cluster.cache.nodes, cluster, demand: demandOf(pod.spec!), scratch: new Map(), skipped: new Set(), nearFilters: this.#nearFilters, filters: this.#filters, signature: this.#signature };
+    const state: CycleState = { pod, nodes: cluster.cache.nodes, cluster, args: this.profile.args, demand: demandOf(pod.spec!), scratch: new Map(), skipped: new Set(), nearFilters: this.#nearFilters, filters: this.#filters, signature: this.#signature };
     const text = JSON.stringify(Object.assign({}, ...this.#signers.map((plugin) => plugin.sign!(state))));
     if (text !== this.#signature.text) state.signature = this.#signature = { text };
     return state;
@@ -62,8 +56,8 @@ export class Framework {
   preFilter(state: CycleState): { readonly refusal?: Refusal; readonly nodes?: ReadonlySet<string>; readonly narrowedBy: readonly string[] } {
     let nodes: ReadonlySet<string> | undefined;
     const narrowedBy: string[] = [];
-    for (const plugin of this.#plugins) {
-      const result = plugin.preFilter?.(state);
+    for (const plugin of this.profile.at.preFilter) {
+      const result = plugin.preFilter!(state);
       if (result === undefined) continue;
       if (result === 'skip') state.skipped.add(plugin.name);
       else if (result instanceof Set) {
@@ -110,11 +104,11 @@ export class Framework {
   }
 
   addPod(state: CycleState, pod: Stored<Pod>, node: NodeInfo): void {
-    for (const plugin of this.#plugins) if (!state.skipped.has(plugin.name)) plugin.addPod?.(state, pod, node);
+    for (const plugin of this.profile.at.preFilter) if (!state.skipped.has(plugin.name)) plugin.addPod?.(state, pod, node);
   }
 
   removePod(state: CycleState, pod: Stored<Pod>, node: NodeInfo): void {
-    for (const plugin of this.#plugins) if (!state.skipped.has(plugin.name)) plugin.removePod?.(state, pod, node);
+    for (const plugin of this.profile.at.preFilter) if (!state.skipped.has(plugin.name)) plugin.removePod?.(state, pod, node);
   }
 
   /** models RunPostFilterPlugins: the first that can help ends the questions; otherwise all that was said. */
@@ -122,9 +116,8 @@ export class Framework {
     const messages: string[] = [];
     let withdraws = false;
     const filter = (trial: CycleState, node: NodeInfo): Rejection | undefined => this.filterWithNominated(trial, node)?.rejection;
-    for (const plugin of this.#plugins) {
-      if (!plugin.postFilter) continue;
-      const result = plugin.postFilter(state, diagnosis, filter);
+    for (const plugin of this.profile.at.postFilter) {
+      const result = plugin.postFilter!(state, diagnosis, filter);
       if (result.nominated || result.error) return result;
       if (result.message) messages.push(result.message);
       withdraws ||= result.withdraws ?? false;
@@ -133,12 +126,12 @@ export class Framework {
   }
 
   score(state: CycleState, nodes: readonly NodeInfo[]): Scores {
-    const active = this.#plugins.filter((plugin) => plugin.score && plugin.preScore?.(state, nodes) !== 'skip');
+    const active = this.profile.at.score.filter((plugin) => plugin.preScore?.(state, nodes) !== 'skip');
     return new Scores(nodes, active.map((plugin) => {
       const signer = this.#signers.indexOf(plugin);
       const scores = nodes.map((node) => (signer < 0 ? plugin.score!(state, node) : (answersOf(node, state.signature).scores[signer] ??= plugin.score!(state, node))));
       plugin.normalize?.(scores, state, nodes);
-      return { plugin: plugin.name, weight: this.profile.weights[plugin.name] ?? plugin.weight ?? 1, scores };
+      return { plugin: plugin.name, weight: this.profile.weights[plugin.name]!, scores };
     }));
   }
 }

@@ -8,6 +8,8 @@ import type { Demand, NodeInfo } from '../cache/node-info.ts';
 import type { Nominator } from '../cache/nominator.ts';
 import type { AssumedVolumes } from '../volumes/assumed-volumes.ts';
 import type { ClusterEvent } from './cluster-events.ts';
+import type { PluginArgs } from '../profiles/plugin-args.ts';
+import type { ExtensionPoint } from '../profiles/profile.ts';
 
 /** Why a node does not fit. `unresolvable`: evicting other Pods would not help either. */
 export interface Rejection {
@@ -38,15 +40,18 @@ export interface ClusterView {
   readonly deviceClasses: Informer<DeviceClass>;
   /** Devices that are about to be given to a claim (by its uid), until the API shows it. */
   readonly assumedDevices: Map<string, AllocationResult>;
-  /** An event on one of the scheduler's objects, through its recorder. */
-  record(pod: Stored<Pod>, type: 'Normal' | 'Warning', reason: string, action: string, note: string, cause: Cause): void;
 }
+
+/** Tells of a Pod in the name of one profile. */
+export type RecordEvent = (pod: Stored<Pod>, type: 'Normal' | 'Warning', reason: string, action: string, note: string, cause: Cause) => void;
 
 /** One try to place one Pod. */
 export interface CycleState {
   readonly pod: Stored<Pod>;
   readonly nodes: readonly NodeInfo[];
   readonly cluster: ClusterView;
+  /** Of the Pod's profile. */
+  readonly args: PluginArgs;
   /** What the Pod asks for. */
   readonly demand: Demand;
   /** Scratch for plug-ins, by their names: made in an early extension point, used in later ones. */
@@ -93,7 +98,7 @@ export interface PostFilterResult {
 export interface Interest {
   readonly event: ClusterEvent['resource'];
   readonly actions: readonly ClusterEvent['action'][];
-  hint?(pod: Stored<Pod>, event: ClusterEvent, cluster: ClusterView): boolean;
+  hint?(pod: Stored<Pod>, event: ClusterEvent, cluster: ClusterView, args: PluginArgs): boolean;
 }
 
 /**
@@ -107,6 +112,8 @@ export interface Interest {
  */
 export interface Plugin {
   readonly name: string;
+  /** Where the real plug-in takes part too, with work that is not needed here: a profile may name it there. */
+  readonly idleAt?: readonly ExtensionPoint[];
   /** A text: the Pod is not even queued. */
   preEnqueue?(pod: Stored<Pod>, cluster: ClusterView): string | undefined;
   /** Which of two Pods goes first: negative for the first. One plug-in of a profile has it. */

@@ -7,6 +7,7 @@ const PREFIX = 'preemption: ';
 /** Makes room by evicting less important Pods. models plugins/defaultpreemption and framework/preemption */
 export const defaultPreemption: Plugin = {
   name: 'DefaultPreemption',
+  idleAt: ['preEnqueue'],
   postFilter(state, diagnosis, filter) {
     const refusal = ineligible(state, diagnosis);
     if (refusal) return { message: `${PREFIX}${refusal}` };

@@ -23,6 +23,7 @@ interface Scratch {
 /** Pods with resource claims go where the claims' devices are, or can be had. models plugins/dynamicresources */
 export const dynamicResources: Plugin = {
   name: NAME,
+  idleAt: ['score'],
   /** Until its claims are there, a Pod is not even queued. */
   preEnqueue(pod, cluster) {
     const claims = pod.spec?.resourceClaims ? claimsFor(pod, cluster) : [];
@@ -60,6 +61,8 @@ export const dynamicResources: Plugin = {
   },
   reserve(state, node) {
     const known = scratchOf(state);
+    // In a profile that leaves the filter out.
+    if (known?.open.length && !known.choices.has(node.name)) return 'claim allocation not found for node';
     known?.open.forEach(({ metadata }, index) => state.cluster.assumedDevices.set(metadata.uid, known.choices.get(node.name)![index]!));
     return undefined;
   },

@@ -4,8 +4,6 @@ import type { ClusterView, CycleState, Plugin } from '../framework/types.ts';
 import { DomainCounts, preferredTerms, requiredTerms, type Term } from './inter-pod-affinity-terms.ts';
 
 const NAME = 'InterPodAffinity';
-/** What a running Pod's required affinity to the newcomer weighs in scores. models InterPodAffinityArgs: HardPodAffinityWeight */
-const HARD_WEIGHT = 1;
 
 class FilterState {
   readonly affinity: readonly Term[];
@@ -62,12 +60,15 @@ export const interPodAffinity: Plugin = {
   preScore(state) {
     const scores = new DomainCounts();
     const { pod, cluster } = state;
-    for (const { term, weight } of preferredTerms(pod, cluster)) {
+    const { hardPodAffinityWeight, ignorePreferredTermsOfExistingPods } = state.args.InterPodAffinity;
+    const own = preferredTerms(pod, cluster);
+    if (ignorePreferredTermsOfExistingPods && own.length === 0) return 'skip';
+    for (const { term, weight } of own) {
       for (const group of term.groups(cluster)) addAll(cluster, scores, term, group.nodes, weight);
     }
     for (const { pod: other, nodes } of cluster.cache.withAffinity.values()) {
       for (const { term, weight } of preferredTerms(other, cluster)) if (term.matches(pod)) addAll(cluster, scores, term, nodes, weight);
-      for (const term of requiredTerms(other, 'podAffinity', cluster)) if (term.matches(pod)) addAll(cluster, scores, term, nodes, HARD_WEIGHT);
+      for (const term of requiredTerms(other, 'podAffinity', cluster)) if (hardPodAffinityWeight > 0 && term.matches(pod)) addAll(cluster, scores, term, nodes, hardPodAffinityWeight);
     }
     if (scores.isEmpty) return 'skip';
     state.scratch.set(`${NAME}/score`, scores);

@@ -1,7 +1,8 @@
-import type { Node, NodeSelectorTerm, Pod, Stored } from '../../../contracts/k8s/index.ts';
-import { matchesNodeSelectorTerm } from '../../machinery/node-selector.ts';
+import type { Node, NodeSelectorTerm, Pod, PreferredSchedulingTerm, Stored } from '../../../contracts/k8s/index.ts';
+import { matchesNodeSelector, matchesNodeSelectorTerm } from '../../machinery/node-selector.ts';
 import { nodeOf } from '../framework/cluster-events.ts';
-import { normalizeTo100, type Plugin } from '../framework/types.ts';
+import { normalizeTo100, type CycleState, type Plugin, type Rejection } from '../framework/types.ts';
+import type { PluginArgs } from '../profiles/plugin-args.ts';
 
 const REASON = "node(s) didn't match Pod's node affinity/selector";
 
@@ -9,9 +10,9 @@ const REASON = "node(s) didn't match Pod's node affinity/selector";
 export const nodeAffinity: Plugin = {
   name: 'NodeAffinity',
   weight: 2,
-  preFilter({ pod }) {
+  preFilter({ pod, args }) {
     const terms = requiredTerms(pod);
-    if (!terms && !pod.spec?.nodeSelector) return 'skip';
+    if (!terms && !pod.spec?.nodeSelector && !args.NodeAffinity.addedAffinity) return 'skip';
     const names = (terms ?? []).map(namedNodes);
     // Only when each alternative names its nodes is the search narrowed.
     if (names.length === 0 || names.some((set) => set === undefined)) return undefined;
@@ -19,21 +20,28 @@ export const nodeAffinity: Plugin = {
     return all.size === 0 ? { reasons: ['pod affinity terms conflict'], unresolvable: true } : all;
   },
   sign: ({ pod }) => ({ nodeSelector: pod.spec?.nodeSelector, nodeAffinity: pod.spec?.affinity?.nodeAffinity }),
-  filter: ({ pod }, { node }) => (fitsNodeAffinity(pod, node) ? undefined : { reasons: [REASON], unresolvable: true }),
-  preScore: ({ pod }) => ((pod.spec?.affinity?.nodeAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? []).length === 0 ? 'skip' : undefined),
-  score({ pod }, { node }) {
-    const preferred = pod.spec?.affinity?.nodeAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? [];
-    return preferred.reduce((sum, { weight, preference }) => sum + (matchesNodeSelectorTerm(preference, node) ? weight : 0), 0);
-  },
+  filter: ({ pod, args }, { node }) => refusalOf(pod, node, args),
+  preScore: (state) => (preferredTerms(state).length === 0 ? 'skip' : undefined),
+  score: (state, { node }) => preferredTerms(state).reduce((sum, { weight, preference }) => sum + (matchesNodeSelectorTerm(preference, node) ? weight : 0), 0),
   normalize: (scores) => normalizeTo100(scores, false),
   interests: [
     {
       event: 'Node', actions: ['add', 'labels'],
-      hint: (pod, event) => fitsNodeAffinity(pod, nodeOf(event)) && (!event.previous || !fitsNodeAffinity(pod, event.previous as Stored<Node>)),
+      hint: (pod, event, _, args) => !refusalOf(pod, nodeOf(event), args) && (!event.previous || refusalOf(pod, event.previous as Stored<Node>, args) !== undefined),
     },
     { event: 'UnscheduledPod', actions: ['update'], hint: (pod, { object }) => object.metadata.uid === pod.metadata.uid },
   ],
 };
+
+function refusalOf(pod: Stored<Pod>, node: Stored<Node>, args: PluginArgs): Rejection | undefined {
+  const added = args.NodeAffinity.addedAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
+  if (added && !matchesNodeSelector(added, node)) return { reasons: ["node(s) didn't match scheduler-enforced node affinity"], unresolvable: true };
+  return fitsNodeAffinity(pod, node) ? undefined : { reasons: [REASON], unresolvable: true };
+}
+
+function preferredTerms({ pod, args }: CycleState): readonly PreferredSchedulingTerm[] {
+  return [args.NodeAffinity.addedAffinity, pod.spec?.affinity?.nodeAffinity].flatMap((affinity) => affinity?.preferredDuringSchedulingIgnoredDuringExecution ?? []);
+}
 
 function requiredTerms(pod: Stored<Pod>): readonly NodeSelectorTerm[] | undefined {
   return pod.spec?.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms;

@@ -8,6 +8,7 @@ import { tolerates } from './tolerations.ts';
 
 export const HOSTNAME = 'kubernetes.io/hostname';
 const ZONE = 'topology.kubernetes.io/zone';
+const BUILT_IN: readonly TopologySpreadConstraint[] = [{ maxSkew: 3, topologyKey: HOSTNAME, whenUnsatisfiable: 'ScheduleAnyway' }, { maxSkew: 5, topologyKey: ZONE, whenUnsatisfiable: 'ScheduleAnyway' }];
 
 export interface Constraint {
   readonly maxSkew: number;
@@ -18,17 +19,17 @@ export interface Constraint {
   readonly honorsTaints: boolean;
 }
 
-type Subject = Pick<CycleState, 'pod' | 'cluster'>;
+export type Subject = Pick<CycleState, 'pod' | 'cluster' | 'args'>;
 
 /** The Pod's own constraints of one kind, or the defaults for Pods that belong to a Service or a controller. models buildDefaultConstraints */
-export function constraintsOf({ pod, cluster }: Subject, action: 'DoNotSchedule' | 'ScheduleAnyway'): { readonly constraints: readonly Constraint[]; readonly areDefaults: boolean } {
+export function constraintsOf({ pod, cluster, args }: Subject, action: 'DoNotSchedule' | 'ScheduleAnyway'): { readonly constraints: readonly Constraint[]; readonly areBuiltIn: boolean } {
   const own = pod.spec?.topologySpreadConstraints ?? [];
-  if (own.length > 0) return { constraints: own.filter(({ whenUnsatisfiable }) => whenUnsatisfiable === action).map(made), areDefaults: false };
-  if (action === 'DoNotSchedule') return { constraints: [], areDefaults: true };
-  const labelSelector = defaultSelector({ pod, cluster });
-  if (!labelSelector) return { constraints: [], areDefaults: true };
-  const base = { whenUnsatisfiable: action, labelSelector };
-  return { constraints: [made({ ...base, maxSkew: 3, topologyKey: HOSTNAME }), made({ ...base, maxSkew: 5, topologyKey: ZONE })], areDefaults: true };
+  if (own.length > 0) return { constraints: own.filter(({ whenUnsatisfiable }) => whenUnsatisfiable === action).map(made), areBuiltIn: false };
+  const { defaultingType, defaultConstraints = [] } = args.PodTopologySpread;
+  const areBuiltIn = defaultingType === 'System';
+  const defaults = (areBuiltIn ? BUILT_IN : defaultConstraints).filter(({ whenUnsatisfiable }) => whenUnsatisfiable === action);
+  const labelSelector = defaults.length > 0 ? defaultSelector({ pod, cluster }) : undefined;
+  return { constraints: labelSelector ? defaults.map((constraint) => made({ ...constraint, labelSelector })) : [], areBuiltIn };
 }
 
 function made(constraint: Readonly<TopologySpreadConstraint>): Constraint {
@@ -39,7 +40,7 @@ function made(constraint: Readonly<TopologySpreadConstraint>): Constraint {
 }
 
 /** What the Services and the controller of a Pod select by, together. models helper: DefaultSelector */
-function defaultSelector({ pod, cluster }: Subject): LabelSelector | undefined {
+function defaultSelector({ pod, cluster }: Omit<Subject, 'args'>): LabelSelector | undefined {
   const namespace = pod.metadata.namespace!;
   const labels = pod.metadata.labels ?? {};
   const matchLabels: Record<string, string> = {};

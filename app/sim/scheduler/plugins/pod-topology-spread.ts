@@ -2,7 +2,7 @@ import type { Pod, Stored } from '../../../contracts/k8s/index.ts';
 import { nodeOf } from '../framework/cluster-events.ts';
 import type { NodeInfo } from '../cache/node-info.ts';
 import type { CycleState, Plugin } from '../framework/types.ts';
-import { constraintsOf, hasAllKeys, HOSTNAME, isCounted, matchingByNode, type Constraint } from './pod-topology-spread-constraints.ts';
+import { constraintsOf, hasAllKeys, HOSTNAME, isCounted, matchingByNode, type Constraint, type Subject } from './pod-topology-spread-constraints.ts';
 
 const NAME = 'PodTopologySpread';
 const SCORE = `${NAME}/score`;
@@ -60,10 +60,10 @@ export const podTopologySpread: Plugin = {
     return undefined;
   },
   preScore(state, nodes) {
-    const { constraints, areDefaults } = constraintsOf(state, 'ScheduleAnyway');
+    const { constraints, areBuiltIn } = constraintsOf(state, 'ScheduleAnyway');
     if (constraints.length === 0) return 'skip';
-    const ignored = new Set(areDefaults ? [] : nodes.filter((node) => !hasAllKeys(node, constraints)).map(({ name }) => name));
-    const eligible = areDefaults ? state.nodes : state.nodes.filter((node) => hasAllKeys(node, constraints));
+    const ignored = new Set(areBuiltIn ? [] : nodes.filter((node) => !hasAllKeys(node, constraints)).map(({ name }) => name));
+    const eligible = areBuiltIn ? state.nodes : state.nodes.filter((node) => hasAllKeys(node, constraints));
     const scored = constraints.map((constraint) => {
       // A host is one node: there are no domains to sum up.
       if (constraint.topologyKey === HOSTNAME) return { constraint, counts: matchingByNode(state, constraint), weight: Math.log(nodes.length - ignored.size + 2) };
@@ -99,7 +99,7 @@ export const podTopologySpread: Plugin = {
     for (let i = 0; i < scores.length; i++) scores[i] = isIgnored(i) ? 0 : most === 0 ? 100 : Math.floor((100 * (most + least - scores[i]!)) / most);
   },
   interests: [
-    { event: 'AssignedPod', actions: ['add', 'delete', 'labels'], hint: (pod, event, cluster) => isRelevant(pod, event.object as Stored<Pod>, cluster) || (event.previous !== undefined && isRelevant(pod, event.previous as Stored<Pod>, cluster)) },
+    { event: 'AssignedPod', actions: ['add', 'delete', 'labels'], hint: (pod, event, cluster, args) => [event.object, event.previous].some((other) => other !== undefined && isRelevant({ pod, cluster, args }, other as Stored<Pod>)) },
     {
       event: 'Node', actions: ['add', 'delete', 'labels', 'taints'],
       hint: (pod, event) => (pod.spec?.topologySpreadConstraints ?? []).every(({ topologyKey }) => (nodeOf(event).metadata.labels ?? {})[topologyKey] !== undefined || event.previous?.metadata.labels?.[topologyKey] !== undefined),
@@ -136,7 +136,7 @@ function adjust(state: CycleState, pod: Stored<Pod>, node: NodeInfo, by: number)
   }
 }
 
-function isRelevant(pod: Stored<Pod>, other: Stored<Pod>, cluster: CycleState['cluster']): boolean {
-  if (pod.metadata.namespace !== other.metadata.namespace) return false;
-  return constraintsOf({ pod, cluster }, 'DoNotSchedule').constraints.some(({ selector }) => selector.matches(other.metadata.labels));
+function isRelevant(subject: Subject, other: Stored<Pod>): boolean {
+  if (subject.pod.metadata.namespace !== other.metadata.namespace) return false;
+  return constraintsOf(subject, 'DoNotSchedule').constraints.some(({ selector }) => selector.matches(other.metadata.labels));
 }

@@ -7,6 +7,7 @@ import { tolerates } from './tolerations.ts';
 export const taintToleration: Plugin = {
   name: 'TaintToleration',
   weight: 3,
+  idleAt: ['preScore'],
   sign: ({ pod }) => ({ tolerations: pod.spec?.tolerations }),
   filter: ({ pod }, { node }) => (isRefused(pod, node) ? { reasons: ['node(s) had untolerated taint(s)'], unresolvable: true } : undefined),
   score: ({ pod }, { node }) => node.spec?.taints?.filter((taint) => taint.effect === 'PreferNoSchedule' && !tolerates(pod.spec!, taint)).length ?? 0,

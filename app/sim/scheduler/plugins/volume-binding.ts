@@ -8,7 +8,6 @@ import type { CycleState, Plugin } from '../framework/types.ts';
 
 const NAME = 'VolumeBinding';
 const NO_PROVISIONER = 'kubernetes.io/no-provisioner';
-const BIND_TIMEOUT_MS = 600_000;
 const POLL_MS = 100;
 
 type Claim = Stored<PersistentVolumeClaim>;
@@ -31,6 +30,7 @@ interface Scratch {
  */
 export const volumeBinding: Plugin = {
   name: NAME,
+  idleAt: ['preScore', 'score'],
   preFilter(state) {
     const { pod, cluster } = state;
     const names = (pod.spec?.volumes ?? []).flatMap((volume) => {
@@ -141,7 +141,7 @@ async function bindClaims(state: CycleState, node: NodeInfo, cause: Cause): Prom
     await cluster.client.update(persistentVolumeClaims, copy, cause);
   }
   const all = [...bindings.map(({ claim }) => claim), ...toProvision];
-  const until = cluster.clock.now() + BIND_TIMEOUT_MS;
+  const until = cluster.clock.now() + state.args.VolumeBinding.bindTimeoutSeconds * 1_000;
   for (;;) {
     await cluster.clock.sleep(POLL_MS);
     const current = all.map((claim) => cluster.claims.get(keyOf(claim)));

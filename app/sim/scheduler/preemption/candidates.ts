@@ -18,9 +18,6 @@ export interface Candidate {
 type Filter = (state: CycleState, node: NodeInfo) => Rejection | undefined;
 type Refusals = Map<string, { plugin: string; rejection: Rejection }>;
 
-/** models DefaultPreemptionArgs: MinCandidateNodesPercentage, MinCandidateNodesAbsolute */
-const PERCENT = 10;
-const LEAST = 100;
 const PLUGIN = 'DefaultPreemption';
 /** Those whose scratch changes when Pods come and go. */
 const AWARE: readonly Plugin[] = [podTopologySpread, interPodAffinity, volumeRestrictions];
@@ -36,7 +33,8 @@ export function findCandidate(state: CycleState, diagnosis: Diagnosis, filter: F
     else potential.push(node);
   }
   if (potential.length === 0) return { candidate: undefined, refusals };
-  const wanted = Math.max(Math.trunc((potential.length * PERCENT) / 100), LEAST);
+  const { minCandidateNodesPercentage, minCandidateNodesAbsolute } = state.args.DefaultPreemption;
+  const wanted = Math.max(Math.trunc((potential.length * minCandidateNodesPercentage) / 100), minCandidateNodesAbsolute);
   const offset = state.cluster.random.int(potential.length);
   const budgets = state.cluster.budgets.list();
   const found: Candidate[] = [];

@@ -3,10 +3,10 @@ import type { Pod, Stored } from '../../../contracts/k8s/index.ts';
 import type { Cause } from '../../../contracts/trace/index.ts';
 import { pods } from '../../client/resource-types.ts';
 import { isNotFound } from '../../machinery/status.ts';
-import type { ClusterView } from '../framework/types.ts';
+import type { ClusterView, RecordEvent } from '../framework/types.ts';
 
 /** Says why, deletes, and tells. models framework/preemption: Executor.preemptPod */
-export async function evictVictims(preemptor: Stored<Pod>, node: string, victims: readonly Stored<Pod>[], cluster: ClusterView, cause: Cause): Promise<void> {
+export async function evictVictims(preemptor: Stored<Pod>, node: string, victims: readonly Stored<Pod>[], cluster: ClusterView, record: RecordEvent, cause: Cause): Promise<void> {
   const { client, clock } = cluster;
   const scheduler = preemptor.spec?.schedulerName ?? 'default-scheduler';
   for (const victim of victims) {
@@ -23,6 +23,6 @@ export async function evictVictims(preemptor: Stored<Pod>, node: string, victims
         if (!isNotFound(error)) continue;
       }
     }
-    cluster.record(victim, 'Normal', 'Preempted', 'Preempting', `Preempted by pod ${preemptor.metadata.uid} on node ${node}`, cause);
+    record(victim, 'Normal', 'Preempted', 'Preempting', `Preempted by pod ${preemptor.metadata.uid} on node ${node}`, cause);
   }
 }

@@ -3,9 +3,8 @@ import { DisposableStore, type Disposable } from '../../../base/lifecycle/index.
 import type { Pod, Stored } from '../../../contracts/k8s/index.ts';
 import type { Cause } from '../../../contracts/trace/index.ts';
 import { Heap } from './heap.ts';
+import type { SchedulerSettings } from '../settings.ts';
 
-const FIRST_BACKOFF_MS = 1_000;
-const LAST_BACKOFF_MS = 10_000;
 /** Pods wait no longer than this among the unschedulable. */
 const UNSCHEDULABLE_MS = 5 * 60_000;
 const FLUSH_MS = 30_000;
@@ -31,6 +30,7 @@ export interface QueuedPod {
 
 /** What the queue asks about a Pod. */
 export interface QueuePolicy {
+  readonly backoff: SchedulerSettings['backoff'];
   /** A text keeps the Pod out. */
   gate(pod: Stored<Pod>): string | undefined;
   less(a: Stored<Pod>, b: Stored<Pod>): number;
@@ -175,7 +175,7 @@ export class SchedulingQueue implements Disposable {
   }
 
   #toBackoff(entry: QueuedPod): void {
-    if (readyAt(entry) <= this.#clock.now()) return this.#activate(entry);
+    if (readyAt(entry, this.#policy) <= this.#clock.now()) return this.#activate(entry);
     entry.place = 'backoff';
     this.#waiting.add(entry);
     this.#armTimer();
@@ -185,19 +185,19 @@ export class SchedulingQueue implements Disposable {
   /** With nothing else to do, waiting out a back-off helps nobody. models PopFromBackoffQ */
   #idleBackoff(): QueuedPod | undefined {
     let best: QueuedPod | undefined;
-    for (const entry of this.#inOrder()) if (entry.place === 'backoff' && !entry.failed && (!best || readyAt(entry) < readyAt(best))) best = entry;
+    for (const entry of this.#inOrder()) if (entry.place === 'backoff' && !entry.failed && (!best || readyAt(entry, this.#policy) < readyAt(best, this.#policy))) best = entry;
     return best;
   }
 
   #armTimer(): void {
     let next = Infinity;
-    for (const entry of this.#waiting) if (entry.place === 'backoff') next = Math.min(next, readyAt(entry));
+    for (const entry of this.#waiting) if (entry.place === 'backoff') next = Math.min(next, readyAt(entry, this.#policy));
     if (this.#timer) this.#disposables.release(this.#timer);
     this.#timer = undefined;
     if (next === Infinity || this.#closed) return;
     this.#timer = this.#disposables.add(
       this.#clock.schedule(Math.max(1, next - this.#clock.now()), () => {
-        for (const entry of this.#inOrder()) if (entry.place === 'backoff' && readyAt(entry) <= this.#clock.now()) this.#activate(entry);
+        for (const entry of this.#inOrder()) if (entry.place === 'backoff' && readyAt(entry, this.#policy) <= this.#clock.now()) this.#activate(entry);
         this.#armTimer();
       }),
     );
@@ -223,7 +223,7 @@ export class SchedulingQueue implements Disposable {
 }
 
 /** A single error after many refusals is tried again soon. models getBackoffTime */
-function readyAt({ triedAt, refusals, errors }: QueuedPod): number {
+function readyAt({ triedAt, refusals, errors }: QueuedPod, { backoff }: QueuePolicy): number {
   const count = errors || refusals;
-  return count === 0 ? triedAt : triedAt + Math.min(FIRST_BACKOFF_MS * 2 ** (count - 1), LAST_BACKOFF_MS);
+  return count === 0 ? triedAt : triedAt + Math.min(backoff.firstMs * 2 ** (count - 1), backoff.lastMs);
 }

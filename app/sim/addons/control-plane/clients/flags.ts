@@ -2,7 +2,6 @@ import type { KnownFlags } from '../command-flags.ts';
 
 /** A part that is a client of the API server, as its command line knows it. */
 export interface ClientPart extends KnownFlags {
-  readonly lease: string;
   /** Where it says how it is. */
   readonly port: number;
 }
@@ -19,12 +18,11 @@ const WITH_VALUE = words(`allow-metric-labels allow-metric-labels-manifest authe
   show-hidden-metrics-for-version tls-cert-file tls-cipher-suites tls-curve-preferences tls-min-version tls-private-key-file tls-sni-cert-key v vmodule`);
 
 /** models cmd/kube-scheduler/app/options: Flags */
-export const SCHEDULER: ClientPart = { program: 'kube-scheduler', lease: 'kube-scheduler', port: 10_259, switches: new Set(SWITCHES), withValue: new Set([...WITH_VALUE, 'config', 'pod-max-in-unschedulable-pods-duration', 'write-config-to']) };
+export const SCHEDULER: ClientPart = { program: 'kube-scheduler', port: 10_259, switches: new Set(SWITCHES), withValue: new Set([...WITH_VALUE, 'config', 'pod-max-in-unschedulable-pods-duration', 'write-config-to']) };
 
 /** models cmd/kube-controller-manager/app/options: Flags */
 export const CONTROLLER_MANAGER: ClientPart = {
   program: 'kube-controller-manager',
-  lease: 'kube-controller-manager',
   port: 10_257,
   switches: new Set([...SWITCHES, ...words('allocate-node-cidrs configure-cloud-routes disable-attach-detach-reconcile-sync disable-force-detach-on-timeout enable-dynamic-provisioning enable-garbage-collector enable-hostpath-provisioner enable-leader-migration use-service-account-credentials')]),
   withValue: new Set([...WITH_VALUE, ...words(`attach-detach-reconcile-sync-period cidr-allocator-type cloud-config cloud-provider cluster-cidr cluster-name cluster-signing-cert-file cluster-signing-duration cluster-signing-key-file

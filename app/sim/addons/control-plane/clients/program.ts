@@ -1,44 +1,91 @@
+import type { PartId } from '../../../../contracts/trace/index.ts';
+import type { Election } from '../../../client/leader-election.ts';
+import { openHealthPorts, type HealthPort } from '../../../container-runtime/images/health-ports.ts';
 import type { HostedProgram } from '../../../container-runtime/processes/hosted.ts';
 import type { Process } from '../../../container-runtime/processes/process.ts';
 import type { Component } from '../../../machinery/component.ts';
+import type { TransportFactory, UserInfo } from '../../../machinery/transport.ts';
 import { klog } from '../../klog.ts';
-import { CommandFlags, FlagError } from '../command-flags.ts';
-import { partProgram } from '../part.ts';
+import { CommandFlags, FlagError, StartUpError } from '../command-flags.ts';
+import { partProgram, passingOver } from '../part.ts';
+import { electionProblem } from './election.ts';
 import type { ClientPart } from './flags.ts';
-
-/** What keeps it from starting: the line that its log ends with. */
-class StartUpError extends Error {
-  readonly place: string;
-  readonly title: string;
-  constructor(message: string, place = 'run.go:72', title = 'command failed') {
-    super(message);
-    this.place = place;
-    this.title = title;
-  }
-}
+import { doorOf, NO_CONFIGURATION, shownBy, type Shown } from './further-instance.ts';
 
 const RETRY_MS = 2_000;
 const MISSING = 'no such file or directory';
+/** As kubeadm writes them, and as the simulated parts are anyway. */
+const AS_BUILT: Readonly<Record<string, string>> = {
+  'allocate-node-cidrs': 'true', 'cluster-cidr': '10.244.0.0/16', 'cluster-name': 'kubernetes', 'service-cluster-ip-range': '10.96.0.0/16', 'use-service-account-credentials': 'true',
+  'cluster-signing-cert-file': '/etc/kubernetes/pki/ca.crt', 'cluster-signing-key-file': '/etc/kubernetes/pki/ca.key',
+};
+
+/** What a part makes of its command line and the files that it names. */
+export interface Reading<Settings> {
+  readonly settings: Settings;
+  /** Undefined: it is its Pod's service account. */
+  readonly kubeconfig: string | undefined;
+}
+
+type Configurable<Settings> = Component & { configure(settings: Settings): void };
+
+/** One kind of client. */
+export interface Client<Settings> {
+  readonly known: ClientPart;
+  /** @throws FlagError, StartUpError */
+  read(flags: CommandFlags, process: Process): Reading<Settings>;
+  /** The control plane's own. */
+  readonly own: Configurable<Settings>;
+  /** One more, not yet started. */
+  another(place: { readonly transport: TransportFactory; readonly part: PartId; readonly host: string }): Configurable<Settings>;
+}
+
+/** The cluster as its clients meet it. */
+export interface ClientPlaces {
+  /** Name of the machine. */
+  readonly controlPlane: string;
+  /** Where the API server is: `https://172.18.0.2:6443`. */
+  readonly server: string;
+  readonly transport: TransportFactory;
+  /** Names of the parts that ended with their containers. */
+  readonly ended: Set<string>;
+  identify(shown: Shown): UserInfo;
+}
 
 /**
  * `kube-scheduler` and `kube-controller-manager` in their containers: a command line or a file that is wrong keeps them from
- * starting, and a kubeconfig that leads elsewhere keeps them from work.
- *
- * @param server where the API server is: `https://172.18.0.2:6443`
+ * starting, and a kubeconfig that leads elsewhere keeps them from work. In kubeadm's static Pod it is the control plane's
+ * own part that runs; in any other Pod one more of its kind, which competes for the Lease that it is told to.
  */
-export function clientProgram(known: ClientPart, component: () => Component, ended: Set<string>, server: () => string): HostedProgram {
-  const run = partProgram(component, ended, [{ port: known.port, address: '127.0.0.1', tls: true }]);
-  const stop = (): void => {
-    const part = component();
-    if (part.running) ended.add(part.id);
-    part.stop();
-  };
+export function clientProgram<Settings extends { readonly election: Election | undefined }>(client: Client<Settings>, places: ClientPlaces): HostedProgram {
+  const { known, own } = client;
   return async (process, pod) => {
+    const isOwn = pod.namespace === 'kube-system' && pod.name === `${known.program}-${places.controlPlane}`;
+    const stop = (): void => {
+      if (!isOwn) return;
+      if (own.running) places.ended.add(own.id);
+      own.stop();
+    };
     try {
-      const wanted = startUp(process, new CommandFlags(process.argv, known));
-      if (wanted === undefined || leadsTo(wanted, server())) return await run(process, pod);
-      stop();
-      return await knock(process, known, wanted);
+      const flags = new CommandFlags(process.argv, known);
+      const { settings, kubeconfig } = client.read(flags, process);
+      const ports = portsOf(flags, known);
+      // The manifests of clusters that earlier versions made mount nothing.
+      const wanted = isOwn && !process.world.files.exists('/etc/kubernetes') ? undefined : startUp(process, flags, kubeconfig);
+      const problem = settings.election && electionProblem(settings.election);
+      if (problem) throw new StartUpError(`couldn't create leader elector: ${problem}`);
+      for (const name of flags.unread) if (flags.all.get(name) !== AS_BUILT[name]) passingOver(process)(`--${name}`);
+      if (wanted !== undefined && !leadsTo(wanted, places.server)) {
+        stop();
+        return await knock(process, settings.election?.lease ?? known.program, wanted);
+      }
+      if (isOwn) {
+        own.configure(settings);
+        return await partProgram(() => own, places.ended, ports)(process, pod);
+      }
+      const part: PartId = `pod/${pod.namespace}/${pod.name}`;
+      const transport = doorOf(process, places.transport, part, `system:${known.program}`, places.identify(shownBy(process, kubeconfig)));
+      return await runAnother(process, known, ports, () => client.another({ transport, part, host: process.world.hostname }), settings);
     } catch (error) {
       if (error instanceof FlagError) process.error(`Error: ${error.message}\n`);
       else if (error instanceof StartUpError) klog(process)('E', error.place, `${JSON.stringify(error.title)} err=${JSON.stringify(error.message)}`);
@@ -49,6 +96,26 @@ export function clientProgram(known: ClientPart, component: () => Component, end
   };
 }
 
+function portsOf(flags: CommandFlags, known: ClientPart): readonly HealthPort[] {
+  const [port, address = '0.0.0.0'] = [flags.integer('secure-port', known.port), flags.text('bind-address')];
+  return port === 0 ? [] : [{ port, tls: true, ...(address === '0.0.0.0' ? {} : { address }) }];
+}
+
+/** @throws StartUpError when its port is taken, as on the machine of the control plane's own */
+async function runAnother<Settings>(process: Process, { program }: ClientPart, ports: readonly HealthPort[], make: () => Configurable<Settings>, settings: Settings): Promise<number> {
+  const open = openHealthPorts(process, program, ports, ({ address = '0.0.0.0', port }) => {
+    throw new StartUpError(`failed to create listener: failed to listen on ${address}:${port}: listen tcp ${address}:${port}: bind: address already in use`);
+  });
+  const instance = make();
+  instance.configure(settings);
+  instance.start();
+  process.onSignal('SIGTERM', () => process.end(0));
+  await process.exited;
+  open.dispose();
+  instance.dispose();
+  return 0;
+}
+
 /**
  * Reads the files that the flags name, in the order in which the program does.
  *
@@ -56,16 +123,11 @@ export function clientProgram(known: ClientPart, component: () => Component, end
  * @returns the address in its kubeconfig; undefined: none is asked for
  * @throws StartUpError
  */
-function startUp({ world: { files } }: Process, flags: CommandFlags): string | undefined {
-  // The manifests of clusters that earlier versions made mount nothing.
-  if (!files.exists('/etc/kubernetes')) return undefined;
+function startUp({ world: { files } }: Process, flags: CommandFlags, kubeconfig: string | undefined): string | undefined {
   const isThere = (flag: string): boolean => flags.text(flag) === undefined || files.isFile(flags.text(flag)!);
-  const configuration = flags.text('config');
-  if (!isThere('config')) throw new StartUpError(`open ${configuration}: ${MISSING}`);
-  const kubeconfig = flags.text('kubeconfig');
-  if (!isThere('kubeconfig')) throw new StartUpError(`stat ${kubeconfig}: ${MISSING}`);
+  if (kubeconfig !== undefined && !files.isFile(kubeconfig)) throw new StartUpError(`stat ${kubeconfig}: ${MISSING}`);
   const address = kubeconfig === undefined ? undefined : /^\s*server:\s*(\S+)/m.exec(files.readText(kubeconfig))?.[1];
-  if (kubeconfig !== undefined && address === undefined) throw new StartUpError('invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable');
+  if (kubeconfig !== undefined && address === undefined) throw new StartUpError(NO_CONFIGURATION);
   const delegated = (what: string): string => `failed to get delegated ${what} kubeconfig: `;
   if (!isThere('authentication-kubeconfig')) throw new StartUpError(`${delegated('authentication').repeat(2)}stat ${flags.text('authentication-kubeconfig')}: ${MISSING}`);
   if (!isThere('client-ca-file')) throw new StartUpError(`unable to load client CA provider: open ${flags.text('client-ca-file')}: ${MISSING}`);
@@ -82,7 +144,7 @@ function leadsTo(wanted: string, server: string): boolean {
 }
 
 /** Nobody answers there: it never leads, and goes on trying. models client-go/tools/leaderelection: tryAcquireOrRenew */
-async function knock(process: Process, { lease }: ClientPart, server: string): Promise<number> {
+async function knock(process: Process, lease: string, server: string): Promise<number> {
   const log = klog(process);
   process.onSignal('SIGTERM', () => process.end(0));
   for (;;) {

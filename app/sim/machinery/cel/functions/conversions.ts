@@ -1,18 +1,17 @@
 import { parseTime } from '../../../../base/clock/index.ts';
 import { CelError, checkInt, civil, Duration, durationText, Opaque, Timestamp, timestampText, TypeName, typeNameOf, Uint, type Civil } from '../values.ts';
 import type { CelFunction } from './function.ts';
+import { parseGoDuration } from '../../go-duration.ts';
 
 const SECOND = 1_000_000_000n;
-const UNITS: Readonly<Record<string, number>> = { h: 3600e9, m: 60e9, s: 1e9, ms: 1e6, us: 1e3, 'µs': 1e3, ns: 1 };
 const overload = (): never => {
   throw new CelError('no such overload');
 };
 
 export function parseDuration(text: string): Duration {
-  const parts = [...text.matchAll(/(\d+(?:\.\d*)?|\.\d+)(ns|us|µs|ms|s|m|h)/g)];
-  const sign = text.startsWith('-') ? -1n : 1n;
-  if (text !== '0' && (parts.length === 0 || parts.map(([part]) => part).join('') !== text.replace(/^[-+]/, ''))) throw new CelError(`time: invalid duration ${JSON.stringify(text)}`);
-  return new Duration(sign * parts.reduce((total, [, number, unit]) => total + BigInt(Math.round(Number(number) * UNITS[unit!]!)), 0n));
+  const nanos = parseGoDuration(text);
+  if (typeof nanos === 'string') throw new CelError(`time: invalid duration ${JSON.stringify(text)}`);
+  return new Duration(nanos);
 }
 
 export function parseTimestamp(text: string): Timestamp {

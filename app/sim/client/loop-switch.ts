@@ -1,17 +1,21 @@
+import { OrreryError } from '../../base/errors/index.ts';
 import { Emitter } from '../../base/lifecycle/index.ts';
 import type { PartId } from '../../contracts/trace/index.ts';
-import type { LoopReport } from '../client/control-loop.ts';
+import type { LoopReport } from './control-loop.ts';
 import type { Component, Inspection } from '../machinery/component.ts';
 
 /** What a switch asks its manager. */
 export interface LoopHost {
+  readonly id: PartId;
   readonly running: boolean;
   setLoop(name: string, on: boolean): void;
   isOn(name: string): boolean;
+  /** Why the manager does not start this loop, whatever its switch says. */
+  leftOut(name: string): string | undefined;
   report(name: string): LoopReport | undefined;
 }
 
-/** One loop of kube-controller-manager as a part of its own: `kube-controller-manager/deployment`. */
+/** One loop of a manager as a part of its own: `kube-controller-manager/deployment`. */
 export class LoopSwitch implements Component {
   readonly id: PartId;
   readonly #name: string;
@@ -20,16 +24,19 @@ export class LoopSwitch implements Component {
   readonly onDidChange = this.#onDidChange.event;
 
   constructor(name: string, host: LoopHost) {
-    this.id = `kube-controller-manager/${name}`;
+    this.id = `${host.id}/${name}` as PartId;
     this.#name = name;
     this.#host = host;
   }
 
   get running(): boolean {
-    return this.#host.running && this.#host.isOn(this.#name);
+    return this.#host.running && this.#host.isOn(this.#name) && this.#host.leftOut(this.#name) === undefined;
   }
 
+  /** @throws OrreryError for a loop that its manager leaves out */
   start(): void {
+    const reason = this.#host.leftOut(this.#name);
+    if (reason !== undefined) throw new OrreryError('loop-left-out', `The loop ${this.#name} ${reason}.`, { remedy: `Change that in /etc/kubernetes/manifests/${this.#host.id}.yaml: lab shell control-plane` });
     this.#set(true);
   }
 
@@ -39,7 +46,7 @@ export class LoopSwitch implements Component {
 
   inspect(): Inspection {
     const report = this.#host.report(this.#name);
-    if (!report) return { now: this.#host.running ? 'switched off' : 'stopped with its manager', facts: [] };
+    if (!report) return { now: this.#host.running ? (this.#host.leftOut(this.#name) ?? (this.running ? 'waits until its manager leads' : 'switched off')) : 'stopped with its manager', facts: [] };
     return {
       now: report.depth > 0 ? `${report.depth} keys queued` : report.retrying > 0 ? `${report.retrying} keys wait for another try` : 'idle',
       facts: [

@@ -1,0 +1,53 @@
+import { ClientCertificates } from '../../apiserver/http/client-certificates.ts';
+import type { ClusterCertificates } from '../../apiserver/pki/pki.ts';
+import type { ApiServer } from '../../apiserver/server.ts';
+import type { HostedPrograms } from '../../container-runtime/processes/hosted.ts';
+import { ControllerManager, type ControllerManagerOptions } from '../../controllers/controller-manager.ts';
+import type { Value } from '../../etcd/store.ts';
+import type { TraceRecorder } from '../../machinery/recorder.ts';
+import { Scheduler } from '../../scheduler/scheduler.ts';
+import { apiServerProgram } from './api-server/program.ts';
+import { CONTROLLER_MANAGER, SCHEDULER } from './clients/flags.ts';
+import { clientProgram, type ClientPlaces } from './clients/program.ts';
+import { readControllerManager } from './controller-manager/settings.ts';
+import { etcdProgram } from './etcd-server.ts';
+import type { EtcdPlaces } from './etcdctl/call.ts';
+import { etcdctlProgram } from './etcdctl/etcdctl.ts';
+import { etcdutlProgram } from './etcdutl.ts';
+import { onlyAsStaticPod } from './part.ts';
+import { readScheduler } from './scheduler/settings.ts';
+
+export interface ControlPlane {
+  readonly machine: { readonly name: string; readonly address: string };
+  readonly certificates: ClusterCertificates;
+  readonly apiServer: ApiServer;
+  readonly scheduler: Scheduler;
+  readonly controllerManager: ControllerManager;
+  /** What further schedulers and managers are made with. */
+  readonly means: ControllerManagerOptions & { readonly trace: TraceRecorder };
+  readonly database: EtcdPlaces;
+  /** A value of etcd from its bytes in a data directory. */
+  readonly storedValue: (key: string, bytes: Buffer) => Value;
+  /** Names of the parts that ended with their containers. */
+  readonly ended: Set<string>;
+}
+
+/** What runs in containers of the control plane's images. */
+export function controlPlanePrograms({ machine, certificates, apiServer, scheduler, controllerManager, means, database, storedValue, ended }: ControlPlane): HostedPrograms {
+  const { etcd } = database;
+  const places: ClientPlaces = {
+    controlPlane: machine.name, server: `https://${machine.address}:6443`, transport: means.transport, ended,
+    identify({ certificate: text, token }) {
+      const certificate = text && new ClientCertificates(certificates.authority.certificate).ofText(text, means.clock.now());
+      return apiServer.identify({ ...(certificate ? { certificate } : {}), ...(token ? { authorization: `Bearer ${token}` } : {}) });
+    },
+  };
+  return {
+    etcd: onlyAsStaticPod(etcd.switches.map(({ name }) => name), etcdProgram(() => etcd, ended, storedValue)),
+    'kube-apiserver': onlyAsStaticPod([machine.name], apiServerProgram(() => apiServer, ended, certificates.server.certificate, () => database)),
+    'kube-controller-manager': clientProgram({ known: CONTROLLER_MANAGER, read: readControllerManager, own: controllerManager, another: ({ transport, host }) => new ControllerManager({ ...means, transport, electionHost: host }) }, places),
+    'kube-scheduler': clientProgram({ known: SCHEDULER, read: readScheduler, own: scheduler, another: ({ transport, host, part }) => new Scheduler({ ...means, transport, node: host, part }) }, places),
+    etcdctl: etcdctlProgram(() => database),
+    etcdutl: etcdutlProgram,
+  };
+}

@@ -1,0 +1,73 @@
+import { DisposableStore } from '../../base/lifecycle/index.ts';
+import { deepEqual } from '../machinery/objects.ts';
+import { LeaderElector, type Election, type LeaderElectionOptions } from './leader-election.ts';
+
+/** Who stands for election. */
+export type Candidate = Omit<LeaderElectionOptions, keyof Election>;
+
+/**
+ * The life of a part that works only while it leads.
+ *
+ * ```
+ *   off ──start──▶ waits for the Lease ◀──▶ leads: `work` is there ──stop──▶ off
+ * ```
+ * Each time that it comes to lead, its work is made anew, from nothing.
+ */
+export class Leadership<Work> {
+  readonly #candidate: Candidate | undefined;
+  readonly #begin: (life: DisposableStore) => Work;
+  #election: Election | undefined;
+  #elector: LeaderElector | undefined;
+  #term: { readonly life: DisposableStore; readonly work: Work } | undefined;
+
+  /** Without a candidate or an election it leads at once. @param begin `life` ends when it leads no longer */
+  constructor(candidate: Candidate | undefined, election: Election | undefined, begin: (life: DisposableStore) => Work) {
+    this.#candidate = candidate;
+    this.#election = election;
+    this.#begin = begin;
+  }
+
+  get running(): boolean {
+    return this.#term !== undefined || this.#elector !== undefined;
+  }
+
+  /** Undefined while it does not lead. */
+  get work(): Work | undefined {
+    return this.#term?.work;
+  }
+
+  start(): void {
+    if (!this.#candidate || !this.#election) return this.#lead();
+    this.#elector = new LeaderElector({ ...this.#candidate, ...this.#election }, { onStartedLeading: () => this.#lead(), onStoppedLeading: () => this.#stepDown() });
+  }
+
+  stop(): void {
+    this.#stepDown();
+    this.#elector?.dispose();
+    this.#elector = undefined;
+  }
+
+  /** After a change of settings: work that goes on begins anew. It keeps the Lease, unless the election is another one. */
+  renew(election: Election | undefined): void {
+    const isSame = deepEqual(election, this.#election);
+    this.#election = election;
+    if (!isSame && this.running) {
+      this.stop();
+      this.start();
+    } else if (this.#term) {
+      this.#stepDown();
+      this.#lead();
+    }
+  }
+
+  #lead(): void {
+    const life = new DisposableStore();
+    this.#term = { life, work: this.#begin(life) };
+  }
+
+  #stepDown(): void {
+    const term = this.#term;
+    this.#term = undefined;
+    term?.life.dispose();
+  }
+}
