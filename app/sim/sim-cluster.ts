@@ -1,4 +1,4 @@
-import { SeededIds, SeededRandom, VirtualClock, type Clock } from '../base/clock/index.ts';
+import { SeededIds, SeededRandom, VirtualClock, type Clock, type Ids } from '../base/clock/index.ts';
 import { DisposableStore, Emitter } from '../base/lifecycle/index.ts';
 import type { Cause } from '../contracts/trace/index.ts';
 import type { Lease, Node } from '../contracts/k8s/index.ts';
@@ -107,6 +107,7 @@ export class SimCluster {
   readonly timeline: Timeline;
   /** It was there before this process was. */
   readonly #isResumed: boolean;
+  readonly #ids: Ids;
   readonly #sharedVolumes: SharedVolumes;
   /** Parts whose containers ended. */
   readonly #ended = new Set<string>();
@@ -130,7 +131,7 @@ export class SimCluster {
     const outside = options.outsideClock && this.#life.add(new OutsideClock(clock, options.outsideClock));
     const random = new SeededRandom(seed);
     // A stream of its own: more objects at the start must not change where Pods go.
-    const ids = new SeededIds(new SeededRandom(seed + 1));
+    const ids = (this.#ids = new SeededIds(new SeededRandom(seed + 1)));
     const trace = (this.trace = new Trace(clock, { after: traceAfter }));
     const machines = machinesOf(options);
     const etcdMachines = machines.filter(({ role }) => role !== 'worker');
@@ -363,8 +364,9 @@ export class SimCluster {
 
   /** What a real kube-apiserver does in its own process beside answering. */
   #runApiServerLoops(): void {
-    const loops = this.#life.add(new ApiServerLoops(this.apiServer.transport(APISERVER), this.clock, this.#serverAddress()));
+    const loops = this.#life.add(new ApiServerLoops(this.apiServer.transport(APISERVER), { clock: this.clock, ids: this.#ids, address: this.#serverAddress(), host: CONTROL_PLANE, builtIn: () => this.apiServer.builtIn }));
     loops.start();
+    this.#life.add(this.apiServer.onDidChangeBuiltIn(() => loops.restart()));
     this.#life.add(this.apiServer.onDidChange((running) => (running ? loops.start() : loops.stop())));
     // One that finds an empty database makes what every cluster has.
     this.#life.add(this.etcd.onDidChange((running) => {

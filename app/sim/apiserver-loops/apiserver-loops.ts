@@ -1,28 +1,34 @@
-import type { Clock } from '../../base/clock/index.ts';
 import { DisposableStore, type Disposable } from '../../base/lifecycle/index.ts';
 import { ApiClient } from '../client/api-client.ts';
-import type { ServerAddress } from '../machinery/kubernetes-service.ts';
 import type { Transport } from '../machinery/transport.ts';
+import type { LoopContext } from './context.ts';
 import { apiServerLoops } from './index.ts';
+
+type Server = Omit<LoopContext, 'client' | 'life'>;
 
 /** Runs them, from the start of the API server to its stop. */
 export class ApiServerLoops implements Disposable {
   readonly #transport: Transport;
-  readonly #clock: Clock;
-  readonly #address: ServerAddress;
+  readonly #server: Server;
   #life: DisposableStore | undefined;
 
   /** @param transport as system:apiserver, the server's loopback client. */
-  constructor(transport: Transport, clock: Clock, address: ServerAddress) {
+  constructor(transport: Transport, server: Server) {
     this.#transport = transport;
-    this.#clock = clock;
-    this.#address = address;
+    this.#server = server;
   }
 
   start(): void {
     if (this.#life) return;
     const life = (this.#life = new DisposableStore());
-    for (const loop of apiServerLoops) life.add(loop.start({ clock: this.#clock, client: new ApiClient(this.#transport), address: this.#address, life }));
+    for (const loop of apiServerLoops) life.add(loop.start({ ...this.#server, client: new ApiClient(this.#transport), life }));
+  }
+
+  /** Those that run begin anew. */
+  restart(): void {
+    if (!this.#life) return;
+    this.stop();
+    this.start();
   }
 
   stop(): void {

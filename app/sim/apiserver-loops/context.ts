@@ -1,9 +1,10 @@
-import type { Clock } from '../../base/clock/index.ts';
+import type { Clock, Ids } from '../../base/clock/index.ts';
 import type { DisposableStore } from '../../base/lifecycle/index.ts';
 import type { ApiClient, ResourceType } from '../client/api-client.ts';
 import type { ControlLoop } from '../client/control-loop.ts';
 import { Informer } from '../client/informer.ts';
 import type { ServerAddress } from '../machinery/kubernetes-service.ts';
+import type { ResourceDefinition } from '../resources/definition.ts';
 
 /** What a loop inside the API server works with. It talks to the server through the same door as everybody, as system:apiserver. */
 export interface LoopContext {
@@ -11,6 +12,11 @@ export interface LoopContext {
   readonly client: ApiClient;
   /** Where the server is reached from Pods. */
   readonly address: ServerAddress;
+  readonly ids: Ids;
+  /** Name of its machine. */
+  readonly host: string;
+  /** The kinds that the server brings itself. */
+  readonly builtIn: () => readonly ResourceDefinition[];
   /** Ends with the API server. */
   readonly life: DisposableStore;
 }

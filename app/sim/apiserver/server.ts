@@ -74,6 +74,8 @@ export interface ApiServerSettings {
   readonly enabledPlugins: readonly string[];
   readonly disabledPlugins: readonly string[];
   readonly audit: AuditBackend | undefined;
+  /** The built-in kinds, as its feature gates have them. Absent: as before. */
+  readonly resources?: readonly ResourceDefinition[];
   /** All of them, as /flagz tells. */
   readonly flags: ReadonlyMap<string, string>;
 }
@@ -106,6 +108,9 @@ export class ApiServer implements Component {
   readonly #resources: ServedResources;
   readonly #authorizer: Authorizer;
   readonly #admission: AdmissionChain;
+  readonly #onDidChangeBuiltIn = new Emitter<void>();
+  readonly onDidChangeBuiltIn = this.#onDidChangeBuiltIn.event;
+  #builtIn: readonly ResourceDefinition[];
   #running = true;
   #startedAt: number;
   #flags: ReadonlyMap<string, string> = new Map();
@@ -114,6 +119,7 @@ export class ApiServer implements Component {
 
   constructor(options: ApiServerOptions) {
     this.#options = options;
+    this.#builtIn = options.resources;
     this.#startedAt = options.clock.now();
     const { store, clock, ids, schemas, resources } = options;
     this.cache = this.#disposables.add(
@@ -173,6 +179,11 @@ export class ApiServer implements Component {
     return this.#running;
   }
 
+  /** The kinds that it brings itself. */
+  get builtIn(): readonly ResourceDefinition[] {
+    return this.#builtIn;
+  }
+
   /** The address that clients outside this process reach; undefined while not listening. */
   get address(): string | undefined {
     return this.#frontDoor.address;
@@ -198,11 +209,15 @@ export class ApiServer implements Component {
     void this.transport(APISERVER).send({ method: 'PATCH', path: `/api/v1/namespaces/${namespace}/secrets/${secret}`, contentType: 'application/strategic-merge-patch+json', body: { metadata: { labels } }, cause: [] }).catch(() => {});
   }
 
-  /** What its command line says: which admission plug-ins run, and whether an audit log is written. @throws UnknownPluginError */
-  configure({ enabledPlugins, disabledPlugins, audit, flags }: ApiServerSettings): void {
+  /** What its command line says: which admission plug-ins run, which kinds there are, and whether an audit log is written. @throws UnknownPluginError */
+  configure({ enabledPlugins, disabledPlugins, audit, flags, resources = this.#builtIn }: ApiServerSettings): void {
     this.#flags = flags;
     this.#admission.choose(enabledPlugins, disabledPlugins);
     this.audit.useBackend(audit);
+    if (resources.length === this.#builtIn.length && resources.every((definition, index) => definition === this.#builtIn[index])) return;
+    this.#builtIn = resources;
+    this.#resources.setBuiltIn(resources);
+    this.#onDidChangeBuiltIn.fire();
   }
 
   /** Answers by HTTPS who comes to this entrance. @throws EADDRINUSE if it was shut and its port is taken */
@@ -244,7 +259,7 @@ export class ApiServer implements Component {
         { name: 'Answered', value: this.#served },
         { name: 'Refused', value: this.#refused },
         { name: 'Audit events', value: this.audit.written },
-        { name: 'Kinds', value: this.#options.resources.length },
+        { name: 'Kinds', value: this.#builtIn.length },
       ],
     };
   }
@@ -257,6 +272,7 @@ export class ApiServer implements Component {
   dispose(): void {
     this.#disposables.dispose();
     this.#onDidChange.dispose();
+    this.#onDidChangeBuiltIn.dispose();
   }
 
   #authenticators(): readonly Authenticator[] {

@@ -38,7 +38,7 @@ export async function createTestApiServer(options: { bootstrap?: boolean; loops?
   });
   const address = { ip: '172.18.0.2', port: 6443 };
   if (options.bootstrap ?? true) await ensureBootstrapObjects(server.transport(APISERVER), address);
-  const loops = new ApiServerLoops(server.transport(APISERVER), clock, address);
+  const loops = new ApiServerLoops(server.transport(APISERVER), { clock, ids, address, host: 'control-plane', builtIn: () => server.builtIn });
   if (options.loops) loops.start();
   const admin = server.transport({ part: 'you', user: { name: 'kubernetes-admin', groups: ['system:masters', 'system:authenticated'] }, userAgent: 'kubectl/v1.35.2' });
   return {

@@ -25,7 +25,7 @@ export function pathOf(type: ResourceType<unknown>, namespace?: string, name?: s
   return `${base}${middle}/${type.resource}${name ? `/${name}` : ''}${subresource ? `/${subresource}` : ''}`;
 }
 
-export function apiVersionOf({ group, version }: ResourceType<unknown>): string {
+export function apiVersionOf({ group, version }: Pick<ResourceType<unknown>, 'group' | 'version'>): string {
   return group ? `${group}/${version}` : version;
 }
 

@@ -2,7 +2,7 @@ import type {
   ClusterRole, ConfigMap, ControllerRevision, CoreV1Event, CronJob, DaemonSet, Deployment, Endpoints, EndpointSlice, Job, Lease, Namespace, Node, Pod, PodDisruptionBudget, ReplicaSet,
   ReplicationController, Secret, Service, ServiceAccount, StatefulSet, V2HorizontalPodAutoscaler,
 } from '../../contracts/k8s/index.ts';
-import type { CSIDriver, CSINode, DeviceClass, PersistentVolume, PersistentVolumeClaim, ResourceClaimTemplate, ResourceSlice, ResourceV1ResourceClaim, RuntimeClass, StorageClass, VolumeAttachment, VolumeAttributesClass } from '../../contracts/k8s/index.ts';
+import type { CSIDriver, CSINode, DeviceClass, PersistentVolume, PersistentVolumeClaim, ResourceClaimTemplate, ResourceSlice, ResourceV1ResourceClaim, RuntimeClass, StorageClass, V1alpha1StorageVersion, VolumeAttachment, VolumeAttributesClass } from '../../contracts/k8s/index.ts';
 import type { CertificateSigningRequest, Ingress, IngressClass, IPAddress, NetworkPolicy, ResourceQuota, ServiceCIDR, ValidatingAdmissionPolicy } from '../../contracts/k8s/index.ts';
 import type { ResourceType } from './api-client.ts';
 
@@ -37,6 +37,7 @@ export const ingressClasses = define<IngressClass>('networking.k8s.io', 'v1', 'i
 export const networkPolicies = define<NetworkPolicy>('networking.k8s.io', 'v1', 'networkpolicies', 'NetworkPolicy');
 export const ipAddresses = define<IPAddress>('networking.k8s.io', 'v1', 'ipaddresses', 'IPAddress', false);
 export const serviceCIDRs = define<ServiceCIDR>('networking.k8s.io', 'v1', 'servicecidrs', 'ServiceCIDR', false);
+export const storageVersions = define<V1alpha1StorageVersion>('internal.apiserver.k8s.io', 'v1alpha1', 'storageversions', 'StorageVersion', false);
 export const leases = define<Lease>('coordination.k8s.io', 'v1', 'leases', 'Lease');
 export const persistentVolumes = define<PersistentVolume>('', 'v1', 'persistentvolumes', 'PersistentVolume', false);
 export const persistentVolumeClaims = define<PersistentVolumeClaim>('', 'v1', 'persistentvolumeclaims', 'PersistentVolumeClaim');

@@ -32,6 +32,7 @@ import { serviceAccountTokenController } from './serviceaccount-token/serviceacc
 import { serviceCIDRController } from './service-cidr/service-cidr.ts';
 import { statefulSetController } from './statefulset/statefulset.ts';
 import { attributesClassProtection, claimProtection, volumeProtection } from './storage-protection/storage-protection.ts';
+import { storageVersionGarbageCollector } from './storage-version-garbage-collector/storage-version-garbage-collector.ts';
 import { tokenCleaner } from './token-cleaner/token-cleaner.ts';
 import { ttlController } from './ttl/ttl.ts';
 import { ttlAfterFinishedController } from './ttl-after-finished/ttl-after-finished.ts';
@@ -48,5 +49,5 @@ export const controllers: readonly Controller[] = [
   daemonSetController, jobController, cronJobController, ttlAfterFinishedController, validatingAdmissionPolicyStatus, disruptionController,
   horizontalPodAutoscalingController, ephemeralVolumeController, volumeExpandController, serviceAccountTokenController,
   attachDetachController, serviceCIDRController, legacyTokenCleaningController, resourceClaimController,
-  ttlController, tokenCleaner, bootstrapSigner,
+  ttlController, tokenCleaner, bootstrapSigner, storageVersionGarbageCollector,
 ];

@@ -32,3 +32,8 @@ export const isAlreadyExists = (error: unknown): boolean => error instanceof Sta
 export const isConflict = (error: unknown): boolean => error instanceof StatusError && error.reason === 'Conflict';
 export const isForbidden = (error: unknown): boolean => error instanceof StatusError && error.reason === 'Forbidden';
 export const isExpired = (error: unknown): boolean => error instanceof StatusError && (error.reason === 'Expired' || error.reason === 'Gone');
+
+/** For `catch`: what is not there is undefined; every other error goes on. */
+export function unlessNotFound(error: unknown): undefined {
+  if (!isNotFound(error)) throw error;
+}

@@ -1,6 +1,7 @@
 import type { KubeObject } from '../../contracts/k8s/index.ts';
 import type { FieldError } from '../machinery/field-error.ts';
 import type { Schemas } from '../machinery/schema.ts';
+import type { FeatureGate } from '../machinery/feature-gates.ts';
 
 export type { FieldError };
 
@@ -116,6 +117,9 @@ export interface ResourceDefinition<T = any> {
     toStored(object: Readonly<Record<string, unknown>>): Record<string, unknown>;
     fromStored(object: Readonly<Record<string, unknown>>): Record<string, unknown>;
   };
+
+  /** What is different about it where a feature gate is on. */
+  readonly withGate?: { readonly [Gate in FeatureGate]?: Partial<ResourceDefinition<T>> };
 
   /** Present: a custom resource. */
   readonly custom?: CustomResource;

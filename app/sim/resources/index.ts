@@ -66,6 +66,8 @@ import { storageClass } from './storage/storageclass/definition.ts';
 import { volumeAttachment } from './storage/volumeattachment/definition.ts';
 import { volumeAttributesClass } from './storage/volumeattributesclass/definition.ts';
 import type { ResourceDefinition } from './definition.ts';
+import { storageVersion } from './apiserverinternal/storageversion/definition.ts';
+import type { FeatureGate } from '../machinery/feature-gates.ts';
 
 /** Every kind that the API server serves, one a line. Nothing else lists them: routes, discovery, OpenAPI and storage follow from this. */
 export const resourceDefinitions: readonly ResourceDefinition[] = [
@@ -138,3 +140,12 @@ export const resourceDefinitions: readonly ResourceDefinition[] = [
   volumeAttributesClass,
   customResourceDefinition,
 ];
+
+/** Kinds that are there only behind a feature gate. */
+const GATED: { readonly [Gate in FeatureGate]?: readonly ResourceDefinition[] } = { StorageVersionAPI: [storageVersion] };
+
+/** The kinds of a server that has these gates on. One that no gate changes is the same object as ever. */
+export function resourcesWith(gates: readonly FeatureGate[]): readonly ResourceDefinition[] {
+  const changed = resourceDefinitions.map((usual) => gates.reduce((definition, gate) => (usual.withGate?.[gate] ? { ...definition, ...usual.withGate[gate] } : definition), usual));
+  return [...changed, ...gates.flatMap((gate) => GATED[gate] ?? [])];
+}

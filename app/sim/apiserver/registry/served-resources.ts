@@ -7,7 +7,7 @@ import { Registry, type RegistryServices } from './registry.ts';
  */
 export class ServedResources {
   readonly #services: RegistryServices;
-  readonly #builtIn: readonly Registry[];
+  #builtIn: readonly Registry[];
   /** Kinds without a registry: answered, never stored. */
   readonly #unstored: readonly ResourceDefinition[];
   readonly #added = new Map<string, readonly Registry[]>();
@@ -68,6 +68,17 @@ export class ServedResources {
   /** A built-in kind is served in this group and version. */
   isBuiltIn(group: string, version: string): boolean {
     return [...this.#builtIn.map(({ definition }) => definition), ...this.#unstored].some((definition) => definition.group === group && definition.version === version);
+  }
+
+  /** Other built-in kinds from now on, as feature gates have them. */
+  setBuiltIn(definitions: readonly ResourceDefinition[]): void {
+    const known = new Map(this.#builtIn.map((registry) => [registry.definition, registry]));
+    this.#builtIn = definitions.filter(({ transient }) => !transient).map((definition) => known.get(definition) ?? new Registry(definition, this.#services));
+    for (const { definition } of this.#builtIn) this.#services.cache.serve(definition);
+    this.#all = [...this.#builtIn, ...[...this.#added.values()].flat()];
+    this.#byPlural.clear();
+    for (const registry of this.#all) this.#add(registry);
+    this.#revision++;
   }
 
   /** All that `owner` serves from now on; nothing takes its resources away. A built-in resource cannot be replaced. */

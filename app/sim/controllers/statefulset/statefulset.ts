@@ -50,7 +50,7 @@ class StatefulSetWorker implements Reconciler {
   }
 
   async reconcile(key: string, cause: Cause): Promise<{ requeueAfterMs?: number } | void> {
-    const { informers, clock } = this.#context;
+    const { informers, clock, settings } = this.#context;
     const set = informers.of(statefulSets).get(key);
     if (!set) return;
     if (![pods, controllerRevisions, persistentVolumeClaims].every((type) => informers.of<unknown>(type).synced)) throw new Error('not listed yet');
@@ -62,7 +62,7 @@ class StatefulSetWorker implements Reconciler {
     if (set.metadata.deletionTimestamp && !history.some((revision) => hasTemplate(revision, set.spec!.template))) return;
     const { current, update, collisionCount, all } = await this.#revisions(set, history, cause);
     const names: Revisions = { current: current.metadata.name, update: update.metadata.name, collisionCount };
-    const result = await updateMembers({ set, members, current, update, podControl: this.#podControl, now: clock.now(), cause });
+    const result = await updateMembers({ set, members, current, update, podControl: this.#podControl, heedsMaxUnavailable: settings.featureGates.includes('MaxUnavailableStatefulSet'), now: clock.now(), cause });
     await this.#writeStatus(set, members, names, result.deleted, cause);
     if (result.error) throw result.error;
     const running = new Set([...members.map(revisionOf), names.current, names.update]);

@@ -1,5 +1,6 @@
 import type { ControllerRevision, Pod, StatefulSet, Stored } from '../../../contracts/k8s/index.ts';
 import type { Cause } from '../../../contracts/trace/index.ts';
+import { scaled } from '../deployment/rolling.ts';
 import { isAvailable } from '../pods.ts';
 import { templateOf } from '../revisions.ts';
 import { ordinalOf, revisionOf, startOrdinal } from './identity.ts';
@@ -12,6 +13,8 @@ export interface MembersTurn {
   readonly current: Stored<ControllerRevision>;
   readonly update: Stored<ControllerRevision>;
   readonly podControl: StatefulPodControl;
+  /** Its feature gate is on. */
+  readonly heedsMaxUnavailable: boolean;
   readonly now: number;
   readonly cause: Cause;
 }
@@ -45,7 +48,7 @@ export async function updateMembers(turn: MembersTurn): Promise<MembersResult> {
     const unhealthy = replicas.find(({ pod }) => pod && !isHealthy(pod))?.pod ?? (isIncomplete ? undefined : [...condemned].reverse().find((pod) => !isHealthy(pod)));
     for (const pod of condemned) if ((await processCondemned(turn, pod, unhealthy, monotonic)) && monotonic) return { deleted: 0 };
     if (set.spec?.updateStrategy?.type === 'OnDelete') return { deleted: 0 };
-    return { deleted: await replaceOld(turn, replicas.map(({ pod }) => pod)) };
+    return { deleted: await (turn.heedsMaxUnavailable ? replaceSeveral : replaceOld)(turn, replicas.map(({ pod }) => pod)) };
   } catch (error) {
     return { deleted: 0, error };
   }
@@ -97,4 +100,18 @@ async function replaceOld({ set, update, podControl, now, cause }: MembersTurn, 
     if (!pod || !isHealthy(pod) || !isAvailable(pod, set.spec?.minReadySeconds ?? 0, now)) return 0;
   }
   return 0;
+}
+
+/**
+ * The same with as many at once as `maxUnavailable` leaves room for. To delete one that is away already costs nothing; only a
+ * Parallel set comes this far with such a one. models updateStatefulSetAfterInvariantEstablished
+ */
+async function replaceSeveral({ set, update, podControl, now, cause }: MembersTurn, replicas: readonly (Stored<Pod> | undefined)[]): Promise<number> {
+  const { partition = 0, maxUnavailable = 1 } = set.spec?.updateStrategy?.rollingUpdate ?? {};
+  const isAway = (pod: Stored<Pod> | undefined): boolean => !pod || !isHealthy(pod) || !isAvailable(pod, set.spec?.minReadySeconds ?? 0, now);
+  const room = Math.max(1, scaled(maxUnavailable, replicas.length, false)) - replicas.filter(isAway).length;
+  const old = replicas.slice(partition).flatMap((pod) => (pod && !isTerminating(pod) && revisionOf(pod) !== update.metadata.name ? [pod] : [])).reverse();
+  const going = [...old.filter(isAway), ...old.filter((pod) => !isAway(pod)).slice(0, Math.max(0, room))];
+  for (const pod of going) await podControl.delete(set, pod, cause);
+  return going.length;
 }

@@ -25,6 +25,7 @@ const PRIORITIES: Readonly<Record<string, readonly [group: number, version: numb
   'v1.discovery.k8s.io': [16_200, 15],
   'v1.resource.k8s.io': [16_200, 21],
   'v1.flowcontrol.apiserver.k8s.io': [16_100, 21],
+  'v1alpha1.internal.apiserver.k8s.io': [16_000, 9],
 };
 
 /** Of a group and version served by this server; the aggregator itself has none. */

@@ -4,15 +4,20 @@ import { AuditPolicyError, readAuditPolicy } from '../../../apiserver/audit/poli
 import type { HostedProgram } from '../../../container-runtime/processes/hosted.ts';
 import type { Process } from '../../../container-runtime/processes/process.ts';
 import { FileError } from '../../../container-runtime/filesystem/errors.ts';
+import type { FeatureGate } from '../../../machinery/feature-gates.ts';
+import { resourcesWith } from '../../../resources/index.ts';
 import { acceptTls } from '../../../network/tls.ts';
 import { klog } from '../../klog.ts';
 import type { EtcdPlaces } from '../etcdctl/call.ts';
-import { partProgram } from '../part.ts';
+import { StartUpError } from '../command-flags.ts';
+import { featureGatesOf } from '../feature-gates.ts';
+import { partProgram, passingOver } from '../part.ts';
 import { ApiServerFlags, FlagError } from './flags.ts';
 import { RotatingFile } from './rotating-file.ts';
-import { checkFiles, missEtcd, MissingFileError } from './start-up.ts';
+import { checkFiles, missEtcd } from './start-up.ts';
 
 const SECURE_PORT = 6443;
+const STORAGE_VERSIONS = 'internal.apiserver.k8s.io/v1alpha1';
 const MEGABYTE = 1024 ** 2;
 
 /**
@@ -53,14 +58,23 @@ export function apiServerProgram(apiServer: () => ApiServer, ended: Set<string>,
 /** Of what the command line is about is told bare, of the rest in the log. models component-base/cli: Run */
 function tellProblem(process: Process, error: unknown): boolean {
   if (error instanceof FlagError) process.error(`Error: ${error.message}\n`);
-  else if (error instanceof AuditPolicyError || error instanceof UnknownPluginError || error instanceof MissingFileError) klog(process)('E', 'run.go:72', `"command failed" err=${JSON.stringify(error.message)}`);
+  else if (error instanceof AuditPolicyError || error instanceof UnknownPluginError || error instanceof StartUpError) klog(process)('E', 'run.go:72', `"command failed" err=${JSON.stringify(error.message)}`);
   else return false;
   return true;
 }
 
 function settingsOf(process: Process, flags: ApiServerFlags): ApiServerSettings {
   const names = (flag: string): string[] => flags.text(flag)?.split(',').filter(Boolean) ?? [];
-  return { enabledPlugins: names('enable-admission-plugins'), disabledPlugins: names('disable-admission-plugins'), flags: flags.all, audit: auditOf(process, flags) };
+  return { enabledPlugins: names('enable-admission-plugins'), disabledPlugins: names('disable-admission-plugins'), flags: flags.all, audit: auditOf(process, flags), resources: resourcesWith(gatesOf(process, flags)) };
+}
+
+/** The kinds of an alpha version are served only when that version is asked for too. */
+function gatesOf(process: Process, flags: ApiServerFlags): readonly FeatureGate[] {
+  const gates = featureGatesOf(flags, passingOver(process));
+  const isServed = flags.list('runtime-config')?.some((word) => ['api/all', 'api/alpha', STORAGE_VERSIONS].includes(word.replace(/=true$/, '')));
+  if (isServed || !gates.includes('StorageVersionAPI')) return gates;
+  passingOver(process)(`feature gate StorageVersionAPI without --runtime-config=${STORAGE_VERSIONS}`);
+  return gates.filter((gate) => gate !== 'StorageVersionAPI');
 }
 
 /** models apiserver/pkg/server/options: AuditOptions.ApplyTo @throws AuditPolicyError */

@@ -1,11 +1,9 @@
 import type { HostPod } from '../../../container-runtime/processes/hosted.ts';
 import type { Process } from '../../../container-runtime/processes/process.ts';
 import { klog } from '../../klog.ts';
+import { StartUpError } from '../command-flags.ts';
 import type { EtcdPlaces } from '../etcdctl/call.ts';
 import type { ApiServerFlags } from './flags.ts';
-
-/** A file of the command line that cannot be read; the message is kube-apiserver's. */
-export class MissingFileError extends Error {}
 
 /** What is read before anything is served, in the order in which it is. models apiserver/pkg/server/options: ApplyTo */
 const FILES: readonly (readonly [flag: string, prefix: string])[] = [['tls-cert-file', ''], ['tls-private-key-file', ''], ['client-ca-file', 'unable to load client CA provider: ']];
@@ -18,11 +16,11 @@ const GROWTH = 1.6;
 /** klog's Fatal. */
 const FATAL = 255;
 
-/** @throws MissingFileError */
+/** @throws StartUpError */
 export function checkFiles({ world: { files } }: Process, flags: ApiServerFlags): void {
   for (const [flag, prefix] of FILES) {
     const path = flags.text(flag);
-    if (path && !files.isFile(path)) throw new MissingFileError(`${prefix}${notThere(path)}`);
+    if (path && !files.isFile(path)) throw new StartUpError(`${prefix}${notThere(path)}`);
   }
 }
 

@@ -23,39 +23,25 @@ export const statefulSet = defineResource<StatefulSet>({
   storage: 'statefulsets',
   deleteReturns: 'status',
 
-  /** models pkg/apis/apps/v1: SetDefaults_StatefulSet */
-  applyDefaults(object) {
-    const spec = object.spec;
-    if (!spec) return;
-    spec.podManagementPolicy ??= 'OrderedReady';
-    spec.updateStrategy ??= {};
-    if (!spec.updateStrategy.type) {
-      spec.updateStrategy.type = 'RollingUpdate';
-      spec.updateStrategy.rollingUpdate ??= {};
-    }
-    if (spec.updateStrategy.type === 'RollingUpdate' && spec.updateStrategy.rollingUpdate) spec.updateStrategy.rollingUpdate.partition ??= 0;
-    spec.persistentVolumeClaimRetentionPolicy ??= {};
-    spec.persistentVolumeClaimRetentionPolicy.whenDeleted ??= 'Retain';
-    spec.persistentVolumeClaimRetentionPolicy.whenScaled ??= 'Retain';
-    spec.replicas ??= 1;
-    spec.revisionHistoryLimit ??= 10;
-    if (spec.template?.spec) applyPodSpecDefaults(spec.template.spec, { isTemplate: true });
-    for (const claim of spec.volumeClaimTemplates ?? []) {
-      claim.kind = 'PersistentVolumeClaim';
-      claim.apiVersion = 'v1';
-      if (claim.spec) claim.spec.volumeMode ??= 'Filesystem';
-      (claim.status ??= {}).phase ??= 'Pending';
-    }
-  },
+  applyDefaults,
   prepareForCreate(object) {
-    object.metadata!.generation = 1;
-    object.status = { replicas: 0 };
     dropMaxUnavailable(object);
+    prepareForCreate(object);
   },
   prepareForUpdate(next, previous) {
-    next.status = previous.status!;
-    dropMaxUnavailable(next);
-    if (!deepEqual(next.spec, previous.spec)) next.metadata!.generation = (previous.metadata?.generation ?? 0) + 1;
+    if (previous.spec?.updateStrategy?.rollingUpdate?.maxUnavailable === undefined) dropMaxUnavailable(next);
+    prepareForUpdate(next, previous);
+  },
+  withGate: {
+    MaxUnavailableStatefulSet: {
+      applyDefaults(object) {
+        applyDefaults(object);
+        const strategy = object.spec?.updateStrategy;
+        if (strategy?.type === 'RollingUpdate' && strategy.rollingUpdate) strategy.rollingUpdate.maxUnavailable ??= 1;
+      },
+      prepareForCreate,
+      prepareForUpdate,
+    },
   },
   validate: validateStatefulSet,
 
@@ -79,6 +65,41 @@ export const statefulSet = defineResource<StatefulSet>({
     },
   },
 });
+
+/** models pkg/apis/apps/v1: SetDefaults_StatefulSet */
+function applyDefaults(object: StatefulSet): void {
+  const spec = object.spec;
+  if (!spec) return;
+  spec.podManagementPolicy ??= 'OrderedReady';
+  spec.updateStrategy ??= {};
+  if (!spec.updateStrategy.type) {
+    spec.updateStrategy.type = 'RollingUpdate';
+    spec.updateStrategy.rollingUpdate ??= {};
+  }
+  if (spec.updateStrategy.type === 'RollingUpdate' && spec.updateStrategy.rollingUpdate) spec.updateStrategy.rollingUpdate.partition ??= 0;
+  spec.persistentVolumeClaimRetentionPolicy ??= {};
+  spec.persistentVolumeClaimRetentionPolicy.whenDeleted ??= 'Retain';
+  spec.persistentVolumeClaimRetentionPolicy.whenScaled ??= 'Retain';
+  spec.replicas ??= 1;
+  spec.revisionHistoryLimit ??= 10;
+  if (spec.template?.spec) applyPodSpecDefaults(spec.template.spec, { isTemplate: true });
+  for (const claim of spec.volumeClaimTemplates ?? []) {
+    claim.kind = 'PersistentVolumeClaim';
+    claim.apiVersion = 'v1';
+    if (claim.spec) claim.spec.volumeMode ??= 'Filesystem';
+    (claim.status ??= {}).phase ??= 'Pending';
+  }
+}
+
+function prepareForCreate(object: StatefulSet): void {
+  object.metadata!.generation = 1;
+  object.status = { replicas: 0 };
+}
+
+function prepareForUpdate(next: StatefulSet, previous: Readonly<StatefulSet>): void {
+  next.status = previous.status!;
+  if (!deepEqual(next.spec, previous.spec)) next.metadata!.generation = (previous.metadata?.generation ?? 0) + 1;
+}
 
 /** Its feature gate is off in 1.36 (kubernetes/kubernetes#137904): a real server forgets the field without a word. models dropStatefulSetDisabledFields */
 function dropMaxUnavailable({ spec }: StatefulSet): void {

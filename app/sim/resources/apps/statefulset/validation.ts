@@ -7,6 +7,7 @@ import { internalForm } from '../../shared/internal-form.ts';
 import { isEmptySelector, validateLabelSelector } from '../../shared/validate-labels.ts';
 import { validateClaimSpec } from '../../core/persistentvolumeclaim/validation.ts';
 import { readSelector, selectorMatches, validateRunsForGood, validateTemplateContent } from '../../shared/validate-pod-template.ts';
+import { intOrPercentValue, notMoreThanAll, validateIntOrPercent } from '../../shared/int-or-percent.ts';
 
 const MUTABLE = ['replicas', 'ordinals', 'template', 'updateStrategy', 'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy', 'minReadySeconds'] as const;
 const IMMUTABLE = "updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template', 'updateStrategy', 'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are forbidden";
@@ -48,7 +49,12 @@ function validateStrategy({ updateStrategy: strategy = {} }: Readonly<StatefulSe
   if (!strategy.type) return [required('spec.updateStrategy')];
   if (strategy.type === 'OnDelete') return rolling ? [invalid(at, internalForm('apps.RollingUpdateStatefulSetStrategy', rolling), "only allowed for updateStrategy 'RollingUpdate'")] : [];
   if (strategy.type !== 'RollingUpdate') return [invalid('spec.updateStrategy', internalForm('apps.StatefulSetUpdateStrategy', strategy), "must be 'RollingUpdate' or 'OnDelete'")];
-  return nonNegative(`${at}.partition`, rolling?.partition);
+  return [...nonNegative(`${at}.partition`, rolling?.partition), ...validateMaxUnavailable(`${at}.maxUnavailable`, rolling?.maxUnavailable)];
+}
+
+function validateMaxUnavailable(at: string, value: number | string | undefined): FieldError[] {
+  if (value === undefined) return [];
+  return [...validateIntOrPercent(at, value), ...(intOrPercentValue(value) === 0 ? [invalid(at, value, 'cannot be 0')] : []), ...notMoreThanAll(at, value)];
 }
 
 function validateRetention({ persistentVolumeClaimRetentionPolicy: policy }: Readonly<StatefulSetSpec>): FieldError[] {
