@@ -23,6 +23,8 @@ export interface PodActions {
 export interface PodFacts {
   readonly pod: Stored<Pod>;
   readonly containers: readonly ContainerStatus[];
+  /** The one that is ready, if any. Containers of another are left from before it, as after a boot. */
+  readonly sandboxId?: string | undefined;
   memory(name: string): ContainerMemory;
   /** In-place resizing wants these stopped and started again. */
   readonly restartForResize: ReadonlySet<string>;
@@ -54,6 +56,7 @@ export function podActions(facts: PodFacts): PodActions {
   const all = containersOf(pod);
   const kill: Kill[] = [];
   const start: KnownContainer[] = [];
+  if (all.every((known) => known.kind !== 'main' || isDone(facts, known))) return { killPod: true, kill: [], start: [] };
   const init = initStep(facts, all, kill, start);
   if (init === 'failed') return { killPod: true, kill: [], start: [] };
   if (init === 'waiting') return { killPod: false, kill, start: [...start, ...ephemeralToStart(all, containers)] };
@@ -66,7 +69,7 @@ export function podActions(facts: PodFacts): PodActions {
     } else if (latest.state !== 'running') {
       if (latest.state === 'created' || wantsRestart(pod, known, latest, facts.memory(known.container.name))) {
         alive++;
-        if (latest.state !== 'created') start.push(known);
+        if (latest.state !== 'created' || latest.podSandboxId !== facts.sandboxId) start.push(known);
       }
     } else {
       const wrong = whatIsWrong(facts, known.container, latest);
@@ -80,16 +83,23 @@ export function podActions(facts: PodFacts): PodActions {
   return { killPod: false, kill, start: [...start, ...ephemeralToStart(all, containers)] };
 }
 
-/** Init containers one after the other; a sidecar only has to have started. */
+/** It has ended, and will not start again. */
+function isDone({ pod, containers, memory }: PodFacts, known: KnownContainer): boolean {
+  const latest = latestOf(containers, known.container.name);
+  return latest?.state === 'exited' && !wantsRestart(pod, known, latest, memory(known.container.name));
+}
+
+/** Init containers one after the other, in each new sandbox again; a sidecar only has to have started. */
 function initStep(facts: PodFacts, all: readonly KnownContainer[], kill: Kill[], start: KnownContainer[]): 'done' | 'waiting' | 'failed' {
-  const mainsBegan = all.some(({ container, kind }) => kind === 'main' && latestOf(facts.containers, container.name));
+  const here = facts.containers.filter(({ podSandboxId }) => podSandboxId === facts.sandboxId);
+  const mainsBegan = all.some(({ container, kind }) => kind === 'main' && latestOf(here, container.name));
   for (const known of all.filter(({ kind }) => kind === 'init' || kind === 'sidecar')) {
     const { container, kind } = known;
-    const latest = latestOf(facts.containers, container.name);
+    const latest = latestOf(here, container.name);
     if (kind === 'init') {
       if (mainsBegan || (latest?.state === 'exited' && latest.exitCode === 0)) continue;
       if (latest?.state === 'running' || latest?.state === 'created') return 'waiting';
-      if (latest && !wantsRestart(facts.pod, known, latest, facts.memory(container.name))) return 'failed';
+      if (isDone(facts, known) && latestOf(facts.containers, container.name)!.exitCode !== 0) return 'failed';
       start.push(known);
       return 'waiting';
     }
