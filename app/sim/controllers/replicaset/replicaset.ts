@@ -19,4 +19,4 @@ const kind: ReplicaKind<ReplicaSet> = {
 };
 
 /** Keeps as many Pods as a ReplicaSet asks for. */
-export const replicaSetController: Controller = { name: 'replicaset', serviceAccount: 'replicaset-controller', start: (context) => startReplicaLoop(kind, context) };
+export const replicaSetController: Controller = { name: 'replicaset', flagNames: ['replicaset-controller', 'replicaset'], serviceAccount: 'replicaset-controller', start: (context) => startReplicaLoop(kind, context) };
