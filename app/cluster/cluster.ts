@@ -1,4 +1,5 @@
 import type { Disposable, Event } from '../base/lifecycle/index.ts';
+import type { CloudDetail } from '../contracts/inspection/index.ts';
 import type { PacketStep } from '../contracts/inspection/packet-step.ts';
 import type { KubeObject } from '../contracts/k8s/index.ts';
 import type { ClusterState, PartView } from '../contracts/ipc/map.ts';
@@ -51,6 +52,18 @@ export interface Capabilities {
   readonly nodeShell: NodeShellCapability;
   readonly images: ImagesCapability;
   readonly snapshots: SnapshotsCapability;
+  readonly cloud: CloudCapability;
+}
+
+export type MachineState = 'running' | 'stopped' | 'deleted';
+
+/** The console of the provider. What is done here, Kubernetes is not told: it has to find out. */
+export interface CloudCapability {
+  view(): CloudDetail;
+  /** @throws `unknown-machine`; `machine-protected` for one that is no worker */
+  setMachine(name: string, state: MachineState): void;
+  /** @param change.quota of load balancers; those that are up stay @param change.hasOutage every order of the cluster fails */
+  setTerms(change: { readonly quota?: number; readonly hasOutage?: boolean }): void;
 }
 
 /** Images can be brought onto the nodes beforehand, so that Pods need no network to start. */
@@ -149,7 +162,7 @@ export interface NetworkCapability extends WiresCapability {
 export interface NodeShellCapability {
   /** Names of the machines that have one. */
   nodes(): readonly string[];
-  /** Undefined: there is no such machine. */
+  /** Undefined: there is no such machine. @throws `machine-off` */
   open(node: string): NodeShell | undefined;
 }
 

@@ -14,9 +14,6 @@ import { StoredObject } from './apiserver/registry/stored-object.ts';
 import type { PartHealth } from './apiserver/handlers/component-status.ts';
 import { ApiServer } from './apiserver/server.ts';
 import { ApiServerLoops } from './apiserver-loops/apiserver-loops.ts';
-import { CloudAccount } from './cloud-controller/account.ts';
-import { CloudDisks } from './cloud-controller/disks.ts';
-import { CloudControllerManager } from './cloud-controller/cloud-controller-manager.ts';
 import { MIRROR_ADDRESS } from './container-runtime/tools/package-mirror.ts';
 import type { HostedPrograms } from './container-runtime/processes/hosted.ts';
 import { ControllerManager } from './controllers/controller-manager.ts';
@@ -38,7 +35,6 @@ import { installedFiles } from './addons/control-plane/files.ts';
 import { KUBEADM_ACCESS } from './addons/control-plane/kubeadm/access.ts';
 import { KUBEADM_CONFIGURATION } from './addons/control-plane/kubeadm/kubeadm.ts';
 import type { Transport } from './machinery/transport.ts';
-import { LoadBalancers } from './network/outside/load-balancers.ts';
 import type { NetworkFault } from './network/path/faults.ts';
 import { SimulatedNetwork } from './network/simulated-network.ts';
 import { startLocalPath } from './provisioners/local-path.ts';
@@ -46,6 +42,7 @@ import { resourceDefinitions } from './resources/index.ts';
 import { schemas } from './resources/schemas/index.ts';
 import { Scheduler } from './scheduler/scheduler.ts';
 import { OutsideClock } from './outside-clock.ts';
+import { SimCloud } from './sim-cloud.ts';
 import { SimNode } from './sim-node.ts';
 import { Trace } from './trace/trace.ts';
 
@@ -101,7 +98,7 @@ export class SimCluster {
   readonly controllerManager: ControllerManager;
   readonly nodes: readonly SimNode[];
   /** What the cluster's owner has at the provider, and the part that orders it; only with `cloud`. */
-  readonly cloud: { readonly account: CloudAccount; readonly controller: CloudControllerManager } | undefined;
+  readonly cloud: SimCloud | undefined;
   readonly network: SimulatedNetwork;
   readonly certificates: ClusterCertificates;
   readonly timeline: Timeline;
@@ -153,13 +150,12 @@ export class SimCluster {
     const chosen = chosenAddons(options.addons ?? []);
     const records: HardwareRecords = { put: (key, record) => this.#isOff || timeline.put(key, record), delete: (key) => this.#isOff || timeline.delete(key), get: (key) => timeline.get(key), list: (prefix) => timeline.list(prefix) };
     const sharedVolumes = (this.#sharedVolumes = new SharedVolumes(new NodeRecords(records, 'shared'), clock));
-    const account = new CloudAccount();
-    const disks = new CloudDisks({ account, records, contents: sharedVolumes, now: () => clock.now() });
-    this.cloud = options.cloud ? { account, controller: new CloudControllerManager({ transport, clock, account, disks }) } : undefined;
     const nodeOf = (name: string): SimNode | undefined => this.nodes.find(({ config }) => config.name === name);
+    const cloud = this.#life.add(new SimCloud({ transport, clock, ids, random, trace, records, machines, network: this.network, contents: sharedVolumes, host: CONTROL_PLANE, learnerAddress: INTERNET_ADDRESS, setPower: (name, on) => nodeOf(name)!.setPower(on), ...this.#identityOf('cloud-controller-manager') }));
+    this.cloud = options.cloud ? cloud : undefined;
     const doors: AddonDoors = {
       transport, kubelets, extend: (api) => this.apiServer.extend(api), kubeProxy: (name) => nodeOf(name)?.kubeProxy, setFilter: (name, filter) => this.network.setFilter(name, filter),
-      cloudDisks: { disks, zoneOf: (name) => account.instances.get(name)?.zone, format: (disk, bytes) => sharedVolumes.format(disk, bytes) }, registerStorage: (name, plugin) => nodeOf(name)?.kubelet.plugins.open(plugin),
+      cloudDisks: { disks: cloud.disks, zoneOf: (name) => cloud.account.instances.get(name)?.zone, format: (disk, bytes) => sharedVolumes.format(disk, bytes) }, registerStorage: (name, plugin) => nodeOf(name)?.kubelet.plugins.open(plugin),
     };
     const means = { transport, clock, ids, random, trace, rootCertificate: certificates.authority.certificate, signer: certificates.authority, signToken: this.apiServer.tokens.issueLasting.bind(this.apiServer.tokens) };
     const scheduler = (this.scheduler = new Scheduler({ ...means, node: CONTROL_PLANE, ...this.#identityOf('kube-scheduler') }));
@@ -171,15 +167,11 @@ export class SimCluster {
       const images = config.role === 'control-plane' ? CONTROL_PLANE_IMAGES : config.role === 'etcd' ? [ETCD_IMAGE] : [];
       return new SimNode({ config, files, etcdMachines, subnet, clock, ids, random, trace, network: this.network, transport, hosted, records: new NodeRecords(records, config.name), sharedVolumes: sharedVolumes.all, kubeProxyInPod: chosen.some(({ name: addon }) => addon === 'kube-proxy'), preload: [...PRELOADED, ...chosen.flatMap((addon) => addon.images), ...images] });
     });
-    for (const { config } of this.nodes) account.instances.set(config.name, { id: config.name, name: config.name, type: `standard-${config.cpus}`, zone: zoneOf(config.name), address: config.address, state: 'running' });
     this.#compactLater(this.etcd.revision);
     this.network.addMachine(INTERNET, INTERNET_ADDRESS);
     this.network.addMachine(WATCHER, '203.0.113.11');
     this.network.addMachine('package-mirror', MIRROR_ADDRESS).listen({ port: 80, process: 'mirror' }, (connection) => connection.close());
-    this.#life.add(new LoadBalancers({
-      machines: this.network, clock, account, addressOf: (instance) => account.instances.get(instance)?.address,
-      onForward: ({ client, listener, instance, nodePort }) => void (client.startsWith(`${INTERNET_ADDRESS}:`) && trace.record({ kind: 'network', from: 'you', to: `kube-proxy/${instance}`, cause: [], label: `${listener} → ${instance}:${nodePort}`, detail: { loadBalancer: listener } })),
-    }));
+    this.#life.add(cloud.onDidChangeMachines(() => this.#onDidChangeComponents.fire()));
     for (const component of this.components) {
       this.#life.add(component.onDidChange(() => {
         if (this.#isUp) records.put(STOPPED, { parts: this.components.filter((part) => !part.running && !(part === this.etcd && this.#hasMembers)).map(({ id }) => id).concat(this.#managers.flatMap(({ switchedOff }) => switchedOff)), ended: [...this.#ended] } satisfies Stopped);
@@ -211,10 +203,14 @@ export class SimCluster {
     const { timeline } = this;
     const stopped = timeline.get<Stopped>(STOPPED);
     if (!this.#isResumed) await this.#bootstrap();
+    const installed = this.cloud?.install(this.adminTransport());
+    // A cluster that goes on may have webhooks, which answer only when its Pods run.
+    if (this.#isResumed) installed?.catch(() => {});
+    else await installed;
     this.#runApiServerLoops();
     this.controllerManager.start();
     this.scheduler.start();
-    this.cloud?.controller.start();
+    this.cloud?.start();
     if (options.storage) this.#life.add(await startLocalPath(this.#isResumed ? undefined : this.adminTransport(), this.apiServer.transport.bind(this.apiServer), this.clock));
     for (const node of this.nodes) node.start();
     if (options.diskClock) this.#saveEverySecond(options.diskClock);
@@ -269,11 +265,16 @@ export class SimCluster {
 
   /** Every part with a power switch. */
   get components(): readonly Component[] {
-    return [this.apiServer, this.etcd, ...(this.#hasMembers ? this.etcd.switches : []), this.scheduler, this.controllerManager, ...(this.cloud ? [this.cloud.controller] : []), ...this.nodes.flatMap((node) => node.components)];
+    return [this.apiServer, this.etcd, ...(this.#hasMembers ? this.etcd.switches : []), this.scheduler, ...this.#managers, ...this.presentNodes.flatMap((node) => node.components)];
   }
 
-  get #managers(): readonly ControllerManager[] {
-    return [this.controllerManager];
+  /** Without machines that were deleted at the provider. */
+  get presentNodes(): readonly SimNode[] {
+    return this.nodes.filter(({ config }) => this.cloud?.account.instances.has(config.name) ?? true);
+  }
+
+  get #managers(): readonly (ControllerManager | SimCloud['controller'])[] {
+    return [this.controllerManager, ...(this.cloud ? [this.cloud.controller] : [])];
   }
 
   component(id: string): Component | undefined {
@@ -381,7 +382,7 @@ export class SimCluster {
     this.#isOff = true;
     this.scheduler.dispose();
     this.controllerManager.dispose();
-    this.cloud?.controller.dispose();
+    this.cloud?.dispose();
     for (const node of this.nodes) node.dispose();
     this.apiServer.close();
     this.#life.dispose();
@@ -412,12 +413,6 @@ export class SimCluster {
       }),
     );
   }
-}
-
-/** Workers fill one zone after the other, two each: a small cluster has one zone, disks can go from node to node. */
-function zoneOf(machine: string): string {
-  const worker = Number(/^worker-(\d+)$/.exec(machine)?.[1] ?? 1);
-  return `orrery-1${'abc'[Math.floor((worker - 1) / 2) % 3]}`;
 }
 
 /** How many machines, and what was installed: decided once, when the cluster is made. */

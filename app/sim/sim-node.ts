@@ -1,5 +1,6 @@
 import { stringify } from 'yaml';
 import type { Clock, Ids, Random } from '../base/clock/index.ts';
+import { OrreryError } from '../base/errors/index.ts';
 import { DisposableStore } from '../base/lifecycle/index.ts';
 import { kubeadm } from './addons/control-plane/kubeadm/kubeadm.ts';
 import type { HostedPrograms } from './container-runtime/processes/hosted.ts';
@@ -79,10 +80,13 @@ export class SimNode {
   readonly #life = new DisposableStore();
   /** It was on before: its disk is as it was left. */
   readonly #wasOn: boolean;
+  readonly #network: SimulatedNetwork;
+  #hasPower = true;
 
   constructor(options: SimNodeOptions) {
     const { config, clock, ids, random, trace, network, transport, hosted, records } = options;
     this.config = config;
+    this.#network = network;
     const rules = network.addNode(config.name, config.address, options.subnet);
     const volumes = new MemoryVolumeStore({ clock, shared: options.sharedVolumes, root: { image: nodeImage, lower: imageLayer(nodeImage, toolsOf, clock.now()) } });
     volumes.host.directory(MANIFESTS);
@@ -133,7 +137,32 @@ export class SimNode {
 
   start(): void {
     if (this.#wasOn) this.engine.resume();
-    for (const component of this.components) component.start();
+    if (this.#hasPower) for (const component of this.components) component.start();
+  }
+
+  get hasPower(): boolean {
+    return this.#hasPower;
+  }
+
+  /** Pulls the plug, or boots. Nobody is told; the disk stays as it is. */
+  setPower(on: boolean): void {
+    if (on === this.#hasPower) return;
+    this.#hasPower = on;
+    this.#network.setPower(this.config.name, on);
+    if (on) {
+      this.machine.boot();
+      this.kubeProxy.start();
+      return;
+    }
+    this.machine.halt();
+    this.kubeProxy.stop();
+    this.engine.losePower();
+    this.#network.rulesOf(this.config.name).replace([]);
+  }
+
+  /** @throws OrreryError `machine-off` */
+  expectPower(): void {
+    if (!this.#hasPower) throw new OrreryError('machine-off', `The machine ${this.config.name} is off.`, { remedy: `Switch it on: lab cloud start ${this.config.name}` });
   }
 
   dispose(): void {

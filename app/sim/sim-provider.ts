@@ -3,7 +3,7 @@ import path from 'node:path';
 import { OrreryError } from '../base/errors/index.ts';
 import { DisposableStore, Emitter, Turns } from '../base/lifecycle/index.ts';
 import type { Clock } from '../base/clock/index.ts';
-import type { Capabilities, Cluster, ClusterShape, ClusterStatus, ComponentsCapability, InsideCapability, NetworkCapability, NodeShellCapability, Progress, TimeCapability, TimeState, TraceCapability } from '../cluster/cluster.ts';
+import type { Capabilities, CloudCapability, Cluster, ClusterShape, ClusterStatus, ComponentsCapability, InsideCapability, NetworkCapability, NodeShellCapability, Progress, TimeCapability, TimeState, TraceCapability } from '../cluster/cluster.ts';
 import { HttpsKubeClient } from '../cluster/kube-client/kube-client.ts';
 import type { PartView } from '../contracts/ipc/map.ts';
 import type { Pod } from '../contracts/k8s/index.ts';
@@ -88,7 +88,7 @@ export class SimProvider implements Cluster {
       settle: () => this.sim.save(), replace: (message, bend, signal) => this.#replace(message, bend, signal),
     });
     const network = this.#networkCapability();
-    this.#capabilities = { snapshots: this.#snapshots, trace: this.#traceCapability(), time: this.#timeCapability(), components: this.#componentsCapability(), inside: this.#insideCapability(), network, wires: network, nodeShell: this.#nodeShellCapability() };
+    this.#capabilities = { snapshots: this.#snapshots, trace: this.#traceCapability(), time: this.#timeCapability(), components: this.#componentsCapability(), inside: this.#insideCapability(), network, wires: network, nodeShell: this.#nodeShellCapability(), cloud: this.#cloudCapability() };
   }
 
   get status(): ClusterStatus {
@@ -262,10 +262,22 @@ export class SimProvider implements Cluster {
     return {
       list: () => this.#sim?.components.map((one) => ({ id: one.id, running: one.running, now: one.inspect().now })) ?? [],
       onDidChange: this.#onDidChangeParts.event,
-      start: (id) => component(id).start(),
+      start: (id) => {
+        const part = component(id);
+        this.sim.nodes.find(({ components }) => components.includes(part))?.expectPower();
+        part.start();
+      },
       stop: (id) => component(id).stop(),
       inspect: (id) => this.#sim?.component(id)?.inspect(),
     };
+  }
+
+  #cloudCapability(): CloudCapability {
+    const cloud = (): CloudCapability => {
+      if (!this.sim.cloud) throw new OrreryError('no-cloud', 'This cluster was made without a cloud.', { remedy: 'A fresh one has it: reset the cluster.' });
+      return this.sim.cloud;
+    };
+    return { view: () => cloud().view(), setMachine: (name, state) => cloud().setMachine(name, state), setTerms: (change) => cloud().setTerms(change) };
   }
 
   #networkCapability(): NetworkCapability {
@@ -291,9 +303,11 @@ export class SimProvider implements Cluster {
 
   #nodeShellCapability(): NodeShellCapability {
     return {
-      nodes: () => this.sim.nodes.map(({ config }) => config.name),
+      nodes: () => this.sim.presentNodes.map(({ config }) => config.name),
       open: (name) => {
-        const session = this.sim.nodes.find(({ config }) => config.name === name)?.machine.shell({ tty: true });
+        const node = this.sim.presentNodes.find(({ config }) => config.name === name);
+        node?.expectPower();
+        const session = node?.machine.shell({ tty: true });
         return session && { write: (data) => void session.stdin?.write(data), resize: (columns, rows) => session.resize({ columns, rows }), output: session.stdout, exited: session.exit.then(({ exitCode }) => exitCode), dispose: () => session.detach() };
       },
     };

@@ -16,14 +16,18 @@ export interface LoopView {
   readonly leftOut?: string | undefined;
 }
 
-/** kube-controller-manager */
+/** kube-controller-manager and cloud-controller-manager */
 export interface LoopsDetail {
+  /** The switch of a loop is the part `manager/name`. */
+  readonly manager: string;
   readonly at: number;
   readonly loops: readonly LoopView[];
 }
 
 /** kube-scheduler: the Pods of each queue, as `namespace/name`, and the last decisions, the newest first. */
 export interface SchedulerDetail {
+  /** The values of `schedulerName` that it answers to. */
+  readonly profiles: readonly string[];
   readonly queues?: Readonly<Record<'active' | 'backoff' | 'unschedulable' | 'gated', readonly string[]>>;
   readonly decisions: readonly DecisionView[];
 }
@@ -48,11 +52,17 @@ export interface VerdictView {
 
 /** cloud-controller-manager: what stands in the account at the provider. */
 export interface CloudDetail {
-  readonly instances: readonly { readonly id: string; readonly name: string; readonly zone: string; readonly address: string; readonly state: string }[];
+  /** So many load balancers may there be. */
+  readonly quota: number;
+  readonly hasOutage: boolean;
+  readonly routes: readonly { readonly destination: string; readonly instance: string }[];
+  readonly instances: readonly { readonly id: string; readonly zone: string; readonly address: string; readonly state: string }[];
   readonly loadBalancers: readonly {
     readonly name: string; readonly service: string; readonly address: string;
     readonly listeners: readonly { readonly port: number; readonly nodePort: number; readonly protocol: string }[];
-    readonly targets: readonly { readonly instance: string; readonly healthy: boolean }[];
+    readonly healthCheckPort: number;
+    /** `trouble`: why it is not healthy: `HTTP 503`, `no answer`. */
+    readonly targets: readonly { readonly instance: string; readonly trouble?: string | undefined }[];
   }[];
   readonly disks: readonly { readonly id: string; readonly name: string; readonly zone: string; readonly bytes: number; readonly instance?: string }[];
   readonly snapshots: readonly { readonly id: string; readonly disk: string; readonly bytes: number }[];

@@ -20,6 +20,7 @@ export type PartId =
   | 'kube-controller-manager'
   | `kube-controller-manager/${string}`
   | 'cloud-controller-manager'
+  | `cloud-controller-manager/${string}`
   | `kubelet/${string}`
   | `kube-proxy/${string}`
   | `container-runtime/${string}`

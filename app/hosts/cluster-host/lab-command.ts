@@ -2,6 +2,7 @@ import { chmodSync, rmSync } from 'node:fs';
 import { createServer, type Server, type Socket } from 'node:net';
 import { toErrorData } from '../../base/errors/index.ts';
 import type { Cluster, Destination, SnapshotsCapability } from '../../cluster/cluster.ts';
+import { cloudCommand } from './cloud-command.ts';
 import { serveNodeShell } from './node-shell.ts';
 
 /** What the `lab` command in the terminal asks, and gets. One JSON line each way; a shell sends more of them ({@link serveNodeShell}). */
@@ -17,6 +18,10 @@ const USAGE = `lab: look after the cluster of this terminal
   lab component start NAME      switch it on again
   lab http URL [FROM]           one GET, as curl would do; FROM is a node, NAMESPACE/POD, or internet: from outside
   lab shell NODE                a root shell on a machine of the cluster
+  lab cloud                     the account at the provider: machines, load balancers, disks
+  lab cloud stop|start|delete MACHINE
+  lab cloud outage on|off       the provider refuses every order
+  lab cloud quota N             so many load balancers and no more
   lab clock [pause|resume|step|speed X]
   lab history                   what you did, and when
   lab back TO                   the whole cluster as it was: TO is a revision, 5m (ago), a snapshot, or undo
@@ -35,6 +40,7 @@ const commands: Readonly<Record<string, Command>> = {
     await components.settled?.();
     return `${name} ${verb === 'start' ? 'started' : 'stopped'}`;
   },
+  cloud: cloudCommand,
   async http([url, from], cluster) {
     const inside = cluster.capability('inside');
     if (!inside || url === undefined) throw new Error('say: lab http URL [FROM]');

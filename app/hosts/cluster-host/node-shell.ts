@@ -13,7 +13,13 @@ export async function serveNodeShell(socket: Socket, node: string, rest: string,
   const end = (exit: number, message?: string): void => void socket.end(`${JSON.stringify({ exit, ...(message ? { message } : {}) })}\n`);
   const machines = cluster.capability('nodeShell');
   if (!machines) return end(1, 'lab: this cluster has no machines to log in to');
-  const shell = machines.open(node);
+  let shell: NodeShell | undefined;
+  try {
+    shell = machines.open(node);
+  } catch (error) {
+    const { message, remedy = '' } = toErrorData(error);
+    return end(1, `lab: ${message}\n${remedy}`.trimEnd());
+  }
   if (!shell) return end(1, `lab: there is no machine ${JSON.stringify(node)}\nIt is one of: ${machines.nodes().join(', ')}`);
   socket.once('close', () => shell.dispose());
   readLines(socket, rest, (line) => take(line, shell) || socket.destroy());

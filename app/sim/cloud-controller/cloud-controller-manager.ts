@@ -1,15 +1,16 @@
-import type { Clock } from '../../base/clock/index.ts';
-import { DisposableStore, Emitter } from '../../base/lifecycle/index.ts';
-import type { PartId } from '../../contracts/trace/index.ts';
+import type { Clock, Ids, Random } from '../../base/clock/index.ts';
+import type { DisposableStore } from '../../base/lifecycle/index.ts';
+import type { CloudDetail, LoopsDetail } from '../../contracts/inspection/index.ts';
 import { ApiClient } from '../client/api-client.ts';
-import type { ControlLoop } from '../client/control-loop.ts';
 import { EventRecorder } from '../client/event-recorder.ts';
 import { Informer } from '../client/informer.ts';
+import { usualElection } from '../client/leader-election.ts';
+import { LoopManager, type StartLoop } from '../client/loop-manager.ts';
 import { nodes, services } from '../client/resource-types.ts';
-import type { Component, Inspection } from '../machinery/component.ts';
+import type { Inspection } from '../machinery/component.ts';
 import type { TransportFactory } from '../machinery/transport.ts';
+import { MANAGER } from './access.ts';
 import type { CloudAccount } from './account.ts';
-import type { CloudDisks } from './disks.ts';
 import type { CloudLoop } from './loops/loop.ts';
 import { cloudNodeLoop } from './loops/cloud-node.ts';
 import { nodeLoop } from './loops/node.ts';
@@ -22,79 +23,69 @@ export const cloudLoops: readonly CloudLoop[] = [serviceLoop, cloudNodeLoop, nod
 export interface CloudControllerOptions {
   readonly transport: TransportFactory;
   readonly clock: Clock;
+  readonly ids: Ids;
+  readonly random: Random;
+  /** The machine that it runs on. */
+  readonly host: string;
+  /** By which it held its Lease already. */
+  readonly identity?: string;
   readonly account: CloudAccount;
-  /** Ordered by the driver of the disks, not by this part: it only shows them. */
-  readonly disks?: CloudDisks;
+  /** All that the provider's console shows, also what others ordered. */
+  view(): CloudDetail;
 }
+
+const USER_AGENT = `${MANAGER}/v1.36.2`;
 
 /**
  * cloud-controller-manager: turns wishes in the API into orders at the provider. Stopped, Services of type LoadBalancer stay
  * `<pending>`, what is up stays up, and nodes whose machine is gone stay in the list.
  */
-export class CloudControllerManager implements Component {
-  readonly id: PartId = 'cloud-controller-manager';
-  readonly #onDidChange = new Emitter<boolean>();
-  readonly onDidChange = this.#onDidChange.event;
+export class CloudControllerManager extends LoopManager<CloudLoop> {
   readonly #options: CloudControllerOptions;
-  #run: { readonly life: DisposableStore; readonly loops: readonly ControlLoop[] } | undefined;
 
   constructor(options: CloudControllerOptions) {
+    const { transport, clock, ids, random, host, identity } = options;
+    const client = new ApiClient(transport({ part: MANAGER, userAgent: USER_AGENT, user: { name: `system:${MANAGER}`, groups: ['system:authenticated'] } }));
+    super(MANAGER, cloudLoops, { client, clock, ids, random, host, identity, component: MANAGER }, usualElection(MANAGER));
     this.#options = options;
   }
 
-  get running(): boolean {
-    return this.#run !== undefined;
-  }
-
-  start(): void {
-    if (this.#run) return;
-    const { transport, clock, account } = this.#options;
-    const life = new DisposableStore();
-    const callerOf = (account: string, loop?: string): ApiClient =>
-      new ApiClient(transport({
-        part: this.id, userAgent: 'cloud-controller-manager/v1.36.2', ...(loop ? { loop } : {}),
-        user: { name: `system:serviceaccount:kube-system:${account}`, groups: ['system:serviceaccounts', 'system:serviceaccounts:kube-system', 'system:authenticated'] },
-      }));
-    const watcher = callerOf('service-controller');
-    const nodeInformer = life.add(new Informer(watcher, clock, nodes));
-    const serviceInformer = life.add(new Informer(watcher, clock, services));
-    const loops = cloudLoops.map((loop) => {
-      const client = callerOf(loop.serviceAccount, loop.name);
-      return life.add(loop.start({ account, client, events: new EventRecorder(client, clock, loop.eventSource), clock, nodes: nodeInformer, services: serviceInformer, life }));
-    });
-    this.#run = { life, loops };
-    nodeInformer.start();
-    nodeInformer.whenSynced(() => serviceInformer.start());
-    this.#onDidChange.fire(true);
-  }
-
-  stop(): void {
-    if (!this.#run) return;
-    this.#run.life.dispose();
-    this.#run = undefined;
-    this.#onDidChange.fire(false);
+  /** It has no command line. */
+  leftOut(): undefined {
+    return undefined;
   }
 
   inspect(): Inspection {
-    const { account, disks } = this.#options;
-    const reports = (this.#run?.loops ?? []).map((loop) => loop.report());
-    const depth = reports.reduce((sum, report) => sum + report.depth, 0);
+    const [view, loops] = [this.#options.view(), this.views];
+    const waiting = loops.reduce((sum, { depth, retrying }) => sum + depth + retrying, 0);
     return {
-      now: this.#run ? `${count(account.loadBalancers.size, 'load balancer')}, ${count(depth, 'order')} queued` : 'stopped: load balancers stay pending',
+      now: this.leadership.work ? `${count(view.loadBalancers.length, 'load balancer')}, ${count(waiting, 'order')} queued` : this.running ? 'waits for its Lease' : 'stopped: load balancers stay pending',
       facts: [
-        { name: 'Instances', value: account.instances.size },
-        { name: 'Load balancers', value: `${account.loadBalancers.size} of ${account.quota}` },
-        { name: 'Disks', value: disks?.all.length ?? 0 },
-        { name: 'Routes', value: account.routes.size },
-        ...(account.outage === undefined ? [] : [{ name: 'Outage', value: account.outage }]),
+        { name: 'Instances', value: view.instances.length },
+        { name: 'Load balancers', value: `${view.loadBalancers.length} of ${view.quota}` },
+        { name: 'Disks', value: view.disks.length },
       ],
-      detail: { instances: [...account.instances.values()], loadBalancers: [...account.loadBalancers.values()], routes: [...account.routes.values()], disks: disks?.all ?? [], snapshots: disks?.snapshots ?? [], loops: reports },
+      detail: { ...view, manager: this.id, at: this.#options.clock.now(), loops } satisfies CloudDetail & LoopsDetail,
     };
   }
 
-  dispose(): void {
-    this.stop();
-    this.#onDidChange.dispose();
+  protected lead(term: DisposableStore): StartLoop<CloudLoop> {
+    const { transport, clock, account } = this.#options;
+    const callerOf = (serviceAccount: string, loop?: string): ApiClient =>
+      new ApiClient(transport({
+        part: this.id, userAgent: USER_AGENT, ...(loop ? { loop } : {}),
+        user: { name: `system:serviceaccount:kube-system:${serviceAccount}`, groups: ['system:serviceaccounts', 'system:serviceaccounts:kube-system', 'system:authenticated'] },
+      }));
+    const watcher = callerOf('service-controller');
+    const nodeInformer = term.add(new Informer(watcher, clock, nodes));
+    const serviceInformer = term.add(new Informer(watcher, clock, services));
+    nodeInformer.start();
+    // A Service that is seen before the nodes would lose its targets.
+    nodeInformer.whenSynced(() => serviceInformer.start());
+    return (loop, life) => {
+      const client = callerOf(loop.serviceAccount, loop.name);
+      return loop.start({ account, client, events: new EventRecorder(client, clock, loop.eventSource), clock, nodes: nodeInformer.sharedFor(life), services: serviceInformer.sharedFor(life), life });
+    };
   }
 }
 

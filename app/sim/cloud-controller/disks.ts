@@ -116,10 +116,17 @@ export class CloudDisks {
   detach(id: string, instance: string): void {
     this.#order(() => {
       const disk = this.#disks.get(id);
-      if (disk?.instance !== instance) return;
-      const { id: same, name, zone, bytes } = disk;
-      this.#put({ id: same, name, zone, bytes });
+      if (disk?.instance === instance) this.#free(disk);
     });
+  }
+
+  /** A machine is gone; the disks that were in it are not. */
+  freeAllOf(instance: string): void {
+    for (const disk of this.all) if (disk.instance === instance) this.#free(disk);
+  }
+
+  #free({ id, name, zone, bytes }: Disk): void {
+    this.#put({ id, name, zone, bytes });
   }
 
   /** Disks grow, they never shrink. */

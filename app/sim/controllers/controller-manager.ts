@@ -66,7 +66,7 @@ export class ControllerManager extends LoopManager<Controller> {
     return {
       now: this.leadership.work ? `${reports.length} loops, ${depth} keys queued` : this.running ? 'waits for the Lease: another one leads' : 'stopped: nothing heals itself',
       facts: reports.map((report) => ({ name: report.name, value: report.depth === 0 ? 'idle' : `${report.depth} queued` })),
-      detail: { at: this.#options.clock.now(), loops } satisfies LoopsDetail,
+      detail: { manager: ID, at: this.#options.clock.now(), loops } satisfies LoopsDetail,
     };
   }
 

@@ -5,10 +5,11 @@ import { INTERNET, WATCHER, type SimCluster } from '../sim-cluster.ts';
 import { CLUSTER_DNS } from './request.ts';
 
 /** Where a request starts, and who tells it addresses there. @throws OrreryError for a place that is not */
-export async function placeOf(sim: SimCluster, { node = sim.nodes.at(-1)!.config.name, pod, silent }: { node?: string; pod?: string; silent?: boolean }): Promise<{ namespace: NetworkNamespace; resolver: ResolverConfig | undefined }> {
+export async function placeOf(sim: SimCluster, { node = sim.nodes.findLast(({ hasPower }) => hasPower)!.config.name, pod, silent }: { node?: string; pod?: string; silent?: boolean }): Promise<{ namespace: NetworkNamespace; resolver: ResolverConfig | undefined }> {
   if (pod === undefined) {
-    const names = [...sim.nodes.map(({ config }) => config.name), INTERNET];
+    const names = [...sim.presentNodes.map(({ config }) => config.name), INTERNET];
     if (!names.includes(node)) throw new OrreryError('unknown-node', `There is no node called ${node}.`, { remedy: `Ask from one of: ${names.join(', ')}.` });
+    sim.nodes.find(({ config }) => config.name === node)?.expectPower();
     return { namespace: sim.network.nodeNamespace(node === INTERNET && silent ? WATCHER : node), resolver: node === INTERNET ? undefined : CLUSTER_DNS };
   }
   for (const { engine } of sim.nodes) {

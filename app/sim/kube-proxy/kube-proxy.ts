@@ -7,9 +7,10 @@ import { ApiClient } from '../client/api-client.ts';
 import { Informer } from '../client/informer.ts';
 import { endpointSlices, nodes, services } from '../client/resource-types.ts';
 import type { Component, Inspection } from '../machinery/component.ts';
+import { keyOf } from '../machinery/objects.ts';
 import type { TransportFactory } from '../machinery/transport.ts';
 import type { RuleTable } from '../network/service-rules.ts';
-import { rulesOf } from './service-rules.ts';
+import { healthCheckOf, rulesOf, type ServiceHealth } from './service-rules.ts';
 
 /** Changes are gathered this long before the rules are written again. models kube-proxy: --iptables-min-sync-period */
 const SYNC_PERIOD_MS = 100;
@@ -43,6 +44,9 @@ export class KubeProxy implements Component {
   readonly #options: KubeProxyOptions;
   readonly #onDidChange = new Emitter<boolean>();
   readonly onDidChange = this.#onDidChange.event;
+  readonly #onDidWrite = new Emitter<readonly ServiceHealth[]>();
+  /** The rules are new, and with them what load balancers are to be told. */
+  readonly onDidWrite = this.#onDidWrite.event;
   #run: Run | undefined;
   #isOn = false;
   #process: { readonly user: string } | undefined;
@@ -134,6 +138,7 @@ export class KubeProxy implements Component {
   dispose(): void {
     this.stop();
     this.#onDidChange.dispose();
+    this.#onDidWrite.dispose();
   }
 
   #schedule(): void {
@@ -148,7 +153,8 @@ export class KubeProxy implements Component {
 
   #write({ services: all, slices, node }: Run): void {
     const view = { node: this.#options.node, zone: node.list()[0]?.metadata.labels?.['topology.kubernetes.io/zone'] };
-    this.#options.rules.replace(all.list().flatMap((service) => rulesOf(service, slices.by('service', `${service.metadata.namespace}/${service.metadata.name}`), view)));
+    this.#options.rules.replace(all.list().flatMap((service) => rulesOf(service, slices.by('service', keyOf(service)), view)));
+    this.#onDidWrite.fire(all.list().flatMap((service) => (service.spec?.healthCheckNodePort ? [healthCheckOf(service, slices.by('service', keyOf(service)), view)] : [])));
   }
 }
 

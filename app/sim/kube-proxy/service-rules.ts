@@ -41,6 +41,19 @@ export function rulesOf(service: Stored<Service>, slices: readonly Stored<Endpoi
   });
 }
 
+/** What a node answers at the `healthCheckNodePort` of a Service. */
+export interface ServiceHealth {
+  readonly port: number;
+  readonly service: { readonly namespace: string; readonly name: string };
+  readonly localEndpoints: number;
+}
+
+/** Endpoints that terminate do not count, so that a load balancer turns away before they end. models pkg/proxy: LocalReadyEndpoints */
+export function healthCheckOf({ metadata: { namespace = '', name }, spec }: Stored<Service>, slices: readonly Stored<EndpointSlice>[], { node }: NodeView): ServiceHealth {
+  const local = slices.flatMap(({ endpoints }) => endpoints ?? []).filter(({ nodeName, conditions }) => nodeName === node && conditions?.ready !== false);
+  return { port: spec!.healthCheckNodePort!, service: { namespace, name }, localEndpoints: new Set(local.map(({ addresses }) => addresses[0])).size };
+}
+
 function plain({ address, port, node }: Candidate): RuleEndpoint {
   return { address, port, ...(node ? { node } : {}) };
 }

@@ -1,3 +1,4 @@
+import type { MachineState } from '../../cluster/cluster.ts';
 import type { TraceEvent } from '../../contracts/trace/index.ts';
 import { ApiClient, type ResourceType } from '../client/api-client.ts';
 import * as resourceTypes from '../client/resource-types.ts';
@@ -14,9 +15,10 @@ import type { SimCluster } from '../sim-cluster.ts';
  *   create job work {"template": …}         delete namespace shop        evict pod shop/web
  *   post secret token {"type": …}           patch node worker-1 {"spec": …}
  *   stop kube-scheduler           start kube-scheduler                   advance 5s
+ *   machine worker-1 stopped      shell systemctl stop kubelet
  * ```
- * `create` takes a spec, `post` all fields beside the metadata, `patch` a strategic merge patch. Kinds are written small.
- * `show events` leaves Events in the trace.
+ * `create` takes a spec, `post` all fields beside the metadata, `patch` a strategic merge patch, `status` one of the status. Kinds are written small.
+ * `show events` leaves Events in the trace. What stands before `begin` only sets the stage.
  * A command that is refused does not end the scenario: its answer stands in the trace.
  *
  * Each line of the result is `seq at from → to kind label ⇐ causes`, numbered from the first command on, times in
@@ -25,9 +27,10 @@ import type { SimCluster } from '../sim-cluster.ts';
 export async function playScenario(commands: readonly string[], cluster: SimCluster): Promise<string[]> {
   const user = { name: 'kubernetes-admin', groups: ['system:masters', 'system:authenticated'] };
   const client = new ApiClient(cluster.apiServer.transport({ part: 'you', user, userAgent: 'kubectl/v1.35.2' }));
-  const start = { seq: cluster.trace.last, at: cluster.clock.now() };
+  let start = { seq: cluster.trace.last, at: cluster.clock.now() };
   for (const command of commands) {
-    await runCommand(command, client, cluster).catch((error: unknown) => {
+    if (command === 'begin') start = { seq: cluster.trace.last, at: cluster.clock.now() };
+    else await runCommand(command, client, cluster).catch((error: unknown) => {
       if (!(error instanceof StatusError)) throw error;
     });
   }
@@ -50,6 +53,9 @@ async function runCommand(command: string, client: ApiClient, cluster: SimCluste
     case 'patch':
       await client.patch(typeOf(what), placeOf(what, namespace), own, JSON.parse(json!), []);
       return;
+    case 'status':
+      await client.patch(typeOf(what), placeOf(what, namespace), own, { status: JSON.parse(json!) }, [], 'status');
+      return;
     case 'show':
       return;
     case 'delete':
@@ -63,6 +69,12 @@ async function runCommand(command: string, client: ApiClient, cluster: SimCluste
       return;
     case 'start':
       cluster.component(what)!.start();
+      return;
+    case 'machine':
+      cluster.cloud!.setMachine(what, name as MachineState);
+      return;
+    case 'shell':
+      cluster.nodes[0]!.machine.shell({ command: ['bash', '-c', command.slice(verb.length)], tty: false });
       return;
     case 'advance':
       await cluster.clock.advance(Number.parseFloat(what) * 1000);
@@ -118,6 +130,6 @@ function nameSuffixes(label: string, seen: Map<string, string>): string {
 
 /** Node statuses come by the clock, not by a command. */
 function isHeartbeat({ object, label, from }: TraceEvent): boolean {
-  if (from === 'kube-controller-manager' && / nodes\b/.test(label)) return false;
+  if (from.endsWith('-controller-manager') && / nodes\b/.test(label)) return false;
   return object?.resource === 'nodes' || label.includes('/registry/minions/') || / node \S+$/.test(label) || label === '200';
 }

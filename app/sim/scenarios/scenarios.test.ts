@@ -1,5 +1,5 @@
 // Golden traces: each *.scenario file holds commands, a line of dashes, and the trace they leave.
-// UPDATE_SCENARIOS=1 writes the traces anew.
+// UPDATE_SCENARIOS=1 writes the traces anew. Those called cloud-* play in a cluster with a cloud.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -14,7 +14,7 @@ describe('scenarios', () => {
     const file = path.join(folder, name);
     const [head = '', golden = ''] = readFileSync(file, 'utf8').split('\n---\n');
     const lines = head.split('\n').filter((line) => line !== '');
-    const cluster = await SimCluster.create({ workers: 2, seed: 1, speed: 1, startAt: Date.UTC(2026, 0, 1), paused: true });
+    const cluster = await SimCluster.create({ workers: 2, seed: 1, speed: 1, startAt: Date.UTC(2026, 0, 1), paused: true, cloud: name.startsWith('cloud-') });
     await cluster.clock.advance(3_000);
     const trace = await playScenario(lines.filter((line) => !line.startsWith('#')), cluster);
     await cluster.close();

@@ -140,6 +140,7 @@ export class Scheduler implements Component {
 
   inspect(): Inspection {
     const sizes = this.#run?.queue.sizes ?? { active: 0, backoff: 0, unschedulable: 0, gated: 0 };
+    const profiles = this.#settings.profiles.map(({ schedulerName }) => schedulerName);
     const waiting = sizes.active + sizes.backoff + sizes.unschedulable;
     return {
       now: !this.#run ? (this.running ? 'waits for the Lease: another one leads' : 'stopped: new Pods stay Pending') : waiting === 0 ? 'waiting for Pods without a node' : `${waiting} ${waiting === 1 ? 'Pod waits' : 'Pods wait'} for a node`,
@@ -148,10 +149,10 @@ export class Scheduler implements Component {
         { name: 'Backing off', value: sizes.backoff },
         { name: 'Unschedulable', value: sizes.unschedulable },
         { name: 'Gated', value: sizes.gated },
-        { name: 'Profiles', value: this.#settings.profiles.map(({ schedulerName }) => schedulerName).join(', ') },
+        { name: 'Profiles', value: profiles.join(', ') },
         { name: 'Nodes known', value: this.#run?.cluster.cache.nodes.length ?? 0 },
       ],
-      detail: { queues: this.#run?.queue.names, decisions: [...this.#decisions] },
+      detail: { profiles, queues: this.#run?.queue.names, decisions: [...this.#decisions] },
     };
   }
 

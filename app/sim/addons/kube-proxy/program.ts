@@ -1,8 +1,12 @@
 import { parse } from 'yaml';
 import { rfc3339Micro } from '../../../base/clock/index.ts';
+import { DisposableStore, type Disposable } from '../../../base/lifecycle/index.ts';
 import { serveHttp, type HttpResponse } from '../../container-runtime/images/http-server.ts';
 import type { HostedProgram } from '../../container-runtime/processes/hosted.ts';
 import type { Process } from '../../container-runtime/processes/process.ts';
+import type { KubeProxy } from '../../kube-proxy/kube-proxy.ts';
+import type { ServiceHealth } from '../../kube-proxy/service-rules.ts';
+import { Kept } from '../../machinery/kept.ts';
 import { isRecord } from '../../machinery/objects.ts';
 import type { AddonDoors } from '../addon.ts';
 import { klog } from '../klog.ts';
@@ -39,6 +43,7 @@ export function kubeProxyProgram(doors: AddonDoors): HostedProgram {
     log('I', 'server.go:522', '"Version info" version="v1.36.2"');
     const running = proxy.host(serviceAccountUser(pod, 'kube-proxy').name);
     const servers = [
+      serveServiceHealth(process, proxy),
       serve(process, HEALTH_PORT, (path) => (path === '/healthz' || path === '/livez' ? json(proxy.synced ? 200 : 503, { lastUpdated: stamp(process), currentTime: stamp(process), nodeEligible: true }) : undefined)),
       serve(process, METRICS_PORT, (path) => (path === '/proxyMode' ? text(mode) : path === '/healthz' ? text('ok') : undefined), '127.0.0.1'),
     ];
@@ -48,10 +53,30 @@ export function kubeProxyProgram(doors: AddonDoors): HostedProgram {
       await process.exited;
     } finally {
       running.dispose();
-      for (const server of servers) server?.close();
+      for (const server of servers) server?.dispose();
     }
     return 0;
   };
+}
+
+/** Tells load balancers whether this node has Pods of a Service that keeps its traffic local. models pkg/proxy/healthcheck: service_health.go */
+function serveServiceHealth(process: Process, proxy: Pick<KubeProxy, 'onDidWrite' | 'synced'>): Disposable {
+  const life = new DisposableStore();
+  const servers = life.add(new Kept<Disposable>());
+  let known: readonly ServiceHealth[] = [];
+  const answer = (port: number): HttpResponse | undefined => {
+    const { service, localEndpoints = 0 } = known.find((one) => one.port === port) ?? {};
+    return service && {
+      status: localEndpoints > 0 && proxy.synced ? 200 : 503,
+      headers: { 'Content-Type': 'application/json', 'X-Content-Type-Options': 'nosniff', 'X-Load-Balancing-Endpoint-Weight': String(localEndpoints) },
+      body: Buffer.from(JSON.stringify({ service, localEndpoints, serviceProxyHealthy: proxy.synced }, undefined, '\t')),
+    };
+  };
+  life.add(proxy.onDidWrite((services) => {
+    known = services;
+    servers.follow(services.map(({ port }) => [String(port), () => serve(process, port, () => answer(port))]));
+  }));
+  return life;
 }
 
 function flag(process: Process, name: string): string {
@@ -71,9 +96,10 @@ function read(process: Process, file: string): Configuration {
   return { mode };
 }
 
-function serve(process: Process, port: number, answer: (path: string) => HttpResponse | undefined, address?: string): { close(): void } | undefined {
+function serve(process: Process, port: number, answer: (path: string) => HttpResponse | undefined, address?: string): Disposable | undefined {
   try {
-    return process.world.network.listen({ port, process: 'kube-proxy', ...(address ? { address } : {}) }, (connection) => void serveHttp(connection, ({ path }) => answer(path) ?? text('404 page not found\n', 404)));
+    const listening = process.world.network.listen({ port, process: 'kube-proxy', ...(address ? { address } : {}) }, (connection) => void serveHttp(connection, ({ path }) => answer(path) ?? text('404 page not found\n', 404)));
+    return { dispose: () => listening.close() };
   } catch {
     return undefined;
   }

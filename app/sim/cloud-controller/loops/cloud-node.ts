@@ -4,6 +4,7 @@ import { isNotFound } from '../../machinery/status.ts';
 import { instanceIdOf } from '../account.ts';
 import type { CloudLoop } from './loop.ts';
 
+const INSTANCE_TYPE = 'node.kubernetes.io/instance-type';
 const UNINITIALIZED = 'node.cloudprovider.kubernetes.io/uninitialized';
 
 /**
@@ -20,10 +21,11 @@ export const cloudNodeLoop: CloudLoop = {
         const node = known.get(name);
         const instance = account.instances.get(instanceIdOf(node?.spec?.providerID) ?? '');
         if (!node || !instance) return;
-        const labels: Record<string, string> = { 'node.kubernetes.io/instance-type': instance.type, 'topology.kubernetes.io/region': instance.zone.replace(/[a-z]$/, ''), 'topology.kubernetes.io/zone': instance.zone };
+        const labels: Record<string, string> = { [INSTANCE_TYPE]: instance.type, 'topology.kubernetes.io/region': instance.zone.replace(/[a-z]$/, ''), 'topology.kubernetes.io/zone': instance.zone };
         const taints = node.spec?.taints ?? [];
         const isWaiting = taints.some(({ key }) => key === UNINITIALIZED);
-        if (!isWaiting && Object.entries(labels).every(([key, value]) => node.metadata.labels?.[key] === value)) return;
+        // Once: what somebody changes later stays changed.
+        if (!isWaiting && node.metadata.labels?.[INSTANCE_TYPE] !== undefined) return;
         const spec = isWaiting ? { spec: { taints: taints.filter(({ key }) => key !== UNINITIALIZED) } } : {};
         await client.patch(nodes, undefined, name, { metadata: { resourceVersion: node.metadata.resourceVersion, labels }, ...spec }, cause).catch((error: unknown) => {
           if (!isNotFound(error)) throw error;

@@ -4,7 +4,7 @@ import type { Node, Service } from '../../../contracts/k8s/index.ts';
 import type { ApiClient } from '../../client/api-client.ts';
 import type { ControlLoop } from '../../client/control-loop.ts';
 import type { EventRecorder } from '../../client/event-recorder.ts';
-import type { Informer } from '../../client/informer.ts';
+import type { SharedInformer } from '../../client/informer.ts';
 import type { CloudAccount } from '../account.ts';
 
 /** What a loop of the cloud controller works with. */
@@ -13,8 +13,8 @@ export interface CloudLoopContext {
   readonly client: ApiClient;
   readonly events: EventRecorder;
   readonly clock: Clock;
-  readonly nodes: Informer<Node>;
-  readonly services: Informer<Service>;
+  readonly nodes: SharedInformer<Node>;
+  readonly services: SharedInformer<Service>;
   readonly life: DisposableStore;
 }
 

@@ -10,8 +10,8 @@ const PERIOD_MS = 5_000;
 const SHUTDOWN = { key: 'node.cloudprovider.kubernetes.io/shutdown', effect: 'NoSchedule' };
 
 /**
- * A node whose instance is gone from the account goes too; one whose instance is stopped is tainted. Nodes that still
- * answer are left alone. models k8s.io/cloud-provider/controllers/nodelifecycle
+ * A node whose instance is gone from the account goes too; one whose instance is stopped is tainted until it is Ready
+ * again. Nobody asks about nodes that are Ready. models k8s.io/cloud-provider/controllers/nodelifecycle
  */
 export const nodeLoop: CloudLoop = {
   name: 'cloud-node-lifecycle-controller',
@@ -30,16 +30,15 @@ async function lookAt(name: string, { account, client, nodes: known, events }: C
   if (!node || id === undefined) return;
   const isReady = node.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True');
   const instance = account.instances.get(id);
-  if (isReady && instance?.state !== 'stopped') return { requeueAfterMs: PERIOD_MS };
-  if (!instance) {
+  if (!isReady && !instance) {
     events.event({ kind: 'Node', apiVersion: 'v1', metadata: node.metadata }, 'Normal', 'DeletingNode', `Deleting node ${name} because it does not exist in the cloud provider`, cause);
     await client.delete(nodes, undefined, name, undefined, cause).catch((error: unknown) => { if (!isNotFound(error)) throw error; });
     return;
   }
   const isTainted = node.spec?.taints?.some(({ key }) => key === SHUTDOWN.key) ?? false;
-  if ((instance.state === 'stopped') !== isTainted) {
+  if (isTainted ? isReady : !isReady && instance?.state === 'stopped') {
     const others = (node.spec?.taints ?? []).filter(({ key }) => key !== SHUTDOWN.key);
-    await client.patch(nodes, undefined, name, { metadata: { resourceVersion: node.metadata.resourceVersion }, spec: { taints: [...others, ...(isTainted ? [] : [SHUTDOWN]), { $patch: 'replace' }] } }, cause);
+    await client.patch(nodes, undefined, name, { metadata: { resourceVersion: node.metadata.resourceVersion }, spec: { taints: [...others, ...(isTainted ? [] : [SHUTDOWN])] } }, cause);
   }
   return { requeueAfterMs: PERIOD_MS };
 }

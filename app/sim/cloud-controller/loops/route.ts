@@ -2,7 +2,7 @@ import { rfc3339 } from '../../../base/clock/index.ts';
 import { ControlLoop } from '../../client/control-loop.ts';
 import { nodes } from '../../client/resource-types.ts';
 import { isNotFound } from '../../machinery/status.ts';
-import { instanceIdOf } from '../account.ts';
+import { CloudError, instanceIdOf } from '../account.ts';
 import type { CloudLoop } from './loop.ts';
 
 /** models --route-reconciliation-period */
@@ -17,19 +17,15 @@ export const routeLoop: CloudLoop = {
   start({ account, client, clock, nodes: known, events }) {
     const loop: ControlLoop = new ControlLoop('node-route-controller', clock, {
       async reconcile(_, cause) {
-        for (const name of account.routes.keys()) if (!known.get(name)) account.order(() => account.routes.delete(name));
+        for (const name of account.routes.keys()) if (!known.get(name)) attempt(() => account.setRoute(name, undefined));
         for (const node of known.list()) {
           const { name } = node.metadata;
           const destination = node.spec?.podCIDR;
           const instance = instanceIdOf(node.spec?.providerID);
           if (!destination || instance === undefined || !account.instances.has(instance)) continue;
-          let made = true;
-          try {
-            if (account.routes.get(name)?.destination !== destination) account.order(() => account.routes.set(name, { destination, instance }));
-          } catch (error) {
-            made = false;
-            events.event({ kind: 'Node', apiVersion: 'v1', metadata: { ...node.metadata, uid: name } }, 'Warning', 'FailedToCreateRoute', `Could not create route ${node.metadata.uid} ${destination} for node ${name} after 0s: ${(error as Error).message}`, cause);
-          }
+          const refusal = account.routes.get(name)?.destination === destination ? undefined : attempt(() => account.setRoute(name, { destination, instance }));
+          const made = !refusal;
+          if (refusal) events.event({ kind: 'Node', apiVersion: 'v1', metadata: { ...node.metadata, uid: name } }, 'Warning', 'FailedToCreateRoute', `Could not create route ${node.metadata.uid} ${destination} for node ${name} after 0s: ${refusal.message}`, cause);
           const current = node.status?.conditions?.find(({ type }) => type === 'NetworkUnavailable');
           if (current?.status === (made ? 'False' : 'True')) continue;
           const now = rfc3339(clock.now());
@@ -45,3 +41,14 @@ export const routeLoop: CloudLoop = {
     return loop;
   },
 };
+
+/** One order that is refused keeps no other from being given; the next round tries again. */
+function attempt(order: () => void): CloudError | undefined {
+  try {
+    order();
+    return undefined;
+  } catch (error) {
+    if (error instanceof CloudError) return error;
+    throw error;
+  }
+}

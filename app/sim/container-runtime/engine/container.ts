@@ -283,6 +283,13 @@ export class Container {
     this.#layer.release();
   }
 
+  /** models containerd: loadContainer, for a container whose task is gone after a boot */
+  losePower(): void {
+    if (this.state !== 'running') return;
+    this.#reason = 'Unknown';
+    for (const process of [...this.#processes.values()]) process.kill('SIGKILL');
+  }
+
   #outOfMemory(): void {
     this.#reason = 'OOMKilled';
     // models cgroup v2: memory.oom.group
@@ -290,7 +297,7 @@ export class Container {
   }
 
   #finish(code: number): void {
-    this.#exitCode = code;
+    this.#exitCode = this.#reason === 'Unknown' ? 255 : code;
     this.#finishedAt = this.#options.clock.now();
     if (this.#reason === '') this.#reason = code === 0 ? 'Completed' : 'Error';
     this.state = 'exited';

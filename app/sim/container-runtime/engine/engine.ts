@@ -20,6 +20,7 @@ import { ByPod } from './by-pod.ts';
 import { Container, type ContainerOptions } from './container.ts';
 import { LogFiles } from './log-files.ts';
 import { ImageStore } from './image-store.ts';
+import { PAUSE, pausePids } from './pause.ts';
 import { Puller } from './puller.ts';
 import { MountFailed, SandboxFiles, writableLayer } from './root-filesystem.ts';
 
@@ -29,10 +30,8 @@ const CREATE_MS = 40;
 const START_MS = 60;
 /** From the end of a process to the answer of StopContainer. */
 const STOP_MS = 80;
-/** 90 MB in 1.4 s. */
 /** What `/etc/containerd/config.toml` of a node configures. */
 const RUNTIME_HANDLERS = ['runc'];
-const PAUSE = 'registry.k8s.io/pause:3.10';
 /** Before the name of an image whose files are mounted. */
 const IMAGE_VOLUME = 'image:';
 /** What runc itself takes in the container's group before it becomes the container's program. */
@@ -222,7 +221,7 @@ export class Engine implements ContainerRuntime, Component {
   }
 
   #podPids(id: string, config: PodSandboxConfig, namespace: NetworkNamespace): PidNamespace | undefined {
-    return config.hostPID ? this.#pids : config.shareProcessNamespace ? this.#pausePids(id, config, namespace) : undefined;
+    return config.hostPID ? this.#pids : config.shareProcessNamespace ? pausePids(id, config, namespace, this.#pids, this.#options) : undefined;
   }
 
   async stopPodSandbox(podSandboxId: string, cause: Cause): Promise<void> {
@@ -231,9 +230,19 @@ export class Engine implements ContainerRuntime, Component {
     if (!sandbox || sandbox.state === 'not-ready') return;
     this.#record('StopPodSandbox', sandbox.config, cause);
     for (const container of this.#containers.of(sandbox.config.podUid)) if (container.podSandboxId === podSandboxId) container.signal('SIGKILL');
+    this.#endSandbox(sandbox);
+  }
+
+  /** The machine's power is gone: nothing runs any more, and nobody saw how it ended. */
+  losePower(): void {
+    for (const container of this.#containers.values()) container.losePower();
+    for (const sandbox of this.#sandboxes.values()) if (sandbox.state === 'ready') this.#endSandbox(sandbox);
+  }
+
+  #endSandbox(sandbox: Sandbox): void {
     sandbox.state = 'not-ready';
     this.#keepSandbox(sandbox);
-    this.#options.network.detach(podSandboxId);
+    this.#options.network.detach(sandbox.id);
   }
 
   async removePodSandbox(podSandboxId: string, cause: Cause): Promise<void> {
@@ -289,6 +298,7 @@ export class Engine implements ContainerRuntime, Component {
     const container = this.#container(containerId);
     const call = this.#record('StartContainer', container.sandbox, cause, container.config.name);
     await this.#options.clock.sleep(START_MS);
+    if (this.#sandboxes.get(container.podSandboxId)?.state !== 'ready') throw new RuntimeError('Unknown', `sandbox container "${container.podSandboxId}" is not running`);
     try {
       if ((container.resources.memoryLimitBytes ?? Infinity) < INIT_BYTES) throw new InitKilled('container init was OOM-killed (memory limit too low?)');
       container.start();
@@ -436,20 +446,6 @@ export class Engine implements ContainerRuntime, Component {
     this.#containers.delete(id);
     this.#logFiles.remove(container);
     this.#fire('deleted', container, call);
-  }
-
-  /** PID 1 of a Pod that shares its process namespace is the sandbox's own. */
-  #pausePids(id: string, config: PodSandboxConfig, network: NetworkNamespace): PidNamespace {
-    const { clock, ids, random, machine, host } = this.#options;
-    const found = findImage(PAUSE)!;
-    const pids = new PidNamespace(this.#pids);
-    const securityContext = { privileged: false, supplementalGroups: [], readonlyRootfs: false };
-    const container = new Container({
-      id, podSandboxId: id, sandbox: config, image: found.image, info: found.info, clock, ids, random, network, machine, disk: host.disk, shared: new SandboxFiles(config, network.addresses, clock), pids, onExit() {},
-      config: { name: 'POD', attempt: 0, image: PAUSE, imageRef: '', command: [], args: [], env: [], mounts: [], stdin: false, stdinOnce: false, tty: false, labels: {}, resources: {}, securityContext },
-    });
-    container.start();
-    return pids;
   }
 
   #check(): void {

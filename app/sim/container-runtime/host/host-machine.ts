@@ -50,6 +50,8 @@ export class HostMachine {
   readonly services: Services;
   readonly #processes = new Map<number, Process>();
   readonly #world: ContainerWorld;
+  /** systemd's own processes. */
+  readonly #lasting: readonly Process[];
 
   constructor(options: HostMachineOptions) {
     this.#options = options;
@@ -66,7 +68,19 @@ export class HostMachine {
     const machine = { hostname, journal: this.journal, services: this.services };
     const programs: Readonly<Record<string, Program>> = { crictl: crictl(options.runtime), openssl, kubelet, systemctl: systemctl(machine), journalctl: journalctl(machine), ...options.programs };
     for (const [name, program] of Object.entries(programs)) tree.directory('usr/bin').set(name, new FileNode(tree, { mode: 0o755, uid: 0, gid: 0, mtime: tree.now() }, new Uint8Array(64), program));
-    this.#daemon(['/lib/systemd/systemd-journald'], init, 18);
+    this.#lasting = [init, this.#daemon(['/lib/systemd/systemd-journald'], init, 18)];
+  }
+
+  /** Its services end, and whatever people had started. */
+  halt(): void {
+    for (const state of this.services.all().toReversed()) this.services.stop(state);
+    for (const process of [...this.#processes.values()]) if (!this.#lasting.includes(process)) process.kill('SIGKILL');
+  }
+
+  /** Only services that are enabled start, as their files say now. */
+  boot(): void {
+    this.services.reload();
+    for (const state of this.services.all()) if (state.enabled) this.services.start(state);
   }
 
   /** A root shell on the machine. */

@@ -1,13 +1,16 @@
 import type { Clock } from '../../../base/clock/index.ts';
 import { toDisposable, type Disposable, type Event } from '../../../base/lifecycle/index.ts';
+import { Kept } from '../../machinery/kept.ts';
 import type { Connection } from '../../machinery/streams.ts';
 import type { NetworkNamespace, Protocol } from '../network.ts';
+import { HealthCheck } from './health-check.ts';
 
 /** A load balancer as its provider keeps it. */
 export interface Balancer {
   readonly address: string;
   readonly listeners: readonly { readonly port: number; readonly nodePort: number; readonly protocol: string }[];
-  readonly targets: readonly { readonly instance: string; readonly healthy: boolean }[];
+  readonly targets: readonly string[];
+  readonly healthCheckPort: number;
 }
 
 /** Where machines of the provider are put on the wire. */
@@ -40,8 +43,9 @@ export interface Hop {
 const CONNECT_TIMEOUT_MS = 1_000;
 
 /**
- * The provider's load balancers at work: each is a machine of its own, outside the cluster, that hands every connection to a
- * node port of a healthy target. They do not need the cloud controller: what it once ordered goes on without it.
+ * The provider's load balancers at work: each address is a machine outside the cluster, that hands every connection to a
+ * node port of a healthy target; when none is healthy it tries them all, as those of the large providers do.
+ * They do not need the cloud controller: what it once ordered goes on without it.
  *
  * ```
  *   internet ─▶ 172.18.255.200:80 ─▶ worker-1:31234 ─(kube-proxy's rules there)─▶ Pod
@@ -49,7 +53,9 @@ const CONNECT_TIMEOUT_MS = 1_000;
  */
 export class LoadBalancers implements Disposable {
   readonly #options: LoadBalancersOptions;
-  readonly #up = new Map<string, { readonly address: string; readonly namespace: NetworkNamespace; readonly ports: Map<string, Disposable> }>();
+  readonly #machines = new Kept<Disposable & { readonly namespace: NetworkNamespace }>();
+  readonly #listeners = new Kept<Disposable>();
+  readonly #checks = new Kept<HealthCheck>();
   readonly #subscription: Disposable;
 
   constructor(options: LoadBalancersOptions) {
@@ -60,36 +66,41 @@ export class LoadBalancers implements Disposable {
 
   dispose(): void {
     this.#subscription.dispose();
-    for (const name of [...this.#up.keys()]) this.#takeDown(name);
+    for (const kept of [this.#checks, this.#listeners, this.#machines]) kept.dispose();
+  }
+
+  /** What the health checks of a load balancer have found. */
+  targetsOf(name: string): readonly { readonly instance: string; readonly trouble: string | undefined }[] {
+    const balancer = this.#options.account.loadBalancers.get(name);
+    return (balancer?.targets ?? []).map((instance) => {
+      const check = this.#checks.get(checkKey(balancer!, instance));
+      return { instance, trouble: check ? check.trouble : 'no such machine' };
+    });
   }
 
   #sync(): void {
-    const { account, machines } = this.#options;
-    for (const [name, { address }] of this.#up) if (account.loadBalancers.get(name)?.address !== address) this.#takeDown(name);
-    for (const [name, balancer] of account.loadBalancers) {
-      const up = this.#up.get(name) ?? { address: balancer.address, namespace: machines.addMachine(name, balancer.address), ports: new Map<string, Disposable>() };
-      this.#up.set(name, up);
-      this.#listen(name, balancer, up);
-    }
+    const { account, machines, clock, addressOf } = this.#options;
+    const all = [...account.loadBalancers];
+    const at = (address: string): NetworkNamespace => this.#machines.get(address)!.namespace;
+    this.#machines.follow(all.map(([, { address }]) => [address, () => ({ namespace: machines.addMachine(address, address), dispose: () => machines.removeMachine(address) })]));
+    this.#listeners.follow(all.flatMap(([name, { address, listeners }]) => listeners.map((one) => [`${name} ${address} ${one.protocol} ${one.port} ${one.nodePort}`, () => this.#listen(name, at(address), one)] as const)));
+    this.#checks.follow(all.flatMap(([, balancer]) => balancer.targets.map((instance) => {
+      const address = addressOf(instance);
+      return [checkKey(balancer, instance), () => (address === undefined ? undefined : new HealthCheck(at(balancer.address), clock, { address, port: balancer.healthCheckPort }))] as const;
+    })));
   }
 
-  #listen(name: string, { listeners }: Balancer, { namespace, ports }: { namespace: NetworkNamespace; ports: Map<string, Disposable> }): void {
-    const wanted = new Map(listeners.map(({ port, nodePort, protocol }) => [`${protocol}/${port}/${nodePort}`, { port, nodePort, protocol: protocol.toLowerCase() as Protocol }]));
-    for (const [key, listening] of ports) {
-      if (wanted.has(key)) continue;
-      listening.dispose();
-      ports.delete(key);
-    }
-    for (const [key, { port, nodePort, protocol }] of wanted) {
-      if (ports.has(key)) continue;
-      const listening = namespace.listen({ port, protocol, process: 'load-balancer' }, (client) => void this.#forward(name, namespace, client, { port, nodePort, protocol }));
-      ports.set(key, toDisposable(() => listening.close()));
-    }
+  #listen(name: string, namespace: NetworkNamespace, listener: Balancer['listeners'][number]): Disposable {
+    const protocol = listener.protocol.toLowerCase() as Protocol;
+    const listening = namespace.listen({ port: listener.port, protocol, process: 'load-balancer' }, (client) => void this.#forward(name, namespace, client, { ...listener, protocol }));
+    return toDisposable(() => listening.close());
   }
 
   /** Targets in turn, beginning with another one each time; the first that answers gets the connection. */
   async #forward(name: string, namespace: NetworkNamespace, client: Connection, { port, nodePort, protocol }: { port: number; nodePort: number; protocol: Protocol }): Promise<void> {
-    const targets = (this.#options.account.loadBalancers.get(name)?.targets ?? []).filter(({ healthy }) => healthy);
+    const all = this.targetsOf(name);
+    const healthy = all.filter(({ trouble }) => trouble === undefined);
+    const targets = healthy.length > 0 ? healthy : all;
     const first = Number(client.remoteAddress.split(':')[1] ?? 0);
     for (let index = 0; index < targets.length; index++) {
       const { instance } = targets[(first + index) % targets.length]!;
@@ -115,12 +126,10 @@ export class LoadBalancers implements Disposable {
       timer.dispose();
     }
   }
+}
 
-  #takeDown(name: string): void {
-    for (const listening of this.#up.get(name)?.ports.values() ?? []) listening.dispose();
-    this.#up.delete(name);
-    this.#options.machines.removeMachine(name);
-  }
+function checkKey({ address, healthCheckPort }: Balancer, instance: string): string {
+  return `${address} ${instance} ${healthCheckPort}`;
 }
 
 async function pump(from: Connection, to: Connection): Promise<void> {

@@ -1,23 +1,30 @@
 <script lang="ts">
   import './detail.css';
   import type { CloudDetail } from '../../../../app/contracts/inspection/index.ts';
+  import type { AppState } from '../../../state/app.svelte.ts';
+  import Loops from './Loops.svelte';
 
   const GIBIBYTE = 1024 ** 3;
 
   /** cloud-controller-manager: the account at the provider, as its console would show it. */
-  let { detail }: { app: unknown; detail: Readonly<Record<string, unknown>> } = $props();
-  const { instances, loadBalancers, disks, snapshots } = $derived(detail as unknown as CloudDetail);
+  let { app, detail }: { app: AppState; detail: Readonly<Record<string, unknown>> } = $props();
+  const { instances, loadBalancers, routes, disks, snapshots, quota, hasOutage } = $derived(detail as unknown as CloudDetail);
 </script>
 
 <section class="detail">
-  <h3>Load balancers</h3>
+  {#if hasOutage}
+    <h3 class="bad">Outage</h3>
+    <p>The provider refuses every order, until <span class="mono">lab cloud outage off</span>.</p>
+  {/if}
+  <h3>Load balancers <small>{loadBalancers.length} of {quota}</small></h3>
   {#if loadBalancers.length === 0}<p class="none">None is ordered.</p>{/if}
   <ul>
     {#each loadBalancers as balancer (balancer.name)}
       <li>
         <div class="row"><span class="mono">{balancer.address}</span><span class="soft">for {balancer.service}</span></div>
         {#each balancer.listeners as { port, nodePort, protocol } (`${port}${protocol}`)}<div class="soft">{protocol} {port} → node port {nodePort}</div>{/each}
-        {#each balancer.targets as { instance, healthy } (instance)}<div class="row"><span class="mono">{instance}</span><span class:good={healthy} class:bad={!healthy}>{healthy ? 'healthy' : 'unhealthy'}</span></div>{/each}
+        <div class="soft">asks port {balancer.healthCheckPort} for /healthz</div>
+        {#each balancer.targets as { instance, trouble } (instance)}<div class="row"><span class="mono">{instance}</span><span class:good={!trouble} class:bad={trouble}>{trouble ?? 'healthy'}</span></div>{/each}
       </li>
     {/each}
   </ul>
@@ -32,10 +39,15 @@
       </li>
     {/each}
   </ul>
-  <h3>Machines</h3>
+  <h3>Machines <small>switch them with <span class="mono">lab cloud</span></small></h3>
   <ul>
     {#each instances as { id, address, zone, state } (id)}
-      <li class="row"><span class="mono">{id}</span><span class="soft">{address} · {zone}</span><span class:good={state === 'running'} class:bad={state !== 'running'}>{state}</span></li>
+      {@const route = routes.find(({ instance }) => instance === id)}
+      <li>
+        <div class="row"><span class="mono">{id}</span><span class:good={state === 'running'} class:bad={state !== 'running'}>{state}</span></div>
+        <div class="soft">{address} · {zone} · {route ? `route ${route.destination}` : 'no route'}</div>
+      </li>
     {/each}
   </ul>
 </section>
+<Loops {app} {detail} keepsOrder />

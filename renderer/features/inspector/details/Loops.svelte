@@ -4,10 +4,10 @@
   import type { AppState } from '../../../state/app.svelte.ts';
   import Switch from '../../../ui/Switch.svelte';
 
-  /** kube-controller-manager: each loop, what it does, and its own switch. The busy ones first, then by their last work. */
-  let { app, detail }: { app: AppState; detail: Readonly<Record<string, unknown>> } = $props();
-  const { at, loops } = $derived(detail as unknown as LoopsDetail);
-  const sorted = $derived([...loops].sort((a, b) => b.depth + b.retrying - a.depth - a.retrying || (b.lastReconcileAt ?? 0) - (a.lastReconcileAt ?? 0)));
+  /** A manager: each loop, what it does, and its own switch. The busy ones first, then by their last work. */
+  let { app, detail, keepsOrder = false }: { app: AppState; detail: Readonly<Record<string, unknown>>; keepsOrder?: boolean } = $props();
+  const { manager, at, loops } = $derived(detail as unknown as LoopsDetail);
+  const sorted = $derived(keepsOrder ? loops : [...loops].sort((a, b) => b.depth + b.retrying - a.depth - a.retrying || (b.lastReconcileAt ?? 0) - (a.lastReconcileAt ?? 0)));
 
   function doing({ running, depth, retrying }: LoopView): string {
     if (!running) return 'off';
@@ -28,9 +28,10 @@
       <li>
         <div class="row">
           <span class="mono">{loop.name}</span>
-          <span class="soft" class:warn={loop.running && loop.retrying > 0} class:bad={!loop.running}>{doing(loop)}</span>
-          <Switch on={loop.running} label="Power of loop {loop.name}" onchange={(on) => app.power(`kube-controller-manager/${loop.name}`, on)} />
+          <span class="soft" class:warn={loop.running && loop.retrying > 0} class:bad={!loop.running && !loop.leftOut}>{doing(loop)}</span>
+          {#if !loop.leftOut}<Switch on={loop.running} label="Power of loop {loop.name}" onchange={(on) => app.power(`${manager}/${loop.name}`, on)} />{/if}
         </div>
+        {#if loop.leftOut}<div class="soft">{loop.leftOut}</div>{/if}
         {#if last(loop)}<div class="soft">{last(loop)}</div>{/if}
         {#if loop.lastError}<div class="soft warn">{loop.lastError}</div>{/if}
       </li>

@@ -5,12 +5,16 @@
 
   /** kube-scheduler: its four queues, and how it decided. */
   let { detail }: { app: unknown; detail: Readonly<Record<string, unknown>> } = $props();
-  const { queues, decisions } = $derived(detail as unknown as SchedulerDetail);
+  const { profiles, queues, decisions } = $derived(detail as unknown as SchedulerDetail);
   const QUEUES = [['active', 'next to be tried'], ['backoff', 'tried, waiting a moment'], ['unschedulable', 'no node fits: waiting for news'], ['gated', 'asked not to be looked at yet']] as const;
   const SHOWN = 5;
 </script>
 
 <section class="detail">
+  {#if profiles.join() !== 'default-scheduler'}
+    <h3>Profiles <small>the names that it answers to</small></h3>
+    <p class="mono">{profiles.join(', ')}</p>
+  {/if}
   <h3>Queues</h3>
   {#if queues}
     <ul>

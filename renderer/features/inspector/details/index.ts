@@ -20,7 +20,7 @@ export const detailViews: Readonly<Record<string, DetailView>> = {
   etcd: { view: Members },
   'kube-scheduler': { view: Scheduler, instead: true },
   'kube-controller-manager': { view: Loops, instead: true },
-  'cloud-controller-manager': { view: Cloud },
+  'cloud-controller-manager': { view: Cloud, instead: true },
   kubelet: { view: Workers },
   'kube-proxy': { view: Rules, instead: true },
   'container-runtime': { view: Containers },
