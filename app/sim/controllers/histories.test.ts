@@ -1,5 +1,5 @@
 // Whatever the order of events, and wherever loops or the API server are stopped and restarted: the cluster settles in the
-// state that was wished for last. HISTORIES=10000 runs that many, in half an hour of one core; a failing history is
+// state that was wished for last. HISTORIES=10000 runs that many, in some minutes; a failing history is
 // shrunk to the shortest one.
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';

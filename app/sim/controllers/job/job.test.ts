@@ -30,6 +30,17 @@ describe('a Job', () => {
     expect((await bench.eventLines()).filter((line) => /Job|Created/.test(line)).at(-1)).toBe('Completed: Job completed');
   });
 
+  it('lets go of a Pod that it hears of only after its end', async () => {
+    bench.play = () => 'succeeded';
+    await create({});
+    await bench.settle(10, 500);
+    expect(await conditions()).toEqual(COMPLETE);
+    const { metadata: { labels, ownerReferences }, spec } = (await bench.pods())[0]!;
+    await bench.client.create(pods, 'default', { metadata: { name: 'late', labels, ownerReferences, finalizers: ['batch.kubernetes.io/job-tracking'] }, spec }, []);
+    await bench.settle(4, 500);
+    expect([await held(), (await status()).succeeded]).toEqual([0, 1]);
+  });
+
   it('tries again with growing patience, until it gives up', async () => {
     bench.play = () => 'failed';
     await create({ backoffLimit: 2 });

@@ -98,7 +98,7 @@ class JobWorker implements Reconciler {
     const job = informers.of(jobs).get(key);
     if (!job) return this.forget(key);
     if (job.spec?.managedBy !== undefined && job.spec.managedBy !== OUR_NAME) return;
-    if (isFinished(job)) return void this.#records.delete(key);
+    if (isFinished(job)) return this.#releaseLatecomers(job, cause);
     const isSatisfied = this.expectations.isSatisfied(key);
     const selector = selectorFromLabelSelector(job.spec?.selector);
     const owned = await claim(this.#context, { type: pods, owner: subject(job), ownerType: jobs, selects: (labels) => selector.matches(labels), finalizers: [TRACKING] }, cause);
@@ -170,6 +170,12 @@ class JobWorker implements Reconciler {
     if (!conditions) return {};
     events.event(subject(job), 'Normal', isSuspended(job) ? 'Suspended' : 'Resumed', next.message!, cause);
     return { conditions, startTime: isSuspended(job) ? undefined! : rfc3339(now) };
+  }
+
+  /** Pods that were heard of only after the end are counted by nobody. models cleanupPodFinalizers */
+  async #releaseLatecomers(job: Stored<Job>, cause: Cause): Promise<void> {
+    this.#records.delete(keyOf(job));
+    for (const pod of this.#context.informers.of(pods).by('owner', job.metadata.uid)) if (hasFinalizer(pod)) await releasePod(this.#context, pod, cause);
   }
 
   /** The Job is gone, or was never the Pod's: nothing waits for the count. models syncOrphanPod */
