@@ -82,7 +82,8 @@ export const interPodAffinity: Plugin = {
       least = Math.min(least, score);
       most = Math.max(most, score);
     }
-    for (let i = 0; i < scores.length; i++) scores[i] = most === least ? 0 : Math.floor((100 * (scores[i]! - least)) / (most - least));
+    // Divided first, as upstream does: in floating point 29 of 100 comes out as 28.
+    for (let i = 0; i < scores.length; i++) scores[i] = most === least ? 0 : Math.floor(100 * ((scores[i]! - least) / (most - least)));
   },
   interests: [
     { event: 'AssignedPod', actions: ['add', 'delete', 'labels'], hint: (pod, event, cluster) => [event.object, event.previous].some((other) => other !== undefined && concerns(pod, other as Stored<Pod>, cluster)) },
