@@ -174,7 +174,7 @@ export class SimCluster {
     this.#life.add(cloud.onDidChangeMachines(() => this.#onDidChangeComponents.fire()));
     for (const component of this.components) {
       this.#life.add(component.onDidChange(() => {
-        if (this.#isUp) records.put(STOPPED, { parts: this.components.filter((part) => !part.running && !(part === this.etcd && this.#hasMembers)).map(({ id }) => id).concat(this.#managers.flatMap(({ switchedOff }) => switchedOff)), ended: [...this.#ended] } satisfies Stopped);
+        if (this.#isUp) records.put(STOPPED, { parts: this.components.filter((part) => !(part.isSwitchedOn ?? part.running) && !(part === this.etcd && this.#hasMembers)).map(({ id }) => id).concat(this.#managers.flatMap(({ switchedOff }) => switchedOff)), ended: [...this.#ended] } satisfies Stopped);
         this.#onDidChangeComponents.fire();
       }));
     }

@@ -12,14 +12,22 @@ export class ClusterBench {
 
   constructor(options: Partial<SimClusterOptions> = {}) {
     this.#options = { workers: 2, seed: 1, speed: 1, startAt: Date.UTC(2026, 0, 1), paused: true, ...options };
-    beforeEach(async () => {
-      this.cluster = await SimCluster.create(this.#options);
-      await this.pass(10);
-    });
+    beforeEach(() => this.#create());
     afterEach(async () => {
       await this.cluster.close();
       await new Promise((resolve) => setImmediate(resolve));
     });
+  }
+
+  async #create(): Promise<void> {
+    this.cluster = await SimCluster.create(this.#options);
+    await this.pass(10);
+  }
+
+  /** A fresh cluster in the place of this one. */
+  async reset(): Promise<void> {
+    await this.cluster.close();
+    await this.#create();
   }
 
   get client(): ApiClient {

@@ -62,6 +62,10 @@ export class KubeProxy implements Component {
     return this.#run !== undefined || (this.#isOn && this.#options.hosted === true && !this.#hadProcess);
   }
 
+  get isSwitchedOn(): boolean {
+    return this.#isOn;
+  }
+
   start(): void {
     if (this.#isOn) return;
     this.#isOn = true;

@@ -22,6 +22,8 @@ export interface Inspection {
 export interface Component {
   readonly id: PartId;
   readonly running: boolean;
+  /** Of a part that needs more than its switch to run. Absent: as `running`. */
+  readonly isSwitchedOn?: boolean;
   readonly onDidChange: Event<boolean>;
   start(): void;
   stop(): void;

@@ -170,6 +170,7 @@ export class Engine implements ContainerRuntime, Component {
     const container = this.#make(record.id, sandbox, config, { image: found.image, info: found.info, before });
     try {
       container.resume(record);
+      if (sandbox.state !== 'ready') container.losePower();
     } catch (error) {
       if (!(error instanceof CommandNotFound || error instanceof MountFailed)) throw error;
       container.failStart(error.message);
@@ -298,7 +299,7 @@ export class Engine implements ContainerRuntime, Component {
     const container = this.#container(containerId);
     const call = this.#record('StartContainer', container.sandbox, cause, container.config.name);
     await this.#options.clock.sleep(START_MS);
-    if (this.#sandboxes.get(container.podSandboxId)?.state !== 'ready') throw new RuntimeError('Unknown', `sandbox container "${container.podSandboxId}" is not running`);
+    if (this.#sandboxes.get(this.#container(containerId).podSandboxId)?.state !== 'ready') throw new RuntimeError('Unknown', `sandbox container "${container.podSandboxId}" is not running`);
     try {
       if ((container.resources.memoryLimitBytes ?? Infinity) < INIT_BYTES) throw new InitKilled('container init was OOM-killed (memory limit too low?)');
       container.start();

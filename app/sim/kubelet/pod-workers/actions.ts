@@ -69,7 +69,7 @@ export function podActions(facts: PodFacts): PodActions {
     } else if (latest.state !== 'running') {
       if (latest.state === 'created' || wantsRestart(pod, known, latest, facts.memory(known.container.name))) {
         alive++;
-        if (latest.state !== 'created' || latest.podSandboxId !== facts.sandboxId) start.push(known);
+        if (latest.state !== 'created') start.push(known);
       }
     } else {
       const wrong = whatIsWrong(facts, known.container, latest);

@@ -209,6 +209,13 @@ export class PodWorker implements Disposable {
   }
 
   async #act(sandbox: PodSandboxStatus | undefined, sandboxes: readonly PodSandboxStatus[], containers: readonly ContainerStatus[], cause: Cause): Promise<void> {
+    // A turn starts what it creates: this one is of a turn that was cut off, and nobody would ever start it.
+    const unstarted = containers.find(({ state }) => state === 'created');
+    if (unstarted) {
+      await this.#context.runtime.removeContainer(unstarted.id, cause);
+      this.#again ??= cause;
+      return;
+    }
     const restartForResize = await this.#resizer.apply(this.pod, containers, cause, (type, reason, message) => this.#event(undefined, type, reason, message, cause));
     if (this.#resizer.takeNews()) this.#again ??= cause;
     const actions = podActions({ pod: this.pod, containers, sandboxId: sandbox?.id, memory: (name) => this.#of(name), restartForResize });

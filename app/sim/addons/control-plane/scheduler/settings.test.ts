@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { configMaps, leases, pods } from '../../../client/resource-types.ts';
 import { ClusterBench } from '../../../testing.ts';
@@ -6,9 +7,9 @@ import { SCHEDULER } from '../clients/flags.ts';
 import { CommandFlags } from '../command-flags.ts';
 import { typeOnNode } from '../testing.ts';
 import { decodeConfiguration } from './file.ts';
-import refusals from './refusals.json' with { type: 'json' };
 import { settingsOf } from './settings.ts';
 
+const refusals = JSON.parse(readFileSync(new URL('refusals.json', import.meta.url), 'utf8')) as { file?: string; body?: string; refusal: string }[];
 const HEAD = 'apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n';
 
 // Recorded from a real kube-scheduler v1.34.3; without a refusal it started.
