@@ -16,8 +16,10 @@ import { SnapshotShelf } from './durability/snapshot-shelf.ts';
 import { Timeline } from './durability/timeline.ts';
 import { placeOf } from './inside/place.ts';
 import { requestFrom } from './inside/request.ts';
+import type { Component, Inspection } from './machinery/component.ts';
 import type { NetworkNamespace } from './network/network.ts';
 import { SimCluster } from './sim-cluster.ts';
+import type { SimNode } from './sim-node.ts';
 import { SimSnapshots } from './sim-snapshots.ts';
 
 export interface SimProviderOptions {
@@ -254,21 +256,27 @@ export class SimProvider implements Cluster {
   }
 
   #componentsCapability(): ComponentsCapability {
-    const component = (id: string): SimCluster['components'][number] => {
+    const component = (id: string): Component => {
       const found = this.sim.component(id);
       if (found) return found;
       throw new OrreryError('unknown-part', `There is no part called ${id}.`, { remedy: `Parts are: ${this.sim.components.map((one) => one.id).join(', ')}.` });
     };
+    const machineOf = (part: Component): SimNode | undefined => this.sim.nodes.find(({ components }) => components.includes(part));
+    // A part that is stopped says what goes on without it; without power nothing does.
+    const inspect = (part: Component): Inspection => (!part.running && machineOf(part)?.hasPower === false ? { now: 'its machine is off', facts: [] } : part.inspect());
     return {
-      list: () => this.#sim?.components.map((one) => ({ id: one.id, running: one.running, now: one.inspect().now })) ?? [],
+      list: () => this.#sim?.components.map((one) => ({ id: one.id, running: one.running, now: inspect(one).now })) ?? [],
       onDidChange: this.#onDidChangeParts.event,
       start: (id) => {
         const part = component(id);
-        this.sim.nodes.find(({ components }) => components.includes(part))?.expectPower();
+        machineOf(part)?.expectPower();
         part.start();
       },
       stop: (id) => component(id).stop(),
-      inspect: (id) => this.#sim?.component(id)?.inspect(),
+      inspect: (id) => {
+        const part = this.#sim?.component(id);
+        return part && inspect(part);
+      },
     };
   }
 

@@ -39,3 +39,40 @@ test('chapter 3 has three members of etcd: each is drawn, and goes off by itself
   await expect(page.getByRole('complementary', { name: /^Inspector/ })).toContainText(/member-2\s*down/);
   await page.screenshot({ path: info.outputPath('members.png') });
 });
+
+test('a machine is stopped and deleted at the provider, and the cloud’s loops have switches', async ({ orrery }, info) => {
+  const { window } = await orrery.start();
+  const { page, terminal } = window;
+  const inspector = page.getByRole('complementary', { name: /^Inspector/ });
+  await terminal.type('kubectl create deployment web --image=nginx:1.27 --replicas=2 && kubectl expose deployment web --port=80 --type=LoadBalancer && kubectl rollout status deployment web');
+  await terminal.shows(/successfully rolled out/);
+  await terminal.type('clear; lab cloud stop worker-2; lab component start kubelet/worker-2; lab shell worker-2; lab cloud');
+  await terminal.shows(/(The machine worker-2 is off[^]*){2}worker-2\s+stopped/);
+  await window.part('kubelet on worker-2').click();
+  await expect(inspector).toContainText('its machine is off');
+  await window.part('cloud-controller-manager').click();
+  await expect(inspector).toContainText(/worker-1\s*healthy\s*worker-2\s*no answer/, { timeout: 30_000 });
+  await page.screenshot({ path: info.outputPath('unhealthy.png') });
+
+  const lifecycle = page.getByRole('switch', { name: 'Power of loop cloud-node-lifecycle-controller' });
+  await lifecycle.click();
+  await terminal.type('clear; lab cloud delete worker-2; lab clock speed 30; kubectl wait node/worker-2 --for=condition=Ready=Unknown; sleep 1; lab clock speed 1; kubectl get nodes');
+  await terminal.shows(/worker-2\s+NotReady/);
+  await page.getByRole('button', { name: 'Dark theme' }).click();
+  await page.screenshot({ path: info.outputPath('deleted.png') });
+  await expect(window.part('kubelet on worker-2, running')).toHaveCount(0);
+  await lifecycle.click();
+  await expect(window.part('kubelet on worker-2')).toHaveCount(0);
+});
+
+test('a second scheduler in a Pod places Pods while the first is off', async ({ orrery }, info) => {
+  const { window } = await orrery.start();
+  const { page, terminal } = window;
+  await terminal.type('kubectl create clusterrolebinding second --clusterrole=cluster-admin --serviceaccount=default:default; kubectl run second --image=registry.k8s.io/kube-scheduler:v1.36.2 --command -- kube-scheduler; kubectl wait pod/second --for=condition=Ready');
+  await terminal.shows(/pod\/second condition met/);
+  await terminal.type('clear; lab component stop kube-scheduler; kubectl run web --image=nginx:1.27; kubectl wait pod/web --for=condition=Ready && kubectl get leases -n kube-system');
+  await terminal.shows(/kube-scheduler\s+second_/);
+  await window.part('kube-controller-manager').click();
+  await page.getByText('needs the feature gate StorageVersionAPI').scrollIntoViewIfNeeded();
+  await page.screenshot({ path: info.outputPath('second.png') });
+});

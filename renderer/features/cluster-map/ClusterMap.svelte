@@ -28,7 +28,9 @@
   const ABOVE = ['etcd', 'kube-scheduler', 'kube-controller-manager', 'cloud-controller-manager'];
   const DOOR_STEPS = ['authenticate', 'authorize', 'admit', 'validate', 'store', 'watch'];
 
-  const isOn = (id: string): boolean => parts.get(id)?.running ?? true;
+  /** The simulator lists all that it has: a Node whose parts are missing has no machine behind it. */
+  const listsAll = $derived(app.cluster.provider === 'sim' && parts.size > 0);
+  const isOn = (id: string): boolean => parts.get(id)?.running ?? !(listsAll && /^(kubelet|kube-proxy|container-runtime)\//.test(id));
   const edgeOn = (from: string, to: string): boolean => isOn(from) && isOn(to);
   const padOf = (box: Box): number => (box.width < 80 ? 5 : box.width < 100 ? 7 : 12);
   const letters = (box: Box, perLetter: number): number => Math.max(1, Math.floor((box.width - 2 * padOf(box)) / perLetter));
@@ -267,7 +269,7 @@
   }
   .off .body,
   .ghost .body {
-    fill: none;
+    fill: transparent;
     stroke-dasharray: 5 4;
   }
   .off .title {

@@ -52,7 +52,7 @@
     font-weight: 650;
   }
   .off rect {
-    fill: none;
+    fill: transparent;
     stroke-dasharray: 4 3;
   }
   .off text {

@@ -120,7 +120,7 @@
   }
   .done .body,
   .leaving .body {
-    fill: none;
+    fill: transparent;
     stroke: var(--muted);
     stroke-dasharray: 3 2;
   }
