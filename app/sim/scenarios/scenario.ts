@@ -15,7 +15,7 @@ import type { SimCluster } from '../sim-cluster.ts';
  *   create job work {"template": …}         delete namespace shop        evict pod shop/web
  *   post secret token {"type": …}           patch node worker-1 {"spec": …}
  *   stop kube-scheduler           start kube-scheduler                   advance 5s
- *   machine worker-1 stopped      shell systemctl stop kubelet
+ *   machine worker-1 stopped      shell systemctl stop kubelet           skip 400d
  * ```
  * `create` takes a spec, `post` all fields beside the metadata, `patch` a strategic merge patch, `status` one of the status. Kinds are written small.
  * `show events` leaves Events in the trace. What stands before `begin` only sets the stage.
@@ -75,6 +75,9 @@ async function runCommand(command: string, client: ApiClient, cluster: SimCluste
       return;
     case 'shell':
       cluster.nodes[0]!.machine.shell({ command: ['bash', '-c', command.slice(verb.length)], tty: false });
+      return;
+    case 'skip':
+      cluster.clock.skip(Number.parseFloat(what) * 86_400_000);
       return;
     case 'advance':
       await cluster.clock.advance(Number.parseFloat(what) * 1000);

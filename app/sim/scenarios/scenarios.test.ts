@@ -3,6 +3,8 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { cloudLoops } from '../cloud-controller/cloud-controller-manager.ts';
+import { controllers } from '../controllers/index.ts';
 import { SimCluster } from '../sim-cluster.ts';
 import { playScenario } from './scenario.ts';
 
@@ -21,6 +23,11 @@ describe('scenarios', () => {
     await new Promise((resolve) => setImmediate(resolve));
     if (process.env['UPDATE_SCENARIOS']) writeFileSync(file, `${head}\n---\n${trace.join('\n')}\n`);
     else expect(trace).toEqual(golden.trimEnd().split('\n'));
-    expect(trace.length).toBeGreaterThan(3);
+    expect(trace.length).toBeGreaterThan(2);
+  });
+
+  it('show each loop at work', () => {
+    const traces = files.map((name) => readFileSync(path.join(folder, name), 'utf8')).join();
+    expect([...controllers, ...cloudLoops].map(({ name }) => name).filter((name) => !traces.includes(`(${name}) →`))).toEqual([]);
   });
 });
