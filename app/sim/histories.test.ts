@@ -25,6 +25,9 @@ const DEEDS = {
   scale: (number: number) => patchBoth({ replicas: number % 5 }),
   roll: (number: number) => patchBoth({ template: { metadata: { annotations: { version: String(number % 3) } } } }),
   retype: (number: number) => bench.client.patch(services, 'default', 'web', { spec: { type: number < 5 ? 'NodePort' : 'LoadBalancer' } }, []),
+  async force() {
+    for (const { metadata } of (await bench.client.list(pods, 'default', { labelSelector: 'app=web' })).items) await bench.client.delete(pods, 'default', metadata.name, { gracePeriodSeconds: 0 }, []);
+  },
   async delete(number: number) {
     const { items } = await bench.client.list(pods, 'default');
     if (items.length > 0) await bench.client.delete(pods, 'default', items[number % items.length]!.metadata.name, undefined, []);
@@ -39,6 +42,8 @@ const FOUND: Step[][] = [
   [['scale', 3, 5], ['reopen', 0, 0.3]],
   [['plug', 0, 0], ['plug', 0, 0], ['reopen', 0, 0]],
   [['plug', 0, 5], ['reopen', 0, 0]],
+  [['switch', 7, 5], ['force', 0, 0]],
+  [['force', 0, 5], ['reopen', 0, 0.002]],
   // A kubelet that restarts between two calls to the runtime.
   ...[0.1, 0.24, 0.3].map((seconds): Step[] => [['scale', 4, 5], ['switch', 7, seconds], ['switch', 7, 0]]),
 ];

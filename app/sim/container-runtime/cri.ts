@@ -162,6 +162,8 @@ export interface VolumeStore {
   blockDevice(name: string, bytes: number): VolumeDirectory;
   get(id: string): VolumeDirectory | undefined;
   remove(id: string): void;
+  /** All whose ids begin with `folder/`. */
+  removeBelow(folder: string): void;
   /** A path on the node. */
   hostPath(path: string): { readonly directory: VolumeDirectory; readonly type: HostPathType };
   makeHostPath(path: string, type: 'directory' | 'file'): VolumeDirectory;

@@ -18,6 +18,7 @@ import type { NetworkNamespace } from '../network/network.ts';
 import { admit, type NodeRoom } from './admission/admission.ts';
 import { EvictionManager, MONITORING_MS } from './eviction/eviction-manager.ts';
 import { CONTAINER_PERIOD_MS, removeDeadContainers } from './garbage-collection/containers.ts';
+import { removeOrphans } from './garbage-collection/orphans.ts';
 import { IMAGE_PERIOD_MS, ImageCollector } from './garbage-collection/images.ts';
 import { PullQueue } from './images/image-manager.ts';
 import { initialNode, nodeLease, nodeStatus, turns, type NodeConfig } from './node-status/node-status.ts';
@@ -39,6 +40,8 @@ const FILE_SETTLES_MS = 100;
 const MIRROR_SYNC_MS = 100;
 const MIRROR_RETRY_MS = 1_000;
 const MAX_PODS = 110;
+/** models kubelet: housekeepingPeriod */
+const HOUSEKEEPING_MS = 2_000;
 
 export interface KubeletOptions {
   readonly node: NodeConfig;
@@ -56,6 +59,8 @@ export interface KubeletOptions {
 interface Run {
   readonly life: DisposableStore;
   readonly workers: Map<string, PodWorker>;
+  /** Of Pods that are gone from the API, until their containers are too. */
+  readonly leaving: Map<string, PodWorker>;
   readonly pods: Informer<Pod>;
   readonly services: Informer<Service>;
   readonly statics: StaticPods;
@@ -114,6 +119,7 @@ export class Kubelet implements Component {
     const run = {
       life,
       workers,
+      leaving: new Map<string, PodWorker>(),
       pods: life.add(new Informer<Pod>(this.#client, clock, pods, { fieldSelector: `spec.nodeName=${node.name}` })),
       services: life.add(new Informer<Service>(this.#client, clock, services)),
       statics: new StaticPods({ folder, node, client: this.#client, clock, volumes, unreadable: (path, reason) => this.#log('E', `file.go:187] "Could not process manifest file" path=${JSON.stringify(path)} err=${JSON.stringify(reason)}`) }),
@@ -132,6 +138,7 @@ export class Kubelet implements Component {
       if (event.type !== 'deleted') this.#poke(event.podUid, event.cause);
     }));
     run.pods.whenSynced(() => this.#attachables.keepOnly(new Set(workers.keys())));
+    run.pods.whenSynced(() => void this.#removeOrphans(run));
     run.services.start();
     run.pods.start();
     void this.#register(run);
@@ -159,7 +166,7 @@ export class Kubelet implements Component {
   stop(): void {
     if (!this.#run) return;
     this.#run.life.dispose();
-    for (const worker of this.#run.workers.values()) worker.dispose();
+    for (const worker of [...this.#run.workers.values(), ...this.#run.leaving.values()]) worker.dispose();
     this.#run = undefined;
     this.plugins.stop();
     this.#tokens.clear();
@@ -234,6 +241,19 @@ export class Kubelet implements Component {
     }
   }
 
+  /** Once after each start, as soon as the runtime answers. */
+  async #removeOrphans({ life, workers, leaving }: Run): Promise<void> {
+    const { runtime, volumes, clock } = this.#options;
+    while (!life.isDisposed) {
+      try {
+        return await removeOrphans(runtime, volumes, (uid) => workers.has(uid) || leaving.has(uid));
+      } catch (error) {
+        this.#log('E', `kubelet.go:2610] "Failed cleaning pods" err=${JSON.stringify((error as Error).message)}`);
+        await clock.sleep(HOUSEKEEPING_MS);
+      }
+    }
+  }
+
   #findPod(key: string): Stored<Pod> | undefined {
     const pod = this.#run?.pods.get(key);
     const statics = pod && this.#run?.statics.uidOf(pod);
@@ -269,7 +289,10 @@ export class Kubelet implements Component {
     const staticUid = run.statics.uidOf(pod);
     if (staticUid) return void run.statics.ensureMirror(staticUid).catch(() => this.#renewMirrors(run));
     this.#log('I', `kubelet.go:2483] "SyncLoop REMOVE" source="api" pods=["${keyOf(pod)}"]`);
-    run.workers.get(pod.metadata.uid)?.update(undefined, cause);
+    for (const [uid, { isDisposed }] of run.leaving) if (isDisposed) run.leaving.delete(uid);
+    const worker = run.workers.get(pod.metadata.uid);
+    if (worker) run.leaving.set(pod.metadata.uid, worker);
+    worker?.update(undefined, cause);
     run.workers.delete(pod.metadata.uid);
     this.#tokens.forget(pod.metadata.uid);
   }

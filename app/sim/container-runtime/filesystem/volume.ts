@@ -295,6 +295,10 @@ export class MemoryVolumeStore implements VolumeStore {
     this.#volumes.delete(id);
   }
 
+  removeBelow(folder: string): void {
+    for (const id of this.#volumes.keys()) if (id.startsWith(`${folder}/`)) this.remove(id);
+  }
+
   hostPath(path: string): { directory: MemoryVolume; type: HostPathType } {
     const found = this.#find(path);
     const volume = new MemoryVolume(`host:${normalize(path)}`, 'disk', () => this.#find(path) ?? this.host.directory(normalize(path)));

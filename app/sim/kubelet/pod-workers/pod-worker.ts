@@ -118,6 +118,10 @@ export class PodWorker implements Disposable {
     return this.#finished || this.#ending !== undefined || isTerminalPhase(this.pod);
   }
 
+  get isDisposed(): boolean {
+    return this.#life.isDisposed;
+  }
+
   dispose(): void {
     this.#life.dispose();
     for (const { prober } of this.#memory.values()) prober?.dispose();
