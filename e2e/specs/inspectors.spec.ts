@@ -76,3 +76,18 @@ test('a second scheduler in a Pod places Pods while the first is off', async ({ 
   await page.getByText('needs the feature gate StorageVersionAPI').scrollIntoViewIfNeeded();
   await page.screenshot({ path: info.outputPath('second.png') });
 });
+
+test('the account at the provider goes back in time with the cluster', async ({ orrery }, info) => {
+  const { window } = await orrery.start();
+  const { page, terminal } = window;
+  const inspector = page.getByRole('complementary', { name: /^Inspector/ });
+  await terminal.type('kubectl wait node/worker-2 --for=create && lab snapshot save whole; lab cloud delete worker-2; lab cloud outage on');
+  await terminal.shows(/whole saved[^]*worker-2 is deleted[^]*refuses every order/);
+  await window.part('cloud-controller-manager').click();
+  await expect(inspector).toContainText('Outage');
+  await page.screenshot({ path: info.outputPath('outage.png') });
+  await terminal.type('clear; lab back whole; lab cloud');
+  await terminal.shows(/worker-2\s+running/);
+  await expect(window.part('kubelet on worker-2, running')).toBeVisible();
+  await expect(inspector).not.toContainText('Outage');
+});
