@@ -2,14 +2,18 @@
 // flat while every chapter is opened.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { RealClock } from '../../app/base/clock/index.ts';
 import { HttpsKubeClient } from '../../app/cluster/kube-client/kube-client.ts';
 import { TaskLibrary } from '../../app/practice/tasks/library.ts';
+import { timeFirstOpenings } from './first-open.ts';
 import { main, median, now, rounded, rssMb } from './measure.ts';
 import { isLive, withApp, type OpenApp } from './window.ts';
 
 const FIRST_CHAPTER = 'two-halves';
 const RETURNS = 5;
+/** Spent in the first chapter. The app builds its other cluster templates meanwhile. */
+const READING_MS = 5_000;
 
 /** From the click on Home to a settled cluster and a prompt. */
 async function timeOpening({ window: { page } }: OpenApp, id: string, search?: string): Promise<number> {
@@ -51,11 +55,13 @@ async function memoryMb({ app }: OpenApp, only?: string): Promise<number> {
   return counted.reduce((sum, { pid }) => sum + rssMb(pid), 0);
 }
 
-main(() =>
-  withApp(async (open) => {
+main(async () => {
+  const { beginMs, continueMs } = await timeFirstOpenings();
+  return withApp(async (open) => {
     const { page } = open.window;
     const tickMs = await timeTick(open);
     const firstMb = await memoryMb(open);
+    await sleep(READING_MS);
     await page.keyboard.press('ControlOrMeta+Shift+H');
     const ids = await page
       .locator('.course [data-workspace]')
@@ -71,6 +77,8 @@ main(() =>
     const taskOpens: number[] = [];
     for (const { id, title } of new TaskLibrary('labs').summaries) taskOpens.push(await timeOpening(open, id, title));
     return {
+      beginMs: rounded(beginMs, 0),
+      continueMs: rounded(continueMs, 0),
       openMs: rounded(median(opens), 0),
       slowestOpenMs: rounded(Math.max(...opens), 0),
       taskOpenMs: rounded(median(taskOpens), 0),
@@ -82,5 +90,5 @@ main(() =>
       lastWindowMb: rounded(windowMb, 0),
       memoryGrowthPercent: rounded((lastMb / firstMb - 1) * 100, 0),
     };
-  }),
-);
+  });
+});

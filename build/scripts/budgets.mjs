@@ -28,6 +28,8 @@ export const BUDGETS = {
     frameCostInspectorMs: { most: 16 },
   },
   workspaces: {
+    beginMs: { most: 1_000 },
+    continueMs: { most: 1_000 },
     openMs: { most: 1_000 },
     slowestOpenMs: { most: 1_000 },
     taskOpenMs: { most: 1_000 },

@@ -74,8 +74,8 @@ export interface WorkspaceRequests {
   'workspace:list': [void, readonly WorkspaceSummary[]];
   'workspace:current': [void, OpenWorkspace | undefined];
   'workspace:open': [WorkspaceId, void];
-  /** Sent while Home is being read: prepares what opening a new workspace needs. */
-  'workspace:warm-up': [void, void];
+  /** Sent while the learner reads: prepares what opening a new workspace needs. */
+  'workspace:warm-up': [{ readonly scope: WarmUpScope }, void];
   'workspace:close': [void, void];
   'workspace:recover': [{ readonly how: Recovery }, void];
   'workspace:undo-reset': [void, void];
@@ -115,3 +115,6 @@ export interface WorkspacePushes {
   /** A command chosen in the native menu. */
   'app:command': string;
 }
+
+/** The shape of cluster that most chapters have, or those of all chapters. */
+export type WarmUpScope = 'usual' | 'all';

@@ -6,7 +6,7 @@ import { OrreryError, toErrorData } from '../../base/errors/index.ts';
 import { solutionRunner } from '../../cli/labs-tool/solution-runner.ts';
 import { accessTo } from '../../cluster/access.ts';
 import type { Notice } from '../../contracts/ipc/index.ts';
-import { Course, Progress, settle, type ReadChapters, type RunLine } from '../../lab-engine/index.ts';
+import { Course, Progress, settle, shapeFor, type ReadChapters, type RunLine } from '../../lab-engine/index.ts';
 import { PracticeHistory, TaskLibrary } from '../../practice/index.ts';
 import { PlaygroundKind } from '../../workspaces/playground/playground-kind.ts';
 import { WorkspaceStore } from '../../workspaces/store.ts';
@@ -113,7 +113,8 @@ export async function startClusterHost(config: ClusterHostConfig, push: Push): P
       ...labHandlers({ course, run: (id) => chapters.runOf(id), runLine: () => runnerFor(workspaces, config) }),
       ...serveChapterFolder(course, folders.data, push),
       ...workspaceHandlers(services),
-      'workspace:warm-up': () => simulator.warmUp(),
+      'workspace:warm-up': ({ scope }) =>
+        simulator.warmUp(scope === 'all' ? course.chapters.map(({ chapter }) => shapeFor(chapter)) : [{}]),
     },
     async findHandler(channel) {
       if (!presenter.handlers) await workspaces.idle;

@@ -33,9 +33,9 @@ export class WorkspaceSimulator implements Simulator {
     this.#templates = new ClusterTemplates(options.clock, options.clock.now() % 2 ** 31);
   }
 
-  /** Builds the usual cluster ahead of time, so that the first chapter opens as fast as later ones. */
-  async warmUp(): Promise<void> {
-    await this.#templates.get({ workers: this.#options.workers });
+  /** Builds templates ahead of time, so that the first cluster of a shape opens as fast as later ones. */
+  async warmUp(shapes: readonly SimulatedShape[]): Promise<void> {
+    for (const shape of shapes) await this.#templates.get({ workers: this.#options.workers, ...shape });
   }
 
   create(dataFolder: string, shape: SimulatedShape, holdContainers: boolean): SimProvider {

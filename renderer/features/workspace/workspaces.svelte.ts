@@ -5,17 +5,17 @@ import type { Bridge } from '../../bridge/bridge.ts';
 import { notices } from '../../state/notices.svelte.ts';
 import { confirm } from '../../ui/confirm.svelte.ts';
 import { resetConfirmation } from './reset-confirmation.ts';
+import { WarmUp } from './warm-up.ts';
 
 const UNDO_NOTICE = 'workspace-reset';
 /** After this, Undo is in the workspace menu, where it asks first: there may be new work to lose. */
 const UNDO_NOTICE_MS = 20_000;
-/** Home is drawn first. */
-const WARM_UP_DELAY_MS = 300;
 
 /** Which workspace is open, and what can be done with it. */
 export class WorkspacesState {
   readonly #bridge: Bridge;
   readonly #leaveTerminals: () => Promise<void>;
+  readonly #warmUp = new WarmUp((scope) => this.#bridge.request('workspace:warm-up', { scope }));
   current = $state.raw<OpenWorkspace>();
   /** Most recently opened first. */
   saved = $state.raw<readonly WorkspaceSummary[]>([]);
@@ -32,13 +32,13 @@ export class WorkspacesState {
 
   async refresh(): Promise<void> {
     this.saved = await this.#bridge.request('workspace:list');
-    this.#warmUpSoon();
+    this.#warmUp.schedule({ atHome: this.atHome });
   }
 
   goHome(): void {
     notices.dismiss(UNDO_NOTICE);
     this.atHome = true;
-    this.#warmUpSoon();
+    this.#warmUp.schedule({ atHome: this.atHome });
   }
 
   async open(id: string): Promise<void> {
@@ -106,6 +106,7 @@ export class WorkspacesState {
   /** Takes the views and terminals down, so that nothing meant for this cluster reaches the next one. */
   async transition(request: () => Promise<unknown>): Promise<void> {
     notices.dismiss(UNDO_NOTICE);
+    this.#warmUp.cancel();
     this.#transitions++;
     try {
       await tick();
@@ -121,12 +122,6 @@ export class WorkspacesState {
     await this.#bridge.request('cluster:reset');
     // The output of the last attempt would give the solution away.
     if (kind === 'task') await this.#bridge.request('terminal:forget', { workspace });
-  }
-
-  #warmUpSoon(): void {
-    setTimeout(() => {
-      if (this.atHome) void notices.attempt(() => this.#bridge.request('workspace:warm-up'));
-    }, WARM_UP_DELAY_MS);
   }
 
   #undoReset(): Promise<void> {

@@ -1,0 +1,32 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { WarmUp } from './warm-up.ts';
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+function requestsAfter(act: (warmUp: WarmUp) => void) {
+  const scopes: string[] = [];
+  act(new WarmUp((scope) => Promise.resolve(void scopes.push(scope))));
+  vi.runAllTimers();
+  return scopes;
+}
+
+test('on Home, the usual cluster comes before the others', () => {
+  expect(requestsAfter((warmUp) => warmUp.schedule({ atHome: true }))).toEqual(['usual', 'all']);
+});
+
+test('a learner who never stays on Home gets every template too', () => {
+  const scopes = requestsAfter((warmUp) => {
+    warmUp.schedule({ atHome: true });
+    warmUp.schedule({ atHome: false });
+  });
+  expect(scopes).toEqual(['all']);
+});
+
+test('nothing is asked for after a workspace has begun to open', () => {
+  const scopes = requestsAfter((warmUp) => {
+    warmUp.schedule({ atHome: true });
+    warmUp.cancel();
+  });
+  expect(scopes).toEqual([]);
+});
