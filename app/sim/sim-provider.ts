@@ -30,6 +30,7 @@ import type { ClusterTemplates } from './cluster-templates.ts';
 import { emptyImage } from './durability/image.ts';
 import { SnapshotShelf } from './durability/snapshot-shelf.ts';
 import { Timeline } from './durability/timeline.ts';
+import { expectContainer } from './expect-container.ts';
 import { placeOf } from './inside/place.ts';
 import { requestFrom } from './inside/request.ts';
 import type { Component, Inspection } from './machinery/component.ts';
@@ -433,6 +434,7 @@ export class SimProvider implements Cluster {
       start: (id) => {
         const part = component(id);
         machineOf(part)?.expectPower();
+        expectContainer(this.sim, part);
         part.start();
       },
       stop: (id) => component(id).stop(),

@@ -1,4 +1,5 @@
 import type { Clock } from '../../base/clock/index.ts';
+import { OrreryError } from '../../base/errors/index.ts';
 import type { Chapter } from '../../contracts/lab/index.ts';
 import type { ActionContext } from '../faults/actions.ts';
 import { inventory, spokenOf, sweep } from '../faults/sweep.ts';
@@ -68,7 +69,14 @@ export class Undo {
     const { cluster } = this.#context();
     if (!this.#chapter.backends.includes(cluster.provider)) return;
     const components = cluster.capability('components');
-    for (const { id, running } of components?.list() ?? []) if (!running) components?.start(id);
+    for (const { id, running } of components?.list() ?? []) {
+      try {
+        if (!running) components?.start(id);
+      } catch (error) {
+        // Its switch is already on. Reverting the faults, below, repairs its manifest.
+        if (!(error instanceof OrreryError && error.code === 'no-container')) throw error;
+      }
+    }
     await components?.settled?.();
     cluster.capability('time')?.resume();
     await this.#scene.revertAll();
