@@ -39,3 +39,10 @@ it.each([
     output: expect.stringContaining('lab back TO') as string,
   });
 });
+
+it.each(['image --help', 'help image', 'image build -h'])('answers "%s" with that subcommand only', async (line) => {
+  const { output } = await runLabCommand(line.split(' '), cluster(0));
+  expect(output).toContain('--build-arg');
+  expect(output).toContain('lab image list');
+  expect(output).not.toContain('lab clock');
+});

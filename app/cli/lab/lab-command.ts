@@ -9,7 +9,7 @@ import { cloudCommand } from './cloud-command.ts';
 import { httpCommand } from './http-command.ts';
 import { serveNodeShell } from './node-shell.ts';
 import { traceCommand } from './trace-command.ts';
-import { asksForHelp, USAGE } from './usage.ts';
+import { asksForHelp, helpFor, USAGE } from './usage.ts';
 import { whyCommand } from './why-command.ts';
 import { imageCommand } from './image-command.ts';
 
@@ -149,7 +149,7 @@ export async function runLabCommand(
   cluster: Cluster,
   extra?: ExtraCommands,
 ): Promise<LabAnswer> {
-  if (asksForHelp(argv)) return { code: 0, output: USAGE };
+  if (asksForHelp(argv)) return { code: 0, output: helpFor(argv) };
   const [name = '', ...args] = argv;
   const command = new Map<string, Command>(Object.entries({ ...commands, ...extra?.() })).get(name);
   if (!command) return { code: 2, output: `lab: unknown command "${name}"\n\n${USAGE}` };

@@ -41,3 +41,10 @@ In the app:
 export function asksForHelp(argv: readonly string[]): boolean {
   return argv.length === 0 || argv[0] === 'help' || argv.includes('--help') || argv.includes('-h');
 }
+
+/** The lines about the subcommand that is asked about, or else the whole usage. */
+export function helpFor(argv: readonly string[]): string {
+  const subcommand = argv[0] === 'help' ? argv[1] : argv[0];
+  const entries = [...USAGE.matchAll(/^ {2}lab (\S+).*\n(?: {4}.*\n)*/gm)].filter(([, name]) => name === subcommand);
+  return entries.length > 0 ? `Usage:\n${entries.map(([entry]) => entry).join('')}` : USAGE;
+}
