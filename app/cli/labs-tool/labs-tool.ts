@@ -121,7 +121,11 @@ function chapterJobs(names: readonly string[], flags: Flags): Job[] {
   // Later chapters take longer; starting with them keeps all lanes busy to the end.
   for (const loaded of flags.text ? [] : [...chosen].reverse()) {
     const { id, backends } = loaded.chapter;
-    if (kind !== undefined && !backends.includes('kind')) continue;
+    if (kind !== undefined && !backends.includes('kind')) {
+      if (names.length > 0) throw new Error(`${id} does not list kind under backends, so it cannot be checked there`);
+      console.log(`skip   ${id}: kind is not among its backends`);
+      continue;
+    }
     if (flags.why) {
       jobs.push({ title: `${id}: Why is right`, ground, run: (bench) => whyIsRight(loaded, bench) });
       continue;
