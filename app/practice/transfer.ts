@@ -1,14 +1,22 @@
-// A progress export is `progress.json` with one more field, `practice`, which older versions ignore.
+// A progress export is `progress.json` with two more fields, `practice` and `exams`, which older versions ignore.
 import type { Progress } from '../lab-engine/index.ts';
+import type { Exams } from './exam/exams.ts';
+import { importedExams } from './exam/transfer.ts';
 import { importedAttempts, parseJson, type PracticeHistory } from './history.ts';
 
-export function exportProgress(progress: Progress, history: PracticeHistory): string {
-  return JSON.stringify({ ...(parseJson(progress.exportText()) as object), practice: history }, null, 1);
+export type ExamResults = Pick<Exams, 'finished' | 'merge'>;
+
+export function exportProgress(progress: Progress, history: PracticeHistory, exams: ExamResults): string {
+  const chapters = parseJson(progress.exportText()) as object;
+  return JSON.stringify({ ...chapters, practice: history, exams: exams.finished }, null, 1);
 }
 
 /** A file with a bad part changes nothing. */
-export function importProgress(text: string, progress: Progress, history: PracticeHistory): void {
-  const attempts = importedAttempts((parseJson(text) as { practice?: unknown } | undefined)?.practice);
+export function importProgress(text: string, progress: Progress, history: PracticeHistory, exams: ExamResults): void {
+  const exported = parseJson(text) as { practice?: unknown; exams?: unknown } | undefined;
+  const taskAttempts = importedAttempts(exported?.practice);
+  const examAttempts = importedExams(exported?.exams);
   progress.importText(text);
-  history.merge(attempts);
+  history.merge(taskAttempts);
+  exams.merge(examAttempts);
 }

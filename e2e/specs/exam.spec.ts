@@ -64,6 +64,8 @@ test('a mock exam survives a restart, is graded, and reopens with its journeys',
   await button('Reopen your cluster').click();
   await window.isOpen('exam-1-task-1');
   await expect(page.getByRole('button', { name: /^Follow .*kubectl scale/ })).toBeVisible();
+  await button('Home').click();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('You passed with 70%');
   expect(orrery.loggedErrors()).toEqual([]);
 });
 

@@ -24,7 +24,7 @@ export type ExtraCommands = () => Readonly<Record<string, (args: readonly string
 
 type Command = (args: readonly string[], cluster: Cluster) => Promise<string> | string;
 
-const commands: Readonly<Record<string, Command>> = {
+export const clusterCommands: Readonly<Record<string, Command>> = {
   async component([verb, name], cluster) {
     const components = cluster.capability('components');
     if (!components) throw new Error('the components of this cluster cannot be stopped or started');
@@ -151,7 +151,7 @@ export async function runLabCommand(
 ): Promise<LabAnswer> {
   if (asksForHelp(argv)) return { code: 0, output: helpFor(argv) };
   const [name = '', ...args] = argv;
-  const command = new Map<string, Command>(Object.entries({ ...commands, ...extra?.() })).get(name);
+  const command = new Map<string, Command>(Object.entries({ ...clusterCommands, ...extra?.() })).get(name);
   if (!command) return { code: 2, output: `lab: unknown command "${name}"\n\n${USAGE}` };
   try {
     return { code: 0, output: `${await command(args, cluster)}\n` };

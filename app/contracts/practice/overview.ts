@@ -59,6 +59,8 @@ export interface TaskView extends TaskSummary {
   readonly result: TaskResult | undefined;
   readonly checkCount: number;
   readonly isSolved: boolean;
+  /** False soon after help or a failed check. */
+  readonly canMaster: boolean;
   /** The help used before it was solved. */
   readonly help: Help;
   readonly standing: Standing;

@@ -40,7 +40,7 @@ export interface TaskSolution {
   readonly parts: readonly SolutionPart[];
 }
 
-/** From least to most. `feedback`: the results of an earlier check. `hint` includes Why. */
+/** From least to most. `feedback`: the results of an earlier check. `hint` includes Why and power switches. */
 export const HELP_LEVELS = ['none', 'feedback', 'hint', 'solution'] as const;
 export type Help = (typeof HELP_LEVELS)[number];
 

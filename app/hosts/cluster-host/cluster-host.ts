@@ -73,8 +73,8 @@ export async function startClusterHost(config: ClusterHostConfig, push: Push): P
     connect({ id: clusterId, cluster }, { id, filesFolder }) {
       const workspace = { id, filesFolder, dataFolder: store.folders(id).featureData };
       const context = { cluster, clusterId, workspace, chapter: chapters.run, folders, clock, push };
-      const features = [clusterFeature, openCommand(services), ...FEATURES, practice.feature];
-      return presenter.connect(exams.restrict(features), context);
+      const features = [clusterFeature, openCommand(services), ...FEATURES];
+      return presenter.connect(exams.restrict(practice.countHelp(features)), context);
     },
     disconnect: () => presenter.disconnect(),
   });

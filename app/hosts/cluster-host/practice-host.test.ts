@@ -67,6 +67,7 @@ test('Why counts as help, which a reset does not hide; undo brings values and fi
   writeFileSync(host.path(NOTES), 'mine');
   await host.ask('cluster:reset');
   expect((await view()).statement).not.toEqual(before.statement);
+  expect([before.canMaster, (await view()).canMaster]).toEqual([true, false]);
   expect(existsSync(host.path(NOTES))).toBe(false);
   await fixService(Number(valueOf('NODE_PORT')));
   expect(await check()).toMatchObject({ isSolved: true, standing: { status: 'helped' } });
@@ -93,4 +94,19 @@ test('a task that has come due opens with new values, and the oldest cluster is 
   expect(returned.solution).toBeUndefined();
   expect(await host.ask('workspace:current')).toMatchObject({ phase: 'open', canUndoReset: true });
   expect(others.filter((other) => !existsSync(store.folders(other).cluster))).toEqual(['other-0']);
+});
+
+test.each([
+  ['a power switch', () => host.ask('cluster:power', { id: 'kube-scheduler', on: true })],
+  ['lab component start', () => host.lab('component', 'start', 'kube-scheduler')],
+  ['lab cloud start', () => host.lab('cloud', 'start', 'worker-1')],
+])('%s counts as help, but looking and a mistyped command do not', async (_name, start) => {
+  await open();
+  await host.ask('cluster:inspect', { id: 'kube-scheduler' });
+  expect(await host.lab('component', 'list')).toContain('kube-scheduler');
+  expect(await host.lab('component', 'start')).toContain('usage');
+  expect((await view()).help).toBe('none');
+  await start();
+  expect((await view()).help).toBe('hint');
+  expect(host.notices.at(-1)?.title).toBe('The power switch counts as help');
 });

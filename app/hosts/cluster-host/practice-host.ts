@@ -1,10 +1,10 @@
 import { SeededRandom } from '../../base/clock/index.ts';
-import { Why } from '../../explain/why/why.ts';
 import type { Course, Progress } from '../../lab-engine/index.ts';
 import { overviewOf } from '../../practice/mastery/overview.ts';
 import { TaskKind, type TaskKindOptions } from '../../practice/session/task-kind.ts';
 import type { Handlers, Push } from '../protocol/serve.ts';
 import type { FeatureFactory } from './feature.ts';
+import { underPracticeConditions } from './practice-conditions.ts';
 
 interface PracticeOptions extends Pick<TaskKindOptions, 'library' | 'history' | 'store' | 'clock'> {
   readonly course: Course;
@@ -15,8 +15,8 @@ interface PracticeOptions extends Pick<TaskKindOptions, 'library' | 'history' | 
 interface PracticeHost {
   readonly kind: TaskKind;
   readonly handlers: Handlers;
-  /** Makes Why count as a hint. List it after the feature that serves Why. */
-  readonly feature: FeatureFactory;
+  /** While a task is open, makes Why and the power switches count as help. */
+  countHelp(factories: readonly FeatureFactory[]): readonly FeatureFactory[];
   dispose(): void;
 }
 
@@ -50,10 +50,7 @@ export function servePractice({ course, progress, push, ...options }: PracticeOp
       'practice:solution': ({ id }) => kind.sessionOf(id).showSolution(),
       'practice:answer': ({ id, answer }) => kind.sessionOf(id).answer(answer),
     },
-    feature({ cluster }) {
-      if (kind.session) Why.of(cluster).policy = kind.session;
-      return {};
-    },
+    countHelp: (factories) => (kind.session ? [underPracticeConditions(factories, kind.session)] : factories),
     dispose: () => subscription.dispose(),
   };
 }

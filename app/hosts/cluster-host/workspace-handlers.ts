@@ -59,7 +59,7 @@ export function workspaceHandlers(services: WorkspaceServices): Handlers {
   };
 }
 
-function courseHandlers({ workspaces, chapters, course, progress, history }: WorkspaceServices): Handlers {
+function courseHandlers({ workspaces, chapters, course, progress, history, exams }: WorkspaceServices): Handlers {
   return {
     'lab:chapters': () => course.summaries(progress, workspaces.cluster),
     async 'lab:open'({ chapter }) {
@@ -71,11 +71,11 @@ function courseHandlers({ workspaces, chapters, course, progress, history }: Wor
       await (step === undefined ? workspaces.reset() : workspaces.resetStep(run.step(step).id));
       return chapters.runOf(chapter).view();
     },
-    'progress:export': ({ file }) => writeWhole(file, exportProgress(progress, history)),
+    'progress:export': ({ file }) => writeWhole(file, exportProgress(progress, history, exams.results)),
     async 'progress:import'({ file }) {
       if (statSync(file).size > MAX_PROGRESS_BYTES)
         throw new OrreryError('progress-invalid', 'This is not an Orrery progress file.');
-      await workspaces.reload(() => importProgress(readFileSync(file, 'utf8'), progress, history));
+      await workspaces.reload(() => importProgress(readFileSync(file, 'utf8'), progress, history, exams.results));
     },
   };
 }

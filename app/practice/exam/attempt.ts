@@ -41,6 +41,8 @@ export const attemptSchema = z.object({
   current: z.number().int().min(1).default(1),
   isResultSeen: z.boolean().default(false),
   hasClusters: z.boolean().default(true),
+  /** It was taken on another computer. */
+  isImported: z.boolean().default(false),
   tasks: z.array(taskSchema).min(1),
 });
 

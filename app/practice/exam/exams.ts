@@ -119,6 +119,24 @@ export class Exams {
     });
   }
 
+  get finished(): Attempt[] {
+    return this.#options.attempts.all.filter(({ state }) => state === 'finished');
+  }
+
+  /** Adds the imported attempts that are not here yet. Their tasks get the text that this version ships. */
+  merge(imported: readonly Attempt[]): void {
+    const { attempts, library } = this.#options;
+    const sourceOf = ({ id }: AttemptTask): string =>
+      library.summaries.some((task) => task.id === id) ? library.source(id) : '';
+    for (const attempt of imported) {
+      const isKnown = attempts.all.some(
+        ({ seed, startedAt }) => seed === attempt.seed && startedAt === attempt.startedAt,
+      );
+      if (!isKnown) attempts.create({ ...attempt, id: attempts.nextId() }, attempt.tasks.map(sourceOf));
+    }
+    this.#onDidChange.fire();
+  }
+
   /** Stores a flag or an answer. */
   edit(ref: ExamTaskRef, change: Partial<Pick<AttemptTask, 'isFlagged' | 'answer'>>): void {
     const { state, deadline } = this.get(ref.attempt);
@@ -216,7 +234,8 @@ export class Exams {
   }
 
   async #freeOldClusters(): Promise<void> {
-    for (const { id, hasClusters, tasks } of this.#options.attempts.all.slice(ATTEMPTS_WITH_CLUSTERS)) {
+    const takenHere = this.#options.attempts.all.filter(({ isImported }) => !isImported);
+    for (const { id, hasClusters, tasks } of takenHere.slice(ATTEMPTS_WITH_CLUSTERS)) {
       if (hasClusters || tasks.some(({ isReviewed }) => isReviewed)) await this.#free(id);
     }
   }

@@ -25,4 +25,10 @@ export function standingOf(task: string, history: readonly Attempt[]): Standing 
   return standing;
 }
 
+/** Whether a perfect first check would count as mastery now. */
+export function canMaster(task: string, history: readonly Attempt[], now: number): boolean {
+  const perfect: Attempt = { task, seed: 0, at: now, source: 'practice', score: 1, help: 'none' };
+  return standingOf(task, [...history, perfect]).status === 'mastered';
+}
+
 export const isDue = ({ dueAt }: Standing, now: number): boolean => dueAt !== undefined && dueAt <= now;

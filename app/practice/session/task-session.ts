@@ -1,7 +1,7 @@
 import type { Clock } from '../../base/clock/index.ts';
 import { mostHelp, type Answer, type Help, type TaskView } from '../../contracts/practice/index.ts';
 import type { PracticeHistory } from '../history.ts';
-import { isDue, standingOf } from '../mastery/standing.ts';
+import { canMaster, isDue, standingOf } from '../mastery/standing.ts';
 import type { TaskRun } from '../tasks/task-run.ts';
 import { writeSession, type SavedSession } from './saved-session.ts';
 
@@ -49,6 +49,7 @@ export class TaskSession {
       maxPoints: task.checks.reduce((sum, { points }) => sum + points, 0),
       isSolved: this.#isSolved,
       isDue: isRecorded(this.#saved) && isDue(standing, clock.now()),
+      canMaster: canMaster(this.id, history.attempts, clock.now()),
       hints: hints.slice(0, hintsShown),
       hintsTotal: hints.length,
       solution: isSolutionShown ? solution : undefined,

@@ -1,8 +1,11 @@
 <script lang="ts">
   import ArrowRight from '@lucide/svelte/icons/arrow-right';
+  import type { AttemptView } from '../../../app/contracts/ipc/exams.ts';
   import { DEFAULT_PLAYGROUND, type WorkspaceSummary } from '../../../app/contracts/ipc/workspaces.ts';
   import type { ChapterSummary } from '../../../app/contracts/lab/index.ts';
   import Prose from '../../ui/Prose.svelte';
+  import type { ExamsState } from '../exam/exams.svelte.ts';
+  import { examTitle, formatDate } from '../exam/words.ts';
   import { chapterToContinue, isStarted, progressText } from './course.ts';
   import Orbits from './Orbits.svelte';
 
@@ -10,13 +13,14 @@
     chapters: readonly ChapterSummary[];
     /** The workspace that was opened last. */
     last: WorkspaceSummary | undefined;
+    exams: ExamsState;
     onopen: (id: string) => void;
     onpractice: () => void;
   }
-  let { chapters, last, onopen, onpractice }: Props = $props();
+  let { chapters, last, exams, onopen, onpractice }: Props = $props();
 
   interface Invitation {
-    readonly id: string;
+    readonly open: () => unknown;
     readonly eyebrow?: string;
     readonly title: string;
     readonly text: string;
@@ -24,20 +28,44 @@
     readonly note?: string;
   }
 
-  const isFirstStart = $derived(!last && !chapters.some(isStarted));
+  function examInvitation({ id, exam, state, score, startedAt, current, tasks }: AttemptView): Invitation {
+    const eyebrow = `${examTitle(exam)} · ${formatDate(startedAt)}`;
+    if (state === 'running') {
+      const text = `You are at task ${current} of ${tasks.length}.`;
+      return { open: () => exams.resume(), eyebrow, title: 'Your exam is in progress', text, action: 'Continue' };
+    }
+    const outcome = score?.hasPassed ? 'You passed with' : 'You scored';
+    return {
+      open: () => exams.show({ attempt: id }),
+      eyebrow,
+      title: score ? `${outcome} ${score.percent}%` : 'Your exam is being graded',
+      text: 'Compare your work with the solutions, and try any task again.',
+      action: 'Review the result',
+    };
+  }
+
+  /** The exam that is running, or that ended after the last workspace was opened. */
+  const attempt = $derived(exams.running ?? exams.attempts.find(({ endedAt = 0 }) => endedAt > (last?.openedAt ?? 0)));
+  const isFirstStart = $derived(!last && !attempt && !chapters.some(isStarted));
   const invitation = $derived.by((): Invitation => {
+    if (attempt) return examInvitation(attempt);
     if (last && last.kind !== 'chapter') {
       const text = 'Pick up where you left off.';
-      return { id: last.id, eyebrow: `Your ${last.kind}`, title: last.title, text, action: 'Continue' };
+      return { open: () => onopen(last.id), eyebrow: `Your ${last.kind}`, title: last.title, text, action: 'Continue' };
     }
     const chapter = chapterToContinue(chapters, last?.id);
     if (!chapter) {
       const text = 'Try your own manifests in a playground, or repeat a chapter on a kind cluster.';
-      return { id: DEFAULT_PLAYGROUND, title: 'You completed the course', text, action: 'Open the playground' };
+      return {
+        open: () => onopen(DEFAULT_PLAYGROUND),
+        title: 'You completed the course',
+        text,
+        action: 'Open the playground',
+      };
     }
     if (isFirstStart) {
       return {
-        id: chapter.id,
+        open: () => onopen(chapter.id),
         title: 'See how Kubernetes really works',
         text: 'Type real kubectl commands into a simulated cluster on your own computer, and watch every component respond.',
         action: 'Start learning',
@@ -45,7 +73,7 @@
       };
     }
     return {
-      id: chapter.id,
+      open: () => onopen(chapter.id),
       eyebrow: `${chapter.id === last?.id ? 'Where you left off' : 'Up next'} · Chapter ${chapter.number}`,
       title: chapter.title,
       text: chapter.summary,
@@ -64,14 +92,14 @@
       <button
         type="button"
         class="primary"
-        onclick={() => onopen(invitation.id)}
+        onclick={invitation.open}
         {@attach (button) => button.focus({ preventScroll: true })}
       >
         {invitation.action}<ArrowRight size={16} />
       </button>
       <span>{invitation.note}</span>
     </div>
-    {#if isFirstStart || last?.kind === 'task'}
+    {#if isFirstStart || attempt?.score || last?.kind === 'task'}
       <button type="button" class="practice" onclick={onpractice}>Prepare for the CKA or CKAD</button>
     {/if}
   </div>

@@ -46,7 +46,9 @@
 </script>
 
 <div class="home">
-  <div class="band"><div class="page"><Hero {chapters} last={saved[0]} {onopen} onpractice={showPractice} /></div></div>
+  <div class="band">
+    <div class="page"><Hero {chapters} {exams} last={saved[0]} {onopen} onpractice={showPractice} /></div>
+  </div>
   <div class="page columns">
     <label class="search">
       <Search size={15} />

@@ -16,6 +16,7 @@
   import TaskScore from './TaskScore.svelte';
   import TaskSolution from './TaskSolution.svelte';
   import TaskStatement from './TaskStatement.svelte';
+  import { stakesText } from './words.ts';
 
   /** One instance shows one attempt: key it by the seed. */
   interface Props {
@@ -93,9 +94,7 @@
       />
     {/if}
     {#if isUnaided}<p class="note rule">
-        To master this task, pass the first check without help. Hints, the solution and the diagnosis of <code>
-          lab why
-        </code> or the inspector count as help.
+        {stakesText(task)}
       </p>{/if}
     {#if task.result}
       <section aria-label="Result" aria-busy={isChecking} data-section="check" tabindex="-1">

@@ -13,7 +13,7 @@ const HOUR_MS = 3_600_000;
 const HELP_USED: Readonly<Record<Help, string>> = {
   none: 'so soon after help or a failed check',
   feedback: 'after a failed check',
-  hint: 'with a hint or a diagnosis',
+  hint: 'with a hint, Why or a power switch',
   solution: 'after seeing the solution',
 };
 
@@ -42,6 +42,13 @@ export function dueText(dueAt: number, now: number): string {
   if (dueAt <= now) return 'Due now';
   const hours = Math.ceil((dueAt - now) / HOUR_MS);
   return `Returns in ${hours < 24 ? count(hours, 'hour') : count(Math.round(hours / 24), 'day')}`;
+}
+
+/** What is at stake before the first check. */
+export function stakesText({ standing, canMaster }: Pick<TaskView, 'standing' | 'canMaster'>): string {
+  if (!canMaster) return 'This attempt is for practice. You can master the task 12 hours after help or a failed check.';
+  const goal = standing.status === 'mastered' ? 'You have mastered this task. To keep that' : 'To master this task';
+  return `${goal}, pass the first check without hints, the solution, Why or a power switch. You may look at the diagram and the inspector.`;
 }
 
 /** What a check's result means for mastery. */

@@ -55,7 +55,7 @@
           </SettingRow>
           <SettingRow
             title="Progress"
-            description="Take your finished steps, answers and practice history to another computer."
+            description="Take your finished steps, practice history and exam results to another computer."
           >
             <Button title="Export progress" onclick={() => commands.run('progress.export')}>Export…</Button>
             <Button title="Import progress" onclick={() => commands.run('progress.import')}>Import…</Button>

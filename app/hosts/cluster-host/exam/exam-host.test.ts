@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { setDisposableTracker } from '../../../base/lifecycle/index.ts';
 import type { AttemptView } from '../../../contracts/ipc/exams.ts';
 import { writeExamTasks } from '../../../practice/exam/testing.ts';
@@ -118,4 +118,28 @@ test('an expired exam is graded beside another workspace, which keeps its own cl
   expect((await graded()).tasks[0]!.score).toBe(0.75);
   const nodes = await host.withClient((client) => client.list({ group: '', version: 'v1', resource: 'nodes' }));
   expect(nodes.items).toHaveLength(2);
+});
+
+test('a progress export carries the result to another computer once, with foreign HTML as text', async () => {
+  await scale(2);
+  await host.ask('exam:finish', { attempt });
+  const { score, tasks } = await graded();
+  const file = host.path('export.json');
+  await host.ask('progress:export', { file });
+  const exported = readFileSync(file, 'utf8');
+  const other = new TestHost();
+  other.labs = host.labs;
+  onTestFinished(() => other.remove());
+
+  writeFileSync(file, exported.replace('"finished"', '"running"'));
+  await expect(other.ask('progress:import', { file })).rejects.toThrow('Nothing was imported');
+  writeFileSync(file, exported.replace('Two Pods are ready', '<code>web</code><img src=x>'));
+  await other.ask('progress:import', { file });
+  await other.ask('progress:import', { file });
+  await other.quit();
+  expect(await other.ask('exam:list')).toMatchObject([{ score, tasks, hasClusters: false }]);
+  expect((await other.ask('practice:overview')).exams).toEqual((await host.ask('practice:overview')).exams);
+  const { result, solution } = await other.ask('exam:task', { attempt, number: 1 });
+  expect(result?.checks[0]?.name).toBe('<code>web</code>&lt;img src=x>');
+  expect(solution?.explanation).toContain('Set the number of replicas.');
 });

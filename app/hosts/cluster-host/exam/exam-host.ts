@@ -3,7 +3,12 @@ import path from 'node:path';
 import { OrreryError } from '../../../base/errors/index.ts';
 import type { Disposable } from '../../../base/lifecycle/index.ts';
 import { stderrLog } from '../../../base/log/index.ts';
-import { examWorkspaceId, type ExamTaskDetail, type ExamTaskRef } from '../../../contracts/ipc/exams.ts';
+import {
+  examWorkspaceId,
+  type AttemptView,
+  type ExamTaskDetail,
+  type ExamTaskRef,
+} from '../../../contracts/ipc/exams.ts';
 import type { WorkspaceDiskUse } from '../../../contracts/ipc/index.ts';
 import { EXAMS } from '../../../contracts/practice/index.ts';
 import { sum } from '../../../practice/exam/apportion.ts';
@@ -11,6 +16,7 @@ import { AttemptStore } from '../../../practice/exam/attempt-store.ts';
 import { attemptView, type Attempt } from '../../../practice/exam/attempt.ts';
 import { Exams, taskRefs, type ExamsOptions, type TaskWorkspaces } from '../../../practice/exam/exams.ts';
 import { drawFromSource, type DrawnTask } from '../../../practice/index.ts';
+import type { ExamResults } from '../../../practice/transfer.ts';
 import type { WorkspaceStore } from '../../../workspaces/store.ts';
 import type { Workspaces } from '../../../workspaces/workspaces.ts';
 import type { Handlers, Push } from '../../protocol/serve.ts';
@@ -46,11 +52,11 @@ export class ExamHost {
       draw: (ref) => this.#draw(ref),
       notify: (notice) => push('notice', notice),
     });
-    this.#subscription = exams.onDidChange(() => push('exam:changed', attempts.all.map(attemptView)));
+    this.#subscription = exams.onDidChange(() => push('exam:changed', this.#views()));
   }
 
   readonly handlers: Handlers = {
-    'exam:list': () => this.#attempts.all.map(attemptView),
+    'exam:list': () => this.#views(),
     'exam:start': async ({ exam }) => attemptView(await this.#exams.start(exam, randomInt(2 ** 31))),
     'exam:task': (ref) => this.#detail(ref),
     'exam:flag': ({ isFlagged, ...ref }) => this.#exams.edit(ref, { isFlagged }),
@@ -67,6 +73,10 @@ export class ExamHost {
       return snapshot.id;
     },
   };
+
+  get results(): ExamResults {
+    return this.#exams;
+  }
 
   /** Goes on with an attempt that was running or being graded when Orrery stopped. */
   resume(): void {
@@ -94,6 +104,11 @@ export class ExamHost {
   dispose(): Promise<void> {
     this.#subscription.dispose();
     return this.#exams.dispose();
+  }
+
+  /** By date, because an imported attempt gets the next id however old it is. */
+  #views(): AttemptView[] {
+    return this.#attempts.all.map(attemptView).sort((a, b) => b.startedAt - a.startedAt);
   }
 
   async #diskUseOf(attempt: Attempt): Promise<WorkspaceDiskUse> {
