@@ -35,6 +35,8 @@ export class ClusterMap implements Disposable {
   #captionTimer: Disposable | undefined;
   #isDisposed = false;
   #version = '';
+  /** The API server was down when asked. */
+  #isVersionMissed = false;
   #revision = 0;
   #timer: Disposable | undefined;
   #toldAt = 0;
@@ -67,7 +69,10 @@ export class ClusterMap implements Disposable {
       const watch = client.watchRows<T>(ref, onChange);
       this.#life.add({ dispose: () => watch.dispose() });
     };
-    keep<Node>(core('nodes'), (rows) => (this.#nodes = rows));
+    keep<Node>(core('nodes'), (rows) => {
+      this.#nodes = rows;
+      if (this.#isVersionMissed) this.#readVersion();
+    });
     keep<KubeObject>(core('namespaces'), (rows) => (this.#namespaces = rows));
     keep<Pod>(core('pods'), (rows) => (this.#pods = rows));
     keep<Service>(core('services'), (rows) => (this.#services = rows));
@@ -75,12 +80,17 @@ export class ClusterMap implements Disposable {
       { group: 'discovery.k8s.io', version: 'v1', resource: 'endpointslices' },
       (rows) => (this.#slices = rows),
     );
-    client.raw('GET', '/version').then(
+    this.#readVersion();
+  }
+
+  #readVersion(): void {
+    this.#isVersionMissed = false;
+    this.#cluster.client.raw('GET', '/version').then(
       ({ body }) => {
         this.#version = (JSON.parse(body) as { gitVersion: string }).gitVersion;
         this.#changed();
       },
-      () => {},
+      () => (this.#isVersionMissed = true),
     );
   }
 

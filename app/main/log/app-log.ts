@@ -7,8 +7,6 @@ import { openLogFile, type LogFile } from './log-file.ts';
 const DIAGNOSTIC_LINES = 200;
 /** How Electron before version 35 numbers `console.error`. */
 const CONSOLE_ERROR = 3;
-/** Chromium reports it as an error when a resize causes another, which it then delivers in the next frame. */
-const DEFERRED_RESIZE = 'ResizeObserver loop';
 
 let opened: LogFile | undefined;
 
@@ -28,7 +26,7 @@ export function logFailures(): void {
     contents.on('console-message', (event, level, message) => {
       const text = event.message ?? message;
       const isError = event.level === 'error' || level === CONSOLE_ERROR;
-      if (isError && !text.startsWith(DEFERRED_RESIZE)) log.error(`Window: ${text}`);
+      if (isError) log.error(`Window: ${text}`);
     });
   });
 }

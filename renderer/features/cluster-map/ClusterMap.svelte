@@ -17,6 +17,7 @@
   import { layOut, preferredScale } from './layout.ts';
   import MessageLayer from './MessageLayer.svelte';
   import NodeFrame from './NodeFrame.svelte';
+  import { drawnNodes } from './nodes.ts';
   import ServiceRules from './ServiceRules.svelte';
 
   interface Props {
@@ -31,7 +32,8 @@
   }
   let { bridge, cluster, trace, dark, pods, colors, size, zoom = $bindable() }: Props = $props();
 
-  const scale = $derived(preferredScale(size, cluster.nodes.length));
+  const nodes = $derived(drawnNodes(cluster));
+  const scale = $derived(preferredScale(size, nodes.length));
   const offNodes = $derived(poweredOffNodes(cluster.parts));
   const parts = $derived(new Map(cluster.parts.map((part) => [part.id, part])));
   /** Selected Pods and those on a drawn path are never folded away. */
@@ -51,11 +53,12 @@
   );
   const layout = $derived(
     layOut({
-      nodes: cluster.nodes,
+      nodes,
       pods: shownPods,
       etcdMembers: [...parts.keys()].filter((id) => id.startsWith('etcd/')),
       size: { width: size.width / scale, height: size.height / scale },
       nameAllPods: viewOptions.nameAllPods || readsSystemPods,
+      hasEqualColumns: readsSystemPods,
       measure: textMeasurer(),
     }),
   );

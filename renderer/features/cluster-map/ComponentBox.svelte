@@ -3,20 +3,28 @@
   import { boxStyle, type Box } from '../views/geometry.ts';
   import { textMeasurer } from '../views/measure-text.ts';
   import type { ComponentState } from './captions.ts';
-  import { kindOf, partInfo, spokenName } from './parts.ts';
+  import { kindOf, partInfo, shortTitle, spokenName } from './parts.ts';
 
   let { id, box, component }: { id: string; box: Box; component: ComponentState } = $props();
 
   const PADDING = 14;
+  /** A narrower box in the upper row says only that it is stopped or absent. */
+  const MIN_WIDTH_FOR_CAPTION = 92;
   const GAP = 6;
   const kind = $derived(kindOf(id));
   const isDot = $derived(box.height < 12);
   const isMember = $derived(id.startsWith('etcd/'));
   const isStacked = $derived(!id.includes('/') && id !== 'you' && id !== 'kube-apiserver');
-  const title = $derived(partInfo(id).title);
+  const title = $derived.by(() => {
+    const full = partInfo(id).title;
+    // Only a manager's title can wrap.
+    const longestLine = full.replace(/manager$/, '');
+    return textMeasurer()(longestLine, 'title') <= box.width - PADDING ? full : shortTitle(id);
+  });
   const isSelected = $derived(stage.selectedId === id);
   const caption = $derived.by(() => {
     if (isDot) return undefined;
+    if (isStacked && box.width < MIN_WIDTH_FOR_CAPTION && component.presence === 'running') return undefined;
     const measure = textMeasurer();
     const room = box.width - PADDING - (isStacked || isMember ? 0 : measure(title, 'title') + GAP);
     const fitting = component.captions.find((text) => measure(text, 'caption') <= room);

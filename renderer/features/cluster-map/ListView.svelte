@@ -4,6 +4,7 @@
   import { stage } from '../../state/stage.svelte.ts';
   import Switch from '../../ui/Switch.svelte';
   import type { DrawnPod } from '../views/workloads.ts';
+  import { drawnNodes } from './nodes.ts';
   import { kindOf, spokenName } from './parts.ts';
 
   interface Props {
@@ -53,11 +54,11 @@
       {#each control as { id, running, now } (id)}{@render partRow(id, running, now)}{/each}
     </ul>
   </section>
-  {#each cluster.nodes as node (node.name)}
+  {#each drawnNodes(cluster) as node (node.name)}
     {@const power = machine(node.name)}
     <section aria-label="Node {node.name}">
       <h2>
-        {node.name} <span>{node.status}</span>{#if power}<Switch
+        Node {node.name} <span>{node.status}</span>{#if power}<Switch
             on={power.running}
             label="Power of node {node.name}"
             onchange={(on) => onpower(power.id, on)}
@@ -84,7 +85,7 @@
     flex: 1;
     min-height: 0;
     overflow: auto;
-    padding: 12px 20px 20px;
+    padding: 0 12px 20px;
     display: grid;
     grid-template-columns: repeat(auto-fill, minmax(min(360px, 100%), 1fr));
     gap: 8px 32px;
@@ -133,8 +134,5 @@
     flex: 1;
     color: var(--muted);
     text-align: right;
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
 </style>

@@ -3,7 +3,7 @@
   import ChevronUp from '@lucide/svelte/icons/chevron-up';
   import { stage } from '../../state/stage.svelte.ts';
   import { isInFocus } from '../views/focus.ts';
-  import { boxStyle } from '../views/geometry.ts';
+  import { bottom, boxStyle } from '../views/geometry.ts';
   import HealthIcon from '../views/HealthIcon.svelte';
   import { textMeasurer } from '../views/measure-text.ts';
   import type { DrawnPod } from '../views/workloads.ts';
@@ -19,9 +19,10 @@
   let { box, isOff, systemPods, showHint }: Props = $props();
 
   const HEADER_CHROME = 26;
+  const CHIP_CHROME = 21;
   const { node, header, chip } = $derived(box);
   const id = $derived(`node/${node.name}`);
-  const isDown = $derived(isOff || !node.ready);
+  const isDown = $derived(isOff || (!node.ready && !node.isUnlisted));
   const isCordoned = $derived(node.status.includes('SchedulingDisabled'));
   const failing = $derived(isOff ? 0 : systemPods.filter(({ health }) => health === 'failed').length);
   const label = $derived(`Node ${node.name}, ${node.status}${isOff ? ', powered off' : ''}`);
@@ -29,6 +30,7 @@
 
   /** Longest first. */
   function captions(): string[] {
+    if (node.isUnlisted) return isOff ? ['Powered off', 'Off'] : [node.status];
     if (isOff) return [`Powered off, reported ${node.status}`, 'Powered off', 'Off'];
     if (!node.ready) return [node.status, 'NotReady'];
     if (isCordoned) return [node.status, 'Cordoned'];
@@ -39,6 +41,23 @@
     const measure = textMeasurer();
     const room = header.width - HEADER_CHROME - measure(node.name, 'title');
     return chip && captions().find((text) => measure(text, 'caption') <= room);
+  });
+
+  const chipLabel = $derived(
+    `${systemPods.length} system ${systemPods.length === 1 ? 'Pod' : 'Pods'}${failing > 0 ? `, ${failing} failing` : ''}`,
+  );
+  const chipText = $derived.by(() => {
+    const measure = textMeasurer();
+    const room = (chip?.width ?? 0) - CHIP_CHROME;
+    const texts = [chipLabel, failing > 0 ? `${failing} failing` : `${systemPods.length} system`];
+    return texts.find((text) => measure(text, 'caption') <= room) ?? `+${systemPods.length}`;
+  });
+
+  const podsHeight = $derived((chip && chip.y > box.podsTop ? chip.y : bottom(box)) - box.podsTop);
+  const hint = $derived.by(() => {
+    if (!chip || !showHint || isDown || podsHeight < chip.height) return undefined;
+    if (node.isUnlisted) return 'Pods unknown';
+    return node.role === 'worker' && !isCordoned ? 'Your Pods will run here' : undefined;
   });
 </script>
 
@@ -63,9 +82,9 @@
   <span class={chip ? 'view-title' : 'view-caption'}>{node.name}</span>
   {#if caption}<span class="view-caption status" class:bad={isDown}>{caption}</span>{/if}
 </button>
-{#if chip && showHint && node.role === 'worker' && !isDown && !isCordoned && chip.y - box.podsTop >= chip.height}
-  <div class="hint view-caption" style={boxStyle({ ...chip, y: box.podsTop, height: chip.y - box.podsTop })}>
-    Your Pods will run here
+{#if hint}
+  <div class="hint view-caption" style={boxStyle({ ...box, y: box.podsTop, height: podsHeight })}>
+    {hint}
   </div>
 {/if}
 {#if chip && systemPods.length > 0}
@@ -73,11 +92,13 @@
     class="view-item system"
     style={boxStyle(chip)}
     tabindex="-1"
+    title={chipLabel}
+    aria-label={chipLabel}
     aria-expanded={stage.showSystem}
     onclick={() => (stage.showSystem = !stage.showSystem)}
   >
     <span class="view-caption" class:bad={failing > 0}>
-      {systemPods.length} system {systemPods.length === 1 ? 'Pod' : 'Pods'}{failing > 0 ? `, ${failing} failing` : ''}
+      {chipText}
     </span>
     {#if stage.showSystem}<ChevronUp size={11} />{:else}<ChevronDown size={11} />{/if}
   </button>
@@ -95,6 +116,9 @@
     position: absolute;
     display: grid;
     place-items: center;
+    padding: 0 8px;
+    text-align: center;
+    white-space: normal;
   }
   .tile {
     border-radius: var(--radius-s);

@@ -1,4 +1,5 @@
 import { bottom, center, right, sum, type Box, type MeasureText, type Point } from '../views/geometry.ts';
+import { TIGHT, type Spacing } from './spacing.ts';
 
 export const API_SERVER = 'kube-apiserver';
 export const MARGIN = 8;
@@ -23,27 +24,30 @@ export interface ControlPlaneLayout {
 /** "You" on the left, the API server as a wide bar, and the other components above it. */
 export function layOutControlPlane(
   width: number,
-  isRoomy: boolean,
+  spacing: Spacing,
   etcdMembers: readonly string[],
   measure: MeasureText,
 ): ControlPlaneLayout {
   const isWide = width >= 760;
-  const gap = isWide ? 8 : 5;
+  const gap = isWide && spacing !== TIGHT ? 8 : 5;
   const youWidth = isWide ? 88 : 40;
-  const frameX = MARGIN + youWidth + (isWide ? 40 : 22);
+  const frameX = MARGIN + youWidth + (isWide ? 24 : 22);
   const innerX = frameX + gap;
   const innerWidth = width - MARGIN - gap - innerX;
   const available = innerWidth - gap * (UPPER_ROW.length - 1);
 
   const widthsOf = (titles: readonly string[]): number[] =>
     titles.map((title) => Math.max(measure(title, 'title'), measure('revision 00000', 'caption')) + BOX_CHROME);
-  const titlesWrap = sum(widthsOf(UPPER_ROW)) > available;
-  const widths = widthsOf(titlesWrap ? UPPER_ROW.map((title) => title.replace(/manager$/, '')) : UPPER_ROW);
+  const full = widthsOf(UPPER_ROW);
+  const wrapped = widthsOf(UPPER_ROW.map((title) => title.replace(/manager$/, '')));
+  const short = UPPER_ROW.map(() => available / UPPER_ROW.length);
+  const widths = [full, wrapped].find((candidate) => sum(candidate) <= available) ?? short;
+  const titlesWrap = widths === wrapped;
   const spare = (available - sum(widths)) / widths.length;
   const extraHeight = etcdMembers.length > 0 ? MEMBER_HEIGHT + 2 : Number(titlesWrap) * LINE_HEIGHT;
-  const row = { y: 1 + gap, height: (isRoomy ? 48 : 38) + extraHeight };
+  const row = { y: 1 + gap, height: spacing.component + extraHeight };
 
-  const api = { x: innerX, y: row.y + row.height + (isRoomy ? 28 : 18), width: innerWidth, height: isRoomy ? 38 : 26 };
+  const api = { x: innerX, y: row.y + row.height + spacing.aboveApi, width: innerWidth, height: spacing.api };
   const you = { ...api, x: MARGIN, width: youWidth };
   const boxes = new Map<string, Box>([
     ['you', you],

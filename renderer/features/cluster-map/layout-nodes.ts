@@ -1,11 +1,15 @@
-import type { NodeView } from '../../../app/contracts/ipc/index.ts';
 import { bottom, center, clamp, right, sum, type Box, type MeasureText, type Point } from '../views/geometry.ts';
 import { placePods, type Density, type PlacedPod } from '../views/pod-grid.ts';
 import type { DrawnPod } from '../views/workloads.ts';
 import { API_SERVER, type Edge } from './layout-control-plane.ts';
+import type { DrawnNode } from './nodes.ts';
+import { TIGHT, type Spacing } from './spacing.ts';
 
 export const NODE_GAP = 8;
 export const MIN_COLUMN_WIDTH = 160;
+export const NARROW_COLUMN_WIDTH = 128;
+/** Fits the word "kubelet". */
+const MIN_KUBELET_WIDTH = 60;
 const PADDING = 6;
 const CHIP_HEIGHT = 18;
 /** From a node's side to its kubelet's and kube-proxy's edges, which pass on either side of its name. */
@@ -13,7 +17,7 @@ const EDGE_INSET = 14;
 const AGENTS = ['kubelet', 'kube-proxy', 'container-runtime'];
 
 export interface NodeBox extends Box {
-  readonly node: NodeView;
+  readonly node: DrawnNode;
   readonly header: Box;
   readonly podsTop: number;
   /** Where its system Pods fold into one line. Tiles have none. */
@@ -21,13 +25,15 @@ export interface NodeBox extends Box {
 }
 
 export interface NodesInput {
-  readonly nodes: readonly NodeView[];
+  readonly nodes: readonly DrawnNode[];
   readonly podsByNode: ReadonlyMap<string | undefined, readonly DrawnPod[]>;
   /** Nodes grow beyond its height when their Pods need it. */
   readonly area: Box;
   readonly api: Box;
   readonly density: Density;
-  readonly isRoomy: boolean;
+  readonly spacing: Spacing;
+  readonly minColumnWidth: number;
+  readonly hasEqualColumns: boolean;
   readonly measure: MeasureText;
 }
 
@@ -39,31 +45,37 @@ export interface NodesLayout {
 }
 
 /** A few nodes: one column each, with its components and Pods. */
-export function layOutColumns({ nodes, podsByNode, area, api, density, isRoomy, measure }: NodesInput): NodesLayout {
+export function layOutColumns(input: NodesInput): NodesLayout {
+  const { nodes, podsByNode, area, api, density, spacing, minColumnWidth, measure } = input;
+  const isChipBesideRuntime = spacing === TIGHT;
   const layout: NodesLayout = { nodes: [], pods: [], boxes: new Map(), edges: [] };
   // Workers get most of the spare width, because the learner's Pods run there.
-  const weights = nodes.map(({ role }) => (role === 'worker' ? 1 : 0.2));
-  const spare = area.width + NODE_GAP - nodes.length * (MIN_COLUMN_WIDTH + NODE_GAP);
+  const weights = nodes.map(({ role }) => (role === 'worker' || input.hasEqualColumns ? 1 : 0.2));
+  const spare = area.width + NODE_GAP - nodes.length * (minColumnWidth + NODE_GAP);
   let x = area.x;
   let height = area.height;
 
   for (const [index, node] of nodes.entries()) {
-    const width = MIN_COLUMN_WIDTH + (spare * weights[index]!) / sum(weights);
+    const width = minColumnWidth + (spare * weights[index]!) / sum(weights);
     const inner = { x: x + PADDING, width: width - 2 * PADDING };
     const header = {
       x: x + EDGE_INSET + 4,
       y: area.y + 2,
       width: width - 2 * EDGE_INSET - 8,
-      height: isRoomy ? 28 : 21,
+      height: spacing.nodeHeader,
     };
     const kubelet = {
       x: inner.x,
       y: bottom(header) + 1,
-      width: Math.floor((inner.width - 4) / 2) - 11,
-      height: isRoomy ? 28 : 20,
+      width: Math.max(MIN_KUBELET_WIDTH, Math.floor((inner.width - 4) / 2) - 11),
+      height: spacing.agent,
     };
     const proxy = { ...kubelet, x: right(kubelet) + 4, width: inner.width - kubelet.width - 4 };
-    const runtime = { ...inner, y: bottom(kubelet) + (isRoomy ? 16 : 12), height: kubelet.height };
+    const runtime = {
+      ...kubelet,
+      y: bottom(kubelet) + spacing.aboveRuntime,
+      width: isChipBesideRuntime ? kubelet.width : inner.width,
+    };
     const [kubeletId, proxyId, runtimeId] = AGENTS.map((agent) => `${agent}/${node.name}`) as [string, string, string];
     layout.boxes.set(kubeletId, kubelet).set(proxyId, proxy).set(runtimeId, runtime);
     layout.edges.push(
@@ -76,11 +88,19 @@ export function layOutColumns({ nodes, podsByNode, area, api, density, isRoomy, 
       },
     );
 
-    const podsTop = bottom(runtime) + (isRoomy ? 12 : 6);
+    const podsTop = bottom(runtime) + spacing.abovePods;
     const grid = placePods(podsByNode.get(node.name) ?? [], { ...inner, y: podsTop }, density, measure);
     layout.pods.push(...grid.placed);
-    layout.nodes.push({ ...area, x, width, node, header, podsTop });
-    height = Math.max(height, podsTop + grid.height + CHIP_HEIGHT + 4 - area.y);
+    layout.nodes.push({
+      ...area,
+      x,
+      width,
+      node,
+      header,
+      podsTop,
+      ...(isChipBesideRuntime && { chip: { ...proxy, y: runtime.y } }),
+    });
+    height = Math.max(height, podsTop + grid.height + (isChipBesideRuntime ? 0 : CHIP_HEIGHT) + 4 - area.y);
     x += width + NODE_GAP;
   }
 
@@ -88,15 +108,15 @@ export function layOutColumns({ nodes, podsByNode, area, api, density, isRoomy, 
   const withChip = (box: NodeBox): NodeBox => ({
     ...box,
     height,
-    chip: { x: box.x + PADDING, y: chipY, width: box.width - 2 * PADDING, height: CHIP_HEIGHT },
+    chip: box.chip ?? { x: box.x + PADDING, y: chipY, width: box.width - 2 * PADDING, height: CHIP_HEIGHT },
   });
   return { ...layout, nodes: layout.nodes.map(withChip) };
 }
 
 /** A column without the space for Pods. */
 export function collapse(box: NodeBox): NodeBox {
-  const chip = { ...box.chip!, y: box.podsTop - 4 };
-  return { ...box, chip, height: bottom(chip) + 2 - box.y };
+  const chip = { ...box.chip!, y: Math.min(box.chip!.y, box.podsTop - 4) };
+  return { ...box, chip, height: Math.max(box.podsTop, bottom(chip) + 2) - box.y };
 }
 
 const TILE = { gap: 4, padding: 4, header: 20, agent: 8, nameChrome: 56, maxWidth: 260, widthWithNames: 200 };

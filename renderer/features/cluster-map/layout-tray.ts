@@ -5,7 +5,7 @@ import { collapse, type NodeBox } from './layout-nodes.ts';
 
 export const TRAY_GAP = 6;
 const PADDING = 5;
-const LABEL = { width: 118, height: 22 };
+const LABEL = { width: 118, height: 20 };
 const ALWAYS_NAMED = 3;
 
 /** Holds the Pods that have no node. */
@@ -39,5 +39,5 @@ export function trayRow(
 ): Tray {
   const area = { x: row.x + LABEL.width, y: row.y + PADDING, width: row.width - LABEL.width - PADDING };
   const grid = placePods(pods, area, pods.length <= ALWAYS_NAMED ? ROWS : density, measure);
-  return { ...row, height: Math.max(LABEL.height + 2, grid.height + 2 * PADDING), pods: grid.placed };
+  return { ...row, height: Math.max(LABEL.height + 4, grid.height + 2 * PADDING), pods: grid.placed };
 }

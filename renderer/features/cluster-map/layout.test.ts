@@ -5,10 +5,16 @@ import { nextInDirection } from '../views/navigation.ts';
 import { isInside, measure, overlapping, podView } from '../views/testing.ts';
 import { drawnPods } from '../views/workloads.ts';
 import { BADGE_HEIGHT, markHops } from './hop-marks.ts';
-import { layOut, type Layout } from './layout.ts';
+import { layOut, preferredScale, type Layout } from './layout.ts';
 
 const BESIDE_PANEL = { width: 575, height: 314 };
-const SIZES = [{ width: 400, height: 170 }, BESIDE_PANEL, { width: 895, height: 314 }, { width: 1340, height: 540 }];
+const SIZES = [
+  { width: 400, height: 170 },
+  { width: 730, height: 216 },
+  BESIDE_PANEL,
+  { width: 895, height: 314 },
+  { width: 1340, height: 540 },
+];
 
 function cluster(size: Size, workers: number, running: number, pending = 0): Layout {
   const nodes = Array.from({ length: workers + 1 }, (_, index): NodeView => ({
@@ -64,6 +70,19 @@ describe.each(SIZES)('at $width x $height', (size) => {
 test('beside a panel on a small screen, ten Pods keep their names and fifty still fit', () => {
   expect(cluster(BESIDE_PANEL, 2, 9, 1).pods.map(({ form }) => form)).not.toContain('cell');
   expect(cluster(BESIDE_PANEL, 2, 50)).toMatchObject(BESIDE_PANEL);
+});
+
+test.each([
+  ['alone', 596, 0.8],
+  ['beside a journey', 340, 0.8],
+  ['beside the inspector', 276, 0.65],
+])('in a small window at 150 percent, the diagram fits %s', (_where, width, minScale) => {
+  const height = 176;
+  const scale = preferredScale({ width, height }, 3);
+  for (const pods of [0, 4, 30]) {
+    const layout = cluster({ width: width / scale, height: height / scale }, 2, pods);
+    expect(Math.min(width / layout.width, height / layout.height)).toBeGreaterThan(minScale);
+  }
 });
 
 test('a pending Pod moves no running Pod', () => {

@@ -1,4 +1,3 @@
-import type { NodeView } from '../../../app/contracts/ipc/index.ts';
 import { bottom, clamp, type Box, type MeasureText, type Size } from '../views/geometry.ts';
 import { groupBy } from '../views/group-by.ts';
 import {
@@ -18,14 +17,21 @@ import {
   layOutColumns,
   layOutTiles,
   MIN_COLUMN_WIDTH,
+  NARROW_COLUMN_WIDTH,
   NODE_GAP,
   type NodeBox,
   type NodesLayout,
 } from './layout-nodes.ts';
 import { TRAY_GAP, trayRow, trayUnder, type Tray } from './layout-tray.ts';
+import type { DrawnNode } from './nodes.ts';
+import { REGULAR, ROOMY, TIGHT, type Spacing } from './spacing.ts';
 
 const MIN_WIDTH = 560;
-const MIN_HEIGHT = 270;
+/** A narrower view gets narrow columns and short titles. */
+const NARROW_BELOW = 480;
+const MIN_NARROW_WIDTH = 416;
+const TIGHT_HEIGHT = 216;
+const REGULAR_HEIGHT = 280;
 const COMFORTABLE = { width: 1100, height: 500 };
 const FEW_NODES = 5;
 const MANY_NODES = 20;
@@ -38,11 +44,13 @@ const MIN_NAMED_SCALE = 0.82;
 const ALWAYS_NAMED = 3;
 
 export interface LayoutInput {
-  readonly nodes: readonly NodeView[];
+  readonly nodes: readonly DrawnNode[];
   readonly pods: readonly DrawnPod[];
   readonly etcdMembers: readonly string[];
   readonly size: Size;
   readonly nameAllPods: boolean;
+  /** The control plane's node shows as many Pods as a worker. */
+  readonly hasEqualColumns?: boolean;
   readonly measure: MeasureText;
 }
 
@@ -60,10 +68,15 @@ export interface Layout extends Size {
 
 /** Below 1 where a short view would hide the Pods, above 1 where a small cluster would be lost in a large one. */
 export function preferredScale({ width, height }: Size, nodeCount: number): number {
-  if (height < MIN_HEIGHT) return Math.max(0.6, height / MIN_HEIGHT);
+  if (height < TIGHT_HEIGHT) return Math.max(0.6, height / TIGHT_HEIGHT);
   if (nodeCount > MANY_NODES) return clamp(height / ROOMY_HEIGHT, 0.8, 1);
   if (nodeCount > FEW_NODES) return 1;
   return clamp(Math.min(width / COMFORTABLE.width, height / COMFORTABLE.height), 1, 1.5);
+}
+
+function spacingFor(height: number, isTiled: boolean): Spacing {
+  if (height < REGULAR_HEIGHT) return TIGHT;
+  return height >= ROOMY_HEIGHT && !isTiled ? ROOMY : REGULAR;
 }
 
 /**
@@ -81,15 +94,20 @@ export function preferredScale({ width, height }: Size, nodeCount: number): numb
  * 2. While nodes are columns, Pods do not affect where components are.
  */
 export function layOut(input: LayoutInput): Layout {
-  const { nodes, size, measure } = input;
-  const columnsWidth = nodes.length * (MIN_COLUMN_WIDTH + NODE_GAP) - NODE_GAP + 2 * MARGIN;
-  const isTiled = columnsWidth * MIN_COLUMN_SCALE > Math.max(size.width, MIN_WIDTH);
-  const width = Math.max(size.width, MIN_WIDTH, isTiled ? 0 : columnsWidth);
+  const { nodes, size, measure, hasEqualColumns = false } = input;
+  const isNarrow = size.width < NARROW_BELOW;
+  const minWidth = isNarrow ? MIN_NARROW_WIDTH : MIN_WIDTH;
+  const widthWith = (column: number): number => nodes.length * (column + NODE_GAP) - NODE_GAP + 2 * MARGIN;
+  const isCrowded = nodes.length <= FEW_NODES && widthWith(MIN_COLUMN_WIDTH) * MIN_NAMED_SCALE > size.width;
+  const minColumnWidth = isNarrow || isCrowded ? NARROW_COLUMN_WIDTH : MIN_COLUMN_WIDTH;
+  const columnsWidth = widthWith(minColumnWidth);
+  const isTiled = columnsWidth * MIN_COLUMN_SCALE > Math.max(size.width, minWidth);
+  const width = Math.max(size.width, minWidth, isTiled ? 0 : columnsWidth);
   const height = Math.floor((size.height * width) / size.width);
-  const isRoomy = height >= ROOMY_HEIGHT && !isTiled;
-  const controlPlane = layOutControlPlane(width, isRoomy, input.etcdMembers, measure);
+  const spacing = spacingFor(height, isTiled);
+  const controlPlane = layOutControlPlane(width, spacing, input.etcdMembers, measure);
   const api = controlPlane.boxes.get(API_SERVER)!;
-  const top = bottom(controlPlane.frame) + (isRoomy ? 28 : 16);
+  const top = bottom(controlPlane.frame) + spacing.aboveNodes;
 
   const nodeNames = new Set<string | undefined>(nodes.map(({ name }) => name));
   const podsByNode = groupBy(input.pods, ({ node }) => (nodeNames.has(node) ? node : undefined));
@@ -99,7 +117,17 @@ export function layOut(input: LayoutInput): Layout {
 
   function placeNodes(density: Density, reserved = 0): NodesLayout {
     const area = { ...row, height: height - top - MARGIN - reserved };
-    return (isTiled ? layOutTiles : layOutColumns)({ nodes, podsByNode, area, api, density, isRoomy, measure });
+    return (isTiled ? layOutTiles : layOutColumns)({
+      nodes,
+      podsByNode,
+      area,
+      api,
+      density,
+      spacing,
+      minColumnWidth,
+      hasEqualColumns,
+      measure,
+    });
   }
 
   function placeNodesAndTray(density: Density): NodesLayout & { tray?: Tray } {
@@ -132,7 +160,12 @@ export function layOut(input: LayoutInput): Layout {
 
   const hasFewPods = !isTiled && [...podsByNode.values()].every(({ length }) => length <= ALWAYS_NAMED);
   const cells = isTiled ? [CELLS, SMALL_CELLS, TINY_CELLS] : [CELLS, SMALL_CELLS];
-  const densities = [...(isRoomy ? [LARGE_CARDS] : []), CARDS, ROWS, ...(input.nameAllPods || hasFewPods ? [] : cells)];
+  const densities = [
+    ...(spacing === ROOMY ? [LARGE_CARDS] : []),
+    CARDS,
+    ROWS,
+    ...(input.nameAllPods || hasFewPods ? [] : cells),
+  ];
   for (const density of densities.slice(0, -1)) {
     const layout = withDensity(density);
     if (layout.height * (density === ROWS ? MIN_NAMED_SCALE : 1) <= height) return layout;

@@ -47,6 +47,19 @@ const INFO: Readonly<Record<string, Omit<PartInfo, 'hue'>>> = {
   node: { title: 'Node', what: 'A physical or virtual machine that runs Pods.' },
 };
 
+const SHORT_TITLES: Readonly<Record<string, string>> = {
+  'kube-scheduler': 'scheduler',
+  'kube-controller-manager': 'controllers',
+  'cloud-controller-manager': 'cloud',
+  'kube-proxy': 'proxy',
+  'container-runtime': 'runtime',
+};
+
+/** For a box that is too small for the full title. */
+export function shortTitle(id: string): string {
+  return SHORT_TITLES[kindOf(id)] ?? partInfo(id).title;
+}
+
 /** `kubelet/worker-1` → `kubelet`; `pod/default/web` → `pod`. */
 export function kindOf(id: string): string {
   return id.split('/', 1)[0]!;

@@ -57,7 +57,8 @@
 
 <style>
   section {
-    padding: 4px 16px 20px;
+    padding: 10px 16px 20px;
+    border-top: 1px solid var(--hairline);
     overflow: auto;
     outline-offset: -2px;
   }

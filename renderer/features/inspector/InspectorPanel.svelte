@@ -65,7 +65,7 @@
     display: flex;
     align-items: center;
     gap: 8px;
-    padding: 6px 8px 0 16px;
+    padding: 3px 8px 2px 16px;
   }
   div {
     display: flex;
@@ -84,5 +84,14 @@
   p {
     margin: 0;
     color: var(--muted);
+  }
+  @container diagram (height < 340px) {
+    header {
+      padding-block: 0;
+      line-height: 18px;
+    }
+    div {
+      padding-block: 3px;
+    }
   }
 </style>

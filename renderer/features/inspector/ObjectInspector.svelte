@@ -86,4 +86,13 @@
       font-size: var(--size-1);
     }
   }
+  @container diagram (height < 340px) {
+    div :global([role='tablist'] > button[role='tab']) {
+      height: 26px;
+    }
+    .stale {
+      margin-block: 0;
+      font-size: var(--size-1);
+    }
+  }
 </style>

@@ -81,4 +81,11 @@
   .body :global(.spread > :last-child:not(:only-child)) {
     flex: none;
   }
+  /* Pinned, they would leave only a few lines for the content. */
+  @container diagram (height < 340px) {
+    .tools,
+    .command {
+      position: static;
+    }
+  }
 </style>

@@ -23,12 +23,20 @@
 
   /** With more objects than this, changes are not animated. */
   const MAX_ANIMATED = 80;
+  /** A view below this height is drawn smaller, so more fits in a row. */
+  const COMPACT = { height: 240, scale: 0.7 };
+  const isCompact = $derived(size.height < COMPACT.height);
   const live = new GraphState();
   const layouter = new GraphLayouter();
   const { graph, problem } = $derived(live);
   const layout = $derived(
     graph &&
-      layouter.layOut(graph, { width: size.width, nameAllPods: viewOptions.nameAllPods, measure: textMeasurer() }),
+      layouter.layOut(graph, {
+        width: size.width / (isCompact ? COMPACT.scale : 1),
+        isCompact,
+        nameAllPods: viewOptions.nameAllPods,
+        measure: textMeasurer(),
+      }),
   );
   const trouble = $derived(problem ?? (graph?.isStale ? 'The API server does not answer.' : undefined));
 
@@ -42,7 +50,7 @@
       {size}
       content={layout}
       maxScale={size.width > 1100 ? 1.3 : 1.1}
-      overflowScale={0.85}
+      overflowScale={isCompact ? COMPACT.scale : 0.85}
       bind:this={zoom}
     >
       <svg class="view-layer" aria-hidden="true">

@@ -31,8 +31,9 @@ export function connect(bundle: Bundle, from: PlacedBlock, to: PlacedBlock, wayp
     }));
 
   const { relation, state } = edges.find((edge) => edge.state === 'active') ?? edges[0]!;
-  // What Pods use leaves below the point where their owner's arrow arrives.
-  const start = relation === 'uses' ? { ...from, y: from.y + (from.isPods ? 14 : 0) } : from;
+  // What Pods use leaves beside the point where their owner's arrow arrives, on the side that it goes to.
+  const offset = center(to).y < center(from).y ? -14 : 14;
+  const start = relation === 'uses' ? { ...from, y: from.y + (from.isPods ? offset : 0) } : from;
   return [{ id: `${from.id} ${to.id}`, relation, state, path: curve(start, to, via) }];
 }
 

@@ -1,9 +1,9 @@
 import type { ObjectGraph } from '../../../app/contracts/explain/graph.ts';
 import { isSystemNamespace } from '../../../app/contracts/explain/scope.ts';
-import { right, type Box, type MeasureText, type Size } from '../views/geometry.ts';
+import { right, type Box, type Size } from '../views/geometry.ts';
 import { groupBy } from '../views/group-by.ts';
 import { arrange, type Arrangement, type Shape } from './arrange.ts';
-import { sizeBlock } from './blocks.ts';
+import { sizeBlock, type BlockOptions } from './blocks.ts';
 import { connect, pointsLeft, type Connector, type PlacedBlock } from './connectors.ts';
 import { groupGraph, type Island } from './grouping.ts';
 
@@ -24,10 +24,8 @@ export interface ObjectsLayout extends Size {
   readonly headings: readonly { readonly text: string; readonly y: number }[];
 }
 
-export interface LayoutOptions {
+export interface LayoutOptions extends BlockOptions {
   readonly width: number;
-  readonly nameAllPods: boolean;
-  readonly measure: MeasureText;
 }
 
 /**
@@ -43,11 +41,11 @@ export class GraphLayouter {
   #islands = new Map<string, IslandLayout>();
   #widths = new Map<string, number>();
 
-  layOut(graph: ObjectGraph, { width, nameAllPods, measure }: LayoutOptions): ObjectsLayout {
+  layOut(graph: ObjectGraph, options: LayoutOptions): ObjectsLayout {
     const arrangements = new Map<string, Arrangement>();
     const islands = new Map<string, IslandLayout>();
     for (const island of groupGraph(graph)) {
-      const sized = island.blocks.map((block) => sizeBlock(block, measure, nameAllPods, this.#widths.get(block.id)));
+      const sized = island.blocks.map((block) => sizeBlock(block, options, this.#widths.get(block.id)));
       const shape = shapeOf(island, sized);
       const shapeKey = JSON.stringify(shape);
       const arrangement = arrangements.get(shapeKey) ?? this.#arrangements.get(shapeKey) ?? arrange(shape);
@@ -62,7 +60,7 @@ export class GraphLayouter {
     this.#widths = new Map(
       [...islands.values()].flatMap(({ blocks }) => blocks.map((block) => [block.id, block.width] as const)),
     );
-    return pack([...islands.values()], width);
+    return pack([...islands.values()], options);
   }
 }
 
@@ -90,7 +88,8 @@ function connectIsland(
 }
 
 /** Rows of islands, by namespace. Objects that nothing refers to come last. */
-function pack(contents: readonly IslandLayout[], viewWidth: number): ObjectsLayout {
+function pack(contents: readonly IslandLayout[], { width: viewWidth, isCompact }: LayoutOptions): ObjectsLayout {
+  const rowGap = isCompact ? ISLAND_GAP / 2 : ISLAND_GAP;
   const limit = Math.max(viewWidth - MARGIN, ...contents.map(({ width }) => width + MARGIN));
   const sections = [...groupBy(contents, ({ namespace }) => namespace)].sort(
     ([a], [b]) => sectionRank(a) - sectionRank(b),
@@ -109,7 +108,7 @@ function pack(contents: readonly IslandLayout[], viewWidth: number): ObjectsLayo
     for (const content of members.sort((a, b) => Number(isLoose(a)) - Number(isLoose(b)))) {
       if (cursor.x + content.width > limit) cursor = { x: MARGIN, y: nextRow };
       islands.push({ ...cursor, width: content.width, height: content.height, content });
-      nextRow = Math.max(nextRow, cursor.y + content.height + ISLAND_GAP);
+      nextRow = Math.max(nextRow, cursor.y + content.height + rowGap);
       cursor.x += content.width + ISLAND_GAP;
     }
   }
@@ -117,7 +116,7 @@ function pack(contents: readonly IslandLayout[], viewWidth: number): ObjectsLayo
     islands,
     headings,
     width: Math.max(0, ...islands.map(right)) + MARGIN,
-    height: Math.max(MARGIN, nextRow - ISLAND_GAP + MARGIN),
+    height: Math.max(MARGIN, nextRow - rowGap + MARGIN),
   };
 }
 

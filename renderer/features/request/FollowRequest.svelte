@@ -92,14 +92,14 @@
 <style>
   input,
   select {
-    flex: 5;
+    flex: 1 0 100%;
     width: 0;
     height: 28px;
     padding: 0 6px;
     text-overflow: ellipsis;
   }
   select {
-    flex: 5;
+    flex: 1;
     padding-right: 20px;
   }
   .outcome {

@@ -7,7 +7,7 @@
   import { clockOf, deedOf, wordsOf } from './words.ts';
 
   let { app, onclose }: { app: AppState; onclose: () => void } = $props();
-  const SHOWN = 6;
+  const SHOWN = 100;
   let past = $state.raw<PastView>();
   let look = $state.raw<LookView>();
   let chosen = $state(0);
@@ -15,6 +15,7 @@
   let busy = $state(false);
   let slider = $state<HTMLElement>();
 
+  const changes = $derived(look?.differences.length ?? 0);
   const first = $derived(past?.first.revision ?? 0);
   const last = $derived(past?.last.revision ?? 1);
   const place = (revision: number): number => 6 + ((revision - first) / Math.max(1, last - first)) * (width - 12);
@@ -89,14 +90,14 @@
     <Button kind="quiet" title="Close" disabled={busy} onclick={onclose}><X size={14} /></Button>
   </header>
   {#if look && look.differences.length > 0}
-    <ul>
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex (a scrolling region must be reachable by keyboard) -->
+    <ul aria-label="Changes" tabindex="0">
       {#each look.differences.slice(0, SHOWN) as difference (`${difference.kind} ${difference.namespace}/${difference.name}`)}<li
           class={difference.change.split(' ')[0]}
         >
           {wordsOf(difference)}
         </li>{/each}
     </ul>
-    {#if look.differences.length > SHOWN}<p class="quiet">and {look.differences.length - SHOWN} more</p>{/if}
   {:else if look}<p class="quiet">Going back to here changes none of your objects.</p>{/if}
   <footer>
     <Button kind="primary" disabled={busy || !look} onclick={() => go({ revision: chosen })}>
@@ -108,6 +109,9 @@
         <Undo2 size={14} /> Return to rev {revision}
       </Button>
     {/if}
+    {#if changes > 1}<span class="quiet count">
+        {changes > SHOWN ? `First ${SHOWN} of ` : ''}{changes} changes
+      </span>{/if}
   </footer>
 </div>
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
@@ -146,10 +150,14 @@
   .card {
     position: absolute;
     right: 12px;
-    bottom: 42px;
+    bottom: calc(100% + 6px);
+    display: flex;
+    flex-direction: column;
+    max-height: min(300px, 100cqh - 48px);
+    overflow: auto;
     z-index: 5;
     width: min(420px, calc(100% - 24px));
-    padding: 12px 16px;
+    padding: 8px 12px 12px 16px;
     border: 1px solid var(--hairline);
     border-radius: var(--radius-l);
     background: var(--raised);
@@ -171,8 +179,10 @@
     overflow-wrap: anywhere;
   }
   ul {
-    margin: 8px 0 0;
+    min-height: 44px;
+    margin: 4px 0 0;
     padding: 0;
+    overflow-y: auto;
     list-style: none;
   }
   li {
@@ -200,7 +210,11 @@
     margin: 8px 0 0;
   }
   footer {
+    flex-wrap: wrap;
     margin-top: 12px;
+  }
+  .count {
+    margin-left: auto;
   }
   .quiet {
     color: var(--muted);
@@ -210,6 +224,7 @@
     min-width: 60px;
     margin: 0 8px;
     border-radius: var(--radius-s);
+    outline-offset: -1px;
     cursor: pointer;
     touch-action: none;
   }

@@ -107,7 +107,11 @@
     <JourneyLink {journeys} />
   {/if}
   <span class="figures" class:paused title="etcd revision and cluster time (UTC)">
-    rev {revision} · {clock} · {paused ? 'paused' : !own || app.time.speed === 1 ? 'live' : `${app.time.speed}×`}
+    {revision > 0 ? `rev ${revision} · ` : ''}{clock} · {paused
+      ? 'paused'
+      : !own || app.time.speed === 1
+        ? 'live'
+        : `${app.time.speed}×`}
   </span>
 </div>
 
@@ -118,6 +122,7 @@
     display: flex;
     align-items: center;
     gap: 4px;
+    flex: none;
     height: 36px;
     padding: 0 12px;
     border-top: 1px solid var(--hairline);
@@ -160,6 +165,14 @@
   @container timeline (width < 460px) {
     .figures {
       display: none;
+    }
+  }
+  @container diagram (height < 340px) {
+    .timeline {
+      height: 29px;
+    }
+    .timeline > :global(button[type]) {
+      min-height: 24px;
     }
   }
 </style>

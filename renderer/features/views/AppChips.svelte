@@ -12,10 +12,11 @@
   let width = $state(0);
   const fitting = $derived.by(() => {
     const measure = textMeasurer();
-    let used = MENU_WIDTH;
+    let used = 0;
     for (const [index, { ref, status }] of apps.entries()) {
       used += measure(ref.name, 'title') + measure(status, 'caption') + CHIP_CHROME;
-      if (used > width) return Math.max(1, index);
+      const isLast = index === apps.length - 1;
+      if (used + (isLast ? 0 : MENU_WIDTH) > width) return Math.max(1, index);
     }
     return apps.length;
   });
@@ -52,6 +53,8 @@
     align-items: center;
     gap: 4px;
     min-width: 0;
+    /* Its size decides its content. If the content decided its height, the resize observer would loop. */
+    height: 100%;
   }
   button {
     display: flex;

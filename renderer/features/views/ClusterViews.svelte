@@ -10,6 +10,7 @@
   import { stage } from '../../state/stage.svelte.ts';
   import ClusterMap from '../cluster-map/ClusterMap.svelte';
   import ListView from '../cluster-map/ListView.svelte';
+  import { unavailableComponent } from '../cluster-map/nodes.ts';
   import ObjectsView from '../objects/ObjectsView.svelte';
   import AppChips from './AppChips.svelte';
   import { viewOptions } from './view-options.svelte.ts';
@@ -27,9 +28,7 @@
   const pods = $derived(drawnPods(cluster));
   const colors = $derived.by(() => (previousColors = assignColors(pods, previousColors)));
   const apps = $derived(summarizeApps(pods, cluster.services, stage.namespace));
-  const unavailable = $derived(
-    cluster.parts.find(({ id, running }) => !running && (id === 'kube-apiserver' || id === 'etcd'))?.id,
-  );
+  const unavailable = $derived(unavailableComponent(cluster.parts));
   const emptyText = $derived.by(() => {
     if (cluster.state !== 'running' && cluster.state !== 'degraded') return cluster.message;
     if (unavailable) return 'Pods cannot be listed now';
@@ -54,7 +53,7 @@
     {/if}
   </div>
   {#if unavailable}<p class="view-notice" role="status">
-      {unavailable} is unavailable. Objects are shown as last reported.
+      {unavailable} is unavailable. {#if cluster.nodes.length > 0}Objects are shown as last reported.{/if}
     </p>{/if}
 </div>
 
@@ -78,5 +77,10 @@
     display: flex;
     flex: 1;
     min-height: 0;
+  }
+  @container diagram (height < 340px) {
+    .toolbar {
+      height: 28px;
+    }
   }
 </style>

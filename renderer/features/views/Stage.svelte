@@ -65,6 +65,6 @@
     height: 100%;
   }
   .outer {
-    container: diagram / inline-size;
+    container: diagram / size;
   }
 </style>

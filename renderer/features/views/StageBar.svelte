@@ -68,6 +68,8 @@
         {label}
       </Button>
     {/each}
+  </div>
+  <div class="actions">
     <Button kind="quiet" title="Fill the window with this view (F9)" pressed={maximized} onclick={onmaximize}>
       {#if maximized}<Minimize2 size={13} />{:else}<Maximize2 size={13} />{/if}
     </Button>
@@ -118,8 +120,19 @@
     .optional {
       display: none;
     }
+    [aria-selected='true']::after {
+      inset-inline: 4px;
+    }
     [role='tab'] {
-      padding: 0 6px;
+      padding: 0 4px;
+    }
+  }
+  @container diagram (height < 340px) {
+    [role='tab'] {
+      height: 28px;
+    }
+    .actions > :global(button[type]) {
+      min-height: 24px;
     }
   }
 </style>

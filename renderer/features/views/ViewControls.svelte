@@ -2,6 +2,7 @@
   import List from '@lucide/svelte/icons/list';
   import Network from '@lucide/svelte/icons/network';
   import Scan from '@lucide/svelte/icons/scan';
+  import Shrink from '@lucide/svelte/icons/shrink';
   import SlidersHorizontal from '@lucide/svelte/icons/sliders-horizontal';
   import X from '@lucide/svelte/icons/x';
   import ZoomIn from '@lucide/svelte/icons/zoom-in';
@@ -25,8 +26,9 @@
 
   const ALL = '*';
   const isObjects = $derived(stage.tab === 'objects');
+  const hasRoomForLabels = $derived(width >= 420);
   const hasRoomForZoom = $derived(width >= 760);
-  const hasRoomForFilter = $derived(width >= (stage.focus.length > 0 ? 660 : 540) || stage.namespace !== undefined);
+  const hasRoomForFilter = $derived(width >= 660 || stage.namespace !== undefined);
   const options = $derived([
     { value: ALL, label: stage.showSystem ? 'All namespaces' : 'Your namespaces' },
     ...namespaces
@@ -35,6 +37,12 @@
   ]);
 </script>
 
+{#snippet action(label: string, Icon: typeof X, onclick: () => void)}
+  <Button kind="quiet" title={hasRoomForLabels ? undefined : label} {onclick}>
+    <Icon size={13} />
+    {#if hasRoomForLabels}{label}{/if}
+  </Button>
+{/snippet}
 {#snippet filter()}
   <Select
     label="Namespace"
@@ -54,9 +62,8 @@
 {/snippet}
 
 <div class="controls">
-  {#if stage.focus.length > 0}<Button kind="quiet" onclick={() => stage.clearFocus()}>
-      <X size={13} /> Clear highlight
-    </Button>{/if}
+  {#if stage.focus.length > 0}{@render action('Clear highlight', X, () => stage.clearFocus())}{/if}
+  {#if zoom?.isCutOff()}{@render action('Show all', Shrink, () => zoom.showAll())}{/if}
   {#if hasRoomForFilter}{@render filter()}{/if}
   {#if hasRoomForZoom}{@render zoomButtons()}{/if}
   {#if !isObjects}
@@ -70,7 +77,8 @@
   {/if}
   <Popover.Root>
     <Popover.Trigger class="ui-trigger" aria-label="View options and legend">
-      <SlidersHorizontal size={14} /> View
+      <SlidersHorizontal size={14} />
+      {#if hasRoomForLabels}View{/if}
     </Popover.Trigger>
     <Popover.Portal>
       <Popover.Content
@@ -113,7 +121,7 @@
     color: var(--muted);
   }
   .options {
-    width: 310px;
+    width: 340px;
     padding: 6px 10px 8px;
     font-size: var(--size-2);
   }

@@ -2,6 +2,9 @@
   export interface ZoomControl {
     zoomBy(factor: number): void;
     fit(): void;
+    /** Whether some of the content is out of view. */
+    isCutOff(): boolean;
+    showAll(): void;
   }
   export const ZOOM_STEP = 1.25;
 </script>
@@ -28,8 +31,12 @@
 
   /** Content shrinks no further by itself, so that its text stays readable. */
   const READABLE_SCALE = 0.7;
+  /** A view this short is mostly that of a zoomed window, whose text is larger to begin with. */
+  const SHORT_VIEW = { height: 220, readableScale: 0.6 };
   const SCALE_EXTENT: [number, number] = [0.1, 3];
   const REVEAL_MARGIN = 12;
+  /** Both layouts leave at least this much empty around their content. */
+  const CONTENT_MARGIN = 8;
   const SETTLE_MS = 300;
 
   let element: HTMLElement;
@@ -42,12 +49,19 @@
   const { width, height } = $derived(content);
   const viewWidth = $derived(size.width);
   const fittingScale = $derived(Math.min(maxScale, size.width / width, size.height / height));
+  const readableScale = $derived(size.height < SHORT_VIEW.height ? SHORT_VIEW.readableScale : READABLE_SCALE);
   const automaticScale = $derived(
-    fittingScale >= READABLE_SCALE ? fittingScale : clamp(size.width / width, READABLE_SCALE, overflowScale),
+    fittingScale >= readableScale ? fittingScale : clamp(size.width / width, readableScale, overflowScale),
   );
-  const isCutOff = $derived(
-    width * transform.k > size.width + REVEAL_MARGIN || height * transform.k > size.height + REVEAL_MARGIN,
-  );
+  const cutSides = $derived.by(() => {
+    const hidden = {
+      top: -transform.y,
+      left: -transform.x,
+      right: transform.applyX(width) - size.width,
+      bottom: transform.applyY(height) - size.height,
+    };
+    return Object.entries(hidden).flatMap(([side, length]) => (length > CONTENT_MARGIN * transform.k ? [side] : []));
+  });
 
   const behavior = zoom<HTMLElement, unknown>()
     .scaleExtent(SCALE_EXTENT)
@@ -82,16 +96,19 @@
     isPlaced = true;
   });
 
-  // What is selected or highlighted elsewhere comes into view, once the inspector has taken its space.
-  $effect(() => {
-    if (!stage.selection && stage.focus.length === 0) return;
+  // Separate effects, so that whichever changed last comes into view.
+  $effect(() => (stage.focus.length > 0 ? revealSoon('.highlighted') : undefined));
+  $effect(() => (stage.selection ? revealSoon('[aria-pressed="true"]') : undefined));
+
+  /** Waits until the inspector has taken its space. Returns what cancels it. */
+  function revealSoon(selector: string): () => void {
     void viewWidth;
     const timer = setTimeout(() => {
-      const item = element.querySelector('[aria-pressed="true"]') ?? element.querySelector('.highlighted');
+      const item = element.querySelector(selector);
       if (item) reveal(item, { centre: true });
     }, SETTLE_MS);
     return () => clearTimeout(timer);
-  });
+  }
 
   export function zoomBy(factor: number): void {
     isZoomed = true;
@@ -104,7 +121,11 @@
     scaleTo(automaticScale);
   }
 
-  function showAll(): void {
+  export function isCutOff(): boolean {
+    return cutSides.length > 0;
+  }
+
+  export function showAll(): void {
     isZoomed = fittingScale !== automaticScale;
     scaleTo(fittingScale);
     element.focus();
@@ -171,6 +192,7 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions -->
 <div
   class="viewport"
+  class:pannable={isCutOff()}
   bind:this={element}
   role="group"
   aria-label="{label}. Use the arrow keys to move."
@@ -188,8 +210,8 @@
   >
     {@render children()}
   </div>
+  {#each cutSides as side (side)}<div class="fade {side}"></div>{/each}
 </div>
-{#if isCutOff}<button class="more" title="Or drag to see the rest" onclick={showAll}>Show all</button>{/if}
 
 <style>
   .viewport {
@@ -205,15 +227,29 @@
     position: absolute;
     transform-origin: 0 0;
   }
-  .more {
+  .pannable {
+    cursor: grab;
+  }
+  /* Shows on which sides the content goes on. */
+  .fade {
     position: absolute;
-    left: 8px;
-    bottom: 6px;
-    padding: 3px 10px;
-    border: 1px solid var(--hairline);
-    border-radius: 12px;
-    background: var(--raised);
-    color: var(--muted);
-    font-size: var(--size-1);
+    inset: 0;
+    pointer-events: none;
+  }
+  .top {
+    bottom: calc(100% - 18px);
+    background: linear-gradient(to top, transparent, var(--paper));
+  }
+  .bottom {
+    top: calc(100% - 18px);
+    background: linear-gradient(to bottom, transparent, var(--paper));
+  }
+  .left {
+    right: calc(100% - 18px);
+    background: linear-gradient(to left, transparent, var(--paper));
+  }
+  .right {
+    left: calc(100% - 18px);
+    background: linear-gradient(to right, transparent, var(--paper));
   }
 </style>

@@ -1,6 +1,7 @@
 <script lang="ts">
   import './detail.css';
   import type { RuntimeDetail } from '../../../../app/contracts/inspection/index.ts';
+  import { learnersFirst } from './order.ts';
   import { bytes } from './words.ts';
 
   /** container runtime: containers with their processes, and the images on the node. */
@@ -17,7 +18,7 @@
   <h3>Containers</h3>
   {#if containers.length === 0}<p class="none">None.</p>{/if}
   <ul>
-    {#each sorted as container, index (index)}
+    {#each learnersFirst(sorted, ({ pod }) => pod) as container, index (index)}
       <li>
         <div class="row">
           <span class="mono">{container.pod.split('/')[1]} · {container.name}</span><span
@@ -53,12 +54,11 @@
   .process {
     display: flex;
     gap: 10px;
-    overflow: hidden;
     padding-left: 8px;
-    white-space: nowrap;
-    text-overflow: ellipsis;
+    overflow-wrap: anywhere;
   }
   .process span {
+    flex: none;
     min-width: 20px;
     color: var(--muted);
     text-align: right;

@@ -1,9 +1,11 @@
 <script lang="ts">
   import './detail.css';
+  import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import type { ProxyDetail, RuleView } from '../../../../app/contracts/inspection/index.ts';
   import type { PacketStep } from '../../../../app/contracts/inspection/packet-step.ts';
   import type { AppState } from '../../../state/app.svelte.ts';
   import Button from '../../../ui/Button.svelte';
+  import { learnersFirst } from './order.ts';
   import { packetWords } from './words.ts';
 
   /** kube-proxy: the rules of its node. Opened, a rule shows where one packet goes. */
@@ -39,7 +41,7 @@
   <h3>Rules <small>{rules.length} on this node</small></h3>
   {#if rules.length === 0}<p class="none">None. Services cannot be reached from this node.</p>{/if}
   <ul>
-    {#each rules as rule (keyOf(rule))}
+    {#each learnersFirst(rules, ({ service }) => service) as rule (keyOf(rule))}
       <li>
         <details>
           <summary>
@@ -48,10 +50,13 @@
               {rule.service} · {rule.protocol} ·
               <span class:bad={rule.drop || rule.endpoints.length === 0}>{outcome(rule)}</span>
             </span>
+            <ChevronRight size={14} />
           </summary>
-          <p class="soft">
-            A packet to {rule.address || 'this node'}:{rule.port} is forwarded to one of these endpoints:
-          </p>
+          {#if rule.endpoints.length > 0}
+            <p class="soft">
+              A packet to {rule.address || 'this node'}:{rule.port} is forwarded to one of these endpoints:
+            </p>
+          {/if}
           {#each rule.endpoints as { address, port, node } (`${address}:${port}`)}
             <div class="row">
               <span class="mono">{address}:{port}</span><span class="soft">
@@ -81,7 +86,18 @@
   summary {
     display: grid;
     cursor: pointer;
-    list-style-position: outside;
+    grid-template-columns: 1fr auto;
+    align-items: center;
+  }
+  summary > :global(svg) {
+    grid-area: 1 / 2 / 3;
+    color: var(--muted);
+  }
+  [open] > summary > :global(svg) {
+    rotate: 90deg;
+  }
+  details > :global(button) {
+    margin-top: 6px;
   }
   details p {
     margin-top: 6px;

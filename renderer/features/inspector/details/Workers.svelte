@@ -1,6 +1,7 @@
 <script lang="ts">
   import './detail.css';
   import type { KubeletDetail, ProbeView } from '../../../../app/contracts/inspection/index.ts';
+  import { learnersFirst } from './order.ts';
   import { remaining } from './words.ts';
 
   /** kubelet: one worker for each Pod of its node; what holds a container back, and when it is probed next. */
@@ -17,7 +18,7 @@
   <h3>Pod workers</h3>
   {#if pods.length === 0}<p class="none">This kubelet manages no Pods.</p>{/if}
   <ul>
-    {#each pods as { pod, phase, containers } (pod)}
+    {#each learnersFirst(pods, ({ pod }) => pod) as { pod, phase, containers } (pod)}
       <li>
         <div class="row">
           <span class="mono">{pod}</span><span

@@ -1,0 +1,16 @@
+import { expect, test } from 'vitest';
+import { drawnNodes } from './nodes.ts';
+
+const IDS = ['kube-apiserver', 'etcd', 'kubelet/control-plane', 'node/worker-1', 'kubelet/worker-1'];
+const partsWithout = (stopped?: string) => IDS.map((id) => ({ id, running: id !== stopped, now: '' }));
+
+test.each(['kube-apiserver', 'etcd'])('nodes are drawn without a status when %s was never reached', (stopped) => {
+  expect(drawnNodes({ nodes: [], parts: partsWithout(stopped) })).toMatchObject([
+    { name: 'control-plane', role: 'control-plane', status: 'Status unknown', isUnlisted: true },
+    { name: 'worker-1', role: 'worker', status: 'Status unknown', isUnlisted: true },
+  ]);
+});
+
+test('deleted Nodes are not drawn', () => {
+  expect(drawnNodes({ nodes: [], parts: partsWithout() })).toEqual([]);
+});
