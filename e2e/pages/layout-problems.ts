@@ -58,11 +58,11 @@ export function findLayoutProblems(ignore: string | undefined): string[] {
     const top = document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2);
     if (!top || control.contains(top) || top.contains(control) || top.closest('label')?.contains(control))
       return undefined;
-    const isUnderOverlay = top.closest(OVERLAYS) !== control.closest(OVERLAYS);
+    const isUnderOverlay = top.closest(OVERLAYS)?.contains(control) === false;
     const isScrolledUnder = containersOf(top).some(
       (container) => getComputedStyle(container).position === 'sticky' && !container.contains(control),
     );
-    return isUnderOverlay || isScrolledUnder ? undefined : top;
+    return isUnderOverlay || isScrolledUnder ? undefined : (top.closest(CONTROLS) ?? top);
   }
 
   const problems = new Set<string>();

@@ -1,4 +1,7 @@
 <script lang="ts">
+  import CircleAlert from '@lucide/svelte/icons/circle-alert';
+  import Info from '@lucide/svelte/icons/info';
+  import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import X from '@lucide/svelte/icons/x';
   import type { NoticeAction } from '../../app/contracts/ipc/index.ts';
   import type { Bridge } from '../bridge/bridge.ts';
@@ -7,6 +10,11 @@
   import Prose from '../ui/Prose.svelte';
 
   let { bridge }: { bridge: Bridge } = $props();
+  const ICONS = { info: Info, warning: TriangleAlert, error: CircleAlert };
+  let height = $state(0);
+
+  // Dialogs stay clear of the notices.
+  $effect(() => document.documentElement.style.setProperty('--notices-height', `${height}px`));
 
   function act(id: string, action: NoticeAction | LocalAction): void {
     notices.dismiss(id);
@@ -16,9 +24,11 @@
   }
 </script>
 
-<div class="notices" aria-live="polite">
+<div class="notices" aria-live="polite" bind:offsetHeight={height}>
   {#each notices.shown as notice (notice.id)}
+    {@const Icon = ICONS[notice.severity]}
     <section class={notice.severity} class:above-backdrop={!notice.actions} aria-label={notice.title}>
+      <Icon size={15} color="var(--tone)" />
       <p>
         <strong>{notice.title}</strong>
         <Prose text={`${notice.message}${notice.remedy ? ` ${notice.remedy}` : ''}`} />
@@ -40,13 +50,13 @@
     overflow-y: auto;
   }
   section {
+    --tone: var(--accent);
     display: flex;
     gap: 8px;
     align-items: center;
-    padding: 4px 8px 4px 17px;
+    padding: 4px 8px 4px 20px;
     border-top: 1px solid var(--hairline);
-    border-left: 3px solid var(--accent);
-    background: var(--raised);
+    background: var(--accent-tint);
     font-size: var(--size-2);
   }
   /* It may report the result of a button in the open dialog. */
@@ -55,21 +65,21 @@
     z-index: 41;
   }
   .warning {
-    border-left-color: var(--warn);
+    --tone: var(--warn);
+    background: var(--warn-tint);
   }
   .error {
-    border-left-color: var(--bad);
+    --tone: var(--bad);
+    background: var(--bad-tint);
   }
   strong {
     margin-right: 4px;
-    color: var(--ink);
     font-weight: 600;
   }
   p {
     flex: 1;
     min-width: 0;
     margin: 0;
-    color: var(--muted);
     overflow-wrap: anywhere;
   }
 </style>

@@ -74,7 +74,7 @@
 
 <div class="panes" bind:this={root}>
   <PaneGroup direction="horizontal" onLayoutChange={(changed) => remember('columns', changed)}>
-    <Pane defaultSize={left} minSize={18} hidden={isHidden('chapter')}>
+    <Pane class="side-pane" defaultSize={left} minSize={18} hidden={isHidden('chapter')}>
       <div class="pane-content" tabindex="-1">{@render chapter()}</div>
     </Pane>
     <PaneResizer class="resizer vertical" aria-label="Width of the side pane" hidden={!!maximized} />
@@ -96,6 +96,18 @@
   .panes {
     flex: 1;
     min-height: 0;
+  }
+  .panes :global(.side-pane) {
+    /* In a wide pane the text keeps its measure and stands in the middle. */
+    --gutter: max(clamp(16px, 6%, 28px), (100% - 620px) / 2);
+    min-width: min(240px, 40%);
+  }
+  @media (width < 1000px) {
+    .panes :global(.side-pane) {
+      --gutter: max(12px, (100% - 620px) / 2);
+      --size-5: 19px;
+      --size-4: 16px;
+    }
   }
   .pane-content {
     position: relative;

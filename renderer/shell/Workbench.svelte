@@ -1,4 +1,5 @@
 <script lang="ts">
+  import ClusterBanner from '../features/clusters/ClusterBanner.svelte';
   import ReviewPane from '../features/exam/ReviewPane.svelte';
   import ChapterPane from '../features/lab/ChapterPane.svelte';
   import PlaygroundPane from '../features/playground/PlaygroundPane.svelte';
@@ -23,6 +24,7 @@
   }
 </script>
 
+{#if workspaces.isLive}<ClusterBanner {app} />{/if}
 {#if workspace?.containersHeld}<HeldBanner onrelease={() => workspaces.recover('retry')} />{/if}
 <Panes layout={app.settings.layout} onlayout={(layout) => app.change({ layout })} bind:maximized>
   {#snippet chapter()}

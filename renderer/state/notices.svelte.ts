@@ -13,27 +13,31 @@ export interface ShownNotice extends Omit<Notice, 'actions'> {
 }
 
 const MAX_SHOWN = 3;
+/** A request failed because its process is restarting, which is soon out of date. */
+export const INTERRUPTED_NOTICE = 'request-interrupted';
 
 class Notices {
   shown = $state.raw<readonly ShownNotice[]>([]);
+  /** In an effect's teardown `shown` reads as it was before, which would bring dismissed notices back. */
+  #latest: readonly ShownNotice[] = [];
 
   /** Replaces a notice with the same id. */
   show(notice: ShownNotice): void {
-    const others = this.shown.filter(({ id }) => id !== notice.id);
+    const others = this.#latest.filter(({ id }) => id !== notice.id);
     // The oldest makes room, but an error only when there is nothing else.
     const expendable = others.findIndex(({ severity }) => severity !== 'error');
     if (others.length >= MAX_SHOWN) others.splice(Math.max(0, expendable), 1);
-    this.shown = [...others, notice];
+    this.#set([...others, notice]);
     if (notice.timeoutMs) setTimeout(() => this.shown.includes(notice) && this.dismiss(notice.id), notice.timeoutMs);
   }
 
   dismiss(id: string): void {
-    this.shown = this.shown.filter((notice) => notice.id !== id);
+    this.#set(this.#latest.filter((notice) => notice.id !== id));
   }
 
   /** Dismisses the notices whose buttons send requests, which would reach another workspace's cluster. */
   dismissRequests(): void {
-    this.shown = this.shown.filter(({ actions }) => !actions?.some((action) => 'channel' in action));
+    this.#set(this.#latest.filter(({ actions }) => !actions?.some((action) => 'channel' in action)));
   }
 
   /** Runs an action and shows its failure as a notice. */
@@ -41,9 +45,15 @@ class Notices {
     try {
       await action();
     } catch (error) {
-      const { message, remedy } = error as { message: string; remedy?: string };
-      this.show({ id: 'request', severity: 'warning', title, message, ...(remedy ? { remedy } : {}) });
+      const { code, message, remedy } = error as { code?: unknown; message: string; remedy?: string };
+      const id = String(code).startsWith('host-') ? INTERRUPTED_NOTICE : 'request';
+      this.show({ id, severity: 'warning', title, message, ...(remedy ? { remedy } : {}) });
     }
+  }
+
+  #set(list: readonly ShownNotice[]): void {
+    this.#latest = list;
+    this.shown = list;
   }
 }
 

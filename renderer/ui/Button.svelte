@@ -24,7 +24,7 @@
     min-height: 28px;
     max-width: 100%;
     padding: 0 10px;
-    border: 1px solid var(--hairline);
+    border: 1px solid var(--control-edge);
     border-radius: var(--radius-s);
     background: var(--raised);
     color: var(--ink);

@@ -43,7 +43,7 @@
     display: flex;
     align-items: center;
     gap: 10px;
-    padding: 6px 12px 6px 20px;
+    padding: 4px 12px 4px 20px;
     border-bottom: 2px solid var(--warn);
     background: var(--warn-tint);
     color: var(--ink);

@@ -112,11 +112,13 @@
     aria-label="Choose a cluster: {titleOf(app.cluster)}"
     onclick={toggle}
   >
-    <i></i>{titleOf(app.cluster)}<ChevronDown size={14} />
+    <i></i><span>{titleOf(app.cluster)}</span><ChevronDown size={14} />
   </button>
   {#if open}
     <div class="panel" bind:this={panel} role="dialog" aria-label="Clusters" tabindex="-1" {onfocusout}>
-      {#if problem}<p class="problem" role="alert"><Prose text={problem} /></p>{/if}
+      {#if problem}<p class="problem" role="alert" {@attach (alert) => alert.scrollIntoView({ block: 'nearest' })}>
+          <Prose text={problem} />
+        </p>{/if}
       {#if !view}<p class="quiet">Loading…</p>{/if}
       {#each view ? GROUPS : [] as { provider, title } (provider)}
         {@const entries = view!.entries.filter((entry) => entry.provider === provider)}
@@ -232,7 +234,7 @@
     align-items: center;
     gap: 8px;
     height: 28px;
-    max-width: 420px;
+    max-width: min(420px, 40vw);
     padding: 0 8px;
     border: 1px solid transparent;
     border-radius: var(--radius-s);
@@ -240,6 +242,11 @@
     color: var(--muted);
     font-size: var(--size-2);
     white-space: nowrap;
+  }
+  .shown span {
+    flex: 1;
+    overflow: hidden;
+    text-overflow: ellipsis;
   }
   .shown:hover,
   .shown[aria-expanded='true'] {
@@ -275,8 +282,9 @@
     z-index: 20;
     right: 0;
     top: 34px;
-    width: 520px;
-    max-height: min(640px, calc(100vh - 80px));
+    width: min(520px, 100vw - 160px);
+    box-shadow: var(--shadow);
+    max-height: min(640px, calc(100vh - 56px - var(--notices-height, 0px)));
     padding: 4px 16px 16px;
     overflow-y: auto;
     border: 1px solid var(--edge);
@@ -343,6 +351,10 @@
   .finding b,
   .problem {
     font-weight: 600;
+  }
+  .finding :global(code) {
+    display: inline-block;
+    padding-block: 0;
   }
   progress {
     width: 100%;

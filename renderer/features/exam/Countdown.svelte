@@ -19,10 +19,10 @@
     if (remainingMs <= 0 || ![LOW_MS, CRITICAL_MS].some((mark) => before > mark && remainingMs <= mark)) return;
     notices.show({
       id: TIME_NOTICE,
-      severity: 'info',
+      severity: 'warning',
       title: `${count(Math.ceil(remainingMs / MINUTE_MS), 'minute')} left`,
       message: 'When the time is up, the exam is graded as it stands.',
-      timeoutMs: 8_000,
+      timeoutMs: 20_000,
     });
   }
 

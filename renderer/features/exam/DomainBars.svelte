@@ -43,7 +43,6 @@
     font-size: var(--size-2);
   }
   small {
-    margin-left: 4px;
     color: var(--muted);
     font-size: var(--size-1);
     white-space: nowrap;

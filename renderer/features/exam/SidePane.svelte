@@ -18,7 +18,7 @@
     position: relative;
     flex: 1;
     min-height: 0;
-    padding: 20px max(20px, 50% - 36ch);
+    padding: 20px var(--gutter);
     overflow-y: auto;
     outline-offset: -2px;
     overflow-wrap: break-word;
@@ -40,7 +40,7 @@
     display: flex;
     flex-wrap: wrap;
     gap: 6px;
-    padding: 10px 20px;
+    padding: 10px var(--gutter);
     border-top: 1px solid var(--hairline);
   }
 </style>

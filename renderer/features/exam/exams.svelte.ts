@@ -65,6 +65,7 @@ export class ExamsState {
   }
 
   show(page: ExamPage | undefined): void {
+    if (page) notices.dismiss(TIME_NOTICE);
     this.page = page;
     this.#workspaces.goHome();
   }

@@ -18,7 +18,10 @@
     </div>
   {/each}
 </div>
-<p>These are the shortcuts of the screen behind this dialog. The command palette lists every command.</p>
+<p>
+  These are the shortcuts of the screen behind this dialog. The command palette lists every command. Zoom the window
+  with <Keys shortcut="Mod+=" /> and <Keys shortcut="Mod+-" />.
+</p>
 
 <style>
   p {

@@ -33,7 +33,10 @@
 </script>
 
 {#each tracks as { title, all, found } (title)}
-  <HomeSection {title} detail={describe(all)}>
+  <HomeSection
+    {title}
+    detail={found.length < all.length ? `${found.length} of ${count(all.length, 'chapter')}` : describe(all)}
+  >
     {#each found as chapter (chapter.id)}
       <HomeRow
         title={chapter.title}

@@ -99,7 +99,7 @@
       </button>
       <span>{invitation.note}</span>
     </div>
-    {#if isFirstStart || attempt?.score || last?.kind === 'task'}
+    {#if isFirstStart || (attempt ? attempt.score : last?.kind === 'task')}
       <button type="button" class="practice" onclick={onpractice}>Prepare for the CKA or CKAD</button>
     {/if}
   </div>
@@ -175,5 +175,13 @@
   }
   .primary:hover {
     background: color-mix(in srgb, var(--accent) 88%, var(--ink));
+  }
+  @media (height < 600px) {
+    .hero {
+      padding: 20px 0;
+    }
+    .text {
+      margin: 10px 0 18px;
+    }
   }
 </style>

@@ -59,6 +59,7 @@
         aria-label="Search the course"
         placeholder="Search the course: Service, etcd, probes…"
         bind:value={query}
+        oninput={() => search?.scrollIntoView()}
       />
     </label>
     <div class="course">
@@ -115,6 +116,7 @@
   input {
     flex: 1;
     height: 40px;
+    scroll-margin-top: 16px;
     padding-left: 38px;
     border-color: var(--hairline);
     border-radius: var(--radius-m);

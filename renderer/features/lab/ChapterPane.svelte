@@ -11,7 +11,7 @@
   import Pointer from './Pointer.svelte';
   import Predict from './Predict.svelte';
   import Quiz from './Quiz.svelte';
-  import { readPosition, restorePosition } from './reading-position.ts';
+  import { holdPosition, readPosition, restorePosition } from './reading-position.ts';
   import SetupBanner from './SetupBanner.svelte';
   import StepBar from './StepBar.svelte';
   import Task from './Task.svelte';
@@ -74,7 +74,7 @@
 <article aria-label="Chapter">
   <StepBar onselect={goTo} />
   <SetupBanner onsimulate={props.onsimulate} />
-  <div class="scroller" bind:this={scroller} onscrollend={keepPosition}>
+  <div class="scroller" bind:this={scroller} onscrollend={keepPosition} {@attach holdPosition}>
     <header class="block">
       <p class="facts">Chapter {chapter.number} · {chapter.minutes} minutes · {chapter.difficulty}</p>
       <h1>{chapter.title}</h1>
@@ -115,8 +115,6 @@
 
 <style>
   article {
-    /* In a wide pane the text keeps its measure and stands in the middle. */
-    --gutter: max(clamp(16px, 6%, 28px), (100% - 620px) / 2);
     display: flex;
     flex: 1;
     flex-direction: column;
@@ -127,7 +125,9 @@
     position: relative;
     flex: 1;
     min-height: 0;
-    padding: 20px var(--gutter) 40px;
+    /* The scrollbar stands in the right gutter. */
+    padding: 20px calc(var(--gutter) - 8px) 40px var(--gutter);
+    scrollbar-gutter: stable;
     overflow: hidden auto;
     scroll-padding: 24px;
   }

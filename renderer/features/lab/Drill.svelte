@@ -65,6 +65,7 @@
     text-align: left;
   }
   td {
+    padding-left: 8px;
     color: var(--warn);
     text-align: right;
     white-space: nowrap;

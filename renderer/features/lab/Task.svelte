@@ -189,4 +189,13 @@
       scale: 1.15;
     }
   }
+  /* The title needs the room, and the mark says the same. */
+  @media (width < 1000px) {
+    section:not(.skipped) .word {
+      position: absolute;
+      width: 1px;
+      height: 1px;
+      overflow: hidden;
+    }
+  }
 </style>

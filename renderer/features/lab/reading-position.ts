@@ -17,3 +17,30 @@ export function restorePosition(scroller: HTMLElement, position: number): void {
   const block = blocksOf(scroller)[Math.floor(position)];
   scroller.scrollTop = block && position > 0 ? block.offsetTop + (position % 1) * block.offsetHeight : 0;
 }
+
+/** Keeps the same text at the top when the width changes. The browser's scroll anchoring gives up on a zoom. */
+export function holdPosition(scroller: HTMLElement): () => void {
+  let width = scroller.offsetWidth;
+  let position: number | undefined;
+  let restoredTop: number | undefined;
+
+  function remember(): void {
+    if (width === 0 || scroller.offsetWidth !== width || scroller.scrollTop === restoredTop) return;
+    position = readPosition(scroller);
+    restoredTop = undefined;
+  }
+
+  const observer = new ResizeObserver(() => {
+    if (scroller.offsetWidth === width) return;
+    width = scroller.offsetWidth;
+    if (position === undefined) return;
+    restorePosition(scroller, position);
+    restoredTop = scroller.scrollTop;
+  });
+  observer.observe(scroller);
+  scroller.addEventListener('scroll', remember);
+  return () => {
+    observer.disconnect();
+    scroller.removeEventListener('scroll', remember);
+  };
+}

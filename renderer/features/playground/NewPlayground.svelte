@@ -99,7 +99,7 @@
         </label>
       {/each}
     </fieldset>
-    {#if problem}<p role="alert">{problem}</p>{/if}
+    {#if problem}<p role="alert" {@attach (alert) => alert.scrollIntoView({ block: 'nearest' })}>{problem}</p>{/if}
     <input type="submit" hidden />
   </form>
   {#snippet footer()}

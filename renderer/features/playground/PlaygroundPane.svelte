@@ -87,7 +87,7 @@
 <style>
   article {
     flex: 1;
-    padding: 24px 24px 40px;
+    padding: 20px var(--gutter) 40px;
     overflow-y: auto;
     overflow-wrap: anywhere;
   }

@@ -141,7 +141,6 @@
 
 <style>
   article {
-    --gutter: max(clamp(16px, 6%, 28px), (100% - 620px) / 2);
     display: flex;
     flex: 1;
     flex-direction: column;
@@ -152,7 +151,7 @@
     position: relative;
     flex: 1;
     min-height: 0;
-    padding: 20px var(--gutter);
+    padding: 20px calc(var(--gutter) - 8px) 20px var(--gutter);
     overflow: hidden auto;
     scrollbar-gutter: stable;
   }

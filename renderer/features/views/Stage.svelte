@@ -2,7 +2,6 @@
   import { bridge } from '../../bridge/bridge.ts';
   import type { AppState } from '../../state/app.svelte.ts';
   import { stage } from '../../state/stage.svelte.ts';
-  import ClusterBanner from '../clusters/ClusterBanner.svelte';
   import EditorTab from '../editor/EditorTab.svelte';
   import Inspector from '../inspector/Inspector.svelte';
   import { JOURNEY_PANEL, JourneyState } from '../journey/journey.svelte.ts';
@@ -33,7 +32,6 @@
 </script>
 
 <div class="stage">
-  <ClusterBanner {app} />
   <div class="row outer" bind:clientWidth={width}>
     <div class="column">
       <StageBar tabs={TABS} panels={PANELS} {isPanelHidden} {maximized} {onmaximize} />

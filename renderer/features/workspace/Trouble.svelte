@@ -1,6 +1,7 @@
 <script lang="ts">
   import LifeBuoy from '@lucide/svelte/icons/life-buoy';
-  import type { Snippet } from 'svelte';
+  import { onMount, type Snippet } from 'svelte';
+  import { INTERRUPTED_NOTICE, notices } from '../../state/notices.svelte.ts';
 
   /** A page that says what failed and offers the ways on. */
   interface Props {
@@ -9,6 +10,8 @@
     children: Snippet;
   }
   let { title, choices, children }: Props = $props();
+
+  onMount(() => notices.dismiss(INTERRUPTED_NOTICE));
 </script>
 
 <div class="page">
@@ -73,5 +76,16 @@
   button span {
     color: var(--muted);
     font-size: var(--size-2);
+  }
+  @media (height < 600px) {
+    section {
+      width: min(640px, 100%);
+    }
+    .icon {
+      display: none;
+    }
+    button {
+      padding-block: 8px;
+    }
   }
 </style>

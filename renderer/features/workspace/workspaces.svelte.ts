@@ -2,7 +2,7 @@ import { tick } from 'svelte';
 import { parseExamWorkspaceId } from '../../../app/contracts/ipc/exams.ts';
 import type { OpenWorkspace, Recovery, WorkspaceSummary } from '../../../app/contracts/ipc/index.ts';
 import type { Bridge } from '../../bridge/bridge.ts';
-import { notices } from '../../state/notices.svelte.ts';
+import { INTERRUPTED_NOTICE, notices } from '../../state/notices.svelte.ts';
 import { confirm } from '../../ui/confirm.svelte.ts';
 import { resetConfirmation } from './reset-confirmation.ts';
 import { WarmUp } from './warm-up.ts';
@@ -106,6 +106,7 @@ export class WorkspacesState {
   /** Takes the views and terminals down, so that nothing meant for this cluster reaches the next one. */
   async transition(request: () => Promise<unknown>): Promise<void> {
     notices.dismiss(UNDO_NOTICE);
+    notices.dismiss(INTERRUPTED_NOTICE);
     this.#warmUp.cancel();
     this.#transitions++;
     try {

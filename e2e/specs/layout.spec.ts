@@ -1,0 +1,107 @@
+import { expect, test, type Running } from '../fixtures/app.ts';
+import { Layout } from '../pages/layout.ts';
+
+function drive({ app, window: { page } }: Running) {
+  const layout = new Layout(app, page);
+  return {
+    layout,
+    press: (name: string | RegExp) => page.getByRole('button', { name }).click(),
+    // The diagram pans, so its content may lie outside its pane.
+    expectFits: async (screen: string) =>
+      expect.soft(await layout.inspect(screen, { ignore: '#stage-view' })).toEqual([]),
+  };
+}
+
+test('Home and the dialogs fit in every size, and broken styles are reported', async ({ orrery }) => {
+  const running = await orrery.startAtHome();
+  const { page } = running.window;
+  const { layout, press, expectFits } = drive(running);
+  await expect(page.getByRole('button', { name: /All \d+ tasks/ })).toBeVisible();
+  await expectFits('home');
+
+  const dialogs = {
+    palette: /^Commands$/,
+    settings: /^Settings$/,
+    help: /^Help$/,
+    'new-playground': /^New playground/,
+    tasks: /^All \d+ tasks/,
+  };
+  for (const [screen, button] of Object.entries(dialogs)) {
+    await press(button);
+    await expect(page.getByRole('dialog')).toBeVisible();
+    await expectFits(screen);
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('dialog')).toBeHidden();
+  }
+
+  await layout.resize('zoom');
+  await page.getByRole('searchbox').fill('probes');
+  await expect(page.getByRole('button', { name: /Liveness, readiness/ })).toBeInViewport();
+
+  await press(/^CKA mock exam/);
+  await expectFits('exam-briefing');
+
+  const breakStyle = (selector: string, css: string) =>
+    page.locator(selector).evaluate((element, text) => void (element.style.cssText = text), css);
+  await breakStyle('h1', 'height: 10px; overflow: hidden');
+  await breakStyle('[aria-label=Commands]', 'translate: 100vw');
+  await breakStyle('[aria-label=Settings]', 'translate: -100%');
+  expect(await layout.problems()).toEqual(
+    expect.arrayContaining([
+      '<h1> "CKA mock exam" is cut off',
+      '<button> "Commands" is outside the window',
+      '<button> "Help" is covered by <button> "Settings"',
+    ]),
+  );
+});
+
+test('a chapter, a task and an exam fit in every size', async ({ orrery }) => {
+  const running = await orrery.start({}, 'first-app');
+  const { window } = running;
+  const { page } = window;
+  const { layout, press, expectFits } = drive(running);
+  await press(/^Hint 1/);
+  await expect(page.getByRole('list', { name: 'Hints' })).toBeVisible();
+  await expectFits('chapter');
+
+  await test.step('the reading position survives a zoom', async () => {
+    await window.step(4).evaluate((step) => {
+      step.scrollIntoView();
+      return new Promise(requestAnimationFrame);
+    });
+    await layout.resize('zoom');
+    await expect(window.step(4)).toBeInViewport();
+  });
+
+  await test.step('a notice leaves room for a dialog, and stays dismissed on Home', async () => {
+    await running.app.evaluate(({ BrowserWindow }) => {
+      const notice = {
+        id: 'workspace-reset',
+        severity: 'info',
+        title: 'Reset',
+        message: 'A long message. '.repeat(20),
+      };
+      BrowserWindow.getAllWindows()[0]!.webContents.send('push', 'notice', notice);
+    });
+    await expect(window.notice('Reset')).toBeVisible();
+    await window.command('New playground');
+    await expect(page.getByRole('button', { name: 'Create playground' })).toBeVisible();
+    await expectFits('dialog-with-notice');
+    await press('Cancel');
+    await press(/^Home$/);
+    await expect(window.notice('Reset')).toBeHidden();
+  });
+
+  await press(/^All \d+ tasks/);
+  await page.getByRole('dialog').locator('[data-workspace=service-no-answer]').click();
+  await window.isOpen('service-no-answer');
+  await press('Check my work');
+  await expect(page.getByRole('region', { name: 'Result' })).toBeVisible();
+  await expectFits('task');
+
+  await window.command('CKA mock exam');
+  await press('Start the exam');
+  await window.isOpen('exam-1-task-1');
+  // The statement is drawn at random.
+  expect.soft(await layout.inspect('exam', { ignore: '[aria-label=Task]' })).toEqual([]);
+});
