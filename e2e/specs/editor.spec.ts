@@ -45,7 +45,7 @@ test('a manifest is checked, completed and applied, and unsaved text is never lo
   await reopened.getByRole('button', { name: 'Rename', exact: true }).click();
   await expect(codeOf(reopened)).toBeFocused();
   await reopened.getByRole('radio', { name: 'web.yaml' }).click({ button: 'right' });
-  await reopened.getByRole('menuitem', { name: 'Delete web.yaml' }).click();
+  await reopened.getByRole('menuitem', { name: 'Delete…' }).click();
   await reopened.getByRole('button', { name: 'Delete file' }).click();
   await expect.poll(() => [file, renamed].filter(existsSync)).toEqual([]);
   await reopened.getByRole('button', { name: 'Undo' }).click();

@@ -13,6 +13,8 @@
   import { onMount, untrack } from 'svelte';
   import { bridge } from '../../bridge/bridge.ts';
   import Button from '../../ui/Button.svelte';
+  import ContextMenu from '../../ui/ContextMenu.svelte';
+  import { codeMenu } from './code-menu.ts';
   import { createCodeState, isChecked, replaceText } from './code-state.ts';
   import type { EditorWorkspace } from './editor-workspace.svelte.ts';
   import { STARTERS } from './starters.ts';
@@ -87,7 +89,9 @@
   });
 </script>
 
+<ContextMenu label="Text actions" items={() => (view ? codeMenu(view) : [])}>
 <div class="code" style:font-size="{fontSize}px" bind:this={parent}></div>
+</ContextMenu>
 {#if isEmptyManifest}
   <div class="starters" role="group" aria-label="Starter manifests">
     Start from

@@ -4,6 +4,8 @@
   import { RadioGroup } from 'bits-ui';
   import { notices } from '../../state/notices.svelte.ts';
   import Button from '../../ui/Button.svelte';
+  import type { ContextMenuItem } from '../../ui/context-menu-item.ts';
+  import ContextMenu from '../../ui/ContextMenu.svelte';
   import Menu from '../../ui/Menu.svelte';
   import type { EditorWorkspace } from './editor-workspace.svelte.ts';
   import { baseName, isAbsolute } from './paths.ts';
@@ -34,11 +36,15 @@
     if (workspace.active) list.querySelector('[aria-checked="true"]')?.scrollIntoView({ block: 'nearest' });
   });
 
-  let isMenuOpen = $state(false);
-  async function showActions(event: MouseEvent, path: string): Promise<void> {
-    event.preventDefault();
-    await open(path);
-    isMenuOpen = ownPath === path;
+  let rightClicked = $state<string>();
+  function contextItems(): ContextMenuItem[] {
+    // Until the clicked file is open, these would act on another one.
+    const disabled = ownPath === undefined || ownPath !== rightClicked;
+    return [
+      { label: 'New file…', run: onnew },
+      { label: 'Rename…', shortcut: 'F2', separated: true, disabled, run: onrename },
+      { label: 'Delete…', shortcut: 'Del', danger: true, disabled, run: ondelete },
+    ];
   }
 
   function onkeydown({ key }: KeyboardEvent): void {
@@ -55,7 +61,6 @@
       <Menu
         label="File actions"
         align="start"
-        bind:open={isMenuOpen}
         items={[
           { label: `Rename ${baseName(ownPath)}…`, run: onrename },
           { label: `Delete ${baseName(ownPath)}…`, run: ondelete, danger: true },
@@ -65,7 +70,8 @@
       </Menu>
     {/if}
   </div>
-  <RadioGroup.Root aria-label="Files" {onkeydown} bind:value={() => workspace.active?.ref.path ?? '', open}>
+<ContextMenu label="File actions" items={contextItems}>
+  <RadioGroup.Root aria-label="Files" oncontextmenucapture={() => (rightClicked = undefined)} {onkeydown} bind:value={() => workspace.active?.ref.path ?? '', open}>
     {#each paths as path, index (path)}
       {@const folder = folderOf(path)}
       {@const isDirty = workspace.find(path)?.isDirty}
@@ -73,7 +79,7 @@
       <RadioGroup.Item
         value={path}
         title={path}
-        oncontextmenu={(event) => showActions(event, path)}
+        oncontextmenu={() => { rightClicked = path; void open(path); }}
         aria-label={isDirty ? `${path}, unsaved` : path}
       >
         <span class="name" class:nested={folder !== ''}>{baseName(path)}</span>
@@ -82,6 +88,7 @@
     {/each}
     {#if workspace.listing.isTruncated}<p>More files are not listed. Open them with <code>lab edit</code>.</p>{/if}
   </RadioGroup.Root>
+</ContextMenu>
 </div>
 
 <style>
@@ -103,6 +110,7 @@
     font-weight: 500;
   }
   .files :global([role='radiogroup']) {
+    flex: 1;
     padding: 0 4px 4px;
     overflow-y: auto;
   }

@@ -5,6 +5,7 @@ import { bracketMatching, indentService } from '@codemirror/language';
 import { search, searchKeymap } from '@codemirror/search';
 import { EditorState, type TransactionSpec } from '@codemirror/state';
 import {
+  drawSelection,
   EditorView,
   highlightActiveLine,
   highlightSpecialChars,
@@ -13,7 +14,9 @@ import {
   tooltips,
 } from '@codemirror/view';
 import { codeTheme } from './code-theme.ts';
+import { indentGuides } from './indent-guides.ts';
 import { baseName, isHelmTemplate, isYaml } from './paths.ts';
+import { createSearchPanel } from './search-panel.ts';
 import { manifestSupport } from './yaml/extension.ts';
 import type { SchemaSource } from './yaml/schema.ts';
 
@@ -49,7 +52,9 @@ export function createCodeState(path: string, text: string, schemas: SchemaSourc
       highlightActiveLine(),
       highlightSpecialChars({ addSpecialChars: /\u00a0/ }),
       bracketMatching(),
-      search({ top: true }),
+      drawSelection(),
+EditorState.allowMultipleSelections.of(true),
+search({ createPanel: createSearchPanel }),
       // The pane would clip them.
       tooltips({ parent: document.body }),
       keymap.of([
@@ -62,7 +67,7 @@ export function createCodeState(path: string, text: string, schemas: SchemaSourc
       EditorView.contentAttributes.of({ 'aria-label': `Text of ${baseName(path)}`, tabindex: '0' }),
       typeOverSelection,
       codeTheme,
-      isYaml(path) ? [yaml(), yamlIndentation] : [],
+      isYaml(path) ? [yaml(), yamlIndentation, indentGuides] : [],
       isChecked(path, text) ? manifestSupport(schemas) : [],
     ],
   });

@@ -4,7 +4,6 @@ import { tags } from '@lezer/highlight';
 
 const hairline = '1px solid var(--hairline)';
 const tint = (colour: string, percent: number): string => `color-mix(in srgb, var(${colour}) ${percent}%, transparent)`;
-const control = { border: hairline, borderRadius: 'var(--radius-s)', background: 'var(--raised)', fontSize: 'inherit' };
 
 /** Made of the window's tokens, so it follows light and dark. */
 export const codeTheme = [
@@ -19,14 +18,18 @@ export const codeTheme = [
   EditorView.theme({
     '&.cm-editor': { height: '100%', outline: 'none' },
     '.cm-scroller': { fontFamily: 'var(--mono)', fontVariantLigatures: 'none', lineHeight: '1.6' },
-    '.cm-content': { caretColor: 'var(--accent)' },
+    '.cm-cursor': { borderLeft: '2px solid var(--accent)' },
+'.cm-selectionBackground, &.cm-focused > .cm-scroller > .cm-selectionLayer .cm-selectionBackground': { background: tint('--accent', 25) },
+'.cm-indentation': { padding: '0.14em 0', background: 'linear-gradient(to right, var(--hairline) 1px, transparent 1px) 0 0 / 2ch' },
     '.cm-gutters': { border: 'none', background: 'var(--paper)', color: 'var(--muted)' },
     '.cm-lineNumbers .cm-gutterElement': { minWidth: '36px' },
     '.cm-activeLine': { background: 'none' },
     '&.cm-focused .cm-activeLine': { background: tint('--ink', 5) },
     '.cm-lint-marker': { width: '0.75em', height: '0.75em', marginTop: '0.22em' },
     '.cm-searchMatch': { background: tint('--warn', 25) },
+    '.cm-searchMatch-selected': { outline: '1px solid var(--warn)' },
     '.cm-tooltip': {
+boxShadow: 'var(--shadow)',
       border: '1px solid var(--edge)',
       borderRadius: 'var(--radius-s)',
       background: 'var(--raised)',
@@ -48,7 +51,5 @@ export const codeTheme = [
     '.cm-tooltip.cm-completionInfo': { width: '280px' },
     '.cm-field-docs code': { display: 'block', marginBottom: '4px', fontSize: 'inherit', fontWeight: '600' },
     '.cm-panels': { borderColor: 'var(--hairline)', background: 'var(--panel)', color: 'var(--ink)', zIndex: '1' },
-    '.cm-panel.cm-search label': { fontSize: 'inherit' },
-    '.cm-button, .cm-textfield': control,
   }),
 ];

@@ -3,11 +3,8 @@ import type { WorkspaceFolder } from '../../../app/contracts/ipc/terminals.ts';
 import { bridge } from '../../bridge/bridge.ts';
 import { notices } from '../../state/notices.svelte.ts';
 import { OpenFile } from './open-file.svelte.ts';
-import { baseName, isAbsolute } from './paths.ts';
+import { draftPath, isAbsolute } from './paths.ts';
 import { SchemaCache } from './schema-cache.ts';
-
-/** Unsaved text of a file outside the workspace is kept under this name: the file itself is often temporary. */
-const draftPath = (path: string): string => (isAbsolute(path) ? `unsaved-${baseName(path)}` : path);
 
 /** The files of one workspace. Every change to unsaved text is stored as a draft, so it survives leaving and quitting. */
 export class EditorWorkspace {
@@ -108,7 +105,7 @@ export class EditorWorkspace {
   abandon(file: OpenFile): void {
     file.waitingRequest = undefined;
     if (!isAbsolute(file.ref.path)) return;
-    const ref = { ...this.#where, path: draftPath(file.ref.path) };
+    const ref = { ...this.#where, path: draftPath(file.ref.path, this.#pathsInUse()) };
     if (file.isDirty) this.files = [...this.files, new OpenFile(ref, { text: '' }, { text: file.text })];
     this.close(file);
   }
@@ -139,14 +136,18 @@ export class EditorWorkspace {
     }
   }
 
+  #pathsInUse(): string[] {
+    return [...this.listing.paths, ...this.files.map(({ ref }) => ref.path)];
+  }
+
   #session(): EditorSession {
     const kept = this.files.filter((file) => file.isDirty || file === this.active);
-    return {
-      files: kept.map(({ ref, isDirty, text, baseVersion }) => ({
-        path: draftPath(ref.path),
-        draft: isDirty ? { text, version: baseVersion } : undefined,
-      })),
-      active: this.active && draftPath(this.active.ref.path),
-    };
+    const taken = this.#pathsInUse();
+    const files = kept.map(({ ref, isDirty, text, baseVersion }) => {
+      const path = draftPath(ref.path, taken);
+      taken.push(path);
+      return { path, draft: isDirty ? { text, version: baseVersion } : undefined };
+    });
+    return { files, active: this.active && files[kept.indexOf(this.active)]?.path };
   }
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { canApply, kubectlCommand, withDefaultExtension } from './paths.ts';
+import { canApply, draftPath, kubectlCommand, withDefaultExtension } from './paths.ts';
 
 test.each([
   ['/w/pod.yaml', '/w', 'bash', '-f pod.yaml'],
@@ -11,6 +11,12 @@ test.each([
   ["C:\\w/base/it's.yaml", 'C:\\w', 'powershell', "-f 'base/it''s.yaml'"],
 ] as const)('applying %s from %s in %s', (file, cwd, shell, flags) => {
   expect(kubectlCommand('apply', file, cwd, shell)).toBe(`kubectl apply ${flags}`);
+});
+
+test('the draft of an outside file never takes the name of another file', () => {
+  expect(draftPath('pod.yaml', ['pod.yaml'])).toBe('pod.yaml');
+  expect(draftPath('/a/pod.yaml', ['pod.yaml'])).toBe('unsaved-pod.yaml');
+  expect(draftPath('/b/pod.yaml', ['unsaved-pod.yaml', 'unsaved-2-pod.yaml'])).toBe('unsaved-3-pod.yaml');
 });
 
 test.each(['web', 'v1.2/web', 'profile'])('the new file %s is a manifest', (name) => {

@@ -11,6 +11,14 @@ export function withDefaultExtension(path: string): string {
   return isComplete ? path : `${path}.yaml`;
 }
 
+/** Where unsaved text of a file outside the workspace is kept: the file itself is often temporary. */
+export function draftPath(path: string, taken: readonly string[]): string {
+  if (!isAbsolute(path)) return path;
+  let name = `unsaved-${baseName(path)}`;
+  for (let number = 2; taken.includes(name); number++) name = `unsaved-${number}-${baseName(path)}`;
+  return name;
+}
+
 /** Helm templates are YAML only after rendering. */
 export const isHelmTemplate = (path: string, text: string): boolean =>
   /(^|[/\\])templates[/\\]/.test(path) && text.includes('{{');

@@ -55,6 +55,7 @@
 
 <div class="find" role="search" aria-label="Output of {model.title}">
   <input
+ class="ui-input"
     aria-label="Find in the terminal"
     placeholder="Find"
     bind:this={input}
@@ -73,21 +74,18 @@
     display: flex;
     flex: none;
     align-items: center;
-    padding: 0 8px 0 12px;
+    padding: 1px 8px 1px 12px;
     border-bottom: 1px solid var(--hairline);
-    background: var(--raised);
+    background: var(--panel);
     font-size: var(--size-2);
   }
   input {
-    flex: 1;
-    min-width: 0;
-    height: 28px;
+    flex: 0 1 320px;
+    height: 24px;
     padding: 0 8px;
-    border: 0;
-    background: none;
-    outline-offset: -2px;
   }
   span {
+    flex: 1;
     padding: 0 8px;
     color: var(--muted);
     white-space: nowrap;

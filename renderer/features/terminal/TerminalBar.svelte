@@ -12,11 +12,18 @@
 
   let { fontSize }: { fontSize: number } = $props();
   const select = (id: string) => terminals.select(terminals.all.find((terminal) => terminal.id === id));
+
+  let list = $state<HTMLElement | null>(null);
+  let width = $state(0);
+  $effect(() => {
+    if (!terminals.active || width === 0) return;
+    list?.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+  });
 </script>
 
-<div class="bar">
+<div class="bar" bind:clientWidth={width}>
   <Tabs.Root bind:value={() => terminals.active?.id ?? '', select}>
-    <Tabs.List aria-label="Terminals" onkeydown={({ key }) => key === 'Delete' && terminals.closeActive()}>
+    <Tabs.List aria-label="Terminals" bind:ref={list} onwheel={({ deltaY }) => list?.scrollBy(deltaY, 0)} onkeydown={({ key }) => key === 'Delete' && terminals.closeActive()}>
       {#each terminals.all as terminal (terminal)}
         <Tabs.Trigger
           value={terminal.id}

@@ -3,8 +3,10 @@
   import { onMount, tick, untrack } from 'svelte';
   import type { Settings } from '../../../app/contracts/ipc/index.ts';
   import { commands } from '../../state/commands.svelte.ts';
+  import ContextMenu from '../../ui/ContextMenu.svelte';
   import { TerminalConnection } from './connection.svelte.ts';
   import FindBar from './FindBar.svelte';
+  import { terminalMenu } from './terminal-menu.ts';
   import { themeOf } from './terminal.ts';
   import TerminalBanners from './TerminalBanners.svelte';
   import { terminals, type TerminalModel } from './terminals.svelte.ts';
@@ -69,7 +71,9 @@
   {#if connection}<TerminalBanners {model} {connection} />{/if}
   {#if connection && model.isFinding}<FindBar {model} search={connection.view.search} />{/if}
   <div class="frame">
-    <div class="screen" bind:this={element}></div>
+    <ContextMenu label="Terminal actions" items={() => (connection ? terminalMenu(connection.view.terminal) : [])}>
+<div class="screen" bind:this={element}></div>
+</ContextMenu>
   </div>
 </div>
 
