@@ -49,6 +49,15 @@ describe.skipIf(process.platform === 'win32')('terminal sessions', () => {
     expect(await shell.run('history')).toContain('mkdir -p sub');
   });
 
+  test('the shell follows when a folder of your own is opened and closed', async () => {
+    for (const folder of [shell.home, undefined]) {
+      await shell.run('true');
+      await shell.sessions.end();
+      await shell.open('one', folder);
+      expect(shell.status.cwd).toBe(folder ?? path.join(shell.home, 'workspaces/one'));
+    }
+  });
+
   test('a closed terminal is forgotten, and damaged saved data is ignored', async () => {
     await shell.run('echo gone');
     await shell.sessions.end();

@@ -44,7 +44,8 @@ interface OpenTerminal {
   saveTimer?: Disposable;
 }
 
-const savedScreen = z.object({ scrollback: z.string(), cwd: z.string().optional() });
+/** `folder` is the learner's own folder that was open: `cwd` does not apply with another one. */
+const savedScreen = z.object({ scrollback: z.string(), cwd: z.string().optional(), folder: z.string().optional() });
 const RESTORED_LINE = '\x1b[0m\r\n\x1b[90m── Earlier output restored. This is a new shell. ──\x1b[0m\r\n';
 /** Scrollback is saved this long after a command, so that a crash loses little. */
 const SAVE_DELAY_MS = 5_000;
@@ -129,11 +130,12 @@ export class TerminalSessions implements Disposable {
       writeShellFiles(folders.data, shellFiles(folders, platform, installedShells(this.#options)));
     this.#hasShellFiles = true;
     const saved = place === undefined ? this.#saved.read(workspace, `screen-${id}`, savedScreen) : undefined;
+    const lastCwd = saved?.folder === request.folder ? saved?.cwd : undefined;
     const options = {
       ...this.#options,
       shell: findShell(this.#options, request.shell),
       access: accessTo(folders.data, platform, request.cluster),
-      cwd: saved?.cwd && isFolder(saved.cwd) ? saved.cwd : workspaceFolder(workspaces, request),
+      cwd: lastCwd && isFolder(lastCwd) ? lastCwd : workspaceFolder(workspaces, request),
       history: path.join(this.#saved.folderOf(workspace), 'history'),
       nonce: randomBytes(8).toString('hex'),
       skipStartupFiles: request.skipStartupFiles,
@@ -206,6 +208,7 @@ export class TerminalSessions implements Disposable {
       this.#saved.write(terminal.request.workspace, `screen-${id}`, {
         scrollback: screen.scrollback(),
         cwd: screen.status.cwd,
+        folder: terminal.request.folder,
       });
     } catch (error) {
       this.#options.onSaveError?.(error);

@@ -64,16 +64,16 @@ export class TestShell {
     this.#window.onData((reply) => this.write(reply));
   }
 
-  join(workspace = 'one'): TerminalView {
-    const view = this.sessions.open({ workspace, shell: this.#shell }, 200, 50);
+  join(workspace = 'one', folder?: string): TerminalView {
+    const view = this.sessions.open({ workspace, folder, shell: this.#shell }, 200, 50);
     this.#id = view.id;
     this.status = view.status;
     return view;
   }
 
-  async open(workspace?: string): Promise<void> {
+  async open(workspace?: string, folder?: string): Promise<void> {
     this.output = '';
-    this.join(workspace);
+    this.join(workspace, folder);
     await this.until(() => this.status.phase === 'prompt');
   }
 

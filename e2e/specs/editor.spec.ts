@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from '@playwright/test';
 import { expect, test } from '../fixtures/app.ts';
@@ -33,9 +33,10 @@ test('a manifest is checked, completed and applied, and unsaved text is never lo
   expect(readFileSync(file, 'utf8')).toBe('# theirs\n');
 
   const reopened = (await orrery.start()).window.page;
-  await reopened.getByRole('tab', { name: 'Editor' }).click();
   await reopened.getByRole('button', { name: 'Save my version' }).click();
   await expect.poll(() => readFileSync(file, 'utf8')).toContain('      imagePullPolicy: Always # mine');
+
+  await expect(codeOf(reopened)).toBeFocused();
 
   const renamed = path.join(path.dirname(file), 'web.yaml');
   await codeOf(reopened).press('ControlOrMeta+End');
@@ -68,8 +69,46 @@ test('kubectl edit waits for the editor, and an interrupted edit keeps its text'
   await expect(page.getByRole('tab', { name: 'Architecture' })).toHaveAttribute('aria-selected', 'true');
 
   await terminal.type('kubectl edit cm note');
-  await append('# keep me');
+  await append('keep: [me');
+  await expect(page.getByRole('button', { name: 'A closing ] is missing' })).toBeVisible();
+  await page.keyboard.press('ControlOrMeta+S');
+  await expect(page.getByText('Your change was rejected. Invalid YAML')).toBeVisible();
   await page.locator('.xterm-helper-textarea').press('Control+C');
   await expect(page.getByRole('radio', { name: /^unsaved-kubectl-edit/ })).toBeChecked();
-  await expect(code).toContainText('# keep me');
+  await expect(code).toContainText('keep: [me');
+});
+
+test('text is replaced and pasted by menu, and a draft never lands on its namesake in another folder', async ({
+  orrery,
+}) => {
+  const { app, window } = await orrery.start({}, 'playground');
+  const { page, terminal } = window;
+  const code = codeOf(page);
+  await terminal.type('lab edit values.yaml');
+  await expect(code).toBeFocused();
+  await app.evaluate(({ clipboard }) => clipboard.writeText('tiers: [web, web]'));
+  await code.click({ button: 'right' });
+  await page.getByRole('menuitem', { name: 'Paste' }).click();
+  await expect(code).toHaveText('tiers: [web, web]');
+  await expect(page.getByRole('button', { name: /^Apply/ })).toBeHidden();
+
+  await page.keyboard.press('ControlOrMeta+F');
+  await expect(page.getByRole('textbox', { name: 'Find in the file' })).toBeFocused();
+  await page.keyboard.type('web\n');
+  await expect(page.getByText('2 of 2')).toBeVisible();
+  await page.getByRole('button', { name: 'Show Replace' }).click();
+  await page.getByRole('textbox', { name: 'Replace with' }).fill('db');
+  await page.getByRole('button', { name: 'Replace all' }).click();
+
+  const folder = path.join(orrery.data, 'own');
+  mkdirSync(folder);
+  writeFileSync(path.join(folder, 'values.yaml'), 'mine: true');
+  await app.evaluate(({ dialog }, chosen) => {
+    dialog.showOpenDialog = () => Promise.resolve({ canceled: false, filePaths: [chosen] });
+  }, folder);
+  await window.command('Open folder');
+  await page.getByRole('radio', { name: 'unsaved-values.yaml' }).click();
+  await expect(code).toHaveText('tiers: [db, db]');
+  await page.getByRole('radio', { name: 'values.yaml', exact: true }).click();
+  await expect(code).toHaveText('mine: true');
 });

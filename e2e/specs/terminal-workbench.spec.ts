@@ -48,7 +48,8 @@ test('terminals are marked, searched and split, and come back after quitting', a
   ({ page, terminal } = (await orrery.start()).window);
   await expect(screenOf('Terminal')).toContainText('needle');
   await expect(screenOf('Terminal 2')).toContainText('42');
-  await page.getByRole('button', { name: 'Close terminal' }).click();
+  await page.getByRole('region', { name: 'Terminal 2' }).click({ button: 'right' });
+  await page.getByRole('menuitem', { name: 'Close terminal' }).click();
   await expect(screenOf('Terminal 2')).toHaveCount(0);
   await terminal.isReady();
 });

@@ -30,7 +30,13 @@
     {#snippet child({ props })}<div {...props} class="area">{@render children()}</div>{/snippet}
   </ContextMenu.Trigger>
   <ContextMenu.Portal>
-    <ContextMenu.Content class="ui-popup" aria-label={label} collisionPadding={8} preventScroll={false} {onCloseAutoFocus}>
+    <ContextMenu.Content
+      class="ui-popup"
+      aria-label={label}
+      collisionPadding={8}
+      preventScroll={false}
+      {onCloseAutoFocus}
+    >
       {#each items() as item (item.label)}
         {#if item.separated}<ContextMenu.Separator class="ui-separator" />{/if}
         <ContextMenu.Item

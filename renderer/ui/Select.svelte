@@ -7,9 +7,10 @@
     label: string;
     options: readonly { readonly value: Value; readonly label: string }[];
     value: Value;
+    align?: 'start' | 'end';
     onchange?: (value: Value) => void;
   }
-  let { label, options, value = $bindable(), onchange }: Props = $props();
+  let { label, options, value = $bindable(), align = 'end', onchange }: Props = $props();
   const shown = $derived(options.find((option) => option.value === value)?.label ?? value);
 
   function select(chosen: string): void {
@@ -20,10 +21,10 @@
 
 <Select.Root type="single" bind:value={() => value, select}>
   <Select.Trigger class="ui-trigger outlined" aria-label="{label}: {shown}">
-    {shown}<ChevronDown size={13} />
+    <span>{shown}</span><ChevronDown size={13} />
   </Select.Trigger>
   <Select.Portal>
-    <Select.Content class="ui-popup" aria-label={label} align="end" sideOffset={4} collisionPadding={8}>
+    <Select.Content class="ui-popup" aria-label={label} {align} sideOffset={4} collisionPadding={8}>
       {#each options as option (option.value)}
         <Select.Item class="ui-option" value={option.value} label={option.label}>
           {option.label}{#if option.value === value}<Check size={13} />{/if}
@@ -32,3 +33,10 @@
     </Select.Content>
   </Select.Portal>
 </Select.Root>
+
+<style>
+  span {
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+</style>

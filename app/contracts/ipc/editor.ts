@@ -26,6 +26,8 @@ export interface FileContent {
 export interface EditorSession {
   readonly files: readonly { readonly path: string; readonly draft?: FileContent }[];
   readonly active?: string;
+  /** The learner's own folder that was open. */
+  readonly folder?: string;
 }
 
 /** From `lab edit` or `kubectl edit`. With `wait`, the command goes on only when the learner has finished. */

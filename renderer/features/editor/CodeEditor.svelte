@@ -90,7 +90,7 @@
 </script>
 
 <ContextMenu label="Text actions" items={() => (view ? codeMenu(view) : [])}>
-<div class="code" style:font-size="{fontSize}px" bind:this={parent}></div>
+  <div class="code" style:font-size="{fontSize}px" bind:this={parent}></div>
 </ContextMenu>
 {#if isEmptyManifest}
   <div class="starters" role="group" aria-label="Starter manifests">
@@ -107,11 +107,11 @@
         {problems.length > 1 ? `${problems.length} problems. ` : ''}Line {shownProblem.line}: {shownProblem.message}
       </button>
     {:else if !isChecked(file.ref.path, file.text)}
-      This file is not checked. Esc, then Tab leaves the editor.
+      This file is not checked. <span class="extra">Esc, then Tab leaves the editor.</span>
     {:else if !workspace.hasSchemas}
       The cluster's schemas are not available. Only the YAML syntax is checked.
     {:else}
-      Ctrl+Space suggests fields. Esc, then Tab leaves the editor.
+      Ctrl+Space suggests fields. <span class="extra">Esc, then Tab leaves the editor.</span>
     {/if}
   </span>
   <span>Ln {cursor.line}, Col {cursor.column}</span>
@@ -147,15 +147,22 @@
     white-space: normal;
   }
   button {
-    display: block;
+    display: -webkit-box;
     max-width: 100%;
     padding: 0;
     overflow: hidden;
     border: 0;
     background: none;
     color: var(--bad);
-    text-overflow: ellipsis;
-    white-space: nowrap;
+    text-align: left;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+    line-clamp: 2;
     outline-offset: -2px;
+  }
+  @container file (width < 440px) {
+    .extra {
+      display: none;
+    }
   }
 </style>

@@ -53,19 +53,21 @@
   );
 </script>
 
-<FileList {workspace} ownPath={ownFile?.ref.path} {onrename} {ondelete} onnew={() => (isNaming = true)} />
-<div class="file">
-  {#if problem}<InlineBanner warning>{problem}</InlineBanner>{/if}
-  {#each workspace.active ? [workspace.active] : [] as file (file)}
-    <FileBar {file} />
-    <CodeEditor {file} {workspace} {fontSize} />
-  {:else}
-    <div class="empty">
-      <strong>No file is open</strong>
-      <p>Write a manifest here, or run <code>kubectl edit</code> or <code>lab edit FILE</code> in the terminal.</p>
-      <Button onclick={() => (isNaming = true)}>Create a file</Button>
-    </div>
-  {/each}
+<div class="editor">
+  <FileList {workspace} ownPath={ownFile?.ref.path} {onrename} {ondelete} onnew={() => (isNaming = true)} />
+  <div class="file">
+    {#if problem && !workspace.active?.problem}<InlineBanner warning>{problem}</InlineBanner>{/if}
+    {#each workspace.active ? [workspace.active] : [] as file (file)}
+      <FileBar {file} onresolved={() => (workspace.wantsFocus = true)} />
+      <CodeEditor {file} {workspace} {fontSize} />
+    {:else}
+      <div class="empty">
+        <strong>No file is open</strong>
+        <p>Write a manifest here, or run <code>kubectl edit</code> or <code>lab edit FILE</code> in the terminal.</p>
+        <Button onclick={() => (isNaming = true)}>Create a file</Button>
+      </div>
+    {/each}
+  </div>
 </div>
 {#if isNaming || renaming}<FileNameDialog
     current={renaming?.ref.path}
@@ -74,7 +76,15 @@
   />{/if}
 
 <style>
+  .editor {
+    container: editor / inline-size;
+    display: flex;
+    flex: 1;
+    min-width: 0;
+    min-height: 0;
+  }
   .file {
+    container: file / inline-size;
     display: flex;
     flex: 1;
     flex-direction: column;

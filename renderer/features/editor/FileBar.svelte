@@ -8,7 +8,8 @@
   import type { OpenFile } from './open-file.svelte.ts';
   import { baseName, canApply, isAbsolute } from './paths.ts';
 
-  let { file }: { file: OpenFile } = $props();
+  /** `onresolved`: a conflict's buttons are gone, so the focus needs a new place. */
+  let { file, onresolved }: { file: OpenFile; onresolved: () => void } = $props();
   const isWaitedFor = $derived(file.waitingRequest !== undefined);
   const shownPath = $derived(isAbsolute(file.ref.path) ? baseName(file.ref.path) : file.ref.path);
   const isManifest = $derived(!isWaitedFor && canApply(file.ref.path, file.text));
@@ -17,6 +18,12 @@
   const kubectl = (verb: 'diff' | 'apply') =>
     notices.attempt(() => editor.runKubectl(verb, file), `kubectl ${verb} was not run`);
   const close = () => notices.attempt(() => editor.close(file));
+
+  function resolveConflict(kept: 'disk' | 'mine'): void {
+    if (kept === 'disk') file.revert();
+    else void save(true);
+    onresolved();
+  }
 
   $effect(() =>
     commands.register(
@@ -51,7 +58,9 @@
 <div class="bar" class:waiting={isWaitedFor}>
   <p title={file.ref.path}>
     <strong>{shownPath.replace(/^kubectl.*-edit-\d+\.\w+$/, 'kubectl edit')}</strong>
-    {#if isWaitedFor}The terminal is waiting.{:else if !file.exists}Not on disk{:else if file.isDirty}Unsaved{/if}
+    <span>
+      {#if isWaitedFor}The terminal is waiting.{:else if !file.exists}Not on disk{:else if file.isDirty}Unsaved{/if}
+    </span>
   </p>
   {#if isWaitedFor}
     <Button onclick={close}>Cancel</Button>
@@ -65,16 +74,21 @@
     <Button kind="quiet" title="Close file" onclick={close}><X size={14} /></Button>
   {/if}
 </div>
-{#if file.hasConflict}
+{#if file.problem}
+  <InlineBanner warning>{file.problem}</InlineBanner>
+{:else if file.hasConflict}
   <InlineBanner warning>
     This file changed on disk while you were editing it.
     {#snippet actions()}
-      <Button onclick={() => file.revert()}>Load from disk</Button>
-      <Button onclick={() => save(true)}>Save my version</Button>
+      <Button onclick={() => resolveConflict('disk')}>Load from disk</Button>
+      <Button onclick={() => resolveConflict('mine')}>Save my version</Button>
     {/snippet}
   </InlineBanner>
+{:else if isWaitedFor && file.rejection}
+  <InlineBanner warning>
+    <span class="rejection" title={file.rejection}><b>Your change was rejected.</b> {file.rejection}</span>
+  </InlineBanner>
 {/if}
-{#if file.problem}<InlineBanner warning>{file.problem}</InlineBanner>{/if}
 
 <style>
   .bar {
@@ -89,17 +103,31 @@
     background: var(--accent-tint);
   }
   p {
+    display: flex;
     flex: 1;
     margin: 0;
     overflow: hidden;
     color: var(--muted);
     font-size: var(--size-2);
-    text-overflow: ellipsis;
     white-space: nowrap;
   }
   strong {
-    margin-right: 6px;
+    margin-right: 8px;
+    overflow: hidden;
+    text-overflow: ellipsis;
     color: var(--ink);
     font-weight: 600;
+  }
+  .rejection {
+    display: -webkit-box;
+    overflow: hidden;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+    line-clamp: 2;
+  }
+  @container file (width < 420px) {
+    p span {
+      display: none;
+    }
   }
 </style>

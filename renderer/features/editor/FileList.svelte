@@ -22,12 +22,13 @@
 
   const folderOf = (path: string): string =>
     isAbsolute(path) ? 'Other files' : path.slice(0, path.lastIndexOf('/') + 1);
+  const byName = new Intl.Collator(undefined, { numeric: true }).compare;
   const paths = $derived.by(() => {
     const open = workspace.files.filter(
       (file) => file.isDirty || file === workspace.active || isAbsolute(file.ref.path),
     );
     const all = [...new Set([...workspace.listing.paths, ...open.map(({ ref }) => ref.path)])];
-    return all.sort((a, b) => folderOf(a).localeCompare(folderOf(b)) || a.localeCompare(b));
+    return all.sort((a, b) => folderOf(a).localeCompare(folderOf(b)) || byName(a, b));
   });
   const open = (path: string) => notices.attempt(() => workspace.open(path), 'The file could not be opened');
 
@@ -47,13 +48,15 @@
     ];
   }
 
-  function onkeydown({ key }: KeyboardEvent): void {
+  function onkeydown({ key, target }: KeyboardEvent): void {
+    // The focus can rest on a file that did not open, such as an image.
+    if ((target as HTMLElement).ariaChecked !== 'true') return;
     if (key === 'F2') onrename();
     if (key === 'Delete') ondelete();
   }
 </script>
 
-<div class="files" bind:this={list}>
+<div class="files" class:optional={workspace.active} bind:this={list}>
   <div class="head">
     <span>Files</span>
     <Button kind="quiet" title="New file" onclick={onnew}><FilePlus size={14} /></Button>
@@ -70,25 +73,33 @@
       </Menu>
     {/if}
   </div>
-<ContextMenu label="File actions" items={contextItems}>
-  <RadioGroup.Root aria-label="Files" oncontextmenucapture={() => (rightClicked = undefined)} {onkeydown} bind:value={() => workspace.active?.ref.path ?? '', open}>
-    {#each paths as path, index (path)}
-      {@const folder = folderOf(path)}
-      {@const isDirty = workspace.find(path)?.isDirty}
-      {#if folder !== folderOf(paths[index - 1] ?? '')}<p class="folder" title={folder}>{folder}</p>{/if}
-      <RadioGroup.Item
-        value={path}
-        title={path}
-        oncontextmenu={() => { rightClicked = path; void open(path); }}
-        aria-label={isDirty ? `${path}, unsaved` : path}
-      >
-        <span class="name" class:nested={folder !== ''}>{baseName(path)}</span>
-        {#if isDirty}<span class="dot"></span>{/if}
-      </RadioGroup.Item>
-    {/each}
-    {#if workspace.listing.isTruncated}<p>More files are not listed. Open them with <code>lab edit</code>.</p>{/if}
-  </RadioGroup.Root>
-</ContextMenu>
+  <ContextMenu label="File actions" items={contextItems}>
+    <RadioGroup.Root
+      aria-label="Files"
+      oncontextmenucapture={() => (rightClicked = undefined)}
+      {onkeydown}
+      bind:value={() => workspace.active?.ref.path ?? '', open}
+    >
+      {#each paths as path, index (path)}
+        {@const folder = folderOf(path)}
+        {@const isDirty = workspace.find(path)?.isDirty}
+        {#if folder !== folderOf(paths[index - 1] ?? '')}<p class="folder" title={folder}>{folder}</p>{/if}
+        <RadioGroup.Item
+          value={path}
+          title={path}
+          oncontextmenu={() => {
+            rightClicked = path;
+            void open(path);
+          }}
+          aria-label={isDirty ? `${path}, unsaved` : path}
+        >
+          <span class="name" class:nested={folder !== ''}>{baseName(path)}</span>
+          {#if isDirty}<span class="dot"></span>{/if}
+        </RadioGroup.Item>
+      {/each}
+      {#if workspace.listing.isTruncated}<p>More files are not listed. Open them with <code>lab edit</code>.</p>{/if}
+    </RadioGroup.Root>
+  </ContextMenu>
 </div>
 
 <style>
@@ -156,5 +167,11 @@
     height: 6px;
     border-radius: 50%;
     background: currentColor;
+  }
+  /* Beside the inspector in a small window, the text needs all the room. */
+  @container editor (width < 400px) {
+    .optional {
+      display: none;
+    }
   }
 </style>

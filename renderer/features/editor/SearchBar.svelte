@@ -1,5 +1,14 @@
 <script lang="ts">
-  import { closeSearchPanel, findNext, findPrevious, getSearchQuery, replaceAll, replaceNext, SearchQuery, setSearchQuery } from '@codemirror/search';
+  import {
+    closeSearchPanel,
+    findNext,
+    findPrevious,
+    getSearchQuery,
+    replaceAll,
+    replaceNext,
+    SearchQuery,
+    setSearchQuery,
+  } from '@codemirror/search';
   import type { EditorState } from '@codemirror/state';
   import { runScopeHandlers, type Command, type EditorView } from '@codemirror/view';
   import CaseSensitive from '@lucide/svelte/icons/case-sensitive';
@@ -48,11 +57,29 @@
       onkeydown={(event) => handleKey(event, event.shiftKey ? findPrevious : findNext)}
     />
     <span aria-live="polite">{searchSummary(query, $editorState)}</span>
-    <Button kind="quiet" title="Match case" pressed={query.caseSensitive} onclick={() => change({ caseSensitive: !query.caseSensitive })}><CaseSensitive size={14} /></Button>
-    <Button kind="quiet" title="Regular expression" pressed={query.regexp} onclick={() => change({ regexp: !query.regexp })}><Regex size={14} /></Button>
-    <Button kind="quiet" title="Show Replace" pressed={isReplacing} onclick={() => (isReplacing = !isReplacing)}><Replace size={14} /></Button>
-    <Button kind="quiet" title="Previous match" onclick={() => findPrevious(view)}><ChevronUp size={14} /></Button>
-    <Button kind="quiet" title="Next match" onclick={() => findNext(view)}><ChevronDown size={14} /></Button>
+    <Button
+      kind="quiet"
+      title="Match case"
+      pressed={query.caseSensitive}
+      onclick={() => change({ caseSensitive: !query.caseSensitive })}
+    >
+      <CaseSensitive size={14} />
+    </Button>
+    <Button
+      kind="quiet"
+      title="Regular expression"
+      pressed={query.regexp}
+      onclick={() => change({ regexp: !query.regexp })}
+    >
+      <Regex size={14} />
+    </Button>
+    <Button kind="quiet" title="Show Replace" pressed={isReplacing} onclick={() => (isReplacing = !isReplacing)}>
+      <Replace size={14} />
+    </Button>
+    <div class="steps">
+      <Button kind="quiet" title="Previous match" onclick={() => findPrevious(view)}><ChevronUp size={14} /></Button>
+      <Button kind="quiet" title="Next match" onclick={() => findNext(view)}><ChevronDown size={14} /></Button>
+    </div>
     <Button kind="quiet" title="Close Find" onclick={() => closeSearchPanel(view)}><X size={14} /></Button>
   </div>
   {#if isReplacing}
@@ -94,5 +121,17 @@
     color: var(--muted);
     text-overflow: ellipsis;
     white-space: nowrap;
+  }
+  .steps {
+    display: flex;
+  }
+  /* Enter and Shift+Enter still step through the matches. */
+  @container file (width < 360px) {
+    .steps {
+      display: none;
+    }
+    input {
+      width: calc(100% - 180px);
+    }
   }
 </style>

@@ -53,8 +53,8 @@ export function createCodeState(path: string, text: string, schemas: SchemaSourc
       highlightSpecialChars({ addSpecialChars: /\u00a0/ }),
       bracketMatching(),
       drawSelection(),
-EditorState.allowMultipleSelections.of(true),
-search({ createPanel: createSearchPanel }),
+      EditorState.allowMultipleSelections.of(true),
+      search({ createPanel: createSearchPanel }),
       // The pane would clip them.
       tooltips({ parent: document.body }),
       keymap.of([

@@ -27,12 +27,17 @@ export class EditorWorkspace {
     const loaded = new EditorWorkspace(where);
     const session = await bridge.request('terminal:editor:session', { workspace: where.workspace });
     loaded.listing = await bridge.request('terminal:files:list', where);
+    const foreign: { path: string; text: string }[] = [];
     for (const { path, draft } of session?.files ?? []) {
       const ref = { ...where, path };
       // The draft must open even if its file no longer does; the next refresh shows why.
       const disk = await bridge.request('terminal:files:read', ref).catch(() => ({ text: '', version: undefined }));
-      if (draft || disk.version) loaded.files = [...loaded.files, new OpenFile(ref, disk, draft)];
+      // A draft from another folder must not pass for a change to its namesake in this one.
+      const isForeign = session?.folder !== where.folder && disk.version && disk.version !== draft?.version;
+      if (draft && isForeign) foreign.push({ path, text: draft.text });
+      else if (draft || disk.version) loaded.files = [...loaded.files, new OpenFile(ref, disk, draft)];
     }
+    for (const { path, text } of foreign) loaded.#keepAsDraft(path, text);
     loaded.active = loaded.find(session?.active) ?? loaded.files[0];
     return loaded;
   }
@@ -105,9 +110,13 @@ export class EditorWorkspace {
   abandon(file: OpenFile): void {
     file.waitingRequest = undefined;
     if (!isAbsolute(file.ref.path)) return;
-    const ref = { ...this.#where, path: draftPath(file.ref.path, this.#pathsInUse()) };
-    if (file.isDirty) this.files = [...this.files, new OpenFile(ref, { text: '' }, { text: file.text })];
+    if (file.hasUnsavedWork) this.#keepAsDraft(file.ref.path, file.text);
     this.close(file);
+  }
+
+  #keepAsDraft(path: string, text: string): void {
+    const ref = { ...this.#where, path: draftPath(path, this.#pathsInUse()) };
+    this.files = [...this.files, new OpenFile(ref, { text: '' }, { text })];
   }
 
   async refresh(): Promise<void> {
@@ -141,13 +150,13 @@ export class EditorWorkspace {
   }
 
   #session(): EditorSession {
-    const kept = this.files.filter((file) => file.isDirty || file === this.active);
+    const kept = this.files.filter((file) => file.hasUnsavedWork || file === this.active);
     const taken = this.#pathsInUse();
-    const files = kept.map(({ ref, isDirty, text, baseVersion }) => {
-      const path = draftPath(ref.path, taken);
+    const files = kept.map(({ ref, hasUnsavedWork, text, baseVersion }) => {
+      const path = isAbsolute(ref.path) ? draftPath(ref.path, taken) : ref.path;
       taken.push(path);
-      return { path, draft: isDirty ? { text, version: baseVersion } : undefined };
+      return { path, draft: hasUnsavedWork ? { text, version: baseVersion } : undefined };
     });
-    return { files, active: this.active && files[kept.indexOf(this.active)]?.path };
+    return { files, folder: this.#where.folder, active: this.active && files[kept.indexOf(this.active)]?.path };
   }
 }

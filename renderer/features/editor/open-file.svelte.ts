@@ -1,5 +1,7 @@
 import type { FileContent, FileRef } from '../../../app/contracts/ipc/editor.ts';
 import { bridge } from '../../bridge/bridge.ts';
+import { editRejection } from './edit-rejection.ts';
+import { isAbsolute } from './paths.ts';
 
 /**
  * A file in the editor.
@@ -29,6 +31,16 @@ export class OpenFile {
     this.disk = disk;
     this.text = draft.text;
     this.baseVersion = draft.version;
+  }
+
+  /** Why `kubectl edit` sent its temporary file back. */
+  get rejection(): string | undefined {
+    return isAbsolute(this.ref.path) ? editRejection(this.disk.text) : undefined;
+  }
+
+  /** A rejected edit counts: it is saved only in a temporary file. */
+  get hasUnsavedWork(): boolean {
+    return this.isDirty || this.rejection !== undefined;
   }
 
   refresh(): Promise<void> {

@@ -14,7 +14,6 @@ test.each([
 });
 
 test('the draft of an outside file never takes the name of another file', () => {
-  expect(draftPath('pod.yaml', ['pod.yaml'])).toBe('pod.yaml');
   expect(draftPath('/a/pod.yaml', ['pod.yaml'])).toBe('unsaved-pod.yaml');
   expect(draftPath('/b/pod.yaml', ['unsaved-pod.yaml', 'unsaved-2-pod.yaml'])).toBe('unsaved-3-pod.yaml');
 });

@@ -13,7 +13,6 @@ export function withDefaultExtension(path: string): string {
 
 /** Where unsaved text of a file outside the workspace is kept: the file itself is often temporary. */
 export function draftPath(path: string, taken: readonly string[]): string {
-  if (!isAbsolute(path)) return path;
   let name = `unsaved-${baseName(path)}`;
   for (let number = 2; taken.includes(name); number++) name = `unsaved-${number}-${baseName(path)}`;
   return name;

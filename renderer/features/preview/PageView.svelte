@@ -88,4 +88,9 @@
     color: var(--accent);
     text-decoration: underline;
   }
+  @container preview (width < 500px) {
+    span {
+      display: none;
+    }
+  }
 </style>

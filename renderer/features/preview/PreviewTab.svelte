@@ -18,7 +18,8 @@
 
   function labelOf({ object: { kind, name }, host, path }: PreviewTarget): string {
     const namesakes = targets.filter(({ object }) => object.kind === kind && object.name === name);
-    return namesakes.length > 1 ? `${kind} ${name} (${host}${path})` : `${kind} ${name}`;
+    if (namesakes.length === 1) return `${kind} ${name}`;
+    return kind === 'Service' ? `Service ${host}` : `${kind} ${name} (${host}${path})`;
   }
 
   onMount(() => {
@@ -37,12 +38,13 @@
     <div class="bar">
       <Select
         label="Preview of"
+        align="start"
         {options}
         value={id}
         onchange={(chosen) => preview.select(targets.find((target) => target.id === chosen))}
       />
       <label class="address">
-        <span>http://{host}</span>
+        <span title={host}>http://{host}</span>
         <input
           aria-label="Path"
           maxlength="1000"
@@ -50,7 +52,9 @@
           onkeydown={({ key }) => key === 'Enter' && preview.load()}
         />
       </label>
-      <Button onclick={() => preview.load()}><RotateCw size={13} /> Reload</Button>
+      <Button title="Reload" onclick={() => preview.load()}>
+        <RotateCw size={13} /><span class="word">Reload</span>
+      </Button>
     </div>
     {#if preview.outsideLink}
       <InlineBanner>
@@ -64,7 +68,7 @@
         <div class="message" role="status">
           <strong>No response from {host}</strong>
           <p>{preview.failure}</p>
-          <Button onclick={() => stage.select(object)}>Inspect {object.kind} {object.name}</Button>
+          <Button onclick={() => stage.select(object)}>Inspect the {object.kind}</Button>
         </div>
       {:else}
         <p class="message">Waiting for {host}…</p>
@@ -92,7 +96,10 @@
     flex-direction: column;
     min-width: 0;
     min-height: 0;
-    overflow: hidden;
+    overflow: hidden auto;
+  }
+  .preview {
+    container: preview / inline-size;
   }
   .result[aria-busy='true'] {
     opacity: 0.5;
@@ -100,13 +107,16 @@
   }
   .bar {
     display: flex;
-    flex-wrap: wrap;
     align-items: center;
     gap: 4px;
     padding: 4px 8px;
     border-bottom: 1px solid var(--hairline);
   }
+  .bar :global(.ui-trigger) {
+    max-width: 40%;
+  }
   .address {
+    min-width: 0;
     display: flex;
     flex: 1;
     align-items: center;
@@ -123,10 +133,12 @@
     outline-offset: -1px;
   }
   .address span {
+    overflow: hidden;
+    text-overflow: ellipsis;
     color: var(--muted);
   }
   input {
-    flex: 1;
+    flex: 1 0 48px;
     width: 48px;
     height: 100%;
     padding: 0;
@@ -143,5 +155,12 @@
     margin: auto;
     padding: 12px;
     text-align: center;
+    overflow-wrap: anywhere;
+  }
+  @container preview (width < 400px) {
+    .word,
+    .address span {
+      display: none;
+    }
   }
 </style>

@@ -55,7 +55,7 @@
 
 <div class="find" role="search" aria-label="Output of {model.title}">
   <input
- class="ui-input"
+    class="ui-input"
     aria-label="Find in the terminal"
     placeholder="Find"
     bind:this={input}
@@ -64,13 +64,16 @@
     {onkeydown}
   />
   <span aria-live="polite">{query ? summary : ''}</span>
-  <Button kind="quiet" title="Previous match" onclick={() => find('findPrevious')}><ChevronUp size={14} /></Button>
-  <Button kind="quiet" title="Next match" onclick={() => find('findNext')}><ChevronDown size={14} /></Button>
+  <div class="steps">
+    <Button kind="quiet" title="Previous match" onclick={() => find('findPrevious')}><ChevronUp size={14} /></Button>
+    <Button kind="quiet" title="Next match" onclick={() => find('findNext')}><ChevronDown size={14} /></Button>
+  </div>
   <Button kind="quiet" title="Close Find" onclick={close}><X size={14} /></Button>
 </div>
 
 <style>
   .find {
+    container-type: inline-size;
     display: flex;
     flex: none;
     align-items: center;
@@ -89,5 +92,14 @@
     padding: 0 8px;
     color: var(--muted);
     white-space: nowrap;
+  }
+  .steps {
+    display: flex;
+  }
+  /* Enter and Shift+Enter still step through the matches. */
+  @container (width < 240px) {
+    .steps {
+      display: none;
+    }
   }
 </style>

@@ -59,23 +59,37 @@
     if (other) other.pending = model.pending;
     model.pending = undefined;
   }
+
+  function cancelTyping(): void {
+    model.pending = undefined;
+    terminals.focus(model);
+  }
+
+  function dismissRemark(): void {
+    connection.remark = undefined;
+    terminals.focus(model);
+  }
 </script>
+
+{#snippet whose()}{#if terminals.activeTab?.length !== 1}<strong>{model.title}:</strong>{/if}{/snippet}
 
 {#if connection.remark}
   <InlineBanner>
+    {@render whose()}
     {connection.remark}
-    {#snippet actions()}<Button onclick={() => (connection.remark = undefined)}>Got it</Button>{/snippet}
+    {#snippet actions()}<Button onclick={dismissRemark}>Got it</Button>{/snippet}
   </InlineBanner>
 {/if}
 {#if isStuck}
   <InlineBanner warning>
-    Your shell's start-up files have not finished, or they started another program. kubectl here may not use the lab
-    cluster.
+    {@render whose()}
+    Your shell's start-up files have not finished, or they started another program. kubectl here may not use the lab cluster.
     {#snippet actions()}<Button onclick={() => notices.attempt(skipStartupFiles)}>Start without them</Button>{/snippet}
   </InlineBanner>
 {/if}
 {#if (model.status.kubeconfig || model.status.otherContext) && model.isOwnShell}
   <InlineBanner warning>
+    {@render whose()}
     This terminal uses the {model.status.kubeconfig ? 'kubeconfig' : 'context'}
     <code>{model.status.kubeconfig ?? model.status.otherContext?.current}</code>. Commands may reach another cluster
     than the one shown.
@@ -87,6 +101,7 @@
 {#if connection.copyRequest !== undefined}
   {@const text = connection.copyRequest}
   <InlineBanner>
+    {@render whose()}
     A program wants to copy {text.length} characters to your clipboard:
     <code>
       {text.slice(0, COPY_PREVIEW_LENGTH).replaceAll(/[\r\n]/g, '⏎')}{text.length > COPY_PREVIEW_LENGTH ? '…' : ''}
@@ -100,23 +115,26 @@
 {#if model.pending && (model.pending.waitsForEnter || model.status.phase === 'running')}
   {@const { waitsForEnter } = model.pending}
   <InlineBanner>
+    {@render whose()}
     {waitsForEnter
       ? 'Press Enter to run this line. The next line is typed after it.'
       : 'A command is running. Your text is typed at the next prompt.'}
     {#snippet actions()}
       {#if !waitsForEnter}<Button onclick={typeInNewTerminal}>Use a new terminal</Button>{/if}
-      <Button kind="quiet" onclick={() => (model.pending = undefined)}>Cancel</Button>
+      <Button kind="quiet" onclick={cancelTyping}>Cancel</Button>
     {/snippet}
   </InlineBanner>
 {/if}
 {#if model.exitCode !== undefined}
   <InlineBanner>
+    {@render whose()}
     The shell ended{model.exitCode === 0 ? '' : ` (exit ${model.exitCode})`}.
     {#snippet actions()}<Button onclick={restart}>Open a new one</Button>{/snippet}
   </InlineBanner>
 {/if}
 {#if connection.problem}
   <InlineBanner warning>
+    {@render whose()}
     {connection.problem}
     {#snippet actions()}<Button onclick={restart}>Try again</Button>{/snippet}
   </InlineBanner>

@@ -23,7 +23,12 @@
 
 <div class="bar" bind:clientWidth={width}>
   <Tabs.Root bind:value={() => terminals.active?.id ?? '', select}>
-    <Tabs.List aria-label="Terminals" bind:ref={list} onwheel={({ deltaY }) => list?.scrollBy(deltaY, 0)} onkeydown={({ key }) => key === 'Delete' && terminals.closeActive()}>
+    <Tabs.List
+      aria-label="Terminals"
+      bind:ref={list}
+      onwheel={({ deltaY }) => list?.scrollBy(deltaY, 0)}
+      onkeydown={({ key }) => key === 'Delete' && terminals.closeActive()}
+    >
       {#each terminals.all as terminal (terminal)}
         <Tabs.Trigger
           value={terminal.id}
@@ -64,6 +69,22 @@
     display: flex;
     overflow-x: auto;
     scrollbar-width: none;
+    scroll-padding: 32px;
+    animation: fade-ends linear both;
+    animation-timeline: scroll(self inline);
+  }
+  /* Tabs fade out on the side where more are hidden. */
+  @keyframes fade-ends {
+    0% {
+      mask-image: linear-gradient(to left, transparent, black 32px);
+    }
+    1%,
+    99% {
+      mask-image: linear-gradient(to right, transparent, black 32px calc(100% - 32px), transparent);
+    }
+    100% {
+      mask-image: linear-gradient(to right, transparent, black 32px);
+    }
   }
   .bar :global([role='tab']) {
     height: 28px;

@@ -8,7 +8,6 @@
   import FindBar from './FindBar.svelte';
   import { terminalMenu } from './terminal-menu.ts';
   import { themeOf } from './terminal.ts';
-  import TerminalBanners from './TerminalBanners.svelte';
   import { terminals, type TerminalModel } from './terminals.svelte.ts';
 
   interface Props {
@@ -19,19 +18,22 @@
     dark: boolean;
     screenReader: boolean;
     isHostRunning: boolean;
+    onconnection: (connection: TerminalConnection | undefined) => void;
   }
-  let { model, tab, settings, dark, screenReader, isHostRunning }: Props = $props();
+  let { model, tab, settings, dark, screenReader, isHostRunning, onconnection }: Props = $props();
   let element: HTMLDivElement;
   let connection = $state.raw<TerminalConnection>();
 
   onMount(() => {
     const opened = new TerminalConnection(element, model, settings.terminalFontSize, () => settings);
     connection = opened;
+    onconnection(opened);
     if (model === terminals.active && document.activeElement === document.body) model.focusRequest ??= 'terminal';
     const observer = new ResizeObserver(() => opened.view.fit());
     observer.observe(element);
     return () => {
       observer.disconnect();
+      onconnection(undefined);
       opened.dispose();
     };
   });
@@ -68,12 +70,11 @@
   aria-label={model.where.place === undefined ? model.title : `Terminal in ${model.where.place}`}
   onfocusin={() => terminals.select(model)}
 >
-  {#if connection}<TerminalBanners {model} {connection} />{/if}
   {#if connection && model.isFinding}<FindBar {model} search={connection.view.search} />{/if}
   <div class="frame">
     <ContextMenu label="Terminal actions" items={() => (connection ? terminalMenu(connection.view.terminal) : [])}>
-<div class="screen" bind:this={element}></div>
-</ContextMenu>
+      <div class="screen" bind:this={element}></div>
+    </ContextMenu>
   </div>
 </div>
 

@@ -1,14 +1,18 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { SvelteMap } from 'svelte/reactivity';
   import type { AppState } from '../../state/app.svelte.ts';
   import { commands } from '../../state/commands.svelte.ts';
   import { notices } from '../../state/notices.svelte.ts';
+  import { stage } from '../../state/stage.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import { editor } from '../editor/editor.ts';
+  import type { TerminalConnection } from './connection.svelte.ts';
   import { terminalCommands } from './terminal-commands.ts';
+  import TerminalBanners from './TerminalBanners.svelte';
   import TerminalBar from './TerminalBar.svelte';
   import TerminalPane from './TerminalPane.svelte';
-  import { terminals } from './terminals.svelte.ts';
+  import { terminals, type TerminalModel } from './terminals.svelte.ts';
 
   interface Props {
     app: Pick<AppState, 'settings' | 'dark' | 'screenReader' | 'hosts' | 'clusterId'>;
@@ -16,6 +20,7 @@
     folder?: string;
   }
   let { app, workspace, folder }: Props = $props();
+  const connections = new SvelteMap<TerminalModel, TerminalConnection>();
   const isHostRunning = $derived(app.hosts.some(({ name, state }) => name === 'terminal' && state === 'running'));
   const identity = $derived([workspace, folder, app.clusterId].join('\n'));
   const isEntered = $derived(terminals.where?.workspace === workspace && terminals.where.cluster === app.clusterId);
@@ -30,11 +35,21 @@
   $effect(() => {
     if (isHostRunning && identity) untrack(enter);
   });
+  $effect(() => {
+    void stage.tab;
+    untrack(() => isEntered && terminals.saveLayout());
+  });
   $effect(() => (isEntered && isHostRunning ? editor.listen() : undefined));
   $effect(() => commands.register(...terminalCommands(() => app.settings.terminalFontSize)));
 </script>
 
 <TerminalBar fontSize={app.settings.terminalFontSize} />
+<!-- Above all terminals of a split: inside a narrow one, a banner would leave no room for output. -->
+<div class="banners">
+  {#each connections as [model, connection] (model)}
+    <div hidden={!terminals.activeTab?.includes(model)}><TerminalBanners {model} {connection} /></div>
+  {/each}
+</div>
 <div class="panes">
   {#if isEntered}
     {#each terminals.all as model (model)}
@@ -46,6 +61,7 @@
         dark={app.dark}
         screenReader={app.screenReader}
         {isHostRunning}
+        onconnection={(connection) => (connection ? connections.set(model, connection) : connections.delete(model))}
       />
     {/each}
   {:else if isHostRunning}
@@ -54,6 +70,11 @@
 </div>
 
 <style>
+  .banners {
+    flex: none;
+    max-height: 55%;
+    overflow-y: auto;
+  }
   .panes {
     position: relative;
     flex: 1;

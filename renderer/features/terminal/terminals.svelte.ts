@@ -6,6 +6,7 @@ import {
 } from '../../../app/contracts/ipc/terminals.ts';
 import { bridge } from '../../bridge/bridge.ts';
 import { notices } from '../../state/notices.svelte.ts';
+import { stage } from '../../state/stage.svelte.ts';
 import type { PendingInput } from './typing.ts';
 
 const MAX_SPLITS = 3;
@@ -64,6 +65,8 @@ class TerminalsState {
     const numbers = layout?.tabs.length ? layout.tabs : [[1]];
     this.tabs = numbers.map((tab) => tab.map((number) => new TerminalModel({ ...where, number })));
     this.active = this.all.find((terminal) => terminal.where.number === layout?.active) ?? this.all[0];
+    // Unless the learner has chosen another view in the meantime.
+    if (layout?.view && stage.tab === 'architecture') stage.tab = layout.view;
   }
 
   /** Saves the scrollback and ends the shells. Call it before the workspace's cluster is replaced. */
@@ -78,7 +81,7 @@ class TerminalsState {
   select(terminal: TerminalModel | undefined): void {
     if (terminal === this.active) return;
     this.active = terminal;
-    this.#saveLayout();
+    this.saveLayout();
   }
 
   focus(terminal = this.active): void {
@@ -154,13 +157,13 @@ class TerminalsState {
   }
 
   /** Shells on nodes and in containers are left out: their Pod may be gone next time. */
-  #saveLayout(): void {
-    if (!this.where) return;
+  saveLayout(): void {
+    if (!this.where || this.tabs.length === 0) return;
     const { workspace } = this.where;
     const tabs = this.tabs
       .map((tab) => tab.filter(({ where }) => where.place === undefined).map(({ where }) => where.number))
       .filter((tab) => tab.length > 0);
-    const layout = { tabs, active: this.active?.where.number ?? 1 };
+    const layout = { tabs, active: this.active?.where.number ?? 1, view: stage.tab };
     void notices.attempt(
       () => bridge.request('terminal:saveLayout', { workspace, layout }),
       'The terminal layout was not saved',

@@ -25,6 +25,8 @@ const inWords = (type: string): string => TYPE_WORDS[type] ?? `a ${type}`;
 
 function syntaxMessage({ code, message }: YAMLError): string {
   if (message.startsWith('Implicit map keys')) return 'Expected "key: value", with a space after the colon.';
+  const closer = /^Flow .* end with a (.)$/.exec(message)?.[1];
+  if (closer) return `A closing ${closer} is missing, or this line is not indented enough.`;
   return SYNTAX_MESSAGES[code] ?? message;
 }
 

@@ -1,0 +1,12 @@
+/** Why `kubectl edit` opened a file again. kubectl says it only in comments at the top. */
+export function editRejection(text: string): string | undefined {
+  const header = /^(#.*\n)*/.exec(text)![0];
+  if (!/^# .* was not valid:/m.test(header)) return undefined;
+  const reasons = [...header.matchAll(/^# \* (.*)/gm)].map(([, reason = '']) =>
+    reason
+      .replace(/^.*"The edited file failed validation": /, '')
+      // kubectl counts lines without its comments, so the number would point at the wrong line.
+      .replace(/^yaml: line \d+:/, 'Invalid YAML:'),
+  );
+  return reasons.join('; ') || 'See the comments at the top.';
+}
