@@ -56,6 +56,11 @@ export class ObjectCache implements ObjectSource, Disposable {
     return cache;
   }
 
+  /** Ends the watches on a cluster that is no longer shown. */
+  static release(cluster: Cluster): void {
+    shared.get(cluster)?.dispose();
+  }
+
   private constructor(cluster: Cluster) {
     this.#cluster = cluster;
     this.#statusListener = cluster.onDidChangeStatus(({ state }) => {

@@ -104,6 +104,8 @@ export async function startClusterHost(config: ClusterHostConfig, push: Push): P
     .migrate(store, knownChapters)
     .catch((error: unknown) => warn('Your earlier cluster could not be opened', error));
   exams.resume();
+  const chapterFolder = serveChapterFolder(course, folders.data, push);
+  subscriptions.push(chapterFolder);
 
   return {
     handlers: {
@@ -111,7 +113,7 @@ export async function startClusterHost(config: ClusterHostConfig, push: Push): P
       ...practice.handlers,
       ...exams.handlers,
       ...labHandlers({ course, run: (id) => chapters.runOf(id), runLine: () => runnerFor(workspaces, config) }),
-      ...serveChapterFolder(course, folders.data, push),
+      ...chapterFolder.handlers,
       ...workspaceHandlers(services),
       'workspace:warm-up': ({ scope }) =>
         simulator.warmUp(scope === 'all' ? course.chapters.map(({ chapter }) => shapeFor(chapter)) : [{}]),

@@ -1,6 +1,5 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { setDisposableTracker } from '../../base/lifecycle/index.ts';
 import type { TaskView } from '../../contracts/practice/index.ts';
 import { drawFromSource } from '../../practice/index.ts';
 import { readSession } from '../../practice/session/saved-session.ts';
@@ -14,7 +13,6 @@ const NOTES = `workspaces/${id}/notes.txt`;
 let host: TestHost;
 beforeEach(() => {
   // Some of the host's subscriptions end with its process.
-  setDisposableTracker(undefined);
   host = new TestHost();
 });
 afterEach(() => host.remove());

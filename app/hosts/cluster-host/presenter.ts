@@ -2,12 +2,15 @@ import { mkdirSync } from 'node:fs';
 import type { Server } from 'node:net';
 import { serveLabCommand } from '../../cli/lab/lab-command.ts';
 import { accessTo } from '../../cluster/access.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
 import { ClusterMap } from '../../cluster/map/cluster-map.ts';
+import { ObjectCache } from '../../explain/objects/object-cache.ts';
 import type { Handlers } from '../protocol/serve.ts';
 import { createFeatures, type Feature, type FeatureContext, type FeatureFactory } from './feature.ts';
 
 /** Connects one cluster at a time to the window and to the `lab` command. */
 export class Presenter {
+  #cluster: Cluster | undefined;
   #map: ClusterMap | undefined;
   #features: Required<Feature> | undefined;
   #labServer: Server | undefined;
@@ -25,6 +28,7 @@ export class Presenter {
     const { cluster, clusterId, clock, folders, workspace } = context;
     const { name, socket } = accessTo(folders.data, process.platform, clusterId);
     mkdirSync(workspace.dataFolder, { recursive: true, mode: 0o700 });
+    this.#cluster = cluster;
     const map = (this.#map = new ClusterMap(cluster, clock, name));
     map.start();
     const { commands } = (this.#features = createFeatures(factories, { ...context, map }));
@@ -35,6 +39,8 @@ export class Presenter {
     const features = this.#features;
     this.#labServer?.close();
     this.#map?.dispose();
+    if (this.#cluster) ObjectCache.release(this.#cluster);
+    this.#cluster = undefined;
     this.#labServer = undefined;
     this.#map = undefined;
     this.#features = undefined;

@@ -2,7 +2,6 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { setDisposableTracker } from '../../base/lifecycle/index.ts';
 import type { Pod, Service } from '../../contracts/k8s/index.ts';
 import { SAMPLES } from '../../workspaces/playground/samples.ts';
 import { WorkspaceStore } from '../../workspaces/store.ts';
@@ -16,7 +15,6 @@ const SMALL = { name: 'Small', workers: 1, addons: [] };
 
 let host: TestHost;
 beforeEach(() => {
-  setDisposableTracker(undefined);
   host = new TestHost();
 });
 afterEach(() => host.remove());

@@ -1,6 +1,5 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { setDisposableTracker } from '../../../base/lifecycle/index.ts';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { AttemptView } from '../../../contracts/ipc/exams.ts';
 import { writeExamTasks } from '../../../practice/exam/testing.ts';
 import { TestHost } from '../testing.ts';
@@ -11,15 +10,17 @@ const attempt = 'exam-1';
 const REFUSAL = 'not available during a mock exam';
 
 let host: TestHost;
+/** Another computer. It starts only when asked. */
+let other: TestHost;
 beforeEach(async () => {
-  setDisposableTracker(undefined);
   host = new TestHost();
+  other = new TestHost();
   host.labs = host.path('labs');
   writeExamTasks(host.labs);
   await host.ask('exam:start', { exam: 'cka' });
   await open(1);
 });
-afterEach(() => host.remove());
+afterEach(() => Promise.all([host.remove(), other.remove()]));
 
 async function open(number: number): Promise<void> {
   await host.ask('workspace:open', { id: `${attempt}-task-${number}` });
@@ -127,9 +128,7 @@ test('a progress export carries the result to another computer once, with foreig
   const file = host.path('export.json');
   await host.ask('progress:export', { file });
   const exported = readFileSync(file, 'utf8');
-  const other = new TestHost();
   other.labs = host.labs;
-  onTestFinished(() => other.remove());
 
   writeFileSync(file, exported.replace('"finished"', '"running"'));
   await expect(other.ask('progress:import', { file })).rejects.toThrow('Nothing was imported');
