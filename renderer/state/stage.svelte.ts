@@ -77,6 +77,7 @@ export class StageState {
     this.selection = undefined;
     this.namespace = undefined;
     this.showSystem = false;
+    this.panel = undefined;
     this.overlay = undefined;
   }
 }

@@ -25,9 +25,11 @@ export const inspectorFeature: FeatureFactory = ({ cluster }) => {
   ): Promise<T> {
     const context = await Why.of(cluster).investigation();
     const object = await cache.read(ref);
-    if (!object)
-      throw new OrreryError('not-found', `${ref.kind} ${ref.name} does not exist. It may have been deleted.`);
-    return read(object, context);
+    if (object) return read(object, context);
+    const reason = cache.isStale
+      ? 'cannot be read, because the API server does not answer.'
+      : 'does not exist. It may have been deleted.';
+    throw new OrreryError('not-found', `${ref.kind} ${ref.name} ${reason}`);
   }
 
   const canOpenShell = ({ kind }: ObjectRef): boolean =>

@@ -305,7 +305,7 @@ export class SimulatedNetwork implements ClusterNetwork, Wires {
           ? 'session affinity'
           : rule.endpoints.length === 1
             ? 'the only one'
-            : 'one of them by chance: this is the first',
+            : 'the first endpoint here, a random one for real traffic',
       });
     const target = from.owns(to.address) ? from : this.#byAddress.get(to.address);
     if (!target)

@@ -145,7 +145,7 @@
     white-space: normal;
   }
   .tray {
-    padding: 4px 8px;
+    padding: 2px 8px;
     border: 1px dashed var(--warn);
     background: none;
     color: var(--warn);

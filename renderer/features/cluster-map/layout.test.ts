@@ -85,6 +85,18 @@ test.each([
   }
 });
 
+test.each([596, 340, 276])('no small cluster needs panning in a short view that is %i wide', (width) => {
+  const height = 176;
+  for (let workers = 1; workers <= 7; workers++) {
+    const scale = preferredScale({ width, height }, workers + 1);
+    for (let pods = 0; pods <= 20; pods++) {
+      const layout = cluster({ width: width / scale, height: height / scale }, workers, pods);
+      const fittingScale = Math.min(width / layout.width, height / layout.height);
+      expect(fittingScale, `${workers} workers, ${pods} Pods`).toBeGreaterThanOrEqual(0.6);
+    }
+  }
+});
+
 test('a pending Pod moves no running Pod', () => {
   expect(cluster(BESIDE_PANEL, 2, 4, 1).pods.slice(0, 4)).toEqual(cluster(BESIDE_PANEL, 2, 4).pods);
 });

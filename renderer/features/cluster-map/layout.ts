@@ -36,7 +36,7 @@ const COMFORTABLE = { width: 1100, height: 500 };
 const FEW_NODES = 5;
 const MANY_NODES = 20;
 const ROOMY_HEIGHT = 420;
-/** Nodes stay columns while that shrinks the diagram no further than this. */
+/** A few nodes stay columns while that shrinks the diagram no further than this. */
 const MIN_COLUMN_SCALE = 0.7;
 /** Pod names are worth shrinking the diagram this far. */
 const MIN_NAMED_SCALE = 0.82;
@@ -101,7 +101,8 @@ export function layOut(input: LayoutInput): Layout {
   const isCrowded = nodes.length <= FEW_NODES && widthWith(MIN_COLUMN_WIDTH) * MIN_NAMED_SCALE > size.width;
   const minColumnWidth = isNarrow || isCrowded ? NARROW_COLUMN_WIDTH : MIN_COLUMN_WIDTH;
   const columnsWidth = widthWith(minColumnWidth);
-  const isTiled = columnsWidth * MIN_COLUMN_SCALE > Math.max(size.width, minWidth);
+  const minScale = nodes.length <= FEW_NODES ? MIN_COLUMN_SCALE : 1;
+  const isTiled = columnsWidth > Math.max(size.width / minScale, minWidth);
   const width = Math.max(size.width, minWidth, isTiled ? 0 : columnsWidth);
   const height = Math.floor((size.height * width) / size.width);
   const spacing = spacingFor(height, isTiled);
@@ -166,9 +167,11 @@ export function layOut(input: LayoutInput): Layout {
     ROWS,
     ...(input.nameAllPods || hasFewPods ? [] : cells),
   ];
+  // A tight diagram has already shrunk to fit its width, which counts towards the limit.
+  const maxNamedHeight = Math.max(height, (spacing === TIGHT ? size.height : height) / MIN_NAMED_SCALE);
   for (const density of densities.slice(0, -1)) {
     const layout = withDensity(density);
-    if (layout.height * (density === ROWS ? MIN_NAMED_SCALE : 1) <= height) return layout;
+    if (layout.height <= (density === ROWS ? maxNamedHeight : height)) return layout;
   }
   return withDensity(densities.at(-1)!);
 }

@@ -75,7 +75,7 @@
     padding: 0 4px;
   }
   div :global([role='tabpanel']) {
-    scroll-padding: 44px;
+    scroll-padding: 78px 0 44px;
   }
   @container diagram (width < 800px) {
     div {

@@ -81,7 +81,7 @@
       <Button kind="quiet" title="Previous hop" onclick={() => journeys.move(-1)}><ChevronLeft size={14} /></Button>
       <Button kind="quiet" title="Next hop" onclick={() => journeys.move(1)}><ChevronRight size={14} /></Button>
       <span class="position">
-        {#if journeys.current}Hop {journeys.cursor} of {journey.hops.length}
+        {#if journeys.current}<span class="optional">Hop</span> {journeys.cursor} of {journey.hops.length}
         {:else}{journey.hops.length} {journey.hops.length === 1 ? 'hop' : 'hops'}{/if}
       </span>
       {#if journeys.current}<Button kind="quiet" onclick={() => journeys.goTo(undefined)}>Overview</Button>{/if}
@@ -168,6 +168,11 @@
     padding-left: 4px;
     font-variant-numeric: tabular-nums;
     white-space: nowrap;
+  }
+  @container journey (width < 290px) {
+    .optional {
+      display: none;
+    }
   }
   p {
     margin: 0;

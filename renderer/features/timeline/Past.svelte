@@ -153,7 +153,7 @@
     bottom: calc(100% + 6px);
     display: flex;
     flex-direction: column;
-    max-height: min(300px, 100cqh - 48px);
+    max-height: min(300px, 100cqh - 66px);
     overflow: auto;
     z-index: 5;
     width: min(420px, calc(100% - 24px));
@@ -179,10 +179,11 @@
     overflow-wrap: anywhere;
   }
   ul {
-    min-height: 44px;
+    min-height: 24px;
     margin: 4px 0 0;
-    padding: 0;
+    padding: 4px 0;
     overflow-y: auto;
+    border-block: 1px solid var(--hairline);
     list-style: none;
   }
   li {
@@ -211,7 +212,7 @@
   }
   footer {
     flex-wrap: wrap;
-    margin-top: 12px;
+    margin-top: 8px;
   }
   .count {
     margin-left: auto;

@@ -232,24 +232,25 @@
   }
   /* Shows on which sides the content goes on. */
   .fade {
+    --fade: transparent, var(--paper) 65%, var(--hairline);
     position: absolute;
     inset: 0;
     pointer-events: none;
   }
   .top {
     bottom: calc(100% - 18px);
-    background: linear-gradient(to top, transparent, var(--paper));
+    background: linear-gradient(to top, var(--fade));
   }
   .bottom {
     top: calc(100% - 18px);
-    background: linear-gradient(to bottom, transparent, var(--paper));
+    background: linear-gradient(to bottom, var(--fade));
   }
   .left {
     right: calc(100% - 18px);
-    background: linear-gradient(to left, transparent, var(--paper));
+    background: linear-gradient(to left, var(--fade));
   }
   .right {
     left: calc(100% - 18px);
-    background: linear-gradient(to right, transparent, var(--paper));
+    background: linear-gradient(to right, var(--fade));
   }
 </style>

@@ -11,13 +11,25 @@
     keepsOrder = false,
   }: { app: AppState; detail: Readonly<Record<string, unknown>>; keepsOrder?: boolean } = $props();
   const { manager, at, loops } = $derived(detail as unknown as LoopsDetail);
-  const sorted = $derived(
-    keepsOrder
-      ? loops
-      : [...loops].sort(
-          (a, b) => b.depth + b.retrying - a.depth - a.retrying || (b.lastReconcileAt ?? 0) - (a.lastReconcileAt ?? 0),
-        ),
-  );
+  const byActivity = (a: LoopView, b: LoopView): number =>
+    b.depth + b.retrying - a.depth - a.retrying || (b.lastReconcileAt ?? 0) - (a.lastReconcileAt ?? 0);
+  /** The order while the pointer or the focus is in the list, so that no switch moves away before it is pressed. */
+  let heldOrder = $state.raw<readonly string[]>();
+  const sorted = $derived.by(() => {
+    if (keepsOrder) return loops;
+    const held = heldOrder;
+    return loops.toSorted(held ? (a, b) => held.indexOf(a.name) - held.indexOf(b.name) : byActivity);
+  });
+
+  function holdOrder(): void {
+    heldOrder = sorted.map(({ name }) => name);
+  }
+  function releaseOrder({ currentTarget }: { currentTarget: HTMLElement }): void {
+    // The focus has not arrived at the next switch yet.
+    setTimeout(() => {
+      if (!currentTarget.matches(':hover, :focus-within')) heldOrder = undefined;
+    });
+  }
 
   function doing({ running, depth, retrying }: LoopView): string {
     if (!running) return 'stopped';
@@ -33,7 +45,7 @@
 
 <section class="inspector-detail">
   <h3>Controllers <small>{loops.filter(({ running }) => running).length} of {loops.length} running</small></h3>
-  <ul>
+  <ul onpointerenter={holdOrder} onfocusin={holdOrder} onpointerleave={releaseOrder} onfocusout={releaseOrder}>
     {#each sorted as loop (loop.name)}
       <li>
         <div class="row">

@@ -4,9 +4,13 @@
 
   let { change, showManager }: { change: FieldChange; showManager: boolean } = $props();
   const parts = $derived(diffArrays(change.before?.split('\n') ?? [], change.after?.split('\n') ?? []));
+  const heading = $derived(change.path + (showManager && change.manager ? ` (${change.manager})` : ''));
 </script>
 
-<p class="text note path">{change.path}{showManager && change.manager ? ` (${change.manager})` : ''}</p>
+<!-- A long path breaks between its fields. -->
+<p class="text note path">
+  {#each heading.split(/(?<=[./])/) as field, index (index)}{field}<wbr />{/each}
+</p>
 {#each parts as { added, removed, value }, index (index)}
   {@const sign = (added && '+') || (removed && '−') || ' '}
   {@const text = value.map((line) => `${sign} ${line}`).join('\n')}

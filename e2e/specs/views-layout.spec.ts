@@ -1,0 +1,58 @@
+import { expect, test } from '../fixtures/app.ts';
+import { Layout } from '../pages/layout.ts';
+
+test('the views and their panels fit a small window at 150 %', async ({ orrery }) => {
+  const { app, window } = await orrery.start({}, 'playground');
+  const { page, terminal } = window;
+  const layout = new Layout(app, page);
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+
+  await terminal.type('for app in storefront cart; do kubectl create deploy $app --image=nginx:1.27 -r 2; done');
+  await expect(page.getByRole('group', { name: 'Your apps' })).toContainText(/(2 of 2 Pods ready[^]*){2}/);
+  await layout.resize('zoom');
+
+  await test.step('no view needs panning', async () => {
+    await page.getByRole('tab', { name: 'Objects' }).click();
+    await expect(page.getByRole('button', { name: /^ReplicaSet / })).toHaveCount(2);
+    await expect(button('Show all')).toBeHidden();
+    for (const opener of [page.getByRole('tab', { name: 'Architecture' }), button('Journey'), window.part('etcd')]) {
+      await opener.click();
+      await expect(window.part('Pod cart-')).toBeInViewport({ ratio: 0.99 });
+      await expect(button('Show all')).toBeHidden();
+    }
+  });
+
+  await test.step('"Show all" brings back what zooming hides', async () => {
+    await window.part('etcd').press('+');
+    await button('Show all').click();
+    await expect(button('Show all')).toBeHidden();
+  });
+
+  await test.step('a long preview of going back keeps its buttons', async () => {
+    await button('Go back in time').click();
+    const moment = page.getByRole('slider', { name: 'Moment to go back to' });
+    await expect(moment).toBeFocused();
+    await moment.press('Home');
+    const card = page.getByRole('dialog', { name: 'Go back in time' });
+    await expect(card).toContainText('Deployment storefront is removed');
+    for (const name of ['Close', 'Go back to here'])
+      await expect(card.getByRole('button', { name })).toBeInViewport({ ratio: 0.99 });
+  });
+
+  await layout.resize('720');
+  expect(orrery.loggedErrors()).toEqual([]);
+});
+
+test('a workspace that opens with the API server down draws its nodes', async ({ orrery }) => {
+  const { window } = await orrery.start();
+  await window.terminal.type('lab component stop kube-apiserver');
+  await window.terminal.shows('kube-apiserver stopped');
+  await window.openChapter('first-app');
+  await window.openChapter('two-halves');
+  await window.part('Node worker-1, Status unknown').click();
+  await expect(window.page.getByRole('complementary', { name: /^Inspector/ })).toContainText('cannot be read');
+
+  await window.terminal.type('lab component start kube-apiserver');
+  await expect(window.part('Node worker-1, Ready')).toBeVisible({ timeout: 30_000 });
+  await expect(window.page.getByRole('button', { name: /^Choose a cluster: / })).toContainText(/v1\.\d+/);
+});
