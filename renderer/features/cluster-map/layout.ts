@@ -105,7 +105,7 @@ export function layOut(input: LayoutInput): Layout {
   const isTiled = columnsWidth > Math.max(size.width / minScale, minWidth);
   const width = Math.max(size.width, minWidth, isTiled ? 0 : columnsWidth);
   const height = Math.floor((size.height * width) / size.width);
-  const spacing = spacingFor(height, isTiled);
+  const spacing = spacingFor(size.height, isTiled);
   const controlPlane = layOutControlPlane(width, spacing, input.etcdMembers, measure);
   const api = controlPlane.boxes.get(API_SERVER)!;
   const top = bottom(controlPlane.frame) + spacing.aboveNodes;
