@@ -5,6 +5,7 @@
   import StepForward from '@lucide/svelte/icons/step-forward';
   import type { AppState } from '../../state/app.svelte.ts';
   import { isQuiet } from '../../state/quiet.ts';
+  import { stage } from '../../state/stage.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import type { JourneyState } from '../journey/journey.svelte.ts';
   import JourneyLink from '../journey/JourneyLink.svelte';
@@ -16,6 +17,9 @@
   const SLOTS = 120;
   /** The estimate can run ahead of a busy simulator. Up to this far, the clock waits instead of ticking backwards. */
   const MAX_DRIFT_MS = 3_000;
+  /** In a narrower timeline, the inspector closes to make room for choosing a moment. */
+  const WIDTH_FOR_PAST = 600;
+  let element: HTMLElement;
   let now = $state(0);
   /** Counts quarters of a second: the bars are made so often, not with each batch of messages. */
   let tick = $state(0);
@@ -40,6 +44,11 @@
   const revision = $derived((void tick, app.trace.revision || app.cluster.revision));
   const clock = $derived(now > 0 ? new Date(now).toISOString().slice(11, 19) : '--:--:--');
 
+  function toggleLookingBack(): void {
+    looksBack = !looksBack;
+    if (looksBack && element.clientWidth < WIDTH_FOR_PAST) stage.select(undefined);
+  }
+
   $effect(() => {
     const timer = setInterval(() => {
       const estimate = own ? app.nowAt(performance.now()) : Date.now();
@@ -51,7 +60,7 @@
   });
 </script>
 
-<div class="timeline" role="group" aria-label="Cluster time">
+<div class="timeline" bind:this={element} role="group" aria-label="Cluster time">
   {#if own}
     <Button
       kind="quiet"
@@ -82,7 +91,7 @@
       title="Go back in time"
       pressed={looksBack}
       disabled={app.cluster.state === 'starting'}
-      onclick={() => (looksBack = !looksBack)}
+      onclick={toggleLookingBack}
     >
       <History size={14} />
     </Button>

@@ -56,6 +56,9 @@
     /* Its size decides its content. If the content decided its height, the resize observer would loop. */
     height: 100%;
   }
+  .apps > :global(.ui-trigger) {
+    flex: none;
+  }
   button {
     display: flex;
     align-items: center;
@@ -71,7 +74,7 @@
     border-color: var(--owner);
   }
   .view-caption {
-    flex-shrink: 1000;
+    flex-shrink: 100000;
     color: var(--ink);
   }
   .failed {

@@ -28,7 +28,8 @@
   const isObjects = $derived(stage.tab === 'objects');
   const hasRoomForLabels = $derived(width >= 420);
   const hasRoomForZoom = $derived(width >= 760);
-  const hasRoomForFilter = $derived(width >= 660 || stage.namespace !== undefined);
+  const hasRoomForFilter = $derived(width >= 660 || (hasRoomForLabels && stage.namespace !== undefined));
+  const hidesActiveFilter = $derived(!hasRoomForFilter && stage.namespace !== undefined);
   const options = $derived([
     { value: ALL, label: stage.showSystem ? 'All namespaces' : 'Your namespaces' },
     ...namespaces
@@ -77,7 +78,7 @@
   {/if}
   <Popover.Root>
     <Popover.Trigger class="ui-trigger" aria-label="View options and legend">
-      <SlidersHorizontal size={14} />
+      <SlidersHorizontal size={14} color={hidesActiveFilter ? 'var(--accent)' : 'currentColor'} />
       {#if hasRoomForLabels}View{/if}
     </Popover.Trigger>
     <Popover.Portal>
