@@ -33,6 +33,7 @@ test('a manifest is checked, completed and applied, and unsaved text is never lo
   expect(readFileSync(file, 'utf8')).toBe('# theirs\n');
 
   const reopened = (await orrery.start()).window.page;
+  await reopened.getByRole('tab', { name: 'Editor' }).click();
   await reopened.getByRole('button', { name: 'Save my version' }).click();
   await expect.poll(() => readFileSync(file, 'utf8')).toContain('      imagePullPolicy: Always # mine');
 
@@ -110,5 +111,9 @@ test('text is replaced and pasted by menu, and a draft never lands on its namesa
   await page.getByRole('radio', { name: 'unsaved-values.yaml' }).click();
   await expect(code).toHaveText('tiers: [db, db]');
   await page.getByRole('radio', { name: 'values.yaml', exact: true }).click();
+  await expect(code).toHaveText('mine: true');
+
+  await window.openChapter('two-halves');
+  await window.choose('playground-1');
   await expect(code).toHaveText('mine: true');
 });

@@ -48,7 +48,11 @@ test('terminals are marked, searched and split, and come back after quitting', a
   ({ page, terminal } = (await orrery.start()).window);
   await expect(screenOf('Terminal')).toContainText('needle');
   await expect(screenOf('Terminal 2')).toContainText('42');
-  await page.getByRole('region', { name: 'Terminal 2' }).click({ button: 'right' });
+  await page.getByRole('region', { name: 'Terminal 2' }).hover();
+  await page.mouse.down({ button: 'right' });
+  // A release over an item leaves the menu open.
+  await page.getByRole('menuitem', { name: 'Select all' }).hover();
+  await page.mouse.up({ button: 'right' });
   await page.getByRole('menuitem', { name: 'Close terminal' }).click();
   await expect(screenOf('Terminal 2')).toHaveCount(0);
   await terminal.isReady();

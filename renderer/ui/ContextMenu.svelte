@@ -23,6 +23,11 @@
     chosen = undefined;
     if (item) queueMicrotask(item.run);
   }
+
+  /** The menu opens on the press. If the mouse slips, the release must not choose an item. */
+  function ignoreRightButton(event: PointerEvent): void {
+    if (event.button === 2) event.stopPropagation();
+  }
 </script>
 
 <ContextMenu.Root onOpenChange={(isOpen) => isOpen && (opener = document.activeElement)}>
@@ -36,6 +41,7 @@
       collisionPadding={8}
       preventScroll={false}
       {onCloseAutoFocus}
+      onpointerupcapture={ignoreRightButton}
     >
       {#each items() as item (item.label)}
         {#if item.separated}<ContextMenu.Separator class="ui-separator" />{/if}

@@ -77,7 +77,8 @@
   {:else if listProblem}
     <div class="message">
       <strong>Services cannot be listed</strong>
-      <p>{listProblem}</p>
+      <p>The request to the API server failed. The preview keeps trying.</p>
+      <p><code>{listProblem}</code></p>
     </div>
   {:else if preview.targets}
     <div class="message">
@@ -85,6 +86,8 @@
       <p>Create a Service, Ingress or Gateway to see the page behind it. For example:</p>
       <p><code>kubectl run web --image=nginx --port=80 --expose</code></p>
     </div>
+  {:else}
+    <p class="message">Looking for Services…</p>
   {/if}
 </div>
 

@@ -18,6 +18,7 @@
   const STARTUP_LIMIT_MS = 8_000;
   const COPY_PREVIEW_LENGTH = 80;
   const isStarting = $derived(model.isOwnShell && model.status.phase === 'starting' && (model.shell ?? 'sh') !== 'sh');
+  const shortKubeconfig = $derived(model.status.kubeconfig?.replace(/^.+(.{24})$/, '…$1'));
   let isStuck = $state(false);
 
   $effect(() => {
@@ -91,8 +92,8 @@
   <InlineBanner warning>
     {@render whose()}
     This terminal uses the {model.status.kubeconfig ? 'kubeconfig' : 'context'}
-    <code>{model.status.kubeconfig ?? model.status.otherContext?.current}</code>. Commands may reach another cluster
-    than the one shown.
+    <code title={model.status.kubeconfig}>{shortKubeconfig ?? model.status.otherContext?.current}</code>. Commands may
+    reach another cluster.
     {#snippet actions()}<Button disabled={model.status.phase !== 'prompt'} onclick={useLabCluster}>
         Use the lab cluster
       </Button>{/snippet}

@@ -15,17 +15,29 @@
 
   let list = $state<HTMLElement | null>(null);
   let width = $state(0);
+  /** Tabs fade out on the side where more are hidden. */
+  let hiddenPixels = $state.raw({ left: 0, right: 0 });
+  function measure(): void {
+    if (list) hiddenPixels = { left: list.scrollLeft, right: list.scrollWidth - list.clientWidth - list.scrollLeft };
+  }
   $effect(() => {
     if (!terminals.active || width === 0) return;
     list?.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+    measure();
   });
 </script>
 
-<div class="bar" bind:clientWidth={width}>
+<div
+  class="bar"
+  bind:clientWidth={width}
+  style:--fade-left="min(32px, {hiddenPixels.left}px)"
+  style:--fade-right="min(32px, {hiddenPixels.right}px)"
+>
   <Tabs.Root bind:value={() => terminals.active?.id ?? '', select}>
     <Tabs.List
       aria-label="Terminals"
       bind:ref={list}
+      onscroll={measure}
       onwheel={({ deltaY }) => list?.scrollBy(deltaY, 0)}
       onkeydown={({ key }) => key === 'Delete' && terminals.closeActive()}
     >
@@ -70,21 +82,12 @@
     overflow-x: auto;
     scrollbar-width: none;
     scroll-padding: 32px;
-    animation: fade-ends linear both;
-    animation-timeline: scroll(self inline);
-  }
-  /* Tabs fade out on the side where more are hidden. */
-  @keyframes fade-ends {
-    0% {
-      mask-image: linear-gradient(to left, transparent, black 32px);
-    }
-    1%,
-    99% {
-      mask-image: linear-gradient(to right, transparent, black 32px calc(100% - 32px), transparent);
-    }
-    100% {
-      mask-image: linear-gradient(to right, transparent, black 32px);
-    }
+    mask-image: linear-gradient(
+      to right,
+      transparent,
+      black var(--fade-left) calc(100% - var(--fade-right)),
+      transparent
+    );
   }
   .bar :global([role='tab']) {
     height: 28px;

@@ -65,7 +65,7 @@ class TerminalsState {
     const numbers = layout?.tabs.length ? layout.tabs : [[1]];
     this.tabs = numbers.map((tab) => tab.map((number) => new TerminalModel({ ...where, number })));
     this.active = this.all.find((terminal) => terminal.where.number === layout?.active) ?? this.all[0];
-    // Unless the learner has chosen another view in the meantime.
+    // Unless the learner or the current step has chosen another view in the meantime.
     if (layout?.view && stage.tab === 'architecture') stage.tab = layout.view;
   }
 
