@@ -35,8 +35,10 @@ test('work in a chapter survives a playground, an undone reset and a quit', asyn
 
   for (const key of ['F6', 'F6', 'F6']) await page.keyboard.press(key);
   await expect(page.locator('.xterm-helper-textarea')).toBeFocused();
+  await page.getByRole('button', { name: 'Next chapter' }).scrollIntoViewIfNeeded();
   await window.command('Reset chapter');
   await page.getByRole('dialog').getByRole('button', { name: 'Reset chapter' }).click();
+  await expect(page.getByRole('heading', { level: 1 })).toBeInViewport();
   await window.notice('The chapter was reset').getByRole('button', { name: 'Undo' }).click();
   await window.isOpen('two-halves');
   await app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]!.setSize(1100, 700));

@@ -44,7 +44,7 @@
         />
       {/key}
     {:else if app.chapter}
-      {#key app.chapter.id}<ChapterPane
+      {#key `${app.chapter.id}/${workspaces.resetCount}`}<ChapterPane
           bridge={app.bridge}
           chapter={app.chapter}
           chapters={app.chapters}

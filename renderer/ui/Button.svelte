@@ -6,7 +6,7 @@
     title?: string;
     pressed?: boolean;
     disabled?: boolean;
-    onclick: () => void;
+    onclick: (event: MouseEvent) => void;
     children: Snippet;
   }
   let { kind = 'plain', title, pressed, disabled = false, onclick, children }: Props = $props();

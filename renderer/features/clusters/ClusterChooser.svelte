@@ -91,16 +91,21 @@
       await app.bridge.request('clusters:delete', { name: entry.name });
     });
   const make = (): Promise<void> => act('make', () => app.bridge.request('clusters:make', { name, workers, retain }));
+  /** A double click is not a confirmation. */
+  function askToRemove(entry: ClusterEntry, { detail: clickCount }: MouseEvent): void {
+    if (sure === entry.id && clickCount < 2) void remove(entry);
+    else sure = entry.id;
+  }
+  /** By the event's path, because the click may already have removed its target from the panel. */
+  function closeIfOutside(event: MouseEvent): void {
+    if (!event.composedPath().some((target) => target === panel || target === button)) open = false;
+  }
   function onfocusout({ relatedTarget }: FocusEvent): void {
     if (relatedTarget && !panel?.contains(relatedTarget as Node) && relatedTarget !== button) open = false;
   }
 </script>
 
-<svelte:window
-  onkeydown={(event) => event.key === 'Escape' && open && close()}
-  onclick={({ target }) =>
-    open && !panel?.contains(target as Node) && !button?.contains(target as Node) && (open = false)}
-/>
+<svelte:window onkeydown={(event) => event.key === 'Escape' && open && close()} onclick={closeIfOutside} />
 
 <div class="chooser">
   <button
@@ -155,21 +160,16 @@
                 Stop
               </Button>{/if}
             {#if entry.can.includes('delete')}
-              {#if sure === entry.id}<Button
-                  disabled={busy !== undefined}
-                  title="Confirm delete {entry.name}"
-                  onclick={() => remove(entry)}
-                >
-                  Confirm delete
-                </Button>
-              {:else}<Button
-                  kind="quiet"
-                  disabled={busy !== undefined}
-                  title="Delete {entry.name}"
-                  onclick={() => (sure = entry.id)}
-                >
-                  Delete
-                </Button>{/if}
+              {@const isSure = sure === entry.id}
+              {@const label = isSure ? 'Confirm delete' : 'Delete'}
+              <Button
+                kind={isSure ? 'danger' : 'quiet'}
+                disabled={busy !== undefined}
+                title="{label} {entry.name}"
+                onclick={(event) => askToRemove(entry, event)}
+              >
+                {label}
+              </Button>
             {/if}
           </div>
         {/each}

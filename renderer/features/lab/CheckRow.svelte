@@ -103,4 +103,9 @@
     font-family: var(--mono);
     overflow-wrap: anywhere;
   }
+  @media (width < 1000px) {
+    dl {
+      grid-template-columns: minmax(0, 1fr);
+    }
+  }
 </style>

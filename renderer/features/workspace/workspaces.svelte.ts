@@ -21,6 +21,8 @@ export class WorkspacesState {
   saved = $state.raw<readonly WorkspaceSummary[]>([]);
   /** Home covers the open workspace without closing it. */
   atHome = $state(true);
+  /** Counts resets and their undoing, which replace a chapter's reading position. */
+  resetCount = $state(0);
   #transitions = $state(0);
   /** The workspace has its cluster, so its views and terminals can be shown. */
   readonly isLive = $derived(this.current?.phase === 'open' && this.#transitions === 0);
@@ -121,11 +123,13 @@ export class WorkspacesState {
 
   async #resetCluster(workspace: string, kind: string): Promise<void> {
     await this.#bridge.request('cluster:reset');
+    this.resetCount++;
     // The output of the last attempt would give the solution away.
     if (kind === 'task') await this.#bridge.request('terminal:forget', { workspace });
   }
 
-  #undoReset(): Promise<void> {
-    return this.transition(() => this.#bridge.request('workspace:undo-reset'));
+  async #undoReset(): Promise<void> {
+    await this.transition(() => this.#bridge.request('workspace:undo-reset'));
+    this.resetCount++;
   }
 }
