@@ -8,7 +8,7 @@ export function expectContainer(sim: SimCluster, component: Component): void {
   if (component.running || component.isSwitchedOn !== undefined) return;
   const members = component === sim.etcd ? sim.etcd.switches : [component];
   if (!members.every(({ id }) => sim.endedWithContainer(id))) return;
-  throw new OrreryError('no-container', `${component.id} is switched on, but its container is not running.`, {
+  throw new OrreryError('no-container', `${component.id} cannot start because its container is not running.`, {
     remedy: 'On its node, check its manifest in /etc/kubernetes/manifests and run `crictl ps -a`.',
   });
 }
