@@ -171,7 +171,7 @@ it('feeds the same picture, and a trace of who wrote what', async () => {
   const map = new ClusterMap(cluster, clock);
   try {
     await start(cluster);
-    map.start();
+    await map.start();
     await vi.waitFor(() => expect(map.snapshot().nodes.map(({ name }) => name)).toEqual(foreignNodes()), 10_000);
     await vi.waitFor(
       () =>

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { VirtualClock } from '../../base/clock/index.ts';
 import type { Cluster } from '../cluster.ts';
 import { ClusterMap } from './cluster-map.ts';
@@ -16,7 +16,7 @@ test('sends a caption that changed without a watch event, and nothing while idle
   const map = new ClusterMap(cluster, clock);
   const sent: string[] = [];
   const listener = map.onDidChange(({ parts }) => sent.push(parts[0]!.now));
-  map.start();
+  void map.start();
   await clock.advance(5_000);
 
   caption = '13 rules';
@@ -25,4 +25,42 @@ test('sends a caption that changed without a watch event, and nothing while idle
   map.dispose();
   expect(sent).toEqual(['12 rules', '13 rules']);
   expect(await clock.step()).toBe(false);
+});
+
+function startMap() {
+  const watches: { onChange: (rows: Map<string, never>) => void; onError: () => void }[] = [];
+  const silent = () => ({ dispose() {} });
+  const watchRows = (_ref: unknown, onChange: () => void, onError: () => void) => {
+    watches.push({ onChange, onError });
+    return silent();
+  };
+  const cluster = {
+    status: { state: 'running' },
+    onDidChangeStatus: silent,
+    capability: () => undefined,
+    client: { watchRows, raw: () => Promise.resolve({ body: '{}' }) },
+  } as unknown as Cluster;
+  const clock = new VirtualClock({ start: 0, paused: true });
+  const map = new ClusterMap(cluster, clock);
+  const onStarted = vi.fn();
+  void map.start().then(onStarted);
+  return { map, clock, watches, onStarted };
+}
+
+test('has started once every collection is listed or has failed', async () => {
+  const { map, clock, watches, onStarted } = startMap();
+  for (const { onChange } of watches.slice(1)) onChange(new Map());
+  await clock.advance(20);
+  expect(onStarted).not.toHaveBeenCalled();
+  watches[0]!.onError();
+  await clock.advance(20);
+  expect(onStarted).toHaveBeenCalled();
+  map.dispose();
+});
+
+test('does not wait long for an API server that does not answer', async () => {
+  const { map, clock, onStarted } = startMap();
+  await clock.advance(500);
+  expect(onStarted).toHaveBeenCalled();
+  map.dispose();
 });

@@ -9,6 +9,7 @@ const core = (resource: string): ResourceRef => ({ group: '', version: 'v1', res
 const PUSH_PERIOD_MS = 200;
 /** What comes together, as the first lists do, is told together. */
 const GATHER_MS = 10;
+const FIRST_LIST_TIMEOUT_MS = 300;
 const CAPTION_PERIOD_MS = 400;
 /** Reading a caption inspects its component, so large clusters are read less often. */
 const CAPTION_PERIOD_PER_COMPONENT_MS = 5;
@@ -51,12 +52,15 @@ export class ClusterMap implements Disposable {
     if (components) this.#life.add(components.onDidChange(() => this.#changed()));
   }
 
-  /** Starts watching; the cluster must answer by now. */
-  start(): void {
+  /** Starts watching. Resolves when the first snapshot is complete, or when the API server fails or is slow. */
+  async start(): Promise<void> {
     if (this.#isDisposed) return;
     this.#watchCaptions();
     const { client } = this.#cluster;
+    const firstAnswers: Promise<void>[] = [];
     const keep = <T>(ref: ResourceRef, take: (rows: Rows<T>) => void): void => {
+      let markAnswered = (): void => {};
+      firstAnswers.push(new Promise((resolve) => (markAnswered = resolve)));
       const onChange = (rows: Rows<T>): void => {
         take(rows);
         for (const { object } of rows.values())
@@ -65,8 +69,9 @@ export class ClusterMap implements Disposable {
             Number((object as { metadata?: { resourceVersion?: string } }).metadata?.resourceVersion ?? 0),
           );
         this.#changed();
+        markAnswered();
       };
-      const watch = client.watchRows<T>(ref, onChange);
+      const watch = client.watchRows<T>(ref, onChange, markAnswered);
       this.#life.add({ dispose: () => watch.dispose() });
     };
     keep<Node>(core('nodes'), (rows) => {
@@ -81,6 +86,13 @@ export class ClusterMap implements Disposable {
       (rows) => (this.#slices = rows),
     );
     this.#readVersion();
+    await new Promise<void>((resolve) => {
+      const timeout = this.#clock.schedule(FIRST_LIST_TIMEOUT_MS, resolve);
+      void Promise.all(firstAnswers).then(() => {
+        timeout.dispose();
+        resolve();
+      });
+    });
   }
 
   #readVersion(): void {

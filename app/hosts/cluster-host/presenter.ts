@@ -30,7 +30,8 @@ export class Presenter {
     mkdirSync(workspace.dataFolder, { recursive: true, mode: 0o700 });
     this.#cluster = cluster;
     const map = (this.#map = new ClusterMap(cluster, clock, name));
-    map.start();
+    // The features list every kind. Started together with the map, they would delay its first snapshot.
+    await map.start();
     const { commands } = (this.#features = createFeatures(factories, { ...context, map }));
     this.#labServer = await serveLabCommand(socket, cluster, () => commands);
   }

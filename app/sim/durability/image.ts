@@ -102,7 +102,10 @@ function encodeRecord(record: object): Buffer {
 function decodeRecord(bytes: Uint8Array): object {
   const all = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
   const head = 4 + all.readUInt32LE(0);
-  return JSON.parse(all.subarray(4, head).toString(), (_, value: unknown) => {
+  const text = all.subarray(4, head).toString();
+  // A reviver makes parsing several times slower, and most records hold no bytes.
+  if (!text.includes(PLACE)) return JSON.parse(text) as object;
+  return JSON.parse(text, (_, value: unknown) => {
     const place = typeof value === 'object' && value !== null ? (value as Record<string, unknown>)[PLACE] : undefined;
     if (!Array.isArray(place)) return value;
     const [from, to] = place as [number, number];

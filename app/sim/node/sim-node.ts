@@ -1,4 +1,5 @@
 import { stringify } from 'yaml';
+import { remembered } from '../../base/collections/index.ts';
 import type { Clock, Ids, Random } from '../../base/clock/index.ts';
 import { OrreryError } from '../../base/errors/index.ts';
 import { DisposableStore } from '../../base/lifecycle/index.ts';
@@ -66,6 +67,8 @@ export interface SimNodeOptions {
 
 /** Public recipes for editing the manifests rely on kubeadm's indentation and key order. */
 const KUBEADM_YAML = { indentSeq: false, sortMapEntries: true, lineWidth: 0 };
+/** Every cluster writes the same few manifests. */
+const manifestYaml = remembered(32, (json) => stringify(JSON.parse(json), KUBEADM_YAML));
 const CNI_FOLDER = '/etc/cni/net.d';
 
 /** Where the node's own files say that the API server is. */
@@ -119,7 +122,7 @@ export class SimNode {
     });
     volumes.host.directory(MANIFESTS);
     for (const [name, manifest] of Object.entries(staticPodsOf(config, options.etcdMachines)))
-      volumes.host.file(`${MANIFESTS}/${name}.yaml`, stringify(manifest, KUBEADM_YAML), { mode: 0o600 });
+      volumes.host.file(`${MANIFESTS}/${name}.yaml`, manifestYaml(JSON.stringify(manifest)), { mode: 0o600 });
     const machine = {
       cpus: config.cpus,
       memoryBytes: config.memory,

@@ -1,5 +1,6 @@
 import { rfc3339 } from '../../../base/clock/index.ts';
 import type { Clock } from '../../../base/clock/index.ts';
+import { remembered } from '../../../base/collections/index.ts';
 import type { Pod, Stored } from '../../../contracts/k8s/index.ts';
 import type { ApiClient } from '../../client/api-client.ts';
 import { nodes, pods } from '../../client/resource-types.ts';
@@ -13,6 +14,9 @@ import { schemas } from '../../resources/schemas/index.ts';
 export const MANIFESTS = '/etc/kubernetes/manifests';
 const CONFIG_HASH = 'kubernetes.io/config.hash';
 const MIRROR = 'kubernetes.io/config.mirror';
+
+/** Every cluster starts from the same few manifests, and parsing YAML is a large share of its start. */
+const parseManifest = remembered(32, (text) => readYaml(text).value);
 
 export interface StaticPodsOptions {
   readonly node: NodeConfig;
@@ -107,7 +111,7 @@ export class StaticPods {
 
   #read(path: string, text: string): Stored<Pod> | undefined {
     try {
-      const manifest = readYaml(text).value as Pod | undefined;
+      const manifest = structuredClone(parseManifest(text)) as Pod | undefined;
       // Throws for a field of the wrong type, such as `value: yes` in env.
       if (manifest?.kind === 'Pod') decodeObject({ ...manifest }, 'io.k8s.api.core.v1.Pod', schemas);
       if (manifest?.kind === 'Pod' && manifest.metadata?.name && manifest.spec?.containers)
