@@ -3,6 +3,7 @@ import path from 'node:path';
 import AxeBuilder from '@axe-core/playwright';
 import type { Page } from '@playwright/test';
 import { expect, test } from '../fixtures/app.ts';
+import { Layout } from '../pages/layout.ts';
 
 /** A running attempt with three known tasks, because a new one is drawn at random. */
 function storeAttempt(data: string): void {
@@ -46,8 +47,10 @@ test('a mock exam survives a restart, is graded, and reopens with its journeys',
   await expect(button('Task 2, flagged')).toBeVisible();
   await orrery.stop();
 
-  ({ window } = await orrery.startAtHome());
+  const again = await orrery.startAtHome();
+  window = again.window;
   const { page } = window;
+  const layout = new Layout(again.app, page);
   await window.isOpen('exam-1-task-2');
   await window.terminal.isReady();
   await expect(page.getByRole('timer')).toContainText(/0:5\d:\d\d/);
@@ -61,6 +64,7 @@ test('a mock exam survives a restart, is graded, and reopens with its journeys',
   await page.getByText('70 of 70%').click();
   await expect(page.getByText('Set the number of replicas.')).toBeVisible();
   await expectAccessible(page);
+  expect(await layout.inspect('exam-result')).toEqual([]);
   await button('Reopen your cluster').click();
   await window.isOpen('exam-1-task-1');
   await expect(page.getByRole('button', { name: /^Follow .*kubectl scale/ })).toBeVisible();

@@ -1,5 +1,9 @@
 import { expect, test, type Running } from '../fixtures/app.ts';
-import { Layout } from '../pages/layout.ts';
+import { Layout, type InspectOptions } from '../pages/layout.ts';
+import { Learner } from '../pages/learner.ts';
+
+// Pictures in both themes take several times as long as the checks.
+test.slow(process.env['ORRERY_SCREENSHOTS'] !== undefined);
 
 function drive({ app, window: { page } }: Running) {
   const layout = new Layout(app, page);
@@ -7,8 +11,8 @@ function drive({ app, window: { page } }: Running) {
     layout,
     press: (name: string | RegExp) => page.getByRole('button', { name }).click(),
     // The diagram pans, so its content may lie outside its pane.
-    expectFits: async (screen: string) =>
-      expect.soft(await layout.inspect(screen, { ignore: '#stage-view' })).toEqual([]),
+    expectFits: async (screen: string, options?: InspectOptions) =>
+      expect.soft(await layout.inspect(screen, { ignore: '#stage-view', ...options })).toEqual([]),
   };
 }
 
@@ -30,6 +34,10 @@ test('Home and the dialogs fit in every size, and broken styles are reported', a
     await press(button);
     await expect(page.getByRole('dialog')).toBeVisible();
     await expectFits(screen);
+    for (const tab of (await page.getByRole('dialog').getByRole('tab').all()).slice(1)) {
+      await tab.click();
+      await expectFits(`${screen}-${(await tab.innerText()).toLowerCase()}`);
+    }
     await page.keyboard.press('Escape');
     await expect(page.getByRole('dialog')).toBeHidden();
   }
@@ -104,4 +112,58 @@ test('a chapter, a task and an exam fit in every size', async ({ orrery }) => {
   await window.isOpen('exam-1-task-1');
   // The statement is drawn at random.
   expect.soft(await layout.inspect('exam', { ignore: '[aria-label=Task]' })).toEqual([]);
+});
+
+test('a playground and its tools fit in every size', async ({ orrery }) => {
+  const running = await orrery.start({}, 'playground');
+  const { window } = running;
+  const { page, terminal } = window;
+  const { press, expectFits } = drive(running);
+  const showTab = (name: string) => page.getByRole('tab', { name }).click();
+  await expectFits('playground');
+
+  await terminal.type(
+    'k create deploy shop --image=nginx:1.27 -r 2 --port=80 -o yaml >shop.yaml; k expose deploy shop',
+  );
+  await expect(page.getByRole('group', { name: 'Your apps' })).toContainText('2 of 2 Pods ready');
+  await press(/^Follow /);
+  await expectFits('journey');
+  await press(/^Journey$/);
+  await showTab('Objects');
+  await page.getByRole('button', { name: /^Deployment shop/ }).click();
+  await expectFits('objects-with-inspector');
+  await page.keyboard.press('Escape');
+
+  await showTab('Preview');
+  await expect(page.getByText(/HTTP 200 from Pod shop-/)).toBeVisible();
+  await expectFits('preview', { ignore: undefined });
+  await terminal.type('lab edit shop.yaml');
+  await expect(page.getByRole('textbox', { name: 'Text of shop.yaml' })).toBeFocused();
+  await page.keyboard.insertText('replica: 3\n');
+  await expect(page.getByRole('button', { name: /replica/ })).toBeVisible();
+  await window.command('Split terminal');
+  await window.command('Find in terminal');
+  await expectFits('editor-and-terminals', { ignore: undefined });
+
+  await press(/^Choose a cluster/);
+  await expectFits('cluster-chooser');
+  await page.keyboard.press('Escape');
+  await window.command('Reset playground');
+  await expectFits('reset');
+  await press('Cancel');
+  await press(/^Home$/);
+  await expectFits('home-continue');
+});
+
+test('an ordering question and the end of a chapter fit in every size', async ({ orrery }) => {
+  const running = await orrery.start();
+  const learner = new Learner(running.window);
+  const { expectFits } = drive(running);
+  await learner.answer('count-nodes', '3');
+  await learner.answer('find-etcd', 'control-plane');
+  await learner.isAt('name-the-parts');
+  const order = learner.step('name-the-parts').getByRole('list', { name: 'Order' });
+  await expectFits('ordering', { prepare: () => order.scrollIntoViewIfNeeded() });
+  const next = learner.page.getByRole('button', { name: 'Next chapter' });
+  await expectFits('chapter-end', { prepare: () => next.scrollIntoViewIfNeeded() });
 });

@@ -3,6 +3,7 @@ import path from 'node:path';
 import AxeBuilder from '@axe-core/playwright';
 import type { ElectronApplication, Page } from '@playwright/test';
 import { expect, test } from '../fixtures/app.ts';
+import { Layout } from '../pages/layout.ts';
 
 async function expectAccessible(page: Page, selector: string): Promise<void> {
   const { violations } = await new AxeBuilder({ page }).setLegacyMode().include(selector).analyze();
@@ -110,7 +111,10 @@ test('after the simulator fails twice, the cluster can start with containers hel
   await expect(window.notice('The cluster was restarted')).toBeVisible();
   await window.isOpen('playground-1');
   await crash();
-  await page.getByRole('button', { name: 'Start with containers held' }).click();
+  const startHeld = page.getByRole('button', { name: 'Start with containers held' });
+  await expect(startHeld).toBeVisible();
+  expect(await new Layout(app, page).inspect('recovery')).toEqual([]);
+  await startHeld.click();
   await window.isOpen('playground-1');
   await window.terminal.isReady();
   await window.terminal.type('kubectl delete pod loop --now');
