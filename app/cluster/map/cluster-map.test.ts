@@ -28,7 +28,7 @@ test('sends a caption that changed without a watch event, and nothing while idle
 });
 
 function startMap() {
-  const watches: { onChange: (rows: Map<string, never>) => void; onError: () => void }[] = [];
+  const watches: { onChange: (rows: Map<string, unknown>) => void; onError: () => void }[] = [];
   const silent = () => ({ dispose() {} });
   const watchRows = (_ref: unknown, onChange: () => void, onError: () => void) => {
     watches.push({ onChange, onError });

@@ -8,6 +8,7 @@ import type { Pod, Stored } from '../../contracts/k8s/index.ts';
 const MAX_BODY_LENGTH = 500_000;
 const PODS = { group: '', version: 'v1', resource: 'pods' };
 const GATEWAY_NAMESPACE = 'orrery-gateway';
+const DNS_REMEDY = 'The name is looked up in the cluster’s DNS, so CoreDNS (the DNS add-on) has to be running.';
 
 /** One GET through the cluster's network: to a Service from a node, to an Ingress or Gateway from outside. */
 export async function fetchPage(
@@ -36,7 +37,8 @@ export async function fetchPage(
     })
     .catch((cause: unknown) => {
       // A refused or dropped request is a result to show, not a failure of Orrery to log.
-      const { message, remedy } = toErrorData(cause);
+      const isUnresolved = (cause as { code?: string }).code === 'ENOTFOUND';
+      const { message, remedy = isUnresolved ? DNS_REMEDY : undefined } = toErrorData(cause);
       throw new OrreryError('no-response', message, { cause, ...(remedy ? { remedy } : {}) });
     });
   const findPod = async () =>

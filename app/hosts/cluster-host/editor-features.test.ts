@@ -74,6 +74,26 @@ test('an answer from the proxy itself names no Pod', async () => {
   expect(await fetchPage(cluster, await targetOf('Ingress'), '/other')).toMatchObject({ code: 404, pod: undefined });
 });
 
+test('a name that does not resolve points to the cluster’s DNS', async () => {
+  const target = { ...(await targetOf('Service')), address: 'missing.default' };
+  await expect(fetchPage(cluster, target, '/')).rejects.toMatchObject({ remedy: expect.stringContaining('CoreDNS') });
+});
+
+test('a request to a port that does not serve HTTP ends', async () => {
+  const pods = { group: '', version: 'v1', resource: 'pods', namespace: 'default' };
+  const time = cluster.capability('time');
+  await cluster.client.create(pods, {
+    metadata: { name: 'db' },
+    spec: { containers: [{ name: 'db', image: 'redis' }] },
+  });
+  await time.advance(60_000);
+  const pod = await cluster.client.get<{ status: { podIP: string } }>(pods, 'db');
+  const target = { ...(await targetOf('Service')), address: `${pod!.status.podIP}:6379` };
+  const failure = fetchPage(cluster, target, '/').catch((error: Error) => error.message);
+  await time.advance(30_000);
+  expect(await failure).toBe('connected, but got no HTTP response within 20 s');
+});
+
 test('schemas cover built-in kinds and CRDs', async () => {
   const schemas = new ClusterSchemas(() => cluster.client);
   const pod = { apiVersion: 'v1', kind: 'Pod' };

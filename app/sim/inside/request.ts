@@ -2,8 +2,9 @@ import type { Clock } from '../../base/clock/index.ts';
 import type { InsideResponse } from '../../cluster/cluster.ts';
 import type { Pod } from '../../contracts/k8s/index.ts';
 import type { PartId, TraceEntry } from '../../contracts/trace/index.ts';
-import { fetchOver } from '../userland/http-server.ts';
+import { fetchOver, type FetchResult } from '../userland/http-server.ts';
 import type { TraceRecorder } from '../machinery/recorder.ts';
+import type { Connection } from '../machinery/streams.ts';
 import { resolveBy, type ResolverConfig } from '../network/dns/resolver.ts';
 import type { NetworkNamespace } from '../network/network.ts';
 
@@ -15,6 +16,8 @@ export const CLUSTER_DNS: ResolverConfig = {
   timeoutMs: 1_000,
   attempts: 2,
 };
+
+const RESPONSE_TIMEOUT_MS = 20_000;
 
 export interface InsideRequest {
   readonly namespace: NetworkNamespace;
@@ -65,7 +68,7 @@ export async function requestFrom({
       label: `GET ${pathname}`,
       detail: { address: connection.remoteAddress },
     });
-    const answer = await fetchOver(connection, { host: hostname, path: `${pathname}${search}`, headers });
+    const answer = await fetchInTime(connection, { host: hostname, path: `${pathname}${search}`, headers }, clock);
     record({
       kind: 'network',
       from: target,
@@ -88,4 +91,21 @@ export async function requestFrom({
   } finally {
     timer.dispose();
   }
+}
+
+/** A server that speaks another protocol, such as a database, accepts the connection and then waits for ever. */
+function fetchInTime(
+  connection: Connection,
+  request: Parameters<typeof fetchOver>[1],
+  clock: Clock,
+): Promise<FetchResult> {
+  return new Promise((resolve, reject) => {
+    const timer = clock.schedule(RESPONSE_TIMEOUT_MS, () => {
+      reject(new Error(`connected, but got no HTTP response within ${RESPONSE_TIMEOUT_MS / 1000} s`));
+      connection.close();
+    });
+    void fetchOver(connection, request)
+      .then(resolve, reject)
+      .finally(() => timer.dispose());
+  });
 }

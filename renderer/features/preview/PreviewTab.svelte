@@ -61,7 +61,7 @@
         The preview does not follow links that leave this app: <code>{preview.outsideLink}</code>
       </InlineBanner>
     {/if}
-    <div class="result" aria-busy={preview.isLoading}>
+    <div class="result" aria-busy={preview.isLoading} class:waiting={!preview.page && !preview.failure}>
       {#if preview.page}
         <PageView page={preview.page} onlink={(href) => preview.follow(href)} />
       {:else if preview.failure}
@@ -71,7 +71,10 @@
           <Button onclick={() => stage.select(object)}>Inspect the {object.kind}</Button>
         </div>
       {:else}
-        <p class="message">Waiting for {host}…</p>
+        <div class="message">
+          <p>Waiting for {host}…</p>
+          <p class="late">This port may not serve HTTP. A database, for example, has no page to show.</p>
+        </div>
       {/if}
     </div>
   {:else if listProblem}
@@ -104,7 +107,7 @@
   .preview {
     container: preview / inline-size;
   }
-  .result[aria-busy='true'] {
+  .result[aria-busy='true']:not(.waiting) {
     opacity: 0.5;
     transition: opacity 0s 200ms;
   }
@@ -159,6 +162,14 @@
     padding: 12px;
     text-align: center;
     overflow-wrap: anywhere;
+  }
+  .late {
+    animation: appear 3s step-end;
+  }
+  @keyframes appear {
+    from {
+      opacity: 0;
+    }
   }
   @container preview (width < 400px) {
     .word,

@@ -51,7 +51,7 @@ export class PreviewState {
       page = await bridge.request('preview:get', { target: this.target.id, path: this.path });
     } catch (error) {
       const { message, remedy = '' } = error as { message: string; remedy?: string };
-      failure = `${message} ${remedy}`;
+      failure = remedy ? `${message.replace(/\.?$/, '.')} ${remedy}` : message;
     }
     if (turn !== this.#requestCount) return;
     this.page = page;
