@@ -37,6 +37,13 @@ function save(name: string, content: string | Buffer): string {
   return folder;
 }
 
+it('needs one label for each position of an order', () => {
+  const withLabels = (labels: string) =>
+    SOURCE.replace('cel: "size(pods) > 0"', `answer: { question: Q, kind: order, correct: [a, b], labels: ${labels} }`);
+  expect(parseChapter(withLabels('[x, z]'), root).chapter.steps[0]?.checks[0]?.answer?.labels).toEqual(['x', 'z']);
+  expect(() => parseChapter(withLabels('[x]'), root)).toThrow('one label for each item');
+});
+
 it.each([
   ['CRLF', SOURCE.replaceAll('\n', '\r\n')],
   ['a byte order mark', `\uFEFF${SOURCE}`],

@@ -134,6 +134,7 @@ export interface Requests
   'lab:hint': [{ readonly chapter: string; readonly step: string }, ChapterView];
   'lab:solution': [{ readonly chapter: string; readonly step: string }, ChapterView];
   'lab:skip': [{ readonly chapter: string; readonly step: string }, ChapterView];
+  'lab:resume': [{ readonly chapter: string; readonly step: string }, ChapterView];
   'lab:answer': [
     { readonly chapter: string; readonly step: string; readonly answer: string | readonly string[] },
     ChapterView,

@@ -84,6 +84,7 @@ export const validators: Readonly<Record<RequestChannel, z.ZodType>> = {
   'lab:hint': step,
   'lab:solution': step,
   'lab:skip': step,
+  'lab:resume': step,
   'lab:answer': z.strictObject({ chapter: name, step: name, answer: z.union([text, z.array(text).max(50)]) }),
   'lab:quiz': z.strictObject({ chapter: name, index: z.number().int().min(0).max(100), answer: text }),
   'lab:predict': z.strictObject({ chapter: name, id: name, text }),

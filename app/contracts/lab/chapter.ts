@@ -100,21 +100,28 @@ export const checkSpecs = {
   over: z.strictObject({ duration, cel: z.string() }),
   /** Messages between components, each caused by the one before. */
   trace: z.array(tracePattern).min(1),
-  answer: z.strictObject({
-    question: z.string(),
-    kind: z.enum(['text', 'choice', 'order']).default('text'),
-    /** How a typed answer is read. Inferred from the right answer when absent. */
-    type: z.enum(['number', 'duration', 'name', 'path', 'text']).optional(),
-    /** Right answers. For `order`: the right order. */
-    correct: answers.optional(),
-    /** Plausible wrong answers, each with the feedback it gets. An answer that also names one of them is wrong. */
-    wrong: z.record(z.string(), z.string()).optional(),
-    /** Shown once the answer is right. */
-    why: z.string().optional(),
-    /** An expression whose value (or one of whose values) is right: the cluster itself knows the answer. */
-    correctCel: z.string().optional(),
-    options: z.array(z.string()).optional(),
-  }),
+  answer: z
+    .strictObject({
+      question: z.string(),
+      kind: z.enum(['text', 'choice', 'order']).default('text'),
+      /** How a typed answer is read. Inferred from the right answer when absent. */
+      type: z.enum(['number', 'duration', 'name', 'path', 'text']).optional(),
+      /** Right answers. For `order`: the right order. */
+      correct: answers.optional(),
+      /** Plausible wrong answers, each with the feedback it gets. An answer that also names one of them is wrong. */
+      wrong: z.record(z.string(), z.string()).optional(),
+      /** Shown once the answer is right. */
+      why: z.string().optional(),
+      /** An expression whose value (or one of whose values) is right: the cluster itself knows the answer. */
+      correctCel: z.string().optional(),
+      options: z.array(z.string()).optional(),
+      /** For `order`: a caption for each position, which makes it a matching question. */
+      labels: z.array(z.string()).optional(),
+    })
+    .refine(({ kind, labels, correct }) => !labels || (kind === 'order' && labels.length === correct?.length), {
+      path: ['labels'],
+      message: 'needs kind: order, and one label for each item of correct',
+    }),
 } as const;
 export type CheckSpecs = { [K in keyof typeof checkSpecs]: z.infer<(typeof checkSpecs)[K]> };
 export type CheckKind = keyof CheckSpecs;

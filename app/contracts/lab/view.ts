@@ -62,6 +62,8 @@ export interface CheckView {
   readonly observed?: string;
   /** A remark that fits what was found. */
   readonly hint?: string;
+  /** The hint is about something that the learner did, so it is shown without a request. */
+  readonly isHintNew?: boolean;
 }
 
 export interface SolutionPart {
@@ -96,6 +98,8 @@ export interface QuestionView {
   readonly feedback?: string;
   /** Shuffled, for `choice` and `order`. */
   readonly options?: readonly string[];
+  /** HTML: a caption for each position of an `order`. */
+  readonly labels?: readonly string[];
   readonly given?: string | readonly string[];
   /** `pending`: the answer depends on a cluster state that is not there yet. */
   readonly verdict?: 'right' | 'wrong' | 'pending';

@@ -15,6 +15,7 @@ export function labHandlers({ course, run, runLine }: LabHandlerOptions): Handle
     'lab:hint': ({ chapter, step }) => run(chapter).hint(step),
     'lab:solution': ({ chapter, step }) => run(chapter).solution(step),
     'lab:skip': ({ chapter, step }) => run(chapter).skip(step),
+    'lab:resume': ({ chapter, step }) => run(chapter).resume(step),
     'lab:answer': ({ chapter, step, answer }) => run(chapter).answer(step, answer),
     'lab:quiz': ({ chapter, index, answer }) => run(chapter).quiz(index, answer),
     'lab:predict': ({ chapter, id, text }) => run(chapter).predict(id, text),

@@ -153,6 +153,21 @@ export class ChapterRun implements Disposable {
     return this.view();
   }
 
+  /** Reopens a skipped step on the cluster as it is. Later steps keep their ticks. */
+  async resume(id: string): Promise<ChapterView> {
+    if (!this.#options.loaded.chapter.steps.some((step) => step.id === id))
+      throw new OrreryError('no-step', 'An incident cannot be resumed, because its cause was shown.');
+    await this.#inTurn(async () => {
+      if (this.#stateOf(id) !== 'skipped') return;
+      this.#scene.forgetObservations([id]);
+      this.grader.clear();
+      this.#updateStep(id, { state: 'open' });
+      if (this.#setup.state === 'ready') await this.#follow();
+    });
+    this.poke();
+    return this.view();
+  }
+
   /** Any question can be answered at any time. The answer is stored with its verdict, so no other verdict shows first. */
   async answer(id: string, given: string | readonly string[]): Promise<ChapterView> {
     const isRight = await this.#isRight(this.step(id), given);

@@ -6,6 +6,8 @@ import type { Scene } from './scene.ts';
 export interface Grade extends CheckResult {
   /** The author's remark on a near miss. */
   readonly hint?: string | undefined;
+  /** The remark did not apply when the step began, so it is about something that the learner did. */
+  readonly isHintNew?: boolean;
   /** An `always` check was broken. */
   readonly needsReset?: boolean;
 }
@@ -46,10 +48,22 @@ export class Grader {
   async grade(step: Step, check: Check, context: CheckContext): Promise<Grade> {
     const memory = this.#memories.get(check) ?? new Map<string, unknown>();
     this.#memories.set(check, memory);
-    const result = await this.#run(`${step.id}/${check.id}`, check, { ...context, memory });
-    const grade = result.passed ? result : { ...result, hint: await nearMiss(check, context) };
-    if (!context.signal.aborted) this.#grades.set(check, grade);
+    const key = `${step.id}/${check.id}`;
+    const result = await this.#run(key, check, { ...context, memory });
+    const hint = result.passed ? undefined : await nearMiss(check, context);
+    if (context.signal.aborted) return { ...result, hint };
+    const firstHint = check.hints_when.length > 0 ? this.#firstHint(key, hint) : '';
+    const grade = hint ? { ...result, hint, isHintNew: hint !== firstHint } : result;
+    this.#grades.set(check, grade);
     return grade;
+  }
+
+  #firstHint(key: string, current = ''): string {
+    const { firstHints } = this.#scene.note;
+    if (firstHints[key] !== undefined) return firstHints[key];
+    firstHints[key] = current;
+    this.#scene.save();
+    return current;
   }
 
   async #run(key: string, check: Check, context: CheckContext): Promise<Grade> {

@@ -21,6 +21,8 @@ export interface ChapterNote {
   begunAt: Record<string, number>;
   /** `step/check`: edge checks that happened, and `always` checks that were broken. */
   latched: string[];
+  /** By `step/check`: the remark that applied before the learner did anything, or an empty text. */
+  firstHints: Record<string, string>;
 }
 const NOTE = 'chapter';
 
@@ -108,11 +110,16 @@ export class Scene {
   /** Makes the steps start over on the cluster as it is. */
   forget(steps: readonly string[]): void {
     this.note.prepared = this.note.prepared.filter((id) => !steps.includes(id));
-    this.note.latched = this.note.latched.filter((key) => !steps.includes(key.split('/')[0]!));
-    for (const id of steps) {
-      delete this.note.captured[id];
-      delete this.note.begunAt[id];
-    }
+    for (const id of steps) delete this.note.begunAt[id];
+    this.forgetObservations(steps);
+  }
+
+  /** Drops what the checks of these steps have seen so far. */
+  forgetObservations(steps: readonly string[]): void {
+    const isOfSteps = (key: string): boolean => steps.includes(key.split('/')[0]!);
+    this.note.latched = this.note.latched.filter((key) => !isOfSteps(key));
+    for (const key of Object.keys(this.note.firstHints).filter(isOfSteps)) delete this.note.firstHints[key];
+    for (const id of steps) delete this.note.captured[id];
   }
 
   async #revert(id: string, isSolved: boolean): Promise<void> {
@@ -149,6 +156,7 @@ export class Scene {
       captured: {},
       begunAt: {},
       latched: [],
+      firstHints: {},
     };
   }
 }

@@ -88,7 +88,7 @@ function nameOf({ name, id, answer }: Check): string {
 
 function failure(
   check: Check,
-  { expected, observed, hint, needsReset, error }: Grade,
+  { expected, observed, hint, isHintNew, needsReset, error }: Grade,
   role: CheckView['role'],
 ): Omit<CheckView, 'id' | 'name' | 'role'> {
   return {
@@ -98,7 +98,7 @@ function failure(
     ...(observed ? { observed } : {}),
     ...(needsReset ? { needsReset } : {}),
     ...(check.failure_message ? { message: inlineHtml(check.failure_message) } : {}),
-    ...(hint ? { hint: inlineHtml(hint) } : {}),
+    ...(hint ? { hint: inlineHtml(hint), isHintNew } : {}),
   };
 }
 
@@ -117,6 +117,7 @@ export function questionView(
     prompt: inlineHtml(spec.question),
     ...(spec.type ? { type: spec.type } : {}),
     ...(options ? { options } : {}),
+    ...(spec.labels ? { labels: spec.labels.map(inlineHtml) } : {}),
   };
   if (given === undefined) return base;
   if (isRight || state === 'done')

@@ -30,12 +30,6 @@
   });
   const { icon: Icon, word } = $derived(LOOKS[look]);
   const showsReason = $derived(isFailing && (isExplained || look === 'broken'));
-
-  // A remark that was not there at first is about something the learner tried, so it needs no request.
-  let firstHint = $state<string>();
-  $effect.pre(() => {
-    if (check.state !== 'unknown') firstHint ??= check.hint ?? '';
-  });
 </script>
 
 <li class={look}>
@@ -45,7 +39,7 @@
     {#if showsReason && (!check.hint || look === 'broken')}
       <p><Html inline html={check.message ?? 'Not yet.'} /></p>
     {/if}
-    {#if check.hint && (showsReason || check.hint !== firstHint)}<p><Html inline html={check.hint} /></p>{/if}
+    {#if check.hint && (showsReason || check.isHintNew)}<p><Html inline html={check.hint} /></p>{/if}
     {#if showsReason && check.observed}
       <details>
         <summary>Details</summary>

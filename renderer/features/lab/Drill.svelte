@@ -15,7 +15,7 @@
 {#each drill.calls as { step: id, report, cause, wasHelped }, index (id)}
   {@const step = lab.chapter.steps.find((one) => one.id === id)}
   {#if step}
-    <Task {step} html={report} title="Incident {index + 1}" />
+    <Task {step} html={report} title="Incident {index + 1}" canResume={false} />
     {#if wasHelped}<p class="cause">
         You used Why or the solution, so this incident does not count toward your score.
       </p>{/if}

@@ -2,13 +2,16 @@
   import GripVertical from '@lucide/svelte/icons/grip-vertical';
   import { tick } from 'svelte';
   import Prose from '../../ui/Prose.svelte';
+  import Html from './Html.svelte';
 
   interface Props {
     order: readonly string[];
+    /** HTML: a caption for each position. */
+    labels?: readonly string[];
     isLocked: boolean;
     onchange: (order: readonly string[]) => void;
   }
-  let { order, isLocked, onchange }: Props = $props();
+  let { order, labels, isLocked, onchange }: Props = $props();
   const id = $props.id();
   let list: HTMLElement;
   let dragged = $state<string>();
@@ -50,10 +53,11 @@
 <ol bind:this={list} aria-label="Order">
   {#each order as item, index (item)}
     <li>
+      {#if labels}<div id="{id}-{index}" class="label"><Html inline html={labels[index] ?? ''} /></div>{/if}
       <button
         type="button"
         class:dragged={item === dragged}
-        aria-describedby={id}
+        aria-describedby={labels ? `${id}-${index} ${id}` : id}
         disabled={isLocked}
         onpointerdown={({ button }) => (dragged = button === 0 && !isLocked ? item : undefined)}
         onkeydown={(event) => onKey(event, item)}
@@ -75,6 +79,10 @@
     margin: 0 0 8px;
     padding: 0;
     list-style: none;
+  }
+  .label {
+    margin: 2px 0;
+    font-size: var(--size-2);
   }
   button {
     display: grid;

@@ -1,4 +1,12 @@
+<script lang="ts" module>
+  import { SvelteMap } from 'svelte/reactivity';
+
+  /** Orders that are not checked yet. They outlive the pane, which Home replaces. */
+  const draftOrders = new SvelteMap<string, readonly string[]>();
+</script>
+
 <script lang="ts">
+  import { tick } from 'svelte';
   import type { QuestionView } from '../../../app/contracts/lab/index.ts';
   import Button from '../../ui/Button.svelte';
   import Choices from './Choices.svelte';
@@ -20,30 +28,39 @@
 
   interface Props {
     question: QuestionView;
+    draftKey: string;
     isLocked: boolean;
-    onanswer: (answer: string | string[]) => void;
+    onanswer: (answer: string | string[]) => Promise<void>;
   }
-  let { question, isLocked, onanswer }: Props = $props();
+  let { question, draftKey, isLocked, onanswer }: Props = $props();
   const id = $props.id();
   let typed = $state<string>();
-  let arranged = $state.raw<readonly string[]>();
+  let status = $state<HTMLElement>();
   const { given, options = [] } = $derived(question);
   const text = $derived(typed ?? (typeof given === 'string' ? given : ''));
-  // A stored order may belong to an earlier wording of the question.
-  const storedOrder = $derived(
-    typeof given === 'object' && given.length === options.length && options.every((item) => given.includes(item))
-      ? given
-      : options,
-  );
-  const order = $derived(arranged ?? storedOrder);
+  // A kept order may belong to an earlier wording of the question.
+  const ifCurrent = (kept: QuestionView['given']): readonly string[] | undefined =>
+    typeof kept === 'object' && kept.length === options.length && options.every((item) => kept.includes(item))
+      ? kept
+      : undefined;
+  const arranged = $derived(ifCurrent(draftOrders.get(draftKey)));
+  const order = $derived(arranged ?? ifCurrent(given) ?? options);
   // A verdict is about the answer that was sent, not the one being edited.
   const verdict = $derived(
     String(typed ?? arranged ?? given) === String(given) || question.verdict === 'right' ? question.verdict : undefined,
   );
 
+  async function send(answer: string | string[]): Promise<void> {
+    const key = draftKey;
+    await onanswer(answer);
+    if (String(draftOrders.get(key)) === String(answer)) draftOrders.delete(key);
+    await tick();
+    status?.scrollIntoView({ block: 'nearest' });
+  }
+
   function submit(event?: Event): void {
     event?.preventDefault();
-    if (!isLocked && text.trim() !== '') onanswer(text);
+    if (!isLocked && text.trim() !== '') void send(text);
   }
 </script>
 
@@ -65,12 +82,12 @@
       <Button kind={isLocked || text.trim() === '' ? 'plain' : 'primary'} onclick={submit}>Answer</Button>
     </form>
   {:else if question.kind === 'choice'}
-    <Choices {options} given={text} {verdict} {isLocked} onchoose={onanswer} />
+    <Choices {options} given={text} {verdict} {isLocked} onchoose={send} />
   {:else}
-    <Ordering {order} {isLocked} onchange={(changed) => (arranged = changed)} />
-    <Button onclick={() => isLocked || onanswer([...order])}>Check the order</Button>
+    <Ordering {order} labels={question.labels} {isLocked} onchange={(changed) => draftOrders.set(draftKey, changed)} />
+    <Button onclick={() => isLocked || send([...order])}>Check the order</Button>
   {/if}
-  <div role="status">
+  <div bind:this={status} role="status">
     {#if verdict}
       <p class="verdict {verdict}">
         {VERDICTS[verdict]}

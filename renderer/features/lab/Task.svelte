@@ -1,8 +1,9 @@
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
   import ChevronDown from '@lucide/svelte/icons/chevron-down';
-  import { untrack } from 'svelte';
+  import { tick, untrack } from 'svelte';
   import type { StepView } from '../../../app/contracts/lab/index.ts';
+  import Button from '../../ui/Button.svelte';
   import Html from './Html.svelte';
   import { showView, useLab } from './lab.svelte.ts';
   import TaskBody from './TaskBody.svelte';
@@ -11,7 +12,13 @@
   const VIEW_DELAY_MS = 2_500;
   const WORDS = { current: 'Your turn', done: 'Done', skipped: 'Skipped', later: '' };
 
-  let { step, html, title }: { step: StepView; html: string; title?: string } = $props();
+  interface Props {
+    step: StepView;
+    html: string;
+    title?: string;
+    canResume?: boolean;
+  }
+  let { step, html, title, canResume = true }: Props = $props();
   const lab = useLab();
   const number = $derived(lab.chapter.steps.findIndex(({ id }) => id === step.id) + 1);
   const isClosed = $derived(step.state !== 'open');
@@ -28,8 +35,20 @@
 
   // Folding removes the control that has the focus. From the card, Tab goes on to what follows.
   $effect.pre(() => {
-    if (isClosed && card?.contains(document.activeElement)) card.focus({ preventScroll: true });
+    if (isClosed && card?.contains(document.activeElement)) void focusCard();
   });
+
+  async function focusCard(): Promise<void> {
+    card?.focus({ preventScroll: true });
+    // A tall card can fold away above the visible part.
+    await tick();
+    card?.scrollIntoView({ block: 'nearest' });
+  }
+
+  async function resume(): Promise<void> {
+    await lab.send('lab:resume', { step: step.id });
+    await focusCard();
+  }
 
   // The step's view comes to the front once, when the reader arrives at the step.
   $effect(() => {
@@ -73,6 +92,12 @@
       {@render heading()}<ChevronDown size={14} />
     </button>
   {:else}<div class="heading">{@render heading()}</div>{/if}
+  {#if phase === 'skipped' && canResume}
+    <p class="lesson resume">
+      Later steps may build on this one.
+      <Button disabled={!lab.isReady} onclick={resume}>Resume step</Button>
+    </p>
+  {/if}
   {#if isExpanded}
     <div class="body">
       <Html {html} />
@@ -175,6 +200,11 @@
     padding: 0 14px 10px 42px;
     color: var(--muted);
     font-size: var(--size-2);
+  }
+  .resume {
+    display: grid;
+    justify-items: start;
+    gap: 6px;
   }
   @media (prefers-reduced-motion: no-preference) {
     .done .mark {

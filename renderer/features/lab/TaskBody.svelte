@@ -17,6 +17,9 @@
   const checks = $derived(step.checks.filter(({ role }) => role !== 'answer'));
   const isAnswered = $derived(step.question?.verdict === 'right');
   const hasBrokenRule = $derived(checks.some(({ role, state }) => role === 'constraint' && state === 'failing'));
+  const suggestsReset = $derived(checks.some(({ hint }) => hint?.includes('Reset step')));
+  let checkList = $state<HTMLElement>();
+  let help: HTMLElement;
   let wasChecked = $state(false);
   let isChecking = $state(false);
 
@@ -25,17 +28,21 @@
     await lab.send('lab:check', { step: step.id });
     isChecking = false;
     wasChecked = true;
+    await tick();
+    checkList?.scrollIntoView({ block: 'nearest' });
   }
 
   async function reveal(verb: 'lab:hint' | 'lab:solution'): Promise<void> {
     await lab.send(verb, { step: step.id });
     await tick();
+    const revealed = verb === 'lab:hint' ? 'ol > :last-child' : '[role=group]';
+    help?.querySelector(revealed)?.scrollIntoView({ block: 'nearest' });
     if (document.activeElement === document.body) onfocuslost();
   }
 </script>
 
 {#if checks.length > 0}
-  <ul aria-label="Checks" aria-live="polite">
+  <ul bind:this={checkList} aria-label="Checks" aria-live="polite">
     {#each checks as one, index (index)}<CheckRow
         step={step.id}
         check={one}
@@ -46,12 +53,13 @@
 {#if step.question}
   <Question
     question={step.question}
+    draftKey="{lab.chapter.id}/{step.id}"
     isLocked={isClosed || isAnswered}
     onanswer={(answer) => lab.send('lab:answer', { step: step.id, answer })}
   />
   {#if isAnswered && !isClosed && !step.isActive}<p class="note">This step completes after the ones before it.</p>{/if}
 {/if}
-<div aria-live="polite">
+<div bind:this={help} aria-live="polite">
   {#if step.hints.length > 0}
     <ol aria-label="Hints">
       {#each step.hints as html, index (index)}<li><Lightbulb size={14} /><Html inline {html} /></li>{/each}
@@ -79,7 +87,7 @@
     <span class="end">
       {#if isCurrent}<Button kind="quiet" onclick={() => lab.send('lab:skip', { step: step.id })}>Skip</Button>{/if}
       <Button kind="quiet" title="Reset step" disabled={!lab.isReady} onclick={() => lab.host.onreset(step.id)}>
-        <RotateCcw size={14} />{#if isClosed || hasBrokenRule}Reset step{/if}
+        <RotateCcw size={14} />{#if isClosed || hasBrokenRule || suggestsReset}Reset step{/if}
       </Button>
     </span>
   </div>

@@ -17,7 +17,7 @@ export interface LabHost {
   readonly ontype: (command: string) => void;
 }
 
-type Verb = `lab:${'check' | 'hint' | 'solution' | 'skip' | 'answer' | 'quiz' | 'predict' | 'catch-up'}`;
+type Verb = `lab:${'check' | 'hint' | 'solution' | 'skip' | 'resume' | 'answer' | 'quiz' | 'predict' | 'catch-up'}`;
 
 /** The open chapter, shared by the parts of the pane. */
 export class LabState {
