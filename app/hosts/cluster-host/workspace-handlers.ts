@@ -1,6 +1,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { OrreryError } from '../../base/errors/index.ts';
 import { writeWhole } from '../../base/files/index.ts';
+import { parseExamWorkspaceId } from '../../contracts/ipc/exams.ts';
 import { DEFAULT_PLAYGROUND } from '../../contracts/ipc/index.ts';
 import type { Course, Progress } from '../../lab-engine/index.ts';
 import type { PracticeHistory, TaskLibrary } from '../../practice/index.ts';
@@ -11,6 +12,7 @@ import {
   changePlayground,
   createPlayground,
   defaultPlayground,
+  playgroundNamed,
   readPlayground,
 } from '../../workspaces/playground/playgrounds.ts';
 import { SAMPLES } from '../../workspaces/playground/samples.ts';
@@ -34,11 +36,17 @@ export interface WorkspaceServices {
 
 const MAX_PROGRESS_BYTES = 16 * 2 ** 20;
 
-/** People may also say `playground`, or a chapter's number. */
-function resolveId(typed: string, { store, course }: WorkspaceServices): string {
+/** People may also say `playground`, a playground's name or a chapter's number. */
+function resolveId(typed: string, { store, course, library }: WorkspaceServices): string {
   if (typed === DEFAULT_PLAYGROUND) return defaultPlayground(store);
   const byId = course.chapters.find(({ chapter }) => chapter.id === typed);
-  return (byId ?? course.chapters.find(({ number }) => String(number) === typed))?.chapter.id ?? typed;
+  const found = byId ?? course.chapters.find(({ number }) => String(number) === typed);
+  if (found) return found.chapter.id;
+  const named = playgroundNamed(store, typed);
+  if (!named) return typed;
+  // A name never hides an id.
+  const isId = store.list().some(({ id }) => id === typed) || library.summaries.some(({ id }) => id === typed);
+  return isId || parseExamWorkspaceId(typed) ? typed : named;
 }
 
 /** Requests that need no running cluster. */

@@ -144,6 +144,18 @@ describe('a playground', () => {
     expect(read(`workspaces/${id}/notes.txt`)).toBe('hello');
   });
 
+  test('has a name of its own, by which it opens', async () => {
+    await host.ask('playground:create', SMALL);
+    const { id } = await host.ask('playground:create', SMALL);
+    await expect(host.ask('playground:rename', { id, name: 'Small' })).rejects.toThrow('Another playground is named');
+    await host.ask('playground:rename', { id, name: 'My shop' });
+    await open('My shop');
+    expect(await current()).toMatchObject({ id });
+    await host.ask('playground:rename', { id, name: 'playground-1' });
+    await open('playground-1');
+    expect(await current()).toMatchObject({ title: 'Small' });
+  });
+
   test('never changes the folder of its user, and says when it is gone', async () => {
     const folder = host.path('own');
     mkdirSync(folder);

@@ -40,7 +40,17 @@ export function changePlayground(
   change: Partial<Pick<PlaygroundSpec, 'name' | 'folder'>>,
 ): void {
   if (change.folder) checkOwnFolder(store, change.folder);
+  const namesake = change.name === undefined ? undefined : playgroundNamed(store, change.name);
+  if (namesake && namesake !== id) {
+    throw new OrreryError('name-taken', `Another playground is named "${change.name}".`, {
+      remedy: 'Choose a different name.',
+    });
+  }
   store.update(id, { playground: { ...readPlayground(store, id), ...change } });
+}
+
+export function playgroundNamed(store: WorkspaceStore, name: string): string | undefined {
+  return store.list().find(({ playground }) => playground?.name === name)?.id;
 }
 
 /** The playground that was used last, or a new one. */

@@ -9,10 +9,12 @@
   import { notices } from '../../state/notices.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
+  import { baseName } from '../editor/paths.ts';
   import { ADDON_LABELS } from './addons.ts';
   import type { PlaygroundActions } from './playground-actions.ts';
 
   let { playgrounds, onclose }: { playgrounds: PlaygroundActions; onclose: () => void } = $props();
+  const MAX_NAME_LENGTH = 60;
   let form = $state<HTMLFormElement>();
   let samples = $state.raw<readonly SampleApp[]>([]);
   let name = $state('');
@@ -47,7 +49,14 @@
     try {
       const folder = start === 'folder' ? await playgrounds.chooseFolder() : undefined;
       if (start === 'folder' && !folder) return;
-      await playgrounds.create({ name: name.trim() || defaultName, workers, addons, sample: sample?.id, folder });
+      const folderName = folder && baseName(folder).trim().slice(0, MAX_NAME_LENGTH);
+      await playgrounds.create({
+        name: name.trim() || folderName || defaultName,
+        workers,
+        addons,
+        sample: sample?.id,
+        folder,
+      });
       onclose();
     } catch (error) {
       problem = (error as Error).message;
@@ -60,7 +69,14 @@
 <Dialog title="New playground" {onclose}>
   <form bind:this={form} onsubmit={create}>
     <div class="fields">
-      <label><b>Name</b><input class="ui-input" bind:value={name} maxlength="60" placeholder={defaultName} /></label>
+      <label>
+        <b>Name</b><input
+          class="ui-input"
+          bind:value={name}
+          maxlength={MAX_NAME_LENGTH}
+          placeholder={start === 'folder' ? 'The name of the folder' : defaultName}
+        />
+      </label>
       <label>
         <b>Worker nodes</b><input
           class="ui-input"
