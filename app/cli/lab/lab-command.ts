@@ -152,7 +152,8 @@ export async function runLabCommand(
   if (asksForHelp(argv)) return { code: 0, output: helpFor(argv) };
   const [name = '', ...args] = argv;
   const command = new Map<string, Command>(Object.entries({ ...clusterCommands, ...extra?.() })).get(name);
-  if (!command) return { code: 2, output: `lab: unknown command "${name}"\n\n${USAGE}` };
+  // The error comes last, because the usage is taller than a terminal.
+  if (!command) return { code: 2, output: `${USAGE}\nlab: unknown command "${name}"\n` };
   try {
     return { code: 0, output: `${await command(args, cluster)}\n` };
   } catch (error) {
