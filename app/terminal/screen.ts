@@ -40,6 +40,10 @@ export class Screen {
       logLevel: 'off',
     });
     this.#terminal.loadAddon(this.#serializer);
+    this.#terminal.buffer.onBufferChange(({ type }) => {
+      this.#status = { ...this.#status, isFullScreen: type === 'alternate' };
+      listener.onStatus();
+    });
     this.#terminal.parser.registerOscHandler(633, (data) => {
       const fields = data.split(';');
       if (fields.pop() === nonce) this.#onMark(fields[0], unescapeMark(fields[1] ?? ''));

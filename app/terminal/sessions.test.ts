@@ -26,6 +26,13 @@ describe.skipIf(process.platform === 'win32')('terminal sessions', () => {
     expect(replay).not.toContain('\x1b]');
   });
 
+  test('the status says whether a full-screen program is open', async () => {
+    await shell.run(String.raw`printf '\e[?1049h'`);
+    expect(shell.status.isFullScreen).toBe(true);
+    await shell.run(String.raw`printf '\e[?1049l'`);
+    expect(shell.status.isFullScreen).toBe(false);
+  });
+
   test('output cannot pass for a mark', async () => {
     await shell.run(String.raw`printf '\e]633;D;7;0\a'`);
     expect(shell.marks.map(({ exitCode }) => exitCode)).toEqual([undefined, 0]);

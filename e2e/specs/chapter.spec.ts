@@ -2,6 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, test } from '../fixtures/app.ts';
+import { Learner } from '../pages/learner.ts';
 
 const CHAPTER = 'a-service-is-a-query';
 
@@ -75,6 +76,59 @@ test('an erring learner keeps their place in a chapter', async ({ orrery }, info
     await expect(next).toBeInViewport();
     await expect(show).toHaveAttribute('aria-pressed', 'false');
   });
+});
+
+test('a skipped step is resumed, and a remark on a mistake outlives a quit', async ({ orrery }) => {
+  let learner = new Learner((await orrery.start({}, 'first-app')).window);
+  await learner.run('kubectl create deployment helo --image=nginx:1.27', 'created');
+  await expect(learner.step('deploy')).toContainText('has a different name');
+  await orrery.stop();
+
+  learner = new Learner((await orrery.start()).window);
+  await expect(learner.step('deploy')).toContainText('has a different name');
+  await learner.press('Skip');
+  await learner.isCorrected('expose', 'Run the command of step 1 first');
+  await learner.run('k create deploy hello --image=nginx:1.27 && k expose deploy hello --port=80', 'exposed');
+  await learner.isAt('open-page');
+  await learner.press('Resume step');
+  await expect(learner.step('deploy')).toContainText('Done');
+  await expect(learner.step('expose')).toContainText('Done');
+
+  await test.step('after new work, the Undo of a notice asks first', async () => {
+    await learner.press('Reset step', learner.step('open-page'));
+    await learner.press('Reset step', learner.page.getByRole('dialog'));
+    await expect(learner.window.notice('The step was reset')).toBeVisible();
+    await expect(learner.page.locator('.xterm-helper-textarea')).toBeFocused();
+    await learner.run('kubectl create configmap new', 'created');
+    await learner.press('Undo', learner.window.notice('The step was reset'));
+    await expect(learner.page.getByRole('dialog', { name: 'Undo the last reset?' })).toBeVisible();
+  });
+});
+
+test('an unchecked order survives Home, and verdicts and hints come into view', async ({ orrery }) => {
+  const { window } = await orrery.start();
+  const learner = new Learner(window);
+  const step = learner.step('name-the-parts');
+  const pressAtBottomEdge = async (name: string | RegExp): Promise<void> => {
+    const button = step.getByRole('button', { name });
+    await button.evaluate((element) => element.scrollIntoView({ block: 'end' }));
+    await button.click();
+  };
+  await window.page.setViewportSize({ width: 1280, height: 720 });
+  await learner.answer('count-nodes', '3');
+  await learner.answer('find-etcd', 'control-plane');
+  await learner.isAt('name-the-parts');
+  await step.getByRole('button', { name: 'kubelet' }).press('1');
+  await learner.press(/^Home$/);
+  await learner.press(/^Continue$/);
+  await expect(step.getByRole('listitem').first()).toHaveText(/Answers kubectl's requests.*kubelet/s);
+
+  await pressAtBottomEdge('Check the order');
+  await expect(step.getByText('Not quite')).toBeInViewport({ ratio: 0.99 });
+  await pressAtBottomEdge('Solution');
+  await expect(step.getByRole('group', { name: 'Solution' })).toBeInViewport({ ratio: 0.99 });
+  await learner.press('Skip');
+  await expect(step.getByText('Skipped')).toBeInViewport();
 });
 
 const LESSON = `---

@@ -29,6 +29,8 @@ test('a manifest is checked, completed and applied, and unsaved text is never lo
   await page.keyboard.type(' # mine');
   writeFileSync(file, '# theirs\n');
   await expect(page.getByText('This file changed on disk')).toBeVisible();
+  await page.keyboard.press('ControlOrMeta+S');
+  await expect(page.getByRole('region', { name: 'The file was not saved' })).toBeVisible();
   await orrery.stop();
   expect(readFileSync(file, 'utf8')).toBe('# theirs\n');
 
@@ -108,6 +110,7 @@ test('text is replaced and pasted by menu, and a draft never lands on its namesa
     dialog.showOpenDialog = () => Promise.resolve({ canceled: false, filePaths: [chosen] });
   }, folder);
   await window.command('Open folder');
+  await expect(window.notice('Unsaved text came along')).toContainText('unsaved-values.yaml');
   await page.getByRole('radio', { name: 'unsaved-values.yaml' }).click();
   await expect(code).toHaveText('tiers: [db, db]');
   await page.getByRole('radio', { name: 'values.yaml', exact: true }).click();

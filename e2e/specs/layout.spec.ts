@@ -140,7 +140,7 @@ test('a playground and its tools fit in every size', async ({ orrery }) => {
   await terminal.type('lab edit shop.yaml');
   await expect(page.getByRole('textbox', { name: 'Text of shop.yaml' })).toBeFocused();
   await page.keyboard.insertText('replica: 3\n');
-  await expect(page.getByRole('button', { name: /replica/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: /Unknown field "replica"/ })).toBeVisible();
   await window.command('Split terminal');
   await window.command('Find in terminal');
   await expectFits('editor-and-terminals', { ignore: undefined });

@@ -57,3 +57,50 @@ test('terminals are marked, searched and split, and come back after quitting', a
   await expect(screenOf('Terminal 2')).toHaveCount(0);
   await terminal.isReady();
 });
+
+test('a full-screen program is not ended without a question', async ({ orrery }) => {
+  const { window } = await orrery.start({}, 'playground');
+  const { page, terminal } = window;
+  const question = page.getByRole('dialog', { name: 'End the program in Terminal?' });
+  await terminal.type(String.raw`printf '\e[?1049hdraft%s' ed; read`);
+  await terminal.shows('drafted');
+  await page.keyboard.press('ControlOrMeta+Shift+W');
+  await question.getByRole('button', { name: 'Cancel' }).click();
+  await window.choose('first-app');
+  await question.getByRole('button', { name: 'Cancel' }).click();
+  await window.choose('playground-1');
+  await terminal.shows('drafted');
+  await window.choose('first-app');
+  await question.getByRole('button', { name: 'End the program' }).click();
+  await window.isOpen('first-app');
+});
+
+test('the keyboard moves between the terminal, the editor and its files', async ({ orrery }) => {
+  const { window } = await orrery.start({}, 'playground');
+  const { page, terminal } = window;
+  const prompt = page.locator('.xterm-helper-textarea');
+  const codeOf = (name: string) => page.getByRole('textbox', { name: `Text of ${name}` });
+  await terminal.type('k create cm a --dry-run=client -o yaml | tee first.yaml >second.yaml; lab edit first.yaml');
+  await expect(codeOf('first.yaml')).toBeFocused();
+  await page.keyboard.press('Control+`');
+  await expect(prompt).toBeFocused();
+  await page.keyboard.press('Shift+F6');
+  await expect(codeOf('first.yaml')).toBeFocused();
+  await page.keyboard.press('ControlOrMeta+P');
+  await page.keyboard.type('sec');
+  await expect(page.getByRole('dialog').getByRole('option', { selected: true })).toHaveText('second.yaml');
+  await page.keyboard.press('Enter');
+  await expect(codeOf('second.yaml')).toBeFocused();
+  await window.command('first.yaml');
+  await expect(codeOf('first.yaml')).toBeFocused();
+  await page.getByRole('button', { name: /^Diff/ }).click();
+  await expect(page.getByTitle('Exit status 1: there are differences')).toBeVisible();
+
+  await page.keyboard.press('F8');
+  await page.getByRole('button', { name: 'Show all panes' }).click();
+  await page.getByRole('button', { name: 'Reset…' }).click();
+  await page.getByRole('button', { name: 'Reset playground' }).click();
+  await expect(window.notice('The playground was reset')).toBeVisible();
+  await expect(prompt).toBeFocused();
+  expect(orrery.loggedErrors()).toEqual([]);
+});

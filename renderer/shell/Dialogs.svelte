@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { fileCommands, openFileCommand } from '../features/editor/file-commands.ts';
   import HelpDialog from '../features/help/HelpDialog.svelte';
   import Palette from '../features/palette/Palette.svelte';
   import NewPlayground from '../features/playground/NewPlayground.svelte';
@@ -6,17 +7,27 @@
   import SettingsDialog from '../features/settings/SettingsDialog.svelte';
   import TerminalSettings from '../features/terminal/TerminalSettings.svelte';
   import type { AppState } from '../state/app.svelte.ts';
+  import { commands } from '../state/commands.svelte.ts';
   import { dialogs } from '../state/dialogs.svelte.ts';
   import ConfirmDialog from '../ui/ConfirmDialog.svelte';
   import { openCommands } from './shell-commands.ts';
 
   let { app }: { app: AppState } = $props();
   const { bridge, workspaces, playgrounds } = $derived(app);
+  const hasFiles = $derived(commands.all.includes(openFileCommand));
   const onclose = dialogs.close;
 </script>
 
 {#each dialogs.current ? [dialogs.current] : [] as dialog (dialog)}
-  {#if dialog.name === 'palette'}<Palette destinations={openCommands(app)} {onclose} />
+  {#if dialog.name === 'palette'}
+    <Palette
+      placeholder={hasFiles ? 'Search commands, chapters and files' : 'Search commands and chapters'}
+      entries={[...commands.available, ...openCommands(app)]}
+      loadFiles={hasFiles ? fileCommands : undefined}
+      {onclose}
+    />
+  {:else if dialog.name === 'open-file'}
+    <Palette placeholder="Search files" entries={[]} loadFiles={fileCommands} {onclose} />
   {:else if dialog.name === 'help'}<HelpDialog {bridge} info={app.info} tab={dialog.tab} {onclose} />
   {:else if dialog.name === 'new-playground'}<NewPlayground {playgrounds} {onclose} />
   {:else if dialog.name === 'rename-playground'}

@@ -17,6 +17,7 @@
   }
   let { chapter, diagram, terminal, layout, onlayout, hasStage = true, maximized = $bindable() }: Props = $props();
 
+  const PANE_TITLES = { chapter: 'side pane', diagram: 'diagram or editor', terminal: 'terminal' };
   const SAVE_DELAY_MS = 250;
   const left = untrack(() => layout['columns']?.[0] ?? 30);
   const top = untrack(() => layout['rows']?.[0] ?? 64);
@@ -38,7 +39,7 @@
     );
     const current = panes.findIndex((pane) => pane.contains(document.activeElement));
     const next = panes.at((current + offset) % panes.length);
-    const inputs = [...(next?.querySelectorAll<HTMLElement>('.xterm-helper-textarea') ?? [])];
+    const inputs = [...(next?.querySelectorAll<HTMLElement>('.xterm-helper-textarea, .cm-content') ?? [])];
     (inputs.find((input) => input.checkVisibility({ visibilityProperty: true })) ?? next)?.focus();
   }
 
@@ -61,7 +62,7 @@
       },
       ...Object.entries(PANE_KEYS).map(([shortcut, pane]) => ({
         id: `pane.${pane}`,
-        title: `Maximize or restore the ${pane}`,
+        title: `Maximize or restore the ${PANE_TITLES[pane]}`,
         group: 'View',
         shortcut,
         run: () => (maximized = maximized === pane ? undefined : pane),

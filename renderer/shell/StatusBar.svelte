@@ -2,6 +2,8 @@
   import type { ClusterSnapshot, HostState } from '../../app/contracts/ipc/index.ts';
   import type { Bridge } from '../bridge/bridge.ts';
   import Problems from '../features/inspector/Problems.svelte';
+  import { commands } from '../state/commands.svelte.ts';
+  import PaneHint from '../ui/PaneHint.svelte';
   import { clusterWarnings, hostWarnings } from './status.ts';
 
   interface Props {
@@ -31,7 +33,7 @@
       </button>{/if}
     {#if isKnown}<Problems />{/if}
   </div>
-  <span>F6 next pane · F1 shortcuts</span>
+  <PaneHint onrestore={commands.find('pane.restore')?.run} />
 </div>
 
 <style>

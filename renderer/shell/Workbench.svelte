@@ -29,7 +29,10 @@
 <Panes layout={app.settings.layout} onlayout={(layout) => app.change({ layout })} bind:maximized>
   {#snippet chapter()}
     {#if workspace?.kind === 'playground'}
-      <PlaygroundPane {workspace} {playgrounds} ontype={type} onreset={() => workspaces.reset()} />
+      <!-- A new pane holds no focus, so the new terminal takes it. -->
+      {#key `${workspace.id}/${workspace.filesFolder}/${workspaces.resetCount}`}
+        <PlaygroundPane {workspace} {playgrounds} ontype={type} onreset={() => workspaces.reset()} />
+      {/key}
     {:else if workspace && practice.task?.id === workspace.id}
       {#key practice.task.seed}
         <TaskPane task={practice.task} chapters={app.chapters} {workspaces} ontype={type} />

@@ -5,7 +5,7 @@ import { exportProgress, importProgress } from '../features/settings/progress-tr
 import type { AppState } from '../state/app.svelte.ts';
 import type { Command } from '../state/commands.svelte.ts';
 import { dialogs, type HelpTab } from '../state/dialogs.svelte.ts';
-import { notices } from '../state/notices.svelte.ts';
+import { notices, RECEIPT_MS } from '../state/notices.svelte.ts';
 
 /** The commands of this group also make up the workspace menu in the title bar. */
 export const WORKSPACE_GROUP = 'Workspace';
@@ -24,6 +24,7 @@ export function shellCommands(app: AppState): Command[] {
       severity: 'info',
       title: 'Diagnostics copied',
       message: 'The versions and the end of the log are on the clipboard.',
+      timeoutMs: RECEIPT_MS,
     });
   };
   return [
@@ -77,11 +78,10 @@ export function shellCommands(app: AppState): Command[] {
   ];
 }
 
-export function workspaceCommands({ bridge, workspaces, playgrounds }: AppState): Command[] {
+export function workspaceCommands({ workspaces, playgrounds }: AppState): Command[] {
   const { current } = workspaces;
   if (!current || workspaces.atHome || current.kind === 'exam') return [];
   const isPlayground = (): boolean => current.kind === 'playground';
-  const close = (): Promise<void> => workspaces.transition(() => bridge.request('workspace:close'));
   return inGroup(WORKSPACE_GROUP, [
     {
       id: 'playground.rename',
@@ -114,7 +114,7 @@ export function workspaceCommands({ bridge, workspaces, playgrounds }: AppState)
       enabled: () => current.canUndoReset,
       run: () => workspaces.undoReset(),
     },
-    { id: 'workspace.close', title: `Close ${current.kind}`, run: () => notices.attempt(close) },
+    { id: 'workspace.close', title: `Close ${current.kind}`, run: () => notices.attempt(() => workspaces.close()) },
     {
       id: 'playground.delete',
       title: 'Delete playground…',

@@ -58,7 +58,7 @@ export class AppState {
 
   constructor(bridge: Bridge) {
     this.bridge = bridge;
-    this.workspaces = new WorkspacesState(bridge, () => terminals.leave());
+    this.workspaces = new WorkspacesState(bridge, terminals);
     this.exams = new ExamsState(bridge, this.workspaces);
     this.playgrounds = new PlaygroundActions(bridge, this.workspaces);
   }

@@ -39,8 +39,12 @@ class CommandRegistry {
     return this.all.filter((command) => command.enabled?.() ?? true);
   }
 
+  find(id: string): Command | undefined {
+    return this.available.find((command) => command.id === id);
+  }
+
   run(id: string): void {
-    this.available.find((command) => command.id === id)?.run();
+    this.find(id)?.run();
   }
 
   /** Runs the command that has this shortcut, and keeps the key from the terminal. */

@@ -3,7 +3,7 @@ import type { WorkspaceSummary } from '../../app/contracts/ipc/index.ts';
 export type HelpTab = 'shortcuts' | 'legend' | 'glossary' | 'about';
 
 type OpenDialog =
-  | { readonly name: 'palette' | 'settings' | 'new-playground' }
+  | { readonly name: 'palette' | 'open-file' | 'settings' | 'new-playground' }
   | { readonly name: 'help'; readonly tab: HelpTab }
   | { readonly name: 'rename-playground'; readonly playground: WorkspaceSummary };
 

@@ -8,11 +8,13 @@ export interface LocalAction {
 
 export interface ShownNotice extends Omit<Notice, 'actions'> {
   readonly actions?: readonly (NoticeAction | LocalAction)[];
-  /** Dismisses it after this long. Only for what can also be found elsewhere. */
+  /** Dismisses it after this long. Only for a receipt, or what can also be found elsewhere. */
   readonly timeoutMs?: number;
 }
 
 const MAX_SHOWN = 3;
+/** For a notice that only confirms what the learner just asked for. */
+export const RECEIPT_MS = 15_000;
 /** A request failed because its process is restarting, which is soon out of date. */
 export const INTERRUPTED_NOTICE = 'request-interrupted';
 

@@ -40,6 +40,8 @@ export interface TerminalRequest extends TerminalPlace {
 export interface ShellStatus {
   readonly phase: 'starting' | 'prompt' | 'running' | 'finished';
   readonly cwd?: string;
+  /** A program such as vim has taken over the screen. */
+  readonly isFullScreen?: boolean;
   /** Set while the learner has chosen another kubeconfig than the lab's. */
   readonly kubeconfig?: string;
   /** Set while the lab's kubeconfig has been switched to a context on another server. */

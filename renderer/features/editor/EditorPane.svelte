@@ -36,8 +36,9 @@
   }
 
   onMount(() => {
-    const first = workspace.listing.paths.find(isYaml);
-    if (!workspace.active && first) void notices.attempt(() => workspace.open(first));
+    // Of several files, the first may belong to a later step.
+    const [only, ...others] = workspace.listing.paths.filter(isYaml);
+    if (!workspace.active && only && others.length === 0) void notices.attempt(() => workspace.open(only));
     return poll(
       DISK_POLL_MS,
       () => workspace.refresh(),
@@ -63,7 +64,11 @@
     {:else}
       <div class="empty">
         <strong>No file is open</strong>
-        <p>Write a manifest here, or run <code>kubectl edit</code> or <code>lab edit FILE</code> in the terminal.</p>
+        <p>
+          {workspace.listing.paths.length > 0 ? 'Choose a file from the list' : 'Write a manifest here'}, or run
+          <code>kubectl edit</code>
+          or <code>lab edit FILE</code> in the terminal.
+        </p>
         <Button onclick={() => (isNaming = true)}>Create a file</Button>
       </div>
     {/each}

@@ -39,6 +39,7 @@ export class EditorWorkspace {
     }
     for (const { path, text } of foreign) loaded.#keepAsDraft(path, text);
     loaded.active = loaded.find(session?.active) ?? loaded.files[0];
+    if (session?.folder !== where.folder) loaded.#announceMovedDrafts(session?.folder);
     return loaded;
   }
 
@@ -112,6 +113,18 @@ export class EditorWorkspace {
     if (!isAbsolute(file.ref.path)) return;
     if (file.hasUnsavedWork) this.#keepAsDraft(file.ref.path, file.text);
     this.close(file);
+  }
+
+  #announceMovedDrafts(from = 'the playground’s own folder'): void {
+    const paths = this.files.filter(({ isDirty }) => isDirty).map(({ ref }) => ref.path);
+    if (paths.length === 0) return;
+    notices.show({
+      id: 'drafts-moved',
+      severity: 'info',
+      title: 'Unsaved text came along',
+      message: `You had not saved it when you left ${from}. It is in the Editor as ${paths.join(', ')}.`,
+    });
+    this.storeDrafts();
   }
 
   #keepAsDraft(path: string, text: string): void {

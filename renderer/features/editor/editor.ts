@@ -2,13 +2,15 @@ import type { EditOutcome, EditRequest } from '../../../app/contracts/ipc/editor
 import type { TerminalPlace } from '../../../app/contracts/ipc/terminals.ts';
 import { bridge } from '../../bridge/bridge.ts';
 import { commands } from '../../state/commands.svelte.ts';
-import { notices } from '../../state/notices.svelte.ts';
+import { notices, RECEIPT_MS } from '../../state/notices.svelte.ts';
 import { stage, type StageTab } from '../../state/stage.svelte.ts';
 import { confirm } from '../../ui/confirm.svelte.ts';
 import { terminals } from '../terminal/terminals.svelte.ts';
 import { EditorWorkspace } from './editor-workspace.svelte.ts';
 import type { OpenFile } from './open-file.svelte.ts';
 import { baseName, isAbsolute, kubectlCommand, relativeTo } from './paths.ts';
+
+const CONFLICT_NOTICE = 'file-conflict';
 
 const answer = (id: number, outcome: EditOutcome, message?: string) =>
   bridge.request('terminal:editor:answer', { id, outcome, message });
@@ -52,7 +54,17 @@ class Editor {
   /** Saves, and lets a waiting command go on. */
   async save(file: OpenFile, options?: { overwrite: boolean }): Promise<boolean> {
     const workspace = await this.workspace();
-    if (!(await file.save(options))) return false;
+    if (!(await file.save(options))) {
+      notices.show({
+        id: CONFLICT_NOTICE,
+        severity: 'warning',
+        title: 'The file was not saved',
+        message: 'It changed on disk. Choose "Load from disk" or "Save my version" first.',
+        timeoutMs: RECEIPT_MS,
+      });
+      return false;
+    }
+    notices.dismiss(CONFLICT_NOTICE);
     workspace.storeDrafts();
     if (file.waitingRequest !== undefined) await this.close(file);
     return true;

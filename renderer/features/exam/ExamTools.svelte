@@ -8,6 +8,7 @@
   import { notices } from '../../state/notices.svelte.ts';
   import { stage } from '../../state/stage.svelte.ts';
   import Button from '../../ui/Button.svelte';
+  import PaneHint from '../../ui/PaneHint.svelte';
   import { terminals } from '../terminal/terminals.svelte.ts';
 
   /** Takes the place of the status bar, which would say what is broken. */
@@ -38,7 +39,7 @@
   <span role="status" class:warning>{warning || 'This task has its own cluster. Reach a node with ssh NODE.'}</span>
   <Button kind="quiet" pressed={stage.tab === 'editor'} onclick={toggleEditor}><FileCode size={13} />Editor</Button>
   <Button kind="quiet" onclick={openDocs}><BookOpen size={13} />Kubernetes docs</Button>
-  <span>F6 next pane · F1 shortcuts</span>
+  <PaneHint onrestore={commands.find('pane.restore')?.run} />
 </div>
 
 <style>

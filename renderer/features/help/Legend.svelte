@@ -16,7 +16,9 @@
 <div class="legend">
   <p>Each component has one colour in the diagram, the journey and the text. A stopped one is struck through.</p>
   <dl>
-    {#each COMPONENTS as [name, job] (name)}<dt data-part={name}>{name}</dt>
+    {#each COMPONENTS as [name, job] (name)}<dt data-part={name}>
+        {name === 'container-runtime' ? 'container runtime' : name}
+      </dt>
       <dd>{job}</dd>{/each}
   </dl>
   <ViewLegend title="States" />

@@ -1,7 +1,9 @@
 <script lang="ts">
   import { commands, groupCommands } from '../../state/commands.svelte.ts';
   import Keys from '../../ui/Keys.svelte';
+  import { isMac } from '../../ui/shortcuts.ts';
 
+  const clipboardModifier = isMac() ? 'Mod' : 'Mod+Shift';
   const groups = $derived(groupCommands(commands.all.filter(({ shortcut }) => shortcut)));
 </script>
 
@@ -20,7 +22,9 @@
 </div>
 <p>
   These are the shortcuts of the screen behind this dialog. The command palette lists every command. Zoom the window
-  with <Keys shortcut="Mod+=" /> and <Keys shortcut="Mod+-" />.
+  with <Keys shortcut="Mod+=" /> and <Keys shortcut="Mod+-" />. In a terminal, copy and paste with <Keys
+    shortcut="{clipboardModifier}+C"
+  /> and <Keys shortcut="{clipboardModifier}+V" />.
 </p>
 
 <style>

@@ -27,7 +27,12 @@
   let { chapters, saved, playgrounds, exams, onopen, children }: Props = $props();
   let query = $state('');
   let search = $state<HTMLInputElement>();
+  let results = $state<HTMLElement>();
   let practice = $state<HTMLElement>();
+
+  function openFirstResult(): void {
+    if (query.trim()) results?.querySelector<HTMLElement>('[data-workspace]')?.click();
+  }
 
   function showPractice(): void {
     practice?.scrollIntoView();
@@ -60,9 +65,10 @@
         placeholder="Search the course: Service, etcd, probes…"
         bind:value={query}
         oninput={() => search?.scrollIntoView()}
+        onkeydown={({ key }) => key === 'Enter' && openFirstResult()}
       />
     </label>
-    <div class="course">
+    <div class="course" bind:this={results}>
       <CourseSection {chapters} {query} {onopen} />
       <FoundTasks {query} {onopen} />
     </div>

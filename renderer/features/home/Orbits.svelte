@@ -15,7 +15,7 @@
     { part: 'kube-scheduler', label: 'scheduler', size: 11, ...onOrbit(232, -122) },
     { part: 'kube-apiserver', label: 'API server', size: 27, x: 0, y: 0 },
     { part: 'kube-controller-manager', label: 'controllers', size: 13, ...onOrbit(164, -172) },
-    { part: 'etcd', label: 'etcd', size: 11, ...onOrbit(96, 22) },
+    { part: 'etcd', label: 'etcd', size: 11, ...onOrbit(164, 32) },
     { part: 'kubelet', label: 'kubelet', size: 15, ...onOrbit(232, 116) },
   ];
   const ticks = Array.from({ length: 120 }, (_, index) => {

@@ -1,23 +1,31 @@
 <script lang="ts">
   import Search from '@lucide/svelte/icons/search';
   import { Command, Dialog } from 'bits-ui';
-  import { tick } from 'svelte';
-  import { commands, groupCommands, type Command as PaletteCommand } from '../../state/commands.svelte.ts';
+  import { onMount, tick } from 'svelte';
+  import { groupCommands, type Command as PaletteCommand } from '../../state/commands.svelte.ts';
+  import { notices } from '../../state/notices.svelte.ts';
   import Keys from '../../ui/Keys.svelte';
   import { matchesQuery } from '../../ui/search.ts';
 
   interface Props {
-    /** Listed after the registered commands. */
-    destinations: readonly PaletteCommand[];
+    placeholder: string;
+    entries: readonly PaletteCommand[];
+    /** Listed after `entries`. */
+    loadFiles?: () => Promise<readonly PaletteCommand[]>;
     onclose: () => void;
   }
-  let { destinations, onclose }: Props = $props();
+  let { placeholder, entries, loadFiles, onclose }: Props = $props();
+  const MAX_FILES_SHOWN = 50;
   let query = $state('');
+  let files = $state.raw<readonly PaletteCommand[]>();
+
+  onMount(() => void notices.attempt(async () => (files = (await loadFiles?.()) ?? []), 'Files could not be listed'));
 
   const groups = $derived.by(() => {
-    const found = [...commands.available, ...destinations].filter(
+    const found = entries.filter(
       ({ id, title, group, keywords }) => id !== 'palette' && matchesQuery(query, title, group, keywords),
     );
+    found.push(...(files ?? []).filter(({ title }) => matchesQuery(query, title)).slice(0, MAX_FILES_SHOWN));
     const rank = ({ title }: { title: string }): number => (matchesQuery(query, title) ? 0 : 1);
     return groupCommands(found.toSorted((a, b) => rank(a) - rank(b)));
   });
@@ -36,14 +44,10 @@
     <Dialog.Content aria-label="Command palette" preventScroll={false}>
       {#snippet child({ props })}
         <div {...props} class="ui-dialog medium palette">
-          <Command.Root label="Search commands and chapters" shouldFilter={false} vimBindings={false} loop>
+          <Command.Root label={placeholder} shouldFilter={false} vimBindings={false} loop>
             <div class="input">
               <Search size={16} />
-              <Command.Input
-                bind:value={query}
-                placeholder="Search commands and chapters"
-                aria-controls="palette-results"
-              />
+              <Command.Input bind:value={query} {placeholder} aria-controls="palette-results" />
             </div>
             <Command.List id="palette-results" aria-label="Results">
               {#each groups as [group, members] (group)}
@@ -59,7 +63,9 @@
                 </Command.Group>
               {/each}
             </Command.List>
-            {#if groups.length === 0}<p role="status">Nothing matches “{query}”.</p>{/if}
+            {#if files && groups.length === 0}
+              <p role="status">{query ? `Nothing matches “${query}”.` : 'This workspace has no files yet.'}</p>
+            {/if}
           </Command.Root>
         </div>
       {/snippet}

@@ -1,6 +1,6 @@
 import type { OpenWorkspace, PlaygroundSpec, SampleApp, WorkspaceSummary } from '../../../app/contracts/ipc/index.ts';
 import type { Bridge } from '../../bridge/bridge.ts';
-import { notices } from '../../state/notices.svelte.ts';
+import { notices, RECEIPT_MS } from '../../state/notices.svelte.ts';
 import { confirm } from '../../ui/confirm.svelte.ts';
 import type { WorkspacesState } from '../workspace/workspaces.svelte.ts';
 
@@ -49,7 +49,7 @@ export class PlaygroundActions {
     const ownFolder = playground?.folder ? ` Your folder ${playground.folder} stays as it is.` : '';
     const agreed = await confirm({
       title: `Delete ${title}?`,
-      message: `Its simulated cluster and the files that Orrery keeps for it are deleted. This cannot be undone.${ownFolder}`,
+      message: `Its simulated cluster, any unsaved text and the files that Orrery keeps for it are deleted. This cannot be undone.${ownFolder}`,
       action: 'Delete playground',
       danger: true,
     });
@@ -77,6 +77,7 @@ export class PlaygroundActions {
         severity: 'info',
         title: 'Playground exported',
         message: `Saved as ${file}. ${contents}${ownFolder}`,
+        timeoutMs: RECEIPT_MS,
       });
     }, 'The playground could not be exported');
   }

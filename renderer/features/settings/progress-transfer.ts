@@ -1,5 +1,5 @@
 import type { Bridge } from '../../bridge/bridge.ts';
-import { notices } from '../../state/notices.svelte.ts';
+import { notices, RECEIPT_MS } from '../../state/notices.svelte.ts';
 
 export function exportProgress(bridge: Bridge): Promise<void> {
   return notices.attempt(async () => {
@@ -11,7 +11,13 @@ export function exportProgress(bridge: Bridge): Promise<void> {
     });
     if (!file) return;
     await bridge.request('progress:export', { file });
-    notices.show({ id: 'progress', severity: 'info', title: 'Progress exported', message: `Saved as ${file}.` });
+    notices.show({
+      id: 'progress',
+      severity: 'info',
+      title: 'Progress exported',
+      message: `Saved as ${file}.`,
+      timeoutMs: RECEIPT_MS,
+    });
   }, 'Progress could not be exported');
 }
 
@@ -26,6 +32,7 @@ export function importProgress(bridge: Bridge, onimported: () => Promise<void>):
       severity: 'info',
       title: 'Progress imported',
       message: 'Chapters where you were further along on this computer are unchanged.',
+      timeoutMs: RECEIPT_MS,
     });
   }, 'Progress could not be imported');
 }

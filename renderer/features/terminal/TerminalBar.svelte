@@ -4,7 +4,7 @@
   import Columns2 from '@lucide/svelte/icons/columns-2';
   import Plus from '@lucide/svelte/icons/plus';
   import Search from '@lucide/svelte/icons/search';
-  import X from '@lucide/svelte/icons/x';
+  import Trash from '@lucide/svelte/icons/trash-2';
   import { Tabs } from 'bits-ui';
   import Button from '../../ui/Button.svelte';
   import { setFontSize } from './terminal-commands.ts';
@@ -60,7 +60,7 @@
   <Button kind="quiet" title="Split terminal" disabled={!terminals.canSplit} onclick={() => terminals.split()}>
     <Columns2 size={14} />
   </Button>
-  <Button kind="quiet" title="Close terminal" onclick={() => terminals.closeActive()}><X size={14} /></Button>
+  <Button kind="quiet" title="Close terminal" onclick={() => terminals.closeActive()}><Trash size={14} /></Button>
 </div>
 
 <style>

@@ -7,6 +7,7 @@
   import { stage } from '../../state/stage.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import { editor } from '../editor/editor.ts';
+  import { openFileCommand } from '../editor/file-commands.ts';
   import type { TerminalConnection } from './connection.svelte.ts';
   import { terminalCommands } from './terminal-commands.ts';
   import TerminalBanners from './TerminalBanners.svelte';
@@ -40,6 +41,7 @@
     untrack(() => isEntered && terminals.saveLayout());
   });
   $effect(() => (isEntered && isHostRunning ? editor.listen() : undefined));
+  $effect(() => (isEntered ? commands.register(openFileCommand) : undefined));
   $effect(() => commands.register(...terminalCommands(() => app.settings.terminalFontSize)));
 </script>
 

@@ -50,9 +50,11 @@ export class CommandGutter {
     if (!marker || marker.isDisposed) return;
     this.#finished.add(marker);
     marker.onDispose(() => this.#finished.delete(marker));
+    const commandLine = this.#terminal.buffer.normal.getLine(marker.line)?.translateToString(true) ?? '';
+    const foundDifferences = exitCode === 1 && /\$ (kubectl|k) diff [^|;&]*$/.test(commandLine);
     this.#terminal.registerDecoration({ marker })?.onRender((element) => {
-      element.classList.add('command-mark', exitCode === 0 ? 'succeeded' : 'failed');
-      element.title = `Exit status ${exitCode}`;
+      element.classList.add('command-mark', exitCode === 0 || foundDifferences ? 'succeeded' : 'failed');
+      element.title = `Exit status ${exitCode}${foundDifferences ? ': there are differences' : ''}`;
     });
   }
 }

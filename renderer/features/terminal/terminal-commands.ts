@@ -16,6 +16,7 @@ export function terminalCommands(fontSize: () => number): Command[] {
     shortcut,
   });
   return [
+    command('focus', 'Focus the terminal', () => terminals.focus(), 'Ctrl+`'),
     command('new', 'New terminal', () => terminals.add(), 'Mod+Shift+T'),
     command('split', 'Split terminal', () => terminals.split(), 'Mod+Shift+D'),
     command('close', 'Close terminal', () => terminals.closeActive(), 'Mod+Shift+W'),

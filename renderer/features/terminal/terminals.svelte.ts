@@ -7,6 +7,7 @@ import {
 import { bridge } from '../../bridge/bridge.ts';
 import { notices } from '../../state/notices.svelte.ts';
 import { stage } from '../../state/stage.svelte.ts';
+import { confirmEnding } from './confirm-ending.ts';
 import type { PendingInput } from './typing.ts';
 
 const MAX_SPLITS = 3;
@@ -69,6 +70,10 @@ class TerminalsState {
     if (layout?.view && stage.tab === 'architecture') stage.tab = layout.view;
   }
 
+  confirmLeaving(): Promise<boolean> {
+    return confirmEnding(this.all);
+  }
+
   /** Saves the scrollback and ends the shells. Call it before the workspace's cluster is replaced. */
   async leave(): Promise<void> {
     this.where = undefined;
@@ -113,9 +118,9 @@ class TerminalsState {
   }
 
   /** Closing the last terminal opens a fresh one. */
-  closeActive(): void {
+  async closeActive(): Promise<void> {
     const closed = this.active;
-    if (!closed) return;
+    if (!closed || !(await confirmEnding([closed])) || !this.all.includes(closed)) return;
     void notices.attempt(() => bridge.request('terminal:close', { id: closed.id }));
     const previous = Math.max(0, this.all.indexOf(closed) - 1);
     const sibling = this.activeTab?.findLast((terminal) => terminal !== closed);

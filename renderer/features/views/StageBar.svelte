@@ -61,15 +61,15 @@
       </button>
     {/each}
   </div>
-  <div class="actions" class:optional={isPanelHidden}>
+  <div class="actions">
     {#each panels as { id, label } (id)}
-      <Button kind="quiet" pressed={isOpen(id)} onclick={() => togglePanel(id)}>
+      <Button kind="quiet" title={label} pressed={isOpen(id)} onclick={() => togglePanel(id)}>
         <PanelRight size={14} />
-        {label}
+        <span class:optional={isPanelHidden}>{label}</span>
       </Button>
     {/each}
   </div>
-  <div class="actions">
+  <div class="actions" class:optional={isPanelHidden}>
     <Button kind="quiet" title="Fill the window with this view (F9)" pressed={maximized} onclick={onmaximize}>
       {#if maximized}<Minimize2 size={13} />{:else}<Maximize2 size={13} />{/if}
     </Button>

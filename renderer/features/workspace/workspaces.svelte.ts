@@ -2,19 +2,25 @@ import { tick } from 'svelte';
 import { parseExamWorkspaceId } from '../../../app/contracts/ipc/exams.ts';
 import type { OpenWorkspace, Recovery, WorkspaceSummary } from '../../../app/contracts/ipc/index.ts';
 import type { Bridge } from '../../bridge/bridge.ts';
+import { commands } from '../../state/commands.svelte.ts';
 import { INTERRUPTED_NOTICE, notices } from '../../state/notices.svelte.ts';
 import { confirm } from '../../ui/confirm.svelte.ts';
 import { resetConfirmation } from './reset-confirmation.ts';
 import { WarmUp } from './warm-up.ts';
 
 const UNDO_NOTICE = 'workspace-reset';
-/** After this, Undo is in the workspace menu, where it asks first: there may be new work to lose. */
+/** After this, Undo is in the workspace menu. */
 const UNDO_NOTICE_MS = 20_000;
+
+interface Terminals {
+  confirmLeaving(): Promise<boolean>;
+  leave(): Promise<void>;
+}
 
 /** Which workspace is open, and what can be done with it. */
 export class WorkspacesState {
   readonly #bridge: Bridge;
-  readonly #leaveTerminals: () => Promise<void>;
+  readonly #terminals: Terminals;
   readonly #warmUp = new WarmUp((scope) => this.#bridge.request('workspace:warm-up', { scope }));
   current = $state.raw<OpenWorkspace>();
   /** Most recently opened first. */
@@ -24,12 +30,14 @@ export class WorkspacesState {
   /** Counts resets and their undoing, which replace a chapter's reading position. */
   resetCount = $state(0);
   #transitions = $state(0);
+  #commandCount = 0;
   /** The workspace has its cluster, so its views and terminals can be shown. */
   readonly isLive = $derived(this.current?.phase === 'open' && this.#transitions === 0);
 
-  constructor(bridge: Bridge, leaveTerminals: () => Promise<void>) {
+  constructor(bridge: Bridge, terminals: Terminals) {
     this.#bridge = bridge;
-    this.#leaveTerminals = leaveTerminals;
+    this.#terminals = terminals;
+    bridge.on('terminal:command', () => this.#commandCount++);
   }
 
   async refresh(): Promise<void> {
@@ -45,6 +53,7 @@ export class WorkspacesState {
 
   async open(id: string): Promise<void> {
     if (this.current?.id === id && this.isLive) return void (this.atHome = false);
+    if (this.current && !(await this.#terminals.confirmLeaving())) return;
     // Home stays until the other workspace is announced, so that the one being left does not flash up.
     if (!this.current) this.atHome = false;
     const stopListening = this.#bridge.on('workspace:changed', () => {
@@ -66,19 +75,28 @@ export class WorkspacesState {
     stopListening();
   }
 
+  async close(): Promise<void> {
+    if (await this.#terminals.confirmLeaving()) await this.transition(() => this.#bridge.request('workspace:close'));
+  }
+
   /** Asks, then resets the open workspace or one step of its chapter. */
   async reset(step?: string): Promise<void> {
     const workspace = this.current;
     if (!workspace || !(await confirm(resetConfirmation(workspace, step !== undefined)))) return;
+    if (step === undefined && !(await this.#terminals.confirmLeaving())) return;
     await notices.attempt(async () => {
       if (step === undefined) await this.transition(() => this.#resetCluster(workspace.id, workspace.kind));
       else await this.#bridge.request('lab:reset', { chapter: workspace.id, step });
+      if (step !== undefined) commands.run('terminal.focus');
+      const commandsAtReset = this.#commandCount;
+      // With new work to lose, Undo asks first.
+      const undo = (): Promise<void> => (this.#commandCount > commandsAtReset ? this.undoReset() : this.#undoReset());
       notices.show({
         id: UNDO_NOTICE,
         severity: 'info',
         title: `The ${step === undefined ? workspace.kind : 'step'} was reset`,
         message: 'You can also undo this later, from the menu in the title bar.',
-        actions: [{ label: 'Undo', run: () => this.#undoReset() }],
+        actions: [{ label: 'Undo', run: undo }],
         timeoutMs: UNDO_NOTICE_MS,
       });
     });
@@ -87,7 +105,7 @@ export class WorkspacesState {
   async undoReset(): Promise<void> {
     const agreed = await confirm({
       title: 'Undo the last reset?',
-      message: 'What the reset replaced comes back. What you have done here since then is lost.',
+      message: 'The cluster and whatever else the reset replaced come back. Your later changes to them are lost.',
       action: 'Undo reset',
     });
     if (agreed) await notices.attempt(() => this.#undoReset());
@@ -100,9 +118,10 @@ export class WorkspacesState {
   /** Runs a request that changes a workspace's stored data. */
   async change(id: string, request: () => Promise<unknown>): Promise<void> {
     const openAttempt = parseExamWorkspaceId(this.current?.id ?? '')?.attempt;
-    if (this.current?.id === id || openAttempt === id) return this.transition(request);
-    await request();
-    await this.refresh();
+    if (this.current?.id !== id && openAttempt !== id) {
+      await request();
+      await this.refresh();
+    } else if (await this.#terminals.confirmLeaving()) await this.transition(request);
   }
 
   /** Takes the views and terminals down, so that nothing meant for this cluster reaches the next one. */
@@ -113,7 +132,7 @@ export class WorkspacesState {
     this.#transitions++;
     try {
       await tick();
-      await notices.attempt(this.#leaveTerminals, 'The terminals could not be saved');
+      await notices.attempt(() => this.#terminals.leave(), 'The terminals could not be saved');
       await request();
     } finally {
       this.#transitions--;
@@ -129,6 +148,7 @@ export class WorkspacesState {
   }
 
   async #undoReset(): Promise<void> {
+    if (!(await this.#terminals.confirmLeaving())) return;
     await this.transition(() => this.#bridge.request('workspace:undo-reset'));
     this.resetCount++;
   }

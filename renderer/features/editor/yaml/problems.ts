@@ -23,8 +23,10 @@ const TOOL_CONFIG = /(config|kubeadm|audit)\.k8s\.io\/|^kind\.x-k8s\.io\/|^v1 Co
 
 const inWords = (type: string): string => TYPE_WORDS[type] ?? `a ${type}`;
 
-function syntaxMessage({ code, message }: YAMLError): string {
-  if (message.startsWith('Implicit map keys')) return 'Expected "key: value", with a space after the colon.';
+function syntaxMessage({ code, message }: YAMLError, markedText: string): string {
+  const lacksSpace = code === 'MULTILINE_IMPLICIT_KEY' && /^[\w./-]+:\S/.test(markedText);
+  if (lacksSpace || message.startsWith('Implicit map keys'))
+    return 'Expected "key: value", with a space after the colon.';
   const closer = /^Flow .* end with a (.)$/.exec(message)?.[1];
   if (closer) return `A closing ${closer} is missing, or this line is not indented enough.`;
   return SYNTAX_MESSAGES[code] ?? message;
@@ -42,7 +44,7 @@ export async function findProblems(text: string, source: SchemaSource): Promise<
     const [error] = document.errors;
     if (error) {
       const [from = 0, to = 0] = error.pos.map((offset) => Math.min(offset, text.length));
-      problems.push({ from, to, severity: 'error', message: syntaxMessage(error) });
+      problems.push({ from, to, severity: 'error', message: syntaxMessage(error, text.slice(from, to)) });
       continue;
     }
     for (const manifest of manifestsOf(document)) problems.push(...(await checkManifest(manifest, source)));

@@ -51,6 +51,7 @@ test.each([
   [`${POD}---\n${POD}metadata: { labels: { a: yes } }`, 'yes', 'Put it in quotes: "yes"'],
   [`${POD}spec:\n\tcontainers: []`, '\t', 'tabs'],
   [`${CONTAINER}    image:nginx`, 'image:nginx', 'a space after the colon'],
+  [`${CONTAINER}    image:nginx\n    tty: true`, 'image:nginx\n    tty', 'a space after the colon'],
   [`${POD}constructor: 1`, 'constructor', 'Unknown field'],
   ['apiVersion: v1\nkind: Deployment', 'Deployment', 'Use apiVersion: apps/v1'],
   ['apiVersion: v1\nkind: pod', 'pod', 'Did you mean "Pod"?'],
