@@ -13,20 +13,23 @@ import type { Investigation } from '../../explain/why/investigation.ts';
 import { Why, clusterTime } from '../../explain/why/why.ts';
 
 const LOG_LINES = 500;
+/** Listing every kind would compete with the window and the shell, which start at the same time. */
+const FILL_CACHE_AFTER_MS = 700;
 
 /** Serves the tabs of the object inspector. */
-export const inspectorFeature: FeatureFactory = ({ cluster }) => {
-  const cache = ObjectCache.of(cluster);
-  const history = cluster.capability('diagnostics') ?? new ObservedVersions(cache, () => clusterTime(cluster));
+export const inspectorFeature: FeatureFactory = ({ cluster, clock }) => {
+  const cache = (): ObjectCache => ObjectCache.of(cluster);
+  const fillTimer = clock.schedule(FILL_CACHE_AFTER_MS, () => void cache());
+  const history = cluster.capability('diagnostics') ?? new ObservedVersions(cache(), () => clusterTime(cluster));
 
   async function inspect<T>(
     ref: ObjectRef,
     read: (object: Stored<KubeObject>, context: Investigation) => T,
   ): Promise<T> {
     const context = await Why.of(cluster).investigation();
-    const object = await cache.read(ref);
+    const object = await cache().read(ref);
     if (object) return read(object, context);
-    const reason = cache.isStale
+    const reason = cache().isStale
       ? 'cannot be read, because the API server does not answer.'
       : 'does not exist. It may have been deleted.';
     throw new OrreryError('not-found', `${ref.kind} ${ref.name} ${reason}`);
@@ -39,7 +42,7 @@ export const inspectorFeature: FeatureFactory = ({ cluster }) => {
     handlers: {
       'object:summary': async ({ object }) => ({
         ...(await inspect(object, summarize)),
-        isStale: cache.isStale,
+        isStale: cache().isStale,
         canOpenShell: canOpenShell(object),
       }),
       'object:yaml': ({ object, reveal }) => inspect(object, (found) => toYaml(found, reveal)),
@@ -50,6 +53,7 @@ export const inspectorFeature: FeatureFactory = ({ cluster }) => {
         inspect(object, (found, { now }) => historyOf(history.versions(found), { ...options, now })),
     },
     dispose() {
+      fillTimer.dispose();
       if (history instanceof ObservedVersions) history.dispose();
     },
   };

@@ -6,8 +6,11 @@
   import { live } from './live.svelte.ts';
 
   const MAX_ITEMS = 20;
+  const POLL_MS = 2_000;
+  /** The first answer lists every kind, which would slow down the opening of a workspace. */
+  const FIRST_POLL_MS = 700;
 
-  const answer = live(() => bridge.request('why:problems'), 2_000);
+  const answer = live(() => bridge.request('why:problems'), POLL_MS, FIRST_POLL_MS);
   const problems = $derived(answer.value ?? []);
   const label = $derived(`${problems.length} unhealthy object${problems.length === 1 ? '' : 's'}`);
   const items = $derived(

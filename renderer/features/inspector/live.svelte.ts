@@ -8,7 +8,7 @@ export interface Live<T> {
  * Repeats a request while the calling component is mounted, one at a time. It starts again at once when state that
  * `load` reads changes. An equal answer changes nothing, so text selections survive.
  */
-export function live<T>(load: () => Promise<T>, periodMs = 1_000): Live<T> {
+export function live<T>(load: () => Promise<T>, periodMs = 1_000, firstDelayMs = 0): Live<T> {
   let value = $state.raw<T>();
   let error = $state<string>();
   $effect(() => {
@@ -22,7 +22,8 @@ export function live<T>(load: () => Promise<T>, periodMs = 1_000): Live<T> {
       error = result.status === 'rejected' ? (result.reason as Error).message : undefined;
       timer = setTimeout(() => void refresh(), periodMs);
     }
-    void refresh();
+    if (firstDelayMs > 0) timer = setTimeout(() => void refresh(), firstDelayMs);
+    else void refresh();
     return () => {
       isCurrent = false;
       clearTimeout(timer);
