@@ -144,6 +144,8 @@ export interface SnapshotsCapability {
   /** A note that is kept with the cluster, and goes back with it. */
   recall<T extends object>(name: string): T | undefined;
   remember(name: string, note: object): void;
+  /** Resolves when the log on disk holds everything up to now. */
+  flush(): Promise<void>;
 }
 
 /** Something is wrong with the wires between two nodes, one way; a node that is left out is any. */

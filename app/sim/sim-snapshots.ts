@@ -156,6 +156,11 @@ export class SimSnapshots implements SnapshotsCapability, Disposable {
     this.#options.timeline().put(NOTES + name, note);
   }
 
+  async flush(): Promise<void> {
+    this.#options.settle();
+    await this.#options.timeline().recorder?.whenSafe();
+  }
+
   dispose(): void {
     this.#onDidChange.dispose();
     this.#onDidGo.dispose();

@@ -12,7 +12,6 @@ export interface Simulator {
   /** The cluster saved in the folder, or a new one of this shape. It is not started yet. */
   create(folder: string, shape: SimulatedShape, holdContainers: boolean): Cluster;
   undoLastChange(folder: string): Promise<void>;
-  restoreSnapshot(folder: string, snapshot: string): Promise<void>;
 }
 
 interface SavedClusterOptions {

@@ -8,14 +8,13 @@ import type { WorkspaceFolders } from './store.ts';
 const noteSchema = z.object({
   clusterId: z.string(),
   progress: z.unknown().optional(),
-  /** A step reset leaves the cluster running, so it keeps a snapshot instead of the log. */
-  snapshot: z.string().optional(),
 });
 
 type UndoNote = z.infer<typeof noteSchema>;
 
+const LOG = 'cluster/log';
 /** What a reset removes, relative to the workspace. Named snapshots stay. */
-const CLUSTER_PARTS = ['cluster/log', 'cluster/kubeconfig', 'data'];
+const CLUSTER_PARTS = [LOG, 'cluster/kubeconfig', 'data'];
 
 /** What the last reset of a workspace replaced. It is on disk, so a reset can be undone after a restart too. */
 export class UndoCopy {
@@ -33,12 +32,18 @@ export class UndoCopy {
     }
   }
 
-  /** Replaces the previous copy, once the new one is complete. */
-  save(note: UndoNote, shippedFiles: string | undefined): void {
-    const { undo, files } = this.#folders;
+  /**
+   * Replaces the previous copy, once the new one is complete.
+   * @param options.withLog for a cluster that keeps running. Its log, unlike a snapshot, holds the history that the next
+   *   step reset needs.
+   */
+  save(note: UndoNote, shippedFiles: string | undefined, { withLog = false } = {}): void {
+    const { root, undo, files } = this.#folders;
     const draft = `${undo}.new`;
     rmSync(draft, { recursive: true, force: true });
     copyFiles(shippedFiles ? listFiles(shippedFiles) : [], files, path.join(draft, 'files'));
+    const logFiles = withLog ? listFiles(path.join(root, LOG)).filter((name) => name !== 'lock') : [];
+    copyFiles(logFiles, path.join(root, LOG), path.join(draft, LOG));
     writeWhole(path.join(draft, 'undo.json'), JSON.stringify(note));
     moveOver(draft, undo);
   }

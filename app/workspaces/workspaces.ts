@@ -165,11 +165,9 @@ export class Workspaces {
       const { shippedFiles } = this.#required();
       if (!this.#activity?.resetStep) throw new OrreryError('no-step', 'This workspace has no steps to reset.');
       const snapshots = this.cluster?.capability('snapshots');
-      const outdated = snapshots?.list().filter(({ name }) => name === STEP_SNAPSHOT) ?? [];
-      const snapshot = await snapshots?.save(STEP_SNAPSHOT);
-      const note = { clusterId: this.#clusterId, progress: this.#progress()?.read(), snapshot: snapshot?.id };
-      this.#undoCopy().save(note, shippedFiles);
-      for (const { id } of outdated) await snapshots?.remove(id);
+      await snapshots?.flush();
+      const note = { clusterId: this.#clusterId, progress: this.#progress()?.read() };
+      this.#undoCopy().save(note, shippedFiles, { withLog: snapshots !== undefined });
       await this.#activity.resetStep(step);
       this.announce();
     });
@@ -177,13 +175,10 @@ export class Workspaces {
 
   undoReset(): Promise<void> {
     return this.#turns.take(async () => {
-      const { store, simulator } = this.#options;
-      const { id } = this.#required();
       const undo = this.#undoCopy();
       const note = undo.read();
       if (note?.clusterId !== this.#clusterId) throw new OrreryError('no-undo', 'There is no reset to undo.');
-      await this.#restart({}, async () => {
-        if (note.snapshot) await simulator.restoreSnapshot(store.folders(id).cluster, note.snapshot);
+      await this.#restart({}, () => {
         this.#progress()?.restore(note.progress);
         undo.restore();
       });
@@ -311,7 +306,5 @@ export class Workspaces {
     throw nothingOpen();
   }
 }
-
-const STEP_SNAPSHOT = 'before the last step reset';
 
 export const nothingOpen = (): OrreryError => new OrreryError('nothing-open', 'No chapter or playground is open.');

@@ -67,11 +67,6 @@ export class WorkspaceSimulator implements Simulator {
     });
   }
 
-  restoreSnapshot(folder: string, snapshot: string): Promise<void> {
-    const shelf = shelfOf(folder);
-    return this.#withTimeline(folder, (timeline) => timeline.startFrom(shelf.image(shelf.find(snapshot).id)));
-  }
-
   /** Moves the single cluster of version 0.1 into a workspace. */
   async migrate(store: WorkspaceStore, chapters: readonly { id: string; title: string }[]): Promise<void> {
     const readChapter = (timeline: Timeline) => timeline.get<{ chapter: string }>('/sim/notes/chapter')?.chapter;

@@ -101,6 +101,30 @@ describe('a chapter', () => {
     await expect(host.ask('workspace:undo-reset')).rejects.toMatchObject({ code: 'no-undo' });
   });
 
+  test('a step reset that was undone can be repeated', async () => {
+    const step = (await host.ask('lab:open', { chapter: CHAPTER })).steps[0]!.id;
+    await createConfigMap('mine');
+    await host.ask('lab:reset', { chapter: CHAPTER, step });
+    await host.ask('workspace:undo-reset');
+    expect(await configMaps()).toEqual(['mine']);
+    await host.ask('lab:reset', { chapter: CHAPTER, step });
+    expect(await configMaps()).toEqual([]);
+  });
+
+  test('a step reset also takes back a step that was resumed since', async () => {
+    const chapter = 'two-halves';
+    await host.ask('lab:open', { chapter });
+    await host.ask('lab:skip', { chapter, step: 'count-nodes' });
+    await host.ask('lab:answer', { chapter, step: 'find-etcd', answer: 'control-plane' });
+    await host.ask('lab:resume', { chapter, step: 'count-nodes' });
+    expect(await host.ask('lab:answer', { chapter, step: 'count-nodes', answer: '3' })).toMatchObject({ stepsDone: 2 });
+    expect(await host.ask('lab:reset', { chapter, step: 'name-the-parts' })).toMatchObject({
+      stepsDone: 1,
+      stepsSkipped: 1,
+      setup: { state: 'ready' },
+    });
+  });
+
   test('of several chosen in a hurry, only the last gets a cluster', async () => {
     await Promise.all(['scheduler', 'controllers', CHAPTER].map(open));
     expect(readdirSync(host.path('state'))).toEqual([CHAPTER]);

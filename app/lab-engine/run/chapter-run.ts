@@ -27,6 +27,13 @@ import { fillBlocks, quizView, stepView, summaryOf } from './views.ts';
 const FAULT_SETTLE_MS = 5_000;
 /** A resumed cluster has no Service rules for a moment, which would pass a check that a request fails. */
 const WARM_UP_MS = 1_500;
+const CHANGES_STAY: Notice = {
+  id: 'step-not-rewound',
+  severity: 'warning',
+  title: 'Your changes are still in the cluster',
+  message: 'The step is open again, but Orrery has no record of the cluster at its start.',
+  remedy: 'For a clean start, reset the chapter.',
+};
 
 export interface ChapterRunOptions {
   readonly loaded: LoadedChapter;
@@ -196,9 +203,9 @@ export class ChapterRun implements Disposable {
     this.#setState({ state: 'pending', message: 'Resetting the step' });
     try {
       await this.#turns.take(async () => {
-        await this.#undo.undoSteps(reopened);
+        if (!(await this.#undo.undoSteps(reopened))) this.#options.notify(CHANGES_STAY);
         const emptied = Object.fromEntries(reopened.map((step) => [step, emptyStep()]));
-        this.#update({ steps: { ...this.#options.progress.get().steps, ...emptied } });
+        this.#update({ steps: { ...this.#options.progress.get().steps, ...this.#skippedAgain(), ...emptied } });
         layOutFiles(path.join(this.#options.loaded.folder, 'files'), this.#options.files, false);
       });
     } finally {
@@ -301,6 +308,13 @@ export class ChapterRun implements Disposable {
       now: this.#options.now?.() ?? clock.now(),
       memory: new Map(),
     };
+  }
+
+  /** After a rewind, work on a step that was resumed since then is gone. */
+  #skippedAgain(): Record<string, StepProgress> {
+    this.#scene.recall();
+    const skipped = this.chapter.steps.filter(({ id }) => this.#scene.note.states?.[id] === 'skipped');
+    return Object.fromEntries(skipped.map(({ id }) => [id, { ...this.#progressOf(id), state: 'skipped' }]));
   }
 
   get #unaidedIncident(): Step | undefined {

@@ -46,8 +46,8 @@ export class Undo {
     await this.#sweep(this.#beforeChapter);
   }
 
-  /** Goes back to where the first of the steps began. */
-  async undoSteps(ids: readonly string[]): Promise<void> {
+  /** Goes back to where the first of the steps began. @returns false if that is unknown, so the learner's changes stay */
+  async undoSteps(ids: readonly string[]): Promise<boolean> {
     const [first = ''] = ids;
     const { cluster } = this.#context();
     const snapshots = cluster.capability('snapshots');
@@ -56,13 +56,15 @@ export class Undo {
     if (snapshots && at !== undefined && at >= snapshots.span.first.at) {
       await snapshots.goTo({ at }, new AbortController().signal);
       cluster.capability('time')?.resume();
-      return;
+      return true;
     }
+    const before = this.#beforeStep.get(first);
     await this.#restoreComponents();
-    await this.#sweep(this.#beforeStep.get(first));
+    await this.#sweep(before);
     for (const id of ids) this.#beforeStep.delete(id);
     this.#scene.forget(ids);
     this.#scene.save();
+    return before !== undefined;
   }
 
   async #restoreComponents(): Promise<void> {
