@@ -12,7 +12,7 @@ import { isLive, withApp, type OpenApp } from './window.ts';
 
 const FIRST_CHAPTER = 'two-halves';
 const RETURNS = 5;
-/** Spent in the first chapter. The app builds its other cluster templates meanwhile. */
+/** Spent in the first chapter before its step. The app lists its objects and builds other cluster templates meanwhile. */
 const READING_MS = 5_000;
 
 /** From the click on Home to a settled cluster and a prompt. */
@@ -59,9 +59,9 @@ main(async () => {
   const { beginMs, continueMs } = await timeFirstOpenings();
   return withApp(async (open) => {
     const { page } = open.window;
-    const tickMs = await timeTick(open);
     const firstMb = await memoryMb(open);
     await sleep(READING_MS);
+    const tickMs = await timeTick(open);
     await page.keyboard.press('ControlOrMeta+Shift+H');
     const ids = await page
       .locator('.course [data-workspace]')
