@@ -55,7 +55,7 @@ export class Learner {
       await this.focus(list.getByRole('button', { name }));
       await this.page.keyboard.press(String(index + 1));
     }
-    await this.press('Check the order', this.step(step));
+    await this.press(/^Check the (order|matches)/, this.step(step));
   }
 
   async takeHint(step: string): Promise<void> {

@@ -118,12 +118,16 @@ test('an unchecked order survives Home, and verdicts and hints come into view', 
   await learner.answer('count-nodes', '3');
   await learner.answer('find-etcd', 'control-plane');
   await learner.isAt('name-the-parts');
+  const items = step.getByRole('list', { name: 'Order' }).locator('.item');
+  const [first, second, third, ...rest] = await items.allTextContents();
+  await items.nth(2).dragTo(items.first());
+  await expect(items).toHaveText([third!, second!, first!, ...rest]);
   await step.getByRole('button', { name: 'kubelet' }).press('1');
   await learner.press(/^Home$/);
   await learner.press(/^Continue$/);
   await expect(step.getByRole('listitem').first()).toHaveText(/Answers kubectl's requests.*kubelet/s);
 
-  await pressAtBottomEdge('Check the order');
+  await pressAtBottomEdge('Check the matches');
   await expect(step.getByText('Not quite')).toBeInViewport({ ratio: 0.99 });
   await pressAtBottomEdge('Solution');
   await expect(step.getByRole('group', { name: 'Solution' })).toBeInViewport({ ratio: 0.99 });

@@ -66,6 +66,9 @@ test('a full-screen program is not ended without a question', async ({ orrery })
   await terminal.shows('drafted');
   await page.keyboard.press('ControlOrMeta+Shift+W');
   await question.getByRole('button', { name: 'Cancel' }).click();
+  await window.command('Reset playground');
+  await page.getByRole('button', { name: 'Reset playground' }).dblclick();
+  await question.getByRole('button', { name: 'Cancel' }).click();
   await window.choose('first-app');
   await question.getByRole('button', { name: 'Cancel' }).click();
   await window.choose('playground-1');
@@ -86,6 +89,10 @@ test('the keyboard moves between the terminal, the editor and its files', async 
   await expect(prompt).toBeFocused();
   await page.keyboard.press('Shift+F6');
   await expect(codeOf('first.yaml')).toBeFocused();
+  await page.keyboard.press('F10');
+  await expect(prompt).toBeFocused();
+  await page.keyboard.press('F10');
+  await expect(codeOf('first.yaml')).toBeFocused();
   await page.keyboard.press('ControlOrMeta+P');
   await page.keyboard.type('sec');
   await expect(page.getByRole('dialog').getByRole('option', { selected: true })).toHaveText('second.yaml');
@@ -98,7 +105,8 @@ test('the keyboard moves between the terminal, the editor and its files', async 
 
   await page.keyboard.press('F8');
   await page.getByRole('button', { name: 'Show all panes' }).click();
-  await page.getByRole('button', { name: 'Reset…' }).click();
+  await page.locator('header [aria-haspopup=menu]').click();
+  await page.getByRole('menuitem', { name: 'Reset playground…' }).click();
   await page.getByRole('button', { name: 'Reset playground' }).click();
   await expect(window.notice('The playground was reset')).toBeVisible();
   await expect(prompt).toBeFocused();

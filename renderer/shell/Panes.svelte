@@ -1,6 +1,6 @@
 <script lang="ts">
   import { Pane, PaneGroup, PaneResizer } from 'paneforge';
-  import { untrack, type Snippet } from 'svelte';
+  import { tick, untrack, type Snippet } from 'svelte';
   import type { Settings } from '../../app/contracts/ipc/index.ts';
   import { commands } from '../state/commands.svelte.ts';
   import { PANE_KEYS } from '../ui/pane-keys.ts';
@@ -23,6 +23,7 @@
   const top = untrack(() => layout['rows']?.[0] ?? 64);
   const sizes: Record<string, number[]> = {};
   let saveTimer: ReturnType<typeof setTimeout> | undefined;
+  let hiddenFocus: HTMLElement | undefined;
   let root = $state<HTMLElement>();
 
   function remember(group: 'columns' | 'rows', percentages: number[]): void {
@@ -38,9 +39,24 @@
       pane.checkVisibility(),
     );
     const current = panes.findIndex((pane) => pane.contains(document.activeElement));
-    const next = panes.at((current + offset) % panes.length);
-    const inputs = [...(next?.querySelectorAll<HTMLElement>('.xterm-helper-textarea, .cm-content') ?? [])];
-    (inputs.find((input) => input.checkVisibility({ visibilityProperty: true })) ?? next)?.focus();
+    focusInside(panes.at((current + offset) % panes.length));
+  }
+
+  function focusInside(pane: HTMLElement | undefined): void {
+    const inputs = [...(pane?.querySelectorAll<HTMLElement>('.xterm-helper-textarea, .cm-content') ?? [])];
+    (inputs.find((input) => input.checkVisibility({ visibilityProperty: true })) ?? pane)?.focus();
+  }
+
+  /** A control loses the focus when its pane is hidden, and gets it back with the pane. */
+  async function maximize(pane: PaneName | undefined): Promise<void> {
+    const focused = (maximized && hiddenFocus) || document.activeElement;
+    hiddenFocus = undefined;
+    maximized = pane;
+    await tick();
+    if (!(focused instanceof HTMLElement) || !focused.isConnected) return;
+    hiddenFocus = focused.checkVisibility() ? undefined : focused;
+    if (hiddenFocus) focusPane(1);
+    else focused.focus({ preventScroll: true });
   }
 
   $effect(() =>
@@ -65,7 +81,7 @@
         title: `Maximize or restore the ${PANE_TITLES[pane]}`,
         group: 'View',
         shortcut,
-        run: () => (maximized = maximized === pane ? undefined : pane),
+        run: () => maximize(maximized === pane ? undefined : pane),
       })),
     ),
   );

@@ -10,7 +10,8 @@
   <Dialog size="small" title={pending.title} description={pending.message} onclose={() => pending.answer(false)}>
     {#snippet footer()}
       <Button onclick={() => pending.answer(false)}>Cancel</Button>
-      <Button kind={pending.danger ? 'danger' : 'primary'} onclick={() => pending.answer(true)}>
+      <!-- The second half of a double click must not answer a question that has only just appeared. -->
+      <Button kind={pending.danger ? 'danger' : 'primary'} onclick={({ detail }) => detail < 2 && pending.answer(true)}>
         {pending.action}
       </Button>
     {/snippet}

@@ -6,7 +6,7 @@
 
   interface Props {
     order: readonly string[];
-    /** HTML: a caption for each position. */
+    /** HTML: a caption for each position. Items then swap places, so that other matches stay. */
     labels?: readonly string[];
     isLocked: boolean;
     onchange: (order: readonly string[]) => void;
@@ -15,13 +15,13 @@
   const id = $props.id();
   let list: HTMLElement;
   let dragged = $state<string>();
+  let dropIndex = $state<number>();
   let announcement = $state('');
 
   async function move(item: string, to: number): Promise<void> {
     if (isLocked || to < 0 || to >= order.length || order[to] === item) return;
-    const moved = order.filter((other) => other !== item);
-    moved.splice(to, 0, item);
-    onchange(moved);
+    const from = order.indexOf(item);
+    onchange(labels ? order.with(from, order[to]!).with(to, item) : order.toSpliced(from, 1).toSpliced(to, 0, item));
     announcement = `Moved to position ${to + 1} of ${order.length}`;
     // An element loses the focus when it is moved.
     await tick();
@@ -39,17 +39,32 @@
 
   function onDrag({ clientY }: PointerEvent): void {
     if (dragged === undefined) return;
+    if (labels) {
+      dropIndex = Math.max(
+        0,
+        [...list.children].findLastIndex((row) => row.getBoundingClientRect().top <= clientY),
+      );
+      return;
+    }
     const others = [...list.children]
       .filter((_, index) => order[index] !== dragged)
       .map((row) => row.getBoundingClientRect());
     void move(dragged, others.filter(({ top, height }) => top + height / 2 < clientY).length);
   }
 
-  const drop = (): void => void (dragged = undefined);
+  function endDrag(): void {
+    dragged = dropIndex = undefined;
+  }
+
+  function drop(): void {
+    if (dragged !== undefined && dropIndex !== undefined) void move(dragged, dropIndex);
+    endDrag();
+  }
 </script>
 
-<svelte:window onpointermove={onDrag} onpointerup={drop} onpointercancel={drop} />
+<svelte:window onpointermove={onDrag} onpointerup={drop} onpointercancel={endDrag} />
 
+<p {id} hidden={isLocked}>Drag an item, or select it and press ↑, ↓ or its new number.</p>
 <ol bind:this={list} aria-label="Order">
   {#each order as item, index (item)}
     <li>
@@ -57,6 +72,7 @@
       <button
         type="button"
         class:dragged={item === dragged}
+        class:target={index === dropIndex && item !== dragged}
         aria-describedby={labels ? `${id}-${index} ${id}` : id}
         disabled={isLocked}
         onpointerdown={({ button }) => (dragged = button === 0 && !isLocked ? item : undefined)}
@@ -69,7 +85,6 @@
     </li>
   {/each}
 </ol>
-<p {id} hidden={isLocked}>Drag an item, or select it and press ↑, ↓ or its new number.</p>
 <span class="visually-hidden" aria-live="assertive">{announcement}</span>
 
 <style>
@@ -110,6 +125,9 @@
     background: var(--accent-tint);
     box-shadow: var(--shadow);
     cursor: grabbing;
+  }
+  .target {
+    outline: 2px dashed var(--accent);
   }
   .number,
   button > :global(svg) {

@@ -85,7 +85,7 @@
     <Choices {options} given={text} {verdict} {isLocked} onchoose={send} />
   {:else}
     <Ordering {order} labels={question.labels} {isLocked} onchange={(changed) => draftOrders.set(draftKey, changed)} />
-    <Button onclick={() => isLocked || send([...order])}>Check the order</Button>
+    <Button onclick={() => isLocked || send([...order])}>Check the {question.labels ? 'matches' : 'order'}</Button>
   {/if}
   <div bind:this={status} role="status">
     {#if verdict}

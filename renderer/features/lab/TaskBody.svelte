@@ -18,8 +18,13 @@
   const isAnswered = $derived(step.question?.verdict === 'right');
   const hasBrokenRule = $derived(checks.some(({ role, state }) => role === 'constraint' && state === 'failing'));
   const suggestsReset = $derived(checks.some(({ hint }) => hint?.includes('Reset step')));
+  const isOvertaken = $derived.by(() => {
+    const { steps } = lab.chapter;
+    return steps.slice(steps.findIndex(({ id }) => id === step.id) + 1).some(({ state }) => state === 'done');
+  });
   let checkList = $state<HTMLElement>();
   let help: HTMLElement;
+  let actions = $state<HTMLElement>();
   let wasChecked = $state(false);
   let isChecking = $state(false);
 
@@ -36,6 +41,7 @@
     await lab.send(verb, { step: step.id });
     await tick();
     const revealed = verb === 'lab:hint' ? 'ol > :last-child' : '[role=group]';
+    actions?.scrollIntoView({ block: 'nearest' });
     help?.querySelector(revealed)?.scrollIntoView({ block: 'nearest' });
     if (document.activeElement === document.body) onfocuslost();
   }
@@ -51,6 +57,9 @@
   </ul>
 {/if}
 {#if step.question}
+  {#if isCurrent && isOvertaken}
+    <p class="note">This question is about the cluster before the later steps, which may have changed it.</p>
+  {/if}
   <Question
     question={step.question}
     draftKey="{lab.chapter.id}/{step.id}"
@@ -76,7 +85,7 @@
   {/if}
 </div>
 {#if isCurrent || isClosed}
-  <div class="actions">
+  <div class="actions" bind:this={actions}>
     {#if isCurrent && checks.length > 0}<Button disabled={!lab.isReady} onclick={check}>
         {isChecking ? 'Checking…' : 'Check now'}
       </Button>{/if}

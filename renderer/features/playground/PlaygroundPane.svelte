@@ -44,7 +44,7 @@
 <article aria-label="Playground">
   {#if !workspace.title.startsWith('Playground')}<p class="eyebrow">Playground</p>{/if}
   <h1>{workspace.title}</h1>
-  <p>{sample?.description ?? 'A cluster for your own experiments.'} Your work is saved as you go.</p>
+  <p>{sample?.description ?? 'A cluster for your own experiments.'} It is kept, with its files, when you leave.</p>
 
   <h2>Things to try</h2>
   {#each suggestions as { title, command } (command)}

@@ -28,7 +28,9 @@
     const opened = new TerminalConnection(element, model, settings.terminalFontSize, () => settings);
     connection = opened;
     onconnection(opened);
-    if (model === terminals.active && document.activeElement === document.body) model.focusRequest ??= 'terminal';
+    // After a reset from a menu, the focus is left on the menu's button.
+    if (model === terminals.active && document.activeElement?.matches('body, [aria-haspopup=menu]'))
+      model.focusRequest ??= 'terminal';
     const observer = new ResizeObserver(() => opened.view.fit());
     observer.observe(element);
     return () => {
