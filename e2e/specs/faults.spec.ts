@@ -53,9 +53,7 @@ test('damaged progress and settings are kept aside, and told', async ({ orrery }
 
 test('a shell that is not there is replaced, and told', async ({ orrery }) => {
   const { window } = await orrery.start({ SHELL: '/nowhere/zsh' });
-  await expect(window.page.getByRole('region', { name: 'Terminal' })).toContainText(
-    'Your shell /nowhere/zsh could not be started, so this is bash.',
-  );
+  await expect(window.page.getByText('Your shell /nowhere/zsh could not be started, so this is bash.')).toBeVisible();
   await window.terminal.type('kubectl version');
   await window.terminal.shows(/Server Version: v1\.36/);
 });
