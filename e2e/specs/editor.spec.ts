@@ -110,7 +110,7 @@ test('text is replaced and pasted by menu, and a draft never lands on its namesa
     dialog.showOpenDialog = () => Promise.resolve({ canceled: false, filePaths: [chosen] });
   }, folder);
   await window.command('Open folder');
-  await expect(window.notice('Unsaved text came along')).toContainText('unsaved-values.yaml');
+  await expect(window.notice('Your unsaved changes were kept')).toContainText('unsaved-values.yaml');
   await page.getByRole('radio', { name: 'unsaved-values.yaml' }).click();
   await expect(code).toHaveText('tiers: [db, db]');
   await page.getByRole('radio', { name: 'values.yaml', exact: true }).click();

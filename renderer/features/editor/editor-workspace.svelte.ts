@@ -121,8 +121,8 @@ export class EditorWorkspace {
     notices.show({
       id: 'drafts-moved',
       severity: 'info',
-      title: 'Unsaved text came along',
-      message: `You had not saved it when you left ${from}. It is in the Editor as ${paths.join(', ')}.`,
+      title: 'Your unsaved changes were kept',
+      message: `You made them in ${from}. They are in the Editor as ${paths.join(', ')}.`,
     });
     this.storeDrafts();
   }

@@ -105,7 +105,7 @@ export class WorkspacesState {
   async undoReset(): Promise<void> {
     const agreed = await confirm({
       title: 'Undo the last reset?',
-      message: 'The cluster and whatever else the reset replaced come back. Your later changes to them are lost.',
+      message: 'Everything that the reset replaced is restored. Changes that you made to it since then are lost.',
       action: 'Undo reset',
     });
     if (agreed) await notices.attempt(() => this.#undoReset());
