@@ -11,6 +11,9 @@ export interface ScreenListener {
 /** Of longer output, only the end is read. */
 const OUTPUT_ROWS = 200;
 
+/** What a shell prints about a line that it cannot parse. */
+const PARSE_ERROR = /^(?:\S*bash(?:\.exe)?: syntax error|zsh: parse error)/m;
+
 const unescapeMark = (text: string): string =>
   text.replaceAll(/\\x([0-9a-f]{2})/g, (_, hex: string) => String.fromCharCode(parseInt(hex, 16)));
 
@@ -99,6 +102,7 @@ export class Screen {
     else if (kind === 'E') this.#commandLine = value;
     else if (kind === 'C' && phase !== 'running') this.#startCommand();
     else if (kind === 'D' && phase === 'running') this.#endCommand(Number(value));
+    else if (kind === 'D' && phase === 'prompt') this.#reportUnparsedLine(Number(value));
     else if (kind === 'P') this.#setProperty(value);
   }
 
@@ -119,7 +123,17 @@ export class Screen {
     this.#listener.onCommandStart((this.#commandLine ?? this.#typedText()).trim());
   }
 
-  #endCommand(exitCode: number): void {
+  /** A line with a syntax error never starts, so it has no C mark. An empty line has none either, and is no command. */
+  #reportUnparsedLine(exitCode: number): void {
+    const text = this.#typedText();
+    const errorAt = text.search(PARSE_ERROR);
+    if (exitCode === 0 || errorAt <= 0) return;
+    this.#setPhase('running');
+    this.#listener.onCommandStart(text.slice(0, errorAt).trim());
+    this.#endCommand(exitCode, text.slice(errorAt).trimEnd());
+  }
+
+  #endCommand(exitCode: number, output = this.#output()): void {
     const marker = this.#inputStart;
     this.#inputStart = undefined;
     if (marker && !marker.isDisposed) {
@@ -127,7 +141,7 @@ export class Screen {
       marker.onDispose(() => this.#exitCodes.delete(marker));
     }
     this.#setPhase('finished');
-    this.#listener.onCommandEnd(exitCode, this.#output());
+    this.#listener.onCommandEnd(exitCode, output);
   }
 
   /** What the last command printed, with wrapped rows joined. */

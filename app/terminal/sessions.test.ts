@@ -38,6 +38,20 @@ describe.skipIf(process.platform === 'win32')('terminal sessions', () => {
     expect(shell.marks.map(({ exitCode }) => exitCode)).toEqual([undefined, 0]);
   });
 
+  test('a line that the shell cannot parse is a failed command, and an empty line after it is none', async () => {
+    await shell.run('echo <name>');
+    shell.output = '';
+    shell.write('\r');
+    await shell.until(() => shell.output.includes(']633;B'));
+    await shell.run('true');
+    expect(shell.marks.map(({ commandLine, exitCode }) => [commandLine, Boolean(exitCode)])).toEqual([
+      ['echo <name>', false],
+      ['echo <name>', true],
+      ['true', false],
+      ['true', false],
+    ]);
+  });
+
   test('a command line that wraps is reported whole', async () => {
     const commandLine = `echo ${'word '.repeat(90)}end`;
     await shell.run(commandLine);
