@@ -1,6 +1,7 @@
 import { shellWord } from '../../../contracts/explain/kubectl.ts';
 import { findKind } from '../../objects/kinds.ts';
 import { insertBefore, remove, removeFlag, replace, replaceValue, type Rule } from '../failure.ts';
+import { joinedPair } from '../pairs.ts';
 import { namesOf, objectNamed, objectsHere } from '../targets.ts';
 import { usageOf } from '../tools.ts';
 import { listOf } from '../wording.ts';
@@ -81,7 +82,10 @@ export const wrongArguments: Rule[] = [
           fix: failure.edited(replace(second, `${shellWord(name)} -n ${prefix}`)),
         };
       if (/^(set|label|annotate)/.test(failure.call.command))
-        return { explanation: `${failure.commandName} takes one object, then each value as KEY=VALUE.` };
+        return {
+          explanation: `${failure.commandName} takes one object, then each value as KEY=VALUE.`,
+          fix: failure.call.command === 'set image' ? undefined : joinedPair(failure),
+        };
       const isTwice = first && second?.text.includes('/') && findKind(failure.around.kinds, first.text);
       return {
         explanation: 'Write either TYPE NAME or TYPE/NAME. One command cannot mix the two.',

@@ -1,6 +1,9 @@
-import { replace, type Rule } from '../failure.ts';
+import { shellWord } from '../../../contracts/explain/kubectl.ts';
+import { insertAfter, replace, type Rule } from '../failure.ts';
+import { joinedPair } from '../pairs.ts';
+import { listOf } from '../wording.ts';
 import { closest } from '../../../base/text/similar.ts';
-import { mention, targetOf } from '../targets.ts';
+import { mention, namesOf, objectsHere, targetOf } from '../targets.ts';
 
 const EFFECTS = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
 
@@ -18,7 +21,7 @@ const rules: Rule[] = [
       const word = failure.call.args.find(({ text }) => /^[\w./-]+:\w/.test(text));
       return {
         explanation: `The object comes first, then each ${groups.join('')} as key=value, with no spaces. key- removes one.`,
-        fix: word && failure.edited(replace(word, word.raw.replace(':', '='))),
+        fix: word ? failure.edited(replace(word, word.raw.replace(':', '='))) : joinedPair(failure),
       };
     },
   },
@@ -31,6 +34,20 @@ const rules: Rule[] = [
       return {
         explanation: 'A taint is key=value:EFFECT, where the effect is NoSchedule, PreferNoSchedule or NoExecute.',
         fix: word && meant ? failure.edited(replace(word, `${pair}:${meant}`)) : undefined,
+      };
+    },
+  },
+  {
+    when: /at least one resource name must be specified since 'all' parameter is not set/,
+    explain(failure) {
+      const [type] = failure.call.args;
+      if (failure.call.command !== 'taint' || !type) return undefined;
+      const names = namesOf(objectsHere(failure, 'Node'));
+      const [only, another] = names;
+      const choice = another ? ` There are ${listOf(names)}.` : '';
+      return {
+        explanation: `The node's name goes between ${type.text} and the taint.${choice}`,
+        fix: only && !another ? failure.edited(insertAfter(type, shellWord(only))) : 'kubectl get nodes',
       };
     },
   },

@@ -51,8 +51,10 @@ export const missingFile: Rule[] = [
     explain(failure, ...groups) {
       const typed = groups.join('');
       const { files } = failure.around;
-      const { words, others, tool } = failure.call;
+      const { words, others, rest, tool } = failure.call;
       const isMentioned = [...words, ...others].find(({ text }) => text === typed || text.endsWith(`=${typed}`));
+      // What follows -- is about the container's files, not this computer's.
+      if (tool && isMentioned && rest.includes(isMentioned)) return undefined;
       const inHome = words.find(({ text }) => text.startsWith('~/') && typed.endsWith(text.slice(1)));
       if (inHome)
         return { explanation: `There is no file ${inHome.text}. ~ is your home folder, not the current one.` };

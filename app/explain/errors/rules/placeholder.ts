@@ -1,7 +1,7 @@
 import { shellWord } from '../../../contracts/explain/kubectl.ts';
 import { findKind } from '../../objects/kinds.ts';
 import { ANY_ERROR } from '../error-patterns.ts';
-import type { Failure, Rule } from '../failure.ts';
+import { replace, type Failure, type Rule } from '../failure.ts';
 import { namesOf, POD_COMMANDS } from '../targets.ts';
 import { pluralOf } from '../wording.ts';
 
@@ -53,6 +53,19 @@ export const placeholder: Rule[] = [
         fix: name
           ? failure.edited({ start: match.index, end: match.index + text.length, text: shellWord(name) })
           : `kubectl get ${pluralOf(kind).toLowerCase()}${scope}`,
+      };
+    },
+  },
+  {
+    when: /^\S+ (?:env updated|labeled|annotated)$/m,
+    program: 'kubectl',
+    explainsSuccess: true,
+    explain(failure) {
+      const pair = failure.call.args.find(({ text }) => /^(?:KEY|VARIABLE|NAME)=VALUE$/.test(text));
+      if (!pair) return undefined;
+      return {
+        explanation: `${pair.text} is a placeholder, and kubectl stored it as typed. Remove it, then use your own name and value.`,
+        fix: failure.edited(replace(pair, pair.text.replace('=VALUE', '-'))),
       };
     },
   },

@@ -3,7 +3,7 @@ import { kindWord } from '../../../contracts/explain/kubectl.ts';
 import { Schema } from '../../../contracts/manifest/schema.ts';
 import { findKind } from '../../objects/kinds.ts';
 import type { Word } from '../command-line.ts';
-import { insertBefore, remove, replace, type Failure, type Rule } from '../failure.ts';
+import { insertBefore, remove, replace, type Edit, type Failure, type Rule } from '../failure.ts';
 import { closest, closestOrLonger } from '../../../base/text/similar.ts';
 import { objectNamed, WORKLOADS } from '../targets.ts';
 import { didYouMean, withArticle } from '../wording.ts';
@@ -28,6 +28,16 @@ const NOT_RESOURCES: readonly (readonly [RegExp, string, string])[] = [
   [/^(releases?|charts?)$/, 'Releases belong to Helm, not to the Kubernetes API.', 'helm list'],
   [/^version$/, 'version is a command of its own.', 'kubectl version'],
 ];
+
+/** Turns `web` or `deployment web` into what `kubectl logs` takes, so that the correction does not fail in turn. */
+function asLogSource(failure: Failure, word: Word | undefined): Edit | undefined {
+  if (!word) return undefined;
+  const name = failure.argAfter(word);
+  if (name && findKind(failure.around.kinds, word.text)) return replace(word, `${word.raw}/${name.raw}`, name);
+  const kind = objectNamed(failure, word.text, ['Pod', ...WORKLOADS])?.kind;
+  return kind && kind !== 'Pod' ? replace(word, `${kindWord(kind)}/${word.raw}`) : undefined;
+}
+
 const OTHER_NAMES = new Map(
   Object.entries({
     dep: 'deployments',
@@ -100,8 +110,8 @@ function unknownType(failure: Failure, typed: string): CommandHelp | undefined {
   if (named) return named;
   if (/^logs?$/.test(typed) && commandWords[0])
     return {
-      explanation: 'logs is a command of its own, followed by the name of a Pod.',
-      fix: failure.edited(replace(commandWords[0], 'logs'), remove(word)),
+      explanation: 'logs is a command of its own, followed by the name of a Pod or by TYPE/NAME.',
+      fix: failure.edited(replace(commandWords[0], 'logs'), remove(word), asLogSource(failure, failure.argAfter(word))),
     };
   const [, explanation, fix] = NOT_RESOURCES.find(([pattern]) => pattern.test(typed)) ?? [];
   if (explanation) return { explanation, fix };

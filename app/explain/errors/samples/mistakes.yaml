@@ -4208,3 +4208,21 @@ commands:
   - command: lab http hello.default:8080
     output: "lab: no answer within 3 s"
     exitCode: 1
+  - command: kubectl get logs hello
+    output: 'error: the server doesn''t have a resource type "logs"'
+    exitCode: 1
+  - command: kubectl get logs deployment hello
+    output: 'error: the server doesn''t have a resource type "logs"'
+    exitCode: 1
+  - command: "kubectl label pod web env: test"
+    output: "error: at least one label update is required"
+    exitCode: 1
+  - command: kubectl set env deployment/hello DB_HOST db
+    output: "error: there is no need to specify a resource type as a separate argument when passing arguments in resource/name form (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'"
+    exitCode: 1
+  - command: kubectl set env deployment/hello VARIABLE=VALUE
+    output: deployment.apps/hello env updated
+    exitCode: 0
+  - command: kubectl set env deployment/hello NAME=shop
+    output: deployment.apps/hello env updated
+    exitCode: 0
