@@ -1,6 +1,6 @@
-import type { Check } from '../contracts/lab/index.ts';
+import type { Check, CheckSpecs } from '../contracts/lab/index.ts';
 import { adviseOn } from './advice/advise.ts';
-import { nearAnswer } from './advice/near-answer.ts';
+import { remarkOnAnswer } from './advice/wrong-answer.ts';
 import { rightAnswers } from './checks/answer.ts';
 import { evaluateOver } from './checks/expression.ts';
 import { runCheck, type CheckContext, type CheckResult } from './checks/index.ts';
@@ -15,6 +15,8 @@ export interface Grade extends CheckResult {
   /** An `always` check was broken. */
   readonly needsReset?: boolean;
 }
+
+const REMARK_TIMEOUT_MS = 1_000;
 
 type Graded = readonly [Check, Grade];
 
@@ -95,7 +97,7 @@ export class Grader {
     this.#memories.set(check, memory);
     const key = `${step.id}/${check.id}`;
     const result = await this.#run(key, check, { ...context, memory });
-    const hint = result.passed ? undefined : await nearMiss(check, context);
+    const hint = result.passed ? undefined : await nearMiss(check, { ...context, memory });
     if (context.signal.aborted) return { ...result, hint };
     const firstHint = check.hints_when.length > 0 ? this.#firstHint(key, hint) : '';
     return hint ? { ...result, hint, isHintNew: hint !== firstHint } : result;
@@ -128,9 +130,28 @@ export class Grader {
 
 async function nearMiss(check: Check, context: CheckContext): Promise<string | undefined> {
   if (check.answer?.kind === 'text' && typeof context.given === 'string')
-    return nearAnswer(context.given, await rightAnswers(check.answer, context).catch(() => []));
+    return answerRemark(check.answer, context.given, context);
   for (const { cel, say } of check.hints_when) {
     if ((await evaluateOver(cel, context).catch(() => false)) === true) return say;
   }
   return undefined;
+}
+
+/** A wrong answer is graded again in every round, so its remark is remembered rather than listed for again. */
+async function answerRemark(
+  spec: CheckSpecs['answer'],
+  given: string,
+  context: CheckContext,
+): Promise<string | undefined> {
+  const { cluster, memory } = context;
+  const right = await rightAnswers(spec, context).catch(() => []);
+  const key = JSON.stringify([given, right]);
+  if (memory.get('remarkedOn') !== key) {
+    // The verdict must not wait for a cluster that the chapter has broken.
+    const signal = AbortSignal.any([context.signal, AbortSignal.timeout(REMARK_TIMEOUT_MS)]);
+    const remark = await remarkOnAnswer(given, right, spec, (kind) => listObjects({ kind }, { cluster, signal }));
+    if (context.signal.aborted) return remark;
+    memory.set('remarkedOn', key).set('remark', remark);
+  }
+  return memory.get('remark') as string | undefined;
 }

@@ -41,7 +41,7 @@ export function matchesAnswer(typed: string, correct: string, question: Question
   });
 }
 
-function inferType(correct: string, question: string): Question['type'] {
+export function inferType(correct: string, question: string): Question['type'] {
   if (!/^\d+$/.test(correct) && !NUMBER_WORDS.includes(correct)) return 'text';
   return askedUnit(question) === undefined ? 'number' : 'duration';
 }
@@ -75,7 +75,7 @@ function withDigits(text: string): string {
 }
 
 /** The one number that the text states. A remark in brackets and the total in "2 of 3" do not count. */
-function numberIn(text: string): number | undefined {
+export function numberIn(text: string): number | undefined {
   const statement = withDigits(text)
     .replace(/\bnone\b/, '0')
     .replace(/(?<=\d.*)\([^)]*\)/, '')
@@ -93,7 +93,7 @@ const askedUnit = (question: string): number | undefined =>
   secondsPer(/\b(?:many|in) (seconds|minutes|hours|days)\b/.exec(question)?.[1] ?? '');
 
 /** `90`, `1m30s`, `1.5 minutes`. A bare number has the unit that the question asks for, or seconds. */
-function secondsIn(text: string, question: string): number | undefined {
+export function secondsIn(text: string, question: string): number | undefined {
   const parts = [...withDigits(text).matchAll(/(-?\d+(?:\.\d+)?) ?([a-z]*)/g)];
   let total: number | undefined;
   let previousUnit = Infinity;
