@@ -11,6 +11,7 @@ it.each([
   ['CrashLoopBackOff', '3', 'number', 'The answer is one number.'],
   ['1 or 3', '3', undefined, 'The answer is one number.'],
   ['a while', '90s', 'duration', 'one length of time'],
+  ['200', '<h1>Welcome</h1>', undefined, 'text, not a number'],
   ['1', 'sh', 'name', 'a name, not a number'],
   ['database host', 'DB_HOST', 'name', 'one name, without spaces'],
   ['etcd or kubelet', 'kubelet', 'name', 'Give one answer'],

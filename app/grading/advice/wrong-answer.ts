@@ -32,7 +32,7 @@ function wrongForm(given: string, right: readonly string[], { question, type }: 
     return secondsIn(given, question) === undefined ? 'The answer is one length of time, with its unit.' : undefined;
   if (/\S or \S/i.test(given) && !right.some((one) => / or /i.test(one)))
     return 'Give one answer, not a choice of several.';
-  if (/^\d+$/.test(given) && right.every((one) => /[a-z]/i.test(one) && !/\d/.test(one)))
+  if (/^\d+$/.test(given) && right.every((one) => /[a-z]/i.test(one) && !/\b\d/.test(one)))
     return `The answer is ${type === 'name' || type === 'path' ? `a ${type}` : 'text'}, not a number.`;
   if (right.every((one) => one.startsWith('/')) && !given.includes('/'))
     return 'The answer is a path that starts with `/`.';
