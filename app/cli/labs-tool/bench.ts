@@ -24,6 +24,9 @@ import { HostShell } from './host-shell.ts';
 
 /** The cluster's time between two commands: nobody types faster. */
 const TYPING_MS = 2_000;
+/** On a real cluster waiting is real time. The checks around a command add to this pause. */
+const REAL_TYPING_MS = 500;
+const REAL_LONGEST_STRIDE_MS = 2_000;
 /** A command that still runs this long after its first request is waiting for the cluster. */
 const WAITING_AFTER_MS = 150;
 const WATCH_PERIOD_MS = 300;
@@ -159,7 +162,7 @@ export class Bench {
       return seconds ? wait(Number(seconds) * 1_000).then(() => 0) : this.#type(line, watch);
     };
     for (const line of lines) {
-      await this.pass(TYPING_MS);
+      await this.pass(this.#ground.time ? TYPING_MS : REAL_TYPING_MS);
       await watch();
       const code = await playLine(line, { files: this.files, run, wait });
       if (code !== 0)
@@ -201,11 +204,20 @@ export class Bench {
   }
 
   async eventually(isTrue: () => Promise<boolean>, withinMs: number, longestStrideMs?: number): Promise<boolean> {
-    for (const stride of strides(withinMs, longestStrideMs)) {
+    const isVirtual = this.#ground.time !== undefined;
+    const end = this.clock.now() + withinMs;
+    for (const stride of strides(withinMs, isVirtual ? longestStrideMs : REAL_LONGEST_STRIDE_MS)) {
       if (await isTrue()) return true;
+      // On a real cluster, the time that the checks take counts too.
+      if (!isVirtual && this.clock.now() >= end) return false;
       await this.pass(stride);
     }
     return isTrue();
+  }
+
+  /** A chapter takes minutes on a real cluster, so its progress is shown. */
+  tell(what: string): void {
+    if (!this.#ground.time) console.error(`       ${new Date().toTimeString().slice(0, 8)} ${what}`);
   }
 
   /** Lets the cluster's time pass, unless the chapter has paused it. */

@@ -21,6 +21,7 @@ const REAL_WRONG_STAYS_WRONG_MS = 12_000;
 const IDLE_STRIDE_MS = 60_000;
 
 async function solve(step: Step, bench: Bench, lines = step.solve): Promise<void> {
+  if (lines === step.solve) bench.tell(`${step.id}: the solution`);
   await bench.play(lines);
   if (!(await bench.completes(step))) throw new Error(`step ${step.id} is not done: ${bench.explain(step)}`);
 }
@@ -106,10 +107,12 @@ function trialsOf(step: Step, bench: Bench): (readonly [string, () => Promise<vo
 async function* tryRoutes(step: Step, bench: Bench): AsyncIterable<string> {
   const rewind = bench.checkpoint(step);
   for (const [title, trial] of trialsOf(step, bench)) {
-    yield* await trial().then(
-      () => [],
-      (error: Error) => [`${step.id}: ${title}: ${error.message}`],
-    );
+    bench.tell(`${step.id}: ${title}`);
+    const problem = await trial().catch((error: Error) => `${step.id}: ${title}: ${error.message}`);
+    if (problem) {
+      bench.tell(problem);
+      yield problem;
+    }
     await rewind();
   }
 }
