@@ -20,6 +20,9 @@
   let sure = $state<string>();
   let panel = $state<HTMLElement>();
   let button = $state<HTMLButtonElement>();
+  /** Counts the requests for the list, whose answers may come in any order. */
+  let lastAsked = 0;
+  let lastShown = 0;
 
   const GROUPS = [
     { provider: 'sim', title: 'Built in' },
@@ -29,26 +32,29 @@
   const making = $derived(Object.values(progress).filter(({ done }) => !done));
   const stops = $derived(view?.findings.filter(({ severity }) => severity === 'stop') ?? []);
 
-  $effect(() =>
-    app.bridge.on('clusters:progress', (one) => {
-      progress = { ...progress, [one.name]: one };
-      if (one.problem) problem = one.problem;
-      if (one.done && open) void load();
-    }),
-  );
+  $effect(() => app.bridge.on('clusters:progress', (one) => void follow(one)));
   $effect(() => {
     if (open) panel?.focus();
   });
 
   $effect(() => notSimulated.listen(app.bridge, offerKind));
 
+  /** A progress bar stays until the list has its result, or a new cluster would be in neither for a moment. */
+  async function follow(one: ClusterProgress): Promise<void> {
+    const before = progress[one.name];
+    if (one.problem) problem = one.problem;
+    if (one.done && open) await load();
+    if (progress[one.name] === before) progress = { ...progress, [one.name]: one };
+  }
   async function offerKind(): Promise<void> {
     await load();
     open = true;
   }
   async function load(): Promise<void> {
+    const asked = ++lastAsked;
     try {
-      view = await app.bridge.request('clusters:list');
+      const listed = await app.bridge.request('clusters:list');
+      if (asked > lastShown) [view, lastShown] = [listed, asked];
     } catch (error) {
       problem = (error as Error).message;
     }
