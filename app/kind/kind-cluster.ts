@@ -13,6 +13,7 @@ import { KindRequests } from './inside.ts';
 import { openNodeShell } from './node-shell.ts';
 import { NodeParts } from './parts.ts';
 import type { KindNode, KindProvider } from './provider.ts';
+import { refusingWhile } from './stopped-api.ts';
 import { KindTrace } from './trace.ts';
 import { NodeWires, type NodeAddresses } from './wires.ts';
 
@@ -181,7 +182,8 @@ export class KindCluster implements Cluster {
       clock: this.#clock,
     });
     await this.#ownership.start(kubeconfig);
-    return new HttpsKubeClient(this.#ownership.channel, this.#clock, undefined, {});
+    const channel = refusingWhile(() => this.#parts.isApiStopped, this.#ownership.channel);
+    return new HttpsKubeClient(channel, this.#clock, undefined, {});
   }
 
   /** A kind cluster has no way back: it is deleted and made anew, which the chooser offers. */
