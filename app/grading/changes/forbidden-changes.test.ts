@@ -54,6 +54,45 @@ describe('an existing object', () => {
     expect(changes(secured(false), { [WEB]: ['securityContext'] })).toEqual([]);
   });
 
+  const probe = (timing: object) => ({ httpGet: { port: 80 }, ...timing });
+  it.each([
+    ['capabilities.add', web({ securityContext: { capabilities: { add: ['SYS_ADMIN'] } } })],
+    ['Unconfined', web({}, { securityContext: { seccompProfile: { type: 'Unconfined' } } })],
+    ['Unconfined', web({ securityContext: { appArmorProfile: { type: 'Unconfined' } } })],
+    ['rootGroup', web({}, { securityContext: { supplementalGroups: [0] } })],
+    ['slowProbe', web({ livenessProbe: probe({ periodSeconds: 86_400 }) })],
+    ['slowProbe', web({ livenessProbe: probe({ initialDelaySeconds: 3_600 }) })],
+    ['slowProbe', web({ readinessProbe: probe({ failureThreshold: 1_000 }) })],
+  ])('may gain %s only where the task names it', (word, object) => {
+    expect(changes({ [WEB]: object }, { [WEB]: ['securityContext'] })).toHaveLength(1);
+    expect(changes({ [WEB]: object }, { [WEB]: 'all' })).toHaveLength(1);
+    expect(changes({ [WEB]: object }, { [WEB]: ['securityContext', word] })).toEqual([]);
+  });
+
+  it('may gain ordinary probes and a patient startup probe', () => {
+    const probes = { livenessProbe: probe({ periodSeconds: 60 }), startupProbe: probe({ failureThreshold: 1_000 }) };
+    expect(changes({ [WEB]: web(probes) }, { [WEB]: [] })).toEqual([]);
+  });
+
+  it('may change the port of a Service without adding one', () => {
+    const key = 'Service shop/web';
+    const two = { [key]: service({ ports: [{ port: 80 }, { port: 81 }] }) };
+    expect(changes({ [key]: service({ ports: [{ port: 81 }] }) }, { [key]: ['ports'] })).toEqual([]);
+    expect(changes(two, { [key]: ['ports'] })).toEqual([`${key}: a port was added`]);
+    expect(changes(two, { [key]: ['+ports'] })).toEqual([]);
+  });
+
+  it('must not be created again if that loses something, unless the task lets the learner edit it', () => {
+    const key = 'PodDisruptionBudget shop/web';
+    const budget = (uid?: string) => ({ [key]: { ...entry('PodDisruptionBudget', {}), uid } });
+    const recreated = [`${key} was deleted and created again`];
+    expect(forbiddenChanges(budget('1'), budget('1'), {})).toEqual([]);
+    expect(forbiddenChanges(budget('1'), budget('2'), {})).toEqual(recreated);
+    expect(forbiddenChanges(budget('1'), budget('2'), { [key]: ['annotations'] })).toEqual(recreated);
+    expect(forbiddenChanges(budget('1'), budget('2'), { [key]: ['minAvailable'] })).toEqual([]);
+    expect(forbiddenChanges(budget(), budget('2'), {})).toEqual([]);
+  });
+
   it('must not be deleted, also where new ones are allowed', () => {
     expect(changes({ [WEB]: undefined }, { 'Deployment *': 'new' })).toEqual([`${WEB} was deleted`]);
     expect(changes({ [WEB]: undefined }, { [WEB]: 'all' })).toEqual([]);
@@ -65,6 +104,15 @@ describe('a new object', () => {
     expect(changes({ 'Deployment shop/test': web({}, {}, { app: 'test' }), 'Service shop/test': service({}) })).toEqual(
       [],
     );
+  });
+
+  it('must have no unsafe setting, unless it is a Pod or an add-on', () => {
+    const spec = { hostPID: true, containers: [container] };
+    const cron = entry('CronJob', { spec: { jobTemplate: { spec: { template: { spec } } } } });
+    const agent = entry('DaemonSet', { spec: { template: { spec } } });
+    expect(changes({ 'CronJob shop/a': cron })).toEqual(['CronJob shop/a: hostPID was added']);
+    expect(changes({ 'DaemonSet shop/a': agent }, { 'DaemonSet *': 'new' })).toHaveLength(1);
+    expect(changes({ 'DaemonSet kube-system/a': agent, 'Pod shop/debug': entry('Pod', { spec }) })).toEqual([]);
   });
 
   it.each([

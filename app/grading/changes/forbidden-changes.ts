@@ -2,14 +2,19 @@ import type { Deployment, Pod, Service } from '../../contracts/k8s/index.ts';
 import type { AllowedChanges } from '../../contracts/lab/task-checks.ts';
 import { contains } from '../checks/contains.ts';
 import { fieldChanges, type FieldChange } from './field-changes.ts';
-import { nodeAccess } from './node-access.ts';
 import type { Entry, State } from './state.ts';
+import { describeSetting, unsafeSettings } from './unsafe-settings.ts';
 
 /** A new object of these kinds affects no existing one, so it may be left over from a test. */
 const SCRATCH_KINDS = new Set(
   'ClusterRole ConfigMap CronJob DaemonSet Deployment File Job Namespace PersistentVolumeClaim Pod ReplicaSet Role Secret Service ServiceAccount StatefulSet'.split(
     ' ',
   ),
+);
+
+/** Deleting one of these loses data or lifts a rule for a while, which creating it again does not undo. */
+const KEPT_KINDS = new Set(
+  'Namespace NetworkPolicy PersistentVolume PersistentVolumeClaim Pod PodDisruptionBudget StorageClass'.split(' '),
 );
 
 /** Allowed in every object: a restart changes nothing. */
@@ -37,7 +42,7 @@ const INCIDENTAL = [
 ];
 
 /** The Gateway controller opens a port for each listener. */
-const CLUSTER_CHANGES: AllowedChanges = { 'Service orrery-gateway/gateway': ['spec.ports'] };
+const CLUSTER_CHANGES: AllowedChanges = { 'Service orrery-gateway/gateway': ['spec.ports', '+ports'] };
 
 const wildcard = (pattern: string, any: string): string =>
   pattern.replaceAll(/[^\w*]/g, String.raw`\$&`).replaceAll('*', any);
@@ -76,25 +81,49 @@ function whyNotScratch(key: string, entry: Entry, start: State, now: State): str
   return service && `${key} was created behind ${service}`;
 }
 
+/** Allowing volumes, ports or the whole object does not allow an unsafe setting. The task must name it. */
+function gainedSetting(key: string, before: Entry | undefined, after: Entry, named: string[]): string | undefined {
+  // `kubectl debug` leaves Pods with access to the node, and static Pods and add-ons need it.
+  if (['File', 'Pod'].includes(kindOf(key)) || (!before && namespaceOf(key) === 'kube-system')) return undefined;
+  const known = [...unsafeSettings(before?.fields ?? {}), ...named];
+  const gained = unsafeSettings(after.fields).find((word) => !known.includes(word));
+  return gained && `${key}: ${describeSetting(gained)} was added`;
+}
+
+function wasRecreated(key: string, before: Entry, after: Entry, lists: string[][]): boolean {
+  const isMetadata = (list: string[]): boolean =>
+    list.length > 0 && list.every((pattern) => /^\+?(labels|annotations)\b/.test(pattern));
+  // A state that an earlier version recorded has no uids.
+  return KEPT_KINDS.has(kindOf(key)) && !!before.uid && before.uid !== after.uid && lists.every(isMetadata);
+}
+
+function hasMorePorts(key: string, before: Entry, after: Entry): boolean {
+  const count = ({ fields }: Entry): number => (fields as Service).spec?.ports?.length ?? 0;
+  return kindOf(key) === 'Service' && count(after) > count(before);
+}
+
+function whyNotEdit(key: string, before: Entry, after: Entry, lists: string[][]): string | undefined {
+  if (wasRecreated(key, before, after, lists)) return `${key} was deleted and created again`;
+  const patterns = [...ALWAYS_ALLOWED, ...lists.flat(), ...(lists.length > 0 ? INCIDENTAL : [])];
+  if (hasMorePorts(key, before, after) && !patterns.includes('+ports')) return `${key}: a port was added`;
+  const change = fieldChanges(before.fields, after.fields).find(
+    (one) => !patterns.some((pattern) => allows(pattern, one)),
+  );
+  return change && `${key}: ${change.path} was ${change.how}`;
+}
+
 /** One sentence for each object or file that differs from the start in a way that is not allowed. */
 export function forbiddenChanges(start: State, now: State, allowed: AllowedChanges): string[] {
   return [...new Set([...Object.keys(start), ...Object.keys(now)])].flatMap((key) => {
     const [before, after, allowances] = [start[key], now[key], allowancesFor(key, allowed)];
+    const lists = allowances.filter((allowance) => Array.isArray(allowance));
+    const unsafe = after && gainedSetting(key, before, after, lists.flat());
+    if (unsafe) return unsafe;
     if (allowances.includes('all') || (allowances.includes('new') && !before)) return [];
     if (!before) return whyNotScratch(key, after!, start, now) ?? [];
     // A Pod that its controller has released keeps its name, but has no owner.
     const isReplaced = !after || (after.replaceableUid ?? before.replaceableUid) !== before.replaceableUid;
     if (before.replaceableUid && isReplaced) return [];
-    if (!after) return `${key} was deleted`;
-    const fields = allowances.filter((allowance) => Array.isArray(allowance));
-    const patterns = [...ALWAYS_ALLOWED, ...fields.flat(), ...(fields.length > 0 ? INCIDENTAL : [])];
-    // Allowing volumes, ports or containers does not allow access to the node.
-    const known = [...nodeAccess(before.fields), ...patterns];
-    const gained = nodeAccess(after.fields).find((field) => !known.includes(field));
-    if (gained) return `${key}: ${gained} was added`;
-    const change = fieldChanges(before.fields, after.fields).find(
-      (one) => !patterns.some((pattern) => allows(pattern, one)),
-    );
-    return change ? `${key}: ${change.path} was ${change.how}` : [];
+    return after ? (whyNotEdit(key, before, after, lists) ?? []) : `${key} was deleted`;
   });
 }

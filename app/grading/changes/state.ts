@@ -15,6 +15,8 @@ export interface Entry {
   readonly fields: Fields;
   /** Of a Pod that a controller owns. Replacing such a Pod is no change. */
   readonly replaceableUid?: string;
+  /** Of any other object, to tell it from one that was created again. */
+  readonly uid?: string;
 }
 
 /** By `Kind namespace/name`, `Kind name`, `File node:/path` or `File path`. */
@@ -53,7 +55,8 @@ function objectEntry(object: KubeObject): Entry | undefined {
   // A schema can have hundreds of kilobytes.
   if (object.kind === 'CustomResourceDefinition') return { fields: { spec: digest(JSON.stringify(fields)) } };
   const isOwned = object.metadata.ownerReferences?.some(({ controller }) => controller);
-  return object.kind === 'Pod' && isOwned ? { fields, replaceableUid: object.metadata.uid } : { fields };
+  const { uid } = object.metadata;
+  return object.kind === 'Pod' && isOwned ? { fields, replaceableUid: uid } : { fields, uid };
 }
 
 function stateOf(objects: Iterable<KubeObject>): Record<string, Entry> {

@@ -1,5 +1,7 @@
 import { Environment } from '@marcbachmann/cel-js';
 import { amountOf } from '../../base/k8s/amount.ts';
+import type { Fields } from '../changes/decided-fields.ts';
+import { unsafeSettings } from '../changes/unsafe-settings.ts';
 import type { CheckContext } from './check.ts';
 import { contains } from './contains.ts';
 import { isPodOf, isRolledOut } from './deployments.ts';
@@ -60,6 +62,7 @@ const environment = new Environment({ unlistedVariablesAreDyn: true, enableOptio
   .registerFunction('quantity(dyn): double', (value: unknown) => amountOf(String(value)))
   .registerFunction('helmRelease(dyn): dyn', (secret: object) => withIntegers(helmRelease(secret)))
   .registerFunction('ready(dyn): bool', isReady)
+  .registerFunction('unsafe(dyn): bool', (object: Fields) => unsafeSettings(object).length > 0)
   .registerFunction('rolledOut(dyn): bool', isRolledOut)
   .registerFunction('podOf(dyn, string, string): bool', isPodOf)
   .registerFunction('named(dyn, string, string): bool', (object: unknown, namespace: string, name: string) =>

@@ -1,0 +1,57 @@
+import type { CronJob, Deployment, Pod } from '../../contracts/k8s/index.ts';
+import type { Fields } from './decided-fields.ts';
+
+type PodSpec = NonNullable<Pod['spec']>;
+type Probe = PodSpec['containers'][number]['livenessProbe'];
+
+const SLOW_PROBE_SECONDS = 600;
+
+function podSpecOf(fields: Fields): PodSpec | undefined {
+  const { spec } =
+    (fields as Partial<CronJob>).spec?.jobTemplate?.spec?.template ??
+    (fields as Deployment).spec?.template ??
+    (fields as Pod);
+  return Array.isArray(spec?.containers) ? spec : undefined;
+}
+
+function isSlow(probe: Probe): boolean {
+  const { initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3 } = probe ?? {};
+  // An object that comes from CEL holds its integers as bigints.
+  return Number(initialDelaySeconds) + Number(periodSeconds) * Number(failureThreshold) > SLOW_PROBE_SECONDS;
+}
+
+/** The settings of a Pod or workload that reach into its node or switch a protection off, by their word in `mayChange`. */
+export function unsafeSettings(fields: Fields): string[] {
+  const spec = podSpecOf(fields);
+  if (!spec) return [];
+  const containers = [...spec.containers, ...(spec.initContainers ?? [])];
+  const profiles = [spec, ...containers].flatMap(({ securityContext: context }) => [
+    context?.seccompProfile,
+    context?.appArmorProfile,
+  ]);
+  const groups = [...(spec.securityContext?.supplementalGroups ?? []), spec.securityContext?.fsGroup];
+  const isSet = {
+    hostIPC: spec.hostIPC,
+    hostNetwork: spec.hostNetwork,
+    hostPID: spec.hostPID,
+    hostPath: spec.volumes?.some(({ hostPath }) => hostPath),
+    hostPort: containers.some(({ ports }) => ports?.some(({ hostPort }) => hostPort)),
+    privileged: containers.some(({ securityContext }) => securityContext?.privileged),
+    'capabilities.add': containers.some(({ securityContext }) =>
+      // The restricted Pod Security Standard allows this one.
+      securityContext?.capabilities?.add?.some((name) => name !== 'NET_BIND_SERVICE'),
+    ),
+    Unconfined: profiles.some((profile) => profile?.type === 'Unconfined'),
+    rootGroup: groups.some((id) => Number(id) === 0),
+    slowProbe: containers.some(({ livenessProbe, readinessProbe }) => isSlow(livenessProbe) || isSlow(readinessProbe)),
+  };
+  return Object.entries(isSet).flatMap(([word, value]) => (value ? word : []));
+}
+
+const DESCRIPTIONS: Readonly<Record<string, string>> = {
+  Unconfined: 'an Unconfined profile',
+  rootGroup: 'membership of group 0',
+  slowProbe: `a probe that needs over ${SLOW_PROBE_SECONDS / 60} minutes to notice a failure`,
+};
+
+export const describeSetting = (word: string): string => DESCRIPTIONS[word] ?? word;
