@@ -41,3 +41,11 @@ it('makes one mistake at a time in a manifest', () => {
     { ...spec, ingress: [{ ports: [{ port: 81 }] }] },
   ]);
 });
+
+it('tells mutants with the same description apart', () => {
+  const mutants = mutantsOf(['kubectl apply -f a.yaml', 'kubectl apply -f a.yaml'], '');
+  expect(mutants.map(({ what }) => what)).toEqual([
+    'without kubectl apply -f a.yaml',
+    'without kubectl apply -f a.yaml (2)',
+  ]);
+});

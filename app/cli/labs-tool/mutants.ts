@@ -86,9 +86,15 @@ function fileVariations(content: string, statement: string): Variation[] {
   return variations;
 }
 
+/** Numbers the repeats of a description, so that a task can explain one without hiding the other. */
+function numbered({ what, solve }: Mutant, index: number, all: readonly Mutant[]): Mutant {
+  const earlier = all.slice(0, index).filter((other) => other.what === what).length;
+  return { what: earlier > 0 ? `${what} (${earlier + 1})` : what, solve };
+}
+
 /** Drops each command, widens each selector and role, and changes each value that the statement gives. */
 export function mutantsOf(solve: readonly SolutionLine[], statement: string): Mutant[] {
-  return solve.flatMap((line, index): Mutant[] => {
+  const mutants = solve.flatMap((line, index): Mutant[] => {
     const withLine = (...replacement: SolutionLine[]): SolutionLine[] => solve.toSpliced(index, 1, ...replacement);
     if (typeof line === 'object' && 'write' in line)
       return fileVariations(line.content, statement).map(({ what, text }) => ({
@@ -106,4 +112,5 @@ export function mutantsOf(solve: readonly SolutionLine[], statement: string): Mu
     }));
     return [{ what: `without ${command}`, solve: withLine() }, ...varied];
   });
+  return mutants.map(numbered);
 }
