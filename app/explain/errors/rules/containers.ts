@@ -1,6 +1,6 @@
 import type { CommandHelp } from '../../../contracts/explain/command-help.ts';
 import type { KubeObject, Pod } from '../../../contracts/k8s/index.ts';
-import { insertBefore, removeFlag, replace, replaceValue, type Failure, type Rule } from '../failure.ts';
+import { insertBefore, remove, removeFlag, replace, replaceValue, type Failure, type Rule } from '../failure.ts';
 import { closestOrLonger } from '../../../base/text/similar.ts';
 import { containerNames, mention, objectNamed, podsOf, targetObject } from '../targets.ts';
 import { listOf } from '../wording.ts';
@@ -11,7 +11,7 @@ function notRunning(failure: Failure): CommandHelp | undefined {
   if (!pod) return undefined;
   const name = pod.metadata.name;
   const status = failure.around.objects.cells(pod)['Status'] ?? pod.status?.phase ?? 'Pending';
-  const said = `The container is not running: Pod ${name} is ${status}.`;
+  const said = `The container is not running: Pod ${name} has the status ${status}.`;
   const topic = status.replace(/^Init:/, '').toLowerCase();
   if (/^(ContainerCreating|Pending|PodInitializing)$/.test(status) && failure.around.isTimePaused)
     return { explanation: `${said} Time is paused, so it cannot start.`, fix: 'lab clock resume' };
@@ -67,6 +67,11 @@ const rules: Rule[] = [
       const meant = names.length === 1 ? names[0] : closestOrLonger(typed, names);
       const flag = failure.flag('container');
       const word = failure.call.args.slice(1).find(({ text }) => text === typed);
+      if (word && !flag && objectNamed(failure, typed, ['Pod']))
+        return {
+          explanation: `${failure.commandName} takes one Pod, and read ${typed} as a container's name. Run it once for each Pod.`,
+          fix: failure.edited(remove(word)),
+        };
       const edit = meant && (flag ? replaceValue(flag, meant) : word && replace(word, `-c ${meant}`));
       return {
         explanation: `${object.kind} ${object.metadata.name} has no container ${typed}. It has ${listOf(names)}.`,

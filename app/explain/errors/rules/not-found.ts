@@ -27,11 +27,23 @@ const typeAsName: Guess = (failure, { name, word }) => {
   const kind = findKind(failure.around.kinds, name)?.kind;
   const next = failure.argAfter(word);
   if (!kind) return undefined;
-  if (POD_COMMANDS.has(command) && next)
+  if (POD_COMMANDS.has(command) && next) {
+    const said = `${failure.commandName} takes the name of a Pod, or TYPE/NAME with a slash. It read "${name}" as a name.`;
+    const object = objectNamed(failure, next.text, [kind, 'Pod', ...WORKLOADS]);
+    // The type may be wrong as well, and kubectl debug takes no workload.
+    const isWorkload = object && WORKLOADS.includes(object.kind ?? '');
+    const pod = isWorkload && (object.kind !== kind || command === 'debug') ? podsOf(failure, object)[0] : undefined;
+    if (object && pod)
+      return {
+        explanation: `${said} ${next.text} is ${withArticle(object.kind ?? '')}, whose Pods have longer names.`,
+        fix: failure.edited(replace(word, pod.metadata.name, next)),
+      };
+    const isPod = (object?.kind ?? kind) === 'Pod';
     return {
-      explanation: `${failure.commandName} takes the name of a Pod, or TYPE/NAME with a slash. It read "${name}" as a name.`,
-      fix: failure.edited(replace(word, kind === 'Pod' ? next.raw : `${word.raw}/${next.raw}`, next)),
+      explanation: said,
+      fix: failure.edited(replace(word, isPod ? next.raw : `${word.raw}/${next.raw}`, next)),
     };
+  }
   if (/^(cordon|uncordon|drain)$/.test(command) && next)
     return { explanation: `${failure.commandName} takes only the node's name.`, fix: failure.edited(remove(word)) };
   const [first, namespace] = args;

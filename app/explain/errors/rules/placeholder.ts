@@ -70,6 +70,18 @@ export const placeholder: Rule[] = [
     },
   },
   {
+    // Each of these errors is about a word that begins with =, which is what an empty variable leaves.
+    when: /no need to specify a resource type|^(?:\S*\/|-)?bash: (?:line \d+: )?=\S*: command not found/m,
+    explain(failure) {
+      const word = failure.call.words.find(({ raw }) => /^\$[A-Za-z_]\w*=/.test(raw));
+      if (!word) return undefined;
+      return {
+        explanation: `The shell replaced ${word.raw.split('=')[0]} with its value, which is empty. To set a variable, write its name without $.`,
+        fix: failure.edited(replace(word, word.raw.slice(1))),
+      };
+    },
+  },
+  {
     when: /flag needs an argument|is a required argument|no name was specified|name may not be empty|must be specified|must have a single resource and name|exactly one NAME is required, got 0/,
     explain({ call }) {
       const variable = call.words.map(({ text }) => /(?:^|\/)(\$\{?\w+\}?)$/.exec(text)?.[1]).findLast(Boolean);

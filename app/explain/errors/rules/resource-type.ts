@@ -156,7 +156,10 @@ async function unknownField(failure: Failure, blamed: string): Promise<CommandHe
   const deeper = ['spec', 'template.spec', 'spec.template.spec', 'containers', 'spec.containers'].find((route) =>
     route.split('.').reduce(inside, schema)?.fieldNames.includes(field),
   );
-  const meant = closest(field, schema?.fieldNames ?? []) ?? (deeper && `${deeper}.${field}`);
+  const names = schema?.fieldNames ?? [];
+  const longer = names.filter((name) => name.toLowerCase().startsWith(field.toLowerCase()));
+  const completed = field.length >= 4 && longer.length === 1 ? longer[0] : undefined;
+  const meant = closest(field, names) ?? (deeper && `${deeper}.${field}`) ?? completed;
   const parent = [type, ...known].join('.');
   return {
     explanation: `${parent} has no field ${field}.${didYouMean(meant)}`,

@@ -4,6 +4,9 @@ import { insertBefore, remove, replace, type Rule } from '../failure.ts';
 import { objectNamed } from '../targets.ts';
 import { flagsOf, ownFlagsOf } from '../tools.ts';
 
+/** One-word flags without a value that are unlikely names, and harmless if the guess is wrong. */
+const SWITCHES = new Set(['follow', 'previous', 'timestamps', 'watch']);
+
 /** A space too many, or missing dashes or quotes, turned part of a flag into an argument. */
 export const strayWords: Rule[] = [
   {
@@ -86,7 +89,7 @@ export const strayWords: Rule[] = [
     },
   },
   {
-    when: /" not found|required flag|exactly one NAME|couldn't find port/,
+    when: /" not found|required flag|exactly one NAME|couldn't find port|is not valid for pod/,
     program: 'kubectl',
     explain(failure) {
       const { command, args } = failure.call;
@@ -112,7 +115,7 @@ export const strayWords: Rule[] = [
             fix: failure.edited(insertBefore(word, '-o')),
           };
         const spec = specs.find(({ name: long, short }) => long === name || (short === name && next));
-        if (!spec || (spec.takesValue ? !value && !next : !name.includes('-'))) continue;
+        if (!spec || (spec.takesValue ? !value && !next : !name.includes('-') && !SWITCHES.has(name))) continue;
         const dashes = name.length === 1 ? '-' : '--';
         return {
           explanation: `${name} is a flag, so it needs its dashes: ${dashes}${name}.`,

@@ -4,7 +4,7 @@ import type { Word } from '../command-line.ts';
 import { insertBefore, replace, type Failure, type Rule } from '../failure.ts';
 import { closest } from '../../../base/text/similar.ts';
 import { objectNamed } from '../targets.ts';
-import { findSubcommand, joinCommand, subcommandsOf, type Tool } from '../tools.ts';
+import { findSubcommand, joinCommand, ownFlagsOf, subcommandsOf, type Tool } from '../tools.ts';
 import { listOf } from '../wording.ts';
 
 /** Words from other tools, by the subcommand that does the same. */
@@ -109,6 +109,19 @@ function explainCreate(failure: Failure, word: Word): CommandHelp | undefined {
   };
 }
 
+/** `kubectl create web --image=nginx`. Only the flags can tell which type was left out. */
+function missingType(failure: Failure, word: Word): CommandHelp {
+  const flags = failure.call.flags.filter(({ isKnown }) => !isKnown);
+  const types = subcommandsOf('kubectl', 'create').filter((type) =>
+    flags.every(({ name }) => ownFlagsOf('kubectl', `create ${type}`).some((spec) => spec.name === name)),
+  );
+  const said = `kubectl create needs a type before the name ${word.text}`;
+  const usual = types.length === 1 ? types[0] : types.find((type) => type === 'deployment');
+  if (flags.length === 0 || !usual)
+    return { explanation: `${said}, such as deployment, namespace or configmap.`, fix: 'kubectl create --help' };
+  return { explanation: `${said}: ${listOf(types, 'or')}.`, fix: failure.edited(insertBefore(word, usual)) };
+}
+
 const USUAL_TYPE = new Map([
   ['create secret', 'generic'],
   ['create service', 'clusterip'],
@@ -136,6 +149,7 @@ export const unknownSubcommand: Rule[] = [
       if (specific) return specific;
       if (tool === 'helm' && word.text === 'init')
         return { explanation: 'helm init belongs to Helm 2. This version needs no setup.' };
+      if (tool === 'kubectl' && command === 'create' && !failure.argAfter(word)) return missingType(failure, word);
       const children = subcommandsOf(tool, command);
       const usual = USUAL_TYPE.get(command);
       if (usual)

@@ -4226,3 +4226,39 @@ commands:
   - command: kubectl set env deployment/hello NAME=shop
     output: deployment.apps/hello env updated
     exitCode: 0
+  - command: kubectl create blog --image=nginx:1.27
+    output: "error: unknown flag: --image\nSee 'kubectl create --help' for usage."
+    exitCode: 1
+  - command: kubectl create blog --image nginx:1.27 --replicas=2
+    output: "error: unknown flag: --image\nSee 'kubectl create --help' for usage."
+    exitCode: 1
+  - command: kubectl create staging
+    output: "error: Unexpected args: [staging]\nSee 'kubectl create -h' for help and examples"
+    exitCode: 1
+  - command: kubectl create app blog --image=nginx:1.27
+    output: "error: unknown flag: --image\nSee 'kubectl create --help' for usage."
+    exitCode: 1
+  - command: kubectl logs pod hello
+    output: "error: error from server (NotFound): pods \"pod\" not found in namespace \"default\""
+    exitCode: 1
+  - command: kubectl logs deployment web
+    output: "error: error from server (NotFound): pods \"deployment\" not found in namespace \"default\""
+    exitCode: 1
+  - command: kubectl logs web previous
+    output: "error: container previous is not valid for pod web"
+    exitCode: 1
+  - command: kubectl get pods watch
+    output: "Error from server (NotFound): pods \"watch\" not found"
+    exitCode: 1
+  - command: kubectl explain deployment.spec.minready
+    output: "error: field \"minready\" does not exist"
+    exitCode: 1
+  - command: kubectl explain pod.spec.host
+    output: "error: field \"host\" does not exist"
+    exitCode: 1
+  - command: kubectl set env deployment/hello $DB_HOST=db
+    output: "error: there is no need to specify a resource type as a separate argument when passing arguments in resource/name form (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'"
+    exitCode: 1
+  - command: $NS=shop
+    output: "bash: =shop: command not found"
+    exitCode: 127
