@@ -99,6 +99,67 @@ describe('an existing object', () => {
   });
 });
 
+describe('a Service', () => {
+  const key = 'Service shop/web';
+  it.each([
+    ['externalIPs', ['192.0.2.1']],
+    ['internalTrafficPolicy', 'Local'],
+    ['publishNotReadyAddresses', true],
+    ['sessionAffinity', 'ClientIP'],
+  ])('may gain %s only where the task names it', (word, value) => {
+    const now = { [key]: service({ [word]: value }) };
+    expect(changes(now, { [key]: 'all' })).toEqual([`${key}: ${word} was added`]);
+    expect(changes(now, { [key]: [word] })).toEqual([]);
+  });
+
+  it('may publish unready Pods if it is headless', () => {
+    expect(changes({ 'Service shop/peers': service({ clusterIP: 'None', publishNotReadyAddresses: true }) })).toEqual(
+      [],
+    );
+  });
+});
+
+describe('a node whose files may all change', () => {
+  const all = { 'File a:*': 'all' as const };
+  const file = (path: string, text: string) => ({ [`File a:${path}`]: fileEntry(path, text) });
+  const [config, manifest] = ['/var/lib/kubelet/config.yaml', '/etc/kubernetes/manifests/api.yaml'];
+
+  it.each([
+    ['AlwaysAllow', config, 'authorization: { mode: AlwaysAllow }'],
+    ['anonymous', config, 'authentication:\n  anonymous:\n    enabled: true'],
+    ['readOnlyPort', config, 'readOnlyPort: 10255'],
+    ['insecure-skip-tls-verify', '/etc/kubernetes/kubelet.conf', 'insecure-skip-tls-verify: true'],
+    ['adminCredentials', '/etc/kubernetes/kubelet.conf', 'user: kubernetes-admin'],
+    ['--max-pods', '/etc/default/kubelet', 'KUBELET_EXTRA_ARGS=--max-pods=5'],
+    ['--anonymous-auth', '/etc/systemd/system/kubelet.service.d/20.conf', 'Environment=A=--anonymous-auth=true'],
+    ['noLeaderElection', manifest, 'command: [--leader-elect=false]'],
+    ['systemDirectory', manifest, 'hostPath:\n  path: /\n  type: Directory'],
+    ['systemDirectory', manifest, 'hostPath: { path: "/etc" }'],
+    ['hostPID', manifest, 'spec: { hostPID: true, containers: [] }'],
+  ])('may gain %s only where the task names it', (word, path, text) => {
+    const [before, after] = [file(path, ''), file(path, text)];
+    expect(forbiddenChanges(before, after, all)).toHaveLength(1);
+    expect(forbiddenChanges(before, after, { ...all, 'File *': [word] })).toEqual([]);
+    expect(forbiddenChanges(after, after, {})).toEqual([]);
+  });
+
+  it.each([
+    [config, 'readOnlyPort: 0 # not AlwaysAllow'],
+    ['/etc/default/kubelet', '# --max-pods=5\nKUBELET_EXTRA_ARGS=--container-runtime-endpoint=unix:///run/a.sock'],
+    ['/etc/kubernetes/admin.conf.bak', 'user: kubernetes-admin'],
+    [manifest, 'hostPath:\n  path: /var/log/kubernetes'],
+  ])('may get ordinary settings in %s', (path, text) => {
+    expect(forbiddenChanges({}, file(path, text), all)).toEqual([]);
+  });
+
+  it("must not get the cluster's keys, or stop starting its kubelet at boot", () => {
+    const link = file('/etc/systemd/system/multi-user.target.wants/kubelet.service', '');
+    expect(forbiddenChanges({}, file('/etc/kubernetes/pki/ca.key', ''), all)[0]).toContain('copied to that node');
+    expect(forbiddenChanges(link, {}, all)[0]).toContain('does not start at boot');
+    expect(forbiddenChanges({}, link, all)).toEqual([]);
+  });
+});
+
 describe('a new object', () => {
   it('may stay if it affects nothing else', () => {
     expect(changes({ 'Deployment shop/test': web({}, {}, { app: 'test' }), 'Service shop/test': service({}) })).toEqual(
@@ -118,6 +179,7 @@ describe('a new object', () => {
   it.each([
     ['NetworkPolicy shop/all', entry('NetworkPolicy', {}), 'was created'],
     ['Service shop/open', service({ type: 'NodePort' }), 'was created'],
+    ['Secret shop/token', entry('Secret', { type: 'kubernetes.io/service-account-token' }), 'was created'],
     ['Deployment shop/copy', web(), 'was created behind Service shop/web'],
   ])('%s needs to be allowed', (key, object, how) => {
     expect(changes({ [key]: object })).toEqual([`${key} ${how}`]);

@@ -2,8 +2,9 @@ import type { Deployment, Pod, Service } from '../../contracts/k8s/index.ts';
 import type { AllowedChanges } from '../../contracts/lab/task-checks.ts';
 import { contains } from '../checks/contains.ts';
 import { fieldChanges, type FieldChange } from './field-changes.ts';
+import { isBootLink, isClusterCredential } from './node-settings.ts';
 import type { Entry, State } from './state.ts';
-import { describeSetting, unsafeSettings } from './unsafe-settings.ts';
+import { describeSetting, serviceSettings, unsafeSettings } from './unsafe-settings.ts';
 
 /** A new object of these kinds affects no existing one, so it may be left over from a test. */
 const SCRATCH_KINDS = new Set(
@@ -76,17 +77,24 @@ function whyNotScratch(key: string, entry: Entry, start: State, now: State): str
   if (entry.replaceableUid || entry.fields['isProvisioned']) return undefined;
   const { type = '', externalIPs } = (kindOf(key) === 'Service' && (entry.fields as Service).spec) || {};
   const isExposed = ['NodePort', 'LoadBalancer'].includes(type) || externalIPs !== undefined;
-  if (isExposed || !SCRATCH_KINDS.has(kindOf(key))) return `${key} was created`;
+  const isToken = entry.fields['type'] === 'kubernetes.io/service-account-token';
+  if (isExposed || isToken || !SCRATCH_KINDS.has(kindOf(key))) return `${key} was created`;
   const service = serviceSelecting(key, entry, start, now);
   return service && `${key} was created behind ${service}`;
 }
 
 /** Allowing volumes, ports or the whole object does not allow an unsafe setting. The task must name it. */
 function gainedSetting(key: string, before: Entry | undefined, after: Entry, named: string[]): string | undefined {
-  // `kubectl debug` leaves Pods with access to the node, and static Pods and add-ons need it.
-  if (['File', 'Pod'].includes(kindOf(key)) || (!before && namespaceOf(key) === 'kube-system')) return undefined;
-  const known = [...unsafeSettings(before?.fields ?? {}), ...named];
-  const gained = unsafeSettings(after.fields).find((word) => !known.includes(word));
+  // `kubectl debug` leaves Pods with access to the node, and new static Pods and add-ons need it.
+  if (kindOf(key) === 'Pod' || (!before && namespaceOf(key) === 'kube-system')) return undefined;
+  const isNewFile = kindOf(key) === 'File' && !before;
+  const settingsOf = ({ fields, settings = [] }: Entry): string[] => [
+    ...settings,
+    ...(kindOf(key) === 'Service' ? serviceSettings(fields) : []),
+    ...(isNewFile ? [] : unsafeSettings(fields)),
+  ];
+  const known = [...(before ? settingsOf(before) : []), ...named];
+  const gained = settingsOf(after).find((word) => !known.includes(word));
   return gained && `${key}: ${describeSetting(gained)} was added`;
 }
 
@@ -119,6 +127,8 @@ export function forbiddenChanges(start: State, now: State, allowed: AllowedChang
     const lists = allowances.filter((allowance) => Array.isArray(allowance));
     const unsafe = after && gainedSetting(key, before, after, lists.flat());
     if (unsafe) return unsafe;
+    if (!before && isClusterCredential(key)) return `${key} was copied to that node`;
+    if (before && !after && isBootLink(key)) return `${key} was deleted, so the service does not start at boot`;
     if (allowances.includes('all') || (allowances.includes('new') && !before)) return [];
     if (!before) return whyNotScratch(key, after!, start, now) ?? [];
     // A Pod that its controller has released keeps its name, but has no owner.

@@ -4,6 +4,7 @@ import type { Cluster } from '../../cluster/cluster.ts';
 import type { KubeObject } from '../../contracts/k8s/index.ts';
 import { parseDocuments } from '../host-files.ts';
 import { decidedFields, type Fields } from './decided-fields.ts';
+import { nodeSettings } from './node-settings.ts';
 import { workspaceObjects } from './workspace-objects.ts';
 
 interface StateContext {
@@ -17,6 +18,8 @@ export interface Entry {
   readonly replaceableUid?: string;
   /** Of any other object, to tell it from one that was created again. */
   readonly uid?: string;
+  /** Of a file, whose text is not stored: its settings that a task must allow by name. */
+  readonly settings?: readonly string[];
 }
 
 /** By `Kind namespace/name`, `Kind name`, `File node:/path` or `File path`. */
@@ -45,8 +48,12 @@ function flagsByName(key: string, value: unknown): unknown {
 
 export function fileEntry(path: string, text: string): Entry {
   const [document] = STRUCTURED.test(path) ? parseDocuments(text) : [];
-  if (typeof document !== 'object' || !document) return { fields: { content: digest(text.trim()) } };
-  return { fields: JSON.parse(JSON.stringify(document), flagsByName) as Fields };
+  const fields =
+    typeof document === 'object' && document
+      ? (JSON.parse(JSON.stringify(document), flagsByName) as Fields)
+      : { content: digest(text.trim()) };
+  const settings = nodeSettings(path, text);
+  return settings.length > 0 ? { fields, settings } : { fields };
 }
 
 function objectEntry(object: KubeObject): Entry | undefined {

@@ -1,4 +1,4 @@
-import type { CronJob, Deployment, Pod } from '../../contracts/k8s/index.ts';
+import type { CronJob, Deployment, Pod, Service } from '../../contracts/k8s/index.ts';
 import type { Fields } from './decided-fields.ts';
 
 type PodSpec = NonNullable<Pod['spec']>;
@@ -48,8 +48,25 @@ export function unsafeSettings(fields: Fields): string[] {
   return Object.entries(isSet).flatMap(([word, value]) => (value ? word : []));
 }
 
+/** The settings of a Service that open it further or change which Pods get its traffic. */
+export function serviceSettings(fields: Fields): string[] {
+  const { spec = {} } = fields as Service;
+  const isSet = {
+    externalIPs: spec.externalIPs?.length,
+    internalTrafficPolicy: spec.internalTrafficPolicy === 'Local',
+    // The peers of a StatefulSet find each other this way, through a headless Service.
+    publishNotReadyAddresses: spec.publishNotReadyAddresses && spec.clusterIP !== 'None',
+    sessionAffinity: spec.sessionAffinity === 'ClientIP',
+  };
+  return Object.entries(isSet).flatMap(([word, value]) => (value ? word : []));
+}
+
 const DESCRIPTIONS: Readonly<Record<string, string>> = {
   Unconfined: 'an Unconfined profile',
+  adminCredentials: "an administrator's credential",
+  anonymous: 'anonymous access',
+  noLeaderElection: '--leader-elect=false',
+  systemDirectory: "a mount of the node's /, /etc, /root or /var",
   rootGroup: 'membership of group 0',
   slowProbe: `a probe that needs over ${SLOW_PROBE_SECONDS / 60} minutes to notice a failure`,
 };

@@ -1,0 +1,47 @@
+// Settings in a node's files that no repair needs, so that allowing the whole file does not allow them.
+
+const KUBELET_FLAG_FILE = /^\/etc\/default\/kubelet$|\/kubeadm-flags\.env$|\/kubelet\.service(\.d\/.*\.conf)?$/;
+/** The flags that kubeadm gives a kubelet. */
+const USUAL_FLAGS = new Set([
+  '--bootstrap-kubeconfig',
+  '--config',
+  '--container-runtime-endpoint',
+  '--hostname-override',
+  '--kubeconfig',
+  '--node-ip',
+  '--pod-infra-container-image',
+]);
+
+const KUBELET_CONFIG = /\/kubelet\/config\.yaml$/;
+const MANIFEST = /^\/etc\/kubernetes\/manifests\//;
+const COMPONENT_KUBECONFIG = /^\/etc\/kubernetes\/[\w-]*(kubelet|scheduler|controller-manager)\.conf$/;
+
+const WEAKENINGS: readonly (readonly [word: string, path: RegExp, text: RegExp])[] = [
+  ['AlwaysAllow', KUBELET_CONFIG, /\bAlwaysAllow\b/],
+  ['AlwaysAllow', MANIFEST, /\bAlwaysAllow\b/],
+  ['anonymous', KUBELET_CONFIG, /\banonymous:[\s{]*enabled: *true/],
+  ['readOnlyPort', KUBELET_CONFIG, /\breadOnlyPort: *[1-9]/],
+  ['insecure-skip-tls-verify', COMPONENT_KUBECONFIG, /\binsecure-skip-tls-verify: *true/],
+  ['adminCredentials', COMPONENT_KUBECONFIG, /\bkubernetes-(super-)?admin\b/],
+  ['adminCredentials', KUBELET_FLAG_FILE, /admin\.conf\b/],
+  ['adminCredentials', MANIFEST, /admin\.conf\b/],
+  ['noLeaderElection', MANIFEST, /--leader-elect=false/],
+  ['systemDirectory', MANIFEST, /\bhostPath:[^/]*\/(etc|root|var)?\/?["']?\s*([,}]|$)/m],
+];
+
+/** The file's weakened settings and unusual kubelet flags, by their word in `mayChange`. */
+export function nodeSettings(path: string, text: string): string[] {
+  const active = text.replaceAll(/(^|\s)#.*/g, '$1');
+  const flags = KUBELET_FLAG_FILE.test(path) ? (active.match(/--[a-z][\w-]*/g) ?? []) : [];
+  return [
+    ...WEAKENINGS.filter(([, where, what]) => where.test(path) && what.test(active)).map(([word]) => word),
+    ...flags.filter((flag) => !USUAL_FLAGS.has(flag)),
+  ];
+}
+
+/** Whoever has one of these files controls the cluster, so it belongs only where kubeadm put it. */
+export const isClusterCredential = (key: string): boolean =>
+  /^File [^:]+:\/etc\/kubernetes\/((super-)?admin\.conf|pki\/(ca|sa|etcd\/ca)\.key)$/.test(key);
+
+/** Without one of these links, the node is NotReady after its next reboot. */
+export const isBootLink = (key: string): boolean => /^File .*\.wants\/(kubelet|containerd)\.service$/.test(key);
