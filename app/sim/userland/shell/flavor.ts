@@ -10,8 +10,9 @@ interface Place {
 }
 
 /** How the shell's own complaints begin. */
-export function complaintPrefix(flavor: Flavor, { name, line }: Place): string {
+export function complaintPrefix(flavor: Flavor, { name, line, interactive }: Place): string {
   if (flavor === 'dash') return `${name}: ${line}: `;
+  if (flavor === 'bash' && interactive) return `${name.split('/').at(-1)}: `;
   return `${name}: `;
 }
 

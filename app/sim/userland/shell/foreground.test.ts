@@ -65,3 +65,20 @@ describe('job control', () => {
     );
   });
 });
+
+describe('at a prompt', () => {
+  it('calls bash by its base name in complaints', async () => {
+    expect(await typed('debian:12', '/bin/bash', 'nope\r')).toContain('\nbash: nope: command not found\n');
+  });
+
+  it("sizes each column of coreutils' ls by itself, and BusyBox's all alike", async () => {
+    const line = 'cd /tmp; touch a bb longer z; ls\r';
+    expect(await typed('debian:12', 'bash', line)).toContain('\na  bb  longer  z\n');
+    expect(await typed('busybox:1.36', 'sh', line)).toContain('\na       bb      longer  z\n');
+  });
+
+  it('waits for the answer to cp -i', async () => {
+    const shown = await typed('debian:12', 'bash', 'echo 1 >a; echo 2 >b; cp -i a b; cat b\r', 'n\r');
+    expect(shown).toContain("cp: overwrite 'b'? n\n2\n");
+  });
+});

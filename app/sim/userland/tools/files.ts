@@ -4,25 +4,20 @@ import { DeviceNode } from '../../linux/filesystem/inode.ts';
 import { dateParts } from '../dates.ts';
 import type { Process, Program } from '../../linux/processes/process.ts';
 import { groupName, idOf, userName } from './accounts.ts';
+import { cp, mv } from './copy.ts';
 import { parseDate } from './date.ts';
+import { guarded, missing, there } from './file-operation.ts';
 import { isBusybox, isDirectory, resolvePath, toolName } from './input.ts';
 import { changedMode, modeText } from './modes.ts';
 import { tool } from './options.ts';
-import { misused } from './usage.ts';
+import { rm } from './remove.ts';
 
-/** Runs a file operation and words its failure: `words` is what coreutils puts before the reason. */
-function guarded(process: Process, name: string, words: string, action: () => void, busyboxWords?: string): number {
-  try {
-    action();
-    return 0;
-  } catch (error) {
-    if (!(error instanceof FileError)) throw error;
-    process.error(`${toolName(process)}: ${isBusybox(process) ? (busyboxWords ?? name) : words}: ${error.message}\n`);
-    return 1;
-  }
+/** What `mkdir -p name` has to create, outermost first. */
+function absentDirectories(process: Process, name: string): string[] {
+  return [...name.matchAll(/[^/]+/g)]
+    .map((part) => name.slice(0, part.index + part[0].length))
+    .filter((prefix) => !there(process, resolvePath(process, prefix)));
 }
-
-const missing = (process: Process, operand = 'missing operand'): number => misused(process, operand);
 
 const mkdir = tool(
   'pm:v',
@@ -39,10 +34,13 @@ const mkdir = tool(
           () => {
             const path = resolvePath(process, name);
             const { files } = process.world;
+            const created = flags.has('v') ? absentDirectories(process, name) : [];
             if (!flags.has('p')) files.makeDirectory(path);
             else if (files.exists(path) && !files.isDirectory(path)) throw new FileError('EEXIST');
             else files.makeDirectories(path);
             if (mode !== undefined) files.changeMode(path, changedMode(mode, 0o777, true, 0) ?? 0o755);
+            for (const one of created)
+              process.print(`${isBusybox(process) ? 'created directory:' : 'mkdir: created directory'} '${one}'\n`);
           },
           `can't create directory '${name}'`,
         ),
@@ -66,66 +64,6 @@ const rmdir = tool('p', (process, { rest }) =>
     0,
   ),
 );
-
-const rm = tool(
-  'rRfiv',
-  (process, { flags, rest }) => {
-    const isForced = flags.has('f');
-    if (rest.length === 0) return isForced ? 0 : missing(process);
-    const { files } = process.world;
-    return rest.reduce((status, name) => {
-      const path = resolvePath(process, name);
-      if (isForced && !there(process, path)) return status;
-      if (['.', '..'].includes(name.replace(/\/+$/, '').split('/').pop()!)) {
-        process.error(
-          isBusybox(process)
-            ? "rm: can't remove '.' or '..'\n"
-            : `rm: refusing to remove '.' or '..' directory: skipping '${name}'\n`,
-        );
-        return 1;
-      }
-      if (there(process, path) && files.lstat(path).type === 'directory' && !flags.has('r') && !flags.has('R')) {
-        process.error(
-          isBusybox(process) ? `rm: '${name}' is a directory\n` : `rm: cannot remove '${name}': Is a directory\n`,
-        );
-        return 1;
-      }
-      return status | removeAll(process, path, name);
-    }, 0);
-  },
-  { recursive: 'r', force: 'f', verbose: 'v' },
-);
-
-/** Removes what can be removed and complains about the rest. */
-function removeAll(process: Process, path: string, name: string): number {
-  const { files } = process.world;
-  let status = 0;
-  if (there(process, path) && files.lstat(path).type === 'directory') {
-    try {
-      for (const entry of files.list(path)) status |= removeAll(process, join(path, entry), join(name, entry));
-    } catch (error) {
-      if (!(error instanceof FileError)) throw error;
-    }
-    if (status !== 0) return status;
-    return guarded(
-      process,
-      name,
-      `cannot remove '${name}'`,
-      () => files.removeDirectory(path),
-      `can't remove '${name}'`,
-    );
-  }
-  return guarded(process, name, `cannot remove '${name}'`, () => files.removeFile(path), `can't remove '${name}'`);
-}
-
-function there(process: Process, path: string): boolean {
-  try {
-    process.world.files.lstat(path);
-    return true;
-  } catch {
-    return false;
-  }
-}
 
 /** `[[CC]YY]MMDDhhmm[.ss]` as date(1) reads it. */
 function stampOf(text: string, now: number): string {
@@ -169,138 +107,6 @@ const touch = tool(
   },
   { date: 'd', reference: 'r', 'no-create': 'c' },
 );
-
-interface CopyFlags {
-  readonly recursive: boolean;
-  readonly preserve: boolean;
-  readonly noDereference: boolean;
-}
-
-function copyTree(process: Process, from: string, to: string, name: string, options: CopyFlags): number {
-  const { files } = process.world;
-  const stat = options.noDereference || options.recursive ? files.lstat(from) : files.stat(from);
-  if (stat.type === 'link') {
-    if (there(process, to)) files.removeFile(to);
-    files.symlink(stat.target!, to);
-    return 0;
-  }
-  if (stat.type === 'directory') {
-    if (!options.recursive) {
-      process.error(
-        isBusybox(process)
-          ? `cp: omitting directory '${name}'\n`
-          : `cp: -r not specified; omitting directory '${name}'\n`,
-      );
-      return 1;
-    }
-    if (!files.exists(to)) files.makeDirectory(to);
-    let status = 0;
-    for (const entry of files.list(from))
-      status |= copyTree(process, join(from, entry), join(to, entry), join(name, entry), options);
-    if (options.preserve) files.changeMode(to, stat.mode);
-    return status;
-  }
-  const isNew = !files.exists(to);
-  files.openForWrite(to, 'truncate', 0o666).write(files.read(from));
-  if (isNew || options.preserve) files.changeMode(to, options.preserve ? stat.mode : stat.mode & ~files.umask & 0o777);
-  if (options.preserve) files.touch(to, stat.mtime);
-  return 0;
-}
-
-const cp = tool(
-  'rRafpdLPHvuni',
-  (process, { flags, rest }) => {
-    const target = rest[rest.length - 1];
-    if (rest.length < 2 || target === undefined)
-      return missing(
-        process,
-        rest.length === 1 ? `missing destination file operand after '${rest[0]}'` : 'missing file operand',
-      );
-    const options = {
-      recursive: flags.has('r') || flags.has('R') || flags.has('a'),
-      preserve: flags.has('a') || flags.has('p'),
-      noDereference: flags.has('a') || flags.has('d') || flags.has('P'),
-    };
-    const isInto = isDirectory(process, resolvePath(process, target));
-    if (rest.length > 2 && !isInto) {
-      process.error(
-        isBusybox(process)
-          ? `cp: target '${target}' is not a directory\n`
-          : `cp: target '${target}': ${there(process, resolvePath(process, target)) ? 'Not a directory' : 'No such file or directory'}\n`,
-      );
-      return 1;
-    }
-    return rest.slice(0, -1).reduce((status, name) => {
-      const from = resolvePath(process, name);
-      if (!there(process, from)) {
-        process.error(
-          isBusybox(process)
-            ? `cp: can't stat '${name}': No such file or directory\n`
-            : `cp: cannot stat '${name}': No such file or directory\n`,
-        );
-        return 1;
-      }
-      const to = isInto ? join(resolvePath(process, target), baseOf(name)) : resolvePath(process, target);
-      let result = 0;
-      return (
-        status |
-        guarded(
-          process,
-          name,
-          `cannot create regular file '${isInto ? join(target, baseOf(name)) : target}'`,
-          () => {
-            result = copyTree(process, from, to, name, options);
-          },
-          `can't create '${isInto ? join(target, baseOf(name)) : target}'`,
-        ) |
-        result
-      );
-    }, 0);
-  },
-  { recursive: 'r', archive: 'a', force: 'f', preserve: 'p', verbose: 'v' },
-);
-
-const mv = tool('finv', (process, { rest }) => {
-  const target = rest[rest.length - 1];
-  if (rest.length < 2 || target === undefined)
-    return missing(
-      process,
-      rest.length === 1 ? `missing destination file operand after '${rest[0]}'` : 'missing file operand',
-    );
-  const { files } = process.world;
-  const isInto = isDirectory(process, resolvePath(process, target));
-  return rest.slice(0, -1).reduce((status, name) => {
-    const from = resolvePath(process, name);
-    if (!there(process, from)) {
-      process.error(
-        isBusybox(process)
-          ? `mv: can't rename '${name}': No such file or directory\n`
-          : `mv: cannot stat '${name}': No such file or directory\n`,
-      );
-      return 1;
-    }
-    const shown = isInto ? join(target, baseOf(name)) : target;
-    const to = resolvePath(process, shown);
-    return (
-      status |
-      guarded(
-        process,
-        name,
-        `cannot move '${name}' to '${shown}'`,
-        () => {
-          try {
-            files.rename(from, to);
-          } catch (error) {
-            if (!(error instanceof FileError) || error.code !== 'EXDEV') throw error;
-            copyTree(process, from, to, name, { recursive: true, preserve: true, noDereference: true });
-            files.removeTree(from);
-          }
-        },
-        `can't rename '${name}'`,
-      )
-    );
-  }, 0);
-});
 
 const ln = tool(
   'sfnvT',

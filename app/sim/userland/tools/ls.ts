@@ -128,13 +128,24 @@ function mark({ stat }: Entry, flags: ReadonlySet<string>): string {
   return stat.type === 'file' && stat.mode & 0o111 ? '*' : '';
 }
 
+/** BusyBox makes all columns as wide as the longest name. coreutils sizes each column by itself. */
 function columns(process: Process, names: readonly string[]): void {
-  const width = Math.max(...names.map((name) => name.length)) + 2;
-  const perRow = Math.max(1, Math.floor((process.terminal?.size.columns ?? 80) / width));
-  const rows = Math.ceil(names.length / perRow);
+  const available = process.terminal?.size.columns ?? 80;
+  const widthOf = (some: readonly string[]): number => Math.max(...some.map((name) => name.length)) + 2;
+  const widest = widthOf(names);
+  const widthsFor = (rows: number): number[] =>
+    Array.from({ length: Math.ceil(names.length / rows) }, (_, column) =>
+      isBusybox(process) ? widest : widthOf(names.slice(column * rows, (column + 1) * rows)),
+    );
+  const limit = isBusybox(process) ? available : available + 1;
+  let rows = 1;
+  while (rows < names.length && widthsFor(rows).reduce((sum, width) => sum + width) > limit) rows++;
+  const widths = widthsFor(rows);
   for (let row = 0; row < rows; row++) {
     const cells = names.filter((_, index) => index % rows === row);
-    process.print(`${cells.map((name, index) => (index === cells.length - 1 ? name : name.padEnd(width))).join('')}\n`);
+    process.print(
+      `${cells.map((name, index) => (index === cells.length - 1 ? name : name.padEnd(widths[index]!))).join('')}\n`,
+    );
   }
 }
 

@@ -1,6 +1,7 @@
 import { openToWrite } from '../../linux/processes/authorship.ts';
 import type { Process, Program } from '../../linux/processes/process.ts';
 import type { FileError } from '../../linux/filesystem/filesystem.ts';
+import { guarded } from './file-operation.ts';
 import {
   charactersOf,
   cannotOpen,
@@ -12,6 +13,7 @@ import {
   openInputs,
   readAll,
   readBytes,
+  resolvePath,
   readInputs,
 } from './input.ts';
 import { tool } from './options.ts';
@@ -272,18 +274,16 @@ const uniq = tool(
 const tee = tool(
   'ai',
   async (process, { flags, rest }) => {
-    const files = rest.map((name) =>
-      openToWrite(
-        process,
-        name.startsWith('/') ? name : `${process.cwd}/${name}`,
-        flags.has('a') ? 'append' : 'truncate',
-      ),
-    );
+    const files: ReturnType<typeof openToWrite>[] = [];
+    const how = flags.has('a') ? 'append' : 'truncate';
+    let status = 0;
+    for (const name of rest)
+      status |= guarded(process, name, name, () => files.push(openToWrite(process, resolvePath(process, name), how)));
     for await (const chunk of chunksOf(process, process.stdin)) {
       for (const file of files) file.write(chunk);
       await process.write(chunk);
     }
-    return 0;
+    return status;
   },
   { append: 'a' },
 );
