@@ -43,3 +43,14 @@ test('a first check without an answer asks first', async () => {
   await press('Check anyway');
   await expect.poll(() => bridge.payloadsOf('practice:check')).toEqual([{ id: 'one' }]);
 });
+
+test('the switch to exam conditions says what it changes, and Cancel keeps the setting', async () => {
+  const bridge = await show(taskOf('one'));
+  bridge.handle({ 'practice:conditions': () => false, 'practice:set-conditions': () => {} });
+  await press('Practice under exam conditions…');
+  await screen.findByText('Practice under exam conditions?');
+  await screen.findByText(/new attempts at other tasks too, and resets this task/);
+  await press('Cancel');
+  await expect.poll(() => bridge.payloadsOf('practice:set-conditions').at(-1)).toEqual({ examConditions: false });
+  expect(bridge.payloadsOf('cluster:reset')).toEqual([]);
+});

@@ -8,6 +8,7 @@ import {
 import { bridge } from '../../bridge/bridge.ts';
 import { notices } from '../../state/notices.svelte.ts';
 import type { WorkspacesState } from '../workspace/workspaces.svelte.ts';
+import { switchPurpose } from './switch-purpose.ts';
 
 /** Mastery and the task list. */
 class PracticeState {
@@ -49,7 +50,7 @@ class PracticeState {
     return notices.attempt(async () => {
       const before = await bridge.request('practice:conditions');
       await bridge.request('practice:set-conditions', { examConditions });
-      await workspaces.reset();
+      await workspaces.reset(undefined, switchPurpose(examConditions));
       if (workspaces.current?.examConditions !== examConditions)
         await bridge.request('practice:set-conditions', { examConditions: before });
     });

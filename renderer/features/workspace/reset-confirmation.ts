@@ -1,11 +1,15 @@
 import type { OpenWorkspace, ResetPreview } from '../../../app/contracts/ipc/index.ts';
 import type { Confirmation } from '../../ui/confirm.svelte.ts';
 
+/** What the learner asked for, when the reset is only a consequence of it. */
+export type ResetPurpose = Pick<Confirmation, 'title' | 'message' | 'action'>;
+
 /** @param preview of a real cluster */
 export function resetConfirmation(
   { kind, clusterId }: OpenWorkspace,
   isStep: boolean,
   preview?: ResetPreview,
+  purpose?: ResetPurpose,
 ): Confirmation {
   const isSimulated = clusterId === 'sim';
   const subject = isStep ? 'step' : kind;
@@ -29,9 +33,9 @@ export function resetConfirmation(
     ? 'You can undo this.'
     : 'Other objects are left alone. Undo restores your progress and files, but not deleted objects.';
   return {
-    title: `Reset this ${noun}?`,
-    message: `${effects[subject]} ${undo}`,
-    action: `Reset ${noun}`,
+    title: purpose?.title ?? `Reset this ${noun}?`,
+    message: `${purpose ? `${purpose.message} ` : ''}${effects[subject]} ${undo}`,
+    action: purpose?.action ?? `Reset ${noun}`,
     lists: preview && [
       { title: 'Deleted', items: preview.deleted },
       { title: 'Created again as they were', items: preview.recreated },

@@ -5,7 +5,7 @@ import type { Bridge } from '../../bridge/bridge.ts';
 import { commands } from '../../state/commands.svelte.ts';
 import { INTERRUPTED_NOTICE, notices } from '../../state/notices.svelte.ts';
 import { confirm } from '../../ui/confirm.svelte.ts';
-import { resetConfirmation } from './reset-confirmation.ts';
+import { resetConfirmation, type ResetPurpose } from './reset-confirmation.ts';
 import { WarmUp } from './warm-up.ts';
 
 const UNDO_NOTICE = 'workspace-reset';
@@ -96,9 +96,9 @@ export class WorkspacesState {
   }
 
   /** Asks, then resets the open workspace or one step of its chapter. */
-  async reset(step?: string): Promise<void> {
+  async reset(step?: string, purpose?: ResetPurpose): Promise<void> {
     const workspace = this.current;
-    if (!workspace || !(await this.#confirmReset(workspace, step))) return;
+    if (!workspace || !(await this.#confirmReset(workspace, step, purpose))) return;
     if (step === undefined && !(await this.#terminals.confirmLeaving())) return;
     await notices.attempt(async () => {
       if (step === undefined) await this.transition(() => this.#resetCluster(workspace.id, workspace.kind));
@@ -158,12 +158,12 @@ export class WorkspacesState {
   }
 
   /** On a real cluster, nothing is deleted that was not listed first. */
-  async #confirmReset(workspace: OpenWorkspace, step: string | undefined): Promise<boolean> {
+  async #confirmReset(workspace: OpenWorkspace, step: string | undefined, purpose?: ResetPurpose): Promise<boolean> {
     let agreed = false;
     await notices.attempt(async () => {
       const isReal = workspace.clusterId !== 'sim';
       const preview = isReal ? await this.#bridge.request('workspace:reset-preview', { step }) : undefined;
-      agreed = await confirm(resetConfirmation(workspace, step !== undefined, preview));
+      agreed = await confirm(resetConfirmation(workspace, step !== undefined, preview, purpose));
     }, 'The cluster’s objects could not be listed');
     return agreed;
   }
