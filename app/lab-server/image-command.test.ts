@@ -3,6 +3,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { setDisposableTracker } from '../base/lifecycle/index.ts';
 import type { Pod } from '../contracts/k8s/index.ts';
+import { runImageCommand } from './image-command.ts';
 import { runLabCommand } from './lab-command.ts';
 import { deployment, manifest, podSpec, service, TestLab, type Manifest } from './testing.ts';
 
@@ -35,6 +36,11 @@ async function build(flags: string, files: Record<string, string>): Promise<stri
 }
 
 describe('lab image build', { timeout: 60_000 }, () => {
+  it('lists its flags for --help, also on a node', async () => {
+    for (const args of [['--help'], ['build', '-h']])
+      expect(await runImageCommand(args, lab.context.cluster)).toContain('--target STAGE');
+  });
+
   it('runs stages, arguments, packages and users from a file with CRLF and a BOM', async () => {
     const Dockerfile = `\uFEFFARG BASE=alpine
 FROM busybox AS make

@@ -43,6 +43,8 @@ export async function runImageCommand(
   cluster: Cluster,
   readOnNode?: ReadBuildContext,
 ): Promise<string> {
+  if (verb === 'help' || [verb, ...args].some((word) => ['--help', '-h'].includes(word)))
+    return imageCommand.usage.join('\n');
   const images = cluster.capability('ownImages');
   if (!images)
     throw new Error('images can be loaded only into a simulated or kind cluster. For this one, push to a registry.');

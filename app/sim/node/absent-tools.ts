@@ -6,6 +6,7 @@ const COMMAND_NOT_FOUND = 127;
 /** What to do instead. It must also work in a task or an exam, where there is no kind cluster. */
 const REMEDIES: Readonly<Record<string, string>> = {
   ctr: 'Use crictl.',
+  docker: 'Build images with lab image or podman, and list containers with crictl.',
   runc: 'Use crictl.',
   nano: 'Use vim.',
   man: 'Add --help to the command.',

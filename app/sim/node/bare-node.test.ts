@@ -19,13 +19,16 @@ it('builds a cluster with kubeadm, whose nodes are NotReady until the CNI add-on
   await bench.run('old');
   for (const node of [worker, controlPlane]) await node('kubeadm reset -f; rm /etc/cni/net.d/*', 10);
   await controlPlane(
-    'dpkg -P containerd kubelet kubeadm; sysctl -w net.ipv4.ip_forward=0; touch /swap.img; swapon /swap.img',
+    'dpkg -P containerd kubelet kubeadm kubectl; sysctl -w net.ipv4.ip_forward=0; touch /swap.img; swapon /swap.img',
   );
   await bench.reopen();
   expect(await controlPlane(`${INIT}; systemctl status kubelet`)).toMatch(
     /kubeadm: command not found\n.*could not be found/,
   );
-  await controlPlane('apt-get install -y kubelet=1.36.2-1.1 kubeadm=1.36.2-1.1');
+  expect(await controlPlane('nc 127.0.0.1 6443 -zv -w 2; apt-mark showhold')).toBe(
+    'nc: connect to 127.0.0.1 port 6443 (tcp) failed: Connection refused\n',
+  );
+  expect(await controlPlane('apt-get install -y kubelet kubeadm kubectl')).toContain('Setting up kubectl (1.36.4');
   expect(await controlPlane(INIT)).toMatch(
     /WARNING Swap.*WARNING Service-Kubelet.*ERROR CRI.*ERROR FileContent--proc-sys-net-ipv4-ip_forward/s,
   );
@@ -35,6 +38,9 @@ it('builds a cluster with kubeadm, whose nodes are NotReady until the CNI add-on
   );
   const output = await controlPlane(`kubeadm reset -f; swapoff -a; ${INIT}`, 60);
   expect(output).toContain('initialized successfully');
+  expect(await controlPlane('nc 127.0.0.1 6443 -zv -w 2')).toBe(
+    'Connection to 127.0.0.1 6443 port [tcp/*] succeeded!\n',
+  );
   expect(await worker(/kubeadm join \d.*/.exec(output)![0], 20)).toContain('has joined');
   expect(await readiness()).toEqual(['False', 'False']);
   await applyManifests(bench.cluster.adminTransport(), kindnetManifests);
@@ -53,6 +59,7 @@ it('builds a cluster with kubeadm, whose nodes are NotReady until the CNI add-on
 it("runs the side steps of kubernetes.io's kubeadm pages, or names the limit", async () => {
   const { status } = await bench.client.get(nodes, undefined, 'worker-1');
   expect(await worker('cat /sys/class/dmi/id/product_uuid')).toBe(`${status?.nodeInfo?.systemUUID}\n`);
+  expect(await worker('pager /etc/apt/sources.list.d/kubernetes.list | cat')).toContain('stable:/v1.36/deb');
   const pulled = (await controlPlane('kubeadm config images pull')).match(/(?<=Pulled registry.k8s.io\/)[\w-]+/g);
   expect(pulled?.join(' ')).toBe('kube-apiserver kube-controller-manager kube-scheduler kube-proxy coredns pause etcd');
   for (const line of [
@@ -61,6 +68,8 @@ it("runs the side steps of kubernetes.io's kubeadm pages, or names the limit", a
     'openssl dgst -sha256',
     'kubeadm config print init-defaults',
     'nano',
+    'docker build .',
+    'curl -fsSL https://pkgs.k8s.io/core:/stable:/v1.36/deb/Release.key',
   ])
     expect(await worker(line), line).toMatch(/is not simulated\.(?!.*kind)/);
 });

@@ -5,7 +5,7 @@ import { CONTAINERD_VERSION } from '../containerd-command.ts';
 import { nodeImage } from '../node-image.ts';
 import type { Services } from '../services.ts';
 import { bootLink } from '../units.ts';
-import { debianVersion, installedPackage, KUBERNETES_PACKAGES } from './installed.ts';
+import { debianVersion, installedPackage, KUBERNETES_PACKAGES, recordPackage } from './installed.ts';
 
 interface NodePackage {
   readonly description: string;
@@ -102,6 +102,7 @@ export class NodePackages {
     if (service) this.#services.stop(service);
     for (const path of [bootLink(unit), `/usr/bin/${name}`, ...Object.keys(files)]) this.#delete(path);
     this.#record(name, false);
+    if (KUBERNETES_PACKAGES.includes(name)) recordPackage(this.#files, name, { isHeld: false });
     this.#services.reload();
   }
 

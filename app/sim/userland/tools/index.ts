@@ -86,7 +86,7 @@ const PACKAGES: Readonly<Record<string, Readonly<Record<string, Program>>>> = {
   vim: { ...editors, vim: editors['vi']! },
   gettext: gettextTools,
   bash,
-  less: { less: pagers['less']! },
+  less: { less: pagers['less']!, pager: pagers['less']! },
 };
 
 const DEBIAN: Readonly<Record<string, Program>> = {

@@ -4,6 +4,7 @@ import { CommandNotFound, type Process, type Program } from '../../../linux/proc
 import { addressOf } from './addresses.ts';
 import { lastValue, readArguments } from './arguments.ts';
 import { TimedOut, within } from './within.ts';
+import { isBusybox } from '../input.ts';
 import { withOptionTable, busyboxUsage } from '../usage.ts';
 
 const FLAGS = ['l', 'v', 'z', 'u', 'n', 'k', '4'];
@@ -28,12 +29,19 @@ export const nc: Program = async (process) => {
   const [host, port] = given.operands;
   if (host === undefined || port === undefined) return (process.error(busyboxUsage(process)), 1);
   let address = host;
+  // Debian has OpenBSD's nc, which words its reports differently.
+  const peer = (): string => (address === host ? host : `${host} (${address})`);
   try {
     address = await addressOf(process, host);
     const connection = await within(process, wait === undefined ? undefined : Number(wait) * 1000, (signal) =>
       process.world.network.dial(address, Number(port), signal, protocol),
     );
-    if (verbosity > 0) process.error(`${host} (${address}:${port}) open\n`);
+    if (verbosity > 0)
+      process.error(
+        isBusybox(process)
+          ? `${host} (${address}:${port}) open\n`
+          : `Connection to ${peer()} ${port} port [${protocol}/*] succeeded!\n`,
+      );
     if (given.flags.has('z')) return (connection.close(), 0);
     return await (program
       ? serve(process, connection, program)
@@ -43,6 +51,10 @@ export const nc: Program = async (process) => {
     if (error instanceof DialError && error.code === 'ENOTFOUND')
       return (process.error(`nc: bad address '${host}'\n`), 1);
     const why = error instanceof DialError ? error.message : 'Connection timed out';
+    if (!isBusybox(process)) {
+      if (verbosity > 0) process.error(`nc: connect to ${peer()} port ${port} (${protocol}) failed: ${why}\n`);
+      return 1;
+    }
     // One -v leaves out refusals, as when many ports are tried.
     if (verbosity > (why === 'Connection refused' ? 1 : 0)) process.error(`nc: ${host} (${address}:${port}): ${why}\n`);
     if (verbosity > 1) process.error('sent 0, rcvd 0\n');

@@ -6,6 +6,8 @@ import { DialError } from '../../../network/network.ts';
 /** Follows a download's own error, which on a real cluster would mean that its DNS or network is broken. */
 export function explainNoInternet(process: Process, host: string, error: unknown): void {
   if (!(error instanceof DialError) || !isOnInternet(error.address ?? host)) return;
-  const remedy = `To reach ${host}, run this on a kind cluster.`;
+  const remedy = process.world.pod
+    ? `To reach ${host}, run this on a kind cluster.`
+    : 'A node gets its packages from apt and from /opt/offline.';
   process.error(`${reportNotSimulated(process, { kind: 'limit', what: 'the internet', remedy })}\n`);
 }
