@@ -78,6 +78,15 @@ export function podsOf({ around }: Failure, workload: KubeObject): (Pod & KubeOb
     .sort((a, b) => Number(!!a.metadata.deletionTimestamp) - Number(!!b.metadata.deletionTimestamp));
 }
 
+/** The one argument that a command of `POD_COMMANDS` needs for the words `TYPE NAME`, whose type may be wrong. */
+export function podArgument(failure: Failure, type: Word, name: Word): string | undefined {
+  const kind = findKind(failure.around.kinds, type.text)?.kind;
+  const object = kind && objectNamed(failure, name.text, [kind, 'Pod', ...WORKLOADS]);
+  if (!object) return undefined;
+  if (object.kind === 'Pod') return name.raw;
+  return object.kind === kind ? `${type.raw}/${name.raw}` : podsOf(failure, object)[0]?.metadata.name;
+}
+
 /** The Deployment, StatefulSet or DaemonSet that made a Pod. */
 export function workloadOf(failure: Failure, podName: string): KubeObject | undefined {
   return ['Deployment', 'StatefulSet', 'DaemonSet']

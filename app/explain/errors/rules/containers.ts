@@ -2,7 +2,7 @@ import type { CommandHelp } from '../../../contracts/explain/command-help.ts';
 import type { KubeObject, Pod } from '../../../contracts/k8s/index.ts';
 import { insertBefore, remove, removeFlag, replace, replaceValue, type Failure, type Rule } from '../failure.ts';
 import { closestOrLonger } from '../../../base/text/similar.ts';
-import { containerNames, mention, objectNamed, podsOf, targetObject } from '../targets.ts';
+import { containerNames, mention, objectNamed, podArgument, podsOf, targetObject } from '../targets.ts';
 import { listOf } from '../wording.ts';
 
 function notRunning(failure: Failure): CommandHelp | undefined {
@@ -33,7 +33,14 @@ const rules: Rule[] = [
   {
     when: /exec \[POD\] \[COMMAND\] is not supported anymore/,
     explain(failure) {
-      const [, command] = failure.call.args;
+      const [first, command, third] = failure.call.args;
+      const pod =
+        first && command && !objectNamed(failure, first.text, ['Pod']) && podArgument(failure, first, command);
+      if (pod)
+        return {
+          explanation: 'kubectl exec takes the name of a Pod, or TYPE/NAME with a slash, then -- and the command.',
+          fix: failure.edited(replace(first, third ? `${pod} --` : pod, command), !third && failure.append('-- sh')),
+        };
       if (command?.text === '-')
         return {
           explanation: 'Two dashes, --, separate the Pod from the command.',

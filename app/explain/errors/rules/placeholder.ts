@@ -71,7 +71,7 @@ export const placeholder: Rule[] = [
   },
   {
     // Each of these errors is about a word that begins with =, which is what an empty variable leaves.
-    when: /no need to specify a resource type|^(?:\S*\/|-)?bash: (?:line \d+: )?=\S*: command not found/m,
+    when: /no need to specify a resource type|at least one (?:label|annotation) update|^(?:\S*\/|-)?bash: (?:line \d+: )?=\S*: command not found/m,
     explain(failure) {
       const word = failure.call.words.find(({ raw }) => /^\$[A-Za-z_]\w*=/.test(raw));
       if (!word) return undefined;

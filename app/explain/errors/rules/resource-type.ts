@@ -5,7 +5,7 @@ import { findKind } from '../../objects/kinds.ts';
 import type { Word } from '../command-line.ts';
 import { insertBefore, remove, replace, type Edit, type Failure, type Rule } from '../failure.ts';
 import { closest, closestOrLonger } from '../../../base/text/similar.ts';
-import { objectNamed, WORKLOADS } from '../targets.ts';
+import { objectNamed, podArgument, WORKLOADS } from '../targets.ts';
 import { didYouMean, withArticle } from '../wording.ts';
 
 /** What people ask `kubectl get` for that is not a resource, and the command that shows it. */
@@ -31,6 +31,9 @@ const NOT_RESOURCES: readonly (readonly [RegExp, string, string])[] = [
 
 /** Turns `web` or `deployment web` into what `kubectl logs` takes, so that the correction does not fail in turn. */
 function asLogSource(failure: Failure, word: Word | undefined): Edit | undefined {
+  const second = word && failure.argAfter(word);
+  const pod = second && podArgument(failure, word, second);
+  if (pod) return replace(word, pod, second);
   if (!word) return undefined;
   const name = failure.argAfter(word);
   if (name && findKind(failure.around.kinds, word.text)) return replace(word, `${word.raw}/${name.raw}`, name);

@@ -4262,3 +4262,15 @@ commands:
   - command: $NS=shop
     output: "bash: =shop: command not found"
     exitCode: 127
+  - command: kubectl exec pod hello ps
+    output: "error: exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead"
+    exitCode: 1
+  - command: kubectl exec -it deployment hello
+    output: "error: exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead"
+    exitCode: 1
+  - command: kubectl get logs pod hello
+    output: "error: the server doesn't have a resource type \"logs\""
+    exitCode: 1
+  - command: kubectl label deploy hello $tier=front
+    output: "error: at least one label update is required"
+    exitCode: 1
