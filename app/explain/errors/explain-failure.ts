@@ -3,6 +3,7 @@ import type { CommandHelp, FinishedCommand } from '../../contracts/explain/comma
 import { parseCommandLine } from './command-line.ts';
 import { Failure } from './failure.ts';
 import { readInvocation, type Invocation } from './invocation.ts';
+import { predictedError } from './predicted-error.ts';
 import { RULES } from './rules/index.ts';
 import { stillRunning } from './rules/still-running.ts';
 import type { Surroundings } from './surroundings.ts';
@@ -12,8 +13,42 @@ const INTERRUPTED = 130;
 /** A program in a container failed. Its messages are about the container's files and programs, not the learner's. */
 const CONTAINER_FAILED = /^command terminated with exit code/m;
 
-/** The advice of the first rule that is sure. `surroundings` is called only if a rule fits the output. */
+/** More than this in one line would make the explanation too long to read. */
+const MAX_FURTHER_MISTAKES = 2;
+
+/**
+ * Advice whose correction is not known to fail. A correction that has a further mistake is explained and corrected
+ * in turn, or else left out. `surroundings` is called only if a rule fits the output.
+ */
 export async function explainFailure(
+  command: FinishedCommand,
+  surroundings: () => Promise<Surroundings>,
+): Promise<CommandHelp | undefined> {
+  let loaded: Promise<Surroundings> | undefined;
+  const around = (): Promise<Surroundings> => (loaded ??= surroundings());
+  let help = await firstAdvice(command, around);
+  for (let further = 0; help?.fix; further++) {
+    const output = errorOf(help.fix, await around());
+    if (!output) break;
+    const attempt = { ...command, commandLine: help.fix, output, exitCode: 1, isRunning: false };
+    const next = further < MAX_FURTHER_MISTAKES ? await firstAdvice(attempt, around) : undefined;
+    if (!next || help.explanation.includes(next.explanation)) return { ...help, fix: undefined };
+    help = { ...help, explanation: `${help.explanation} ${next.explanation}`, fix: next.fix };
+  }
+  return help;
+}
+
+/** Only the first command of a line is judged, because it may change what the later ones find. */
+function errorOf(line: string, around: Surroundings): string | undefined {
+  const [first] = parseCommandLine(line);
+  if (!first || first.others.some(({ raw }) => raw.startsWith('KUBECONFIG='))) return undefined;
+  // The shell may expand a word into anything, a namespace flag included.
+  if (/[$`]/.test(line)) return undefined;
+  return predictedError(new Failure(line, '', readInvocation(first), around));
+}
+
+/** The advice of the first rule that is sure. */
+async function firstAdvice(
   command: FinishedCommand,
   surroundings: () => Promise<Surroundings>,
 ): Promise<CommandHelp | undefined> {
@@ -21,14 +56,13 @@ export async function explainFailure(
   const output = stripVTControlCharacters(command.output).replaceAll('\r\n', '\n');
   if (command.exitCode === INTERRUPTED) return undefined;
   const calls = suspects(parseCommandLine(line).map(readInvocation), output);
-  let around: Surroundings | undefined;
   for (const rule of command.isRunning ? stillRunning : RULES) {
     if (command.exitCode === 0 && !rule.explainsSuccess) continue;
     if (rule.program !== 'kubectl' && CONTAINER_FAILED.test(output)) continue;
     const match = rule.when.exec(output);
     if (!match) continue;
     for (const call of calls.filter(({ tool = 'shell' }) => (rule.program ?? tool) === tool)) {
-      around ??= await surroundings();
+      const around = await surroundings();
       const groups = match.slice(1).map((group) => group ?? '');
       const help = await rule.explain(new Failure(line, output, call, around), ...groups);
       if (!help) continue;

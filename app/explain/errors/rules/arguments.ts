@@ -140,6 +140,11 @@ export const wrongArguments: Rule[] = [
           explanation: 'The flag -A lists the objects of all namespaces.',
           fix: failure.edited(replace(name, '-A')),
         };
+      if (failure.call.command === 'get' && types.text === 'all' && findKind(failure.around.kinds, name.text))
+        return {
+          explanation: `Here all stands for several types. Without a name, kubectl get ${name.text} already lists all of them in the namespace.`,
+          fix: failure.edited(replace(types, name.raw, name)),
+        };
       if (objectNamed(failure, name.text, ['Namespace']))
         return {
           explanation: `${name.text} is a namespace, which follows -n.`,

@@ -4,8 +4,19 @@ import type { KubeObject } from '../../../contracts/k8s/index.ts';
 import { findKind, type ServedKind } from '../../objects/kinds.ts';
 import type { Word } from '../command-line.ts';
 import { remove, replace, replaceValue, type Edit, type Failure, type Rule } from '../failure.ts';
+import { joinedPair } from '../pairs.ts';
 import { closest, closestOrLonger } from '../../../base/text/similar.ts';
-import { mention, namesOf, objectNamed, objectsHere, POD_COMMANDS, podsOf, targetOf, WORKLOADS } from '../targets.ts';
+import {
+  mention,
+  namesOf,
+  objectNamed,
+  objectsHere,
+  POD_COMMANDS,
+  podsOf,
+  targetObject,
+  targetOf,
+  WORKLOADS,
+} from '../targets.ts';
 import { didYouMean, listOf, pluralOf, withArticle } from '../wording.ts';
 
 /** An object that a command names and the cluster does not have. */
@@ -89,6 +100,23 @@ const commandAsName: Guess = (failure, { kind, name, word }) => {
   return {
     explanation: `kubectl read "${word.text}" as a name. kubectl ${instead.split(' ')[0]} is a command of its own.`,
     fix: failure.edited(replace(commandWords[0]!, instead + object.raw), ...args.map((arg) => remove(arg))),
+  };
+};
+
+/** `kubectl set env deployment web MODE fast` */
+const pairAsNames: Guess = (failure, { name }) => {
+  const fix = failure.call.command === 'set env' && targetObject(failure) && joinedPair(failure);
+  if (!fix) return undefined;
+  return { explanation: `kubectl read "${name}" as a name. A variable is written as KEY=VALUE, with no spaces.`, fix };
+};
+
+/** `kubectl get events web` */
+const eventsOfObject: Guess = (failure, { kind, name }) => {
+  const object = kind.kind === 'Event' && /^(get|describe)$/.test(failure.call.command) && objectNamed(failure, name);
+  if (!object || !object.kind) return undefined;
+  return {
+    explanation: `Events have names of their own. kubectl events --for lists those about ${object.kind} ${name}.`,
+    fix: failure.rewritten(`kubectl events --for ${kindWord(object.kind)}/${name}${failure.namespaceFlag()}`),
   };
 };
 
@@ -235,6 +263,8 @@ const misspelledWorkload: Guess = (failure, missing) => {
 const GUESSES = [
   typeAsName,
   commandAsName,
+  pairAsNames,
+  eventsOfObject,
   wildcard,
   portsFirst,
   namespaceAfterDashes,

@@ -1,9 +1,9 @@
 import type { CommandHelp } from '../../../contracts/explain/command-help.ts';
 import { findKind } from '../../objects/kinds.ts';
 import type { Word } from '../command-line.ts';
-import { insertBefore, replace, type Failure, type Rule } from '../failure.ts';
+import { insertBefore, remove, replace, type Failure, type Rule } from '../failure.ts';
 import { closest } from '../../../base/text/similar.ts';
-import { objectNamed } from '../targets.ts';
+import { mention, objectNamed, targetOf } from '../targets.ts';
 import { findSubcommand, joinCommand, ownFlagsOf, subcommandsOf, type Tool } from '../tools.ts';
 import { listOf } from '../wording.ts';
 
@@ -109,14 +109,63 @@ function explainCreate(failure: Failure, word: Word): CommandHelp | undefined {
   };
 }
 
+/** `kubectl set deployment web env A=b`, `kubectl rollout web`: an object stands where the subcommand belongs. */
+function objectBeforeSubcommand(failure: Failure, word: Word): CommandHelp | undefined {
+  const { command, args } = failure.call;
+  const children = subcommandsOf('kubectl', command);
+  const late = args.slice(1, 3).find(({ text }) => children.includes(text));
+  if (late)
+    return {
+      explanation: `${late.text} belongs right after ${failure.commandName}, before the object.`,
+      fix: failure.edited(insertBefore(word, late.raw), remove(late)),
+    };
+  const target = targetOf(failure);
+  const object = objectNamed(failure, target?.name ?? word.text, ['Deployment', 'StatefulSet', 'DaemonSet']);
+  if (!object?.kind) return undefined;
+  return {
+    explanation: `${failure.commandName} needs a subcommand before the object: ${listOf(children, 'or')}.`,
+    // Of these, only status changes nothing.
+    fix:
+      command === 'rollout'
+        ? `kubectl rollout status ${mention(failure, object.kind, object.metadata.name)}`
+        : `${failure.commandName} --help`,
+  };
+}
+
+/** The types of `kubectl create` that have all the flags of the command. */
+function typesWithFlags(failure: Failure): string[] {
+  const flags = failure.call.flags.filter(({ isKnown }) => !isKnown);
+  return subcommandsOf('kubectl', 'create').filter((type) =>
+    flags.every(({ name }) => ownFlagsOf('kubectl', `create ${type}`).some((spec) => spec.name === name)),
+  );
+}
+
+const likeliest = (types: readonly string[]): string | undefined =>
+  types.length === 1 ? types[0] : types.find((type) => type === 'deployment');
+
+/** `kubectl create app web --image=nginx` */
+function inventedType(failure: Failure, word: Word): CommandHelp | undefined {
+  const types = typesWithFlags(failure);
+  const usual = likeliest(types);
+  const next = failure.argAfter(word);
+  if (next && findSubcommand('kubectl', 'create', next.text))
+    return {
+      explanation: 'The type comes first, then the name.',
+      fix: failure.edited(replace(word, next.raw), replace(next, word.raw)),
+    };
+  if (!usual || failure.call.flags.every(({ isKnown }) => isKnown)) return undefined;
+  return {
+    explanation: `kubectl create has no type ${word.text}. These flags fit ${listOf(types, 'or')}.`,
+    fix: failure.edited(replace(word, usual)),
+  };
+}
+
 /** `kubectl create web --image=nginx`. Only the flags can tell which type was left out. */
 function missingType(failure: Failure, word: Word): CommandHelp {
   const flags = failure.call.flags.filter(({ isKnown }) => !isKnown);
-  const types = subcommandsOf('kubectl', 'create').filter((type) =>
-    flags.every(({ name }) => ownFlagsOf('kubectl', `create ${type}`).some((spec) => spec.name === name)),
-  );
+  const types = typesWithFlags(failure);
   const said = `kubectl create needs a type before the name ${word.text}`;
-  const usual = types.length === 1 ? types[0] : types.find((type) => type === 'deployment');
+  const usual = likeliest(types);
   if (flags.length === 0 || !usual)
     return { explanation: `${said}, such as deployment, namespace or configmap.`, fix: 'kubectl create --help' };
   return { explanation: `${said}: ${listOf(types, 'or')}.`, fix: failure.edited(insertBefore(word, usual)) };
@@ -150,6 +199,11 @@ export const unknownSubcommand: Rule[] = [
       if (tool === 'helm' && word.text === 'init')
         return { explanation: 'helm init belongs to Helm 2. This version needs no setup.' };
       if (tool === 'kubectl' && command === 'create' && !failure.argAfter(word)) return missingType(failure, word);
+      const misplaced =
+        tool === 'kubectl' &&
+        ((command === 'create' && inventedType(failure, word)) ||
+          (/^(rollout|set)$/.test(command) && objectBeforeSubcommand(failure, word)));
+      if (misplaced) return misplaced;
       const children = subcommandsOf(tool, command);
       const usual = USUAL_TYPE.get(command);
       if (usual)

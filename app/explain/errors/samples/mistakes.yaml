@@ -4274,3 +4274,39 @@ commands:
   - command: kubectl label deploy hello $tier=front
     output: "error: at least one label update is required"
     exitCode: 1
+  - command: kubectl log hello
+    output: "error: unknown command \"log\" for \"kubectl\""
+    exitCode: 1
+  - command: kubectl restart hello
+    output: "error: unknown command \"restart\" for \"kubectl\""
+    exitCode: 1
+  - command: kubectl descibe pod cart
+    output: "error: unknown command \"descibe\" for \"kubectl\""
+    exitCode: 1
+  - command: kubectl list pods --show-lables
+    output: "error: unknown command \"list\" for \"kubectl\""
+    exitCode: 1
+  - command: kubectl rollout hello
+    output: "error: unknown command \"hello\""
+    exitCode: 1
+  - command: kubectl rollout deployment hello restart
+    output: "error: unknown command \"deployment hello restart\""
+    exitCode: 1
+  - command: kubectl set deployment hello env MODE=x
+    output: "error: unknown command \"deployment hello env MODE=x\""
+    exitCode: 1
+  - command: kubectl create app blog --image=nginx
+    output: "error: unknown flag: --image"
+    exitCode: 1
+  - command: kubectl create blog deployment --image=nginx
+    output: "error: unknown flag: --image"
+    exitCode: 1
+  - command: kubectl set env deployment hello MODE x
+    output: "Error from server (NotFound): deployments.apps \"MODE\" not found"
+    exitCode: 1
+  - command: kubectl get events hello
+    output: "Error from server (NotFound): events \"hello\" not found"
+    exitCode: 1
+  - command: kubectl get all pods
+    output: "error: you must specify only one resource"
+    exitCode: 1
