@@ -39,11 +39,13 @@
 
   $effect(() => notSimulated.listen(app.bridge, offerKind));
 
-  /** A progress bar stays until the list has its result, or a new cluster would be in neither for a moment. */
+  /** A new cluster's progress bar stays until the list has it, or it would be in neither for a moment. */
   async function follow(one: ClusterProgress): Promise<void> {
     const before = progress[one.name];
     if (one.problem) problem = one.problem;
-    if (one.done && open) await load();
+    const isListed = view?.entries.some((entry) => entry.name === one.name && entry.state !== 'making');
+    const reloaded = one.done && open ? load() : undefined;
+    if (reloaded && !isListed) await reloaded;
     if (progress[one.name] === before) progress = { ...progress, [one.name]: one };
   }
   async function offerKind(): Promise<void> {

@@ -48,4 +48,11 @@ test('a new cluster shows as progress until it is listed, and a late list does n
   await answer(1, []);
   expect(screen.queryByLabelText('Progress of new')).toBeNull();
   expect(screen.queryByTitle('Use new')).not.toBeNull();
+
+  // A wait for a listed cluster ends at once.
+  hosts.bridge.push('clusters:progress', { name: 'new', step: 'Connecting' });
+  hosts.bridge.push('clusters:progress', { name: 'new', step: '', done: true });
+  await tick();
+  expect(screen.queryByLabelText('Progress of new')).toBeNull();
+  await answer(3, [NEW]);
 });
