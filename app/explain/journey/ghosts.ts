@@ -26,11 +26,18 @@ export interface Wait {
   readonly object: ObjectRef;
 }
 
+/** What is known of the components that a journey waits for. */
+export interface Availability {
+  readonly isStopped: (component: string) => boolean;
+  /** A Pod can name a node that does not exist. */
+  readonly isMissing: (component: string) => boolean;
+}
+
 /** The hops that a journey still waits for, folded like the ones that happened. */
-export function ghostsOf(waits: readonly Wait[], isStopped: (component: string) => boolean): Ghost[] {
+export function ghostsOf(waits: readonly Wait[], { isStopped, isMissing }: Availability): Ghost[] {
   const groups = new Map<string, { blocker: string | undefined; waits: [Wait, ...Wait[]] }>();
   for (const wait of waits) {
-    const blocker = dependenciesOf(wait).find(isStopped);
+    const blocker = isMissing(wait.component) ? wait.component : dependenciesOf(wait).find(isStopped);
     const key = `${wait.step} ${wait.object.kind} ${blocker}`;
     const group = groups.get(key);
     if (group) group.waits.push(wait);
@@ -38,7 +45,7 @@ export function ghostsOf(waits: readonly Wait[], isStopped: (component: string) 
   }
   return [...groups.values()]
     .sort((a, b) => WAIT_STEPS.indexOf(a.waits[0].step) - WAIT_STEPS.indexOf(b.waits[0].step))
-    .map((group) => ghostOf(group.waits, group.blocker));
+    .map((group) => ghostOf(group.waits, group.blocker, isMissing(group.waits[0].component)));
 }
 
 /** A controller is drawn as its manager. */
@@ -52,13 +59,17 @@ function dependenciesOf({ step, component }: Wait): string[] {
   return [boxOf(component), component, ...runtime, API_SERVER, 'etcd'];
 }
 
-function ghostOf(waits: readonly [Wait, ...Wait[]], blocker: string | undefined): Ghost {
+function ghostOf(waits: readonly [Wait, ...Wait[]], blocker: string | undefined, isNodeMissing: boolean): Ghost {
   const [{ step, component, object }] = waits;
   const { stage, task } = STEPS[step];
   const objects = waits.length === 1 ? `${object.kind} ${object.name}` : counted(waits.length, object.kind);
   const awaited = blocker ?? component;
   const from = awaited.startsWith('container-runtime/') ? component : API_SERVER;
   const ghost = { stage, component: awaited, from, to: boxOf(awaited), object };
+  if (isNodeMissing) {
+    const summary = `No node is named ${nodeOf(component)}, so no kubelet will ${task} ${objects}.`;
+    return { ...ghost, state: 'blocked', summary };
+  }
   if (blocker && step !== 'select')
     return { ...ghost, state: 'blocked', summary: `Waiting for ${nameOf(blocker)}, which is stopped.` };
   if (step === 'select') {

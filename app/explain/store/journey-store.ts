@@ -49,7 +49,10 @@ export class JourneyStore implements Disposable {
     const journey = this.#history.journeys.all.find((candidate) => candidate.id === id);
     if (!journey) return undefined;
     const waits = this.#history.waits.of(journey).filter(({ object }) => journey.concerns(object));
-    const ghosts = ghostsOf(waits, (component) => this.#isStopped(component));
+    const ghosts = ghostsOf(waits, {
+      isStopped: (component) => this.#isStopped(component),
+      isMissing: this.#missingKubelets(),
+    });
     // A real cluster does not report every step, so only a stopped component is certain to hold one up.
     const certain = this.#cluster.provider === 'sim' ? ghosts : ghosts.filter(({ state }) => state === 'blocked');
     const isTruncated = journey.isTruncated || journey.frames.isTruncated;
@@ -176,6 +179,14 @@ export class JourneyStore implements Disposable {
       .filter(({ running }) => !running)
       .map(({ id, isNodeOff }) => (isNodeOff ? { id, isNodeOff } : { id }));
     return this.#stopped;
+  }
+
+  #missingKubelets(): (component: string) => boolean {
+    const isKubelet = (id: string): boolean => id.startsWith('kubelet/');
+    const components = this.#cluster.capability('components')?.list() ?? [];
+    const kubelets = new Set(components.map(({ id }) => id).filter(isKubelet));
+    // Without any, the components are not known.
+    return (component) => kubelets.size > 0 && isKubelet(component) && !kubelets.has(component);
   }
 
   #isStopped(component: string): boolean {

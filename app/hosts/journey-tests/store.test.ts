@@ -26,6 +26,14 @@ it.each([
   expect(store.commandForComponent(id)?.command).toBe(`start ${id}`);
 });
 
+it('does not wait for the kubelet of a node that does not exist', async () => {
+  const { store, run } = await pausedCluster();
+  await run('post pod web {"spec":{"nodeName":"worker2","containers":[{"name":"main","image":"nginx"}]}}', 'advance 2s');
+  expect(store.lastChange()?.ghosts).toMatchObject([
+    { state: 'blocked', summary: 'No node is named worker2, so no kubelet will start Pod web.' },
+  ]);
+});
+
 it("adds the network stage to a Pod's journey when a Service selects it later", async () => {
   const { run, text } = await pausedCluster();
   await run(DEPLOYMENT, 'advance 5s');

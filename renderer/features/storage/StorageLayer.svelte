@@ -7,6 +7,7 @@
   import type { LayerProps } from '../views/layer-props.ts';
   import LayerPage from '../views/LayerPage.svelte';
   import { rowOf, type Cell } from './rows.ts';
+  import { storageSentence } from './sentence.ts';
 
   let { bridge, revision, pods, colors, size, zoom = $bindable() }: LayerProps = $props();
 
@@ -17,9 +18,7 @@
   let chains = $state.raw<readonly StorageChain[]>();
   let problem = $state<string>();
   const podsById = $derived(new Map(pods.map((pod) => [pod.id, pod])));
-  const sentence = $derived(
-    problem ?? 'A Pod mounts a claim, and the claim is bound to a volume. The data stays when the Pod goes.',
-  );
+  const sentence = $derived(problem ?? storageSentence(chains ?? []));
 
   $effect(() => {
     const request = { namespace: stage.namespace, showSystem: stage.showSystem, revision };
