@@ -6,6 +6,7 @@ import type {
   RequestChannel,
   Requests,
 } from '../../app/contracts/ipc/index.ts';
+import { pushesOf } from './shared-pushes.ts';
 
 declare global {
   interface Window {
@@ -41,5 +42,5 @@ export const bridge: Bridge = {
     if (answer.ok) return answer.value;
     throw new RequestError(answer.error);
   },
-  on: (channel, listener) => window.orrery!.on(channel, listener),
+  on: (channel, listener) => pushesOf(window.orrery!).on(channel, listener),
 };

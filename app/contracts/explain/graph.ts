@@ -61,9 +61,12 @@ export interface GraphView extends ObjectGraph {
 }
 
 export interface GraphRequests {
-  /** Answers undefined while `known` is still the current version. */
+  /**
+   * A {@link GraphView} as JSON, or undefined while `known` is still the current version. As objects, a large graph would
+   * be copied field by field at each border between the processes, and hold up a frame.
+   */
   'graph:get': [
     Scope & { readonly known?: string | undefined; readonly selected?: ObjectRef | undefined },
-    GraphView | undefined,
+    string | undefined,
   ];
 }

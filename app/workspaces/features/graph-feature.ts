@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import type { GraphView } from '../../contracts/explain/graph.ts';
 import { blockedTraffic, type Diagnosed } from '../../explain/graph/diagnosed.ts';
 import { buildGraph } from '../../explain/graph/graph.ts';
 import { CommandSelector, matchesOfObject } from '../../explain/graph/selector-use.ts';
@@ -36,7 +37,8 @@ export const graphFeature: FeatureFactory = ({ cluster, explanations, gate, cloc
         const version = [instance, ...inputs, scope.namespace, scope.showSystem].join('/');
         if (version === known) return undefined;
         const matches = (object && matchesOfObject(object, cache)) ?? commandSelector.matches(cache);
-        return { ...buildGraph(cache, scope, diagnosed), matches, version, isStale: cache.isStale };
+        const graph: GraphView = { ...buildGraph(cache, scope, diagnosed), matches, version, isStale: cache.isStale };
+        return JSON.stringify(graph);
       },
     },
   };

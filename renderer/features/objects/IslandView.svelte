@@ -10,8 +10,12 @@
     colors: OwnerColors;
     lit: LitMatches | undefined;
   }
-  let { content, colors, lit }: Props = $props();
+  let { content, colors, lit: litAnywhere }: Props = $props();
   const { blocks, connectors } = $derived(content);
+  // Each new graph has new matches. The islands without any need not hear of them.
+  const lit = $derived(
+    blocks.some(({ members }) => members.some(({ id }) => litAnywhere?.ids.has(id))) ? litAnywhere : undefined,
+  );
 </script>
 
 {#each blocks as block (block.id)}

@@ -67,13 +67,16 @@
       }),
   );
   let drawnIds: ReadonlySet<string> | undefined;
-  /** The island with the objects of the hop, or with one that has just appeared. */
+  let drawnCommand: string | undefined;
+  /** The island with the objects of the hop or of a new selector, or with one that has just appeared. */
   const followed = $derived.by(() => {
+    const isNewSelector = matches?.command !== undefined && matches.command !== drawnCommand;
+    drawnCommand = matches?.command;
     const before = drawnIds;
     // In a large graph something is always new.
     drawnIds = graph && graph.nodes.length <= MAX_ANIMATED ? new Set(graph.nodes.map(({ id }) => id)) : undefined;
     const isWanted = ({ id }: { id: string }): boolean =>
-      frame ? lit?.ids.has(id) === true : before?.has(id) === false;
+      frame || isNewSelector ? lit?.ids.has(id) === true : before?.has(id) === false;
     return layout?.islands.find(({ content }) => content.blocks.some(({ members }) => members.some(isWanted)));
   });
   const trouble = $derived(problem ?? (graph?.isStale ? 'The API server does not answer.' : undefined));
@@ -148,6 +151,11 @@
   .island {
     position: absolute;
     contain: layout size style;
+  }
+  /* Of a large graph, only the islands in view are laid out and painted. */
+  .objects:not(.animated) .island {
+    content-visibility: auto;
+    overflow-clip-margin: 12px;
   }
   .heading {
     position: absolute;

@@ -32,9 +32,9 @@ export class GraphState {
     let isStopped = false;
     const refresh = async (): Promise<void> => {
       try {
-        const graph = await bridge.request('graph:get', { ...scope, known: this.graph?.version });
+        const json = await bridge.request('graph:get', { ...scope, known: this.graph?.version });
         if (isStopped) return;
-        this.graph = graph ?? this.graph;
+        if (json) this.graph = JSON.parse(json) as GraphView;
         this.problem = undefined;
       } catch (error) {
         if (isStopped) return;

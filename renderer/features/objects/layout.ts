@@ -11,6 +11,8 @@ const MARGIN = 12;
 const ISLAND_GAP = 24;
 const HEADING_HEIGHT = 28;
 const MIN_HEADING_WIDTH = 280;
+/** An app whose Pods come and go returns to the same few shapes. */
+const KEPT_SHAPES = 500;
 
 interface IslandLayout extends Size {
   readonly id: string;
@@ -34,30 +36,29 @@ export interface LayoutOptions extends BlockOptions {
  *
  * Invariants
  * 1. Islands are arranged separately and keep their order, so a change in one never rearranges another.
- * 2. dagre runs only for a shape that the previous graph did not have.
+ * 2. dagre runs only for a shape that no recent graph had.
  * 3. An unchanged island is the same object as before, so Svelte skips it.
  */
 export class GraphLayouter {
-  #arrangements = new Map<string, Arrangement>();
+  readonly #arrangements = new Map<string, Arrangement>();
   #islands = new Map<string, IslandLayout>();
   #widths = new Map<string, number>();
 
   layOut(graph: ObjectGraph, options: LayoutOptions): ObjectsLayout {
-    const arrangements = new Map<string, Arrangement>();
+    if (this.#arrangements.size > KEPT_SHAPES + this.#islands.size) this.#arrangements.clear();
     const islands = new Map<string, IslandLayout>();
     for (const island of groupGraph(graph)) {
       const sized = island.blocks.map((block) => sizeBlock(block, options, this.#widths.get(block.id)));
       const shape = shapeOf(island, sized);
       const shapeKey = JSON.stringify(shape);
-      const arrangement = arrangements.get(shapeKey) ?? this.#arrangements.get(shapeKey) ?? arrange(shape);
-      arrangements.set(shapeKey, arrangement);
+      const arrangement = this.#arrangements.get(shapeKey) ?? arrange(shape);
+      this.#arrangements.set(shapeKey, arrangement);
 
       const key =
         shapeKey + JSON.stringify([options.labelKeys, island.blocks, island.bundles.map(({ edges }) => edges)]);
       const blocks = sized.map((block, index) => ({ ...block, ...arrangement.corners[index]! }));
       islands.set(key, this.#islands.get(key) ?? connectIsland(island, blocks, arrangement));
     }
-    this.#arrangements = arrangements;
     this.#islands = islands;
     this.#widths = new Map(
       [...islands.values()].flatMap(({ blocks }) => blocks.map((block) => [block.id, block.width] as const)),
