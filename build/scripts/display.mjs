@@ -5,7 +5,8 @@ import { hasDisplay } from './system.mjs';
 /** Runs `body(environment)` with a display: the one that is there, or an X server of our own that ends with it. */
 export async function withDisplay(body) {
   if (hasDisplay()) return body(process.env);
-  const server = spawn('Xvfb', ['-displayfd', '3', '-screen', '0', '2048x1280x24', '-nolisten', 'tcp'], {
+  // Without -noreset it starts over whenever a window closes, and the next may find no display.
+  const server = spawn('Xvfb', ['-displayfd', '3', '-screen', '0', '2048x1280x24', '-nolisten', 'tcp', '-noreset'], {
     stdio: ['ignore', 'ignore', 'ignore', 'pipe'],
   });
   const exited = new Promise((resolve) => server.once('exit', resolve));

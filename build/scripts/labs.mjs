@@ -1,9 +1,9 @@
 #!/usr/bin/env node
 // `npm run labs -- check|new|try`: the author's tools; chapters are proved with a real shell, real kubectl and the simulator.
-import { spawn, spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import path from 'node:path';
 import { bootstrap, ensureProcesses } from './bootstrap.mjs';
-import { findElectron } from './electron.mjs';
+import { fastRuntime } from './fast-runtime.mjs';
 import { root } from './paths.mjs';
 
 await bootstrap({ withTools: true });
@@ -13,18 +13,11 @@ const GC_FLAGS = ['--min-semi-space-size=64', '--max-semi-space-size=64', '--sin
 // Code that runs once for each cluster would be discarded and compiled again.
 const V8_FLAGS = [...GC_FLAGS, '--no-flush-bytecode'];
 const args = process.argv.slice(2);
-const env = { ...process.env, ORRERY_ROOT: root, ELECTRON_RUN_AS_NODE: '1' };
-const child = spawn(runtime(), [...V8_FLAGS, path.join(root, 'out/hosts/labs-tool.mjs'), ...args], {
+const isSimulated = ['check', 'grade', 'mutate'].includes(args[0]) && !args.some((arg) => arg.startsWith('--kind'));
+const { executable, env } = isSimulated ? fastRuntime() : { executable: process.execPath, env: process.env };
+const child = spawn(executable, [...V8_FLAGS, path.join(root, 'out/hosts/labs-tool.mjs'), ...args], {
   cwd: root,
   stdio: 'inherit',
-  env,
+  env: { ...env, ORRERY_ROOT: root },
 });
 child.on('exit', (code) => process.exit(code ?? 1));
-
-/** Proofs run on the app's own runtime where it is installed and starts: the simulator is faster there than on Node.js 20. */
-function runtime() {
-  const isProof = ['check', 'grade', 'mutate'].includes(args[0]) && !args.some((arg) => arg.startsWith('--kind'));
-  // On Windows, Electron has no console to print to.
-  const electron = isProof && process.platform !== 'win32' ? findElectron()?.executable : undefined;
-  return electron && spawnSync(electron, ['--version'], { env }).status === 0 ? electron : process.execPath;
-}

@@ -10,7 +10,7 @@
 //   --no-cache    also run the proofs whose inputs have passed before
 import { readArguments } from './arguments.mjs';
 import { audit } from './audit.mjs';
-import { bootstrap, ensureApp, ensureHeadlessBundle } from './bootstrap.mjs';
+import { bootstrap, ensureApp, ensureHeadlessBundle, ensureRuntime } from './bootstrap.mjs';
 import { runEndToEnd } from './e2e.mjs';
 import { labProofs } from './suites/chapters.mjs';
 import { kindSuite } from './suites/kind.mjs';
@@ -36,27 +36,25 @@ const proofs = (name, ...args) => ({
   run: () => labProofs(name, [...args, ...(values['no-cache'] ? [] : ['--cache'])], FROZEN),
 });
 
-/** These mostly wait, so they run one at a time beside the suites that compute. */
-const inRealTime = (name, run, after = []) => ({ name, run: limitSecondTries(name, run), lane: 'real time', after });
-/** Unit tests use every core at normal priority. Beside a window or a transcript, only work of low priority may run. */
-const UNIT_SUITES = ['unit', 'host'];
+/** These need the cores at once and often wait, so they run one at a time, and all suites that compute give way to them. */
+const inRealTime = (name, run) => ({ name, run: limitSecondTries(name, run), lane: 'real time' });
 
 const CHEAP = [
   ...staticChecks,
   { name: 'audit', run: audit, lane: 'real time' },
   inRealTime('api-conformance', () => transcripts('api')),
 ];
-const UNIT = { name: 'unit', run: unitTests, after: ['api-conformance', 'conformance'] };
-const WINDOW = inRealTime('window', () => runEndToEnd(SMOKE_TEST), UNIT_SUITES);
+const UNIT = { name: 'unit', run: unitTests };
+const WINDOW = inRealTime('window', () => runEndToEnd(SMOKE_TEST));
 const LONG = [
   inRealTime('conformance', () => transcripts('workloads', 'runtime')),
   UNIT,
   { name: 'host', run: hostTests },
-  inRealTime('e2e', () => runEndToEnd([], FROZEN), UNIT_SUITES),
-  inRealTime('packaged', packagedApp, UNIT_SUITES),
-  // At low priority, the proofs use whatever the other suites leave of the cores.
-  { ...proofs('chapters'), lane: 'proofs', after: ['imports'] },
-  { name: 'kind', run: () => kindSuite(values.only !== undefined), lane: 'real time', after: UNIT_SUITES },
+  inRealTime('e2e', () => runEndToEnd([], FROZEN)),
+  inRealTime('packaged', packagedApp),
+  // Proofs have no limits in real time, so they can do with what the other suites leave of the cores.
+  { ...proofs('chapters'), lane: 'proofs', after: ['unit'] },
+  { name: 'kind', run: () => kindSuite(values.only !== undefined), lane: 'kind', after: ['host', 'conformance'] },
 ];
 
 const BY_NAME = [
@@ -82,6 +80,10 @@ const suites = named
   ? BY_NAME.filter((suite) => named.includes(suite))
   : [...CHEAP, ...(values.all ? LONG : [UNIT, WINDOW])];
 await bootstrap({ withTools: true });
+// Unit tests and proofs are faster on Electron's runtime, so it comes first. The window's suite reports a failure here.
+const opensWindow = suites.some(({ name }) => name === 'window' || name === 'e2e');
+const runtime = opensWindow && ensureRuntime({ display: true }).catch((error) => console.log(error.message));
 await ensureHeadlessBundle();
 await ensureApp();
+await runtime;
 process.exitCode = (await runSuites(suites, console.log, timesRecorder())) ? 0 : 1;

@@ -12,7 +12,8 @@ const COURSE = ['build/scripts/labs.mjs', 'check', '--kind', CLUSTER, '--course'
 
 /** Arguments of node, by name. */
 const SHORT_PASS = {
-  'the window on kind': ['build/scripts/e2e.mjs', 'kind-workspaces.spec'],
+  // Playwright empties its output folder, and the other window tests may be running.
+  'the window on kind': ['build/scripts/e2e.mjs', 'kind-workspaces.spec', '--output=.cache/kind-test-results'],
   'two chapters in course order': [...COURSE, 'scheduler', 'kubelet-and-runtime'],
 };
 const FULL_PASS = {

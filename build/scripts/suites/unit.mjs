@@ -1,9 +1,11 @@
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
+import { fastRuntime } from '../fast-runtime.mjs';
 import { cache, root } from '../paths.mjs';
 import { ensureOlderClients } from '../programs.mjs';
 import { capture } from '../run.mjs';
 import { ensurePackages } from '../system.mjs';
+import { lowPriority } from './priority.mjs';
 
 const OPTIONAL_PACKAGES = {
   '/usr/lib/python3/dist-packages/kubernetes': 'python3-kubernetes',
@@ -45,7 +47,8 @@ async function runVitest(selection) {
     '--reporter=json',
     `--outputFile=${file}`,
   ];
-  const { code, output } = await capture(process.execPath, args, { env: { ...process.env, ORRERY_FACTS: '1' } });
+  const { executable, env } = fastRuntime();
+  const { code, output } = await capture(...lowPriority(executable, args), { env: { ...env, ORRERY_FACTS: '1' } });
   if (!existsSync(file)) return { passed: 0, failed: 1, output };
   /** @type {import('vitest/reporters').JsonTestResults} */
   const report = JSON.parse(readFileSync(file, 'utf8'));
