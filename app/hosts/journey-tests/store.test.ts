@@ -28,7 +28,10 @@ it.each([
 
 it('does not wait for the kubelet of a node that does not exist', async () => {
   const { store, run } = await pausedCluster();
-  await run('post pod web {"spec":{"nodeName":"worker2","containers":[{"name":"main","image":"nginx"}]}}', 'advance 2s');
+  await run(
+    'post pod web {"spec":{"nodeName":"worker2","containers":[{"name":"main","image":"nginx"}]}}',
+    'advance 2s',
+  );
   expect(store.lastChange()?.ghosts).toMatchObject([
     { state: 'blocked', summary: 'No node is named worker2, so no kubelet will start Pod web.' },
   ]);

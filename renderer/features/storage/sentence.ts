@@ -11,7 +11,8 @@ export function storageSentence(chains: readonly StorageChain[]): string {
 }
 
 function missingLinkOf({ claim, volume, pods, storageClass }: StorageChain): string | undefined {
-  if (volume?.status === 'Released') return `Volume ${volume.name} is Released: its claim is gone, and no other can bind it.`;
+  if (volume?.status === 'Released')
+    return `Volume ${volume.name} is Released: its claim is gone, and no other can bind it.`;
   if (!claim) return undefined;
   const { name, status } = claim;
   if (status === 'Missing') return `Claim ${name} does not exist, so a Pod that names it cannot start.`;
