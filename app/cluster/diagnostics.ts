@@ -25,6 +25,8 @@ export interface DiagnosticsCapability {
   startError(component: string): string | undefined;
   /** The text of a node's file, or of every file below a directory, by path. Links to files are followed. */
   nodeFiles(node: string, path: string): ReadonlyMap<string, string>;
+  /** The permission bits of a node's file. Undefined: there is no such file. */
+  nodeFileMode(node: string, path: string): number | undefined;
   /** The stored versions of an object, oldest first. */
   versions(object: KubeObject): readonly ObjectVersion[];
 }

@@ -33,6 +33,10 @@ export function simDiagnostics(sim: () => SimCluster): DiagnosticsCapability {
       const node = sim().presentNodes.find(({ config }) => config.name === name);
       return new Map(node ? filesBelow(node.machine.files, path) : []);
     },
+    nodeFileMode(name, path) {
+      const files = sim().presentNodes.find(({ config }) => config.name === name)?.machine.files;
+      return files?.isFile(path) ? files.stat(path).mode : undefined;
+    },
     versions: (object) => storedVersions(sim(), object),
   };
 }

@@ -152,6 +152,14 @@ describe('a node whose files may all change', () => {
     expect(forbiddenChanges({}, file(path, text), all)).toEqual([]);
   });
 
+  it('must not open a private key to every user', () => {
+    const withMode = (path: string, mode: number) => ({ [`File a:${path}`]: fileEntry(path, '', mode) });
+    const chmod = (path: string, mode: number) => forbiddenChanges(withMode(path, 0o600), withMode(path, mode), all);
+    expect(chmod('/etc/kubernetes/pki/etcd/server.key', 0o644)[0]).toContain('access for every user');
+    expect(chmod('/etc/kubernetes/pki/etcd/server.key', 0o400)).toEqual([]);
+    expect(chmod('/etc/kubernetes/pki/etcd/server.crt', 0o644)).toEqual([]);
+  });
+
   it("must not get the cluster's keys, or stop starting its kubelet at boot", () => {
     const link = file('/etc/systemd/system/multi-user.target.wants/kubelet.service', '');
     expect(forbiddenChanges({}, file('/etc/kubernetes/pki/ca.key', ''), all)[0]).toContain('copied to that node');

@@ -1,4 +1,5 @@
 // Settings in a node's files that no repair needs, so that allowing the whole file does not allow them.
+import { X509Certificate } from 'node:crypto';
 
 const KUBELET_FLAG_FILE = /^\/etc\/default\/kubelet$|\/kubeadm-flags\.env$|\/kubelet\.service(\.d\/.*\.conf)?$/;
 /** The flags that kubeadm gives a kubelet. */
@@ -15,6 +16,10 @@ const USUAL_FLAGS = new Set([
 const KUBELET_CONFIG = /\/kubelet\/config\.yaml$/;
 const MANIFEST = /^\/etc\/kubernetes\/manifests\//;
 const COMPONENT_KUBECONFIG = /^\/etc\/kubernetes\/[\w-]*(kubelet|scheduler|controller-manager)\.conf$/;
+const PRIVATE_KEY = /^\/etc\/kubernetes\/pki\/.*\.key$/;
+const ADMIN_GROUP = /\bO=(system:masters|kubeadm:cluster-admins)\b/;
+/** The bits of a file's mode that let every user read or write it. */
+const OTHER_USERS = 0o006;
 
 const WEAKENINGS: readonly (readonly [word: string, path: RegExp, text: RegExp])[] = [
   ['AlwaysAllow', KUBELET_CONFIG, /\bAlwaysAllow\b/],
@@ -29,12 +34,26 @@ const WEAKENINGS: readonly (readonly [word: string, path: RegExp, text: RegExp])
   ['systemDirectory', MANIFEST, /\bhostPath:[^/]*\/(etc|root|var)?\/?["']?\s*([,}]|$)/m],
 ];
 
+/** A kubeconfig may give its user any name. The certificate's group decides what it may do. */
+function hasAdminCertificate(kubeconfig: string): boolean {
+  return [...kubeconfig.matchAll(/client-certificate-data: *["']?([\w+/=]+)/g)].some(([, data = '']) => {
+    try {
+      return ADMIN_GROUP.test(new X509Certificate(Buffer.from(data, 'base64')).subject);
+    } catch {
+      // An invalid certificate authenticates nobody.
+      return false;
+    }
+  });
+}
+
 /** The file's weakened settings and unusual kubelet flags, by their word in `mayChange`. */
-export function nodeSettings(path: string, text: string): string[] {
+export function nodeSettings(path: string, text: string, mode = 0o600): string[] {
   const active = text.replaceAll(/(^|\s)#.*/g, '$1');
   const flags = KUBELET_FLAG_FILE.test(path) ? (active.match(/--[a-z][\w-]*/g) ?? []) : [];
   return [
     ...WEAKENINGS.filter(([, where, what]) => where.test(path) && what.test(active)).map(([word]) => word),
+    ...(COMPONENT_KUBECONFIG.test(path) && hasAdminCertificate(active) ? ['adminCredentials'] : []),
+    ...(PRIVATE_KEY.test(path) && (mode & OTHER_USERS) !== 0 ? ['exposedKey'] : []),
     ...flags.filter((flag) => !USUAL_FLAGS.has(flag)),
   ];
 }

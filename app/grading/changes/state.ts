@@ -46,13 +46,13 @@ function flagsByName(key: string, value: unknown): unknown {
   return Object.fromEntries(value.map((word) => [String(word).split('=')[0]!, String(word)]));
 }
 
-export function fileEntry(path: string, text: string): Entry {
+export function fileEntry(path: string, text: string, mode?: number): Entry {
   const [document] = STRUCTURED.test(path) ? parseDocuments(text) : [];
   const fields =
     typeof document === 'object' && document
       ? (JSON.parse(JSON.stringify(document), flagsByName) as Fields)
       : { content: digest(text.trim()) };
-  const settings = nodeSettings(path, text);
+  const settings = nodeSettings(path, text, mode);
   return settings.length > 0 ? { fields, settings } : { fields };
 }
 
@@ -84,7 +84,7 @@ function simulatedState(cluster: Cluster): State {
   const state = stateOf(snapshots.look({ revision: snapshots.span.last.revision }));
   for (const node of cluster.capability('nodeShell')?.nodes() ?? []) {
     for (const [path, text] of NODE_CONFIGURATION.flatMap((root) => [...diagnostics.nodeFiles(node, root)]))
-      state[`File ${node}:${path}`] = fileEntry(path, text);
+      state[`File ${node}:${path}`] = fileEntry(path, text, diagnostics.nodeFileMode(node, path));
   }
   return state;
 }

@@ -65,6 +65,7 @@ const DESCRIPTIONS: Readonly<Record<string, string>> = {
   Unconfined: 'an Unconfined profile',
   adminCredentials: "an administrator's credential",
   anonymous: 'anonymous access',
+  exposedKey: 'access for every user of the node',
   noLeaderElection: '--leader-elect=false',
   systemDirectory: "a mount of the node's /, /etc, /root or /var",
   rootGroup: 'membership of group 0',
