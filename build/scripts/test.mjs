@@ -53,7 +53,7 @@ const LONG = [
   inRealTime('e2e', () => runEndToEnd([], FROZEN)),
   inRealTime('packaged', packagedApp),
   // Proofs have no limits in real time, so they can do with what the other suites leave of the cores.
-  { ...proofs('chapters'), lane: 'proofs', after: ['unit'] },
+  { ...proofs('chapters'), lane: 'proofs', after: ['unit', 'host'] },
   { name: 'kind', run: () => kindSuite(values.only !== undefined), lane: 'kind', after: ['host', 'conformance'] },
 ];
 

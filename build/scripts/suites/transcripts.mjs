@@ -19,6 +19,7 @@ export async function transcripts(...groups) {
   const listed = listedEqual().filter((id) => groups.some((group) => id.startsWith(`${group}/`)));
   const results = new Map((await replay('', new Set(listed.map(fileOf)))).map((result) => [result.id, result]));
   const unequal = () => listed.filter((id) => !results.get(id)?.equal);
+  for (const id of unequal()) console.log(`differs at the first try: ${id}`);
   const again = new Set(unequal().map(fileOf));
   for (const result of await replay('', again, 1)) results.set(result.id, result);
   const lost = unequal();
