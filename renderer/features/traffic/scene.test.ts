@@ -115,7 +115,11 @@ describe('the traffic scene', () => {
       walls[0]!.x,
       walls[0]!.x,
     ]);
-    expect(wallLabels).toMatchObject([{ title: 'NetworkPolicy deny', detail: 'Lets nothing in' }]);
+    expect(wallLabels).toMatchObject([{ title: 'NetworkPolicy deny', detail: "In only from each Pod's own node" }]);
+    const closed = links.map((link) => (link.to === podId(1) ? { ...link, blocked: 'ingress' as const } : link));
+    expect(trafficScene(viewOf(open), { ...open, links: closed }, LAPTOP).wallLabels).toMatchObject([
+      { detail: 'Lets nothing in' },
+    ]);
   });
 
   it('stops a client at its own boundary, which is labelled inside its node', () => {

@@ -44,7 +44,10 @@ export function wallsOf(
     const { podColumn, headerHeight } = layout;
     const boundaries = isolated.map(({ boundary }) => boundary!);
     const labelBox = { ...podColumn, y: podColumn.y + (headerHeight - LABEL_HEIGHT) / 2 + 2, height: LABEL_HEIGHT };
-    wallLabels.push(labelOf('pods', boundaries, 'from', labelBox));
+    const label = labelOf('pods', boundaries, 'from', labelBox);
+    // No policy blocks a Pod's own node, and a request from outside takes the address of the node that it entered.
+    const isOpenToOwnNode = boundaries.every(({ openings }) => openings.length === 0) && isolated.some(isOpen);
+    wallLabels.push(isOpenToOwnNode ? { ...label, detail: "In only from each Pod's own node" } : label);
     // An opening for other clients than these visitors stands beside the words that name them.
     const forOthers = boundaries.some(({ openings }) => openings.length > 0) ? [bottom(labelBox) - 7] : [];
     const openings = openingsAt(pods);
