@@ -52,9 +52,10 @@
     void document.fonts.ready.then(() => scroller && restorePosition(scroller, position));
   });
 
-  function keepPosition(): void {
-    if (scroller.offsetHeight === 0) return;
-    const position = readPosition(scroller);
+  // A scroll can end after the chapter has closed, when `scroller` is already null.
+  function keepPosition({ currentTarget: scrolled }: { currentTarget: HTMLElement }): void {
+    if (scrolled.offsetHeight === 0) return;
+    const position = readPosition(scrolled);
     props.bridge.request('lab:position', { chapter: chapter.id, position }).then(
       () => props.chapter && props.onchange({ ...props.chapter, position }),
       // The chapter was closed meanwhile; the position before this one stands.
