@@ -10,6 +10,7 @@ import type { OutboundCapability } from './outbound.ts';
 import type { DiagnosticsCapability } from './diagnostics.ts';
 import type { OwnershipCapability } from './ownership/capability.ts';
 import type { OwnImagesCapability } from './own-images.ts';
+import type { Write } from './past/write.ts';
 import type { ConnectionAttempt, VisitorsCapability } from './visitors.ts';
 
 export interface ClusterStatus {
@@ -151,6 +152,10 @@ export interface SnapshotsCapability {
   /** A note that is kept with the cluster, and goes back with it. */
   recall<T extends object>(name: string): T | undefined;
   remember(name: string, note: object): void;
+  /** From now on, keeps what clients outside the cluster write, Orrery excepted. Like a note, it goes back with the cluster. */
+  recordWrites(): void;
+  /** Oldest first. */
+  writes(): readonly Write[];
   /** Resolves when the log on disk holds everything up to now. */
   flush(): Promise<void>;
 }

@@ -1,6 +1,6 @@
 import { SeededIds, SeededRandom, VirtualClock, type Clock, type Ids } from '../base/clock/index.ts';
 import { DisposableStore, Emitter } from '../base/lifecycle/index.ts';
-import type { Cause } from '../contracts/trace/index.ts';
+import type { Cause, TraceEvent } from '../contracts/trace/index.ts';
 import type { Lease, Node } from '../contracts/k8s/index.ts';
 import type { AddonDoors } from './addons/addon.ts';
 import { applyManifests, chosenAddons, installLater } from './addons/index.ts';
@@ -23,6 +23,7 @@ import { clusterKeys, type ClusterKeys } from './durability/cluster-keys.ts';
 import { etcdContent, RECOVERED, StoredBytes, type Image } from './durability/image.ts';
 import { STOPPED, type Stopped } from './durability/stopped-parts.ts';
 import { Timeline } from './durability/timeline.ts';
+import { logWrite } from './durability/write-log.ts';
 import { Etcd } from './etcd/etcd.ts';
 import type { StoreContent } from './etcd/memory-store.ts';
 import { NoSpaceError, UnavailableError, type Value, type WatchBatch } from './etcd/store.ts';
@@ -46,7 +47,7 @@ import { Scheduler } from './scheduler/scheduler.ts';
 import { OutsideClock } from './outside-clock.ts';
 import { SimCloud } from './sim-cloud.ts';
 import { SimNode } from './node/sim-node.ts';
-import { storeEntry } from './trace/store-entry.ts';
+import { objectOf, storeEntry } from './trace/store-entry.ts';
 import { tracePower } from './trace/trace-power.ts';
 import { Trace } from './trace/trace.ts';
 import type { ProgramControls } from './linux/processes/controls.ts';
@@ -672,17 +673,25 @@ export class SimCluster {
     });
   }
 
-  /** What somebody at a terminal asked for: `POST deployments web`. */
-  #markOf([seq]: Cause): string | undefined {
+  /** What somebody at a terminal asked for. */
+  #requestOf([seq]: Cause): TraceEvent | undefined {
     const event = seq === undefined ? undefined : this.trace.get(seq);
-    return event?.kind === 'request' && event.from === 'you' ? event.label : undefined;
+    return event?.kind === 'request' && event.from === 'you' ? event : undefined;
   }
 
   #recordStore(batch: WatchBatch): readonly number[] {
     // Nobody wrote these: etcd woke up with them.
     if (batch.isRestore) return (this.timeline.record(batch), []);
-    if (!this.#isOff) this.timeline.record(batch, this.#markOf(batch.cause));
-    return batch.changes.map((change) => this.trace.record(storeEntry(change, batch.cause, batch.revision)));
+    const request = this.#isOff ? undefined : this.#requestOf(batch.cause);
+    if (!this.#isOff) this.timeline.record(batch, request?.label);
+    return batch.changes.map((change) => {
+      const entry = storeEntry(change, batch.cause, batch.revision);
+      if (request) {
+        const objects = { object: objectOf(change.current?.value), oldObject: objectOf(change.previous?.value) };
+        logWrite(this.timeline, request, entry.object, objects);
+      }
+      return this.trace.record(entry);
+    });
   }
 }
 

@@ -1,4 +1,7 @@
+import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import type { IncomingMessage } from 'node:http';
+import { request } from 'node:https';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -40,6 +43,16 @@ const names = async ({ client }: SimProvider): Promise<string[]> =>
     .filter((name) => name !== 'kube-root-ca.crt');
 const put = async ({ client }: SimProvider, name: string): Promise<number> =>
   Number((await client.create<ConfigMap>(maps, { metadata: { name } })).metadata!.resourceVersion);
+function credentials({ kubeconfigPath }: SimProvider) {
+  const field = (name: string): string => new RegExp(`${name}: (\\S+)`).exec(readFileSync(kubeconfigPath, 'utf8'))![1]!;
+  const pem = (name: string): Buffer => Buffer.from(field(`${name}-data`), 'base64');
+  return {
+    server: field('server'),
+    ca: pem('certificate-authority'),
+    cert: pem('client-certificate'),
+    key: pem('client-key'),
+  };
+}
 
 describe('the past of a cluster', () => {
   it('knows which components were stopped', async () => {
@@ -50,6 +63,33 @@ describe('the past of a cluster', () => {
     const after = await put(cluster, 'after');
     const past = cluster.capability('snapshots');
     expect([before, after].map((revision) => past.stoppedAt({ revision }))).toEqual([[], ['kube-scheduler']]);
+    await stop(cluster);
+  });
+
+  it('records the writes of clients on request, keeps them over a restart, and forgets those that were rewound', async () => {
+    let cluster = await start('one');
+    const send = async (method: string, tail: string, body?: object): Promise<void> => {
+      const { server, ca, cert, key } = credentials(cluster);
+      const headers = { 'user-agent': 'Helm/4', 'content-type': 'application/json' };
+      const sent = request(`${server}/api/v1/namespaces/default/configmaps${tail}`, { method, headers, ca, cert, key });
+      const [response] = (await once(sent.end(body && JSON.stringify(body)), 'response')) as [IncomingMessage];
+      await once(response.resume(), 'end');
+    };
+    const writes = () => cluster.capability('snapshots').writes();
+    await send('POST', '', { metadata: { name: 'early' } });
+    cluster.capability('snapshots').recordWrites();
+    await send('POST', '?dryRun=All', { metadata: { name: 'dry' } });
+    await send('PUT', '/early', { metadata: { name: 'early' }, data: { a: '1' } });
+    const revision = await put(cluster, 'by-orrery');
+    await send('DELETE', '/early');
+    await stop(cluster);
+    cluster = await start('one');
+    expect(writes()).toMatchObject([
+      { verb: 'update', kind: 'ConfigMap', name: 'early', program: 'helm', object: { data: { a: '1' } } },
+      { verb: 'delete', namespace: 'default', oldObject: { data: { a: '1' } } },
+    ]);
+    await cluster.capability('snapshots').goTo({ revision }, signal);
+    expect(writes()).toHaveLength(1);
     await stop(cluster);
   });
 

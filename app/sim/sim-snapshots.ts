@@ -2,6 +2,7 @@ import { rfc3339 } from '../base/clock/index.ts';
 import { OrreryError } from '../base/errors/index.ts';
 import { Emitter, type Disposable } from '../base/lifecycle/index.ts';
 import type { Destination, Moment, SnapshotsCapability, SnapshotView } from '../cluster/cluster.ts';
+import type { Write } from '../cluster/past/write.ts';
 import type { KubeObject } from '../contracts/k8s/index.ts';
 import { without, type InodeRecord } from './linux/filesystem/tree-record.ts';
 import { KEYS } from './durability/cluster-keys.ts';
@@ -9,6 +10,7 @@ import { etcdContent, HardwareRecord, type Image, type Item } from './durability
 import { readImage, writeImage, type SnapshotShelf } from './durability/snapshot-shelf.ts';
 import { STOPPED, type Stopped } from './durability/stopped-parts.ts';
 import type { Past, Timeline } from './durability/timeline.ts';
+import { loggedWrites, startWriteLog } from './durability/write-log.ts';
 import { StoredObject } from './apiserver/registry/stored-object.ts';
 import { markImported } from './durability/imported-image.ts';
 
@@ -161,6 +163,14 @@ export class SimSnapshots implements SnapshotsCapability, Disposable {
     // Going back to a note must find the disks as they were when it was written.
     this.#options.settle();
     this.#options.timeline().put(NOTES + name, note);
+  }
+
+  recordWrites(): void {
+    startWriteLog(this.#options.timeline());
+  }
+
+  writes(): readonly Write[] {
+    return loggedWrites(this.#options.timeline());
   }
 
   async flush(): Promise<void> {

@@ -97,6 +97,7 @@ export async function currentState({ cluster, signal }: StateContext): Promise<S
 /** Keeps the state with the cluster, so that it lasts as long as the attempt. */
 export async function recordStartingState(context: StateContext): Promise<void> {
   const state = await currentState(context);
+  context.cluster.capability('snapshots')?.recordWrites();
   context.cluster.capability('snapshots')?.remember(NOTE, state);
   context.cluster.capability('ownership')?.remember(state, 'startingState');
 }

@@ -89,6 +89,7 @@ export async function evaluateOver(
     if (words.has(plural)) variables[plural] = withIntegers(await listObjects({ kind }, context));
   }
   if (words.has('customresources')) variables['customresources'] = withIntegers(await listCustomResources(context));
+  if (words.has('writes')) variables['writes'] = withIntegers(context.cluster.capability('snapshots')?.writes());
   return parseExpression(expression)(variables);
 }
 

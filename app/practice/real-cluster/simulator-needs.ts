@@ -1,5 +1,6 @@
 // Whether a task runs on kind follows from what it uses, so a new task needs no list of clusters.
 import type { Task } from '../../contracts/lab/task.ts';
+import { readsWrites } from '../../grading/checks/writes.ts';
 import { drawTask } from '../tasks/draw.ts';
 import type { TaskFile } from '../tasks/task-file.ts';
 
@@ -30,6 +31,10 @@ const NEEDS: readonly Need[] = [
       setup.some((action) => action['node.run']) ||
       [...checks, ...constraints].some(({ onNode, file }) => onNode ?? file?.node) ||
       solve.some((line) => (typeof line === 'string' ? /^ssh /.test(line) : 'node' in line)),
+  },
+  {
+    why: 'It gives points for how a change was made, which Orrery does not record on kind.',
+    isUsed: ({ checks }) => checks.some(readsWrites),
   },
   {
     why: 'It changes an add-on that everything else in the cluster depends on.',

@@ -7,11 +7,13 @@ import { Turns, unlessAborted } from '../../base/lifecycle/index.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { Notice } from '../../contracts/ipc/index.ts';
 import type { Check } from '../../contracts/lab/index.ts';
+import type { Task } from '../../contracts/lab/task.ts';
 import { TASK_HOME, TASK_HOST, type Answer, type TaskResult } from '../../contracts/practice/index.ts';
 import { namesOfNodes } from '../../course/place.ts';
 import { layOutTexts } from '../../course/workspace.ts';
 import { milliseconds } from '../../grading/checks/duration.ts';
 import type { CheckContext } from '../../grading/checks/index.ts';
+import { readsWrites } from '../../grading/checks/writes.ts';
 import { act, type ActionContext } from '../../grading/faults/actions.ts';
 import { Grader, type Results } from '../../grading/grader.ts';
 import { hurry } from '../../grading/pace.ts';
@@ -58,7 +60,7 @@ export interface TaskRunOptions {
 export class TaskRun {
   readonly drawn: DrawnTask;
   readonly #options: TaskRunOptions;
-  readonly #goal: Goal;
+  readonly #goal: Goal & Pick<Task, 'checks' | 'constraints'>;
   readonly #scene: Scene;
   readonly #grader: Grader;
   readonly #turns = new Turns();
@@ -68,7 +70,9 @@ export class TaskRun {
 
   constructor(options: TaskRunOptions) {
     const { drawn, files, freshFiles = false, notify } = options;
-    const { id, checks, constraints, capture } = drawn.task;
+    const { id, checks, capture } = drawn.task;
+    // A rule that cannot be checked is not reported as kept.
+    const constraints = drawn.task.constraints.filter((one) => options.cluster.provider === 'sim' || !readsWrites(one));
     this.drawn = drawn;
     this.#options = options;
     folderWithin(path.dirname(files), path.basename(files));
@@ -116,12 +120,12 @@ export class TaskRun {
     const results = await this.#inTurn(async () => (this.#isReady ? this.#settledResults(answer, waitMs) : undefined));
     if (!results)
       throw new OrreryError('task-not-graded', 'The task was not graded: its cluster is starting or was closed.');
-    return scoreTask(this.drawn.task, results);
+    return scoreTask(this.#goal, results);
   }
 
   /** Grades the cluster as it is at this moment. */
   async gradeNow(answer?: AnswerSource): Promise<TaskResult> {
-    return scoreTask(this.drawn.task, await this.#round(answer, this.context()));
+    return scoreTask(this.#goal, await this.#round(answer, this.context()));
   }
 
   /** What the task's checks and actions run against. */

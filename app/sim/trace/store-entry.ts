@@ -46,7 +46,7 @@ function changeOf(before: KubeObject | undefined, after: KubeObject | undefined)
   }
 }
 
-function objectOf(value: { readonly object?: KubeObject } | undefined): KubeObject | undefined {
+export function objectOf(value: { readonly object?: KubeObject } | undefined): KubeObject | undefined {
   return value?.object?.metadata ? value.object : undefined;
 }
 
