@@ -105,7 +105,7 @@ test('a skipped step is resumed, and a remark on a mistake outlives a quit', asy
   });
 });
 
-test('an unchecked order survives Home, and verdicts and hints come into view', async ({ orrery }) => {
+test('a match is dragged, and verdicts and hints come into view', async ({ orrery }) => {
   const { window } = await orrery.start();
   const learner = new Learner(window);
   const step = learner.step('name-the-parts');
@@ -123,9 +123,6 @@ test('an unchecked order survives Home, and verdicts and hints come into view', 
   await items.nth(2).dragTo(items.first());
   await expect(items).toHaveText([third!, second!, first!, ...rest]);
   await step.getByRole('button', { name: 'kubelet' }).press('1');
-  await learner.press(/^Home$/);
-  await learner.press(/^Continue$/);
-  await expect(step.getByRole('listitem').first()).toHaveText(/Answers kubectl's requests.*kubelet/s);
 
   await pressAtBottomEdge('Check the matches');
   await expect(step.getByText('Not quite')).toBeInViewport({ ratio: 0.99 });
@@ -188,8 +185,6 @@ test('old ticks catch up, and a teacher’s chapter reloads on save', async ({ o
   await window.isOpen('lesson');
 
   const items = page.getByRole('list', { name: 'Order' }).getByRole('button');
-  await items.filter({ hasText: 'Pod' }).press('1');
-  await page.keyboard.press('ArrowDown');
   await items.filter({ hasText: 'Deployment' }).press('End');
   await items.last().dragTo(items.first(), { targetPosition: { x: 20, y: 2 } });
   await items.filter({ hasText: 'Pod' }).press('3');

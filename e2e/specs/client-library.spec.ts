@@ -1,5 +1,5 @@
 // A client library that is not ours, with a kubeconfig as `npm run cluster` writes it (informers, conflicts and custom
-// resources: app/sim/client-library.test.ts).
+// resources: app/sim/cluster-tests/client-library.test.ts).
 import { Writable } from 'node:stream';
 import { AppsV1Api, CoreV1Api, Exec, KubeConfig, type V1Status } from '@kubernetes/client-node';
 import { expect, test } from '../fixtures/cluster.ts';

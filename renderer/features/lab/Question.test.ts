@@ -1,6 +1,7 @@
 // @vitest-environment happy-dom
-import { cleanup, render, screen } from '@testing-library/svelte/pure';
-import { expect, onTestFinished, test } from 'vitest';
+import { cleanup, fireEvent, render, screen } from '@testing-library/svelte/pure';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import type { QuestionView } from '../../../app/contracts/lab/index.ts';
 import Question from './Question.svelte';
 
 test('each wrong match is marked in its row', () => {
@@ -17,4 +18,46 @@ test('each wrong match is marked in its row', () => {
   render(Question, { question, draftKey: 'match', isLocked: false, onanswer: async () => {} });
   const marked = screen.getAllByRole('listitem').map((row) => row.textContent.includes('Wrong match'));
   expect(marked).toEqual([false, true, true]);
+});
+
+const ORDER = { kind: 'order', prompt: 'Sort.', options: ['a', 'b', 'c'] } as const;
+const shownOrder = () => [...document.querySelectorAll('.item')].map((item) => item.textContent.trim()).join('');
+const pressOn = (item: string, key: string) => fireEvent.keyDown(screen.getByText(item).closest('button')!, { key });
+
+function show(question: QuestionView, draftKey: string) {
+  onTestFinished(cleanup);
+  const onanswer = vi.fn(async () => {});
+  return { onanswer, ...render(Question, { question, draftKey, isLocked: false, onanswer }) };
+}
+
+test.each([
+  ['c', '1', 'cab'],
+  ['a', 'ArrowDown', 'bac'],
+  ['c', 'ArrowUp', 'acb'],
+  ['a', 'End', 'bca'],
+  ['c', 'Home', 'cab'],
+  ['a', 'ArrowUp', 'abc'],
+  ['a', '4', 'abc'],
+])('on item %s, the key %s gives the order %s, and the item keeps the focus', async (item, key, order) => {
+  show(ORDER, `${item} ${key}`);
+  screen.getByText(item).closest('button')!.focus();
+  await pressOn(item, key);
+  expect(shownOrder()).toBe(order);
+  await expect.poll(() => document.activeElement?.querySelector('.item')?.textContent.trim()).toBe(item);
+});
+
+test('matches swap places, so that the others stay', async () => {
+  show({ ...ORDER, labels: ['1st', '2nd', '3rd'] }, 'swap');
+  await pressOn('c', '1');
+  expect(shownOrder()).toBe('cba');
+});
+
+test('an unchecked order outlives its pane, and is the answer that is sent', async () => {
+  const { unmount } = show(ORDER, 'draft');
+  await pressOn('c', '1');
+  unmount();
+  const { onanswer } = show(ORDER, 'draft');
+  expect(shownOrder()).toBe('cab');
+  await fireEvent.click(screen.getByRole('button', { name: 'Check the order' }));
+  expect(onanswer).toHaveBeenCalledWith(['c', 'a', 'b']);
 });

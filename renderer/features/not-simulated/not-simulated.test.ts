@@ -1,0 +1,59 @@
+// @vitest-environment happy-dom
+import { expect, onTestFinished, test } from 'vitest';
+import { bridge } from '../../bridge/bridge.ts';
+import { notices } from '../../state/notices.svelte.ts';
+import { snapshotOf, useFakeBridge, workspaceOf } from '../../testing.ts';
+import { notSimulated } from './not-simulated.svelte.ts';
+
+const UNKNOWN = {
+  kind: 'image',
+  what: 'pulling nginx:1.277',
+  remedy: 'Check the tag.',
+  unknownImage: 'nginx:1.277',
+} as const;
+const STAND_IN = { kind: 'image', what: 'the image mongo:7' } as const;
+const POD = { uid: '1', namespace: 'default', name: 'web', containers: [], isStatic: false, deleting: false };
+const titles = () => notices.shown.map(({ title }) => title);
+
+function listen() {
+  const fake = useFakeBridge();
+  fake.handle({ 'stand-ins:list': () => [] });
+  onTestFinished(notSimulated.listen(bridge));
+  let revision = 1;
+  const showPod = (status: string) => {
+    const ready = status === 'Running';
+    const pods = [{ ...POD, status, ready, phase: ready ? 'Running' : 'Pending' }];
+    fake.push('cluster:changed', { ...snapshotOf(++revision), pods });
+  };
+  return { fake, showPod };
+}
+
+test('the notice about an unknown image stays while the pull fails, and goes when the image is corrected', () => {
+  const { fake, showPod } = listen();
+  fake.push('not-simulated', UNKNOWN);
+  for (const status of ['ContainerCreating', 'ErrImagePull', 'ImagePullBackOff']) {
+    showPod(status);
+    expect(titles()).toEqual(['Unknown image']);
+  }
+  showPod('Running');
+  expect(titles()).toEqual([]);
+});
+
+test('the notice about another limit outlasts a corrected image, and goes with its workspace', () => {
+  const { fake, showPod } = listen();
+  showPod('ErrImagePull');
+  fake.push('not-simulated', STAND_IN);
+  showPod('Running');
+  expect(titles()).toEqual(['Not simulated']);
+  fake.push('workspace:changed', workspaceOf('other', { phase: 'opening' }));
+  expect(titles()).toEqual([]);
+});
+
+test('several limits share one notice', () => {
+  const { fake } = listen();
+  fake.push('not-simulated', UNKNOWN);
+  fake.push('not-simulated', STAND_IN);
+  expect(notices.shown.map(({ message }) => message)).toEqual([
+    'The image mongo:7 is not simulated. Run this on a kind cluster. Events and logs name 1 more.',
+  ]);
+});
