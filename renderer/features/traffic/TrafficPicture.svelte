@@ -21,7 +21,12 @@
   /** More new requests than this in one refresh are a flow, which the arrows already show. */
   const MAX_NEW_DISCS = 3;
   const DISC_SPACING_MS = 80;
-  let discs = $state.raw<readonly { seq: number; style: string }[]>([]);
+  interface Disc {
+    readonly seq: number;
+    readonly style: string;
+    readonly fails: boolean;
+  }
+  let discs = $state.raw<readonly Disc[]>([]);
   let lastSeq: number | undefined;
 
   $effect(() => {
@@ -34,10 +39,10 @@
     });
   });
 
-  function discOf({ seq, path }: Visit, index: number): { seq: number; style: string }[] {
+  function discOf({ seq, path, failure }: Visit, index: number): Disc[] {
     const { track, length } = trackOf(drawnPath(path, scene.stations), scene.arrows);
     const timing = `animation-duration:${length * MS_PER_ARROW}ms;animation-delay:${index * DISC_SPACING_MS}ms`;
-    return length > 0 ? [{ seq, style: `offset-path:path('${track}');${timing}` }] : [];
+    return length > 0 ? [{ seq, style: `offset-path:path('${track}');${timing}`, fails: failure !== undefined }] : [];
   }
 </script>
 
@@ -59,6 +64,7 @@
     {#each scene.band.services as { ref, label }, index (index)}
       <button class="view-item view-title" tabindex="-1" onclick={() => stage.select(ref)}>{label}</button>
     {/each}
+    {#if scene.band.services.length === 1}<span class="view-caption">lists the Pods</span>{/if}
   </div>
 {/if}
 
@@ -74,8 +80,8 @@
     </g>
   {/each}
 </svg>
-{#each discs as { seq, style } (seq)}
-  <i class="disc" {style} onanimationend={() => (discs = discs.filter((disc) => disc.seq !== seq))}></i>
+{#each discs as { seq, style, fails } (seq)}
+  <i class="disc" class:fails {style} onanimationend={() => (discs = discs.filter((disc) => disc.seq !== seq))}></i>
 {/each}
 
 {#each scene.stations as station (station.id)}
@@ -144,9 +150,6 @@
     flex: none;
     color: var(--part-proxy);
   }
-  .band button:only-child {
-    margin-top: 6px;
-  }
   .policy {
     flex-direction: column;
     justify-content: center;
@@ -201,6 +204,13 @@
     background: var(--part-proxy);
     opacity: 0;
     animation: travel linear;
+  }
+  /* A ring, because red and the arrows' orange are close. */
+  .fails {
+    width: 12px;
+    height: 12px;
+    border: 3px solid var(--bad);
+    background: var(--paper);
   }
   @keyframes travel {
     from {

@@ -5,6 +5,9 @@ import { WALL_GAP } from './layout.ts';
 /** The arrow ends this far before a mark's centre, and the mark stands this far before its box. */
 const MARK_RADIUS = 8;
 
+/** From the middle of an opening to a mark beside it. */
+const BESIDE_OPENING = 17;
+
 export interface Arrow {
   readonly id: string;
   readonly from: string;
@@ -56,6 +59,16 @@ export function arrowOf(link: TrafficLink, latest: ReturnType<typeof latestByLin
   }
   const end = { x: to.x - 1, y };
   return { ...arrow, state: latest.has(id) ? 'used' : 'idle', path: curve(start, end), end };
+}
+
+/** Where other requests get through to the same box, a blocked arrow hits the wall beside their opening. */
+export function besideOpening(arrow: Arrow, arrows: readonly Arrow[], from: Box, to: Box): Arrow {
+  const hasOpening = arrows.some((other) => other.to === arrow.to && other.state !== 'blocked');
+  if (arrow.state !== 'blocked' || arrow.end.x !== to.x - WALL_GAP || !hasOpening) return arrow;
+  const start = { x: right(from), y: center(from).y };
+  const side = start.y > arrow.end.y ? 1 : -1;
+  const mark = { x: arrow.end.x, y: arrow.end.y + side * Math.min(BESIDE_OPENING, to.height / 2 + 2) };
+  return { ...arrow, path: curve(start, mark), end: mark, mark };
 }
 
 /** Leaves and arrives level, with a straight end for the arrowhead. */

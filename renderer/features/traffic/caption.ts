@@ -16,17 +16,19 @@ export function captionOf(view: TrafficView): string {
   if (state === 'unavailable')
     return `${blocked}Visitors need the simulated cluster. These paths are inferred from the objects.`;
   if (visits.length > 0)
-    return `${{ on: '', off: 'Visitors are off. ', paused: 'Time is paused. ' }[state]}${results(view)}`;
+    return `${{ on: '', off: 'Visitors are off. ', paused: 'Time is paused. ' }[state]}${results(view, blocked.trim())}`;
   if (state === 'off') return `${blocked}Switch visitors on to send requests to ${map?.url}`;
   return state === 'paused' ? 'Time is paused, so no visitors arrive.' : `Visitors are requesting ${map?.url}`;
 }
 
-function results({ visits, versions }: TrafficView): string {
+function results({ visits, versions }: TrafficView, stillBlocked: string): string {
   const failures = visits.flatMap(({ failure }) => failure ?? []);
   const last = visits.length === 1 ? 'The last request' : `All of the last ${visits.length} requests`;
   if (failures.length > 0) {
     const share = failures.length < visits.length ? `${failures.length} of the last ${visits.length} requests` : last;
-    return `${share} failed. ${hasRecovered(visits) ? 'Requests succeed again.' : exampleOf(visits.slice(-RECOVERED_AFTER))}`;
+    // While only some paths are blocked, a run of successes is luck.
+    const recovery = stillBlocked || 'Requests succeed again.';
+    return `${share} failed. ${hasRecovered(visits) ? recovery : exampleOf(visits.slice(-RECOVERED_AFTER))}`;
   }
   const answered = `${last} ${visits.length === 1 ? 'was' : 'were'} answered`;
   const shares = versions.flatMap(({ key, label }) => {

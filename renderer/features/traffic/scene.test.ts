@@ -122,6 +122,17 @@ describe('the traffic scene', () => {
     ]);
   });
 
+  it('stops a blocked arrow beside the opening of an arrow to the same Pod, on the side that it comes from', () => {
+    const open = shop(2, { boundary: { policies: [{ kind: 'NetworkPolicy', name: 'deny' }], openings: [] } });
+    const crossing = [`rules/worker-2 ${podId(0)}`, `rules/worker-1 ${podId(1)}`];
+    const links = open.links.map((link) =>
+      crossing.includes(`${link.from} ${link.to}`) ? { ...link, blocked: 'ingress' as const } : link,
+    );
+    const { walls, arrows } = trafficScene(viewOf(open), { ...open, links }, LAPTOP);
+    const marks = crossing.map((id) => arrows.find((arrow) => arrow.id === id)!.mark!);
+    expect(marks.map(({ y }, index) => Math.round(y - walls[0]!.openings[index]!))).toEqual([17, -17]);
+  });
+
   it('stops a client at its own boundary, which is labelled inside its node', () => {
     const boundary = { policies: [{ kind: 'NetworkPolicy', name: 'dns' }], openings: ['anyone on port 53'] };
     const client = station('visitors/worker-1', 'visitors', { node: 'worker-1', title: 'client', boundary });
@@ -151,6 +162,10 @@ it('tells the results in one sentence', () => {
   expect(say([visit(1), visit(0, REFUSED)])).toBe(`1 of the last 2 requests failed. ${REFUSED.summary}`);
   expect(say([...Array(9).fill(visit(0, REFUSED)), ...Array(8).fill(visit(1))])).toMatch(/Requests succeed again\.$/);
   expect(say([visit(0, REFUSED), ...Array(20).fill(visit(1))])).toMatch(/Requests succeed again\.$/);
+  const links = shop(2).links.map((link) => (link.to === podId(0) ? { ...link, blocked: 'ingress' as const } : link));
+  expect(captionOf(viewOf({ ...shop(2), links }, [visit(0, REFUSED), ...Array(20).fill(visit(1))]))).toBe(
+    '1 of the last 21 requests failed. A NetworkPolicy blocks the dashed paths.',
+  );
   const other = { ...REFUSED, summary: 'Another Pod refuses them.' };
   expect(say([visit(0, REFUSED), visit(1, other)])).toBe(say([visit(1, other), visit(0, REFUSED)]));
   expect(say([], { state: 'paused' })).toBe('Time is paused, so no visitors arrive.');

@@ -1,7 +1,7 @@
 import type { ObjectRef } from '../../../app/contracts/explain/object-ref.ts';
 import type { Station, TrafficLink, TrafficMap, TrafficView } from '../../../app/contracts/explain/traffic.ts';
 import type { Box, MeasureText, Size } from '../views/geometry.ts';
-import { arrowId, arrowOf, latestByLink, type Arrow, type Travel } from './arrows.ts';
+import { arrowId, arrowOf, besideOpening, latestByLink, type Arrow, type Travel } from './arrows.ts';
 import { counted } from './caption.ts';
 import { COMPACT_BELOW, layOutTraffic } from './layout.ts';
 import { wallsOf, type Wall, type WallLabel } from './walls.ts';
@@ -53,8 +53,10 @@ export function trafficScene(view: TrafficView, map: TrafficMap, options: SceneO
   const isPod = (id: string): boolean => map.stations.some((station) => station.id === id && station.role === 'pod');
   const latest = latestByLink(travels, isPod);
   const links = request ? withPath(map, travels[0]!) : map.links;
+  const boxOf = (id: string): Box => layout.stations.get(id)!;
   const arrows = links
-    .map((link) => arrowOf(link, latest, layout.stations.get(link.from)!, layout.stations.get(link.to)!))
+    .map((link) => arrowOf(link, latest, boxOf(link.from), boxOf(link.to)))
+    .map((arrow, _, all) => besideOpening(arrow, all, boxOf(arrow.from), boxOf(arrow.to)))
     .sort((a, b) => Number(a.state !== 'idle') - Number(b.state !== 'idle'));
 
   const stations = map.stations.map((station): StationBox => {
