@@ -100,7 +100,7 @@ it('acts out kubectl apply without its sentences', async () => {
       "kube-apiserver | [Pod web: allowed and valid]",
       "etcd | [Pod web: stored]",
       "kube-scheduler | web at scheduler: no node yet",
-      "kube-scheduler | web at scheduler: best node: worker-1 | control-plane: Taint not tolerated | worker-1: Fits, won the tie | worker-2: Fits, lost the tie",
+      "kube-scheduler | web at scheduler: chose worker-1 | control-plane: Taint not tolerated | worker-1: Fits, won the tie | worker-2: Fits, lost the tie",
       "kube-scheduler | web at scheduler: node: worker-1",
       "kubelet/worker-1 | [Pod web: Assigned to this node] | web at worker-1: Pending",
       "kubelet/worker-1 | web at worker-1: Setting up the network",

@@ -34,6 +34,8 @@ export interface NodeVerdict {
   readonly refusedBy?: string;
   readonly reasons?: readonly string[];
   readonly total?: number;
+  /** The plug-in in which it is furthest behind the chosen node. */
+  readonly lostOn?: string;
 }
 
 export interface StoppedComponent {

@@ -1,9 +1,10 @@
 // The hops that write nothing: watch events, decisions, CRI calls and power events.
-import type { JourneyStage, NodeVerdict } from '../../contracts/explain/frame.ts';
+import type { JourneyStage } from '../../contracts/explain/frame.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import type { VerdictView } from '../../contracts/inspection/index.ts';
 import type { TraceEvent } from '../../contracts/trace/index.ts';
 import type { HopDraft } from './hop-draft.ts';
+import { briefVerdicts } from './verdicts.ts';
 import { actorOf, counted, kubeletsOn, nodeOf } from './words.ts';
 
 /** What earlier writes said about a Pod. */
@@ -84,7 +85,7 @@ function schedulingDecision({ detail }: TraceEvent): Wording {
     omitted?: number;
   };
   const note = 'The scheduler filters out the nodes that cannot run the Pod, scores the rest and takes the best.';
-  const decision = { stage: 'schedule', act: 'choose', verdicts: verdicts.map(briefVerdict), note } as const;
+  const decision = { stage: 'schedule', act: 'choose', verdicts: briefVerdicts(verdicts, chosen), note } as const;
   if (!chosen) {
     const say: Wording['say'] = ({ objects }) => `The scheduler found no node for ${objects}.`;
     return { ...decision, key: 'no node', badge: 'no node fits', say, reason: message, isProblem: true };
@@ -99,11 +100,6 @@ function schedulingDecision({ detail }: TraceEvent): Wording {
     say: ({ objects, nodes }) => `The scheduler chose ${nodes} for ${objects}.`,
     reason: isComplete ? `${feasible} of ${verdicts.length} nodes passed its filters.` : undefined,
   };
-}
-
-function briefVerdict({ node, refusedBy, reasons, total }: VerdictView): NodeVerdict {
-  if (refusedBy) return { node, refusedBy, reasons: reasons ?? [] };
-  return total === undefined ? { node } : { node, total };
 }
 
 function criCall({ label, to }: TraceEvent, stage: JourneyStage): Wording | undefined {

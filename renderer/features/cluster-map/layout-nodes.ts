@@ -106,6 +106,9 @@ function fillColumn(node: DrawnNode, column: Box, isJoined: boolean, input: Node
     const podArea = { ...podsAt, height: column.y + height - footer - podsY };
     const underPods = { ...podsAt, y: Math.max(podsY - 6, bottom(podArea) - CARD_HEIGHT), height: CARD_HEIGHT };
     const aboveNode = { x: proxy.x + 26, y: column.y - 27, width: right(column) - proxy.x - 26, height: 22 };
+    const overWires = { ...underPods, x: kubelet.x + 26, y: slotY, width: right(column) - kubelet.x - 26 };
+    const coversPods = grid.height > 0 && podsY + grid.height > underPods.y;
+    const narrowSlot = coversPods ? overWires : underPods;
     // The chip spells itself out where no Pod needs that room.
     const isLastLineFree = podsY + grid.height <= lastLine.y;
     const wideChip = { ...lastLine, width: isLastLineFree ? CHIP_WIDTH : kubelet.width + BEFORE_PODS - 4 };
@@ -120,7 +123,7 @@ function fillColumn(node: DrawnNode, column: Box, isJoined: boolean, input: Node
       header: isWide ? besideProxy : lastLine,
       chip: isWide ? wideChip : narrowChip,
       podArea,
-      verdictSlot: isWide ? aboveNode : underPods,
+      verdictSlot: isWide ? aboveNode : narrowSlot,
     };
   }
 

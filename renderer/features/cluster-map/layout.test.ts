@@ -54,6 +54,13 @@ describe.each(SIZES)('at $width x $height', (size) => {
     expect(frames.every((frame) => isInside(frame, { ...layout, x: 0, y: 0 }))).toBe(true);
   });
 
+  test.each([0, 1, 3, 6, 50])('the verdicts cover no component and none of %i Pods', (running) => {
+    const layout = cluster(size, 2, running);
+    const slots = layout.nodes.flatMap(({ verdictSlot }) => verdictSlot ?? []);
+    expect(slots).toHaveLength(3);
+    expect(overlapping([...slots, ...layout.components.values(), ...layout.pods])).toEqual([]);
+  });
+
   test('the object on an arrow covers no component', () => {
     const layout = cluster(size, 2, 1);
     const slots = layout.edges.flatMap(({ from, slot }) => (slot && from !== 'you' ? [slot] : []));

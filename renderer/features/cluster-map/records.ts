@@ -29,12 +29,25 @@ export function recordsOf({ frames, index }: Story, layout: Layout, measure: Mea
     }
   }
   const groups = [...groupBy([...stored.values()], ({ kind }) => kind)];
-  const chips: RecordChip[] = [];
-  let { x, y } = slot;
-  for (const [kind, objects] of groups) {
+  const texts = groups.map(([kind, objects]) => {
     const several = kind === 'Pod' ? 'Pods' : `${kind} objects`;
     const one = groups.length <= 2 ? `${kind} ${objects[0]!.name}` : kind;
-    const text = unlisted.has(kind) ? several : objects.length > 1 ? `${objects.length} ${several}` : one;
+    return unlisted.has(kind) ? several : objects.length > 1 ? `${objects.length} ${several}` : one;
+  });
+  const plain = place(texts, slot, measure);
+  // The word says what the chips are, and gives way to any of them.
+  const named = place(
+    texts.map((text, at) => (at === 0 ? `Stored: ${text}` : text)),
+    slot,
+    measure,
+  );
+  return named.length === plain.length && named[0]?.width !== slot.width ? named : plain;
+}
+
+function place(texts: readonly string[], slot: Box, measure: MeasureText): RecordChip[] {
+  const chips: RecordChip[] = [];
+  let { x, y } = slot;
+  for (const text of texts) {
     const width = Math.min(slot.width, measure(text, 'caption') + CHROME);
     if (x + width > right(slot)) [x, y] = [slot.x, y + HEIGHT + GAP];
     if (y + HEIGHT > bottom(slot)) break;

@@ -82,7 +82,7 @@ function activityOf(
   { uid }: DrawnPod,
   { pods }: ClusterSnapshot,
 ): string {
-  if (act === 'choose' && !isProblem && nodes.length === 1) return `best node: ${nodes[0]}`;
+  if (act === 'choose' && !isProblem && nodes.length === 1) return `chose ${nodes[0]}`;
   const node = act === 'bind' && pods.find((pod) => pod.uid === uid)?.node;
   return node ? `node: ${node}` : badge;
 }

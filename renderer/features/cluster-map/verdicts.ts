@@ -22,6 +22,19 @@ const REFUSALS: Readonly<Record<string, string>> = {
   NodeVolumeLimits: 'Too many volumes',
 };
 
+const LOWER_SCORE = 'Fits, lower score';
+
+/** By the plug-in that decided. Each holds whatever the scheduler's profile says. */
+const LOSSES: Readonly<Record<string, string>> = {
+  PodTopologySpread: 'Fits, but spreads Pods less',
+  ImageLocality: 'Fits, but must pull more',
+  NodeAffinity: 'Fits, but labels match less',
+  InterPodAffinity: 'Fits, lower Pod affinity score',
+  TaintToleration: 'Fits, but has a soft taint',
+  NodeResourcesFit: 'Fits, lower resource score',
+  NodeResourcesBalancedAllocation: 'Fits, lower resource score',
+};
+
 export interface VerdictChip extends Box {
   readonly node: string;
   readonly text: string;
@@ -32,6 +45,8 @@ export interface VerdictFacts {
   readonly node: NodeView;
   readonly pod: PodView | undefined;
   readonly isChosen: boolean;
+  /** It has more requested than the chosen node, or as much and more Pods. */
+  readonly isFuller: boolean;
   /** The scheduler's other verdicts on the same Pod. */
   readonly all: readonly NodeVerdict[];
 }
@@ -45,13 +60,18 @@ export function verdictChips(
   const all = frame.verdicts ?? [];
   const first = { ...frame, objects: frame.objects.slice(0, 1) };
   const pod = cluster.pods.find((candidate) => isAbout(first, candidate));
+  const chosen = cluster.nodes.find(({ name }) => name === frame.nodes[0]);
+  const otherPods = cluster.pods.filter((other) => other !== pod);
   return all.flatMap((verdict) => {
     const box = layout.nodes.find(({ node }) => node.name === verdict.node);
     if (!box?.verdictSlot) return [];
     const isChosen = !verdict.refusedBy && frame.nodes.includes(verdict.node);
     // The scores belong to the first Pod. With several, only the outcome holds for all.
     const outcomeOnly = frame.count > 1 && (isChosen ? 'Fits, chosen' : !verdict.refusedBy && 'Fits');
-    const text = outcomeOnly || verdictText(verdict, { node: box.node, pod, isChosen, all });
+    const isFuller = chosen !== undefined && isFullerThan(box.node, chosen, otherPods);
+    const whole = outcomeOnly || verdictText(verdict, { node: box.node, pod, isChosen, isFuller, all });
+    const isTooLong = measure(whole, 'title') + CHROME > box.verdictSlot.width;
+    const text = isTooLong && verdict.lostOn && !outcomeOnly ? LOWER_SCORE : whole;
     const width = Math.min(box.verdictSlot.width, measure(text, 'title') + CHROME);
     const outcome = verdict.refusedBy ? 'refused' : isChosen ? 'chosen' : 'fits';
     return [{ ...box.verdictSlot, width, node: verdict.node, text, outcome }];
@@ -59,16 +79,24 @@ export function verdictChips(
 }
 
 /** The scheduler's verdict on one node, in plain words. */
-export function verdictText(verdict: NodeVerdict, { node, pod, isChosen, all }: VerdictFacts): string {
-  const { refusedBy, reasons = [], total } = verdict;
+export function verdictText(verdict: NodeVerdict, { node, pod, isChosen, isFuller, all }: VerdictFacts): string {
+  const { refusedBy, reasons = [], total, lostOn = '' } = verdict;
   if (refusedBy) return shortage(reasons, node, pod) ?? REFUSALS[refusedBy] ?? reasons[0] ?? `Refused by ${refusedBy}`;
   const fitting = all.filter((other) => !other.refusedBy);
   if (fitting.length === 1) return 'Fits, as the only node';
   const best = Math.max(...fitting.map((other) => other.total ?? 0));
-  if ((total ?? 0) < best) return 'Fits, lower score';
+  if (lostOn === 'NodeResourcesFit' && isFuller) return 'Fits, but is fuller';
+  if ((total ?? 0) < best) return LOSSES[lostOn] ?? LOWER_SCORE;
   const isTie = fitting.filter((other) => (other.total ?? 0) === best).length > 1;
   if (!isTie) return 'Fits, best score';
   return isChosen ? 'Fits, won the tie' : 'Fits, lost the tie';
+}
+
+/** For scores, a Pod without requests counts as a small one. */
+function isFullerThan(node: NodeView, other: NodeView, pods: readonly PodView[]): boolean {
+  const requested = (one: NodeView): number => one.cpuRequested + one.memoryRequested;
+  const podCount = ({ name }: NodeView): number => pods.filter((pod) => pod.node === name).length;
+  return (requested(node) - requested(other) || podCount(node) - podCount(other)) > 0;
 }
 
 /** The reasons are the scheduler's fixed strings, as in its events. */
