@@ -65,6 +65,8 @@ export interface OwnershipCapability {
   clearAll(operation: Operation): Promise<void>;
   /** Starts the components that were stopped since the workspace entered. */
   startComponents(operation: Operation): Promise<void>;
+  /** The terminal's writes wait until this settles. Otherwise they would become part of the starting state. */
+  holdTerminal(setUp: Promise<unknown>): void;
   /** While solutions are replayed, the terminal's kubeconfig cannot change other people's objects. */
   guarded<T>(work: () => Promise<T>): Promise<T>;
 }

@@ -32,6 +32,13 @@ export const nameTaken = ({ object }: Located): Notice => ({
   remedy: 'If you no longer need it, delete it with kubectl and run your command again.',
 });
 
+export const COMMAND_WAITS: Notice = {
+  id: 'command-waits',
+  severity: 'info',
+  title: 'Your command waits for the set-up',
+  message: 'It continues when the cluster is ready. Ctrl+C cancels it.',
+};
+
 export const kept = (reasons: readonly string[]): Notice => ({
   id: 'objects-kept',
   severity: 'info',

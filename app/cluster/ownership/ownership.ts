@@ -30,6 +30,8 @@ import { stoppedAmong, WorkspaceState } from './workspace-state.ts';
 const ASIDE = '(set aside)';
 const NO_CHANGES: ResetPreview = { deleted: [], recreated: [], kept: [] };
 const DELETION_LIMIT_MS = 60_000;
+/** A shorter wait of a command needs no explanation. */
+const NOTICED_WAIT_MS = 2_000;
 
 export interface OwnershipOptions {
   /** The terminal's. The ledger is kept beside it. */
@@ -58,7 +60,7 @@ export interface OwnershipOptions {
  * Invariants
  * 1. Only objects whose UID is in the ledger are deleted, with their descendants, and those that the user confirms by name.
  * 2. Objects are on disk before they are deleted to be set aside, so a crash at any point loses none.
- * 3. Operations take turns, and the terminal's writes wait for them.
+ * 3. Operations take turns, and the terminal's writes wait for them and for set-ups.
  */
 export class Ownership implements OwnershipCapability, Disposable {
   /** For the cluster's own client. It asks before it overwrites somebody else's object. */
@@ -71,6 +73,7 @@ export class Ownership implements OwnershipCapability, Disposable {
   readonly #recorder: Recorder;
   readonly #relay: Relay;
   readonly #turns = new Turns();
+  readonly #holds = new Set<Promise<unknown>>();
   /** UIDs of objects and ids of workspaces that the user chose to keep. */
   readonly #declined = new Set<string>();
   #kubeconfig: TerminalKubeconfig | undefined;
@@ -99,7 +102,7 @@ export class Ownership implements OwnershipCapability, Disposable {
       userCertificate: certificate,
       clusterAuthority: authority,
       send: async (channel, exchange) => {
-        if (writtenBy(exchange)) await this.#turns.over;
+        if (writtenBy(exchange)) await this.#terminalMayWrite();
         return this.#send(channel, exchange, this.#terminalGuard);
       },
     });
@@ -212,6 +215,12 @@ export class Ownership implements OwnershipCapability, Disposable {
     return this.#inTurn(operation, (state) => state.startComponents());
   }
 
+  holdTerminal(setUp: Promise<unknown>): void {
+    const release = (): boolean => this.#holds.delete(setUp);
+    this.#holds.add(setUp);
+    setUp.then(release, release);
+  }
+
   async guarded<T>(work: () => Promise<T>): Promise<T> {
     this.#terminalGuard = 'refuse';
     return work().finally(() => (this.#terminalGuard = 'allow'));
@@ -221,6 +230,13 @@ export class Ownership implements OwnershipCapability, Disposable {
     this.#relay.dispose();
     this.#anonymous.dispose();
     this.#client.dispose();
+  }
+
+  async #terminalMayWrite(): Promise<void> {
+    const timer = this.#options.clock.schedule(NOTICED_WAIT_MS, () => this.#prompter.notify(messages.COMMAND_WAITS));
+    do await Promise.allSettled([...this.#holds, this.#turns.over]);
+    while (this.#holds.size > 0);
+    timer.dispose();
   }
 
   #send(channel: Channel, exchange: Exchange, guard: Guard): Promise<IncomingMessage> {

@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { build } from 'esbuild';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { setDisposableTracker } from '../../base/lifecycle/index.ts';
 import type { Notice } from '../../contracts/ipc/index.ts';
 import type { Cluster } from '../cluster.ts';
@@ -141,6 +141,16 @@ export function itKeepsOwnership(subject: OwnershipSubject): void {
     expect(await ownership.rewind(['step'], operation)).toBe(true);
     expect(await outside('get configmap deleted changed -o jsonpath={..data.a}')).toBe('1 1');
     expect(await existing('replicasets,pods')).toEqual(['pod/adopted']);
+  });
+
+  it('keeps a command that is typed during a set-up out of its checkpoint', { timeout: LIMIT_MS }, async () => {
+    const setUp = vi
+      .waitFor(() => expect(notices).toMatchObject([{ id: 'command-waits' }]), LIMIT_MS)
+      .then(() => ownership.checkpoint('step', operation));
+    ownership.holdTerminal(setUp);
+    await inside('create configmap early');
+    await setUp;
+    expect(await ownership.preview('step', operation)).toMatchObject({ deleted: ['ConfigMap early'] });
   });
 
   it('asks before a set-up overwrites, and refuses it to a replayed solution', { timeout: LIMIT_MS }, async () => {

@@ -121,7 +121,7 @@ export class ChapterRun implements Disposable {
   async start(): Promise<ChapterView> {
     if (this.#setup.state === 'elsewhere' || this.#isStopped) return this.view();
     this.#interrupt();
-    await this.#inTurn(() => this.#setUp());
+    await this.#holdingTerminal(this.#inTurn(() => this.#setUp()));
     // A later start may have interrupted this one.
     await this.#turns.over;
     return this.view();
@@ -209,17 +209,7 @@ export class ChapterRun implements Disposable {
     if (this.#setup.state === 'elsewhere') return this.view();
     this.#interrupt();
     this.#setState({ state: 'pending', message: 'Resetting the step' });
-    try {
-      await this.#turns.take(async () => {
-        await this.#enter();
-        if (!(await this.#undo.undoSteps(reopened, this.#report))) this.#options.notify(CHANGES_STAY);
-        const emptied = Object.fromEntries(reopened.map((step) => [step, emptyStep()]));
-        this.#update({ steps: { ...this.#options.progress.get().steps, ...this.#skippedAgain(), ...emptied } });
-        layOutFiles(path.join(this.#options.loaded.folder, 'files'), this.#options.files, false);
-      });
-    } finally {
-      await this.start();
-    }
+    await this.#holdingTerminal(this.#turns.take(() => this.#reopen(reopened)).finally(() => this.start()));
     return this.view();
   }
 
@@ -323,6 +313,15 @@ export class ChapterRun implements Disposable {
     };
   }
 
+  async #reopen(ids: readonly string[]): Promise<void> {
+    const { notify, progress, loaded, files } = this.#options;
+    await this.#enter();
+    if (!(await this.#undo.undoSteps(ids, this.#report))) notify(CHANGES_STAY);
+    const emptied = Object.fromEntries(ids.map((id) => [id, emptyStep()]));
+    this.#update({ steps: { ...progress.get().steps, ...this.#skippedAgain(), ...emptied } });
+    layOutFiles(path.join(loaded.folder, 'files'), files, false);
+  }
+
   /** After a rewind, work on a step that was resumed since then is gone. */
   #skippedAgain(): Record<string, StepProgress> {
     this.#scene.recall();
@@ -406,7 +405,7 @@ export class ChapterRun implements Disposable {
   async #round(): Promise<void> {
     if (this.#options.cluster.status.state === 'starting') return;
     // The learner may have removed the cause, by starting the API server again for example.
-    if (this.#setup.state === 'failed') await this.#setUp();
+    if (this.#setup.state === 'failed') await this.#holdingTerminal(this.#setUp());
     if (this.#setup.state !== 'ready') return;
     const { signal } = this.#abort;
     // Steps that open during this round wait for the next: their faults have not taken effect yet.
@@ -440,9 +439,14 @@ export class ChapterRun implements Disposable {
     this.poke();
   }
 
-  async #follow(): Promise<void> {
-    await this.#scene.follow(this.#stateOf);
-    await this.#markActiveSteps();
+  #follow(): Promise<void> {
+    return this.#holdingTerminal(this.#scene.follow(this.#stateOf).then(() => this.#markActiveSteps()));
+  }
+
+  /** On a real cluster a step takes a while to begin. What the learner types meanwhile belongs to the step. */
+  #holdingTerminal(setUp: Promise<void>): Promise<void> {
+    this.#options.cluster.capability('ownership')?.holdTerminal(unlessAborted(setUp, this.#abort.signal));
+    return setUp;
   }
 
   async #markActiveSteps(): Promise<void> {

@@ -4,7 +4,7 @@ import type { Operation } from '../../cluster/ownership/capability.ts';
 import type { Notice } from '../../contracts/ipc/index.ts';
 import type { DrawnTask } from '../tasks/draw.ts';
 
-/** The terminal is usable while a real cluster is set up. The second notice replaces the first. */
+/** A real cluster takes a while to set up. The second notice replaces the first. */
 export const BEING_SET_UP: Notice = {
   id: 'task-setup',
   severity: 'info',

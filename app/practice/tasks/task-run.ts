@@ -99,7 +99,9 @@ export class TaskRun {
     if (this.#hasLeft) return;
     this.#interrupt();
     try {
-      await this.#inTurn(() => this.#setUp());
+      const setUp = this.#inTurn(() => this.#setUp());
+      this.#options.cluster.capability('ownership')?.holdTerminal(setUp);
+      await setUp;
     } catch (error) {
       throw new OrreryError('task-setup', `The task could not be set up: ${toErrorData(error).message}`, {
         cause: error,
