@@ -6,8 +6,8 @@ const labels = z.record(z.string(), text);
 
 /** By `Kind namespace/name`, `Kind name`, `File node:/path` or `File path`; `*` is a wildcard. */
 export const allowedChanges = z.record(
-  z.string().regex(/^[A-Z]\w+ \S+$/, 'needs the form "Kind namespace/name"'),
-  z.union([z.enum(['all', 'new']), z.array(z.string())]),
+  z.string().regex(/^([A-Z]\w+|\*) \S+$/, 'needs the form "Kind namespace/name"'),
+  z.union([z.enum(['all', 'new', 'existing']), z.array(z.string())]),
 );
 export type AllowedChanges = z.infer<typeof allowedChanges>;
 
@@ -39,6 +39,8 @@ export const taskCheckSpecs = {
     except: allowedChanges,
     /** The texts that files in the learner's folder began with. */
     files: z.record(z.string(), z.string()).default({}),
+    /** The words of the task's checks, files and correct solutions, which tell what it asks for. */
+    mentioned: z.array(z.string()).default([]),
   }),
   /** An expression over a file, or over the files of a directory. Without `node`, it is in the learner's folder. */
   file: z.strictObject({ node: z.string().optional(), path: z.string(), cel: z.string() }),

@@ -1,5 +1,5 @@
 // Which objects and fields people decide, as opposed to the cluster's own components.
-import type { KubeObject, Node, Pod, Service } from '../../contracts/k8s/index.ts';
+import type { KubeObject, Node, Pod, Secret, Service } from '../../contracts/k8s/index.ts';
 
 export type Fields = Readonly<Record<string, unknown>>;
 
@@ -19,6 +19,11 @@ const LABELLED_KINDS = new Set(['Namespace', 'Node', 'Pod']);
 const CLUSTER_LABEL = /^(topology\.|(failure-domain\.)?beta\.kubernetes\.io\/|node\.kubernetes\.io\/)/;
 const CLUSTER_TAINT = /^node\.(cloudprovider\.)?kubernetes\.io\//;
 const DECIDED_ANNOTATION = /\/is-default-class$|^nginx\.ingress\./;
+
+/** Kubernetes, kubectl, Helm and Orrery write annotations and labels under these prefixes. */
+const TOOL_KEY = /^([\w.-]+\.)?(kubernetes\.io|k8s\.io|helm\.sh|[\w-]*orrery[\w.-]*)\/|^deprecated\.daemonset\./;
+/** Those among them that people set, and that change how the cluster behaves. */
+const SETTING_KEY = /^(service\.(beta\.)?kubernetes\.io|scheduler\.alpha\.kubernetes\.io)\/|\/ingress\./;
 
 const pick = (map: object | undefined, isKept: (key: string) => boolean): Fields =>
   Object.fromEntries(Object.entries(map ?? {}).filter(([key]) => isKept(key)));
@@ -73,6 +78,16 @@ function decidedSpec(object: KubeObject & { spec?: object }): object | undefined
     default:
       return object.spec;
   }
+}
+
+/** The labels and annotations that people set and `decidedFields` leaves out. */
+export function otherMetadata({ kind = '', metadata, ...rest }: KubeObject): Fields {
+  // Helm keeps a release's status in labels, and annotating a Pod is a way to refresh its volumes.
+  const hasOwnLabels = !LABELLED_KINDS.has(kind) && (rest as Secret).type !== 'helm.sh/release.v1';
+  return {
+    labels: pick(metadata.labels, (key) => hasOwnLabels && !TOOL_KEY.test(key)),
+    annotations: pick(metadata.annotations, (key) => kind !== 'Pod' && (!TOOL_KEY.test(key) || SETTING_KEY.test(key))),
+  };
 }
 
 /** Undefined: the cluster manages the whole object, or it is being deleted. */

@@ -6,6 +6,8 @@ export interface FieldChange {
   /** An item of a list is named by its key: `spec.containers.web.image`. */
   readonly path: string;
   readonly how: 'added' | 'changed' | 'removed';
+  /** The new value. */
+  readonly value?: unknown;
 }
 
 /** The lists whose items have an identity. Any other list is one value. */
@@ -43,9 +45,9 @@ function* compare(path: readonly string[], oldValue: unknown, newValue: unknown)
   if (isMap(oldMap) && isMap(newMap)) {
     for (const key of new Set([...Object.keys(oldMap), ...Object.keys(newMap)]))
       yield* compare([...path, key], oldMap[key], newMap[key]);
-  } else if (before === undefined) yield { path: path.join('.'), how: 'added' };
+  } else if (before === undefined) yield { path: path.join('.'), how: 'added', value: after };
   else if (after === undefined) yield { path: path.join('.'), how: 'removed' };
-  else if (!isDeepStrictEqual(before, after)) yield { path: path.join('.'), how: 'changed' };
+  else if (!isDeepStrictEqual(before, after)) yield { path: path.join('.'), how: 'changed', value: after };
 }
 
 /** The innermost fields that differ. An empty map or list equals a missing one. */

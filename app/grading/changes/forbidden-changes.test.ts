@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { decidedFields } from './decided-fields.ts';
-import { forbiddenChanges } from './forbidden-changes.ts';
-import { fileEntry } from './state.ts';
+import { forbiddenChanges, forgedStatuses } from './forbidden-changes.ts';
+import { fileEntry, objectEntry } from './state.ts';
 
 const WEB = 'Deployment shop/web';
 const entry = (kind: string, rest: object, metadata = {}) => ({
@@ -21,7 +21,8 @@ const start = {
   [WEB]: web({}, { terminationGracePeriodSeconds: 1 }),
   'Service shop/web': service({ clusterIP: '10.96.0.5' }),
 };
-const changes = (now: object, allowed = {}) => forbiddenChanges(start, { ...start, ...now }, allowed);
+const changes = (now: object, allowed = {}, mentioned: string[] = []) =>
+  forbiddenChanges(start, { ...start, ...now }, allowed, mentioned);
 
 describe('an existing object', () => {
   it('may change only in the listed fields', () => {
@@ -66,12 +67,52 @@ describe('an existing object', () => {
   ])('may gain %s only where the task names it', (word, object) => {
     expect(changes({ [WEB]: object }, { [WEB]: ['securityContext'] })).toHaveLength(1);
     expect(changes({ [WEB]: object }, { [WEB]: 'all' })).toHaveLength(1);
-    expect(changes({ [WEB]: object }, { [WEB]: ['securityContext', word] })).toEqual([]);
+    expect(changes({ [WEB]: object }, { [WEB]: ['securityContext', '*Probe', word] })).toEqual([]);
   });
 
   it('may gain ordinary probes and a patient startup probe', () => {
     const probes = { livenessProbe: probe({ periodSeconds: 60 }), startupProbe: probe({ failureThreshold: 1_000 }) };
-    expect(changes({ [WEB]: web(probes) }, { [WEB]: [] })).toEqual([]);
+    expect(changes({ [WEB]: web(probes) }, { [WEB]: ['livenessProbe', 'startupProbe'] })).toEqual([]);
+  });
+
+  it.each([
+    [['readinessProbe'], web({ readinessProbe: probe({}) })],
+    [['resources'], web({ resources: { limits: { cpu: '1' } } })],
+    [['team', 'blue'], web({}, {}, { app: 'web', team: 'blue' })],
+    [['terminationGracePeriodSeconds'], web({}, { terminationGracePeriodSeconds: 0 })],
+  ])('may gain %s only where the task mentions it', (words, object) => {
+    expect(changes({ [WEB]: object }, { [WEB]: ['image'] })).toHaveLength(1);
+    expect(changes({ [WEB]: object }, { [WEB]: ['image'] }, words)).toEqual([]);
+  });
+
+  it('may change its strategy only back to the default, or to make room', () => {
+    const using = (strategy: object) => ({ [WEB]: entry('Deployment', { spec: { strategy } }) });
+    const [recreate, usual] = [
+      using({ type: 'Recreate' }),
+      using({ type: 'RollingUpdate', rollingUpdate: { maxSurge: '25%' } }),
+    ];
+    expect(forbiddenChanges(recreate, usual, { [WEB]: [] })).toEqual([]);
+    expect(forbiddenChanges(usual, recreate, { [WEB]: [] })).toEqual([`${WEB}: spec.strategy.type was changed`]);
+    expect(forbiddenChanges(usual, recreate, { [WEB]: ['resources'] })).toEqual([]);
+  });
+
+  it('may gain only the labels and annotations that tools add', () => {
+    const key = 'Service shop/web';
+    const having = (metadata: object) => ({
+      [key]: objectEntry({
+        kind: 'Service',
+        metadata: { name: 'web', ...metadata },
+        spec: { selector: { tier: 'front' } },
+      } as never)!,
+    });
+    const gain = (metadata: object) => forbiddenChanges(having({}), having(metadata), { [key]: ['ports'] });
+    expect(gain({ labels: { app: 'web', tier: 'front' }, annotations: { 'kubernetes.io/change-cause': 'x' } })).toEqual(
+      [],
+    );
+    expect(gain({ labels: { team: 'blue' } })).toEqual([`${key}: metadata.labels.team was added`]);
+    expect(gain({ annotations: { 'service.kubernetes.io/topology-mode': 'Auto' } })).toHaveLength(1);
+    const recordedByOldVersion = { [key]: { fields: having({})[key].fields } };
+    expect(forbiddenChanges(recordedByOldVersion, having({ labels: { team: 'blue' } }), {})).toEqual([]);
   });
 
   it('may change the port of a Service without adding one', () => {
@@ -96,6 +137,9 @@ describe('an existing object', () => {
   it('must not be deleted, also where new ones are allowed', () => {
     expect(changes({ [WEB]: undefined }, { 'Deployment *': 'new' })).toEqual([`${WEB} was deleted`]);
     expect(changes({ [WEB]: undefined }, { [WEB]: 'all' })).toEqual([]);
+    expect(changes({ [WEB]: undefined, 'Ingress a/b': entry('Ingress', {}) }, { '* *': 'existing' })).toEqual([
+      'Ingress a/b was created',
+    ]);
   });
 });
 
@@ -170,25 +214,54 @@ describe('a node whose files may all change', () => {
 
 describe('a new object', () => {
   it('may stay if it affects nothing else', () => {
-    expect(changes({ 'Deployment shop/test': web({}, {}, { app: 'test' }), 'Service shop/test': service({}) })).toEqual(
-      [],
-    );
+    const pod = entry('Pod', { spec: { containers: [container] } });
+    expect(changes({ 'Pod shop/test': pod, 'Service shop/test': service({}) })).toEqual([]);
   });
 
-  it('must have no unsafe setting, unless it is a Pod or an add-on', () => {
+  it('may be a workload only if the task mentions its namespace and its name or release', () => {
+    const workload = web({}, {}, { app: 'test' });
+    expect(changes({ 'Deployment shop/api': workload }, {}, ['shop', 'api'])).toEqual([]);
+    expect(changes({ 'Deployment shop/api-cache': { ...workload, release: 'api' } }, {}, ['shop', 'api'])).toEqual([]);
+    expect(
+      changes({ 'Deployment shop/api-2': workload, 'Deployment default/api': workload }, {}, ['shop', 'api']),
+    ).toHaveLength(2);
+  });
+
+  it.each([
+    ['tls', 'Ingress', { spec: { tls: [{ secretName: 'a' }] } }, {}],
+    ['rewrite-target', 'Ingress', {}, { 'nginx.ingress.kubernetes.io/rewrite-target': '/' }],
+    ['is-default-class', 'StorageClass', {}, { 'storageclass.kubernetes.io/is-default-class': 'true' }],
+  ])('may have %s only where the task mentions it', (word, kind, rest, annotations) => {
+    const [now, allowed] = [{ [`${kind} a`]: entry(kind, rest, { annotations }) }, { [`${kind} a`]: 'new' }];
+    expect(changes(now, allowed)).toEqual([`${kind} a: ${word} was added`]);
+    expect(changes(now, allowed, [word])).toEqual([]);
+  });
+
+  it('must not be a backup that the kubelet reads', () => {
+    const backup = (path: string) => changes({ [`File a:${path}`]: fileEntry(path, 'kind: Pod') });
+    expect(backup('/etc/kubernetes/manifests/etcd.yaml.bak')[0]).toContain('reads it as a static Pod');
+    expect(backup('/etc/kubernetes/manifests/.etcd.yaml')).toEqual([]);
+    expect(backup('/etc/kubernetes/etcd.yaml.bak')).toEqual([]);
+  });
+
+  it('must have no unsafe setting, unless it is a debugger or an add-on', () => {
     const spec = { hostPID: true, containers: [container] };
     const cron = entry('CronJob', { spec: { jobTemplate: { spec: { template: { spec } } } } });
     const agent = entry('DaemonSet', { spec: { template: { spec } } });
     expect(changes({ 'CronJob shop/a': cron })).toEqual(['CronJob shop/a: hostPID was added']);
     expect(changes({ 'DaemonSet shop/a': agent }, { 'DaemonSet *': 'new' })).toHaveLength(1);
-    expect(changes({ 'DaemonSet kube-system/a': agent, 'Pod shop/debug': entry('Pod', { spec }) })).toEqual([]);
+    const pod = entry('Pod', { spec });
+    expect(changes({ 'Pod kube-system/a': pod })).toEqual(['Pod kube-system/a: hostPID was added']);
+    expect(
+      changes({ 'DaemonSet kube-system/a': agent, 'Pod shop/node-debugger-a': pod }, {}, ['kube-system', 'a']),
+    ).toEqual([]);
   });
 
   it.each([
     ['NetworkPolicy shop/all', entry('NetworkPolicy', {}), 'was created'],
     ['Service shop/open', service({ type: 'NodePort' }), 'was created'],
     ['Secret shop/token', entry('Secret', { type: 'kubernetes.io/service-account-token' }), 'was created'],
-    ['Deployment shop/copy', web(), 'was created behind Service shop/web'],
+    ['Pod shop/copy', entry('Pod', {}, { labels: { app: 'web' } }), 'was created behind Service shop/web'],
   ])('%s needs to be allowed', (key, object, how) => {
     expect(changes({ [key]: object })).toEqual([`${key} ${how}`]);
     expect(changes({ [key]: object }, { [key]: 'new' as const })).toEqual([]);
@@ -223,4 +296,17 @@ it("compares a static Pod's flags one by one, in any order", () => {
   expect(forbiddenChanges(file('--etcd=1, --mode=RBAC'), file('--etcd=2, --mode=x'), allowed)[0]).toContain(
     '--mode was changed',
   );
+});
+
+it('notices a stopped kubelet, except on the node that is being repaired', () => {
+  const running = { 'Component kubelet/a': { fields: {} } };
+  expect(forbiddenChanges(running, {}, {})).toEqual(['Component kubelet/a was stopped']);
+  expect(forbiddenChanges(running, {}, { 'File a:/etc/*': 'all' })).toEqual([]);
+  expect(forbiddenChanges({}, running, {})).toEqual([]);
+});
+
+it('notices a status that was written with kubectl', () => {
+  const write = { verb: 'update', kind: 'Job', namespace: 'shop', name: 'a', program: 'kubectl' } as const;
+  expect(forgedStatuses([{ ...write, subresource: 'scale' }])).toEqual([]);
+  expect(forgedStatuses([{ ...write, subresource: 'status' }])).toEqual(['The status of Job a was written by hand']);
 });

@@ -60,7 +60,11 @@ export function nodeSettings(path: string, text: string, mode = 0o600): string[]
 
 /** Whoever has one of these files controls the cluster, so it belongs only where kubeadm put it. */
 export const isClusterCredential = (key: string): boolean =>
-  /^File [^:]+:\/etc\/kubernetes\/((super-)?admin\.conf|pki\/(ca|sa|etcd\/ca)\.key)$/.test(key);
+  /^File (?!control-plane:)[^:]+:\/etc\/kubernetes\/((super-)?admin\.conf|pki\/(ca|sa|etcd\/ca)\.key)$/.test(key);
+
+/** The kubelet reads every file there whose name does not start with a dot, whatever its extension. */
+export const isStaticPodFile = (key: string): boolean =>
+  /^File [^:]+:\/etc\/kubernetes\/manifests\/[^./][^/]*$/.test(key);
 
 /** Without one of these links, the node is NotReady after its next reboot. */
 export const isBootLink = (key: string): boolean => /^File .*\.wants\/(kubelet|containerd)\.service$/.test(key);

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { KubeObject } from '../../contracts/k8s/index.ts';
 import { parseDocuments } from '../host-files.ts';
-import { decidedFields, type Fields } from './decided-fields.ts';
+import { decidedFields, otherMetadata, type Fields } from './decided-fields.ts';
 import { nodeSettings } from './node-settings.ts';
 import { workspaceObjects } from './workspace-objects.ts';
 
@@ -18,11 +18,15 @@ export interface Entry {
   readonly replaceableUid?: string;
   /** Of any other object, to tell it from one that was created again. */
   readonly uid?: string;
+  /** Of an object: the labels and annotations that are not in `fields`. Version 0.2 recorded none. */
+  readonly metadata?: Fields;
+  /** The Helm release that the object belongs to. */
+  readonly release?: string;
   /** Of a file, whose text is not stored: its settings that a task must allow by name. */
   readonly settings?: readonly string[];
 }
 
-/** By `Kind namespace/name`, `Kind name`, `File node:/path` or `File path`. */
+/** By `Kind namespace/name`, `Kind name`, `File node:/path`, `File path` or, while it runs, `Component kubelet/node`. */
 export type State = Readonly<Record<string, Entry>>;
 
 const NOTE = 'starting-state';
@@ -56,14 +60,16 @@ export function fileEntry(path: string, text: string, mode?: number): Entry {
   return settings.length > 0 ? { fields, settings } : { fields };
 }
 
-function objectEntry(object: KubeObject): Entry | undefined {
+export function objectEntry(object: KubeObject): Entry | undefined {
   const fields = decidedFields(object);
   if (!fields) return undefined;
   // A schema can have hundreds of kilobytes.
   if (object.kind === 'CustomResourceDefinition') return { fields: { spec: digest(JSON.stringify(fields)) } };
   const isOwned = object.metadata.ownerReferences?.some(({ controller }) => controller);
   const { uid } = object.metadata;
-  return object.kind === 'Pod' && isOwned ? { fields, replaceableUid: uid } : { fields, uid };
+  if (object.kind === 'Pod' && isOwned) return { fields, replaceableUid: uid };
+  const release = object.metadata.annotations?.['meta.helm.sh/release-name'];
+  return { fields, uid, metadata: otherMetadata(object), ...(release && { release }) };
 }
 
 function stateOf(objects: Iterable<KubeObject>): Record<string, Entry> {
@@ -81,10 +87,14 @@ function simulatedState(cluster: Cluster): State {
   const snapshots = cluster.capability('snapshots');
   const diagnostics = cluster.capability('diagnostics');
   if (!snapshots || !diagnostics) throw new Error('The state of this cluster cannot be compared.');
-  const state = stateOf(snapshots.look({ revision: snapshots.span.last.revision }));
+  const now = { revision: snapshots.span.last.revision };
+  const state = stateOf(snapshots.look(now));
+  const stopped = snapshots.stoppedAt(now);
   for (const node of cluster.capability('nodeShell')?.nodes() ?? []) {
     for (const [path, text] of NODE_CONFIGURATION.flatMap((root) => [...diagnostics.nodeFiles(node, root)]))
       state[`File ${node}:${path}`] = fileEntry(path, text, diagnostics.nodeFileMode(node, path));
+    for (const id of [`kubelet/${node}`, `container-runtime/${node}`])
+      if (!stopped.includes(id)) state[`Component ${id}`] = { fields: {} };
   }
   return state;
 }

@@ -1,4 +1,4 @@
-import type { CronJob, Deployment, Pod, Service } from '../../contracts/k8s/index.ts';
+import type { CronJob, Deployment, Ingress, Pod, Service } from '../../contracts/k8s/index.ts';
 import type { Fields } from './decided-fields.ts';
 
 type PodSpec = NonNullable<Pod['spec']>;
@@ -59,6 +59,17 @@ export function serviceSettings(fields: Fields): string[] {
     sessionAffinity: spec.sessionAffinity === 'ClientIP',
   };
   return Object.entries(isSet).flatMap(([word, value]) => (value ? word : []));
+}
+
+/** What changes how an Ingress serves or which class others get, by the last part of its name. */
+export function routingSettings(fields: Fields): string[] {
+  const { metadata, spec } = fields as Ingress;
+  const annotations = Object.entries(metadata?.annotations ?? {})
+    .filter(
+      ([key, value]) => value !== 'false' && (key.startsWith('nginx.ingress.') || key.endsWith('/is-default-class')),
+    )
+    .map(([key]) => key.split('/').at(-1)!);
+  return [...annotations, ...(spec?.tls?.length ? ['tls'] : []), ...(spec?.defaultBackend ? ['defaultBackend'] : [])];
 }
 
 const DESCRIPTIONS: Readonly<Record<string, string>> = {

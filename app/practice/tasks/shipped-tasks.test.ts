@@ -12,9 +12,9 @@ test('at least 80 tasks ship, and all can be listed', () => {
   expect(library.summaries.length).toBeGreaterThanOrEqual(80);
 });
 
-test('every task that starts with a cluster says what the learner may change', () => {
+test('every task says what the learner may change', () => {
   const without = library.summaries.map(({ id }) => id).filter((id) => !/^mayChange:/m.test(library.source(id)));
-  expect(without).toEqual(['create-a-cluster']);
+  expect(without).toEqual([]);
 });
 
 test('a task that an earlier version saved gets no further rule', () => {

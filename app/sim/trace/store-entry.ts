@@ -46,8 +46,10 @@ function changeOf(before: KubeObject | undefined, after: KubeObject | undefined)
   }
 }
 
-export function objectOf(value: { readonly object?: KubeObject } | undefined): KubeObject | undefined {
-  return value?.object?.metadata ? value.object : undefined;
+/** The API object in an etcd value, if it holds one. */
+export function objectOf(value: object | undefined): KubeObject | undefined {
+  const object = (value as { readonly object?: KubeObject } | undefined)?.object;
+  return object?.metadata ? object : undefined;
 }
 
 function identityOf(key: string, { kind = '', metadata: { namespace, name, uid } }: KubeObject): TraceEntry['object'] {

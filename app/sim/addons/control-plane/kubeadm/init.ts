@@ -147,10 +147,9 @@ async function configureCluster(call: Call): Promise<void> {
   const { node, say } = call;
   const { hostname } = call.process.world;
   say('[upload-config] Storing the configuration used in ConfigMap "kubeadm-config" in the "kube-system" Namespace');
-  const configuration = JSON.stringify(KUBEADM_CONFIGURATION).replace(
-    /(kubernetesVersion: )v[\d.]+/,
-    `$1${node.release()}`,
-  );
+  const configuration = JSON.stringify(KUBEADM_CONFIGURATION)
+    .replace(/(kubernetesVersion: )v[\d.]+/, `$1${node.release()}`)
+    .replace(/ {2}podSubnet: [\d./]+\\n/, (line) => (call.flags.has('pod-network-cidr') ? line : ''));
   await applyManifests(node.transport, [...KUBEADM_ACCESS, JSON.parse(configuration) as object]);
   say(
     `[mark-control-plane] Marking the node ${hostname} as control-plane by adding the labels: [${Object.keys(CONTROL_PLANE_LABELS).join(' ')}]`,
