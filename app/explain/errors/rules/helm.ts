@@ -21,6 +21,30 @@ const isChart = ({ around }: Failure, name: string): boolean => around.files.exi
 
 const rules: Rule[] = [
   {
+    when: /validation: chart\.metadata\.(\w+) (is required|.*is invalid)/,
+    explain: (_, field, problem) => ({
+      explanation: `The chart's Chart.yaml ${problem === 'is required' ? 'lacks the field' : 'has an invalid'} ${field}.`,
+    }),
+  },
+  {
+    when: /missing in charts\/ directory: (.+)/,
+    explain: (_, names) => ({
+      explanation: `The chart depends on ${names}, which its folder charts does not have. helm dependency build CHART fetches dependencies.`,
+    }),
+  },
+  {
+    when: /could not find template (\S+) in chart/,
+    explain: (_, name) => ({
+      explanation: `No template ${name} was rendered. --show-only takes a path within the chart, such as templates/service.yaml.`,
+    }),
+  },
+  {
+    when: /could not find protocol handler for/,
+    explain: () => ({
+      explanation: 'The address of a chart repository is a URL that starts with https:// or http://.',
+    }),
+  },
+  {
     when: /must either provide a name or specify --generate-name|"helm (?:upgrade|install)" requires/,
     explain(failure) {
       const [only] = failure.call.args;

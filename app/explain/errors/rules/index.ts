@@ -6,6 +6,7 @@ import { connection } from './connection.ts';
 import { containers } from './containers.ts';
 import { emptyList } from './empty-list.ts';
 import { fileArguments } from './file-arguments.ts';
+import { flagCombinations } from './flag-combinations.ts';
 import { flagValues } from './flag-values.ts';
 import { forbidden } from './forbidden.ts';
 import { helm } from './helm.ts';
@@ -26,10 +27,12 @@ import { placeholder } from './placeholder.ts';
 import { ports } from './ports.ts';
 import { resourceType } from './resource-type.ts';
 import { selectors } from './selectors.ts';
+import { shellFamilies } from './shell-families.ts';
 import { shellSyntax } from './shell-syntax.ts';
 import { strayWords } from './stray-words.ts';
 import { unknownFlag } from './unknown-flag.ts';
 import { unknownSubcommand } from './unknown-subcommand.ts';
+import { unsupportedRequests } from './unsupported-requests.ts';
 import { waiting } from './waiting.ts';
 import { workloads } from './workloads.ts';
 
@@ -66,6 +69,9 @@ export const RULES: readonly Rule[] = [
   resourceType,
   notFound,
   waiting,
+  flagCombinations,
+  unsupportedRequests,
   wrongArguments,
   emptyList,
+  shellFamilies,
 ].flat();

@@ -21,7 +21,16 @@ function addressOfHttp(failure: Failure, word: Word): CommandHelp | undefined {
     /^(?:http:\/\/)?([a-z][\w-]*)(?:\.([\w-]+))?(?::(\d+))?(?:\/|$)/.exec(word.text) ?? [];
   const { objects, kubeconfig } = failure.around;
   const scope = namespace ?? kubeconfig.namespace;
-  if (!name || name === 'localhost' || !objectNamed(failure, scope, ['Namespace'])) return undefined;
+  if (!name || name === 'localhost') return undefined;
+  if (!objectNamed(failure, scope, ['Namespace'])) {
+    // Without a Service of that name, this may be any host, such as example.com.
+    const home = objects.list('Service').find(({ metadata }) => metadata.name === name)?.metadata.namespace;
+    if (!home || !failure.output.includes('not known')) return undefined;
+    return {
+      explanation: `There is no namespace ${scope}. Service ${name} is in namespace ${home}.`,
+      fix: failure.edited(replace(word, word.raw.replace(`${name}.${scope}`, `${name}.${home}`))),
+    };
+  }
   const services = objects.list<Service>('Service', scope);
   const service = services.find(({ metadata }) => metadata.name === name);
   const inScope = failure.namespaceFlag(scope);
@@ -33,6 +42,14 @@ function addressOfHttp(failure: Failure, word: Word): CommandHelp | undefined {
       fix: `kubectl get service ${name}${inScope}`,
     };
   }
+  const elsewhere = objects.list('Service').find(({ metadata }) => metadata.name === name)?.metadata.namespace;
+  if (elsewhere && !objects.list('Deployment', scope).some(({ metadata }) => metadata.name === name))
+    return {
+      explanation: `Service ${name} is in namespace ${elsewhere}, not in ${scope}.`,
+      fix: failure.edited(
+        replace(word, word.raw.replace(namespace ? `${name}.${namespace}` : name, `${name}.${elsewhere}`)),
+      ),
+    };
   const meant = closest(name, namesOf(services));
   if (meant)
     return {

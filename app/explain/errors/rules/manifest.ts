@@ -1,4 +1,4 @@
-import { isScalar, visit } from 'yaml';
+import { isCollection, isScalar, visit } from 'yaml';
 import type { CommandHelp } from '../../../contracts/explain/command-help.ts';
 import { keyName, kindOf, manifestsOf, parseDocuments, positionAt } from '../../../contracts/manifest/manifest.ts';
 import { findProblems } from '../../../contracts/manifest/problems.ts';
@@ -43,6 +43,11 @@ const TEXT_MISTAKES: readonly (readonly [RegExp, string])[] = [
   [/(?<=env:\n) *- \w+=/, 'A variable is two lines, "- name: NAME" and "value: VALUE", not NAME=VALUE.'],
   [/^[ -]*[A-Za-z]+ ?= ?\S/m, 'YAML needs a colon here, not =: "key: value".'],
   [/^[ -]*\w+: \*[\s/]/m, 'A value that starts with * needs quotes.'],
+  [/^[ -]*\w+: [@`%]/m, 'A value that starts with @, % or a backtick needs quotes.'],
+  [
+    /^[ -]*\w+: [|>][+-]? +[^\s#]/m,
+    'After | or >, the text starts on the next line. If the sign is part of the value, use quotes.',
+  ],
   [/^[ -]*\w+: (?:"[^"\n]*|'[^'\n]*)$/m, 'The quote on this line is never closed.'],
   [/^[ -]*\w+: [^\s"'{[|>#][^\n#]*: /m, 'A value that contains ": " needs quotes.'],
 ];
@@ -51,8 +56,25 @@ const TEXT_MISTAKES: readonly (readonly [RegExp, string])[] = [
 const withoutBlockScalars = (text: string): string =>
   text.replaceAll(/(?<=^( *)\S.*[|>][+-]?\n)(?:\1 .*\n|\n)+/gm, (block) => block.replaceAll(/./g, ' '));
 
+const FREE_TEXT = /^(args|command|annotations|data|stringData)$/;
+
+/** In YAML that parses, these fields may hold any text, so `- redis:6379` is no missing space. */
+function withoutFreeText(text: string): string {
+  let masked = text;
+  for (const document of parseDocuments(text).filter(({ errors }) => errors.length === 0)) {
+    visit(document, {
+      Pair(_, { key, value }) {
+        if (!FREE_TEXT.test(keyName(key)) || !isCollection(value) || !value.range) return;
+        const [from, to] = value.range;
+        masked = masked.slice(0, from) + masked.slice(from, to).replaceAll(/./g, ' ') + masked.slice(to);
+      },
+    });
+  }
+  return masked;
+}
+
 function textMistake(failure: Failure, source: ManifestSource): CommandHelp | undefined {
-  const text = withoutBlockScalars(source.text);
+  const text = withoutBlockScalars(UNREADABLE.test(failure.output) ? source.text : withoutFreeText(source.text));
   const unindented = source.text.search(/(?<=^( *)[\w.-]+: [|>][+-]?\n)(?!\1 | *[\w.-]+:(?: |$)) *\S/m);
   if (unindented >= 0)
     return helpAt(failure, source, unindented, 'The text after | must be indented deeper than its key.');
@@ -145,7 +167,40 @@ async function firstOf(
 const QUANTITY = /^[+-]?[\d.]+([KMGTPE]i|[numkMGTPE]|[eE][+-]?\d+)?$/;
 const QUANTITY_ADVICE = 'Write memory and storage like 128Mi or 1Gi, and CPU like 500m or 0.5.';
 
+/** The parser reports these without a line: its message, the text that causes it, and what to do. */
+const UNPLACED: readonly (readonly [RegExp, RegExp, string])[] = [
+  [
+    /unknown anchor/,
+    /(?<=[:,-] +|\[)\*\w/,
+    'YAML reads * as a reference to an anchor, and there is no such anchor. Put the value in quotes.',
+  ],
+  [/map merge requires/, /<<:/, '<< merges a map, so its value must be one, or a reference such as *name.'],
+  [
+    /control characters are not allowed/,
+    /[^\P{Cc}\t\n\r]/u,
+    'This line has an invisible control character, such as a colour code. Type the line again.',
+  ],
+  [
+    /found unknown escape character/,
+    /"[^"\n]*\\[^"\\nrt]/,
+    'In double quotes, a backslash starts an escape. Use single quotes, or write two backslashes.',
+  ],
+  [
+    /unexpected GroupVersion string/,
+    /^apiVersion: \S*\/\S*\//m,
+    'apiVersion has at most one slash, as in v1 or apps/v1.',
+  ],
+];
+
 const rules: Rule[] = [
+  ...UNPLACED.map(([when, cause, message]): Rule => ({
+    when,
+    explain: (failure) =>
+      firstOf(failure, (source) => {
+        const index = source.text.search(cause);
+        return index < 0 ? undefined : helpAt(failure, source, index, message);
+      }),
+  })),
   {
     when: UNREADABLE,
     explain: (failure) =>

@@ -15,7 +15,10 @@ export const missingFlag: Rule[] = [
     explain(failure, ...groups) {
       const name = groups.join('');
       const { args, command } = failure.call;
-      if (failure.flag(name)) return { explanation: `--${name} must be 0 or more.` };
+      if (failure.flag('image') && failure.flag('from'))
+        return { explanation: '--image and --from exclude each other. Remove one.' };
+      if (failure.flag(name))
+        return { explanation: `--${name} ${name === 'replicas' ? 'must be 0 or more' : 'needs a value'}.` };
       const explanation = `${failure.commandName} needs --${name}${EXAMPLES[name] ? `, as in --${name}=${EXAMPLES[name]}` : ''}.`;
       const last = args.at(-1);
       const isValue = name === 'image' ? args.length === 2 : /^\d+$/.test(last?.text ?? '');

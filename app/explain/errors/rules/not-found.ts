@@ -198,6 +198,14 @@ const otherKind: Guess = (failure, { kind, name, word }) => {
   const said = `There is no ${kind.kind} ${name}, but there is ${withArticle(other.kind)} of that name.`;
   if (other.kind === 'Node' && failure.call.command === 'exec')
     return { explanation: `${name} is a node, not a Pod.`, fix: `lab shell ${name}` };
+  if (kind.kind === 'Service' && failure.call.command === 'expose' && /^(Pod|Deployment)$/.test(other.kind))
+    return {
+      explanation: `kubectl expose creates the Service. Name what it should expose: ${other.kind} ${name}.`,
+      fix: failure.edited(
+        typeWord ? replace(typeWord, kindWord(other.kind)) : replace(word, `${kindWord(other.kind)}/${name}`),
+      ),
+    };
+  if (kind.kind === 'Service' && failure.call.command === 'delete') return { explanation: said };
   if (kind.kind === 'Service' && /^(Pod|Deployment)$/.test(other.kind))
     return {
       explanation: `${said} A Service is a separate object, which kubectl expose creates.`,

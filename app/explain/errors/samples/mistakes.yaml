@@ -1440,6 +1440,151 @@ files:
       containers:
         - name: a
           image: nginx:1.27
+  alias.yaml: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: fam
+    spec:
+      containers:
+        - name: app
+          image: *nginx
+  escape.yaml: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: fam
+    spec:
+      containers:
+        - name: app
+          image: nginx:1.27
+          args: ["grep \d"]
+  at.yaml: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: fam
+    spec:
+      containers:
+        - name: app
+          image: nginx:1.27
+          workingDir: @home
+  bracket.yaml: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: fam
+    spec:
+      containers:
+        - name: app
+          image: nginx:1.27
+          args: [a, b
+  merge.yaml: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: fam
+    spec:
+      containers:
+        - name: app
+          image: nginx:1.27
+          <<: defaults
+  control.yaml: "apiVersion: v1\nkind: Pod\nmetadata:\n  name: fam\nspec:\n  containers:\n    - name: a\u001bpp\n      image: nginx:1.27\n"
+  tag.yaml: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: fam
+    spec:
+      containers:
+        - name: app
+          image: nginx:1.27
+      priority: !!int high
+  nullkey.yaml: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: fam
+    spec:
+      containers:
+        - name: app
+          image: nginx:1.27
+          null: x
+  block.yaml: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: fam
+    spec:
+      containers:
+        - name: app
+          image: nginx:1.27
+          workingDir: > /tmp
+  apiver.yaml: |
+    apiVersion: core/v1/pod
+    kind: Pod
+    metadata:
+      name: fam
+    spec:
+      containers:
+        - name: app
+          image: nginx:1.27
+  bad.json: |
+    {"apiVersion": "v1",
+    "kind": "Pod",}
+  time.yaml: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: fam
+      creationTimestamp: today
+    spec:
+      containers:
+        - name: app
+          image: nginx:1.27
+  flowtypo.yaml: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: fam
+      annotations:
+        note: “draft”
+    spec:
+      containers:
+        - name: app
+          image: nginx:1.27
+          imagePullPolcy: Always
+  argtypo.yaml: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: fam
+    spec:
+      containers:
+        - name: app
+          image: nginx:1.27
+          args:
+            - redis:6379
+          imagePullPolcy: Always
+  rv.yaml: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: fam
+      resourceVersion: "5"
+    spec:
+      containers:
+        - name: app
+          image: nginx:1.27
+  nodep/Chart.yaml: |
+    apiVersion: v2
+    name: nodep
+    version: 1.0.0
+    dependencies:
+      - { name: db, version: 1.0.0 }
+  noversion/Chart.yaml: |
+    apiVersion: v2
+    name: noversion
 commands:
   - command: kubctl get pods
     exitCode: 127
@@ -4309,4 +4454,316 @@ commands:
     exitCode: 1
   - command: kubectl get all pods
     output: "error: you must specify only one resource"
+    exitCode: 1
+  - command: "kubectl apply -f alias.yaml"
+    output: "error: error parsing alias.yaml: error converting YAML to JSON: yaml: unknown anchor 'nginx' referenced"
+    exitCode: 1
+  - command: "kubectl apply -f escape.yaml"
+    output: "error: error parsing escape.yaml: error converting YAML to JSON: yaml: line 9: found unknown escape character"
+    exitCode: 1
+  - command: "kubectl apply -f at.yaml"
+    output: "error: error parsing at.yaml: error converting YAML to JSON: yaml: line 9: found character that cannot start any token"
+    exitCode: 1
+  - command: "kubectl apply -f bracket.yaml"
+    output: "error: error parsing bracket.yaml: error converting YAML to JSON: yaml: line 9: did not find expected ',' or ']'"
+    exitCode: 1
+  - command: "kubectl apply -f merge.yaml"
+    output: "error: error parsing merge.yaml: error converting YAML to JSON: yaml: map merge requires map or sequence of maps as the value"
+    exitCode: 1
+  - command: "kubectl apply -f control.yaml"
+    output: "error: error parsing control.yaml: error converting YAML to JSON: yaml: control characters are not allowed"
+    exitCode: 1
+  - command: "kubectl apply -f tag.yaml"
+    output: "error: error parsing tag.yaml: error converting YAML to JSON: yaml: cannot decode !!str `high` as a !!int"
+    exitCode: 1
+  - command: "kubectl apply -f nullkey.yaml"
+    output: "error: error parsing nullkey.yaml: error converting YAML to JSON: unsupported map key of type: %!s(<nil>), key: <nil>, value: \"x\""
+    exitCode: 1
+  - command: "kubectl apply -f block.yaml"
+    output: "error: error parsing block.yaml: error converting YAML to JSON: yaml: line 9: did not find expected comment or line break"
+    exitCode: 1
+  - command: "kubectl apply -f apiver.yaml"
+    output: "error: error validating \"apiver.yaml\": error validating data: unexpected GroupVersion string: core/v1/pod; if you choose to ignore these errors, turn validation off with --validate=false"
+    exitCode: 1
+  - command: "kubectl apply -f bad.json"
+    output: "error: error when retrieving current configuration of:\nResource: \"/v1, Resource=pods\", GroupVersionKind: \"/v1, Kind=Pod\"\nName: \"\", Namespace: \"default\"\nfrom server for: \"bad.json\": resource name may not be empty"
+    exitCode: 1
+  - command: "kubectl apply -f time.yaml"
+    output: "error: unable to decode \"time.yaml\": parsing time \"today\" as \"2006-01-02T15:04:05Z07:00\": cannot parse \"today\" as \"2006\""
+    exitCode: 1
+  - command: "kubectl apply -f flowtypo.yaml"
+    output: "Error from server (BadRequest): error when creating \"flowtypo.yaml\": Pod in version \"v1\" cannot be handled as a Pod: strict decoding error: unknown field \"spec.containers[0].imagePullPolcy\""
+    exitCode: 1
+  - command: "kubectl apply -f argtypo.yaml"
+    output: "Error from server (BadRequest): error when creating \"argtypo.yaml\": Pod in version \"v1\" cannot be handled as a Pod: strict decoding error: unknown field \"spec.containers[0].imagePullPolcy\""
+    exitCode: 1
+  - command: "kubectl apply -f pod.yaml --prune"
+    output: "error: all resources selected for prune without explicitly passing --all. To prune all resources, pass the --all flag. If you did not mean to prune all resources, specify a label selector"
+    exitCode: 1
+  - command: "kubectl apply -f pod.yaml --force-conflicts"
+    output: "error: --force-conflicts only works with --server-side"
+    exitCode: 1
+  - command: "kubectl apply -f pod.yaml -l app=none"
+    output: "error: no objects passed to apply"
+    exitCode: 1
+  - command: "kubectl apply -f pod.yaml -k ."
+    output: "error: only one of -f or -k can be specified"
+    exitCode: 1
+  - command: "kubectl get pod web -A"
+    output: "error: a resource cannot be retrieved by name across all namespaces"
+    exitCode: 1
+  - command: "kubectl get pod web --subresource=logs"
+    output: "Error from server (NotFound): the server could not find the requested resource"
+    exitCode: 1
+  - command: "kubectl get pods,services -w"
+    output: "error: you may only specify a single resource type"
+    exitCode: 1
+  - command: "kubectl get pods -o yaml --show-labels"
+    output: "error: --show-labels option cannot be used with yaml printer"
+    exitCode: 1
+  - command: "kubectl get bindings"
+    output: "Error from server (MethodNotAllowed): the server does not allow this method on the requested resource"
+    exitCode: 1
+  - command: "kubectl get --raw /nothing"
+    output: "Error from server (NotFound): the server could not find the requested resource"
+    exitCode: 1
+  - command: "kubectl logs web --since=1m --since-time=2026-01-01T00:00:00Z"
+    output: "error: at most one of `sinceTime` or `sinceSeconds` may be specified"
+    exitCode: 1
+  - command: "kubectl logs web --since-time=yesterday"
+    output: "error: parsing time \"yesterday\" as \"2006-01-02T15:04:05Z07:00\": cannot parse \"yesterday\" as \"2006\""
+    exitCode: 1
+  - command: "kubectl logs web --tail=-5"
+    output: "error: --tail must be greater than or equal to -1"
+    exitCode: 1
+  - command: "kubectl logs web -l app=hello"
+    output: "error: only a selector (-l) or a POD name is allowed\nSee 'kubectl logs -h' for help and examples"
+    exitCode: 1
+  - command: "kubectl logs web -c app --all-containers"
+    output: "error: --all-containers=true should not be specified with container name app"
+    exitCode: 1
+  - command: "kubectl logs service/hello2"
+    output: "error: error from server (NotFound): services \"hello2\" not found in namespace \"default\""
+    exitCode: 1
+  - command: "kubectl delete pod web --now --grace-period=5 --dry-run=client"
+    output: "error: --now and --grace-period cannot be specified together"
+    exitCode: 1
+  - command: "kubectl delete pod web --cascade=yes --dry-run=client"
+    output: "error: invalid cascade value (yes). Must be \"background\", \"foreground\", or \"orphan\""
+    exitCode: 1
+  - command: "kubectl label pod web a=b a-"
+    output: "error: can not both modify and remove a label in the same command"
+    exitCode: 1
+  - command: "kubectl label pod web 'my key=b'"
+    output: "The Pod \"web\" is invalid: metadata.labels: Invalid value: \"my key\": name part must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyName',  or 'my.name',  or '123-abc', regex used for validation is '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]')"
+    exitCode: 1
+  - command: "kubectl set env deployment/hello A=b A-"
+    output: "error: can not both modify and remove the same environment variable in the same command"
+    exitCode: 1
+  - command: "kubectl set env deployment/hello --from=settings"
+    output: "error: the server doesn't have a resource type \"settings\""
+    exitCode: 1
+  - command: "kubectl set resources deployment hello"
+    output: "error: you must specify an update to requests or limits (in the form of --requests/--limits)"
+    exitCode: 1
+  - command: "kubectl set env service/hello A=b"
+    output: "error: services/hello the object is not a pod or does not have a pod template: *v1.Service"
+    exitCode: 1
+  - command: "kubectl set image service/hello a=b"
+    output: "error: services/hello the object is not a pod or does not have a pod template: *v1.Service"
+    exitCode: 1
+  - command: "kubectl expose deployment hello --port=80 --name=x --protocol=http"
+    output: "The Service \"x\" is invalid: spec.ports[0].protocol: Unsupported value: \"http\": supported values: \"SCTP\", \"TCP\", \"UDP\""
+    exitCode: 1
+  - command: "kubectl autoscale deployment hello --min=5 --max=2"
+    output: "error: --max=MAXPODS must be larger or equal to --min=MINPODS, max: 2, min: 5"
+    exitCode: 1
+  - command: "kubectl create configmap c --from-env-file=pod.yaml --from-literal=a=b"
+    output: "error: from-env-file cannot be combined with from-file or from-literal"
+    exitCode: 1
+  - command: "kubectl create configmap c --from-env-file=pod.yaml"
+    output: "error: \"apiVersion: v1\" is not a valid key name: a valid environment variable name must consist of alphabetic characters, digits, '_', '-', or '.', and must not start with a digit (e.g. 'my.env-name',  or 'MY_ENV.NAME',  or 'MyEnvName1', regex used for validation is '[-._a-zA-Z][-._a-zA-Z0-9]*')"
+    exitCode: 1
+  - command: "kubectl create role r --verb=get --resource=pdos"
+    output: "the server doesn't have a resource type \"pdos\""
+    exitCode: 1
+  - command: "kubectl create service clusterip s --tcp=http:80"
+    output: "error: strconv.ParseUint: parsing \"http\": invalid syntax"
+    exitCode: 1
+  - command: "kubectl create service externalname s"
+    output: "error: required flag(s) \"external-name\" not set"
+    exitCode: 1
+  - command: "kubectl create secret tls t --cert=pod.yaml --key=pod.yaml"
+    output: "error: tls: failed to find any PEM data in certificate input"
+    exitCode: 1
+  - command: "kubectl create job j --image=busybox --from=cronjob/x"
+    output: "error: either --image or --from must be specified"
+    exitCode: 1
+  - command: "kubectl create token default --duration=1m"
+    output: "error: failed to create token: TokenRequest.authentication.k8s.io \"\" is invalid: spec.expirationSeconds: Invalid value: 60: may not specify a duration less than 10 minutes"
+    exitCode: 1
+  - command: "kubectl run r --image=nginx --expose"
+    output: "error: --port must be set when exposing a service\nSee 'kubectl run -h' for help and examples"
+    exitCode: 1
+  - command: "kubectl run r --image=nginx --overrides=abc"
+    output: "error: Invalid JSON Patch"
+    exitCode: 1
+  - command: "kubectl run r --image=nginx -it --dry-run=client"
+    output: "error: --dry-run=[server|client] can't be used with attached containers options (--attach, --stdin, or --tty)\nSee 'kubectl run -h' for help and examples"
+    exitCode: 1
+  - command: "kubectl debug web --image=busybox:1.36 --profile=root"
+    output: "error: unknown profile: root"
+    exitCode: 1
+  - command: "kubectl debug web --image=busybox:1.36 --replace"
+    output: "error: --replace may only be used with --copy-to."
+    exitCode: 1
+  - command: "kubectl debug web --image=busybox:1.36 --copy-to=x --target=app"
+    output: "error: --target is incompatible with --copy-to. Use --share-processes instead."
+    exitCode: 1
+  - command: "kubectl patch deployment hello --type=json -p '[{\"op\":\"replace\",\"path\":\"/spec/nope/x\",\"value\":1}]'"
+    output: "The request is invalid: the server rejected our request due to an error in our request"
+    exitCode: 1
+  - command: "kubectl patch deployment hello --type=yaml -p '{}'"
+    output: "error: --type must be one of [json merge strategic], not \"yaml\""
+    exitCode: 1
+  - command: "kubectl top pods --sort-by=name"
+    output: "error: --sort-by accepts only cpu or memory"
+    exitCode: 1
+  - command: "kubectl events --types=Error"
+    output: "error: valid --types are Normal or Warning"
+    exitCode: 1
+  - command: "kubectl events --for hello"
+    output: "error: --for must be in resource/name form"
+    exitCode: 1
+  - command: "kubectl explain pod --api-version=v2"
+    output: "error: couldn't find resource for \"/v2, Resource=pods\""
+    exitCode: 1
+  - command: "kubectl api-resources --sort-by=group"
+    output: "error: --sort-by accepts only name or kind"
+    exitCode: 1
+  - command: "kubectl rollout status deployment hello --revision=9"
+    output: "error: desired revision (9) is different from the running revision (2)"
+    exitCode: 1
+  - command: "kubectl config set-context"
+    output: "error: you must specify a non-empty context name or --current"
+    exitCode: 1
+  - command: "kubectl config delete-context nope"
+    output: "error: cannot delete context nope, not in /work/kc"
+    exitCode: 1
+  - command: "kubectl completion"
+    output: "error: Shell not specified.\nSee 'kubectl completion -h' for help and examples"
+    exitCode: 1
+  - command: "KUBE_EDITOR=nope kubectl edit deployment hello"
+    output: "error: unable to launch the editor \"nope\""
+    exitCode: 1
+  - command: "KUBECTL_EXTERNAL_DIFF=nope kubectl diff -f pod.yaml"
+    output: "error: failed to run \"nope\": executable file not found in $PATH"
+    exitCode: 2
+  - command: "helm install x ./chart --set-json a=b"
+    output: "Error: INSTALLATION FAILED: failed parsing --set-json data a=b"
+    exitCode: 1
+  - command: "helm install x ./chart --dry-run=yes"
+    output: "Error: invalid dry-run value (\"yes\"). Must be \"none\", \"server\", or \"client\""
+    exitCode: 1
+  - command: "helm rollback site one"
+    output: "Error: could not convert revision to a number: strconv.Atoi: parsing \"one\": invalid syntax"
+    exitCode: 1
+  - command: "helm list -o wide"
+    output: "Error: invalid argument \"wide\" for \"-o, --output\" flag: invalid format type"
+    exitCode: 1
+  - command: "helm install x ./chart -f at.yaml"
+    output: "Error: INSTALLATION FAILED: failed to parse at.yaml: cannot unmarshal yaml document: error converting YAML to JSON: yaml: line 9: found character that cannot start any token"
+    exitCode: 1
+  - command: "helm template x ./chart --show-only nope.yaml"
+    output: "Error: could not find template nope.yaml in chart"
+    exitCode: 1
+  - command: "helm template x ./nodep"
+    output: "Error: an error occurred while checking for chart dependencies. You may need to run `helm dependency build` to fetch missing dependencies: found in Chart.yaml, but missing in charts/ directory: db"
+    exitCode: 1
+  - command: "helm template x ./noversion"
+    output: "Error: validation: chart.metadata.version is required"
+    exitCode: 1
+  - command: "helm repo add bitnami charts"
+    output: "Error: could not find protocol handler for:"
+    exitCode: 1
+  - command: "helm show values"
+    output: "Error: \"helm show values\" requires 1 argument\n\nUsage:  helm show values [CHART] [flags]"
+    exitCode: 1
+  - command: "for p in a b; echo $p; done"
+    output: "bash: syntax error near unexpected token `echo'\nbash: `for p in a b; echo $p; done'"
+    exitCode: 2
+  - command: "echo hi; fi"
+    output: "bash: syntax error near unexpected token `fi'\nbash: `echo hi; fi'"
+    exitCode: 2
+  - command: "echo (hi)"
+    output: "bash: syntax error near unexpected token `hi'\nbash: `echo (hi)'"
+    exitCode: 2
+  - command: "echo ${a b}"
+    output: "bash: ${a b}: bad substitution"
+    exitCode: 1
+  - command: "echo hi > $OUT"
+    output: "bash: $OUT: ambiguous redirect"
+    exitCode: 1
+  - command: "echo hi > nodir/x.yaml"
+    output: "bash: nodir/x.yaml: No such file or directory"
+    exitCode: 1
+  - command: "export my-var=1"
+    output: "bash: export: `my-var=1': not a valid identifier"
+    exitCode: 1
+  - command: "cd my folder"
+    output: "bash: cd: too many arguments"
+    exitCode: 1
+  - command: "cp pod.yaml"
+    output: "cp: missing destination file operand after 'pod.yaml'\nTry 'cp --help' for more information."
+    exitCode: 1
+  - command: "mkdir"
+    output: "mkdir: missing operand\nTry 'mkdir --help' for more information."
+    exitCode: 1
+  - command: "rmdir chart"
+    output: "rmdir: failed to remove 'chart': Directory not empty"
+    exitCode: 1
+  - command: "cp chart other"
+    output: "cp: -r not specified; omitting directory 'chart'"
+    exitCode: 1
+  - command: "head -n x pod.yaml"
+    output: "head: invalid number of lines: ‘x’"
+    exitCode: 1
+  - command: "sed 's/a/b' pod.yaml"
+    output: "sed: -e expression #1, char 5: unterminated `s' command"
+    exitCode: 1
+  - command: "grep '[a' pod.yaml"
+    output: "grep: Unmatched [, [^, [:, [., or [="
+    exitCode: 2
+  - command: "awk '{print $1' pod.yaml"
+    output: "awk: line 2: missing } near end of file"
+    exitCode: 2
+  - command: "sleep five"
+    output: "sleep: invalid time interval ‘five’\nTry 'sleep --help' for more information."
+    exitCode: 1
+  - command: "[ a = b"
+    output: "bash: [: missing `]'"
+    exitCode: 2
+  - command: "echo $(date"
+    output: "bash: unexpected EOF while looking for matching `)'"
+    exitCode: 2
+  - command: "kill %3"
+    output: "bash: kill: %3: no such job"
+    exitCode: 1
+  - command: "lab http hello.defualt"
+    output: "lab: Name or service not known"
+    exitCode: 1
+  - command: "lab http hello.shop"
+    output: "lab: Name or service not known"
+    exitCode: 1
+  - command: "lab http hello.default.svc.cluster"
+    output: "lab: Name or service not known"
+    exitCode: 1
+  - command: "lab clock fast"
+    output: "lab: usage: lab clock pause, resume, step or speed X"
+    exitCode: 1
+  - command: "lab why pod/nope"
+    output: "lab: Pod nope does not exist in namespace default."
+    exitCode: 1
+  - command: "kubectl expose service cart -n shop --port=80"
+    output: "Error from server (NotFound): services \"cart\" not found"
     exitCode: 1
