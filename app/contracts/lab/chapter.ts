@@ -114,6 +114,8 @@ export const checkSpecs = {
       correct: answers.optional(),
       /** Plausible wrong answers, each with the feedback it gets. An answer that also names one of them is wrong. */
       wrong: z.record(z.string(), z.string()).optional(),
+      /** Feedback for a wrong answer that gets no more exact remark. */
+      otherwise: z.string().optional(),
       /** Shown once the answer is right. */
       why: z.string().optional(),
       /** An expression whose value (or one of whose values) is right: the cluster itself knows the answer. */

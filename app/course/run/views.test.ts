@@ -21,3 +21,19 @@ test('a wrong answer to a matching question says which matches are wrong', () =>
   });
   expect(view).toMatchObject({ verdict: 'wrong', wrongMatches: [1, 2] });
 });
+
+test.each([
+  ['ps', 'A remark.', 'That is your command.'],
+  ['init', 'A remark.', 'A remark.'],
+  ['init', undefined, 'Read the first row.'],
+])('the wrong answer %s gets the most exact feedback there is', (given, hint, feedback) => {
+  const answer = {
+    kind: 'text',
+    question: 'Which program?',
+    correct: ['sh'],
+    wrong: { ps: 'That is your command.' },
+    otherwise: 'Read the first row.',
+  };
+  const grade = { passed: false, expected: '', observed: '', hint };
+  expect(questionView({ id: 'one', answer } as never, { ...emptyStep(), given }, true, grade).feedback).toBe(feedback);
+});

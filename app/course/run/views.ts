@@ -137,7 +137,7 @@ export function questionView(
     return { ...base, given, verdict: 'right', ...(spec.why ? { feedback: inlineHtml(spec.why) } : {}) };
   if (!grade || grade.passed) return { ...base, given };
   if (grade.error || (spec.correctCel && state === 'open' && !isActive)) return { ...base, given, verdict: 'pending' };
-  const feedback = feedbackFor(spec, given) ?? grade.hint;
+  const feedback = feedbackFor(spec, given) ?? grade.hint ?? spec.otherwise;
   const wrongMatches = spec.labels && spec.correct?.flatMap((item, index) => (item === given[index] ? [] : index));
   return {
     ...base,
