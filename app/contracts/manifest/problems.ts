@@ -27,14 +27,27 @@ const TOOL_CONFIG = /(config|kubeadm|audit)\.k8s\.io\/|^kind\.x-k8s\.io\/|^v1 Co
 
 const inWords = (type: string): string => TYPE_WORDS[type] ?? `a ${type}`;
 
-function syntaxMessage({ code, message }: YAMLError, markedText: string): string {
+/** A field that is indented under one that has its value already. `rest` starts at the line of the error. */
+function deeperField(rest: string): string | undefined {
+  const [, lead = '', upper, indent = '', lower] =
+    /^( *(?:- +)?)([\w./-]+): +[^\s#].*\r?\n\s*?^( +)([\w./-]+):\s/my.exec(rest) ?? [];
+  if (!upper || indent.length <= lead.length) return undefined;
+  const mayLackDash = !lead.includes('-') && indent.length === lead.length + 2;
+  const orDash = mayLackDash ? `, or put "- " before "${upper}" if it starts a list item` : '';
+  return `"${lower}" is indented more than "${upper}", which has a value already. Line them up${orDash}.`;
+}
+
+function syntaxMessage({ code, message }: YAMLError, text: string, from: number, to: number): string {
+  const markedText = text.slice(from, to);
   const lacksSpace = code === 'MULTILINE_IMPLICIT_KEY' && /^[\w./-]+:\S/.test(markedText);
   if (lacksSpace || message.startsWith('Implicit map keys'))
     return 'Expected "key: value", with a space after the colon.';
   if (/^Missing , /.test(message)) return 'A comma is missing between two items.';
   const closer = /^Flow .* end with a (.)$/.exec(message)?.[1];
   if (closer) return `A closing ${closer} is missing, or this line is not indented enough.`;
-  return SYNTAX_MESSAGES[code] ?? message;
+  const deeper =
+    code === 'BLOCK_AS_IMPLICIT_KEY' ? deeperField(text.slice(text.lastIndexOf('\n', from) + 1)) : undefined;
+  return deeper ?? SYNTAX_MESSAGES[code] ?? message;
 }
 
 function problemAt({ range }: ParsedNode, message: string, severity: Problem['severity'] = 'error'): Problem {
@@ -49,7 +62,7 @@ export async function findProblems(text: string, source: SchemaSource): Promise<
     const [error] = document.errors;
     if (error) {
       const [from = 0, to = 0] = error.pos.map((offset) => Math.min(offset, text.length));
-      problems.push({ from, to, severity: 'error', message: syntaxMessage(error, text.slice(from, to)) });
+      problems.push({ from, to, severity: 'error', message: syntaxMessage(error, text, from, to) });
       continue;
     }
     for (const manifest of manifestsOf(document)) problems.push(...(await checkManifest(manifest, source)));

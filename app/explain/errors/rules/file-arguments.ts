@@ -73,7 +73,14 @@ export const fileArguments: Rule[] = [
       const { files } = failure.around;
       if (file === '-')
         return { explanation: '-f - reads a manifest from a pipe or a here-document, and it got no text.' };
-      if (!file || !/^(\s|#.*|---)*$/.test(files.read(file) ?? 'unknown')) return undefined;
+      if (!file) return undefined;
+      if (!/^(\s|#.*|---)*$/.test(files.read(file) ?? 'unknown')) {
+        const selector = failure.flag('selector')?.value;
+        if (!selector) return undefined;
+        return {
+          explanation: `A selector adds no label. It picks the objects in ${file} that match ${selector}, and none does.`,
+        };
+      }
       return {
         explanation: `${file} is empty: it contains no objects. Did you save it?`,
         location: { file: files.absolute(file), line: 1 },

@@ -74,6 +74,24 @@ const rules: Rule[] = [
     }),
   },
   {
+    when: /invalid argument "(.*)" for "-o, --output" flag: invalid format type/,
+    explain(failure, typed) {
+      const formats = ['table', 'json', 'yaml'];
+      const [flag, meant] = [failure.flag('output'), closest(typed, formats)];
+      return {
+        explanation: `${failure.commandName} prints ${listOf(formats, 'or')}, not ${typed}.`,
+        fix: flag && meant && failure.edited(replaceValue(flag, meant)),
+      };
+    },
+  },
+  {
+    when: /all resources selected for prune without explicitly passing --all/,
+    explain: () => ({
+      explanation:
+        '--prune deletes applied objects that are not in these files. Limit it with a selector, -l KEY=VALUE, or remove --prune.',
+    }),
+  },
+  {
     when: /failed parsing --set-json data/,
     explain: () => ({
       explanation: `--set-json takes key=JSON, as in --set-json 'name="web"'. --set takes plain text.`,

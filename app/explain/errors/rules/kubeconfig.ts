@@ -5,14 +5,16 @@ import { listOf } from '../wording.ts';
 
 export const kubeconfig: Rule[] = [
   {
-    when: /context was not found for specified context: (\S+)|no context exists with the name: "(.*)"|context "(.*)" does not exist/,
+    when: /context was not found for specified context: (\S+)|no context exists with the name: "(.*)"|context "(.*)" does not exist|cannot (?:delete|rename the) context "?([^\s",]+)"?, (?:it's )?not in/,
     explain(failure, ...groups) {
       const name = groups.join('');
       const { contexts } = failure.around.kubeconfig;
       const meant = contexts.length === 1 ? contexts[0] : closestOrLonger(name, contexts);
       const flag = failure.flag('context') ?? failure.flag('kube-context');
       const word = failure.call.args.find(({ text }) => text === name);
-      const edit = meant && (flag ? replaceValue(flag, meant) : word && replace(word, shellWord(meant)));
+      // A guess must not decide which context is deleted or renamed.
+      const isSafe = !/(delete|rename)-context/.test(failure.call.command);
+      const edit = isSafe && meant && (flag ? replaceValue(flag, meant) : word && replace(word, shellWord(meant)));
       return {
         explanation: `The kubeconfig has no context ${name}.${contexts.length > 0 ? ` It has ${listOf(contexts)}.` : ''}`,
         fix: edit ? failure.edited(edit) : 'kubectl config get-contexts',

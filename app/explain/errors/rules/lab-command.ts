@@ -3,13 +3,58 @@ import type { CommandHelp } from '../../../contracts/explain/command-help.ts';
 import { kindWord } from '../../../contracts/explain/kubectl.ts';
 import type { Service } from '../../../contracts/k8s/index.ts';
 import type { Word } from '../command-line.ts';
-import { replace, type Failure, type Rule } from '../failure.ts';
-import { namesOf, objectNamed } from '../targets.ts';
-import { listOf } from '../wording.ts';
+import { insertBefore, replace, type Failure, type Rule } from '../failure.ts';
+import { namesOf, objectNamed, WORKLOADS } from '../targets.ts';
+import { listOf, withArticle } from '../wording.ts';
+
+/** `lab why pod/web`, where the name, the kind or the namespace is wrong. */
+function missingTargetOfWhy(failure: Failure, word: Word): CommandHelp | undefined {
+  const [, kind, name, namespace] =
+    /^lab: (\w+) (\S+) does not exist in namespace (\S+)\.$/m.exec(failure.output) ?? [];
+  if (!kind || !name || !namespace) return undefined;
+  const { objects } = failure.around;
+  const here = (ofKind: string): string[] => namesOf(objects.list(ofKind, namespace));
+  const inScope = failure.namespaceFlag(namespace);
+  const otherKind = ['Pod', ...WORKLOADS, 'CronJob'].find((one) => here(one).includes(name));
+  if (otherKind)
+    return {
+      explanation: `${name} is ${withArticle(otherKind)}, not ${withArticle(kind)}.`,
+      fix: failure.edited(replace(word, `${kindWord(otherKind)}/${name}`)),
+    };
+  const home = objects.list(kind).find(({ metadata }) => metadata.name === name)?.metadata.namespace;
+  if (home)
+    return {
+      explanation: `${kind} ${name} is in namespace ${home}, not in ${namespace}.`,
+      fix: `lab why ${word.raw}${failure.namespaceFlag(home)}`,
+    };
+  const meant = closest(name, here(kind));
+  if (meant)
+    return {
+      explanation: `There is no ${kind} ${name}. Did you mean ${meant}?`,
+      fix: failure.edited(replace(word, `${kindWord(kind)}/${meant}`)),
+    };
+  if (here(kind).length === 0) return undefined;
+  return {
+    explanation: `There is no ${kind} ${name}. Namespace ${namespace} has ${listOf(here(kind))}.`,
+    fix: `kubectl get ${kindWord(kind)}${inScope}`,
+  };
+}
+
+/** `lab http web.default.svc.cluster`: the Service and the namespace are right, and the rest is not. */
+function domainOfHttp(failure: Failure, word: Word): CommandHelp | undefined {
+  const [, name = '', namespace = '', rest = ''] = /^(?:http:\/\/)?([\w-]+)\.([\w-]+)(\.[\w.-]+)/.exec(word.text) ?? [];
+  if (!failure.output.includes('not known') || /^\.svc(\.cluster\.local\.?)?$/.test(rest)) return undefined;
+  if (!name || !namesOf(failure.around.objects.list('Service', namespace)).includes(name)) return undefined;
+  const short = `${name}.${namespace}`;
+  return {
+    explanation: `The name of this Service is ${short}, or in full ${short}.svc.cluster.local.`,
+    fix: failure.edited(replace(word, word.raw.replace(short + rest, short))),
+  };
+}
 
 /** `lab why web` */
 function targetOfWhy(failure: Failure, first: Word): CommandHelp | undefined {
-  if (first.text.includes('/')) return undefined;
+  if (first.text.includes('/')) return missingTargetOfWhy(failure, first);
   const explanation = 'lab why takes one object as KIND/NAME, with a slash.';
   const kind = objectNamed(failure, first.text)?.kind;
   return kind ? { explanation, fix: failure.edited(replace(first, `${kindWord(kind)}/${first.raw}`)) } : undefined;
@@ -73,7 +118,19 @@ export const labCommand: Rule[] = [
       const [verb, second, third] = call.args;
       if (failure.program.text !== 'lab' || !verb) return undefined;
       if (verb.text === 'why' && second) return targetOfWhy(failure, second);
-      if (verb.text === 'http' && second) return addressOfHttp(failure, second);
+      const isNamespace = third && objectNamed(failure, third.text, ['Namespace']);
+      if (verb.text === 'http' && second && isNamespace && !second.text.includes('.') && output.includes('no node'))
+        return {
+          explanation: `A dot joins a Service and its namespace. After a space, ${third.text} is read as a node.`,
+          fix: failure.edited(replace(second, `${second.raw}.${third.raw}`, third)),
+        };
+      const host = verb.text.replace(/^http:\/\//, '').split(/[.:/]/)[0] ?? '';
+      if (output.includes('unknown command') && namesOf(around.objects.list('Service')).includes(host))
+        return {
+          explanation: `${host} is a Service. The command that fetches its page is lab http.`,
+          fix: failure.edited(insertBefore(verb, 'http')),
+        };
+      if (verb.text === 'http' && second) return domainOfHttp(failure, second) ?? addressOfHttp(failure, second);
       // The usage that `lab` printed lists its subcommands.
       const verbs = [...new Set(output.match(/(?<=^ {2}lab )[a-z]+/gm))];
       const nodes = namesOf(around.objects.list('Node'));

@@ -1,4 +1,5 @@
 import { shellWord } from '../../../contracts/explain/kubectl.ts';
+import { findKind } from '../../objects/kinds.ts';
 import { ANY_ERROR } from '../error-patterns.ts';
 import { insertBefore, remove, replace, type Rule } from '../failure.ts';
 import { objectNamed } from '../targets.ts';
@@ -9,6 +10,32 @@ const SWITCHES = new Set(['follow', 'previous', 'timestamps', 'watch']);
 
 /** A space too many, or missing dashes or quotes, turned part of a flag into an argument. */
 export const strayWords: Rule[] = [
+  {
+    when: /unknown flag: --([\w-]+):/,
+    explain(failure, name) {
+      const { tool, command, words } = failure.call;
+      const word = words.find(({ raw }) => raw.startsWith(`--${name}:`));
+      if (!tool || !word || !flagsOf(tool, command).some((spec) => spec.name === name)) return undefined;
+      return {
+        explanation: `--${name} takes its value after =, not after a colon.`,
+        fix: failure.edited(
+          replace(word, word.raw.replace(':', failure.argAfter(word) && word.raw.endsWith(':') ? '' : '=')),
+        ),
+      };
+    },
+  },
+  {
+    when: /"and" not found/,
+    program: 'kubectl',
+    explain(failure) {
+      const [first, and, second] = failure.call.args;
+      if (!first || and?.text !== 'and' || !second || !findKind(failure.around.kinds, second.text)) return undefined;
+      return {
+        explanation: `kubectl read "and" and "${second.text}" as names. A comma joins several types: ${first.text},${second.text}.`,
+        fix: failure.edited(replace(first, `${first.raw},${second.raw}`, second)),
+      };
+    },
+  },
   {
     when: ANY_ERROR,
     explain(failure) {

@@ -61,6 +61,25 @@ const rules: Rule[] = [
     }),
   },
   {
+    when: /desired revision \((\d+)\) is different from the running revision \((\d+)\)/,
+    explain: (failure, typed, running) => ({
+      explanation: `Only the current rollout has a status, and that is revision ${running}, not ${typed}.`,
+      fix: history(failure),
+    }),
+  },
+  {
+    when: /must specify an update to requests or limits/,
+    explain: () => ({
+      explanation: 'Say what to set, such as --requests=cpu=100m,memory=64Mi or --limits=memory=128Mi.',
+    }),
+  },
+  {
+    when: /must be larger or equal to --min=MINPODS, max: (\d+), min: (\d+)/,
+    explain: (_, max, min) => ({
+      explanation: `The autoscaler keeps the number of replicas between --min and --max, so --min (${min}) cannot be above --max (${max}).`,
+    }),
+  },
+  {
     when: /is (not|already) paused/,
     explain: (_, state) => ({
       explanation:

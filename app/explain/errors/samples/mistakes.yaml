@@ -1,5 +1,14 @@
 # Model-written mistakes, with what bash, kubectl and helm printed for them against the simulator.
 files:
+  no-dash.yaml: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: solo
+    spec:
+      containers:
+        name: nginx
+          image: nginx:1.27
   pod.yaml: |
     apiVersion: v1
     kind: Pod
@@ -4766,4 +4775,28 @@ commands:
     exitCode: 1
   - command: "kubectl expose service cart -n shop --port=80"
     output: "Error from server (NotFound): services \"cart\" not found"
+    exitCode: 1
+  - command: "kubectl apply -f no-dash.yaml"
+    output: "error: error parsing no-dash.yaml: error converting YAML to JSON: yaml: line 8: mapping values are not allowed in this context"
+    exitCode: 1
+  - command: "lab why pod/hello"
+    output: "lab: Pod hello does not exist in namespace default."
+    exitCode: 1
+  - command: "lab why deployment/cart"
+    output: "lab: Deployment cart does not exist in namespace default."
+    exitCode: 1
+  - command: "lab why deployment/helo"
+    output: "lab: Deployment helo does not exist in namespace default."
+    exitCode: 1
+  - command: "kubectl expose deployment hello --port:80"
+    output: "error: unknown flag: --port:80\nSee 'kubectl expose --help' for usage."
+    exitCode: 1
+  - command: "kubectl delete deployment and service hello"
+    output: "Error from server (NotFound): deployments.apps \"and\" not found\nError from server (NotFound): deployments.apps \"service\" not found"
+    exitCode: 1
+  - command: "lab http hello default"
+    output: "lab: There is no node called default.\nAsk from one of: control-plane, worker-1, worker-2, internet."
+    exitCode: 1
+  - command: "lab hello.default"
+    output: "lab: unknown command \"hello.default\""
     exitCode: 1
