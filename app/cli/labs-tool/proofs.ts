@@ -96,10 +96,11 @@ function trialsOf(step: Step, bench: Bench): (readonly [string, () => Promise<vo
   const current = (): Step => bench.run.step(step.id);
   return [
     ...beginning.map((fault) => [`fault ${fault.id}`, () => tryFault(fault, current(), bench)] as const),
+    // These come first: on a real cluster, a reset leaves in a volume what a right solution wrote there.
+    ...step.wrong.map((route) => [`wrong solution "${route.what}"`, () => tryWrong(route, current(), bench)] as const),
     ...step.alternatives.map(
       (route) => [`alternative "${route.what}"`, () => solve(current(), bench, route.solve)] as const,
     ),
-    ...step.wrong.map((route) => [`wrong solution "${route.what}"`, () => tryWrong(route, current(), bench)] as const),
   ];
 }
 
@@ -114,6 +115,8 @@ async function* tryRoutes(step: Step, bench: Bench): AsyncIterable<string> {
       yield problem;
     }
     await rewind();
+    if (bench.cluster.provider !== 'sim' && (await bench.check().then(() => bench.stepView(step.id).state === 'done')))
+      bench.tell(`${step.id}: is done after its reset, so what follows in this step proves little`);
   }
 }
 

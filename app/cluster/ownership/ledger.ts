@@ -13,6 +13,8 @@ const settingsSchema = z.record(
   z.record(z.string(), z.object({ before: z.unknown().optional(), after: z.unknown().optional() })),
 );
 
+const execsSchema = z.record(z.string(), z.number());
+
 const recordSchema = z.object({
   title: z.string(),
   keepsData: z.boolean(),
@@ -21,6 +23,12 @@ const recordSchema = z.object({
   /** By UID. `whileStopped`: the components that were stopped then. */
   created: z.record(z.string(), z.object({ path: z.string(), label: z.string(), whileStopped: z.array(z.string()) })),
   settings: settingsSchema,
+  /** Changes to its own namespaces, definitions, volumes and claims. A reset keeps those objects, and changes them back. */
+  edits: settingsSchema.optional(),
+  /** By UID: how often the terminal ran a command in that Pod, which may have changed its files or processes. */
+  execs: execsSchema.optional(),
+  /** The checkpoints that lack their objects, because the API server was stopped. */
+  incomplete: z.array(z.string()).optional(),
   /** The components that were stopped already when it entered. Absent once it has restored the others. */
   stoppedBefore: z.array(z.string()).optional(),
   note: z.unknown().optional(),
@@ -33,6 +41,10 @@ const savedSchema = z.object({
   path: z.string(),
   uid: z.string(),
   whileStopped: z.array(z.string()),
+  /** Of a claim: the volume that it was bound to. */
+  volume: z.string().optional(),
+  /** Of a Job or Pod. */
+  hasEnded: z.boolean().optional(),
   manifest: z.looseObject({ kind: z.string(), metadata: z.looseObject({ name: z.string() }) }),
 });
 
@@ -41,6 +53,12 @@ const checkpointSchema = z.object({
   objects: z.array(savedSchema).optional(),
   paths: z.array(z.string()),
   settings: settingsSchema,
+  edits: settingsSchema.optional(),
+  execs: execsSchema.optional(),
+  /** The UIDs of the Pods that had a node. */
+  placed: z.array(z.string()).optional(),
+  /** For each Pod of a controller, its namespace and the start of its name. */
+  replicas: z.array(z.string()).optional(),
   stopped: z.array(z.string()),
 });
 

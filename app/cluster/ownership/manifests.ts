@@ -54,6 +54,12 @@ export function manifestOf(object: ApiObject): SavedObject['manifest'] {
   };
 }
 
+export function hasEnded({ kind, status = {} }: ApiObject): boolean {
+  if (kind === 'Pod') return ['Succeeded', 'Failed'].includes(status['phase'] as string);
+  const conditions = kind === 'Job' ? ((status['conditions'] ?? []) as { type: string; status: string }[]) : [];
+  return conditions.some((one) => ['Complete', 'Failed'].includes(one.type) && one.status === 'True');
+}
+
 /** Not something that a controller or provisioner would create again. */
 const isTopLevel = ({ object }: Located): boolean =>
   !object.metadata.ownerReferences?.length && !object.metadata.deletionTimestamp && !isProvisioned(object);
@@ -77,6 +83,8 @@ export async function saveObjects(
       path: saved.path,
       uid: uidOf(saved),
       whileStopped,
+      volume: saved.object.spec?.['volumeName'] as string | undefined,
+      hasEnded: hasEnded(saved.object),
       manifest: manifestOf(saved.object),
     }));
   });
@@ -93,11 +101,20 @@ export function inCreationOrder(objects: readonly SavedObject[]): SavedObject[] 
 export const isWaiting = ({ whileStopped }: SavedObject, { stopped }: Checkpoint): boolean =>
   whileStopped.some((id) => stopped.includes(id));
 
+/** A Pod, or a workload whose Pods do. */
+const mounts = ({ metadata, spec = {} }: ApiObject, claim: ApiObject): boolean =>
+  metadata.namespace === claim.metadata.namespace &&
+  JSON.stringify(spec).includes(`"claimName":"${claim.metadata.name}"`);
+
 /** The objects to delete on the way back to a checkpoint: new ones, and changed ones, which are created again. */
-export function outdatedObjects(live: readonly Located[], checkpoint: Checkpoint): Located[] {
-  const outdated = live.filter((one) => {
+export function outdatedObjects(
+  live: readonly Located[],
+  checkpoint: Checkpoint,
+  stalePods: ReadonlySet<string>,
+): Located[] {
+  const changed = live.filter((one) => {
     const { path, object } = one;
-    if (object.metadata.deletionTimestamp) return true;
+    if (object.metadata.deletionTimestamp || stalePods.has(uidOf(one))) return true;
     if (object.metadata.ownerReferences?.length || isProvisioned(object)) return false;
     if (!checkpoint.objects) return !checkpoint.paths.includes(path);
     const saved = checkpoint.objects.find((candidate) => candidate.path === path);
@@ -105,8 +122,14 @@ export function outdatedObjects(live: readonly Located[], checkpoint: Checkpoint
     // What holds objects or data is not worth losing them for.
     if (['Namespace', 'CustomResourceDefinition'].includes(object.kind)) return false;
     if (object.kind.startsWith('PersistentVolume') && saved.uid === uidOf(one)) return false;
+    if (hasEnded(object) && saved.hasEnded === false) return true;
     return isWaiting(saved, checkpoint) || !isDeepStrictEqual(saved.manifest, manifestOf(object));
   });
+  // A claim is not deleted while a Pod uses it.
+  const claims = changed.filter(({ object }) => object.kind === 'PersistentVolumeClaim');
+  const isInTheWay = (one: Located): boolean =>
+    checkpoint.objects !== undefined && isTopLevel(one) && claims.some(({ object }) => mounts(one.object, object));
+  const outdated = live.filter((one) => changed.includes(one) || isInTheWay(one));
   const remaining = live.filter((one) => !outdated.includes(one));
   const unclaimed = remaining.filter(
     ({ object }) =>

@@ -6,6 +6,7 @@ import { Turns, type Disposable } from '../../base/lifecycle/index.ts';
 import type { ResetPreview } from '../../contracts/ipc/index.ts';
 import { Connection, type Channel, type Credentials, type Exchange } from '../kube-client/connection.ts';
 import { HttpsKubeClient } from '../kube-client/kube-client.ts';
+import { parseApiPath } from './api-path.ts';
 import {
   NOBODY,
   type NoteName,
@@ -105,6 +106,12 @@ export class Ownership implements OwnershipCapability, Disposable {
         if (writtenBy(exchange)) await this.#terminalMayWrite();
         return this.#send(channel, exchange, this.#terminalGuard);
       },
+      beforeTunnel: async (url) => {
+        const target = parseApiPath(url);
+        if (target?.subresource !== 'exec') return;
+        await this.#terminalMayWrite();
+        if (this.#entered) await this.#recorder.noteExec(target, this.#entered.record);
+      },
     });
   }
 
@@ -169,8 +176,13 @@ export class Ownership implements OwnershipCapability, Disposable {
   }
 
   checkpoint(name: string, operation: Operation): Promise<void> {
-    return this.#inTurn(operation, async (state, id) => {
-      if (!this.#ledger.readCheckpoint(id, name)) this.#ledger.writeCheckpoint(id, name, await state.save());
+    return this.#inTurn(operation, async (state, id, record) => {
+      if (this.#ledger.readCheckpoint(id, name)) return;
+      const checkpoint = await state.save();
+      this.#ledger.writeCheckpoint(id, name, checkpoint);
+      if (checkpoint.objects) return;
+      record.incomplete = [...(record.incomplete ?? []), name];
+      this.#ledger.save();
     });
   }
 
@@ -180,7 +192,10 @@ export class Ownership implements OwnershipCapability, Disposable {
       if (checkpoint) {
         await state.startComponents();
         operation.report?.('Deleting what the step created');
-        this.#reportKept(await state.remove((live) => outdatedObjects(live, checkpoint)));
+        const stalePods = await state.stalePods(checkpoint);
+        // First, so that the Pods that replace them find the nodes as they were.
+        await state.moveSettingsTo(checkpoint.settings);
+        this.#reportKept(await state.remove((live) => outdatedObjects(live, checkpoint, stalePods)));
         const unrestored = await state.restore(checkpoint);
         if (unrestored.length > 0) this.#prompter.notify(messages.notRestored(unrestored));
       }
@@ -239,7 +254,22 @@ export class Ownership implements OwnershipCapability, Disposable {
     timer.dispose();
   }
 
-  #send(channel: Channel, exchange: Exchange, guard: Guard): Promise<IncomingMessage> {
+  /** While the API server was stopped no object could change, so they are saved before the first write after that. */
+  #completeCheckpoints(): Promise<void> {
+    return this.#inTurn({ signal: new AbortController().signal }, async (state, id, record) => {
+      if (state.isApiStopped) return;
+      const { objects } = await state.save();
+      for (const name of record.incomplete ?? []) {
+        const checkpoint = this.#ledger.readCheckpoint(id, name);
+        if (checkpoint && !checkpoint.objects) this.#ledger.writeCheckpoint(id, name, { ...checkpoint, objects });
+      }
+      delete record.incomplete;
+      this.#ledger.save();
+    });
+  }
+
+  async #send(channel: Channel, exchange: Exchange, guard: Guard): Promise<IncomingMessage> {
+    if (this.#entered?.record.incomplete && writtenBy(exchange)) await this.#completeCheckpoints();
     const record = this.#entered?.record;
     return record ? this.#recorder.send(channel, exchange, record, guard) : channel.open(exchange);
   }

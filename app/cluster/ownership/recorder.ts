@@ -3,7 +3,7 @@ import { Readable } from 'node:stream';
 import { OrreryError } from '../../base/errors/index.ts';
 import { textOf, type Channel, type Exchange } from '../kube-client/connection.ts';
 import { objectPath, parseApiPath, type ApiPath } from './api-path.ts';
-import { dependentsOf, isOwn, liveObjects, storageOf } from './family.ts';
+import { dependentsOf, isOwn, liveObjects, storageOf, uidOf } from './family.ts';
 import { isHolder } from './holders.ts';
 import type { Ledger, WorkspaceRecord } from './ledger.ts';
 import { labelOf, unless, type ApiObject, type Located, type ObjectApi } from './object-api.ts';
@@ -57,6 +57,7 @@ export class Recorder {
     const isForeign = existing !== undefined && !(await this.#isOwn(record, existing));
     const isSetting =
       isForeign && isClusterSetting(target) && (exchange.method !== 'DELETE' || target.resource === 'pods');
+    const isEdit = existing && !isForeign && isHolder(existing) && !target.subresource && exchange.method !== 'DELETE';
     if (isForeign && !isSetting && guard !== 'allow') {
       // A namespace can be shared as it is.
       if (target.resource === 'namespaces' && exchange.method === 'PATCH') return answerOf(200, existing.object);
@@ -79,8 +80,21 @@ export class Recorder {
       const after = target.subresource ? await api.get(existing.path) : (JSON.parse(text) as ApiObject);
       if (after) noteChange(record.settings, existing.path, existing.object, after);
       ledger.save();
+    } else if (answer.statusCode === 200 && isEdit) {
+      noteChange((record.edits ??= {}), existing.path, existing.object, JSON.parse(text) as ApiObject);
+      ledger.save();
     } else if (answer.statusCode === 409 && !target.name) await this.#explainConflict(record, target, text);
     return answerOf(answer.statusCode, text, answer.headers);
+  }
+
+  /** Call it before a command runs in a Pod. */
+  async noteExec(target: ApiPath, record: WorkspaceRecord): Promise<void> {
+    const { ledger } = this.#options;
+    const pod = await this.#existing(target, 'allow');
+    if (!pod || !(await this.#isOwn(record, pod))) return;
+    ledger.claim(record, [pod]);
+    record.execs = { ...record.execs, [uidOf(pod)]: (record.execs?.[uidOf(pod)] ?? 0) + 1 };
+    ledger.save();
   }
 
   async #existing({ collection, name }: ApiPath, guard: Guard): Promise<Located | undefined> {

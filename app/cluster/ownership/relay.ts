@@ -30,6 +30,8 @@ export interface RelayOptions {
   readonly userCertificate?: string | undefined;
   readonly clusterAuthority?: string | undefined;
   readonly send: (channel: Channel, exchange: Exchange) => Promise<IncomingMessage>;
+  /** Awaited before an exec, attach or port-forward is passed on. */
+  readonly beforeTunnel: (path: string) => Promise<void>;
 }
 
 export interface RelayAddress {
@@ -118,6 +120,7 @@ export class Relay implements Disposable {
     };
     try {
       const { channel, headers } = this.#identify(request);
+      await this.#options.beforeTunnel(request.url!);
       const answer = await channel.open({
         method: request.method!,
         path: request.url!,

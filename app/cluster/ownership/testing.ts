@@ -143,6 +143,57 @@ export function itKeepsOwnership(subject: OwnershipSubject): void {
     expect(await existing('replicasets,pods')).toEqual(['pod/adopted']);
   });
 
+  it('undoes an exec, a label on a namespace and the deletion of a claim', { timeout: LIMIT_MS }, async () => {
+    const storage = { storageClassName: 'manual', accessModes: ['ReadWriteOnce'] };
+    const size = { storage: '1Mi' };
+    const create = (resource: string, kind: string, name: string, spec: object): Promise<unknown> => {
+      const ref = { group: '', version: 'v1', resource, ...(kind !== 'PersistentVolume' && { namespace: 'default' }) };
+      return cluster.client.create(ref, { apiVersion: 'v1', kind, metadata: { name }, spec } as never);
+    };
+    await inside('create namespace labelled');
+    await inside('create deployment entered --image=nginx:1.27');
+    await create('persistentvolumes', 'PersistentVolume', 'disk', {
+      ...storage,
+      capacity: size,
+      hostPath: { path: '/tmp' },
+    });
+    await create('persistentvolumeclaims', 'PersistentVolumeClaim', 'disk', {
+      ...storage,
+      resources: { requests: size },
+    });
+    await create('pods', 'Pod', 'user', {
+      containers: [{ name: 'c', image: 'nginx:1.27' }],
+      volumes: [{ name: 'disk', persistentVolumeClaim: { claimName: 'disk' } }],
+    });
+    await inside('wait pods --all --for=condition=Ready --timeout=90s');
+    await ownership.checkpoint('step', operation);
+    await inside('exec deployment/entered -- touch /tmp/mark');
+    await inside('label namespace labelled mine=yes');
+    await outside('label namespace labelled theirs=yes');
+    await inside('delete pvc disk --wait=false');
+
+    expect((await ownership.preview('step', operation)).recreated).toEqual([
+      'PersistentVolumeClaim disk',
+      'Pod user',
+      expect.stringMatching(/^Pod entered-/),
+    ]);
+    await ownership.rewind(['step'], operation);
+    await inside('wait pods --all --for=condition=Ready --timeout=90s');
+    expect(await inside('exec deployment/entered -- ls /tmp')).not.toContain('mark');
+    expect(await outside('get namespace labelled -o jsonpath={..mine}/{..theirs}')).toBe('/yes');
+    expect(await outside('get pvc disk -o jsonpath={.spec.volumeName}{..deletionTimestamp}')).toBe('disk');
+  });
+
+  it('replaces a Pod that got its node under a label that the reset removes', { timeout: LIMIT_MS }, async () => {
+    await inside('create deployment picky --image=nginx:1.27 --replicas=0');
+    await inside('patch deployment picky -p {"spec":{"replicas":1,"template":{"spec":{"nodeSelector":{"a":"b"}}}}}');
+    await ownership.checkpoint('step', operation);
+    await inside('label nodes --all a=b');
+    await inside('rollout status deployment/picky');
+    await ownership.rewind(['step'], operation);
+    expect(await outside('get pods -l app=picky -o jsonpath={..nodeName}')).toBe('');
+  });
+
   it('keeps a command that is typed during a set-up out of its checkpoint', { timeout: LIMIT_MS }, async () => {
     const setUp = vi
       .waitFor(() => expect(notices).toMatchObject([{ id: 'command-waits' }]), LIMIT_MS)
@@ -220,6 +271,38 @@ export function itKeepsOwnership(subject: OwnershipSubject): void {
   });
 
   if (subject.isShortPass) return;
+
+  it('runs a Job again that has ended since the checkpoint', { timeout: LIMIT_MS }, async () => {
+    await inside('create job slow --image=nginx:1.27 -- sleep 8');
+    await ownership.checkpoint('running', operation);
+    await inside('wait job/slow --for=condition=Complete --timeout=90s');
+    await ownership.checkpoint('ended', operation);
+    expect((await ownership.preview('running', operation)).recreated).toEqual(['Job slow']);
+    expect((await ownership.preview('ended', operation)).recreated).toEqual([]);
+  });
+
+  it('rebuilds a checkpoint that was saved while components were stopped', { timeout: LIMIT_MS }, async () => {
+    const components = cluster.capability('components')!;
+    const turn = async (action: 'start' | 'stop', id: string): Promise<void> => {
+      components[action](id);
+      await components.settled?.();
+    };
+    await inside('create deployment web --image=nginx:1.27');
+    await inside('rollout status deployment/web');
+    await turn('stop', 'kube-controller-manager');
+    await inside('delete pods -l app=web');
+    await ownership.checkpoint('no-pods', operation);
+    await turn('stop', 'etcd');
+    await ownership.checkpoint('no-etcd', operation);
+    await ownership.startComponents(operation);
+    await inside('label deployment web changed=yes');
+    expect((await ownership.preview('no-etcd', operation)).recreated).toEqual(['Deployment web']);
+
+    await inside('label deployment web changed-');
+    await vi.waitFor(async () => expect(await existing('pods')).toHaveLength(1), LIMIT_MS);
+    await ownership.rewind(['no-pods'], operation);
+    expect(await existing('pods')).toEqual([]);
+  });
 
   it('removes nothing of a playground without asking, and never its claims', { timeout: LIMIT_MS }, async () => {
     const playground = { id: 'playground', title: 'Mine', keepsData: true };

@@ -1,12 +1,13 @@
+import { isDeepStrictEqual } from 'node:util';
 import { unlessAborted } from '../../base/lifecycle/index.ts';
 import type { ResetPreview } from '../../contracts/ipc/index.ts';
-import { collectionOf, parseApiPath } from './api-path.ts';
+import { collectionOf, objectPath, parseApiPath } from './api-path.ts';
 import type { Operation, Switches } from './capability.ts';
 import { growFamily, liveObjects, namespacesOf, storageOf, uidOf, workloadObjects } from './family.ts';
 import { isHolder } from './holders.ts';
 import type { Checkpoint, Ledger, SavedObject, WorkspaceRecord } from './ledger.ts';
-import { isWaiting, outdatedObjects, saveObjects } from './manifests.ts';
-import { labelOf, type ApiObject, type Located, type ObjectApi } from './object-api.ts';
+import { hasEnded, isWaiting, outdatedObjects, saveObjects } from './manifests.ts';
+import { labelOf, unless, type ApiObject, type Located, type ObjectApi } from './object-api.ts';
 import { planRemoval, removeObjects } from './removal.ts';
 import { moveSettings } from './settings.ts';
 
@@ -60,18 +61,39 @@ export class WorkspaceState {
 
   async objects(): Promise<ApiObject[]> {
     const live = await this.live();
-    const { members } = growFamily(
-      new Set(live.map(uidOf)),
-      await workloadObjects(this.#options.api, namespacesOf(live)),
-    );
+    const members = await this.#workloadsOf(live);
     return [...live, ...members].map(({ object }) => object);
+  }
+
+  /**
+   * The Pods that a reset replaces although their manifests are unchanged: a command ran in them, or they got their node
+   * under settings that the reset undoes. @returns their UIDs
+   */
+  async stalePods({ execs, placed, settings }: Checkpoint): Promise<Set<string>> {
+    const { ledger, record } = this.#options;
+    const haveNodesChanged = !isDeepStrictEqual(nodeChanges(record.settings), nodeChanges(settings));
+    const stale = (await this.#workloadsOf(await this.live())).filter((one) => {
+      const isMisplaced = haveNodesChanged && isPlaced(one) && placed?.includes(uidOf(one)) === false;
+      return isMisplaced || record.execs?.[uidOf(one)] !== execs?.[uidOf(one)];
+    });
+    ledger.claim(record, stale);
+    return new Set(stale.map(uidOf));
+  }
+
+  async #workloadsOf(live: readonly Located[]): Promise<Located[]> {
+    return growFamily(new Set(live.map(uidOf)), await workloadObjects(this.#options.api, namespacesOf(live))).members;
   }
 
   async save(): Promise<Checkpoint> {
     const { api, record } = this.#options;
-    const objects = this.isApiStopped ? undefined : await saveObjects(api, record, await this.live());
+    const live = this.isApiStopped ? undefined : await this.live();
+    const objects = live && (await saveObjects(api, record, live));
+    const workloads = live && (await this.#workloadsOf(live));
+    const placed = workloads?.filter(isPlaced).map(uidOf);
+    const replicas = workloads?.flatMap((one) => replicaKey(one) ?? []);
     const paths = Object.values(record.created).map(({ path }) => path);
-    return { objects, paths, settings: structuredClone(record.settings), stopped: this.stopped };
+    const { settings, edits = {}, execs } = structuredClone(record);
+    return { objects, paths, settings, edits, execs, placed, replicas, stopped: this.stopped };
   }
 
   async preview(checkpoint: Checkpoint | undefined): Promise<ResetPreview> {
@@ -80,8 +102,9 @@ export class WorkspaceState {
       const recorded = Object.values(record.created).filter(({ path }) => !checkpoint?.paths.includes(path));
       return { deleted: [...new Set(recorded.map(({ label }) => label))], recreated: [], kept: [] };
     }
+    const stalePods = checkpoint ? await this.stalePods(checkpoint) : new Set<string>();
     const live = await this.live();
-    const { deleted, kept } = await planRemoval(api, checkpoint ? outdatedObjects(live, checkpoint) : live);
+    const { deleted, kept } = await planRemoval(api, checkpoint ? outdatedObjects(live, checkpoint, stalePods) : live);
     const staying = live.filter((one) => !deleted.includes(one)).map(({ path }) => path);
     const recreated = (checkpoint?.objects ?? []).filter(({ path, manifest }) => {
       return !staying.includes(path) && !isHistory(manifest);
@@ -89,9 +112,11 @@ export class WorkspaceState {
     const listed = deleted.filter(({ path, object: { metadata } }) => {
       return !metadata.deletionTimestamp && !metadata.ownerReferences && !recreated.some((one) => one.path === path);
     });
+    // Their controllers create them again.
+    const replaced = deleted.filter((one) => one.object.metadata.ownerReferences && stalePods.has(uidOf(one)));
     return {
       deleted: listed.map(({ object }) => labelOf(object)),
-      recreated: recreated.map(({ manifest }) => labelOf(manifest)),
+      recreated: [...recreated.map(({ manifest }) => manifest), ...replaced.map(({ object }) => object)].map(labelOf),
       kept,
     };
   }
@@ -117,6 +142,18 @@ export class WorkspaceState {
     ledger.save();
   }
 
+  /** Changes back the objects that a reset keeps. What the API server refuses, such as a smaller claim, stays. */
+  async #undoEdits(edits: Checkpoint['settings']): Promise<void> {
+    const { api, ledger, record } = this.#options;
+    const edited = (await this.live()).filter(({ path }) => record.edits?.[path]);
+    for (const { path } of edited) {
+      const [from, to] = [{ [path]: record.edits![path]! }, { [path]: edits[path] ?? {} }];
+      await moveSettings(api, from, to).catch(unless('http-403', 'http-422'));
+    }
+    record.edits = structuredClone(edits);
+    ledger.save();
+  }
+
   /** @returns one line for each object that stays, with the reason */
   async remove(choose: (live: Located[]) => Located[]): Promise<string[]> {
     const { api, ledger, record } = this.#options;
@@ -139,7 +176,10 @@ export class WorkspaceState {
     await this.moveSettingsTo(checkpoint.settings);
     const unrestored = await this.#create(objects.filter((saved) => !isWaiting(saved, checkpoint)));
     await this.#podsStarted();
+    // Only now: a released volume would be deleted with the policy that it had while it was bound.
+    if (checkpoint.edits) await this.#undoEdits(checkpoint.edits);
     await this.#stop(stopped.filter((id) => !API_COMPONENTS.includes(id)));
+    if (checkpoint.replicas && stopped.includes('kube-controller-manager')) await this.#keepOnly(checkpoint.replicas);
     unrestored.push(...(await this.#create(objects.filter((saved) => isWaiting(saved, checkpoint)))));
     await this.#stop(stopped.filter((id) => API_COMPONENTS.includes(id)));
     return unrestored;
@@ -175,6 +215,7 @@ export class WorkspaceState {
       const isUsable = manifest.kind === 'Namespace' || ((await api.get(path))?.metadata.uid ?? '') in record.created;
       return isUsable ? undefined : 'another object has its name';
     }
+    await this.#reserveVolume(saved);
     let failure: { code?: string; message: string } | undefined;
     await api.until(DEPENDENCY_LIMIT_MS, async () => {
       try {
@@ -188,6 +229,34 @@ export class WorkspaceState {
       return !['http-403', 'http-404'].includes(failure?.code ?? '');
     });
     return failure?.message;
+  }
+
+  /** The controllers ran during the reset, and replaced Pods that were missing when the checkpoint was saved. */
+  async #keepOnly(replicas: readonly string[]): Promise<void> {
+    const wanted = [...replicas];
+    for (const one of await this.#workloadsOf(await this.live())) {
+      const key = replicaKey(one);
+      if (key === undefined) continue;
+      if (wanted.includes(key)) wanted.splice(wanted.indexOf(key), 1);
+      else await this.#options.api.delete(one, { gracePeriodSeconds: 0 });
+    }
+  }
+
+  /** A volume that outlasted its claim binds again only when it has forgotten that claim's UID. */
+  async #reserveVolume({ volume, manifest }: SavedObject): Promise<void> {
+    if (!volume) return;
+    const { api, record } = this.#options;
+    const path = objectPath('/api/v1/persistentvolumes', volume);
+    const claimRef = { namespace: manifest.metadata['namespace'], name: manifest.metadata.name };
+    await api.until(DEPENDENCY_LIMIT_MS, async () => {
+      const object = await api.get(path).catch(unless('http-403'));
+      if (object?.spec?.['persistentVolumeReclaimPolicy'] !== 'Retain' || !(object.metadata.uid in record.created))
+        return true;
+      const { namespace, name } = (object.spec['claimRef'] ?? claimRef) as typeof claimRef;
+      if (namespace !== claimRef.namespace || name !== claimRef.name) return true;
+      const reserved = { ...object, spec: { ...object.spec, claimRef } };
+      return (await api.send('PUT', path, reserved).catch(unless('http-409'))) !== undefined;
+    });
   }
 
   /** Checks and stopped components expect the Pods that were running to run again. */
@@ -213,6 +282,24 @@ export class WorkspaceState {
     }
   }
 }
+
+const isPlaced = ({ object }: Located): boolean =>
+  object.kind === 'Pod' && object.spec?.['nodeName'] !== undefined && !hasEnded(object);
+
+/** What the Pods of one controller have in common. Undefined for anything else. */
+function replicaKey({ object: { kind, metadata } }: Located): string | undefined {
+  const isReplica = kind === 'Pod' && metadata.ownerReferences && !metadata.deletionTimestamp;
+  return isReplica ? `${metadata.namespace}/${metadata.generateName}` : undefined;
+}
+
+/** Sorted lines, which do not depend on whether the settings were read from disk. */
+const nodeChanges = (settings: Checkpoint['settings']): string[] =>
+  Object.entries(settings)
+    .filter(([path]) => parseApiPath(path)?.resource === 'nodes')
+    .flatMap(([path, fields]) =>
+      Object.entries(fields).map(([field, { after }]) => JSON.stringify([path, field, after])),
+    )
+    .sort();
 
 /** A ReplicaSet that was saved with the Deployment that follows it. */
 const isHistory = ({ kind, metadata }: SavedObject['manifest']): boolean =>
