@@ -32,7 +32,7 @@ const USAGE = `npm run labs -- check [CHAPTER|TASK...]     prove every chapter a
                   --exam-conditions         only that the tasks' solutions pass when typed on their host
                   --text                    only the proofs that need no cluster
                   --why                     only that Why finds each fault and raises no false alarm
-                  --step ID                 only the faults, alternative and wrong solutions of one step or incident
+                  --step ID                 only the faults, alternative and wrong solutions of one step, drill or incident
                   --cache                   leave out the proofs whose inputs have passed before
                   --kind NAME               on a kind cluster, which is created if needed; tasks only if asked for
                   --course                  with --kind: the solutions in course order, with no cleaning but Orrery's own
@@ -130,7 +130,10 @@ function chapterJobs(names: readonly string[], flags: Flags): Job[] {
   const { kind, step: only } = flags;
   const scanned = scanChapters(folderOf(flags));
   const chosen = names.length === 0 ? scanned.chapters : names.map((id) => find(scanned, id));
-  const steps = chosen.flatMap(({ chapter }) => [...chapter.steps, ...chapter.drills.flatMap(({ pool }) => pool)]);
+  const steps = chosen.flatMap(({ chapter }) => [
+    ...chapter.steps,
+    ...chapter.drills.flatMap((drill) => [drill, ...drill.pool]),
+  ]);
   if (only !== undefined && !steps.some(({ id }) => id === only)) throw new Error(`there is no step ${only}`);
   if (!isLane && !flags.why && !flags.course) checkText(scanned, chosen, flags);
   const ground: ClusterJob['ground'] =

@@ -141,12 +141,15 @@ const routesAreGraded: Proof = async function* (loaded, bench, only) {
 };
 
 const incidentsAreGraded: Proof = async function* (loaded, bench, only) {
-  const incidents = loaded.chapter.drills.flatMap(({ pool }) => pool).filter(({ id }) => (only ?? id) === id);
+  const incidents = loaded.chapter.drills.flatMap((drill) =>
+    drill.pool.filter(({ id }) => [undefined, drill.id, id].includes(only)),
+  );
   for (const incident of incidents) {
+    bench.tell(`incident ${incident.id}`);
     const drills = [{ id: incident.id, take: 1, needs: [], pool: [incident] }];
     yield* routesAreGraded({ ...loaded, chapter: { ...loaded.chapter, steps: [], drills } }, bench);
     const step = bench.run.chapter.steps[0]!;
-    yield* readSlowly(step, bench);
+    if (bench.cluster.provider === 'sim') yield* readSlowly(step, bench);
     yield* await solve(step, bench).then(
       () => [],
       (error: Error) => [error.message],

@@ -45,6 +45,8 @@ const savedSchema = z.object({
   volume: z.string().optional(),
   /** Of a Job or Pod. */
   hasEnded: z.boolean().optional(),
+  /** Of a workload: its Pods that had a node. */
+  pods: z.array(z.object({ node: z.string(), isReady: z.boolean() })).optional(),
   manifest: z.looseObject({ kind: z.string(), metadata: z.looseObject({ name: z.string() }) }),
 });
 

@@ -1,6 +1,6 @@
 // Live objects as manifests from which they can be created again.
 import { isDeepStrictEqual } from 'node:util';
-import { isProvisioned, namespacesOf, uidOf, workloadObjects } from './family.ts';
+import { growFamily, isProvisioned, namespacesOf, uidOf, workloadObjects } from './family.ts';
 import type { Checkpoint, SavedObject, WorkspaceRecord } from './ledger.ts';
 import type { ApiObject, Located, ObjectApi } from './object-api.ts';
 
@@ -21,6 +21,7 @@ const BINDING_ANNOTATION = /^pv\.kubernetes\.io\/b|^kubernetes\.io\/service-acco
 const JOB_UID_LABEL = /(^|\/)controller-uid$/;
 
 type Fields = Record<string, unknown>;
+type Condition = Readonly<Record<'type' | 'status', string>>;
 
 const without = (fields: Fields | undefined, pattern: RegExp): Fields =>
   Object.fromEntries(Object.entries(fields ?? {}).filter(([key]) => !pattern.test(key)));
@@ -56,8 +57,23 @@ export function manifestOf(object: ApiObject): SavedObject['manifest'] {
 
 export function hasEnded({ kind, status = {} }: ApiObject): boolean {
   if (kind === 'Pod') return ['Succeeded', 'Failed'].includes(status['phase'] as string);
-  const conditions = kind === 'Job' ? ((status['conditions'] ?? []) as { type: string; status: string }[]) : [];
+  const conditions = kind === 'Job' ? ((status['conditions'] ?? []) as Condition[]) : [];
   return conditions.some((one) => ['Complete', 'Failed'].includes(one.type) && one.status === 'True');
+}
+
+export const isPlaced = ({ object }: Located): boolean =>
+  object.kind === 'Pod' && object.spec?.['nodeName'] !== undefined && !hasEnded(object);
+
+export function podsOf(workload: Located, candidates: readonly Located[]): NonNullable<SavedObject['pods']> {
+  const { members } = growFamily(new Set([uidOf(workload)]), candidates);
+  return members
+    .filter((one) => isPlaced(one) && !one.object.metadata.deletionTimestamp)
+    .map(({ object: { spec, status } }) => ({
+      node: spec!['nodeName'] as string,
+      isReady: ((status?.['conditions'] ?? []) as Condition[]).some(
+        (one) => one.type === 'Ready' && one.status === 'True',
+      ),
+    }));
 }
 
 /** Not something that a controller or provisioner would create again. */
@@ -71,10 +87,9 @@ export async function saveObjects(
   live: readonly Located[],
 ): Promise<SavedObject[]> {
   const topLevel = live.filter(isTopLevel);
-  const deployments = topLevel.filter(({ object }) => object.kind === 'Deployment');
-  const dependents = await workloadObjects(api, namespacesOf(deployments));
+  const dependents = await workloadObjects(api, namespacesOf(topLevel));
   const objects = topLevel.flatMap((one) => {
-    const history = dependents
+    const history = (one.object.kind === 'Deployment' ? dependents : [])
       .filter(({ object }) => object.kind === 'ReplicaSet' && object.metadata.labels?.['pod-template-hash'])
       .filter(({ object }) => object.metadata.ownerReferences?.some(({ uid }) => uid === uidOf(one)))
       .map(({ path, object }) => ({ path, object: { ...object, apiVersion: 'apps/v1' } }));
@@ -85,6 +100,7 @@ export async function saveObjects(
       whileStopped,
       volume: saved.object.spec?.['volumeName'] as string | undefined,
       hasEnded: hasEnded(saved.object),
+      pods: saved === one ? podsOf(one, dependents) : undefined,
       manifest: manifestOf(saved.object),
     }));
   });
@@ -110,11 +126,11 @@ const mounts = ({ metadata, spec = {} }: ApiObject, claim: ApiObject): boolean =
 export function outdatedObjects(
   live: readonly Located[],
   checkpoint: Checkpoint,
-  stalePods: ReadonlySet<string>,
+  stale: ReadonlySet<string>,
 ): Located[] {
   const changed = live.filter((one) => {
     const { path, object } = one;
-    if (object.metadata.deletionTimestamp || stalePods.has(uidOf(one))) return true;
+    if (object.metadata.deletionTimestamp || stale.has(uidOf(one))) return true;
     if (object.metadata.ownerReferences?.length || isProvisioned(object)) return false;
     if (!checkpoint.objects) return !checkpoint.paths.includes(path);
     const saved = checkpoint.objects.find((candidate) => candidate.path === path);

@@ -192,10 +192,10 @@ export class Ownership implements OwnershipCapability, Disposable {
       if (checkpoint) {
         await state.startComponents();
         operation.report?.('Deleting what the step created');
-        const stalePods = await state.stalePods(checkpoint);
+        const stale = await state.staleObjects(checkpoint);
         // First, so that the Pods that replace them find the nodes as they were.
         await state.moveSettingsTo(checkpoint.settings);
-        this.#reportKept(await state.remove((live) => outdatedObjects(live, checkpoint, stalePods)));
+        this.#reportKept(await state.remove((live) => outdatedObjects(live, checkpoint, stale)));
         const unrestored = await state.restore(checkpoint);
         if (unrestored.length > 0) this.#prompter.notify(messages.notRestored(unrestored));
       }

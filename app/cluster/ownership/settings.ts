@@ -1,10 +1,11 @@
 // Objects that belong to the cluster itself, which a workspace may change and has to change back.
 import { isDeepStrictEqual } from 'node:util';
-import type { ApiPath } from './api-path.ts';
+import { objectPath, parseApiPath, type ApiPath } from './api-path.ts';
 import type { Settings } from './ledger.ts';
 import { unless, type ApiObject, type ObjectApi } from './object-api.ts';
 
 const CONFLICT_LIMIT_MS = 10_000;
+const CORDON = 'spec/unschedulable';
 /** Written by controllers, in answer to another change. */
 const DERIVED = /^(node\.kubernetes\.io\/|deployment\.kubernetes\.io\/|deprecated\.daemonset)/;
 
@@ -48,6 +49,29 @@ function withFields(object: ApiObject, fields: ReadonlyMap<string, unknown>): ob
     ...(object.spec ? { spec: { ...section('spec'), ...(taints.length > 0 ? { taints } : {}) } } : {}),
     ...(['ConfigMap', 'Secret'].includes(object.kind) ? { data: section('data') } : {}),
   };
+}
+
+export const nodePath = (name: string): string => objectPath('/api/v1/nodes', name);
+
+export const isCordoned = (settings: Settings, node: string): boolean =>
+  settings[nodePath(node)]?.[CORDON]?.after === true;
+
+export function withoutCordons(settings: Settings, nodes: readonly string[]): Settings {
+  const copy = structuredClone(settings);
+  for (const node of nodes) delete copy[nodePath(node)]?.[CORDON];
+  return copy;
+}
+
+/** Compares lines, which do not depend on whether the settings were read from disk. */
+export function areNodesAlike(a: Settings, b: Settings): boolean {
+  const lines = (settings: Settings): string[] =>
+    Object.entries(settings)
+      .filter(([path]) => parseApiPath(path)?.resource === 'nodes')
+      .flatMap(([path, fields]) =>
+        Object.entries(fields).map(([field, { after }]) => JSON.stringify([path, field, after])),
+      )
+      .sort();
+  return isDeepStrictEqual(lines(a), lines(b));
 }
 
 /** Adds what one write changed. */

@@ -1,4 +1,3 @@
-import { isDeepStrictEqual } from 'node:util';
 import { unlessAborted } from '../../base/lifecycle/index.ts';
 import type { ResetPreview } from '../../contracts/ipc/index.ts';
 import { collectionOf, objectPath, parseApiPath } from './api-path.ts';
@@ -6,10 +5,10 @@ import type { Operation, Switches } from './capability.ts';
 import { growFamily, liveObjects, namespacesOf, storageOf, uidOf, workloadObjects } from './family.ts';
 import { isHolder } from './holders.ts';
 import type { Checkpoint, Ledger, SavedObject, WorkspaceRecord } from './ledger.ts';
-import { hasEnded, isWaiting, outdatedObjects, saveObjects } from './manifests.ts';
+import { isPlaced, isWaiting, outdatedObjects, podsOf, saveObjects } from './manifests.ts';
 import { labelOf, unless, type ApiObject, type Located, type ObjectApi } from './object-api.ts';
 import { planRemoval, removeObjects } from './removal.ts';
-import { moveSettings } from './settings.ts';
+import { areNodesAlike, isCordoned, moveSettings, nodePath, withoutCordons } from './settings.ts';
 
 /** Nothing can be saved or restored without these. */
 const API_COMPONENTS = ['etcd', 'kube-apiserver'];
@@ -66,18 +65,25 @@ export class WorkspaceState {
   }
 
   /**
-   * The Pods that a reset replaces although their manifests are unchanged: a command ran in them, or they got their node
-   * under settings that the reset undoes. @returns their UIDs
+   * What a reset replaces although its manifest is unchanged: a Pod in which a command ran, a Pod that got its node under
+   * settings that the reset undoes, and a workload that was drained off a cordoned node. @returns their UIDs
    */
-  async stalePods({ execs, placed, settings }: Checkpoint): Promise<Set<string>> {
+  async staleObjects({ objects = [], execs, placed, settings }: Checkpoint): Promise<Set<string>> {
     const { ledger, record } = this.#options;
-    const haveNodesChanged = !isDeepStrictEqual(nodeChanges(record.settings), nodeChanges(settings));
-    const stale = (await this.#workloadsOf(await this.live())).filter((one) => {
+    const live = await this.live();
+    const workloads = await this.#workloadsOf(live);
+    const haveNodesChanged = !areNodesAlike(record.settings, settings);
+    const pods = workloads.filter((one) => {
       const isMisplaced = haveNodesChanged && isPlaced(one) && placed?.includes(uidOf(one)) === false;
       return isMisplaced || record.execs?.[uidOf(one)] !== execs?.[uidOf(one)];
     });
-    ledger.claim(record, stale);
-    return new Set(stale.map(uidOf));
+    ledger.claim(record, pods);
+    const drained = live.filter((one) => {
+      const before = objects.find(({ path }) => path === one.path)?.pods ?? [];
+      const nodes = podsOf(one, workloads).map(({ node }) => node);
+      return before.some(({ node }) => isCordoned(settings, node) && !nodes.includes(node));
+    });
+    return new Set([...pods, ...drained].map(uidOf));
   }
 
   async #workloadsOf(live: readonly Located[]): Promise<Located[]> {
@@ -102,9 +108,9 @@ export class WorkspaceState {
       const recorded = Object.values(record.created).filter(({ path }) => !checkpoint?.paths.includes(path));
       return { deleted: [...new Set(recorded.map(({ label }) => label))], recreated: [], kept: [] };
     }
-    const stalePods = checkpoint ? await this.stalePods(checkpoint) : new Set<string>();
+    const stale = checkpoint ? await this.staleObjects(checkpoint) : new Set<string>();
     const live = await this.live();
-    const { deleted, kept } = await planRemoval(api, checkpoint ? outdatedObjects(live, checkpoint, stalePods) : live);
+    const { deleted, kept } = await planRemoval(api, checkpoint ? outdatedObjects(live, checkpoint, stale) : live);
     const staying = live.filter((one) => !deleted.includes(one)).map(({ path }) => path);
     const recreated = (checkpoint?.objects ?? []).filter(({ path, manifest }) => {
       return !staying.includes(path) && !isHistory(manifest);
@@ -113,7 +119,7 @@ export class WorkspaceState {
       return !metadata.deletionTimestamp && !metadata.ownerReferences && !recreated.some((one) => one.path === path);
     });
     // Their controllers create them again.
-    const replaced = deleted.filter((one) => one.object.metadata.ownerReferences && stalePods.has(uidOf(one)));
+    const replaced = deleted.filter((one) => one.object.metadata.ownerReferences && stale.has(uidOf(one)));
     return {
       deleted: listed.map(({ object }) => labelOf(object)),
       recreated: [...recreated.map(({ manifest }) => manifest), ...replaced.map(({ object }) => object)].map(labelOf),
@@ -173,9 +179,10 @@ export class WorkspaceState {
   /** Creates the checkpoint's missing objects, and stops its components. Nothing of the workspace is deleted. */
   async restore(checkpoint: Checkpoint): Promise<Unrestored[]> {
     const { objects = [], stopped } = checkpoint;
-    await this.moveSettingsTo(checkpoint.settings);
+    const reopened = await this.#reopenNodes(checkpoint);
     const unrestored = await this.#create(objects.filter((saved) => !isWaiting(saved, checkpoint)));
-    await this.#podsStarted();
+    await this.#podsStarted(objects);
+    if (reopened.length > 0) await this.moveSettingsTo(checkpoint.settings);
     // Only now: a released volume would be deleted with the policy that it had while it was bound.
     if (checkpoint.edits) await this.#undoEdits(checkpoint.edits);
     await this.#stop(stopped.filter((id) => !API_COMPONENTS.includes(id)));
@@ -183,6 +190,22 @@ export class WorkspaceState {
     unrestored.push(...(await this.#create(objects.filter((saved) => isWaiting(saved, checkpoint)))));
     await this.#stop(stopped.filter((id) => API_COMPONENTS.includes(id)));
     return unrestored;
+  }
+
+  /** Applies the checkpoint's settings, but leaves the cordoned nodes open that Pods must return to. @returns those nodes */
+  async #reopenNodes({ objects = [], settings }: Checkpoint): Promise<string[]> {
+    const { api } = this.#options;
+    const paths = this.isApiStopped ? [] : (await this.live()).map(({ path }) => path);
+    const nodes = objects
+      .filter(({ path }) => !paths.includes(path))
+      .flatMap(({ pods = [] }) => pods.map(({ node }) => node))
+      .filter((node) => isCordoned(settings, node));
+    await this.moveSettingsTo(withoutCordons(settings, nodes));
+    // A controller removes the taint that goes with a cordon.
+    const isOpen = async (node: string): Promise<boolean> =>
+      !JSON.stringify((await api.get(nodePath(node)))?.spec ?? {}).includes('unschedulable');
+    for (const node of new Set(nodes)) await api.until(DEPENDENCY_LIMIT_MS, () => isOpen(node));
+    return nodes;
   }
 
   async #create(objects: readonly SavedObject[]): Promise<Unrestored[]> {
@@ -259,8 +282,8 @@ export class WorkspaceState {
     });
   }
 
-  /** Checks and stopped components expect the Pods that were running to run again. */
-  async #podsStarted(): Promise<void> {
+  /** Checks and stopped components expect the Pods that were running or ready to be so again. */
+  async #podsStarted(objects: readonly SavedObject[]): Promise<void> {
     const { api, report } = this.#options;
     const live = await this.live();
     const namespaces = namespacesOf(live);
@@ -268,7 +291,10 @@ export class WorkspaceState {
     report?.('Waiting for the Pods to start');
     await api.until(PODS_START_LIMIT_MS, async () => {
       const { members } = growFamily(new Set(live.map(uidOf)), await workloadObjects(api, namespaces));
-      return members.every(({ object }) => !isStarting(object));
+      const readyAmong = (pods: SavedObject['pods'] = []): number => pods.filter(({ isReady }) => isReady).length;
+      const isAsReady = (one: Located): boolean =>
+        readyAmong(podsOf(one, members)) >= readyAmong(objects.find(({ path }) => path === one.path)?.pods);
+      return members.every(({ object }) => !isStarting(object)) && live.every(isAsReady);
     });
   }
 
@@ -283,23 +309,11 @@ export class WorkspaceState {
   }
 }
 
-const isPlaced = ({ object }: Located): boolean =>
-  object.kind === 'Pod' && object.spec?.['nodeName'] !== undefined && !hasEnded(object);
-
 /** What the Pods of one controller have in common. Undefined for anything else. */
 function replicaKey({ object: { kind, metadata } }: Located): string | undefined {
   const isReplica = kind === 'Pod' && metadata.ownerReferences && !metadata.deletionTimestamp;
   return isReplica ? `${metadata.namespace}/${metadata.generateName}` : undefined;
 }
-
-/** Sorted lines, which do not depend on whether the settings were read from disk. */
-const nodeChanges = (settings: Checkpoint['settings']): string[] =>
-  Object.entries(settings)
-    .filter(([path]) => parseApiPath(path)?.resource === 'nodes')
-    .flatMap(([path, fields]) =>
-      Object.entries(fields).map(([field, { after }]) => JSON.stringify([path, field, after])),
-    )
-    .sort();
 
 /** A ReplicaSet that was saved with the Deployment that follows it. */
 const isHistory = ({ kind, metadata }: SavedObject['manifest']): boolean =>
