@@ -43,7 +43,7 @@ const savedSchema = z.object({
   whileStopped: z.array(z.string()),
   /** Of a claim: the volume that it was bound to. */
   volume: z.string().optional(),
-  /** Of a Job or Pod. */
+  /** Of a Job, a Pod or a certificate request. */
   hasEnded: z.boolean().optional(),
   /** Of a workload: its Pods that had a node. */
   pods: z.array(z.object({ node: z.string(), isReady: z.boolean() })).optional(),

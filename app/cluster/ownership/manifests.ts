@@ -17,6 +17,10 @@ const CREATED_FIRST = [
   'PersistentVolumeClaim',
   'Service',
 ];
+const FINAL_CONDITIONS: Readonly<Record<string, readonly string[]>> = {
+  Job: ['Complete', 'Failed'],
+  CertificateSigningRequest: ['Approved', 'Denied', 'Failed'],
+};
 const BINDING_ANNOTATION = /^pv\.kubernetes\.io\/b|^kubernetes\.io\/service-account\.uid$/;
 const JOB_UID_LABEL = /(^|\/)controller-uid$/;
 
@@ -55,10 +59,12 @@ export function manifestOf(object: ApiObject): SavedObject['manifest'] {
   };
 }
 
-export function hasEnded({ kind, status = {} }: ApiObject): boolean {
+/** It has reached a state that it never leaves. */
+function hasEnded({ kind, status = {} }: ApiObject): boolean {
   if (kind === 'Pod') return ['Succeeded', 'Failed'].includes(status['phase'] as string);
-  const conditions = kind === 'Job' ? ((status['conditions'] ?? []) as Condition[]) : [];
-  return conditions.some((one) => ['Complete', 'Failed'].includes(one.type) && one.status === 'True');
+  const final = FINAL_CONDITIONS[kind];
+  if (!final) return false;
+  return ((status['conditions'] ?? []) as Condition[]).some((one) => final.includes(one.type) && one.status === 'True');
 }
 
 export const isPlaced = ({ object }: Located): boolean =>

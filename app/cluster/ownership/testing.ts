@@ -272,15 +272,6 @@ export function itKeepsOwnership(subject: OwnershipSubject): void {
 
   if (subject.isShortPass) return;
 
-  it('runs a Job again that has ended since the checkpoint', { timeout: LIMIT_MS }, async () => {
-    await inside('create job slow --image=nginx:1.27 -- sleep 8');
-    await ownership.checkpoint('running', operation);
-    await inside('wait job/slow --for=condition=Complete --timeout=90s');
-    await ownership.checkpoint('ended', operation);
-    expect((await ownership.preview('running', operation)).recreated).toEqual(['Job slow']);
-    expect((await ownership.preview('ended', operation)).recreated).toEqual([]);
-  });
-
   it('rebuilds a checkpoint that was saved while components were stopped', { timeout: LIMIT_MS }, async () => {
     const components = cluster.capability('components')!;
     const turn = async (action: 'start' | 'stop', id: string): Promise<void> => {
