@@ -47,6 +47,8 @@ const savedSchema = z.object({
   hasEnded: z.boolean().optional(),
   /** Of a workload: its Pods that had a node. */
   pods: z.array(z.object({ node: z.string(), isReady: z.boolean() })).optional(),
+  /** Its `managedFields`, if a server-side apply wrote some of it. */
+  managers: z.array(z.unknown()).optional(),
   manifest: z.looseObject({ kind: z.string(), metadata: z.looseObject({ name: z.string() }) }),
 });
 

@@ -82,6 +82,11 @@ export function podsOf(workload: Located, candidates: readonly Located[]): NonNu
     }));
 }
 
+function managersOf({ metadata: { managedFields = [] } }: ApiObject): unknown[] | undefined {
+  const managers = managedFields.filter(({ subresource }) => subresource !== 'status');
+  return managers.some(({ operation }) => operation === 'Apply') ? managers : undefined;
+}
+
 /** Not something that a controller or provisioner would create again. */
 const isTopLevel = ({ object }: Located): boolean =>
   !object.metadata.ownerReferences?.length && !object.metadata.deletionTimestamp && !isProvisioned(object);
@@ -107,6 +112,7 @@ export async function saveObjects(
       volume: saved.object.spec?.['volumeName'] as string | undefined,
       hasEnded: hasEnded(saved.object),
       pods: saved === one ? podsOf(one, dependents) : undefined,
+      managers: managersOf(saved.object),
       manifest: manifestOf(saved.object),
     }));
   });

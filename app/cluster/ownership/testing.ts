@@ -117,7 +117,15 @@ export function itKeepsOwnership(subject: OwnershipSubject): void {
   it('rebuilds a checkpoint, and spares a Pod that its ReplicaSet only adopted', { timeout: LIMIT_MS }, async () => {
     await inside('create configmap deleted --from-literal=a=1');
     await inside('create configmap changed --from-literal=a=1');
+    const apply = async (value: string): Promise<number> => {
+      const body = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'applied' }, data: { value } };
+      const headers = { 'content-type': 'application/apply-patch+yaml' };
+      const url = '/api/v1/namespaces/default/configmaps/applied?fieldManager=helm';
+      return (await cluster.client.raw('PATCH', url, { body, headers })).code;
+    };
+    await apply('first');
     await ownership.checkpoint('step', operation);
+    await apply('second');
     await inside('delete configmap deleted');
     await inside('patch configmap changed -p {"data":{"a":"2"}}');
     await outside('run adopted --image=nginx:1.27 --labels=app=adopter,outside=yes');
@@ -135,11 +143,12 @@ export function itKeepsOwnership(subject: OwnershipSubject): void {
 
     expect(await ownership.preview('step', operation)).toEqual({
       deleted: ['ReplicaSet adopter'],
-      recreated: ['ConfigMap deleted', 'ConfigMap changed'],
+      recreated: ['ConfigMap deleted', 'ConfigMap changed', 'ConfigMap applied'],
       kept: [],
     });
     expect(await ownership.rewind(['step'], operation)).toBe(true);
     expect(await outside('get configmap deleted changed -o jsonpath={..data.a}')).toBe('1 1');
+    expect(await apply('third')).toBe(200);
     expect(await existing('replicasets,pods')).toEqual(['pod/adopted']);
   });
 

@@ -1,3 +1,4 @@
+import type { OrreryError } from '../../base/errors/index.ts';
 import { unlessAborted } from '../../base/lifecycle/index.ts';
 import type { ResetPreview } from '../../contracts/ipc/index.ts';
 import { collectionOf, objectPath, parseApiPath } from './api-path.ts';
@@ -251,7 +252,25 @@ export class WorkspaceState {
       // A new namespace has no ServiceAccount yet, and a new definition's kind is not served yet.
       return !['http-403', 'http-404'].includes(failure?.code ?? '');
     });
+    if (!failure) await this.#returnFields(saved);
     return failure?.message;
+  }
+
+  /** Creating an object makes Orrery the manager of its fields. The next server-side apply, such as Helm's, would conflict. */
+  async #returnFields({ path, managers }: SavedObject): Promise<void> {
+    if (!managers) return;
+    const { api, record } = this.#options;
+    await api.until(DEPENDENCY_LIMIT_MS, async () => {
+      const object = await api.get(path);
+      if (!object || !(object.metadata.uid in record.created)) return true;
+      const ofStatus = (object.metadata.managedFields ?? []).filter(({ subresource }) => subresource === 'status');
+      const returned = { ...object, metadata: { ...object.metadata, managedFields: [...managers, ...ofStatus] } };
+      // A workspace may create what it may not update.
+      return api.send('PUT', path, returned).then(
+        () => true,
+        (error: OrreryError) => error.code !== 'http-409',
+      );
+    });
   }
 
   /** The controllers ran during the reset, and replaced Pods that were missing when the checkpoint was saved. */
