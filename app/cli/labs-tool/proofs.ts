@@ -87,20 +87,28 @@ async function tryWrong({ solve: lines, fails }: Step['wrong'][number], step: St
   if (fails && catcher?.state !== 'failing') throw new Error(`${fails} does not catch it (${bench.explain(step)})`);
 }
 
-/** What is tried from the beginning of a step, by title. */
-function trialsOf(step: Step, bench: Bench): (readonly [string, () => Promise<void>])[] {
+type Trial = readonly [title: string, play: () => Promise<void>];
+
+/** What is tried from the beginning of a step. */
+function trialsOf(step: Step, bench: Bench): Trial[] {
   const { faults, steps } = bench.run.chapter;
   const beginning = faults.filter(
     ({ id, symptom }) => symptom && steps.find((one) => one.faults.includes(id))?.id === step.id,
   );
   const current = (): Step => bench.run.step(step.id);
+  const trial = (
+    kind: string,
+    { what, cleanUp = [] }: Step['alternatives'][number],
+    play: () => Promise<void>,
+  ): Trial => [
+    `${kind} "${what}"`,
+    () => play().then(() => bench.play(bench.cluster.provider === 'sim' ? [] : cleanUp)),
+  ];
   return [
     ...beginning.map((fault) => [`fault ${fault.id}`, () => tryFault(fault, current(), bench)] as const),
-    // These come first: on a real cluster, a reset leaves in a volume what a right solution wrote there.
-    ...step.wrong.map((route) => [`wrong solution "${route.what}"`, () => tryWrong(route, current(), bench)] as const),
-    ...step.alternatives.map(
-      (route) => [`alternative "${route.what}"`, () => solve(current(), bench, route.solve)] as const,
-    ),
+    // These come first: on a real cluster, a right solution may leave the step done even after its reset.
+    ...step.wrong.map((route) => trial('wrong solution', route, () => tryWrong(route, current(), bench))),
+    ...step.alternatives.map((route) => trial('alternative', route, () => solve(current(), bench, route.solve))),
   ];
 }
 

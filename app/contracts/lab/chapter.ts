@@ -223,6 +223,11 @@ export type SolutionLine = z.infer<typeof solutionLine>;
 
 export const route = z.strictObject({ what: z.string(), solve: z.array(solutionLine) });
 
+const stepRoute = route.extend({
+  /** On a real cluster, the proofs play this afterwards. It undoes what Reset step leaves: files on nodes and in volumes. */
+  cleanUp: z.array(solutionLine).optional(),
+});
+
 /** What steps and the incidents of a drill share. */
 const grading = {
   checks: z.array(check).min(1),
@@ -233,9 +238,9 @@ const grading = {
   /** CEL expressions, evaluated when the step opens. Checks read the values as `captured.NAME`. */
   capture: z.record(z.string(), z.string()).default({}),
   /** Other right solutions. The proofs play them. */
-  alternatives: z.array(route).default([]),
+  alternatives: z.array(stepRoute).default([]),
   /** Shortcuts and mistakes. `fails` is the id of the check or constraint that must catch it. */
-  wrong: z.array(route.extend({ fails: id.optional() })).default([]),
+  wrong: z.array(stepRoute.extend({ fails: id.optional() })).default([]),
 };
 
 /** A URL or `service/NAME`, alone or with where visitors start. `false` stops them. */
