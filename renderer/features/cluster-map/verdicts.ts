@@ -2,6 +2,7 @@ import type { NodeVerdict } from '../../../app/contracts/explain/frame.ts';
 import type { ClusterSnapshot, NodeView, PodView } from '../../../app/contracts/ipc/map.ts';
 import { cpuText, memoryText } from '../views/amounts.ts';
 import type { Box, MeasureText } from '../views/geometry.ts';
+import { TWO_LINES } from './cards.ts';
 import type { Layout } from './layout-types.ts';
 import { isAbout, type StoryFrame } from './story.ts';
 
@@ -70,7 +71,8 @@ export function verdictChips(
     const outcomeOnly = frame.count > 1 && (isChosen ? 'Fits, chosen' : !verdict.refusedBy && 'Fits');
     const isFuller = chosen !== undefined && isFullerThan(box.node, chosen, otherPods);
     const whole = outcomeOnly || verdictText(verdict, { node: box.node, pod, isChosen, isFuller, all });
-    const isTooLong = measure(whole, 'title') + CHROME > box.verdictSlot.width;
+    const lines = box.verdictSlot.height < TWO_LINES ? 1 : 2;
+    const isTooLong = measure(whole, 'title') > (box.verdictSlot.width - CHROME) * lines;
     const text = isTooLong && verdict.lostOn && !outcomeOnly ? LOWER_SCORE : whole;
     const width = Math.min(box.verdictSlot.width, measure(text, 'title') + CHROME);
     const outcome = verdict.refusedBy ? 'refused' : isChosen ? 'chosen' : 'fits';
