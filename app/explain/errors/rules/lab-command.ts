@@ -149,7 +149,8 @@ export const labCommand: Rule[] = [
             fix: failure.edited(replace(word, meant)),
           };
       }
-      return undefined;
+      if (!output.includes(`lab: unknown command "${verb.text}"`)) return undefined;
+      return { explanation: `There is no lab command ${verb.text}. lab help lists them.`, fix: 'lab help' };
     },
   },
 ];

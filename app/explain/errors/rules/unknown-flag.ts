@@ -75,6 +75,11 @@ function retiredFlag(failure: Failure, { name, word, value }: Flag): CommandHelp
       explanation: `${failure.commandName} has no flag --replicas. kubectl scale changes the number of replicas.`,
       fix: command === 'edit' ? failure.edited(replace(commandWords[0]!, 'scale')) : undefined,
     };
+  if (/^create service (clusterip|loadbalancer|nodeport)$/.test(command) && name === 'port')
+    return {
+      explanation: 'kubectl create service takes a port after --tcp, as PORT or PORT:TARGET_PORT.',
+      fix: failure.edited(replace(word, word.raw.replace('--port', '--tcp'))),
+    };
   if (command === 'set image' && name === 'image')
     return { explanation: 'kubectl set image takes CONTAINER=IMAGE, without a flag.' };
   if (command === 'create deployment' && /^(env|labels?|l)$/.test(name))

@@ -4797,6 +4797,12 @@ commands:
   - command: "lab http hello default"
     output: "lab: There is no node called default.\nAsk from one of: control-plane, worker-1, worker-2, internet."
     exitCode: 1
+  - command: "kubectl create service blog --port=80"
+    output: "error: unknown flag: --port\nSee 'kubectl create service --help' for usage."
+    exitCode: 1
+  - command: "lab blog.default"
+    output: "lab: unknown command \"blog.default\""
+    exitCode: 1
   - command: "lab hello.default"
     output: "lab: unknown command \"hello.default\""
     exitCode: 1
