@@ -98,7 +98,13 @@ export const checkSpecs = {
   inPod: z.strictObject({ ...containerTarget, run: z.string() }).refine(hasOneTarget, ONE_TARGET),
   /** The log of one of the Pods contains the text. With `grows`, it keeps getting such lines. */
   logs: z
-    .strictObject({ ...containerTarget, contains: z.string(), grows: z.boolean().optional() })
+    .strictObject({
+      ...containerTarget,
+      contains: z.string(),
+      grows: z.boolean().optional(),
+      /** The latest such lines are consecutive lines of this file in the same Pod. */
+      copies: z.strictObject({ container: z.string(), path: z.string() }).optional(),
+    })
     .refine(hasOneTarget, ONE_TARGET),
   /** A property that must hold during a span of time. */
   over: z.strictObject({ duration, cel: z.string() }),

@@ -1,11 +1,19 @@
 import type { CheckType } from './check.ts';
+import { inPod } from './in-pod.ts';
+import { shellQuote } from './on-node.ts';
 import { targetContainer, targetPods } from './target-pods.ts';
 
 const TAIL_LINES = 500;
+const COMPARED_LINES = 10;
+
+const withoutTimestamp = (line: string): string => line.slice(line.indexOf(' ') + 1);
 
 /** As when a file is printed again and again. Each line begins with its timestamp. */
-const hasRepeats = (lines: readonly string[]): boolean =>
-  new Set(lines.map((line) => line.slice(line.indexOf(' ')))).size < lines.length;
+const hasRepeats = (lines: readonly string[]): boolean => new Set(lines.map(withoutTimestamp)).size < lines.length;
+
+/** A shell command that succeeds if the file has these lines with no other between them. */
+const hasConsecutive = (path: string, lines: readonly string[]): string =>
+  `tr '\\n' '|' < ${shellQuote(path)} | grep -qF -e ${shellQuote(`${lines.join('|')}|`)}`;
 
 /** The recent log of one of the Pods contains a text. With `grows`, a newer such line has appeared since the first run, and none repeats. */
 export const logs: CheckType<'logs'> = {
@@ -14,7 +22,7 @@ export const logs: CheckType<'logs'> = {
     const { cluster, signal, memory } = context;
     for (const pod of await targetPods(spec, context)) {
       const query = new URLSearchParams({ container: targetContainer(spec, pod), tailLines: String(TAIL_LINES) });
-      if (spec.grows) query.set('timestamps', 'true');
+      if (spec.grows || spec.copies) query.set('timestamps', 'true');
       const path = `/api/v1/namespaces/${pod.metadata!.namespace!}/pods/${pod.metadata!.name!}/log`;
       const { code, body } = await cluster.client.raw('GET', `${path}?${query.toString()}`, { signal });
       if (code !== 200 || !body.includes(spec.contains)) continue;
@@ -22,7 +30,13 @@ export const logs: CheckType<'logs'> = {
       if (spec.grows && hasRepeats(matching)) continue;
       const last = matching.at(-1);
       if (!memory.has(path)) memory.set(path, last);
-      if (!spec.grows || memory.get(path) !== last) return { passed: true, expected: '', observed: '' };
+      if (spec.grows && memory.get(path) === last) continue;
+      if (spec.copies) {
+        const run = hasConsecutive(spec.copies.path, matching.slice(-COMPARED_LINES).map(withoutTimestamp));
+        const source = { namespace: spec.namespace, pod: pod.metadata!.name!, container: spec.copies.container };
+        if (!(await inPod.run({ ...source, run }, context)).passed) continue;
+      }
+      return { passed: true, expected: '', observed: '' };
     }
     return { passed: false, expected: '', observed: '' };
   },
