@@ -152,3 +152,9 @@ it('remembers a disabled unit, and replaces a static Pod that was edited just be
   expect(mirror.spec?.containers[0]?.image).toContain('v1.36.3');
   expect(bench.cluster.scheduler.running).toBe(true);
 });
+
+it('does not take `systemctl enable --runtime` for a lasting change', async () => {
+  await worker('systemctl disable kubelet; systemctl enable --runtime kubelet');
+  expect(notices()).toContain('systemctl --runtime');
+  expect(await worker('systemctl is-enabled kubelet')).toBe('disabled\n');
+});

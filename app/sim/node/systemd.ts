@@ -41,6 +41,8 @@ export interface Machine {
 }
 
 const UNMODELLED_VERBS = /^(show|edit|mask|unmask|kill|reload|try-restart|is-failed|poweroff|list-\w+)$/;
+/** Each changes what a verb acts on, so ignoring it would do something else than was asked. */
+const UNMODELLED_OPTIONS = /^--(runtime|user|global|root|dry-run)(=|$)/;
 
 const plain = (name: string): string => name.replace(/\.service$/, '');
 
@@ -57,6 +59,8 @@ function statusLineCount(argv: readonly string[]): number {
 export function systemctl(machine: Machine): Program {
   return (process) => {
     const [verb = 'list-units', ...names] = operandsOf(process.argv.slice(1));
+    const option = process.argv.find((word) => UNMODELLED_OPTIONS.test(word));
+    if (option) throw new NotSimulatedError('tool', `systemctl ${option}`);
     if (verb === 'reboot') return process.become(['reboot'], process);
     machine.services.discover();
     if (verb === 'daemon-reload' || verb === 'daemon-reexec') machine.services.reload();
