@@ -96,6 +96,20 @@ describe('an existing object', () => {
     expect(forbiddenChanges(usual, recreate, { [WEB]: ['resources'] })).toEqual([]);
   });
 
+  it('may change its strategy when it is given a claim, but not for another volume', () => {
+    const using = (type: string, volumes: object[]) => ({
+      [WEB]: entry('Deployment', {
+        spec: { strategy: { type }, template: { spec: { containers: [container], volumes } } },
+      }),
+    });
+    const recreateWith = (source: object) =>
+      forbiddenChanges(using('RollingUpdate', []), using('Recreate', [{ name: 'data', ...source }]), {
+        [WEB]: ['volumes'],
+      });
+    expect(recreateWith({ persistentVolumeClaim: { claimName: 'data' } })).toEqual([]);
+    expect(recreateWith({ configMap: { name: 'data' } })).toEqual([`${WEB}: spec.strategy.type was changed`]);
+  });
+
   it('may gain only the labels and annotations that tools add', () => {
     const key = 'Service shop/web';
     const having = (metadata: object) => ({

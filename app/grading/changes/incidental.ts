@@ -39,12 +39,16 @@ const IMPLIED: Readonly<Record<string, string>> = {
 
 /** The patterns that are allowed beside those of an object's list. */
 export function incidentalPatterns(fields: Fields, listed: readonly string[], mentions: Mentions): string[] {
-  // A workload's selector must match its template, whose labels are compared.
-  const isWorkload = (fields as Deployment).spec?.template !== undefined;
+  const template = (fields as Deployment).spec?.template;
+  // The extra Pod of a rolling update may be unable to attach a claim that the old Pod still uses.
+  const mayMountClaim =
+    listed.includes('volumes') && template?.spec?.volumes?.some(({ persistentVolumeClaim }) => persistentVolumeClaim);
   return [
     'spec.ports.*.name',
     '+containers.*.ports',
-    ...(isWorkload ? ['spec.selector'] : []),
+    // A workload's selector must match its template, whose labels are compared.
+    ...(template ? ['spec.selector'] : []),
+    ...(mayMountClaim ? ['spec.strategy'] : []),
     ...listed.flatMap((pattern) => IMPLIED[pattern] ?? []),
     ...ON_REQUEST.filter((pattern) => mentions(pattern.replace('+', ''))),
   ];
