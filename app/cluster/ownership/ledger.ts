@@ -61,6 +61,8 @@ const checkpointSchema = z.object({
   execs: execsSchema.optional(),
   /** The UIDs of the Pods that had a node. */
   placed: z.array(z.string()).optional(),
+  /** The UIDs of the Pods that had not started. */
+  pending: z.array(z.string()).optional(),
   /** For each Pod of a controller, its namespace and the start of its name. */
   replicas: z.array(z.string()).optional(),
   stopped: z.array(z.string()),

@@ -65,6 +65,7 @@ export class Recorder {
     }
     if (existing && !isForeign && guard !== 'allow' && exchange.method === 'DELETE')
       await this.#spareContents(record, existing);
+    if (target.subresource === 'ephemeralcontainers') await this.noteExec(target, record);
     if (existing && !isForeign) await this.#claimBeforeLinksBreak(record, existing, exchange.method);
 
     // Not aborted with its client: the API server may carry it out all the same.

@@ -152,45 +152,19 @@ export function itKeepsOwnership(subject: OwnershipSubject): void {
     expect(await existing('replicasets,pods')).toEqual(['pod/adopted']);
   });
 
-  it('undoes an exec, a label on a namespace and the deletion of a claim', { timeout: LIMIT_MS }, async () => {
-    const storage = { storageClassName: 'manual', accessModes: ['ReadWriteOnce'] };
-    const size = { storage: '1Mi' };
-    const create = (resource: string, kind: string, name: string, spec: object): Promise<unknown> => {
-      const ref = { group: '', version: 'v1', resource, ...(kind !== 'PersistentVolume' && { namespace: 'default' }) };
-      return cluster.client.create(ref, { apiVersion: 'v1', kind, metadata: { name }, spec } as never);
-    };
+  it('undoes an exec and a label on a namespace', { timeout: LIMIT_MS }, async () => {
     await inside('create namespace labelled');
-    await inside('create deployment entered --image=nginx:1.27');
-    await create('persistentvolumes', 'PersistentVolume', 'disk', {
-      ...storage,
-      capacity: size,
-      hostPath: { path: '/tmp' },
-    });
-    await create('persistentvolumeclaims', 'PersistentVolumeClaim', 'disk', {
-      ...storage,
-      resources: { requests: size },
-    });
-    await create('pods', 'Pod', 'user', {
-      containers: [{ name: 'c', image: 'nginx:1.27' }],
-      volumes: [{ name: 'disk', persistentVolumeClaim: { claimName: 'disk' } }],
-    });
-    await inside('wait pods --all --for=condition=Ready --timeout=90s');
+    await inside('run entered --image=nginx:1.27');
+    await inside('wait pod/entered --for=condition=Ready --timeout=90s');
     await ownership.checkpoint('step', operation);
-    await inside('exec deployment/entered -- touch /tmp/mark');
+    await inside('exec entered -- touch /tmp/mark');
     await inside('label namespace labelled mine=yes');
     await outside('label namespace labelled theirs=yes');
-    await inside('delete pvc disk --wait=false');
 
-    expect((await ownership.preview('step', operation)).recreated).toEqual([
-      'PersistentVolumeClaim disk',
-      'Pod user',
-      expect.stringMatching(/^Pod entered-/),
-    ]);
+    expect((await ownership.preview('step', operation)).recreated).toEqual(['Pod entered']);
     await ownership.rewind(['step'], operation);
-    await inside('wait pods --all --for=condition=Ready --timeout=90s');
-    expect(await inside('exec deployment/entered -- ls /tmp')).not.toContain('mark');
+    expect(await inside('exec entered -- ls /tmp')).not.toContain('mark');
     expect(await outside('get namespace labelled -o jsonpath={..mine}/{..theirs}')).toBe('/yes');
-    expect(await outside('get pvc disk -o jsonpath={.spec.volumeName}{..deletionTimestamp}')).toBe('disk');
   });
 
   it('replaces a Pod that got its node under a label that the reset removes', { timeout: LIMIT_MS }, async () => {
@@ -302,6 +276,43 @@ export function itKeepsOwnership(subject: OwnershipSubject): void {
     await vi.waitFor(async () => expect(await existing('pods')).toHaveLength(1), LIMIT_MS);
     await ownership.rewind(['no-pods'], operation);
     expect(await existing('pods')).toEqual([]);
+  });
+
+  it('undoes the deletion of a claim in use, and an exec in a Deployment', { timeout: LIMIT_MS }, async () => {
+    const storage = { storageClassName: 'manual', accessModes: ['ReadWriteOnce'] };
+    const size = { storage: '1Mi' };
+    const create = (resource: string, kind: string, name: string, spec: object): Promise<unknown> => {
+      const ref = { group: '', version: 'v1', resource, ...(kind !== 'PersistentVolume' && { namespace: 'default' }) };
+      return cluster.client.create(ref, { apiVersion: 'v1', kind, metadata: { name }, spec } as never);
+    };
+    await inside('create deployment entered --image=nginx:1.27');
+    await create('persistentvolumes', 'PersistentVolume', 'disk', {
+      ...storage,
+      capacity: size,
+      hostPath: { path: '/tmp' },
+    });
+    await create('persistentvolumeclaims', 'PersistentVolumeClaim', 'disk', {
+      ...storage,
+      resources: { requests: size },
+    });
+    await create('pods', 'Pod', 'user', {
+      containers: [{ name: 'c', image: 'nginx:1.27' }],
+      volumes: [{ name: 'disk', persistentVolumeClaim: { claimName: 'disk' } }],
+    });
+    await inside('wait pods --all --for=condition=Ready --timeout=90s');
+    await ownership.checkpoint('step', operation);
+    await inside('exec deployment/entered -- touch /tmp/mark');
+    await inside('delete pvc disk --wait=false');
+
+    expect((await ownership.preview('step', operation)).recreated).toEqual([
+      'PersistentVolumeClaim disk',
+      'Pod user',
+      expect.stringMatching(/^Pod entered-/),
+    ]);
+    await ownership.rewind(['step'], operation);
+    await inside('wait pods --all --for=condition=Ready --timeout=90s');
+    expect(await inside('exec deployment/entered -- ls /tmp')).not.toContain('mark');
+    expect(await outside('get pvc disk -o jsonpath={.spec.volumeName}{..deletionTimestamp}')).toBe('disk');
   });
 
   it('removes nothing of a playground without asking, and never its claims', { timeout: LIMIT_MS }, async () => {

@@ -66,17 +66,18 @@ export class WorkspaceState {
   }
 
   /**
-   * What a reset replaces although its manifest is unchanged: a Pod in which a command ran, a Pod that got its node under
-   * settings that the reset undoes, and a workload that was drained off a cordoned node. @returns their UIDs
+   * What a reset replaces although its manifest is unchanged: a Pod that has started, run a command or got its node under
+   * other settings since the checkpoint, and a workload that was drained off a cordoned node. @returns their UIDs
    */
-  async staleObjects({ objects = [], execs, placed, settings }: Checkpoint): Promise<Set<string>> {
+  async staleObjects({ objects = [], execs, placed, pending, settings }: Checkpoint): Promise<Set<string>> {
     const { ledger, record } = this.#options;
     const live = await this.live();
     const workloads = await this.#workloadsOf(live);
     const haveNodesChanged = !areNodesAlike(record.settings, settings);
     const pods = workloads.filter((one) => {
       const isMisplaced = haveNodesChanged && isPlaced(one) && placed?.includes(uidOf(one)) === false;
-      return isMisplaced || record.execs?.[uidOf(one)] !== execs?.[uidOf(one)];
+      const hasStarted = pending?.includes(uidOf(one)) && !isPending(one);
+      return isMisplaced || hasStarted || record.execs?.[uidOf(one)] !== execs?.[uidOf(one)];
     });
     ledger.claim(record, pods);
     const drained = live.filter((one) => {
@@ -97,10 +98,11 @@ export class WorkspaceState {
     const objects = live && (await saveObjects(api, record, live));
     const workloads = live && (await this.#workloadsOf(live));
     const placed = workloads?.filter(isPlaced).map(uidOf);
+    const pending = workloads?.filter(isPending).map(uidOf);
     const replicas = workloads?.flatMap((one) => replicaKey(one) ?? []);
     const paths = Object.values(record.created).map(({ path }) => path);
     const { settings, edits = {}, execs } = structuredClone(record);
-    return { objects, paths, settings, edits, execs, placed, replicas, stopped: this.stopped };
+    return { objects, paths, settings, edits, execs, placed, pending, replicas, stopped: this.stopped };
   }
 
   async preview(checkpoint: Checkpoint | undefined): Promise<ResetPreview> {
@@ -327,6 +329,8 @@ export class WorkspaceState {
     }
   }
 }
+
+const isPending = ({ object }: Located): boolean => object.kind === 'Pod' && object.status?.['phase'] === 'Pending';
 
 /** What the Pods of one controller have in common. Undefined for anything else. */
 function replicaKey({ object: { kind, metadata } }: Located): string | undefined {
