@@ -55,7 +55,10 @@ async function firstAdvice(
   const line = command.commandLine.trim();
   const output = stripVTControlCharacters(command.output).replaceAll('\r\n', '\n');
   if (command.exitCode === INTERRUPTED) return undefined;
-  const calls = suspects(parseCommandLine(line).map(readInvocation), output);
+  const parsed = parseCommandLine(line);
+  // A line of operators alone has no words, but the shell still complains about it.
+  const commands = parsed.length > 0 ? parsed : [{ words: [{ text: '', raw: '', start: 0, end: 0 }], others: [] }];
+  const calls = suspects(commands.map(readInvocation), output);
   for (const rule of command.isRunning ? stillRunning : RULES) {
     if (command.exitCode === 0 && !rule.explainsSuccess) continue;
     if (rule.program !== 'kubectl' && CONTAINER_FAILED.test(output)) continue;

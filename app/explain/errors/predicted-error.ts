@@ -1,6 +1,7 @@
 import { findKind } from '../objects/kinds.ts';
 import type { Failure } from './failure.ts';
-import { objectNamed, POD_COMMANDS, targetOf } from './targets.ts';
+import { objectNamed, POD_COMMANDS, targetObject, targetOf } from './targets.ts';
+import { subcommandsOf } from './tools.ts';
 
 /** Their first argument is a type, or `TYPE/NAME`, of an object that must exist. */
 const OBJECT_COMMANDS = /^(get|describe|delete|edit|label|annotate|patch|scale|autoscale|expose|set \w+|rollout \w+)$/;
@@ -21,7 +22,8 @@ const OTHER_SOURCES = [
   'server',
   'help',
 ];
-const PLAIN_NAME = /^[a-z\d][a-z\d.-]*$/;
+const REQUIRED_FLAGS = new Map(Object.entries({ scale: 'replicas', run: 'image', 'create deployment': 'image' }));
+const NAME_OR_PAIR = /^[a-z\d][a-z\d.=-]*$/;
 
 /** What kubectl would print for a command that is certain to fail. Nothing if it may work. */
 export function predictedError(attempt: Failure): string | undefined {
@@ -29,8 +31,40 @@ export function predictedError(attempt: Failure): string | undefined {
   if (tool !== 'kubectl' || command === '') return undefined;
   const unknown = flags.find(({ isKnown, name, word }) => !isKnown && name !== 'help' && word.text.startsWith('--'));
   if (unknown) return `error: unknown flag: --${unknown.name}`;
+  const misused = wrongForm(attempt);
+  if (misused) return misused;
   if (attempt.around.kinds.length === 0 || flags.some(({ name }) => OTHER_SOURCES.includes(name))) return undefined;
-  return unknownType(attempt) ?? missingObject(attempt) ?? takenName(attempt);
+  return unknownType(attempt) ?? missingObject(attempt) ?? takenName(attempt) ?? refusedChange(attempt);
+}
+
+/** What kubectl rejects without asking the cluster. An empty value is left for the learner to type. */
+function wrongForm(attempt: Failure): string | undefined {
+  const { command, flags, args } = attempt.call;
+  if (flags.some(({ name }) => /^h(elp)?$/.test(name))) return undefined;
+  const short = flags.find(({ isKnown }) => !isKnown)?.name;
+  if (short) return `error: unknown shorthand flag: '${short[0]}' in -${short}`;
+  const numeric = flags.find(({ name, value }) => /^(replicas|port)$/.test(name) && value && !/^-?\d+$/.test(value));
+  if (numeric && /^(expose|scale|run)$/.test(command))
+    return `error: strconv.Atoi: parsing "${numeric.value}": invalid syntax`;
+  if (/^(apply|diff)$/.test(command) && args.length > 0) return `error: Unexpected args: [${args[0]!.text}]`;
+  const required = REQUIRED_FLAGS.get(command);
+  if (required && !attempt.flag(required)) return `error: required flag(s) "${required}" not set`;
+  if (command.startsWith('create ') && args.length > 1 && subcommandsOf('kubectl', command).length === 0)
+    return `error: exactly one NAME is required, got ${args.length}`;
+  return undefined;
+}
+
+function refusedChange(attempt: Failure): string | undefined {
+  const { command, args } = attempt.call;
+  const object = targetObject(attempt);
+  if (/^(scale|rollout)/.test(command) && /^(Pod|Service)$/.test(object?.kind ?? ''))
+    return 'Error from server (NotFound): the server could not find the requested resource';
+  if (command !== 'label' || attempt.flag('overwrite')) return undefined;
+  for (const [key = '', value] of args.map(({ text }) => text.split('='))) {
+    const old = object?.metadata.labels?.[key];
+    if (value && old && old !== value) return `error: '${key}' already has a value (${old}), and --overwrite is false`;
+  }
+  return undefined;
 }
 
 function unknownType({ call, around }: Failure): string | undefined {
@@ -44,13 +78,18 @@ function unknownType({ call, around }: Failure): string | undefined {
 function missingObject(attempt: Failure): string | undefined {
   const { call, around } = attempt;
   const target = OBJECT_COMMANDS.test(call.command) || POD_COMMANDS.has(call.command) ? targetOf(attempt) : undefined;
-  if (!target || !PLAIN_NAME.test(target.name) || !around.objects.knows(target.kind)) return undefined;
+  if (!target || !NAME_OR_PAIR.test(target.name) || !around.objects.knows(target.kind)) return undefined;
   // kubectl describe also takes the start of a name.
   const isPrefix =
     call.command === 'describe' &&
     around.objects.list(target.kind, attempt.namespace).some(({ metadata }) => metadata.name.startsWith(target.name));
-  if (isPrefix || objectNamed(attempt, target.name, [target.kind])) return undefined;
-  return `Error from server (NotFound): ${findKind(around.kinds, target.kind)?.resource} "${target.name}" not found`;
+  // These commands read every further argument as one more name.
+  const more = target.typeWord && /^(get|delete|scale|expose)$/.test(call.command) ? call.args.slice(2) : [];
+  const missing = [target.name, ...more.map(({ text }) => text)].find(
+    (name) => NAME_OR_PAIR.test(name) && !objectNamed(attempt, name, [target.kind]),
+  );
+  if (isPrefix || !missing) return undefined;
+  return `Error from server (NotFound): ${findKind(around.kinds, target.kind)?.resource} "${missing}" not found`;
 }
 
 function takenName(attempt: Failure): string | undefined {

@@ -9,6 +9,9 @@ export const withArticle = (noun: string): string => `${/^[aeiou]/i.test(noun) ?
 export const pluralOf = (kind: string): string =>
   kind === 'Endpoints' ? kind : kind.replace(/(?<![aeiou])y$/, 'ie').replace(/s$/, 'se') + 's';
 
+export const existingNames = (names: readonly string[]): string =>
+  ` ${names.length === 1 ? 'The only one is' : 'The existing ones are'} ${listOf(names)}.`;
+
 export const didYouMean = (similar: string | undefined): string => (similar ? ` Did you mean ${similar}?` : '');
 
 /** `My_App` as an object's name: `my-app`. */

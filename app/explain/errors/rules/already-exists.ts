@@ -26,7 +26,7 @@ export const alreadyExists: Rule[] = [
         return { explanation: `The old ${kind} ${name} is still being deleted. Try again when it is gone.` };
       if (verb?.text === 'create' && failure.flag('filename'))
         return {
-          explanation: `${kind} ${name} already exists, and create makes only new objects. apply also updates existing ones.`,
+          explanation: `${kind} ${name} already exists, and kubectl create is only for new objects. kubectl apply also updates existing ones.`,
           fix: failure.edited(replace(verb, 'apply')),
         };
       const difference = differenceFrom(failure, objectNamed(failure, name, [kind]));

@@ -4,7 +4,7 @@ import { insertBefore, remove, removeFlag, replace, replaceValue, type Rule } fr
 import { joinedPair } from '../pairs.ts';
 import { namesOf, objectNamed, objectsHere } from '../targets.ts';
 import { usageOf } from '../tools.ts';
-import { listOf } from '../wording.ts';
+import { existingNames, listOf } from '../wording.ts';
 
 /** Too few or too many arguments. */
 export const wrongArguments: Rule[] = [
@@ -43,7 +43,7 @@ export const wrongArguments: Rule[] = [
         return { explanation: `${failure.commandName} needs a type of resource and a name, as in deployment web.` };
       const names = namesOf(objectsHere(failure, kind.kind));
       return {
-        explanation: `Say which ${kind.kind} you mean: its name${command === 'delete' ? ', a selector with -l, or --all' : ''}.${names.length > 0 ? ` There ${names.length === 1 ? 'is' : 'are'} ${listOf(names)}.` : ''}`,
+        explanation: `Add the name of the ${kind.kind}${command === 'delete' ? ', a selector with -l, or --all' : ''}.${names.length > 0 ? existingNames(names) : ''}`,
         fix: `kubectl get ${kind.resource}${kind.namespaced ? failure.namespaceFlag() : ''}`,
       };
     },
@@ -52,16 +52,15 @@ export const wrongArguments: Rule[] = [
     when: /cannot use generate name with apply/,
     program: 'kubectl',
     explain: (failure) => ({
-      explanation:
-        'kubectl apply needs a fixed metadata.name. An object with generateName is made with kubectl create.',
+      explanation: 'kubectl apply needs a fixed metadata.name. An object with generateName needs kubectl create.',
       fix: failure.edited(replace(failure.call.commandWords[0] ?? failure.program, 'create')),
     }),
   },
   {
-    when: /POD or TYPE\/NAME is a required argument|pod, type\/name or --filename must be specified/,
+    when: /POD or TYPE\/NAME is a required argument|pod, type\/name or --filename must be specified|NAME or filename is required for debug/,
     program: 'kubectl',
     explain: (failure) => ({
-      explanation: `${failure.commandName} needs the name of one Pod, or TYPE/NAME such as deployment/web.`,
+      explanation: `${failure.commandName} needs the name of one Pod${failure.call.command === 'debug' ? '' : ', or TYPE/NAME such as deployment/web'}.`,
       fix: `kubectl get pods${failure.namespaceFlag()}`,
     }),
   },
@@ -71,6 +70,8 @@ export const wrongArguments: Rule[] = [
     explain(failure) {
       const [first, second] = failure.call.args;
       const [prefix = '', name = ''] = second?.text.split('/') ?? [];
+      if (second?.text.startsWith('/'))
+        return { explanation: 'A flag starts with a dash, not with a slash. TYPE/NAME has no spaces.' };
       if (first?.text.endsWith('/') && second)
         return {
           explanation: 'TYPE/NAME has no space after the slash.',
@@ -116,16 +117,22 @@ export const wrongArguments: Rule[] = [
           explanation: `kubectl read ${file.text} as a second name. A > before it saves the output to that file.`,
           fix: failure.edited(remove(file), failure.append(`> ${file.raw}`)),
         };
+      const format = failure.call.args.slice(1).find(({ text }) => /^(yaml|json)$/.test(text));
+      if (format && !failure.flag('output'))
+        return {
+          explanation: `kubectl read ${format.text} as a second name. An output format follows -o.`,
+          fix: failure.edited(insertBefore(format, '-o')),
+        };
       const image = failure.flag('image');
       const tag = failure.call.args.slice(1).find(({ text }) => /^(v?\d[\w.-]*|latest|alpine|stable)$/.test(text));
-      if (tag && image?.value && !image.value.includes(':'))
+      if (tag && image?.value && !/:./.test(image.value))
         return {
           explanation: `kubectl read ${tag.text} as a second name. A colon joins an image and its tag.`,
-          fix: failure.edited(replaceValue(image, `${image.value}:${tag.text}`), remove(tag)),
+          fix: failure.edited(replaceValue(image, `${image.value.replace(/:$/, '')}:${tag.text}`), remove(tag)),
         };
       const words = failure.call.args.map(({ raw }) => raw);
       return {
-        explanation: `${failure.commandName} takes one name, but got ${listOf(words)}. A name has no spaces, and a container's command follows --.`,
+        explanation: `${failure.commandName} takes one name, but got ${listOf(words)}. A name has no spaces${image ? ", and a container's command follows --" : ''}.`,
       };
     },
   },
@@ -171,6 +178,11 @@ export const wrongArguments: Rule[] = [
     program: 'kubectl',
     explain(failure) {
       const { args } = failure.call;
+      if (args[0] && args[1] && objectNamed(failure, args[1].text))
+        return {
+          explanation: 'kubectl explain describes a kind, not one object, so it takes no name.',
+          fix: failure.edited(remove(args[1])),
+        };
       return (
         args[0] && {
           explanation: 'kubectl explain takes one path, joined with dots.',

@@ -4,6 +4,7 @@ import { NO_SUCH_PROGRAM } from '../error-patterns.ts';
 import { insertBefore, replace, type Failure, type Rule } from '../failure.ts';
 import { closest } from '../../../base/text/similar.ts';
 import { findSubcommand } from '../tools.ts';
+import { notACommand, unknownProgram } from './not-a-command.ts';
 
 const PROGRAMS = 'kubectl helm lab grep cat ls cd echo clear export mkdir curl base64 head tail less sort exit'.split(
   ' ',
@@ -64,6 +65,15 @@ const ELSEWHERE = new Map<string, CommandHelp>([
   ],
 ]);
 
+function serviceAddress(failure: Failure, name: string): CommandHelp | undefined {
+  const host = name.replace(/^https?:\/\//, '').split(/[.:/]/)[0];
+  if (!failure.around.objects.list('Service').some(({ metadata }) => metadata.name === host)) return undefined;
+  return {
+    explanation: `${name} is an address, not a program. lab http fetches its page.`,
+    fix: failure.edited(insertBefore(failure.program, 'lab http')),
+  };
+}
+
 function explainProgram(failure: Failure, name: string): CommandHelp | undefined {
   const { program, call, around } = failure;
   const [next] = call.args;
@@ -86,12 +96,8 @@ function explainProgram(failure: Failure, name: string): CommandHelp | undefined
       explanation: 'The shell does not look for programs in the current folder.',
       fix: corrected(`bash ${shellWord(name)}`),
     };
-  const host = name.replace(/^https?:\/\//, '').split(/[.:/]/)[0];
-  if (name.includes('.') && around.objects.list('Service').some(({ metadata }) => metadata.name === host))
-    return {
-      explanation: `${name} is an address, not a program. lab http fetches its page.`,
-      fix: failure.edited(insertBefore(program, 'lab http')),
-    };
+  const address = name.includes('.') && serviceAddress(failure, name);
+  if (address) return address;
   if (name === 'http' && next)
     return { explanation: 'http is a subcommand. Put lab before it.', fix: corrected('lab http') };
   if (name === 'cd..') return { explanation: 'A space is missing after cd.', fix: corrected('cd ..') };
@@ -105,8 +111,16 @@ function explainProgram(failure: Failure, name: string): CommandHelp | undefined
       explanation: `${name} runs on a node, and this terminal is on your own computer. Open a shell on the node first.`,
       fix: 'lab shell control-plane',
     };
-  if (/^(nano|vim?|code|edit|open|notepad)$/.test(name) && next && (name !== 'edit' || next.text.includes('.')))
-    return { explanation: `${name} is not installed. Orrery has an editor of its own.`, fix: corrected('lab edit') };
+  if (
+    /^(nano|vim?|nvim|code|edit|open|notepad(\.exe|\+\+)?|gedit|emacs|subl|pico)$/.test(name) &&
+    (name !== 'edit' || next?.text.includes('.'))
+  )
+    return {
+      explanation: `${name} is not installed. Orrery has an editor of its own: lab edit FILE.`,
+      fix: call.args.length === 1 && next?.text.includes('.') ? corrected('lab edit') : undefined,
+    };
+  const other = notACommand(failure, name);
+  if (other) return other;
   if (findSubcommand('kubectl', '', name))
     return {
       explanation: `${name} is a subcommand. Put kubectl before it.`,
@@ -118,11 +132,27 @@ function explainProgram(failure: Failure, name: string): CommandHelp | undefined
     OTHER_NAMES.get(name) ??
     closest(name, PROGRAMS) ??
     (/^[kc]ub\w{2,7}$/i.test(name) && !ELSEWHERE.has(name) ? 'kubectl' : undefined);
-  if (ELSEWHERE.has(name) || !meant) return ELSEWHERE.get(name);
+  if (ELSEWHERE.has(name) || !meant) return ELSEWHERE.get(name) ?? unknownProgram(failure, name);
   return { explanation: `There is no program ${name}. Did you mean ${meant}?`, fix: corrected(meant) };
 }
 
 export const commandNotFound: Rule[] = [
+  {
+    when: /: (https?:\/\/\S+|\.?\/(?:kubectl|helm|lab)): No such file|no such file or directory: (https?:\/\/\S+|\.?\/(?:kubectl|helm|lab))$/m,
+    program: 'shell',
+    explain(failure, ...groups) {
+      const { program } = failure;
+      const name = groups.join('');
+      if (program.text !== name) return undefined;
+      if (name.startsWith('http'))
+        return serviceAddress(failure, name) ?? { explanation: `${name} is an address, not a program.` };
+      const bare = name.replace(/.*\//, '');
+      return {
+        explanation: `${bare} is not in that folder. The shell finds it by its name alone.`,
+        fix: failure.edited(replace(program, bare)),
+      };
+    },
+  },
   {
     when: NO_SUCH_PROGRAM,
     program: 'shell',
@@ -131,6 +161,16 @@ export const commandNotFound: Rule[] = [
       const name = groups.join('');
       return failure.program.text === name ? explainProgram(failure, name) : undefined;
     },
+  },
+  {
+    when: /(kubectl|helm)\.exe: command not found|command not found: (kubectl|helm)\.exe/,
+    explain: (failure) =>
+      failure.program.text.endsWith('.exe')
+        ? {
+            explanation: 'In this shell, the name of a program has no .exe.',
+            fix: failure.edited(replace(failure.program, failure.program.raw.slice(0, -4))),
+          }
+        : undefined,
   },
   {
     when: /^curl: \(6\) Could not resolve host: ([\w.-]+)|^wget: unable to resolve host address .([\w.-]+)/m,

@@ -1,9 +1,12 @@
 import type { CommandHelp } from '../../../contracts/explain/command-help.ts';
 import type { KubeObject, Pod } from '../../../contracts/k8s/index.ts';
 import { insertBefore, remove, removeFlag, replace, replaceValue, type Failure, type Rule } from '../failure.ts';
-import { closestOrLonger } from '../../../base/text/similar.ts';
+import { closest, closestOrLonger } from '../../../base/text/similar.ts';
 import { containerNames, mention, objectNamed, podArgument, podsOf, targetObject } from '../targets.ts';
 import { listOf } from '../wording.ts';
+import { onlyOutside } from './inside-container.ts';
+
+const USUAL_PROGRAMS = ['ps', 'ls', 'sh', 'cat', 'env', 'printenv', 'hostname'];
 
 function notRunning(failure: Failure): CommandHelp | undefined {
   const object = targetObject(failure);
@@ -27,6 +30,11 @@ function notRunning(failure: Failure): CommandHelp | undefined {
     ? 'Its image cannot be pulled, and its events say why.'
     : 'Its events say what it is waiting for.';
   return { explanation: `${said} ${advice}`, fix: `kubectl describe ${mention(failure, 'Pod', name)}`, topic };
+}
+
+function isContainerRight(failure: Failure): boolean {
+  const name = failure.flag('container')?.value;
+  return !name || containerNames(targetObject(failure)).includes(name);
 }
 
 const rules: Rule[] = [
@@ -59,7 +67,7 @@ const rules: Rule[] = [
     explain: (failure) => ({
       explanation: 'kubectl exec needs a command to run, after --. For a shell, use -it and sh.',
       fix:
-        failure.call.rest.length > 0
+        failure.call.rest.length > 0 || !isContainerRight(failure)
           ? undefined
           : failure.edited(failure.append(`${failure.flag('stdin') || failure.flag('tty') ? '' : '-it '}-- sh`)),
     }),
@@ -112,6 +120,22 @@ const rules: Rule[] = [
     },
   },
   {
+    when: /ephemeralContainers\[\d+\]\.name: Duplicate value: "(.+?)"/,
+    explain: (_, name) => ({
+      explanation: `In kubectl debug, -c names the new container, and the Pod already has one named ${name}. --target names the container to look at.`,
+    }),
+  },
+  {
+    when: /^Warning: \S+ does not have any containers matching "(.+)"/m,
+    explainsSuccess: true,
+    explain(failure, typed) {
+      const names = containerNames(targetObject(failure));
+      return names.length > 0
+        ? { explanation: `Nothing changed, because there is no container ${typed}. It has ${listOf(names)}.` }
+        : undefined;
+    },
+  },
+  {
     when: /^unable to retrieve container logs for/,
     explainsSuccess: true,
     explain(failure) {
@@ -154,6 +178,22 @@ const rules: Rule[] = [
         return {
           explanation: `This image has no ${program}. Most small images have sh.`,
           fix: word && failure.edited(replace(word, 'sh')),
+        };
+      if (program === '--')
+        return { explanation: 'The command has -- twice.', fix: word && failure.edited(remove(word)) };
+      if (/^(cd|export|exit|source|alias)$/.test(program))
+        return {
+          explanation: `${program} is part of a shell, not a program. Open a shell with kubectl exec -it POD -- sh, and type it there.`,
+        };
+      const outside = onlyOutside(program);
+      if (outside) return { explanation: outside };
+      const meant =
+        closest(program, USUAL_PROGRAMS) ??
+        USUAL_PROGRAMS.find((one) => one !== program && one === [...program].reverse().join(''));
+      if (meant && word && !USUAL_PROGRAMS.includes(program))
+        return {
+          explanation: `There is no program ${program} in this container's image. Did you mean ${meant}?`,
+          fix: failure.edited(replace(word, meant)),
         };
       if (program.startsWith('-'))
         return { explanation: `Everything after -- goes to the container. Put ${program} before it.` };

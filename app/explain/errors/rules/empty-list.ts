@@ -7,7 +7,7 @@ import { namesOf, objectsHere } from '../targets.ts';
 import { didYouMean, listOf, pluralOf } from '../wording.ts';
 
 /** Every cluster has objects in these, and the learner is not looking for them. */
-const SYSTEM_NAMESPACE = /^kube-|-system$|^local-path-storage$/;
+const SYSTEM_NAMESPACE = /^kube-|-system$|^local-path-storage$|^orrery-gateway$/;
 
 function misspelledLabel(failure: Failure, kind: string): CommandHelp | undefined {
   const flag = failure.flag('selector');
@@ -89,7 +89,7 @@ export const emptyList: Rule[] = [
       // Whoever names a namespace means it.
       if (!elsewhere[0] || failure.flag('namespace') || kind === 'Event') return misspelledLabel(failure, kind);
       return {
-        explanation: `This looked only in namespace ${namespace}. There are ${pairs.length > 0 ? 'matching ' : ''}${pluralOf(kind)} in namespace ${listOf(elsewhere)}.`,
+        explanation: `This command looked only in namespace ${namespace}. There are ${pairs.length > 0 ? 'matching ' : ''}${pluralOf(kind)} in namespace ${listOf(elsewhere)}.`,
         fix: failure.edited(elsewhere.length === 1 ? failure.useNamespace(elsewhere[0]) : failure.append('-A')),
       };
     },

@@ -1,5 +1,5 @@
 import { shellWord } from '../../../contracts/explain/kubectl.ts';
-import { insertBefore, remove, type Rule } from '../failure.ts';
+import { insertBefore, remove, replace, type Rule } from '../failure.ts';
 import { objectNamed } from '../targets.ts';
 import { listOf } from '../wording.ts';
 
@@ -18,6 +18,16 @@ export const fileArguments: Rule[] = [
         ({ text }) => MANIFEST.test(text) || (takesOnlyFiles && failure.around.files.exists(text)),
       );
       if (files.length === 0) return undefined;
+      if (command === 'edit' && files.length === 1 && failure.around.files.exists(files[0]!.text))
+        return {
+          explanation: 'kubectl edit changes an object in the cluster. lab edit opens a file.',
+          fix: failure.rewritten(`lab edit ${files[0]!.raw}`),
+        };
+      if (command === 'get' && args.length === 1 && failure.around.files.exists(files[0]!.text))
+        return {
+          explanation: `${files[0]!.text} is a file, which cat prints. kubectl get -f FILE lists its objects once they are applied.`,
+          fix: `cat ${files[0]!.raw}`,
+        };
       const given = failure.flag('filename')?.valueWord;
       if (given && !failure.around.files.exists(given.text) && given.text !== '-')
         return { explanation: 'A space ends an argument. Put a file name with spaces in quotes.' };
@@ -47,6 +57,16 @@ export const fileArguments: Rule[] = [
         return {
           explanation: `${word.text} is a namespace, which follows -n.`,
           fix: failure.edited(insertBefore(word, '-n')),
+        };
+      if (flag?.valueWord && word && failure.around.files.exists(`${flag.value}.${word.text}`))
+        return {
+          explanation: `The file is ${flag.value}.${word.text}, with a dot and no space.`,
+          fix: failure.edited(replace(flag.valueWord, `${flag.value}.${word.text}`), remove(word)),
+        };
+      if (!flag && !word && /\| *kubectl|</.test(failure.line))
+        return {
+          explanation: `${failure.commandName} reads its standard input only with -f -.`,
+          fix: failure.edited(failure.append('-f -')),
         };
       if (flag)
         return {

@@ -48,7 +48,7 @@ const rules: Rule[] = [
   {
     when: /parsing time "(.*?)" as "2006/,
     explain: (_, value) => ({
-      explanation: `"${value}" is not a timestamp. One looks like 2026-01-31T09:00:00Z.`,
+      explanation: `"${value}" is not a timestamp. Write it like 2026-01-31T09:00:00Z.`,
     }),
   },
   {

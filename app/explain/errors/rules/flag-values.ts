@@ -1,5 +1,6 @@
 import { insertBefore, replace, replaceValue, type Rule } from '../failure.ts';
 import { closest } from '../../../base/text/similar.ts';
+import { objectNamed } from '../targets.ts';
 
 export const flagValues: Rule[] = [
   {
@@ -7,6 +8,8 @@ export const flagValues: Rule[] = [
     explain(failure, value, name, reason) {
       const flag = failure.flag(name);
       if (value.startsWith('-')) return { explanation: `--${name} needs a value, and took ${value} for it.` };
+      if (name === 'v' && value.includes(':'))
+        return { explanation: "In kubectl, -v sets how much it logs. A Pod's volumes are written in its manifest." };
       if (reason.includes('duration'))
         return {
           explanation: `--${name} takes a duration with a unit: s, m or h, as in 30s or 5m.`,
@@ -59,6 +62,13 @@ export const flagValues: Rule[] = [
     program: 'kubectl',
     explain(failure) {
       const flag = failure.flag('from');
+      if (failure.call.command === 'set env' && flag?.value && !flag.value.includes('/')) {
+        const kind = objectNamed(failure, flag.value, ['ConfigMap', 'Secret'])?.kind;
+        return {
+          explanation: '--from takes configmap/NAME or secret/NAME.',
+          fix: kind && failure.edited(replaceValue(flag, `${kind.toLowerCase()}/${flag.value}`)),
+        };
+      }
       if (failure.call.command !== 'create job' || !flag?.value || /^(cronjobs?|cj)\//.test(flag.value))
         return undefined;
       return {
@@ -95,9 +105,9 @@ export const flagValues: Rule[] = [
     },
   },
   {
-    when: /Invalid image name "(.*)"/,
+    when: /[Ii]nvalid image name "(.*)"/,
     explain: (_, image) => ({
-      explanation: `"${image}" is not an image name. One is lowercase, with an optional tag after a colon: nginx:1.27.`,
+      explanation: `"${image}" is not an image name. An image name is lowercase, with an optional tag after a colon: nginx:1.27.`,
     }),
   },
   {

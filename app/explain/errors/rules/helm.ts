@@ -86,7 +86,7 @@ const rules: Rule[] = [
   {
     when: /repo (\S+) not found|no repo named "(.+)" found|no repositories (?:found|configured|to show)/,
     explain: (_, ...groups) => ({
-      explanation: `Helm knows no repository ${groups.join('') || 'yet'}. Add it first: helm repo add ${groups.join('') || 'NAME'} URL`,
+      explanation: `Helm has no repository ${groups.join('') || 'yet'}. Add it first: helm repo add ${groups.join('') || 'NAME'} URL`,
     }),
   },
   {

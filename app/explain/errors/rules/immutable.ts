@@ -34,7 +34,7 @@ export const immutable: Rule[] = [
     explain(failure, kind, name, field) {
       const holdsData = /^PersistentVolume/.test(kind);
       return {
-        explanation: `This part of ${kind} ${name} is immutable: ${field}. Undo that change, or delete the object and create it again${holdsData ? ', which can lose its data' : ''}.`,
+        explanation: `The field ${field} of ${kind} ${name} is immutable. Undo that change, or delete the object and create it again${holdsData ? ', which can lose its data' : ''}.`,
         fix: holdsData ? undefined : recreate(failure),
       };
     },

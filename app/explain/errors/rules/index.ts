@@ -6,17 +6,21 @@ import { connection } from './connection.ts';
 import { containers } from './containers.ts';
 import { emptyList } from './empty-list.ts';
 import { fileArguments } from './file-arguments.ts';
+import { fileErrors } from './file-errors.ts';
 import { flagCombinations } from './flag-combinations.ts';
 import { flagValues } from './flag-values.ts';
 import { forbidden } from './forbidden.ts';
 import { helm } from './helm.ts';
 import { immutable } from './immutable.ts';
+import { insideContainer } from './inside-container.ts';
 import { invalidObject } from './invalid-object.ts';
 import { kubeconfig } from './kubeconfig.ts';
 import { kustomize } from './kustomize.ts';
 import { labCommand } from './lab-command.ts';
 import { labelsAndTaints } from './labels-and-taints.ts';
+import { lastResort } from './last-resort.ts';
 import { manifest } from './manifest.ts';
+import { misplacedWords } from './misplaced-words.ts';
 import { missingFile } from './missing-file.ts';
 import { missingFlag } from './missing-flag.ts';
 import { notFound } from './not-found.ts';
@@ -25,6 +29,7 @@ import { pastedText } from './pasted-text.ts';
 import { patch } from './patch.ts';
 import { placeholder } from './placeholder.ts';
 import { ports } from './ports.ts';
+import { rejectedEdit } from './rejected-edit.ts';
 import { resourceType } from './resource-type.ts';
 import { selectors } from './selectors.ts';
 import { shellFamilies } from './shell-families.ts';
@@ -41,8 +46,11 @@ export const RULES: readonly Rule[] = [
   pastedText,
   placeholder,
   shellSyntax,
+  fileErrors,
   commandNotFound,
   labCommand,
+  rejectedEdit,
+  misplacedWords,
   unknownSubcommand,
   unknownFlag,
   strayWords,
@@ -74,4 +82,6 @@ export const RULES: readonly Rule[] = [
   wrongArguments,
   emptyList,
   shellFamilies,
+  insideContainer,
+  lastResort,
 ].flat();

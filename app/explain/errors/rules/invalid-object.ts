@@ -33,7 +33,13 @@ const ADVICE: readonly (readonly [RegExp, (error: FieldError, manifest?: YAMLMap
   [
     /`selector` does not match/,
     (_, manifest) =>
-      `The selector asks for ${labelsAt(manifest, 'spec', 'selector', 'matchLabels') || 'other labels'}, but the Pod template has ${labelsAt(manifest, 'spec', 'template', 'metadata', 'labels') || 'no labels'}. They must match.`,
+      !manifest
+        ? 'The selector must match the labels of the Pod template, and it does not.'
+        : `The selector asks for ${labelsAt(manifest, 'spec', 'selector', 'matchLabels') || 'other labels'}, but the Pod template has ${labelsAt(manifest, 'spec', 'template', 'metadata', 'labels') || 'no labels'}. They must match.`,
+  ],
+  [
+    /empty selector is invalid/,
+    () => 'The selector is empty. Put the labels of the Pod template under its matchLabels.',
   ],
   [
     /host: Invalid value.*RFC 1123/,
@@ -49,7 +55,8 @@ const ADVICE: readonly (readonly [RegExp, (error: FieldError, manifest?: YAMLMap
   ],
   [
     /must be a valid CIDR/,
-    ({ value }) => `${value} is not a CIDR range. One ends in a prefix length, such as /24, or /32 for one address.`,
+    ({ value }) =>
+      `${value} is not a CIDR range. A range ends in a prefix length, such as /24, or /32 for one address.`,
   ],
   [
     /rollingUpdate: Forbidden/,
@@ -101,7 +108,7 @@ const ADVICE: readonly (readonly [RegExp, (error: FieldError, manifest?: YAMLMap
   [
     /schedule: Invalid/,
     ({ value }) =>
-      `"${value}" is not a cron schedule. One has five fields, such as "*/5 * * * *" for every five minutes.`,
+      `"${value}" is not a cron schedule. A schedule has five fields, such as "*/5 * * * *" for every five minutes.`,
   ],
   [/resources\[storage\]: Required/, () => 'The claim must say how much it needs, in spec.resources.requests.storage.'],
   [/apiGroups: Required/, () => 'Each rule needs apiGroups. For core resources such as Pods, write apiGroups: [""].'],

@@ -5,6 +5,18 @@ import { listOf } from '../wording.ts';
 
 export const kubeconfig: Rule[] = [
   {
+    when: /cannot specify both a context name and --current|no context exists with the name: "(.+)"/,
+    program: 'kubectl',
+    explain(failure) {
+      const name = failure.call.args[0]?.text ?? '';
+      if (!failure.around.objects.list('Namespace').some(({ metadata }) => metadata.name === name)) return undefined;
+      return {
+        explanation: `${name} is a namespace, not a context. Add -n ${name} to a command to work in it.`,
+        fix: `kubectl get pods -n ${name}`,
+      };
+    },
+  },
+  {
     when: /context was not found for specified context: (\S+)|no context exists with the name: "(.*)"|context "(.*)" does not exist|cannot (?:delete|rename the) context "?([^\s",]+)"?, (?:it's )?not in/,
     explain(failure, ...groups) {
       const name = groups.join('');

@@ -2,9 +2,11 @@ import { closest, closestOrLonger } from '../../../base/text/similar.ts';
 import type { CommandHelp } from '../../../contracts/explain/command-help.ts';
 import { kindWord } from '../../../contracts/explain/kubectl.ts';
 import type { Service } from '../../../contracts/k8s/index.ts';
+import { findKind } from '../../objects/kinds.ts';
 import type { Word } from '../command-line.ts';
-import { insertBefore, replace, type Failure, type Rule } from '../failure.ts';
+import { insertBefore, remove, replace, type Failure, type Rule } from '../failure.ts';
 import { namesOf, objectNamed, WORKLOADS } from '../targets.ts';
+import { findSubcommand } from '../tools.ts';
 import { listOf, withArticle } from '../wording.ts';
 
 /** `lab why pod/web`, where the name, the kind or the namespace is wrong. */
@@ -42,7 +44,7 @@ function missingTargetOfWhy(failure: Failure, word: Word): CommandHelp | undefin
 
 /** `lab http web.default.svc.cluster`: the Service and the namespace are right, and the rest is not. */
 function domainOfHttp(failure: Failure, word: Word): CommandHelp | undefined {
-  const [, name = '', namespace = '', rest = ''] = /^(?:http:\/\/)?([\w-]+)\.([\w-]+)(\.[\w.-]+)/.exec(word.text) ?? [];
+  const [, name = '', namespace = '', rest = ''] = /^(?:http:\/\/)?([\w-]+)\.([\w-]+)(\.[\w.-]*)/.exec(word.text) ?? [];
   if (!failure.output.includes('not known') || /^\.svc(\.cluster\.local\.?)?$/.test(rest)) return undefined;
   if (!name || !namesOf(failure.around.objects.list('Service', namespace)).includes(name)) return undefined;
   const short = `${name}.${namespace}`;
@@ -57,7 +59,11 @@ function targetOfWhy(failure: Failure, first: Word): CommandHelp | undefined {
   if (first.text.includes('/')) return missingTargetOfWhy(failure, first);
   const explanation = 'lab why takes one object as KIND/NAME, with a slash.';
   const kind = objectNamed(failure, first.text)?.kind;
-  return kind ? { explanation, fix: failure.edited(replace(first, `${kindWord(kind)}/${first.raw}`)) } : undefined;
+  const next = failure.argAfter(first);
+  const type = next && findKind(failure.around.kinds, next.text) ? next : undefined;
+  return kind
+    ? { explanation, fix: failure.edited(replace(first, `${kindWord(kind)}/${first.raw}`, type)) }
+    : undefined;
 }
 
 /** Why `lab http NAME.NAMESPACE` got no page. */
@@ -130,7 +136,18 @@ export const labCommand: Rule[] = [
           explanation: `${host} is a Service. The command that fetches its page is lab http.`,
           fix: failure.edited(insertBefore(verb, 'http')),
         };
-      if (verb.text === 'http' && second) return domainOfHttp(failure, second) ?? addressOfHttp(failure, second);
+      if (output.includes('unknown command') && findSubcommand('kubectl', '', verb.text))
+        return {
+          explanation: `${verb.text} is a command of kubectl, not of lab.`,
+          fix: failure.edited(replace(failure.program, 'kubectl')),
+        };
+      if (verb.text === 'http' && second && third && /^get$/i.test(second.text))
+        return {
+          explanation: 'lab http always sends a GET, so the address comes first.',
+          fix: failure.edited(remove(second)),
+        };
+      if (verb.text === 'http' && second && !output.includes('usage: lab http'))
+        return domainOfHttp(failure, second) ?? addressOfHttp(failure, second);
       // The usage that `lab` printed lists its subcommands.
       const verbs = [...new Set(output.match(/(?<=^ {2}lab )[a-z]+/gm))];
       const nodes = namesOf(around.objects.list('Node'));

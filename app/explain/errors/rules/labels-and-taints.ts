@@ -1,7 +1,7 @@
 import { shellWord } from '../../../contracts/explain/kubectl.ts';
 import { insertAfter, replace, type Rule } from '../failure.ts';
 import { joinedPair } from '../pairs.ts';
-import { listOf } from '../wording.ts';
+import { existingNames } from '../wording.ts';
 import { closest } from '../../../base/text/similar.ts';
 import { mention, namesOf, objectsHere, targetOf } from '../targets.ts';
 
@@ -44,7 +44,7 @@ const rules: Rule[] = [
       if (failure.call.command !== 'taint' || !type) return undefined;
       const names = namesOf(objectsHere(failure, 'Node'));
       const [only, another] = names;
-      const choice = another ? ` There are ${listOf(names)}.` : '';
+      const choice = another ? existingNames(names) : '';
       return {
         explanation: `The node's name goes between ${type.text} and the taint.${choice}`,
         fix: only && !another ? failure.edited(insertAfter(type, shellWord(only))) : 'kubectl get nodes',

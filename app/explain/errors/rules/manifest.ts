@@ -3,6 +3,8 @@ import type { CommandHelp } from '../../../contracts/explain/command-help.ts';
 import { keyName, kindOf, manifestsOf, parseDocuments, positionAt } from '../../../contracts/manifest/manifest.ts';
 import { findProblems } from '../../../contracts/manifest/problems.ts';
 import type { Failure, Rule } from '../failure.ts';
+import { fieldPaths } from '../field-paths.ts';
+import { listOf, withArticle } from '../wording.ts';
 import { helpAt, manifestSources, type ManifestSource } from '../manifest-sources.ts';
 import { closest } from '../../../base/text/similar.ts';
 
@@ -23,6 +25,13 @@ const TEXT_MISTAKES: readonly (readonly [RegExp, string])[] = [
   ],
   [/^[ -]*\w+: \[?[“‘]/m, 'This line has curly quotes, and YAML knows only straight ones.'],
   [/^```/m, 'The line with ``` is Markdown. Remove it, and the one at the end.'],
+  [/^ *:(?:wq?|q|x)!? *$/m, 'This line is a command of vim, typed as text. Remove it.'],
+  [/^ *[*•] \w+:/m, 'A list item starts with "- ", not with a bullet.'],
+  [
+    /^(?:apiVersion|kind): *(?:[\d.]+ *)?$/m,
+    'apiVersion and kind need a value such as v1 or apps/v1, and Pod or Deployment.',
+  ],
+  [/(?<=^metadata:\n(?: .*\n)*) {2}name: *$(?!\n {3})/m, 'The name is empty.'],
   [/^ *\/\//m, 'A YAML comment starts with #, not with //.'],
   [/^ +(?:\.{3}|…) *$/m, 'The dots stand for lines that an example left out. Remove them, or write those lines.'],
   [/^(?:\$ |kubectl |cat <<|EOF$)/m, 'This line belongs to a shell command, not to the manifest. Remove it.'],
@@ -49,8 +58,13 @@ const TEXT_MISTAKES: readonly (readonly [RegExp, string])[] = [
     'After | or >, the text starts on the next line. If the sign is part of the value, use quotes.',
   ],
   [/^[ -]*\w+: (?:"[^"\n]*|'[^'\n]*)$/m, 'The quote on this line is never closed.'],
+  [/^[ -]*\w+: [\w.-]+, \w+: /m, 'Each "key: value" goes on a line of its own, with no comma.'],
+  [/^ *[A-Za-z]+; \S+$/m, 'YAML needs a colon here, not a semicolon: "key: value".'],
   [/^[ -]*\w+: [^\s"'{[|>#][^\n#]*: /m, 'A value that contains ": " needs quotes.'],
 ];
+
+/** The line above, the indentation, and the word after the key. */
+const WITHOUT_COLON = /(?<=^(.*)\n)( *)[A-Za-z]+( +[^\s:#]+)? *$/gm;
 
 /** Script and configuration text inside a manifest follows other rules. */
 const withoutBlockScalars = (text: string): string =>
@@ -81,6 +95,11 @@ function textMistake(failure: Failure, source: ManifestSource): CommandHelp | un
   for (const [pattern, message] of TEXT_MISTAKES) {
     const index = text.search(pattern);
     if (index >= 0) return helpAt(failure, source, index, message);
+  }
+  for (const { 1: above = '', 2: indent = '', 3: value, index } of text.matchAll(WITHOUT_COLON)) {
+    // Deeper than a field that has a value, a line continues that value.
+    const isField = above.endsWith(':') ? !!value : above.includes(': ') && above.search(/[^ -]/) >= indent.length;
+    if (isField) return helpAt(failure, source, index, 'A colon is missing. YAML needs "key: value".');
   }
   return undefined;
 }
@@ -131,7 +150,21 @@ async function schemaProblem(failure: Failure, source: ManifestSource): Promise<
       'A Service has no matchLabels. Put the labels directly under selector.',
     );
   const field = name ? `Correct the field "${name}". ` : '';
-  return helpAt(failure, source, problem.from, field + problem.message);
+  const unknown = /^Unknown field "([^"]+)"\.$/.exec(problem.message)?.[1];
+  const place = unknown ? ` ${await placeOf(failure, source, problem.from, unknown)}` : '';
+  return helpAt(failure, source, problem.from, field + problem.message + place);
+}
+
+async function placeOf(failure: Failure, source: ManifestSource, offset: number, name: string): Promise<string> {
+  if (/^(spec|metadata)\./.test(name)) return 'YAML nests fields by indentation, not with dots.';
+  const manifest = parseDocuments(source.text)
+    .flatMap(manifestsOf)
+    .findLast(({ range }) => range[0] <= offset);
+  const kind = manifest && kindOf(manifest).kind;
+  const paths = kind ? await fieldPaths(failure.around, kind, name) : [];
+  return kind && paths.length > 0 && paths.length <= 2
+    ? `In ${withArticle(kind)}, a field of that name is at ${listOf(paths, 'or')}.`
+    : 'Check its spelling and its indentation.';
 }
 
 function badScalar(
@@ -229,6 +262,17 @@ const rules: Rule[] = [
       ),
   },
   {
+    when: /cannot unmarshal number -?\d+\.\d+ into|cannot convert float64 to int/,
+    explain: (failure) =>
+      firstOf(failure, (source) =>
+        badScalar(failure, source, (path, value) =>
+          /^-?\d+\.\d+$/.test(value) && !/(requests|limits)\./.test(path) && failure.output.includes(value)
+            ? `${path.replace(/.*\./, '')} takes a whole number, not ${value}.`
+            : undefined,
+        ),
+      ),
+  },
+  {
     when: REJECTED,
     explain: (failure) =>
       firstOf(
@@ -251,7 +295,9 @@ const rules: Rule[] = [
   },
   {
     when: /invalid object to validate|cannot unmarshal \w+ into Go value of type unstructured/,
-    explain: () => ({ explanation: 'This file is not a manifest. One starts with apiVersion, kind and metadata.' }),
+    explain: () => ({
+      explanation: 'This file is not a manifest. A manifest starts with apiVersion, kind and metadata.',
+    }),
   },
 ];
 

@@ -1,9 +1,10 @@
 import path from 'node:path';
 import { shellWord } from '../../../contracts/explain/kubectl.ts';
-import type { Rule } from '../failure.ts';
+import { replace, replaceValue, type Rule } from '../failure.ts';
 import { closest } from '../../../base/text/similar.ts';
 import type { Files } from '../surroundings.ts';
-import { listOf } from '../wording.ts';
+import { objectNamed } from '../targets.ts';
+import { listOf, withArticle } from '../wording.ts';
 
 const MAX_FOLDERS = 200;
 const stem = (name: string): string => name.replace(/\.(ya?ml|json|txt).*$/i, '').toLowerCase();
@@ -47,12 +48,20 @@ export const missingFile: Rule[] = [
         : undefined,
   },
   {
-    when: /the path "(.+?)" does not exist|(?:open|stat|reading|access) '?([^\s']+?)'?: [Nn]o such file|: '?([^\s:']+)'?: No such file or directory|no such file or directory: (\S+)|(\S+) doesn't exist in local filesystem/,
+    when: /the path "(.+?)" does not exist|(?:open|stat|reading|access|remove|read) '?([^\s']+?)'?: [Nn]o such file|cannot open '(.+?)' for reading: No such|: ['‘]?([^\s:'’]+)['’]?: No such file or directory|no such file or directory: (\S+)|(\S+) doesn't exist in local filesystem/,
     explain(failure, ...groups) {
       const typed = groups.join('');
       const { files } = failure.around;
       const { words, others, rest, tool } = failure.call;
-      const isMentioned = [...words, ...others].find(({ text }) => text === typed || text.endsWith(`=${typed}`));
+      const isMentioned = [...words, ...others].find(
+        ({ text }) => text === typed || text.endsWith(`=${typed}`) || text === `-f${typed}`,
+      );
+      const list = failure.flag('filename');
+      if (list?.value?.split(',').includes(typed) && files.exists(list.value.replace(',', '.')))
+        return {
+          explanation: `A comma separates several files. This one is ${list.value.replace(',', '.')}, with a dot.`,
+          fix: failure.edited(replaceValue(list, list.value.replace(',', '.'))),
+        };
       // What follows -- is about the container's files, not this computer's.
       if (tool && isMentioned && rest.includes(isMentioned)) return undefined;
       const inHome = words.find(({ text }) => text.startsWith('~/') && typed.endsWith(text.slice(1)));
@@ -61,8 +70,32 @@ export const missingFile: Rule[] = [
       // ssh and `lab shell` report on the files of another machine.
       if (!isMentioned || files.exists(typed) || (!tool && /^(ssh|lab|docker)$/.test(failure.program.text)))
         return undefined;
-      const what = failure.program.text === 'cd' ? 'folder' : 'file';
+      const what = /^(cd|rmdir)$/.test(failure.program.text) ? 'folder' : 'file';
       const meant = fileMeant(files, typed);
+      const next = failure.argAfter(isMentioned);
+      if (next && files.exists(`${typed}.${next.text}`))
+        return {
+          explanation: `The file is ${typed}.${next.text}, with a dot and no space.`,
+          fix: failure.edited(replace(isMentioned, `${typed}.${next.text}`, next)),
+        };
+      if (
+        others.includes(isMentioned) &&
+        failure.flag('output') &&
+        /(?<!<)<\s*$/.test(failure.line.slice(0, isMentioned.start))
+      )
+        return {
+          explanation: '< reads a file. To save the output in one, use >.',
+          fix:
+            failure.line.slice(0, isMentioned.start).replace(/<(\s*)$/, '>$1') + failure.line.slice(isMentioned.start),
+        };
+      const object = tool && !typed.includes('.') && objectNamed(failure, typed);
+      if (object && !meant)
+        return {
+          explanation: `-f takes a file, and ${typed} is the name of ${withArticle(object.kind ?? '')} in the cluster.`,
+        };
+      // Deleting a file of a similar name is rarely what was meant.
+      if (meant && /^rm(dir)?$/.test(failure.program.text))
+        return { explanation: `There is no ${what} ${typed}. Did you mean ${meant}?`, fix: 'ls' };
       if (meant)
         return {
           explanation: `There is no ${what} ${typed}. Did you mean ${meant}?`,

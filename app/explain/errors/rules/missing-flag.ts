@@ -1,3 +1,4 @@
+import { shellWord } from '../../../contracts/explain/kubectl.ts';
 import { insertAfter, replace, type Rule } from '../failure.ts';
 import { validName } from '../wording.ts';
 
@@ -19,10 +20,27 @@ export const missingFlag: Rule[] = [
         return { explanation: '--image and --from exclude each other. Remove one.' };
       if (failure.flag(name))
         return { explanation: `--${name} ${name === 'replicas' ? 'must be 0 or more' : 'needs a value'}.` };
-      const explanation = `${failure.commandName} needs --${name}${EXAMPLES[name] ? `, as in --${name}=${EXAMPLES[name]}` : ''}.`;
+      const file = failure.flag('filename')?.value ?? args.find(({ text }) => /\.ya?ml$/.test(text))?.text;
+      if (file && /^(run|create )/.test(command))
+        return {
+          explanation: `${failure.commandName} builds an object from flags. kubectl apply sends a manifest.`,
+          fix: failure.rewritten(`kubectl apply -f ${shellWord(file)}${failure.namespaceFlag()}`),
+        };
+      if (name === 'image' && args.length === 0 && command !== 'debug')
+        return {
+          explanation: `${failure.commandName} needs a name and an image: ${failure.commandName} NAME --image=IMAGE`,
+        };
+      const example = command === 'debug' ? 'busybox:1.36' : EXAMPLES[name];
+      const explanation = `${failure.commandName} needs --${name}${example ? `, as in --${name}=${example}` : ''}.`;
+      const [, object, count] = /^(.+)=(\d+)$/.exec(args.at(-1)?.raw ?? '') ?? [];
+      if (name === 'replicas' && count)
+        return {
+          explanation,
+          fix: failure.edited(replace(args.at(-1)!, `${object === 'replica' ? '' : `${object} `}--replicas=${count}`)),
+        };
       const last = args.at(-1);
-      const isValue = name === 'image' ? args.length === 2 : /^\d+$/.test(last?.text ?? '');
-      if (last && isValue) return { explanation, fix: failure.edited(replace(last, `--${name}=${last.raw}`)) };
+      const value = name === 'image' ? args.length === 2 && last?.raw : /^x?(\d+)x?$/.exec(last?.text ?? '')?.[1];
+      if (last && value) return { explanation, fix: failure.edited(replace(last, `--${name}=${value}`)) };
       if (last && command === 'run' && /[:/]/.test(last.text))
         return {
           explanation: 'The first argument of kubectl run is a name for the Pod. The image follows --image.',
@@ -35,17 +53,22 @@ export const missingFlag: Rule[] = [
   {
     when: /couldn't find port via --port flag/,
     program: 'kubectl',
-    explain: (failure) => ({
-      explanation: 'The containers declare no port, so kubectl expose needs --port, such as --port=80.',
-      fix: failure.edited(failure.append('--port=')),
-    }),
+    explain(failure) {
+      const port = failure.call.args.find(({ text }) => /^\d+(:\d+)?$/.test(text));
+      return {
+        explanation: 'The containers declare no port, so kubectl expose needs --port, such as --port=80.',
+        fix: failure.edited(port ? replace(port, `--port=${port.raw}`) : failure.append('--port=')),
+      };
+    },
   },
   {
     when: /--rm should only be used for attached containers|-i\/--stdin is required/,
     program: 'kubectl',
     explain: (failure) => ({
-      explanation: '--rm and -t need a session that is attached to the container. Add -it.',
-      fix: failure.edited(insertAfter(failure.call.commandWords[0] ?? failure.program, '-it')),
+      explanation: `${failure.flag('rm') ? '--rm' : '-t'} needs a session that is attached to the container. Use -it.`,
+      fix: failure.edited(
+        insertAfter(failure.call.commandWords[0] ?? failure.program, failure.flag('tty') ? '-i' : '-it'),
+      ),
     }),
   },
   {

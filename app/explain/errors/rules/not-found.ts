@@ -7,6 +7,7 @@ import { remove, replace, replaceValue, type Edit, type Failure, type Rule } fro
 import { joinedPair } from '../pairs.ts';
 import { closest, closestOrLonger } from '../../../base/text/similar.ts';
 import {
+  containerNames,
   mention,
   namesOf,
   objectNamed,
@@ -17,7 +18,7 @@ import {
   targetOf,
   WORKLOADS,
 } from '../targets.ts';
-import { didYouMean, listOf, pluralOf, withArticle } from '../wording.ts';
+import { didYouMean, existingNames, listOf, pluralOf, withArticle } from '../wording.ts';
 
 /** An object that a command names and the cluster does not have. */
 interface Missing {
@@ -193,7 +194,7 @@ const podsOfWorkload: Guess = (failure, missing) => {
 
 const otherKind: Guess = (failure, { kind, name, word }) => {
   const other = objectNamed(failure, name);
-  if (!other?.kind) return undefined;
+  if (!other?.kind || (other.kind === 'Namespace' && failure.flag('namespace'))) return undefined;
   const { typeWord } = targetOf(failure) ?? {};
   const said = `There is no ${kind.kind} ${name}, but there is ${withArticle(other.kind)} of that name.`;
   if (other.kind === 'Node' && failure.call.command === 'exec')
@@ -224,8 +225,10 @@ const otherKind: Guess = (failure, { kind, name, word }) => {
 
 const similarName: Guess = (failure, missing) => {
   const { kind, name } = missing;
-  const meant = closestOrLonger(name, namesOf(objectsHere(failure, kind.kind)));
-  if (!meant) return undefined;
+  const names = namesOf(objectsHere(failure, kind.kind));
+  const meant = closestOrLonger(name, names);
+  // The start of several names is no misspelling of one of them.
+  if (!meant || names.filter((one) => one.startsWith(name)).length > 1) return undefined;
   return {
     explanation: `There is no ${kind.kind} ${name}.${didYouMean(meant)}`,
     fix: failure.edited(rename(missing, meant)),
@@ -248,7 +251,7 @@ const generatedName: Guess = (failure, missing) => {
   const pod = podsOf(failure, workload)[0]?.metadata.name;
   if (kind.kind !== 'Pod' || !pod) return undefined;
   return {
-    explanation: `There is no Pod ${name}. Each new Pod of ${owner} gets a new name, and one now is ${pod}.`,
+    explanation: `There is no Pod ${name}. Each new Pod of ${owner} gets a new name, such as ${pod}.`,
     fix:
       failure.call.command === 'delete'
         ? `kubectl get pods${failure.namespaceFlag()}`
@@ -268,6 +271,37 @@ const misspelledWorkload: Guess = (failure, missing) => {
     : undefined;
 };
 
+/** `kubectl logs sidecar` */
+const containerAsPod: Guess = (failure, { kind, name, word }) => {
+  if (kind.kind !== 'Pod' || !/^(logs|exec|attach)$/.test(failure.call.command) || failure.flag('container'))
+    return undefined;
+  const pods = objectsHere(failure, 'Pod').filter((one) => containerNames(one).includes(name));
+  const owners = new Set(pods.map(({ metadata }) => metadata.ownerReferences?.[0]?.uid ?? metadata.uid));
+  const pod = pods[0]?.metadata.name;
+  if (!pod || owners.size > 1) return undefined;
+  return {
+    explanation: `${name} is a container of Pod ${pod}. Name the Pod, then the container after -c.`,
+    fix: failure.edited(replace(word, `${pod} -c ${name}`)),
+  };
+};
+
+/** `kubectl get service web.default`, `kubectl delete pod a,b` */
+const joinedNames: Guess = (failure, missing) => {
+  const { kind, name, word } = missing;
+  const names = name.split(',');
+  if (names.length > 1 && names.every((one) => objectNamed(failure, one, [kind.kind])))
+    return {
+      explanation: 'Several names are separated by spaces, not commas.',
+      fix: failure.edited(replace(word, names.join(' '))),
+    };
+  const [short = '', namespace] = name.split('.');
+  if (namespace !== failure.namespace || !objectNamed(failure, short, [kind.kind])) return undefined;
+  return {
+    explanation: `${name} is an address. The name of the ${kind.kind} is only ${short}.`,
+    fix: failure.edited(rename(missing, short)),
+  };
+};
+
 const GUESSES = [
   typeAsName,
   commandAsName,
@@ -281,11 +315,19 @@ const GUESSES = [
   namespaceAsName,
   generatedName,
   otherKind,
+  joinedNames,
+  containerAsPod,
   similarName,
   misspelledWorkload,
 ];
 
 function missingNamespace(failure: Failure, name: string): CommandHelp {
+  const flag = failure.flag('namespace');
+  if (flag && failure.call.command === 'logs' && /^\d+$/.test(name))
+    return {
+      explanation: 'In kubectl, -n names a namespace. --tail limits the number of lines.',
+      fix: failure.edited(replace(flag.word, `--tail=${name}`, flag.valueWord)),
+    };
   const meant = closest(name, namesOf(failure.around.objects.list('Namespace')));
   const explanation = `There is no namespace ${name}.`;
   if (meant)
@@ -333,12 +375,10 @@ export const notFound: Rule[] = [
           fix: failure.edited(replaceValue(failure.flag('from')!, `${type}/${similar}`)),
         };
       const scope = kind.namespaced ? ` in namespace ${failure.namespace}` : '';
-      const existing =
-        here.length > 0
-          ? ` There ${here.length === 1 ? 'is' : 'are'} ${listOf(here)}.`
-          : ` There are no ${pluralOf(kind.kind)}${scope && ' there'}.`;
+      const others =
+        here.length > 0 ? existingNames(here) : ` There are no ${pluralOf(kind.kind)}${scope && ' there'}.`;
       return {
-        explanation: `There is no ${kind.kind} ${name}${scope}.${existing}`,
+        explanation: `There is no ${kind.kind} ${name}${scope}.${others}`,
         fix: `kubectl get ${kind.resource}${kind.namespaced ? failure.namespaceFlag() : ''}`,
       };
     },

@@ -1,3 +1,4 @@
+import { shellWord } from '../../../contracts/explain/kubectl.ts';
 import { replaceValue, type Rule } from '../failure.ts';
 import { closest } from '../../../base/text/similar.ts';
 import { didYouMean } from '../wording.ts';
@@ -8,6 +9,12 @@ const rules: Rule[] = [
     explain(failure, typed, formats) {
       const flag = failure.flag('output');
       const [format = '', ...template] = (flag?.value ?? typed).split('=');
+      if (flag && /.\.(ya?ml|json)$/.test(format))
+        return {
+          explanation: '-o takes a format, not a file. > saves the output.',
+          fix:
+            failure.edited(replaceValue(flag, format.endsWith('json') ? 'json' : 'yaml')) + ` > ${shellWord(format)}`,
+        };
       const meant = closest(format, formats.split(','));
       return {
         explanation: `${failure.commandName} has no output format ${format}.${didYouMean(meant) || ' The usual ones are yaml, json and name, and wide for kubectl get.'}`,

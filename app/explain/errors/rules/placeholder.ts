@@ -7,14 +7,21 @@ import { pluralOf } from '../wording.ts';
 
 const BRACKETED = /(?<=[\s=/:])(?:<[a-z][\w -]*>|\[[a-z][\w-]*\](?=\s|$)|\{[a-z][\w-]*\}(?=\s|$))/i;
 const CAPITALS =
-  /(?<=[\s/]|--[\w-]+=)(?:[A-Z]+[_-])*(?:NAME|POD|NODE|NAMESPACE|DEPLOYMENT|SERVICE|CONTAINER|FILE|FILENAME|IMAGE|TYPE|KIND|RELEASE|CHART|REVISION|COUNT|NUMBER|PORT)(?=\s|$|\/)|(?<=[\s/])(?:your-)?(?:pod|node|deployment|service)[_-]?name(?=\s|$)/;
+  /(?<=[\s/]|--[\w-]+=)(?:[A-Z]+[_-])*(?:NAME|POD|NODE|NAMESPACE|DEPLOYMENT|SERVICE|CONTAINER|FILE|FILENAME|IMAGE|TYPE|KIND|RELEASE|CHART|REVISION|COUNT|NUMBER|PORT)(?=\s|$|\/)|(?<=[\s/])(?:your-)?(?:pod|node|deployment|service)[_-]?name(?=\s|$)/g;
 
 /** The kind of object whose name belongs at that place in the line. */
 function kindMeant(failure: Failure, text: string, index: number): string | undefined {
   const { line, call, around } = failure;
   const before = /([\w.-]+)[\s/=]+$/.exec(line.slice(0, index))?.[1] ?? '';
   if (before === '-n' || before === '--namespace') return 'Namespace';
-  if (call.tool !== 'kubectl' || /^(create|run)/.test(call.command) || /^(-c|--container)$/.test(before))
+  // The value of a flag, such as --image=IMAGE, is not the name of an object.
+  const isValue = call.flags.some(({ word, valueWord = word }) => word.start < index && index < valueWord.end);
+  if (
+    call.tool !== 'kubectl' ||
+    /^(create|run)/.test(call.command) ||
+    isValue ||
+    /^(-c|--container|--image|--target)$/.test(before)
+  )
     return undefined;
   const named = /pod|node|deployment|service/i.exec(text)?.[0];
   return (
@@ -33,8 +40,7 @@ export const placeholder: Rule[] = [
       const typed = line
         .slice(0, call.rest[0]?.start)
         .replaceAll(/'[^']*'|"[^"]*"|<<[^]*/g, (text) => '_'.repeat(text.length));
-      const capitals = CAPITALS.exec(typed);
-      const match = BRACKETED.exec(typed) ?? (capitals && output.includes(capitals[0]) ? capitals : undefined);
+      const match = BRACKETED.exec(typed) ?? [...typed.matchAll(CAPITALS)].find(([word]) => output.includes(word));
       if (!match) return undefined;
       const [text] = match;
       const kind = kindMeant(failure, text, match.index);

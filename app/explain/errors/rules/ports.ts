@@ -11,6 +11,12 @@ const rules: Rule[] = [
     }),
   },
   {
+    when: /error parsing (?:local|remote) port '(.*?)'|invalid port format '(.*?)'/,
+    explain: (_, ...groups) => ({
+      explanation: `"${groups.join('')}" is not a port. Write two numbers up to 65535 as LOCAL:REMOTE, such as 8080:80.`,
+    }),
+  },
+  {
     when: /does not have a named port '(.+)'/,
     explain: (_, port) => ({
       explanation: `There is no port named ${port}. Write the ports as LOCAL:REMOTE, such as 8080:80.`,

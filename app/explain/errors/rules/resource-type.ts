@@ -4,6 +4,7 @@ import { Schema } from '../../../contracts/manifest/schema.ts';
 import { findKind } from '../../objects/kinds.ts';
 import type { Word } from '../command-line.ts';
 import { insertBefore, remove, replace, type Edit, type Failure, type Rule } from '../failure.ts';
+import { fieldPaths } from '../field-paths.ts';
 import { closest, closestOrLonger } from '../../../base/text/similar.ts';
 import { objectNamed, podArgument, WORKLOADS } from '../targets.ts';
 import { didYouMean, withArticle } from '../wording.ts';
@@ -23,6 +24,11 @@ const NOT_RESOURCES: readonly (readonly [RegExp, string, string])[] = [
     /^(users?|groups?)$/,
     'Kubernetes stores no users or groups: they come from certificates and tokens.',
     'kubectl auth whoami',
+  ],
+  [
+    /^env(ironment)?$/,
+    "Variables are part of a container, and a Pod's description lists them.",
+    'kubectl describe pods',
   ],
   [/^volumes?$/, 'Volumes are part of a Pod. Persistent ones have claims.', 'kubectl get pvc,pv'],
   [/^(releases?|charts?)$/, 'Releases belong to Helm, not to the Kubernetes API.', 'helm list'],
@@ -79,14 +85,25 @@ function nameWithoutType(failure: Failure, word: Word): CommandHelp | undefined 
 }
 
 /** `kubectl explain web.spec`, `kubectl explain env` */
-function explainedName(failure: Failure, word: Word, typed: string): CommandHelp | undefined {
+async function explainedName(failure: Failure, word: Word, typed: string): Promise<CommandHelp | undefined> {
+  if (/\.ya?ml$/.test(word.text))
+    return { explanation: 'kubectl explain takes a kind or a field, such as deployment.spec, not a file.' };
   const kind = objectNamed(failure, typed, [...WORKLOADS, 'Pod', 'Service'])?.kind;
   if (kind)
     return {
       explanation: `kubectl explain describes a kind, not one object. ${typed} is ${withArticle(kind)}.`,
       fix: failure.edited(replace(word, word.raw.replace(typed, kindWord(kind)))),
     };
-  const parent = FIELD_PARENTS.find(([pattern]) => pattern.test(typed))?.[1];
+  if (typed === 'container')
+    return {
+      explanation: 'Containers are a field of a Pod. kubectl explain takes the whole path.',
+      fix: failure.edited(replace(word, word.raw.replace(typed, 'pod.spec.containers'))),
+    };
+  let parent = FIELD_PARENTS.find(([pattern]) => pattern.test(typed))?.[1];
+  for (const type of ['pod', 'deployment', 'service'])
+    parent ??= (await fieldPaths(failure.around, type, typed)).map((path) =>
+      `${type}.${path}`.replace(/\.\w+$/, ''),
+    )[0];
   if (!parent) return undefined;
   return {
     explanation: `${typed} is a field. kubectl explain takes its whole path, starting with the kind.`,
@@ -94,7 +111,7 @@ function explainedName(failure: Failure, word: Word, typed: string): CommandHelp
   };
 }
 
-function unknownType(failure: Failure, typed: string): CommandHelp | undefined {
+async function unknownType(failure: Failure, typed: string): Promise<CommandHelp | undefined> {
   const { args, words, commandWords } = failure.call;
   const { kinds } = failure.around;
   const word = args[0]?.text.includes(typed) ? args[0] : words.findLast(({ text }) => text.includes(typed));
@@ -107,8 +124,22 @@ function unknownType(failure: Failure, typed: string): CommandHelp | undefined {
     !objectNamed(failure, typed, [findKind(kinds, type.text)!.kind])
   )
     return { explanation: `${typed} is a namespace, which follows -n.`, fix: failure.edited(insertBefore(word, '-n')) };
-  const explained = failure.call.command === 'explain' && explainedName(failure, word, typed);
+  const explained = failure.call.command === 'explain' && (await explainedName(failure, word, typed));
   if (explained) return explained;
+  // kubectl read the rest of the word as an API group.
+  if (word.text.startsWith(`${typed}.`) && findKind(kinds, typed)) {
+    const rest = word.text.slice(typed.length + 1);
+    if (/^(spec|metadata|status)\b/.test(rest))
+      return {
+        explanation: `${word.text} is the path of a field, which kubectl explain describes.`,
+        fix: `kubectl explain ${word.raw}`,
+      };
+    return {
+      explanation: `After a type, a dot starts an API group, and no group ${rest} has ${typed}. A name follows a space or a slash.`,
+      fix:
+        objectNamed(failure, rest, [findKind(kinds, typed)!.kind]) && failure.edited(replace(word, `${typed}/${rest}`)),
+    };
+  }
   const named = nameWithoutType(failure, word);
   if (named) return named;
   if (/^logs?$/.test(typed) && commandWords[0])
@@ -156,17 +187,25 @@ async function unknownField(failure: Failure, blamed: string): Promise<CommandHe
   const known = path.slice(0, wrong < 0 ? path.indexOf(blamed) : wrong);
   const field = path[known.length] ?? blamed;
   const schema = known.reduce(inside, new Schema(root));
-  const deeper = ['spec', 'template.spec', 'spec.template.spec', 'containers', 'spec.containers'].find((route) =>
-    route.split('.').reduce(inside, schema)?.fieldNames.includes(field),
+  const deeper = ['spec', 'metadata', 'template.spec', 'spec.template.spec', 'containers', 'spec.containers'].find(
+    (route) => route.split('.').reduce(inside, schema)?.fieldNames.includes(field),
   );
   const names = schema?.fieldNames ?? [];
   const longer = names.filter((name) => name.toLowerCase().startsWith(field.toLowerCase()));
   const completed = field.length >= 4 && longer.length === 1 ? longer[0] : undefined;
   const meant = closest(field, names) ?? (deeper && `${deeper}.${field}`) ?? completed;
   const parent = [type, ...known].join('.');
+  // The rest of the path is corrected too, and ends where it has no match.
+  const corrected = meant ? meant.split('.') : [];
+  for (const later of meant ? path.slice(known.length + 1) : []) {
+    const fields = corrected.reduce(inside, schema)?.fieldNames ?? [];
+    const match = fields.includes(later) ? later : closest(later, fields);
+    if (!match) break;
+    corrected.push(match);
+  }
   return {
     explanation: `${parent} has no field ${field}.${didYouMean(meant)}`,
-    fix: failure.edited(replace(word, meant ? [parent, meant, ...path.slice(known.length + 1)].join('.') : parent)),
+    fix: failure.edited(replace(word, [parent, ...corrected].join('.'))),
   };
 }
 

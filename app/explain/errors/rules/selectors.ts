@@ -1,4 +1,5 @@
 import { insertBefore, remove, removeFlag, replace, replaceValue, type Rule } from '../failure.ts';
+import { targetObject } from '../targets.ts';
 
 const FIELDS = new Map(
   Object.entries({
@@ -33,6 +34,11 @@ const rules: Rule[] = [
     when: /"([\w./-]+!?=[\w.-]*)" not found/,
     explain(failure, pair) {
       const word = failure.call.args.find(({ text }) => text === pair);
+      // After an object that exists, the pair is a change, not a way to select.
+      if (word && (targetObject(failure) || failure.call.command === 'edit'))
+        return {
+          explanation: `kubectl read ${pair} as a name. ${failure.commandName} takes no KEY=VALUE: kubectl set env sets a variable, and kubectl label sets a label.`,
+        };
       return (
         word && {
           explanation: `kubectl read ${pair} as a name. A label selector follows -l.`,

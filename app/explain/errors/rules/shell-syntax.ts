@@ -1,12 +1,17 @@
 import { shellWord } from '../../../contracts/explain/kubectl.ts';
 import { ANY_ERROR } from '../error-patterns.ts';
 import { insertBefore, replace, type Rule } from '../failure.ts';
+import { SENTENCE_START } from './not-a-command.ts';
 
 export const shellSyntax: Rule[] = [
   {
     when: /unexpected EOF while looking for matching `(["'])'|unmatched (["'])/,
     explain({ line }, bashQuote, zshQuote) {
       const quote = bashQuote || zshQuote;
+      if (SENTENCE_START.test(line.split(' ')[0]!))
+        return {
+          explanation: 'The terminal runs commands, not sentences. It read the apostrophe as the start of a quote.',
+        };
       return { explanation: `A quote (${quote}) is opened and never closed.`, fix: line + quote };
     },
   },
@@ -41,9 +46,12 @@ export const shellSyntax: Rule[] = [
     },
   },
   {
-    when: /cannot create directory .(.+).: File exists/,
+    when: /^(\S+\.ya?ml): line \d+: \w+:: (?:command )?not found/m,
     program: 'shell',
-    explain: (_, name) => ({ explanation: `${name} already exists.` }),
+    explain: (_, name) => ({
+      explanation: `${name} is a manifest, not a script. kubectl sends it to the cluster.`,
+      fix: `kubectl apply -f ${shellWord(name)}`,
+    }),
   },
   {
     when: /^[Uu]sage: grep /m,
@@ -67,6 +75,7 @@ export const shellSyntax: Rule[] = [
           fix: failure.edited(replace(long, `-${long.raw}`)),
         };
       const typed = /option (?:-- )?'?([\w-]+)/.exec(failure.output)?.[1] ?? '';
+      if (/^-*$/.test(typed)) return undefined;
       const pattern = name === 'grep' && ' To search for text that starts with a dash, put -e before it.';
       return {
         explanation: `${name} has no option ${typed.startsWith('-') ? typed : `-${typed}`}.${pattern || ''}`,
@@ -85,7 +94,7 @@ export const shellSyntax: Rule[] = [
           : undefined;
       return {
         explanation:
-          "The filter of jq does not fit. A path starts with a dot, a list takes [], and the filter goes in single quotes: '.items[].metadata.name'",
+          "jq cannot apply this filter. A path starts with a dot, a list takes [], and the filter goes in single quotes: '.items[].metadata.name'",
       };
     },
   },
@@ -96,6 +105,15 @@ export const shellSyntax: Rule[] = [
       program.text === 'base64'
         ? { explanation: "The input is not base64. Decode one value alone, such as that of -o jsonpath='{.data.KEY}'." }
         : undefined,
+  },
+  {
+    when: /bash: (?:line \d+: )?(?::\w+: command not found|fg: )/,
+    explain({ line }) {
+      const name = /^(?:%(\w+)%|\$env:(\w+))$/.exec(line)?.slice(1).join('');
+      return name
+        ? { explanation: `That is how Windows writes a variable. In this shell it is $${name}.`, fix: `echo $${name}` }
+        : undefined;
+    },
   },
   {
     when: /: (\S+): event not found/,
@@ -129,7 +147,7 @@ export const shellSyntax: Rule[] = [
     }),
   },
   {
-    when: /([^\s']+)'?: [Ii]s a directory/,
+    when: /^(?!rm: ).*?([^\s']+)'?: [Ii]s a directory/m,
     program: 'shell',
     explain: (_, name) => ({ explanation: `${name} is a folder, not a file.`, fix: `ls ${shellWord(name)}` }),
   },

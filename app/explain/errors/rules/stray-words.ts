@@ -8,6 +8,8 @@ import { flagsOf, ownFlagsOf } from '../tools.ts';
 /** One-word flags without a value that are unlikely names, and harmless if the guess is wrong. */
 const SWITCHES = new Set(['follow', 'previous', 'timestamps', 'watch']);
 
+const NUMERIC_FLAGS = new Map(Object.entries({ scale: 'replicas', expose: 'port' }));
+
 /** A space too many, or missing dashes or quotes, turned part of a flag into an argument. */
 export const strayWords: Rule[] = [
   {
@@ -32,7 +34,10 @@ export const strayWords: Rule[] = [
       if (!first || and?.text !== 'and' || !second || !findKind(failure.around.kinds, second.text)) return undefined;
       return {
         explanation: `kubectl read "and" and "${second.text}" as names. A comma joins several types: ${first.text},${second.text}.`,
-        fix: failure.edited(replace(first, `${first.raw},${second.raw}`, second)),
+        // A part of the objects is deleted already.
+        fix: failure.output.includes(' deleted')
+          ? undefined
+          : failure.edited(replace(first, `${first.raw},${second.raw}`, second)),
       };
     },
   },
@@ -44,6 +49,11 @@ export const strayWords: Rule[] = [
       const at = own.findIndex(({ raw }, index) => raw.endsWith(',') || own[index + 1]?.raw.startsWith(','));
       const [first, last] = [own[at], own.at(-1)];
       if (!tool || !first || !last || first === last) return undefined;
+      if (first.raw.endsWith(',') && own[at + 1]!.raw.startsWith('-'))
+        return {
+          explanation: 'Only a space comes before a flag. Leave out the comma.',
+          fix: failure.edited(replace(first, first.raw.slice(0, -1))),
+        };
       return {
         explanation: 'A space ends an argument. Write the list with no spaces around its commas.',
         fix: failure.edited(
@@ -125,6 +135,17 @@ export const strayWords: Rule[] = [
         const [name = '', value] = word.text.split('=');
         const next = failure.argAfter(word);
         if (objectNamed(failure, word.text) || /^(label|annotate|set)/.test(command)) continue;
+        if (command === 'get' && name === 'show' && next?.text === 'labels')
+          return {
+            explanation: 'The flag that shows labels is --show-labels.',
+            fix: failure.edited(replace(word, '--show-labels', next)),
+          };
+        const numeric = NUMERIC_FLAGS.get(command);
+        if (numeric && /^\d+$/.test(word.text) && !failure.flag(numeric))
+          return {
+            explanation: `kubectl read ${word.text} as a name. That number follows --${numeric}.`,
+            fix: failure.edited(replace(word, `--${numeric}=${word.text}`)),
+          };
         if (name === 'all' && /^(get|describe|delete)$/.test(command))
           return command === 'delete'
             ? {
@@ -136,6 +157,8 @@ export const strayWords: Rule[] = [
                   'kubectl read "all" as a name. Without a name it lists all, and with -A those of all namespaces.',
                 fix: failure.edited(remove(word)),
               };
+        if (command === 'get' && /^(wide|yaml|json)$/.test(name) && failure.flag('output'))
+          return { explanation: `kubectl read "${name}" as a name. -o takes one format.` };
         if (command === 'get' && /^(wide|yaml|json)$/.test(name))
           return {
             explanation: `kubectl read "${name}" as a name. An output format follows -o.`,

@@ -33,6 +33,9 @@ const OTHER_NAMES = new Map(
   }),
 );
 
+const LOOKALIKES = new Map(Object.entries({ 0: 'o', 1: 'l' }));
+const USUAL_FLAGS = ['image', 'replicas'];
+
 function retiredFlag(failure: Failure, { name, word, value }: Flag): CommandHelp | undefined {
   const { tool, command, commandWords } = failure.call;
   if (command === 'run' && name === 'replicas')
@@ -44,6 +47,50 @@ function retiredFlag(failure: Failure, { name, word, value }: Flag): CommandHelp
     return {
       explanation: `${tool} takes the name as an argument, without --name.`,
       fix: failure.edited(value ? replace(word, value) : remove(word)),
+    };
+  if (name === 'name' && /^(get|describe|delete|logs|scale|edit)$/.test(command))
+    return {
+      explanation: 'kubectl takes the name as an argument, without --name.',
+      fix: failure.edited(value ? replace(word, value) : remove(word)),
+    };
+  if (command === '' && name === 'version')
+    return { explanation: 'version is a command, without dashes.', fix: `${tool} version` };
+  if (command === '' && name === 'f' && tool === 'kubectl' && failure.call.args.length === 1)
+    return {
+      explanation: 'A verb such as apply must come before -f.',
+      fix: failure.edited(insertBefore(word, 'apply')),
+    };
+  if (/^(run|create deployment)$/.test(command) && /^(d|detach)$/.test(name))
+    return {
+      explanation: `Containers in a cluster run in the background, so ${word.text} is not needed.`,
+      fix: failure.edited(remove(word)),
+    };
+  if (command === 'delete' && /^(y|yes)$/.test(name))
+    return {
+      explanation: `kubectl delete asks for no confirmation, so it has no ${word.text}.`,
+      fix: failure.edited(remove(word)),
+    };
+  if (command === 'create' && name === 'image' && failure.call.args.length === 0)
+    return {
+      explanation: 'kubectl create needs a type and a name first: kubectl create deployment NAME --image=IMAGE',
+    };
+  if (command.startsWith('create ') && /^(f|filename)$/.test(name))
+    return {
+      explanation: 'A manifest says its own type, so only -f FILE follows the verb.',
+      fix:
+        failure.call.args.length === 1
+          ? failure.edited(replace(commandWords[0]!, 'apply', commandWords.at(-1)))
+          : undefined,
+    };
+  if (command === 'apply' && name === 'image')
+    return {
+      explanation:
+        'kubectl apply takes a manifest after -f. For an image, use kubectl create deployment NAME --image=IMAGE.',
+    };
+  if (command === 'set env' && value && /^[A-Z][A-Z\d_]+$/.test(name))
+    return {
+      explanation: 'A variable is written as KEY=VALUE, without dashes.',
+      fix: failure.edited(replace(word, word.raw.slice(2))),
     };
   if (command === 'get' && /^(wide|yaml|json)$/.test(name))
     return {
@@ -60,7 +107,7 @@ function retiredFlag(failure: Failure, { name, word, value }: Flag): CommandHelp
       explanation: 'The flag that shows labels is --show-labels.',
       fix: failure.edited(replace(word, '--show-labels')),
     };
-  if (command === 'exec' && /^--(\/bin\/)?(ba)?sh$|^--(ls|env|cat)$/.test(word.text))
+  if (command === 'exec' && /^--(\/bin\/)?(ba)?sh$|^--(ls|env|cat|ps|printenv|hostname)$/.test(word.text))
     return {
       explanation: 'A space is missing after --.',
       fix: failure.edited(replace(word, `-- ${word.text.slice(2)}`)),
@@ -109,6 +156,15 @@ function explainFlag(failure: Failure, tool: Tool, flag: Flag): CommandHelp {
   const specs = flagsOf(tool, command);
   const names = specs.map((spec) => spec.name);
   const said = `${failure.commandName} has no flag ${typed}.`;
+  const lookalike = specs.find((spec) => spec.short && spec.short === LOOKALIKES.get(name));
+  if (lookalike)
+    return {
+      explanation: `The flag is -${lookalike.short}, with a letter, not the digit ${name}.`,
+      fix: renamed(`-${lookalike.short}`),
+    };
+  // `-r 4` is not -R, which takes no value.
+  const abbreviated = failure.argAfter(word) && USUAL_FLAGS.find((one) => one[0] === name && names.includes(one));
+  if (abbreviated) return { explanation: `${said} Did you mean --${abbreviated}?`, fix: renamed(`--${abbreviated}`) };
   const short =
     specs.find((spec) => spec.short === name) ?? specs.find((spec) => spec.short?.toLowerCase() === name.toLowerCase());
   if (short)

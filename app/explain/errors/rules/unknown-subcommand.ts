@@ -5,7 +5,7 @@ import { insertBefore, remove, replace, type Failure, type Rule } from '../failu
 import { closest } from '../../../base/text/similar.ts';
 import { mention, objectNamed, targetOf } from '../targets.ts';
 import { findSubcommand, joinCommand, ownFlagsOf, subcommandsOf, type Tool } from '../tools.ts';
-import { listOf } from '../wording.ts';
+import { listOf, withArticle } from '../wording.ts';
 
 /** Words from other tools, by the subcommand that does the same. */
 const SYNONYMS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
@@ -21,7 +21,7 @@ const SYNONYMS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'rollout undo': 'rollback',
   },
   'kubectl rollout': { undo: 'rollback revert', history: 'list log' },
-  'kubectl set': { image: 'img' },
+  'kubectl set': { image: 'img', env: 'environment variable var' },
   'kubectl config': { 'use-context': 'switch-context switch', 'get-contexts': 'list list-contexts contexts' },
   helm: {
     uninstall: 'remove rm',
@@ -39,6 +39,16 @@ const NO_SUCH_VERB = new Map([
   ['start', 'kubectl create deployment or kubectl run starts an application.'],
   ['ssh', 'For a shell in a container, use: kubectl exec -it POD -- sh'],
   ['shell', 'For a shell in a container, use: kubectl exec -it POD -- sh'],
+  ['container', 'Containers run in Pods, which kubectl get pods lists.'],
+  ['compose', 'Kubernetes reads manifests, with kubectl apply -f FILE.'],
+  ['pull', 'A node pulls an image by itself when a Pod needs it.'],
+  ['images', 'kubectl get deployments -o wide shows the images in use.'],
+  ['build', 'kubectl builds no images. lab image build does.'],
+  ['login', 'The kubeconfig already holds your credentials.'],
+  ['rename', 'An object keeps its name. Create a new one and delete the old one.'],
+  ['convert', 'That is a separate plugin. Change the apiVersion and the fields in the editor.'],
+  ['use', 'Add -n NAME to a command to work in another namespace.'],
+  ['open', 'lab edit FILE opens a file, and lab http NAME.NAMESPACE fetches the page of a Service.'],
   ['status', 'kubectl get pods shows the status of your Pods.'],
 ]);
 
@@ -55,11 +65,37 @@ function suggestion(failure: Failure, tool: Tool, word: Word): CommandHelp | und
   if (/^(ssh|shell)$/.test(word.text) && next && objectNamed(failure, next.text, ['Node']))
     return { explanation: `${said} lab shell opens a shell on a node.`, fix: `lab shell ${next.raw}` };
   if (instead) return { explanation: `${said} ${instead}` };
+  if (command === '' && /^(lab|http|why)$/.test(word.text))
+    return {
+      explanation: `lab${word.text === 'lab' ? ' is a program of its own' : ` has the command ${word.text}`}. Leave out ${tool}.`,
+      fix: failure.edited(replace(failure.program, word.text === 'lab' ? 'lab' : `lab ${word.text}`, word)),
+    };
+  const named = command === '' && tool === 'kubectl' && !kind && objectNamed(failure, word.text)?.kind;
+  if (named && !closest(word.text, children))
+    return {
+      explanation: `${word.text} is the name of ${withArticle(named)}. The order is: kubectl VERB TYPE NAME.`,
+      fix: `kubectl get ${mention(failure, named, word.text)}`,
+    };
+  if (kind && command === '' && failure.call.flags.some(({ name }) => name === 'image'))
+    return {
+      explanation: `A verb such as create must come before ${word.text}.`,
+      fix: failure.edited(insertBefore(word, 'create')),
+    };
   const [, verb = '', type = ''] = /^(get|describe|delete|create)-?(\w+)$/.exec(word.text) ?? [];
   if (children.includes(verb) && type.length > 2 && findKind(failure.around.kinds, type))
     return {
       explanation: 'A space is missing between the verb and the type.',
       fix: failure.edited(replace(word, `${verb} ${type}`)),
+    };
+  const glued =
+    command === 'create' &&
+    !next &&
+    !closest(word.text, children) &&
+    children.find((child) => child.length > 6 && word.text.startsWith(child));
+  if (glued && /^[a-z]{2}/.test(word.text.slice(glued.length)))
+    return {
+      explanation: 'A space is missing between the type and the name.',
+      fix: failure.edited(replace(word, `${glued} ${word.text.slice(glued.length)}`)),
     };
   if (next && children.includes(`${word.text}-${next.text}`))
     return {
@@ -101,7 +137,7 @@ function explainCreate(failure: Failure, word: Word): CommandHelp | undefined {
   const child = findSubcommand('kubectl', 'create', kind.toLowerCase());
   if (child)
     return {
-      explanation: `kubectl create takes the type in the singular: ${child}.`,
+      explanation: `kubectl create takes the type ${word.text.toLowerCase() === child ? 'in lowercase' : 'in the singular'}: ${child}.`,
       fix: failure.edited(replace(word, child)),
     };
   return {
@@ -155,7 +191,7 @@ function inventedType(failure: Failure, word: Word): CommandHelp | undefined {
     };
   if (!usual || failure.call.flags.every(({ isKnown }) => isKnown)) return undefined;
   return {
-    explanation: `kubectl create has no type ${word.text}. These flags fit ${listOf(types, 'or')}.`,
+    explanation: `kubectl create has no type ${word.text}. These flags belong to ${listOf(types, 'or')}.`,
     fix: failure.edited(replace(word, usual)),
   };
 }
@@ -213,7 +249,7 @@ export const unknownSubcommand: Rule[] = [
         };
       const choices = children.length <= 6 ? ` It has ${listOf(children)}.` : '';
       return {
-        explanation: `${failure.commandName} has no command ${word.text}.${choices}`,
+        explanation: `${failure.commandName} has no command ${word.text}.${choices || ' Its help lists the commands that it has.'}`,
         fix: `${failure.commandName} --help`,
       };
     },

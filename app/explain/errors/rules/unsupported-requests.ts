@@ -22,7 +22,7 @@ const rules: Rule[] = [
       failure.call.command === 'patch' && failure.flag('type')?.value === 'json'
         ? {
             explanation:
-              'An operation of the JSON patch does not fit the object. replace and remove need a path that exists, and add needs its parent.',
+              'An operation of the JSON patch cannot be applied to the object. replace and remove need a path that exists, and add needs its parent.',
           }
         : undefined,
   },

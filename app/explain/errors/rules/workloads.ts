@@ -22,7 +22,7 @@ const rules: Rule[] = [
       const word = failure.call.args.find(({ text }) => text.startsWith(`${typed}=`));
       if (names.length === 0) return undefined;
       return {
-        explanation: `The name before = is that of the container, and there is none named ${typed}. It has ${listOf(names)}.`,
+        explanation: `The name before = must be a container, and there is none named ${typed}. It has ${listOf(names)}.`,
         fix: word && names.length === 1 ? failure.edited(replace(word, word.raw.replace(typed, names[0]!))) : undefined,
       };
     },

@@ -1594,6 +1594,196 @@ files:
   noversion/Chart.yaml: |
     apiVersion: v2
     name: noversion
+  kubectl-edit-4006192186.yaml: |
+    # Please edit the object below. Lines beginning with a '#' will be ignored,
+    # and an empty file will abort the edit. If an error occurs while saving this file will be
+    # reopened with the relevant failures.
+    #
+    # deployments.apps "hello" was not valid:
+    # * patch: Invalid value: "map[spec:map[template:map[spec:map[]]]]": cannot restore slice from string
+    #
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      annotations:
+        deployment.kubernetes.io/revision: "1"
+      creationTimestamp: "2026-12-26T15:46:19Z"
+      generation: 1
+      labels:
+        app: hello
+      name: hello
+      namespace: default
+      resourceVersion: "7243"
+      uid: d2ab4c3a-c9fc-4cd8-8e5b-96f1c3a8c8be
+    spec:
+      progressDeadlineSeconds: 600
+      replicas: 2
+      revisionHistoryLimit: 10
+      selector:
+        matchLabels:
+          app: hello
+      strategy:
+        rollingUpdate:
+          maxSurge: 25%
+          maxUnavailable: 25%
+        type: RollingUpdate
+      template:
+        metadata:
+          labels:
+            app: hello
+        spec:
+          containers:
+          - image: nginx:1.27
+            imagePullPolicy: IfNotPresent
+            name: nginx
+            env: A=b
+            resources: {}
+            terminationMessagePath: /dev/termination-log
+            terminationMessagePolicy: File
+          dnsPolicy: ClusterFirst
+          restartPolicy: Always
+          schedulerName: default-scheduler
+          securityContext: {}
+          terminationGracePeriodSeconds: 30
+    status:
+      availableReplicas: 2
+      conditions:
+      - lastTransitionTime: "2026-12-26T15:46:19Z"
+        lastUpdateTime: "2026-12-26T15:46:19Z"
+        message: Deployment has minimum availability.
+        reason: MinimumReplicasAvailable
+        status: "True"
+        type: Available
+      - lastTransitionTime: "2026-12-26T15:46:19Z"
+        lastUpdateTime: "2026-12-26T15:46:19Z"
+        message: ReplicaSet "hello-54f9b65d48" has successfully progressed.
+        reason: NewReplicaSetAvailable
+        status: "True"
+        type: Progressing
+      observedGeneration: 1
+      readyReplicas: 2
+      replicas: 2
+      terminatingReplicas: 0
+      updatedReplicas: 2
+  kubectl-edit-1839839693.yaml: |
+    # Please edit the object below. Lines beginning with a '#' will be ignored,
+    # and an empty file will abort the edit. If an error occurs while saving this file will be
+    # reopened with the relevant failures.
+    #
+    # deployments.apps "hello" was not valid:
+    # * spec.replicas: Invalid value: -1: must be greater than or equal to 0
+    #
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      annotations:
+        deployment.kubernetes.io/revision: "1"
+      creationTimestamp: "2026-12-26T15:46:19Z"
+      generation: 1
+      labels:
+        app: hello
+      name: hello
+      namespace: default
+      resourceVersion: "7243"
+      uid: d2ab4c3a-c9fc-4cd8-8e5b-96f1c3a8c8be
+    spec:
+      progressDeadlineSeconds: 600
+      replicas: -1
+      revisionHistoryLimit: 10
+      selector:
+        matchLabels:
+          app: hello
+      strategy:
+        rollingUpdate:
+          maxSurge: 25%
+          maxUnavailable: 25%
+        type: RollingUpdate
+      template:
+        metadata:
+          labels:
+            app: hello
+        spec:
+          containers:
+          - image: nginx:1.27
+            imagePullPolicy: IfNotPresent
+            name: nginx
+            resources: {}
+            terminationMessagePath: /dev/termination-log
+            terminationMessagePolicy: File
+          dnsPolicy: ClusterFirst
+          restartPolicy: Always
+          schedulerName: default-scheduler
+          securityContext: {}
+          terminationGracePeriodSeconds: 30
+    status:
+      availableReplicas: 2
+      conditions:
+      - lastTransitionTime: "2026-12-26T15:46:19Z"
+        lastUpdateTime: "2026-12-26T15:46:19Z"
+        message: Deployment has minimum availability.
+        reason: MinimumReplicasAvailable
+        status: "True"
+        type: Available
+      - lastTransitionTime: "2026-12-26T15:46:19Z"
+        lastUpdateTime: "2026-12-26T15:46:19Z"
+        message: ReplicaSet "hello-54f9b65d48" has successfully progressed.
+        reason: NewReplicaSetAvailable
+        status: "True"
+        type: Progressing
+      observedGeneration: 1
+      readyReplicas: 2
+      replicas: -1
+      terminatingReplicas: 0
+      updatedReplicas: 2
+  nocolon.yaml: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name solo
+    spec:
+      containers:
+        - name: nginx
+          image: nginx:1.27
+  emptyname.yaml: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name:
+    spec:
+      containers:
+        - name: nginx
+          image: nginx:1.27
+  nospecline.yaml: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: solo
+      containers:
+        - name: nginx
+          image: nginx:1.27
+  fraction.yaml: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      labels:
+        app: shop
+      name: shop
+    spec:
+      replicas: 2.5
+      selector:
+        matchLabels:
+          app: shop
+      strategy: {}
+      template:
+        metadata:
+          labels:
+            app: shop
+        spec:
+          containers:
+          - image: nginx:1.27
+            name: nginx
+            resources: {}
+    status: {}
 commands:
   - command: kubctl get pods
     exitCode: 127
@@ -4805,4 +4995,175 @@ commands:
     exitCode: 1
   - command: "lab hello.default"
     output: "lab: unknown command \"hello.default\""
+    exitCode: 1
+  - command: "kubectl create a deployment named blog2 --image=nginx:1.27"
+    output: "error: unknown flag: --image\nSee 'kubectl create --help' for usage."
+    exitCode: 1
+  - command: "kubectl scale deployment hello to 4 replicas"
+    output: "error: required flag(s) \"replicas\" not set"
+    exitCode: 1
+  - command: "kubectl create deployment blog2--image=nginx:1.27"
+    output: "error: required flag(s) \"image\" not set"
+    exitCode: 1
+  - command: "kubectl scale deployment hello --replicas4"
+    output: "error: unknown flag: --replicas4\nSee 'kubectl scale --help' for usage."
+    exitCode: 1
+  - command: "kubectl create deployment x --image=nginx --dry run=client"
+    output: "error: unknown flag: --dry\nSee 'kubectl create deployment --help' for usage."
+    exitCode: 1
+  - command: "kubectl create deployment/x --image=nginx"
+    output: "error: unknown flag: --image\nSee 'kubectl create --help' for usage."
+    exitCode: 1
+  - command: "kubectl get pods -0 wide"
+    output: "error: unknown shorthand flag: '0' in -0\nSee 'kubectl get --help' for usage."
+    exitCode: 1
+  - command: "kubectl expose deployment hello --name=x -p 80:80"
+    output: "error: unknown shorthand flag: 'p' in -p\nSee 'kubectl expose --help' for usage."
+    exitCode: 1
+  - command: "kubectl get pods show labels"
+    output: "Error from server (NotFound): pods \"show\" not found\nError from server (NotFound): pods \"labels\" not found"
+    exitCode: 1
+  - command: "kubectl get service hello.default"
+    output: "Error from server (NotFound): services \"hello.default\" not found"
+    exitCode: 1
+  - command: "kubectl logs pods -l app=hello"
+    output: "error: only a selector (-l) or a POD name is allowed\nSee 'kubectl logs -h' for help and examples"
+    exitCode: 1
+  - command: "kubectl logs deploy/hello -n 10"
+    output: "error: error from server (NotFound): namespaces \"10\" not found in namespace \"10\""
+    exitCode: 1
+  - command: "kubectl set env A=b deployment/hello"
+    output: "error: all resources must be specified before environment changes: A=b deployment/hello"
+    exitCode: 1
+  - command: "kubectl explain minReadySeconds"
+    output: "the server doesn't have a resource type \"minReadySeconds\""
+    exitCode: 1
+  - command: "kubectl explain deployment.Spec.Replicas"
+    output: "GROUP:      apps\nKIND:       Deployment\nVERSION:    v1\n\nerror: field \"Replicas\" does not exist"
+    exitCode: 1
+  - command: "kubectl describe deployment.spec"
+    output: "error: the server doesn't have a resource type \"deployment\""
+    exitCode: 1
+  - command: "kubectl get pods --request-timeout=abc"
+    output: "error: Invalid timeout value. Timeout must be a single integer in seconds, or an integer followed by a corresponding time unit (e.g. 1s | 2m | 3h)"
+    exitCode: 1
+  - command: "kubectl scale deployment hello --replicas=99999999999"
+    output: "The request is invalid: patch: Invalid value: \"{\\\"apiVersion\\\":\\\"autoscaling/v1\\\",\\\"kind\\\":\\\"Scale\\\",\\\"metadata\\\":{\\\"name\\\":\\\"hello\\\",\\\"namespace\\\":\\\"default\\\",\\\"uid\\\":\\\"d2ab4c3a-c9fc-4cd8-8e5b-96f1c3a8c8be\\\",\\\"resourceVersion\\\":\\\"7243\\\",\\\"creationTimestamp\\\":\\\"2026-12-26T16:15:10Z\\\"},\\\"spec\\\":{\\\"replicas\\\":99999999999},\\\"status\\\":{\\\"replicas\\\":2,\\\"selector\\\":\\\"app=hello\\\"}}\": json: cannot unmarshal number 99999999999 into Go struct field ScaleSpec.spec.replicas of type int32"
+    exitCode: 1
+  - command: "kubectl port-forward svc/hello 99999:80"
+    output: "error: error parsing local port '99999': strconv.ParseUint: parsing \"99999\": value out of range"
+    exitCode: 1
+  - command: "kubectl why deployment/hello"
+    output: "error: unknown command \"why\" for \"kubectl\""
+    exitCode: 1
+  - command: "kubectl pull nginx"
+    output: "error: unknown command \"pull\" for \"kubectl\""
+    exitCode: 1
+  - command: "kubectl debug POD --image=IMAGE"
+    output: "error: invalid image name \"IMAGE\": invalid reference format"
+    exitCode: 1
+  - command: "kubectl exec deploy/hello -- sh -c \"kubectl get pods\""
+    output: "sh: 1: kubectl: not found\ncommand terminated with exit code 127"
+    exitCode: 127
+  - command: "kubectl exec deploy/hello -- ls --nope"
+    output: "ls: unrecognized option '--nope'\nTry 'ls --help' for more information.\ncommand terminated with exit code 2"
+    exitCode: 2
+  - command: "kubectl exec deploy/hello -- cd /etc"
+    output: "error: Internal error occurred: Internal error occurred: error executing command in container: failed to exec in container: failed to start exec \"382dcd5ddb21bd45c40747a329826c217e4b9a8807e8b7812f962809bc7a4953\": OCI runtime exec failed: exec failed: unable to start container process: exec: \"cd\": executable file not found in $PATH"
+    exitCode: 1
+  - command: "kubectl exec -i deploy/hello -- sh"
+    output: "command terminated with exit code 1"
+    exitCode: 1
+  - command: "TMPDIR=. kubectl edit deployment hello"
+    output: "error: deployments.apps \"hello\" is invalid\nA copy of your changes has been stored to \"./kubectl-edit-4006192186.yaml\"\nerror: Edit cancelled, no valid changes were saved."
+    exitCode: 1
+  - command: "TMPDIR=. kubectl edit deployment hello"
+    output: "error: deployments.apps \"hello\" is invalid\nA copy of your changes has been stored to \"./kubectl-edit-1839839693.yaml\"\nerror: Edit cancelled, no valid changes were saved."
+    exitCode: 1
+  - command: "TMPDIR=. kubectl edit deployment hello"
+    output: "A copy of your changes has been stored to \"./kubectl-edit-3263041907.yaml\"\nerror: At least one of apiVersion, kind and name was changed"
+    exitCode: 1
+  - command: "how do I create a deployment"
+    output: "bash: how: command not found"
+    exitCode: 127
+  - command: "Welcome to nginx"
+    output: "bash: Welcome: command not found"
+    exitCode: 127
+  - command: "hello"
+    output: "bash: hello: command not found"
+    exitCode: 127
+  - command: "hint"
+    output: "bash: hint: command not found"
+    exitCode: 127
+  - command: "kubectl get pods | findstr hello"
+    output: "bash: findstr: command not found"
+    exitCode: 127
+  - command: "kubectl.exe get pods"
+    output: "bash: kubectl.exe: command not found"
+    exitCode: 127
+  - command: "http://hello.default"
+    output: "bash: http://hello.default: No such file or directory"
+    exitCode: 127
+  - command: "fi"
+    output: "bash: syntax error near unexpected token `fi'"
+    exitCode: 2
+  - command: ";;"
+    output: "bash: syntax error near unexpected token `;;'"
+    exitCode: 2
+  - command: "history abc"
+    output: "bash: history: abc: numeric argument required"
+    exitCode: 1
+  - command: "lab get pods"
+    output: "lab: inspect and control an Orrery cluster\n\nUnderstand what happens:\n  lab why KIND/NAME [-n NAMESPACE] [--json]  Explain why an object is unhealthy\n  lab why                            List the unhealthy objects\n  lab error [--json]                 Explain the last command that failed\n    --command LINE                   Explain this line, with its output on stdin\n  lab trace [--json]                 Show what your last change caused\n  lab http URL [FROM] [--trace]      Send a GET from a node, NAMESPACE/POD or internet\n  lab traffic start URL [FROM]       Send visitors to a URL, or to service/NAME\n  lab traffic stop|status [--json]   Stop them, or count their requests\n\nBreak and fix the cluster:\n  lab component list                 List the components and their state\n  lab component stop|start NAME      Stop or start one, such as kube-scheduler\n  lab shell NODE                     Open a root shell on a node\n  lab cloud                          List cloud instances, load balancers and disks\n  lab cloud stop|start|delete NODE   Stop, start or delete a node's cloud instance\n  lab cloud outage on|off            Make every call to the cloud provider fail\n  lab cloud quota N                  Limit the number of load balancers\n\nUse your own images:\n  lab image build -t NAME FOLDER     Build a Dockerfile and load it on every node\n    -f FILE                          Use another Dockerfile\n    --build-arg KEY=VALUE            Set the value of an ARG\n    --target STAGE                   Build this stage instead of the last\n  lab image list                     List your images\n  lab image tag SOURCE TARGET        Give an image another name\n  lab image remove NAME              Remove one of your images\n  lab image add NAME                 Run an unknown image as a stand-in\n  lab charts                         Start the offline Helm repository and print its URL\n\nControl time:\n  lab clock [pause|resume|step|speed X]  Show or change the simulated clock\n  lab history                        List your changes with their revisions\n  lab back TO                        Rewind to a revision, 5m (ago), a snapshot, or undo\n  lab snapshot [save NAME|remove NAME|export FILE [NAME]|open FILE]\n  lab allow [--remove] [HOST:PORT]   Let a cluster from a file connect to an address\n\nIn the app:\n  lab edit FILE [--wait]             Open a file in the editor\n  lab open ID                        Open a chapter, a task or a playground\n\nlab: unknown command \"get\"\n"
+    exitCode: 2
+  - command: "lab http get hello.default"
+    output: "lab: There is no node called hello.default.\nAsk from one of: control-plane, worker-1, worker-2, internet.\n"
+    exitCode: 1
+  - command: "kubectl apply -f .\\pod.yaml"
+    output: "error: the path \".pod.yaml\" does not exist"
+    exitCode: 1
+  - command: "kubectl edit pod.yaml"
+    output: "error: the server doesn't have a resource type \"pod\""
+    exitCode: 1
+  - command: "kubectl get pods -o yaml | all.yaml"
+    output: "bash: all.yaml: command not found"
+    exitCode: 127
+  - command: "cat pod yaml"
+    output: "cat: pod: No such file or directory\ncat: yaml: No such file or directory"
+    exitCode: 1
+  - command: "bash pod.yaml"
+    output: "pod.yaml: line 1: apiVersion:: command not found\npod.yaml: line 2: kind:: command not found\npod.yaml: line 3: metadata:: command not found\npod.yaml: line 4: name:: command not found\npod.yaml: line 5: spec:: command not found\npod.yaml: line 6: containers:: command not found\npod.yaml: line 7: -: command not found\npod.yaml: line 8: image:: command not found"
+    exitCode: 127
+  - command: "mkdir a/b/c"
+    output: "mkdir: cannot create directory ‘a/b/c’: No such file or directory"
+    exitCode: 1
+  - command: "cp pod.yaml my copy.yaml"
+    output: "cp: target 'copy.yaml': No such file or directory"
+    exitCode: 1
+  - command: "cp pod.yaml pod.yaml"
+    output: "cp: 'pod.yaml' and 'pod.yaml' are the same file"
+    exitCode: 1
+  - command: "echo hi > /out.txt"
+    output: "bash: /out.txt: Permission denied"
+    exitCode: 1
+  - command: "rm pod.yml"
+    output: "rm: cannot remove 'pod.yml': No such file or directory"
+    exitCode: 1
+  - command: "cut pod.yaml"
+    output: "cut: you must specify a list of bytes, characters, or fields\nTry 'cut --help' for more information."
+    exitCode: 1
+  - command: "find . -nme pod.yaml"
+    output: "find: unknown predicate `-nme'"
+    exitCode: 1
+  - command: "kubectl apply -f nocolon.yaml"
+    output: "error: unable to decode \"nocolon.yaml\": json: cannot unmarshal string into Go struct field metadataOnlyObject.metadata of type v1.ObjectMeta"
+    exitCode: 1
+  - command: "kubectl apply -f emptyname.yaml"
+    output: "error: error when retrieving current configuration of:\nResource: \"/v1, Resource=pods\", GroupVersionKind: \"/v1, Kind=Pod\"\nName: \"\", Namespace: \"default\"\nfrom server for: \"emptyname.yaml\": resource name may not be empty"
+    exitCode: 1
+  - command: "kubectl apply -f nospecline.yaml"
+    output: "Error from server (BadRequest): error when creating \"nospecline.yaml\": Pod in version \"v1\" cannot be handled as a Pod: strict decoding error: unknown field \"metadata.containers\""
+    exitCode: 1
+  - command: "kubectl apply -f fraction.yaml"
+    output: "The request is invalid: patch: Invalid value: \"map[metadata:map[annotations:map[kubectl.kubernetes.io/last-applied-configuration:{\\\"apiVersion\\\":\\\"apps/v1\\\",\\\"kind\\\":\\\"Deployment\\\",\\\"metadata\\\":{\\\"annotations\\\":{},\\\"labels\\\":{\\\"app\\\":\\\"shop\\\"},\\\"name\\\":\\\"shop\\\",\\\"namespace\\\":\\\"default\\\"},\\\"spec\\\":{\\\"replicas\\\":2.5,\\\"selector\\\":{\\\"matchLabels\\\":{\\\"app\\\":\\\"shop\\\"}},\\\"strategy\\\":{},\\\"template\\\":{\\\"metadata\\\":{\\\"labels\\\":{\\\"app\\\":\\\"shop\\\"}},\\\"spec\\\":{\\\"containers\\\":[{\\\"image\\\":\\\"nginx:1.27\\\",\\\"name\\\":\\\"nginx\\\",\\\"resources\\\":{}}]}}},\\\"status\\\":{}}\\n]] spec:map[replicas:2.5]]\": cannot convert float64 to int32"
     exitCode: 1
