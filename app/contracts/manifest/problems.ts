@@ -10,6 +10,8 @@ export interface Problem {
   readonly message: string;
   /** Set when the problem is an unknown kind or a field's value. */
   readonly subject?: 'kind' | 'value';
+  /** The name of an unknown field, when the message has no advice on it. */
+  readonly unplacedField?: string;
 }
 
 const TYPE_WORDS: Readonly<Record<string, string>> = { array: 'a list', object: 'a map', integer: 'an integer' };
@@ -20,7 +22,7 @@ const SYNTAX_MESSAGES: Partial<Record<YAMLError['code'], string>> = {
   MULTILINE_IMPLICIT_KEY: CHECK_INDENTATION,
   BAD_INDENT:
     'The indentation of this line does not match the lines above it. Fields of one object start in the same column.',
-  DUPLICATE_KEY: 'This key appears twice. Separate objects with a line of ---.',
+  DUPLICATE_KEY: 'This key appears twice. Remove one, or separate two objects with a line of ---.',
 };
 /** Files for tools, which no API server serves: kustomization, kubeconfig, kubeadm, kind, audit policy. */
 const TOOL_CONFIG = /(config|kubeadm|audit)\.k8s\.io\/|^kind\.x-k8s\.io\/|^v1 Config$/;
@@ -138,7 +140,9 @@ function checkFields(map: YAMLMap.Parsed, schema: Schema, label: ParsedNode, par
     if (name === '<<' || name.startsWith('$')) return [];
     const field = schema.field(name);
     if (field || !schema.rejectsUnknownFields) return checkValue(value, field, key, schema);
-    return [problemAt(key, `Unknown field "${name}".${adviceForUnknown(name, names, schema, parent)}`)];
+    const advice = adviceForUnknown(name, names, schema, parent);
+    const problem = problemAt(key, `Unknown field "${name}".${advice}`);
+    return [advice ? problem : { ...problem, unplacedField: name }];
   });
   // A warning only: a patch leaves required fields out on purpose.
   const missing = names.includes('<<')

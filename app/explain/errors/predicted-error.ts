@@ -46,7 +46,13 @@ function wrongForm(attempt: Failure): string | undefined {
   const numeric = flags.find(({ name, value }) => /^(replicas|port)$/.test(name) && value && !/^-?\d+$/.test(value));
   if (numeric && /^(expose|scale|run)$/.test(command))
     return `error: strconv.Atoi: parsing "${numeric.value}": invalid syntax`;
-  if (/^(apply|diff)$/.test(command) && args.length > 0) return `error: Unexpected args: [${args[0]!.text}]`;
+  if (/^(apply|diff|create)$/.test(command) && args.length > 0) return `error: Unexpected args: [${args[0]!.text}]`;
+  if (
+    /^create service (clusterip|nodeport|loadbalancer)$/.test(command) &&
+    !attempt.flag('tcp') &&
+    !attempt.flag('clusterip')
+  )
+    return 'error: at least one tcp port specifier must be provided';
   const required = REQUIRED_FLAGS.get(command);
   if (required && !attempt.flag(required)) return `error: required flag(s) "${required}" not set`;
   if (command.startsWith('create ') && args.length > 1 && subcommandsOf('kubectl', command).length === 0)

@@ -87,7 +87,8 @@ export const wrongArguments: Rule[] = [
           explanation: `${failure.commandName} takes one object, then each value as KEY=VALUE.`,
           fix: failure.call.command === 'set image' ? undefined : joinedPair(failure),
         };
-      const isTwice = first && second?.text.includes('/') && findKind(failure.around.kinds, first.text);
+      const kind = first && name ? findKind(failure.around.kinds, first.text) : undefined;
+      const isTwice = first && kind && kind === findKind(failure.around.kinds, prefix);
       return {
         explanation: 'Write either TYPE NAME or TYPE/NAME. One command cannot mix the two.',
         fix: isTwice ? failure.edited(remove(first)) : undefined,

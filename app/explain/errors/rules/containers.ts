@@ -65,7 +65,7 @@ const rules: Rule[] = [
   {
     when: /must specify at least one command for the container/,
     explain: (failure) => ({
-      explanation: 'kubectl exec needs a command to run, after --. For a shell, use -it and sh.',
+      explanation: `kubectl exec needs a command to run, after --.${failure.call.args.length > 1 ? ' This one is before it.' : ' For a shell, use -it and sh.'}`,
       fix:
         failure.call.rest.length > 0 || !isContainerRight(failure)
           ? undefined
@@ -185,6 +185,8 @@ const rules: Rule[] = [
         return {
           explanation: `${program} is part of a shell, not a program. Open a shell with kubectl exec -it POD -- sh, and type it there.`,
         };
+      if (/^\w+=/.test(program))
+        return { explanation: `${program} is a variable, not a program. kubectl set env adds one to a Deployment.` };
       const outside = onlyOutside(program);
       if (outside) return { explanation: outside };
       const meant =

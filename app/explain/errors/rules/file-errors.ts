@@ -1,12 +1,14 @@
 import path from 'node:path';
 import { shellWord } from '../../../contracts/explain/kubectl.ts';
-import { insertAfter, replace, type Failure, type Rule } from '../failure.ts';
+import { insertAfter, insertBefore, replace, type Failure, type Rule } from '../failure.ts';
 
 /** The typed path that an error ends with. Other machines' files are not this computer's. */
 function blamedPath({ call, program }: Failure, message: string): string | undefined {
-  if (/^(ssh|scp|lab|docker)$/.test(program.text) || call.rest.length > 0) return undefined;
+  if (/^(ssh|scp|lab|docker)$/.test(program.text)) return undefined;
   const last = /([^\s'‘’]+)['’]?$/.exec(message)?.[1];
-  return [...call.words.slice(1), ...call.others].find(({ text }) => text === last)?.text;
+  // What follows -- is about the container's files.
+  const own = call.words.slice(1).filter((word) => !call.rest.includes(word));
+  return [...own, ...call.others].find(({ text }) => text === last)?.text;
 }
 
 /** What the operating system refuses, whichever program asked. */
@@ -57,6 +59,14 @@ export const fileErrors: Rule[] = [
       const typed = blamedPath(failure, message);
       if (!typed) return undefined;
       const { files } = failure.around;
+      if (
+        /denied/.test(reason) &&
+        failure.call.rest.length > 0 &&
+        failure.call.others.some(({ text }) => text === typed)
+      )
+        return {
+          explanation: `The shell on your computer handles < and >, so ${typed} is a file here, not in the container. You have no permission for it.`,
+        };
       if (reason === 'Directory not empty')
         return {
           explanation: `The folder ${typed} is not empty.${failure.program.text === 'rmdir' ? ' rmdir removes only empty folders, and rm -r removes one with all its files.' : ''}`,
@@ -71,6 +81,25 @@ export const fileErrors: Rule[] = [
       return {
         explanation: `You have no permission to use ${typed} in this way. ls -ld shows its owner and permissions.`,
         fix: `ls -ld ${shellWord(typed)}`,
+      };
+    },
+  },
+  {
+    when: /bash: (?:line \d+: )?(\S+): Is a directory/,
+    explain: ({ call }, name) =>
+      call.others.some(({ text }) => text === name)
+        ? { explanation: `${name} is a folder. Output is saved in a file, so add a file name.` }
+        : undefined,
+  },
+  {
+    when: /^(head|tail): cannot open '(\d+)' for reading/m,
+    program: 'shell',
+    explain(failure, name, count) {
+      const word = failure.call.args.find(({ text }) => text === count);
+      if (!word || failure.program.text !== name) return undefined;
+      return {
+        explanation: `${name} read ${count} as a file. The number of lines follows -n.`,
+        fix: failure.edited(insertBefore(word, '-n')),
       };
     },
   },

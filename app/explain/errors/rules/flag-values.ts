@@ -1,12 +1,20 @@
 import { insertBefore, replace, replaceValue, type Rule } from '../failure.ts';
 import { closest } from '../../../base/text/similar.ts';
 import { objectNamed } from '../targets.ts';
+import { findKind } from '../../objects/kinds.ts';
+
+const READY_CONDITIONS = new Map(
+  Object.entries({ Pod: 'Ready', Node: 'Ready', Deployment: 'Available', Job: 'Complete' }),
+);
 
 export const flagValues: Rule[] = [
   {
     when: /invalid argument "(.*)" for "(?:-\w, )?--([\w-]+)" flag: (.*)/,
     explain(failure, value, name, reason) {
       const flag = failure.flag(name);
+      if (value === '') return { explanation: `--${name} needs a value after the =.` };
+      if (flag && /^=\d+$/.test(value))
+        return { explanation: `--${name} takes only one =.`, fix: failure.edited(replaceValue(flag, value.slice(1))) };
       if (value.startsWith('-')) return { explanation: `--${name} needs a value, and took ${value} for it.` };
       if (name === 'v' && value.includes(':'))
         return { explanation: "In kubectl, -v sets how much it logs. A Pod's volumes are written in its manifest." };
@@ -114,12 +122,15 @@ export const flagValues: Rule[] = [
     when: /unrecognized condition: "(.*)"/,
     explain(failure, condition) {
       const flag = failure.flag('for');
+      const ready = READY_CONDITIONS.get(
+        findKind(failure.around.kinds, failure.call.args[0]?.text.split('/')[0] ?? '')?.kind ?? '',
+      );
       const edit = flag
         ? replaceValue(flag, `condition=${condition.replace(/.*[=:]/, '')}`)
-        : failure.append('--for=condition=Ready');
+        : ready && failure.append(`--for=condition=${ready}`);
       return {
         explanation: 'kubectl wait needs --for=condition=NAME, --for=delete or --for=jsonpath=….',
-        fix: failure.edited(edit),
+        fix: edit && failure.edited(edit),
       };
     },
   },
@@ -143,7 +154,7 @@ export const flagValues: Rule[] = [
       const { call } = failure;
       if (!call.tool) return undefined;
       const flag = call.flags.find((one) => one.value === value);
-      if (call.command === 'expose' && value.includes(':'))
+      if (call.command === 'expose' && /^\d+:\d+$/.test(value))
         return {
           explanation: "--port takes one number, the Service's port. The container's port follows --target-port.",
           fix:

@@ -54,8 +54,25 @@ function domainOfHttp(failure: Failure, word: Word): CommandHelp | undefined {
   };
 }
 
+/** `lab http default.web`, `lab http svc/web`: one part of the address is a Service, but not the first. */
+function serviceInAddress(failure: Failure, word: Word): CommandHelp | undefined {
+  const [first = '', ...parts] = word.text.replace(/^http:\/\//, '').split(/[./]/);
+  const isPrefix = /^(www|svc|services?)$/.test(first) || objectNamed(failure, first, ['Namespace']);
+  const services = failure.around.objects.list('Service');
+  if (!isPrefix || !failure.output.includes('not known') || namesOf(services).includes(first)) return undefined;
+  const { name, namespace } = services.find(({ metadata }) => metadata.name === parts[0])?.metadata ?? {};
+  if (!name) return undefined;
+  return {
+    explanation: "The address is the Service's name, a dot, then its namespace.",
+    fix: failure.edited(replace(word, `${name}.${namespace}`)),
+  };
+}
+
 /** `lab why web` */
 function targetOfWhy(failure: Failure, first: Word): CommandHelp | undefined {
+  const [, unknown] = /no resource type "(.+?)"/.exec(failure.output) ?? [];
+  if (unknown && !objectNamed(failure, first.text))
+    return { explanation: `${unknown} is not a type of resource. lab why takes KIND/NAME, such as deployment/web.` };
   if (first.text.includes('/')) return missingTargetOfWhy(failure, first);
   const explanation = 'lab why takes one object as KIND/NAME, with a slash.';
   const kind = objectNamed(failure, first.text)?.kind;
@@ -130,6 +147,14 @@ export const labCommand: Rule[] = [
           explanation: `A dot joins a Service and its namespace. After a space, ${third.text} is read as a node.`,
           fix: failure.edited(replace(second, `${second.raw}.${third.raw}`, third)),
         };
+      if (
+        verb.text === 'http' &&
+        third &&
+        !/^get$/i.test(second?.text ?? '') &&
+        output.includes('no node') &&
+        !closest(third.text, namesOf(around.objects.list('Node')))
+      )
+        return { explanation: `lab http takes one address. It read ${third.text} as the node that sends the request.` };
       const host = verb.text.replace(/^http:\/\//, '').split(/[.:/]/)[0] ?? '';
       if (output.includes('unknown command') && namesOf(around.objects.list('Service')).includes(host))
         return {
@@ -147,7 +172,7 @@ export const labCommand: Rule[] = [
           fix: failure.edited(remove(second)),
         };
       if (verb.text === 'http' && second && !output.includes('usage: lab http'))
-        return domainOfHttp(failure, second) ?? addressOfHttp(failure, second);
+        return serviceInAddress(failure, second) ?? domainOfHttp(failure, second) ?? addressOfHttp(failure, second);
       // The usage that `lab` printed lists its subcommands.
       const verbs = [...new Set(output.match(/(?<=^ {2}lab )[a-z]+/gm))];
       const nodes = namesOf(around.objects.list('Node'));

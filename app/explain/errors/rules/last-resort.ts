@@ -39,12 +39,17 @@ export const lastResort: Rule[] = [
         : undefined,
   },
   {
-    when: /^[Uu]sage: (\w+) /m,
+    when: /^[Uu]sage:\s+(\w+) /m,
     program: 'shell',
     explain: ({ program, call }, name) =>
       program.text === name && name !== 'lab' && !call.args.some(({ text }) => /^--?h(elp)?$/.test(text))
         ? { explanation: `${name} does not accept these arguments, so it printed how it is used.` }
         : undefined,
+  },
+  {
+    when: /^(?:ba)?sh: .*-c:? (?:option )?requires an argument/m,
+    program: 'shell',
+    explain: () => ({ explanation: '-c needs a command after it, in quotes.' }),
   },
   {
     when: /bash: (?:line \d+: )?(\S+): command not found/,
@@ -69,11 +74,21 @@ export const lastResort: Rule[] = [
     },
   },
   {
-    when: /^(\w+): .*(?:invalid|unknown|unexpected|unterminated|missing|expected|extra char)/m,
+    when: /^(\w+): .*(?:invalid|unknown|unexpected|unterminated|missing|expected|extra char|requires an argument)/m,
     program: 'shell',
     explain: ({ program }, name) =>
       program.text === name && TEXT_TOOLS.test(name)
         ? { explanation: `${name} cannot read its arguments. The message names the part that it stopped at.` }
+        : undefined,
+  },
+  {
+    when: /^(?:error: |Error from server).*"([^"]+)"(?: not found)?$/m,
+    program: 'shell',
+    explain: ({ program, call }, word) =>
+      program.text === 'xargs' && call.args.some(({ text }) => text === 'kubectl')
+        ? {
+            explanation: `xargs passes each word of its input to kubectl, which did not accept ${word}. kubectl get -o name prints only TYPE/NAME.`,
+          }
         : undefined,
   },
   {

@@ -150,7 +150,7 @@ async function schemaProblem(failure: Failure, source: ManifestSource): Promise<
       'A Service has no matchLabels. Put the labels directly under selector.',
     );
   const field = name ? `Correct the field "${name}". ` : '';
-  const unknown = /^Unknown field "([^"]+)"\.$/.exec(problem.message)?.[1];
+  const unknown = problem.unplacedField;
   const place = unknown ? ` ${await placeOf(failure, source, problem.from, unknown)}` : '';
   return helpAt(failure, source, problem.from, field + problem.message + place);
 }

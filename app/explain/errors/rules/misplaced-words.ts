@@ -15,7 +15,11 @@ function fillers(failure: Failure): Word[] {
   const isBeforeType = (word: Word): boolean => {
     const next = failure.argAfter(word);
     return (
-      BEFORE_A_TYPE.test(word.text) && !!next && (!!findKind(failure.around.kinds, next.text) || isBeforeType(next))
+      BEFORE_A_TYPE.test(word.text) &&
+      !!next &&
+      (!!findKind(failure.around.kinds, next.text) ||
+        isBeforeType(next) ||
+        (command === 'scale' && !!objectNamed(failure, next.text)))
     );
   };
   const isBetween = (word: Word): boolean =>
@@ -164,6 +168,27 @@ const rules: Rule[] = [
         explanation: `kubectl read ${second.text} as a second Pod. A command for the container follows --.`,
         fix: failure.edited(insertBefore(second, '--')),
       };
+    },
+  },
+  {
+    when: /"and" not found/,
+    explain: ({ call, around }) =>
+      call.args.findIndex(({ text }) => text === 'and') > 1 &&
+      !call.args.slice(1).some(({ text }) => findKind(around.kinds, text))
+        ? { explanation: 'kubectl read "and" as one more name. Only spaces separate names.' }
+        : undefined,
+  },
+  {
+    when: /Unexpected args: \[(n|namespace) /,
+    explain(failure, name) {
+      const [word] = failure.call.args;
+      const flag = name === 'n' ? '-n' : '--namespace';
+      return (
+        word && {
+          explanation: `${name} is a flag, so it needs its dashes: ${flag}.`,
+          fix: failure.edited(replace(word, flag)),
+        }
+      );
     },
   },
   {

@@ -36,10 +36,15 @@ export const missingFlag: Rule[] = [
       if (name === 'replicas' && count)
         return {
           explanation,
-          fix: failure.edited(replace(args.at(-1)!, `${object === 'replica' ? '' : `${object} `}--replicas=${count}`)),
+          fix: failure.edited(
+            replace(args.at(-1)!, `${/^replicas?$/.test(object ?? '') ? '' : `${object} `}--replicas=${count}`),
+          ),
         };
       const last = args.at(-1);
-      const value = name === 'image' ? args.length === 2 && last?.raw : /^x?(\d+)x?$/.exec(last?.text ?? '')?.[1];
+      const value =
+        name === 'image'
+          ? args.length === 2 && last?.raw.replace(/^image=/, '')
+          : /^x?(\d+)x?$/.exec(last?.text ?? '')?.[1];
       if (last && value) return { explanation, fix: failure.edited(replace(last, `--${name}=${value}`)) };
       if (last && command === 'run' && /[:/]/.test(last.text))
         return {

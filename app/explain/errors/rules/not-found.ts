@@ -122,7 +122,7 @@ const eventsOfObject: Guess = (failure, { kind, name }) => {
 };
 
 const wildcard: Guess = (failure, { kind, name }) =>
-  name.includes('*')
+  /[*?[]/.test(name)
     ? {
         explanation: 'Names have no wildcards. Choose several objects by label, with -l, or all of them with --all.',
         fix: `kubectl get ${kind.resource}${failure.namespaceFlag()} --show-labels`,
@@ -207,7 +207,7 @@ const otherKind: Guess = (failure, { kind, name, word }) => {
       ),
     };
   if (kind.kind === 'Service' && failure.call.command === 'delete') return { explanation: said };
-  if (kind.kind === 'Service' && /^(Pod|Deployment)$/.test(other.kind))
+  if (kind.kind === 'Service' && /^(Pod|Deployment)$/.test(other.kind) && !/^(logs|exec)$/.test(failure.call.command))
     return {
       explanation: `${said} A Service is a separate object, which kubectl expose creates.`,
       fix: `kubectl expose ${mention(failure, other.kind, name)} --port=`,

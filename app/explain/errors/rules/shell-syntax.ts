@@ -40,6 +40,8 @@ export const shellSyntax: Rule[] = [
     explain({ line }) {
       const last = /(\||&&|>+)$/.exec(line)?.[1];
       if (!last) return undefined;
+      if (/^<.*>$/.test(line))
+        return { explanation: 'This is not a command. An answer to a question goes in the field under that question.' };
       return {
         explanation: `The line ends with ${last}, which must be followed by ${last.includes('>') ? 'a file name' : 'another command'}.`,
       };

@@ -41,6 +41,7 @@ const NO_SUCH_VERB = new Map([
   ['shell', 'For a shell in a container, use: kubectl exec -it POD -- sh'],
   ['container', 'Containers run in Pods, which kubectl get pods lists.'],
   ['compose', 'Kubernetes reads manifests, with kubectl apply -f FILE.'],
+  ['unexpose', 'kubectl delete service NAME removes a Service.'],
   ['pull', 'A node pulls an image by itself when a Pod needs it.'],
   ['images', 'kubectl get deployments -o wide shows the images in use.'],
   ['build', 'kubectl builds no images. lab image build does.'],

@@ -5167,3 +5167,39 @@ commands:
   - command: "kubectl apply -f fraction.yaml"
     output: "The request is invalid: patch: Invalid value: \"map[metadata:map[annotations:map[kubectl.kubernetes.io/last-applied-configuration:{\\\"apiVersion\\\":\\\"apps/v1\\\",\\\"kind\\\":\\\"Deployment\\\",\\\"metadata\\\":{\\\"annotations\\\":{},\\\"labels\\\":{\\\"app\\\":\\\"shop\\\"},\\\"name\\\":\\\"shop\\\",\\\"namespace\\\":\\\"default\\\"},\\\"spec\\\":{\\\"replicas\\\":2.5,\\\"selector\\\":{\\\"matchLabels\\\":{\\\"app\\\":\\\"shop\\\"}},\\\"strategy\\\":{},\\\"template\\\":{\\\"metadata\\\":{\\\"labels\\\":{\\\"app\\\":\\\"shop\\\"}},\\\"spec\\\":{\\\"containers\\\":[{\\\"image\\\":\\\"nginx:1.27\\\",\\\"name\\\":\\\"nginx\\\",\\\"resources\\\":{}}]}}},\\\"status\\\":{}}\\n]] spec:map[replicas:2.5]]\": cannot convert float64 to int32"
     exitCode: 1
+  - command: "lab http default.hello"
+    output: "lab: Name or service not known\n"
+    exitCode: 1
+  - command: "lab why thing/hello"
+    output: "lab: The cluster has no resource type \"thing\".\nList them with: kubectl api-resources\n"
+    exitCode: 1
+  - command: "lab http hello.default x"
+    output: "lab: There is no node called x.\nAsk from one of: control-plane, worker-1, worker-2, internet.\n"
+    exitCode: 1
+  - command: "kubectl wait deployment hello"
+    output: "error: unrecognized condition: \"\""
+    exitCode: 1
+  - command: "kubectl delete pod deployment.apps/hello"
+    output: "error: there is no need to specify a resource type as a separate argument when passing arguments in resource/name form (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'"
+    exitCode: 1
+  - command: "kubectl scale deployment hello --replicas==4"
+    output: "error: invalid argument \"=4\" for \"--replicas\" flag: strconv.ParseInt: parsing \"=4\": invalid syntax\nSee 'kubectl scale --help' for usage."
+    exitCode: 1
+  - command: "kubectl get pods | head 5"
+    output: "head: cannot open '5' for reading: No such file or directory"
+    exitCode: 1
+  - command: "kubectl get pods >> ."
+    output: "bash: .: Is a directory"
+    exitCode: 1
+  - command: "kubectl get pods | awk '{print $1}' | xargs kubectl describe"
+    output: "error: the server doesn't have a resource type \"NAME\""
+    exitCode: 123
+  - command: "kubectl exec deploy/hello -- echo hi > /etc/x"
+    output: "bash: /etc/x: Permission denied"
+    exitCode: 1
+  - command: "<[]EnvVar>"
+    output: "bash: syntax error near unexpected token `newline'"
+    exitCode: 2
+  - command: "ps hello"
+    output: "error: format specification must follow o\n\nUsage:\n ps [options]\n\n Try 'ps --help <simple|list|output|threads|misc|all>'\n  or 'ps --help <s|l|o|t|m|a>'\n for additional help text.\n\nFor more details see ps(1)."
+    exitCode: 1
