@@ -506,10 +506,12 @@ export class Kubelet implements Component {
         const status = await this.#status(undefined);
         // A reopened cluster starts every kubelet, then stops those that were off. They must not report.
         if (run.life.isDisposed) return;
-        await this.#client.create(nodes, undefined, { ...initialNode(node), status }, []).catch((error: unknown) => {
-          if (!isAlreadyExists(error)) throw error;
-          this.#nodeEvent('Normal', 'Starting', 'Starting kubelet.');
-        });
+        await this.#client
+          .create(nodes, undefined, { ...initialNode(node, this.#launch.settings.nodeLabels), status }, [])
+          .catch((error: unknown) => {
+            if (!isAlreadyExists(error)) throw error;
+            this.#nodeEvent('Normal', 'Starting', 'Starting kubelet.');
+          });
         await this.plugins.start();
         await this.#updateStatus(true);
         await this.#renewLease();
@@ -564,7 +566,7 @@ export class Kubelet implements Component {
       return void (await this.#client.create(
         nodes,
         undefined,
-        { ...initialNode(node), status: await this.#status(undefined) },
+        { ...initialNode(node, this.#launch.settings.nodeLabels), status: await this.#status(undefined) },
         [],
       ));
     this.#node = current;

@@ -21,7 +21,10 @@ export const settingsSchema = z.object({
   evictionHard: z.record(z.string(), z.string().regex(THRESHOLD, 'must be a quantity or a percentage')).optional(),
 });
 
-export type KubeletSettings = z.infer<typeof settingsSchema>;
+export type KubeletSettings = z.infer<typeof settingsSchema> & {
+  /** Only a flag sets them, and only for a Node that does not exist yet. */
+  readonly nodeLabels?: Readonly<Record<string, string>>;
+};
 type Fields = Readonly<Record<string, unknown>>;
 type Flags = ReadonlyMap<string, string>;
 
@@ -54,13 +57,27 @@ export function withFlags(fields: Fields, flags: Flags): Fields {
   );
 }
 
+/** A real kubelet accepts only some labels of these domains. */
+const RESERVED_LABEL = /^([^/]+\.)?(kubernetes|k8s)\.io\//;
+
+const labelsOf = (flags: Flags): string[] => (flags.get('node-labels') ?? '').split(',').filter(Boolean);
+
+export function nodeLabels(flags: Flags): Record<string, string> {
+  const pairs = labelsOf(flags)
+    .filter((label) => !RESERVED_LABEL.test(label))
+    .map((label) => label.split('='));
+  return Object.fromEntries(pairs.map(([key = '', value = '']) => [key, value]));
+}
+
 /** What differs from a new node and has no effect here. */
 export function ignoredSettings(fields: Fields, flags: Flags): NotSimulated[] {
   const ignored: NotSimulated[] = [];
   for (const name of flags.keys()) {
-    if (!FILE_FLAGS.includes(name) && !FIELD_FLAGS[name])
+    if (!FILE_FLAGS.includes(name) && !FIELD_FLAGS[name] && name !== 'node-labels')
       ignored.push({ kind: 'flag', what: `the kubelet flag --${name}` });
   }
+  for (const label of labelsOf(flags).filter((one) => RESERVED_LABEL.test(one)))
+    ignored.push({ kind: 'flag', what: `the label ${label} in the kubelet flag --node-labels` });
   for (const [name, value] of Object.entries(fields)) {
     if (name in settingsSchema.shape || isDeepStrictEqual(value, DEFAULT_FIELDS[name])) continue;
     ignored.push({ kind: 'field', what: `the KubeletConfiguration field ${name}` });

@@ -3,7 +3,14 @@ import { readYaml } from '../../../base/yaml/read-yaml.ts';
 import type { NotSimulated } from '../../../contracts/explain/not-simulated.ts';
 import { KUBELET_CONFIG } from './default-config.ts';
 import { KUBELET_FLAGS } from './known-flags.ts';
-import { DEFAULT_FIELDS, ignoredSettings, settingsSchema, withFlags, type KubeletSettings } from './settings.ts';
+import {
+  DEFAULT_FIELDS,
+  ignoredSettings,
+  nodeLabels,
+  settingsSchema,
+  withFlags,
+  type KubeletSettings,
+} from './settings.ts';
 
 /** What is on the node's disk; undefined: no such file. */
 export type ReadFile = (path: string) => string | undefined;
@@ -47,7 +54,11 @@ export function startUp(argv: readonly string[], read: ReadFile): StartUp {
     return {
       problem: `failed to run Kubelet: running with swap on is not supported, please disable swap or set --fail-swap-on flag to false. /proc/swaps contained: [${swaps.join(' ')}]`,
     };
-  return { ...readKubeconfig(flags, read), settings, ignored: ignoredSettings(fields, flags) };
+  return {
+    ...readKubeconfig(flags, read),
+    settings: { ...settings, nodeLabels: nodeLabels(flags) },
+    ignored: ignoredSettings(fields, flags),
+  };
 }
 
 function flagsOf(argv: readonly string[]): Map<string, string> {

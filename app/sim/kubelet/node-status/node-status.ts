@@ -18,7 +18,7 @@ export interface NodeConfig {
 }
 
 /** The Node as its kubelet registers it. models kubelet: initialNode */
-export function initialNode(config: NodeConfig): object {
+export function initialNode(config: NodeConfig, labels: Readonly<Record<string, string>> = {}): object {
   return {
     metadata: {
       name: config.name,
@@ -28,6 +28,7 @@ export function initialNode(config: NodeConfig): object {
         'kubernetes.io/arch': 'amd64',
         'kubernetes.io/hostname': config.name,
         'kubernetes.io/os': 'linux',
+        ...labels,
       },
       annotations: { 'volumes.kubernetes.io/controller-managed-attach-detach': 'true' },
     },
