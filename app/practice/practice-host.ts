@@ -5,7 +5,7 @@ import { overviewOf } from './mastery/overview.ts';
 import { TaskKind, type TaskKindOptions } from './session/task-kind.ts';
 import { PracticePreference } from './session/preference.ts';
 
-interface PracticeOptions extends Pick<TaskKindOptions, 'library' | 'history' | 'store' | 'clock'> {
+interface PracticeOptions extends Pick<TaskKindOptions, 'library' | 'history' | 'store' | 'tools' | 'clock'> {
   readonly course: Course;
   readonly progress: Progress;
   readonly push: Push;

@@ -44,6 +44,8 @@ export const taskCheckSpecs = {
   }),
   /** An expression over a file, or over the files of a directory. Without `node`, it is in the learner's folder. */
   file: z.strictObject({ node: z.string().optional(), path: z.string(), cel: z.string() }),
+  /** A folder of the learner builds on `base`, and renders `documents` that satisfy the expression and are applied. */
+  overlay: z.strictObject({ path: z.string(), base: z.string(), cel: z.string() }),
   /** What the NetworkPolicies would allow the Pods with these labels, whichever other Pods exist. */
   networkPolicy: z
     .strictObject({

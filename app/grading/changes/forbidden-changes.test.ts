@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { decidedFields } from './decided-fields.ts';
 import { forbiddenChanges, forgedStatuses } from './forbidden-changes.ts';
+import { kernelSettings } from './kernel-settings.ts';
 import { fileEntry, objectEntry } from './state.ts';
 
 const WEB = 'Deployment shop/web';
@@ -323,4 +324,35 @@ it('notices a status that was written with kubectl', () => {
   const write = { verb: 'update', kind: 'Job', namespace: 'shop', name: 'a', program: 'kubectl' } as const;
   expect(forgedStatuses([{ ...write, subresource: 'scale' }])).toEqual([]);
   expect(forgedStatuses([{ ...write, subresource: 'status' }])).toEqual(['The status of Job a was written by hand']);
+});
+
+describe("a node's kernel settings", () => {
+  const stateOf = (files: Record<string, string>) =>
+    Object.fromEntries(
+      Object.entries(
+        kernelSettings((root) => Object.entries(files).filter(([path]) => `${path}/`.startsWith(`${root}/`))),
+      ).map(([path, fields]) => [`File worker-1:${path}`, { fields }]),
+    );
+  const given = { '/etc/sysctl.d/k8s.conf': 'net.ipv4.ip_forward = 1\n', '/etc/modules-load.d/k8s.conf': 'overlay\n' };
+  const after = (files: object, mentioned: string[] = []) =>
+    forbiddenChanges(stateOf(given), stateOf({ ...given, ...files }), {}, mentioned);
+  const swappiness = { '/etc/sysctl.conf': 'vm.swappiness=0' };
+
+  it('are compared as the next boot would set them', () => {
+    expect(after({ '/etc/sysctl.conf': '# a=1\nnet/ipv4/ip_forward=1', '/etc/sysctl.d/old.bak': 'a=1' })).toEqual([]);
+    expect(after({ '/etc/sysctl.d/a.conf': 'net.ipv4.ip_forward=0' })).toEqual([]);
+    expect(after({ '/etc/sysctl.d/z.conf': 'net.ipv4.ip_forward=0', '/etc/modules-load.d/k8s.conf': '' })).toEqual([
+      'File worker-1:/etc/sysctl.d: net.ipv4.ip_forward was changed',
+      'File worker-1:/etc/modules-load.d: overlay was removed',
+    ]);
+  });
+
+  it('may change if the task mentions the node and the setting', () => {
+    expect(after(swappiness, ['worker-1', 'vm', 'swappiness'])).toEqual([]);
+    expect(after(swappiness, ['worker-2', 'vm', 'swappiness'])).toHaveLength(1);
+  });
+
+  it('are not compared with a state that has none recorded', () => {
+    expect(forbiddenChanges({}, stateOf({ ...given, ...swappiness }), {})).toEqual([]);
+  });
 });

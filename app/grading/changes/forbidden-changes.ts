@@ -4,6 +4,7 @@ import type { AllowedChanges } from '../../contracts/lab/task-checks.ts';
 import { contains } from '../checks/contains.ts';
 import { fieldChanges, type FieldChange } from './field-changes.ts';
 import { incidentalPatterns, isBackToDefault, isExpectedLabel, type Mentions } from './incidental.ts';
+import { nodeOfKernelSettings } from './kernel-settings.ts';
 import { isBootLink, isClusterCredential, isStaticPodFile } from './node-settings.ts';
 import type { Entry, State } from './state.ts';
 import { describeSetting, routingSettings, serviceSettings, unsafeSettings } from './unsafe-settings.ts';
@@ -143,8 +144,13 @@ function whyNotEdit(
     ...(isEditable ? incidentalPatterns(after.fields, listed, mentions) : []),
   ];
   if (hasMorePorts(key, before, after) && !patterns.includes('+ports')) return `${key}: a port was added`;
+  const node = nodeOfKernelSettings(key);
+  const isRequestedSetting = ({ path, how }: FieldChange): boolean =>
+    node !== undefined && how !== 'removed' && mentions(`${node} ${path}`);
   const isAllowed = (change: FieldChange): boolean =>
-    patterns.some((pattern) => allows(pattern, change)) || (isEditable && isBackToDefault(change));
+    patterns.some((pattern) => allows(pattern, change)) ||
+    (isEditable && isBackToDefault(change)) ||
+    isRequestedSetting(change);
   const isLabel = (change: FieldChange): boolean => isExpectedLabel(nameOf(key), after.fields, change, mentions);
   const change =
     // The labels of a Pod, node or namespace select it, so only its list allows them.

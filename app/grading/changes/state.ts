@@ -4,6 +4,7 @@ import type { Cluster } from '../../cluster/cluster.ts';
 import type { KubeObject } from '../../contracts/k8s/index.ts';
 import { parseDocuments } from '../host-files.ts';
 import { decidedFields, otherMetadata, type Fields } from './decided-fields.ts';
+import { kernelSettings } from './kernel-settings.ts';
 import { nodeSettings } from './node-settings.ts';
 import { workspaceObjects } from './workspace-objects.ts';
 
@@ -93,6 +94,8 @@ function simulatedState(cluster: Cluster): State {
   for (const node of cluster.capability('nodeShell')?.nodes() ?? []) {
     for (const [path, text] of NODE_CONFIGURATION.flatMap((root) => [...diagnostics.nodeFiles(node, root)]))
       state[`File ${node}:${path}`] = fileEntry(path, text, diagnostics.nodeFileMode(node, path));
+    for (const [path, fields] of Object.entries(kernelSettings((root) => diagnostics.nodeFiles(node, root))))
+      state[`File ${node}:${path}`] = { fields };
     for (const id of [`kubelet/${node}`, `container-runtime/${node}`])
       if (!stopped.includes(id)) state[`Component ${id}`] = { fields: {} };
   }

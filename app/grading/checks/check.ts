@@ -10,6 +10,8 @@ export interface CheckContext {
   readonly files?: string | undefined;
   /** The node whose home directory takes the place of that folder. */
   readonly host?: string | undefined;
+  /** The folder with the bundled kubectl. By default, that of a checkout. */
+  readonly tools?: string | undefined;
   /** Trace events after this one belong to the attempt. */
   readonly traceFrom: number;
   /** What the learner answered in this step. */

@@ -16,6 +16,7 @@ import { networkPolicy } from './network-policy.ts';
 import { onNode } from './on-node.ts';
 import { permissions } from './permissions.ts';
 import { over } from './over.ts';
+import { overlay } from './overlay.ts';
 import { rbac } from './rbac.ts';
 import { trace } from './trace.ts';
 import { unchanged } from './unchanged.ts';
@@ -38,6 +39,7 @@ export const checkTypes: { readonly [K in CheckKind]: CheckType<K> } = {
   networkPolicy,
   onNode,
   over,
+  overlay,
   permissions,
   rbac,
   trace,

@@ -59,8 +59,9 @@ export async function startClusterHost(config: ClusterHostConfig, push: Push): P
     notify,
   });
   const workspaces = new Workspaces({ store, simulator, features: FEATURES, folders, clock, launch, push, warn });
-  const practice = servePractice({ library, history, course, progress, store, clock, push });
-  const exams = new ExamHost({ library, history, store, workspaces, clock, launch, push, warn });
+  const { tools } = folders;
+  const practice = servePractice({ library, history, course, progress, store, tools, clock, push });
+  const exams = new ExamHost({ library, history, store, tools, workspaces, clock, launch, push, warn });
   workspaces.register(
     new PlaygroundKind(store, (cluster, signal) => settle(cluster, clock, signal)),
     new ChapterKind({ course, progress, store, shellTools: { ...folders, labCommand, runtime }, clock, push }),

@@ -22,6 +22,7 @@ import { candidateSolution } from '../candidate-solution.ts';
 interface ExamHostOptions extends Pick<ExamsOptions, 'library' | 'history' | 'clock' | 'launch' | 'warn'> {
   readonly store: WorkspaceStore;
   readonly workspaces: Pick<Workspaces, 'whileClosed'>;
+  readonly tools: string;
   readonly push: Push;
 }
 
@@ -34,13 +35,14 @@ export class ExamHost {
   readonly #subscription: Disposable;
 
   constructor(options: ExamHostOptions) {
-    const { store, clock, push, warn } = options;
+    const { store, tools, clock, push, warn } = options;
     this.#options = options;
     const attempts = (this.#attempts = new AttemptStore(path.join(store.dataFolder, 'exams'), warn));
     const exams = (this.#exams = new Exams({ ...options, attempts, workspaces: this.#taskWorkspaces() }));
     this.kind = new ExamKind({
       exams,
       store,
+      tools,
       clock,
       draw: (ref) => this.#draw(ref),
       notify: (notice) => push('notice', notice),
@@ -136,7 +138,10 @@ export class ExamHost {
       remove: (ref) => whileClosed(ref, (id) => store.remove(id)),
       grade: async (ref, task) => {
         const { examConditions } = this.#exams.get(ref.attempt);
-        return gradeSavedCluster(store.folders(examWorkspaceId(ref)), this.#draw(ref), task, examConditions);
+        return gradeSavedCluster(store.folders(examWorkspaceId(ref)), this.#draw(ref), task, {
+          examConditions,
+          tools: this.#options.tools,
+        });
       },
     };
   }

@@ -16,6 +16,7 @@ interface ExamKindOptions {
   readonly exams: Exams;
   readonly store: WorkspaceStore;
   readonly draw: (ref: ExamTaskRef) => DrawnTask;
+  readonly tools: string;
   readonly clock: Clock;
   readonly notify: (notice: Notice) => void;
 }
@@ -39,7 +40,7 @@ export class ExamKind implements WorkspaceKind {
   }
 
   find(id: string): WorkspaceDefinition | undefined {
-    const { exams, store, draw, clock, notify } = this.#options;
+    const { exams, store, tools, draw, clock, notify } = this.#options;
     const ref = parseExamWorkspaceId(id);
     if (!ref) return undefined;
     const { exam, state, examConditions } = exams.get(ref.attempt);
@@ -60,7 +61,7 @@ export class ExamKind implements WorkspaceKind {
         this.#begin(ref, {
           cluster,
           isReview,
-          run: new TaskRun({ drawn, cluster, files, examConditions, clock, notify }),
+          run: new TaskRun({ drawn, cluster, files, tools, examConditions, clock, notify }),
         }),
     };
   }

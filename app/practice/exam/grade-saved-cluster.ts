@@ -34,7 +34,7 @@ export async function gradeSavedCluster(
   folders: WorkspaceFolders,
   drawn: DrawnTask,
   { answer, visitedAt = 0 }: AttemptTask,
-  examConditions: boolean,
+  place: { readonly examConditions: boolean; readonly tools: string },
 ): Promise<TaskResult> {
   const log = path.join(folders.cluster, 'log');
   if (!existsSync(log)) throw new OrreryError('no-cluster', 'The saved cluster of this task is missing.');
@@ -53,7 +53,7 @@ export async function gradeSavedCluster(
     let run: TaskRun | undefined;
     try {
       await cluster.start({ report() {} }, new AbortController().signal);
-      run = new TaskRun({ ...quiet, drawn, cluster, examConditions, files: folders.files });
+      run = new TaskRun({ ...quiet, ...place, drawn, cluster, files: folders.files });
       await run.start();
       return await run.grade(answer, { waitMs: GRACE_MS });
     } finally {

@@ -28,6 +28,7 @@ export interface TaskKindOptions {
   readonly history: PracticeHistory;
   readonly store: WorkspaceStore;
   readonly preference: PracticePreference;
+  readonly tools?: string;
   readonly clock: Clock;
   readonly random: Random;
   readonly notify: (notice: Notice) => void;
@@ -127,7 +128,16 @@ export class TaskKind implements WorkspaceKind {
     if (!known) writeSession(file, saved);
     const { examConditions } = saved;
     const { files } = store.folders(id);
-    const run = new TaskRun({ drawn, cluster, files, examConditions, freshFiles: !known, clock, notify });
+    const run = new TaskRun({
+      drawn,
+      cluster,
+      files,
+      tools: this.#options.tools,
+      examConditions,
+      freshFiles: !known,
+      clock,
+      notify,
+    });
     this.#lastSeeds.set(id, saved.seed);
     const session = new TaskSession({ run, saved, file, history, clock, onChange });
     // The statement can be read while its cluster starts.

@@ -4,7 +4,7 @@ import { wordsOf } from '../../grading/changes/forbidden-changes.ts';
 
 /** Ends the statement of every task that enforces it. */
 export const NOTHING_ELSE_RULE =
-  'Change nothing else. Files and unprivileged Pods that you create for testing may stay.';
+  'Change nothing else. Files and unprivileged Pods that you create for testing may stay, but Deployments may not.';
 
 /** Keys and values alike. */
 function textsOf(value: unknown): string[] {
@@ -24,7 +24,8 @@ export function withNothingElse(task: Task): Task {
     id: 'nothing-else',
     name: 'Change nothing else',
     unchanged: { except: task.mayChange, files: task.files, mentioned: mentionedWords(task) },
-    failure_message: 'The task does not call for this change. Undo it.',
+    failure_message:
+      'The task does not call for this change. Undo it, or delete the object if you created it for a test.',
   });
   return {
     ...task,

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { taskPartSchema } from '../../contracts/lab/task.ts';
+import { runCheck } from '../../grading/checks/index.ts';
 import { scoreTask } from './score.ts';
 
 const task = taskPartSchema.parse({
@@ -22,4 +23,12 @@ test.each([
   const result = scoreTask(task, new Map(Object.entries({ rule, large: passed, small: failed })));
   expect(result).toMatchObject({ points, maxPoints: 4, score: points / 4 });
   expect(result.checks.map((check) => check.state)).toEqual(['failing', 'passing', state]);
+});
+
+test("a learner sees the check's message, and not the error of its expression", async () => {
+  const grade = await runCheck({ cel: 'captured.missing == 1' }, {} as never);
+  expect(grade.error).toContain('No such key');
+  const { checks } = scoreTask(task, new Map(Object.entries({ rule: grade, large: grade, small: grade })));
+  expect(checks[2]?.message).toBe('Keep it.');
+  expect(JSON.stringify(checks)).not.toContain('No such key');
 });

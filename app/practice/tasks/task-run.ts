@@ -39,6 +39,8 @@ export interface TaskRunOptions {
   readonly cluster: Cluster;
   /** The folder in which the learner works. */
   readonly files: string;
+  /** The folder with the bundled kubectl, which renders overlays. */
+  readonly tools?: string | undefined;
   /** The learner works on the task's host instead, and its files are put there. */
   readonly examConditions?: boolean;
   /** Overwrites the learner's changes to the task's files. */
@@ -141,6 +143,7 @@ export class TaskRun {
       manifests,
       files: this.#options.files,
       host: this.host,
+      tools: this.#options.tools,
       vars: namesOfNodes(cluster),
       signal: this.#abort.signal,
       traceFrom: 0,

@@ -38,7 +38,8 @@
         {:else if reason}<p><Html inline html={reason} /></p>{/if}
         {#if look === 'broken'}<p>A broken rule makes the score 0.</p>{/if}
         {#if check.state === 'failing' && check.observed}
-          <details>
+          <!-- Only the details of a broken rule name the object that cost all points. -->
+          <details open={look === 'broken'}>
             <summary>Details</summary>
             {#if check.expected}<p>Expected: <code>{check.expected}</code></p>{/if}
             <p>Found: <code>{check.observed}</code></p>

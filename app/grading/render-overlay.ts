@@ -1,0 +1,96 @@
+// Renders a learner's kustomization with the bundled kubectl, which gets only copies of the learner's files.
+import { execFile } from 'node:child_process';
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import path, { posix } from 'node:path';
+import { promisify } from 'node:util';
+import { isKustomizationName, isRemoteReference, referencesOfField } from '../base/real-programs/kustomization.ts';
+import { isPortablePath } from '../base/real-programs/protocol.ts';
+import { readYaml } from '../base/yaml/read-yaml.ts';
+import type { CheckContext } from './checks/check.ts';
+import { parseDocuments } from './host-files.ts';
+import { readLearnerFiles } from './learner-files.ts';
+
+const TIMEOUT_MS = 30_000;
+/** From this file, and from the bundles in `out/hosts`. */
+const CHECKOUT_TOOLS = '../../.cache/tools';
+
+/** A mistake in the learner's files, worded for the learner. */
+export class OverlayError extends Error {}
+
+export interface Sources {
+  /** Texts by path in the learner's folder. */
+  readonly files: Map<string, string>;
+  /** A plug-in names files and URLs in a format of its own, so `files` is incomplete. */
+  usesPlugin: boolean;
+}
+
+type Place = Pick<CheckContext, 'cluster' | 'files' | 'host'>;
+
+/** The kustomization in a folder and all that it refers to. @throws OverlayError */
+export function sourcesOf(folder: string, place: Place): Sources {
+  const sources: Sources = { files: new Map(), usesPlugin: false };
+  const visit = (name: string): void => {
+    const found = readLearnerFiles(place, name);
+    const wanted = found.filter(
+      ([file]) => file === name || (posix.dirname(file) === name && isKustomizationName(posix.basename(file))),
+    );
+    if (wanted.length === 0)
+      throw new OverlayError(found.length > 0 ? `${name} has no kustomization.yaml` : `${name} does not exist`);
+    for (const [file, text] of wanted) if (!sources.files.has(file)) add(file, text);
+  };
+  const add = (file: string, text: string): void => {
+    if (!isKustomizationName(posix.basename(file))) return void sources.files.set(file, text);
+    const kustomization = parse(file, text);
+    // As JSON, so that kustomize reads exactly what was checked.
+    sources.files.set(file, JSON.stringify(kustomization));
+    for (const [key, value] of Object.entries(kustomization)) {
+      const references = referencesOfField(key, value);
+      if (references === 'unknown') throw new OverlayError(`${file} has the unknown field ${key}`);
+      if (references === 'plugin') sources.usesPlugin = true;
+      else for (const reference of references) visit(resolve(file, reference));
+    }
+  };
+  visit(folder);
+  return sources;
+}
+
+function parse(file: string, text: string): object {
+  try {
+    return readYaml(text).value ?? {};
+  } catch {
+    throw new OverlayError(`${file} is not valid YAML`);
+  }
+}
+
+function resolve(file: string, reference: string): string {
+  const name = posix.join(posix.dirname(file), reference).replace(/\/$/, '');
+  const isLocal = !isRemoteReference(reference) && !/^\/|\\/.test(reference);
+  if (isLocal && (name === '.' || (!/^\.\.(\/|$)/.test(name) && isPortablePath(`/${name}`)))) return name;
+  throw new OverlayError(`${file} refers to ${reference}, which is outside the task's folder`);
+}
+
+/** What `kubectl kustomize FOLDER` prints. @throws OverlayError when it refuses the files */
+export async function render(
+  folder: string,
+  { files }: Sources,
+  { tools = path.join(import.meta.dirname, CHECKOUT_TOOLS), signal }: Pick<CheckContext, 'tools' | 'signal'>,
+): Promise<unknown[]> {
+  const root = await mkdtemp(path.join(tmpdir(), 'orrery-overlay-'));
+  try {
+    for (const [name, text] of files) {
+      await mkdir(path.dirname(path.join(root, name)), { recursive: true });
+      await writeFile(path.join(root, name), text);
+    }
+    const kubectl = path.join(tools, process.platform === 'win32' ? 'kubectl.exe' : 'kubectl');
+    const env = { PATH: '', HOME: root, KUBECONFIG: path.join(root, '.none'), KUBERC: 'off' };
+    const options = { env, signal, timeout: TIMEOUT_MS, windowsHide: true };
+    const { stdout } = await promisify(execFile)(kubectl, ['kustomize', path.join(root, folder)], options);
+    return parseDocuments(stdout);
+  } catch (error) {
+    if ((error as { code?: unknown }).code === 1) throw new OverlayError(`kubectl kustomize ${folder} fails`);
+    throw error;
+  } finally {
+    await rm(root, { recursive: true, force: true, maxRetries: 3 });
+  }
+}
