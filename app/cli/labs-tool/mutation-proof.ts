@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import path from 'node:path';
+import type { SolutionLine } from '../../contracts/lab/index.ts';
 import type { DrawnTask, TaskLibrary } from '../../practice/index.ts';
 import type { Bench } from './bench.ts';
 import { simulated } from './ground.ts';
@@ -18,16 +19,25 @@ export function changedTasks(folder: string, commit: string): string[] {
   return files.filter((file) => file.endsWith('.md')).map((file) => path.basename(file, '.md'));
 }
 
-async function survives({ solve }: Mutant, drawn: DrawnTask, bench: Bench): Promise<boolean> {
+/** A mutant can leave `rollout status` or `drain` waiting for ever. This is the cluster's time. */
+const LONGEST_WAIT_MS = 30 * 60_000;
+
+/** @throws when the line fails or keeps waiting */
+function playImpatiently(line: SolutionLine, bench: Bench): Promise<void> {
+  const time = bench.cluster.capability('time')!;
+  const end = time.state.now + LONGEST_WAIT_MS;
+  return bench.play([line], () => (time.state.now > end ? Promise.reject(new Error('it hangs')) : Promise.resolve()));
+}
+
+async function getsFullPoints(solve: readonly SolutionLine[], drawn: DrawnTask, bench: Bench): Promise<boolean> {
   await bench.openTask(drawn);
-  // A learner would see the error of a failed command, so that mutant is noticed.
-  const hasRun = await bench
-    .play(solve, () => Promise.resolve())
-    .then(
-      () => true,
-      () => false,
-    );
-  return hasRun && (await attemptTask(bench, {})).score === 1;
+  try {
+    for (const line of solve) await playImpatiently(line, bench);
+  } catch {
+    // A learner would see the error of a failed command, so that mutant is noticed.
+    return false;
+  }
+  return (await attemptTask(bench, {})).score === 1;
 }
 
 async function* unexplainedSurvivors(
@@ -35,9 +45,11 @@ async function* unexplainedSurvivors(
   drawn: DrawnTask,
   bench: Bench,
 ): AsyncIterable<string> {
+  if (mutants.length > 0 && !(await getsFullPoints(drawn.task.solve ?? [], drawn, bench)))
+    throw new Error('the solution itself does not get full points, so its mutants prove nothing');
   for (const mutant of mutants) {
     const isExplained = Object.keys(drawn.task.equivalent).some((part) => mutant.what.includes(part));
-    if (!isExplained && (await survives(mutant, drawn, bench))) yield `full points: ${mutant.what}`;
+    if (!isExplained && (await getsFullPoints(mutant.solve, drawn, bench))) yield `full points: ${mutant.what}`;
   }
 }
 
