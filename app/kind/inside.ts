@@ -7,6 +7,8 @@ import { execute } from './engine.ts';
 const PATIENCE_MS = 5_000;
 /** As runc and crun report it. */
 const NO_SUCH_PROGRAM = /executable file .*not found/;
+/** As BusyBox's wget and curl report it. */
+const TIMED_OUT = /download timed out|curl: \(28\)/;
 const EXEC_LIMIT_SECONDS = '20';
 /** As kubeadm leaves it on a control plane. */
 const ADMIN = '/etc/kubernetes/admin.conf';
@@ -20,6 +22,12 @@ export interface InsideOptions {
 
 /** For an address: without an API server the last one known holds, as it does in the rules of the machines. */
 const LOOK_UP_MS = 3_000;
+
+/** Checks tell a dropped request from a refused one by these words, which the simulator uses too. */
+export function reasonIn(output: string, seconds: string): string {
+  if (TIMED_OUT.test(output)) return `no answer within ${seconds} s`;
+  return output.split('\n').find((line) => line.trim() && !line.startsWith('Defaulted container')) ?? 'no response';
+}
 
 /**
  * Requests from within a kind cluster by real means: `kubectl exec` into a Pod, whose own resolver and wget ask, or curl on a
@@ -80,7 +88,7 @@ export class KindRequests implements InsideCapability {
     if (code === 0) return { code: 200, body: output };
     const refused = /(?:HTTP\/[\d.]+|returned error:) (\d{3})/.exec(output)?.[1];
     if (refused) return { code: Number(refused), body: '' };
-    throw new OrreryError('no-answer', `${url} from ${pod}: ${output.trim().split('\n')[0] ?? 'no response'}`);
+    throw new OrreryError('no-answer', `${url} from ${pod}: ${reasonIn(output, seconds)}`);
   }
 
   /** A machine does not ask the cluster's names: the Service's address is looked up for it. */
@@ -107,7 +115,7 @@ export class KindRequests implements InsideCapability {
       await this.#addressed(url),
     ]);
     const [, body = '', status = '0'] = /^([\s\S]*)\n(\d{3})\s*$/.exec(output) ?? [];
-    if (code !== 0) throw new OrreryError('no-answer', `${url} from ${node}: ${output.trim().split('\n')[0]}`);
+    if (code !== 0) throw new OrreryError('no-answer', `${url} from ${node}: ${reasonIn(output, seconds)}`);
     return { code: Number(status), body };
   }
 

@@ -267,7 +267,7 @@ describe.skipIf(reason)('kind on a real Docker Engine', () => {
       expect((await inside.get('http://kubernetes.default', { node: 'four-worker' })).body).toMatch(
         /^from four-worker to http:\/\/10\.96\.0\.1\/$/,
       );
-      await expect(inside.get('http://10.96.0.9:81/', { node: 'four-worker' })).rejects.toThrow('Connection timed out');
+      await expect(inside.get('http://10.96.0.9:81/', { node: 'four-worker' })).rejects.toThrow('no answer within 5 s');
       await expect(inside.get('http://10.96.0.9', { node: 'nowhere' })).rejects.toThrow(
         'There is no node called nowhere.',
       );
