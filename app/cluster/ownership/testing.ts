@@ -278,6 +278,26 @@ export function itKeepsOwnership(subject: OwnershipSubject): void {
     expect(await existing('pods')).toEqual([]);
   });
 
+  it('returns Pods to a node whose kubelet was stopped', { timeout: LIMIT_MS }, async () => {
+    const components = cluster.capability('components')!;
+    const nodesOfPods = async (): Promise<string[]> =>
+      (await outside('get pods -l app=web -o jsonpath={.items[*].spec.nodeName}')).split(' ');
+    await inside('create deployment web --image=nginx:1.27 --replicas=4');
+    await inside('rollout status deployment/web');
+    const [node] = await nodesOfPods();
+    components.stop(`kubelet/${node}`);
+    await components.settled?.();
+    await ownership.checkpoint('silent', operation);
+    await inside(`cordon ${node}`);
+    await inside('delete pods -l app=web --force');
+    await inside('rollout status deployment/web');
+    expect(await nodesOfPods()).not.toContain(node);
+
+    await ownership.rewind(['silent'], operation);
+    expect(await nodesOfPods()).toContain(node);
+    expect(components.list().find(({ id }) => id === `kubelet/${node}`)?.running).toBe(false);
+  });
+
   it('undoes the deletion of a claim in use, and an exec in a Deployment', { timeout: LIMIT_MS }, async () => {
     const storage = { storageClassName: 'manual', accessModes: ['ReadWriteOnce'] };
     const size = { storage: '1Mi' };

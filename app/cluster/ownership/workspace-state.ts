@@ -16,6 +16,7 @@ const API_COMPONENTS = ['etcd', 'kube-apiserver'];
 const API_START_LIMIT_MS = 120_000;
 const DEPENDENCY_LIMIT_MS = 5_000;
 const PODS_START_LIMIT_MS = 45_000;
+const NODE_OPEN_LIMIT_MS = 45_000;
 
 export interface WorkspaceStateOptions extends Operation {
   readonly api: ObjectApi;
@@ -67,9 +68,10 @@ export class WorkspaceState {
 
   /**
    * What a reset replaces although its manifest is unchanged: a Pod that has started, run a command or got its node under
-   * other settings since the checkpoint, and a workload that was drained off a cordoned node. @returns their UIDs
+   * other settings since the checkpoint, and a workload that has left a cordoned or stopped node. @returns their UIDs
    */
-  async staleObjects({ objects = [], execs, placed, pending, settings }: Checkpoint): Promise<Set<string>> {
+  async staleObjects(checkpoint: Checkpoint): Promise<Set<string>> {
+    const { objects = [], execs, placed, pending, settings } = checkpoint;
     const { ledger, record } = this.#options;
     const live = await this.live();
     const workloads = await this.#workloadsOf(live);
@@ -83,7 +85,7 @@ export class WorkspaceState {
     const drained = live.filter((one) => {
       const before = objects.find(({ path }) => path === one.path)?.pods ?? [];
       const nodes = podsOf(one, workloads).map(({ node }) => node);
-      return before.some(({ node }) => isCordoned(settings, node) && !nodes.includes(node));
+      return before.some(({ node }) => takesNoPods(checkpoint, node) && !nodes.includes(node));
     });
     return new Set([...pods, ...drained].map(uidOf));
   }
@@ -196,18 +198,19 @@ export class WorkspaceState {
   }
 
   /** Applies the checkpoint's settings, but leaves the cordoned nodes open that Pods must return to. @returns those nodes */
-  async #reopenNodes({ objects = [], settings }: Checkpoint): Promise<string[]> {
+  async #reopenNodes(checkpoint: Checkpoint): Promise<string[]> {
+    const { objects = [], settings } = checkpoint;
     const { api } = this.#options;
     const paths = this.isApiStopped ? [] : (await this.live()).map(({ path }) => path);
     const nodes = objects
       .filter(({ path }) => !paths.includes(path))
       .flatMap(({ pods = [] }) => pods.map(({ node }) => node))
-      .filter((node) => isCordoned(settings, node));
+      .filter((node) => takesNoPods(checkpoint, node) && !isDown(this.stopped, node));
     await this.moveSettingsTo(withoutCordons(settings, nodes));
-    // A controller removes the taint that goes with a cordon.
+    // A controller removes the taints that go with a cordon or a missing heartbeat.
     const isOpen = async (node: string): Promise<boolean> =>
-      !JSON.stringify((await api.get(nodePath(node)))?.spec ?? {}).includes('unschedulable');
-    for (const node of new Set(nodes)) await api.until(DEPENDENCY_LIMIT_MS, () => isOpen(node));
+      !/unschedulable|unreachable|not-ready/.test(JSON.stringify((await api.get(nodePath(node)))?.spec ?? {}));
+    for (const node of new Set(nodes)) await api.until(NODE_OPEN_LIMIT_MS, () => isOpen(node));
     return nodes;
   }
 
@@ -329,6 +332,13 @@ export class WorkspaceState {
     }
   }
 }
+
+const isDown = (stopped: readonly string[], node: string): boolean =>
+  stopped.includes(`kubelet/${node}`) || stopped.includes(`node/${node}`);
+
+/** Pods that leave such a node do not come back by themselves. */
+const takesNoPods = ({ settings, stopped }: Checkpoint, node: string): boolean =>
+  isCordoned(settings, node) || isDown(stopped, node);
 
 const isPending = ({ object }: Located): boolean => object.kind === 'Pod' && object.status?.['phase'] === 'Pending';
 
