@@ -1,18 +1,21 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest';
-import { parse } from 'yaml';
+import { parse, parseAllDocuments } from 'yaml';
 import { setDisposableTracker } from '../base/lifecycle/index.ts';
 import type { FinishedCommand } from '../contracts/explain/command-help.ts';
 import { OPEN_GATE } from '../contracts/ipc/assistance.ts';
+import { findProblems } from '../contracts/manifest/problems.ts';
+import { surroundingsOf } from '../explain/errors/surroundings.ts';
 import { helpWith } from './error-command.ts';
 import { runLabCommand } from './lab-command.ts';
 import { DELIVERY, manifest, podSpec, TestLab } from './testing.ts';
 
+const LABS = path.join(import.meta.dirname, '../../labs');
 const SAMPLES = path.join(import.meta.dirname, '../explain/errors/samples');
 const { files, commands } = parse(readFileSync(path.join(SAMPLES, 'mistakes.yaml'), 'utf8')) as {
   files: Record<string, string>;
-  commands: { command: string; output: string; exitCode: number }[];
+  commands: { command: string; output: string; exitCode?: number; isRunning?: boolean }[];
 };
 
 function deployment(name: string) {
@@ -44,6 +47,7 @@ beforeAll(async () => {
     release('site'),
   );
   await lab.apply('shop', deployment('cart'), release('docs'));
+  await lab.apply('kube-public', manifest('Pod', 'tools', { spec: podSpec({ image: 'busybox:1.36' }) }));
   await lab.advance(60);
   await vi.waitUntil(async () => (await lab.why('deploy/cart -n shop')).healthy, DELIVERY);
 }, 120_000);
@@ -55,8 +59,8 @@ const explain = (commandLine: string, output: string, more: Partial<FinishedComm
 
 it('explains the sample mistakes as reviewed', async () => {
   let transcript = '';
-  for (const { command, output, exitCode } of commands) {
-    const help = await explain(command, output, { exitCode });
+  for (const { command, output, exitCode, isRunning } of commands) {
+    const help = await explain(command, output, { exitCode, isRunning });
     transcript += `$ ${command}\n  ${help?.explanation ?? '(no advice)'}\n${help?.fix ? `  > ${help.fix}\n` : ''}`;
   }
   const steady = transcript
@@ -64,6 +68,47 @@ it('explains the sample mistakes as reviewed', async () => {
     .replaceAll('ErrImagePull', 'ImagePullBackOff');
   await expect(steady).toMatchFileSnapshot(path.join(SAMPLES, 'explained.txt'));
 }, 60_000);
+
+it.each([
+  '002-manifests/files/pod.yaml',
+  '002-manifests/files/legacy.yaml',
+  '013-pods-and-debugging/manifests/api.yaml',
+  '013-pods-and-debugging/manifests/mailer.yaml',
+  'shop.yaml',
+])(
+  'blames no other line when one line of %s is shifted',
+  async (name) => {
+    const text =
+      name === 'shop.yaml'
+        ? files['flat-replicas.yaml']!.replace('replicas', '  replicas')
+        : readFileSync(path.join(LABS, name), 'utf8');
+    const { schemas } = await surroundingsOf(lab.context.explanations, { commandLine: '', output: '' }, true);
+    const lines = text.trimEnd().split('\n');
+    const wrong: string[] = [];
+    let [broken, named] = [0, 0];
+    for (const [index, line] of lines.entries()) {
+      for (const indent of [-2, -1, 1, 2].map((shift) => line.search(/\S/) + shift).filter((one) => one >= 0)) {
+        const shifted = `${lines.with(index, ' '.repeat(indent) + line.trim()).join('\n')}\n`;
+        const error = (await findProblems(shifted, schemas)).find(({ severity }) => severity === 'error');
+        if (!error) continue;
+        writeFileSync(path.join(cwd, 'shifted.yaml'), shifted);
+        const parses = parseAllDocuments(shifted).every(({ errors }) => errors.length === 0);
+        const help = await explain('kubectl apply -f shifted.yaml', parses ? 'unknown field' : 'error parsing');
+        broken++;
+        if (help?.location?.line === index + 1) named++;
+        else if (help?.location) wrong.push(`line ${index + 1} at column ${indent}: ${help.explanation}`);
+      }
+    }
+    expect(wrong).toEqual([]);
+    expect(named / broken).toBeGreaterThan(0.7);
+  },
+  60_000,
+);
+
+it('opens the apiVersion line when the kind has another version', async () => {
+  const help = await explain('kubectl apply -f core-version.yaml', 'no matches for kind "Deployment" in version "v1"');
+  expect(help?.location?.line).toBe(1);
+});
 
 it('says nothing about a log that contains errors', async () => {
   expect(

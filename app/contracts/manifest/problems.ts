@@ -91,10 +91,11 @@ async function checkManifest(manifest: YAMLMap.Parsed, source: SchemaSource): Pr
     kinds.map((served) => served.kind),
   );
   const advice = versions[0]
-    ? ` Use apiVersion: ${versions[0]}.`
+    ? ` Use "apiVersion: ${versions[0]}".`
     : similar || ' A custom resource needs its CRD first.';
   const message = `This cluster has no kind ${kind} in ${apiVersion}.${advice}`;
-  return [{ ...problemAt(kindNode, message, 'warning'), subject: 'kind' }];
+  const wrong = (versions[0] && fieldOf('apiVersion')?.value) || kindNode;
+  return [{ ...problemAt(wrong, message, 'warning'), subject: 'kind' }];
 }
 
 /** @param label where to report a problem with a whole map or list */
@@ -159,6 +160,13 @@ function adviceForUnknown(name: string, siblings: readonly string[], schema: Sch
     const field = schema.field(sibling);
     return (field?.items ?? field)?.fieldNames.includes(name);
   });
+  if (
+    schema.fieldNames.includes('matchLabels') &&
+    siblings.includes('matchLabels') &&
+    !owner &&
+    !suggest(name, schema.fieldNames)
+  )
+    return ' Indent it under "matchLabels".';
   if (owner) return ` It belongs inside "${owner}": check the indentation.`;
   if (name === 'port' && schema.fieldNames.includes('ports'))
     return ` Use the list "ports", with "- ${schema.field('ports')?.items?.spec.required?.[0] ?? 'port'}: NUMBER" in it.`;

@@ -4,6 +4,8 @@ import { parseCommandLine } from './command-line.ts';
 import { Failure } from './failure.ts';
 import { readInvocation, type Invocation } from './invocation.ts';
 import { predictedError } from './predicted-error.ts';
+import { quoteCommands } from './quote-commands.ts';
+import { containerShell } from './rules/container-shell.ts';
 import { RULES } from './rules/index.ts';
 import { stillRunning } from './rules/still-running.ts';
 import type { Surroundings } from './surroundings.ts';
@@ -13,6 +15,10 @@ const INTERRUPTED = 130;
 /** A program in a container failed. Its messages are about the container's files and programs, not the learner's. */
 const CONTAINER_FAILED = /^command terminated with exit code/m;
 
+const RUNNING_RULES = [...containerShell, ...stillRunning];
+/** A flag without its value: such a command would fail as offered. */
+const INCOMPLETE = /\s--[\w-]+=(\s|$)/;
+
 /** More than this in one line would make the explanation too long to read. */
 const MAX_FURTHER_MISTAKES = 2;
 
@@ -21,6 +27,16 @@ const MAX_FURTHER_MISTAKES = 2;
  * in turn, or else left out. `surroundings` is called only if a rule fits the output.
  */
 export async function explainFailure(
+  command: FinishedCommand,
+  surroundings: () => Promise<Surroundings>,
+): Promise<CommandHelp | undefined> {
+  const help = await checkedAdvice(command, surroundings);
+  if (!help) return undefined;
+  const fix = INCOMPLETE.test(help.fix ?? '') ? undefined : help.fix;
+  return { ...help, explanation: quoteCommands(help.explanation), fix };
+}
+
+async function checkedAdvice(
   command: FinishedCommand,
   surroundings: () => Promise<Surroundings>,
 ): Promise<CommandHelp | undefined> {
@@ -59,11 +75,11 @@ async function firstAdvice(
   // A line of operators alone has no words, but the shell still complains about it.
   const commands = parsed.length > 0 ? parsed : [{ words: [{ text: '', raw: '', start: 0, end: 0 }], others: [] }];
   const calls = suspects(commands.map(readInvocation), output);
-  for (const rule of command.isRunning ? stillRunning : RULES) {
+  for (const rule of command.isRunning ? RUNNING_RULES : RULES) {
     if (command.exitCode === 0 && !rule.explainsSuccess) continue;
     if (rule.program !== 'kubectl' && CONTAINER_FAILED.test(output)) continue;
     const match = rule.when.exec(output);
-    if (!match) continue;
+    if (!match || rule.typed?.test(line) === false) continue;
     for (const call of calls.filter(({ tool = 'shell' }) => (rule.program ?? tool) === tool)) {
       const around = await surroundings();
       const groups = match.slice(1).map((group) => group ?? '');

@@ -8,6 +8,8 @@ import type { Surroundings } from './surroundings.ts';
 export interface Rule {
   /** What the output must contain. Its groups are passed to `explain`. */
   readonly when: RegExp;
+  /** What the line must contain, for a rule whose `when` fits almost any output. */
+  readonly typed?: RegExp;
   /** `shell`: any program but kubectl and helm. Without it, the rule is tried for all. */
   readonly program?: 'kubectl' | 'helm' | 'shell';
   /** The reference's entry about this error. */

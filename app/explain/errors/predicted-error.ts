@@ -1,5 +1,8 @@
+import { kindOf, manifestsOf, parseDocuments } from '../../contracts/manifest/manifest.ts';
 import { findKind } from '../objects/kinds.ts';
 import type { Failure } from './failure.ts';
+import { containersOf, lacksBash } from './images.ts';
+import { manifestSources } from './manifest-sources.ts';
 import { objectNamed, POD_COMMANDS, targetObject, targetOf } from './targets.ts';
 import { subcommandsOf } from './tools.ts';
 
@@ -33,8 +36,16 @@ export function predictedError(attempt: Failure): string | undefined {
   if (unknown) return `error: unknown flag: --${unknown.name}`;
   const misused = wrongForm(attempt);
   if (misused) return misused;
-  if (attempt.around.kinds.length === 0 || flags.some(({ name }) => OTHER_SOURCES.includes(name))) return undefined;
-  return unknownType(attempt) ?? missingObject(attempt) ?? takenName(attempt) ?? refusedChange(attempt);
+  const sources = flags.filter(({ name }) => OTHER_SOURCES.includes(name));
+  if (attempt.around.kinds.length === 0) return undefined;
+  if (sources.length > 0) return sources.every(({ name }) => name === 'filename') ? takenByFile(attempt) : undefined;
+  return (
+    unknownType(attempt) ??
+    missingObject(attempt) ??
+    takenName(attempt) ??
+    refusedChange(attempt) ??
+    missingInContainer(attempt)
+  );
 }
 
 /** What kubectl rejects without asking the cluster. An empty value is left for the learner to type. */
@@ -53,6 +64,8 @@ function wrongForm(attempt: Failure): string | undefined {
     !attempt.flag('clusterip')
   )
     return 'error: at least one tcp port specifier must be provided';
+  if (command === 'scale' && args.length === 0 && !attempt.flag('filename') && !attempt.flag('kustomize'))
+    return 'error: You must provide one or more resources by argument or filename.';
   const required = REQUIRED_FLAGS.get(command);
   if (required && !attempt.flag(required)) return `error: required flag(s) "${required}" not set`;
   if (command.startsWith('create ') && args.length > 1 && subcommandsOf('kubectl', command).length === 0)
@@ -69,6 +82,35 @@ function refusedChange(attempt: Failure): string | undefined {
   for (const [key = '', value] of args.map(({ text }) => text.split('='))) {
     const old = object?.metadata.labels?.[key];
     if (value && old && old !== value) return `error: '${key}' already has a value (${old}), and --overwrite is false`;
+  }
+  return undefined;
+}
+
+function missingInContainer(attempt: Failure): string | undefined {
+  const { command, rest } = attempt.call;
+  const containers = containersOf(targetObject(attempt));
+  if (containers.length === 0) return undefined;
+  if (
+    command === 'expose' &&
+    !attempt.flag('port') &&
+    !attempt.flag('cluster-ip') &&
+    containers.every(({ ports }) => !ports?.length)
+  )
+    return "error: couldn't find port via --port flag or introspection";
+  const program = rest[1]?.text ?? '';
+  if (command === 'exec' && /(^|\/)bash$/.test(program) && containers.every(({ image = '' }) => lacksBash(image)))
+    return `exec: "${program}": executable file not found`;
+  return undefined;
+}
+
+function takenByFile(attempt: Failure): string | undefined {
+  if (attempt.call.command !== 'create') return undefined;
+  for (const manifest of manifestSources(attempt).flatMap(({ text }) => parseDocuments(text).flatMap(manifestsOf))) {
+    const kind = findKind(attempt.around.kinds, kindOf(manifest).kind);
+    const name = manifest.getIn(['metadata', 'name']);
+    const namespace = manifest.getIn(['metadata', 'namespace']) ?? attempt.namespace;
+    if (kind && typeof name === 'string' && namespace === attempt.namespace && objectNamed(attempt, name, [kind.kind]))
+      return `Error from server (AlreadyExists): ${kind.resource} "${name}" already exists`;
   }
   return undefined;
 }

@@ -6,10 +6,20 @@ import type { Bridge } from '../../bridge/bridge.ts';
 /** A command that runs this long may be waiting for something that the learner does not see. */
 const HANGING_MS = 4_000;
 
-const ON_A_NODE: CommandHelp = {
-  explanation: 'This shell is on a node or in a container, where lab does not exist. Leave it first.',
-  fix: 'exit',
-};
+/** Output comes in bursts, and only the last line of one counts. */
+const SETTLE_MS = 100;
+const TAIL_LENGTH = 2_000;
+/** Spares the host a request for every line of a log. */
+const MAY_BE_ERROR = /not found|No such file|pull/i;
+
+interface RunningCommand {
+  readonly terminal: string;
+  readonly commandLine: string;
+  tail: string;
+}
+
+/** The last complete line. What follows it is a prompt, with what is being typed. */
+const newestLine = ({ tail }: RunningCommand): string => tail.split('\n').at(-2) ?? '';
 
 const UNFINISHED = {
   explanation:
@@ -36,7 +46,7 @@ export interface HelpSources {
   unsavedFileOf(commandLine: string, cwd: string | undefined): Promise<string | undefined>;
 }
 
-/** The advice on the latest command. It goes when the next command starts. */
+/** The advice on the latest command. It goes when the next command starts, or when newer output makes it stale. */
 export class CommandHelpState {
   shown = $state.raw<ShownHelp>();
   readonly #sources: HelpSources;
@@ -46,6 +56,8 @@ export class CommandHelpState {
   /** Noted at the start, because the failure itself may complete the step. */
   #wasFailureExpected = false;
   #hangTimer: ReturnType<typeof setTimeout> | undefined;
+  #settleTimer: ReturnType<typeof setTimeout> | undefined;
+  #running: RunningCommand | undefined;
 
   constructor(sources: HelpSources) {
     this.#sources = sources;
@@ -54,7 +66,11 @@ export class CommandHelpState {
       bridge.on('terminal:command', (mark) => {
         if (mark.endedAt === undefined) this.#onStart(mark);
       }),
-      bridge.on('terminal:result', ({ id, result }) => void this.#explain(id, result)),
+      bridge.on('terminal:result', ({ id, result }) => {
+        if (id === this.#running?.terminal) this.#running = undefined;
+        this.dismiss();
+        void this.#explain(id, result);
+      }),
       bridge.on('terminal:data', ({ id, data }) => this.#onData(id, data)),
     ];
   }
@@ -63,6 +79,8 @@ export class CommandHelpState {
     this.#turn++;
     this.shown = undefined;
     clearTimeout(this.#hangTimer);
+    clearTimeout(this.#settleTimer);
+    this.#settleTimer = undefined;
   }
 
   dispose(): void {
@@ -70,25 +88,37 @@ export class CommandHelpState {
     for (const unsubscribe of this.#unsubscribe) unsubscribe();
   }
 
-  /** Two dead ends in which no command ends, so that there is nothing to ask the cluster about. */
   #onData(terminal: string, data: string): void {
     const phase = this.#sources.statusOf(terminal)?.phase;
-    if (phase === 'running' && /sh: (\d+: )?lab: (command )?not found/.test(data))
-      this.shown = { ...ON_A_NODE, terminal };
-    else if (phase === 'prompt' && CONTINUATION_PROMPT.test(data)) this.shown = { ...UNFINISHED, terminal };
+    if (terminal === this.#running?.terminal) this.#follow(this.#running, data);
+    if (phase === 'prompt' && CONTINUATION_PROMPT.test(data)) this.shown = { ...UNFINISHED, terminal };
     else if (this.shown?.isUnfinished && data.includes(PROMPT_MARK)) this.dismiss();
+  }
+
+  #follow(running: RunningCommand, data: string): void {
+    running.tail = (running.tail + data).slice(-TAIL_LENGTH);
+    if (!data.includes('\n')) return;
+    this.#settleTimer ??= setTimeout(() => {
+      this.#settleTimer = undefined;
+      if (this.shown?.terminal === running.terminal || MAY_BE_ERROR.test(newestLine(running))) this.#explainRunning();
+    }, SETTLE_MS);
+  }
+
+  #explainRunning(): void {
+    if (!this.#running) return;
+    const { terminal, commandLine } = this.#running;
+    void this.#explain(terminal, { commandLine, output: newestLine(this.#running), isRunning: true });
   }
 
   #onStart({ terminal, commandLine }: CommandMark): void {
     this.dismiss();
     this.#wasFailureExpected = this.#sources.isFailureExpected();
-    const running = { commandLine: shortenOutput(commandLine), output: '', isRunning: true };
-    this.#hangTimer = setTimeout(() => void this.#explain(terminal, running), HANGING_MS);
+    this.#running = { terminal, commandLine: shortenOutput(commandLine), tail: '' };
+    this.#hangTimer = setTimeout(() => this.#explainRunning(), HANGING_MS);
   }
 
   async #explain(terminal: string, command: FinishedCommand): Promise<void> {
-    this.dismiss();
-    const turn = this.#turn;
+    const turn = ++this.#turn;
     const { cwd, kubeconfig } = this.#sources.statusOf(terminal) ?? {};
     try {
       const help = await this.#sources.bridge.request('help:explain', { ...command, cwd, kubeconfig });
@@ -98,6 +128,7 @@ export class CommandHelpState {
         const explanation = `${unsavedFile} has unsaved changes, so this command read the older text.`;
         this.shown = { terminal, explanation, unsavedFile, fix: command.commandLine };
       } else if (help && !(help.mayBeIntended && this.#wasFailureExpected)) this.shown = { ...help, terminal };
+      else this.shown = undefined;
     } catch {
       // An exam refuses the request, and a cluster that is starting cannot answer it. The real error is on screen.
     }

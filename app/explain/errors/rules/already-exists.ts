@@ -29,16 +29,20 @@ export const alreadyExists: Rule[] = [
           explanation: `${kind} ${name} already exists, and kubectl create is only for new objects. kubectl apply also updates existing ones.`,
           fix: failure.edited(replace(verb, 'apply')),
         };
+      // Deleting these takes other objects or data with it.
+      const next = /^(Namespace|PersistentVolume|Node|CustomResourceDefinition)/.test(kind)
+        ? undefined
+        : `kubectl delete ${mention(failure, kind, name)}`;
       const difference = differenceFrom(failure, objectNamed(failure, name, [kind]));
       if (difference)
         return {
-          explanation: `${kind} ${name} already exists, with ${difference}. This command does not change it: delete it first, or choose another name.`,
-          fix: `kubectl get ${mention(failure, kind, name)} -o wide`,
+          explanation: `${kind} ${name} already exists, with ${difference}. This command does not change it. Choose another name, or delete it first.`,
+          fix: next,
         };
       const rename = failure.call.command === 'expose' ? 'another name with --name' : 'another name';
       return {
-        explanation: `${kind} ${name} already exists. Keep using it, choose ${rename}, or delete it first.`,
-        fix: `kubectl get ${mention(failure, kind, name)}`,
+        explanation: `${kind} ${name} already exists. Keep using it, ${next ? `choose ${rename}, or delete it to start again` : `or choose ${rename}`}.`,
+        fix: next,
       };
     },
   },

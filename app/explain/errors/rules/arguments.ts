@@ -79,7 +79,7 @@ export const wrongArguments: Rule[] = [
         };
       if (second && name && objectNamed(failure, prefix, ['Namespace']))
         return {
-          explanation: `A name does not include its namespace. ${prefix} follows -n.`,
+          explanation: `A name does not include its namespace. Put -n before ${prefix}.`,
           fix: failure.edited(replace(second, `${shellWord(name)} -n ${prefix}`)),
         };
       if (/^(set|label|annotate)/.test(failure.call.command))
@@ -98,7 +98,7 @@ export const wrongArguments: Rule[] = [
   {
     when: /arguments in resource\/name form (?:must have|may not have)/,
     program: 'kubectl',
-    explain: () => ({ explanation: 'TYPE/NAME has one slash, with no spaces around it. A namespace follows -n.' }),
+    explain: () => ({ explanation: 'TYPE/NAME has one slash, with no spaces around it. Put -n before a namespace.' }),
   },
   {
     when: /exactly one NAME is required, got (\d+)|NAME is required/,
@@ -121,7 +121,7 @@ export const wrongArguments: Rule[] = [
       const format = failure.call.args.slice(1).find(({ text }) => /^(yaml|json)$/.test(text));
       if (format && !failure.flag('output'))
         return {
-          explanation: `kubectl read ${format.text} as a second name. An output format follows -o.`,
+          explanation: `kubectl read ${format.text} as a second name. Put -o before it.`,
           fix: failure.edited(insertBefore(format, '-o')),
         };
       const image = failure.flag('image');
@@ -133,7 +133,7 @@ export const wrongArguments: Rule[] = [
         };
       const words = failure.call.args.map(({ raw }) => raw);
       return {
-        explanation: `${failure.commandName} takes one name, but got ${listOf(words)}. A name has no spaces${image ? ", and a container's command follows --" : ''}.`,
+        explanation: `${failure.commandName} takes one name, but got ${listOf(words)}. A name has no spaces${image ? ", and -- goes before a container's command" : ''}.`,
       };
     },
   },
@@ -155,7 +155,7 @@ export const wrongArguments: Rule[] = [
         };
       if (objectNamed(failure, name.text, ['Namespace']))
         return {
-          explanation: `${name.text} is a namespace, which follows -n.`,
+          explanation: `Put -n before ${name.text}, which is a namespace.`,
           fix: failure.edited(insertBefore(name, '-n')),
         };
       return { explanation: `${types.text} stands for several types, and a name can follow only one type.` };

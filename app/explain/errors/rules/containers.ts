@@ -1,12 +1,10 @@
 import type { CommandHelp } from '../../../contracts/explain/command-help.ts';
 import type { KubeObject, Pod } from '../../../contracts/k8s/index.ts';
 import { insertBefore, remove, removeFlag, replace, replaceValue, type Failure, type Rule } from '../failure.ts';
-import { closest, closestOrLonger } from '../../../base/text/similar.ts';
+import { closestOrLonger } from '../../../base/text/similar.ts';
 import { containerNames, mention, objectNamed, podArgument, podsOf, targetObject } from '../targets.ts';
 import { listOf } from '../wording.ts';
-import { onlyOutside } from './inside-container.ts';
-
-const USUAL_PROGRAMS = ['ps', 'ls', 'sh', 'cat', 'env', 'printenv', 'hostname'];
+import { linuxName, onlyOutside, similarProgram } from './inside-container.ts';
 
 function notRunning(failure: Failure): CommandHelp | undefined {
   const object = targetObject(failure);
@@ -189,10 +187,22 @@ const rules: Rule[] = [
         return { explanation: `${program} is a variable, not a program. kubectl set env adds one to a Deployment.` };
       const outside = onlyOutside(program);
       if (outside) return { explanation: outside };
-      const meant =
-        closest(program, USUAL_PROGRAMS) ??
-        USUAL_PROGRAMS.find((one) => one !== program && one === [...program].reverse().join(''));
-      if (meant && word && !USUAL_PROGRAMS.includes(program))
+      const linux = linuxName(program);
+      if (linux) {
+        const words = failure.call.rest.slice(2);
+        // Switches such as /all mean nothing to the Linux program.
+        const switches = words.filter(({ text }) => /^\/([a-z]|all|svc)$/i.test(text));
+        const hasOtherArguments = words.length > switches.length && !/^(ls|cat)$/.test(linux);
+        return {
+          explanation: `${program} belongs to Windows. In this container, use ${linux} instead.`,
+          fix:
+            word && !hasOtherArguments
+              ? failure.edited(replace(word, linux), ...switches.map((one) => remove(one)))
+              : undefined,
+        };
+      }
+      const meant = similarProgram(program);
+      if (meant && word)
         return {
           explanation: `There is no program ${program} in this container's image. Did you mean ${meant}?`,
           fix: failure.edited(replace(word, meant)),

@@ -34,9 +34,7 @@ export const fileArguments: Rule[] = [
       const others = args.filter((word) => !files.includes(word));
       const isPattern = files.some(({ raw }) => raw.includes('*'));
       return {
-        explanation: failure.flag('filename')
-          ? 'Each file needs its own -f.'
-          : `${failure.commandName} takes a file after the flag -f.`,
+        explanation: failure.flag('filename') ? 'Each file needs its own -f.' : 'Put -f before the name of the file.',
         fix: isPattern
           ? undefined
           : failure.edited(...files.map((word) => insertBefore(word, '-f')), ...others.map((word) => remove(word))),
@@ -55,7 +53,7 @@ export const fileArguments: Rule[] = [
       const [word] = failure.call.args;
       if (flag && word && !failure.flag('namespace') && objectNamed(failure, word.text, ['Namespace']))
         return {
-          explanation: `${word.text} is a namespace, which follows -n.`,
+          explanation: `Put -n before ${word.text}, which is a namespace.`,
           fix: failure.edited(insertBefore(word, '-n')),
         };
       if (flag?.valueWord && word && failure.around.files.exists(`${flag.value}.${word.text}`))

@@ -98,7 +98,7 @@ export const fileErrors: Rule[] = [
       const word = failure.call.args.find(({ text }) => text === count);
       if (!word || failure.program.text !== name) return undefined;
       return {
-        explanation: `${name} read ${count} as a file. The number of lines follows -n.`,
+        explanation: `${name} read ${count} as a file. Put -n before the number of lines.`,
         fix: failure.edited(insertBefore(word, '-n')),
       };
     },

@@ -156,7 +156,7 @@ export const flagValues: Rule[] = [
       const flag = call.flags.find((one) => one.value === value);
       if (call.command === 'expose' && /^\d+:\d+$/.test(value))
         return {
-          explanation: "--port takes one number, the Service's port. The container's port follows --target-port.",
+          explanation: "--port takes one number, the Service's port. Use --target-port for the container's port.",
           fix:
             flag &&
             failure.edited(replace(flag.word, `--port=${value.replace(':', ' --target-port=')}`, flag.valueWord)),

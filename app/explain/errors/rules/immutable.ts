@@ -19,7 +19,10 @@ export const immutable: Rule[] = [
       const name = /Pod "(.+?)" is invalid/.exec(failure.output)?.[1] ?? '';
       const workload = workloadOf(failure, name);
       if (!workload?.kind)
-        return { explanation: `${said} Delete the Pod and create it again.`, fix: recreate(failure) };
+        return {
+          explanation: `${said} ${recreate(failure) ? 'Use kubectl replace --force, which deletes the Pod and creates it again' : 'Delete the Pod and create it again'}.`,
+          fix: recreate(failure),
+        };
       return {
         explanation: `${said} Change the Pod template of ${workload.kind} ${workload.metadata.name}, which then replaces its Pods.`,
         fix: `kubectl edit ${mention(failure, workload.kind, workload.metadata.name)}`,
@@ -34,7 +37,7 @@ export const immutable: Rule[] = [
     explain(failure, kind, name, field) {
       const holdsData = /^PersistentVolume/.test(kind);
       return {
-        explanation: `The field ${field} of ${kind} ${name} is immutable. Undo that change, or delete the object and create it again${holdsData ? ', which can lose its data' : ''}.`,
+        explanation: `The field ${field} of ${kind} ${name} is immutable. Undo that change, or ${holdsData || !recreate(failure) ? 'delete the object and create it again' : 'use kubectl replace --force, which deletes the object and creates it again'}${holdsData ? ', which can lose its data' : ''}.`,
         fix: holdsData ? undefined : recreate(failure),
       };
     },

@@ -39,12 +39,14 @@ import { unknownFlag } from './unknown-flag.ts';
 import { unknownSubcommand } from './unknown-subcommand.ts';
 import { unsupportedRequests } from './unsupported-requests.ts';
 import { waiting } from './waiting.ts';
+import { windowsHabits } from './windows-habits.ts';
 import { workloads } from './workloads.ts';
 
 /** Mistakes in how the line was typed come first, because they cause all sorts of later errors. */
 export const RULES: readonly Rule[] = [
   pastedText,
   placeholder,
+  windowsHabits,
   shellSyntax,
   fileErrors,
   commandNotFound,

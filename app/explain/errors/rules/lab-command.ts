@@ -5,6 +5,7 @@ import type { Service } from '../../../contracts/k8s/index.ts';
 import { findKind } from '../../objects/kinds.ts';
 import type { Word } from '../command-line.ts';
 import { insertBefore, remove, replace, type Failure, type Rule } from '../failure.ts';
+import { portOf } from '../images.ts';
 import { namesOf, objectNamed, WORKLOADS } from '../targets.ts';
 import { findSubcommand } from '../tools.ts';
 import { listOf, withArticle } from '../wording.ts';
@@ -124,10 +125,12 @@ function addressOfHttp(failure: Failure, word: Word): CommandHelp | undefined {
       explanation: `There is no Service ${name}. Did you mean ${meant}?`,
       fix: failure.edited(replace(word, word.raw.replace(name, meant))),
     };
-  if (objects.list('Deployment', scope).some(({ metadata }) => metadata.name === name))
+  const deployment = objects.list('Deployment', scope).find(({ metadata }) => metadata.name === name);
+  const usual = portOf(deployment);
+  if (deployment)
     return {
-      explanation: `Deployment ${name} has no Service of that name, so the name does not resolve.`,
-      fix: `kubectl expose deployment ${name}${inScope} --port=`,
+      explanation: `Deployment ${name} has no Service of that name, so the name does not resolve. Create one with kubectl expose.`,
+      fix: usual ? `kubectl expose deployment ${name}${inScope} --port=${usual}` : undefined,
     };
   return { explanation: `There is no Service ${name} in namespace ${scope}.`, fix: `kubectl get services${inScope}` };
 }

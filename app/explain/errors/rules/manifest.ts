@@ -4,6 +4,7 @@ import { keyName, kindOf, manifestsOf, parseDocuments, positionAt } from '../../
 import { findProblems } from '../../../contracts/manifest/problems.ts';
 import type { Failure, Rule } from '../failure.ts';
 import { fieldPaths } from '../field-paths.ts';
+import { indentationAdvice } from '../indentation.ts';
 import { listOf, withArticle } from '../wording.ts';
 import { helpAt, manifestSources, type ManifestSource } from '../manifest-sources.ts';
 import { closest } from '../../../base/text/similar.ts';
@@ -87,7 +88,7 @@ function withoutFreeText(text: string): string {
   return masked;
 }
 
-function textMistake(failure: Failure, source: ManifestSource): CommandHelp | undefined {
+async function textMistake(failure: Failure, source: ManifestSource): Promise<CommandHelp | undefined> {
   const text = withoutBlockScalars(UNREADABLE.test(failure.output) ? source.text : withoutFreeText(source.text));
   const unindented = source.text.search(/(?<=^( *)[\w.-]+: [|>][+-]?\n)(?!\1 | *[\w.-]+:(?: |$)) *\S/m);
   if (unindented >= 0)
@@ -96,6 +97,9 @@ function textMistake(failure: Failure, source: ManifestSource): CommandHelp | un
     const index = text.search(pattern);
     if (index >= 0) return helpAt(failure, source, index, message);
   }
+  // A shifted line ends a block of text early, and the rest of that text then looks like fields.
+  const indentation = await wrongIndentation(failure, source);
+  if (indentation) return indentation;
   for (const { 1: above = '', 2: indent = '', 3: value, index } of text.matchAll(WITHOUT_COLON)) {
     // Deeper than a field that has a value, a line continues that value.
     const isField = above.endsWith(':') ? !!value : above.includes(': ') && above.search(/[^ -]/) >= indent.length;
@@ -133,6 +137,13 @@ function missingHeader(failure: Failure, source: ManifestSource): CommandHelp | 
   return undefined;
 }
 
+async function wrongIndentation(failure: Failure, source: ManifestSource): Promise<CommandHelp | undefined> {
+  const advice = await indentationAdvice(source.text, failure.around.schemas);
+  if (!advice) return undefined;
+  if (advice.offset === undefined) return { explanation: `${source.file ?? 'The manifest'}: ${advice.message}` };
+  return helpAt(failure, source, advice.offset, advice.message);
+}
+
 /** What the editor underlines. */
 async function schemaProblem(failure: Failure, source: ManifestSource): Promise<CommandHelp | undefined> {
   const { schemas } = failure.around;
@@ -149,7 +160,7 @@ async function schemaProblem(failure: Failure, source: ManifestSource): Promise<
       problem.from,
       'A Service has no matchLabels. Put the labels directly under selector.',
     );
-  const field = name ? `Correct the field "${name}". ` : '';
+  const field = name ? `Fix the field "${name}". ` : '';
   const unknown = problem.unplacedField;
   const place = unknown ? ` ${await placeOf(failure, source, problem.from, unknown)}` : '';
   return helpAt(failure, source, problem.from, field + problem.message + place);
@@ -237,7 +248,10 @@ const rules: Rule[] = [
   {
     when: UNREADABLE,
     explain: (failure) =>
-      firstOf(failure, async (source) => textMistake(failure, source) ?? (await schemaProblem(failure, source))),
+      firstOf(
+        failure,
+        async (source) => (await textMistake(failure, source)) ?? (await schemaProblem(failure, source)),
+      ),
   },
   {
     when: /quantities must match the regular expression|unable to parse quantity's suffix/,
@@ -278,7 +292,9 @@ const rules: Rule[] = [
       firstOf(
         failure,
         async (source) =>
-          textMistake(failure, source) ?? missingHeader(failure, source) ?? (await schemaProblem(failure, source)),
+          (await textMistake(failure, source)) ??
+          missingHeader(failure, source) ??
+          (await schemaProblem(failure, source)),
       ),
   },
   {

@@ -133,7 +133,7 @@ const rules: Rule[] = [
         objectNamed(failure, type, ['Pod'])
       )
         return {
-          explanation: "A Pod's name does not include a container. The container follows -c.",
+          explanation: "A Pod's name does not include a container. Put -c before the container.",
           fix: failure.edited(replace(first, `${type} -c ${name}`)),
         };
       return undefined;
@@ -165,7 +165,7 @@ const rules: Rule[] = [
         };
       if (args.at(-1) !== failure.call.words.at(-1) || objectNamed(failure, second.text)) return undefined;
       return {
-        explanation: `kubectl read ${second.text} as a second Pod. A command for the container follows --.`,
+        explanation: `kubectl read ${second.text} as a second Pod. Put -- before a command for the container.`,
         fix: failure.edited(insertBefore(second, '--')),
       };
     },

@@ -1,5 +1,7 @@
 import { shellWord } from '../../../contracts/explain/kubectl.ts';
 import { insertAfter, replace, type Rule } from '../failure.ts';
+import { portOf } from '../images.ts';
+import { targetObject } from '../targets.ts';
 import { validName } from '../wording.ts';
 
 const EXAMPLES: Readonly<Record<string, string>> = {
@@ -35,7 +37,7 @@ export const missingFlag: Rule[] = [
       const [, object, count] = /^(.+)=(\d+)$/.exec(args.at(-1)?.raw ?? '') ?? [];
       if (name === 'replicas' && count)
         return {
-          explanation,
+          explanation: `Write the number as a flag: --replicas=${count}.`,
           fix: failure.edited(
             replace(args.at(-1)!, `${/^replicas?$/.test(object ?? '') ? '' : `${object} `}--replicas=${count}`),
           ),
@@ -45,14 +47,17 @@ export const missingFlag: Rule[] = [
         name === 'image'
           ? args.length === 2 && last?.raw.replace(/^image=/, '')
           : /^x?(\d+)x?$/.exec(last?.text ?? '')?.[1];
-      if (last && value) return { explanation, fix: failure.edited(replace(last, `--${name}=${value}`)) };
+      if (last && value)
+        return {
+          explanation: `Write the ${name === 'image' ? 'image' : 'number'} as a flag: --${name}=${value}.`,
+          fix: failure.edited(replace(last, `--${name}=${value}`)),
+        };
       if (last && command === 'run' && /[:/]/.test(last.text))
         return {
-          explanation: 'The first argument of kubectl run is a name for the Pod. The image follows --image.',
+          explanation: 'The first argument of kubectl run is a name for the Pod. Put --image= before the image.',
           fix: failure.edited(replace(last, `${validName(last.text.replaceAll(/.*\/|:.*/g, ''))} --image=${last.raw}`)),
         };
-      // The value is the learner's to type.
-      return { explanation, fix: failure.edited(failure.append(`--${name}=`)) };
+      return { explanation };
     },
   },
   {
@@ -60,9 +65,17 @@ export const missingFlag: Rule[] = [
     program: 'kubectl',
     explain(failure) {
       const port = failure.call.args.find(({ text }) => /^\d+(:\d+)?$/.test(text));
+      const said = 'The containers declare no port.';
+      if (port)
+        return {
+          explanation: `${said} Put --port= before ${port.raw}.`,
+          fix: failure.edited(replace(port, `--port=${port.raw}`)),
+        };
+      const usual = portOf(targetObject(failure));
+      if (!usual) return { explanation: `${said} Add --port with the port that the program listens on.` };
       return {
-        explanation: 'The containers declare no port, so kubectl expose needs --port, such as --port=80.',
-        fix: failure.edited(port ? replace(port, `--port=${port.raw}`) : failure.append('--port=')),
+        explanation: `${said} Add --port=${usual}, where this image listens by default.`,
+        fix: failure.edited(failure.append(`--port=${usual}`)),
       };
     },
   },

@@ -4,6 +4,7 @@ import type { KubeObject } from '../../../contracts/k8s/index.ts';
 import { findKind, type ServedKind } from '../../objects/kinds.ts';
 import type { Word } from '../command-line.ts';
 import { remove, replace, replaceValue, type Edit, type Failure, type Rule } from '../failure.ts';
+import { containersOf, portOf } from '../images.ts';
 import { joinedPair } from '../pairs.ts';
 import { closest, closestOrLonger } from '../../../base/text/similar.ts';
 import {
@@ -71,7 +72,7 @@ const typeAsName: Guess = (failure, { name, word }) => {
     };
   if (args.length === 3 && word === args[2] && findKind(failure.around.kinds, first!.text)?.kind === 'Namespace')
     return {
-      explanation: `kubectl read "${name}" as a name. The type comes first, and a namespace follows -n.`,
+      explanation: `kubectl read "${name}" as a name. Put the type first, and -n before the namespace.`,
       fix: failure.edited(replace(first!, `${word.raw} -n ${namespace!.raw}`, word)),
     };
   if (command !== 'get' || !args.every(({ text }) => findKind(failure.around.kinds, text))) return undefined;
@@ -87,7 +88,7 @@ const namespaceAsName: Guess = (failure, { kind, name, word }) => {
   const isList = /^(get|describe)$/.test(failure.call.command) && kind.namespaced && word.text === name;
   if (!isList || failure.flag('namespace') || !objectNamed(failure, last.text, ['Namespace'])) return undefined;
   return {
-    explanation: `${last.text} is a namespace, and kubectl read it as a name. A namespace follows -n.`,
+    explanation: `${last.text} is a namespace, and kubectl read it as a name. Put -n before it.`,
     fix: failure.edited(replace(word, `-n ${last.raw}`, last)),
   };
 };
@@ -210,8 +211,18 @@ const otherKind: Guess = (failure, { kind, name, word }) => {
   if (kind.kind === 'Service' && /^(Pod|Deployment)$/.test(other.kind) && !/^(logs|exec)$/.test(failure.call.command))
     return {
       explanation: `${said} A Service is a separate object, which kubectl expose creates.`,
-      fix: `kubectl expose ${mention(failure, other.kind, name)} --port=`,
+      fix: portOf(other) ? `kubectl expose ${mention(failure, other.kind, name)} --port=${portOf(other)}` : undefined,
     };
+  if (other.kind === 'Pod' && kind.kind === 'Deployment' && /^(scale|autoscale|rollout)/.test(failure.call.command)) {
+    const [only, ...more] = containersOf(other);
+    const image = only && more.length === 0 && !only.command && !only.args && !only.env ? only.image : undefined;
+    return {
+      explanation: `${name} is a single Pod, which has no replicas or rollouts. Create a Deployment first, then run this command again.`,
+      fix: image
+        ? `kubectl create deployment ${name} --image=${shellWord(image)}${failure.namespaceFlag()}`
+        : undefined,
+    };
+  }
   // Deleting or changing another kind of object is rarely what was meant.
   if (!/^(get|describe|edit|expose|label|annotate|logs|port-forward)$/.test(failure.call.command))
     return { explanation: said };

@@ -58,7 +58,7 @@ const rules: Rule[] = [
   },
   {
     when: /must specify --patch or --patch-file/,
-    explain: () => ({ explanation: `The patch follows -p, in single quotes: -p '{"spec":{"replicas":2}}'` }),
+    explain: () => ({ explanation: `Put the patch in single quotes, after the flag: -p '{"spec":{"replicas":2}}'` }),
   },
   {
     when: /does not contain declared merge key: (\w+)/,

@@ -2,8 +2,8 @@ import { shellWord } from '../../../contracts/explain/kubectl.ts';
 import { findKind } from '../../objects/kinds.ts';
 import { ANY_ERROR } from '../error-patterns.ts';
 import { replace, type Failure, type Rule } from '../failure.ts';
-import { namesOf, POD_COMMANDS } from '../targets.ts';
-import { pluralOf } from '../wording.ts';
+import { containerNames, namesOf, POD_COMMANDS, targetObject } from '../targets.ts';
+import { listOf, pluralOf } from '../wording.ts';
 
 const BRACKETED = /(?<=[\s=/:])(?:<[a-z][\w -]*>|\[[a-z][\w-]*\](?=\s|$)|\{[a-z][\w-]*\}(?=\s|$))/i;
 const CAPITALS =
@@ -45,6 +45,18 @@ export const placeholder: Rule[] = [
       const [text] = match;
       const kind = kindMeant(failure, text, match.index);
       const brackets = /^\W/.test(text) ? ', without the brackets' : '';
+      const isContainer = /(?:--target|--container|-c)[= ]$/.test(line.slice(0, match.index));
+      // In kubectl debug, -c names a new container.
+      const isNew = call.command === 'debug' && !/--target[= ]$/.test(line.slice(0, match.index));
+      const containers = isContainer && !isNew ? containerNames(targetObject(failure)) : [];
+      if (containers[0])
+        return {
+          explanation: `${text} is a placeholder. Replace it with the container's name, ${listOf(containers, 'or')}${brackets}.`,
+          fix:
+            containers.length === 1
+              ? failure.edited({ start: match.index, end: match.index + text.length, text: containers[0] })
+              : undefined,
+        };
       if (!kind) return { explanation: `${text} is a placeholder. Replace it with your own value${brackets}.` };
       // The shell takes the word after a closing > for a file, so the parsed flags may lack -n.
       const namespace = / -n ([a-z][\w-]*)/.exec(line)?.[1] ?? failure.around.kubeconfig.namespace;

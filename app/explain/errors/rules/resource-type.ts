@@ -123,7 +123,10 @@ async function unknownType(failure: Failure, typed: string): Promise<CommandHelp
     objectNamed(failure, typed, ['Namespace']) &&
     !objectNamed(failure, typed, [findKind(kinds, type.text)!.kind])
   )
-    return { explanation: `${typed} is a namespace, which follows -n.`, fix: failure.edited(insertBefore(word, '-n')) };
+    return {
+      explanation: `Put -n before ${typed}, which is a namespace.`,
+      fix: failure.edited(insertBefore(word, '-n')),
+    };
   const explained = failure.call.command === 'explain' && (await explainedName(failure, word, typed));
   if (explained) return explained;
   // kubectl read the rest of the word as an API group.

@@ -1,4 +1,4 @@
-import { insertBefore, remove, removeFlag, replace, replaceValue, type Rule } from '../failure.ts';
+import { remove, removeFlag, replace, replaceValue, type Rule } from '../failure.ts';
 import { targetObject } from '../targets.ts';
 
 const FIELDS = new Map(
@@ -39,12 +39,13 @@ const rules: Rule[] = [
         return {
           explanation: `kubectl read ${pair} as a name. ${failure.commandName} takes no KEY=VALUE: kubectl set env sets a variable, and kubectl label sets a label.`,
         };
-      return (
-        word && {
-          explanation: `kubectl read ${pair} as a name. A label selector follows -l.`,
-          fix: failure.edited(insertBefore(word, '-l')),
-        }
-      );
+      const [first, ...more] = failure.call.args.filter(({ text }) => text.includes('='));
+      if (!word || !first) return undefined;
+      const selector = [first, ...more].map(({ raw }) => raw).join(',');
+      return {
+        explanation: `kubectl read ${pair} as a name. ${more.length > 0 ? 'Join the labels with commas, and put -l before them' : 'Put -l before a label'}.`,
+        fix: failure.edited(replace(first, `-l ${selector}`), ...more.map((one) => remove(one))),
+      };
     },
   },
   {

@@ -2,8 +2,9 @@ import { shellWord } from '../../../contracts/explain/kubectl.ts';
 import { findKind } from '../../objects/kinds.ts';
 import { ANY_ERROR } from '../error-patterns.ts';
 import { insertBefore, remove, replace, type Rule } from '../failure.ts';
-import { objectNamed } from '../targets.ts';
+import { mention, objectNamed } from '../targets.ts';
 import { flagsOf, ownFlagsOf } from '../tools.ts';
+import { listOf } from '../wording.ts';
 
 /** One-word flags without a value that are unlikely names, and harmless if the guess is wrong. */
 const SWITCHES = new Set(['follow', 'previous', 'timestamps', 'watch']);
@@ -32,12 +33,20 @@ export const strayWords: Rule[] = [
     explain(failure) {
       const [first, and, second] = failure.call.args;
       if (!first || and?.text !== 'and' || !second || !findKind(failure.around.kinds, second.text)) return undefined;
+      const deleted = [...failure.output.matchAll(/^([\w.]+) "(.+?)" deleted/gm)];
+      const [, type = '', name = ''] = deleted[0] ?? [];
+      if (name) {
+        const kind = findKind(failure.around.kinds, second.text)!.kind;
+        const left = deleted.length === 1 && objectNamed(failure, name, [kind]);
+        const done = `${findKind(failure.around.kinds, type)?.kind ?? type} ${listOf(deleted.map((match) => match[2]!))}`;
+        return {
+          explanation: `kubectl deleted ${done}, but read "and" and "${second.text}" as names.${left ? ` Delete ${kind} ${name} with a second command.` : ''}`,
+          fix: left ? `kubectl delete ${mention(failure, kind, name)}` : undefined,
+        };
+      }
       return {
         explanation: `kubectl read "and" and "${second.text}" as names. A comma joins several types: ${first.text},${second.text}.`,
-        // A part of the objects is deleted already.
-        fix: failure.output.includes(' deleted')
-          ? undefined
-          : failure.edited(replace(first, `${first.raw},${second.raw}`, second)),
+        fix: failure.edited(replace(first, `${first.raw},${second.raw}`, second)),
       };
     },
   },
@@ -143,7 +152,7 @@ export const strayWords: Rule[] = [
         const numeric = NUMERIC_FLAGS.get(command);
         if (numeric && /^\d+$/.test(word.text) && !failure.flag(numeric))
           return {
-            explanation: `kubectl read ${word.text} as a name. That number follows --${numeric}.`,
+            explanation: `kubectl read ${word.text} as a name. Put --${numeric}= before it.`,
             fix: failure.edited(replace(word, `--${numeric}=${word.text}`)),
           };
         if (name === 'all' && /^(get|describe|delete)$/.test(command))
@@ -161,7 +170,7 @@ export const strayWords: Rule[] = [
           return { explanation: `kubectl read "${name}" as a name. -o takes one format.` };
         if (command === 'get' && /^(wide|yaml|json)$/.test(name))
           return {
-            explanation: `kubectl read "${name}" as a name. An output format follows -o.`,
+            explanation: `kubectl read "${name}" as a name. Put -o before it.`,
             fix: failure.edited(insertBefore(word, '-o')),
           };
         const spec = specs.find(({ name: long, short }) => long === name || (short === name && next));

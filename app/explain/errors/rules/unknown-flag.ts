@@ -94,7 +94,7 @@ function retiredFlag(failure: Failure, { name, word, value }: Flag): CommandHelp
     };
   if (command === 'get' && /^(wide|yaml|json)$/.test(name))
     return {
-      explanation: `${name} is an output format, which follows -o.`,
+      explanation: `Put -o before ${name}, which is an output format.`,
       fix: failure.edited(replace(word, `-o ${name}`)),
     };
   if (/^(short|export|generator|purge|show-all)$/.test(name))

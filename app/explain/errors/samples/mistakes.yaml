@@ -1784,6 +1784,98 @@ files:
             name: nginx
             resources: {}
     status: {}
+  deep-replicas.yaml: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      labels:
+        app: shop
+      name: shop
+    spec:
+       replicas: 1
+      selector:
+        matchLabels:
+          app: shop
+      strategy: {}
+      template:
+        metadata:
+          labels:
+            app: shop
+        spec:
+          containers:
+          - image: nginx:1.27
+            name: nginx
+            resources: {}
+    status: {}
+  flat-replicas.yaml: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      labels:
+        app: shop
+      name: shop
+    spec:
+    replicas: 1
+      selector:
+        matchLabels:
+          app: shop
+      strategy: {}
+      template:
+        metadata:
+          labels:
+            app: shop
+        spec:
+          containers:
+          - image: nginx:1.27
+            name: nginx
+            resources: {}
+    status: {}
+  flat-label.yaml: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      labels:
+        app: shop
+      name: shop
+    spec:
+      replicas: 1
+      selector:
+        matchLabels:
+        app: shop
+      strategy: {}
+      template:
+        metadata:
+          labels:
+            app: shop
+        spec:
+          containers:
+          - image: nginx:1.27
+            name: nginx
+            resources: {}
+    status: {}
+  core-version.yaml: |
+    apiVersion: v1
+    kind: Deployment
+    metadata:
+      labels:
+        app: shop
+      name: shop
+    spec:
+      replicas: 1
+      selector:
+        matchLabels:
+          app: shop
+      strategy: {}
+      template:
+        metadata:
+          labels:
+            app: shop
+        spec:
+          containers:
+          - image: nginx:1.27
+            name: nginx
+            resources: {}
+    status: {}
 commands:
   - command: kubctl get pods
     exitCode: 127
@@ -5203,3 +5295,93 @@ commands:
   - command: "ps hello"
     output: "error: format specification must follow o\n\nUsage:\n ps [options]\n\n Try 'ps --help <simple|list|output|threads|misc|all>'\n  or 'ps --help <s|l|o|t|m|a>'\n for additional help text.\n\nFor more details see ps(1)."
     exitCode: 1
+  - command: "kubectl scale deployment hello /replicas:4"
+    output: "error: required flag(s) \"replicas\" not set"
+    exitCode: 1
+  - command: "kubectl get pods /o:wide"
+    output: "error: there is no need to specify a resource type as a separate argument when passing arguments in resource/name form (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'"
+    exitCode: 1
+  - command: "kubectl create deployment news httpd:2.4"
+    output: "error: required flag(s) \"image\" not set"
+    exitCode: 1
+  - command: "kubectl create deployment hello --image=nginx:1.27"
+    output: "error: failed to create deployment: deployments.apps \"hello\" already exists"
+    exitCode: 1
+  - command: "kubectl expose deployment blog"
+    output: "error: couldn't find port via --port flag or introspection"
+    exitCode: 1
+  - command: "kubectl delete deployment and service hello"
+    output: "deployment.apps \"hello\" deleted from default namespace\nError from server (NotFound): deployments.apps \"and\" not found\nError from server (NotFound): deployments.apps \"service\" not found"
+    exitCode: 1
+  - command: "kubectl delete pods team=sales env=test"
+    output: "Error from server (NotFound): pods \"team=sales\" not found\nError from server (NotFound): pods \"env=test\" not found"
+    exitCode: 1
+  - command: "kubectl scale deployment web --replicas=2"
+    output: "Error from server (NotFound): deployments.apps \"web\" not found"
+    exitCode: 1
+  - command: "kubectl create pod.yaml"
+    output: "error: Unexpected args: [pod.yaml]\nSee 'kubectl create -h' for help and examples"
+    exitCode: 1
+  - command: "kubectl apply -f deep-replicas.yaml"
+    output: "error: error parsing deep-replicas.yaml: error converting YAML to JSON: yaml: line 8: did not find expected key"
+    exitCode: 1
+  - command: "kubectl apply -f flat-replicas.yaml"
+    output: "error: error parsing flat-replicas.yaml: error converting YAML to JSON: yaml: line 9: mapping values are not allowed in this context"
+    exitCode: 1
+  - command: "kubectl apply -f flat-label.yaml"
+    output: "The request is invalid: patch: Invalid value: \"map[metadata:map[annotations:map[kubectl.kubernetes.io/last-applied-configuration:{\\\"apiVersion\\\":\\\"apps/v1\\\",\\\"kind\\\":\\\"Deployment\\\",\\\"metadata\\\":{\\\"annotations\\\":{},\\\"labels\\\":{\\\"app\\\":\\\"shop\\\"},\\\"name\\\":\\\"shop\\\",\\\"namespace\\\":\\\"default\\\"},\\\"spec\\\":{\\\"replicas\\\":1,\\\"selector\\\":{\\\"app\\\":\\\"shop\\\",\\\"matchLabels\\\":null},\\\"strategy\\\":{},\\\"template\\\":{\\\"metadata\\\":{\\\"labels\\\":{\\\"app\\\":\\\"shop\\\"}},\\\"spec\\\":{\\\"containers\\\":[{\\\"image\\\":\\\"nginx:1.27\\\",\\\"name\\\":\\\"nginx\\\",\\\"resources\\\":{}}]}}},\\\"status\\\":{}}\\n]] spec:map[selector:map[app:shop matchLabels:<nil>]]]\": strict decoding error: unknown field \"spec.selector.app\""
+    exitCode: 1
+  - command: "kubectl apply -f core-version.yaml"
+    output: "error: resource mapping not found for name: \"shop\" namespace: \"\" from \"core-version.yaml\": no matches for kind \"Deployment\" in version \"v1\"\nensure CRDs are installed first"
+    exitCode: 1
+  - command: "kubectl exec deploy/hello -- tasklist"
+    output: "error: Internal error occurred: Internal error occurred: error executing command in container: failed to exec in container: failed to start exec \"a39a6f48dac3a6e36ef78bbff04e8119246723f8ac79af15644c1b42d05ede14\": OCI runtime exec failed: exec failed: unable to start container process: exec: \"tasklist\": executable file not found in $PATH"
+    exitCode: 1
+  - command: "kubectl exec deploy/hello -- type /etc/hosts"
+    output: "error: Internal error occurred: Internal error occurred: error executing command in container: failed to exec in container: failed to start exec \"ad493cd182f65b66b15eec3d880dfa6a918e240c554d3adbd3ce8c42f65c4d1f\": OCI runtime exec failed: exec failed: unable to start container process: exec: \"type\": executable file not found in $PATH"
+    exitCode: 1
+  - command: "kubectl exec deploy/hello -- ipconfig /all"
+    output: "error: Internal error occurred: Internal error occurred: error executing command in container: failed to exec in container: failed to start exec \"25f99766bc1731be11a9c3e415dc20140a7ba12a370ed599a76cf370ded989b2\": OCI runtime exec failed: exec failed: unable to start container process: exec: \"ipconfig\": executable file not found in $PATH"
+    exitCode: 1
+  - command: "kubectl exec -it tools -n kube-public bash"
+    output: "error: exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead\nSee 'kubectl exec -h' for help and examples"
+    exitCode: 1
+  - command: "kubectl describe pod web | find \"Exit Code\""
+    output: "find: ‘Exit Code’: No such file or directory"
+    exitCode: 1
+  - command: "kubectl describe pod web | find /i \"exit code\""
+    output: "find: ‘/i’: No such file or directory\nfind: ‘exit code’: No such file or directory"
+    exitCode: 1
+  - command: "kubectl debug web -it --image=busybox:1.36 --target=CONTAINER"
+    output: "Targeting container \"CONTAINER\". If you don't see processes from this container it may be because the container runtime doesn't support this feature.\n--profile=legacy is deprecated and will be removed in the future. It is recommended to explicitly specify a profile, for example \"--profile=general\".\nDefaulting debug container name to debugger-kvrs8.\nThe Pod \"web\" is invalid: spec.ephemeralContainers[0].targetContainerName: Not found: \"CONTAINER\""
+    exitCode: 1
+  - command: "set DB_HOST=db"
+    output: ""
+    exitCode: 0
+  - command: "kubectl exec -it web -- sh"
+    output: "sh: kubectl: not found\r"
+    isRunning: true
+  - command: "kubectl exec -it web -- sh"
+    output: "sh: tasklist: not found\r"
+    isRunning: true
+  - command: "kubectl exec -it web -- sh"
+    output: "sh: curl: not found\r"
+    isRunning: true
+  - command: "kubectl exec -it web -- sh"
+    output: "cat: can't open 'pod.yaml': No such file or directory\r"
+    isRunning: true
+  - command: "kubectl exec -it web -- sh"
+    output: "/ # ls\r"
+    isRunning: true
+  - command: "kubectl logs -f web"
+    output: "sh: kubectl: not found\r"
+    isRunning: true
+  - command: "lab shell worker-1"
+    output: "bash: lab: command not found\r"
+    isRunning: true
+  - command: "kubectl exec -it web -- sh"
+    output: "/ # kubectl get pods\nsh: kubectl: not found\n/ # exit\ncommand terminated with exit code 127"
+    exitCode: 127
+  - command: "kubectl debug web -it --image=busybx:1.36"
+    output: "Warning: container debugger-x7k2p: Back-off pulling image \"busybx:1.36\""
+    isRunning: true

@@ -53,7 +53,7 @@ test.each([
   [`${CONTAINER}    image:nginx`, 'image:nginx', 'a space after the colon'],
   [`${CONTAINER}    image:nginx\n    tty: true`, 'image:nginx\n    tty', 'a space after the colon'],
   [`${POD}constructor: 1`, 'constructor', 'Unknown field'],
-  ['apiVersion: v1\nkind: Deployment', 'Deployment', 'Use apiVersion: apps/v1'],
+  ['apiVersion: v1\nkind: Deployment', 'v1', 'Use "apiVersion: apps/v1"'],
   ['apiVersion: v1\nkind: pod', 'pod', 'Did you mean "Pod"?'],
   ['kind: List\nitems: [{ apiVersion: v1, kind: Pod, other: 1 }]', 'other', 'Unknown field'],
 ])('%j has one problem, at %j', async (text, marked, message) => {
