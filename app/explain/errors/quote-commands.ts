@@ -3,7 +3,7 @@ import { findSubcommand } from './tools.ts';
 const ARGUMENT = String.raw`(?:-[\w-]+|[A-Z][A-Z_]+|[^\s"',]*[=/][^\s"']*?)`;
 const END = String.raw`(?=\.(?: |$))`;
 const COMMAND = new RegExp(
-  String.raw`(?<=^| )(kubectl|helm|lab) ([a-z-]+)( [a-z-]+)?(?: ${ARGUMENT})+(?: sh)?${END}`,
+  String.raw`(?<=^| )(kubectl|helm|lab) ([a-z-]+)( [a-z][a-z-]*)?(?: ${ARGUMENT})+(?: sh)?${END}`,
   'g',
 );
 const LAST_WORD = new RegExp(
