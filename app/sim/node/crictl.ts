@@ -5,6 +5,7 @@ import {
   type ContainerStatus,
   type ImageInfo,
   type PodSandboxStatus,
+  type LogLine,
 } from '../container-runtime/cri.ts';
 import type { Process, Program } from '../linux/processes/process.ts';
 import { goRegexp } from '../machinery/go-regexp.ts';
@@ -245,15 +246,18 @@ async function logs(call: Call): Promise<void> {
   const { runtime, process, flags, options } = call;
   const { id } = await findContainer(call, needsArgs(call)[0]!);
   const follow = flags.has('f') || flags.has('follow');
-  const collected: Uint8Array[] = [];
+  const collected: LogLine[] = [];
+  const show = async ({ stream, bytes }: LogLine): Promise<void> => {
+    if (stream === 'stderr') process.stderr.write(bytes);
+    else await process.write(bytes);
+  };
   const tail = options.has('--tail') ? Number(options.get('--tail')) : Infinity;
-  for await (const { bytes } of runtime.containerLogs(id, { follow: false, signal: process.signal }))
-    collected.push(bytes);
-  for (const bytes of collected.slice(Math.max(0, collected.length - tail))) await process.write(bytes);
+  for await (const line of runtime.containerLogs(id, { follow: false, signal: process.signal })) collected.push(line);
+  for (const line of collected.slice(Math.max(0, collected.length - tail))) await show(line);
   if (!follow) return;
   let seen = 0;
-  for await (const { bytes } of runtime.containerLogs(id, { follow: true, signal: process.signal }))
-    if (++seen > collected.length) await process.write(bytes);
+  for await (const line of runtime.containerLogs(id, { follow: true, signal: process.signal }))
+    if (++seen > collected.length) await show(line);
 }
 
 async function inspect(call: Call): Promise<void> {
