@@ -45,9 +45,9 @@ async function takePictures(page) {
   await type('kubectl create deployment web --image=nginx:1.27 --replicas=2');
   await page.getByText('2 of 2 Pods ready').waitFor();
   await type('kubectl expose deployment web --port=80');
-  await sentence.getByText(/^See again what kubectl expose/).waitFor();
+  await sentence.getByText(/^Replay kubectl expose/).waitFor();
   await type('kubectl scale deployment web --replicas=3');
-  await sentence.getByText(/^See again what kubectl scale/).waitFor();
+  await sentence.getByText(/^Replay kubectl scale/).waitFor();
   await page.getByText('3 of 3 Pods ready').waitFor();
   await save('tour');
   await replayUntil(/^The scheduler chose/);

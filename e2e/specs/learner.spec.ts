@@ -76,14 +76,14 @@ test('manifests: in the Editor, with Diff and Apply', async ({ orrery }, info) =
   await learner.replaceLine('minReadySecond', 'minReadySeconds: 5');
   await learner.press(/^Diff: /);
   await window.terminal.shows(/^\+ +minReadySeconds: 5/m);
-  await learner.isCorrected('explain', 'only compares');
+  await learner.isCorrected('explain', 'does not have that setting');
   await window.page.screenshot({ path: info.outputPath('diff.png') });
   await learner.apply('shop configured');
 
   await learner.isAt('select');
   await learner.run('kubectl wait pod/report-d --for=create', 'condition met');
   await learner.run('kubectl delete pods -l env=test', '"report-c" deleted');
-  await learner.isCorrected('select', 'You deleted too much');
+  await learner.isCorrected('select', 'had to stay was deleted');
   await learner.press('Reset step', learner.step('select'));
   await learner.press('Reset step', window.page.getByRole('dialog'));
   await expect(window.notice('The step was reset')).toBeVisible();

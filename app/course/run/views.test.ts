@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { emptyStep } from '../progress/progress.ts';
-import { questionView, quizView } from './views.ts';
+import { checkView, questionView, quizView } from './views.ts';
 
 const QUESTION = { question: 'How many images?', answer: 'One', distractors: ['Four'], hints: [] };
 
@@ -23,8 +23,17 @@ test('a wrong answer to a matching question says which matches are wrong', () =>
 });
 
 test.each([
+  [true, 'This is true now. It has to stay true for 30 seconds.'],
+  [false, 'It crashes.'],
+])('a check that must last tells waiting from failing: %s', (isUnderway, message) => {
+  const check = { id: 'steady', over: { duration: '30s', cel: 'true' }, failure_message: 'It crashes.' };
+  const grade = { passed: false, expected: '', observed: '', isUnderway };
+  expect(checkView(check as never, 'goal', grade).message).toBe(message);
+});
+
+test.each([
   ['ps', 'A remark.', 'That is your command.'],
-  ['init', 'A remark.', 'A remark.'],
+  ['init', 'A remark.', 'A remark. Read the first row.'],
   ['init', undefined, 'Read the first row.'],
 ])('the wrong answer %s gets the most exact feedback there is', (given, hint, feedback) => {
   const answer = {

@@ -12,6 +12,7 @@ import type {
   TrackId,
 } from '../../contracts/lab/index.ts';
 import { feedbackFor } from '../../grading/checks/answer.ts';
+import { milliseconds } from '../../grading/checks/duration.ts';
 import { fill } from '../../grading/fill.ts';
 import { stepIds } from '../drills.ts';
 import type { LoadedChapter } from '../loader/loader.ts';
@@ -101,16 +102,21 @@ function nameOf({ name, id, answer }: Check): string {
 
 function failure(
   check: Check,
-  { expected, observed, hint, isHintNew, needsReset, error }: Grade,
+  { expected, observed, hint, isHintNew, needsReset, error, isUnderway }: Grade,
   role: CheckView['role'],
 ): Omit<CheckView, 'id' | 'name' | 'role'> {
+  // The author's message is for a state that is wrong, not for one that only has to last.
+  const message =
+    isUnderway && check.over && !check.requires
+      ? `This is true now. It has to stay true for ${milliseconds(check.over.duration) / 1_000} seconds.`
+      : check.failure_message;
   return {
     // A rule that could not be evaluated is not known to be broken.
     state: role === 'constraint' && error ? 'unknown' : 'failing',
     ...(expected ? { expected } : {}),
     ...(observed ? { observed } : {}),
     ...(needsReset ? { needsReset } : {}),
-    ...(check.failure_message ? { message: inlineHtml(check.failure_message) } : {}),
+    ...(message ? { message: inlineHtml(message) } : {}),
     ...(hint ? { hint: inlineHtml(hint), isHintNew } : {}),
   };
 }
@@ -137,7 +143,8 @@ export function questionView(
     return { ...base, given, verdict: 'right', ...(spec.why ? { feedback: inlineHtml(spec.why) } : {}) };
   if (!grade || grade.passed) return { ...base, given };
   if (grade.error || (spec.correctCel && state === 'open' && !isActive)) return { ...base, given, verdict: 'pending' };
-  const feedback = feedbackFor(spec, given) ?? grade.hint ?? spec.otherwise;
+  // A remark says what is wrong with the answer, and `otherwise` where to look.
+  const feedback = feedbackFor(spec, given) ?? [grade.hint, spec.otherwise].filter(Boolean).join(' ');
   const wrongMatches = spec.labels && spec.correct?.flatMap((item, index) => (item === given[index] ? [] : index));
   return {
     ...base,

@@ -33,8 +33,8 @@ describe('advice on a missing object', () => {
   it('says that it is missing, and holds back what depends on it', async () => {
     expect(await hints([runs, labelled, reachable], [staging])).toEqual([
       'There is no Deployment `docs` in namespace `staging`.',
-      'This needs Deployment `docs` first.',
-      'This needs Deployment `docs` first.',
+      'This needs Deployment `docs` in namespace `staging` first.',
+      'This needs Deployment `docs` in namespace `staging` first.',
     ]);
   });
 
@@ -76,10 +76,44 @@ describe('advice on a missing object', () => {
   );
 });
 
+describe('advice on an image that cannot be pulled', () => {
+  const steady = check({ over: { duration: '30s', cel: "pods.exists(p, podOf(p, 'staging', 'docs') && ready(p))" } });
+  const containers = (image: string) => [{ name: 'one', image }];
+  const stuck = [{ name: 'one', state: { waiting: { reason: 'ImagePullBackOff' } } }];
+  const cluster = (image: string, spec: object, status: object) => {
+    const pod = object('Pod', 'docs-1-a', 'staging', spec);
+    const owned = { labels: { 'pod-template-hash': '1' }, ownerReferences: [{ kind: 'ReplicaSet', name: 'docs-1' }] };
+    const deployment = object('Deployment', 'docs', 'staging', {
+      template: { spec: { containers: containers(image) } },
+    });
+    return [staging, deployment, { ...pod, metadata: { ...pod.metadata, ...owned }, status }];
+  };
+  const misspelt = (image: string) => cluster(image, { containers: containers('ngnix') }, { containerStatuses: stuck });
+
+  it('names it, also in an ephemeral container', async () => {
+    expect((await hints([steady], misspelt('ngnix')))[0]).toContain('`ngnix` cannot be pulled');
+    const debugged = cluster(
+      'nginx',
+      { ephemeralContainers: containers('busybx') },
+      { ephemeralContainerStatuses: stuck },
+    );
+    expect((await hints([steady], debugged))[0]).toMatch(/`busybx` cannot be pulled.*add another one/);
+  });
+
+  it('is silent once the template is corrected, and when finding the image is the exercise', async () => {
+    expect(await hints([steady], misspelt('nginx'))).toEqual([undefined]);
+    expect(await hints([steady], misspelt('ngnix'), 'image `ngnix`')).toEqual([undefined]);
+  });
+});
+
 it.each([
   ['etcd-control-plane', 'control-plane', 'part of what you wrote'],
   ['/registry/configmaps/note', '/registry/configmaps/default/note', 'something is missing'],
   ['nodeNmae', 'nodeName', 'spelling'],
+  ['welcome to ngnix', 'Welcome to nginx!', 'spelling'],
+  ['db_host', 'DB_HOST', 'case matter'],
+  ['worker 1', 'worker-2', undefined],
+  ['Worker-1', 'worker-2', undefined],
   ['worker-1', 'worker-2', undefined],
   ['4', '5', undefined],
   ['etcd kubelet', 'kubelet', undefined],

@@ -1,4 +1,5 @@
 import type { Check } from '../../contracts/lab/index.ts';
+import { imagesOf } from './failed-pull.ts';
 import { findSubjectProblem, labelOf, type ListKind } from './missing-object.ts';
 import { subjectOf, type Subject } from './subjects.ts';
 
@@ -19,7 +20,8 @@ export interface FailingCheck {
 
 /**
  * A failure message presumes that the object exists and is wrong. Where it is missing, this says so instead, once, and
- * holds back the messages of the later checks that depend on it.
+ * holds back the messages of the later checks that depend on it. It also names an image that the learner gave and
+ * that cannot be pulled.
  *
  * @param nearMissesAtStart remembers the first answer for each check: what was there already is no mistake
  */
@@ -39,13 +41,20 @@ export async function adviseOn(
     }
     if (!subject) continue;
     const problem = await findSubjectProblem(subject, list);
-    const atStart = nearMissesAtStart(check, problem.nearMisses.join('\n'));
+    const images = await imagesOf(subject, list);
+    const lineOf = (image: string): string => `image \`${image}\``;
+    const atStart = nearMissesAtStart(
+      check,
+      [...problem.nearMisses, ...images.map(({ image }) => lineOf(image))].join('\n'),
+    );
+    const failedPull = images.find(({ image, failure }) => failure && !atStart.includes(lineOf(image)))?.failure;
     const nearMiss = problem.nearMisses.find((text) => !atStart.includes(text));
     // Where the check does not name the object, finding out that it is missing may be the exercise.
     const isNamedByCheck = check.name?.includes(subject.name ?? subject.kind) ?? false;
     if (problem.missing && (isNamedByCheck || nearMiss)) missing.push(subject);
     if (hasNewHint) continue;
     if (nearMiss) advice.set(check, { hint: nearMiss, isHintNew: true });
+    else if (failedPull) advice.set(check, { hint: failedPull, isHintNew: false });
     else if (problem.missing && isNamedByCheck && !hasHint)
       advice.set(check, { hint: problem.missing, isHintNew: false });
   }

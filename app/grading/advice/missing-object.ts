@@ -20,7 +20,8 @@ const CONFUSED_KINDS: Readonly<Record<string, string>> = {
   CronJob: 'Job',
 };
 
-export const labelOf = ({ kind, name }: Subject): string => (name ? `${kind} \`${name}\`` : `the ${kind}`);
+export const labelOf = ({ kind, name, namespace }: Subject): string =>
+  (name ? `${kind} \`${name}\`` : `the ${kind}`) + (namespace ? ` in namespace \`${namespace}\`` : '');
 
 export async function findSubjectProblem(subject: Subject, list: ListKind): Promise<SubjectProblem> {
   const { kind, namespace, name } = subject;

@@ -16,7 +16,10 @@ const KINDS = (
 /** `deployments.exists(d, named(d, 'shop', 'web')`, followed by `&&` or the end of the call. */
 const NAMED = /^\s*([a-z]+)\.exists\((\w+),\s*named\(\2,\s*'([^']+)',\s*'([^']+)'\)\s*(?:&&|\))/;
 
-export function subjectOf({ assert, cel, logs, inPod }: Check): Subject | undefined {
+/** `pods.exists(p, podOf(p, 'shop', 'web')`, likewise. */
+const POD_OF = /^\s*pods\.exists\((\w+),\s*podOf\(\1,\s*'([^']+)',\s*'([^']+)'\)\s*(?:&&|\))/;
+
+export function subjectOf({ assert, over, cel = over?.cel, logs, inPod }: Check): Subject | undefined {
   if (assert?.metadata?.name ?? assert?.metadata?.namespace)
     return { kind: assert!.kind, ...pickNames(assert!.metadata!) };
   const target = logs ?? inPod;
@@ -24,6 +27,8 @@ export function subjectOf({ assert, cel, logs, inPod }: Check): Subject | undefi
     const kind = target.pod ? 'Pod' : target.deployment ? 'Deployment' : 'Job';
     return { kind, namespace: target.namespace, name: target.pod ?? target.deployment ?? target.job };
   }
+  const owner = POD_OF.exec(cel ?? '');
+  if (owner && !hasAlternative(cel!)) return { kind: 'Deployment', namespace: owner[2], name: owner[3] };
   const [, plural = '', , namespace, name] = NAMED.exec(cel ?? '') ?? [];
   const kind = KINDS.find((one) => plural === one.toLowerCase().replace(/y$/, 'ie').replace(/s$/, 'se') + 's');
   return kind && !hasAlternative(cel!) ? { kind, namespace, name } : undefined;

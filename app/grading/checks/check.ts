@@ -27,6 +27,8 @@ export interface CheckContext {
 }
 
 export interface CheckResult {
+  /** It is true now, and only has to stay so. */
+  readonly isUnderway?: boolean;
   readonly passed: boolean;
   /** What must be, as a reader understands it. */
   readonly expected: string;

@@ -15,6 +15,7 @@ export const over: CheckType<'over'> = {
       passed: since !== undefined && held >= milliseconds(duration),
       expected: `true for ${duration} without a break`,
       observed: holds ? `true for ${Math.floor(held / 1_000)} s` : 'not true now',
+      isUnderway: holds,
     };
   },
 };

@@ -52,6 +52,7 @@ const CASES: readonly (readonly [string, string, string[], string[]])[] = [
   ],
   ['Liveness or readiness?', 'liveness', ['Liveness!'], ['liveness readiness']],
   ['Which counter?', 'nr_throttled', ['nr_throttled 52'], ['nr_periods 52', 'nr_periods 52 nr_throttled 52']],
+  ['Which variable?', 'DB_HOST', ['$DB_HOST', 'fatal: DB_HOST is not set'], ['db_host', 'Db_Host', 'DB-HOST']],
   ['Which version?', '3.6.0', ['v3.6.0'], ['3.6.1']],
   ['Which address?', '10.96.0.10', ['10.96.0.10:53', 'Address: 10.96.0.10#53'], ['10.96.0.1', '10.96.0.100']],
   ['Which rule?', 'runAsNonRoot=true', ['runAsNonRoot: true'], ['runAsNonRoot=false']],

@@ -27,9 +27,13 @@ const SECONDS: readonly (readonly [RegExp, number])[] = [
   [/^(d|days?)$/, 86_400],
 ];
 
+/** A name such as `DB_HOST`. Typed in another case it is another variable, so its case is not forgiven. */
+export const variableIn = (answer: string): string | undefined => /\b[A-Z][A-Z\d]*(?:_[A-Z\d]+)+\b/.exec(answer)?.[0];
+
 export function matchesAnswer(typed: string, correct: string, question: Question): boolean {
   if (typed.length > MAX_LENGTH) return false;
   const given = typed.normalize('NFKC').replaceAll(/[‐-―]/g, '-').replaceAll('’', "'").trim();
+  if (!given.includes(variableIn(correct) ?? '')) return false;
   if (given.toLowerCase() === correct.toLowerCase()) return true;
   const type = question.type ?? inferType(correct, question.question);
   return [given, ...askedValue(given, question.question)].some((text) => {

@@ -37,7 +37,7 @@
   <div>
     <Html inline html={check.name} />
     {#if showsReason && (!check.hint || look === 'broken')}
-      <p><Html inline html={check.message ?? 'Not yet.'} /></p>
+      <p><Html inline html={check.message ?? 'This is not true at the moment.'} /></p>
     {/if}
     {#if check.hint && (showsReason || check.isHintNew)}<p><Html inline html={check.hint} /></p>{/if}
     {#if showsReason && check.observed}

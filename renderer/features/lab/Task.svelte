@@ -64,24 +64,41 @@
       observer.disconnect();
       if (lab.approachedStep === own) lab.approachedStep = undefined;
     };
+    const stay = new AbortController();
     const observer = new IntersectionObserver(
       (entries) => {
         if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
         arrive();
-        showOwnView();
+        if (!isUsingAView()) showOwnView();
+        else if (view === 'editor') showOwnViewLater(stay.signal);
       },
       { threshold: 0.3 },
     );
     const timer = setTimeout(() => observer.observe(card!), wasCurrentAtFirst ? 0 : VIEW_DELAY_MS);
     return () => {
       clearTimeout(timer);
+      stay.abort();
       arrive();
     };
   });
 
+  function isUsingAView(): boolean {
+    return Boolean(document.activeElement?.closest('#stage-view, [aria-controls="stage-view"]'));
+  }
+
+  /** The step needs the editor, so it comes when the learner leaves the present view, unless they chose another. */
+  function showOwnViewLater(signal: AbortSignal): void {
+    const { tab } = stage;
+    const onFocus = (): void => {
+      if (isUsingAView()) return;
+      document.removeEventListener('focusin', onFocus);
+      if (stage.tab === tab) showOwnView();
+    };
+    if (tab !== view) document.addEventListener('focusin', onFocus, { signal });
+  }
+
   function showOwnView(): void {
-    const isUsingAView = document.activeElement?.closest('#stage-view, [aria-controls="stage-view"]');
-    if (!view || isUsingAView) return;
+    if (!view) return;
     const wasWatching = !wasCurrentAtFirst && (stage.tab === 'architecture' || stage.tab === 'objects');
     showView(view, step.layer);
     if (view !== 'editor') return;
