@@ -15,7 +15,7 @@ test('replays kubectl apply with the cluster as it was at each hop, saves it, an
     (await new AxeBuilder({ page }).setLegacyMode().include('#stage-view').analyze()).violations;
 
   await terminal.type('kubectl apply -f pod.yaml');
-  await expect(sentence).toContainText('Replay kubectl apply -f pod.yaml step by step', { timeout: 30_000 });
+  await expect(sentence).toContainText('Replay kubectl apply -f pod.yaml hop by hop', { timeout: 30_000 });
   await expect(pod).toHaveAccessibleName(/Running/);
 
   await test.step('each hop shows its own moment', async () => {

@@ -67,9 +67,9 @@
     {#if sentence}
       <span class="sentence">{sentence}</span>
     {:else if isUnprompted}
-      <span class="sentence">{journey?.command}. Replay what followed, step by step.</span>
+      <span class="sentence">{journey?.command}. Replay what followed, hop by hop.</span>
     {:else if journey}
-      <span class="sentence">Replay <code>{shortCommand}</code> step by step.</span>
+      <span class="sentence">Replay <code>{shortCommand}</code> hop by hop.</span>
     {/if}
     {#if frame?.inferred}<span class="tag" title="The audit log does not record causes. This link was deduced.">
         inferred

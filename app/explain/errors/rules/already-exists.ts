@@ -11,7 +11,7 @@ function differenceFrom(failure: Failure, existing: KubeObject | undefined): str
       ? ['port', spec?.ports?.[0]?.port]
       : ['image', (spec?.template?.spec ?? spec)?.containers?.[0]?.image];
   const wanted = failure.flag(flag)?.value;
-  return wanted && actual && wanted !== String(actual) ? `the ${flag} ${actual}` : undefined;
+  return wanted && actual && wanted !== String(actual) ? `${flag} ${actual}` : undefined;
 }
 
 export const alreadyExists: Rule[] = [
