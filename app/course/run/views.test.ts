@@ -23,7 +23,7 @@ test('a wrong answer to a matching question says which matches are wrong', () =>
 });
 
 test.each([
-  [true, 'This is true now. It has to stay true for 30 seconds.'],
+  [true, 'Nothing is wrong so far. It has to stay that way for 30 seconds.'],
   [false, 'It crashes.'],
 ])('a check that must last tells waiting from failing: %s', (isUnderway, message) => {
   const check = { id: 'steady', over: { duration: '30s', cel: 'true' }, failure_message: 'It crashes.' };

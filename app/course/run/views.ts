@@ -108,7 +108,7 @@ function failure(
   // The author's message is for a state that is wrong, not for one that only has to last.
   const message =
     isUnderway && check.over && !check.requires
-      ? `This is true now. It has to stay true for ${milliseconds(check.over.duration) / 1_000} seconds.`
+      ? `Nothing is wrong so far. It has to stay that way for ${milliseconds(check.over.duration) / 1_000} seconds.`
       : check.failure_message;
   return {
     // A rule that could not be evaluated is not known to be broken.

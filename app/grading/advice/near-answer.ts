@@ -3,7 +3,7 @@ import { variableIn } from '../checks/typed-answer.ts';
 
 const partsOf = (text: string): string[] => text.toLowerCase().match(/[a-z\d]+/g) ?? [];
 
-const MISSPELT = 'That is close. Check the spelling.';
+const MISSPELT = 'Check the spelling.';
 
 function isMisspelling(given: string, right: string): boolean {
   // worker-1 for worker-2 is another answer, not a misspelling.

@@ -68,6 +68,8 @@
       <span class="sentence">{sentence}</span>
     {:else if isUnprompted}
       <span class="sentence">{journey?.command}. Replay what followed, hop by hop.</span>
+    {:else if journey?.effect === 'none'}
+      <span class="sentence"><code>{shortCommand}</code> changed nothing. Replay it to see why.</span>
     {:else if journey}
       <span class="sentence">Replay <code>{shortCommand}</code> hop by hop.</span>
     {/if}
