@@ -48,6 +48,8 @@ beforeAll(async () => {
   );
   await lab.apply('shop', deployment('cart'), release('docs'));
   await lab.apply('kube-public', manifest('Pod', 'tools', { spec: podSpec({ image: 'busybox:1.36' }) }));
+  const mailer = readFileSync(path.join(LABS, '013-pods-and-debugging/manifests/mailer.yaml'), 'utf8');
+  await lab.apply('mail', parse(mailer.replace('namespace: default', 'namespace: mail')));
   await lab.advance(60);
   await vi.waitUntil(async () => (await lab.why('deploy/cart -n shop')).healthy, DELIVERY);
 }, 120_000);
@@ -67,7 +69,7 @@ it('explains the sample mistakes as reviewed', async () => {
     .replaceAll(/(hello|cart)-(?!11111)\w{8,10}-\w{5}/g, '$1-HASH')
     .replaceAll('ErrImagePull', 'ImagePullBackOff');
   await expect(steady).toMatchFileSnapshot(path.join(SAMPLES, 'explained.txt'));
-}, 60_000);
+}, 120_000);
 
 it.each([
   '002-manifests/files/pod.yaml',

@@ -8,8 +8,8 @@ export interface Problem {
   readonly to: number;
   readonly severity: 'error' | 'warning';
   readonly message: string;
-  /** Set when the problem is an unknown kind or a field's value. */
-  readonly subject?: 'kind' | 'value';
+  /** Set when the problem is an unknown kind, a field's value or a list item without its dash. */
+  readonly subject?: 'kind' | 'value' | 'item';
   /** The name of an unknown field, when the message has no advice on it. */
   readonly unplacedField?: string;
 }
@@ -39,6 +39,20 @@ function deeperField(rest: string): string | undefined {
   return `"${lower}" is indented more than "${upper}", which has a value already. Line them up${orDash}.`;
 }
 
+/** The line at the offset, if it is a list item that lost its dash and cannot be a field that lost its colon. */
+function itemWithoutDash(text: string, offset: number): Problem | undefined {
+  const start = text.lastIndexOf('\n', offset - 1) + 1;
+  const [, indent = '', item = ''] = /^( *)(.*)/.exec(text.slice(start))!;
+  if (!/^[\w"'/$.-]/.test(item) || /^-+( |$)|:( |$)|^-?[\w./]+:/.test(item)) return undefined;
+  const above = text.slice(0, start).trimEnd().split('\n').at(-1)!;
+  const isFirst = /^([ -]*)(?:args|command):$/.exec(above)?.[1]?.length === indent.length;
+  const isNext = above.startsWith(`${indent}- `) && !/:( |$)/.test(above) && !/^[A-Za-z]+([ =;]|$)/.test(item);
+  if (!isFirst && !isNext) return undefined;
+  const from = start + indent.length;
+  const message = 'Put "- " (a dash and a space) before this list item.';
+  return { from, to: from + item.length, severity: 'error', message, subject: 'item' };
+}
+
 function syntaxMessage({ code, message }: YAMLError, text: string, from: number, to: number): string {
   const markedText = text.slice(from, to);
   const lacksSpace = code === 'MULTILINE_IMPLICIT_KEY' && /^[\w./-]+:\S/.test(markedText);
@@ -64,7 +78,9 @@ export async function findProblems(text: string, source: SchemaSource): Promise<
     const [error] = document.errors;
     if (error) {
       const [from = 0, to = 0] = error.pos.map((offset) => Math.min(offset, text.length));
-      problems.push({ from, to, severity: 'error', message: syntaxMessage(error, text, from, to) });
+      problems.push(
+        itemWithoutDash(text, from) ?? { from, to, severity: 'error', message: syntaxMessage(error, text, from, to) },
+      );
       continue;
     }
     for (const manifest of manifestsOf(document)) problems.push(...(await checkManifest(manifest, source)));
@@ -141,7 +157,9 @@ function checkFields(map: YAMLMap.Parsed, schema: Schema, label: ParsedNode, par
     if (name === '<<' || name.startsWith('$')) return [];
     const field = schema.field(name);
     if (field || !schema.rejectsUnknownFields) return checkValue(value, field, key, schema);
-    const advice = adviceForUnknown(name, names, schema, parent);
+    const advice =
+      adviceForUnknown(name, names, schema, parent) ||
+      (isScalar(value) ? adviceForLabel(name, names, schema, parent) : '');
     const problem = problemAt(key, `Unknown field "${name}".${advice}`);
     return [advice ? problem : { ...problem, unplacedField: name }];
   });
@@ -173,6 +191,14 @@ function adviceForUnknown(name: string, siblings: readonly string[], schema: Sch
   if (longer && others.length === 0 && !siblings.includes(longer)) return ` Did you mean "${longer}"?`;
   if (parent?.fieldNames.includes(name)) return ' It belongs one level up: check the indentation.';
   return suggest(name, schema.fieldNames) || adviceForMisplaced(name, schema, parent);
+}
+
+/** A key that follows `labels` in the same column. */
+function adviceForLabel(name: string, siblings: readonly string[], schema: Schema, parent?: Schema): string {
+  const above = siblings.slice(0, siblings.indexOf(name)).findLast((sibling) => schema.field(sibling));
+  const isMisplacedField = parent?.field('spec')?.fieldNames.includes(name);
+  if (isMisplacedField || (above !== 'labels' && above !== 'annotations')) return '';
+  return ` Indent it, so that it is inside "${above}".`;
 }
 
 function adviceForMisplaced(name: string, schema: Schema, parent?: Schema): string {

@@ -1,6 +1,7 @@
 import { stripVTControlCharacters } from 'node:util';
 import type { CommandHelp, FinishedCommand } from '../../contracts/explain/command-help.ts';
 import { parseCommandLine } from './command-line.ts';
+import { deletionNotice } from './deletions.ts';
 import { Failure } from './failure.ts';
 import { readInvocation, type Invocation } from './invocation.ts';
 import { predictedError } from './predicted-error.ts';
@@ -83,12 +84,14 @@ async function firstAdvice(
     for (const call of calls.filter(({ tool = 'shell' }) => (rule.program ?? tool) === tool)) {
       const around = await surroundings();
       const groups = match.slice(1).map((group) => group ?? '');
-      const help = await rule.explain(new Failure(line, output, call, around), ...groups);
+      const failure = new Failure(line, output, call, around);
+      const help = await rule.explain(failure, ...groups);
       if (!help) continue;
       return {
         topic: rule.topic,
         mayBeIntended: rule.mayBeIntended,
         ...help,
+        explanation: (command.isRunning ? '' : deletionNotice(failure)) + help.explanation,
         fix: help.fix === line ? undefined : help.fix,
       };
     }

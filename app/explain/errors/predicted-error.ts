@@ -26,7 +26,7 @@ const OTHER_SOURCES = [
   'help',
 ];
 const REQUIRED_FLAGS = new Map(Object.entries({ scale: 'replicas', run: 'image', 'create deployment': 'image' }));
-const NAME_OR_PAIR = /^[a-z\d][a-z\d.=-]*$/;
+const NAME_OR_PAIR = /^[a-z\d][a-z\d.,=-]*$/;
 
 /** What kubectl would print for a command that is certain to fail. Nothing if it may work. */
 export function predictedError(attempt: Failure): string | undefined {
@@ -34,7 +34,7 @@ export function predictedError(attempt: Failure): string | undefined {
   if (tool !== 'kubectl' || command === '') return undefined;
   const unknown = flags.find(({ isKnown, name, word }) => !isKnown && name !== 'help' && word.text.startsWith('--'));
   if (unknown) return `error: unknown flag: --${unknown.name}`;
-  const misused = wrongForm(attempt);
+  const misused = wrongForm(attempt) ?? missingPath(attempt);
   if (misused) return misused;
   const sources = flags.filter(({ name }) => OTHER_SOURCES.includes(name));
   if (attempt.around.kinds.length === 0) return undefined;
@@ -71,6 +71,14 @@ function wrongForm(attempt: Failure): string | undefined {
   if (command.startsWith('create ') && args.length > 1 && subcommandsOf('kubectl', command).length === 0)
     return `error: exactly one NAME is required, got ${args.length}`;
   return undefined;
+}
+
+/** Only plain paths are judged: not standard input, a URL, or what the shell expands. */
+function missingPath({ call, around }: Failure): string | undefined {
+  const missing = call.flags
+    .filter(({ name, isKnown }) => isKnown && name === 'filename')
+    .find(({ value = '' }) => /^[\w./][\w./ -]*$/.test(value) && !around.files.exists(value));
+  return missing && `error: the path "${missing.value}" does not exist`;
 }
 
 function refusedChange(attempt: Failure): string | undefined {

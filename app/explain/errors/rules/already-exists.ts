@@ -36,7 +36,7 @@ export const alreadyExists: Rule[] = [
       const difference = differenceFrom(failure, objectNamed(failure, name, [kind]));
       if (difference)
         return {
-          explanation: `${kind} ${name} already exists, with ${difference}. This command does not change it. Choose another name, or delete it first.`,
+          explanation: `${kind} ${name} already exists, with ${difference}. Delete it, then run this command again.`,
           fix: next,
         };
       const rename = failure.call.command === 'expose' ? 'another name with --name' : 'another name';

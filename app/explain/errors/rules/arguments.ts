@@ -23,24 +23,23 @@ export const wrongArguments: Rule[] = [
       if (args.length > (command === 'get' ? 0 : 1) && !/^(set|label|annotate|taint)/.test(command)) return undefined;
       if (command === 'get')
         return {
-          explanation: 'Say which type of resource to list, such as pods or deployments.',
+          explanation: 'Say which kind of object to list, such as pods or deployments.',
           fix: failure.edited(failure.append('pods')),
         };
-      if (command === 'explain') return { explanation: 'kubectl explain needs a type or a field, such as pod.spec.' };
+      if (command === 'explain') return { explanation: 'kubectl explain needs a kind or a field, such as pod.spec.' };
       if (args[0]?.text === 'all')
-        return { explanation: '"all" names several types, not their objects. Add a selector with -l, or --all.' };
+        return { explanation: '"all" names several kinds, not their objects. Add a selector with -l, or --all.' };
       const usage = command.startsWith('set ') && args.length > 1 && usageOf('kubectl', command);
       if (usage)
         return { explanation: `${failure.commandName} needs the new value after the object. Its form is: ${usage}` };
       const selector = args.length === 0 && failure.flag('selector');
       if (selector)
         return {
-          explanation: `${failure.commandName} needs a type of resource before the selector, such as pods.`,
+          explanation: `${failure.commandName} needs a kind before the selector, such as pods.`,
           fix: failure.edited(insertBefore(selector.word, 'pods')),
         };
       const kind = findKind(failure.around.kinds, args[0]?.text ?? '');
-      if (!kind)
-        return { explanation: `${failure.commandName} needs a type of resource and a name, as in deployment web.` };
+      if (!kind) return { explanation: `${failure.commandName} needs a kind and a name, as in deployment web.` };
       const names = namesOf(objectsHere(failure, kind.kind));
       return {
         explanation: `Add the name of the ${kind.kind}${command === 'delete' ? ', a selector with -l, or --all' : ''}.${names.length > 0 ? existingNames(names) : ''}`,
@@ -150,7 +149,7 @@ export const wrongArguments: Rule[] = [
         };
       if (failure.call.command === 'get' && types.text === 'all' && findKind(failure.around.kinds, name.text))
         return {
-          explanation: `Here all stands for several types. Without a name, kubectl get ${name.text} already lists all of them in the namespace.`,
+          explanation: `Here all stands for several kinds. Without a name, kubectl get ${name.text} already lists all of them in the namespace.`,
           fix: failure.edited(replace(types, name.raw, name)),
         };
       if (objectNamed(failure, name.text, ['Namespace']))
@@ -158,7 +157,7 @@ export const wrongArguments: Rule[] = [
           explanation: `Put -n before ${name.text}, which is a namespace.`,
           fix: failure.edited(insertBefore(name, '-n')),
         };
-      return { explanation: `${types.text} stands for several types, and a name can follow only one type.` };
+      return { explanation: `${types.text} stands for several kinds, and a name can follow only one kind.` };
     },
   },
   {
@@ -168,7 +167,7 @@ export const wrongArguments: Rule[] = [
       const all = failure.flag('all');
       return (
         all && {
-          explanation: '--all means every object of that type, so it cannot go with a name or a selector.',
+          explanation: '--all means every object of that kind, so it cannot go with a name or a selector.',
           fix: failure.edited(removeFlag(all)),
         }
       );

@@ -3,7 +3,7 @@ import type { KubeObject, Pod } from '../../../contracts/k8s/index.ts';
 import { insertBefore, remove, removeFlag, replace, replaceValue, type Failure, type Rule } from '../failure.ts';
 import { closestOrLonger } from '../../../base/text/similar.ts';
 import { containerNames, mention, objectNamed, podArgument, podsOf, targetObject } from '../targets.ts';
-import { listOf } from '../wording.ts';
+import { listOf, withArticle } from '../wording.ts';
 import { linuxName, onlyOutside, similarProgram } from './inside-container.ts';
 
 function notRunning(failure: Failure): CommandHelp | undefined {
@@ -33,6 +33,16 @@ function notRunning(failure: Failure): CommandHelp | undefined {
 function isContainerRight(failure: Failure): boolean {
   const name = failure.flag('container')?.value;
   return !name || containerNames(targetObject(failure)).includes(name);
+}
+
+/** The container that has crashed, if there is exactly one. */
+function failingContainer(failure: Failure, object: KubeObject): string | undefined {
+  const pods = object.kind === 'Pod' ? [object as Pod & KubeObject] : podsOf(failure, object);
+  const names = pods
+    .flatMap(({ status }) => status?.containerStatuses ?? [])
+    .filter(({ ready, state, lastState }) => !ready && (state?.terminated ?? lastState?.terminated)?.exitCode)
+    .map(({ name }) => name);
+  return new Set(names).size === 1 ? names[0] : undefined;
 }
 
 const rules: Rule[] = [
@@ -77,7 +87,9 @@ const rules: Rule[] = [
       const object = targetObject(failure);
       const names = containerNames(object);
       if (!object || names.length === 0) return undefined;
-      const meant = names.length === 1 ? names[0] : closestOrLonger(typed, names);
+      const similar = names.length === 1 ? names[0] : closestOrLonger(typed, names);
+      const failing = !similar && failure.call.command === 'logs' ? failingContainer(failure, object) : undefined;
+      const meant = similar ?? failing;
       const flag = failure.flag('container');
       const word = failure.call.args.slice(1).find(({ text }) => text === typed);
       if (word && !flag && objectNamed(failure, typed, ['Pod']))
@@ -87,7 +99,7 @@ const rules: Rule[] = [
         };
       const edit = meant && (flag ? replaceValue(flag, meant) : word && replace(word, `-c ${meant}`));
       return {
-        explanation: `${object.kind} ${object.metadata.name} has no container ${typed}. It has ${listOf(names)}.`,
+        explanation: `${object.kind} ${object.metadata.name} has no container ${typed}. It has ${listOf(names)}.${failing ? ` Container ${failing} is failing.` : ''}`,
         fix: edit ? failure.edited(edit) : undefined,
       };
     },
@@ -98,7 +110,7 @@ const rules: Rule[] = [
       const workload = targetObject(failure);
       const pod = workload && podsOf(failure, workload)[0]?.metadata.name;
       return {
-        explanation: 'kubectl debug takes one Pod or node, not a workload.',
+        explanation: `kubectl debug takes one Pod or node${workload?.kind ? `, not ${withArticle(workload.kind)}` : ''}.`,
         fix: pod ? failure.edited(replace(failure.call.args[0]!, pod)) : `kubectl get pods${failure.namespaceFlag()}`,
       };
     },
@@ -217,7 +229,7 @@ const rules: Rule[] = [
   {
     when: /cannot (?:get the logs from|attach to) \*v\w+\.(\w+)/,
     explain: (failure, kind) => ({
-      explanation: `Only Pods have containers and logs, and this is a ${kind}. Name a Pod, or a workload such as deployment/NAME.`,
+      explanation: `Only Pods have containers and logs, and this is a ${kind}. Name a Pod, or a Deployment as deployment/NAME.`,
       fix: `kubectl get pods${failure.namespaceFlag()}`,
     }),
   },

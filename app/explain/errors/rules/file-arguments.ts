@@ -1,12 +1,34 @@
-import { shellWord } from '../../../contracts/explain/kubectl.ts';
+import { kindWord, shellWord } from '../../../contracts/explain/kubectl.ts';
+import { findKind } from '../../objects/kinds.ts';
 import { insertBefore, remove, replace, type Rule } from '../failure.ts';
 import { objectNamed } from '../targets.ts';
-import { listOf } from '../wording.ts';
+import { listOf, withArticle } from '../wording.ts';
 
 const MANIFEST = /\.(ya?ml|json)$/;
 
 /** A file is named in the wrong way. */
 export const fileArguments: Rule[] = [
+  {
+    // `kubectl edit web.yaml`, where web is an object and not a file.
+    when: /doesn't have a resource type|" not found|the path ".+" does not exist/,
+    program: 'kubectl',
+    explain(failure) {
+      const { command, args } = failure.call;
+      const flag = failure.flag('filename');
+      const word = flag ? flag.valueWord : args.at(-1);
+      const [type, ...more] = args.filter((arg) => arg !== word);
+      if (!/^(edit|describe|get)$/.test(command) || !word || more.length > 0) return undefined;
+      if (!MANIFEST.test(word.text) || failure.around.files.exists(word.text)) return undefined;
+      const name = word.text.replace(MANIFEST, '');
+      const kinds = type && [findKind(failure.around.kinds, type.text)?.kind ?? ''];
+      const kind = objectNamed(failure, name, kinds)?.kind;
+      if (!kind) return undefined;
+      return {
+        explanation: `There is no file ${word.text} here, but the cluster has ${withArticle(kind)} named ${name}.`,
+        fix: failure.edited(replace(flag?.word ?? word, type ? name : `${kindWord(kind)} ${name}`, word)),
+      };
+    },
+  },
   {
     when: /Unexpected args|must specify one of -f and -k|doesn't have a resource type|" not found|resource\/name form|when paths, URLs, or stdin is provided/,
     program: 'kubectl',
@@ -30,7 +52,11 @@ export const fileArguments: Rule[] = [
         };
       const given = failure.flag('filename')?.valueWord;
       if (given && !failure.around.files.exists(given.text) && given.text !== '-')
-        return { explanation: 'A space ends an argument. Put a file name with spaces in quotes.' };
+        return { explanation: 'A file name with spaces needs quotes.' };
+      // After a kind, a word that is no file is the name of an object.
+      const hasKind = !takesOnlyFiles && findKind(failure.around.kinds, args[0]!.text);
+      if (hasKind && command !== 'create' && !files.some(({ text }) => failure.around.files.exists(text)))
+        return undefined;
       const others = args.filter((word) => !files.includes(word));
       const isPattern = files.some(({ raw }) => raw.includes('*'));
       return {

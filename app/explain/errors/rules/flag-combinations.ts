@@ -61,7 +61,7 @@ const rules: Rule[] = [
   {
     when: /you may only specify a single resource type/,
     explain: (failure) =>
-      failure.flag('watch') && { explanation: 'A watch follows one type. Watch each type in a terminal of its own.' },
+      failure.flag('watch') && { explanation: 'A watch follows one kind. Watch each kind in a terminal of its own.' },
   },
   {
     when: /--for must be in resource\/name form/,

@@ -32,6 +32,7 @@ import { ports } from './ports.ts';
 import { rejectedEdit } from './rejected-edit.ts';
 import { resourceType } from './resource-type.ts';
 import { selectors } from './selectors.ts';
+import { namesWithCommas, partialDelete } from './several-names.ts';
 import { shellFamilies } from './shell-families.ts';
 import { shellSyntax } from './shell-syntax.ts';
 import { strayWords } from './stray-words.ts';
@@ -55,6 +56,7 @@ export const RULES: readonly Rule[] = [
   misplacedWords,
   unknownSubcommand,
   unknownFlag,
+  namesWithCommas,
   strayWords,
   kubeconfig,
   connection,
@@ -77,6 +79,7 @@ export const RULES: readonly Rule[] = [
   labelsAndTaints,
   workloads,
   resourceType,
+  partialDelete,
   notFound,
   waiting,
   flagCombinations,

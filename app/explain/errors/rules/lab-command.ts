@@ -73,7 +73,7 @@ function serviceInAddress(failure: Failure, word: Word): CommandHelp | undefined
 function targetOfWhy(failure: Failure, first: Word): CommandHelp | undefined {
   const [, unknown] = /no resource type "(.+?)"/.exec(failure.output) ?? [];
   if (unknown && !objectNamed(failure, first.text))
-    return { explanation: `${unknown} is not a type of resource. lab why takes KIND/NAME, such as deployment/web.` };
+    return { explanation: `${unknown} is not a kind of object. lab why takes KIND/NAME, such as deployment/web.` };
   if (first.text.includes('/')) return missingTargetOfWhy(failure, first);
   const explanation = 'lab why takes one object as KIND/NAME, with a slash.';
   const kind = objectNamed(failure, first.text)?.kind;

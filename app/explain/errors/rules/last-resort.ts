@@ -105,7 +105,7 @@ export const lastResort: Rule[] = [
       if (!subresource) return undefined;
       const logs = /^logs?$/.test(subresource) ? ' kubectl logs prints a log.' : '';
       return {
-        explanation: `This type has no subresource ${subresource}. The usual ones are status and scale.${logs}`,
+        explanation: `This kind has no subresource ${subresource}. The usual ones are status and scale.${logs}`,
       };
     },
   },

@@ -51,7 +51,7 @@ const TEXT_MISTAKES: readonly (readonly [RegExp, string])[] = [
   [/^[ -]*[A-Za-z]+:[\w"'](?!.*: )/m, 'A space is missing after the colon. YAML needs "key: value".'],
   [/^ *-[A-Za-z]+:/m, 'A space is missing after the dash. A list item starts with "- ".'],
   [/(?<=env:\n) *- \w+=/, 'A variable is two lines, "- name: NAME" and "value: VALUE", not NAME=VALUE.'],
-  [/^[ -]*[A-Za-z]+ ?= ?\S/m, 'YAML needs a colon here, not =: "key: value".'],
+  [/^ *(?:- *)?[A-Za-z]+ ?= ?\S/m, 'YAML needs a colon here, not =: "key: value".'],
   [/^[ -]*\w+: \*[\s/]/m, 'A value that starts with * needs quotes.'],
   [/^[ -]*\w+: [@`%]/m, 'A value that starts with @, % or a backtick needs quotes.'],
   [
@@ -93,6 +93,8 @@ async function textMistake(failure: Failure, source: ManifestSource): Promise<Co
   const unindented = source.text.search(/(?<=^( *)[\w.-]+: [|>][+-]?\n)(?!\1 | *[\w.-]+:(?: |$)) *\S/m);
   if (unindented >= 0)
     return helpAt(failure, source, unindented, 'The text after | must be indented deeper than its key.');
+  const dashless = (await findProblems(source.text, failure.around.schemas)).find(({ subject }) => subject === 'item');
+  if (dashless) return helpAt(failure, source, dashless.from, dashless.message);
   for (const [pattern, message] of TEXT_MISTAKES) {
     const index = text.search(pattern);
     if (index >= 0) return helpAt(failure, source, index, message);

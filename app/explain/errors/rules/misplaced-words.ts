@@ -119,7 +119,7 @@ const rules: Rule[] = [
       if (!first || !name) return undefined;
       if (command === 'create' && findSubcommand('kubectl', 'create', type))
         return {
-          explanation: 'kubectl create takes the type and the name as two words, without a slash.',
+          explanation: 'kubectl create takes the kind and the name as two words, without a slash.',
           fix: failure.edited(replace(first, `${type} ${name}`)),
         };
       if (command === 'explain' && findKind(failure.around.kinds, type) && !objectNamed(failure, name))
@@ -199,7 +199,7 @@ const rules: Rule[] = [
       if (!word || args.length > 1 || !POD_COMMANDS.has(command) || !findKind(failure.around.kinds, word.text))
         return undefined;
       return {
-        explanation: `${failure.commandName} -l always selects Pods, so it takes no type.`,
+        explanation: `${failure.commandName} -l always selects Pods, so it takes no kind.`,
         fix: failure.edited(remove(word)),
       };
     },

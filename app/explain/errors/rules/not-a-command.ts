@@ -84,7 +84,7 @@ export function notACommand(failure: Failure, name: string): CommandHelp | undef
       fix: `kubectl get ${mention(failure, kind, name)}`,
     };
   if (findKind(around.kinds, name) && name.length > 2)
-    return { explanation: `${name} is a type of resource, not a command.`, fix: `kubectl get ${name}` };
+    return { explanation: `${name} is a kind of object, not a command.`, fix: `kubectl get ${name}` };
   return undefined;
 }
 

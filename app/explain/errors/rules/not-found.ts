@@ -62,22 +62,22 @@ const typeAsName: Guess = (failure, { name, word }) => {
   const [first, namespace] = args;
   if (command === 'delete' && word === args[1] && next && findKind(failure.around.kinds, first!.text))
     return {
-      explanation: `kubectl read "${name}" as a name. A command names one type, or several joined with commas: ${first!.text},${name}.`,
+      explanation: `kubectl read "${name}" as a name. A command names one kind, or several joined with commas: ${first!.text},${name}.`,
     };
   const startsAnotherPair = args.indexOf(word) >= 2 && next && findKind(failure.around.kinds, first!.text);
   if (command === 'delete' && startsAnotherPair)
     return {
-      explanation: `kubectl read "${name}" as one more name. Each type needs a command of its own, or the form TYPE/NAME.`,
+      explanation: `kubectl read "${name}" as one more name. Each kind needs a command of its own, or the form TYPE/NAME.`,
       fix: failure.edited(remove(first!, args[args.indexOf(word) - 1])),
     };
   if (args.length === 3 && word === args[2] && findKind(failure.around.kinds, first!.text)?.kind === 'Namespace')
     return {
-      explanation: `kubectl read "${name}" as a name. Put the type first, and -n before the namespace.`,
+      explanation: `kubectl read "${name}" as a name. Put the kind first, and -n before the namespace.`,
       fix: failure.edited(replace(first!, `${word.raw} -n ${namespace!.raw}`, word)),
     };
   if (command !== 'get' || !args.every(({ text }) => findKind(failure.around.kinds, text))) return undefined;
   return {
-    explanation: `kubectl read "${name}" as a name. To list several types, join them with commas.`,
+    explanation: `kubectl read "${name}" as a name. To list several kinds, join them with commas.`,
     fix: failure.edited(replace(args[0]!, args.map(({ raw }) => raw).join(','), args.at(-1))),
   };
 };
@@ -122,13 +122,23 @@ const eventsOfObject: Guess = (failure, { kind, name }) => {
   };
 };
 
-const wildcard: Guess = (failure, { kind, name }) =>
-  /[*?[]/.test(name)
-    ? {
-        explanation: 'Names have no wildcards. Choose several objects by label, with -l, or all of them with --all.',
-        fix: `kubectl get ${kind.resource}${failure.namespaceFlag()} --show-labels`,
-      }
-    : undefined;
+/** More names than this make a line that is too long to check before pressing Enter. */
+const MAX_MATCHES = 6;
+
+const wildcard: Guess = (failure, { kind, name, word }) => {
+  if (!/[*?[]/.test(name)) return undefined;
+  const takesNames = /^(get|describe|delete)$/.test(failure.call.command) && word.text === name;
+  const pattern = name.replaceAll('.', '\\.').replaceAll('?', '.').replaceAll(/\*+/g, '.*');
+  const names = takesNames && /^[\w.*?-]+$/.test(name) ? namesOf(objectsHere(failure, kind.kind)) : [];
+  const matches = names.filter((one) => new RegExp(`^${pattern}$`).test(one));
+  return {
+    explanation: 'Names have no wildcards. Write each name in full, or select by label with -l.',
+    fix:
+      matches.length > 0 && matches.length <= MAX_MATCHES
+        ? failure.edited(replace(word, matches.join(' ')))
+        : `kubectl get ${kind.resource}${failure.namespaceFlag()} --show-labels`,
+  };
+};
 
 const portsFirst: Guess = (failure, { name, word }) => {
   const next = failure.argAfter(word);
@@ -302,7 +312,7 @@ const joinedNames: Guess = (failure, missing) => {
   const names = name.split(',');
   if (names.length > 1 && names.every((one) => objectNamed(failure, one, [kind.kind])))
     return {
-      explanation: 'Several names are separated by spaces, not commas.',
+      explanation: 'Separate names with spaces, not commas.',
       fix: failure.edited(replace(word, names.join(' '))),
     };
   const [short = '', namespace] = name.split('.');
@@ -374,6 +384,10 @@ export const notFound: Rule[] = [
         return {
           explanation: `The cluster has no ${kind.kind} ${name}, which ${file} describes. It was deleted, never applied, or applied in another namespace.`,
         };
+      // The shell replaced a pattern with the name of a file.
+      const pattern =
+        !word && around.files.exists(name) && call.args.find(({ raw }) => /^[\w.-]*\*[\w.*-]*$/.test(raw));
+      if (pattern) return wildcard(failure, { kind, name: pattern.text, word: pattern });
       for (const guess of GUESSES) {
         const help = word && guess(failure, { kind, name, word });
         if (help) return help;

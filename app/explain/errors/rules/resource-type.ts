@@ -75,11 +75,11 @@ function nameWithoutType(failure: Failure, word: Word): CommandHelp | undefined 
   const next = failure.argAfter(word);
   if (next && findKind(failure.around.kinds, next.text))
     return {
-      explanation: 'The type comes first, then the name.',
+      explanation: 'The kind comes first, then the name.',
       fix: failure.edited(replace(word, next.raw), replace(next, word.raw)),
     };
   return {
-    explanation: `${word.text} is the name of ${withArticle(object.kind)}. kubectl needs the type before the name.`,
+    explanation: `${word.text} is the name of ${withArticle(object.kind)}. kubectl needs the kind before the name.`,
     fix: failure.edited(insertBefore(word, kindWord(object.kind))),
   };
 }
@@ -138,7 +138,7 @@ async function unknownType(failure: Failure, typed: string): Promise<CommandHelp
         fix: `kubectl explain ${word.raw}`,
       };
     return {
-      explanation: `After a type, a dot starts an API group, and no group ${rest} has ${typed}. A name follows a space or a slash.`,
+      explanation: `After a kind, a dot starts an API group, and no group ${rest} has ${typed}. A name follows a space or a slash.`,
       fix:
         objectNamed(failure, rest, [findKind(kinds, typed)!.kind]) && failure.edited(replace(word, `${typed}/${rest}`)),
     };
@@ -155,7 +155,7 @@ async function unknownType(failure: Failure, typed: string): Promise<CommandHelp
   const next = failure.argAfter(word);
   if (next && findKind(kinds, typed + next.text))
     return {
-      explanation: `The type is one word: ${typed}${next.text}.`,
+      explanation: `The kind is one word: ${typed}${next.text}.`,
       fix: failure.edited(replace(word, typed + next.text, next)),
     };
   const names = kinds.flatMap(({ resource, kind, shortNames }) => [resource, kind.toLowerCase(), ...shortNames]);
@@ -172,7 +172,7 @@ async function unknownType(failure: Failure, typed: string): Promise<CommandHelp
       fix: failure.edited(replace(word, word.raw.replace(typed, meant))),
     };
   return {
-    explanation: `This cluster has no resource type ${typed}. kubectl expects a type such as pods first, then any name.`,
+    explanation: `This cluster has no resource type ${typed}. kubectl expects a kind such as pods first, then any name.`,
     fix: 'kubectl api-resources',
   };
 }

@@ -31,7 +31,7 @@ const rules: Rule[] = [
     },
   },
   {
-    when: /"([\w./-]+!?=[\w.-]*)" not found/,
+    when: /"([\w./-]+!?=[\w./,!=-]*)" not found/,
     explain(failure, pair) {
       const word = failure.call.args.find(({ text }) => text === pair);
       // After an object that exists, the pair is a change, not a way to select.
@@ -43,7 +43,7 @@ const rules: Rule[] = [
       if (!word || !first) return undefined;
       const selector = [first, ...more].map(({ raw }) => raw).join(',');
       return {
-        explanation: `kubectl read ${pair} as a name. ${more.length > 0 ? 'Join the labels with commas, and put -l before them' : 'Put -l before a label'}.`,
+        explanation: `kubectl read ${pair} as a name. ${more.length > 0 ? 'Join the labels with commas, and put -l before them' : pair.includes(',') ? 'Put -l before the labels' : 'Put -l before a label'}.`,
         fix: failure.edited(replace(first, `-l ${selector}`), ...more.map((one) => remove(one))),
       };
     },

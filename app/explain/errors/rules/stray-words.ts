@@ -1,10 +1,10 @@
 import { shellWord } from '../../../contracts/explain/kubectl.ts';
 import { findKind } from '../../objects/kinds.ts';
+import { deletedBy } from '../deletions.ts';
 import { ANY_ERROR } from '../error-patterns.ts';
 import { insertBefore, remove, replace, type Rule } from '../failure.ts';
 import { mention, objectNamed } from '../targets.ts';
 import { flagsOf, ownFlagsOf } from '../tools.ts';
-import { listOf } from '../wording.ts';
 
 /** One-word flags without a value that are unlikely names, and harmless if the guess is wrong. */
 const SWITCHES = new Set(['follow', 'previous', 'timestamps', 'watch']);
@@ -33,19 +33,18 @@ export const strayWords: Rule[] = [
     explain(failure) {
       const [first, and, second] = failure.call.args;
       if (!first || and?.text !== 'and' || !second || !findKind(failure.around.kinds, second.text)) return undefined;
-      const deleted = [...failure.output.matchAll(/^([\w.]+) "(.+?)" deleted/gm)];
-      const [, type = '', name = ''] = deleted[0] ?? [];
+      const deleted = deletedBy(failure);
+      const name = deleted[0]?.name;
       if (name) {
         const kind = findKind(failure.around.kinds, second.text)!.kind;
         const left = deleted.length === 1 && objectNamed(failure, name, [kind]);
-        const done = `${findKind(failure.around.kinds, type)?.kind ?? type} ${listOf(deleted.map((match) => match[2]!))}`;
         return {
-          explanation: `kubectl deleted ${done}, but read "and" and "${second.text}" as names.${left ? ` Delete ${kind} ${name} with a second command.` : ''}`,
+          explanation: `It read "and" and "${second.text}" as names.${left ? ` Delete ${kind} ${name} with a second command.` : ''}`,
           fix: left ? `kubectl delete ${mention(failure, kind, name)}` : undefined,
         };
       }
       return {
-        explanation: `kubectl read "and" and "${second.text}" as names. A comma joins several types: ${first.text},${second.text}.`,
+        explanation: `kubectl read "and" and "${second.text}" as names. A comma joins several kinds: ${first.text},${second.text}.`,
         fix: failure.edited(replace(first, `${first.raw},${second.raw}`, second)),
       };
     },
@@ -64,7 +63,7 @@ export const strayWords: Rule[] = [
           fix: failure.edited(replace(first, first.raw.slice(0, -1))),
         };
       return {
-        explanation: 'A space ends an argument. Write the list with no spaces around its commas.',
+        explanation: 'Write the list without spaces around its commas.',
         fix: failure.edited(
           replace(first, failure.line.slice(first.start, last.end).replaceAll(/\s*,\s*(?!\s*-)/g, ','), last),
         ),
@@ -81,7 +80,7 @@ export const strayWords: Rule[] = [
       const parts = own.slice(own[at]!.raw === '=' ? at - 1 : at, at + 2);
       if (parts.at(-1)!.raw.startsWith('-')) return undefined;
       return {
-        explanation: 'A space ends an argument. Leave out the spaces around =.',
+        explanation: 'Remove the spaces around the equals sign.',
         fix: failure.edited(replace(parts[0]!, parts.map(({ raw }) => raw).join(''), parts.at(-1))),
       };
     },

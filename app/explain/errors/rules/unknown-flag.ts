@@ -3,6 +3,8 @@ import { ANY_ERROR } from '../error-patterns.ts';
 import { insertBefore, remove, replace, type Failure, type Rule } from '../failure.ts';
 import type { Flag } from '../invocation.ts';
 import { closest } from '../../../base/text/similar.ts';
+import { containersOf } from '../images.ts';
+import { mention, targetObject } from '../targets.ts';
 import { flagsOf, ownFlagsOf, type Tool } from '../tools.ts';
 
 /** Flags that people expect, and what they are called if the command has one like it. */
@@ -72,11 +74,11 @@ function retiredFlag(failure: Failure, { name, word, value }: Flag): CommandHelp
     };
   if (command === 'create' && name === 'image' && failure.call.args.length === 0)
     return {
-      explanation: 'kubectl create needs a type and a name first: kubectl create deployment NAME --image=IMAGE',
+      explanation: 'kubectl create needs a kind and a name first: kubectl create deployment NAME --image=IMAGE',
     };
   if (command.startsWith('create ') && /^(f|filename)$/.test(name))
     return {
-      explanation: 'A manifest says its own type, so only -f FILE follows the verb.',
+      explanation: 'A manifest says its own kind, so only -f FILE follows the verb.',
       fix:
         failure.call.args.length === 1
           ? failure.edited(replace(commandWords[0]!, 'apply', commandWords.at(-1)))
@@ -141,6 +143,27 @@ function retiredFlag(failure: Failure, { name, word, value }: Flag): CommandHelp
   return undefined;
 }
 
+/** A flag that is about a container, given to a command that has no such flag. */
+function containerFlag(failure: Failure, { name, word }: Flag): CommandHelp | undefined {
+  const { command } = failure.call;
+  if (command === 'describe' && /^(c|container)$/.test(name)) {
+    const valueWord = word.text.includes('=') ? undefined : failure.argAfter(word);
+    return {
+      explanation: 'kubectl describe shows every container, so it has no flag to choose one.',
+      fix: failure.edited(remove(word, valueWord)),
+    };
+  }
+  const object = /^(set|edit|patch)/.test(command) ? targetObject(failure) : undefined;
+  const owner = containersOf(object).find(({ args = [] }) => args.some((arg) => arg.split('=')[0] === `--${name}`));
+  if (!object?.kind || !owner) return undefined;
+  const said = `--${name} is in the args of container ${owner.name}, and is not a flag of kubectl.`;
+  if (object.kind === 'Pod') return { explanation: `${said} To change a Pod's args, delete it and create it again.` };
+  return {
+    explanation: `${said} Change args with kubectl edit.`,
+    fix: `kubectl edit ${mention(failure, object.kind, object.metadata.name)}`,
+  };
+}
+
 function explainFlag(failure: Failure, tool: Tool, flag: Flag): CommandHelp {
   const { command, args, rest, words } = failure.call;
   const { name, word } = flag;
@@ -151,8 +174,8 @@ function explainFlag(failure: Failure, tool: Tool, flag: Flag): CommandHelp {
       explanation: `kubectl read ${typed} as its own flag. Put -- before the command for the container.`,
       fix: failure.edited(insertBefore(args[1], '--')),
     };
-  const retired = retiredFlag(failure, flag);
-  if (retired) return retired;
+  const specific = retiredFlag(failure, flag) ?? containerFlag(failure, flag);
+  if (specific) return specific;
   const specs = flagsOf(tool, command);
   const names = specs.map((spec) => spec.name);
   const said = `${failure.commandName} has no flag ${typed}.`;
@@ -176,7 +199,7 @@ function explainFlag(failure: Failure, tool: Tool, flag: Flag): CommandHelp {
   );
   if (meant) return { explanation: `${said} Did you mean --${meant}?`, fix: renamed(`--${meant}`) };
   if (command === '' && words.length > 2) return { explanation: `${said} Flags of a subcommand come after it.` };
-  return { explanation: `${said} Its help lists the flags that it has.`, fix: `${failure.commandName} --help` };
+  return { explanation: said, fix: `${failure.commandName} --help` };
 }
 
 export const unknownFlag: Rule[] = [

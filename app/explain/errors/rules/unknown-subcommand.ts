@@ -85,7 +85,7 @@ function suggestion(failure: Failure, tool: Tool, word: Word): CommandHelp | und
   const [, verb = '', type = ''] = /^(get|describe|delete|create)-?(\w+)$/.exec(word.text) ?? [];
   if (children.includes(verb) && type.length > 2 && findKind(failure.around.kinds, type))
     return {
-      explanation: 'A space is missing between the verb and the type.',
+      explanation: 'A space is missing between the verb and the kind.',
       fix: failure.edited(replace(word, `${verb} ${type}`)),
     };
   const glued =
@@ -95,7 +95,7 @@ function suggestion(failure: Failure, tool: Tool, word: Word): CommandHelp | und
     children.find((child) => child.length > 6 && word.text.startsWith(child));
   if (glued && /^[a-z]{2}/.test(word.text.slice(glued.length)))
     return {
-      explanation: 'A space is missing between the type and the name.',
+      explanation: 'A space is missing between the kind and the name.',
       fix: failure.edited(replace(word, `${glued} ${word.text.slice(glued.length)}`)),
     };
   if (next && children.includes(`${word.text}-${next.text}`))
@@ -109,14 +109,14 @@ function suggestion(failure: Failure, tool: Tool, word: Word): CommandHelp | und
     return { explanation: 'kubectl top needs pod or node before a name.' };
   if (kind && next && children.includes(next.text))
     return {
-      explanation: 'The verb comes first, then the type of resource.',
+      explanation: 'The verb comes first, then the kind.',
       fix: failure.edited(replace(word, next.raw), replace(next, word.raw)),
     };
   if (word.text === 'deploy' && command === '' && next && !objectNamed(failure, next.text, ['Deployment']))
     return { explanation: `${said} Use kubectl create deployment NAME --image=IMAGE, or kubectl apply -f FILE.` };
   if (kind && command === '')
     return {
-      explanation: `${word.text} is a type of resource. A verb such as get must come before it.`,
+      explanation: `${word.text} is a kind of object. A verb such as get must come before it.`,
       fix: failure.edited(insertBefore(word, 'get')),
     };
   const parent =
@@ -138,7 +138,7 @@ function explainCreate(failure: Failure, word: Word): CommandHelp | undefined {
   const child = findSubcommand('kubectl', 'create', kind.toLowerCase());
   if (child)
     return {
-      explanation: `kubectl create takes the type ${word.text.toLowerCase() === child ? 'in lowercase' : 'in the singular'}: ${child}.`,
+      explanation: `kubectl create takes the kind ${word.text.toLowerCase() === child ? 'in lowercase' : 'in the singular'}: ${child}.`,
       fix: failure.edited(replace(word, child)),
     };
   return {
@@ -187,12 +187,12 @@ function inventedType(failure: Failure, word: Word): CommandHelp | undefined {
   const next = failure.argAfter(word);
   if (next && findSubcommand('kubectl', 'create', next.text))
     return {
-      explanation: 'The type comes first, then the name.',
+      explanation: 'The kind comes first, then the name.',
       fix: failure.edited(replace(word, next.raw), replace(next, word.raw)),
     };
   if (!usual || failure.call.flags.every(({ isKnown }) => isKnown)) return undefined;
   return {
-    explanation: `kubectl create has no type ${word.text}. These flags belong to ${listOf(types, 'or')}.`,
+    explanation: `kubectl create has no kind ${word.text}. These flags belong to ${listOf(types, 'or')}.`,
     fix: failure.edited(replace(word, usual)),
   };
 }
@@ -201,7 +201,7 @@ function inventedType(failure: Failure, word: Word): CommandHelp | undefined {
 function missingType(failure: Failure, word: Word): CommandHelp {
   const flags = failure.call.flags.filter(({ isKnown }) => !isKnown);
   const types = typesWithFlags(failure);
-  const said = `kubectl create needs a type before the name ${word.text}`;
+  const said = `kubectl create needs a kind before the name ${word.text}`;
   const usual = likeliest(types);
   if (flags.length === 0 || !usual)
     return { explanation: `${said}, such as deployment, namespace or configmap.`, fix: 'kubectl create --help' };
@@ -243,6 +243,14 @@ export const unknownSubcommand: Rule[] = [
       if (misplaced) return misplaced;
       const children = subcommandsOf(tool, command);
       const usual = USUAL_TYPE.get(command);
+      if (command === 'create service' && !flags.some(({ name }) => /^(tcp|clusterip|external-name)$/.test(name))) {
+        const port = flags.find(({ name }) => name === 'port')?.word;
+        return {
+          explanation: `kubectl create service needs the Service's type before the name, and its port after --tcp, as in "clusterip ${word.text} --tcp=80".`,
+          fix:
+            port && failure.edited(insertBefore(word, 'clusterip'), replace(port, port.raw.replace('--port', '--tcp'))),
+        };
+      }
       if (usual)
         return {
           explanation: `${failure.commandName} needs ${tool === 'helm' ? 'a subcommand' : 'a type'} before the name: ${listOf(children, 'or')}.`,
@@ -250,7 +258,7 @@ export const unknownSubcommand: Rule[] = [
         };
       const choices = children.length <= 6 ? ` It has ${listOf(children)}.` : '';
       return {
-        explanation: `${failure.commandName} has no command ${word.text}.${choices || ' Its help lists the commands that it has.'}`,
+        explanation: `${failure.commandName} has no command ${word.text}.${choices}`,
         fix: `${failure.commandName} --help`,
       };
     },

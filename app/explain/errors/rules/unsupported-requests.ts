@@ -12,7 +12,7 @@ const rules: Rule[] = [
   {
     when: /Error from server \(MethodNotAllowed\)/,
     explain: () => ({
-      explanation: 'This type of resource does not support that verb. The column VERBS lists those that it does.',
+      explanation: 'This kind does not support that verb. The column VERBS lists those that it does.',
       fix: 'kubectl api-resources -o wide',
     }),
   },
@@ -35,7 +35,7 @@ const rules: Rule[] = [
     explain: (failure) =>
       failure.flag('api-version') && {
         explanation:
-          'The cluster does not serve this type in that API version. The column APIVERSION has the right one.',
+          'The cluster does not serve this kind in that API version. The column APIVERSION has the right one.',
         fix: 'kubectl api-resources',
       },
   },

@@ -1876,6 +1876,276 @@ files:
             name: nginx
             resources: {}
     status: {}
+  kubectl-edit-1882516888.yaml: |
+    # Please edit the object below. Lines beginning with a '#' will be ignored,
+    # and an empty file will abort the edit. If an error occurs while saving this file will be
+    # reopened with the relevant failures.
+    #
+    # deployments.apps "hello" was not valid:
+    # * <nil>: Invalid value: "The edited file failed validation": yaml: line 10: mapping values are not allowed in this context
+    #
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      annotations:
+        deployment.kubernetes.io/revision: "1"
+      creationTimestamp: "2026-12-26T17:10:39Z"
+      generation: 1
+      labels:
+      tier: front
+        app: hello
+      name: hello
+      namespace: default
+      resourceVersion: "3699"
+      uid: 3a76ae70-fbda-43de-b63b-94bd7c504597
+    spec:
+      progressDeadlineSeconds: 600
+      replicas: 2
+      revisionHistoryLimit: 10
+      selector:
+        matchLabels:
+          app: hello
+      strategy:
+        rollingUpdate:
+          maxSurge: 25%
+          maxUnavailable: 25%
+        type: RollingUpdate
+      template:
+        metadata:
+          labels:
+            app: hello
+        spec:
+          containers:
+          - image: nginx:1.27
+            imagePullPolicy: IfNotPresent
+            name: nginx
+            resources: {}
+            terminationMessagePath: /dev/termination-log
+            terminationMessagePolicy: File
+          dnsPolicy: ClusterFirst
+          restartPolicy: Always
+          schedulerName: default-scheduler
+          securityContext: {}
+          terminationGracePeriodSeconds: 30
+    status:
+      availableReplicas: 2
+      conditions:
+      - lastTransitionTime: "2026-12-26T17:10:40Z"
+        lastUpdateTime: "2026-12-26T17:10:40Z"
+        message: Deployment has minimum availability.
+        reason: MinimumReplicasAvailable
+        status: "True"
+        type: Available
+      - lastTransitionTime: "2026-12-26T17:10:39Z"
+        lastUpdateTime: "2026-12-26T17:10:40Z"
+        message: ReplicaSet "hello-54f9b65d48" has successfully progressed.
+        reason: NewReplicaSetAvailable
+        status: "True"
+        type: Progressing
+      observedGeneration: 1
+      readyReplicas: 2
+      replicas: 2
+      terminatingReplicas: 0
+      updatedReplicas: 2
+  kubectl-edit-3314383184.yaml: |
+    # Please edit the object below. Lines beginning with a '#' will be ignored,
+    # and an empty file will abort the edit. If an error occurs while saving this file will be
+    # reopened with the relevant failures.
+    #
+    # deployments.apps "hello" was not valid:
+    # * patch: Invalid value: "map[metadata:map[tier:front]]": strict decoding error: unknown field "metadata.tier"
+    #
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      annotations:
+        deployment.kubernetes.io/revision: "1"
+      creationTimestamp: "2026-12-26T17:10:39Z"
+      generation: 1
+      labels:
+        app: hello
+      tier: front
+      name: hello
+      namespace: default
+      resourceVersion: "3699"
+      uid: 3a76ae70-fbda-43de-b63b-94bd7c504597
+    spec:
+      progressDeadlineSeconds: 600
+      replicas: 2
+      revisionHistoryLimit: 10
+      selector:
+        matchLabels:
+          app: hello
+      strategy:
+        rollingUpdate:
+          maxSurge: 25%
+          maxUnavailable: 25%
+        type: RollingUpdate
+      template:
+        metadata:
+          labels:
+            app: hello
+        spec:
+          containers:
+          - image: nginx:1.27
+            imagePullPolicy: IfNotPresent
+            name: nginx
+            resources: {}
+            terminationMessagePath: /dev/termination-log
+            terminationMessagePolicy: File
+          dnsPolicy: ClusterFirst
+          restartPolicy: Always
+          schedulerName: default-scheduler
+          securityContext: {}
+          terminationGracePeriodSeconds: 30
+    status:
+      availableReplicas: 2
+      conditions:
+      - lastTransitionTime: "2026-12-26T17:10:40Z"
+        lastUpdateTime: "2026-12-26T17:10:40Z"
+        message: Deployment has minimum availability.
+        reason: MinimumReplicasAvailable
+        status: "True"
+        type: Available
+      - lastTransitionTime: "2026-12-26T17:10:39Z"
+        lastUpdateTime: "2026-12-26T17:10:40Z"
+        message: ReplicaSet "hello-54f9b65d48" has successfully progressed.
+        reason: NewReplicaSetAvailable
+        status: "True"
+        type: Progressing
+      observedGeneration: 1
+      readyReplicas: 2
+      replicas: 2
+      terminatingReplicas: 0
+      updatedReplicas: 2
+  kubectl-edit-3945296950.yaml: |
+    # Please edit the object below. Lines beginning with a '#' will be ignored,
+    # and an empty file will abort the edit. If an error occurs while saving this file will be
+    # reopened with the relevant failures.
+    #
+    # deployments.apps "mailer" was not valid:
+    # * <nil>: Invalid value: "The edited file failed validation": yaml: line 44: could not find expected ':'
+    #
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      annotations:
+        deployment.kubernetes.io/revision: "1"
+        kubectl.kubernetes.io/last-applied-configuration: |
+          {"apiVersion":"apps/v1","kind":"Deployment","metadata":{"annotations":{},"name":"mailer","namespace":"default"},"spec":{"selector":{"matchLabels":{"app":"mailer"}},"template":{"metadata":{"labels":{"app":"mailer"}},"spec":{"containers":[{"command":["sh","-c","echo \"heartbeat: ok\"; exec sleep 365d"],"image":"busybox:1.36","name":"heartbeat"},{"args":["--queue=outbox"],"command":["sh","-c","if [ \"$1\" != \"--queue=outgoing\" ]; then\n  echo \"sender: bad argument $1; known queues: outgoing\" \u003e\u00262\n  exit 2\nfi\necho \"sender: waiting for mail\"\nexec sleep 365d\n","sender"],"image":"busybox:1.36","name":"sender"}],"terminationGracePeriodSeconds":1}}}}
+      creationTimestamp: "2026-12-26T17:10:57Z"
+      generation: 1
+      name: mailer
+      namespace: default
+      resourceVersion: "4168"
+      uid: 8a4fdd88-15b6-45c5-ab13-d2e8e51869bd
+    spec:
+      progressDeadlineSeconds: 600
+      replicas: 1
+      revisionHistoryLimit: 10
+      selector:
+        matchLabels:
+          app: mailer
+      strategy:
+        rollingUpdate:
+          maxSurge: 25%
+          maxUnavailable: 25%
+        type: RollingUpdate
+      template:
+        metadata:
+          labels:
+            app: mailer
+        spec:
+          containers:
+          - command:
+            - sh
+            - -c
+            - 'echo "heartbeat: ok"; exec sleep 365d'
+            image: busybox:1.36
+            imagePullPolicy: IfNotPresent
+            name: heartbeat
+            resources: {}
+            terminationMessagePath: /dev/termination-log
+            terminationMessagePolicy: File
+          - args:
+            --queue=outgoing
+            command:
+            - sh
+            - -c
+            - |
+              if [ "$1" != "--queue=outgoing" ]; then
+                echo "sender: bad argument $1; known queues: outgoing" >&2
+                exit 2
+              fi
+              echo "sender: waiting for mail"
+              exec sleep 365d
+            - sender
+            image: busybox:1.36
+            imagePullPolicy: IfNotPresent
+            name: sender
+            resources: {}
+            terminationMessagePath: /dev/termination-log
+            terminationMessagePolicy: File
+          dnsPolicy: ClusterFirst
+          restartPolicy: Always
+          schedulerName: default-scheduler
+          securityContext: {}
+          terminationGracePeriodSeconds: 1
+    status:
+      conditions:
+      - lastTransitionTime: "2026-12-26T17:10:57Z"
+        lastUpdateTime: "2026-12-26T17:10:57Z"
+        message: ReplicaSet "mailer-84865759ff" has successfully progressed.
+        reason: NewReplicaSetAvailable
+        status: "True"
+        type: Progressing
+      - lastTransitionTime: "2026-12-26T17:11:07Z"
+        lastUpdateTime: "2026-12-26T17:11:07Z"
+        message: Deployment does not have minimum availability.
+        reason: MinimumReplicasUnavailable
+        status: "False"
+        type: Available
+      observedGeneration: 1
+      replicas: 1
+      terminatingReplicas: 0
+      unavailableReplicas: 1
+      updatedReplicas: 1
+  hello.txt: a note
+  level-label.yaml: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: level
+      labels:
+        app: web
+      tier: front
+    spec:
+      containers:
+      - name: app
+        image: nginx:1.27
+  empty-labels.yaml: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: level
+      labels:
+      tier: front
+    spec:
+      containers:
+      - name: app
+        image: nginx:1.27
+  lost-dash.yaml: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: dash
+    spec:
+      containers:
+      - name: app
+        args:
+        - --verbose
+        --queue=outgoing
+        image: nginx:1.27
 commands:
   - command: kubctl get pods
     exitCode: 127
@@ -5385,3 +5655,66 @@ commands:
   - command: "kubectl debug web -it --image=busybx:1.36"
     output: "Warning: container debugger-x7k2p: Back-off pulling image \"busybx:1.36\""
     isRunning: true
+  - command: "kubectl delete pods web, two"
+    output: "pod \"two\" deleted from default namespace\nError from server (NotFound): pods \"web,\" not found"
+    exitCode: 1
+  - command: "kubectl get pods web, two"
+    output: "NAME   READY   STATUS    RESTARTS   AGE\ntwo    1/1     Running   0          1s\nError from server (NotFound): pods \"web,\" not found"
+    exitCode: 1
+  - command: "kubectl delete pods team=sales,env=test"
+    output: "Error from server (NotFound): pods \"team=sales,env=test\" not found"
+    exitCode: 1
+  - command: "kubectl edit hello.yaml"
+    output: "error: the server doesn't have a resource type \"hello\""
+    exitCode: 1
+  - command: "kubectl edit deployment hello.yaml"
+    output: "Error from server (NotFound): deployments.apps \"hello.yaml\" not found"
+    exitCode: 1
+  - command: "kubectl edit -f hello.yaml"
+    output: "error: the path \"hello.yaml\" does not exist"
+    exitCode: 1
+  - command: "kubectl apply nothing.yaml"
+    output: "error: Unexpected args: [nothing.yaml]\nSee 'kubectl apply -h' for help and examples"
+    exitCode: 1
+  - command: "kubectl describe pod two -c side"
+    output: "error: unknown shorthand flag: 'c' in -c\nSee 'kubectl describe --help' for usage."
+    exitCode: 1
+  - command: "kubectl delete pods hello*"
+    output: "Error from server (NotFound): pods \"hello*\" not found"
+    exitCode: 1
+  - command: "kubectl delete pods hello*"
+    output: "Error from server (NotFound): pods \"hello.txt\" not found"
+    exitCode: 1
+  - command: "kubectl create service hello"
+    output: "error: unknown command \"hello\"\nSee 'kubectl create service -h' for help and examples"
+    exitCode: 1
+  - command: "kubectl edit deployment hello"
+    output: "error: deployments.apps \"hello\" is invalid\nA copy of your changes has been stored to \"./kubectl-edit-1882516888.yaml\"\nerror: Edit cancelled, no valid changes were saved."
+    exitCode: 1
+  - command: "kubectl edit deployment hello"
+    output: "error: deployments.apps \"hello\" is invalid\nA copy of your changes has been stored to \"./kubectl-edit-3314383184.yaml\"\nerror: Edit cancelled, no valid changes were saved."
+    exitCode: 1
+  - command: "kubectl apply -f level-label.yaml"
+    output: "Error from server (BadRequest): error when creating \"level-label.yaml\": Pod in version \"v1\" cannot be handled as a Pod: strict decoding error: unknown field \"metadata.tier\""
+    exitCode: 1
+  - command: "kubectl apply -f empty-labels.yaml"
+    output: "Error from server (BadRequest): error when creating \"empty-labels.yaml\": Pod in version \"v1\" cannot be handled as a Pod: strict decoding error: unknown field \"metadata.tier\""
+    exitCode: 1
+  - command: "kubectl apply -f lost-dash.yaml"
+    output: "error: error parsing lost-dash.yaml: error converting YAML to JSON: yaml: line 11: could not find expected ':'"
+    exitCode: 1
+  - command: "kubectl delete deployment,service hello"
+    output: "service \"hello\" deleted from default namespace\nError from server (NotFound): deployments.apps \"hello\" not found"
+    exitCode: 1
+  - command: "kubectl delete deployment service hello"
+    output: "deployment.apps \"hello\" deleted from default namespace\nError from server (NotFound): deployments.apps \"service\" not found"
+    exitCode: 1
+  - command: "kubectl edit deployment mailer"
+    output: "error: deployments.apps \"mailer\" is invalid\nA copy of your changes has been stored to \"./kubectl-edit-3945296950.yaml\"\nerror: Edit cancelled, no valid changes were saved."
+    exitCode: 1
+  - command: "kubectl set env deployment/mailer --queue=outgoing -n mail"
+    output: "error: unknown flag: --queue\nSee 'kubectl set env --help' for usage."
+    exitCode: 1
+  - command: "kubectl logs deploy/mailer -c mailer -n mail"
+    output: "error: container mailer is not valid for pod mailer-84865759ff-lkf9t"
+    exitCode: 1
