@@ -35,12 +35,12 @@ function isContainerRight(failure: Failure): boolean {
   return !name || containerNames(targetObject(failure)).includes(name);
 }
 
-/** The container that has crashed, if there is exactly one. */
+/** The container that has crashed, if there is exactly one. It may be running again for a moment. */
 function failingContainer(failure: Failure, object: KubeObject): string | undefined {
   const pods = object.kind === 'Pod' ? [object as Pod & KubeObject] : podsOf(failure, object);
   const names = pods
     .flatMap(({ status }) => status?.containerStatuses ?? [])
-    .filter(({ ready, state, lastState }) => !ready && (state?.terminated ?? lastState?.terminated)?.exitCode)
+    .filter(({ state, lastState }) => (state?.terminated ?? lastState?.terminated)?.exitCode)
     .map(({ name }) => name);
   return new Set(names).size === 1 ? names[0] : undefined;
 }
@@ -99,7 +99,7 @@ const rules: Rule[] = [
         };
       const edit = meant && (flag ? replaceValue(flag, meant) : word && replace(word, `-c ${meant}`));
       return {
-        explanation: `${object.kind} ${object.metadata.name} has no container ${typed}. It has ${listOf(names)}.${failing ? ` Container ${failing} is failing.` : ''}`,
+        explanation: `${object.kind} ${object.metadata.name} has no container ${typed}. It has ${listOf(names)}.${failing ? ` Container ${failing} exited with an error.` : ''}`,
         fix: edit ? failure.edited(edit) : undefined,
       };
     },
