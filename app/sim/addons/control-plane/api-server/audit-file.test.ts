@@ -92,7 +92,7 @@ it('does not start with a policy that says nothing, and does again when it is me
   await policy('- level: Metadata');
   await cluster.clock.advance(170_000);
   expect(cluster.apiServer.running).toBe(true);
-  expect(await node(`${logs} | tail -1`)).toMatch(
+  expect(await node(`${logs} 2>&1 | tail -1`)).toMatch(
     /^{"kind":"Event","apiVersion":"audit.k8s.io\/v1","level":"Metadata"/,
   );
 });
