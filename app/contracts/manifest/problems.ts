@@ -16,12 +16,13 @@ export interface Problem {
 
 const TYPE_WORDS: Readonly<Record<string, string>> = { array: 'a list', object: 'a map', integer: 'an integer' };
 const CHECK_INDENTATION = 'Check the indentation here and on the next line, and that each key ends in ": ".';
+const CHECK_NEIGHBOURS =
+  'YAML cannot continue here. Check the indentation and the ends of this line and the one above.';
 const SYNTAX_MESSAGES: Partial<Record<YAMLError['code'], string>> = {
   TAB_AS_INDENT: 'YAML does not allow tabs for indentation. Use spaces.',
   BLOCK_AS_IMPLICIT_KEY: CHECK_INDENTATION,
   MULTILINE_IMPLICIT_KEY: CHECK_INDENTATION,
-  BAD_INDENT:
-    'The indentation of this line does not match the lines above it. Fields of one object start in the same column.',
+  BAD_INDENT: 'This line, or one above it, has the wrong indentation. Fields of one object start in the same column.',
   DUPLICATE_KEY: 'This key appears twice. Remove one, or separate two objects with a line of ---.',
 };
 /** Files for tools, which no API server serves: kustomization, kubeconfig, kubeadm, kind, audit policy. */
@@ -59,6 +60,7 @@ function syntaxMessage({ code, message }: YAMLError, text: string, from: number,
   if (lacksSpace || message.startsWith('Implicit map keys'))
     return 'Expected "key: value", with a space after the colon.';
   if (/^Missing , /.test(message)) return 'A comma is missing between two items.';
+  if (/^Sequence item without|^Unexpected scalar/.test(message)) return CHECK_NEIGHBOURS;
   const closer = /^Flow .* end with a (.)$/.exec(message)?.[1];
   if (closer) return `A closing ${closer} is missing, or this line is not indented enough.`;
   const deeper =
@@ -95,7 +97,12 @@ async function checkManifest(manifest: YAMLMap.Parsed, source: SchemaSource): Pr
   if (!apiVersion || !kind || !kindNode) {
     // Without metadata it is some other YAML file, such as a chart's values.
     const present = manifest.has('metadata') && (fieldOf('kind') ?? fieldOf('apiVersion'));
-    return present ? [problemAt(present.key, `Missing required field "${kind ? 'apiVersion' : 'kind'}".`)] : [];
+    if (!present) return [];
+    const missing = kind ? 'apiVersion' : 'kind';
+    const misspelled = manifest.items.find(({ key }) => keyName(key) !== missing && suggest(keyName(key), [missing]));
+    if (misspelled)
+      return [problemAt(misspelled.key, `Unknown field "${keyName(misspelled.key)}". Did you mean "${missing}"?`)];
+    return [problemAt(present.key, `Missing required field "${missing}".`)];
   }
   const schema = await schemaFor(manifest, source);
   if (schema) return checkValue(manifest, schema, kindNode);

@@ -6,7 +6,7 @@ export function editRejection(text: string): string | undefined {
     reason
       .replace(/^.*"The edited file failed validation": /, '')
       // kubectl counts lines without its comments, so the number would point at the wrong line.
-      .replace(/^yaml: line \d+:/, 'Invalid YAML:'),
+      .replace(/^yaml: line \d+: (.*)/, 'Invalid YAML ($1). Hover over the underlined line for advice.'),
   );
   return reasons.join('; ') || 'See the comments at the top.';
 }

@@ -1,10 +1,10 @@
-import { isCollection, isScalar, visit } from 'yaml';
+import { isScalar, visit } from 'yaml';
 import type { CommandHelp } from '../../../contracts/explain/command-help.ts';
+import { findCause } from '../../../contracts/manifest/cause.ts';
 import { keyName, kindOf, manifestsOf, parseDocuments, positionAt } from '../../../contracts/manifest/manifest.ts';
 import { findProblems } from '../../../contracts/manifest/problems.ts';
 import type { Failure, Rule } from '../failure.ts';
 import { fieldPaths } from '../field-paths.ts';
-import { indentationAdvice } from '../indentation.ts';
 import { listOf, withArticle } from '../wording.ts';
 import { helpAt, manifestSources, type ManifestSource } from '../manifest-sources.ts';
 import { closest } from '../../../base/text/similar.ts';
@@ -13,101 +13,11 @@ const UNREADABLE = /error converting YAML|error parsing|failed to parse|invalid 
 const REJECTED =
   /cannot unmarshal|unknown field|unrecognized type|error validating|no matches for kind|cannot be handled as|unable to decode|resource name may not be empty|cannot restore|field not declared in schema|failed to create typed patch|error when (?:applying|creating) patch|must be of type|expected a (?:slice|map)|invalid object to validate/;
 
-/** Mistakes in the text that a parser reports in confusing words, or reads as something else. */
-const TEXT_MISTAKES: readonly (readonly [RegExp, string])[] = [
-  [
-    /^\S+ created(?: \((?:server )?dry run\))?$/m,
-    "This is kubectl's message, not a manifest. Generate the file again with --dry-run=client -o yaml.",
-  ],
-  [/^ *\t/m, 'This line is indented with a tab. YAML allows only spaces.'],
-  [
-    /^[ \u00a0]*\u00a0/m,
-    'This line is indented with non-breaking spaces, which come from copying a web page. Type plain spaces.',
-  ],
-  [/^[ -]*\w+: \[?[“‘]/m, 'This line has curly quotes, and YAML knows only straight ones.'],
-  [/^```/m, 'The line with ``` is Markdown. Remove it, and the one at the end.'],
-  [/^ *:(?:wq?|q|x)!? *$/m, 'This line is a command of vim, typed as text. Remove it.'],
-  [/^ *[*•] \w+:/m, 'A list item starts with "- ", not with a bullet.'],
-  [
-    /^(?:apiVersion|kind): *(?:[\d.]+ *)?$/m,
-    'apiVersion and kind need a value such as v1 or apps/v1, and Pod or Deployment.',
-  ],
-  [/(?<=^metadata:\n(?: .*\n)*) {2}name: *$(?!\n {3})/m, 'The name is empty.'],
-  [/^ *\/\//m, 'A YAML comment starts with #, not with //.'],
-  [/^ +(?:\.{3}|…) *$/m, 'The dots stand for lines that an example left out. Remove them, or write those lines.'],
-  [/^(?:\$ |kubectl |cat <<|EOF$)/m, 'This line belongs to a shell command, not to the manifest. Remove it.'],
-  [/^(?:--|-{4,}|[–—]-*) *$/m, 'Objects are separated by exactly three dashes: ---.'],
-  [/^ +--- *$/m, 'The --- between objects must start in the first column.'],
-  [
-    /^- (?:apiVersion|kind):/m,
-    'A manifest is not a list. Remove the dash and the indentation, and separate objects with ---.',
-  ],
-  [
-    /^services:\n +[\w-]+:/m,
-    'This is a Docker Compose file, which Kubernetes cannot read. Each service needs a Deployment and a Service.',
-  ],
-  [/^[ -]*image: [\w./-]+: \S/m, 'An image has no space before its tag, as in nginx:1.27.'],
-  [/^ *\{\{|: \{\{/m, 'This is a template, which Helm must render before the cluster can read it.'],
-  [/^[ -]*[A-Za-z]+:[\w"'](?!.*: )/m, 'A space is missing after the colon. YAML needs "key: value".'],
-  [/^ *-[A-Za-z]+:/m, 'A space is missing after the dash. A list item starts with "- ".'],
-  [/(?<=env:\n) *- \w+=/, 'A variable is two lines, "- name: NAME" and "value: VALUE", not NAME=VALUE.'],
-  [/^ *(?:- *)?[A-Za-z]+ ?= ?\S/m, 'YAML needs a colon here, not =: "key: value".'],
-  [/^[ -]*\w+: \*[\s/]/m, 'A value that starts with * needs quotes.'],
-  [/^[ -]*\w+: [@`%]/m, 'A value that starts with @, % or a backtick needs quotes.'],
-  [
-    /^[ -]*\w+: [|>][+-]? +[^\s#]/m,
-    'After | or >, the text starts on the next line. If the sign is part of the value, use quotes.',
-  ],
-  [/^[ -]*\w+: (?:"[^"\n]*|'[^'\n]*)$/m, 'The quote on this line is never closed.'],
-  [/^[ -]*\w+: [\w.-]+, \w+: /m, 'Each "key: value" goes on a line of its own, with no comma.'],
-  [/^ *[A-Za-z]+; \S+$/m, 'YAML needs a colon here, not a semicolon: "key: value".'],
-  [/^[ -]*\w+: [^\s"'{[|>#][^\n#]*: /m, 'A value that contains ": " needs quotes.'],
-];
-
-/** The line above, the indentation, and the word after the key. */
-const WITHOUT_COLON = /(?<=^(.*)\n)( *)[A-Za-z]+( +[^\s:#]+)? *$/gm;
-
-/** Script and configuration text inside a manifest follows other rules. */
-const withoutBlockScalars = (text: string): string =>
-  text.replaceAll(/(?<=^( *)\S.*[|>][+-]?\n)(?:\1 .*\n|\n)+/gm, (block) => block.replaceAll(/./g, ' '));
-
-const FREE_TEXT = /^(args|command|annotations|data|stringData)$/;
-
-/** In YAML that parses, these fields may hold any text, so `- redis:6379` is no missing space. */
-function withoutFreeText(text: string): string {
-  let masked = text;
-  for (const document of parseDocuments(text).filter(({ errors }) => errors.length === 0)) {
-    visit(document, {
-      Pair(_, { key, value }) {
-        if (!FREE_TEXT.test(keyName(key)) || !isCollection(value) || !value.range) return;
-        const [from, to] = value.range;
-        masked = masked.slice(0, from) + masked.slice(from, to).replaceAll(/./g, ' ') + masked.slice(to);
-      },
-    });
-  }
-  return masked;
-}
-
 async function textMistake(failure: Failure, source: ManifestSource): Promise<CommandHelp | undefined> {
-  const text = withoutBlockScalars(UNREADABLE.test(failure.output) ? source.text : withoutFreeText(source.text));
-  const unindented = source.text.search(/(?<=^( *)[\w.-]+: [|>][+-]?\n)(?!\1 | *[\w.-]+:(?: |$)) *\S/m);
-  if (unindented >= 0)
-    return helpAt(failure, source, unindented, 'The text after | must be indented deeper than its key.');
-  const dashless = (await findProblems(source.text, failure.around.schemas)).find(({ subject }) => subject === 'item');
-  if (dashless) return helpAt(failure, source, dashless.from, dashless.message);
-  for (const [pattern, message] of TEXT_MISTAKES) {
-    const index = text.search(pattern);
-    if (index >= 0) return helpAt(failure, source, index, message);
-  }
-  // A shifted line ends a block of text early, and the rest of that text then looks like fields.
-  const indentation = await wrongIndentation(failure, source);
-  if (indentation) return indentation;
-  for (const { 1: above = '', 2: indent = '', 3: value, index } of text.matchAll(WITHOUT_COLON)) {
-    // Deeper than a field that has a value, a line continues that value.
-    const isField = above.endsWith(':') ? !!value : above.includes(': ') && above.search(/[^ -]/) >= indent.length;
-    if (isField) return helpAt(failure, source, index, 'A colon is missing. YAML needs "key: value".');
-  }
-  return undefined;
+  const cause = await findCause(source.text, failure.around.schemas);
+  if (!cause) return undefined;
+  if (cause.offset === undefined) return { explanation: `${source.file ?? 'The manifest'}: ${cause.message}` };
+  return helpAt(failure, source, cause.offset, cause.message);
 }
 
 function missingHeader(failure: Failure, source: ManifestSource): CommandHelp | undefined {
@@ -139,13 +49,6 @@ function missingHeader(failure: Failure, source: ManifestSource): CommandHelp | 
   return undefined;
 }
 
-async function wrongIndentation(failure: Failure, source: ManifestSource): Promise<CommandHelp | undefined> {
-  const advice = await indentationAdvice(source.text, failure.around.schemas);
-  if (!advice) return undefined;
-  if (advice.offset === undefined) return { explanation: `${source.file ?? 'The manifest'}: ${advice.message}` };
-  return helpAt(failure, source, advice.offset, advice.message);
-}
-
 /** What the editor underlines. */
 async function schemaProblem(failure: Failure, source: ManifestSource): Promise<CommandHelp | undefined> {
   const { schemas } = failure.around;
@@ -168,6 +71,12 @@ async function schemaProblem(failure: Failure, source: ManifestSource): Promise<
   return helpAt(failure, source, problem.from, field + problem.message + place);
 }
 
+function placeInWords(path: string): string {
+  const parents = path.split('.').slice(0, -1);
+  if (parents.length === 0) return 'at the top level';
+  return parents.length === 1 ? `directly under the top-level "${parents[0]}"` : `under "${parents.join('.')}"`;
+}
+
 async function placeOf(failure: Failure, source: ManifestSource, offset: number, name: string): Promise<string> {
   if (/^(spec|metadata)\./.test(name)) return 'YAML nests fields by indentation, not with dots.';
   const manifest = parseDocuments(source.text)
@@ -176,7 +85,7 @@ async function placeOf(failure: Failure, source: ManifestSource, offset: number,
   const kind = manifest && kindOf(manifest).kind;
   const paths = kind ? await fieldPaths(failure.around, kind, name) : [];
   return kind && paths.length > 0 && paths.length <= 2
-    ? `In ${withArticle(kind)}, a field of that name is at ${listOf(paths, 'or')}.`
+    ? `In ${withArticle(kind)}, it belongs ${listOf(paths.map(placeInWords), 'or')}.`
     : 'Check its spelling and its indentation.';
 }
 

@@ -1,8 +1,7 @@
-import { findProblems } from '../../../contracts/manifest/problems.ts';
+import { findProblemsAtCause } from '../../../contracts/manifest/cause.ts';
 import { shellWord } from '../../../contracts/explain/kubectl.ts';
 import { findKind } from '../../objects/kinds.ts';
 import { Failure, type Rule } from '../failure.ts';
-import { indentationAdvice } from '../indentation.ts';
 import { immutable } from './immutable.ts';
 import { invalidObject } from './invalid-object.ts';
 
@@ -24,9 +23,7 @@ export const rejectedEdit: Rule[] = [
     async explain(failure, copy) {
       const { line, output, call, around } = failure;
       const text = around.files.read(copy) ?? '';
-      const problem = (await findProblems(text, around.schemas)).find(({ severity }) => severity === 'error');
-      const moved = problem && problem.subject !== 'item' ? await indentationAdvice(text, around.schemas) : undefined;
-      if (moved?.offset !== undefined) return { explanation: `${NOT_SAVED} ${moved.message}`, topic: 'yaml-errors' };
+      const problem = (await findProblemsAtCause(text, around.schemas)).find(({ severity }) => severity === 'error');
       if (problem) {
         const typed = text.split('\n')[text.slice(0, problem.from).split('\n').length - 1]?.trim().slice(0, 60);
         return { explanation: `${NOT_SAVED} At "${typed}": ${problem.message}`, topic: 'yaml-errors' };

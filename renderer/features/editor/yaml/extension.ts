@@ -4,7 +4,7 @@ import { StateEffect, type Extension } from '@codemirror/state';
 import { hoverTooltip, type Tooltip } from '@codemirror/view';
 import { completionsAt } from './completion.ts';
 import { keyName, positionAt } from '../../../../app/contracts/manifest/manifest.ts';
-import { findProblems } from '../../../../app/contracts/manifest/problems.ts';
+import { findProblemsAtCause } from '../../../../app/contracts/manifest/cause.ts';
 import type { SchemaSource } from '../../../../app/contracts/manifest/schema.ts';
 
 /** Checks the text again although it has not changed: the cluster may have a new CRD. */
@@ -23,7 +23,7 @@ export function manifestSupport(source: SchemaSource): Extension {
   return [
     autocompletion({ override: [complete], icons: false, activateOnCompletion: ({ type }) => type === 'property' }),
     hoverTooltip((view, offset) => documentationAt(view.state.doc.toString(), offset, source), { hideOnChange: true }),
-    linter((view) => findProblems(view.state.doc.toString(), source), {
+    linter((view) => findProblemsAtCause(view.state.doc.toString(), source), {
       delay: 500,
       needsRefresh: ({ transactions }) =>
         transactions.some(({ effects }) => effects.some((effect) => effect.is(recheck))),

@@ -1,0 +1,93 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import type { ApiSchema } from '../ipc/schemas.ts';
+import { findProblemsAtCause } from './cause.ts';
+import type { SchemaSource } from './schema.ts';
+
+const string = { type: 'string' };
+const object = (properties: Record<string, ApiSchema>, required?: string[]): ApiSchema => ({
+  type: 'object',
+  properties,
+  required,
+});
+const root = object({
+  apiVersion: string,
+  kind: string,
+  metadata: object({ name: string, labels: { type: 'object', additionalProperties: string } }),
+  spec: object({
+    priority: { type: 'integer' },
+    groups: { type: 'array', items: string },
+    containers: { type: 'array', items: object({ name: string, image: string }, ['name']) },
+  }),
+});
+const source: SchemaSource = {
+  kinds: () => Promise.resolve([{ apiVersion: 'v1', kind: 'Pod' }]),
+  schemaOf: ({ apiVersion, kind }) =>
+    Promise.resolve(apiVersion === 'v1' && kind === 'Pod' ? { root, definitions: {} } : undefined),
+};
+const POD = `apiVersion: v1
+kind: Pod
+metadata:
+  labels:
+    app: web
+    tier: front
+  name: web
+spec:
+  priority: 2
+  containers:
+    - name: web
+      image: nginx
+`;
+
+async function firstError(text: string) {
+  const error = (await findProblemsAtCause(text, source)).find(({ severity }) => severity === 'error');
+  return error && { line: text.slice(0, error.from).split('\n').length, message: error.message };
+}
+
+test.each([
+  ['A colon is missing', (line: string) => line.replace(':', '')],
+  ['not a semicolon', (line: string) => line.replace(':', ';')],
+  ['two colons', (line: string) => line.replace(':', '::')],
+  ['does not end in a comma', (line: string) => line.replace(/[:2]$/, '$&,')],
+  ['list', (line: string) => (line.includes('-') ? line.replace('- ', '') : line.replace(/\S/, '- $&'))],
+])('"%s" is said at the line that has the mistake', async (said, spoil) => {
+  const lines = POD.trimEnd().split('\n');
+  for (const [index, line] of lines.entries()) {
+    // To YAML, `app::` is a label whose key ends in a colon.
+    if (spoil(line) === line || /(app|tier)::/.test(spoil(line))) continue;
+    const error = await firstError(`${lines.with(index, spoil(line)).join('\n')}\n`);
+    expect(error, spoil(line)).toEqual({ line: index + 1, message: expect.stringContaining(said) });
+  }
+});
+
+test.each([
+  ['no other mistake', POD],
+  ['CRLF', POD.replaceAll('\n', '\r\n')],
+  ['a misspelled field', POD.replace('image', 'imgae')],
+  ['a second shifted line', POD.replace('  image', '     image')],
+  ['an old apiVersion', POD.replace('v1', 'v1beta1')],
+])('a shifted line is marked in a file with %s', async (_, text) => {
+  expect(await firstError(text.replace('    tier', '      tier'))).toEqual({
+    line: 6,
+    message: 'Remove 2 spaces before "tier", so that it lines up with "app".',
+  });
+});
+
+test('a line that only looks mistyped is not blamed for another error', async () => {
+  const text = `${POD.replace('image', 'imgae')}  groups:\n    - system:masters\n`;
+  expect(await findProblemsAtCause(text, source)).toMatchObject([{ message: expect.stringContaining('"imgae"') }]);
+});
+
+test('a misspelled apiVersion is marked itself', async () => {
+  expect(await firstError(POD.replace('apiV', 'apiv'))).toMatchObject({ line: 1 });
+});
+
+test('any half-typed text gives positions inside it', async () => {
+  const piece = fc.constantFrom(...'\n|\r\n|  |- |: |{|}|[|]|"|*a|---|name|,|\t'.split('|'));
+  const property = fc.asyncProperty(fc.array(piece), fc.nat(POD.length), async (pieces, at) => {
+    const text = POD.slice(0, at) + pieces.join('') + POD.slice(at);
+    for (const { from, to } of await findProblemsAtCause(text, source))
+      expect(from <= to && to <= text.length).toBe(true);
+  });
+  await fc.assert(property, { seed: 1, numRuns: 100 });
+});
