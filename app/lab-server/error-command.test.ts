@@ -112,6 +112,29 @@ it('opens the apiVersion line when the kind has another version', async () => {
   expect(help?.location?.line).toBe(1);
 });
 
+it('does not correct a name that the step asks for', async () => {
+  const apply = [
+    'kubectl apply -f pod.yaml -n shops',
+    'Error from server (NotFound): namespaces "shops" not found',
+  ] as const;
+  expect((await explain(...apply))?.fix).toBe('kubectl apply -f pod.yaml -n shop');
+  expect((await explain(...apply, { stepNames: ['shops'] }))?.fix).toBe('kubectl create namespace shops');
+  const expose = [
+    'kubectl expose deploy hallo --port=80 --name=x',
+    'Error from server (NotFound): deployments.apps "hallo" not found',
+  ] as const;
+  expect(await explain(...expose, { stepNames: ['hallo'] })).toMatchObject({
+    explanation: expect.stringContaining('create it again as hallo'),
+    fix: undefined,
+  });
+  const scale = [
+    'kubectl scale deploy hello -n shop --replicas=2',
+    'Error from server (NotFound): deployments.apps "hello" not found',
+  ] as const;
+  expect((await explain(...scale))?.fix).toContain('-n default');
+  expect((await explain(...scale, { stepNames: ['shop'] }))?.fix).toBeUndefined();
+});
+
 it('says nothing about a log that contains errors', async () => {
   expect(
     await explain('kubectl logs web', 'error: unknown flag: --x\npods "a" not found', { exitCode: 0 }),

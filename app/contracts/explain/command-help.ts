@@ -11,6 +11,8 @@ export const finishedCommand = z.strictObject({
   cwd: z.string().max(4_096).optional(),
   /** The value of KUBECONFIG, if it may be another than the cluster's own. */
   kubeconfig: z.string().max(4_096).optional(),
+  /** The names that the learner can read in the checks of the open steps. */
+  stepNames: z.array(z.string().max(253)).optional(),
 });
 export type FinishedCommand = Readonly<z.infer<typeof finishedCommand>>;
 

@@ -9,6 +9,7 @@ import { quoteCommands } from './quote-commands.ts';
 import { containerShell } from './rules/container-shell.ts';
 import { RULES } from './rules/index.ts';
 import { stillRunning } from './rules/still-running.ts';
+import { keepingStepNames } from './step-names.ts';
 import type { Surroundings } from './surroundings.ts';
 
 /** Ctrl+C */
@@ -85,8 +86,9 @@ async function firstAdvice(
       const around = await surroundings();
       const groups = match.slice(1).map((group) => group ?? '');
       const failure = new Failure(line, output, call, around);
-      const help = await rule.explain(failure, ...groups);
-      if (!help) continue;
+      const advice = await rule.explain(failure, ...groups);
+      if (!advice) continue;
+      const help = keepingStepNames(failure, advice);
       return {
         topic: rule.topic,
         mayBeIntended: rule.mayBeIntended,

@@ -32,6 +32,12 @@ export function manifestSources({ call, line, output, around: { files } }: Failu
   });
 }
 
+/** Advice at the first line that matches, or without a place if no file has one. */
+export function helpAtLine(failure: Failure, line: RegExp, message: string): CommandHelp {
+  const source = manifestSources(failure).find(({ text }) => line.test(text));
+  return source ? helpAt(failure, source, source.text.search(line), message) : { explanation: message };
+}
+
 /** Advice about one place in a manifest. */
 export function helpAt(
   { around }: Failure,

@@ -22,6 +22,10 @@ export interface Surroundings {
   /** The kubeconfig's current context is on this cluster. */
   readonly usesThisCluster: boolean;
   readonly isTimePaused: boolean;
+  /** False where finding a fault in the cluster is the learner's task. */
+  readonly mayDiagnose: boolean;
+  /** What the open steps' checks call by name. */
+  readonly stepNames: readonly string[];
   readonly components: readonly { readonly id: string; readonly running: boolean }[];
 }
 
@@ -133,6 +137,8 @@ export async function surroundingsOf(
     kubeconfig,
     usesThisCluster,
     isTimePaused: cluster.capability('time')?.state.paused ?? false,
+    mayDiagnose,
+    stepNames: command.stepNames ?? [],
     components: mayDiagnose ? components : [],
   };
 }

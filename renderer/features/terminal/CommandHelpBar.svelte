@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
+  import type { StepView } from '../../../app/contracts/lab/view.ts';
   import { bridge } from '../../bridge/bridge.ts';
   import { notices } from '../../state/notices.svelte.ts';
   import { editor } from '../editor/editor.ts';
@@ -8,12 +9,16 @@
   import { terminals } from './terminals.svelte.ts';
   import { unsavedFileOf } from './unsaved-file.ts';
 
-  let { isOn, isFailureExpected }: { isOn: boolean; isFailureExpected: boolean } = $props();
+  let { isOn, openSteps }: { isOn: boolean; openSteps: readonly StepView[] } = $props();
+
+  /** A check's name is HTML, with the names of objects as code. */
+  const OBJECT_NAME = /(?<=<code>)[a-z][a-z\d-]{0,62}(?=<\/code>)/g;
 
   const help = new CommandHelpState({
     bridge,
     statusOf: (id) => terminals.all.find((terminal) => terminal.id === id)?.status,
-    isFailureExpected: () => isFailureExpected,
+    isFailureExpected: () => openSteps.some(({ expectsFailure }) => expectsFailure),
+    stepNames: () => openSteps.flatMap(({ checks }) => checks.flatMap(({ name }) => name.match(OBJECT_NAME) ?? [])),
     async unsavedFileOf(commandLine, cwd) {
       const { files, listing } = await editor.workspace();
       const unsaved = files.filter(({ isDirty }) => isDirty).map(({ ref }) => ref.path);

@@ -75,7 +75,7 @@
 {#if isEntered}
   <CommandHelpBar
     isOn={app.settings.explainErrors !== false}
-    isFailureExpected={app.chapter?.steps.some((step) => step.isActive && step.expectsFailure) ?? false}
+    openSteps={app.chapter?.steps.filter(({ isActive }) => isActive) ?? []}
   />
 {/if}
 

@@ -43,6 +43,7 @@ export interface HelpSources {
   statusOf(terminal: string): ShellStatus | undefined;
   /** The current step asks for a command that fails. */
   isFailureExpected(): boolean;
+  stepNames(): string[];
   unsavedFileOf(commandLine: string, cwd: string | undefined): Promise<string | undefined>;
 }
 
@@ -121,7 +122,8 @@ export class CommandHelpState {
     const turn = ++this.#turn;
     const { cwd, kubeconfig } = this.#sources.statusOf(terminal) ?? {};
     try {
-      const help = await this.#sources.bridge.request('help:explain', { ...command, cwd, kubeconfig });
+      const stepNames = this.#sources.stepNames();
+      const help = await this.#sources.bridge.request('help:explain', { ...command, cwd, kubeconfig, stepNames });
       const unsavedFile = command.isRunning ? undefined : await this.#sources.unsavedFileOf(command.commandLine, cwd);
       if (turn !== this.#turn) return;
       if (unsavedFile) {

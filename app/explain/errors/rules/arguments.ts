@@ -6,6 +6,8 @@ import { namesOf, objectNamed, objectsHere } from '../targets.ts';
 import { usageOf } from '../tools.ts';
 import { existingNames, listOf } from '../wording.ts';
 
+const MAX_USAGE = 200;
+
 /** Too few or too many arguments. */
 export const wrongArguments: Rule[] = [
   {
@@ -215,7 +217,8 @@ export const wrongArguments: Rule[] = [
       const usage = blamed === commandName && usageOf('kubectl', call.command);
       if (!usage) return undefined;
       return {
-        explanation: `${commandName} does not accept these arguments. Its form is: ${usage}`,
+        // The form of kubectl get alone fills three lines.
+        explanation: `${commandName} does not accept these arguments. ${usage.length > MAX_USAGE ? 'Its help has examples.' : `Its form is: ${usage}`}`,
         fix: `${commandName} --help`,
       };
     },

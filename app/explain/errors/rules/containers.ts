@@ -105,6 +105,23 @@ const rules: Rule[] = [
     },
   },
   {
+    when: /only one of -c or an inline \[CONTAINER\] arg is allowed/,
+    explain(failure) {
+      const [first, second] = failure.call.args;
+      const pod = first && second && podArgument(failure, first, second);
+      if (pod)
+        return {
+          explanation: 'kubectl logs takes the name of a Pod, or TYPE/NAME with a slash.',
+          fix: failure.edited(replace(first, pod, second)),
+        };
+      return (
+        second && {
+          explanation: `kubectl read ${second.text} as a container's name, and -c names one too. Give only one.`,
+        }
+      );
+    },
+  },
+  {
     when: /not supported by debug/,
     explain(failure) {
       const workload = targetObject(failure);
@@ -146,6 +163,19 @@ const rules: Rule[] = [
     },
   },
   {
+    when: /^Defaulted container "(.+?)" out of: /m,
+    explainsSuccess: true,
+    explain(failure, shown) {
+      const object = failure.call.command === 'logs' ? targetObject(failure) : undefined;
+      const failing = object && failingContainer(failure, object);
+      if (!failing || failing === shown || /^(error|Error from server)/m.test(failure.output)) return undefined;
+      return {
+        explanation: `This is the log of container ${shown} only. The one that exited with an error is ${failing}, which -c selects.`,
+        fix: failure.edited(failure.append(`-c ${failing}`)),
+      };
+    },
+  },
+  {
     when: /^unable to retrieve container logs for/,
     explainsSuccess: true,
     explain(failure) {
@@ -163,6 +193,13 @@ const rules: Rule[] = [
     when: /previous terminated container "(.+?)" in pod/,
     explain(failure, container) {
       const flag = failure.flag('previous');
+      const object = targetObject(failure);
+      const failing = object && !failure.flag('container') ? failingContainer(failure, object) : undefined;
+      if (flag && failing && failing !== container)
+        return {
+          explanation: `kubectl chose container ${container}, which has not restarted. The one that exited with an error is ${failing}.`,
+          fix: failure.edited(replace(flag.word, `-c ${failing}`)),
+        };
       return {
         explanation: `Container ${container} has not restarted, so --previous has no earlier log to show.`,
         fix: flag && failure.edited(removeFlag(flag)),

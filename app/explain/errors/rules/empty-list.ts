@@ -15,20 +15,28 @@ function misspelledLabel(failure: Failure, kind: string): CommandHelp | undefine
     Object.entries(metadata.labels ?? {}).map((pair) => pair.join('=')),
   );
   const pairs = flag?.value?.split(',') ?? [];
-  const typed = pairs.find((pair) => !labels.includes(pair));
-  if (!flag || !typed || !/^[\w./-]+=[\w.-]+$/.test(typed)) return undefined;
+  const absent = pairs.filter((pair) => !labels.includes(pair));
+  const meant = absent.map((pair) => meantLabel(pair, labels));
+  if (!flag || !meant[0]) return undefined;
+  const corrected = pairs.map((pair) => meant[absent.indexOf(pair)] ?? pair);
+  return {
+    explanation: `No ${kind} has the label ${listOf(
+      absent.filter((_, at) => meant[at]),
+      'or',
+    )}.${didYouMean(listOf(meant.filter((label) => label !== undefined)))}`,
+    fix: failure.edited(replaceValue(flag, corrected.join(','))),
+  };
+}
+
+function meantLabel(typed: string, labels: readonly string[]): string | undefined {
+  if (!/^[\w./-]+=[\w.-]+$/.test(typed)) return undefined;
   const [key = '', value] = typed.split('=');
   // v1 and v2 are different values, not misspellings.
   const unnumbered = labels.filter((label) => label.replaceAll(/\d/g, '') !== typed.replaceAll(/\d/g, ''));
   const similar = closest(typed, unnumbered);
   const isKeyUsed = labels.some((label) => label.startsWith(`${key}=`));
   const underOtherKey = isKeyUsed ? undefined : labels.find((label) => label.endsWith(`=${value}`));
-  const meant = similar && similar.split('=')[1]!.length >= 4 ? similar : underOtherKey;
-  if (!meant) return undefined;
-  return {
-    explanation: `No ${kind} has the label ${typed}.${didYouMean(meant)}`,
-    fix: failure.edited(replaceValue(flag, pairs.map((pair) => (pair === typed ? meant : pair)).join(','))),
-  };
+  return similar && similar.split('=')[1]!.length >= 4 ? similar : underOtherKey;
 }
 
 export const emptyList: Rule[] = [

@@ -1,11 +1,20 @@
 import { insertBefore, replace, replaceValue, type Rule } from '../failure.ts';
 import { closest } from '../../../base/text/similar.ts';
+import { helpAtLine } from '../manifest-sources.ts';
 import { objectNamed } from '../targets.ts';
 import { findKind } from '../../objects/kinds.ts';
 
 const READY_CONDITIONS = new Map(
   Object.entries({ Pod: 'Ready', Node: 'Ready', Deployment: 'Available', Job: 'Complete' }),
 );
+
+const NUMBER_WORDS = 'zero one two three four five six seven eight nine ten'.split(' ');
+
+/** `four`, or `4.` with the full stop of the sentence that it was copied from. */
+function numberIn(value: string): string | undefined {
+  const index = NUMBER_WORDS.indexOf(value.toLowerCase());
+  return index >= 0 ? String(index) : /^(\d+)[.,]$/.exec(value)?.[1];
+}
 
 export const flagValues: Rule[] = [
   {
@@ -24,7 +33,12 @@ export const flagValues: Rule[] = [
           fix: flag && /^\d+$/.test(value) ? failure.edited(replaceValue(flag, `${value}s`)) : undefined,
         };
       if (reason.includes('ParseBool')) return { explanation: `--${name} takes true or false, or no value at all.` };
-      return reason.includes('Parse') ? { explanation: `--${name} takes a whole number, not "${value}".` } : undefined;
+      if (!reason.includes('Parse')) return undefined;
+      const number = numberIn(value);
+      return {
+        explanation: `--${name} takes a whole number, not "${value}".`,
+        fix: flag && number && failure.edited(replaceValue(flag, number)),
+      };
     },
   },
   {
@@ -136,13 +150,13 @@ export const flagValues: Rule[] = [
   },
   {
     when: /the namespace from the provided object "(.*)" does not match the namespace "(.*?)"/,
-    explain(failure, inFile, inFlag) {
-      const flag = failure.flag('namespace');
-      return {
-        explanation: `The manifest says namespace ${inFile}, and the command says ${inFlag}. Change one of them.`,
-        fix: flag && failure.edited(replace(flag.word, `-n ${inFile}`, flag.valueWord)),
-      };
-    },
+    // Either may be the right one, so no command is offered.
+    explain: (failure, inFile, inFlag) =>
+      helpAtLine(
+        failure,
+        new RegExp(String.raw`\bnamespace: *["']?${inFile.replaceAll(/[^\w-]/g, '.')}\b`),
+        `The manifest says namespace ${inFile}, and the command says ${inFlag}. To use ${inFlag}, change or remove that field. To use ${inFile}, leave out -n.`,
+      ),
   },
   {
     when: /rule \S* ?is invalid and should be in format/,

@@ -1,5 +1,6 @@
 import { shellWord } from '../../../contracts/explain/kubectl.ts';
 import type { Failure, Rule } from '../failure.ts';
+import { helpAtLine } from '../manifest-sources.ts';
 import { mention, workloadOf } from '../targets.ts';
 
 /** Deletes the object and creates it again from the file. */
@@ -47,11 +48,14 @@ export const immutable: Rule[] = [
     program: 'kubectl',
     topic: 'conflict',
     mayBeIntended: true,
-    explain: (failure) => ({
-      explanation: failure.flag('filename')
-        ? 'The object changed after this file was exported. Remove metadata.resourceVersion from the file, or export it again.'
-        : 'Something else changed the object at the same time. Run the command again.',
-    }),
+    explain: (failure) =>
+      failure.flag('filename')
+        ? helpAtLine(
+            failure,
+            /^ +resourceVersion:/m,
+            'This file is a copy of a stored object, which has changed since. Remove its resourceVersion line, and run the command again.',
+          )
+        : { explanation: 'Something else changed the object at the same time. Run the command again.' },
   },
   {
     when: /Apply failed with \d+ conflicts?: conflicts? with "(.+?)"/,

@@ -35,6 +35,8 @@ import { selectors } from './selectors.ts';
 import { namesWithCommas, partialDelete } from './several-names.ts';
 import { shellFamilies } from './shell-families.ts';
 import { shellSyntax } from './shell-syntax.ts';
+import { silentMistakes } from './silent-mistakes.ts';
+import { slips } from './slips.ts';
 import { strayWords } from './stray-words.ts';
 import { unknownFlag } from './unknown-flag.ts';
 import { unknownSubcommand } from './unknown-subcommand.ts';
@@ -53,6 +55,7 @@ export const RULES: readonly Rule[] = [
   commandNotFound,
   labCommand,
   rejectedEdit,
+  slips,
   misplacedWords,
   unknownSubcommand,
   unknownFlag,
@@ -85,6 +88,7 @@ export const RULES: readonly Rule[] = [
   flagCombinations,
   unsupportedRequests,
   wrongArguments,
+  silentMistakes,
   emptyList,
   shellFamilies,
   insideContainer,

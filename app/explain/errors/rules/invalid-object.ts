@@ -146,7 +146,13 @@ function adviceFor(error: FieldError, output: string, manifest: YAMLMap | undefi
 function offsetOf(manifest: YAMLMap.Parsed, path: string): number {
   const segments = segmentsOf(path);
   const nodes = segments.map((_, index): unknown => manifest.getIn(segments.slice(0, index + 1), true));
-  return nodes.findLast(isNode)?.range?.[0] ?? manifest.range[0];
+  const last = nodes.findLastIndex(isNode);
+  const node = nodes[last];
+  if (!isNode(node)) return manifest.range[0];
+  // A map starts at its first field, which is not the one in question. Its own key is a truer place.
+  const parent = last > 0 ? nodes[last - 1] : manifest;
+  const key = isMap(node) && isMap(parent) ? parent.items.find(({ value }) => value === node)?.key : undefined;
+  return (isNode(key) ? key : node).range?.[0] ?? manifest.range[0];
 }
 
 /** For a value that was typed in the command. */

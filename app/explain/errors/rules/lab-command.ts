@@ -72,16 +72,45 @@ function serviceInAddress(failure: Failure, word: Word): CommandHelp | undefined
 /** `lab why web` */
 function targetOfWhy(failure: Failure, first: Word): CommandHelp | undefined {
   const [, unknown] = /no resource type "(.+?)"/.exec(failure.output) ?? [];
+  const kinds = failure.around.kinds.flatMap(({ kind, resource }) => [kind.toLowerCase(), resource]);
+  const meant = unknown && first.text.includes('/') ? closest(unknown, kinds) : undefined;
+  if (unknown && meant)
+    return {
+      explanation: `There is no kind ${unknown}. Did you mean ${meant}?`,
+      fix: failure.edited(replace(first, first.raw.replace(unknown, meant))),
+    };
   if (unknown && !objectNamed(failure, first.text))
     return { explanation: `${unknown} is not a kind of object. lab why takes KIND/NAME, such as deployment/web.` };
   if (first.text.includes('/')) return missingTargetOfWhy(failure, first);
   const explanation = 'lab why takes one object as KIND/NAME, with a slash.';
+  const [, dotted = ''] = /^(\w+)[.:][\w-]+$/.exec(first.text) ?? [];
+  if (findKind(failure.around.kinds, dotted))
+    return { explanation, fix: failure.edited(replace(first, first.raw.replace(/[.:]/, '/'))) };
   const kind = objectNamed(failure, first.text)?.kind;
   const next = failure.argAfter(first);
   const type = next && findKind(failure.around.kinds, next.text) ? next : undefined;
   return kind
     ? { explanation, fix: failure.edited(replace(first, `${kindWord(kind)}/${first.raw}`, type)) }
     : undefined;
+}
+
+/** The Service and its port exist, so the request stopped further on. */
+function refusedBehind(failure: Failure, { metadata, spec }: Service, port: number): CommandHelp | undefined {
+  const { objects, mayDiagnose } = failure.around;
+  if (!failure.output.includes('Connection refused')) return undefined;
+  const help = { fix: failure.edited(failure.append('--trace')), mayBeIntended: true };
+  const said = `Service ${metadata?.name} exists, but nothing behind it accepted the connection.`;
+  const selector = Object.entries(spec?.selector ?? {});
+  const pods = objects
+    .list('Pod', metadata?.namespace)
+    .filter((pod) => selector.every(([key, value]) => pod.metadata.labels?.[key] === value));
+  const target = spec?.ports?.find((one) => one.port === port)?.targetPort;
+  const usual = portOf(pods[0]);
+  if (mayDiagnose && selector.length > 0 && pods.length === 0)
+    return { ...help, explanation: `${said} No Pod has the labels that it selects.` };
+  if (mayDiagnose && selector.length > 0 && usual && typeof target === 'number' && target !== usual)
+    return { ...help, explanation: `${said} It forwards to port ${target}, and its Pods use port ${usual}.` };
+  return { ...help, explanation: `${said} --trace shows where the request stops.` };
 }
 
 /** Why `lab http NAME.NAMESPACE` got no page. */
@@ -105,7 +134,8 @@ function addressOfHttp(failure: Failure, word: Word): CommandHelp | undefined {
   const inScope = failure.namespaceFlag(scope);
   if (service) {
     const ports = service.spec?.ports?.map((one) => String(one.port)) ?? [];
-    if (ports.length === 0 || ports.includes(port ?? '80')) return undefined;
+    if (ports.length === 0) return undefined;
+    if (ports.includes(port ?? '80')) return refusedBehind(failure, service, Number(port ?? 80));
     return {
       explanation: `This request went to port ${port ?? 80}, and Service ${name} has port ${listOf(ports)}.`,
       fix: `kubectl get service ${name}${inScope}`,
@@ -143,6 +173,13 @@ export const labCommand: Rule[] = [
       const { call, around, output } = failure;
       const [verb, second, third] = call.args;
       if (failure.program.text !== 'lab' || !verb) return undefined;
+      if (second?.text === verb.text)
+        return { explanation: `The command has ${verb.text} twice.`, fix: failure.edited(remove(second)) };
+      if (second && /^(http|why)$/.test(second.text) && output.includes('unknown command'))
+        return {
+          explanation: `${second.text} comes right after lab.`,
+          fix: failure.edited(replace(verb, second.raw), replace(second, verb.raw)),
+        };
       if (verb.text === 'why' && second) return targetOfWhy(failure, second);
       const isNamespace = third && objectNamed(failure, third.text, ['Namespace']);
       if (verb.text === 'http' && second && isNamespace && !second.text.includes('.') && output.includes('no node'))
@@ -195,7 +232,7 @@ export const labCommand: Rule[] = [
           };
       }
       if (!output.includes(`lab: unknown command "${verb.text}"`)) return undefined;
-      return { explanation: `There is no lab command ${verb.text}. lab help lists them.`, fix: 'lab help' };
+      return { explanation: `lab has no command ${verb.text}. lab help lists them.`, fix: 'lab help' };
     },
   },
 ];

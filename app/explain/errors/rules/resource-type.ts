@@ -7,6 +7,7 @@ import { insertBefore, remove, replace, type Edit, type Failure, type Rule } fro
 import { fieldPaths } from '../field-paths.ts';
 import { closest, closestOrLonger } from '../../../base/text/similar.ts';
 import { objectNamed, podArgument, WORKLOADS } from '../targets.ts';
+import { findSubcommand } from '../tools.ts';
 import { didYouMean, withArticle } from '../wording.ts';
 
 /** What people ask `kubectl get` for that is not a resource, and the command that shows it. */
@@ -40,7 +41,7 @@ function asLogSource(failure: Failure, word: Word | undefined): Edit | undefined
   const second = word && failure.argAfter(word);
   const pod = second && podArgument(failure, word, second);
   if (pod) return replace(word, pod, second);
-  if (!word) return undefined;
+  if (!word || word.text.includes('/')) return undefined;
   const name = failure.argAfter(word);
   if (name && findKind(failure.around.kinds, word.text)) return replace(word, `${word.raw}/${name.raw}`, name);
   const kind = objectNamed(failure, word.text, ['Pod', ...WORKLOADS])?.kind;
@@ -150,6 +151,12 @@ async function unknownType(failure: Failure, typed: string): Promise<CommandHelp
       explanation: 'logs is a command of its own, followed by the name of a Pod or by TYPE/NAME.',
       fix: failure.edited(replace(commandWords[0], 'logs'), remove(word), asLogSource(failure, failure.argAfter(word))),
     };
+  const verb = failure.call.command === 'get' && type && findSubcommand('kubectl', '', typed);
+  if (verb && /^(describe|explain|edit|scale|exec|expose)$/.test(verb))
+    return {
+      explanation: `${verb} is a command of its own. Leave out get.`,
+      fix: failure.edited(remove(commandWords[0]!)),
+    };
   const [, explanation, fix] = NOT_RESOURCES.find(([pattern]) => pattern.test(typed)) ?? [];
   if (explanation) return { explanation, fix };
   const next = failure.argAfter(word);
@@ -164,7 +171,8 @@ async function unknownType(failure: Failure, typed: string): Promise<CommandHelp
     closest(typed, names) ??
     closestOrLonger(
       typed,
-      kinds.map(({ resource }) => resource),
+      // A short word inside a long name is chance: get, in poddisruptionbudgets.
+      kinds.map(({ resource }) => resource).filter((name) => typed.length > 5 || name.startsWith(typed)),
     );
   if (meant)
     return {
@@ -213,6 +221,27 @@ async function unknownField(failure: Failure, blamed: string): Promise<CommandHe
 }
 
 export const resourceType: Rule[] = [
+  {
+    // kubectl takes any word before TYPE/NAME for a second type.
+    when: /no need to specify a resource type as a separate argument/,
+    program: 'kubectl',
+    explain(failure) {
+      const [first, second] = failure.call.args;
+      const isStray = first && /^[a-z]+$/.test(first.text) && !findKind(failure.around.kinds, first.text);
+      if (!isStray || !second || !findKind(failure.around.kinds, second.text.replace(/\/.*/, ''))) return undefined;
+      if (/^logs?$/.test(first.text)) return unknownType(failure, first.text);
+      const verb = failure.call.command === 'get' && findSubcommand('kubectl', '', first.text);
+      if (verb)
+        return {
+          explanation: `${verb} is a command of its own. Leave out get.`,
+          fix: failure.edited(remove(failure.call.commandWords[0]!)),
+        };
+      return {
+        explanation: `kubectl read "${first.text}" as a kind, but ${second.text} has its kind already. Leave out "${first.text}".`,
+        fix: failure.edited(remove(first)),
+      };
+    },
+  },
   { when: /doesn't have a resource type "(.+?)"/, program: 'kubectl', explain: unknownType },
   { when: /field "(.+)" does not exist/, program: 'kubectl', explain: unknownField },
 ];

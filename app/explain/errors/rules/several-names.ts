@@ -1,8 +1,9 @@
 import { kindWord } from '../../../contracts/explain/kubectl.ts';
 import { findKind } from '../../objects/kinds.ts';
-import { deletedBy, objectList, reported } from '../deletions.ts';
+import { deletedBy, objectList, reported, type NamedObject } from '../deletions.ts';
 import { remove, replace, type Failure, type Rule } from '../failure.ts';
-import { objectNamed } from '../targets.ts';
+import { namesOf, objectNamed, objectsHere } from '../targets.ts';
+import { listOf } from '../wording.ts';
 
 function wasDeleted(failure: Failure, kind: string, name: string): boolean {
   return deletedBy(failure).some((object) => object.kind === kind && object.name === name);
@@ -44,6 +45,15 @@ export const namesWithCommas: Rule = {
   },
 };
 
+/** No one of them is offered: the nearest name may be an object that has to stay. */
+function remainingOfKind(failure: Failure, missing: readonly NamedObject[]): string {
+  const [kind, ...others] = new Set(missing.map((one) => one.kind));
+  if (!kind || others.length > 0) return '';
+  const gone = [...missing, ...deletedBy(failure)].filter((one) => one.kind === kind).map(({ name }) => name);
+  const names = namesOf(objectsHere(failure, kind)).filter((name) => !gone.includes(name));
+  return names.length > 0 ? ` The remaining ${names.length === 1 ? 'one is' : 'ones are'} ${listOf(names)}.` : '';
+}
+
 /** Some objects were deleted and others not found. The same line, corrected, would fail on the deleted ones. */
 export const partialDelete: Rule = {
   when: /" not found/,
@@ -60,7 +70,8 @@ export const partialDelete: Rule = {
       const scope = missing.every((one) => findKind(kinds, one.kind)?.namespaced)
         ? ` in namespace ${failure.namespace}`
         : '';
-      return { explanation: `It found no ${objectList(missing, 'or')}${failure.flag('filename') ? '' : scope}.` };
+      const said = `It found no ${objectList(missing, 'or')}${failure.flag('filename') ? '' : scope}.`;
+      return { explanation: said + (failure.flag('filename') ? '' : remainingOfKind(failure, missing)) };
     }
     const left = args
       .slice(at + 1)

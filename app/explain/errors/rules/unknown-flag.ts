@@ -131,9 +131,15 @@ function retiredFlag(failure: Failure, { name, word, value }: Flag): CommandHelp
     };
   if (command === 'set image' && name === 'image')
     return { explanation: 'kubectl set image takes CONTAINER=IMAGE, without a flag.' };
-  if (command === 'create deployment' && /^(env|labels?|l)$/.test(name))
+  if (command === 'create deployment' && name === 'env')
     return {
-      explanation: `kubectl create deployment has no flag for that. Create it, then use kubectl ${name === 'env' ? 'set env' : 'label'}, or write a manifest.`,
+      explanation:
+        'kubectl create deployment has no flag for that. Create it, then use kubectl set env, or write a manifest.',
+    };
+  if (command === 'create deployment' && /^(labels?|l)$/.test(name))
+    return {
+      explanation:
+        'kubectl create deployment has no flag for labels. Generate a manifest without that flag, and add them there. Its Pods get the labels of its template.',
     };
   if (command === 'describe' && /^(o|output|oyaml|owide)$/.test(name))
     return {

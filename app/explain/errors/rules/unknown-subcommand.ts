@@ -65,6 +65,13 @@ function suggestion(failure: Failure, tool: Tool, word: Word): CommandHelp | und
   const instead = command === '' && tool === 'kubectl' ? NO_SUCH_VERB.get(word.text) : undefined;
   if (/^(ssh|shell)$/.test(word.text) && next && objectNamed(failure, next.text, ['Node']))
     return { explanation: `${said} lab shell opens a shell on a node.`, fix: `lab shell ${next.raw}` };
+  const running = word.text === 'stop' && command === '' ? failure.call.args.at(-1) : undefined;
+  const deployment = running && objectNamed(failure, running.text.replace(/.*\//, ''), ['Deployment']);
+  if (deployment)
+    return {
+      explanation: `${said} ${instead}`,
+      fix: `kubectl scale ${mention(failure, 'Deployment', deployment.metadata.name)} --replicas=0`,
+    };
   if (instead) return { explanation: `${said} ${instead}` };
   if (command === '' && /^(lab|http|why)$/.test(word.text))
     return {
@@ -217,6 +224,18 @@ const USUAL_TYPE = new Map([
 ]);
 
 export const unknownSubcommand: Rule[] = [
+  {
+    when: /^Available Commands:/m,
+    program: 'kubectl',
+    explainsSuccess: true,
+    explain({ call: { command, args, flags }, commandName }) {
+      if (!USUAL_TYPE.has(command) || args.length > 0 || flags.length > 0) return undefined;
+      const types = listOf(subcommandsOf('kubectl', command), 'or');
+      return {
+        explanation: `${commandName} created nothing and printed its help. It needs a type (${types}), then a name.`,
+      };
+    },
+  },
   {
     when: /unknown command|unknown (?:shorthand )?flag|Unexpected args|must specify one of -f and -k|must specify a subcommand|^Available Commands:/im,
     // Some commands answer an unknown subcommand with their help, and succeed.

@@ -5718,3 +5718,93 @@ commands:
   - command: "kubectl logs deploy/mailer -c mailer -n mail"
     output: "error: container mailer is not valid for pod mailer-84865759ff-lkf9t"
     exitCode: 1
+  - command: "kubectl logs deploy/mailer -n mail"
+    output: "Defaulted container \"heartbeat\" out of: heartbeat, sender\nheartbeat: ok"
+    exitCode: 0
+  - command: "kubectl logs deploy/mailer -n mail --previous"
+    output: "Defaulted container \"heartbeat\" out of: heartbeat, sender\nError from server (BadRequest): previous terminated container \"heartbeat\" in pod \"mailer-84865759ff-lkf9t\" not found"
+    exitCode: 1
+  - command: "kubectl stop hello"
+    output: "error: unknown command \"stop\" for \"kubectl\"\n\nDid you mean this?\n\ttop"
+    exitCode: 1
+  - command: "kubectl create service"
+    output: "Create a service using a specified subcommand.\n\nAliases:\nservice, svc\n\nAvailable Commands:\n  clusterip      Create a ClusterIP service"
+    exitCode: 0
+  - command: "kubectl get get pods"
+    output: "error: the server doesn't have a resource type \"get\""
+    exitCode: 1
+  - command: "kubectl scale deployment deployment hello --replicas=4"
+    output: "deployment.apps/hello scaled\nError from server (NotFound): deployments.apps \"deployment\" not found"
+    exitCode: 1
+  - command: "kubectl expose deployment hello --name=two --port=80."
+    output: "error: strconv.Atoi: parsing \"80.\": invalid syntax"
+    exitCode: 1
+  - command: "kubectl get pods --show-labels."
+    output: "error: unknown flag: --show-labels.\nSee 'kubectl get --help' for usage."
+    exitCode: 1
+  - command: "kubectl exposedeployment hello --name=two --port=80"
+    output: "error: unknown command \"exposedeployment\" for \"kubectl\""
+    exitCode: 1
+  - command: "kubectl scale deploymenthello --replicas=4"
+    output: "error: the server doesn't have a resource type \"deploymenthello\""
+    exitCode: 1
+  - command: "kubectl get pods-A"
+    output: "error: the server doesn't have a resource type \"pods-A\""
+    exitCode: 1
+  - command: "kubectl deployment create two --image=nginx:1.27"
+    output: "error: unknown command \"deployment\" for \"kubectl\""
+    exitCode: 1
+  - command: "kubectl -f apply pod.yaml"
+    output: "Error: flags cannot be placed before plugin name: -f"
+    exitCode: 1
+  - command: "kubectl deployment hello --replicas=4"
+    output: "error: unknown command \"deployment\" for \"kubectl\""
+    exitCode: 1
+  - command: "kubectl exec deploy.hello -- ps"
+    output: "Error from server (NotFound): pods \"deploy.hello\" not found"
+    exitCode: 1
+  - command: "kubectl get logs deployment/hello"
+    output: "error: there is no need to specify a resource type as a separate argument when passing arguments in resource/name form (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'"
+    exitCode: 1
+  - command: "kubectl get describe deployment/hello"
+    output: "error: there is no need to specify a resource type as a separate argument when passing arguments in resource/name form (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'"
+    exitCode: 1
+  - command: "kubectl get describe deployment hello"
+    output: "error: the server doesn't have a resource type \"describe\""
+    exitCode: 1
+  - command: "kubectl logs deployment hello -c nginx"
+    output: "error: error from server (NotFound): pods \"deployment\" not found in namespace \"default\""
+    exitCode: 1
+  - command: "kubectl create deployment two --image=nginx:1.27 --labels tier=front"
+    output: "error: unknown flag: --labels\nSee 'kubectl create deployment --help' for usage."
+    exitCode: 1
+  - command: "kubectl create deployment two --image=nginx:1.27 --dry-run=client > two.yaml"
+    output: ""
+    exitCode: 0
+  - command: "kubectl create deployment two --image=nginx:1.27 -o yaml > two.yaml"
+    output: ""
+    exitCode: 0
+  - command: "kubectl create deployment two --image=nginx:1.27 --dry-run=client -o yaml > two.yaml"
+    output: ""
+    exitCode: 0
+  - command: "kubectl get pods -l tier=front -l app=hello"
+    output: "NAME                     READY   STATUS    RESTARTS   AGE\nhello-54f9b65d48-8gwjz   1/1     Running   0          25s\nhello-54f9b65d48-stxfb   1/1     Running   0          25s"
+    exitCode: 0
+  - command: "kubectl get deployment hello -o yaml | kubectl apply -f -"
+    output: "Warning: resource deployments/hello is missing the kubectl.kubernetes.io/last-applied-configuration annotation which is required by kubectl apply. kubectl apply should only be used on resources created declaratively by either kubectl create --save-config or kubectl apply. The missing annotation will be patched automatically.\ndeployment.apps/hello configured"
+    exitCode: 0
+  - command: "lab why dpeloyment/hello"
+    output: "lab: The cluster has no resource type \"dpeloyment\".\nList them with: kubectl api-resources\n"
+    exitCode: 1
+  - command: "lab why deployment.hello"
+    output: "lab: Name one object with its kind, such as pod/web or svc/shop.\nusage: lab why KIND/NAME [-n NAMESPACE] [--json]\n"
+    exitCode: 1
+  - command: "lab http http hello.default"
+    output: "lab: There is no node called hello.default.\nAsk from one of: control-plane, worker-1, worker-2, internet.\n"
+    exitCode: 1
+  - command: "lab hello.default http"
+    output: "lab: inspect and control an Orrery cluster\n\nUnderstand what happens:\n  lab why KIND/NAME [-n NAMESPACE] [--json]  Explain why an object is unhealthy\n  lab why                            List the unhealthy objects\n  lab error [--json]                 Explain the last command that failed\n    --command LINE                   Explain this line, with its output on stdin\n  lab trace [--json]                 Show what your last change caused\n  lab http URL [FROM] [--trace]      Send a GET from a node, NAMESPACE/POD or internet\n  lab traffic start URL [FROM]       Send visitors to a URL, or to service/NAME\n  lab traffic stop|status [--json]   Stop them, or count their requests\n\nBreak and fix the cluster:\n  lab component list                 List the components and their state\n  lab component stop|start NAME      Stop or start one, such as kube-scheduler\n  lab shell NODE                     Open a root shell on a node\n  lab cloud                          List cloud instances, load balancers and disks\n  lab cloud stop|start|delete NODE   Stop, start or delete a node's cloud instance\n  lab cloud outage on|off            Make every call to the cloud provider fail\n  lab cloud quota N                  Limit the number of load balancers\n\nUse your own images:\n  lab image build -t NAME FOLDER     Build a Dockerfile and load it on every node\n    -f FILE                          Use another Dockerfile\n    --build-arg KEY=VALUE            Set the value of an ARG\n    --target STAGE                   Build this stage instead of the last\n  lab image list                     List your images\n  lab image tag SOURCE TARGET        Give an image another name\n  lab image remove NAME              Remove one of your images\n  lab image add NAME                 Run an unknown image as a stand-in\n  lab charts                         Start the offline Helm repository and print its URL\n\nControl time:\n  lab clock [pause|resume|step|speed X]  Show or change the simulated clock\n  lab history                        List your changes with their revisions\n  lab back TO                        Rewind to a revision, 5m (ago), a snapshot, or undo\n  lab snapshot [save NAME|remove NAME|export FILE [NAME]|open FILE]\n  lab allow [--remove] [HOST:PORT]   Let a cluster from a file connect to an address\n\nIn the app:\n  lab edit FILE [--wait]             Open a file in the editor\n  lab open ID                        Open a chapter, a task or a playground\n\nlab: unknown command \"hello.default\"\n"
+    exitCode: 2
+  - command: "lab http hello.default"
+    output: "lab: Connection refused"
+    exitCode: 1

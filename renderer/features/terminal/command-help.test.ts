@@ -1,0 +1,48 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { FinishedCommand } from '../../../app/contracts/explain/command-help.ts';
+import { CommandHelpState, type HelpSources } from './command-help.svelte.ts';
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+/** An open shell in a container, and a host that explains every "not found". */
+function openShell() {
+  const listeners = new Map<string, (event: unknown) => void>();
+  const request = vi.fn((_: string, { output }: FinishedCommand) =>
+    Promise.resolve(output.includes('not found') ? { explanation: `about ${output.trim()}` } : undefined),
+  );
+  const on = (name: string, listener: (event: unknown) => void) => {
+    listeners.set(name, listener);
+    return () => listeners.delete(name);
+  };
+  const help = new CommandHelpState({
+    bridge: { on, request } as unknown as HelpSources['bridge'],
+    statusOf: () => undefined,
+    isFailureExpected: () => false,
+    stepNames: () => [],
+    unsavedFileOf: () => Promise.resolve(undefined),
+  });
+  listeners.get('terminal:command')!({ terminal: 'one', commandLine: 'kubectl exec -it web -- sh' });
+  const print = async (data: string, id = 'one') => {
+    listeners.get('terminal:data')!({ id, data });
+    await vi.advanceTimersByTimeAsync(200);
+  };
+  return { help, request, print };
+}
+
+test('an error in an open shell is explained until newer output follows it', async () => {
+  const { help, print } = openShell();
+  await print('sh: bash: not found\r\n/ # ');
+  expect(help.shown?.explanation).toBe('about sh: bash: not found');
+  await print('ls');
+  expect(help.shown).toBeDefined();
+  await print('\r\nbin etc\r\n/ # ');
+  expect(help.shown).toBeUndefined();
+});
+
+test('ordinary output, and that of another terminal, asks the host nothing', async () => {
+  const { request, print } = openShell();
+  await print('GET / 200\r\n');
+  await print('sh: bash: not found\r\n', 'two');
+  expect(request).not.toHaveBeenCalled();
+});
