@@ -73,6 +73,30 @@ test.each([
   });
 });
 
+test.each(['metadata', 'labels', 'spec', 'containers'])('a missing "%s" line is named', async (key) => {
+  const lines = POD.split('\n');
+  const index = lines.findIndex((line) => line.trim() === `${key}:`);
+  expect(await firstError(lines.toSpliced(index, 1).join('\n'))).toEqual({
+    line: index + 1,
+    message: expect.stringContaining(`A line is missing above this one: "${key}:"`),
+  });
+});
+
+test('a field in the wrong place is blamed itself, wherever it is and however it is indented', async () => {
+  const lines = POD.replace('  priority: 2\n', '').split('\n');
+  for (let index = 2; index < lines.length; index++) {
+    for (const indent of ['', '  ', '    ', '      ']) {
+      const text = lines.toSpliced(index, 0, `${indent}priority: 2`).join('\n');
+      const error = await firstError(text);
+      if (error) expect(error, text).toEqual({ line: index + 1, message: expect.stringContaining('"priority"') });
+    }
+  }
+});
+
+test('a field in its place with a wrong value is not sent elsewhere', async () => {
+  expect((await firstError(POD.replace(': 2', ': 2s')))?.message).toContain('Expected an integer');
+});
+
 test('a line that only looks mistyped is not blamed for another error', async () => {
   const text = `${POD.replace('image', 'imgae')}  groups:\n    - system:masters\n`;
   expect(await findProblemsAtCause(text, source)).toMatchObject([{ message: expect.stringContaining('"imgae"') }]);

@@ -1,7 +1,8 @@
-import { indentationAdvice } from './indentation.ts';
+import { inAnyVersion, indentationAdvice } from './indentation.ts';
 import { parseDocuments } from './manifest.ts';
 import { findProblems, type Problem } from './problems.ts';
 import type { SchemaSource } from './schema.ts';
+import { structureAdvice } from './structure.ts';
 import { mistypedLine, unindentedText, withColonAdded } from './text-mistakes.ts';
 
 export interface Cause {
@@ -24,8 +25,20 @@ export async function findCause(text: string, schemas: SchemaSource): Promise<Ca
     (dashless && { offset: dashless.from, message: dashless.message }) ??
     mistypedLine(text) ??
     (await missingColon(text, problems, schemas)) ??
-    (await indentationAdvice(text, schemas))
+    (await wrongNesting(text, firstError(problems), schemas))
   );
+}
+
+/** A change that repairs the whole document is a better explanation than one that leaves an error. */
+async function wrongNesting(
+  text: string,
+  error: Problem | undefined,
+  schemas: SchemaSource,
+): Promise<Cause | undefined> {
+  if (!error) return undefined;
+  const indentation = await indentationAdvice(text, schemas);
+  if (indentation?.isComplete) return indentation;
+  return (await structureAdvice(text, error, inAnyVersion(schemas))) ?? indentation;
 }
 
 const firstError = (problems: readonly Problem[]): Problem | undefined =>

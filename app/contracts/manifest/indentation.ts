@@ -1,10 +1,23 @@
-import { KEY, keyColumn, moved, movesOf, OPENS_BLOCK, render, rowsAround, tidinessOf, usualStep } from './layout.ts';
+import {
+  ancestorsOf,
+  KEY,
+  keyColumn,
+  moved,
+  movesOf,
+  OPENS_BLOCK,
+  render,
+  rowsAround,
+  tidinessOf,
+  usualStep,
+} from './layout.ts';
 import type { Move, Row } from './layout.ts';
 import { keyName, manifestsOf, parseDocuments, positionAt } from './manifest.ts';
-import { findProblems } from './problems.ts';
+import { findProblems, type Problem } from './problems.ts';
 import type { SchemaSource } from './schema.ts';
 
 export interface IndentationAdvice {
+  /** The repair leaves no error, so no other explanation is needed. */
+  readonly isComplete: boolean;
   /** Undefined when repairs of different lines are equally good. */
   readonly offset: number | undefined;
   readonly message: string;
@@ -30,12 +43,12 @@ export async function indentationAdvice(text: string, source: SchemaSource): Pro
   const all = rowsAround(text, problem.from);
   const reported = all.findLastIndex(({ offset }) => offset <= problem.from);
   const rows = beforeSecondBreak(all, reported);
-  const best = await bestMoves(rows, reported, schemas);
-  return best.length > 0 ? describe(rows, best) : undefined;
+  const { best, cost } = await bestMoves(rows, reported, schemas);
+  return best.length > 0 ? { ...describe(rows, best), isComplete: rows === all && cost < COST.error } : undefined;
 }
 
 /** A manifest with an outdated apiVersion still has nearly the shape of the current one. */
-function inAnyVersion(source: SchemaSource): SchemaSource {
+export function inAnyVersion(source: SchemaSource): SchemaSource {
   return {
     kinds: () => source.kinds(),
     async schemaOf(name) {
@@ -53,7 +66,11 @@ function beforeSecondBreak(rows: readonly Row[], reported: number): readonly Row
   return reach < rows.length && reach - 1 > reported ? rows.slice(0, reach - 1) : rows;
 }
 
-async function bestMoves(rows: readonly Row[], reported: number, schemas: SchemaSource): Promise<Move[]> {
+async function bestMoves(
+  rows: readonly Row[],
+  reported: number,
+  schemas: SchemaSource,
+): Promise<{ best: Move[]; cost: number }> {
   const parses = isYaml(rows);
   const step = usualStep(rows);
   // A document that parses is not repaired by emptying one of its keys.
@@ -70,7 +87,7 @@ async function bestMoves(rows: readonly Row[], reported: number, schemas: Schema
     repairs.push({ move, cost: flaws + oddities * COST.oddity + (move.dash ? COST.dash : move.count * COST.row) });
   }
   const least = Math.min(...repairs.map(({ cost }) => cost));
-  return repairs.filter(({ cost }) => cost === least).map(({ move }) => move);
+  return { best: repairs.filter(({ cost }) => cost === least).map(({ move }) => move), cost: least };
 }
 
 /** Of the errors and missing fields that a move leaves. Infinity if it did not repair what it moved. */
@@ -83,8 +100,14 @@ async function costOfFlaws(rows: readonly Row[], move: Move, schemas: SchemaSour
   if (manifests.length === 0 || !manifests.every((one) => one.has('apiVersion') && one.has('kind'))) return Infinity;
   const problems = await findProblems(text, schemas);
   const errors = problems.filter(({ severity }) => severity === 'error');
-  const [start, end] = [move.index, move.index + move.count].map((row) => render(rows.slice(0, row)).length);
-  if (errors.some(({ from }) => from >= start! && from < end!)) return Infinity;
+  const ancestors = ancestorsOf(rows, move.index);
+  // An error next to the moved rows may be the move's own result, and one in an ancestor hides those below it.
+  const isUnrelated = ({ from, meant }: Problem): boolean => {
+    const index = text.slice(0, from).split('\n').length - 1;
+    const distance = Math.max(move.index - index, index - (move.index + move.count - 1));
+    return meant ? distance > 0 : distance > 1 && !ancestors.includes(index);
+  };
+  if (!errors.every(isUnrelated)) return Infinity;
   const unnamed = manifests.filter((one) => !one.hasIn(['metadata', 'name']));
   return errors.length * COST.error + (problems.length - errors.length + unnamed.length) * COST.gap;
 }
@@ -99,7 +122,7 @@ async function isPlaceCertain(rows: readonly Row[], move: Move, schemas: SchemaS
   return position?.mapSchema?.fieldNames.includes(keyName(position.key)) ?? false;
 }
 
-function describe(rows: readonly Row[], best: readonly Move[]): IndentationAdvice {
+function describe(rows: readonly Row[], best: readonly Move[]): Omit<IndentationAdvice, 'isComplete'> {
   const { index, count, shift, dash } = best[0]!;
   const row = rows[index]!;
   const rule = 'Fields of one object start in the same column.';

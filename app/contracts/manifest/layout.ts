@@ -45,6 +45,13 @@ export function moved(rows: readonly Row[], { index, count, shift, dash }: Move)
   });
 }
 
+/** The indexes of the rows that a row is nested in, by their columns. The outermost is first. */
+export function ancestorsOf(rows: readonly Row[], index: number): number[] {
+  const column = keyColumn(rows[index]!);
+  const parent = rows.slice(0, index).findLastIndex((row) => keyColumn(row) < column);
+  return parent < 0 ? [] : [...ancestorsOf(rows, parent), parent];
+}
+
 /** Two spaces, unless most of the document uses four. */
 export function usualStep(rows: readonly Row[]): number {
   const steps = rows.slice(1).map((row, above) => row.indent - keyColumn(rows[above]!));
@@ -62,7 +69,12 @@ export function movesOf(rows: readonly Row[], step: number, reported: number): M
       const end = rows.findIndex((other, at) => at > index && other.indent < least);
       return (end < 0 ? rows.length : end) - index;
     };
-    const shifts = [...new Set([1, countWhile(indent + 1), countWhile(indent)])].flatMap((count) =>
+    // A block pasted too far left takes the fields after it for its own, so it may end before any of them.
+    const withChildren = countWhile(indent + 1);
+    const childEnds = rows
+      .slice(index + 2, index + withChildren)
+      .flatMap((other, at) => (other.indent <= rows[index + 1]!.indent ? at + 2 : []));
+    const shifts = [...new Set([1, ...childEnds, withChildren, countWhile(indent)])].flatMap((count) =>
       [...columns].filter((column) => column !== indent).map((column) => ({ index, count, shift: column - indent })),
     );
     return [...shifts, ...dashMovesOf(row, index)];

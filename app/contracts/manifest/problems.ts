@@ -12,6 +12,10 @@ export interface Problem {
   readonly subject?: 'kind' | 'value' | 'item';
   /** The name of an unknown field, when the message has no advice on it. */
   readonly unplacedField?: string;
+  /** The field that an unknown one misspells. */
+  readonly meant?: string | undefined;
+  /** The name of a required field that is left out. */
+  readonly missingField?: string;
 }
 
 const TYPE_WORDS: Readonly<Record<string, string>> = { array: 'a list', object: 'a map', integer: 'an integer' };
@@ -121,6 +125,11 @@ async function checkManifest(manifest: YAMLMap.Parsed, source: SchemaSource): Pr
   return [{ ...problemAt(wrong, message, 'warning'), subject: 'kind' }];
 }
 
+function contentOf({ fieldNames }: Schema): string {
+  if (fieldNames.includes('matchLabels')) return '"matchLabels:" and the labels';
+  return fieldNames.length > 0 ? 'its fields' : 'each "key: value"';
+}
+
 /** @param label where to report a problem with a whole map or list */
 function checkValue(
   node: ParsedNode | null,
@@ -139,6 +148,8 @@ function checkValue(
     const [needed] = schema.spec.required ?? [];
     if (types.join() === 'object' && actual === 'array') message += ' Remove the dashes.';
     else if (types.join() === 'object' && needed) message += ` It needs the field "${needed}".`;
+    else if (types.join() === 'object' && isScalar(node))
+      message += ` Put ${contentOf(schema)} on the next lines, indented.`;
     if (types.join() === 'integer' && actual === 'string') message += ' Write only the number, with no quotes or unit.';
     return [{ ...problemAt(isScalar(node) ? node : label, message), subject: 'value' }];
   }
@@ -164,20 +175,29 @@ function checkFields(map: YAMLMap.Parsed, schema: Schema, label: ParsedNode, par
     if (name === '<<' || name.startsWith('$')) return [];
     const field = schema.field(name);
     if (field || !schema.rejectsUnknownFields) return checkValue(value, field, key, schema);
+    if (name === keyName(label) && key !== label)
+      return problemAt(key, `This is inside "${name}" already. Remove this line, and move its fields one level out.`);
     const advice =
       adviceForUnknown(name, names, schema, parent) ||
       (isScalar(value) ? adviceForLabel(name, names, schema, parent) : '');
     const problem = problemAt(key, `Unknown field "${name}".${advice}`);
-    return [advice ? problem : { ...problem, unplacedField: name }];
+    return [advice ? { ...problem, meant: similarTo(name, schema.fieldNames) } : { ...problem, unplacedField: name }];
   });
   // A warning only: a patch leaves required fields out on purpose.
   const missing = names.includes('<<')
     ? []
     : (schema.spec.required ?? []).filter((name) => schema.requires(name) && !names.includes(name));
-  return [...problems, ...missing.map((name) => problemAt(label, `Missing required field "${name}".`, 'warning'))];
+  return [
+    ...problems,
+    ...missing.map((name) => ({
+      ...problemAt(label, `Missing required field "${name}".`, 'warning'),
+      missingField: name,
+    })),
+  ];
 }
 
 function adviceForUnknown(name: string, siblings: readonly string[], schema: Schema, parent?: Schema): string {
+  if (/^[a-z]+(\.[a-zA-Z]+)+$/.test(name)) return ' YAML nests fields by indentation, not with dots.';
   // Such as "name" for "secretName". Most parents have a "name" too, so this is tried before the parent.
   const suffix = name.charAt(0).toUpperCase() + name.slice(1);
   const [longer, ...others] = schema.fieldNames.filter((field) => field.endsWith(suffix));
@@ -236,12 +256,17 @@ function adviceForMisplaced(name: string, schema: Schema, parent?: Schema): stri
   return schema.fieldNames.length <= 5 ? ` The fields here are: ${schema.fieldNames.join(', ')}.` : '';
 }
 
-function suggest(typed: string, known: readonly string[]): string {
+function similarTo(typed: string, known: readonly string[]): string | undefined {
   for (const maxEditLength of [1, 2]) {
     const similar = known.find((name) => diffChars(typed, name, { ignoreCase: true, maxEditLength }));
-    if (similar) return ` Did you mean "${similar}"?`;
+    if (similar) return similar;
   }
-  return '';
+  return undefined;
+}
+
+function suggest(typed: string, known: readonly string[]): string {
+  const similar = similarTo(typed, known);
+  return similar ? ` Did you mean "${similar}"?` : '';
 }
 
 /** Undefined for what fits anywhere: null, and an alias, which is checked at its anchor. */

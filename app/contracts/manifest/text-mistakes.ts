@@ -54,6 +54,18 @@ const TEXT_MISTAKES: readonly (readonly [RegExp, string])[] = [
   [/^[ -]*\w+: (?:"[^"\n]*|'[^'\n]*)$/m, 'The quote on this line is never closed.'],
   [/^[ -]*\w+: [\w.-]+, \w+: /m, 'Each "key: value" goes on a line of its own, with no comma.'],
   [/^[ -]*[A-Za-z]+;(?: \S+)? *$/m, 'YAML needs a colon here, not a semicolon: "key: value".'],
+  [
+    /^ *\w+:?[ \t]+<(?:integer|string|boolean)>/m,
+    'The word in <> is the type of the field. Write "key: value", with your value.',
+  ],
+  [
+    /^ *\w*[lL]abels: \{? *[\w./-]+=/m,
+    'YAML needs a colon here, not =. Put each "key: value" on a line of its own below, indented.',
+  ],
+  [
+    /^ *(?:metadata|spec|selector|template|labels|matchLabels|annotations|env): (?:- )?[\w./-]+:(?: |$)/m,
+    'A field inside another starts a new line, indented deeper. Break this line after the first colon.',
+  ],
   [/^[ -]*[A-Za-z]+::/m, 'The key has two colons. YAML needs one: "key: value".'],
   [
     /^[ -]*\w+:(?: *| \d+| \{\})[,;] *$(?![^{]*^ *\})/m,

@@ -1,6 +1,7 @@
 import { isScalar, visit } from 'yaml';
 import type { CommandHelp } from '../../../contracts/explain/command-help.ts';
 import { findCause } from '../../../contracts/manifest/cause.ts';
+import { placeInWords } from '../../../contracts/manifest/field-paths.ts';
 import { keyName, kindOf, manifestsOf, parseDocuments, positionAt } from '../../../contracts/manifest/manifest.ts';
 import { findProblems } from '../../../contracts/manifest/problems.ts';
 import type { Failure, Rule } from '../failure.ts';
@@ -11,7 +12,7 @@ import { closest } from '../../../base/text/similar.ts';
 
 const UNREADABLE = /error converting YAML|error parsing|failed to parse|invalid Yaml document separator/;
 const REJECTED =
-  /cannot unmarshal|unknown field|unrecognized type|error validating|no matches for kind|cannot be handled as|unable to decode|resource name may not be empty|cannot restore|field not declared in schema|failed to create typed patch|error when (?:applying|creating) patch|must be of type|expected a (?:slice|map)|invalid object to validate/;
+  /cannot unmarshal|unknown field|unrecognized type|error validating|no matches for kind|cannot be handled as|unable to decode|resource name may not be empty|cannot restore|field not declared in schema|failed to create typed patch|error when (?:applying|creating) patch|must be of type|expected a (?:slice|map)|invalid object to validate|request is invalid: patch/;
 
 async function textMistake(failure: Failure, source: ManifestSource): Promise<CommandHelp | undefined> {
   const cause = await findCause(source.text, failure.around.schemas);
@@ -71,14 +72,15 @@ async function schemaProblem(failure: Failure, source: ManifestSource): Promise<
   return helpAt(failure, source, problem.from, field + problem.message + place);
 }
 
-function placeInWords(path: string): string {
-  const parents = path.split('.').slice(0, -1);
-  if (parents.length === 0) return 'at the top level';
-  return parents.length === 1 ? `directly under the top-level "${parents[0]}"` : `under "${parents.join('.')}"`;
+/** The API server's message has the path that leads to the unknown field. */
+function listedBy({ output }: Failure, kind: string | undefined, name: string): string {
+  const path = [...output.matchAll(/unknown field "([\w.[\]]+)"/g)].find(([, one]) => one!.endsWith(`.${name}`))?.[1];
+  if (!kind || !path) return '';
+  const parent = path.slice(0, -name.length - 1).replaceAll(/\[\d+\]/g, '');
+  return ` "kubectl explain ${kind.toLowerCase()}.${parent}" lists the fields of that place.`;
 }
 
 async function placeOf(failure: Failure, source: ManifestSource, offset: number, name: string): Promise<string> {
-  if (/^(spec|metadata)\./.test(name)) return 'YAML nests fields by indentation, not with dots.';
   const manifest = parseDocuments(source.text)
     .flatMap(manifestsOf)
     .findLast(({ range }) => range[0] <= offset);
@@ -86,7 +88,7 @@ async function placeOf(failure: Failure, source: ManifestSource, offset: number,
   const paths = kind ? await fieldPaths(failure.around, kind, name) : [];
   return kind && paths.length > 0 && paths.length <= 2
     ? `In ${withArticle(kind)}, it belongs ${listOf(paths.map(placeInWords), 'or')}.`
-    : 'Check its spelling and its indentation.';
+    : `Check its spelling and its indentation.${listedBy(failure, kind, name)}`;
 }
 
 function badScalar(
@@ -198,6 +200,22 @@ const rules: Rule[] = [
       ),
   },
   {
+    when: /does not contain declared merge key: (\w+)/,
+    explain: async (failure, key) =>
+      (await firstOf(failure, async (source) => {
+        const problems = await findProblems(source.text, failure.around.schemas);
+        const cause =
+          problems.some(({ severity }) => severity === 'error') &&
+          ((await textMistake(failure, source)) ?? (await schemaProblem(failure, source)));
+        const gap = problems.find(({ missingField }) => missingField === key);
+        return (
+          cause ||
+          (gap &&
+            helpAt(failure, source, gap.from, `This list item needs the field "${key}". Each dash starts a new item.`))
+        );
+      })) ?? { explanation: `A list item has no "${key}", by which kubectl matches it to the stored one.` },
+  },
+  {
     when: REJECTED,
     explain: (failure) =>
       firstOf(
@@ -206,6 +224,16 @@ const rules: Rule[] = [
           (await textMistake(failure, source)) ??
           missingHeader(failure, source) ??
           (await schemaProblem(failure, source)),
+      ),
+  },
+  {
+    // kubectl diff only warns about what kubectl apply rejects.
+    when: /^Warning: unknown field/m,
+    explainsSuccess: true,
+    explain: (failure) =>
+      firstOf(
+        failure,
+        async (source) => (await textMistake(failure, source)) ?? (await schemaProblem(failure, source)),
       ),
   },
   {
