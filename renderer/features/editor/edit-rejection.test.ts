@@ -11,7 +11,7 @@ test.each([
   [`${REJECTED}# * spec: Forbidden\n# * name: Required\nkind: Pod\n# * mine\n`, 'spec: Forbidden; name: Required'],
   [
     `${REJECTED}# * <nil>: Invalid value: "The edited file failed validation": yaml: line 14: no key\n`,
-    'Invalid YAML (no key). Hover over the underlined line for advice.',
+    'Invalid YAML (no key). The bar below the file names the line.',
   ],
 ])('the reason in %j', (text, reason) => {
   expect(editRejection(HEADER + text)).toBe(reason);

@@ -6,7 +6,11 @@ export function editRejection(text: string): string | undefined {
     reason
       .replace(/^.*"The edited file failed validation": /, '')
       // kubectl counts lines without its comments, so the number would point at the wrong line.
-      .replace(/^yaml: line \d+: (.*)/, 'Invalid YAML ($1). Hover over the underlined line for advice.'),
+      .replace(/^yaml: line \d+: (.*)/, 'Invalid YAML ($1). The bar below the file names the line.')
+      .replace(
+        /^spec: Forbidden: pod updates may not change fields.*/,
+        "Most of a Pod's spec is immutable. Cancel, and change the Pod template of its Deployment, or create the Pod again.",
+      ),
   );
   return reasons.join('; ') || 'See the comments at the top.';
 }

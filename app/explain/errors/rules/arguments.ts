@@ -83,6 +83,10 @@ export const wrongArguments: Rule[] = [
           explanation: `A name does not include its namespace. Put -n before ${prefix}.`,
           fix: failure.edited(replace(second, `${shellWord(name)} -n ${prefix}`)),
         };
+      if (failure.call.command === 'set env' && failure.call.args.length === 2 && second && /^\w+$/.test(second.text))
+        return {
+          explanation: `${second.text} has no value. Write the variable as ${second.text}=VALUE, with your value.`,
+        };
       if (/^(set|label|annotate)/.test(failure.call.command))
         return {
           explanation: `${failure.commandName} takes one object, then each value as KEY=VALUE.`,

@@ -17,7 +17,8 @@ function misspelledLabel(failure: Failure, kind: string): CommandHelp | undefine
   const pairs = flag?.value?.split(',') ?? [];
   const absent = pairs.filter((pair) => !labels.includes(pair));
   const meant = absent.map((pair) => meantLabel(pair, labels));
-  if (!flag || !meant[0]) return undefined;
+  if (!flag) return undefined;
+  if (!meant[0]) return absentLabel(failure, kind, absent[0], labels);
   const corrected = pairs.map((pair) => meant[absent.indexOf(pair)] ?? pair);
   return {
     explanation: `No ${kind} has the label ${listOf(
@@ -25,6 +26,40 @@ function misspelledLabel(failure: Failure, kind: string): CommandHelp | undefine
       'or',
     )}.${didYouMean(listOf(meant.filter((label) => label !== undefined)))}`,
     fix: failure.edited(replaceValue(flag, corrected.join(','))),
+  };
+}
+
+/** Nothing is near enough to be a misspelling, so this says what there is. */
+function absentLabel(
+  failure: Failure,
+  kind: string,
+  typed: string | undefined,
+  labels: readonly string[],
+): CommandHelp | undefined {
+  const [, key = '', value] = /^([\w./-]+)(?:=([\w.-]+))?$/.exec(typed ?? '') ?? [];
+  const sameKey = [...new Set(labels.filter((label) => label.startsWith(`${key}=`)))].sort();
+  if (!key || labels.length === 0 || (!value && sameKey.length > 0)) return undefined;
+  const flag = failure.flag('selector')!;
+  const whole = value ? undefined : labels.find((label) => label.endsWith(`=${key}`));
+  if (whole)
+    return {
+      explanation: `No ${kind} has a label with the key ${key}. A selector needs the key and the value: ${whole}.`,
+      fix: failure.edited(
+        replaceValue(
+          flag,
+          flag
+            .value!.split(',')
+            .map((one) => (one === key ? whole : one))
+            .join(','),
+        ),
+      ),
+    };
+  return {
+    explanation:
+      sameKey.length > 0
+        ? `No ${kind} has the label ${typed}. With that key, there ${sameKey.length === 1 ? 'is' : 'are'} only ${listOf(sameKey)}.`
+        : `No ${kind} has a label with the key ${key}.`,
+    fix: `kubectl get ${pluralOf(kind).toLowerCase()}${failure.namespaceFlag()} --show-labels`,
   };
 }
 
@@ -55,7 +90,8 @@ export const emptyList: Rule[] = [
     explainsSuccess: true,
     explain(failure, namespace) {
       const { around, call } = failure;
-      const type = call.command === 'get' || call.command === 'describe' ? call.args[0]?.text : undefined;
+      const type =
+        call.command === 'logs' ? 'pods' : /^(get|describe)$/.test(call.command) ? call.args[0]?.text : undefined;
       const kind = findKind(around.kinds, type === 'all' ? 'pods' : (type ?? ''))?.kind;
       const namespaces = namesOf(around.objects.list('Namespace'));
       if (!kind || namespaces.length === 0 || failure.flag('field-selector')) return undefined;

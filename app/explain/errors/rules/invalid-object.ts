@@ -35,7 +35,7 @@ const ADVICE: readonly (readonly [RegExp, (error: FieldError, manifest?: YAMLMap
     (_, manifest) =>
       !manifest
         ? 'The selector must match the labels of the Pod template, and it does not.'
-        : `The selector asks for ${labelsAt(manifest, 'spec', 'selector', 'matchLabels') || 'other labels'}, but the Pod template has ${labelsAt(manifest, 'spec', 'template', 'metadata', 'labels') || 'no labels'}. They must match.`,
+        : `The selector asks for ${labelsAt(manifest, 'spec', 'selector', 'matchLabels') || 'other labels'}, but the Pod template has ${labelsAt(manifest, 'spec', 'template', 'metadata', 'labels') || 'no labels'}. The template needs every label of the selector, and may have more.`,
   ],
   [
     /empty selector is invalid/,

@@ -167,6 +167,21 @@ function addressOfHttp(failure: Failure, word: Word): CommandHelp | undefined {
 
 export const labCommand: Rule[] = [
   {
+    when: /^HTTP 404/,
+    typed: /^lab http /,
+    program: 'shell',
+    explainsSuccess: true,
+    explain(failure) {
+      const word = failure.call.args[1];
+      const [, host, path = ''] = /^(?:http:\/\/)?([\w-]+)\/([\w-]+)$/.exec(word?.text ?? '') ?? [];
+      if (!word || !objectNamed(failure, path, ['Namespace'])) return undefined;
+      return {
+        explanation: `After a slash, ${path} is a path on the web server. A dot joins a Service and its namespace.`,
+        fix: failure.edited(replace(word, `${host}.${path}`)),
+      };
+    },
+  },
+  {
     when: /^lab: /m,
     program: 'shell',
     explain(failure) {

@@ -3,7 +3,7 @@ import { shellWord } from '../../../contracts/explain/kubectl.ts';
 import { replace, replaceValue, type Rule } from '../failure.ts';
 import { closest } from '../../../base/text/similar.ts';
 import type { Files } from '../surroundings.ts';
-import { objectNamed } from '../targets.ts';
+import { mention, objectNamed, WORKLOADS } from '../targets.ts';
 import { listOf, withArticle } from '../wording.ts';
 
 const MAX_FOLDERS = 200;
@@ -92,6 +92,14 @@ export const missingFile: Rule[] = [
       if (object && !meant)
         return {
           explanation: `-f takes a file, and ${typed} is the name of ${withArticle(object.kind ?? '')} in the cluster.`,
+        };
+      const stored = !meant && objectNamed(failure, stem(typed), WORKLOADS);
+      const isToChange =
+        /^(apply|replace|edit)$/.test(failure.call.command) || /^(cat|vim?|nano)$/.test(failure.program.text);
+      if (stored && isToChange)
+        return {
+          explanation: `There is no file ${typed}. ${stored.kind} ${stored.metadata.name} is stored in the cluster, and kubectl edit opens its YAML.`,
+          fix: `kubectl edit ${mention(failure, stored.kind ?? '', stored.metadata.name)}`,
         };
       // Deleting a file of a similar name is rarely what was meant.
       if (meant && /^rm(dir)?$/.test(failure.program.text))

@@ -19,13 +19,28 @@ const rules: Rule[] = [
       const flag = failure.flag('selector') ?? failure.flag('field-selector');
       if (!flag) return undefined;
       const pairs = failure.call.args.filter(({ text }) => text.includes('='));
-      if (pairs.length === 0)
-        return { explanation: 'Choose objects by name or by selector, not both. A selector with spaces needs quotes.' };
+      const after = failure.call.args.filter(({ start }) => start > flag.word.start);
+      const joiners = after.filter(({ text }) => /^(and|\+|,)$/i.test(text));
+      if (after.some(({ text }) => /^or$/i.test(text)))
+        return { explanation: 'A selector has no "or". For either of two values, write: -l "KEY in (A,B)"' };
+      const [value] = after;
+      if (pairs.length === 0 && value && after.length === 1 && /^[\w./-]+=?$/.test(flag.value ?? ''))
+        return {
+          explanation: 'A label is one word, key=value, with no spaces.',
+          fix: failure.edited(replaceValue(flag, `${flag.value!.replace(/=$/, '')}=${value.text}`), remove(value)),
+        };
+      if (pairs.length === 0) {
+        const names = failure.call.args.slice(failure.call.command === 'logs' ? 0 : 1);
+        const quotes = after.length > 1 ? ' A selector with spaces needs quotes.' : '';
+        return {
+          explanation: `Choose objects by name or by selector, not both.${names[0] ? ` kubectl read ${names[0].text} as a name.` : ''}${quotes}`,
+        };
+      }
       return {
         explanation: 'A selector is one argument: join its conditions with commas.',
         fix: failure.edited(
           replaceValue(flag, [flag.value, ...pairs.map(({ text }) => text)].join(',')),
-          ...pairs.map((word) => remove(word)),
+          ...[...pairs, ...joiners].map((word) => remove(word)),
         ),
       };
     },

@@ -121,6 +121,15 @@ export const shellFamilies: Rule[] = [
     }),
   },
   {
+    when: /^\s*$/,
+    typed: /^kubectl describe [^|]+\| *grep +(?:"[a-z ]+"|'[a-z ]+'|[a-z]+) *$/,
+    program: 'shell',
+    explain: ({ line }) => ({
+      explanation: 'grep found no such line. It tells upper case from lower case, unless you add -i.',
+      fix: line.replace(/\| *grep/, '$& -i'),
+    }),
+  },
+  {
     when: /^sed: .*(?:unterminated|unknown option to) `s'/m,
     program: 'shell',
     explain: () => ({

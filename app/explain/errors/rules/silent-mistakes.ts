@@ -1,5 +1,9 @@
+import { closest } from '../../../base/text/similar.ts';
 import { shellWord } from '../../../contracts/explain/kubectl.ts';
+import { findKind } from '../../objects/kinds.ts';
 import { removeFlag, replaceValue, type Failure, type Rule } from '../failure.ts';
+import { repositoryOf, USUAL_IMAGES } from '../images.ts';
+import { mention } from '../targets.ts';
 
 /** The manifest that the line's output is redirected to. */
 function savedTo({ line }: Failure): string | undefined {
@@ -48,6 +52,30 @@ const rules: Rule[] = [
         topic: 'labels-and-selectors',
       };
     },
+  },
+  {
+    when: /^\S+\/\S+ created$/m,
+    typed: /--image/,
+    explain(failure) {
+      const image = failure.flag('image')?.value ?? '';
+      const repository = repositoryOf(image);
+      const meant = USUAL_IMAGES.includes(repository) ? undefined : closest(repository, USUAL_IMAGES);
+      const [, type = '', name] = /^(\w+)\S*\/(\S+) created$/m.exec(failure.output) ?? [];
+      const kind = findKind(failure.around.kinds, type)?.kind;
+      if (!meant || !kind || !name) return undefined;
+      return {
+        explanation: `${kind} ${name} was created, but its image ${repository} looks like a misspelling of ${meant}. If so, delete it and create it again.`,
+        fix: `kubectl delete ${mention(failure, kind, name)}`,
+      };
+    },
+  },
+  {
+    when: /^\s*$/,
+    typed: /^\S+ set env [^=|>]*$/,
+    explain: ({ call: { args, flags } }) =>
+      flags.every(({ name }) => name === 'namespace') && !args.some(({ text }) => text.endsWith('-'))
+        ? { explanation: 'Nothing changed. Add each variable after the object, as KEY=VALUE.' }
+        : undefined,
   },
   {
     when: /^Warning: resource \S+ is missing the kubectl\.kubernetes\.io\/last-applied-configuration/m,

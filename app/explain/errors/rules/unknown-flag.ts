@@ -139,7 +139,7 @@ function retiredFlag(failure: Failure, { name, word, value }: Flag): CommandHelp
   if (command === 'create deployment' && /^(labels?|l)$/.test(name))
     return {
       explanation:
-        'kubectl create deployment has no flag for labels. Generate a manifest without that flag, and add them there. Its Pods get the labels of its template.',
+        'kubectl create deployment has no flag for labels. Generate a manifest without it, then add the labels in the file. Labels for the Pods go under "template".',
     };
   if (command === 'describe' && /^(o|output|oyaml|owide)$/.test(name))
     return {

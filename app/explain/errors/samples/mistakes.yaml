@@ -5808,3 +5808,45 @@ commands:
   - command: "lab http hello.default"
     output: "lab: Connection refused"
     exitCode: 1
+  - command: "kubectl get pods -l app=hello and tier=front"
+    output: "error: name cannot be provided when a selector is specified"
+    exitCode: 1
+  - command: "kubectl get pods -l app=hello or app=blog"
+    output: "error: name cannot be provided when a selector is specified"
+    exitCode: 1
+  - command: "kubectl get pods -l app hello"
+    output: "error: name cannot be provided when a selector is specified"
+    exitCode: 1
+  - command: "kubectl describe pods hello -l app=hello"
+    output: "error: name cannot be provided when a selector is specified"
+    exitCode: 1
+  - command: "kubectl describe pods -l hello"
+    output: "No resources found in default namespace."
+    exitCode: 0
+  - command: "kubectl describe pods -l app=xyz"
+    output: "No resources found in default namespace."
+    exitCode: 0
+  - command: "kubectl get pods -l colour=red"
+    output: "No resources found in default namespace."
+    exitCode: 0
+  - command: "kubectl logs -l hello"
+    output: "No resources found in default namespace."
+    exitCode: 0
+  - command: "kubectl apply -f cart.yaml -n shop"
+    output: "error: the path \"cart.yaml\" does not exist"
+    exitCode: 1
+  - command: "kubectl set env deployment/hello DB_HOST"
+    output: "error: there is no need to specify a resource type as a separate argument when passing arguments in resource/name form (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'"
+    exitCode: 1
+  - command: "kubectl set env deployment/hello"
+    output: ""
+    exitCode: 0
+  - command: "kubectl create deployment hello --image=ngnix:1.27"
+    output: "deployment.apps/hello created"
+    exitCode: 0
+  - command: "kubectl describe pods -l app=hello | grep \"restart count\""
+    output: ""
+    exitCode: 1
+  - command: "lab http hello/default"
+    output: "HTTP 404\n<html>\r\n<head><title>404 Not Found</title></head>\r\n<body>\r\n<center><h1>404 Not Found</h1></center>\r\n<hr><center>nginx/1.27.5</center>\r\n</body>\r\n</html>\n"
+    exitCode: 0
