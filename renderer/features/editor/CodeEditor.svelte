@@ -85,6 +85,17 @@
     const shownText = view?.state.doc.toString() ?? file.text;
     if (shownText !== file.text) untrack(() => view?.dispatch(replaceText(shownText, file.text)));
   });
+  // kubectl edit sends a rejected file back, and its mistake may be far below the fold.
+  let revealedFor: string | undefined;
+  $effect(() => {
+    const line = problems[0]?.line;
+    if (!view || !line || !file.rejection || file.isDirty || revealedFor === file.text) return;
+    revealedFor = file.text;
+    const anchor = view.state.doc.line(line).to;
+    untrack(() =>
+      view?.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: 'center' }) }),
+    );
+  });
   $effect(() => {
     if (!view || !workspace.wantsFocus) return;
     workspace.wantsFocus = false;
