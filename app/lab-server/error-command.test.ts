@@ -66,8 +66,9 @@ it('explains the sample mistakes as reviewed', async () => {
     transcript += `$ ${command}\n  ${help?.explanation ?? '(no advice)'}\n${help?.fix ? `  > ${help.fix}\n` : ''}`;
   }
   const steady = transcript
-    .replaceAll(/(hello|cart)-(?!11111)\w{8,10}-\w{5}/g, '$1-HASH')
-    .replaceAll('ErrImagePull', 'ImagePullBackOff');
+    .replaceAll(/(hello|cart|mailer)-(?!11111)\w{8,10}-\w{5}/g, '$1-HASH')
+    .replaceAll('ErrImagePull', 'ImagePullBackOff')
+    .replaceAll('status CrashLoopBackOff', 'status Error');
   await expect(steady).toMatchFileSnapshot(path.join(SAMPLES, 'explained.txt'));
 }, 120_000);
 

@@ -5,10 +5,14 @@ const MAX_DEPTH = 5;
 
 /** The places in a kind that have a field of this name, the shallowest first: `spec.minReadySeconds`. */
 export function pathsOf(root: Schema, name: string): string[] {
+  return pathsWhere(root, (field) => field === name);
+}
+
+export function pathsWhere(root: Schema, isWanted: (field: string) => boolean): string[] {
   let level = [{ path: '', schema: root }];
   const found: string[] = [];
   for (let depth = 0; depth < MAX_DEPTH; depth++) {
-    found.push(...level.filter(({ schema }) => schema.fieldNames.includes(name)).map(({ path }) => path + name));
+    found.push(...level.flatMap(({ path, schema }) => schema.fieldNames.filter(isWanted).map((field) => path + field)));
     level = level.flatMap(({ path, schema }) =>
       schema.fieldNames.flatMap((child) => {
         // Nobody writes the status.

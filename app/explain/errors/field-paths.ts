@@ -1,11 +1,23 @@
-import { pathsOf } from '../../contracts/manifest/field-paths.ts';
+import { closest } from '../../base/text/similar.ts';
+import { pathsOf, pathsWhere } from '../../contracts/manifest/field-paths.ts';
 import { Schema } from '../../contracts/manifest/schema.ts';
 import { findKind } from '../objects/kinds.ts';
 import type { Surroundings } from './surroundings.ts';
 
-/** `pathsOf`, for a kind as it is typed in a command. */
-export async function fieldPaths({ kinds, schemas }: Surroundings, type: string, name: string): Promise<string[]> {
+async function schemaOf({ kinds, schemas }: Surroundings, type: string): Promise<Schema | undefined> {
   const kind = findKind(kinds, type);
   const root = kind && (await schemas.schemaOf(kind));
-  return root ? pathsOf(new Schema(root), name) : [];
+  return root && new Schema(root);
+}
+
+/** `pathsOf`, for a kind as it is typed in a command. */
+export async function fieldPaths(around: Surroundings, type: string, name: string): Promise<string[]> {
+  const root = await schemaOf(around, type);
+  return root ? pathsOf(root, name) : [];
+}
+
+/** Of the fields that `name` may misspell, anywhere in the kind. */
+export async function similarFieldPaths(around: Surroundings, type: string, name: string): Promise<string[]> {
+  const root = await schemaOf(around, type);
+  return root ? pathsWhere(root, (field) => closest(name, [field]) !== undefined) : [];
 }

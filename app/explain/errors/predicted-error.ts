@@ -66,6 +66,9 @@ function wrongForm(attempt: Failure): string | undefined {
     return 'error: at least one tcp port specifier must be provided';
   if (command === 'scale' && args.length === 0 && !attempt.flag('filename') && !attempt.flag('kustomize'))
     return 'error: You must provide one or more resources by argument or filename.';
+  const isByName = /^(get|describe|delete)$/.test(command) && (args.length > 1 || args[0]?.text.includes('/'));
+  if (isByName && (attempt.flag('selector') ?? attempt.flag('all')))
+    return 'error: name cannot be provided when a selector is specified';
   const required = REQUIRED_FLAGS.get(command);
   if (required && !attempt.flag(required)) return `error: required flag(s) "${required}" not set`;
   if (command.startsWith('create ') && args.length > 1 && subcommandsOf('kubectl', command).length === 0)

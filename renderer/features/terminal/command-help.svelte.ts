@@ -1,5 +1,5 @@
 import type { CommandHelp, FinishedCommand } from '../../../app/contracts/explain/command-help.ts';
-import { shortenOutput } from '../../../app/contracts/explain/command-output.ts';
+import { shortenOutput, TYPED_COMMAND } from '../../../app/contracts/explain/command-output.ts';
 import type { CommandMark, ShellStatus } from '../../../app/contracts/ipc/terminals.ts';
 import type { Bridge } from '../../bridge/bridge.ts';
 
@@ -12,10 +12,15 @@ const TAIL_LENGTH = 2_000;
 /** Spares the host a request for every line of a log. */
 const MAY_BE_ERROR = /not found|No such file|pull/i;
 
+/** These read no input. */
+const ENDLESS = /\s(?:-w|--watch|port-forward)\b|\slogs\s.*(?:-f|--follow)\b/;
+
 interface RunningCommand {
   readonly terminal: string;
   readonly commandLine: string;
   tail: string;
+  /** It stays the subject, whatever is printed after it. */
+  typedLine?: string;
 }
 
 /** The last complete line. What follows it is a prompt, with what is being typed. */
@@ -99,16 +104,26 @@ export class CommandHelpState {
   #follow(running: RunningCommand, data: string): void {
     running.tail = (running.tail + data).slice(-TAIL_LENGTH);
     if (!data.includes('\n')) return;
+    if (ENDLESS.test(running.commandLine))
+      running.typedLine ??= running.tail
+        .split('\n')
+        .slice(1, -1)
+        .find((line) => TYPED_COMMAND.test(line));
     this.#settleTimer ??= setTimeout(() => {
       this.#settleTimer = undefined;
-      if (this.shown?.terminal === running.terminal || MAY_BE_ERROR.test(newestLine(running))) this.#explainRunning();
+      const mayNeedAdvice = running.typedLine !== undefined || MAY_BE_ERROR.test(newestLine(running));
+      if (mayNeedAdvice || this.shown?.terminal === running.terminal) this.#explainRunning();
     }, SETTLE_MS);
   }
 
   #explainRunning(): void {
     if (!this.#running) return;
     const { terminal, commandLine } = this.#running;
-    void this.#explain(terminal, { commandLine, output: newestLine(this.#running), isRunning: true });
+    void this.#explain(terminal, {
+      commandLine,
+      output: this.#running.typedLine ?? newestLine(this.#running),
+      isRunning: true,
+    });
   }
 
   #onStart({ terminal, commandLine }: CommandMark): void {

@@ -5,8 +5,8 @@ import { CommandHelpState, type HelpSources } from './command-help.svelte.ts';
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-/** An open shell in a container, and a host that explains every "not found". */
-function openShell() {
+/** A running command, and a host that explains every "not found". */
+function start(commandLine = 'kubectl exec -it web -- sh') {
   const listeners = new Map<string, (event: unknown) => void>();
   const request = vi.fn((_: string, { output }: FinishedCommand) =>
     Promise.resolve(output.includes('not found') ? { explanation: `about ${output.trim()}` } : undefined),
@@ -22,7 +22,7 @@ function openShell() {
     stepNames: () => [],
     unsavedFileOf: () => Promise.resolve(undefined),
   });
-  listeners.get('terminal:command')!({ terminal: 'one', commandLine: 'kubectl exec -it web -- sh' });
+  listeners.get('terminal:command')!({ terminal: 'one', commandLine });
   const print = async (data: string, id = 'one') => {
     listeners.get('terminal:data')!({ id, data });
     await vi.advanceTimersByTimeAsync(200);
@@ -31,7 +31,7 @@ function openShell() {
 }
 
 test('an error in an open shell is explained until newer output follows it', async () => {
-  const { help, print } = openShell();
+  const { help, print } = start();
   await print('sh: bash: not found\r\n/ # ');
   expect(help.shown?.explanation).toBe('about sh: bash: not found');
   await print('ls');
@@ -40,8 +40,14 @@ test('an error in an open shell is explained until newer output follows it', asy
   expect(help.shown).toBeUndefined();
 });
 
+test('a command typed into a watch stays the subject while the watch prints more', async () => {
+  const { request, print } = start('kubectl get pods -w');
+  await print('NAME READY\r\nkubectl logs web\r\nweb 0/1\r\n');
+  expect(request.mock.lastCall?.[1]).toMatchObject({ output: 'kubectl logs web\r', isRunning: true });
+});
+
 test('ordinary output, and that of another terminal, asks the host nothing', async () => {
-  const { request, print } = openShell();
+  const { request, print } = start();
   await print('GET / 200\r\n');
   await print('sh: bash: not found\r\n', 'two');
   expect(request).not.toHaveBeenCalled();

@@ -83,9 +83,20 @@ export const wrongArguments: Rule[] = [
           explanation: `A name does not include its namespace. Put -n before ${prefix}.`,
           fix: failure.edited(replace(second, `${shellWord(name)} -n ${prefix}`)),
         };
+      if (failure.call.command === 'set env' && second && /^\w+: ?\S+$/.test(second.text))
+        return {
+          explanation: 'A variable is written with =, not with a colon.',
+          fix: failure.edited(replace(second, shellWord(second.text.replace(/: ?/, '=')))),
+        };
       if (failure.call.command === 'set env' && failure.call.args.length === 2 && second && /^\w+$/.test(second.text))
         return {
           explanation: `${second.text} has no value. Write the variable as ${second.text}=VALUE, with your value.`,
+        };
+      const third = second && failure.argAfter(second);
+      if (failure.call.command === 'set env' && second && third?.text.includes('=') && /^[A-Z]+$/.test(second.text))
+        return {
+          explanation: "A variable's name has no spaces. Join its words with an underscore.",
+          fix: failure.edited(replace(second, `${second.raw}_${third.raw}`, third)),
         };
       if (/^(set|label|annotate)/.test(failure.call.command))
         return {

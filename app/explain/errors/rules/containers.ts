@@ -1,4 +1,5 @@
 import type { CommandHelp } from '../../../contracts/explain/command-help.ts';
+import { shellWord } from '../../../contracts/explain/kubectl.ts';
 import type { KubeObject, Pod } from '../../../contracts/k8s/index.ts';
 import { insertBefore, remove, removeFlag, replace, replaceValue, type Failure, type Rule } from '../failure.ts';
 import { closestOrLonger } from '../../../base/text/similar.ts';
@@ -13,6 +14,7 @@ function notRunning(failure: Failure): CommandHelp | undefined {
   const name = pod.metadata.name;
   const status = failure.around.objects.cells(pod)['Status'] ?? pod.status?.phase ?? 'Pending';
   const said = `The container is not running: Pod ${name} has the status ${status}.`;
+  const container = failure.flag('container')?.value;
   const topic = status.replace(/^Init:/, '').toLowerCase();
   if (/^(ContainerCreating|Pending|PodInitializing)$/.test(status) && failure.around.isTimePaused)
     return { explanation: `${said} Time is paused, so it cannot start.`, fix: 'lab clock resume' };
@@ -21,7 +23,7 @@ function notRunning(failure: Failure): CommandHelp | undefined {
   if (/^(Completed|Error|CrashLoopBackOff)$/.test(status))
     return {
       explanation: `${said} Its log shows what it printed before it exited.`,
-      fix: `kubectl logs ${name}${failure.namespaceFlag()}`,
+      fix: `kubectl logs ${name}${container ? ` -c ${shellWord(container)}` : ''}${failure.namespaceFlag()}`,
       topic,
     };
   const advice = /Image/.test(status)

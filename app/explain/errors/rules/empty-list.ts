@@ -15,6 +15,12 @@ function misspelledLabel(failure: Failure, kind: string): CommandHelp | undefine
     Object.entries(metadata.labels ?? {}).map((pair) => pair.join('=')),
   );
   const pairs = flag?.value?.split(',') ?? [];
+  const keys = pairs.flatMap((pair) => /^[\w./-]+(?==)/.exec(pair)?.[0] ?? []);
+  const twice = new Set(pairs).size === pairs.length && keys.find((key, at) => keys.indexOf(key) < at);
+  if (twice)
+    return {
+      explanation: `A comma means "and", and no ${kind} has two values for ${twice}. For either value, write: -l "${twice} in (A,B)"`,
+    };
   const absent = pairs.filter((pair) => !labels.includes(pair));
   const meant = absent.map((pair) => meantLabel(pair, labels));
   if (!flag) return undefined;
@@ -40,7 +46,8 @@ function absentLabel(
   const sameKey = [...new Set(labels.filter((label) => label.startsWith(`${key}=`)))].sort();
   if (!key || labels.length === 0 || (!value && sameKey.length > 0)) return undefined;
   const flag = failure.flag('selector')!;
-  const whole = value ? undefined : labels.find((label) => label.endsWith(`=${key}`));
+  const withValue = (text: string): string | undefined => labels.find((label) => label.endsWith(`=${text}`));
+  const whole = value ? undefined : withValue(key);
   if (whole)
     return {
       explanation: `No ${kind} has a label with the key ${key}. A selector needs the key and the value: ${whole}.`,
@@ -49,7 +56,7 @@ function absentLabel(
           flag,
           flag
             .value!.split(',')
-            .map((one) => (one === key ? whole : one))
+            .map((one) => withValue(one) ?? one)
             .join(','),
         ),
       ),

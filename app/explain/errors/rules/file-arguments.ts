@@ -82,6 +82,12 @@ export const fileArguments: Rule[] = [
           explanation: `Put -n before ${word.text}, which is a namespace.`,
           fix: failure.edited(insertBefore(word, '-n')),
         };
+      const [, namespace] = /^(?:namespace|ns|n)=(.+)/.exec(word?.raw ?? '') ?? [];
+      if (flag && word && namespace)
+        return {
+          explanation: 'The flag for a namespace is -n.',
+          fix: failure.edited(replace(word, `-n ${namespace}`)),
+        };
       if (flag?.valueWord && word && failure.around.files.exists(`${flag.value}.${word.text}`))
         return {
           explanation: `The file is ${flag.value}.${word.text}, with a dot and no space.`,

@@ -1,7 +1,10 @@
-import { insertBefore, replace, replaceValue, type Rule } from '../failure.ts';
+import type { CommandHelp } from '../../../contracts/explain/command-help.ts';
+import { insertBefore, replace, replaceValue, type Failure, type Rule } from '../failure.ts';
 import { closest } from '../../../base/text/similar.ts';
 import { helpAtLine } from '../manifest-sources.ts';
-import { objectNamed } from '../targets.ts';
+import { portOf } from '../images.ts';
+import type { Flag } from '../invocation.ts';
+import { objectNamed, targetObject } from '../targets.ts';
 import { findKind } from '../../objects/kinds.ts';
 
 const READY_CONDITIONS = new Map(
@@ -14,6 +17,22 @@ const NUMBER_WORDS = 'zero one two three four five six seven eight nine ten'.spl
 function numberIn(value: string): string | undefined {
   const index = NUMBER_WORDS.indexOf(value.toLowerCase());
   return index >= 0 ? String(index) : /^(\d+)[.,]$/.exec(value)?.[1];
+}
+
+/** Docker's `-p 8080:80`. */
+function portPair(failure: Failure, flag: Flag, value: string): CommandHelp {
+  const [outer = '', inner = ''] = value.split(':');
+  const used = String(portOf(targetObject(failure)));
+  const withFlags = (flags: string): string => failure.edited(replace(flag.word, flags, flag.valueWord));
+  if (used === outer || used === inner)
+    return {
+      explanation: `--port takes one number, and opens no port on your computer. The Service can have the container's port, ${used}.`,
+      fix: withFlags(`--port=${used}`),
+    };
+  return {
+    explanation: "--port takes one number, the Service's port. Use --target-port for the container's port.",
+    fix: withFlags(`--port=${outer} --target-port=${inner}`),
+  };
 }
 
 export const flagValues: Rule[] = [
@@ -168,13 +187,7 @@ export const flagValues: Rule[] = [
       const { call } = failure;
       if (!call.tool) return undefined;
       const flag = call.flags.find((one) => one.value === value);
-      if (call.command === 'expose' && /^\d+:\d+$/.test(value))
-        return {
-          explanation: "--port takes one number, the Service's port. Use --target-port for the container's port.",
-          fix:
-            flag &&
-            failure.edited(replace(flag.word, `--port=${value.replace(':', ' --target-port=')}`, flag.valueWord)),
-        };
+      if (flag && call.command === 'expose' && /^\d+:\d+$/.test(value)) return portPair(failure, flag, value);
       return {
         explanation: flag
           ? `--${flag.name} takes a number, not "${value}".`

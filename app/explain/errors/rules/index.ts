@@ -37,6 +37,7 @@ import { shellFamilies } from './shell-families.ts';
 import { shellSyntax } from './shell-syntax.ts';
 import { silentMistakes } from './silent-mistakes.ts';
 import { slips } from './slips.ts';
+import { splitLine } from './split-line.ts';
 import { strayWords } from './stray-words.ts';
 import { unknownFlag } from './unknown-flag.ts';
 import { unknownSubcommand } from './unknown-subcommand.ts';
@@ -50,6 +51,7 @@ export const RULES: readonly Rule[] = [
   pastedText,
   placeholder,
   windowsHabits,
+  splitLine,
   shellSyntax,
   fileErrors,
   commandNotFound,

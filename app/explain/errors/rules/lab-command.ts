@@ -90,7 +90,12 @@ function targetOfWhy(failure: Failure, first: Word): CommandHelp | undefined {
   const next = failure.argAfter(first);
   const type = next && findKind(failure.around.kinds, next.text) ? next : undefined;
   return kind
-    ? { explanation, fix: failure.edited(replace(first, `${kindWord(kind)}/${first.raw}`, type)) }
+    ? {
+        explanation,
+        fix: failure.edited(
+          replace(first, `${kindWord(kind)}/${first.raw}`, type ?? (next?.text.startsWith('-') ? undefined : next)),
+        ),
+      }
     : undefined;
 }
 
@@ -119,7 +124,12 @@ function addressOfHttp(failure: Failure, word: Word): CommandHelp | undefined {
     /^(?:http:\/\/)?([a-z][\w-]*)(?:\.([\w-]+))?(?::(\d+))?(?:\/|$)/.exec(word.text) ?? [];
   const { objects, kubeconfig } = failure.around;
   const scope = namespace ?? kubeconfig.namespace;
-  if (!name || name === 'localhost') return undefined;
+  if (!name) return undefined;
+  if (name === 'localhost')
+    return {
+      explanation: 'lab http sends its request from inside the cluster. Give it a Service, as NAME.NAMESPACE.',
+      fix: 'kubectl get services',
+    };
   if (!objectNamed(failure, scope, ['Namespace'])) {
     // Without a Service of that name, this may be any host, such as example.com.
     const home = objects.list('Service').find(({ metadata }) => metadata.name === name)?.metadata.namespace;
@@ -148,6 +158,11 @@ function addressOfHttp(failure: Failure, word: Word): CommandHelp | undefined {
       fix: failure.edited(
         replace(word, word.raw.replace(namespace ? `${name}.${namespace}` : name, `${name}.${elsewhere}`)),
       ),
+    };
+  if (objects.list('Pod', scope).some(({ metadata }) => metadata.name === name))
+    return {
+      explanation: `${name} is a Pod. Only a Service has a name that resolves.`,
+      fix: `kubectl get services${inScope}`,
     };
   const meant = closest(name, namesOf(services));
   if (meant)

@@ -5,7 +5,7 @@ import { placeInWords } from '../../../contracts/manifest/field-paths.ts';
 import { keyName, kindOf, manifestsOf, parseDocuments, positionAt } from '../../../contracts/manifest/manifest.ts';
 import { findProblems } from '../../../contracts/manifest/problems.ts';
 import type { Failure, Rule } from '../failure.ts';
-import { fieldPaths } from '../field-paths.ts';
+import { fieldPaths, similarFieldPaths } from '../field-paths.ts';
 import { listOf, withArticle } from '../wording.ts';
 import { helpAt, manifestSources, type ManifestSource } from '../manifest-sources.ts';
 import { closest } from '../../../base/text/similar.ts';
@@ -86,6 +86,9 @@ async function placeOf(failure: Failure, source: ManifestSource, offset: number,
     .findLast(({ range }) => range[0] <= offset);
   const kind = manifest && kindOf(manifest).kind;
   const paths = kind ? await fieldPaths(failure.around, kind, name) : [];
+  const [similar, ...others] = kind && paths.length === 0 ? await similarFieldPaths(failure.around, kind, name) : [];
+  if (similar && others.length === 0)
+    return `Did you mean "${similar.replace(/.*\./, '')}"? That belongs ${placeInWords(similar)}.`;
   return kind && paths.length > 0 && paths.length <= 2
     ? `In ${withArticle(kind)}, it belongs ${listOf(paths.map(placeInWords), 'or')}.`
     : `Check its spelling and its indentation.${listedBy(failure, kind, name)}`;

@@ -7,7 +7,7 @@ import { findSubcommand, flagsOf, ownFlagsOf } from '../tools.ts';
 import { listOf } from '../wording.ts';
 
 const BEFORE_A_TYPE = /^(an?|the|my|new|up|down)$/;
-const BETWEEN_WORDS = /^(named?|called|to|on|at|with|of|for|from|using)$/;
+const BETWEEN_WORDS = /^(named?|called|to|on|at|with|of|for|from|using|where)$/;
 
 /** English words in a command: `kubectl create a deployment named web`. */
 function fillers(failure: Failure): Word[] {

@@ -43,7 +43,12 @@ export const missingFile: Rule[] = [
       UNQUOTED_PATTERN.test(line)
         ? {
             explanation: `grep read ${word} as a file. A pattern with a space needs quotes.`,
-            fix: line.replace(UNQUOTED_PATTERN, "$1 '$2'"),
+            // A pattern in lower case is rarely meant to miss "Exit Code".
+            fix: line.replace(
+              UNQUOTED_PATTERN,
+              (_, grep: string, pattern: string) =>
+                `${grep}${/[A-Z]| -\w*i/.test(grep + pattern) ? '' : ' -i'} '${pattern}'`,
+            ),
           }
         : undefined,
   },

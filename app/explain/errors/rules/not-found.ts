@@ -315,6 +315,12 @@ const joinedNames: Guess = (failure, missing) => {
       explanation: 'Separate names with spaces, not commas.',
       fix: failure.edited(replace(word, names.join(' '))),
     };
+  const next = failure.argAfter(word);
+  if (next && objectNamed(failure, `${name}-${next.text}`, [kind.kind]))
+    return {
+      explanation: `The name is ${name}-${next.text}, with a dash and no space.`,
+      fix: failure.edited(replace(word, `${word.raw}-${next.raw}`, next)),
+    };
   const [short = '', namespace] = name.split('.');
   if (namespace !== failure.namespace || !objectNamed(failure, short, [kind.kind])) return undefined;
   return {

@@ -6,7 +6,7 @@ import type { Word } from '../command-line.ts';
 import { insertBefore, remove, replace, type Edit, type Failure, type Rule } from '../failure.ts';
 import { fieldPaths } from '../field-paths.ts';
 import { closest, closestOrLonger } from '../../../base/text/similar.ts';
-import { objectNamed, podArgument, WORKLOADS } from '../targets.ts';
+import { containerNames, objectNamed, objectsHere, podArgument, WORKLOADS } from '../targets.ts';
 import { findSubcommand } from '../tools.ts';
 import { didYouMean, withArticle } from '../wording.ts';
 
@@ -82,6 +82,31 @@ function nameWithoutType(failure: Failure, word: Word): CommandHelp | undefined 
   return {
     explanation: `${word.text} is the name of ${withArticle(object.kind)}. kubectl needs the kind before the name.`,
     fix: failure.edited(insertBefore(word, kindWord(object.kind))),
+  };
+}
+
+/** `kubectl logs web/sidecar`, `kubectl edit sidecar`, `kubectl expose web.default` */
+function containerNamed(failure: Failure, word: Word, typed: string): CommandHelp | undefined {
+  const workloads = WORKLOADS.slice(0, 3).flatMap((kind) => objectsHere(failure, kind));
+  const [, part = ''] = word.text.split(/[./]/);
+  const named = workloads.find(({ metadata }) => metadata.name === typed);
+  const workload = named ?? workloads.find((one) => containerNames(one).includes(word.text));
+  if (!workload?.kind) return undefined;
+  const reference = `${kindWord(workload.kind)}/${workload.metadata.name}`;
+  if (!named)
+    return {
+      explanation: `${typed} is a container of ${workload.kind} ${workload.metadata.name}, not an object of its own.`,
+      fix: failure.call.command === 'delete' ? undefined : failure.edited(replace(word, reference)),
+    };
+  if (containerNames(named).includes(part) && /^(logs|exec)$/.test(failure.call.command))
+    return {
+      explanation: 'A slash joins a kind and a name. Put -c before a container.',
+      fix: failure.edited(replace(word, `${reference} -c ${part}`)),
+    };
+  if (part !== failure.namespace) return undefined;
+  return {
+    explanation: `kubectl names an object by its kind and its name, not by an address such as ${word.text}.`,
+    fix: failure.call.command === 'delete' ? undefined : failure.edited(replace(word, reference)),
   };
 }
 
@@ -166,6 +191,17 @@ async function unknownType(failure: Failure, typed: string): Promise<CommandHelp
       fix: failure.edited(replace(word, typed + next.text, next)),
     };
   const names = kinds.flatMap(({ resource, kind, shortNames }) => [resource, kind.toLowerCase(), ...shortNames]);
+  const meantObject =
+    next && (typed === 'replicas' || !closest(typed, names))
+      ? objectNamed(failure, next.text, [...WORKLOADS, 'Pod'])
+      : undefined;
+  if (meantObject?.kind && word.text === typed)
+    return {
+      explanation: `There is no resource type ${typed}. ${next!.text} is ${withArticle(meantObject.kind)}.`,
+      fix: failure.edited(replace(word, kindWord(meantObject.kind))),
+    };
+  const container = containerNamed(failure, word, typed);
+  if (container) return container;
   const meant =
     OTHER_NAMES.get(typed) ??
     closest(typed, names) ??

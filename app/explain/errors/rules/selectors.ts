@@ -68,7 +68,11 @@ const rules: Rule[] = [
     explain(failure) {
       const flag = failure.flag('selector');
       if (!flag?.value) return undefined;
-      const corrected = flag.value.replaceAll(/: ?/g, '=').replaceAll(/\s*(?:&&?|;| and )\s*/gi, ',');
+      const corrected = flag.value
+        .replaceAll(/: ?/g, '=')
+        .replaceAll(/\s*(?:&&?|;| and )\s*/gi, ',')
+        .replaceAll(/(?<==[\w.-]+) +(?=[\w./-]+=)/g, ',')
+        .replace(/^\{(.*)\}$/, '$1');
       return {
         explanation: 'A label selector is key=value, with commas between several: app=web,env=test.',
         fix: corrected === flag.value ? undefined : failure.edited(replaceValue(flag, corrected)),

@@ -78,6 +78,16 @@ const rules: Rule[] = [
         : undefined,
   },
   {
+    when: /^pod\/(deployment|deploy|pod|service) created$/m,
+    explain(failure, name) {
+      if (failure.call.command !== 'run' || failure.call.args.length < 2) return undefined;
+      return {
+        explanation: `kubectl run takes no kind, so it created a Pod named "${name}". Delete that. kubectl create deployment creates a Deployment.`,
+        fix: `kubectl delete ${mention(failure, 'Pod', name)}`,
+      };
+    },
+  },
+  {
     when: /^Warning: resource \S+ is missing the kubectl\.kubernetes\.io\/last-applied-configuration/m,
     explain: ({ output }) =>
       /^(error|The .* is invalid)/im.test(output)

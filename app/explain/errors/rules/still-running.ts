@@ -1,3 +1,4 @@
+import { TYPED_COMMAND } from '../../../contracts/explain/command-output.ts';
 import type { KubeObject, Pod } from '../../../contracts/k8s/index.ts';
 import type { Rule } from '../failure.ts';
 import { namesOf, objectsHere, targetObject } from '../targets.ts';
@@ -7,6 +8,18 @@ const isDeleting = ({ metadata }: KubeObject): boolean => metadata.deletionTimes
 
 /** For a command that seems to hang. Its output is not known yet. */
 export const stillRunning: Rule[] = [
+  {
+    when: TYPED_COMMAND,
+    program: 'kubectl',
+    explain(failure) {
+      const isEndless =
+        ['watch', 'follow'].some((name) => failure.flag(name)) || failure.call.command === 'port-forward';
+      if (!isEndless) return undefined;
+      return {
+        explanation: `${failure.commandName} is still running, so what you type is not run. Press Ctrl+C first.`,
+      };
+    },
+  },
   {
     when: /^/,
     program: 'kubectl',

@@ -56,7 +56,7 @@ export const strayWords: Rule[] = [
       const own = words.slice(0, words.length - rest.length);
       const at = own.findIndex(({ raw }, index) => raw.endsWith(',') || own[index + 1]?.raw.startsWith(','));
       const [first, last] = [own[at], own.at(-1)];
-      if (!tool || !first || !last || first === last) return undefined;
+      if (!tool || !first || !last || first === last || deletedBy(failure).length > 0) return undefined;
       if (first.raw.endsWith(',') && own[at + 1]!.raw.startsWith('-'))
         return {
           explanation: 'Only a space comes before a flag. Leave out the comma.',

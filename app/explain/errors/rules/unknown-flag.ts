@@ -6,6 +6,8 @@ import { closest } from '../../../base/text/similar.ts';
 import { containersOf } from '../images.ts';
 import { mention, targetObject } from '../targets.ts';
 import { flagsOf, ownFlagsOf, type Tool } from '../tools.ts';
+import { isWellFormed } from '../well-formed.ts';
+import { listOf } from '../wording.ts';
 
 /** Flags that people expect, and what they are called if the command has one like it. */
 const OTHER_NAMES = new Map(
@@ -36,6 +38,7 @@ const OTHER_NAMES = new Map(
 );
 
 const LOOKALIKES = new Map(Object.entries({ 0: 'o', 1: 'l' }));
+const FIRST_COMMANDS = ['create deployment', 'scale', 'expose'];
 const USUAL_FLAGS = ['image', 'replicas'];
 
 function retiredFlag(failure: Failure, { name, word, value }: Flag): CommandHelp | undefined {
@@ -84,6 +87,21 @@ function retiredFlag(failure: Failure, { name, word, value }: Flag): CommandHelp
           ? failure.edited(replace(commandWords[0]!, 'apply', commandWords.at(-1)))
           : undefined,
     };
+  if (command === 'delete' && name === 'L' && !failure.argAfter(word)?.text.includes('='))
+    return {
+      explanation:
+        '-L adds columns to kubectl get. To delete by label, use -l with keys and values, as in -l app=web,env=test.',
+    };
+  if (/^(exec|debug|attach|port-forward)$/.test(command) && /^(l|selector)$/.test(name))
+    return {
+      explanation: `${failure.commandName} takes the name of one Pod, not a selector.`,
+      fix: `kubectl get pods${failure.namespaceFlag()}`,
+    };
+  if (command === 'logs' && name === 'all')
+    return {
+      explanation: 'kubectl logs has no flag --all. Did you mean --all-containers?',
+      fix: failure.edited(replace(word, '--all-containers')),
+    };
   if (command === 'apply' && name === 'image')
     return {
       explanation:
@@ -109,10 +127,15 @@ function retiredFlag(failure: Failure, { name, word, value }: Flag): CommandHelp
       explanation: 'The flag that shows labels is --show-labels.',
       fix: failure.edited(replace(word, '--show-labels')),
     };
-  if (command === 'exec' && /^--(\/bin\/)?(ba)?sh$|^--(ls|env|cat|ps|printenv|hostname)$/.test(word.text))
+  if (/^(exec|debug)$/.test(command) && /^--(\/bin\/)?(ba)?sh$|^--(ls|env|cat|ps|printenv|hostname)$/.test(word.text))
     return {
       explanation: 'A space is missing after --.',
       fix: failure.edited(replace(word, `-- ${word.text.slice(2)}`)),
+    };
+  if (command === 'exec' && failure.call.rest.length === 0 && /^-(ls|env|cat|ps|bash)$/.test(word.text))
+    return {
+      explanation: 'Two dashes and a space come before the command for the container.',
+      fix: failure.edited(replace(word, `-- ${word.text.slice(1)}`)),
     };
   if (command === 'get' && name === 'for' && /^(events?|ev)$/.test(failure.call.args[0]?.text ?? ''))
     return {
@@ -205,7 +228,16 @@ function explainFlag(failure: Failure, tool: Tool, flag: Flag): CommandHelp {
   );
   if (meant) return { explanation: `${said} Did you mean --${meant}?`, fix: renamed(`--${meant}`) };
   if (command === '' && words.length > 2) return { explanation: `${said} Flags of a subcommand come after it.` };
-  return { explanation: said, fix: `${failure.commandName} --help` };
+  return flagOfAnother(failure, flag, said) ?? { explanation: said, fix: `${failure.commandName} --help` };
+}
+
+/** `kubectl expose --replicas=2`: the command is right without the flag, which another one has. */
+function flagOfAnother(failure: Failure, { name, word, value }: Flag, said: string): CommandHelp | undefined {
+  const owners = FIRST_COMMANDS.filter((command) => ownFlagsOf('kubectl', command).some((spec) => spec.name === name));
+  const fix = failure.edited(remove(word, value === undefined ? failure.argAfter(word) : undefined));
+  if (owners.length === 0 || !FIRST_COMMANDS.includes(failure.call.command) || !isWellFormed(fix, failure.around))
+    return undefined;
+  return { explanation: `${said} It belongs to ${listOf(owners.map((command) => `kubectl ${command}`))}.`, fix };
 }
 
 export const unknownFlag: Rule[] = [

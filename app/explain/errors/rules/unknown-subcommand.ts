@@ -46,6 +46,7 @@ const NO_SUCH_VERB = new Map([
   ['images', 'kubectl get deployments -o wide shows the images in use.'],
   ['build', 'kubectl builds no images. lab image build does.'],
   ['login', 'The kubeconfig already holds your credentials.'],
+  ['copy', 'To copy an object to another namespace, apply its manifest there with -n NAME.'],
   ['rename', 'An object keeps its name. Create a new one and delete the old one.'],
   ['convert', 'That is a separate plugin. Change the apiVersion and the fields in the editor.'],
   ['use', 'Add -n NAME to a command to work in another namespace.'],
@@ -112,6 +113,15 @@ function suggestion(failure: Failure, tool: Tool, word: Word): CommandHelp | und
     };
   if (command === 'set' && /^replicas?$/.test(word.text))
     return { explanation: `${said} Use: kubectl scale TYPE NAME --replicas=COUNT` };
+  if (command === 'set' && /^(args?|arguments?|command)$/.test(word.text))
+    return {
+      explanation: `${said} Change a container's args and command with kubectl edit.`,
+      fix:
+        next &&
+        failure.rewritten(
+          `kubectl edit ${next.raw}${next.text.includes('/') ? '' : ` ${failure.argAfter(next)?.raw ?? ''}`}${failure.namespaceFlag()}`,
+        ),
+    };
   if (command === 'top' && !closest(word.text, children))
     return { explanation: 'kubectl top needs pod or node before a name.' };
   if (kind && next && children.includes(next.text))

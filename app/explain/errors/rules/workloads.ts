@@ -1,5 +1,5 @@
 import { replace, type Failure, type Rule } from '../failure.ts';
-import { containerNames, mention, targetObject, targetOf } from '../targets.ts';
+import { containerNames, mention, objectNamed, targetObject, targetOf, workloadOf } from '../targets.ts';
 import { listOf, withArticle } from '../wording.ts';
 
 function history(failure: Failure): string | undefined {
@@ -110,9 +110,14 @@ const rules: Rule[] = [
           : /pause|resume/.test(command)
             ? 'Deployments'
             : 'Deployments, StatefulSets and DaemonSets';
+      const { name, nameWord, typeWord } = targetOf(failure)!;
+      const meant = kind === 'Pod' ? workloadOf(failure, name) : objectNamed(failure, name, ['Deployment']);
       return {
         explanation: `${failure.commandName} works on ${kinds}, not on ${withArticle(kind)}.`,
-        fix: `kubectl get deployments${failure.namespaceFlag()}`,
+        fix:
+          meant?.kind === 'Deployment' && kind !== 'Deployment'
+            ? failure.edited(replace(typeWord ?? nameWord, `deployment ${meant.metadata.name}`, nameWord))
+            : `kubectl get deployments${failure.namespaceFlag()}`,
       };
     },
   },

@@ -2146,6 +2146,15 @@ files:
         - --verbose
         --queue=outgoing
         image: nginx:1.27
+  astray.yaml: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: astray
+    spec:
+      template:
+        spec:
+          minReadySecond: 5
 commands:
   - command: kubctl get pods
     exitCode: 127
@@ -5832,8 +5841,8 @@ commands:
   - command: "kubectl logs -l hello"
     output: "No resources found in default namespace."
     exitCode: 0
-  - command: "kubectl apply -f cart.yaml -n shop"
-    output: "error: the path \"cart.yaml\" does not exist"
+  - command: "kubectl apply -f mailer.yaml -n mail"
+    output: "error: the path \"mailer.yaml\" does not exist"
     exitCode: 1
   - command: "kubectl set env deployment/hello DB_HOST"
     output: "error: there is no need to specify a resource type as a separate argument when passing arguments in resource/name form (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'"
@@ -5850,3 +5859,81 @@ commands:
   - command: "lab http hello/default"
     output: "HTTP 404\n<html>\r\n<head><title>404 Not Found</title></head>\r\n<body>\r\n<center><h1>404 Not Found</h1></center>\r\n<hr><center>nginx/1.27.5</center>\r\n</body>\r\n</html>\n"
     exitCode: 0
+  - command: "kubectl expose deployment hello --port=80 --image=httpd:2.4 --name=other"
+    output: "error: unknown flag: --image\nSee 'kubectl expose --help' for usage."
+    exitCode: 1
+  - command: "kubectl expose hello.default --port=80 --name=other"
+    output: "error: the server doesn't have a resource type \"hello\""
+    exitCode: 1
+  - command: "kubectl scale service hello --replicas=4"
+    output: "Error from server (NotFound): the server could not find the requested resource"
+    exitCode: 1
+  - command: "kubectl scale replicas hello 4"
+    output: "error: required flag(s) \"replicas\" not set"
+    exitCode: 1
+  - command: "kubectl delete hello --all"
+    output: "error: the server doesn't have a resource type \"hello\""
+    exitCode: 1
+  - command: "kubectl delete app hello"
+    output: "error: the server doesn't have a resource type \"app\""
+    exitCode: 1
+  - command: "kubectl delete deployment hello & service hello"
+    output: "bash: service: command not found\ndeployment.apps \"hello\" deleted from default namespace"
+    exitCode: 127
+  - command: "kubectl delete deployment hello, service hello"
+    output: "deployment.apps \"hello\" deleted from default namespace\nError from server (NotFound): deployments.apps \"hello,\" not found\nError from server (NotFound): deployments.apps \"service\" not found"
+    exitCode: 1
+  - command: "lab http localhost"
+    output: "lab: Name or service not known\n"
+    exitCode: 1
+  - command: "kubectl delete pods -l team=sales&env=test"
+    output: "pod \"report-a\" deleted from default namespace\npod \"report-b\" deleted from default namespace"
+    exitCode: 0
+  - command: "kubectl delete pods -L team,env"
+    output: "error: unknown shorthand flag: 'L' in -L\nSee 'kubectl delete --help' for usage."
+    exitCode: 1
+  - command: "kubectl delete pods where team=sales"
+    output: "Error from server (NotFound): pods \"where\" not found\nError from server (NotFound): pods \"team=sales\" not found"
+    exitCode: 1
+  - command: "kubectl delete pods -l \"team=sales env=test\""
+    output: "Error from server (BadRequest): Unable to find \"/v1, Resource=pods\" that match label selector \"team=sales env=test\", field selector \"\": found 'env', expected: ',' or 'end of string'"
+    exitCode: 1
+  - command: "kubectl copy deployment shop staging"
+    output: "error: unknown command \"copy\" for \"kubectl\"\n\nDid you mean this?\n\ttop\n\tcp"
+    exitCode: 1
+  - command: "kubectl apply -f shop.yaml namespace=staging"
+    output: "error: Unexpected args: [namespace=staging]\nSee 'kubectl apply -h' for help and examples"
+    exitCode: 1
+  - command: "kubectl logs mailer/sender -n mail"
+    output: "error: the server doesn't have a resource type \"mailer\""
+    exitCode: 1
+  - command: "kubectl logs deploy/mailer --all -n mail"
+    output: "error: unknown flag: --all\nSee 'kubectl logs --help' for usage."
+    exitCode: 1
+  - command: "kubectl exec deploy/hello -ps"
+    output: "error: unknown shorthand flag: 'p' in -ps\nSee 'kubectl exec --help' for usage."
+    exitCode: 1
+  - command: "kubectl exec -l app=api -- ps"
+    output: "error: unknown shorthand flag: 'l' in -l\nSee 'kubectl exec --help' for usage."
+    exitCode: 1
+  - command: "kubectl exec deploy/mailer -c sender -n mail -- ps"
+    output: "error: unable to upgrade connection: container not found (\"sender\")"
+    exitCode: 1
+  - command: "kubectl set env deployment/hello \"DB_HOST: db\""
+    output: "error: there is no need to specify a resource type as a separate argument when passing arguments in resource/name form (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'"
+    exitCode: 1
+  - command: "kubectl set env deployment/hello DB HOST=db"
+    output: "error: there is no need to specify a resource type as a separate argument when passing arguments in resource/name form (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'"
+    exitCode: 1
+  - command: "kubectl set args deployment/mailer --queue=outgoing -n mail"
+    output: "error: unknown flag: --queue\nSee 'kubectl set --help' for usage."
+    exitCode: 1
+  - command: "kubectl edit sender -n mail"
+    output: "error: the server doesn't have a resource type \"sender\""
+    exitCode: 1
+  - command: "kubectl get pods -w"
+    output: "kubectl describe pods -l app=api\r"
+    isRunning: true
+  - command: "kubectl apply -f astray.yaml"
+    output: "Error from server (BadRequest): error when creating \"astray.yaml\": Deployment in version \"v1\" cannot be handled as a Deployment: strict decoding error: unknown field \"spec.template.spec.minReadySecond\""
+    exitCode: 1
