@@ -97,6 +97,16 @@ test('a field in its place with a wrong value is not sent elsewhere', async () =
   expect((await firstError(POD.replace(': 2', ': 2s')))?.message).toContain('Expected an integer');
 });
 
+test.each([
+  ['No line is indented', POD.replaceAll(/^ +/gm, '')],
+  ['"labels" appears twice', POD.replace('    tier', '  labels:\n    tier')],
+  ['a line of its own', POD.replace('web\n    tier', 'web tier')],
+  ['Each is two lines', `${POD}      env:\n        DB_HOST: db\n`],
+  ['after the first dash', `${POD}  groups:\n  ---queue=x\n`],
+])('says "%s"', async (said, text) => {
+  expect((await firstError(text))?.message).toContain(said);
+});
+
 test('a line that only looks mistyped is not blamed for another error', async () => {
   const text = `${POD.replace('image', 'imgae')}  groups:\n    - system:masters\n`;
   expect(await findProblemsAtCause(text, source)).toMatchObject([{ message: expect.stringContaining('"imgae"') }]);

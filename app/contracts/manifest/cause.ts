@@ -14,6 +14,7 @@ export interface Cause {
 /** The search parses the text many times, and the editor waits for it. */
 const MAX_SEARCHED_LENGTH = 12_000;
 
+const lineOf = (text: string, offset: number): number => text.slice(0, offset).split('\n').length;
 const lineStart = (text: string, offset: number): number => text.slice(0, offset).lastIndexOf('\n') + 1;
 
 /** The slip of typing or indentation behind a manifest's errors. A parser often notices it only at another line. */
@@ -29,6 +30,19 @@ export async function findCause(text: string, schemas: SchemaSource): Promise<Ca
   );
 }
 
+/** A second `labels:` for one more label. Shifting it would parse too, but as a label of that name. */
+async function repeatedKey(text: string, error: Problem, schemas: SchemaSource): Promise<Cause | undefined> {
+  const offset = lineStart(text, error.from);
+  const [line, key] = /^ *(labels|matchLabels|annotations|env):\r?\n/.exec(text.slice(offset)) ?? [];
+  if (!line || !text.slice(0, offset).includes(`\n${line}`)) return undefined;
+  if (firstError(await findProblems(text.slice(0, offset) + text.slice(offset + line.length), schemas)))
+    return undefined;
+  const isTwice = parseDocuments(text).some(({ errors }) => errors[0]?.code === 'DUPLICATE_KEY');
+  return isTwice
+    ? { offset, message: `"${key}" appears twice. Remove this line, so that one holds all entries.` }
+    : undefined;
+}
+
 /** A change that repairs the whole document is a better explanation than one that leaves an error. */
 async function wrongNesting(
   text: string,
@@ -36,6 +50,8 @@ async function wrongNesting(
   schemas: SchemaSource,
 ): Promise<Cause | undefined> {
   if (!error) return undefined;
+  const repeated = await repeatedKey(text, error, schemas);
+  if (repeated) return repeated;
   const indentation = await indentationAdvice(text, schemas);
   if (indentation?.isComplete) return indentation;
   return (await structureAdvice(text, error, inAnyVersion(schemas))) ?? indentation;
@@ -52,7 +68,6 @@ async function missingColon(
 ): Promise<Cause | undefined> {
   const error = firstError(problems);
   if (!error) return undefined;
-  const lineOf = (source: string, offset: number): number => source.slice(0, offset).split('\n').length;
   const line = lineOf(text, error.from);
   for (const { offset, repaired } of withColonAdded(text)) {
     // Deeper than a field that has a value, a line continues that value, and the error is at that field.
@@ -76,7 +91,7 @@ export async function findProblemsAtCause(text: string, schemas: SchemaSource): 
     return problems.map((one) => (one === first ? { ...one, message: cause.message } : one));
   const start = lineStart(text, cause.offset);
   const replaced = parses
-    ? problems.find((one) => one.severity === 'error' && lineStart(text, one.from) === start)
+    ? problems.find((one) => one.severity === 'error' && Math.abs(lineOf(text, one.from) - lineOf(text, start)) <= 1)
     : first;
   // In YAML that parses, a line that no schema rejects may be meant as it is: `- system:masters`.
   if (!replaced && mistypedLine(text)) return problems;

@@ -12,6 +12,8 @@ export interface Problem {
   readonly subject?: 'kind' | 'value' | 'item';
   /** The name of an unknown field, when the message has no advice on it. */
   readonly unplacedField?: string;
+  /** kubectl accepts such a file, and uses the last value. */
+  readonly isRepeatedKey?: boolean;
   /** The field that an unknown one misspells. */
   readonly meant?: string | undefined;
   /** The name of a required field that is left out. */
@@ -48,7 +50,7 @@ function deeperField(rest: string): string | undefined {
 function itemWithoutDash(text: string, offset: number): Problem | undefined {
   const start = text.lastIndexOf('\n', offset - 1) + 1;
   const [, indent = '', item = ''] = /^( *)(.*)/.exec(text.slice(start))!;
-  if (!/^[\w"'/$.-]/.test(item) || /^-+( |$)|:( |$)|^-?[\w./]+:/.test(item)) return undefined;
+  if (!/^[\w"'/$.-]/.test(item) || /^-+( |$)|^---|:( |$)|^-?[\w./]+:/.test(item)) return undefined;
   const above = text.slice(0, start).trimEnd().split('\n').at(-1)!;
   const isFirst = /^([ -]*)(?:args|command):$/.exec(above)?.[1]?.length === indent.length;
   const isNext = above.startsWith(`${indent}- `) && !/:( |$)/.test(above) && !/^[A-Za-z]+([ =;]|$)/.test(item);
@@ -65,6 +67,7 @@ function syntaxMessage({ code, message }: YAMLError, text: string, from: number,
     return 'Expected "key: value", with a space after the colon.';
   if (/^Missing , /.test(message)) return 'A comma is missing between two items.';
   if (/^Sequence item without|^Unexpected scalar/.test(message)) return CHECK_NEIGHBOURS;
+  if (code === 'DUPLICATE_KEY' && text[from - 1] === ' ') return 'This key appears twice. Remove one of the two.';
   const closer = /^Flow .* end with a (.)$/.exec(message)?.[1];
   if (closer) return `A closing ${closer} is missing, or this line is not indented enough.`;
   const deeper =
@@ -85,7 +88,13 @@ export async function findProblems(text: string, source: SchemaSource): Promise<
     if (error) {
       const [from = 0, to = 0] = error.pos.map((offset) => Math.min(offset, text.length));
       problems.push(
-        itemWithoutDash(text, from) ?? { from, to, severity: 'error', message: syntaxMessage(error, text, from, to) },
+        itemWithoutDash(text, from) ?? {
+          from,
+          to,
+          severity: 'error',
+          message: syntaxMessage(error, text, from, to),
+          isRepeatedKey: error.code === 'DUPLICATE_KEY',
+        },
       );
       continue;
     }
@@ -146,10 +155,14 @@ function checkValue(
     if (types.includes('array')) message += ' Start each item with "- ".';
     if (types.includes('string') && isScalar(node)) message += ` Put it in quotes: "${node.source}".`;
     const [needed] = schema.spec.required ?? [];
-    if (types.join() === 'object' && actual === 'array') message += ' Remove the dashes.';
+    if (types.join() === 'object' && actual === 'array')
+      message +=
+        isSeq(node) && node.flow ? ` Put ${contentOf(schema)} on the next lines, indented.` : ' Remove the dashes.';
     else if (types.join() === 'object' && needed) message += ` It needs the field "${needed}".`;
     else if (types.join() === 'object' && isScalar(node))
       message += ` Put ${contentOf(schema)} on the next lines, indented.`;
+    if (types.join() === 'string' && isMap(node) && !node.flow && node.items[0]?.key === label)
+      message += ' YAML reads ": " as a key and its value. Write the item without it, or put it in quotes.';
     if (types.join() === 'integer' && actual === 'string') message += ' Write only the number, with no quotes or unit.';
     return [{ ...problemAt(isScalar(node) ? node : label, message), subject: 'value' }];
   }
@@ -229,7 +242,10 @@ function adviceForLabel(name: string, siblings: readonly string[], schema: Schem
 }
 
 function adviceForMisplaced(name: string, schema: Schema, parent?: Schema): string {
-  if (schema.fieldNames.includes('matchLabels')) return ' Put labels under "matchLabels".';
+  if (schema.fieldNames.includes('matchLabels'))
+    return ' Add a line "matchLabels:" above it, and indent the labels under that.';
+  if (/^[A-Z][A-Z\d]*_[A-Z\d_]+$/.test(name) && schema.fieldNames.includes('env'))
+    return ` A variable goes under "env:", as "- name: ${name}" and "value: VALUE".`;
   if (name === 'spec' && schema.fieldNames.includes('kind')) return ' This kind has its fields at the top level.';
   if (schema.fieldNames.includes('limits')) return ' Put amounts under "requests" or "limits".';
   if (name === 'replicas' && schema.fieldNames.includes('containers'))

@@ -44,6 +44,20 @@ const TEXT_MISTAKES: readonly (readonly [RegExp, string])[] = [
   [/^[ -]*[A-Za-z]+:[\w"'](?!.*: )/m, 'A space is missing after the colon. YAML needs "key: value".'],
   [/^ *-[A-Za-z]+:/m, 'A space is missing after the dash. A list item starts with "- ".'],
   [/(?<=env:\n) *- \w+=/, 'A variable is two lines, "- name: NAME" and "value: VALUE", not NAME=VALUE.'],
+  [
+    /(?<=^ *env:\n) *(?:- )?[A-Z][A-Z\d_]+: |^ *(?:env: +[[{"']*[A-Z][A-Z\d_]+|environment:$)/m,
+    'Variables go under "env:". Each is two lines below it: "- name: NAME", then "value: VALUE" in the column of "name".',
+  ],
+  [/^ *---\w/m, 'A space is missing after the first dash, which starts the list item.'],
+  [/^ *-- +\w/m, 'A list item starts with one dash and a space. Dashes of the value come after that: "- --flag".'],
+  [
+    /(?<=^ *- name: .*\n) *- value: /m,
+    'Remove this dash, so that "value" lines up with "name". Each dash starts a new item.',
+  ],
+  [
+    /^metadata:\n(?:\S.*\n)*spec:(?:\n\S.*)+\s*(?![^])/m,
+    'No line is indented. Indent each field by two spaces more than the field that it belongs to.',
+  ],
   [/^ *(?:- *)?[A-Za-z]+ ?= ?\S/m, 'YAML needs a colon here, not =: "key: value".'],
   [/^[ -]*\w+: \*[\s/]/m, 'A value that starts with * needs quotes.'],
   [/^[ -]*\w+: [@`%]/m, 'A value that starts with @, % or a backtick needs quotes.'],
@@ -53,6 +67,7 @@ const TEXT_MISTAKES: readonly (readonly [RegExp, string])[] = [
   ],
   [/^[ -]*\w+: (?:"[^"\n]*|'[^'\n]*)$/m, 'The quote on this line is never closed.'],
   [/^[ -]*\w+: [\w.-]+, \w+: /m, 'Each "key: value" goes on a line of its own, with no comma.'],
+  [/^[ -]*(?:name|app|image): [\w.:-]+ +[a-z]\w*: /m, 'Each "key: value" goes on a line of its own.'],
   [/^[ -]*[A-Za-z]+;(?: \S+)? *$/m, 'YAML needs a colon here, not a semicolon: "key: value".'],
   [
     /^ *\w+:?[ \t]+<(?:integer|string|boolean)>/m,

@@ -11,7 +11,11 @@ test.each([
   [`${REJECTED}# * spec: Forbidden\n# * name: Required\nkind: Pod\n# * mine\n`, 'spec: Forbidden; name: Required'],
   [
     `${REJECTED}# * <nil>: Invalid value: "The edited file failed validation": yaml: line 14: no key\n`,
-    'Invalid YAML (no key). The bar below the file names the line.',
+    'Invalid YAML. The bar below the file says what to change.',
+  ],
+  [
+    `${REJECTED}# * patch: Invalid value: "map[]": unrecognized type: string\n`,
+    'A field has the wrong name or type. The bar below the file says what to change.',
   ],
 ])('the reason in %j', (text, reason) => {
   expect(editRejection(HEADER + text)).toBe(reason);

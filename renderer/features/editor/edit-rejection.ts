@@ -5,8 +5,12 @@ export function editRejection(text: string): string | undefined {
   const reasons = [...header.matchAll(/^# \* (.*)/gm)].map(([, reason = '']) =>
     reason
       .replace(/^.*"The edited file failed validation": /, '')
-      // kubectl counts lines without its comments, so the number would point at the wrong line.
-      .replace(/^yaml: line \d+: (.*)/, 'Invalid YAML ($1). The bar below the file names the line.')
+      // kubectl counts lines without its comments, and its parser often names another mistake than the real one.
+      .replace(/^yaml: line \d+: .*/, 'Invalid YAML. The bar below the file says what to change.')
+      .replace(
+        /^patch: Invalid value: .*/,
+        'A field has the wrong name or type. The bar below the file says what to change.',
+      )
       .replace(
         /^spec: Forbidden: pod updates may not change fields.*/,
         "Most of a Pod's spec is immutable. Cancel, and change the Pod template of its Deployment, or create the Pod again.",

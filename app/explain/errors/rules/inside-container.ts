@@ -72,6 +72,10 @@ const rules: Rule[] = [
     explain({ around, call }, program, path) {
       if (program === 'sh' && call.rest[2]?.text === path && !/[./]/.test(path))
         return { explanation: `sh read ${path} as the name of a script. To run a command, write sh -c ${path}.` };
+      if (/^(ps|env|top|printenv|hostname)$/.test(path))
+        return {
+          explanation: `${program} read ${path} as the name of a file. To run ${path}, put it right after --, in the place of ${program} and its arguments.`,
+        };
       const isLocal = !path.startsWith('/') && around.files.exists(path);
       return {
         explanation: `${program} ran in the container and did not find ${path} there. ${isLocal ? 'That file is on your computer, and a' : 'A'} container has its own files.`,

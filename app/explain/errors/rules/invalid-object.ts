@@ -3,6 +3,7 @@ import { keyName, kindOf, manifestsOf, parseDocuments } from '../../../contracts
 import { replace, replaceValue, type Failure, type Rule } from '../failure.ts';
 import { helpAt, manifestSources } from '../manifest-sources.ts';
 import { closest } from '../../../base/text/similar.ts';
+import { objectNamed } from '../targets.ts';
 import { didYouMean, listOf, validName } from '../wording.ts';
 
 /** The first entry of the API server's list: `spec.ports[0].name: Required value: details`. */
@@ -22,20 +23,33 @@ function labelsAt(manifest: YAMLMap | undefined, ...path: string[]): string {
   return isMap(labels) ? labels.items.map(({ key, value }) => `${keyName(key)}=${keyName(value)}`).join(',') : '';
 }
 
+/** The selector and the template have a key in common, with different values. */
+function hasOtherValue(manifest: YAMLMap): boolean {
+  const selector = manifest.getIn(['spec', 'selector', 'matchLabels']);
+  return (
+    isMap(selector) &&
+    selector.items.some(({ key, value }) => {
+      const own = manifest.getIn(['spec', 'template', 'metadata', 'labels', keyName(key)], true);
+      return own !== undefined && keyName(own) !== keyName(value);
+    })
+  );
+}
+
 const allowedIn = (detail: string): string[] => detail.match(/(?<=(?:values: |, )")[^"]+/g) ?? [];
 
 /** Where the API server's own words leave a beginner guessing. The first that fits is used. */
 const ADVICE: readonly (readonly [RegExp, (error: FieldError, manifest?: YAMLMap) => string])[] = [
   [
     /^spec\.selector: Required/,
-    ({ kind }) => `A ${kind} needs spec.selector.matchLabels, with the labels of its Pod template.`,
+    ({ kind }) =>
+      `A ${kind} needs a selector. Under spec, add "selector:", inside it "matchLabels:", and inside that the labels of the Pod template.`,
   ],
   [
     /`selector` does not match/,
     (_, manifest) =>
       !manifest
         ? 'The selector must match the labels of the Pod template, and it does not.'
-        : `The selector asks for ${labelsAt(manifest, 'spec', 'selector', 'matchLabels') || 'other labels'}, but the Pod template has ${labelsAt(manifest, 'spec', 'template', 'metadata', 'labels') || 'no labels'}. The template needs every label of the selector, and may have more.`,
+        : `The selector asks for ${labelsAt(manifest, 'spec', 'selector', 'matchLabels') || 'other labels'}, but the Pod template has ${labelsAt(manifest, 'spec', 'template', 'metadata', 'labels') || 'no labels'}. Change one of them, so that each label of the selector is in the template too.`,
   ],
   [
     /empty selector is invalid/,
@@ -184,8 +198,14 @@ export const invalidObject: Rule[] = [
         const manifest = parseDocuments(source.text)
           .flatMap(manifestsOf)
           .find((one) => kindOf(one).kind === kind && keyName(one.getIn(['metadata', 'name'], true)) === name);
-        if (manifest)
-          return helpAt(failure, source, offsetOf(manifest, path), adviceFor(error, failure.output, manifest));
+        if (!manifest) continue;
+        // The API server blames the template. But until the object exists, a wrong value is more often the selector's.
+        const isSelector =
+          detail.includes('`selector` does not match') &&
+          !objectNamed(failure, name, [kind]) &&
+          hasOtherValue(manifest);
+        const offset = offsetOf(manifest, isSelector ? 'spec.selector.matchLabels' : path);
+        return helpAt(failure, source, offset, adviceFor(error, failure.output, manifest));
       }
       return { explanation: adviceFor(error, failure.output, undefined), fix: correctedCommand(failure, error) };
     },

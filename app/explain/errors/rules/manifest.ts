@@ -85,13 +85,16 @@ async function placeOf(failure: Failure, source: ManifestSource, offset: number,
     .flatMap(manifestsOf)
     .findLast(({ range }) => range[0] <= offset);
   const kind = manifest && kindOf(manifest).kind;
-  const paths = kind ? await fieldPaths(failure.around, kind, name) : [];
+  const all = kind ? await fieldPaths(failure.around, kind, name) : [];
+  const usual = all.filter((path) => !/(initContainers|ephemeralContainers|volumes)\./.test(path));
+  const paths = usual.length > 0 ? usual : all;
+  const label = paths.length === 0 && /^[a-z]+$/.test(name) ? ' If it is a label, it belongs under "labels".' : '';
   const [similar, ...others] = kind && paths.length === 0 ? await similarFieldPaths(failure.around, kind, name) : [];
   if (similar && others.length === 0)
     return `Did you mean "${similar.replace(/.*\./, '')}"? That belongs ${placeInWords(similar)}.`;
   return kind && paths.length > 0 && paths.length <= 2
     ? `In ${withArticle(kind)}, it belongs ${listOf(paths.map(placeInWords), 'or')}.`
-    : `Check its spelling and its indentation.${listedBy(failure, kind, name)}`;
+    : `Check its spelling and its indentation.${label || listedBy(failure, kind, name)}`;
 }
 
 function badScalar(
@@ -228,6 +231,19 @@ const rules: Rule[] = [
           missingHeader(failure, source) ??
           (await schemaProblem(failure, source)),
       ),
+  },
+  {
+    when: /^\S+\/\S+ (?:created|configured|unchanged)$/m,
+    explainsSuccess: true,
+    explain: (failure) =>
+      firstOf(failure, async (source) => {
+        const repeated = (await findProblems(source.text, failure.around.schemas)).find(
+          ({ isRepeatedKey }) => isRepeatedKey,
+        );
+        return (
+          repeated && helpAt(failure, source, repeated.from, `${repeated.message} kubectl used only the last one.`)
+        );
+      }),
   },
   {
     // kubectl diff only warns about what kubectl apply rejects.

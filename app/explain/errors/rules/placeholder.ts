@@ -79,11 +79,11 @@ export const placeholder: Rule[] = [
     program: 'kubectl',
     explainsSuccess: true,
     explain(failure) {
-      const pair = failure.call.args.find(({ text }) => /^(?:KEY|VARIABLE|NAME)=VALUE$/.test(text));
+      const pair = failure.call.args.find(({ text }) => /^(?:KEY|VARIABLE)=|^NAME=VALUE$/.test(text));
       if (!pair) return undefined;
       return {
-        explanation: `${pair.text} is a placeholder, and kubectl stored it as typed. Remove it, then use your own name and value.`,
-        fix: failure.edited(replace(pair, pair.text.replace('=VALUE', '-'))),
+        explanation: `${pair.text.replace(/=(?!VALUE$).*/, '')} is a placeholder, and kubectl stored it as typed. Remove it, then use your own name and value.`,
+        fix: failure.edited(replace(pair, pair.text.replace(/=.*/, '-'))),
       };
     },
   },

@@ -2155,6 +2155,14 @@ files:
       template:
         spec:
           minReadySecond: 5
+  two-values.yaml: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: twice
+    spec:
+      replicas: 2
+      replicas: 1
 commands:
   - command: kubctl get pods
     exitCode: 127
@@ -5937,3 +5945,6 @@ commands:
   - command: "kubectl apply -f astray.yaml"
     output: "Error from server (BadRequest): error when creating \"astray.yaml\": Deployment in version \"v1\" cannot be handled as a Deployment: strict decoding error: unknown field \"spec.template.spec.minReadySecond\""
     exitCode: 1
+  - command: "kubectl apply -f two-values.yaml"
+    output: "deployment.apps/twice unchanged"
+    exitCode: 0
