@@ -13,7 +13,7 @@ const object = (properties: Record<string, ApiSchema>, required?: string[]): Api
 const root = object({
   apiVersion: string,
   kind: string,
-  metadata: object({ name: string, labels: { type: 'object', additionalProperties: string } }),
+  metadata: object({ name: string, namespace: string, labels: { type: 'object', additionalProperties: string } }),
   spec: object({
     priority: { type: 'integer' },
     groups: { type: 'array', items: string },
@@ -100,6 +100,11 @@ test('a field in its place with a wrong value is not sent elsewhere', async () =
 test.each([
   ['No line is indented', POD.replaceAll(/^ +/gm, '')],
   ['"labels" appears twice', POD.replace('    tier', '  labels:\n    tier')],
+  [
+    '"namespace" is indented more than "name"',
+    'apiVersion: v1\nkind: Pod\nmetadata:\n    name: web\n      namespace: x\n      spec:\n          priority: 2\n',
+  ],
+  ['"image" must start in the same column as "name"', POD.replace('  image', 'image')],
   ['a line of its own', POD.replace('web\n    tier', 'web tier')],
   ['Each is two lines', `${POD}      env:\n        DB_HOST: db\n`],
   ['after the first dash', `${POD}  groups:\n  ---queue=x\n`],

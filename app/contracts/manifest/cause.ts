@@ -11,7 +11,7 @@ export interface Cause {
   readonly message: string;
 }
 
-/** The search parses the text many times, and the editor waits for it. */
+/** The search parses the text many times, and the learner waits for it. */
 const MAX_SEARCHED_LENGTH = 12_000;
 
 const lineOf = (text: string, offset: number): number => text.slice(0, offset).split('\n').length;
@@ -49,7 +49,7 @@ async function wrongNesting(
   error: Problem | undefined,
   schemas: SchemaSource,
 ): Promise<Cause | undefined> {
-  if (!error) return undefined;
+  if (!error || error.meant || text.length > MAX_SEARCHED_LENGTH) return undefined;
   const repeated = await repeatedKey(text, error, schemas);
   if (repeated) return repeated;
   const indentation = await indentationAdvice(text, schemas);

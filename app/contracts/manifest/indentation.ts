@@ -2,6 +2,8 @@ import {
   ancestorsOf,
   KEY,
   keyColumn,
+  kindIn,
+  pathOf,
   moved,
   movesOf,
   OPENS_BLOCK,
@@ -13,7 +15,7 @@ import {
 import type { Move, Row } from './layout.ts';
 import { keyName, manifestsOf, parseDocuments, positionAt } from './manifest.ts';
 import { findProblems, type Problem } from './problems.ts';
-import type { SchemaSource } from './schema.ts';
+import { Schema, type SchemaSource } from './schema.ts';
 
 export interface IndentationAdvice {
   /** The repair leaves no error, so no other explanation is needed. */
@@ -61,6 +63,7 @@ export function inAnyVersion(source: SchemaSource): SchemaSource {
 /** No single move repairs two mistakes, so the rows from the second on are left for the next try. */
 function beforeSecondBreak(rows: readonly Row[], reported: number): readonly Row[] {
   const step = usualStep(rows);
+  if (tidinessOf(rows, step).validRows === rows.length) return rows;
   const reach = Math.max(...movesOf(rows, step, reported).map((move) => tidinessOf(moved(rows, move), step).validRows));
   // The second mistake is in the row that breaks, or in the one above.
   return reach < rows.length && reach - 1 > reported ? rows.slice(0, reach - 1) : rows;
@@ -75,19 +78,48 @@ async function bestMoves(
   const step = usualStep(rows);
   // A document that parses is not repaired by emptying one of its keys.
   const before = parses ? tidinessOf(rows, step).oddities : Infinity;
+  const found = await schemas.schemaOf(kindIn(rows));
+  const root = found && new Schema(found);
   const layouts = movesOf(rows, step, reported)
+    .filter(({ index }) => !parses || index <= reported + 2)
     .map((move) => ({ move, ...tidinessOf(moved(rows, move), step) }))
     .filter(({ validRows, oddities }) => validRows === rows.length && oddities <= before)
+    .filter(({ move }) => !parses || !root || mayRepair(rows, move, reported, root))
     .sort((a, b) => a.oddities - b.oddities || Math.abs(a.move.index - reported) - Math.abs(b.move.index - reported));
   const repairs: { move: Move; cost: number }[] = [];
   for (const { move, oddities } of layouts.slice(0, MAX_PARSED)) {
     const flaws = await costOfFlaws(moved(rows, move), move, schemas);
     // Another mistake may remain, if the repair at least turns the text into YAML.
     if (flaws >= (parses ? 1 : 2) * COST.error || (parses && !(await isPlaceCertain(rows, move, schemas)))) continue;
+    if (flaws >= COST.error && isOddFirstField(moved(rows, move), move.index, step)) continue;
     repairs.push({ move, cost: flaws + oddities * COST.oddity + (move.dash ? COST.dash : move.count * COST.row) });
   }
   const least = Math.min(...repairs.map(({ cost }) => cost));
   return { best: repairs.filter(({ cost }) => cost === least).map(({ move }) => move), cost: least };
+}
+
+/** Pushing a correct field in, to meet wrong ones after it, only hides their mistake. */
+function isOddFirstField(rows: readonly Row[], index: number, step: number): boolean {
+  const above = rows[index - 1];
+  return !!above && OPENS_BLOCK.test(above.text) && rows[index]!.indent - keyColumn(above) > step;
+}
+
+/** Spares a parse: the move must change something about the reported row, and leave its path in the schema. */
+function mayRepair(rows: readonly Row[], move: Move, reported: number, root: Schema): boolean {
+  const after = moved(rows, move);
+  const path = pathOf(after, reported);
+  const childrenIn = (layout: readonly Row[]): string =>
+    JSON.stringify(layout.slice(reported + 1, reported + 3).map((row) => row.indent - layout[reported]!.indent));
+  const isNear = move.index >= reported && move.index <= reported + 2;
+  const isChanged =
+    path.join() !== pathOf(rows, reported).join() || childrenIn(after) !== childrenIn(rows) || (isNear && !!move.dash);
+  let schema: Schema | undefined = root;
+  for (const key of path.filter(Boolean)) {
+    const field: Schema | undefined = schema?.field(key);
+    if (!field && schema?.rejectsUnknownFields) return false;
+    schema = field?.items ?? field;
+  }
+  return isChanged;
 }
 
 /** Of the errors and missing fields that a move leaves. Infinity if it did not repair what it moved. */
@@ -127,6 +159,13 @@ function describe(rows: readonly Row[], best: readonly Move[]): Omit<Indentation
   const row = rows[index]!;
   const rule = 'Fields of one object start in the same column.';
   if (best.some((move) => move.index !== index)) {
+    const first = Math.min(...best.map((move) => move.index));
+    const [item, next] = [rows[first]!, rows[first + 1]];
+    if (next && item.text.startsWith('-') && best.every((move) => move.index <= first + 1))
+      return {
+        offset: undefined,
+        message: `${nameOf(next)} must start in the same column as ${nameOf(item).replace(/- +/, '')} above it. The dash stands to the left of both.`,
+      };
     const names = new Set(best.map((move) => nameOf(rows[move.index]!)));
     return {
       offset: undefined,

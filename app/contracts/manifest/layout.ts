@@ -1,3 +1,5 @@
+import type { KindName } from '../ipc/schemas.ts';
+
 /** A line of YAML that is neither blank nor a comment. */
 export interface Row {
   readonly offset: number;
@@ -50,6 +52,22 @@ export function ancestorsOf(rows: readonly Row[], index: number): number[] {
   const column = keyColumn(rows[index]!);
   const parent = rows.slice(0, index).findLastIndex((row) => keyColumn(row) < column);
   return parent < 0 ? [] : [...ancestorsOf(rows, parent), parent];
+}
+
+export const keyOf = ({ text }: Row): string => KEY.exec(text)?.[0].replace(/^- +/, '') ?? '';
+
+/** The keys from the top level down to a row. */
+export const pathOf = (rows: readonly Row[], index: number): string[] =>
+  [...ancestorsOf(rows, index), index].map((at) => keyOf(rows[at]!));
+
+/** Read from the rows, because the text may not parse. */
+export function kindIn(rows: readonly Row[]): KindName {
+  const top = (key: string): string =>
+    rows
+      .find((row) => row.indent === 0 && keyOf(row) === key)
+      ?.text.split(/:\s*/)[1]
+      ?.trim() ?? '';
+  return { apiVersion: top('apiVersion'), kind: top('kind') };
 }
 
 /** Two spaces, unless most of the document uses four. */

@@ -1,5 +1,5 @@
-import { pathsOf, placeInWords } from './field-paths.ts';
-import { ancestorsOf, KEY, keyColumn, render, rowsAround, usualStep, type Row } from './layout.ts';
+import { pathsWhere, placeInWords } from './field-paths.ts';
+import { keyColumn, keyOf, kindIn, pathOf, render, rowsAround, usualStep, type Row } from './layout.ts';
 import { manifestsOf, parseDocuments } from './manifest.ts';
 import { findProblems, type Problem } from './problems.ts';
 import { Schema, type SchemaSource } from './schema.ts';
@@ -10,14 +10,14 @@ const REACH = 3;
 /** These hold any key, so no schema leads from a key to them. */
 const FREE_MAPS = ['labels', 'matchLabels'];
 
-const keyOf = ({ text }: Row): string => KEY.exec(text)?.[0].replace(/^- +/, '') ?? '';
-
 /** A document with an error, and the means to try changes on it. */
 interface Trial {
   readonly rows: readonly Row[];
   /** The indexes of the rows near the error. */
   readonly near: readonly number[];
-  readonly root: Schema;
+  readonly reported: number;
+  /** The places in the kind that have a field of this name. */
+  readonly pathsOf: (key: string) => string[];
   readonly schemas: SchemaSource;
 }
 
@@ -28,17 +28,15 @@ export async function structureAdvice(
   schemas: SchemaSource,
 ): Promise<TextMistake | undefined> {
   const rows = rowsAround(text, error.from);
-  const top = (key: string): string =>
-    rows
-      .find((row) => row.indent === 0 && keyOf(row) === key)
-      ?.text.split(/:\s*/)[1]
-      ?.trim() ?? '';
-  const name = { apiVersion: top('apiVersion'), kind: top('kind') };
+  const name = kindIn(rows);
   const schema = name.apiVersion && name.kind ? await schemas.schemaOf(name) : undefined;
-  if (!schema || error.meant) return undefined;
+  if (!schema) return undefined;
   const reported = rows.findLastIndex(({ offset }) => offset <= error.from);
   const near = [...rows.keys()].filter((index) => Math.abs(index - reported) <= REACH);
-  const trial = { rows, near, root: new Schema(schema), schemas };
+  const keys = near.map((index) => keyOf(rows[index]!));
+  const paths = pathsWhere(new Schema(schema), (field) => keys.includes(field));
+  const pathsOf = (key: string): string[] => paths.filter((path) => path.split('.').at(-1) === key);
+  const trial = { rows, near, reported, pathsOf, schemas };
   return (await missingParent(trial)) ?? (await misplacedField(trial));
 }
 
@@ -48,13 +46,15 @@ async function gapsOf(rows: readonly Row[], schemas: SchemaSource): Promise<numb
   return problems.some(({ severity }) => severity === 'error') ? Infinity : problems.length;
 }
 
-async function missingParent({ rows, near, root, schemas }: Trial): Promise<TextMistake | undefined> {
+async function missingParent({ rows, near, reported, pathsOf, schemas }: Trial): Promise<TextMistake | undefined> {
   const step = usualStep(rows);
   const repairs: (TextMistake & { gaps: number })[] = [];
   for (const index of near) {
     const row = rows[index]!;
-    if (!keyOf(row)) continue;
-    const parents = pathsOf(root, keyOf(row)).flatMap((path) => path.split('.').at(-2) ?? []);
+    // Before the error, only a row that starts a new column can be the first under the missing line.
+    const mayBeFirst = index === reported || (index <= reported + 1 && rows[index - 1]?.indent !== row.indent);
+    if (!keyOf(row) || !mayBeFirst) continue;
+    const parents = pathsOf(keyOf(row)).flatMap((path) => path.split('.').at(-2) ?? []);
     const indents = row.text.startsWith('-') ? [row.indent, row.indent - step] : [row.indent - step];
     for (const parent of new Set(parents.length > 0 ? parents : FREE_MAPS)) {
       for (const indent of indents.filter((one) => one >= 0)) {
@@ -72,17 +72,16 @@ async function missingParent({ rows, near, root, schemas }: Trial): Promise<Text
   return best && { offset: best.offset, message: best.message };
 }
 
-async function misplacedField({ rows, near, root, schemas }: Trial): Promise<TextMistake | undefined> {
+async function misplacedField({ rows, near, pathsOf, schemas }: Trial): Promise<TextMistake | undefined> {
   const found: TextMistake[] = [];
   for (const index of near) {
     const row = rows[index]!;
-    const [home, ...others] = pathsOf(root, keyOf(row));
+    const [home, ...others] = pathsOf(keyOf(row));
     const hasValue = /: +[^\s#]/.test(row.text);
     if (!home || others.length > 0 || !hasValue || row.text.startsWith('-')) continue;
-    const path = [...ancestorsOf(rows, index), index].map((at) => keyOf(rows[at]!));
     const next = rows[index + 1];
     const splitsBlock = next && keyColumn(next) > row.indent;
-    if (path.join('.') === home && !splitsBlock) continue;
+    if (pathOf(rows, index).join('.') === home && !splitsBlock) continue;
     const without = rows.toSpliced(index, 1);
     if ((await gapsOf(without, schemas)) === Infinity) continue;
     const [manifest] = parseDocuments(render(without)).flatMap(manifestsOf);

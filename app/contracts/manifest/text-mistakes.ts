@@ -58,7 +58,7 @@ const TEXT_MISTAKES: readonly (readonly [RegExp, string])[] = [
     /^metadata:\n(?:\S.*\n)*spec:(?:\n\S.*)+\s*(?![^])/m,
     'No line is indented. Indent each field by two spaces more than the field that it belongs to.',
   ],
-  [/^ *(?:- *)?[A-Za-z]+ ?= ?\S/m, 'YAML needs a colon here, not =: "key: value".'],
+  [/^ *(?:- *)?[A-Za-z]+ ?= ?\S/m, 'YAML needs a colon here, not an equals sign. Write "key: value".'],
   [/^[ -]*\w+: \*[\s/]/m, 'A value that starts with * needs quotes.'],
   [/^[ -]*\w+: [@`%]/m, 'A value that starts with @, % or a backtick needs quotes.'],
   [
@@ -75,7 +75,7 @@ const TEXT_MISTAKES: readonly (readonly [RegExp, string])[] = [
   ],
   [
     /^ *\w*[lL]abels: \{? *[\w./-]+=/m,
-    'YAML needs a colon here, not =. Put each "key: value" on a line of its own below, indented.',
+    'YAML needs a colon here, not an equals sign. Put each "key: value" on a line of its own below, indented.',
   ],
   [
     /^ *(?:metadata|spec|selector|template|labels|matchLabels|annotations|env): (?:- )?[\w./-]+:(?: |$)/m,
