@@ -1,9 +1,10 @@
 import { isMap, isNode, type YAMLMap } from 'yaml';
+import type { CommandHelp } from '../../../contracts/explain/command-help.ts';
+import type { Deployment } from '../../../contracts/k8s/index.ts';
 import { keyName, kindOf, manifestsOf, parseDocuments } from '../../../contracts/manifest/manifest.ts';
 import { replace, replaceValue, type Failure, type Rule } from '../failure.ts';
-import { helpAt, manifestSources } from '../manifest-sources.ts';
+import { helpAt, manifestSources, type ManifestSource } from '../manifest-sources.ts';
 import { closest } from '../../../base/text/similar.ts';
-import { objectNamed } from '../targets.ts';
 import { didYouMean, listOf, validName } from '../wording.ts';
 
 /** The first entry of the API server's list: `spec.ports[0].name: Required value: details`. */
@@ -38,19 +39,13 @@ function hasOtherValue(manifest: YAMLMap): boolean {
 const allowedIn = (detail: string): string[] => detail.match(/(?<=(?:values: |, )")[^"]+/g) ?? [];
 
 /** Where the API server's own words leave a beginner guessing. The first that fits is used. */
-const ADVICE: readonly (readonly [RegExp, (error: FieldError, manifest?: YAMLMap) => string])[] = [
+const ADVICE: readonly (readonly [RegExp, (error: FieldError) => string])[] = [
   [
     /^spec\.selector: Required/,
     ({ kind }) =>
       `A ${kind} needs a selector. Under spec, add "selector:", inside it "matchLabels:", and inside that the labels of the Pod template.`,
   ],
-  [
-    /`selector` does not match/,
-    (_, manifest) =>
-      !manifest
-        ? 'The selector must match the labels of the Pod template, and it does not.'
-        : `The selector asks for ${labelsAt(manifest, 'spec', 'selector', 'matchLabels') || 'other labels'}, but the Pod template has ${labelsAt(manifest, 'spec', 'template', 'metadata', 'labels') || 'no labels'}. Change one of them, so that each label of the selector is in the template too.`,
-  ],
+  [/`selector` does not match/, () => 'The Pod template needs every label of the selector, and it lacks one.'],
   [
     /empty selector is invalid/,
     () => 'The selector is empty. Put the labels of the Pod template under its matchLabels.',
@@ -146,7 +141,7 @@ function adviceFor(error: FieldError, output: string, manifest: YAMLMap | undefi
   if (manifest && /^\$\{?\w+\}?$/.test(value))
     return `kubectl does not replace variables such as ${value} in a file. Write the value itself.`;
   const specific = ADVICE.find(([pattern]) => pattern.test(`${path}: ${type}: ${detail}`));
-  if (specific) return specific[1](error, manifest);
+  if (specific) return specific[1](error);
   const reason = detail.replace(/,? \(e\.g\..*/, '').replaceAll('`', '');
   // With a manifest, the line number says where the field is.
   const field = manifest ? path.replace(/.*\.(?=[^.[]+(?:\[.*\])?$)/, '') : path;
@@ -167,6 +162,31 @@ function offsetOf(manifest: YAMLMap.Parsed, path: string): number {
   const parent = last > 0 ? nodes[last - 1] : manifest;
   const key = isMap(node) && isMap(parent) ? parent.items.find(({ value }) => value === node)?.key : undefined;
   return (isNode(key) ? key : node).range?.[0] ?? manifest.range[0];
+}
+
+/** The API server always blames the template. Which side to change depends on whether the object exists. */
+function selectorMismatch(failure: Failure, source: ManifestSource, manifest: YAMLMap.Parsed): CommandHelp {
+  const { kind } = kindOf(manifest);
+  const name = keyName(manifest.getIn(['metadata', 'name'], true));
+  const namespace = keyName(manifest.getIn(['metadata', 'namespace'], true)) || failure.namespace;
+  const stored = failure.around.objects.list(kind, namespace).find(({ metadata }) => metadata.name === name);
+  const wanted = labelsAt(manifest, 'spec', 'selector', 'matchLabels') || 'other labels';
+  const given = labelsAt(manifest, 'spec', 'template', 'metadata', 'labels') || 'no labels';
+  const said = `The selector asks for ${wanted}, but the Pod template has ${given}.`;
+  const at = (path: string, advice: string): CommandHelp =>
+    helpAt(failure, source, offsetOf(manifest, path), `${said} ${advice}`);
+  const fixed = Object.entries((stored as Deployment | undefined)?.spec?.selector?.matchLabels ?? {}).map((pair) =>
+    pair.join('='),
+  );
+  if (fixed.length > 0)
+    return at(
+      failure.output.includes('immutable') ? 'spec.selector.matchLabels' : 'spec.template.metadata.labels',
+      `The selector of an existing ${kind} is immutable, so keep ${fixed.join(',')} in both. The template may have more labels.`,
+    );
+  return at(
+    hasOtherValue(manifest) ? 'spec.selector.matchLabels' : 'spec.template.metadata.labels',
+    'Each label of the selector must be in the template too, which may have more.',
+  );
 }
 
 /** For a value that was typed in the command. */
@@ -199,13 +219,8 @@ export const invalidObject: Rule[] = [
           .flatMap(manifestsOf)
           .find((one) => kindOf(one).kind === kind && keyName(one.getIn(['metadata', 'name'], true)) === name);
         if (!manifest) continue;
-        // The API server blames the template. But until the object exists, a wrong value is more often the selector's.
-        const isSelector =
-          detail.includes('`selector` does not match') &&
-          !objectNamed(failure, name, [kind]) &&
-          hasOtherValue(manifest);
-        const offset = offsetOf(manifest, isSelector ? 'spec.selector.matchLabels' : path);
-        return helpAt(failure, source, offset, adviceFor(error, failure.output, manifest));
+        if (detail.includes('`selector` does not match')) return selectorMismatch(failure, source, manifest);
+        return helpAt(failure, source, offsetOf(manifest, path), adviceFor(error, failure.output, manifest));
       }
       return { explanation: adviceFor(error, failure.output, undefined), fix: correctedCommand(failure, error) };
     },

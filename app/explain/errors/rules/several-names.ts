@@ -48,7 +48,8 @@ export const namesWithCommas: Rule = {
 /** No one of them is offered: the nearest name may be an object that has to stay. */
 function remainingOfKind(failure: Failure, missing: readonly NamedObject[]): string {
   const [kind, ...others] = new Set(missing.map((one) => one.kind));
-  if (!kind || others.length > 0) return '';
+  const isSpelledRight = missing.every(({ name }) => deletedBy(failure).some((one) => one.name === name));
+  if (!kind || others.length > 0 || isSpelledRight) return '';
   const gone = [...missing, ...deletedBy(failure)].filter((one) => one.kind === kind).map(({ name }) => name);
   const names = namesOf(objectsHere(failure, kind)).filter((name) => !gone.includes(name));
   return names.length > 0 ? ` The remaining ${names.length === 1 ? 'one is' : 'ones are'} ${listOf(names)}.` : '';

@@ -62,9 +62,12 @@ const rules: Rule[] = [
       const meant = USUAL_IMAGES.includes(repository) ? undefined : closest(repository, USUAL_IMAGES);
       const [, type = '', name] = /^(\w+)\S*\/(\S+) created$/m.exec(failure.output) ?? [];
       const kind = findKind(failure.around.kinds, type)?.kind;
-      if (!meant || !kind || !name) return undefined;
+      const doubt = image.endsWith('.')
+        ? 'ends in a dot, which looks like a full stop'
+        : meant && `${repository} looks like a misspelling of ${meant}`;
+      if (!doubt || !kind || !name) return undefined;
       return {
-        explanation: `${kind} ${name} was created, but its image ${repository} looks like a misspelling of ${meant}. If so, delete it and create it again.`,
+        explanation: `${kind} ${name} was created, but its image ${doubt}. If so, delete it and create it again.`,
         fix: `kubectl delete ${mention(failure, kind, name)}`,
       };
     },

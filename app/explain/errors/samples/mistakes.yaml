@@ -2163,6 +2163,19 @@ files:
     spec:
       replicas: 2
       replicas: 1
+  relabelled.yaml: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: hello
+    spec:
+      selector:
+        matchLabels:
+          app: hello
+      template:
+        metadata:
+          labels:
+            tier: front
 commands:
   - command: kubctl get pods
     exitCode: 127
@@ -5948,3 +5961,9 @@ commands:
   - command: "kubectl apply -f two-values.yaml"
     output: "deployment.apps/twice unchanged"
     exitCode: 0
+  - command: "kubectl create deployment hello --image=nginx:1.27."
+    output: "deployment.apps/hello created"
+    exitCode: 0
+  - command: "kubectl apply -f relabelled.yaml"
+    output: "The Deployment \"hello\" is invalid: spec.template.metadata.labels: Invalid value: {\"tier\":\"front\"}: `selector` does not match template `labels`"
+    exitCode: 1
