@@ -106,7 +106,7 @@ test('manifests: in the Editor, with Diff and Apply', async ({ orrery }, info) =
   await learner.openFile('docs.yaml');
   await learner.replaceLine('app: docs', 'tier: front');
   await learner.apply('docs created');
-  await learner.isCorrected('write', 'Which one describes its Pods?');
+  await learner.isCorrected('write', 'The label is on the Deployment itself');
   await learner.replaceLine(/^ {8}app: docs/, 'app: docs\n        tier: front');
   await learner.apply('docs configured');
   await learner.hasFinished();
