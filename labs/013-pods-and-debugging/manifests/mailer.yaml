@@ -20,7 +20,7 @@ spec:
             - -c
             - |
               if [ "$1" != "--queue=outgoing" ]; then
-                echo "sender: bad argument $1; --queue must name a known queue: outgoing" >&2
+                echo "sender: bad argument $1; expected --queue=outgoing" >&2
                 exit 2
               fi
               echo "sender: waiting for mail"
