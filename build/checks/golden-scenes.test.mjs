@@ -5,9 +5,9 @@ import { PastObjects } from '../../app/explain/replay/past-objects.ts';
 import { closeClusters, JOURNEYS, pausedCluster } from '../../app/hosts/journey-tests/testing.ts';
 import { etcdContent } from '../../app/sim/durability/image.ts';
 import { buildScene } from '../../renderer/features/cluster-map/scene.ts';
-import { storyFrames } from '../../renderer/features/cluster-map/story.ts';
+import { storyFrames } from '../../renderer/diagram/story.ts';
 import { journeySvg } from '../../renderer/features/replay/journey-svg.ts';
-import { measure } from '../../renderer/features/views/testing.ts';
+import { measure } from '../../renderer/diagram/testing.ts';
 
 afterEach(closeClusters);
 

@@ -3,10 +3,10 @@
   import ExamHeader from '../features/exam/ExamHeader.svelte';
   import ExamPage from '../features/exam/ExamPage.svelte';
   import Home from '../features/home/Home.svelte';
-  import { route } from '../features/home/route.svelte.ts';
+  import { route } from '../state/route.svelte.ts';
   import Practice from '../features/practice/Practice.svelte';
   import { referenceCommand } from '../features/reference/reference-commands.ts';
-  import { reference } from '../features/reference/reference.svelte.ts';
+  import { reference } from '../state/reference.svelte.ts';
   import ReferencePane from '../features/reference/ReferencePane.svelte';
   import Recovery from '../features/workspace/Recovery.svelte';
   import Trouble from '../features/workspace/Trouble.svelte';

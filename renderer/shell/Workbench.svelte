@@ -4,7 +4,7 @@
   import ChapterPane from '../features/lab/ChapterPane.svelte';
   import PlaygroundPane from '../features/playground/PlaygroundPane.svelte';
   import TaskPane from '../features/practice/TaskPane.svelte';
-  import Stage from '../features/views/Stage.svelte';
+  import Stage from './stage/Stage.svelte';
   import HeldBanner from '../features/workspace/HeldBanner.svelte';
   import type { AppState } from '../state/app.svelte.ts';
   import { commands } from '../state/commands.svelte.ts';

@@ -1,6 +1,6 @@
 import type { ObjectRef } from '../../app/contracts/explain/object-ref.ts';
 import type { LayerName } from '../../app/contracts/lab/view.ts';
-import type { VIEWS } from '../features/views/views.ts';
+import type { VIEWS } from '../shell/stage/views.ts';
 
 export type StageTab = (typeof VIEWS)[number]['id'];
 

@@ -2,8 +2,8 @@
   import Box from '@lucide/svelte/icons/box';
   import Check from '@lucide/svelte/icons/check';
   import FileText from '@lucide/svelte/icons/file-text';
-  import { boxStyle } from '../views/geometry.ts';
-  import HealthIcon from '../views/HealthIcon.svelte';
+  import { boxStyle } from '../../diagram/geometry.ts';
+  import HealthIcon from '../../diagram/HealthIcon.svelte';
   import { arrowPaths, type Action } from './action.ts';
   import { TWO_LINES } from './cards.ts';
 

@@ -1,14 +1,14 @@
 <script lang="ts">
   import { isSystemNamespace } from '../../../app/contracts/explain/scope.ts';
   import { stage } from '../../state/stage.svelte.ts';
-  import { boxStyle, roundedPath } from '../views/geometry.ts';
-  import { groupBy } from '../views/group-by.ts';
-  import type { LayerProps } from '../views/layer-props.ts';
-  import { textMeasurer } from '../views/measure-text.ts';
-  import PodTile from '../views/PodTile.svelte';
-  import { viewOptions } from '../views/view-options.svelte.ts';
-  import Viewport from '../views/Viewport.svelte';
-  import { poweredOffNodes } from '../views/workloads.ts';
+  import { boxStyle, roundedPath } from '../../diagram/geometry.ts';
+  import { groupBy } from '../../diagram/group-by.ts';
+  import type { LayerProps } from '../../diagram/layer-props.ts';
+  import { textMeasurer } from '../../diagram/measure-text.ts';
+  import PodTile from '../../diagram/PodTile.svelte';
+  import { viewOptions } from '../../diagram/view-options.svelte.ts';
+  import Viewport from '../../diagram/Viewport.svelte';
+  import { poweredOffNodes } from '../../diagram/workloads.ts';
   import ActionLayer from './ActionLayer.svelte';
   import ComponentBox from './ComponentBox.svelte';
   import ControlPlaneFrame from './ControlPlaneFrame.svelte';

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { stage } from '../../state/stage.svelte.ts';
-  import { boxStyle, type Box } from '../views/geometry.ts';
-  import { textMeasurer } from '../views/measure-text.ts';
+  import { boxStyle, type Box } from '../../diagram/geometry.ts';
+  import { textMeasurer } from '../../diagram/measure-text.ts';
   import type { ComponentState } from './captions.ts';
-  import { kindOf, partInfo, shortTitle, spokenName } from './parts.ts';
+  import { kindOf, partInfo, shortTitle, spokenName } from '../../diagram/parts.ts';
 
   interface Props {
     id: string;

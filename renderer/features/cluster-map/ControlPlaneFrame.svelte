@@ -1,6 +1,6 @@
 <script lang="ts">
   import { stage } from '../../state/stage.svelte.ts';
-  import { boxStyle } from '../views/geometry.ts';
+  import { boxStyle } from '../../diagram/geometry.ts';
   import { CONTROL_PLANE, type Layout } from './layout-types.ts';
   import { controlPlaneOutline } from './outline.ts';
 

@@ -3,9 +3,9 @@
   import type { ClusterSnapshot } from '../../../app/contracts/ipc/index.ts';
   import { stage } from '../../state/stage.svelte.ts';
   import Switch from '../../ui/Switch.svelte';
-  import type { DrawnPod } from '../views/workloads.ts';
+  import type { DrawnPod } from '../../diagram/workloads.ts';
   import { drawnNodes } from './nodes.ts';
-  import { kindOf, spokenName } from './parts.ts';
+  import { kindOf, spokenName } from '../../diagram/parts.ts';
 
   interface Props {
     cluster: ClusterSnapshot;

@@ -2,11 +2,11 @@
   import ChevronDown from '@lucide/svelte/icons/chevron-down';
   import ChevronUp from '@lucide/svelte/icons/chevron-up';
   import { stage } from '../../state/stage.svelte.ts';
-  import { isInFocus } from '../views/focus.ts';
-  import { boxStyle, type Box } from '../views/geometry.ts';
-  import HealthIcon from '../views/HealthIcon.svelte';
-  import { textMeasurer } from '../views/measure-text.ts';
-  import type { DrawnPod } from '../views/workloads.ts';
+  import { isInFocus } from '../../diagram/focus.ts';
+  import { boxStyle, type Box } from '../../diagram/geometry.ts';
+  import HealthIcon from '../../diagram/HealthIcon.svelte';
+  import { textMeasurer } from '../../diagram/measure-text.ts';
+  import type { DrawnPod } from '../../diagram/workloads.ts';
   import type { NodeBox } from './layout-types.ts';
 
   interface Props {

@@ -1,6 +1,6 @@
-import { groupBy } from '../views/group-by.ts';
-import { CARDS, CELLS, ROWS, SMALL_CARDS, SMALL_CELLS, TINY_CELLS, type Density } from '../views/pod-grid.ts';
-import type { DrawnPod } from '../views/workloads.ts';
+import { groupBy } from '../../diagram/group-by.ts';
+import { CARDS, CELLS, ROWS, SMALL_CARDS, SMALL_CELLS, TINY_CELLS, type Density } from '../../diagram/pod-grid.ts';
+import type { DrawnPod } from '../../diagram/workloads.ts';
 import type { Layout, LayoutInput } from './layout-types.ts';
 
 /** Pod names are worth shrinking the diagram this far. */

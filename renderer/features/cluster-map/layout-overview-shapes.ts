@@ -1,5 +1,5 @@
 // Where the boxes of the overview stand before any Pod is placed.
-import { bottom, center, clamp, right, type Box, type Size } from '../views/geometry.ts';
+import { bottom, center, clamp, right, type Box, type Size } from '../../diagram/geometry.ts';
 import { clientColumn } from './layout-control-plane.ts';
 import { CONTROL_PLANE, MARGIN, NODE_GAP, type Edge } from './layout-types.ts';
 

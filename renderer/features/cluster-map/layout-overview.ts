@@ -1,5 +1,5 @@
-import { bottom } from '../views/geometry.ts';
-import { placePods, type Density } from '../views/pod-grid.ts';
+import { bottom } from '../../diagram/geometry.ts';
+import { placePods, type Density } from '../../diagram/pod-grid.ts';
 import { podsByNodeOf, withLargestPods } from './layout-density.ts';
 import { overviewShape } from './layout-overview-shapes.ts';
 import { CONTROL_PLANE, type Layout, type LayoutInput, type NodeBox } from './layout-types.ts';

@@ -1,5 +1,5 @@
-import { bottom, center, clamp, right } from '../views/geometry.ts';
-import { placePods } from '../views/pod-grid.ts';
+import { bottom, center, clamp, right } from '../../diagram/geometry.ts';
+import { placePods } from '../../diagram/pod-grid.ts';
 import { AGENTS, type NodesInput, type NodesLayout } from './layout-nodes.ts';
 import { API_SERVER } from './layout-types.ts';
 

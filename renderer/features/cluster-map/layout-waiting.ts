@@ -1,6 +1,6 @@
-import { bottom, type Box, type MeasureText } from '../views/geometry.ts';
-import { CARDS, placePods, ROWS, SMALL_CELLS, TINY_CELLS, type PlacedPod } from '../views/pod-grid.ts';
-import type { DrawnPod } from '../views/workloads.ts';
+import { bottom, type Box, type MeasureText } from '../../diagram/geometry.ts';
+import { CARDS, placePods, ROWS, SMALL_CELLS, TINY_CELLS, type PlacedPod } from '../../diagram/pod-grid.ts';
+import type { DrawnPod } from '../../diagram/workloads.ts';
 import type { WaitingArea } from './layout-types.ts';
 
 const LABEL_HEIGHT = 18;

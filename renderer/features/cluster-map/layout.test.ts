@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import type { NodeView } from '../../../app/contracts/ipc/index.ts';
-import type { Size } from '../views/geometry.ts';
-import { nextInDirection } from '../views/navigation.ts';
-import { isInside, measure, overlapping, podView } from '../views/testing.ts';
-import { drawnPods } from '../views/workloads.ts';
+import type { Size } from '../../diagram/geometry.ts';
+import { nextInDirection } from '../../diagram/navigation.ts';
+import { isInside, measure, overlapping, podView } from '../../diagram/testing.ts';
+import { drawnPods } from '../../diagram/workloads.ts';
 import { layOutOverview } from './layout-overview.ts';
 import type { Layout } from './layout-types.ts';
 import { layOut, preferredScale } from './layout.ts';

@@ -1,6 +1,6 @@
 import { isSystemNamespace } from '../../../app/contracts/explain/scope.ts';
-import { sum } from '../views/geometry.ts';
-import type { DrawnPod } from '../views/workloads.ts';
+import { sum } from '../../diagram/geometry.ts';
+import type { DrawnPod } from '../../diagram/workloads.ts';
 
 /** `registry.k8s.io/pause:3.10@sha256:…` as `pause:3.10`. */
 export const shortImage = (image: string): string => image.split('@')[0]!.split('/').at(-1)!;

@@ -1,6 +1,6 @@
-import { bottom, center, right, type Box, type Point } from '../views/geometry.ts';
+import { bottom, center, right, type Box, type Point } from '../../diagram/geometry.ts';
 import { CONTROL_PLANE, type Edge, type Layout } from './layout-types.ts';
-import { kindOf } from './parts.ts';
+import { kindOf } from '../../diagram/parts.ts';
 
 const NODE_AGENT = /^(?:kubelet|kube-proxy|container-runtime)\/(.+)/;
 

@@ -1,16 +1,16 @@
 import { isInScope, isSystemNamespace, type Scope } from '../../../app/contracts/explain/scope.ts';
 import type { ClusterSnapshot } from '../../../app/contracts/ipc/map.ts';
-import type { MeasureText, Size } from '../views/geometry.ts';
-import { drawnPods, type DrawnPod } from '../views/workloads.ts';
+import type { MeasureText, Size } from '../../diagram/geometry.ts';
+import { drawnPods, type DrawnPod } from '../../diagram/workloads.ts';
 import { actionOf, type Action } from './action.ts';
 import { componentState, type ComponentState } from './captions.ts';
 import { fitsOverview, layOutOverview } from './layout-overview.ts';
 import { SCHEDULER, type Layout, type LayoutInput } from './layout-types.ts';
 import { layOut } from './layout.ts';
 import { drawnNodes, missingNodes } from './nodes.ts';
-import { kindOf } from './parts.ts';
+import { kindOf } from '../../diagram/parts.ts';
 import { nodeOfAgent } from './routes.ts';
-import { isAbout, placeOf, type Story, type StoryFrame } from './story.ts';
+import { isAbout, placeOf, type Story, type StoryFrame } from '../../diagram/story.ts';
 
 /** Whoever unfolds the system Pods of a cluster this small wants to read their names. */
 const READABLE_PODS = 60;

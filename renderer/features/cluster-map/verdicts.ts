@@ -1,10 +1,10 @@
 import type { NodeVerdict } from '../../../app/contracts/explain/frame.ts';
 import type { ClusterSnapshot, NodeView, PodView } from '../../../app/contracts/ipc/map.ts';
-import { cpuText, memoryText } from '../views/amounts.ts';
-import type { Box, MeasureText } from '../views/geometry.ts';
+import { cpuText, memoryText } from '../../diagram/amounts.ts';
+import type { Box, MeasureText } from '../../diagram/geometry.ts';
 import { TWO_LINES } from './cards.ts';
 import type { Layout } from './layout-types.ts';
-import { isAbout, type StoryFrame } from './story.ts';
+import { isAbout, type StoryFrame } from '../../diagram/story.ts';
 
 /** Padding and icon of a chip. */
 const CHROME = 32;

@@ -12,7 +12,7 @@
   import SidePane from './SidePane.svelte';
   import type { DocsLink } from '../../../app/contracts/lab/reference.ts';
   import TaskHost from '../practice/TaskHost.svelte';
-  import DocsLinks from '../reference/DocsLinks.svelte';
+  import DocsLinks from '../lab/DocsLinks.svelte';
 
   /** One task during the exam. Render it anew for each task. */
   interface Props {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import ViewLegend from '../views/Legend.svelte';
+  import ViewLegend from '../../diagram/Legend.svelte';
 
   const COMPONENTS = [
     ['kube-apiserver', 'Checks and answers every request. The other components work through it.'],

@@ -8,7 +8,7 @@
   import HomeRow from '../../ui/HomeRow.svelte';
   import HomeSection from '../../ui/HomeSection.svelte';
   import ProgressRing from './ProgressRing.svelte';
-  import { route } from './route.svelte.ts';
+  import { route } from '../../state/route.svelte.ts';
 
   interface Props {
     chapters: readonly ChapterSummary[];

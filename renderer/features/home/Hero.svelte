@@ -9,7 +9,7 @@
   import { examTitle, formatDate } from '../exam/words.ts';
   import { chapterToContinue, isStarted, progressText } from './course.ts';
   import Orbits from './Orbits.svelte';
-  import { route } from './route.svelte.ts';
+  import { route } from '../../state/route.svelte.ts';
 
   interface Props {
     chapters: readonly ChapterSummary[];

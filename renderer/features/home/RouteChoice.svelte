@@ -2,7 +2,7 @@
   import type { ChapterSummary } from '../../../app/contracts/lab/index.ts';
   import { chaptersOn, ROUTES } from '../../../app/contracts/lab/routes.ts';
   import { count } from '../../ui/format.ts';
-  import { route } from './route.svelte.ts';
+  import { route } from '../../state/route.svelte.ts';
 
   let { chapters }: { chapters: readonly ChapterSummary[] } = $props();
 </script>

@@ -2,11 +2,11 @@
   import type { TraceEvent } from '../../../app/contracts/trace/index.ts';
   import type { AppState } from '../../state/app.svelte.ts';
   import Switch from '../../ui/Switch.svelte';
-  import { kindOf, partInfo, spokenName } from '../cluster-map/parts.ts';
+  import { kindOf, partInfo, spokenName } from '../../diagram/parts.ts';
   import { detailViews } from './details/index.ts';
   import Facts from './Facts.svelte';
   import InspectorPanel from './InspectorPanel.svelte';
-  import { live } from './live.svelte.ts';
+  import { live } from '../../state/live.svelte.ts';
 
   const MAX_MESSAGES = 14;
 

@@ -2,10 +2,10 @@
   import type { ObjectRef } from '../../../app/contracts/explain/object-ref.ts';
   import { bridge } from '../../bridge/bridge.ts';
   import Tabs from '../../ui/Tabs.svelte';
-  import FollowRequest from '../request/FollowRequest.svelte';
+  import FollowRequest from './request/FollowRequest.svelte';
   import { inspector, type InspectorTab } from './selection.svelte.ts';
   import InspectorPanel from './InspectorPanel.svelte';
-  import { live } from './live.svelte.ts';
+  import { live } from '../../state/live.svelte.ts';
   import EventsTab from './tabs/EventsTab.svelte';
   import HistoryTab from './tabs/HistoryTab.svelte';
   import LogsTab from './tabs/LogsTab.svelte';

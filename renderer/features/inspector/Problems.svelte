@@ -4,7 +4,7 @@
   import { bridge } from '../../bridge/bridge.ts';
   import Menu from '../../ui/Menu.svelte';
   import { inspector } from './selection.svelte.ts';
-  import { live } from './live.svelte.ts';
+  import { live } from '../../state/live.svelte.ts';
 
   const MAX_ITEMS = 20;
   const POLL_MS = 2_000;

@@ -9,7 +9,7 @@
   import CauseChain from './CauseChain.svelte';
   import CommandLine from './CommandLine.svelte';
   import { inspector, objectKey } from './selection.svelte.ts';
-  import { live } from './live.svelte.ts';
+  import { live } from '../../state/live.svelte.ts';
 
   const VERDICTS = {
     healthy: { icon: CircleCheck, label: '' },

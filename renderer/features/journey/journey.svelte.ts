@@ -2,8 +2,8 @@ import { elapsed } from '../../../app/contracts/explain/elapsed.ts';
 import type { Hop, JourneySummary, JourneyView } from '../../../app/contracts/explain/journey.ts';
 import type { Bridge } from '../../bridge/bridge.ts';
 import { stage } from '../../state/stage.svelte.ts';
-import { storyFrames, type Story, type StoryFrame } from '../cluster-map/story.ts';
-import { stopsOf, type Taught } from '../replay/stops.ts';
+import { storyFrames, type Story, type StoryFrame } from '../../diagram/story.ts';
+import { stopsOf, type Taught } from './stops.ts';
 
 export const JOURNEY_PANEL = 'journey';
 

@@ -3,8 +3,8 @@
   import CircleCheck from '@lucide/svelte/icons/circle-check';
   import type { ChapterSummary } from '../../../app/contracts/lab/index.ts';
   import Button from '../../ui/Button.svelte';
-  import { route } from '../home/route.svelte.ts';
-  import DocsLinks from '../reference/DocsLinks.svelte';
+  import { route } from '../../state/route.svelte.ts';
+  import DocsLinks from './DocsLinks.svelte';
   import { useLab } from './lab.svelte.ts';
   import { nextChapters, type NextChapter } from './next-chapters.ts';
   import Recap from './Recap.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { routesThrough } from '../../../app/contracts/lab/routes.ts';
-  import { route } from '../home/route.svelte.ts';
+  import { route } from '../../state/route.svelte.ts';
   import { useLab } from './lab.svelte.ts';
   import { untaughtTerms } from './recap.ts';
 

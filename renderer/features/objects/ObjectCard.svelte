@@ -1,11 +1,11 @@
 <script lang="ts">
   import { stage } from '../../state/stage.svelte.ts';
-  import { isInFocus } from '../views/focus.ts';
-  import { boxStyle } from '../views/geometry.ts';
-  import HealthIcon from '../views/HealthIcon.svelte';
+  import { isInFocus } from '../../diagram/focus.ts';
+  import { boxStyle } from '../../diagram/geometry.ts';
+  import HealthIcon from '../../diagram/HealthIcon.svelte';
   import { statusLine } from './blocks.ts';
   import type { PlacedBlock } from './connectors.ts';
-  import { iconOfKind } from './kind-icons.ts';
+  import { iconOfKind } from '../../diagram/kind-icons.ts';
   import LabelChips from './LabelChips.svelte';
   import type { LitMatches } from './lit-matches.ts';
 

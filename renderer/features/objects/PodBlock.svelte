@@ -1,9 +1,9 @@
 <script lang="ts">
   import Shield from '@lucide/svelte/icons/shield';
-  import { boxStyle, bottom } from '../views/geometry.ts';
-  import PodTile from '../views/PodTile.svelte';
+  import { boxStyle, bottom } from '../../diagram/geometry.ts';
+  import PodTile from '../../diagram/PodTile.svelte';
   import type { PlacedBlock } from './connectors.ts';
-  import { iconOfKind } from './kind-icons.ts';
+  import { iconOfKind } from '../../diagram/kind-icons.ts';
   import LabelChips from './LabelChips.svelte';
   import type { LitMatches } from './lit-matches.ts';
 

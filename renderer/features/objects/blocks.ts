@@ -1,5 +1,5 @@
 import type { GraphNode } from '../../../app/contracts/explain/graph.ts';
-import { clamp, type MeasureText, type Size } from '../views/geometry.ts';
+import { clamp, type MeasureText, type Size } from '../../diagram/geometry.ts';
 import {
   CARDS,
   CELLS,
@@ -9,7 +9,7 @@ import {
   tileWidth,
   type Density,
   type PlacedPod,
-} from '../views/pod-grid.ts';
+} from '../../diagram/pod-grid.ts';
 import type { Block } from './grouping.ts';
 import { chipsHeight, chipsOf, chipWidth, type Chip } from './labels.ts';
 

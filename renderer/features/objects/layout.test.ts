@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { GraphNode, ObjectGraph, Relation } from '../../../app/contracts/explain/graph.ts';
-import { measure, overlapping } from '../views/testing.ts';
+import { measure, overlapping } from '../../diagram/testing.ts';
 import { GraphLayouter, type ObjectsLayout } from './layout.ts';
 
 const OPTIONS = { width: 900, nameAllPods: false, measure };

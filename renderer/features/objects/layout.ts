@@ -1,7 +1,7 @@
 import type { ObjectGraph } from '../../../app/contracts/explain/graph.ts';
 import { isSystemNamespace } from '../../../app/contracts/explain/scope.ts';
-import { right, type Box, type Size } from '../views/geometry.ts';
-import { groupBy } from '../views/group-by.ts';
+import { right, type Box, type Size } from '../../diagram/geometry.ts';
+import { groupBy } from '../../diagram/group-by.ts';
 import { arrange, type Arrangement, type Shape } from './arrange.ts';
 import { sizeBlock, type BlockOptions } from './blocks.ts';
 import { connect, pointsLeft, type Connector, type PlacedBlock } from './connectors.ts';

@@ -6,7 +6,7 @@
   import SquareTerminal from '@lucide/svelte/icons/square-terminal';
   import type { ChapterSummary } from '../../../app/contracts/lab/index.ts';
   import type { TaskSuggestion } from '../../../app/contracts/practice/index.ts';
-  import DocsLinks from '../reference/DocsLinks.svelte';
+  import DocsLinks from '../lab/DocsLinks.svelte';
 
   interface Props {
     chapter: ChapterSummary | undefined;

@@ -10,7 +10,7 @@
   import { terminals } from '../terminal/terminals.svelte.ts';
   import { findFields } from './api-fields.ts';
   import ApiFields from './ApiFields.svelte';
-  import { reference } from './reference.svelte.ts';
+  import { reference } from '../../state/reference.svelte.ts';
   import ReferenceRow from './ReferenceRow.svelte';
 
   interface Props {

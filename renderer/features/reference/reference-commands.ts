@@ -1,6 +1,6 @@
 import { bridge } from '../../bridge/bridge.ts';
 import type { Command } from '../../state/commands.svelte.ts';
-import { reference } from './reference.svelte.ts';
+import { reference } from '../../state/reference.svelte.ts';
 
 const MAX_SHOWN = 5;
 

@@ -5,7 +5,7 @@
   import type { JourneyState } from '../journey/journey.svelte.ts';
   import type { Picture } from './picture.svelte.ts';
   import Scrubber from './Scrubber.svelte';
-  import { sentenceOf, type Taught } from './stops.ts';
+  import { sentenceOf, type Taught } from '../journey/stops.ts';
 
   const { journeys, picture, taught }: { journeys: JourneyState; picture: Picture; taught: Taught } = $props();
 

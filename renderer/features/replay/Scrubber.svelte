@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { StoryFrame } from '../cluster-map/story.ts';
-  import { textMeasurer } from '../views/measure-text.ts';
+  import type { StoryFrame } from '../../diagram/story.ts';
+  import { textMeasurer } from '../../diagram/measure-text.ts';
   import { segmentsOf } from './segments.ts';
 
   interface Props {

@@ -2,12 +2,12 @@
 import { toHtml } from 'hast-util-to-html';
 import type { ClusterSnapshot } from '../../../app/contracts/ipc/map.ts';
 import { buildScene } from '../cluster-map/scene.ts';
-import type { StoryFrame } from '../cluster-map/story.ts';
+import type { StoryFrame } from '../../diagram/story.ts';
 import { stageLabel, STAGES } from '../journey/stages.ts';
-import type { MeasureText } from '../views/geometry.ts';
-import type { OwnerColors } from '../views/workloads.ts';
+import type { MeasureText } from '../../diagram/geometry.ts';
+import type { OwnerColors } from '../../diagram/workloads.ts';
 import { drawScene, hueOf, INK } from './scene-svg.ts';
-import { element, rectangle, textIn, textNode } from './svg-elements.ts';
+import { element, rectangle, textIn, textNode } from '../../diagram/svg-elements.ts';
 
 const SIZE = { width: 960, height: 400 };
 const HEADER = 34;

@@ -2,9 +2,9 @@ import type { JourneyView } from '../../../app/contracts/explain/journey.ts';
 import type { ClusterSnapshot } from '../../../app/contracts/ipc/map.ts';
 import type { Bridge } from '../../bridge/bridge.ts';
 import { notices, RECEIPT_MS } from '../../state/notices.svelte.ts';
-import { storyFrames } from '../cluster-map/story.ts';
-import { textMeasurer } from '../views/measure-text.ts';
-import { assignColors, drawnPods, type OwnerColors } from '../views/workloads.ts';
+import { storyFrames } from '../../diagram/story.ts';
+import { textMeasurer } from '../../diagram/measure-text.ts';
+import { assignColors, drawnPods, type OwnerColors } from '../../diagram/workloads.ts';
 import type { Still } from './journey-svg.ts';
 import { clusterAt } from './picture.svelte.ts';
 

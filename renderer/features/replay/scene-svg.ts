@@ -2,12 +2,12 @@ import type { Element } from 'hast';
 import { arrowPaths, type Action } from '../cluster-map/action.ts';
 import { TWO_LINES } from '../cluster-map/cards.ts';
 import { controlPlaneOutline } from '../cluster-map/outline.ts';
-import { kindOf, partInfo, shortTitle } from '../cluster-map/parts.ts';
+import { kindOf, partInfo, shortTitle } from '../../diagram/parts.ts';
 import { podNotes } from '../cluster-map/pod-notes.ts';
 import type { Scene } from '../cluster-map/scene.ts';
-import { roundedPath, type MeasureText } from '../views/geometry.ts';
-import type { OwnerColors } from '../views/workloads.ts';
-import { element, rectangle, textIn, type Line } from './svg-elements.ts';
+import { roundedPath, type MeasureText } from '../../diagram/geometry.ts';
+import type { OwnerColors } from '../../diagram/workloads.ts';
+import { element, rectangle, textIn, type Line } from '../../diagram/svg-elements.ts';
 
 /** The light theme, which suits slides and paper. */
 export const INK = {

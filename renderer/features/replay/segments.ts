@@ -1,4 +1,4 @@
-import type { StoryFrame } from '../cluster-map/story.ts';
+import type { StoryFrame } from '../../diagram/story.ts';
 import { stageLabel, STAGES } from '../journey/stages.ts';
 
 /** Consecutive stops of one stage. */

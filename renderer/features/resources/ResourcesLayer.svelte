@@ -1,10 +1,10 @@
 <script lang="ts">
   import { stage } from '../../state/stage.svelte.ts';
-  import HealthIcon from '../views/HealthIcon.svelte';
-  import type { LayerProps } from '../views/layer-props.ts';
-  import LayerPage from '../views/LayerPage.svelte';
-  import { textMeasurer } from '../views/measure-text.ts';
-  import type { DrawnPod } from '../views/workloads.ts';
+  import HealthIcon from '../../diagram/HealthIcon.svelte';
+  import type { LayerProps } from '../../diagram/layer-props.ts';
+  import LayerPage from '../../diagram/LayerPage.svelte';
+  import { textMeasurer } from '../../diagram/measure-text.ts';
+  import type { DrawnPod } from '../../diagram/workloads.ts';
   import { amountText, buildResourcesScene, requestOf, RESOURCES, type Resource, type Share } from './scene.ts';
 
   let { cluster, pods, colors, size, zoom = $bindable() }: LayerProps = $props();

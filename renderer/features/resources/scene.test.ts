@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { podView } from '../views/testing.ts';
-import { drawnPods } from '../views/workloads.ts';
+import { podView } from '../../diagram/testing.ts';
+import { drawnPods } from '../../diagram/workloads.ts';
 import { buildResourcesScene } from './scene.ts';
 
 const node = {

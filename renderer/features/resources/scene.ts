@@ -1,9 +1,9 @@
 import { isInScope, type Scope } from '../../../app/contracts/explain/scope.ts';
 import type { NodeView, Resources } from '../../../app/contracts/ipc/map.ts';
-import { cpuText, memoryText } from '../views/amounts.ts';
-import { sum } from '../views/geometry.ts';
-import { groupBy } from '../views/group-by.ts';
-import type { DrawnPod } from '../views/workloads.ts';
+import { cpuText, memoryText } from '../../diagram/amounts.ts';
+import { sum } from '../../diagram/geometry.ts';
+import { groupBy } from '../../diagram/group-by.ts';
+import type { DrawnPod } from '../../diagram/workloads.ts';
 
 export type Resource = keyof Resources;
 export const RESOURCES: readonly Resource[] = ['cpu', 'memory'];

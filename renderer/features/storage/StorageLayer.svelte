@@ -2,10 +2,10 @@
   import MoveRight from '@lucide/svelte/icons/move-right';
   import type { StorageChain } from '../../../app/contracts/explain/storage.ts';
   import { stage } from '../../state/stage.svelte.ts';
-  import { iconOfKind } from '../objects/kind-icons.ts';
-  import HealthIcon from '../views/HealthIcon.svelte';
-  import type { LayerProps } from '../views/layer-props.ts';
-  import LayerPage from '../views/LayerPage.svelte';
+  import { iconOfKind } from '../../diagram/kind-icons.ts';
+  import HealthIcon from '../../diagram/HealthIcon.svelte';
+  import type { LayerProps } from '../../diagram/layer-props.ts';
+  import LayerPage from '../../diagram/LayerPage.svelte';
   import { rowOf, type Cell } from './rows.ts';
   import { storageSentence } from './sentence.ts';
 

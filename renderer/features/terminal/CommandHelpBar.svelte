@@ -4,7 +4,7 @@
   import { bridge } from '../../bridge/bridge.ts';
   import { notices } from '../../state/notices.svelte.ts';
   import { editor } from '../editor/editor.ts';
-  import { reference } from '../reference/reference.svelte.ts';
+  import { reference } from '../../state/reference.svelte.ts';
   import { CommandHelpState, type ShownHelp } from './command-help.svelte.ts';
   import { terminals } from './terminals.svelte.ts';
   import { unsavedFileOf } from './unsaved-file.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { stage } from '../../state/stage.svelte.ts';
-  import { boxStyle } from '../views/geometry.ts';
-  import HealthIcon from '../views/HealthIcon.svelte';
+  import { boxStyle } from '../../diagram/geometry.ts';
+  import HealthIcon from '../../diagram/HealthIcon.svelte';
   import type { StationBox } from './scene.ts';
 
   let { station, color }: { station: StationBox; color: number | undefined } = $props();

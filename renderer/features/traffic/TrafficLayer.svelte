@@ -5,11 +5,11 @@
   import Button from '../../ui/Button.svelte';
   import Select from '../../ui/Select.svelte';
   import Switch from '../../ui/Switch.svelte';
-  import { live } from '../inspector/live.svelte.ts';
-  import { clamp } from '../views/geometry.ts';
-  import type { LayerProps } from '../views/layer-props.ts';
-  import { textMeasurer } from '../views/measure-text.ts';
-  import Viewport from '../views/Viewport.svelte';
+  import { live } from '../../state/live.svelte.ts';
+  import { clamp } from '../../diagram/geometry.ts';
+  import type { LayerProps } from '../../diagram/layer-props.ts';
+  import { textMeasurer } from '../../diagram/measure-text.ts';
+  import Viewport from '../../diagram/Viewport.svelte';
   import { captionOf, captionOfRequest } from './caption.ts';
   import ResultStrip from './ResultStrip.svelte';
   import { trafficScene } from './scene.ts';

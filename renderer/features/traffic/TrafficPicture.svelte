@@ -3,7 +3,7 @@
   import { prefersReducedMotion } from 'svelte/motion';
   import type { Visit } from '../../../app/contracts/explain/traffic.ts';
   import { stage } from '../../state/stage.svelte.ts';
-  import { boxStyle } from '../views/geometry.ts';
+  import { boxStyle } from '../../diagram/geometry.ts';
   import { trackOf } from './arrows.ts';
   import { drawnPath, type TrafficScene } from './scene.ts';
   import StationCard from './StationCard.svelte';

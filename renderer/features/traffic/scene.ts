@@ -1,6 +1,6 @@
 import type { ObjectRef } from '../../../app/contracts/explain/object-ref.ts';
 import type { Station, TrafficLink, TrafficMap, TrafficView } from '../../../app/contracts/explain/traffic.ts';
-import type { Box, MeasureText, Size } from '../views/geometry.ts';
+import type { Box, MeasureText, Size } from '../../diagram/geometry.ts';
 import { arrowId, arrowOf, besideOpening, latestByLink, type Arrow, type Travel } from './arrows.ts';
 import { counted } from './caption.ts';
 import { COMPACT_BELOW, layOutTraffic } from './layout.ts';

@@ -2,7 +2,7 @@
   import { kubectl } from '../../../../app/contracts/explain/kubectl.ts';
   import type { ObjectRef } from '../../../../app/contracts/explain/object-ref.ts';
   import { bridge } from '../../../bridge/bridge.ts';
-  import { live } from '../live.svelte.ts';
+  import { live } from '../../../state/live.svelte.ts';
   import TabBody from '../TabBody.svelte';
   import Button from '../../../ui/Button.svelte';
   import FieldDiff from './FieldDiff.svelte';

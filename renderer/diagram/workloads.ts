@@ -1,7 +1,7 @@
-import { podStatus, type Health, type ObjectStatus } from '../../../app/contracts/explain/health.ts';
-import type { ObjectRef } from '../../../app/contracts/explain/object-ref.ts';
-import { isInScope, isSystemNamespace } from '../../../app/contracts/explain/scope.ts';
-import type { ClusterSnapshot, PodView } from '../../../app/contracts/ipc/index.ts';
+import { podStatus, type Health, type ObjectStatus } from '../../app/contracts/explain/health.ts';
+import type { ObjectRef } from '../../app/contracts/explain/object-ref.ts';
+import { isInScope, isSystemNamespace } from '../../app/contracts/explain/scope.ts';
+import type { ClusterSnapshot, PodView } from '../../app/contracts/ipc/index.ts';
 import { groupBy } from './group-by.ts';
 
 /** A Pod as the views draw it. Its `workload` is `NAMESPACE/KIND/NAME`. */

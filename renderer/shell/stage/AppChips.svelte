@@ -1,9 +1,9 @@
 <script lang="ts">
   import { stage } from '../../state/stage.svelte.ts';
   import Menu from '../../ui/Menu.svelte';
-  import HealthIcon from './HealthIcon.svelte';
-  import { textMeasurer } from './measure-text.ts';
-  import type { AppSummary, OwnerColors } from './workloads.ts';
+  import HealthIcon from '../../diagram/HealthIcon.svelte';
+  import { textMeasurer } from '../../diagram/measure-text.ts';
+  import type { AppSummary, OwnerColors } from '../../diagram/workloads.ts';
 
   let { apps, colors, emptyText }: { apps: readonly AppSummary[]; colors: OwnerColors; emptyText: string } = $props();
 

@@ -1,7 +1,7 @@
-import type { ClusterSnapshot } from '../../../app/contracts/ipc/index.ts';
-import type { Bridge } from '../../bridge/bridge.ts';
-import type { TraceState } from '../../state/trace.svelte.ts';
-import type { Story } from '../cluster-map/story.ts';
+import type { ClusterSnapshot } from '../../app/contracts/ipc/index.ts';
+import type { Bridge } from '../bridge/bridge.ts';
+import type { TraceState } from '../state/trace.svelte.ts';
+import type { Story } from './story.ts';
 import type { Size } from './geometry.ts';
 import type { ZoomControl } from './zoom-control.ts';
 import type { DrawnPod, OwnerColors } from './workloads.ts';

@@ -1,8 +1,8 @@
 import type { Component } from 'svelte';
 import type { AppState } from '../../state/app.svelte.ts';
-import EditorTab from '../editor/EditorTab.svelte';
-import type { PreviewState } from '../preview/preview.svelte.ts';
-import PreviewTab from '../preview/PreviewTab.svelte';
+import EditorTab from '../../features/editor/EditorTab.svelte';
+import type { PreviewState } from '../../features/preview/preview.svelte.ts';
+import PreviewTab from '../../features/preview/PreviewTab.svelte';
 import ClusterViews from './ClusterViews.svelte';
 import type { DiagramContext } from './diagram-context.ts';
 

@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import { SavedColors } from './saved-colors.ts';
+  import { SavedColors } from '../../diagram/saved-colors.ts';
 
   /** Outlives the component, so that apps keep their colours over a visit to the editor. */
   let savedColors: SavedColors | undefined;
@@ -8,23 +8,23 @@
 <script lang="ts">
   import { stage } from '../../state/stage.svelte.ts';
   import Button from '../../ui/Button.svelte';
-  import ListView from '../cluster-map/ListView.svelte';
-  import { unavailableComponent } from '../cluster-map/nodes.ts';
-  import JourneyPanel from '../journey/JourneyPanel.svelte';
-  import ObjectsView from '../objects/ObjectsView.svelte';
-  import type { Picture } from '../replay/picture.svelte.ts';
-  import ReplayBar from '../replay/ReplayBar.svelte';
-  import ReplayHeader from '../replay/ReplayHeader.svelte';
-  import { saveJourney } from '../replay/save-journey.ts';
+  import ListView from '../../features/cluster-map/ListView.svelte';
+  import { unavailableComponent } from '../../features/cluster-map/nodes.ts';
+  import JourneyPanel from '../../features/journey/JourneyPanel.svelte';
+  import ObjectsView from '../../features/objects/ObjectsView.svelte';
+  import type { Picture } from '../../features/replay/picture.svelte.ts';
+  import ReplayBar from '../../features/replay/ReplayBar.svelte';
+  import ReplayHeader from '../../features/replay/ReplayHeader.svelte';
+  import { saveJourney } from '../../features/replay/save-journey.ts';
   import AppChips from './AppChips.svelte';
   import type { DiagramContext } from './diagram-context.ts';
   import { LAYERS } from './layers.ts';
   import LayerSwitch from './LayerSwitch.svelte';
-  import { viewOptions } from './view-options.svelte.ts';
+  import { viewOptions } from '../../diagram/view-options.svelte.ts';
   import ViewControls from './ViewControls.svelte';
-  import { drawnPods, summarizeApps } from './workloads.ts';
-  import type { ZoomControl } from './zoom-control.ts';
-  import './views.css';
+  import { drawnPods, summarizeApps } from '../../diagram/workloads.ts';
+  import type { ZoomControl } from '../../diagram/zoom-control.ts';
+  import '../../diagram/views.css';
 
   const { context, view }: { context: DiagramContext; view: 'architecture' | 'objects' } = $props();
 

@@ -1,14 +1,14 @@
 <script lang="ts">
-  import { shellWord } from '../../../app/contracts/explain/kubectl.ts';
-  import type { ObjectRef } from '../../../app/contracts/explain/object-ref.ts';
-  import type { RequestPath } from '../../../app/contracts/explain/request-path.ts';
-  import { bridge } from '../../bridge/bridge.ts';
-  import { stage } from '../../state/stage.svelte.ts';
-  import Button from '../../ui/Button.svelte';
-  import CauseChain from '../inspector/CauseChain.svelte';
-  import { live } from '../inspector/live.svelte.ts';
-  import TabBody from '../inspector/TabBody.svelte';
-  import { shownRequest } from '../traffic/shown-request.svelte.ts';
+  import { shellWord } from '../../../../app/contracts/explain/kubectl.ts';
+  import type { ObjectRef } from '../../../../app/contracts/explain/object-ref.ts';
+  import type { RequestPath } from '../../../../app/contracts/explain/request-path.ts';
+  import { bridge } from '../../../bridge/bridge.ts';
+  import { stage } from '../../../state/stage.svelte.ts';
+  import Button from '../../../ui/Button.svelte';
+  import CauseChain from '../CauseChain.svelte';
+  import { live } from '../../../state/live.svelte.ts';
+  import TabBody from '../TabBody.svelte';
+  import { shownRequest } from '../../traffic/shown-request.svelte.ts';
   import RequestHops from './RequestHops.svelte';
 
   let { object, suggestedUrl }: { object: ObjectRef; suggestedUrl: string } = $props();

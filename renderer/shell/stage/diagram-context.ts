@@ -1,7 +1,7 @@
 import type { AppState } from '../../state/app.svelte.ts';
-import type { JourneyState } from '../journey/journey.svelte.ts';
-import type { PictureState } from '../replay/picture.svelte.ts';
-import type { Taught } from '../replay/stops.ts';
+import type { JourneyState } from '../../features/journey/journey.svelte.ts';
+import type { PictureState } from '../../features/replay/picture.svelte.ts';
+import type { Taught } from '../../features/journey/stops.ts';
 
 /** What the Architecture and Objects views share. */
 export interface DiagramContext {

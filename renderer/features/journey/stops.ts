@@ -1,6 +1,6 @@
 // Which frames a learner is shown, and in which words, depends on the components that have been taught.
-import { kindOf } from '../cluster-map/parts.ts';
-import type { StoryFrame } from '../cluster-map/story.ts';
+import { kindOf } from '../../diagram/parts.ts';
+import type { StoryFrame } from '../../diagram/story.ts';
 
 /** The kinds of component that have been taught. Undefined: all. Empty: the overview. */
 export type Taught = ReadonlySet<string> | undefined;

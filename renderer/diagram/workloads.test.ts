@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { PodView } from '../../../app/contracts/ipc/index.ts';
+import type { PodView } from '../../app/contracts/ipc/index.ts';
 import { podView } from './testing.ts';
 import { assignColors, drawnPods, summarizeApps } from './workloads.ts';
 

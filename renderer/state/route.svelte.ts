@@ -1,6 +1,6 @@
-import { routeNamed, type RouteId } from '../../../app/contracts/lab/routes.ts';
-import { bridge } from '../../bridge/bridge.ts';
-import { notices } from '../../state/notices.svelte.ts';
+import { routeNamed, type RouteId } from '../../app/contracts/lab/routes.ts';
+import { bridge } from '../bridge/bridge.ts';
+import { notices } from './notices.svelte.ts';
 
 /** The learner's route through the course, as kept in the settings. */
 class RouteState {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Health } from '../../../app/contracts/explain/health.ts';
+  import type { Health } from '../../app/contracts/explain/health.ts';
   import HealthIcon from './HealthIcon.svelte';
 
   /** Without `isObjects`, it covers both views. */

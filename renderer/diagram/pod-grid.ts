@@ -1,4 +1,4 @@
-import type { ObjectStatus } from '../../../app/contracts/explain/health.ts';
+import type { ObjectStatus } from '../../app/contracts/explain/health.ts';
 import { clamp, type Box, type MeasureText } from './geometry.ts';
 
 /** `card`: name and status. `row`: name. `cell`: a small square. */

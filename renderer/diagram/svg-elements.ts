@@ -1,5 +1,5 @@
 import type { Element, ElementContent } from 'hast';
-import type { Box, MeasureText, TextStyle } from '../views/geometry.ts';
+import type { Box, MeasureText, TextStyle } from './geometry.ts';
 
 type Properties = Readonly<Record<string, string | number | undefined>>;
 export type Child = ElementContent | false | undefined;

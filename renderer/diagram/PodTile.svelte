@@ -1,13 +1,13 @@
 <script lang="ts">
-  import type { ObjectStatus } from '../../../app/contracts/explain/health.ts';
-  import type { ContainerView } from '../../../app/contracts/ipc/index.ts';
-  import { stage } from '../../state/stage.svelte.ts';
+  import type { ObjectStatus } from '../../app/contracts/explain/health.ts';
+  import type { ContainerView } from '../../app/contracts/ipc/index.ts';
+  import { stage } from '../state/stage.svelte.ts';
   import { isInFocus } from './focus.ts';
   import { boxStyle } from './geometry.ts';
   import HealthIcon from './HealthIcon.svelte';
   import { textMeasurer } from './measure-text.ts';
   import { TILE_CHROME, type PlacedPod } from './pod-grid.ts';
-  import { notSimulated } from '../not-simulated/not-simulated.svelte.ts';
+  import { notSimulated } from '../features/not-simulated/not-simulated.svelte.ts';
 
   interface Props {
     box: PlacedPod<ObjectStatus & { name: string; namespace: string; containers?: readonly ContainerView[] }>;

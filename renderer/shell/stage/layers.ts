@@ -1,10 +1,10 @@
 import type { Component } from 'svelte';
 import type { LayerName } from '../../../app/contracts/lab/view.ts';
-import ClusterMap from '../cluster-map/ClusterMap.svelte';
-import TrafficLayer from '../traffic/TrafficLayer.svelte';
-import ResourcesLayer from '../resources/ResourcesLayer.svelte';
-import StorageLayer from '../storage/StorageLayer.svelte';
-import type { LayerProps } from './layer-props.ts';
+import ClusterMap from '../../features/cluster-map/ClusterMap.svelte';
+import TrafficLayer from '../../features/traffic/TrafficLayer.svelte';
+import ResourcesLayer from '../../features/resources/ResourcesLayer.svelte';
+import StorageLayer from '../../features/storage/StorageLayer.svelte';
+import type { LayerProps } from '../../diagram/layer-props.ts';
 
 export interface Layer {
   readonly id: LayerName;

@@ -12,9 +12,9 @@
   import { stage } from '../../state/stage.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import Select from '../../ui/Select.svelte';
-  import Legend from './Legend.svelte';
-  import { viewOptions } from './view-options.svelte.ts';
-  import { ZOOM_STEP, type ZoomControl } from './Viewport.svelte';
+  import Legend from '../../diagram/Legend.svelte';
+  import { viewOptions } from '../../diagram/view-options.svelte.ts';
+  import { ZOOM_STEP, type ZoomControl } from '../../diagram/Viewport.svelte';
 
   interface Props {
     namespaces: readonly string[];

@@ -7,7 +7,7 @@
   import { select } from 'd3-selection';
   import { zoom, zoomIdentity, type D3ZoomEvent } from 'd3-zoom';
   import { untrack, type Snippet } from 'svelte';
-  import { stage } from '../../state/stage.svelte.ts';
+  import { stage } from '../state/stage.svelte.ts';
   import { bottom, clamp, right, type Box, type Size } from './geometry.ts';
   import { nextInDirection } from './navigation.ts';
 

@@ -5,16 +5,16 @@
   import type { AppState } from '../../state/app.svelte.ts';
   import { stage } from '../../state/stage.svelte.ts';
   import Button from '../../ui/Button.svelte';
-  import { kindOf } from '../cluster-map/parts.ts';
-  import Inspector from '../inspector/Inspector.svelte';
-  import { JOURNEY_PANEL, JourneyState } from '../journey/journey.svelte.ts';
-  import { PreviewState } from '../preview/preview.svelte.ts';
-  import { PictureState } from '../replay/picture.svelte.ts';
-  import TimeControls from '../timeline/TimeControls.svelte';
-  import Timeline from '../timeline/Timeline.svelte';
+  import { kindOf } from '../../diagram/parts.ts';
+  import Inspector from '../../features/inspector/Inspector.svelte';
+  import { JOURNEY_PANEL, JourneyState } from '../../features/journey/journey.svelte.ts';
+  import { PreviewState } from '../../features/preview/preview.svelte.ts';
+  import { PictureState } from '../../features/replay/picture.svelte.ts';
+  import TimeControls from '../../features/timeline/TimeControls.svelte';
+  import Timeline from '../../features/timeline/Timeline.svelte';
   import ClusterViews from './ClusterViews.svelte';
   import StageBar, { type PanelEntry } from './StageBar.svelte';
-  import { taughtComponents } from './taught.ts';
+  import { taughtComponents } from '../../diagram/taught.ts';
   import ViewGuard from './ViewGuard.svelte';
   import { VIEWS, type StageContext } from './views.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { RequestHop } from '../../../app/contracts/explain/request-path.ts';
-  import Sentence from '../inspector/Sentence.svelte';
+  import type { RequestHop } from '../../../../app/contracts/explain/request-path.ts';
+  import Sentence from '../Sentence.svelte';
 
   let { hops }: { hops: readonly RequestHop[] } = $props();
 </script>
