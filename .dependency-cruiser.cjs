@@ -8,23 +8,31 @@ const rule = (name, from, to, comment) => ({
   from: { pathNot: TEST, ...from },
   to: { dependencyTypesNot: ['type-only'], ...to },
 });
+const TYPES_TOO = { dependencyTypesNot: [] };
 
 /** A folder of `app/` imports only those before it. */
 const HOST_LAYERS = ['grading', 'lab-server', 'workspaces', 'providers', 'course', 'practice'];
 
-/**
- * A feature of the window imports only those of its own line and of the lines above. A new one needs a place here
- * before it can import another, or be imported by one.
- */
+/** A feature of the window imports only those before it, also for types. An unlisted one stands alone. */
 const FEATURE_LAYERS = [
   'not-simulated',
   'workspace',
-  'terminal|editor',
+  'terminal',
+  'editor',
   'clusters',
   'playground',
   'preview',
-  'views|cluster-map|objects|resources|storage|traffic|replay|journey|timeline|inspector|request',
-  'lab|reference',
+  'cluster-map',
+  'objects',
+  'resources',
+  'storage',
+  'journey',
+  'replay',
+  'timeline',
+  'inspector',
+  'traffic',
+  'lab',
+  'reference',
   'practice',
   'exam',
   'help',
@@ -32,9 +40,6 @@ const FEATURE_LAYERS = [
   'palette',
   'settings',
 ];
-
-/** State that any feature may use: the open page of the reference, and the learner's route through the course. */
-const SHARED_STATE = '^renderer/features/(reference/reference|home/route)\\.svelte\\.ts$';
 
 const hostRules = HOST_LAYERS.slice(0, -1).map((layer, index) =>
   rule(
@@ -49,14 +54,14 @@ const featureRules = [
     rule(
       'feature-layers',
       { path: `^renderer/features/(${layer})/` },
-      { path: `^renderer/features/(?!(${FEATURE_LAYERS.slice(0, index + 1).join('|')})/)`, pathNot: SHARED_STATE },
+      { path: `^renderer/features/(?!(${FEATURE_LAYERS.slice(0, index + 1).join('|')})/)`, ...TYPES_TOO },
       'Features import each other in one direction: see FEATURE_LAYERS.',
     ),
   ),
   rule(
     'feature-layers',
     { path: `^renderer/features/(?!(?:${FEATURE_LAYERS.join('|')})/)([^/]+)/` },
-    { path: '^renderer/features/', pathNot: '^renderer/features/$1/' },
+    { path: '^renderer/features/', pathNot: '^renderer/features/$1/', ...TYPES_TOO },
     'List this feature in FEATURE_LAYERS.',
   ),
 ];
@@ -97,14 +102,14 @@ module.exports = {
     ),
     rule(
       'state-knows-no-feature',
-      { path: '^renderer/(bridge|state|workspace|ui)/' },
+      { path: '^renderer/(bridge|state|workspace|ui|diagram)/' },
       { path: '^renderer/(features|shell)/' },
       'What features share does not depend on them.',
     ),
     rule(
       'ui-knows-no-ipc',
       { path: '^renderer/ui/' },
-      { path: '^renderer/(bridge|state|workspace)/' },
+      { path: '^renderer/(bridge|state|workspace|diagram)/' },
       'A part of the UI takes props.',
     ),
     rule(

@@ -1,12 +1,13 @@
 // Support for tests that run in happy-dom: start the file with a `@vitest-environment happy-dom` comment.
-import { cleanup } from '@testing-library/svelte/pure';
+import { cleanup, render } from '@testing-library/svelte/pure';
+import type { Component } from 'svelte';
 import { expect, onTestFinished, vi } from 'vitest';
 import { EXAM_TASKS, parseExamWorkspaceId, type AttemptView } from '../app/contracts/ipc/exams.ts';
 import type { ClusterSnapshot, OpenWorkspace, Settings } from '../app/contracts/ipc/index.ts';
 import type { TaskView } from '../app/contracts/practice/index.ts';
 import { bridge } from './bridge/bridge.ts';
 import { FakeBridge } from './bridge/fake.ts';
-import { createApp } from './shell/create-app.ts';
+import { createApp, provideApp } from './shell/create-app.ts';
 import type { AppState } from './state/app.svelte.ts';
 import { notices } from './state/notices.svelte.ts';
 import { currentConfirmation } from './ui/confirm.svelte.ts';
@@ -31,6 +32,20 @@ export function useFakeBridge(): FakeBridge {
     expect(fake.faults).toEqual([]);
   });
   return fake;
+}
+
+/** Renders a component that uses the session, the terminals or the editor, as the window provides them. */
+export function renderInApp<Props extends Record<string, unknown>>(
+  component: Component<Props>,
+  props: NoInfer<Props>,
+  app: AppState = createApp(bridge),
+): ReturnType<typeof render> {
+  onTestFinished(() => app.workspaces.dispose());
+  const inApp: Component = (anchor) => {
+    provideApp(app);
+    return component(anchor, props);
+  };
+  return render(inApp);
 }
 
 export function workspaceOf(id: string, change: Partial<OpenWorkspace> = {}): OpenWorkspace {
@@ -134,6 +149,7 @@ export class FakeHosts {
       'cluster:snapshot': () => snapshotOf(1),
       'time:state': () => ({ now: 1, paused: false, speed: 1 }),
       'trace:since': () => [],
+      'stand-ins:list': () => [],
     });
   }
 

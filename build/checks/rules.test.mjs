@@ -91,6 +91,8 @@ describe('imports', () => {
     ['host-layers', 'app/grading/a.ts', 'app/course/b.ts'],
     ['feature-layers', 'renderer/features/practice/a.ts', 'renderer/features/home/b.ts'],
     ['feature-layers', 'renderer/features/unlisted/a.ts', 'renderer/features/lab/b.ts'],
+    ['feature-layers', 'renderer/features/journey/a.ts', 'renderer/features/replay/b.ts'],
+    ['state-knows-no-feature', 'renderer/diagram/a.ts', 'renderer/features/objects/b.ts'],
     ['features-know-no-shell', 'renderer/features/exam/a.ts', 'renderer/shell/b.ts'],
     ['state-knows-no-feature', 'renderer/state/a.ts', 'renderer/features/exam/b.ts'],
     ['ui-knows-no-ipc', 'renderer/ui/a.ts', 'renderer/bridge/b.ts'],

@@ -1,13 +1,12 @@
 <script lang="ts">
   import type { ObjectStatus } from '../../app/contracts/explain/health.ts';
   import type { ContainerView } from '../../app/contracts/ipc/index.ts';
-  import { stage } from '../state/stage.svelte.ts';
+  import { useSession } from '../workspace/session.svelte.ts';
   import { isInFocus } from './focus.ts';
   import { boxStyle } from './geometry.ts';
   import HealthIcon from './HealthIcon.svelte';
   import { textMeasurer } from './measure-text.ts';
   import { TILE_CHROME, type PlacedPod } from './pod-grid.ts';
-  import { notSimulated } from '../features/not-simulated/not-simulated.svelte.ts';
 
   interface Props {
     box: PlacedPod<ObjectStatus & { name: string; namespace: string; containers?: readonly ContainerView[] }>;
@@ -22,6 +21,7 @@
     activity?: string | undefined;
   }
   let { box, color, services, note, isOlder, activity }: Props = $props();
+  const { stage, standIns } = $derived.by(useSession());
 
   /** A name that must be cut keeps its end, which tells replicas apart. */
   const SUFFIX_LENGTH = 5;
@@ -29,7 +29,7 @@
   const { name, namespace, health, status, containers = [] } = $derived(box.pod);
   const id = $derived(`pod/${namespace}/${name}`);
   const isSelected = $derived(stage.selectedId === id);
-  const isStandIn = $derived(notSimulated.standIns.includes(`${namespace}/${name}`));
+  const isStandIn = $derived(standIns.includes(`${namespace}/${name}`));
   const caption = $derived(
     [isStandIn && 'Stand-in', status, services && `Service ${services}`].filter(Boolean).join(' · '),
   );

@@ -7,7 +7,7 @@
   import { select } from 'd3-selection';
   import { zoom, zoomIdentity, type D3ZoomEvent } from 'd3-zoom';
   import { untrack, type Snippet } from 'svelte';
-  import { stage } from '../state/stage.svelte.ts';
+  import { useSession } from '../workspace/session.svelte.ts';
   import { bottom, clamp, right, type Box, type Size } from './geometry.ts';
   import { nextInDirection } from './navigation.ts';
 
@@ -24,6 +24,7 @@
     children: Snippet;
   }
   let { label, size, content, maxScale = 1, overflowScale = 1, follows, children }: Props = $props();
+  const { stage } = $derived.by(useSession());
 
   /** Content shrinks no further by itself, so that its text stays readable. */
   const READABLE_SCALE = 0.7;

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import TeacherFolder from '../features/lab/TeacherFolder.svelte';
   import ExamHeader from '../features/exam/ExamHeader.svelte';
   import ExamPage from '../features/exam/ExamPage.svelte';
@@ -12,7 +13,7 @@
   import Trouble from '../features/workspace/Trouble.svelte';
   import type { AppState } from '../state/app.svelte.ts';
   import { commands } from '../state/commands.svelte.ts';
-  import { stage } from '../state/stage.svelte.ts';
+  import { provideApp } from './create-app.ts';
   import Dialogs from './Dialogs.svelte';
   import ExamWorkbench from './ExamWorkbench.svelte';
   import Notices from './Notices.svelte';
@@ -24,6 +25,7 @@
   import Workbench from './Workbench.svelte';
 
   let { app }: { app: AppState } = $props();
+  provideApp(untrack(() => app));
   const { bridge, workspaces, playgrounds, exams } = $derived(app);
   const workspace = $derived(workspaces.current);
   const screen = $derived(screenOf(app));
@@ -42,7 +44,7 @@
       event.key === 'Escape' &&
       !target.closest('.xterm, .cm-editor, [role="dialog"], [aria-haspopup][aria-expanded="true"]')
     )
-      stage.select(undefined);
+      app.session.stage.select(undefined);
   }
 
   const afterGivingUp = [

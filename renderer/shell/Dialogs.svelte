@@ -17,6 +17,7 @@
   const { bridge, workspaces, playgrounds } = $derived(app);
   const hasFiles = $derived(commands.all.includes(openFileCommand));
   const onclose = dialogs.close;
+  const loadFiles = () => fileCommands(app.editor);
 </script>
 
 {#each dialogs.current ? [dialogs.current] : [] as dialog (dialog)}
@@ -24,12 +25,12 @@
     <Palette
       placeholder={hasFiles ? 'Search commands, chapters and files' : 'Search commands and chapters'}
       entries={[...commands.available, ...openCommands(app)]}
-      loadFiles={hasFiles ? fileCommands : undefined}
+      loadFiles={hasFiles ? loadFiles : undefined}
       search={referenceCommands}
       {onclose}
     />
   {:else if dialog.name === 'open-file'}
-    <Palette placeholder="Search files" entries={[]} loadFiles={fileCommands} {onclose} />
+    <Palette placeholder="Search files" entries={[]} {loadFiles} {onclose} />
   {:else if dialog.name === 'help'}<HelpDialog {bridge} info={app.info} tab={dialog.tab} {onclose} />
   {:else if dialog.name === 'new-playground'}<NewPlayground {playgrounds} {onclose} />
   {:else if dialog.name === 'rename-playground'}

@@ -5,13 +5,14 @@
   import ExamTools from '../features/exam/ExamTools.svelte';
   import HeldBanner from '../features/workspace/HeldBanner.svelte';
   import type { AppState } from '../state/app.svelte.ts';
-  import { stage } from '../state/stage.svelte.ts';
+  import { useSession } from '../workspace/session.svelte.ts';
   import Panes from './Panes.svelte';
   import Waiting from './Waiting.svelte';
   import WorkspaceTerminals from './WorkspaceTerminals.svelte';
 
   /** The workbench during a mock exam: the task, the terminal and, on request, the editor. */
   let { app, open }: { app: AppState; open: OpenExamTask } = $props();
+  const { stage } = $derived.by(useSession());
   const { workspaces, exams } = $derived(app);
   const id = $derived(workspaces.current?.id);
   const examConditions = $derived(workspaces.current?.examConditions ?? false);

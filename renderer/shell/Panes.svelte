@@ -3,7 +3,7 @@
   import { tick, untrack, type Snippet } from 'svelte';
   import type { Settings } from '../../app/contracts/ipc/index.ts';
   import { commands } from '../state/commands.svelte.ts';
-  import { terminalRoom } from '../state/terminal-room.svelte.ts';
+  import { useSession } from '../workspace/session.svelte.ts';
   import { PANE_KEYS } from '../ui/pane-keys.ts';
 
   type PaneName = (typeof PANE_KEYS)[string];
@@ -17,6 +17,7 @@
     hasStage?: boolean;
   }
   let { chapter, diagram, terminal, layout, onlayout, hasStage = true, maximized = $bindable() }: Props = $props();
+  const { stage } = $derived.by(useSession());
 
   const PANE_TITLES = { chapter: 'side pane', diagram: 'diagram or editor', terminal: 'terminal' };
   const SAVE_DELAY_MS = 250;
@@ -90,7 +91,7 @@
   const isHidden = (pane: PaneName): boolean => maximized !== undefined && maximized !== pane;
 </script>
 
-<div class="panes" bind:this={root} style:--terminal-wanted="{terminalRoom.wanted}px">
+<div class="panes" bind:this={root} style:--terminal-wanted="{stage.terminalRoom}px">
   <PaneGroup direction="horizontal" onLayoutChange={(changed) => remember('columns', changed)}>
     <Pane class="side-pane" defaultSize={left} minSize={18} hidden={isHidden('chapter')}>
       <div class="pane-content" tabindex="-1">{@render chapter()}</div>
@@ -104,7 +105,7 @@
         <PaneResizer
           class="resizer horizontal"
           aria-label="Height of the diagram"
-          onDraggingChange={() => (terminalRoom.wanted = 0)}
+          onDraggingChange={() => (stage.terminalRoom = 0)}
           hidden={!!maximized || !hasStage}
         />
         <Pane class="terminal-pane" defaultSize={100 - top} minSize={10} hidden={isHidden('terminal')}>

@@ -7,7 +7,7 @@
   import Settings from '@lucide/svelte/icons/settings';
   import Sun from '@lucide/svelte/icons/sun';
   import ClusterChooser from '../features/clusters/ClusterChooser.svelte';
-  import { notSimulated } from '../features/not-simulated/not-simulated.svelte.ts';
+  import { LimitNotice } from '../features/not-simulated/not-simulated.ts';
   import type { AppState } from '../state/app.svelte.ts';
   import { commands, WORKSPACE_GROUP } from '../state/commands.svelte.ts';
   import Keys from '../ui/Keys.svelte';
@@ -33,7 +33,7 @@
 
   // Elsewhere the cluster chooser listens, and offers kind.
   const isSimulatorOnly = $derived(workspace?.isSimulatorOnly);
-  $effect(() => (isSimulatorOnly ? notSimulated.listen(app.bridge) : undefined));
+  $effect(() => (isSimulatorOnly ? new LimitNotice().listen(app.bridge) : undefined));
 </script>
 
 <svelte:head><title>{workspace ? `${workspace.title} – Orrery` : 'Orrery'}</title></svelte:head>

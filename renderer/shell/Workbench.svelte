@@ -62,7 +62,9 @@
   {/snippet}
   {#snippet diagram()}
     {#if workspaces.isLive}
-      <Stage {app} maximized={maximized === 'diagram'} onmaximize={() => commands.run('pane.diagram')} />
+      {#key session}
+        <Stage {app} maximized={maximized === 'diagram'} onmaximize={() => commands.run('pane.diagram')} />
+      {/key}
     {:else}<Waiting text="Starting the cluster…" />{/if}
   {/snippet}
   {#snippet terminal()}

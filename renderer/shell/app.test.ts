@@ -51,6 +51,23 @@ test('nothing of one workspace shows in the next, not even an answer that comes 
   expect(hosts.bridge.listenerCount('cluster:changed')).toBe(0);
 });
 
+test('a selection, an unfolded cause and a filter do not survive leaving the workspace', async () => {
+  const hosts = new FakeHosts();
+  const app = await hosts.startApp();
+  await app.workspaces.open('one');
+  const left = app.session.stage;
+  left.explain({ kind: 'Pod', namespace: 'default', name: 'web' });
+  left.namespace = 'shop';
+  left.show('objects', ['Service']);
+  app.workspaces.goHome();
+  await app.workspaces.open('one');
+  expect(app.session.stage.selectedId).toBe('pod/default/web');
+
+  await app.workspaces.open('two');
+  const { selection, explained, namespace, tab, focus } = app.session.stage;
+  expect({ selection, explained, namespace, tab, focus }).toEqual({ tab: 'architecture', focus: [] });
+});
+
 test('a reloaded window finds its task again', async () => {
   const hosts = new FakeHosts();
   hosts.current = workspaceOf('one', { kind: 'task' });

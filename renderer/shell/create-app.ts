@@ -1,14 +1,28 @@
 import type { Bridge } from '../bridge/bridge.ts';
+import { Editor, provideEditor } from '../features/editor/editor.ts';
 import { ExamsState } from '../features/exam/exams.svelte.ts';
 import { PlaygroundActions } from '../features/playground/playground-actions.ts';
-import { terminals } from '../features/terminal/terminals.svelte.ts';
+import { provideTerminals, TerminalsState } from '../features/terminal/terminals.svelte.ts';
 import { WorkspacesState } from '../features/workspace/workspaces.svelte.ts';
 import { AppState } from '../state/app.svelte.ts';
+import type { StageState } from '../state/stage.svelte.ts';
+import { provideSession } from '../workspace/session.svelte.ts';
 
 /** Constructs and connects the window's state. */
 export function createApp(bridge: Bridge): AppState {
+  const stage = (): StageState => app.session.stage;
+  const terminals = new TerminalsState(stage);
+  const editor = new Editor(terminals, stage);
   const workspaces = new WorkspacesState(bridge, terminals);
   const exams = new ExamsState(bridge, workspaces);
   const playgrounds = new PlaygroundActions(bridge, workspaces);
-  return new AppState(bridge, { workspaces, exams, playgrounds, terminals });
+  const app = new AppState(bridge, { workspaces, exams, playgrounds, terminals, editor });
+  return app;
+}
+
+/** Lets every component below the calling one use the open workspace, its terminals and its editor. */
+export function provideApp(app: AppState): void {
+  provideSession(() => app.session);
+  provideTerminals(app.terminals);
+  provideEditor(app.editor);
 }

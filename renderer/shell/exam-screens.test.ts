@@ -16,7 +16,6 @@ test('an exam starts from Home, keeps running there, and can be abandoned', asyn
   hosts.bridge.handle({
     'lab:folder': () => ({ chapters: 0, problems: [] }),
     'practice:overview': () => Promise.reject(Object.assign(new Error('restarting'), { code: 'host-ended' })),
-    'stand-ins:list': () => [],
     'exam:start'() {
       announce(exam);
       return exam;

@@ -8,13 +8,14 @@ import type {
 } from '../../app/contracts/ipc/index.ts';
 import type { ChapterSummary, ChapterView } from '../../app/contracts/lab/index.ts';
 import type { Bridge } from '../bridge/bridge.ts';
+import type { Editor } from '../features/editor/editor.ts';
 import type { ExamsState } from '../features/exam/exams.svelte.ts';
 import { WorkspaceSession } from '../workspace/session.svelte.ts';
 import type { PlaygroundActions } from '../features/playground/playground-actions.ts';
+import type { TerminalsState } from '../features/terminal/terminals.svelte.ts';
 import type { WorkspacesState } from '../features/workspace/workspaces.svelte.ts';
 import { collectGarbageWhenIdle } from './collect-garbage.ts';
 import { commands } from './commands.svelte.ts';
-import { stage } from './stage.svelte.ts';
 import { notices } from './notices.svelte.ts';
 import type { TraceState } from './trace.svelte.ts';
 
@@ -23,7 +24,8 @@ interface AppParts {
   readonly workspaces: WorkspacesState;
   readonly playgrounds: PlaygroundActions;
   readonly exams: ExamsState;
-  readonly terminals: { type(text: string): void };
+  readonly terminals: TerminalsState;
+  readonly editor: Editor;
 }
 
 /** What the window shows, kept current by the application's pushes. Components read it and call its verbs. */
@@ -32,7 +34,8 @@ export class AppState {
   readonly workspaces: WorkspacesState;
   readonly playgrounds: PlaygroundActions;
   readonly exams: ExamsState;
-  readonly #terminals: AppParts['terminals'];
+  readonly terminals: TerminalsState;
+  readonly editor: Editor;
   session: WorkspaceSession;
   info = $state<AppInfo>();
   settings = $state<Settings>({ theme: 'system', chapter: undefined, terminalFontSize: 12, layout: {} });
@@ -46,12 +49,13 @@ export class AppState {
   /** How often the cluster's process had been restarted when this window last read all it shows. */
   #loaded = 0;
 
-  constructor(bridge: Bridge, { workspaces, exams, playgrounds, terminals }: AppParts) {
+  constructor(bridge: Bridge, { workspaces, exams, playgrounds, terminals, editor }: AppParts) {
     this.bridge = bridge;
     this.workspaces = workspaces;
     this.exams = exams;
     this.playgrounds = playgrounds;
-    this.#terminals = terminals;
+    this.terminals = terminals;
+    this.editor = editor;
     this.session = $state.raw(new WorkspaceSession(bridge));
   }
 
@@ -140,7 +144,7 @@ export class AppState {
     const { session } = this;
     await this.attempt(async () => {
       await this.bridge.request('past:go', to);
-      stage.select(undefined);
+      session.stage.select(undefined);
       session.trace.clear();
       session.setTime(await this.bridge.request('time:state'));
     });
@@ -154,7 +158,7 @@ export class AppState {
 
   /** Puts a command on the learner's prompt, without Enter. */
   type(text: string): void {
-    this.#terminals.type(text);
+    this.terminals.type(text);
   }
 
   /** A refusal becomes a notice, never silence. */
@@ -193,7 +197,6 @@ export class AppState {
     if (workspace.phase !== 'open') {
       this.session.clearCluster(workspace.phase);
       if (workspace.phase === 'crashed') notices.dismiss('host-cluster');
-      stage.select(undefined);
     } else if (before?.phase !== 'open' || before.id !== workspace.id) {
       void this.attempt(async () => {
         await Promise.all([
@@ -209,7 +212,6 @@ export class AppState {
     const left = this.session;
     left.dispose();
     this.session = new WorkspaceSession(this.bridge, id);
-    stage.reset();
     notices.dismissRequests();
     if (left.id !== undefined) collectGarbageWhenIdle();
   }

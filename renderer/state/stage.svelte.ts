@@ -1,13 +1,18 @@
 import type { ObjectRef } from '../../app/contracts/explain/object-ref.ts';
+import type { RequestPath } from '../../app/contracts/explain/request-path.ts';
 import type { LayerName } from '../../app/contracts/lab/view.ts';
-import type { VIEWS } from '../shell/stage/views.ts';
 
-export type StageTab = (typeof VIEWS)[number]['id'];
+/** Saved layouts hold these ids. */
+export type StageTab = 'architecture' | 'objects' | 'editor' | 'preview';
+
+export type InspectorTab = 'summary' | 'yaml' | 'events' | 'logs' | 'related' | 'history' | 'request';
+
+export const objectKey = ({ kind, namespace = '', name }: ObjectRef): string => `${kind}/${namespace}/${name}`;
 
 export type Selection =
   { readonly type: 'component'; readonly id: string } | { readonly type: 'object'; readonly ref: ObjectRef };
 
-/** What the views share: the current tab, the selection, the chapter's highlight and the namespace filter. */
+/** What the views of one workspace share: the current tab, the selection, the chapter's highlight and the namespace filter. */
 export class StageState {
   tab = $state<StageTab>('architecture');
   /** What the Architecture view is about. */
@@ -25,6 +30,16 @@ export class StageState {
   showSystem = $state(false);
   /** The open side panel beside the Architecture view, such as `journey`. */
   panel = $state<string>();
+  /** Whether the Objects view shows labels. The learner and a chapter's step both set it. */
+  showsLabels = $state(false);
+  /** The Request tool's latest answer. While there is one, the traffic layer draws it in place of the visitors. */
+  request = $state.raw<RequestPath>();
+  /** Stays when another object is selected, so that objects can be compared. */
+  inspectorTab = $state<InspectorTab>('summary');
+  /** The key of the object whose causes are unfolded. They stay folded until asked for: finding them is the lesson. */
+  explained = $state<string>();
+  /** The height in pixels that the terminal needs for the last command and its output. Zero: no more than it has. */
+  terminalRoom = $state(0);
 
   /** The selection as the Architecture view names it: a component id, `pod/NAMESPACE/NAME` or `node/NAME`. */
   get selectedId(): string | undefined {
@@ -58,14 +73,11 @@ export class StageState {
     this.focus = [];
   }
 
-  /** Forgets everything that belongs to one workspace or cluster. */
-  reset(): void {
-    this.showLayer('components');
-    this.selection = undefined;
-    this.namespace = undefined;
-    this.showSystem = false;
-    this.looksInside = false;
-    this.panel = undefined;
+  /** Selects an object and unfolds its causes. */
+  explain(object: ObjectRef): void {
+    this.inspectorTab = 'summary';
+    this.explained = objectKey(object);
+    this.select(object);
   }
 }
 
@@ -75,6 +87,3 @@ function selectionForId(id: string): Selection {
   if (kind === 'node') return { type: 'object', ref: { apiVersion: 'v1', kind: 'Node', name: first } };
   return { type: 'component', id };
 }
-
-/** The window has one stage. */
-export const stage = new StageState();

@@ -1,7 +1,10 @@
+import { createContext } from 'svelte';
+import { SvelteMap } from 'svelte/reactivity';
 import type { ClusterSnapshot, OpenWorkspace, TimeView } from '../../app/contracts/ipc/index.ts';
 import type { ChapterView } from '../../app/contracts/lab/index.ts';
 import type { TaskView } from '../../app/contracts/practice/index.ts';
 import type { Bridge } from '../bridge/bridge.ts';
+import { StageState } from '../state/stage.svelte.ts';
 import { TraceState } from '../state/trace.svelte.ts';
 
 const STARTING: ClusterSnapshot = {
@@ -26,7 +29,12 @@ export class WorkspaceSession {
   /** Undefined while no workspace is open. */
   readonly id: string | undefined;
   readonly trace = new TraceState();
+  readonly stage = new StageState();
+  /** Answers to ordering questions that are not checked yet. They outlive the pane, which Home replaces. */
+  readonly draftOrders = new SvelteMap<string, readonly string[]>();
   cluster = $state.raw(STOPPED);
+  /** `namespace/name` of the Pods that run a stand-in. */
+  standIns = $state.raw<readonly string[]>([]);
   time = $state.raw(UNKNOWN_TIME);
   /** When `time` was received, on the window's own clock. */
   timeAt = $state(0);
@@ -50,6 +58,7 @@ export class WorkspaceSession {
       bridge.request('time:state').then((time) => this.setTime(time)),
       bridge.request('trace:since', { seq: this.trace.last + 1 }).then((events) => this.trace.append(events, true)),
       // A window that was reloaded has missed these pushes.
+      bridge.request('stand-ins:list').then((pods) => (this.standIns = pods)),
       kind === 'chapter' &&
         !this.chapter &&
         bridge.request('lab:open', { chapter: id }).then((view) => this.setChapter(view)),
@@ -62,6 +71,7 @@ export class WorkspaceSession {
     this.cluster = phase === 'opening' ? STARTING : STOPPED;
     this.setTime(UNKNOWN_TIME);
     this.trace.clear();
+    this.stage.select(undefined);
   }
 
   setChapter(view: ChapterView): void {
@@ -87,9 +97,13 @@ export class WorkspaceSession {
       bridge.on('cluster:changed', (snapshot) => (this.cluster = snapshot)),
       // The start of a cluster is listed but not animated: it is thousands of events while the machine is busiest.
       bridge.on('trace:events', (events) => this.trace.append(events, this.cluster.state === 'starting')),
+      bridge.on('stand-ins:changed', (pods) => (this.standIns = pods)),
       bridge.on('time:changed', (time) => this.setTime(time)),
       bridge.on('lab:changed', (view) => this.setChapter(view)),
       bridge.on('practice:task-changed', (view) => this.#setTask(view)),
     ];
   }
 }
+
+/** The session changes while some components stay, so they follow it: `const { stage } = $derived.by(useSession())`. */
+export const [useSession, provideSession] = createContext<() => WorkspaceSession>();

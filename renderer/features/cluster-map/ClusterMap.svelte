@@ -1,6 +1,6 @@
 <script lang="ts">
   import { isSystemNamespace } from '../../../app/contracts/explain/scope.ts';
-  import { stage } from '../../state/stage.svelte.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
   import { boxStyle, roundedPath } from '../../diagram/geometry.ts';
   import { groupBy } from '../../diagram/group-by.ts';
   import type { LayerProps } from '../../diagram/layer-props.ts';
@@ -22,6 +22,7 @@
   import ServiceRules from './ServiceRules.svelte';
 
   let { bridge, cluster, story, taught, trace, dark, pods, colors, size, zoom = $bindable() }: LayerProps = $props();
+  const { stage } = $derived.by(useSession());
 
   /** With more Pods than this, they do not slide to their places. */
   const MAX_ANIMATED = 40;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { stage } from '../../state/stage.svelte.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
   import { boxStyle, type Box } from '../../diagram/geometry.ts';
   import { textMeasurer } from '../../diagram/measure-text.ts';
   import type { ComponentState } from './captions.ts';
@@ -13,6 +13,7 @@
     role: 'actor' | 'partner' | 'bystander' | undefined;
   }
   const { id, box, component, role }: Props = $props();
+  const { stage } = $derived.by(useSession());
 
   const PADDING = 10;
   const TWO_LINES = 32;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { stage } from '../../state/stage.svelte.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
   import { boxStyle } from '../../diagram/geometry.ts';
   import { CONTROL_PLANE, type Layout } from './layout-types.ts';
   import { controlPlaneOutline } from './outline.ts';
@@ -16,6 +16,7 @@
     isNodeMarked: boolean;
   }
   const { layout, isActing, stopped, node, isNodeMarked }: Props = $props();
+  const { stage } = $derived.by(useSession());
   const box = $derived(layout.components.get(CONTROL_PLANE));
   const { frame } = $derived(layout);
 </script>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { isInScope } from '../../../app/contracts/explain/scope.ts';
   import type { ClusterSnapshot } from '../../../app/contracts/ipc/index.ts';
-  import { stage } from '../../state/stage.svelte.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
   import Switch from '../../ui/Switch.svelte';
   import type { DrawnPod } from '../../diagram/workloads.ts';
   import { drawnNodes } from './nodes.ts';
@@ -13,6 +13,7 @@
     onpower: (id: string, on: boolean) => void;
   }
   let { cluster, pods, onpower }: Props = $props();
+  const { stage } = $derived.by(useSession());
   const shown = $derived(pods.filter(({ namespace }) => isInScope(namespace, stage)));
   const control = $derived(cluster.parts.filter(({ id }) => !id.includes('/')));
   const onNode = (name: string) => cluster.parts.filter(({ id }) => id.endsWith(`/${name}`) && id !== `node/${name}`);

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { stage } from '../../state/stage.svelte.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
   import type { TraceState } from '../../state/trace.svelte.ts';
   import { Choreography } from './choreography.ts';
   import type { Layout } from './layout-types.ts';
@@ -15,6 +15,7 @@
     isMuted: boolean;
   }
   let { trace, layout, dark, isMuted }: Props = $props();
+  const { stage } = $derived.by(useSession());
 
   const plan = new Choreography();
   const filter = new TrafficFilter();

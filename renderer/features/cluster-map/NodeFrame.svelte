@@ -1,7 +1,7 @@
 <script lang="ts">
   import ChevronDown from '@lucide/svelte/icons/chevron-down';
   import ChevronUp from '@lucide/svelte/icons/chevron-up';
-  import { stage } from '../../state/stage.svelte.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
   import { isInFocus } from '../../diagram/focus.ts';
   import { boxStyle, type Box } from '../../diagram/geometry.ts';
   import HealthIcon from '../../diagram/HealthIcon.svelte';
@@ -21,6 +21,7 @@
     showHint: boolean;
   }
   const { box, controlPlane, isOff, isActing, systemPods, showHint }: Props = $props();
+  const { stage } = $derived.by(useSession());
 
   const HEADER_CHROME = 26;
   const CHIP_CHROME = 21;

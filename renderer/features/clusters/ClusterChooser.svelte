@@ -5,7 +5,7 @@
   import Button from '../../ui/Button.svelte';
   import Prose from '../../ui/Prose.svelte';
   import { describe, titleOf } from './words.ts';
-  import { notSimulated } from '../not-simulated/not-simulated.svelte.ts';
+  import { LimitNotice } from '../not-simulated/not-simulated.ts';
 
   let { app }: { app: AppState } = $props();
   let open = $state(false);
@@ -37,7 +37,7 @@
     if (open) panel?.focus();
   });
 
-  $effect(() => notSimulated.listen(app.bridge, offerKind));
+  $effect(() => new LimitNotice().listen(app.bridge, offerKind));
 
   /** A new cluster's progress bar stays until the list has it, or it would be in neither for a moment. */
   async function follow(one: ClusterProgress): Promise<void> {

@@ -7,7 +7,7 @@
   import { poll } from '../../ui/poll.ts';
   import CodeEditor from './CodeEditor.svelte';
   import type { EditorWorkspace } from './editor-workspace.svelte.ts';
-  import { editor } from './editor.ts';
+  import { useEditor } from './editor.ts';
   import FileBar from './FileBar.svelte';
   import FileList from './FileList.svelte';
   import FileNameDialog from './FileNameDialog.svelte';
@@ -15,6 +15,7 @@
   import { isAbsolute, isYaml } from './paths.ts';
 
   let { workspace, fontSize }: { workspace: EditorWorkspace; fontSize: number } = $props();
+  const editor = useEditor();
   /** Polling works on every file system, and survives a folder being replaced. It runs only while the tab is shown. */
   const DISK_POLL_MS = 1_000;
   let isNaming = $state(false);

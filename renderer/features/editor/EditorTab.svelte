@@ -1,9 +1,11 @@
 <script lang="ts">
-  import { terminals } from '../terminal/terminals.svelte.ts';
-  import { editor } from './editor.ts';
+  import { useTerminals } from '../terminal/terminals.svelte.ts';
+  import { useEditor } from './editor.ts';
   import { TASK_HOST } from '../../../app/contracts/practice/index.ts';
 
   let { fontSize }: { fontSize: number } = $props();
+  const editor = useEditor();
+  const terminals = useTerminals();
 </script>
 
 <!-- CodeMirror loads with the first use of the tab, not with the window. -->

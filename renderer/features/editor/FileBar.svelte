@@ -4,12 +4,13 @@
   import { notices } from '../../state/notices.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import InlineBanner from '../../ui/InlineBanner.svelte';
-  import { editor } from './editor.ts';
+  import { useEditor } from './editor.ts';
   import type { OpenFile } from './open-file.svelte.ts';
   import { baseName, canApply, isAbsolute } from './paths.ts';
 
   /** `onresolved`: a conflict's buttons are gone, so the focus needs a new place. */
   let { file, onresolved }: { file: OpenFile; onresolved: () => void } = $props();
+  const editor = useEditor();
   const isWaitedFor = $derived(file.waitingRequest !== undefined);
   const shownPath = $derived(isAbsolute(file.ref.path) ? baseName(file.ref.path) : file.ref.path);
   const isManifest = $derived(!isWaitedFor && canApply(file.ref.path, file.text));

@@ -10,7 +10,7 @@
   import ContextMenu from '../../ui/ContextMenu.svelte';
   import Menu from '../../ui/Menu.svelte';
   import type { EditorWorkspace } from './editor-workspace.svelte.ts';
-  import { editor } from './editor.ts';
+  import { useEditor } from './editor.ts';
   import { baseName, isAbsolute } from './paths.ts';
 
   interface Props {
@@ -22,6 +22,7 @@
     ondelete: () => void;
   }
   let { workspace, ownPath, onnew, onrename, ondelete }: Props = $props();
+  const editor = useEditor();
 
   let originals = $state.raw<readonly string[]>([]);
   onMount(() =>

@@ -1,14 +1,17 @@
+import { createContext } from 'svelte';
 import type { EditOutcome, EditRequest } from '../../../app/contracts/ipc/editor.ts';
 import type { TerminalPlace } from '../../../app/contracts/ipc/terminals.ts';
 import { bridge } from '../../bridge/bridge.ts';
 import { commands } from '../../state/commands.svelte.ts';
 import { notices, RECEIPT_MS } from '../../state/notices.svelte.ts';
-import { stage, type StageTab } from '../../state/stage.svelte.ts';
+import type { StageState, StageTab } from '../../state/stage.svelte.ts';
 import { confirm } from '../../ui/confirm.svelte.ts';
-import { terminals } from '../terminal/terminals.svelte.ts';
+import type { TerminalEditor } from '../terminal/terminal-editor.ts';
+import type { TerminalsState } from '../terminal/terminals.svelte.ts';
 import { EditorWorkspace } from './editor-workspace.svelte.ts';
 import type { OpenFile } from './open-file.svelte.ts';
 import { baseName, isAbsolute, kubectlCommand, relativeTo } from './paths.ts';
+import { unsavedFileOf } from './unsaved-file.ts';
 
 const CONFLICT_NOTICE = 'file-conflict';
 
@@ -16,14 +19,21 @@ const answer = (id: number, outcome: EditOutcome, message?: string) =>
   bridge.request('terminal:editor:answer', { id, outcome, message });
 
 /** Connects the editor with the terminals: `kubectl edit` and `lab edit` come in, Diff and Apply go out. */
-class Editor {
+export class Editor implements TerminalEditor {
+  readonly #terminals: TerminalsState;
+  readonly #stage: () => StageState;
   #loaded: { where: TerminalPlace; workspace: Promise<EditorWorkspace> } | undefined;
   #requests: readonly EditRequest[] = [];
   #tabBeforeEdit: StageTab = 'architecture';
 
+  constructor(terminals: TerminalsState, stage: () => StageState) {
+    this.#terminals = terminals;
+    this.#stage = stage;
+  }
+
   /** The files of the workspace that the terminals are in. */
   async workspace(): Promise<EditorWorkspace> {
-    const { where } = terminals;
+    const { where } = this.#terminals;
     if (!where) throw new Error('No workspace is open.');
     if (this.#loaded?.where !== where) {
       const workspace = EditorWorkspace.load({ workspace: where.workspace, folder: where.folder });
@@ -46,7 +56,7 @@ class Editor {
     const workspace = await this.workspace();
     const file = await workspace.open(relativeTo(workspace.listing.root, path));
     commands.run('pane.restore');
-    stage.tab = 'editor';
+    this.#stage().tab = 'editor';
     workspace.wantedLine = line;
     workspace.wantsFocus = true;
     return file;
@@ -54,7 +64,7 @@ class Editor {
 
   /** Opens the first of these names that is a file of the workspace, unless the open one has unsaved changes. The focus stays where it is. */
   async offer(names: readonly string[]): Promise<void> {
-    if (!terminals.where) return;
+    if (!this.#terminals.where) return;
     const workspace = await this.workspace();
     const path = names.find((name) => workspace.listing.paths.includes(name));
     if (path && !workspace.active?.isDirty) await workspace.open(path);
@@ -88,14 +98,25 @@ class Editor {
     return true;
   }
 
+  async saveIfOpen(path: string | undefined): Promise<boolean> {
+    const file = (await this.workspace()).find(path);
+    return !file || this.save(file);
+  }
+
+  async unsavedFileOf(commandLine: string, cwd: string | undefined): Promise<string | undefined> {
+    const { files, listing } = await this.workspace();
+    const unsaved = files.filter(({ isDirty }) => isDirty).map(({ ref }) => ref.path);
+    return unsavedFileOf(commandLine, cwd ?? listing.root, listing.root, unsaved);
+  }
+
   async close(file: OpenFile): Promise<void> {
     const message = `Your changes to ${baseName(file.ref.path)} are not saved.`;
     if (file.isDirty && !(await confirm({ title: 'Discard your changes?', message, action: 'Discard', danger: true })))
       return;
     (await this.workspace()).close(file);
     if (file.waitingRequest === undefined) return;
-    stage.tab = this.#tabBeforeEdit;
-    terminals.focus();
+    this.#stage().tab = this.#tabBeforeEdit;
+    this.#terminals.focus();
     await answer(file.waitingRequest, 'done');
   }
 
@@ -107,7 +128,7 @@ class Editor {
     await workspace.delete(file);
     const undo = async (): Promise<void> => {
       // After leaving and returning, another instance holds the drafts of this workspace.
-      const isOpen = terminals.where?.workspace === file.ref.workspace && terminals.where.folder === file.ref.folder;
+      const isOpen = this.#terminals.where?.workspace === file.ref.workspace && this.#terminals.where.folder === file.ref.folder;
       if (isOpen) await (await this.workspace()).restore(file);
       else await bridge.request('terminal:files:restore', file.ref);
     };
@@ -122,13 +143,13 @@ class Editor {
 
   async runKubectl(verb: 'diff' | 'apply', file: OpenFile): Promise<void> {
     if (!(await this.save(file))) return;
-    if (terminals.all.some(({ status }) => status.otherContext)) {
+    if (this.#terminals.all.some(({ status }) => status.otherContext)) {
       throw new Error('kubectl is switched to another cluster. Choose "Use the lab cluster" in the terminal first.');
     }
     const { root } = (await this.workspace()).listing;
     const path = isAbsolute(file.ref.path) ? file.ref.path : `${root}/${file.ref.path}`;
     commands.run('pane.restore');
-    terminals.run(({ shell, status }) => kubectlCommand(verb, path, status.cwd ?? root, shell));
+    this.#terminals.run(({ shell, status }) => kubectlCommand(verb, path, status.cwd ?? root, shell));
   }
 
   async #onRequests(requests: readonly EditRequest[]): Promise<void> {
@@ -149,11 +170,11 @@ class Editor {
   async #serve({ id, file, wait }: EditRequest): Promise<void> {
     const { editor = 'builtin' } = await bridge.request('settings:get');
     if (editor !== 'builtin') return answer(id, editor);
-    this.#tabBeforeEdit = stage.tab;
+    this.#tabBeforeEdit = this.#stage().tab;
     const opened = await this.open(file);
     if (wait) opened.waitingRequest = id;
     else await answer(id, 'done');
   }
 }
 
-export const editor = new Editor();
+export const [useEditor, provideEditor] = createContext<Editor>();

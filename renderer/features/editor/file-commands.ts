@@ -1,7 +1,7 @@
 import type { Command } from '../../state/commands.svelte.ts';
 import { dialogs } from '../../state/dialogs.svelte.ts';
 import { notices } from '../../state/notices.svelte.ts';
-import { editor } from './editor.ts';
+import type { Editor } from './editor.ts';
 import { isAbsolute } from './paths.ts';
 
 export const openFileCommand: Command = {
@@ -15,7 +15,7 @@ export const openFileCommand: Command = {
 };
 
 /** One palette entry for each file of the open workspace, including those that are not saved yet. */
-export async function fileCommands(): Promise<Command[]> {
+export async function fileCommands(editor: Editor): Promise<Command[]> {
   const workspace = await editor.workspace();
   await workspace.refresh();
   const openPaths = workspace.files.map(({ ref }) => ref.path).filter((path) => !isAbsolute(path));

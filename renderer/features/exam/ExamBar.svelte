@@ -3,13 +3,14 @@
   import type { AttemptView } from '../../../app/contracts/ipc/exams.ts';
   import { commands, WORKSPACE_GROUP } from '../../state/commands.svelte.ts';
   import Button from '../../ui/Button.svelte';
-  import { terminals } from '../terminal/terminals.svelte.ts';
+  import { useTerminals } from '../terminal/terminals.svelte.ts';
   import Countdown from './Countdown.svelte';
   import type { ExamsState } from './exams.svelte.ts';
   import FinishDialog from './FinishDialog.svelte';
   import TaskChips from './TaskChips.svelte';
 
   let { exams, attempt, current }: { exams: ExamsState; attempt: AttemptView; current: number } = $props();
+  const terminals = useTerminals();
   let isFinishing = $state(false);
   const isRunning = $derived(attempt.state === 'running');
   const showResult = (): void => exams.show({ attempt: attempt.id, number: current });

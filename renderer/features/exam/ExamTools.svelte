@@ -6,10 +6,10 @@
   import { hostWarnings } from '../../state/status.ts';
   import { commands } from '../../state/commands.svelte.ts';
   import { notices } from '../../state/notices.svelte.ts';
-  import { stage } from '../../state/stage.svelte.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import PaneHint from '../../ui/PaneHint.svelte';
-  import { terminals } from '../terminal/terminals.svelte.ts';
+  import { useTerminals } from '../terminal/terminals.svelte.ts';
   import { SIMULATED_RELEASE } from '../../../app/contracts/practice/index.ts';
 
   /** Takes the place of the status bar, which would say what is broken. */
@@ -19,6 +19,8 @@
     offersEditor: boolean;
   }
   let { bridge, hosts, offersEditor }: Props = $props();
+  const terminals = useTerminals();
+  const { stage } = $derived.by(useSession());
   const ABOUT = `This task has its own simulated Kubernetes ${SIMULATED_RELEASE} cluster. Reach a node with ssh NODE.`;
   const warning = $derived(hostWarnings(hosts).join(' · '));
   const openDocs = (): Promise<void> =>

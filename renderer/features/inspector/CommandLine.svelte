@@ -1,9 +1,10 @@
 <script lang="ts">
   import SquareTerminal from '@lucide/svelte/icons/square-terminal';
   import Button from '../../ui/Button.svelte';
-  import { terminals } from '../terminal/terminals.svelte.ts';
+  import { useTerminals } from '../terminal/terminals.svelte.ts';
 
   let { command }: { command: string } = $props();
+  const terminals = useTerminals();
 </script>
 
 <div>

@@ -1,11 +1,12 @@
 <script lang="ts">
   import type { AppState } from '../../state/app.svelte.ts';
-  import { stage } from '../../state/stage.svelte.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
   import ComponentInspector from './ComponentInspector.svelte';
-  import { objectKey } from './selection.svelte.ts';
+  import { objectKey } from '../../state/stage.svelte.ts';
   import ObjectInspector from './ObjectInspector.svelte';
 
   let { app }: { app: AppState } = $props();
+  const { stage } = $derived.by(useSession());
 </script>
 
 <!-- Keyed, so that nothing carries over to the next selection, least of all a revealed Secret. -->

@@ -1,7 +1,7 @@
 <script lang="ts">
   import X from '@lucide/svelte/icons/x';
   import type { Snippet } from 'svelte';
-  import { stage } from '../../state/stage.svelte.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
   import Button from '../../ui/Button.svelte';
 
   interface Props {
@@ -15,6 +15,7 @@
     children: Snippet;
   }
   let { label, title, subtitle, hue, actions, children }: Props = $props();
+  const { stage } = $derived.by(useSession());
   let panel = $state<HTMLElement>();
 
   function closeOnEscape({ key, defaultPrevented }: KeyboardEvent): void {

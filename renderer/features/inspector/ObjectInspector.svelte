@@ -3,7 +3,7 @@
   import { bridge } from '../../bridge/bridge.ts';
   import Tabs from '../../ui/Tabs.svelte';
   import FollowRequest from './request/FollowRequest.svelte';
-  import { inspector, type InspectorTab } from './selection.svelte.ts';
+  import type { InspectorTab } from '../../state/stage.svelte.ts';
   import InspectorPanel from './InspectorPanel.svelte';
   import { live } from '../../state/live.svelte.ts';
   import EventsTab from './tabs/EventsTab.svelte';
@@ -12,6 +12,7 @@
   import RelatedTab from './tabs/RelatedTab.svelte';
   import SummaryTab from './tabs/SummaryTab.svelte';
   import YamlTab from './tabs/YamlTab.svelte';
+  import { useSession } from '../../workspace/session.svelte.ts';
 
   const TABS: readonly { id: InspectorTab; label: string }[] = [
     { id: 'summary', label: 'Summary' },
@@ -24,12 +25,13 @@
   ];
 
   let { object }: { object: ObjectRef } = $props();
+  const { stage } = $derived.by(useSession());
   const answer = live(() => bridge.request('object:summary', { object }));
   const summary = $derived(answer.value);
   const tabs = $derived(
     TABS.filter(({ id }) => (id !== 'logs' || summary?.containers.length) && (id !== 'request' || summary?.url)),
   );
-  const tab = $derived(tabs.some(({ id }) => id === inspector.tab) ? inspector.tab : 'summary');
+  const tab = $derived(tabs.some(({ id }) => id === stage.inspectorTab) ? stage.inspectorTab : 'summary');
   const where = $derived(object.namespace ? ` in ${object.namespace}` : '');
 </script>
 
@@ -37,7 +39,7 @@
   {#if summary}
     {#if summary.isStale}<p class="stale">The API server does not answer. This is the last known state.</p>{/if}
     <div>
-      <Tabs label="Details" {tabs} bind:value={() => tab, (id) => (inspector.tab = id)}>
+      <Tabs label="Details" {tabs} bind:value={() => tab, (id) => (stage.inspectorTab = id)}>
         {#snippet children(id)}
           {#if id === 'summary'}<SummaryTab {object} {summary} />
           {:else if id === 'yaml'}<YamlTab {object} />

@@ -3,8 +3,10 @@
   import { isSystemNamespace } from '../../../app/contracts/explain/scope.ts';
   import { bridge } from '../../bridge/bridge.ts';
   import Menu from '../../ui/Menu.svelte';
-  import { inspector } from './selection.svelte.ts';
   import { live } from '../../state/live.svelte.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
+
+  const { stage } = $derived.by(useSession());
 
   const MAX_ITEMS = 20;
   const POLL_MS = 2_000;
@@ -21,7 +23,7 @@
   const items = $derived(
     problems
       .slice(0, MAX_ITEMS)
-      .map(({ object, summary }) => ({ label: summary, run: () => inspector.explain(object) })),
+      .map(({ object, summary }) => ({ label: summary, run: () => stage.explain(object) })),
   );
 </script>
 

@@ -1,9 +1,10 @@
 <script lang="ts">
   import type { ObjectRef } from '../../../app/contracts/explain/object-ref.ts';
-  import { stage } from '../../state/stage.svelte.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
 
   /** `target` is an object or a component's id. */
   let { target, text }: { target: ObjectRef | string; text: string } = $props();
+  const { stage } = $derived.by(useSession());
 </script>
 
 <button type="button" onclick={() => stage.select(target)}>{text}</button>

@@ -1,11 +1,12 @@
 <script lang="ts">
   import type { ObjectRef } from '../../../app/contracts/explain/object-ref.ts';
-  import { stage } from '../../state/stage.svelte.ts';
-  import { objectKey } from './selection.svelte.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
+  import { objectKey } from '../../state/stage.svelte.ts';
   import SelectLink from './SelectLink.svelte';
 
   /** A sentence in which the name of the object or component that it is about selects it. */
   let { summary, object, component }: { summary: string; object?: ObjectRef; component?: string } = $props();
+  const { stage } = $derived.by(useSession());
   const name = $derived(object ? `${object.kind} ${object.name}` : (component?.split('/')[0] ?? ''));
   // A single controller has its switch in its manager's inspector.
   const target = $derived(object ?? (name.endsWith('-manager') ? name : component));

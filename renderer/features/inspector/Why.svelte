@@ -8,8 +8,9 @@
   import Button from '../../ui/Button.svelte';
   import CauseChain from './CauseChain.svelte';
   import CommandLine from './CommandLine.svelte';
-  import { inspector, objectKey } from './selection.svelte.ts';
+  import { objectKey } from '../../state/stage.svelte.ts';
   import { live } from '../../state/live.svelte.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
 
   const VERDICTS = {
     healthy: { icon: CircleCheck, label: '' },
@@ -19,17 +20,18 @@
   };
 
   let { object }: { object: ObjectRef } = $props();
+  const { stage } = $derived.by(useSession());
   // Refreshing never accepts a hint: the next incident of a drill can start while this is open.
   const answer = live(() => bridge.request('why:ask', { object, acceptHint: false }));
   const diagnosis = $derived(answer.value?.diagnosis);
-  const isOpen = $derived(inspector.explained === objectKey(object));
+  const isOpen = $derived(stage.explained === objectKey(object));
 
   async function takeHint(): Promise<void> {
     await notices.attempt(() => bridge.request('why:ask', { object, acceptHint: true }));
-    inspector.explain(object);
+    stage.explain(object);
   }
   function toggle(): void {
-    inspector.explained = isOpen ? undefined : objectKey(object);
+    stage.explained = isOpen ? undefined : objectKey(object);
   }
 </script>
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Hop } from '../../../app/contracts/explain/journey.ts';
-  import { stage } from '../../state/stage.svelte.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
   import Waterfall from './Waterfall.svelte';
 
   interface Props {
@@ -10,6 +10,7 @@
     onselect: (number: number | undefined) => void;
   }
   const { hop, cursor, scale, onselect }: Props = $props();
+  const { stage } = $derived.by(useSession());
   let row = $state<HTMLElement>();
   const isCurrent = $derived(hop.number === cursor);
   const part = $derived(hop.from === 'you' ? 'you' : hop.component.split('/')[0]);

@@ -1,11 +1,12 @@
 <script lang="ts">
   import Route from '@lucide/svelte/icons/route';
-  import { stage } from '../../state/stage.svelte.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
   import type { JourneyState } from './journey.svelte.ts';
   import StageRow from './StageRow.svelte';
   import { groupByStage, waterfallScale } from './stages.ts';
 
   const { journeys }: { journeys: JourneyState } = $props();
+  const { stage } = $derived.by(useSession());
   let panel = $state<HTMLElement>();
   const journey = $derived(journeys.journey);
   const groups = $derived(journey ? groupByStage(journey) : []);

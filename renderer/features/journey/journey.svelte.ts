@@ -1,7 +1,7 @@
 import { elapsed } from '../../../app/contracts/explain/elapsed.ts';
 import type { Hop, JourneySummary, JourneyView } from '../../../app/contracts/explain/journey.ts';
 import type { Bridge } from '../../bridge/bridge.ts';
-import { stage } from '../../state/stage.svelte.ts';
+import type { StageState } from '../../state/stage.svelte.ts';
 import { storyFrames, type Story, type StoryFrame } from '../../diagram/story.ts';
 import { stopsOf, type Taught } from './stops.ts';
 
@@ -25,6 +25,7 @@ export class JourneyState {
   message = $state('');
   isLoaded = false;
   readonly #bridge: Bridge;
+  readonly #stage: StageState;
   readonly #taught: () => Taught;
   /** An earlier command that the learner picked. The next write ends the choice. */
   #chosen: number | undefined;
@@ -33,8 +34,9 @@ export class JourneyState {
   #refreshing: Promise<void> = Promise.resolve();
   #nextRefresh: Promise<void> | undefined;
 
-  constructor(bridge: Bridge, taught: () => Taught) {
+  constructor(bridge: Bridge, stage: StageState, taught: () => Taught) {
     this.#bridge = bridge;
+    this.#stage = stage;
     this.#taught = taught;
   }
 
@@ -57,7 +59,7 @@ export class JourneyState {
   }
 
   get isOpen(): boolean {
-    return stage.tab === 'architecture' && stage.panel === JOURNEY_PANEL;
+    return this.#stage.tab === 'architecture' && this.#stage.panel === JOURNEY_PANEL;
   }
 
   /** Whether Step is about this journey, rather than about whatever the cluster does next. */
@@ -90,7 +92,7 @@ export class JourneyState {
     this.isPlaying = false;
     this.message = '';
     this.index = index;
-    if (index !== undefined) stage.layer = 'components';
+    if (index !== undefined) this.#stage.layer = 'components';
   }
 
   /** Shows the first frame of a hop. */

@@ -1,12 +1,13 @@
 // @vitest-environment happy-dom
-import { cleanup, render, screen } from '@testing-library/svelte/pure';
-import { afterEach, expect, test } from 'vitest';
+import { screen } from '@testing-library/svelte/pure';
+import { beforeEach, expect, test } from 'vitest';
+import { renderInApp, useFakeBridge } from '../../testing.ts';
 import Choices from './Choices.svelte';
 
-afterEach(cleanup);
+beforeEach(() => void useFakeBridge());
 
 const show = (given: string) =>
-  render(Choices, { options: ['One', 'Four'], given, verdict: undefined, isLocked: false, onchoose() {} }).container;
+  renderInApp(Choices, { options: ['One', 'Four'], given, verdict: undefined, isLocked: false, onchoose() {} }).container;
 
 test('an answer that is no longer an option stays in view', () => {
   expect(show('a single one').textContent).toContain('This question has changed since you answered “a single one”.');

@@ -2,7 +2,7 @@
   import { on } from 'svelte/events';
   import { bridge } from '../../bridge/bridge.ts';
   import { notices } from '../../state/notices.svelte.ts';
-  import { stage } from '../../state/stage.svelte.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
   import { addCopyButtons, markCode, markCopyable, markTerms } from './decorate.ts';
   import { useTextHost } from './text-host.ts';
   import { trusted } from './trusted.ts';
@@ -16,6 +16,7 @@
     oncopy?: (text: string, code: HTMLElement) => void;
   }
   let { html, inline = false, oncopy }: Props = $props();
+  const { stage } = $derived.by(useSession());
   const host = useTextHost();
   // Every tick replaces the chapter's view. Rendering equal text again would drop focus and selection.
   const source = $derived(html);

@@ -1,19 +1,20 @@
 <script lang="ts">
   import Crosshair from '@lucide/svelte/icons/crosshair';
   import { STEP_VIEWS, type Block } from '../../../app/contracts/lab/view.ts';
-  import { stage } from '../../state/stage.svelte.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import Html from './Html.svelte';
   import { isViewShown, showView } from './lab.svelte.ts';
 
   let { block }: { block: Extract<Block, { type: 'diagram' }> } = $props();
+  const { stage } = $derived.by(useSession());
   const namesObjects = $derived(block.focus.some((name) => /^[A-Z]/.test(name)));
   const view = $derived(STEP_VIEWS.find((name) => name === block.show) ?? (namesObjects ? 'objects' : 'architecture'));
-  const isOn = $derived(isViewShown(view) && stage.focus.length > 0 && stage.focus.join() === block.focus.join());
+  const isOn = $derived(isViewShown(stage, view) && stage.focus.length > 0 && stage.focus.join() === block.focus.join());
 
   function toggle(): void {
     if (isOn) return stage.clearFocus();
-    showView(view);
+    showView(stage, view);
     stage.focus = block.focus;
   }
 </script>

@@ -1,14 +1,8 @@
-<script lang="ts" module>
-  import { SvelteMap } from 'svelte/reactivity';
-
-  /** Orders that are not checked yet. They outlive the pane, which Home replaces. */
-  const draftOrders = new SvelteMap<string, readonly string[]>();
-</script>
-
 <script lang="ts">
   import { tick } from 'svelte';
   import type { QuestionView } from '../../../app/contracts/lab/index.ts';
   import Button from '../../ui/Button.svelte';
+  import { useSession } from '../../workspace/session.svelte.ts';
   import Choices from './Choices.svelte';
   import Html from './Html.svelte';
   import Ordering from './Ordering.svelte';
@@ -33,6 +27,7 @@
     onanswer: (answer: string | string[]) => Promise<void>;
   }
   let { question, draftKey, isLocked, onanswer }: Props = $props();
+  const { draftOrders } = $derived.by(useSession());
   const id = $props.id();
   let typed = $state<string>();
   let status = $state<HTMLElement>();

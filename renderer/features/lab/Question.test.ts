@@ -1,11 +1,17 @@
 // @vitest-environment happy-dom
-import { cleanup, fireEvent, render, screen } from '@testing-library/svelte/pure';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { fireEvent, screen } from '@testing-library/svelte/pure';
+import { beforeEach, expect, test, vi } from 'vitest';
 import type { QuestionView } from '../../../app/contracts/lab/index.ts';
+import type { AppState } from '../../state/app.svelte.ts';
+import { FakeHosts, renderInApp } from '../../testing.ts';
 import Question from './Question.svelte';
 
+let app: AppState;
+beforeEach(async () => {
+  app = await new FakeHosts().startApp();
+});
+
 test('each wrong match is marked in its row', () => {
-  onTestFinished(cleanup);
   const question = {
     kind: 'order',
     prompt: 'Match.',
@@ -15,7 +21,7 @@ test('each wrong match is marked in its row', () => {
     verdict: 'wrong',
     wrongMatches: [1, 2],
   } as const;
-  render(Question, { question, draftKey: 'match', isLocked: false, onanswer: async () => {} });
+  renderInApp(Question, { question, draftKey: 'match', isLocked: false, onanswer: async () => {} }, app);
   const marked = screen.getAllByRole('listitem').map((row) => row.textContent.includes('Wrong match'));
   expect(marked).toEqual([false, true, true]);
 });
@@ -25,9 +31,8 @@ const shownOrder = () => [...document.querySelectorAll('.item')].map((item) => i
 const pressOn = (item: string, key: string) => fireEvent.keyDown(screen.getByText(item).closest('button')!, { key });
 
 function show(question: QuestionView, draftKey: string) {
-  onTestFinished(cleanup);
   const onanswer = vi.fn(async () => {});
-  return { onanswer, ...render(Question, { question, draftKey, isLocked: false, onanswer }) };
+  return { onanswer, ...renderInApp(Question, { question, draftKey, isLocked: false, onanswer }, app) };
 }
 
 test.each([

@@ -2,11 +2,12 @@
   import { onMount } from 'svelte';
   import { notices } from '../../state/notices.svelte.ts';
   import Button from '../../ui/Button.svelte';
-  import { editor } from '../editor/editor.ts';
+  import { useEditor } from '../editor/editor.ts';
   import { useLab } from './lab.svelte.ts';
 
   /** What keeps the current step from passing, whatever its checks are: paused time, or a deleted file. */
   let { step }: { step: string } = $props();
+  const editor = useEditor();
   const lab = useLab();
   const { bridge } = lab.host;
   let isPaused = $state(false);

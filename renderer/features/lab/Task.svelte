@@ -6,8 +6,8 @@
   import Button from '../../ui/Button.svelte';
   import Html from './Html.svelte';
   import { notices } from '../../state/notices.svelte.ts';
-  import { stage } from '../../state/stage.svelte.ts';
-  import { editor } from '../editor/editor.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
+  import { useEditor } from '../editor/editor.ts';
   import { showView, useLab } from './lab.svelte.ts';
   import OtherWays from './OtherWays.svelte';
   import TaskBody from './TaskBody.svelte';
@@ -22,6 +22,8 @@
     title?: string;
   }
   let { step, html, title }: Props = $props();
+  const editor = useEditor();
+  const { stage } = $derived.by(useSession());
   const lab = useLab();
   const number = $derived(lab.chapter.steps.findIndex(({ id }) => id === step.id) + 1);
   const isClosed = $derived(step.state !== 'open');
@@ -100,7 +102,7 @@
   function showOwnView(): void {
     if (!view) return;
     const wasWatching = !wasCurrentAtFirst && (stage.tab === 'architecture' || stage.tab === 'objects');
-    showView(view, step.layer);
+    showView(stage, view, step.layer);
     if (view !== 'editor') return;
     stage.keepsDiagram ||= wasWatching;
     const names = [...card!.querySelectorAll('code')].map(({ textContent }) => textContent ?? '');

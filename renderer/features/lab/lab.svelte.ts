@@ -4,8 +4,7 @@ import { termFinder } from '../../../app/contracts/lab/glossary.ts';
 import type { ChapterView, LayerName, StepViewName } from '../../../app/contracts/lab/index.ts';
 import type { Bridge } from '../../bridge/bridge.ts';
 import { notices } from '../../state/notices.svelte.ts';
-import { stage } from '../../state/stage.svelte.ts';
-import { labelOptions } from '../objects/label-options.svelte.ts';
+import type { StageState } from '../../state/stage.svelte.ts';
 
 /** What the pane needs from the window around it. */
 export interface LabHost {
@@ -57,15 +56,15 @@ export class LabState {
 
 export const [useLab, provideLab] = createContext<LabState>();
 
-export function showView(view: StepViewName, layer?: LayerName): void {
+export function showView(stage: StageState, view: StepViewName, layer?: LayerName): void {
   if (view === 'journey' || view === 'architecture') stage.showLayer(layer ?? 'components');
   else stage.show(view === 'labels' ? 'objects' : view);
   // For the diagram beside the editor.
   if (layer) stage.layer = layer;
-  if (view === 'labels' || view === 'objects') labelOptions.isOn = view === 'labels';
+  if (view === 'labels' || view === 'objects') stage.showsLabels = view === 'labels';
   if (view === 'journey') stage.panel = 'journey';
 }
 
-export function isViewShown(view: StepViewName): boolean {
+export function isViewShown(stage: StageState, view: StepViewName): boolean {
   return view === 'journey' ? stage.tab === 'architecture' && stage.panel === 'journey' : stage.tab === view;
 }

@@ -1,6 +1,6 @@
 import { getContext, setContext } from 'svelte';
 import type { TermUse } from '../../../app/contracts/lab/index.ts';
-import { terminals } from '../terminal/terminals.svelte.ts';
+import { useTerminals } from '../terminal/terminals.svelte.ts';
 
 /** What rendered Markdown and commands need from the pane around them. */
 export interface TextHost {
@@ -10,7 +10,6 @@ export interface TextHost {
 }
 
 const KEY = Symbol('text host');
-const DEFAULT_HOST: TextHost = { type: (command) => terminals.type(command) };
 
 export const provideTextHost = (host: TextHost): TextHost => setContext(KEY, host);
-export const useTextHost = (): TextHost => getContext<TextHost | undefined>(KEY) ?? DEFAULT_HOST;
+export const useTextHost = (): TextHost => getContext<TextHost | undefined>(KEY) ?? useTerminals();

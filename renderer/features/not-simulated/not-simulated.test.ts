@@ -3,7 +3,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { bridge } from '../../bridge/bridge.ts';
 import { notices } from '../../state/notices.svelte.ts';
 import { snapshotOf, useFakeBridge, workspaceOf } from '../../testing.ts';
-import { notSimulated } from './not-simulated.svelte.ts';
+import { LimitNotice } from './not-simulated.ts';
 
 const UNKNOWN = {
   kind: 'image',
@@ -17,8 +17,7 @@ const titles = () => notices.shown.map(({ title }) => title);
 
 function listen() {
   const fake = useFakeBridge();
-  fake.handle({ 'stand-ins:list': () => [] });
-  onTestFinished(notSimulated.listen(bridge));
+  onTestFinished(new LimitNotice().listen(bridge));
   let revision = 1;
   const showPod = (status: string) => {
     const ready = status === 'Running';

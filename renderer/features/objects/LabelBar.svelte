@@ -3,9 +3,10 @@
   import X from '@lucide/svelte/icons/x';
   import type { SelectorMatches } from '../../../app/contracts/explain/graph.ts';
   import Button from '../../ui/Button.svelte';
-  import { labelOptions } from './label-options.svelte.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
 
   let { matches, ondismiss }: { matches: SelectorMatches | undefined; ondismiss: () => void } = $props();
+  const { stage } = $derived.by(useSession());
 
   const count = $derived(matches?.ids.length ?? 0);
   const noun = $derived(`${matches?.command === undefined ? 'Pod' : 'object'}${count === 1 ? '' : 's'}`);
@@ -24,7 +25,7 @@
   {#if matches?.command !== undefined}
     <Button kind="quiet" title="Stop showing the matches" onclick={ondismiss}><X size={13} /></Button>
   {/if}
-  <Button kind="quiet" pressed={labelOptions.isOn} onclick={() => (labelOptions.isOn = !labelOptions.isOn)}>
+  <Button kind="quiet" pressed={stage.showsLabels} onclick={() => (stage.showsLabels = !stage.showsLabels)}>
     <Tags size={13} />Labels
   </Button>
 </div>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { stage } from '../../state/stage.svelte.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
   import { isInFocus } from '../../diagram/focus.ts';
   import { boxStyle } from '../../diagram/geometry.ts';
   import HealthIcon from '../../diagram/HealthIcon.svelte';
@@ -10,6 +10,7 @@
   import type { LitMatches } from './lit-matches.ts';
 
   let { block, color, lit }: { block: PlacedBlock; color: number | undefined; lit: LitMatches | undefined } = $props();
+  const { stage } = $derived.by(useSession());
 
   const node = $derived(block.members[0]!);
   const { kind, namespace, name } = $derived(node.ref);

@@ -2,7 +2,7 @@
   import Boxes from '@lucide/svelte/icons/boxes';
   import type { Frame } from '../../../app/contracts/explain/frame.ts';
   import type { Bridge } from '../../bridge/bridge.ts';
-  import { stage } from '../../state/stage.svelte.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
   import { boxStyle, clamp, type Size } from '../../diagram/geometry.ts';
   import { textMeasurer } from '../../diagram/measure-text.ts';
   import { viewOptions } from '../../diagram/view-options.svelte.ts';
@@ -11,7 +11,6 @@
   import { GraphState } from './graph.svelte.ts';
   import IslandView from './IslandView.svelte';
   import { iconOfKind } from '../../diagram/kind-icons.ts';
-  import { labelOptions } from './label-options.svelte.ts';
   import LabelBar from './LabelBar.svelte';
   import { GraphLayouter } from './layout.ts';
 
@@ -28,6 +27,7 @@
     zoom: ZoomControl | undefined;
   }
   let { bridge, colors, size, explainStale, revision, frame, zoom = $bindable() }: Props = $props();
+  const { stage } = $derived.by(useSession());
 
   /** With more objects than this, changes are not animated. */
   const MAX_ANIMATED = 80;
@@ -62,7 +62,7 @@
         width: size.width / (isCompact ? COMPACT.scale : 1),
         isCompact,
         nameAllPods: viewOptions.nameAllPods,
-        labelKeys: commandKeys ?? (labelOptions.isOn ? [] : undefined),
+        labelKeys: commandKeys ?? (stage.showsLabels ? [] : undefined),
         measure: textMeasurer(),
       }),
   );

@@ -2,16 +2,17 @@
 import { fireEvent, render, screen } from '@testing-library/svelte/pure';
 import { expect, test } from 'vitest';
 import type { TaskView } from '../../../app/contracts/practice/index.ts';
-import { FakeHosts, taskOf } from '../../testing.ts';
+import { FakeHosts, renderInApp, taskOf } from '../../testing.ts';
 import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
 import TaskPane from './TaskPane.svelte';
 
 async function show(task: TaskView, { isOpen = true } = {}) {
   const hosts = new FakeHosts();
   hosts.bridge.handle({ 'practice:check': () => {}, 'practice:solution': () => {} });
-  const { workspaces } = await hosts.startApp();
+  const app = await hosts.startApp();
+  const { workspaces } = app;
   if (isOpen) await workspaces.open(task.id);
-  render(TaskPane, { task, chapters: [], workspaces, ontype() {} });
+  renderInApp(TaskPane, { task, chapters: [], workspaces, ontype() {} }, app);
   render(ConfirmDialog);
   return hosts.bridge;
 }

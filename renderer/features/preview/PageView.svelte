@@ -1,11 +1,12 @@
 <script lang="ts">
   import type { PreviewPage } from '../../../app/contracts/ipc/preview.ts';
-  import { stage } from '../../state/stage.svelte.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import InlineBanner from '../../ui/InlineBanner.svelte';
   import { renderPage } from './render-page.ts';
 
   let { page, onlink }: { page: PreviewPage; onlink: (href: string) => void } = $props();
+  const { stage } = $derived.by(useSession());
   let showsSource = $state(false);
   const isHtml = $derived(page.contentType?.includes('html') ?? /^\s*</.test(page.body));
 </script>

@@ -2,7 +2,7 @@
   import RotateCw from '@lucide/svelte/icons/rotate-cw';
   import { onMount } from 'svelte';
   import type { PreviewTarget } from '../../../app/contracts/ipc/preview.ts';
-  import { stage } from '../../state/stage.svelte.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import InlineBanner from '../../ui/InlineBanner.svelte';
   import { poll } from '../../ui/poll.ts';
@@ -11,6 +11,7 @@
   import type { PreviewState } from './preview.svelte.ts';
 
   let { preview }: { preview: PreviewState } = $props();
+  const { stage } = $derived.by(useSession());
   const TARGET_POLL_MS = 2_000;
   let listProblem = $state<string>();
   const targets = $derived(preview.targets ?? []);

@@ -7,7 +7,7 @@
   import { SchemaCache } from '../editor/schema-cache.ts';
   import Command from '../lab/Command.svelte';
   import Html from '../lab/Html.svelte';
-  import { terminals } from '../terminal/terminals.svelte.ts';
+  import { useTerminals } from '../terminal/terminals.svelte.ts';
   import { findFields } from './api-fields.ts';
   import ApiFields from './ApiFields.svelte';
   import { reference } from '../../state/reference.svelte.ts';
@@ -20,6 +20,7 @@
     onchapter: (id: string) => void;
   }
   let { bridge, hasWorkspace, onchapter }: Props = $props();
+  const terminals = useTerminals();
   const FIELDS = 'fields/';
   const schemas = $derived(hasWorkspace ? new SchemaCache(() => {}) : undefined);
   const query = $derived(reference.query.trim());

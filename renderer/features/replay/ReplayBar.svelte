@@ -1,6 +1,6 @@
 <script lang="ts">
   import { elapsed } from '../../../app/contracts/explain/elapsed.ts';
-  import { terminalRoom } from '../../state/terminal-room.svelte.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import type { JourneyState } from '../journey/journey.svelte.ts';
   import type { Picture } from './picture.svelte.ts';
@@ -8,6 +8,7 @@
   import { sentenceOf, type Taught } from '../journey/stops.ts';
 
   const { journeys, picture, taught }: { journeys: JourneyState; picture: Picture; taught: Taught } = $props();
+  const { stage } = $derived.by(useSession());
 
   /** Time to read one sentence and look at the picture. */
   const PLAY_MS = 2_400;
@@ -42,7 +43,7 @@
 
   // Long output has had its room. Now the diagram needs it.
   $effect(() => {
-    if (isReplay) terminalRoom.wanted = 0;
+    if (isReplay) stage.terminalRoom = 0;
   });
 
   function onkeydown(event: KeyboardEvent): void {

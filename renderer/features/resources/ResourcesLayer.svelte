@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { stage } from '../../state/stage.svelte.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
   import HealthIcon from '../../diagram/HealthIcon.svelte';
   import type { LayerProps } from '../../diagram/layer-props.ts';
   import LayerPage from '../../diagram/LayerPage.svelte';
@@ -8,6 +8,7 @@
   import { amountText, buildResourcesScene, requestOf, RESOURCES, type Resource, type Share } from './scene.ts';
 
   let { cluster, pods, colors, size, zoom = $bindable() }: LayerProps = $props();
+  const { stage } = $derived.by(useSession());
 
   const TITLES: Readonly<Record<Resource, string>> = { cpu: 'CPU', memory: 'Memory' };
   const NAMED_WITHOUT_REQUESTS = 3;

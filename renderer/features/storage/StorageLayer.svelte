@@ -1,7 +1,7 @@
 <script lang="ts">
   import MoveRight from '@lucide/svelte/icons/move-right';
   import type { StorageChain } from '../../../app/contracts/explain/storage.ts';
-  import { stage } from '../../state/stage.svelte.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
   import { iconOfKind } from '../../diagram/kind-icons.ts';
   import HealthIcon from '../../diagram/HealthIcon.svelte';
   import type { LayerProps } from '../../diagram/layer-props.ts';
@@ -10,6 +10,7 @@
   import { storageSentence } from './sentence.ts';
 
   let { bridge, revision, pods, colors, size, zoom = $bindable() }: LayerProps = $props();
+  const { stage } = $derived.by(useSession());
 
   const REFRESH_MS = 400;
   const NAMED_PODS = 3;

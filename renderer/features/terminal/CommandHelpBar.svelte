@@ -3,13 +3,13 @@
   import type { StepView } from '../../../app/contracts/lab/view.ts';
   import { bridge } from '../../bridge/bridge.ts';
   import { notices } from '../../state/notices.svelte.ts';
-  import { editor } from '../editor/editor.ts';
   import { reference } from '../../state/reference.svelte.ts';
   import { CommandHelpState, type ShownHelp } from './command-help.svelte.ts';
-  import { terminals } from './terminals.svelte.ts';
-  import { unsavedFileOf } from './unsaved-file.ts';
+  import type { TerminalEditor } from './terminal-editor.ts';
+  import { useTerminals } from './terminals.svelte.ts';
 
-  let { isOn, openSteps }: { isOn: boolean; openSteps: readonly StepView[] } = $props();
+  let { editor, isOn, openSteps }: { editor: TerminalEditor; isOn: boolean; openSteps: readonly StepView[] } = $props();
+  const terminals = useTerminals();
 
   /** A check's name is HTML, with the names of objects as code. */
   const OBJECT_NAME = /(?<=<code>)[a-z][a-z\d-]{0,62}(?=<\/code>)/g;
@@ -19,11 +19,7 @@
     statusOf: (id) => terminals.all.find((terminal) => terminal.id === id)?.status,
     isFailureExpected: () => openSteps.some(({ expectsFailure }) => expectsFailure),
     stepNames: () => openSteps.flatMap(({ checks }) => checks.flatMap(({ name }) => name.match(OBJECT_NAME) ?? [])),
-    async unsavedFileOf(commandLine, cwd) {
-      const { files, listing } = await editor.workspace();
-      const unsaved = files.filter(({ isDirty }) => isDirty).map(({ ref }) => ref.path);
-      return unsavedFileOf(commandLine, cwd ?? listing.root, listing.root, unsaved);
-    },
+    unsavedFileOf: (commandLine, cwd) => editor.unsavedFileOf(commandLine, cwd),
   });
   onDestroy(() => help.dispose());
   const model = $derived(terminals.activeTab?.find(({ id }) => id === help.shown?.terminal));
@@ -35,8 +31,7 @@
   }
 
   async function saveAndType({ unsavedFile, fix = '' }: ShownHelp): Promise<void> {
-    const file = (await editor.workspace()).find(unsavedFile);
-    if (file && !(await editor.save(file))) return;
+    if (!(await editor.saveIfOpen(unsavedFile))) return;
     type(fix);
     help.dismiss();
   }

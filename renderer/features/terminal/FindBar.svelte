@@ -4,9 +4,10 @@
   import X from '@lucide/svelte/icons/x';
   import type { SearchAddon } from '@xterm/addon-search';
   import Button from '../../ui/Button.svelte';
-  import { terminals, type TerminalModel } from './terminals.svelte.ts';
+  import { useTerminals, type TerminalModel } from './terminals.svelte.ts';
 
   let { model, search }: { model: TerminalModel; search: SearchAddon } = $props();
+  const terminals = useTerminals();
   let input: HTMLInputElement;
   let query = $state('');
   let summary = $state('');

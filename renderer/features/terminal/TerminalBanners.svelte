@@ -6,9 +6,10 @@
   import InlineBanner from '../../ui/InlineBanner.svelte';
   import type { TerminalConnection } from './connection.svelte.ts';
   import { quote } from './quote.ts';
-  import { terminals, type TerminalModel } from './terminals.svelte.ts';
+  import { useTerminals, type TerminalModel } from './terminals.svelte.ts';
 
   let { model, connection }: { model: TerminalModel; connection: TerminalConnection } = $props();
+  const terminals = useTerminals();
 
   const UNSET_KUBECONFIG: Partial<Record<ShellName, string>> = {
     fish: 'set -e KUBECONFIG',

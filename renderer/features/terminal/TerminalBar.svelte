@@ -8,9 +8,10 @@
   import { Tabs } from 'bits-ui';
   import Button from '../../ui/Button.svelte';
   import { setFontSize } from './terminal-commands.ts';
-  import { terminals } from './terminals.svelte.ts';
+  import { useTerminals } from './terminals.svelte.ts';
 
   let { fontSize }: { fontSize: number } = $props();
+  const terminals = useTerminals();
   const select = (id: string) => terminals.select(terminals.all.find((terminal) => terminal.id === id));
 
   let list = $state<HTMLElement | null>(null);

@@ -4,12 +4,13 @@
   import type { Settings } from '../../../app/contracts/ipc/index.ts';
   import { commands } from '../../state/commands.svelte.ts';
   import ContextMenu from '../../ui/ContextMenu.svelte';
+  import { useSession } from '../../workspace/session.svelte.ts';
   import { askRoomForOutput } from './long-output.ts';
   import { TerminalConnection } from './connection.svelte.ts';
   import FindBar from './FindBar.svelte';
   import { terminalMenu } from './terminal-menu.ts';
   import { themeOf } from './terminal.ts';
-  import { terminals, type TerminalModel } from './terminals.svelte.ts';
+  import { useTerminals, type TerminalModel } from './terminals.svelte.ts';
 
   interface Props {
     model: TerminalModel;
@@ -22,6 +23,8 @@
     onconnection: (connection: TerminalConnection | undefined) => void;
   }
   let { model, tab, settings, dark, screenReader, isHostRunning, onconnection }: Props = $props();
+  const { stage } = $derived.by(useSession());
+  const terminals = useTerminals();
   let element: HTMLDivElement;
   let connection = $state.raw<TerminalConnection>();
 
@@ -34,7 +37,7 @@
       model.focusRequest ??= 'terminal';
     const observer = new ResizeObserver(() => opened.view.fit());
     observer.observe(element);
-    const stopAsking = askRoomForOutput(opened.view.terminal, element, () => model.status.phase === 'running');
+    const stopAsking = askRoomForOutput(stage, opened.view.terminal, element, () => model.status.phase === 'running');
     return () => {
       stopAsking();
       observer.disconnect();
@@ -77,7 +80,7 @@
 >
   {#if connection && model.isFinding}<FindBar {model} search={connection.view.search} />{/if}
   <div class="frame">
-    <ContextMenu label="Terminal actions" items={() => (connection ? terminalMenu(connection.view.terminal) : [])}>
+    <ContextMenu label="Terminal actions" items={() => (connection ? terminalMenu(terminals, connection.view.terminal) : [])}>
       <div class="screen" bind:this={element}></div>
     </ContextMenu>
   </div>

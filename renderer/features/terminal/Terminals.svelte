@@ -4,25 +4,27 @@
   import type { AppState } from '../../state/app.svelte.ts';
   import { commands } from '../../state/commands.svelte.ts';
   import { notices } from '../../state/notices.svelte.ts';
-  import { stage } from '../../state/stage.svelte.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
   import Button from '../../ui/Button.svelte';
-  import { editor } from '../editor/editor.ts';
-  import { openFileCommand } from '../editor/file-commands.ts';
   import CommandHelpBar from './CommandHelpBar.svelte';
   import type { TerminalConnection } from './connection.svelte.ts';
   import { terminalCommands } from './terminal-commands.ts';
+  import type { TerminalEditor } from './terminal-editor.ts';
   import TerminalBanners from './TerminalBanners.svelte';
   import TerminalBar from './TerminalBar.svelte';
   import TerminalPane from './TerminalPane.svelte';
-  import { terminals, type TerminalModel } from './terminals.svelte.ts';
+  import { useTerminals, type TerminalModel } from './terminals.svelte.ts';
 
   interface Props {
     app: Pick<AppState, 'settings' | 'dark' | 'screenReader' | 'hosts' | 'clusterId' | 'chapter'>;
+    editor: TerminalEditor;
     workspace: string;
     folder?: string;
     examConditions?: boolean;
   }
-  let { app, workspace, folder, examConditions }: Props = $props();
+  let { app, editor, workspace, folder, examConditions }: Props = $props();
+  const terminals = useTerminals();
+  const { stage } = $derived.by(useSession());
   const connections = new SvelteMap<TerminalModel, TerminalConnection>();
   const isHostRunning = $derived(app.hosts.some(({ name, state }) => name === 'terminal' && state === 'running'));
   const identity = $derived([workspace, folder, examConditions, app.clusterId].join('\n'));
@@ -43,8 +45,7 @@
     untrack(() => isEntered && terminals.saveLayout());
   });
   $effect(() => (isEntered && isHostRunning ? editor.listen() : undefined));
-  $effect(() => (isEntered && !examConditions ? commands.register(openFileCommand) : undefined));
-  $effect(() => commands.register(...terminalCommands(() => app.settings.terminalFontSize)));
+  $effect(() => commands.register(...terminalCommands(terminals, () => app.settings.terminalFontSize)));
 </script>
 
 <TerminalBar fontSize={app.settings.terminalFontSize} />
@@ -74,6 +75,7 @@
 </div>
 {#if isEntered}
   <CommandHelpBar
+    {editor}
     isOn={app.settings.explainErrors !== false}
     openSteps={app.chapter?.steps.filter(({ isActive }) => isActive) ?? []}
   />

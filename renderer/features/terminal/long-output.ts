@@ -1,5 +1,5 @@
 import type { IMarker, Terminal } from '@xterm/xterm';
-import { terminalRoom } from '../../state/terminal-room.svelte.ts';
+import type { StageState } from '../../state/stage.svelte.ts';
 
 /** Output is measured this long after it began, so that the pane moves once and not line by line. */
 const SETTLE_MS = 150;
@@ -7,7 +7,7 @@ const ERASE_SCREEN = 2;
 const ERASE_SCROLLBACK = 3;
 
 /** Asks for room for a command's output, and gives it back after a command that needs less. Returns what ends that. */
-export function askRoomForOutput(terminal: Terminal, element: HTMLElement, isRunning: () => boolean): () => void {
+export function askRoomForOutput(stage: StageState, terminal: Terminal, element: HTMLElement, isRunning: () => boolean): () => void {
   let commandLine: IMarker | undefined;
   /** Clearing the screen disposes of the marker. The output then starts at this line. */
   let clearedAt = 0;
@@ -22,7 +22,7 @@ export function askRoomForOutput(terminal: Terminal, element: HTMLElement, isRun
     const lines = baseY + cursorY - (commandLine.isDisposed ? clearedAt : commandLine.line) + 1;
     const lineHeight = screen.clientHeight / terminal.rows;
     const wanted = Math.ceil(pane.clientHeight + (lines - terminal.rows) * lineHeight);
-    if (wanted > terminalRoom.wanted || !isRunning()) terminalRoom.wanted = wanted;
+    if (wanted > stage.terminalRoom || !isRunning()) stage.terminalRoom = wanted;
   }
 
   const listeners = [
@@ -44,6 +44,6 @@ export function askRoomForOutput(terminal: Terminal, element: HTMLElement, isRun
   return () => {
     clearTimeout(timer);
     for (const listener of listeners) listener.dispose();
-    terminalRoom.wanted = 0;
+    stage.terminalRoom = 0;
   };
 }

@@ -1,13 +1,13 @@
 import { bridge } from '../../bridge/bridge.ts';
 import type { Command } from '../../state/commands.svelte.ts';
 import { notices } from '../../state/notices.svelte.ts';
-import { terminals } from './terminals.svelte.ts';
+import type { TerminalsState } from './terminals.svelte.ts';
 
 export function setFontSize(size: number): void {
   void notices.attempt(() => bridge.request('settings:set', { terminalFontSize: Math.min(32, Math.max(8, size)) }));
 }
 
-export function terminalCommands(fontSize: () => number): Command[] {
+export function terminalCommands(terminals: TerminalsState, fontSize: () => number): Command[] {
   const command = (id: string, title: string, run: () => unknown, shortcut?: string): Command => ({
     id: `terminal.${id}`,
     group: 'Terminal',

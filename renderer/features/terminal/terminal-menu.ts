@@ -3,10 +3,10 @@ import { bridge } from '../../bridge/bridge.ts';
 import { notices } from '../../state/notices.svelte.ts';
 import type { ContextMenuItem } from '../../ui/context-menu-item.ts';
 import { isMac } from '../../ui/shortcuts.ts';
-import { terminals } from './terminals.svelte.ts';
+import type { TerminalsState } from './terminals.svelte.ts';
 
 /** The right-click menu of the active terminal. */
-export function terminalMenu(terminal: Terminal): ContextMenuItem[] {
+export function terminalMenu(terminals: TerminalsState, terminal: Terminal): ContextMenuItem[] {
   const modifier = isMac() ? 'Mod' : 'Mod+Shift';
   const copy = () => bridge.request('clipboard:write', { text: terminal.getSelection() });
   const paste = async () => terminal.paste(await bridge.request('clipboard:read'));

@@ -1,3 +1,4 @@
+import { createContext } from 'svelte';
 import {
   terminalId,
   type ShellName,
@@ -6,7 +7,7 @@ import {
 } from '../../../app/contracts/ipc/terminals.ts';
 import { bridge } from '../../bridge/bridge.ts';
 import { notices } from '../../state/notices.svelte.ts';
-import { stage, type StageTab } from '../../state/stage.svelte.ts';
+import type { StageState, StageTab } from '../../state/stage.svelte.ts';
 import { confirmEnding } from './confirm-ending.ts';
 import type { PendingInput } from './typing.ts';
 
@@ -45,7 +46,7 @@ export class TerminalModel {
 }
 
 /** The terminals of the open workspace: tabs, each with one or more terminals side by side. */
-class TerminalsState {
+export class TerminalsState {
   tabs = $state.raw<readonly (readonly TerminalModel[])[]>([]);
   active = $state.raw<TerminalModel>();
   /** The open workspace and its cluster. */
@@ -53,6 +54,12 @@ class TerminalsState {
   readonly all = $derived(this.tabs.flat());
   readonly activeTab = $derived(this.tabs.find((tab) => tab.some((terminal) => terminal === this.active)));
   readonly canSplit = $derived((this.activeTab?.length ?? MAX_SPLITS) < MAX_SPLITS);
+  readonly #stage: () => StageState;
+
+  /** @param stage its current tab is saved with the layout */
+  constructor(stage: () => StageState) {
+    this.#stage = stage;
+  }
 
   /** Shows a workspace's terminals as they were left. */
   async enter(where: TerminalPlace): Promise<void> {
@@ -66,6 +73,7 @@ class TerminalsState {
     const numbers = layout?.tabs.length ? layout.tabs : [[1]];
     this.tabs = numbers.map((tab) => tab.map((number) => new TerminalModel({ ...where, number })));
     this.active = this.all.find((terminal) => terminal.where.number === layout?.active) ?? this.all[0];
+    const stage = this.#stage();
     // Unless the learner or the current step has chosen another view in the meantime.
     if (layout?.view && stage.tab === 'architecture') stage.tab = layout.view as StageTab;
   }
@@ -168,7 +176,7 @@ class TerminalsState {
     const tabs = this.tabs
       .map((tab) => tab.filter(({ where }) => where.place === undefined).map(({ where }) => where.number))
       .filter((tab) => tab.length > 0);
-    const layout = { tabs, active: this.active?.where.number ?? 1, view: stage.tab };
+    const layout = { tabs, active: this.active?.where.number ?? 1, view: this.#stage().tab };
     void notices.attempt(
       () => bridge.request('terminal:saveLayout', { workspace, layout }),
       'The terminal layout was not saved',
@@ -176,4 +184,4 @@ class TerminalsState {
   }
 }
 
-export const terminals = new TerminalsState();
+export const [useTerminals, provideTerminals] = createContext<TerminalsState>();

@@ -1,10 +1,11 @@
 <script lang="ts">
-  import { stage } from '../../state/stage.svelte.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
   import { boxStyle } from '../../diagram/geometry.ts';
   import HealthIcon from '../../diagram/HealthIcon.svelte';
   import type { StationBox } from './scene.ts';
 
   let { station, color }: { station: StationBox; color: number | undefined } = $props();
+  const { stage } = $derived.by(useSession());
 
   /** A lower box has its two texts in one line. */
   const TWO_LINES = 36;

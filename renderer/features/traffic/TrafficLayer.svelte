@@ -13,12 +13,13 @@
   import { captionOf, captionOfRequest } from './caption.ts';
   import ResultStrip from './ResultStrip.svelte';
   import { trafficScene } from './scene.ts';
-  import { shownRequest } from './shown-request.svelte.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
   import TrafficPicture from './TrafficPicture.svelte';
   import { colorVersions, type VersionColors } from './version-colors.ts';
   import WhyFailed from './WhyFailed.svelte';
 
   let { bridge, zoom = $bindable() }: LayerProps = $props();
+  const { stage } = $derived.by(useSession());
 
   const REFRESH_MS = 200;
   /** In a larger view than this, the picture is enlarged. */
@@ -26,7 +27,7 @@
   /** In a narrower view than this, it is reduced. */
   const SMALLEST = { width: 680, scale: 0.7 };
   const size = $state({ width: 0, height: 0 });
-  const request = $derived(shownRequest.path);
+  const request = $derived(stage.request);
   const answer = live(
     () => bridge.request('traffic:view', { preview: request && { to: request.url, from: request.from } }),
     REFRESH_MS,
@@ -75,7 +76,7 @@
   {#if request}
     <div class="footer line">
       <p>{captionOfRequest(request.route)}</p>
-      <Button onclick={() => (shownRequest.path = undefined)}>Show visitors</Button>
+      <Button onclick={() => (stage.request = undefined)}>Show visitors</Button>
     </div>
   {:else if view?.target}
     {@const { target, visits, versions } = view}

@@ -2,7 +2,7 @@
   import { untrack } from 'svelte';
   import { prefersReducedMotion } from 'svelte/motion';
   import type { Visit } from '../../../app/contracts/explain/traffic.ts';
-  import { stage } from '../../state/stage.svelte.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
   import { boxStyle } from '../../diagram/geometry.ts';
   import { trackOf } from './arrows.ts';
   import { drawnPath, type TrafficScene } from './scene.ts';
@@ -16,6 +16,7 @@
     hiddenNodes: number;
   }
   let { scene, visits, colors, hiddenNodes }: Props = $props();
+  const { stage } = $derived.by(useSession());
 
   const MS_PER_ARROW = 420;
   /** More new requests than this in one refresh are a flow, which the arrows already show. */

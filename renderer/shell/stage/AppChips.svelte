@@ -1,11 +1,12 @@
 <script lang="ts">
-  import { stage } from '../../state/stage.svelte.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
   import Menu from '../../ui/Menu.svelte';
   import HealthIcon from '../../diagram/HealthIcon.svelte';
   import { textMeasurer } from '../../diagram/measure-text.ts';
   import type { AppSummary, OwnerColors } from '../../diagram/workloads.ts';
 
   let { apps, colors, emptyText }: { apps: readonly AppSummary[]; colors: OwnerColors; emptyText: string } = $props();
+  const { stage } = $derived.by(useSession());
 
   const CHIP_CHROME = 44;
   const MENU_WIDTH = 40;

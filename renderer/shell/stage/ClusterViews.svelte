@@ -1,12 +1,5 @@
-<script lang="ts" module>
-  import { SavedColors } from '../../diagram/saved-colors.ts';
-
-  /** Outlives the component, so that apps keep their colours over a visit to the editor. */
-  let savedColors: SavedColors | undefined;
-</script>
-
 <script lang="ts">
-  import { stage } from '../../state/stage.svelte.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import ListView from '../../features/cluster-map/ListView.svelte';
   import { unavailableComponent } from '../../features/cluster-map/nodes.ts';
@@ -27,6 +20,7 @@
   import '../../diagram/views.css';
 
   const { context, view }: { context: DiagramContext; view: 'architecture' | 'objects' } = $props();
+  const { stage } = $derived.by(useSession());
 
   const size = $state({ width: 0, height: 0 });
   let width = $state(0);
@@ -47,7 +41,7 @@
   const pods = $derived(drawnPods(cluster));
   const colors = $derived.by(() => {
     const thenAndNow = cluster === app.cluster ? pods : [...drawnPods(app.cluster), ...pods];
-    return (savedColors ??= new SavedColors(localStorage)).of(thenAndNow);
+    return context.savedColors.of(thenAndNow);
   });
   const apps = $derived(summarizeApps(pods, cluster.services, stage.namespace));
   const unavailable = $derived(unavailableComponent(app.cluster.parts));

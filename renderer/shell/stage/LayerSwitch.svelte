@@ -1,9 +1,10 @@
 <script lang="ts">
-  import { stage } from '../../state/stage.svelte.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
   import Select from '../../ui/Select.svelte';
   import { LAYERS } from './layers.ts';
 
   const { isCompact }: { isCompact: boolean } = $props();
+  const { stage } = $derived.by(useSession());
   const options = LAYERS.map(({ id, label }) => ({ value: id, label }));
 </script>
 

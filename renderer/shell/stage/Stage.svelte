@@ -3,7 +3,7 @@
   import { untrack } from 'svelte';
   import { COMPONENT_NAMES } from '../../../app/contracts/lab/view.ts';
   import type { AppState } from '../../state/app.svelte.ts';
-  import { stage } from '../../state/stage.svelte.ts';
+  import { SavedColors } from '../../diagram/saved-colors.ts';
   import Button from '../../ui/Button.svelte';
   import { kindOf } from '../../diagram/parts.ts';
   import Inspector from '../../features/inspector/Inspector.svelte';
@@ -19,6 +19,7 @@
   import { VIEWS, type StageContext } from './views.ts';
 
   const { app, maximized, onmaximize }: { app: AppState; maximized: boolean; onmaximize: () => void } = $props();
+  const { stage } = untrack(() => app.session);
 
   /** Side panels of the Architecture view. Each gets a toggle in the bar. */
   const PANELS: readonly PanelEntry[] = [{ id: JOURNEY_PANEL, label: 'Journey' }];
@@ -37,14 +38,16 @@
     return stage.looksInside || needsMore || stage.panel === JOURNEY_PANEL ? undefined : introduced;
   });
   const { bridge, cluster: firstSnapshot } = untrack(() => app);
-  const journeys = new JourneyState(bridge, () => taught);
+  const journeys = new JourneyState(bridge, stage, () => taught);
   const pictures = new PictureState(bridge, journeys, firstSnapshot);
   const preview = new PreviewState();
+  const savedColors = new SavedColors(localStorage);
   const context: StageContext = $derived({
     app,
     journeys,
     pictures,
     preview,
+    savedColors,
     taught,
     canLookInside: introduced !== undefined,
   });

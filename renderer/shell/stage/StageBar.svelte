@@ -16,7 +16,7 @@
   import Minimize2 from '@lucide/svelte/icons/minimize-2';
   import PanelRight from '@lucide/svelte/icons/panel-right';
   import type { Snippet } from 'svelte';
-  import { stage } from '../../state/stage.svelte.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
   import Button from '../../ui/Button.svelte';
 
   interface Props {
@@ -30,6 +30,7 @@
     children: Snippet;
   }
   let { tabs, panels, isPanelHidden, maximized, onmaximize, children }: Props = $props();
+  const { stage } = $derived.by(useSession());
 
   const isOpen = (panel: string): boolean => stage.tab === 'architecture' && stage.panel === panel && !isPanelHidden;
 

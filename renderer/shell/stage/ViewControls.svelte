@@ -9,7 +9,7 @@
   import ZoomOut from '@lucide/svelte/icons/zoom-out';
   import { Popover } from 'bits-ui';
   import { isSystemNamespace } from '../../../app/contracts/explain/scope.ts';
-  import { stage } from '../../state/stage.svelte.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import Select from '../../ui/Select.svelte';
   import Legend from '../../diagram/Legend.svelte';
@@ -24,6 +24,7 @@
     isObjects: boolean;
   }
   let { namespaces, zoom, width, isObjects }: Props = $props();
+  const { stage } = $derived.by(useSession());
 
   const ALL = '*';
   const hasRoomForLabels = $derived(width >= 420);

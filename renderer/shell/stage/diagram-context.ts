@@ -1,3 +1,4 @@
+import type { SavedColors } from '../../diagram/saved-colors.ts';
 import type { AppState } from '../../state/app.svelte.ts';
 import type { JourneyState } from '../../features/journey/journey.svelte.ts';
 import type { PictureState } from '../../features/replay/picture.svelte.ts';
@@ -8,6 +9,8 @@ export interface DiagramContext {
   readonly app: Pick<AppState, 'bridge' | 'cluster' | 'trace' | 'dark' | 'power'>;
   readonly journeys: JourneyState;
   readonly pictures: PictureState;
+  /** Outlives the views, so that apps keep their colours over a visit to the editor. */
+  readonly savedColors: SavedColors;
   /** The components that are drawn. */
   readonly taught: Taught;
   /** The chapter has not taught all components yet. */

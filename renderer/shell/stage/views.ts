@@ -1,5 +1,6 @@
 import type { Component } from 'svelte';
 import type { AppState } from '../../state/app.svelte.ts';
+import type { StageTab } from '../../state/stage.svelte.ts';
 import EditorTab from '../../features/editor/EditorTab.svelte';
 import type { PreviewState } from '../../features/preview/preview.svelte.ts';
 import PreviewTab from '../../features/preview/PreviewTab.svelte';
@@ -12,26 +13,26 @@ export interface StageContext extends DiagramContext {
   readonly preview: PreviewState;
 }
 
-export interface View<Id extends string = string> {
-  readonly id: Id;
+export interface View {
+  readonly id: StageTab;
   readonly label: string;
   readonly component: Component<Record<string, unknown>>;
   readonly props: (context: StageContext) => Record<string, unknown>;
 }
 
-function view<Id extends string, Props extends Record<string, unknown>>(
-  id: Id,
+function view<Props extends Record<string, unknown>>(
+  id: StageTab,
   label: string,
   component: Component<Props>,
   props: (context: StageContext) => NoInfer<Props>,
-): View<Id> {
+): View {
   return { id, label, component: component as View['component'], props };
 }
 
-/** The tabs above the terminal. Saved layouts hold their ids. */
-export const VIEWS = [
+/** The tabs above the terminal. */
+export const VIEWS: readonly View[] = [
   view('architecture', 'Architecture', ClusterViews, (context) => ({ context, view: 'architecture' as const })),
   view('objects', 'Objects', ClusterViews, (context) => ({ context, view: 'objects' as const })),
   view('editor', 'Editor', EditorTab, ({ app }) => ({ fontSize: app.settings.terminalFontSize })),
   view('preview', 'Preview', PreviewTab, ({ preview }) => ({ preview })),
-] as const;
+];

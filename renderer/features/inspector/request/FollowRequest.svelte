@@ -3,15 +3,15 @@
   import type { ObjectRef } from '../../../../app/contracts/explain/object-ref.ts';
   import type { RequestPath } from '../../../../app/contracts/explain/request-path.ts';
   import { bridge } from '../../../bridge/bridge.ts';
-  import { stage } from '../../../state/stage.svelte.ts';
+  import { useSession } from '../../../workspace/session.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import CauseChain from '../CauseChain.svelte';
   import { live } from '../../../state/live.svelte.ts';
   import TabBody from '../TabBody.svelte';
-  import { shownRequest } from '../../traffic/shown-request.svelte.ts';
   import RequestHops from './RequestHops.svelte';
 
   let { object, suggestedUrl }: { object: ObjectRef; suggestedUrl: string } = $props();
+  const { stage } = $derived.by(useSession());
   const sources = live(() => bridge.request('request:sources', { object }), 3_000);
   let typedUrl = $state<string>();
   let chosenSource = $state<string>();
@@ -21,10 +21,10 @@
   const url = $derived(typedUrl ?? suggestedUrl);
   const from = $derived(sources.value?.find((source) => source === chosenSource) ?? sources.value?.[0]);
 
-  const isDrawn = $derived(stage.tab === 'architecture' && stage.layer === 'traffic' && shownRequest.path === path);
+  const isDrawn = $derived(stage.tab === 'architecture' && stage.layer === 'traffic' && stage.request === path);
 
   function draw(): void {
-    shownRequest.path = path;
+    stage.request = path;
     stage.showLayer('traffic');
   }
 
@@ -42,8 +42,8 @@
   }
 
   $effect(() => {
-    shownRequest.path = path;
-    return () => (shownRequest.path = undefined);
+    stage.request = path;
+    return () => (stage.request = undefined);
   });
 </script>
 

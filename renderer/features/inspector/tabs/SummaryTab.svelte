@@ -4,12 +4,13 @@
   import type { ObjectSummary } from '../../../../app/contracts/explain/object-details.ts';
   import type { ObjectRef } from '../../../../app/contracts/explain/object-ref.ts';
   import Button from '../../../ui/Button.svelte';
-  import { terminals } from '../../terminal/terminals.svelte.ts';
+  import { useTerminals } from '../../terminal/terminals.svelte.ts';
   import Facts from '../Facts.svelte';
   import TabBody from '../TabBody.svelte';
   import Why from '../Why.svelte';
 
   let { object, summary }: { object: ObjectRef; summary: ObjectSummary } = $props();
+  const terminals = useTerminals();
 </script>
 
 <TabBody command={kubectl('describe', object)}>

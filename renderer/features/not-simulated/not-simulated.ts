@@ -5,9 +5,8 @@ import { notices } from '../../state/notices.svelte.ts';
 
 const NOTICE_ID = 'not-simulated';
 
-class NotSimulatedState {
-  /** `namespace/name` of the Pods that run a stand-in. */
-  standIns = $state.raw<readonly string[]>([]);
+/** Shows one notice for the limits of the simulator that the learner meets. */
+export class LimitNotice {
   /** Limits that the open notice stands for. */
   #count = 0;
   /** Whether the open notice is about an unknown image. */
@@ -18,18 +17,12 @@ class NotSimulatedState {
   /** @returns what stops listening */
   listen(bridge: Bridge, runOnKind?: () => unknown): () => void {
     const stops = [
-      bridge.on('stand-ins:changed', (pods) => (this.standIns = pods)),
       bridge.on('not-simulated', (limit) => this.#show(limit, runOnKind)),
       bridge.on('cluster:changed', ({ pods }) => this.#dismissIfFixed(pods)),
       bridge.on('workspace:changed', (workspace) => {
         if (workspace?.phase !== 'open') notices.dismiss(NOTICE_ID);
       }),
     ];
-    // Refused while the workspace opens; a push follows then.
-    bridge.request('stand-ins:list').then(
-      (pods) => (this.standIns = pods),
-      () => (this.standIns = []),
-    );
     return () => {
       for (const stop of stops) stop();
       notices.dismiss(NOTICE_ID);
@@ -60,5 +53,3 @@ class NotSimulatedState {
     });
   }
 }
-
-export const notSimulated = new NotSimulatedState();

@@ -1,4 +1,4 @@
-import { relativeTo } from '../editor/paths.ts';
+import { relativeTo } from './paths.ts';
 
 /** Which of the `unsaved` files, given relative to the workspace's `root`, a kubectl or helm command reads. */
 export function unsavedFileOf(
