@@ -35,7 +35,7 @@ export function useFakeBridge(): FakeBridge {
 }
 
 /** Renders a component that uses the session, the terminals or the editor, as the window provides them. */
-export function renderInApp<Props extends Record<string, unknown>>(
+export function renderInApp<Props extends object>(
   component: Component<Props>,
   props: NoInfer<Props>,
   app: AppState = createApp(bridge),

@@ -128,7 +128,8 @@ export class Editor implements TerminalEditor {
     await workspace.delete(file);
     const undo = async (): Promise<void> => {
       // After leaving and returning, another instance holds the drafts of this workspace.
-      const isOpen = this.#terminals.where?.workspace === file.ref.workspace && this.#terminals.where.folder === file.ref.folder;
+      const isOpen =
+        this.#terminals.where?.workspace === file.ref.workspace && this.#terminals.where.folder === file.ref.folder;
       if (isOpen) await (await this.workspace()).restore(file);
       else await bridge.request('terminal:files:restore', file.ref);
     };

@@ -7,7 +7,8 @@ import Choices from './Choices.svelte';
 beforeEach(() => void useFakeBridge());
 
 const show = (given: string) =>
-  renderInApp(Choices, { options: ['One', 'Four'], given, verdict: undefined, isLocked: false, onchoose() {} }).container;
+  renderInApp(Choices, { options: ['One', 'Four'], given, verdict: undefined, isLocked: false, onchoose() {} })
+    .container;
 
 test('an answer that is no longer an option stays in view', () => {
   expect(show('a single one').textContent).toContain('This question has changed since you answered “a single one”.');

@@ -10,7 +10,9 @@
   const { stage } = $derived.by(useSession());
   const namesObjects = $derived(block.focus.some((name) => /^[A-Z]/.test(name)));
   const view = $derived(STEP_VIEWS.find((name) => name === block.show) ?? (namesObjects ? 'objects' : 'architecture'));
-  const isOn = $derived(isViewShown(stage, view) && stage.focus.length > 0 && stage.focus.join() === block.focus.join());
+  const isOn = $derived(
+    isViewShown(stage, view) && stage.focus.length > 0 && stage.focus.join() === block.focus.join(),
+  );
 
   function toggle(): void {
     if (isOn) return stage.clearFocus();

@@ -80,7 +80,10 @@
 >
   {#if connection && model.isFinding}<FindBar {model} search={connection.view.search} />{/if}
   <div class="frame">
-    <ContextMenu label="Terminal actions" items={() => (connection ? terminalMenu(terminals, connection.view.terminal) : [])}>
+    <ContextMenu
+      label="Terminal actions"
+      items={() => (connection ? terminalMenu(terminals, connection.view.terminal) : [])}
+    >
       <div class="screen" bind:this={element}></div>
     </ContextMenu>
   </div>

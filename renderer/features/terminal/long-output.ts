@@ -7,7 +7,12 @@ const ERASE_SCREEN = 2;
 const ERASE_SCROLLBACK = 3;
 
 /** Asks for room for a command's output, and gives it back after a command that needs less. Returns what ends that. */
-export function askRoomForOutput(stage: StageState, terminal: Terminal, element: HTMLElement, isRunning: () => boolean): () => void {
+export function askRoomForOutput(
+  stage: StageState,
+  terminal: Terminal,
+  element: HTMLElement,
+  isRunning: () => boolean,
+): () => void {
   let commandLine: IMarker | undefined;
   /** Clearing the screen disposes of the marker. The output then starts at this line. */
   let clearedAt = 0;

@@ -1,13 +1,12 @@
 <script lang="ts">
   import type { OpenWorkspace } from '../../../app/contracts/ipc/index.ts';
-  import type { PlaygroundActions } from '../playground/playground-actions.ts';
   import Trouble from './Trouble.svelte';
   import type { WorkspacesState } from './workspaces.svelte.ts';
 
   interface Props {
     workspace: OpenWorkspace;
     workspaces: WorkspacesState;
-    playgrounds: PlaygroundActions;
+    playgrounds: { openFolder(id: string): unknown };
   }
   let { workspace, workspaces, playgrounds }: Props = $props();
 
