@@ -6,6 +6,7 @@ import { setDisposableTracker } from '../base/lifecycle/index.ts';
 import type { FinishedCommand } from '../contracts/explain/command-help.ts';
 import { OPEN_GATE } from '../contracts/ipc/assistance.ts';
 import { findProblems } from '../contracts/manifest/problems.ts';
+import { explainFailure } from '../explain/errors/explain-failure.ts';
 import { surroundingsOf } from '../explain/errors/surroundings.ts';
 import { helpWith } from './error-command.ts';
 import { runLabCommand } from './lab-command.ts';
@@ -135,6 +136,47 @@ it('does not correct a name that the step asks for', async () => {
   expect((await explain(...scale))?.fix).toContain('-n default');
   expect((await explain(...scale, { stepNames: ['shop'] }))?.fix).toBeUndefined();
 });
+
+const notFound = (resource: string, name: string) => `Error from server (NotFound): ${resource} "${name}" not found`;
+const IMMUTABLE = 'The Pod "web" is invalid: spec: Forbidden: pod updates may not change fields other than image';
+
+it.each([
+  ['kubectl delete deploy helo', notFound('deployments.apps', 'helo'), 'kubectl get deploy hello'],
+  ['kubectl delete deploy cart --now', notFound('deployments.apps', 'cart'), 'kubectl get deploy cart -n shop'],
+  ['kubectl delete hello', 'error: the server doesn\'t have a resource type "hello"', 'kubectl get deployment hello'],
+  ['kubectl delete pods -l app=helo', 'No resources found', 'kubectl get pods -l app=hello'],
+  ['kubectl delete pod --all-pods', 'error: unknown flag: --all-pods', 'kubectl get pod'],
+  ['kubectl delete -f pod.yml', 'error: the path "pod.yml" does not exist', 'kubectl get -f pod.yaml'],
+  ['kubectl delete -f pod.yaml -n shpo', notFound('namespaces', 'shpo'), 'kubectl get -f pod.yaml -n shop'],
+  ['kubectl expose deploy hello --port=81', 'services "hello" already exists', 'kubectl get service hello'],
+  ['helm uninstall stie', 'Error: uninstall: Release not loaded: stie: release: not found', 'helm status site'],
+  ['echo web | kubectl delete pod', 'error: resource(s) were provided, but no name was specified', undefined],
+  ['kubectl apply -f pod-and-claim.yaml', IMMUTABLE, undefined],
+])('offers no deletion that "%s" does not name', async (line, output, fix) => {
+  const claim = 'apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata:\n  name: data\n';
+  writeFileSync(path.join(cwd, 'pod-and-claim.yaml'), `${files['changed.yaml']}---\n${claim}`);
+  expect(await explain(line, output)).toMatchObject({ explanation: expect.any(String), fix });
+});
+
+it.each([
+  ['kubectl remove pod web', 'error: unknown command "remove" for "kubectl"', 'kubectl delete pod web'],
+  ['kubectl run web --image=httpd', 'pods "web" already exists', 'kubectl delete pod web'],
+  ['kubectl apply -f changed.yaml', IMMUTABLE, 'kubectl replace --force -f changed.yaml'],
+  ['helm remove site', 'Error: unknown command "remove" for "helm"', 'helm uninstall site'],
+])(
+  'offers the deletion that "%s" names, on a real cluster only if the workspace owns it',
+  async (line, output, fix) => {
+    const command = { commandLine: line, output, cwd };
+    const around = await surroundingsOf(lab.context.explanations, command, true);
+    const owning = (uids: string[]) =>
+      explainFailure(command, () => Promise.resolve({ ...around, ownedUids: () => Promise.resolve(new Set(uids)) }));
+    expect(await explain(line, output)).toMatchObject({ fix, effect: 'delete' });
+    expect((await owning(lab.context.explanations.objects.all().map(({ metadata }) => metadata.uid)))?.fix).toBe(fix);
+    const foreign = await owning([]);
+    expect(foreign?.effect).not.toBe('delete');
+    expect(foreign?.explanation).toContain('this workspace did not create');
+  },
+);
 
 it('says nothing about a log that contains errors', async () => {
   expect(

@@ -16,11 +16,15 @@ export const finishedCommand = z.strictObject({
 });
 export type FinishedCommand = Readonly<z.infer<typeof finishedCommand>>;
 
+/** What running a fix would do to the cluster or to files. */
+export type FixEffect = 'read' | 'change' | 'delete';
+
 /** What is said about a command that failed. */
 export interface CommandHelp {
   readonly explanation: string;
   /** A command to try next. It is typed for the learner, never run. */
   readonly fix?: string | undefined;
+  readonly effect?: FixEffect | undefined;
   /** The line to correct. The path is absolute. */
   readonly location?: { readonly file: string; readonly line: number } | undefined;
   /** The id of the reference's entry about this error. */

@@ -2,6 +2,7 @@ import { stripVTControlCharacters } from 'node:util';
 import type { CommandHelp, FinishedCommand } from '../../contracts/explain/command-help.ts';
 import { parseCommandLine } from './command-line.ts';
 import { deletionNotice } from './deletions.ts';
+import { withEffect } from './effect.ts';
 import { Failure } from './failure.ts';
 import { readInvocation, type Invocation } from './invocation.ts';
 import { predictedError } from './predicted-error.ts';
@@ -32,18 +33,22 @@ export async function explainFailure(
   command: FinishedCommand,
   surroundings: () => Promise<Surroundings>,
 ): Promise<CommandHelp | undefined> {
-  const help = await checkedAdvice(command, surroundings);
+  let loaded: Promise<Surroundings> | undefined;
+  const around = (): Promise<Surroundings> => (loaded ??= surroundings());
+  const help = await checkedAdvice(command, around);
   if (!help) return undefined;
   const fix = INCOMPLETE.test(help.fix ?? '') ? undefined : help.fix;
-  return { ...help, explanation: quoteCommands(help.explanation), fix };
+  return withEffect(
+    { ...help, explanation: quoteCommands(help.explanation), fix },
+    command.commandLine,
+    await around(),
+  );
 }
 
 async function checkedAdvice(
   command: FinishedCommand,
-  surroundings: () => Promise<Surroundings>,
+  around: () => Promise<Surroundings>,
 ): Promise<CommandHelp | undefined> {
-  let loaded: Promise<Surroundings> | undefined;
-  const around = (): Promise<Surroundings> => (loaded ??= surroundings());
   let help = await firstAdvice(command, around);
   for (let further = 0; help?.fix; further++) {
     const output = errorOf(help.fix, await around());

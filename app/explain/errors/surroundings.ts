@@ -27,6 +27,8 @@ export interface Surroundings {
   /** What the open steps' checks call by name. */
   readonly stepNames: readonly string[];
   readonly components: readonly { readonly id: string; readonly running: boolean }[];
+  /** On a real cluster, the objects that the open workspace created. Undefined where all objects are its own. */
+  ownedUids(): Promise<ReadonlySet<string> | undefined>;
 }
 
 export interface KubeconfigFacts {
@@ -109,6 +111,14 @@ const schemasByCluster = new WeakMap<Cluster, ClusterSchemas>();
 const orNothing = <T>(answer: Promise<T>): Promise<T | undefined> =>
   Promise.race([answer.catch(() => undefined), sleep(CLUSTER_WAIT_MS, undefined, { ref: false })]);
 
+/** Without an answer, no object counts as the workspace's. */
+async function ownedUids(cluster: Cluster): Promise<ReadonlySet<string> | undefined> {
+  if (cluster.provider === 'sim') return undefined;
+  const objects = cluster.capability('ownership')?.objects({ signal: AbortSignal.timeout(CLUSTER_WAIT_MS) });
+  const owned = (objects && (await orNothing(objects))) ?? [];
+  return new Set(owned.map(({ metadata }) => metadata.uid));
+}
+
 /** @param mayDiagnose false where finding a stopped component is the learner's task */
 export async function surroundingsOf(
   explanations: Explanations,
@@ -140,5 +150,6 @@ export async function surroundingsOf(
     mayDiagnose,
     stepNames: command.stepNames ?? [],
     components: mayDiagnose ? components : [],
+    ownedUids: () => ownedUids(cluster),
   };
 }

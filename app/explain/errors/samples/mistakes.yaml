@@ -5239,7 +5239,7 @@ commands:
     output: "error: you must specify a non-empty context name or --current"
     exitCode: 1
   - command: "kubectl config delete-context nope"
-    output: "error: cannot delete context nope, not in /work/kc"
+    output: "error: cannot delete context nope, not in /home/learner/.kube/config"
     exitCode: 1
   - command: "kubectl completion"
     output: "error: Shell not specified.\nSee 'kubectl completion -h' for help and examples"
