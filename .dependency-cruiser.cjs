@@ -89,8 +89,14 @@ module.exports = {
     rule(
       'renderer-imports-contracts',
       { path: '^renderer/' },
-      { path: '^app/(?!contracts/)' },
+      { path: '^app/(?!contracts/|manifest/)' },
       'The window talks through the bridge.',
+    ),
+    rule(
+      'manifest-runs-anywhere',
+      { path: '^app/manifest/' },
+      { path: '^(app/(?!manifest/|contracts/)|renderer/|node:)' },
+      'The editor and the cluster host both check manifests.',
     ),
     ...hostRules,
     ...featureRules,
@@ -201,7 +207,7 @@ module.exports = {
     rule(
       'explain-knows-the-port',
       { path: '^app/explain/' },
-      { path: '^app/(?!explain/|cluster/|base/|contracts/)' },
+      { path: '^app/(?!explain/|cluster/|base/|manifest/|contracts/)' },
       'Explanations work on every provider.',
     ),
   ],

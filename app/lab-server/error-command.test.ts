@@ -5,7 +5,7 @@ import { parse, parseAllDocuments } from 'yaml';
 import { setDisposableTracker } from '../base/lifecycle/index.ts';
 import type { FinishedCommand } from '../contracts/explain/command-help.ts';
 import { OPEN_GATE } from '../contracts/ipc/assistance.ts';
-import { findProblems } from '../contracts/manifest/problems.ts';
+import { findProblems } from '../manifest/problems.ts';
 import { explainFailure } from '../explain/errors/explain-failure.ts';
 import { surroundingsOf } from '../explain/errors/surroundings.ts';
 import { helpWith } from './error-command.ts';

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
 import { setDisposableTracker } from '../../base/lifecycle/index.ts';
-import { STARTERS } from '../../contracts/manifest/starters.ts';
+import { STARTERS } from '../../manifest/starters.ts';
 import { plainText, writtenEntries } from '../../course/reference/documents.ts';
 import { deployment, manifest, podSpec, service, TestLab } from '../../lab-server/testing.ts';
 

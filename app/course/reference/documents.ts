@@ -3,7 +3,7 @@ import path from 'node:path';
 import { parse } from 'yaml';
 import type { Block, GlossaryEntry } from '../../contracts/lab/index.ts';
 import type { DocsLink, ReferenceEntry } from '../../contracts/lab/reference.ts';
-import { STARTERS } from '../../contracts/manifest/starters.ts';
+import { STARTERS } from '../../manifest/starters.ts';
 import type { LoadedChapter } from '../loader/loader.ts';
 import { blocksOf } from '../loader/text.ts';
 

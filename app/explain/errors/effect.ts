@@ -1,5 +1,5 @@
 import type { CommandHelp, FixEffect } from '../../contracts/explain/command-help.ts';
-import { kindOf, manifestsOf, parseDocuments } from '../../contracts/manifest/manifest.ts';
+import { kindOf, manifestsOf, parseDocuments } from '../../manifest/manifest.ts';
 import { findKind } from '../objects/kinds.ts';
 import { parseCommandLine, type SimpleCommand } from './command-line.ts';
 import { Failure, removeFlag, replace } from './failure.ts';

@@ -1,6 +1,6 @@
 import { closest } from '../../base/text/similar.ts';
-import { pathsOf, pathsWhere } from '../../contracts/manifest/field-paths.ts';
-import { Schema } from '../../contracts/manifest/schema.ts';
+import { pathsOf, pathsWhere } from '../../manifest/field-paths.ts';
+import { Schema } from '../../manifest/schema.ts';
 import { findKind } from '../objects/kinds.ts';
 import type { Surroundings } from './surroundings.ts';
 

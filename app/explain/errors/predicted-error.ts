@@ -1,4 +1,4 @@
-import { kindOf, manifestsOf, parseDocuments } from '../../contracts/manifest/manifest.ts';
+import { kindOf, manifestsOf, parseDocuments } from '../../manifest/manifest.ts';
 import { findKind } from '../objects/kinds.ts';
 import type { Failure } from './failure.ts';
 import { containersOf, lacksBash } from './images.ts';

@@ -5,7 +5,7 @@ import { decodeText } from '../../base/yaml/decode-text.ts';
 import { readYaml } from '../../base/yaml/read-yaml.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { FinishedCommand } from '../../contracts/explain/command-help.ts';
-import type { SchemaSource } from '../../contracts/manifest/schema.ts';
+import type { SchemaSource } from '../../manifest/schema.ts';
 import type { ServedKind } from '../objects/kinds.ts';
 import type { Explanations } from '../explanations.ts';
 import type { ObjectSource } from '../objects/object-source.ts';

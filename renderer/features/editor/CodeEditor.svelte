@@ -11,7 +11,7 @@
   import type { EditorState } from '@codemirror/state';
   import { EditorView } from '@codemirror/view';
   import { onMount, untrack } from 'svelte';
-  import { STARTERS } from '../../../app/contracts/manifest/starters.ts';
+  import { STARTERS } from '../../../app/manifest/starters.ts';
   import { bridge } from '../../bridge/bridge.ts';
   import Button from '../../ui/Button.svelte';
   import ContextMenu from '../../ui/ContextMenu.svelte';

@@ -18,7 +18,7 @@ import { indentGuides } from './indent-guides.ts';
 import { baseName, isHelmTemplate, isYaml } from './paths.ts';
 import { createSearchPanel } from './search-panel.ts';
 import { manifestSupport } from './yaml/extension.ts';
-import type { SchemaSource } from '../../../app/contracts/manifest/schema.ts';
+import type { SchemaSource } from '../../../app/manifest/schema.ts';
 
 /** Longer files are not checked: parsing them at each key would make typing slow. */
 const MAX_CHECKED_LENGTH = 300_000;

@@ -1,6 +1,6 @@
 import type { KindName, KindSchema } from '../../../app/contracts/ipc/schemas.ts';
 import { bridge } from '../../bridge/bridge.ts';
-import type { SchemaSource } from '../../../app/contracts/manifest/schema.ts';
+import type { SchemaSource } from '../../../app/manifest/schema.ts';
 
 /** Asks the cluster once for each schema, until it is cleared. */
 export class SchemaCache implements SchemaSource {

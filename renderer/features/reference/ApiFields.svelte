@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { SchemaSource } from '../../../app/contracts/manifest/schema.ts';
+  import type { SchemaSource } from '../../../app/manifest/schema.ts';
   import Command from '../lab/Command.svelte';
   import { fieldsOf, schemaAt } from './api-fields.ts';
   import ReferenceRow from './ReferenceRow.svelte';

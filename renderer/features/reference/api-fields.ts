@@ -1,4 +1,4 @@
-import { Schema, type SchemaSource } from '../../../app/contracts/manifest/schema.ts';
+import { Schema, type SchemaSource } from '../../../app/manifest/schema.ts';
 
 /** Searched by field name. Any other kind is found by its own name. */
 const COMMON_KINDS = ['Pod', 'Deployment', 'Service'];

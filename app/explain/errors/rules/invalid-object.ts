@@ -1,7 +1,7 @@
 import { isMap, isNode, type YAMLMap } from 'yaml';
 import type { CommandHelp } from '../../../contracts/explain/command-help.ts';
 import type { Deployment } from '../../../contracts/k8s/index.ts';
-import { keyName, kindOf, manifestsOf, parseDocuments } from '../../../contracts/manifest/manifest.ts';
+import { keyName, kindOf, manifestsOf, parseDocuments } from '../../../manifest/manifest.ts';
 import { replace, replaceValue, type Failure, type Rule } from '../failure.ts';
 import { helpAt, manifestSources, type ManifestSource } from '../manifest-sources.ts';
 import { closest } from '../../../base/text/similar.ts';

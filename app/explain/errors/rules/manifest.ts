@@ -1,9 +1,9 @@
 import { isScalar, visit } from 'yaml';
 import type { CommandHelp } from '../../../contracts/explain/command-help.ts';
-import { findCause } from '../../../contracts/manifest/cause.ts';
-import { placeInWords } from '../../../contracts/manifest/field-paths.ts';
-import { keyName, kindOf, manifestsOf, parseDocuments, positionAt } from '../../../contracts/manifest/manifest.ts';
-import { findProblems } from '../../../contracts/manifest/problems.ts';
+import { findCause } from '../../../manifest/cause.ts';
+import { placeInWords } from '../../../manifest/field-paths.ts';
+import { keyName, kindOf, manifestsOf, parseDocuments, positionAt } from '../../../manifest/manifest.ts';
+import { findProblems } from '../../../manifest/problems.ts';
 import type { Failure, Rule } from '../failure.ts';
 import { fieldPaths, similarFieldPaths } from '../field-paths.ts';
 import { listOf, withArticle } from '../wording.ts';

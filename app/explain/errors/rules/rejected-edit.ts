@@ -1,4 +1,4 @@
-import { findProblemsAtCause } from '../../../contracts/manifest/cause.ts';
+import { findProblemsAtCause } from '../../../manifest/cause.ts';
 import { shellWord } from '../../../contracts/explain/kubectl.ts';
 import { findKind } from '../../objects/kinds.ts';
 import { Failure, type Rule } from '../failure.ts';

@@ -1,6 +1,6 @@
 import type { CommandHelp } from '../../../contracts/explain/command-help.ts';
 import { kindWord } from '../../../contracts/explain/kubectl.ts';
-import { Schema } from '../../../contracts/manifest/schema.ts';
+import { Schema } from '../../../manifest/schema.ts';
 import { findKind } from '../../objects/kinds.ts';
 import type { Word } from '../command-line.ts';
 import { insertBefore, remove, replace, type Edit, type Failure, type Rule } from '../failure.ts';

@@ -1,6 +1,6 @@
 import type { Completion } from '@codemirror/autocomplete';
-import { keyName, kindOf, positionAt, type Position } from '../../../../app/contracts/manifest/manifest.ts';
-import type { Schema, SchemaSource } from '../../../../app/contracts/manifest/schema.ts';
+import { keyName, kindOf, positionAt, type Position } from '../../../../app/manifest/manifest.ts';
+import type { Schema, SchemaSource } from '../../../../app/manifest/schema.ts';
 
 const PLACEHOLDER = 'orrery_cursor';
 

@@ -3,9 +3,9 @@ import { linter, lintGutter } from '@codemirror/lint';
 import { StateEffect, type Extension } from '@codemirror/state';
 import { hoverTooltip, type Tooltip } from '@codemirror/view';
 import { completionsAt } from './completion.ts';
-import { keyName, positionAt } from '../../../../app/contracts/manifest/manifest.ts';
-import { findProblemsAtCause } from '../../../../app/contracts/manifest/cause.ts';
-import type { SchemaSource } from '../../../../app/contracts/manifest/schema.ts';
+import { keyName, positionAt } from '../../../../app/manifest/manifest.ts';
+import { findProblemsAtCause } from '../../../../app/manifest/cause.ts';
+import type { SchemaSource } from '../../../../app/manifest/schema.ts';
 
 /** Checks the text again although it has not changed: the cluster may have a new CRD. */
 export const recheck = StateEffect.define<null>();

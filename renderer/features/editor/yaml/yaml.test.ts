@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ApiSchema, KindSchema } from '../../../../app/contracts/ipc/schemas.ts';
 import { completionsAt } from './completion.ts';
-import { findProblems } from '../../../../app/contracts/manifest/problems.ts';
-import type { SchemaSource } from '../../../../app/contracts/manifest/schema.ts';
+import { findProblems } from '../../../../app/manifest/problems.ts';
+import type { SchemaSource } from '../../../../app/manifest/schema.ts';
 
 const string = { type: 'string' };
 const object = (properties: Record<string, ApiSchema>, required?: string[]): ApiSchema => ({

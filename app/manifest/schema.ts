@@ -1,4 +1,4 @@
-import type { ApiSchema, KindName, KindSchema } from '../ipc/schemas.ts';
+import type { ApiSchema, KindName, KindSchema } from '../contracts/ipc/schemas.ts';
 
 /** Both answer undefined when the cluster cannot be asked. */
 export interface SchemaSource {

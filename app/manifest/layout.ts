@@ -1,4 +1,4 @@
-import type { KindName } from '../ipc/schemas.ts';
+import type { KindName } from '../contracts/ipc/schemas.ts';
 
 /** A line of YAML that is neither blank nor a comment. */
 export interface Row {

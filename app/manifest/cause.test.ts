@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { ApiSchema } from '../ipc/schemas.ts';
+import type { ApiSchema } from '../contracts/ipc/schemas.ts';
 import { findProblemsAtCause } from './cause.ts';
 import type { SchemaSource } from './schema.ts';
 

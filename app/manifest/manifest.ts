@@ -1,5 +1,5 @@
 import { isMap, isScalar, isSeq, parseAllDocuments, type Document, type ParsedNode, type YAMLMap } from 'yaml';
-import type { KindName } from '../ipc/schemas.ts';
+import type { KindName } from '../contracts/ipc/schemas.ts';
 import { Schema, type SchemaSource } from './schema.ts';
 
 /** kubectl reads YAML 1.1, where `yes` is a boolean and `0400` is octal. */
