@@ -121,7 +121,7 @@ function checkText(scanned: ReturnType<typeof scanChapters>, chosen: readonly Lo
   const unreadable = [...problems, ...scanned.broken.flatMap((one) => one.problems)].map(formatProblem);
   report({ title: 'the course: files, ids and numbers', problems: [...unreadable, ...courseProblems(course)] });
   for (const loaded of chosen) {
-    for (const [title, proof] of Object.entries(textProofs(loaded)))
+    for (const [title, proof] of Object.entries(textProofs(loaded, flags.folder === undefined)))
       report({ title: `${loaded.chapter.id}: ${title}`, problems: [...proof(loaded, course)] });
   }
 }

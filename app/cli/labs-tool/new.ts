@@ -30,6 +30,7 @@ cluster: { workers: 2, images: ["nginx:1.27"] }
 steps:
   - id: create
     title: Run a Pod
+    subject: [Pod/first]
     checks:
       - { id: runs, name: "Pod first is running", assert: { kind: Pod, metadata: { name: first, namespace: default }, status: { phase: Running } }, failure_message: "No Pod first runs in default yet." }
     hints: ["kubectl run takes a name and --image."]

@@ -6,6 +6,7 @@ import { act } from '../../grading/faults/actions.ts';
 import type { LoadedChapter } from '../../course/index.ts';
 import { timeLimitOf } from '../../course/run/catch-up.ts';
 import type { Bench } from './bench.ts';
+import { subjectsExist } from './subject-proof.ts';
 import { followsStandard } from './text-proofs.ts';
 import { whyIsRight } from './why-proof.ts';
 
@@ -44,7 +45,7 @@ async function* failsWhenFresh({ run }: Bench): AsyncIterable<string> {
 export const solutionPasses: Proof = async function* (loaded, bench) {
   const { chapter } = await bench.open(withoutDrills(loaded));
   yield* failsWhenFresh(bench);
-  for (const step of chapter.steps) await solve(step, bench);
+  for (const step of chapter.steps) yield* subjectsExist(step, bench, () => solve(step, bench));
 };
 
 /** Five minutes pass before each step. It must not complete by itself, and its rules must still hold. */

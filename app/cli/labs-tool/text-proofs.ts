@@ -4,6 +4,7 @@ import { termFinder, type GlossaryEntry, type SolutionLine, type Step } from '..
 import { matchesAnswer } from '../../grading/checks/typed-answer.ts';
 import type { LoadedChapter } from '../../course/index.ts';
 import { shownLine } from '../../course/run/solution.ts';
+import { subjectsFitTheirViews } from './subject-proof.ts';
 
 export interface Surroundings {
   readonly chapters: readonly LoadedChapter[];
@@ -123,11 +124,18 @@ function* meetsStandard(loaded: LoadedChapter): Iterable<string> {
   if (longestIsRight > quiz.length / 2) yield 'in most quiz questions the longest option is the right one';
 }
 
-export function textProofs(loaded: LoadedChapter): Readonly<Record<string, TextProof>> {
+function* stepsHaveSubjects({ chapter }: LoadedChapter): Iterable<string> {
+  for (const { id, subject = [] } of chapter.steps) if (subject.length === 0) yield `step ${id} needs a subject`;
+}
+
+/** @param isInCourse other authors' chapters keep passing without what only the course promises */
+export function textProofs(loaded: LoadedChapter, isInCourse = false): Readonly<Record<string, TextProof>> {
   return {
     'names exist': namesExist,
     'hints do not tell': hintsDoNotTell,
     'the text suffices': textSuffices,
+    'subjects fit their views': subjectsFitTheirViews,
+    ...(isInCourse && followsStandard(loaded) ? { 'every step has a subject': stepsHaveSubjects } : {}),
     ...(followsStandard(loaded)
       ? { 'terms are defined before use': termsAreDefined, 'meets the course standard': meetsStandard }
       : {}),

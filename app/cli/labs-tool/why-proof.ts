@@ -3,6 +3,7 @@ import { targetsOf } from '../../grading/faults/actions.ts';
 import type { LoadedChapter } from '../../course/index.ts';
 import type { Bench } from './bench.ts';
 import type { Proof } from './proofs.ts';
+import { subjectsExist } from './subject-proof.ts';
 import type { Pod } from '../../contracts/k8s/index.ts';
 import { conditionOf } from '../../explain/objects/conditions.ts';
 import { isReady } from '../../explain/objects/pods.ts';
@@ -35,9 +36,11 @@ async function* play(loaded: LoadedChapter, bench: Bench): AsyncIterable<string>
       return active.every((fault) => !unnamed.has(fault));
     };
     await bench.eventually(areNamed, SHOW_MS);
-    // Some faults show only in what the learner does next.
-    await bench.play(step.solve, () => areNamed().then(bench.check));
-    if (!(await bench.completes(step))) throw new Error(`step ${step.id} is not done: ${bench.explain(step)}`);
+    yield* subjectsExist(step, bench, async () => {
+      // Some faults show only in what the learner does next.
+      await bench.play(step.solve, () => areNamed().then(bench.check));
+      if (!(await bench.completes(step))) throw new Error(`step ${step.id} is not done: ${bench.explain(step)}`);
+    });
   }
   for (const { id, inject } of unnamed) yield `no root cause points at fault ${id}: ${JSON.stringify(inject)}`;
 }

@@ -264,6 +264,8 @@ const step = z.strictObject({
   view: z.enum(STEP_VIEWS).optional(),
   /** The layer of the Architecture view that the step is about. */
   layer: z.enum(LAYER_NAMES).optional(),
+  /** What the picture frames: components (`kubelet`), kinds (`Service`) or objects (`Deployment/web`). */
+  subject: z.array(z.string().regex(/^[^\s/]+(\/[^\s/]+)?$/, 'a component, a kind or KIND/NAME')).optional(),
   /** Added to the diagram from this step on. A chapter that never names any shows all. */
   components: z.array(z.enum(COMPONENT_NAMES)).optional(),
   /** Where visitors go, from this step on. */

@@ -106,6 +106,8 @@ export interface StepView {
   readonly title?: string;
   readonly view?: StepViewName;
   readonly layer?: LayerName;
+  /** What the picture frames: components (`kubelet`), kinds (`Service`) or objects (`Deployment/web`). */
+  readonly subject?: readonly string[];
   /** Where visitors go from this step on. `false` stops them. */
   readonly visitors?: TrafficTarget | false;
   /** The components that the diagram shows from this step on. Absent from every step: all of them. */

@@ -83,6 +83,7 @@ export function stepView(step: Step, progress: StepProgress, isActive: boolean, 
       ? {}
       : { visitors: typeof step.visitors === 'string' ? { to: step.visitors } : step.visitors }),
     ...(step.layer ? { layer: step.layer } : {}),
+    ...(step.subject ? { subject: step.subject } : {}),
     ...(step.components ? { components: step.components } : {}),
     ...(progress.solutionShown ? { solution: solutionOf(step) } : {}),
     ...(progress.state === 'done' && step.alternatives.length > 0 ? { otherWays: waysOf(step) } : {}),
