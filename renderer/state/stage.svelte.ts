@@ -24,6 +24,8 @@ export class StageState {
   selection = $state.raw<Selection>();
   /** What the chapter points at: components (`kubelet`), kinds (`Service`) or objects (`Service/web`). */
   focus = $state.raw<readonly string[]>([]);
+  /** What the step that the reader is at is about, written like `focus`. The views frame it. */
+  subject = $state.raw<readonly string[]>([]);
   /** The one namespace to show. Undefined shows all except the system namespaces. */
   namespace = $state<string>();
   /** Also show system namespaces and background traffic. */

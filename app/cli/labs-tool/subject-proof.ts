@@ -54,7 +54,9 @@ export function* subjectsFitTheirViews({ chapter: { steps } }: LoadedChapter): I
 async function namesIn(picture: Picture, bench: Bench): Promise<string[]> {
   const { objects } = await bench.explanations.why.investigation();
   if (picture === 'objects')
-    return buildGraph(objects, SCOPE).nodes.flatMap(({ ref, isMissing }) => (isMissing ? [] : `${ref.kind}/${ref.name}`));
+    return buildGraph(objects, SCOPE).nodes.flatMap(({ ref, isMissing }) =>
+      isMissing ? [] : `${ref.kind}/${ref.name}`,
+    );
   const shown = objects.all().filter(({ metadata }) => !metadata.namespace || isInScope(metadata.namespace, SCOPE));
   const components = bench.cluster.capability('components')?.list() ?? [];
   const machines = bench.cluster.capability('nodeShell')?.nodes() ?? [];

@@ -2,6 +2,7 @@
   import { onMount } from 'svelte';
   import type { ChapterSummary } from '../../../app/contracts/lab/index.ts';
   import { commands } from '../../state/commands.svelte.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
   import { followChapterVisitors } from '../traffic/chapter-visitors.svelte.ts';
   import ChapterEnd from './ChapterEnd.svelte';
   import Command from './Command.svelte';
@@ -38,6 +39,10 @@
     () => chapter,
     () => lab.approachedStep === undefined,
   );
+  const { stage } = $derived.by(useSession());
+  // As text, because every round of checks brings an equal list.
+  const subject = $derived(lab.subject.join(' '));
+  $effect(() => void (stage.subject = subject === '' ? [] : subject.split(' ')));
   const isFinished = $derived(chapter.steps.every(({ state }) => state !== 'open'));
   // svelte-ignore non_reactive_update
   let scroller: HTMLElement;

@@ -39,6 +39,14 @@ export class LabState {
     return this.chapter.steps.find(({ isActive }) => isActive)?.id;
   }
 
+  /** Of the step that the reader is at: until they arrive at the next one, that of the step that they have just closed. */
+  get subject(): readonly string[] {
+    const { steps } = this.chapter;
+    const current = steps.findIndex(({ isActive }) => isActive);
+    const passed = current < 0 ? steps : steps.slice(0, this.approachedStep ? current : current + 1);
+    return passed.at(-1)?.subject ?? [];
+  }
+
   get isReady(): boolean {
     return this.chapter.setup.state === 'ready';
   }
