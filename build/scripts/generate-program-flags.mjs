@@ -1,61 +1,49 @@
 #!/usr/bin/env node
-// Lists the subcommands and flags of the pinned kubectl and helm, for the parser of a node's shell.
-// Review the difference before committing it: a flag that names a file, a URL or a program needs a rule in
-// app/sim/node/real-programs.
+// Writes the subcommands and flags of the bundled kubectl and helm to app/base/real-programs/commands.json, for the
+// error advice and a node's shell. Run it after changing their versions, and review the difference: a new command, or
+// a flag that names a file, a URL or a program, needs a rule in app/sim/node/real-programs.
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { root, tools } from './paths.mjs';
 
-const root = path.join(import.meta.dirname, '../..');
-const output = path.join(root, 'app/sim/node/real-programs/commands.json');
-/** Never run on a node, so their flags are not listed. */
-const LEFT_OUT = {
-  kubectl: ['alpha', 'diff', 'kuberc', 'plugin', 'port-forward', 'proxy'],
-  helm: ['dependency', 'plugin', 'push', 'registry', 'repo index', 'search hub', 'verify'],
-};
+/** kubectl's flags that take a value only after `=`. Its help does not tell them from the others. */
+const OPTIONAL_VALUES = new Set(['dry-run', 'validate', 'cascade']);
 
-/** @param {string} program @param {string[]} args */
-function run(program, args) {
-  const file = path.join(root, '.cache/tools', program);
-  return execFileSync(file, args, {
+/** @param {string} tool @param {string[]} args */
+const run = (tool, args) =>
+  execFileSync(path.join(tools, tool), args, {
     encoding: 'utf8',
-    env: { HOME: '/nonexistent' },
-    stdio: ['ignore', 'pipe', 'ignore'],
+    env: { HOME: '/nonexistent', KUBECONFIG: '/nonexistent' },
+  });
+
+/** As `output,o=`: the name, any short name, and `=` if the next word is its value. @param {string} help */
+function flagsIn(help) {
+  const lines = help.matchAll(/^ {2,6}(?:-(\w), )?--([\w-]+)(=.*:$| \S+(?= {2})|(?= {2}))/gm);
+  return [...lines].map(([, short, name = '', value = '']) => {
+    const takesValue =
+      value !== '' && !/^=(true|false):$|\[=/.test(value) && !(value.startsWith('=') && OPTIONAL_VALUES.has(name));
+    return `${name}${short ? `,${short}` : ''}${takesValue ? '=' : ''}`;
   });
 }
 
-/** `name`, or `name=` if it needs a value; `n|` before it for a short form. */
-const FLAG_READERS = {
-  /** @param {string} help */
-  kubectl: (help) =>
-    [...help.matchAll(/^ {4}(?:-(\w), )?--([\w-]+)=(.*):$/gm)].map(([, short, name, value]) => {
-      const isSwitch = /^(true|false)$/.test(value ?? '') || ['dry-run', 'cascade', 'validate'].includes(name ?? '');
-      return `${short ? `${short}|` : ''}${name}${isSwitch ? '' : '='}`;
-    }),
-  /** @param {string} help */
-  helm: (help) =>
-    [...help.matchAll(/^ {2}(?:-(\w), | {4})--([\w-]+)( \S+)? {2}/gm)].map(
-      ([, short, name, type]) => `${short ? `${short}|` : ''}${name}${type && !type.includes('[=') ? '=' : ''}`,
-    ),
-};
-
-/** @param {'kubectl' | 'helm'} program */
-function commandsOf(program) {
-  const readFlags = FLAG_READERS[program];
-  const globalFlags = readFlags(run(program, [program === 'kubectl' ? 'options' : '--help']));
-  /** @type {Record<string, string>} */
-  const commands = { '': globalFlags.join(' ') };
-  /** @param {string[]} words */
-  const visit = (words) => {
-    const help = run(program, [...words, '--help']);
-    const own = readFlags(help).filter((flag) => program === 'kubectl' || !globalFlags.includes(flag));
-    if (words.length > 0) commands[words.join(' ')] = own.join(' ');
-    for (const [section] of help.matchAll(/^[\w ]*Commands[\w ()]*:\n(?: {2}.*\n)+/gm))
-      for (const [, name = ''] of section.matchAll(/^ {2}([a-z][\w-]*) /gm))
-        if (!LEFT_OUT[program].includes([...words, name].join(' '))) visit([...words, name]);
-  };
-  visit([]);
-  return commands;
+/** @param {string} tool @param {string[]} words @param {string[]} globalFlags @returns {[string, object][]} */
+function describe(tool, words, globalFlags) {
+  const help = run(tool, [...words, '--help']);
+  const sections = help.match(/^[\w ]*Commands[\w ()]*:\n(?: {2}.*\n)+/gm) ?? [];
+  const children = sections.flatMap((section) => section.match(/(?<=^ {2})[a-z][\w-]*/gm) ?? []);
+  const aliases = /^Aliases:\n\s*(.*)/m.exec(help)?.[1]?.split(', ').slice(1);
+  const flags = words.length === 0 ? globalFlags : flagsIn(help).filter((flag) => !globalFlags.includes(flag));
+  const usage = /^Usage:\n {2}(.*?)(?: \[(?:flags|options)\])*$/m.exec(help)?.[1];
+  return [
+    [words.join(' '), { usage, aliases, flags: flags.join(' ') }],
+    ...children.filter((child) => child !== 'help').flatMap((child) => describe(tool, [...words, child], globalFlags)),
+  ];
 }
 
-writeFileSync(output, `${JSON.stringify({ kubectl: commandsOf('kubectl'), helm: commandsOf('helm') }, null, 2)}\n`);
+const table = {
+  kubectlVersion: /v[\d.]+/.exec(run('kubectl', ['version', '--client']))?.[0],
+  kubectl: Object.fromEntries(describe('kubectl', [], [...flagsIn(run('kubectl', ['options'])), 'help,h'])),
+  helm: Object.fromEntries(describe('helm', [], flagsIn(run('helm', ['--help'])))),
+};
+writeFileSync(path.join(root, 'app/base/real-programs/commands.json'), `${JSON.stringify(table, undefined, 2)}\n`);

@@ -1,4 +1,4 @@
-import table from './tool-flags.json' with { type: 'json' };
+import table from '../../base/real-programs/commands.json' with { type: 'json' };
 
 export type Tool = 'kubectl' | 'helm';
 

@@ -1,5 +1,5 @@
+import COMMANDS from '../../../base/real-programs/commands.json' with { type: 'json' };
 import type { RealProgramName } from '../../../base/real-programs/protocol.ts';
-import COMMANDS from './commands.json' with { type: 'json' };
 import { CommandError, refusal } from './refusal.ts';
 
 export interface Flag {
@@ -23,12 +23,14 @@ interface FlagDefinition {
 }
 
 /** What the help texts leave out. */
-const UNLISTED_FLAGS = { kubectl: 'h|help record', helm: 'atomic force' };
+const UNLISTED_FLAGS = { kubectl: 'record', helm: 'atomic force' };
 const DIFF_FLAGS =
-  'f|filename= k|kustomize= R|recursive l|selector= server-side force-conflicts field-manager= show-managed-fields prune concurrency=';
+  'filename,f= kustomize,k= recursive,R selector,l= server-side force-conflicts field-manager= show-managed-fields prune concurrency=';
+const flagLists = (commands: Record<string, { flags: string }>): Record<string, string> =>
+  Object.fromEntries(Object.entries(commands).map(([name, { flags }]) => [name, flags]));
 const TABLES: Readonly<Record<RealProgramName, Readonly<Record<string, string>>>> = {
-  kubectl: { ...COMMANDS.kubectl, options: '', help: '', diff: DIFF_FLAGS },
-  helm: COMMANDS.helm,
+  kubectl: { ...flagLists(COMMANDS.kubectl), options: '', help: '', diff: DIFF_FLAGS },
+  helm: { ...flagLists(COMMANDS.helm), help: '' },
 };
 
 const ALIASES: Readonly<Record<string, string>> = {
@@ -68,7 +70,7 @@ const REFUSED_COMMANDS =
 function flagsOf(program: RealProgramName, command: string): ReadonlyMap<string, FlagDefinition> {
   const flags = new Map<string, FlagDefinition>();
   const listed = [TABLES[program][''], UNLISTED_FLAGS[program], TABLES[program][command]].join(' ');
-  for (const [, short, name = '', equals] of listed.matchAll(/(?:(\w)\|)?([\w-]+)(=)?/g)) {
+  for (const [, name = '', short, equals] of listed.matchAll(/([\w-]+)(?:,(\w))?(=)?/g)) {
     const definition = { name, needsValue: equals !== undefined };
     flags.set(`--${name}`, definition);
     if (short) flags.set(`-${short}`, definition);
