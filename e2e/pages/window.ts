@@ -60,6 +60,14 @@ export class Window {
     if (await toggle.isVisible()) await toggle.dispatchEvent('click');
   }
 
+  /** The setting of that name, changed without a dialog, which would move the focus. */
+  async showAllControls(): Promise<void> {
+    await this.page.evaluate(() => {
+      const { orrery } = globalThis as unknown as { orrery: { request(...message: unknown[]): Promise<unknown> } };
+      return orrery.request('settings:set', { controls: 'all' });
+    });
+  }
+
   /** A task by its number in the chapter. */
   step(number: number): Locator {
     return this.page.getByRole('region', { name: `Step ${number}`, exact: true });

@@ -46,9 +46,9 @@
   {/if}
   {#if workspace}
     <span class="slash"></span>
-    <Menu label="Workspace: {title}" align="start" {items}>
+    {#if app.shows('tools')}<Menu label="Workspace: {title}" align="start" {items}>
       <span class="title">{title}</span><ChevronDown size={13} />
-    </Menu>
+    </Menu>{:else}<span class="title plain">{title}</span>{/if}
   {/if}
   <span class="space"></span>
   <!-- On Home too while a real cluster is in use, because the next chapter opens on it. -->
@@ -61,7 +61,8 @@
   >
     <Search size={13} /><span>Commands <Keys shortcut={PALETTE_SHORTCUT} /></span>
   </button>
-  {#each tools as { command, label, Icon } (command)}
+  {#if app.shows('tools')}
+{#each tools as { command, label, Icon } (command)}
     <Tooltip text={label}>
       {#snippet children(props)}
         <button {...props} type="button" class="ui-trigger" aria-label={label} onclick={() => commands.run(command)}>
@@ -70,6 +71,7 @@
       {/snippet}
     </Tooltip>
   {/each}
+{/if}
 </header>
 
 <style>
@@ -132,5 +134,9 @@
     .palette span {
       display: none;
     }
+  }
+  .plain {
+    padding: 0 8px;
+    font-size: var(--size-2);
   }
 </style>

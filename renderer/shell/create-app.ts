@@ -5,6 +5,7 @@ import { PlaygroundActions } from '../features/playground/playground-actions.ts'
 import { provideTerminals, TerminalsState } from '../features/terminal/terminals.svelte.ts';
 import { WorkspacesState } from '../features/workspace/workspaces.svelte.ts';
 import { AppState } from '../state/app.svelte.ts';
+import { provideControls } from '../state/calm-start.ts';
 import type { StageState } from '../state/stage.svelte.ts';
 import { provideSession } from '../workspace/session.svelte.ts';
 
@@ -23,6 +24,7 @@ export function createApp(bridge: Bridge): AppState {
 /** Lets every component below the calling one use the open workspace, its terminals and its editor. */
 export function provideApp(app: AppState): void {
   provideSession(() => app.session);
+  provideControls((group) => app.shows(group));
   provideTerminals(app.terminals);
   provideEditor(app.editor);
 }

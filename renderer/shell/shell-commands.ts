@@ -3,14 +3,11 @@ import { practice } from '../features/practice/practice.svelte.ts';
 import { taskKeywords } from '../features/practice/words.ts';
 import { exportProgress, importProgress } from '../features/settings/progress-transfer.ts';
 import type { AppState } from '../state/app.svelte.ts';
-import { WORKSPACE_GROUP, type Command } from '../state/commands.svelte.ts';
+import { inGroup, WORKSPACE_GROUP, type Command } from '../state/commands.svelte.ts';
 import { dialogs, type HelpTab } from '../state/dialogs.svelte.ts';
 import { notices, RECEIPT_MS } from '../state/notices.svelte.ts';
 
 export const PALETTE_SHORTCUT = 'Mod+Shift+P';
-
-const inGroup = (group: string, members: readonly Omit<Command, 'group'>[]): Command[] =>
-  members.map((command) => ({ ...command, group }));
 
 export function shellCommands(app: AppState): Command[] {
   const { bridge, workspaces, playgrounds } = app;
@@ -24,6 +21,11 @@ export function shellCommands(app: AppState): Command[] {
       message: 'The versions and the end of the log are on the clipboard.',
       timeoutMs: RECEIPT_MS,
     });
+  };
+  // Whoever brings progress along knows the window.
+  const onImported = async (): Promise<void> => {
+    await app.change({ controls: 'all' });
+    await app.refreshChapters();
   };
   return [
     ...inGroup('Go to', [
@@ -55,7 +57,7 @@ export function shellCommands(app: AppState): Command[] {
       {
         id: 'progress.import',
         title: 'Import progress…',
-        run: () => importProgress(bridge, () => app.refreshChapters()),
+        run: () => importProgress(bridge, onImported),
       },
     ]),
     ...inGroup('View', [
@@ -64,6 +66,13 @@ export function shellCommands(app: AppState): Command[] {
         title: 'Switch between light and dark',
         keywords: 'theme',
         run: () => app.change({ theme: app.dark ? 'light' : 'dark' }),
+      },
+      {
+        id: 'controls.all',
+        title: 'Show all controls',
+        keywords: 'buttons hidden full window',
+        enabled: () => app.settings.controls === 'gradual',
+        run: () => app.change({ controls: 'all' }),
       },
     ]),
     ...inGroup('Help', [

@@ -6,6 +6,7 @@ import type {
   Settings,
   TimeView,
 } from '../../app/contracts/ipc/index.ts';
+import type { ControlGroup } from '../../app/contracts/lab/controls.ts';
 import type { ChapterSummary, ChapterView } from '../../app/contracts/lab/index.ts';
 import type { Bridge } from '../bridge/bridge.ts';
 import type { Editor } from '../features/editor/editor.ts';
@@ -14,6 +15,7 @@ import { WorkspaceSession } from '../workspace/session.svelte.ts';
 import type { PlaygroundActions } from '../features/playground/playground-actions.ts';
 import type { TerminalsState } from '../features/terminal/terminals.svelte.ts';
 import type { WorkspacesState } from '../features/workspace/workspaces.svelte.ts';
+import { firstControlsSetting, hiddenControls } from './calm-start.ts';
 import { collectGarbageWhenIdle } from './collect-garbage.ts';
 import { commands } from './commands.svelte.ts';
 import { notices } from './notices.svelte.ts';
@@ -46,6 +48,12 @@ export class AppState {
   dark = $state(false);
   ready = $state(false);
 
+  /** Only a chapter hides any. */
+  readonly #untaught = $derived.by(() => {
+    const open = this.chapters.find(({ id }) => id === this.session.id);
+    if (!open || this.settings.controls !== 'gradual' || this.workspaces.atHome) return [];
+    return hiddenControls(open, this.chapter?.steps ?? [], this.chapters);
+  });
   /** How often the cluster's process had been restarted when this window last read all it shows. */
   #loaded = 0;
 
@@ -78,6 +86,10 @@ export class AppState {
 
   get chapter(): ChapterView | undefined {
     return this.session.chapter;
+  }
+
+  shows(group: ControlGroup): boolean {
+    return !this.#untaught.includes(group) || this.session.stage.usedControls.has(group);
   }
 
   async start(): Promise<void> {
@@ -180,6 +192,7 @@ export class AppState {
       workspaces.refresh(),
       this.exams.load(),
     ]);
+    if (!settings.controls) await this.change({ controls: firstControlsSetting(settings, this.chapters) });
     // After a reload of the window, the workspace is still open.
     const current = await bridge.request('workspace:current');
     this.#workspaceChanged(current);

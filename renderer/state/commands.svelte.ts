@@ -16,6 +16,9 @@ export interface Command {
 /** The commands of this group also make up the workspace menu in the title bar. */
 export const WORKSPACE_GROUP = 'Workspace';
 
+export const inGroup = (group: string, members: readonly Omit<Command, 'group'>[]): Command[] =>
+  members.map((command) => ({ ...command, group }));
+
 /** What the palette lists, the shortcuts run and Help shows. */
 class CommandRegistry {
   /** Not reactive: an effect's teardown reads state as it was before the update, and would drop newer commands. */

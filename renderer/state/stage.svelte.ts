@@ -1,5 +1,7 @@
+import { SvelteSet } from 'svelte/reactivity';
 import type { ObjectRef } from '../../app/contracts/explain/object-ref.ts';
 import type { RequestPath } from '../../app/contracts/explain/request-path.ts';
+import type { ControlGroup } from '../../app/contracts/lab/controls.ts';
 import type { LayerName } from '../../app/contracts/lab/view.ts';
 
 /** Saved layouts hold these ids. */
@@ -42,6 +44,8 @@ export class StageState {
   explained = $state<string>();
   /** The height in pixels that the terminal needs for the last command and its output. Zero: no more than it has. */
   terminalRoom = $state(0);
+  /** What a command or the palette has brought into use keeps its controls, taught or not. */
+  readonly usedControls = new SvelteSet<ControlGroup>();
 
   /** The selection as the Architecture view names it: a component id, `pod/NAMESPACE/NAME` or `node/NAME`. */
   get selectedId(): string | undefined {

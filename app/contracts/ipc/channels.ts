@@ -29,6 +29,8 @@ export interface Settings extends TerminalSettings {
   readonly chapter: string | undefined;
   /** Through the course. Unset until the learner has chosen. */
   readonly route?: RouteId | 'all';
+  /** `gradual`: a chapter may hide controls that have not been taught. Unset before the window's first start. */
+  readonly controls?: 'gradual' | 'all';
   readonly startOn?: 'home' | 'last';
   readonly terminalFontSize: number;
   /** Pane sizes in percent by pane group, written by the window. */

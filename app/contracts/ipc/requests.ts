@@ -42,6 +42,7 @@ export const validators: Readonly<Record<RequestChannel, z.ZodType>> = {
     theme: z.enum(['light', 'dark', 'system']).optional(),
     chapter: name.optional(),
     route: z.enum([...ROUTE_IDS, 'all']).optional(),
+    controls: z.enum(['gradual', 'all']).optional(),
     startOn: z.enum(['home', 'last']).optional(),
     ...terminalSettings,
     terminalFontSize: z.number().int().min(8).max(32).optional(),

@@ -1,4 +1,5 @@
 import * as z from 'zod';
+import { CONTROL_GROUPS } from './controls.ts';
 import { taskCheckSpecs } from './task-checks.ts';
 import { COMPONENT_NAMES, LAYER_NAMES, STEP_VIEWS, TRACKS } from './view.ts';
 
@@ -268,6 +269,8 @@ const step = z.strictObject({
   subject: z.array(z.string().regex(/^[^\s/]+(\/[^\s/]+)?$/, 'a component, a kind or KIND/NAME')).optional(),
   /** Added to the diagram from this step on. A chapter that never names any shows all. */
   components: z.array(z.enum(COMPONENT_NAMES)).optional(),
+  /** Of the controls that the chapter hides, those shown from this step on. */
+  reveals: z.array(z.enum(CONTROL_GROUPS)).optional(),
   /** Where visitors go, from this step on. */
   visitors: visitors.optional(),
   /** It completes by waiting alone, and is meant to. */
@@ -319,6 +322,8 @@ export const chapterSchema = z.strictObject({
   difficulty: z.enum(['beginner', 'intermediate', 'advanced']),
   domains: z.array(z.string()).default([]),
   needs: z.array(id).default([]),
+  /** Controls that have not been taught when the chapter begins. */
+  hides: z.array(z.enum(CONTROL_GROUPS)).optional(),
   backends: z.array(z.enum(['sim', 'kind', 'context'])).default(['sim']),
   /** One sentence, shown on any other cluster. */
   whySimulatorOnly: z.string().optional(),

@@ -1,6 +1,7 @@
 import type { TrafficTarget } from '../explain/traffic.ts';
 
 /** What the window shows of chapters and progress. The chapter file's schema is in `chapter.ts`. */
+import type { ControlGroup } from './controls.ts';
 import type { DocsLink } from './reference.ts';
 
 export const TRACKS = [
@@ -62,6 +63,8 @@ export interface ChapterSummary {
   readonly stepsDone: number;
   readonly stepsSkipped: number;
   readonly stepsTotal: number;
+  /** Controls that have not been taught when it begins. */
+  readonly hides?: readonly ControlGroup[];
   /** It can be done on the cluster that is shown. */
   readonly runsHere: boolean;
   /** Pages of kubernetes.io on its topic. Only in the list of chapters. */
@@ -112,6 +115,8 @@ export interface StepView {
   readonly visitors?: TrafficTarget | false;
   /** The components that the diagram shows from this step on. Absent from every step: all of them. */
   readonly components?: readonly ComponentName[];
+  /** Hidden controls that are shown from this step on. */
+  readonly reveals?: readonly ControlGroup[];
   readonly state: StepState;
   /** It is open and all steps that it needs are closed, so its checks run. */
   readonly isActive: boolean;

@@ -46,6 +46,7 @@ export function summaryOf(
     stepsDone: states.filter((state) => state === 'done').length,
     stepsSkipped: states.filter((state) => state === 'skipped').length,
     stepsTotal: states.length,
+    ...(chapter.hides ? { hides: chapter.hides } : {}),
   };
 }
 
@@ -85,6 +86,7 @@ export function stepView(step: Step, progress: StepProgress, isActive: boolean, 
     ...(step.layer ? { layer: step.layer } : {}),
     ...(step.subject ? { subject: step.subject } : {}),
     ...(step.components ? { components: step.components } : {}),
+    ...(step.reveals ? { reveals: step.reveals } : {}),
     ...(progress.solutionShown ? { solution: solutionOf(step) } : {}),
     ...(progress.state === 'done' && step.alternatives.length > 0 ? { otherWays: waysOf(step) } : {}),
     ...(asked ? { question: questionView(asked, progress, isActive, grader.gradeOf(asked)) } : {}),

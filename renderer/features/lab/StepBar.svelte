@@ -1,8 +1,10 @@
 <script lang="ts">
   import { Toolbar } from 'bits-ui';
+  import { useControls } from '../../state/calm-start.ts';
   import { useLab } from './lab.svelte.ts';
 
   let { onselect }: { onselect: (step: string) => void } = $props();
+  const shows = useControls();
   const lab = useLab();
   const { steps, stepsDone, setup } = $derived(lab.chapter);
   const current = $derived(steps.findIndex(({ id }) => id === lab.currentStep));
@@ -14,7 +16,8 @@
     {:else if current >= 0}Step {current + 1} of {steps.length}
     {:else}{stepsDone} of {steps.length} done{/if}
   </span>
-  <Toolbar.Root class="segments" aria-label="Steps">
+  {#if shows('steps')}
+<Toolbar.Root class="segments" aria-label="Steps">
     {#each steps as { id, state, title }, index (id)}
       {@const label = `Go to step ${index + 1} (${state})`}
       <Toolbar.Button
@@ -26,6 +29,7 @@
       />
     {/each}
   </Toolbar.Root>
+{/if}
 </div>
 
 <style>

@@ -3,6 +3,7 @@
   import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
   import { tick } from 'svelte';
   import type { StepView } from '../../../app/contracts/lab/index.ts';
+  import { useControls } from '../../state/calm-start.ts';
   import Button from '../../ui/Button.svelte';
   import CheckRow from './CheckRow.svelte';
   import Html from './Html.svelte';
@@ -13,11 +14,13 @@
 
   let { step, isCurrent, onfocuslost }: { step: StepView; isCurrent: boolean; onfocuslost: () => void } = $props();
   const lab = useLab();
+  const shows = useControls();
   const isClosed = $derived(step.state !== 'open');
   const checks = $derived(step.checks.filter(({ role }) => role !== 'answer'));
   const isAnswered = $derived(step.question?.verdict === 'right');
   const hasBrokenRule = $derived(checks.some(({ role, state }) => role === 'constraint' && state === 'failing'));
   const suggestsReset = $derived(checks.some(({ hint }) => hint?.includes('Reset step')));
+  const offersReset = $derived(isClosed || hasBrokenRule || suggestsReset);
   const isOvertaken = $derived.by(() => {
     const { steps } = lab.chapter;
     return steps.slice(steps.findIndex(({ id }) => id === step.id) + 1).some(({ state }) => state === 'done');
@@ -93,9 +96,9 @@
     {#if !step.solution}<Button kind="quiet" onclick={() => reveal('lab:solution')}>Solution</Button>{/if}
     <span class="end">
       {#if isCurrent}<Button kind="quiet" onclick={() => lab.send('lab:skip', { step: step.id })}>Skip</Button>{/if}
-      <Button kind="quiet" title="Reset step" disabled={!lab.isReady} onclick={() => lab.host.onreset(step.id)}>
-        <RotateCcw size={14} />{#if isClosed || hasBrokenRule || suggestsReset}Reset step{/if}
-      </Button>
+      {#if offersReset || shows('steps')}<Button kind="quiet" title="Reset step" disabled={!lab.isReady} onclick={() => lab.host.onreset(step.id)}>
+        <RotateCcw size={14} />{#if offersReset}Reset step{/if}
+      </Button>{/if}
     </span>
   </div>
 {/if}

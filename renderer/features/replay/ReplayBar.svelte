@@ -1,5 +1,6 @@
 <script lang="ts">
   import { elapsed } from '../../../app/contracts/explain/elapsed.ts';
+  import { useControls } from '../../state/calm-start.ts';
   import { useSession } from '../../workspace/session.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import type { JourneyState } from '../journey/journey.svelte.ts';
@@ -8,6 +9,7 @@
   import { sentenceOf, type Taught } from '../journey/stops.ts';
 
   const { journeys, picture, taught }: { journeys: JourneyState; picture: Picture; taught: Taught } = $props();
+  const shows = useControls();
   const { stage } = $derived.by(useSession());
 
   /** Time to read one sentence and look at the picture. */
@@ -83,7 +85,7 @@
         {isUnprompted ? 'later' : 'after the command'}
       </span>{/if}
   </p>
-  {#if stops.length > 0}
+  {#if stops.length > 0 && shows('replay')}
     <Scrubber
       {frames}
       {stops}
@@ -92,7 +94,8 @@
       onchange={(index) => journeys.goTo(index)}
     />
   {/if}
-  <div class="controls">
+  {#if shows('replay')}
+<div class="controls">
     <Button disabled={stops.length === 0} onclick={() => journeys.move(-1)}>Back</Button>
     <Button
       disabled={stops.length === 0}
@@ -104,6 +107,7 @@
       Next hop
     </Button>
   </div>
+{/if}
 </section>
 
 <style>

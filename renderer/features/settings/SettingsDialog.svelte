@@ -7,6 +7,7 @@
   import Dialog from '../../ui/Dialog.svelte';
   import Select from '../../ui/Select.svelte';
   import SettingRow from '../../ui/SettingRow.svelte';
+  import Switch from '../../ui/Switch.svelte';
   import Tabs from '../../ui/Tabs.svelte';
   import type { WorkspacesState } from '../workspace/workspaces.svelte.ts';
   import Storage from './Storage.svelte';
@@ -51,6 +52,13 @@
               options={STARTS}
               value={settings.startOn ?? 'home'}
               onchange={(startOn) => onchange({ startOn })}
+            />
+          </SettingRow>
+          <SettingRow title="Show all controls" description="Otherwise the first chapters add them as they are taught.">
+            <Switch
+              label="Show all controls"
+              on={settings.controls === 'all'}
+              onchange={(on) => onchange({ controls: on ? 'all' : 'gradual' })}
             />
           </SettingRow>
           <SettingRow

@@ -6,12 +6,15 @@
   import Search from '@lucide/svelte/icons/search';
   import Trash from '@lucide/svelte/icons/trash-2';
   import { Tabs } from 'bits-ui';
+  import { useControls } from '../../state/calm-start.ts';
   import Button from '../../ui/Button.svelte';
   import { setFontSize } from './terminal-commands.ts';
   import { useTerminals } from './terminals.svelte.ts';
 
   let { fontSize }: { fontSize: number } = $props();
+  const shows = useControls();
   const terminals = useTerminals();
+  const isPlain = $derived(!shows('tools') && terminals.all.length <= 1);
   const select = (id: string) => terminals.select(terminals.all.find((terminal) => terminal.id === id));
 
   let list = $state<HTMLElement | null>(null);
@@ -34,7 +37,8 @@
   style:--fade-left="min(32px, {hiddenPixels.left}px)"
   style:--fade-right="min(32px, {hiddenPixels.right}px)"
 >
-  <Tabs.Root bind:value={() => terminals.active?.id ?? '', select}>
+  {#if isPlain}<span class="only-terminal">{terminals.active?.title}</span>{/if}
+  <Tabs.Root hidden={isPlain} bind:value={() => terminals.active?.id ?? '', select}>
     <Tabs.List
       aria-label="Terminals"
       bind:ref={list}
@@ -53,7 +57,8 @@
       {/each}
     </Tabs.List>
   </Tabs.Root>
-  <Button kind="quiet" title="New terminal" onclick={() => terminals.add()}><Plus size={14} /></Button>
+  {#if !isPlain}
+<Button kind="quiet" title="New terminal" onclick={() => terminals.add()}><Plus size={14} /></Button>
   <span class="space"></span>
   <Button kind="quiet" title="Smaller text" onclick={() => setFontSize(fontSize - 1)}><AArrowDown size={15} /></Button>
   <Button kind="quiet" title="Larger text" onclick={() => setFontSize(fontSize + 1)}><AArrowUp size={15} /></Button>
@@ -62,6 +67,7 @@
     <Columns2 size={14} />
   </Button>
   <Button kind="quiet" title="Close terminal" onclick={() => terminals.closeActive()}><Trash size={14} /></Button>
+{/if}
 </div>
 
 <style>
@@ -71,6 +77,12 @@
     align-items: center;
     padding: 0 8px;
     border-bottom: 1px solid var(--hairline);
+  }
+  .only-terminal {
+    padding: 0 4px;
+    font-size: var(--size-2);
+    font-weight: 500;
+    line-height: 28px;
   }
   .space {
     flex: 1;

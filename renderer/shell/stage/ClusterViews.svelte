@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { useControls } from '../../state/calm-start.ts';
   import { useSession } from '../../workspace/session.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import ListView from '../../features/cluster-map/ListView.svelte';
@@ -20,6 +21,7 @@
   import '../../diagram/views.css';
 
   const { context, view }: { context: DiagramContext; view: 'architecture' | 'objects' } = $props();
+  const shows = useControls();
   const { stage } = $derived.by(useSession());
 
   const size = $state({ width: 0, height: 0 });
@@ -55,7 +57,7 @@
 <div class="views" bind:clientWidth={width}>
   <div class="toolbar">
     {#if picture.mode === 'live'}
-      {#if !isObjects}<LayerSwitch isCompact={width < 760} />{/if}
+      {#if !isObjects && shows('layers')}<LayerSwitch isCompact={width < 760} />{/if}
       <AppChips {apps} {colors} {emptyText} />
     {:else}
       <ReplayHeader
@@ -66,7 +68,7 @@
         onclose={() => journeys.goTo(undefined)}
       />
     {/if}
-    {#if isComponents && canLookInside && (taught || stage.looksInside) && width >= 480}
+    {#if isComponents && canLookInside && ((taught && shows('tools')) || stage.looksInside) && width >= 480}
       <Button kind="quiet" pressed={stage.looksInside} onclick={() => (stage.looksInside = !stage.looksInside)}>
         All components
       </Button>

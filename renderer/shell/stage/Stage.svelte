@@ -4,6 +4,8 @@
   import { COMPONENT_NAMES } from '../../../app/contracts/lab/view.ts';
   import type { AppState } from '../../state/app.svelte.ts';
   import { SavedColors } from '../../diagram/saved-colors.ts';
+  import { controlsFor } from '../../state/calm-start.ts';
+  import { commands } from '../../state/commands.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import { kindOf } from '../../diagram/parts.ts';
   import Inspector from '../../features/inspector/Inspector.svelte';
@@ -13,6 +15,7 @@
   import TimeControls from '../../features/timeline/TimeControls.svelte';
   import Timeline from '../../features/timeline/Timeline.svelte';
   import ClusterViews from './ClusterViews.svelte';
+  import { stageCommands, timeCommands } from './stage-commands.ts';
   import StageBar, { type PanelEntry } from './StageBar.svelte';
   import { taughtComponents } from '../../diagram/taught.ts';
   import ViewGuard from './ViewGuard.svelte';
@@ -98,6 +101,17 @@
   const hasOwnClock = $derived(app.cluster.provider === 'sim');
   const timeMatters = $derived(hasOwnClock && (looksBack || app.time.paused || app.time.speed !== 1));
 
+  const tabs = $derived(VIEWS.filter(({ id }) => controlsFor(id).every((group) => app.shows(group))));
+  $effect(() => {
+    const used = controlsFor(stage.tab, stage.layer);
+    if (stage.panel === JOURNEY_PANEL) used.push('journey');
+    if (journeys.story) used.push('replay');
+    if (timeMatters) used.push('time');
+    for (const group of used) stage.usedControls.add(group);
+  });
+  $effect(() => commands.register(...stageCommands(stage, journeys)));
+  $effect(() => (hasOwnClock ? commands.register(...timeCommands(app, toggleLookingBack)) : undefined));
+
   function toggleLookingBack(): void {
     looksBack = !looksBack;
     if (!looksBack) return;
@@ -111,7 +125,7 @@
 <div class="stage">
   <div class="row outer" bind:clientWidth={width}>
     <div class="column">
-      <StageBar tabs={VIEWS} panels={PANELS} {isPanelHidden} {maximized} {onmaximize}>
+      <StageBar {tabs} panels={app.shows('journey') ? PANELS : []} {isPanelHidden} {maximized} {onmaximize}>
         {#if fitsBeside}
           <Button
             kind="quiet"
@@ -122,7 +136,7 @@
             <Columns2 size={14} /> Diagram
           </Button>
         {/if}
-        {#if hasOwnClock}
+        {#if hasOwnClock && app.shows('time')}
           <TimeControls
             time={app.time}
             {looksBack}
@@ -136,7 +150,7 @@
         class="row"
         class:beside-past={looksBack}
         id="stage-view"
-        role="tabpanel"
+        role={tabs.length > 1 ? 'tabpanel' : 'group'}
         aria-labelledby="stage-tab-{stage.tab}"
       >
         <div class="row">

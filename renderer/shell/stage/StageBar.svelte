@@ -16,6 +16,7 @@
   import Minimize2 from '@lucide/svelte/icons/minimize-2';
   import PanelRight from '@lucide/svelte/icons/panel-right';
   import type { Snippet } from 'svelte';
+  import { useControls } from '../../state/calm-start.ts';
   import { useSession } from '../../workspace/session.svelte.ts';
   import Button from '../../ui/Button.svelte';
 
@@ -30,6 +31,7 @@
     children: Snippet;
   }
   let { tabs, panels, isPanelHidden, maximized, onmaximize, children }: Props = $props();
+  const shows = useControls();
   const { stage } = $derived.by(useSession());
 
   const isOpen = (panel: string): boolean => stage.tab === 'architecture' && stage.panel === panel && !isPanelHidden;
@@ -50,6 +52,9 @@
 </script>
 
 <div class="bar">
+  {#if tabs.length === 1}
+  <span class="only-view" id="stage-tab-{stage.tab}">{tabs[0]!.label}</span>
+  {:else}
   <div class="tabs" role="tablist" aria-label="Views">
     {#each tabs as { id, label }, index (id)}
       <button
@@ -65,6 +70,7 @@
       </button>
     {/each}
   </div>
+  {/if}
   <div class="actions" class:optional={isPanelHidden}>{@render children()}</div>
   <div class="actions">
     {#each panels as { id, label } (id)}
@@ -74,11 +80,13 @@
       </Button>
     {/each}
   </div>
-  <div class="actions" class:optional={isPanelHidden}>
+  {#if shows('tools') || maximized}
+<div class="actions" class:optional={isPanelHidden}>
     <Button kind="quiet" title="Fill the window with this view (F9)" pressed={maximized} onclick={onmaximize}>
       {#if maximized}<Minimize2 size={13} />{:else}<Maximize2 size={13} />{/if}
     </Button>
   </div>
+{/if}
 </div>
 
 <style>
@@ -95,6 +103,13 @@
   .tabs {
     display: flex;
     margin-right: auto;
+  }
+  .only-view {
+    margin-right: auto;
+    padding: 0 8px;
+    font-size: var(--size-2);
+    font-weight: 550;
+    line-height: 33px;
   }
   [role='tab'] {
     position: relative;

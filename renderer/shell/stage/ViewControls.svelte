@@ -9,6 +9,7 @@
   import ZoomOut from '@lucide/svelte/icons/zoom-out';
   import { Popover } from 'bits-ui';
   import { isSystemNamespace } from '../../../app/contracts/explain/scope.ts';
+  import { useControls } from '../../state/calm-start.ts';
   import { useSession } from '../../workspace/session.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import Select from '../../ui/Select.svelte';
@@ -24,6 +25,7 @@
     isObjects: boolean;
   }
   let { namespaces, zoom, width, isObjects }: Props = $props();
+  const shows = useControls();
   const { stage } = $derived.by(useSession());
 
   const ALL = '*';
@@ -69,6 +71,10 @@
 <div class="controls">
   {#if stage.focus.length > 0}{@render action('Clear highlight', X, () => stage.clearFocus())}{/if}
   {#if zoom?.isCutOff()}{@render action('Show all', Shrink, () => zoom.showAll())}{/if}
+  {#if shows('tools') || viewOptions.asList}{@render tools()}{/if}
+</div>
+
+{#snippet tools()}
   {#if hasRoomForFilter}{@render filter()}{/if}
   {#if hasRoomForZoom}{@render zoomButtons()}{/if}
   {#if !isObjects}
@@ -112,7 +118,7 @@
       </Popover.Content>
     </Popover.Portal>
   </Popover.Root>
-</div>
+{/snippet}
 
 <style>
   .controls {

@@ -1,0 +1,58 @@
+import { viewOptions } from '../../diagram/view-options.svelte.ts';
+import { JOURNEY_PANEL, type JourneyState } from '../../features/journey/journey.svelte.ts';
+import { speedsWith } from '../../features/timeline/speeds.ts';
+import type { AppState } from '../../state/app.svelte.ts';
+import { inGroup, type Command } from '../../state/commands.svelte.ts';
+import type { StageState } from '../../state/stage.svelte.ts';
+import { LAYERS } from './layers.ts';
+import { VIEWS } from './views.ts';
+
+/** The palette's way to what the stage's controls do, whether they are shown or not. */
+export function stageCommands(stage: StageState, journeys: JourneyState): Command[] {
+  return inGroup('View', [
+    ...VIEWS.map(({ id, label }) => ({ id: `view.${id}`, title: `Show the ${label} tab`, run: () => (stage.tab = id) })),
+    ...LAYERS.map(({ id, label }) => ({
+      id: `layer.${id}`,
+      title: `Show the ${label} layer`,
+      run: () => stage.showLayer(id),
+    })),
+    {
+      id: 'view.journey',
+      title: 'Show the Journey panel',
+      run() {
+        stage.show('architecture');
+        stage.panel = JOURNEY_PANEL;
+      },
+    },
+    {
+      id: 'view.replay',
+      title: 'Replay the last command',
+      keywords: 'play',
+      enabled: () => journeys.stops.length > 0,
+      run() {
+        stage.show('architecture');
+        journeys.play();
+      },
+    },
+    {
+      id: 'view.list',
+      title: 'Switch between diagram and list',
+      run: () => (viewOptions.asList = !viewOptions.asList),
+    },
+    { id: 'view.system', title: 'Show or hide system objects', run: () => (stage.showSystem = !stage.showSystem) },
+  ]);
+}
+
+/** For a cluster that has its own clock. */
+export function timeCommands(app: Pick<AppState, 'time' | 'setTime'>, lookBack: () => void): Command[] {
+  const changeSpeed = (by: 1 | -1): Promise<void> => {
+    const speeds = speedsWith(app.time.speed);
+    return app.setTime({ speed: speeds[speeds.indexOf(app.time.speed) + by] ?? app.time.speed });
+  };
+  return inGroup('Time', [
+    { id: 'time.pause', title: 'Pause or resume time', run: () => app.setTime({ paused: !app.time.paused }) },
+    { id: 'time.faster', title: 'Speed time up', keywords: 'clock faster', run: () => changeSpeed(1) },
+    { id: 'time.slower', title: 'Slow time down', keywords: 'clock speed', run: () => changeSpeed(-1) },
+    { id: 'time.back', title: 'Go back in time', keywords: 'history snapshot rewind', run: lookBack },
+  ]);
+}
