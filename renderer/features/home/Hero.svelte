@@ -7,7 +7,7 @@
   import Prose from '../../ui/Prose.svelte';
   import type { ExamsState } from '../exam/exams.svelte.ts';
   import { examTitle, formatDate } from '../exam/words.ts';
-  import { chapterToContinue, isStarted, progressText } from './course.ts';
+  import { chapterToContinueOn, isStarted, progressText } from './course.ts';
   import Orbits from './Orbits.svelte';
   import { route } from '../../state/route.svelte.ts';
 
@@ -55,10 +55,7 @@
       const text = 'Pick up where you left off.';
       return { open: () => onopen(last.id), eyebrow: `Your ${last.kind}`, title: last.title, text, action: 'Continue' };
     }
-    const onRoute = chaptersOn(route.chosen, chapters);
-    const isOffRoute = last && !onRoute.some(({ id }) => id === last.id);
-    const chapter =
-      chapterToContinue(isOffRoute ? chapters : onRoute, last?.id) ?? chapterToContinue(chapters, last?.id);
+    const chapter = chapterToContinueOn(chaptersOn(route.chosen, chapters), chapters, last?.id);
     if (!chapter) {
       const text = 'Try your own manifests in a playground, or repeat a chapter on a kind cluster.';
       return {

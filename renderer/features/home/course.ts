@@ -8,6 +8,8 @@ export const isComplete = ({ stepsDone, stepsTotal }: Steps): boolean => stepsTo
 
 export const isStarted = ({ stepsDone, stepsSkipped }: Steps): boolean => stepsDone + stepsSkipped > 0;
 
+const hasOpenSteps = ({ stepsDone, stepsSkipped, stepsTotal }: Steps): boolean => stepsDone + stepsSkipped < stepsTotal;
+
 export function progressText(steps: Steps): string {
   if (isComplete(steps)) return 'Complete';
   const done = `${steps.stepsDone} of ${count(steps.stepsTotal, 'step')} done`;
@@ -25,8 +27,16 @@ export function chapterToContinue<T extends Steps & Pick<ChapterSummary, 'id' | 
     usable.findIndex(({ id }) => id === lastId),
   );
   const fromLast = [...usable.slice(last), ...usable.slice(0, last)];
-  const withOpenSteps = fromLast.find(
-    ({ stepsDone, stepsSkipped, stepsTotal }) => stepsDone + stepsSkipped < stepsTotal,
-  );
-  return withOpenSteps ?? fromLast.find((chapter) => !isComplete(chapter));
+  return fromLast.find(hasOpenSteps) ?? fromLast.find((chapter) => !isComplete(chapter));
+}
+
+/** As `chapterToContinue`, along the route. Only a chapter that was left halfway comes before the route's own. */
+export function chapterToContinueOn<T extends Steps & Pick<ChapterSummary, 'id' | 'problem'>>(
+  onRoute: readonly T[],
+  course: readonly T[],
+  lastId: string | undefined,
+): T | undefined {
+  const inCourse = chapterToContinue(course, lastId);
+  const isHalfway = inCourse && inCourse.id === lastId && isStarted(inCourse) && hasOpenSteps(inCourse);
+  return isHalfway ? inCourse : (chapterToContinue(onRoute, lastId) ?? inCourse);
 }
