@@ -47,8 +47,8 @@
   {#if workspace}
     <span class="slash"></span>
     {#if app.shows('tools')}<Menu label="Workspace: {title}" align="start" {items}>
-      <span class="title">{title}</span><ChevronDown size={13} />
-    </Menu>{:else}<span class="title plain">{title}</span>{/if}
+        <span class="title">{title}</span><ChevronDown size={13} />
+      </Menu>{:else}<span class="title plain">{title}</span>{/if}
   {/if}
   <span class="space"></span>
   <!-- On Home too while a real cluster is in use, because the next chapter opens on it. -->
@@ -62,16 +62,16 @@
     <Search size={13} /><span>Commands <Keys shortcut={PALETTE_SHORTCUT} /></span>
   </button>
   {#if app.shows('tools')}
-{#each tools as { command, label, Icon } (command)}
-    <Tooltip text={label}>
-      {#snippet children(props)}
-        <button {...props} type="button" class="ui-trigger" aria-label={label} onclick={() => commands.run(command)}>
-          <Icon size={15} />
-        </button>
-      {/snippet}
-    </Tooltip>
-  {/each}
-{/if}
+    {#each tools as { command, label, Icon } (command)}
+      <Tooltip text={label}>
+        {#snippet children(props)}
+          <button {...props} type="button" class="ui-trigger" aria-label={label} onclick={() => commands.run(command)}>
+            <Icon size={15} />
+          </button>
+        {/snippet}
+      </Tooltip>
+    {/each}
+  {/if}
 </header>
 
 <style>

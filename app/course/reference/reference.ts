@@ -10,24 +10,24 @@ import {
   writtenEntries,
   type ReferenceDocument,
 } from './documents.ts';
+import { Spelling, termOf, withParts, wordsOf } from './words.ts';
 
 const MAX_HITS = 12;
 const EXCERPT_LENGTH = 120;
-const STOP_WORDS = new Set('a an the is are what how do does i to of in my why can and it with'.split(' '));
 const SOURCE_WEIGHTS = { reference: 1.5, glossary: 1, chapter: 1 };
+const EXACT_TITLE_WEIGHT = 4;
+/** A hit that scores less than this share of the best has little more than a word in common with the question. */
+const LEAST_SHARE = 0.05;
 const OPTIONS: SearchOptions = {
-  boost: { title: 4, keywords: 2 },
+  boost: { title: 3, keywords: 3 },
+  processTerm: termOf,
   prefix: (term) => term.length > 3,
-  fuzzy: (term) => term.length > 4 && 0.2,
 };
 
-/** Lower case and singular. */
-function normalize(word: string): string | undefined {
-  const term = word.toLowerCase();
-  return STOP_WORDS.has(term) ? undefined : term.replace(/(?<=\w{2}[^s])s$/, '');
-}
-
-const termsOf = (text: string): string => (text.match(/\w+/g) ?? []).flatMap((word) => normalize(word) ?? []).join(' ');
+const termsOf = (text: string): string =>
+  wordsOf(text)
+    .flatMap((word) => termOf(word) ?? [])
+    .join(' ');
 const summaryOf = ({ id, title, section, chapter }: ReferenceDocument): ReferenceSummary => ({
   id,
   title,
@@ -38,7 +38,12 @@ const summaryOf = ({ id, title, section, chapter }: ReferenceDocument): Referenc
 /** The offline reference, with one search over it, the glossary and the chapters' sections. */
 export class Reference {
   readonly #documents: ReadonlyMap<string, ReferenceDocument & { readonly text: string }>;
-  readonly #index = new MiniSearch({ fields: ['title', 'keywords', 'text'], processTerm: normalize });
+  readonly #index = new MiniSearch({
+    fields: ['title', 'keywords', 'text'],
+    tokenize: wordsOf,
+    processTerm: (word) => withParts(word).flatMap((part) => termOf(part) ?? []),
+  });
+  readonly #spelling: Spelling;
 
   constructor(root: string, chapters: readonly LoadedChapter[], glossary: readonly GlossaryEntry[]) {
     const documents = [
@@ -48,7 +53,9 @@ export class Reference {
       ...chapters.flatMap(chapterSections),
     ];
     this.#documents = new Map(documents.map((one) => [one.id, { ...one, text: plainText(one.blocks) }]));
-    this.#index.addAll([...this.#documents.values()]);
+    const indexed = [...this.#documents.values()];
+    this.#index.addAll(indexed);
+    this.#spelling = new Spelling(indexed.flatMap(({ title, keywords = '', text }) => [title, keywords, text]));
   }
 
   contents(): ReferenceSummary[] {
@@ -61,16 +68,17 @@ export class Reference {
   }
 
   search(query: string): ReferenceHit[] {
-    const asked = termsOf(query);
+    const question = wordsOf(query)
+      .map((word) => this.#spelling.correct(word))
+      .join(' ');
+    const asked = termsOf(question);
     const boostDocument = (id: string): number => {
       const { source, title } = this.#documents.get(id)!;
-      return SOURCE_WEIGHTS[source] * (termsOf(title) === asked ? 4 : 1);
+      return SOURCE_WEIGHTS[source] * (termsOf(title) === asked ? EXACT_TITLE_WEIGHT : 1);
     };
-    const withAll = this.#index.search(query, { ...OPTIONS, boostDocument, combineWith: 'AND' });
-    // A pasted error has names in it that no entry contains.
-    const isPasted = asked.split(' ').length > 3;
-    const results =
-      withAll.length === 0 && isPasted ? this.#index.search(query, { ...OPTIONS, boostDocument }) : withAll;
+    // No word is required: a question, like a pasted error, has some that its answer lacks.
+    const ranked = this.#index.search(question, { ...OPTIONS, boostDocument });
+    const results = ranked.filter(({ score }) => score >= LEAST_SHARE * ranked[0]!.score);
     return results.slice(0, MAX_HITS).map(({ id, terms }) => {
       const document = this.#documents.get(id as string)!;
       return {

@@ -17,19 +17,19 @@
     {:else}{stepsDone} of {steps.length} done{/if}
   </span>
   {#if shows('steps')}
-<Toolbar.Root class="segments" aria-label="Steps">
-    {#each steps as { id, state, title }, index (id)}
-      {@const label = `Go to step ${index + 1} (${state})`}
-      <Toolbar.Button
-        data-step={state}
-        aria-label={label}
-        title={title ?? label}
-        aria-current={index === current ? 'step' : undefined}
-        onclick={() => onselect(id)}
-      />
-    {/each}
-  </Toolbar.Root>
-{/if}
+    <Toolbar.Root class="segments" aria-label="Steps">
+      {#each steps as { id, state, title }, index (id)}
+        {@const label = `Go to step ${index + 1} (${state})`}
+        <Toolbar.Button
+          data-step={state}
+          aria-label={label}
+          title={title ?? label}
+          aria-current={index === current ? 'step' : undefined}
+          onclick={() => onselect(id)}
+        />
+      {/each}
+    </Toolbar.Root>
+  {/if}
 </div>
 
 <style>

@@ -96,9 +96,14 @@
     {#if !step.solution}<Button kind="quiet" onclick={() => reveal('lab:solution')}>Solution</Button>{/if}
     <span class="end">
       {#if isCurrent}<Button kind="quiet" onclick={() => lab.send('lab:skip', { step: step.id })}>Skip</Button>{/if}
-      {#if offersReset || shows('steps')}<Button kind="quiet" title="Reset step" disabled={!lab.isReady} onclick={() => lab.host.onreset(step.id)}>
-        <RotateCcw size={14} />{#if offersReset}Reset step{/if}
-      </Button>{/if}
+      {#if offersReset || shows('steps')}<Button
+          kind="quiet"
+          title="Reset step"
+          disabled={!lab.isReady}
+          onclick={() => lab.host.onreset(step.id)}
+        >
+          <RotateCcw size={14} />{#if offersReset}Reset step{/if}
+        </Button>{/if}
     </span>
   </div>
 {/if}

@@ -95,19 +95,19 @@
     />
   {/if}
   {#if shows('replay')}
-<div class="controls">
-    <Button disabled={stops.length === 0} onclick={() => journeys.move(-1)}>Back</Button>
-    <Button
-      disabled={stops.length === 0}
-      onclick={() => (journeys.isPlaying ? journeys.goTo(journeys.index) : journeys.play())}
-    >
-      {journeys.isPlaying ? 'Pause' : 'Play'}
-    </Button>
-    <Button kind={isReplay ? 'primary' : 'plain'} disabled={stops.length === 0} onclick={() => journeys.move(1)}>
-      Next hop
-    </Button>
-  </div>
-{/if}
+    <div class="controls">
+      <Button disabled={stops.length === 0} onclick={() => journeys.move(-1)}>Back</Button>
+      <Button
+        disabled={stops.length === 0}
+        onclick={() => (journeys.isPlaying ? journeys.goTo(journeys.index) : journeys.play())}
+      >
+        {journeys.isPlaying ? 'Pause' : 'Play'}
+      </Button>
+      <Button kind={isReplay ? 'primary' : 'plain'} disabled={stops.length === 0} onclick={() => journeys.move(1)}>
+        Next hop
+      </Button>
+    </div>
+  {/if}
 </section>
 
 <style>

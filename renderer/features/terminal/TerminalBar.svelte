@@ -58,16 +58,18 @@
     </Tabs.List>
   </Tabs.Root>
   {#if !isPlain}
-<Button kind="quiet" title="New terminal" onclick={() => terminals.add()}><Plus size={14} /></Button>
-  <span class="space"></span>
-  <Button kind="quiet" title="Smaller text" onclick={() => setFontSize(fontSize - 1)}><AArrowDown size={15} /></Button>
-  <Button kind="quiet" title="Larger text" onclick={() => setFontSize(fontSize + 1)}><AArrowUp size={15} /></Button>
-  <Button kind="quiet" title="Find in terminal" onclick={() => terminals.find()}><Search size={14} /></Button>
-  <Button kind="quiet" title="Split terminal" disabled={!terminals.canSplit} onclick={() => terminals.split()}>
-    <Columns2 size={14} />
-  </Button>
-  <Button kind="quiet" title="Close terminal" onclick={() => terminals.closeActive()}><Trash size={14} /></Button>
-{/if}
+    <Button kind="quiet" title="New terminal" onclick={() => terminals.add()}><Plus size={14} /></Button>
+    <span class="space"></span>
+    <Button kind="quiet" title="Smaller text" onclick={() => setFontSize(fontSize - 1)}>
+      <AArrowDown size={15} />
+    </Button>
+    <Button kind="quiet" title="Larger text" onclick={() => setFontSize(fontSize + 1)}><AArrowUp size={15} /></Button>
+    <Button kind="quiet" title="Find in terminal" onclick={() => terminals.find()}><Search size={14} /></Button>
+    <Button kind="quiet" title="Split terminal" disabled={!terminals.canSplit} onclick={() => terminals.split()}>
+      <Columns2 size={14} />
+    </Button>
+    <Button kind="quiet" title="Close terminal" onclick={() => terminals.closeActive()}><Trash size={14} /></Button>
+  {/if}
 </div>
 
 <style>

@@ -53,23 +53,23 @@
 
 <div class="bar">
   {#if tabs.length === 1}
-  <span class="only-view" id="stage-tab-{stage.tab}">{tabs[0]!.label}</span>
+    <span class="only-view" id="stage-tab-{stage.tab}">{tabs[0]!.label}</span>
   {:else}
-  <div class="tabs" role="tablist" aria-label="Views">
-    {#each tabs as { id, label }, index (id)}
-      <button
-        id="stage-tab-{id}"
-        role="tab"
-        aria-selected={stage.tab === id}
-        aria-controls="stage-view"
-        tabindex={stage.tab === id ? 0 : -1}
-        onclick={() => (stage.tab = id)}
-        onkeydown={(event) => moveBetweenTabs(event, index)}
-      >
-        {label}
-      </button>
-    {/each}
-  </div>
+    <div class="tabs" role="tablist" aria-label="Views">
+      {#each tabs as { id, label }, index (id)}
+        <button
+          id="stage-tab-{id}"
+          role="tab"
+          aria-selected={stage.tab === id}
+          aria-controls="stage-view"
+          tabindex={stage.tab === id ? 0 : -1}
+          onclick={() => (stage.tab = id)}
+          onkeydown={(event) => moveBetweenTabs(event, index)}
+        >
+          {label}
+        </button>
+      {/each}
+    </div>
   {/if}
   <div class="actions" class:optional={isPanelHidden}>{@render children()}</div>
   <div class="actions">
@@ -81,12 +81,12 @@
     {/each}
   </div>
   {#if shows('tools') || maximized}
-<div class="actions" class:optional={isPanelHidden}>
-    <Button kind="quiet" title="Fill the window with this view (F9)" pressed={maximized} onclick={onmaximize}>
-      {#if maximized}<Minimize2 size={13} />{:else}<Maximize2 size={13} />{/if}
-    </Button>
-  </div>
-{/if}
+    <div class="actions" class:optional={isPanelHidden}>
+      <Button kind="quiet" title="Fill the window with this view (F9)" pressed={maximized} onclick={onmaximize}>
+        {#if maximized}<Minimize2 size={13} />{:else}<Maximize2 size={13} />{/if}
+      </Button>
+    </div>
+  {/if}
 </div>
 
 <style>

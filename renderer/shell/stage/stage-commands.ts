@@ -10,7 +10,11 @@ import { VIEWS } from './views.ts';
 /** The palette's way to what the stage's controls do, whether they are shown or not. */
 export function stageCommands(stage: StageState, journeys: JourneyState): Command[] {
   return inGroup('View', [
-    ...VIEWS.map(({ id, label }) => ({ id: `view.${id}`, title: `Show the ${label} tab`, run: () => (stage.tab = id) })),
+    ...VIEWS.map(({ id, label }) => ({
+      id: `view.${id}`,
+      title: `Show the ${label} tab`,
+      run: () => (stage.tab = id),
+    })),
     ...LAYERS.map(({ id, label }) => ({
       id: `layer.${id}`,
       title: `Show the ${label} layer`,

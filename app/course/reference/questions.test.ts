@@ -1,0 +1,38 @@
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import { parse } from 'yaml';
+import { Course } from '../course.ts';
+
+const course = new Course(path.resolve('labs'));
+course.dispose();
+
+const FIRST_HITS = 3;
+
+function questionsOf(file: string): [question: string, answers: string[]][] {
+  const text = readFileSync(path.join(import.meta.dirname, 'samples', file), 'utf8');
+  return Object.entries(parse(text) as Record<string, string[]>);
+}
+
+/** A hit's id, and what the samples may call it: a term without its chapter, a section by its chapter. */
+const namesOf = (id: string): string[] => [id, id.replace(/^term\/[^/]+\//, ''), id.replace(/\/\d+$/, '')];
+
+const firstHits = (question: string): string[] =>
+  course.reference
+    .search(question)
+    .slice(0, FIRST_HITS)
+    .map(({ id }) => id);
+
+const isAnswered = ([question, answers]: [string, string[]]): boolean =>
+  firstHits(question)
+    .flatMap(namesOf)
+    .some((name) => answers.includes(name));
+
+it.each(questionsOf('questions.yaml'))('answers "%s" in its first hits', (question, answers) => {
+  expect(isAnswered([question, answers]), firstHits(question).join(', ')).toBe(true);
+});
+
+it('answers most questions that it was not tuned on', () => {
+  const questions = questionsOf('unseen-questions.yaml');
+  expect(questions.filter(isAnswered).length / questions.length).toBeGreaterThanOrEqual(2 / 3);
+});
