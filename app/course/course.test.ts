@@ -116,3 +116,12 @@ it('follows no link out of a chapter', () => {
   layOutFiles(path.join(folder, 'files'), path.join(root, 'work'), true);
   expect(readdirSync(path.join(root, 'work'))).toEqual([]);
 });
+
+it("loads a teacher's chapter with an unmarked block for a node, and warns of it", () => {
+  const file = path.join(save('theirs/001-mine', `${SOURCE}\n\`\`\`sh\nswapoff -a\n\`\`\`\n`), 'chapter.md');
+  mkdirSync(path.join(root, 'course'));
+  const course = new Course(path.join(root, 'course'));
+  const view = course.openFolder(path.join(root, 'theirs'));
+  course.dispose();
+  expect(view).toMatchObject({ chapters: 1, problems: [], warnings: [{ file, line: 17 }] });
+});

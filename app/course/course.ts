@@ -6,7 +6,14 @@ import type { Cluster } from '../cluster/cluster.ts';
 import type { ChapterFolderView, ChapterProblem, ChapterSummary, GlossaryEntry } from '../contracts/lab/index.ts';
 import { formatProblem } from './loader/front-matter.ts';
 import { loadGlossary } from './loader/glossary.ts';
-import { numberOf, scanChapters, type BrokenChapter, type LoadedChapter, type ReadChapters } from './loader/loader.ts';
+import {
+  numberOf,
+  scanChapters,
+  warningsOf,
+  type BrokenChapter,
+  type LoadedChapter,
+  type ReadChapters,
+} from './loader/loader.ts';
 import { whyElsewhere } from './place.ts';
 import { progressKey, type Progress } from './progress/progress.ts';
 import { docsLinks } from './reference/documents.ts';
@@ -86,8 +93,8 @@ export class Course implements Disposable {
   openFolder(folder: string | undefined): ChapterFolderView {
     this.#stopWatching();
     if (folder !== this.#folder.folder) this.#custom = [];
-    const problems = folder === undefined ? [] : this.#load(folder);
-    this.#folder = { ...(folder === undefined ? {} : { folder }), chapters: this.#custom.length, problems };
+    const found = folder === undefined ? { problems: [] } : { folder, ...this.#load(folder) };
+    this.#folder = { ...found, chapters: this.#custom.length };
     this.#onDidChange.fire(this.#folder);
     return this.#folder;
   }
@@ -97,7 +104,7 @@ export class Course implements Disposable {
     this.#onDidChange.dispose();
   }
 
-  #load(folder: string): ChapterProblem[] {
+  #load(folder: string): Pick<ChapterFolderView, 'problems' | 'warnings'> {
     try {
       const { chapters, broken } = scanChapters(folder);
       this.#watch(folder);
@@ -125,9 +132,9 @@ export class Course implements Disposable {
         taken.add(id);
       }
       this.#custom = custom;
-      return problems;
+      return { problems, warnings: chapters.flatMap(warningsOf) };
     } catch (error) {
-      return [{ file: folder, line: 1, message: plainReason(error) }];
+      return { problems: [{ file: folder, line: 1, message: plainReason(error) }] };
     }
   }
 

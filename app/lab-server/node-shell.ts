@@ -6,7 +6,8 @@ import { RemotePrograms } from './remote-programs.ts';
 
 /** What goes over the socket while a shell is open, one JSON line each. Bytes are in base64. */
 export type ShellMessage =
-  | { readonly data: string }
+  /** The node's first output comes with `machines`: its own name, then those that ssh reaches from it. */
+  | { readonly data: string; readonly machines?: readonly string[] }
   | { readonly columns: number; readonly rows: number }
   | { readonly run: number; readonly order: ProgramOrder }
   | { readonly run: number; readonly event: ProgramEvent }
@@ -46,11 +47,14 @@ export async function serveNodeShell(
   let early: string[] | undefined = command ? undefined : [];
   const accept = (line: string): unknown => take(line, shell, programs) || socket.destroy();
   readLines(socket, rest, (line) => (early && cluster.provider === 'sim' ? early.push(line) : accept(line)));
+  let login: { machines: string[] } | undefined = { machines: [node, ...machines.nodes()] };
   try {
     for await (const bytes of shell.output) {
       early?.forEach(accept);
       early = undefined;
-      if (!send({ data: Buffer.from(bytes).toString('base64') })) await drained(socket);
+      const hasRoom = send({ data: Buffer.from(bytes).toString('base64'), ...login });
+      login = undefined;
+      if (!hasRoom) await drained(socket);
     }
     end(await shell.exited);
   } catch (error) {

@@ -14,6 +14,9 @@ const OUTPUT_ROWS = 200;
 /** What a shell prints about a line that it cannot parse. */
 const PARSE_ERROR = /^(?:\S*bash(?:\.exe)?: syntax error|zsh: parse error)/m;
 
+/** bash's prompt on a node: `root@worker-1:~# `. Output without a last line break may stand before it. */
+const NODE_PROMPT = /\w@([a-z\d][a-z\d.-]*):[^#$]*[#$]( |$)/;
+
 const unescapeMark = (text: string): string =>
   text.replaceAll(/\\x([0-9a-f]{2})/g, (_, hex: string) => String.fromCharCode(parseInt(hex, 16)));
 
@@ -24,6 +27,9 @@ const unescapeMark = (text: string): string =>
  * ```
  *   A  prompt  B  typed text  [E command line]  C  output  D;exit status
  * ```
+ *
+ * A prompt that names a node proves nothing: it may be restored text, or a real machine's. It counts only between the
+ * two `Login` marks of `lab shell`.
  */
 export class Screen {
   readonly #terminal: Terminal;
@@ -36,6 +42,8 @@ export class Screen {
   #outputStart: IMarker | undefined;
   #inputColumn = 0;
   #commandLine: string | undefined;
+  /** During a login: the node, then the others that ssh reaches from it. */
+  #machines: readonly string[] = [];
 
   constructor(size: { columns: number; rows: number }, nonce: string, listener: ScreenListener) {
     this.#listener = listener;
@@ -63,7 +71,10 @@ export class Screen {
   }
 
   write(data: string, onParsed: () => void): void {
-    this.#terminal.write(data, onParsed);
+    this.#terminal.write(data, () => {
+      this.#followLogin();
+      onParsed();
+    });
   }
 
   resize(columns: number, rows: number): void {
@@ -95,6 +106,8 @@ export class Screen {
 
   #onMark(kind: string | undefined, value: string): void {
     const { phase } = this.#status;
+    // The learner's own shell is back, even if `lab` was killed before its last mark.
+    if (kind !== 'P') this.#machines = [];
     if (kind === 'A') {
       this.#promptStart?.dispose();
       this.#promptStart = this.#terminal.registerMarker();
@@ -160,6 +173,27 @@ export class Screen {
     const value = assignment.slice(assignment.indexOf('=') + 1) || undefined;
     if (assignment.startsWith('Cwd=')) this.#status = { ...this.#status, cwd: value };
     if (assignment.startsWith('Kubeconfig=')) this.#status = { ...this.#status, kubeconfig: value };
+    if (assignment.startsWith('Login=')) this.#machines = value?.split(' ') ?? [];
+  }
+
+  #followLogin(): void {
+    const before = this.#status.login;
+    const login = this.#currentLogin();
+    if (login?.node === before?.node && login?.isAtPrompt === before?.isAtPrompt) return;
+    this.#status = { ...this.#status, login };
+    this.#listener.onStatus();
+  }
+
+  #currentLogin(): ShellStatus['login'] {
+    const [first] = this.#machines;
+    if (first === undefined) return undefined;
+    const buffer = this.#terminal.buffer.active;
+    let row = buffer.baseY + buffer.cursorY;
+    let line = buffer.getLine(row)?.translateToString(true) ?? '';
+    while (row > 0 && buffer.getLine(row)?.isWrapped) line = (buffer.getLine(--row)?.translateToString() ?? '') + line;
+    const host = buffer.type === 'normal' ? NODE_PROMPT.exec(line)?.[1] : undefined;
+    const prompting = this.#machines.find((name) => name === host);
+    return { node: prompting ?? this.#status.login?.node ?? first, isAtPrompt: prompting !== undefined };
   }
 
   #setPhase(phase: ShellStatus['phase']): void {

@@ -17,9 +17,9 @@
   const { workspaces, playgrounds, session } = $derived(app);
   const workspace = $derived(workspaces.current);
 
-  function type(text: string): void {
+  function type(text: string, machine?: string): void {
     maximized = undefined;
-    app.type(text);
+    app.type(text, machine);
   }
 </script>
 

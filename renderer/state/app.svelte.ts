@@ -168,9 +168,9 @@ export class AppState {
     );
   }
 
-  /** Puts a command on the learner's prompt, without Enter. */
-  type(text: string): void {
-    this.terminals.type(text);
+  /** Puts a command on the prompt of its machine, without Enter. */
+  type(text: string, machine?: string): void {
+    this.terminals.type(text, machine);
   }
 
   /** A refusal becomes a notice, never silence. */

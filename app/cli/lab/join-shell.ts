@@ -16,7 +16,14 @@ export function joinShell(socket: Socket, { isCommand, dropsCarriageReturns }: J
   const { stdin, stdout } = process;
   const send = (message: ShellMessage): boolean => socket.writable && socket.write(`${JSON.stringify(message)}\n`);
   const tellSize = (): void => void (stdout.isTTY && send({ columns: stdout.columns, rows: stdout.rows }));
+  const nonce = process.env['ORRERY_NONCE'];
+  /** Tells Orrery's terminal whose shell it shows, as the shell integration would. No machines: the login has ended. */
+  const markLogin = (machines: readonly string[]): void => {
+    if (nonce && !isCommand && stdin.isTTY && stdout.isTTY)
+      stdout.write(`\x1b]633;P;Login=${machines.join(' ')};${nonce}\x07`);
+  };
   const leave = (code: number): void => {
+    markLogin([]);
     if (stdin.isTTY) stdin.setRawMode(false);
     socket.removeAllListeners('close');
     stdout.write('', () => process.exit(code));
@@ -30,6 +37,7 @@ export function joinShell(socket: Socket, { isCommand, dropsCarriageReturns }: J
   const lines = createInterface(socket).on('error', () => socket.destroy());
   lines.on('line', (line) => {
     const message = JSON.parse(line) as ShellMessage;
+    if ('data' in message && message.machines) markLogin(message.machines);
     if ('data' in message) stdout.write(outputOf(message.data, dropsCarriageReturns));
     if ('order' in message) programs.take(message.run, message.order);
     if (!('exit' in message)) return;

@@ -6,6 +6,7 @@ import { EXAM_IDS } from '../../contracts/practice/index.ts';
 import type { LoadedChapter } from '../../course/index.ts';
 import { formatProblem } from '../../course/loader/front-matter.ts';
 import { loadGlossary } from '../../course/loader/glossary.ts';
+import { warningsOf } from '../../course/loader/loader.ts';
 import { TaskLibrary } from '../../practice/index.ts';
 import { whySimulatorOnly } from '../../practice/real-cluster/simulator-needs.ts';
 import { Bench } from './bench.ts';
@@ -123,6 +124,8 @@ function checkText(scanned: ReturnType<typeof scanChapters>, chosen: readonly Lo
   for (const loaded of chosen) {
     for (const [title, proof] of Object.entries(textProofs(loaded, flags.folder === undefined)))
       report({ title: `${loaded.chapter.id}: ${title}`, problems: [...proof(loaded, course)] });
+    if (flags.folder === undefined) continue;
+    for (const warning of warningsOf(loaded)) console.log(`warn   ${formatProblem(warning)}`);
   }
 }
 

@@ -1,8 +1,17 @@
 // What can be proved of a chapter without a cluster.
 import path from 'node:path';
-import { termFinder, type GlossaryEntry, type SolutionLine, type Step } from '../../contracts/lab/index.ts';
+import {
+  ANY_NODE,
+  LOCAL,
+  termFinder,
+  type GlossaryEntry,
+  type SolutionLine,
+  type Step,
+} from '../../contracts/lab/index.ts';
 import { matchesAnswer } from '../../grading/checks/typed-answer.ts';
 import type { LoadedChapter } from '../../course/index.ts';
+import { formatProblem } from '../../course/loader/front-matter.ts';
+import { warningsOf } from '../../course/loader/loader.ts';
 import { shownLine } from '../../course/run/solution.ts';
 import { subjectsFitTheirViews } from './subject-proof.ts';
 
@@ -44,7 +53,7 @@ function* namesExist({ chapter, blocks }: LoadedChapter): Iterable<string> {
   }
   for (const block of blocks) {
     if ('step' in block && !ids.includes(block.step)) yield `there is no step ${block.step}`;
-    if (block.type !== 'command') continue;
+    if (block.type !== 'command' || block.machine !== LOCAL) continue;
     for (const line of block.command.split('\n')) {
       if (!PROGRAMS.has(line.trim().split(/\s/)[0]!)) yield `a learner may not have the command ${line}`;
     }
@@ -124,6 +133,18 @@ function* meetsStandard(loaded: LoadedChapter): Iterable<string> {
   if (longestIsRight > quiz.length / 2) yield 'in most quiz questions the longest option is the right one';
 }
 
+const NODE_NAME = /^(control-plane|(worker|member)-\d+|\$\{\w+\})$/;
+
+function* machinesExist(loaded: LoadedChapter): Iterable<string> {
+  const named = [
+    ...loaded.blocks.flatMap((block) => (block.type === 'command' ? block.machine : [])),
+    ...(htmlOf(loaded).match(/(?<= data-machine=")[^"]+/g) ?? []),
+  ];
+  for (const machine of new Set(named)) {
+    if (machine !== LOCAL && machine !== ANY_NODE && !NODE_NAME.test(machine)) yield `there is no machine ${machine}`;
+  }
+}
+
 function* stepsHaveSubjects({ chapter }: LoadedChapter): Iterable<string> {
   for (const { id, subject = [] } of chapter.steps) if (subject.length === 0) yield `step ${id} needs a subject`;
 }
@@ -134,7 +155,9 @@ export function textProofs(loaded: LoadedChapter, isInCourse = false): Readonly<
     'names exist': namesExist,
     'hints do not tell': hintsDoNotTell,
     'the text suffices': textSuffices,
+    'machines exist': machinesExist,
     'subjects fit their views': subjectsFitTheirViews,
+    ...(isInCourse ? { 'commands name their machine': () => warningsOf(loaded).map(formatProblem) } : {}),
     ...(isInCourse && followsStandard(loaded) ? { 'every step has a subject': stepsHaveSubjects } : {}),
     ...(followsStandard(loaded)
       ? { 'terms are defined before use': termsAreDefined, 'meets the course standard': meetsStandard }

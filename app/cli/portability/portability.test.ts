@@ -67,7 +67,7 @@ test.each(['k get a && k get b', 'k get a > /dev/null', 'rm -rf a', `k patch -p 
 );
 
 test('finds commands in text, hints and solutions, but none for nodes', () => {
-  const blocks = blocksOf('Run `k get a && b` on `web`.\n\n```sh\nhead a\nsystemctl status\n```');
+  const blocks = blocksOf('Run `k get a && b` on `web`.\n\n```sh\nhead a\n```\n\n```sh\nsystemctl status\n```');
   const step = {
     hints: ['Try `helm list -n ${NS}`.'],
     solve: ['! lab why', { node: 'worker-1', run: 'sed -i a b' }],

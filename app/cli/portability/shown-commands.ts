@@ -1,3 +1,4 @@
+import { LOCAL } from '../../contracts/lab/index.ts';
 import { shownLine } from '../../course/run/solution.ts';
 
 /** Fields of a chapter or task that the learner never reads as commands. */
@@ -24,7 +25,8 @@ export function shownCommands(loaded: object): string[] {
     if (Array.isArray(value) && field === 'solve')
       return value.filter((line) => typeof line === 'string').map(shownLine);
     if (typeof value !== 'object') return [];
-    if ('type' in value && value.type === 'command' && 'command' in value) return String(value.command).split('\n');
+    if ('command' in value && 'machine' in value)
+      return value.machine === LOCAL ? String(value.command).split('\n') : [];
     return Object.entries(value).flatMap(([key, inner]) => visit(inner, key));
   }
 
@@ -33,6 +35,7 @@ export function shownCommands(loaded: object): string[] {
 }
 
 function codeIn(text: string, field: string): string[] {
-  const pattern = field === 'html' ? /<code(?: class="language-(?:sh|bash|console)")?>([^<]+)</g : /`([^`]+)`/g;
-  return [...text.matchAll(pattern)].flatMap(([, code = '']) => unescapeHtml(code).split('\n'));
+  const pattern =
+    field === 'html' ? /<code(?: class="language-\w+" data-machine="local")?>([^<]+)</g : /`([^`]+)`(\{on=)?/g;
+  return [...text.matchAll(pattern)].flatMap(([, code = '', mark]) => (mark ? [] : unescapeHtml(code).split('\n')));
 }

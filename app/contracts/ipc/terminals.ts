@@ -47,6 +47,8 @@ export interface ShellStatus {
   readonly cwd?: string;
   /** A program such as vim has taken over the screen. */
   readonly isFullScreen?: boolean;
+  /** Set while a shell on a node has the keyboard. Its prompt waits unless a command or a container's shell runs there. */
+  readonly login?: { readonly node: string; readonly isAtPrompt: boolean } | undefined;
   /** Set while the learner has chosen another kubeconfig than the lab's. */
   readonly kubeconfig?: string;
   /** Set while the lab's kubeconfig has been switched to a context on another server. */

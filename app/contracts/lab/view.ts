@@ -2,6 +2,7 @@ import type { TrafficTarget } from '../explain/traffic.ts';
 
 /** What the window shows of chapters and progress. The chapter file's schema is in `chapter.ts`. */
 import type { ControlGroup } from './controls.ts';
+import type { Machine } from './machine.ts';
 import type { DocsLink } from './reference.ts';
 
 export const TRACKS = [
@@ -46,6 +47,8 @@ export interface ChapterFolderView {
   readonly folder?: string;
   readonly chapters: number;
   readonly problems: readonly ChapterProblem[];
+  /** About chapters that did load. */
+  readonly warnings?: readonly ChapterProblem[];
 }
 
 export interface ChapterSummary {
@@ -93,10 +96,11 @@ export interface CheckView {
 }
 
 export interface SolutionPart {
-  /** What to do with the text, unless it is a command for the learner's own shell. */
+  /** What to do with the text, unless it is a command. */
   readonly caption?: string;
   readonly text: string;
-  readonly isCommand: boolean;
+  /** Set for a command. */
+  readonly machine?: Machine;
 }
 
 export interface OtherWay {
@@ -164,7 +168,7 @@ export interface QuizView {
 /** The chapter's text as blocks, in order; HTML is made from Markdown by the lab engine and holds no scripts. */
 export type Block =
   | { readonly type: 'html'; readonly html: string }
-  | { readonly type: 'command'; readonly command: string; readonly language: string }
+  | { readonly type: 'command'; readonly command: string; readonly language: string; readonly machine: Machine }
   | { readonly type: 'task'; readonly step: string; readonly html: string }
   | {
       readonly type: 'predict';

@@ -4,6 +4,7 @@ import path from 'node:path';
 import type { Block, Chapter, ChapterProblem } from '../../contracts/lab/index.ts';
 import { readInside } from '../../grading/files.ts';
 import { ChapterError, parseFrontMatter } from './front-matter.ts';
+import { unmarkedNodeBlocks } from './machines.ts';
 import { blocksOf } from './text.ts';
 
 export interface LoadedChapter {
@@ -64,6 +65,11 @@ export function loadChapter(folder: string, read: ReadChapters = {}): LoadedChap
   const source = readInside(folder, 'chapter.md');
   const known = read[fingerprint(source)];
   return known ? { ...known, number: numberOf(folder), folder } : parseChapter(source, folder);
+}
+
+/** What does not keep a chapter from loading. */
+export function warningsOf({ folder }: LoadedChapter): ChapterProblem[] {
+  return unmarkedNodeBlocks(readInside(folder, 'chapter.md'), path.join(folder, 'chapter.md'));
 }
 
 /** @param folder where the chapter's `files/` and manifests are @throws ChapterError */

@@ -7,9 +7,10 @@ import { toHast } from 'mdast-util-to-hast';
 import { directive } from 'micromark-extension-directive';
 import { gfm } from 'micromark-extension-gfm';
 import type { Block } from '../../contracts/lab/index.ts';
+import { COMMAND_LANGUAGES, machineOfBlock, machineOfInlineCode } from './machines.ts';
 
-/** Languages whose fences are shown as commands to type. */
-const COMMANDS = new Set(['sh', 'bash', 'console']);
+/** After inline code: `crictl ps`{on=worker-1}. The name may be a variable that is filled in later. */
+const INLINE_MARK = /^\{on=(\$\{\w+\}|[\w.-]+)\}/;
 
 /** What a container directive becomes: its name, attributes and inner HTML in, a block out. */
 const DIRECTIVES: Readonly<
@@ -55,9 +56,10 @@ export function blocksOf(markdown: string): Block[] {
     if (node.type === 'containerDirective') {
       flush();
       blocks.push(blockOf(node, blocks.length));
-    } else if (node.type === 'code' && COMMANDS.has(node.lang ?? '')) {
+    } else if (node.type === 'code' && COMMAND_LANGUAGES.has(node.lang ?? '')) {
       flush();
-      blocks.push({ type: 'command', command: node.value, language: node.lang! });
+      const machine = machineOfBlock(node.value, node.meta ?? '');
+      blocks.push({ type: 'command', command: node.value, language: node.lang!, machine });
     } else prose.push(node);
   }
   flush();
@@ -102,7 +104,25 @@ function blockOf(node: ContainerDirective, index: number): Block {
 
 function htmlOf(children: readonly RootContent[]): string {
   const root = { type: 'root', children: children.map((child) => withParts(child)) } as Nodes;
-  return toHtml(toHast(root));
+  return toHtml(toHast(withMachines(root)));
+}
+
+/** Gives `data-machine` to each command block, and to inline code that is marked or is a node's command. */
+function withMachines(node: Nodes, next?: Nodes, previous?: Nodes): Nodes {
+  const on = (machine: string | undefined): Nodes =>
+    machine === undefined ? node : { ...node, data: { hProperties: { dataMachine: machine } } };
+  if (node.type === 'code' && COMMAND_LANGUAGES.has(node.lang ?? ''))
+    return on(machineOfBlock(node.value, node.meta ?? ''));
+  if (node.type === 'inlineCode') {
+    const mark = next?.type === 'text' ? INLINE_MARK.exec(next.value)?.[1] : undefined;
+    return on(mark ?? machineOfInlineCode(node.value));
+  }
+  if (node.type === 'text' && previous?.type === 'inlineCode')
+    return { ...node, value: node.value.replace(INLINE_MARK, '') };
+  if (!('children' in node)) return node;
+  const children: readonly Nodes[] = node.children;
+  const marked = children.map((child, index) => withMachines(child, children[index + 1], children[index - 1]));
+  return { ...node, children: marked } as Nodes;
 }
 
 /** `:part[kube-scheduler]` in running text: the component's name in its own hue. A colon in other text stays a colon. */

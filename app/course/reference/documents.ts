@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parse } from 'yaml';
-import type { Block, GlossaryEntry } from '../../contracts/lab/index.ts';
+import { ANY_NODE, type Block, type GlossaryEntry } from '../../contracts/lab/index.ts';
 import type { DocsLink, ReferenceEntry } from '../../contracts/lab/reference.ts';
 import { STARTERS } from '../../manifest/starters.ts';
 import type { LoadedChapter } from '../loader/loader.ts';
@@ -81,6 +81,14 @@ export function plainText(blocks: readonly Block[]): string {
     .trim();
 }
 
+/** A variable has a value only in an open chapter. Here it reads as a placeholder, and names no particular node. */
+function withoutVariables(blocks: readonly Block[]): Block[] {
+  const text = JSON.stringify(blocks)
+    .replaceAll(/(?<="machine":"|data-machine=\\")\$\{\w+\}/g, ANY_NODE)
+    .replaceAll(/\$\{([A-Z_\d]+)\}/g, '$1');
+  return JSON.parse(text) as Block[];
+}
+
 /** A chapter's text by heading, without its tasks and answers. */
 export function chapterSections({ chapter, number, blocks }: LoadedChapter): ReferenceDocument[] {
   const sections = [{ title: chapter.title, blocks: [] as Block[] }];
@@ -96,8 +104,7 @@ export function chapterSections({ chapter, number, blocks }: LoadedChapter): Ref
   return sections
     .map((section, index): ReferenceDocument => ({
       ...section,
-      // A variable has a value only in an open chapter. Here it reads as a placeholder.
-      blocks: JSON.parse(JSON.stringify(section.blocks).replaceAll(/\$\{([A-Z_\d]+)\}/g, '$1')) as Block[],
+      blocks: withoutVariables(section.blocks),
       source: 'chapter',
       id: `chapter/${chapter.id}/${index}`,
       section: `Chapter ${number}: ${chapter.title}`,

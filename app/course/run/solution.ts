@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import type { OtherWay, SolutionLine, SolutionPart, Step } from '../../contracts/lab/index.ts';
+import { LOCAL, type OtherWay, type SolutionLine, type SolutionPart, type Step } from '../../contracts/lab/index.ts';
 import { milliseconds } from '../../grading/checks/duration.ts';
 import { shellQuote } from '../../grading/checks/on-node.ts';
 
@@ -42,14 +42,13 @@ export async function playLine(line: SolutionLine, player: Player): Promise<numb
 }
 
 function partsOf(line: SolutionLine): SolutionPart[] {
-  if (typeof line === 'string') return [{ text: shownLine(line), isCommand: true }];
-  if ('node' in line)
-    return [{ caption: `On the node (\`lab shell ${line.node}\`):`, text: line.run, isCommand: true }];
-  if ('wait' in line) return [{ caption: `Wait ${line.wait}.`, text: '', isCommand: false }];
-  if ('write' in line) return [{ caption: `Save as \`${line.write}\`:`, text: line.content, isCommand: false }];
+  if (typeof line === 'string') return [{ text: shownLine(line), machine: LOCAL }];
+  if ('node' in line) return [{ text: shownLine(line.run), machine: line.node }];
+  if ('wait' in line) return [{ caption: `Wait ${line.wait}.`, text: '' }];
+  if ('write' in line) return [{ caption: `Save as \`${line.write}\`:`, text: line.content }];
   return [
-    { caption: `In \`${line.edit}\`, ${line.with ? 'replace' : 'remove'}`, text: line.replace, isCommand: false },
-    ...(line.with ? [{ caption: 'with', text: line.with, isCommand: false }] : []),
+    { caption: `In \`${line.edit}\`, ${line.with ? 'replace' : 'remove'}`, text: line.replace },
+    ...(line.with ? [{ caption: 'with', text: line.with }] : []),
   ];
 }
 
@@ -58,7 +57,7 @@ export function solutionOf(step: Pick<Step, 'solve' | 'checks'>): SolutionPart[]
   const parts = step.solve.flatMap(partsOf);
   const { correct, kind } = step.checks.find((check) => check.answer)?.answer ?? {};
   const text = kind === 'order' ? correct?.map((item, index) => `${index + 1}. ${item}`).join('\n') : correct?.[0];
-  return text ? [...parts, { caption: 'Answer:', text, isCommand: false }] : parts;
+  return text ? [...parts, { caption: 'Answer:', text }] : parts;
 }
 
 /** The solution and its alternatives, all of which the proofs play. */

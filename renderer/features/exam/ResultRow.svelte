@@ -2,6 +2,7 @@
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import { untrack } from 'svelte';
   import type { AttemptView, ExamTaskView } from '../../../app/contracts/ipc/exams.ts';
+  import { LOCAL } from '../../../app/contracts/lab/machine.ts';
   import { notices } from '../../state/notices.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import Html from '../lab/Html.svelte';
@@ -9,6 +10,7 @@
   import TaskChecks from '../practice/TaskChecks.svelte';
   import TaskSolution from '../practice/TaskSolution.svelte';
   import TaskStatement from '../practice/TaskStatement.svelte';
+  import { machineName } from '../terminal/machine-name.ts';
   import type { ExamsState } from './exams.svelte.ts';
   import { domainTitle, formatEarned, formatSpent, taskStatus } from './words.ts';
 
@@ -25,11 +27,12 @@
   const { tone, label } = $derived(taskStatus(task));
 
   // Commands are only copied here: a terminal behind this page may belong to another cluster.
-  provideTextHost({ type: (text) => void notices.attempt(() => copy(text)) });
+  provideTextHost({ type: (text, machine) => void notices.attempt(() => copy(text, machine)) });
 
-  async function copy(text: string): Promise<void> {
+  async function copy(text: string, machine = LOCAL): Promise<void> {
     await exams.bridge.request('clipboard:write', { text });
-    notices.show({ id: 'exam-copied', severity: 'info', title: 'Copied', message: text, timeoutMs: 3_000 });
+    const title = machine === LOCAL ? 'Copied' : `Copied. It belongs on ${machineName(machine)}`;
+    notices.show({ id: 'exam-copied', severity: 'info', title, message: text, timeoutMs: 3_000 });
   }
 
   function reveal(row: HTMLElement): void {
@@ -78,9 +81,7 @@
         </div>
         {#if solution}<div>
             <h3>Worked solution</h3>
-            <TaskSolution
-              solution={{ ...solution, parts: solution.parts.map((part) => ({ ...part, isCommand: false })) }}
-            />
+            <TaskSolution {solution} isTypable={false} />
           </div>{/if}
       </div>
     {/await}

@@ -8,6 +8,7 @@
   import Button from '../../ui/Button.svelte';
   import CauseChain from './CauseChain.svelte';
   import CommandLine from './CommandLine.svelte';
+  import { placeCommands } from './place-commands.ts';
   import { objectKey } from '../../state/stage.svelte.ts';
   import { live } from '../../state/live.svelte.ts';
   import { useSession } from '../../workspace/session.svelte.ts';
@@ -53,7 +54,7 @@
       {#if changedBy}<h3>Last related change</h3>
         <p class="text">{changedBy}</p>{/if}
       {#if commands.length > 0}<h3>Find this yourself</h3>{/if}
-      {#each commands as command (command)}<CommandLine {command} />{/each}
+      {#each placeCommands(commands) as { command, machine } (command)}<CommandLine {command} {machine} />{/each}
     {/if}
   {:else if answer.value?.mode === 'hint'}
     <div class="verdict">

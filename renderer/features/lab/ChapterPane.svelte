@@ -31,7 +31,10 @@
   const props: Props = $props();
   // svelte-ignore state_referenced_locally
   const lab = provideLab(new LabState(props));
-  provideTextHost({ type: (command) => props.ontype(command), findTerms: (prose) => lab.findTerms(prose) });
+  provideTextHost({
+    type: (command, machine) => props.ontype(command, machine),
+    findTerms: (prose) => lab.findTerms(prose),
+  });
   const { chapter } = $derived(props);
   // svelte-ignore state_referenced_locally
   followChapterVisitors(
@@ -106,7 +109,7 @@
     {#each chapter.blocks as block, index (index)}
       <div class="block">
         {#if block.type === 'html'}<Html html={block.html} />
-        {:else if block.type === 'command'}<Command command={block.command} />
+        {:else if block.type === 'command'}<Command command={block.command} machine={block.machine} />
         {:else if block.type === 'task'}
           {@const step = chapter.steps.find(({ id }) => id === block.step)}
           {#if step}<Task {step} html={block.html} />{/if}

@@ -1,41 +1,66 @@
 <script lang="ts">
   import Copy from '@lucide/svelte/icons/copy';
+  import Server from '@lucide/svelte/icons/server';
   import SquareTerminal from '@lucide/svelte/icons/square-terminal';
+  import { LOCAL, type Machine } from '../../../app/contracts/lab/machine.ts';
   import { bridge } from '../../bridge/bridge.ts';
   import { notices } from '../../state/notices.svelte.ts';
   import Button from '../../ui/Button.svelte';
+  import { machineName, typingTitle } from '../terminal/machine-name.ts';
+  import { useTerminals } from '../terminal/terminals.svelte.ts';
   import { PLACEHOLDER_TITLE, splitPlaceholders } from './placeholders.ts';
   import { useTextHost } from './text-host.ts';
 
-  let { command, isTypable = true }: { command: string; isTypable?: boolean } = $props();
+  const RECEIPT_MS = 5_000;
+
+  interface Props {
+    command: string;
+    /** Without one it is no command, but the text of a file or an answer. */
+    machine: Machine | undefined;
+    isTypable?: boolean;
+  }
+  let { command, machine: written, isTypable = true }: Props = $props();
   const host = useTextHost();
+  const terminals = useTerminals();
+  const machine = $derived(written && terminals.machineFor(written));
+  const isForNode = $derived(machine !== undefined && machine !== LOCAL);
+  const name = $derived(machineName(machine ?? LOCAL));
+  const copyTitle = $derived(isForNode ? `Copy, to paste on ${name}` : 'Copy');
+  // In any other terminal, kubectl would reach the learner's own cluster.
+  const pastePlace = $derived(isForNode ? `on ${name}` : "in Orrery's terminal");
   let copied = $state(false);
 
-  async function copy(): Promise<void> {
-    await notices.attempt(() => bridge.request('clipboard:write', { text: command }));
-    copied = true;
-    setTimeout(() => (copied = false), 1_500);
+  function copy(): Promise<void> {
+    return notices.attempt(async () => {
+      await bridge.request('clipboard:write', { text: command });
+      copied = true;
+      setTimeout(() => (copied = false), RECEIPT_MS);
+    });
   }
 </script>
 
-<div class="command">
+<div class="command" class:for-node={isForNode}>
+  {#if machine}
+    <div class="machine" aria-live="polite">
+      {#if isForNode}<Server size={12} />{/if}
+      {#if copied}Copied. Paste it only {pastePlace}{:else}On {name}{/if}
+    </div>
+  {/if}
   <div class="verbs">
-    <Button kind="quiet" title={copied ? 'Copied' : 'Copy'} onclick={copy}>
+    <Button kind="quiet" title={copied ? 'Copied' : copyTitle} onclick={copy}>
       {#if copied}✓{:else}<Copy size={14} />{/if}
     </Button>
-    {#if isTypable}<Button
-        kind="quiet"
-        title="Type it into the terminal, without Enter"
-        onclick={() => host.type(command)}
-      >
+    {#if machine && isTypable}
+      <Button kind="quiet" title={typingTitle(machine)} onclick={() => host.type(command, machine)}>
         <SquareTerminal size={15} />
-      </Button>{/if}
+      </Button>
+    {/if}
   </div>
   <!-- A long line breaks between words, never after a dash, and goes on further in. -->
   <pre><code
       >{#each command.trimEnd().split('\n') as line, index (index)}<span class="line"
           >{#each line.split(' ') as word, at (at)}{at > 0 ? ' ' : ''}<span class="word"
-              >{#each splitPlaceholders(word) as piece, place (place)}{#if isTypable && place % 2 === 1}<var
+              >{#each splitPlaceholders(word) as piece, place (place)}{#if machine && place % 2 === 1}<var
                     title={PLACEHOLDER_TITLE}>{piece}</var
                   >{:else}{piece}{/if}{/each}</span
             >{/each}</span
@@ -45,15 +70,44 @@
 
 <style>
   .command {
+    position: relative;
     display: flow-root;
     margin: 0 0 14px;
     border: 1px solid var(--hairline);
     border-radius: var(--radius-m);
     background: var(--raised);
   }
+  .command:has(.machine) {
+    margin-top: 18px;
+  }
+  .for-node {
+    border-color: color-mix(in srgb, var(--part-kubelet) 55%, transparent);
+    background: var(--node-paper);
+  }
+  /* It sits on the border, so that it takes no line of its own. */
+  .machine {
+    position: absolute;
+    top: -9px;
+    left: 8px;
+    z-index: 2;
+    display: flex;
+    align-items: center;
+    gap: 4px;
+    padding: 0 5px;
+    border-radius: 4px;
+    background: inherit;
+    color: var(--muted);
+    font-size: var(--size-1);
+    line-height: 16px;
+  }
+  .for-node .machine {
+    background: var(--part-kubelet);
+    color: var(--paper);
+    font-weight: 600;
+  }
   pre {
     margin: 0;
-    padding: 9px 12px;
+    padding: 11px 12px 9px;
     font-size: var(--size-2);
     line-height: 1.55;
     font-variant-ligatures: none;

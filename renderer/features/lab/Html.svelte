@@ -1,9 +1,12 @@
 <script lang="ts">
+  import { getAllContexts, mount, unmount } from 'svelte';
   import { on } from 'svelte/events';
   import { bridge } from '../../bridge/bridge.ts';
   import { notices } from '../../state/notices.svelte.ts';
   import { useSession } from '../../workspace/session.svelte.ts';
-  import { addCopyButtons, markCode, markCopyable, markTerms } from './decorate.ts';
+  import { useTerminals } from '../terminal/terminals.svelte.ts';
+  import Command from './Command.svelte';
+  import { addCopyButtons, markCode, markCopyable, markTerms, takeCommandBlocks } from './decorate.ts';
   import { useTextHost } from './text-host.ts';
   import { trusted } from './trusted.ts';
 
@@ -18,15 +21,21 @@
   let { html, inline = false, oncopy }: Props = $props();
   const { stage } = $derived.by(useSession());
   const host = useTextHost();
+  const terminals = useTerminals();
+  const context = getAllContexts();
+  const localMachine = $derived(terminals.machineFor());
   // Every tick replaces the chapter's view. Rendering equal text again would drop focus and selection.
   const source = $derived(html);
 
-  function render(root: HTMLElement): void {
+  function render(root: HTMLElement): () => void {
     root.innerHTML = trusted(source);
-    markCode(root);
+    const blocks = takeCommandBlocks(root);
+    markCode(root, (written = localMachine) => terminals.machineFor(written));
     if (!inline) markTerms(root, (prose) => host.findTerms?.(prose) ?? []);
     addCopyButtons(root);
     if (oncopy) markCopyable(root);
+    const mounted = blocks.map(({ target, ...props }) => mount(Command, { target, props, context }));
+    return () => mounted.forEach((command) => void unmount(command));
   }
 
   function activate(event: Event): void {
@@ -35,10 +44,10 @@
     );
     if (!target) return;
     event.preventDefault();
-    const { command, copy, listing, part } = target.dataset;
+    const { command, machine, copy, listing, part } = target.dataset;
     if (target instanceof HTMLAnchorElement)
       void notices.attempt(() => bridge.request('shell:openExternal', { url: target.href }));
-    else if (command) host.type(command);
+    else if (command) host.type(command, machine);
     else if (copy) oncopy?.(copy, target);
     else if (listing) void notices.attempt(() => copyListing(listing, target));
     else if (part) stage.show('architecture', stage.focus.includes(part) ? [] : [part]);
@@ -88,12 +97,7 @@
   .prose :global(li) {
     margin: 2px 0;
   }
-  .prose :global(code) {
-    padding: 1px 4px;
-    border-radius: 4px;
-    background: var(--panel);
-  }
-  .prose :global(pre) {
+  .prose :global(.listing pre) {
     margin: 0 0 12px;
     padding: 10px 12px;
     overflow: auto;
@@ -120,9 +124,7 @@
   .prose :global(.listing:not(:hover, :focus-within) button) {
     opacity: 0;
   }
-  .prose :global(pre code) {
-    padding: 0;
-    background: none;
+  .prose :global(.listing pre code) {
     font-size: inherit;
   }
   .prose :global(table) {
@@ -165,6 +167,8 @@
     font-weight: 620;
   }
   .prose :global(:not(pre) > code) {
+    padding: 1px 4px;
+    border-radius: 4px;
     background: color-mix(in srgb, var(--ink) 6%, transparent);
     font-size: 0.88em;
     font-variant-ligatures: none;
@@ -173,13 +177,13 @@
   .prose :global(.short-word) {
     white-space: nowrap;
   }
-  .prose :global(.word) {
+  .prose :global(:not(pre) > code > .word) {
     display: inline-block;
     max-width: 100%;
     line-height: 1.3;
     overflow-wrap: anywhere;
   }
-  .prose :global(var) {
+  .prose :global(:not(pre) > code var) {
     text-decoration: underline dashed 1px;
     text-underline-offset: 3px;
   }
@@ -192,8 +196,22 @@
     color: var(--accent);
     cursor: pointer;
   }
+  .prose :global(code[data-command][data-on]) {
+    background: var(--node-paper);
+    color: var(--part-kubelet);
+  }
+  .prose :global(code[data-on]::after) {
+    content: attr(data-on);
+    display: inline-block;
+    margin-left: 6px;
+    padding: 0 4px;
+    border-radius: 3px;
+    background: var(--part-kubelet);
+    color: var(--paper);
+    font: 600 var(--size-1) / 1.3 var(--sans);
+  }
   .prose :global(code[data-command]:hover) {
-    box-shadow: 0 0 0 1px var(--accent);
+    box-shadow: 0 0 0 1px currentColor;
   }
   .prose :global(.term:is([tabindex], :hover)) {
     text-decoration: underline dotted color-mix(in srgb, var(--muted) 60%, transparent) 1px;

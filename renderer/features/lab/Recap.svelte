@@ -17,7 +17,7 @@
   {/if}
   {#if commands.length > 0}
     <h2>Commands from this chapter</h2>
-    {#each commands as command (command)}<Command {command} />{/each}
+    {#each commands as { command, machine } (command)}<Command {command} {machine} />{/each}
   {/if}
 </section>
 

@@ -6,9 +6,9 @@
   let { parts }: { parts: readonly SolutionPart[] } = $props();
 </script>
 
-{#each parts as { caption, text, isCommand }, index (index)}
+{#each parts as { caption, text, machine }, index (index)}
   {#if caption}<p><Prose text={caption} /></p>{/if}
-  {#if text}<Command command={text} isTypable={isCommand} />{/if}
+  {#if text}<Command command={text} {machine} />{/if}
 {/each}
 
 <style>

@@ -37,8 +37,11 @@
       {view.chapters === 1 ? 'chapter' : 'chapters'} from <code>{view.folder}</code>, reloaded on save.
       {#if view.chapters + view.problems.length === 0}Each chapter is a folder with a <code>chapter.md</code>.{/if}
     </p>
-    {#each view.problems as problem (problem)}
-      <p class="problem"><code>{problem.file.slice(view.folder.length + 1)}:{problem.line}</code> {problem.message}</p>
+    {#each [...view.problems, ...(view.warnings ?? [])] as problem, index (problem)}
+      <p class="problem" class:warning={index >= view.problems.length}>
+        <code>{problem.file.slice(view.folder.length + 1)}:{problem.line}</code>
+        {problem.message}
+      </p>
     {/each}
     <Button onclick={() => notices.attempt(() => bridge.request('lab:open-folder', {}))}>Close folder</Button>
   {/if}
@@ -65,5 +68,9 @@
   .problem code {
     display: block;
     color: var(--bad);
+  }
+  .warning {
+    --bad: var(--warn);
+    --bad-tint: var(--warn-tint);
   }
 </style>

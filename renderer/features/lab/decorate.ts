@@ -1,5 +1,7 @@
 // Makes a chapter's HTML interactive.
 import type { TermUse } from '../../../app/contracts/lab/index.ts';
+import { LOCAL, type Machine } from '../../../app/contracts/lab/machine.ts';
+import { machineName, typingTitle } from '../terminal/machine-name.ts';
 import { PLACEHOLDER_TITLE, splitPlaceholders } from './placeholders.ts';
 
 const COMMAND = /^(kubectl|helm|lab) \S/;
@@ -17,22 +19,34 @@ function pieceOf(text: string, place: number): string | HTMLElement {
   return Object.assign(document.createElement('var'), { textContent: text, title: PLACEHOLDER_TITLE });
 }
 
-/** Inline code breaks between words, never after a dash. A command acts as a button. */
-export function markCode(root: HTMLElement): void {
+/** Inline code breaks between words, never after a dash. A command acts as a button, and one for a node names it. */
+export function markCode(root: HTMLElement, machineFor: (written?: Machine) => Machine): void {
   for (const code of root.querySelectorAll<HTMLElement>(':not(pre) > code')) {
     const text = code.textContent ?? '';
     code.replaceChildren(...text.split(/( )/).map((word) => (word === ' ' ? word : wordOf(word))));
-    if (!COMMAND.test(text) || code.closest('a')) continue;
+    const written = code.dataset['machine'];
+    if (!(written || COMMAND.test(text)) || code.closest('a')) continue;
+    const machine = machineFor(written);
     for (const word of code.children) word.replaceChildren(...splitPlaceholders(word.textContent ?? '').map(pieceOf));
     code.dataset['command'] = text;
-    Object.assign(code, { role: 'button', tabIndex: 0, title: 'Type it into the terminal, without Enter' });
+    Object.assign(code, { role: 'button', tabIndex: 0, title: typingTitle(machine) });
+    if (machine !== LOCAL) code.dataset['on'] = `on ${machineName(machine)}`;
   }
-  // Wide listings scroll, which must work by keyboard too.
-  for (const listing of root.querySelectorAll('pre')) listing.tabIndex = 0;
+}
+
+/** Leaves an empty element in place of each command block, for its component. */
+export function takeCommandBlocks(root: HTMLElement): { target: HTMLElement; command: string; machine: Machine }[] {
+  return [...root.querySelectorAll<HTMLElement>('pre > code[data-machine]')].map((code) => {
+    const target = document.createElement('div');
+    code.parentElement!.replaceWith(target);
+    return { target, command: (code.textContent ?? '').trimEnd(), machine: code.dataset['machine']! };
+  });
 }
 
 export function addCopyButtons(root: HTMLElement): void {
   for (const listing of root.querySelectorAll('pre')) {
+    // Wide listings scroll, which must work by keyboard too.
+    listing.tabIndex = 0;
     const button = Object.assign(document.createElement('button'), { type: 'button', textContent: 'Copy' });
     button.dataset['listing'] = listing.textContent ?? '';
     const frame = Object.assign(document.createElement('div'), { className: 'listing' });

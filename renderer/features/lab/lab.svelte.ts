@@ -1,7 +1,7 @@
 import { createContext } from 'svelte';
 import type { Requests } from '../../../app/contracts/ipc/index.ts';
 import { termFinder } from '../../../app/contracts/lab/glossary.ts';
-import type { ChapterView, LayerName, StepViewName } from '../../../app/contracts/lab/index.ts';
+import type { ChapterView, LayerName, Machine, StepViewName } from '../../../app/contracts/lab/index.ts';
 import type { Bridge } from '../../bridge/bridge.ts';
 import { notices } from '../../state/notices.svelte.ts';
 import type { StageState } from '../../state/stage.svelte.ts';
@@ -13,8 +13,8 @@ export interface LabHost {
   readonly onchange: (view: ChapterView) => void;
   /** Asks first. Without a step, resets the chapter. */
   readonly onreset: (step?: string) => void;
-  /** Puts a command on the prompt, without Enter. */
-  readonly ontype: (command: string) => void;
+  /** Puts a command on the prompt of its machine, without Enter. */
+  readonly ontype: (command: string, machine?: Machine) => void;
 }
 
 type Verb = `lab:${'check' | 'hint' | 'solution' | 'skip' | 'resume' | 'answer' | 'quiz' | 'predict' | 'catch-up'}`;

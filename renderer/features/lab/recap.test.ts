@@ -8,6 +8,7 @@ it('lists each subcommand of a chapter once', () => {
     {
       type: 'command',
       language: 'sh',
+      machine: 'local',
       command: 'kubectl get pods\nkubectl get nodes\nkubectl rollout status deploy/a',
     },
     {
@@ -15,11 +16,17 @@ it('lists each subcommand of a chapter once', () => {
       step: 'a',
       html: '<p>Use <code>kubectl apply</code>: <code>kubectl rollout undo deploy/a</code></p>',
     },
+    {
+      type: 'task',
+      step: 'b',
+      html: '<pre><code class="language-sh" data-machine="worker-1">kubeadm reset\n</code></pre>',
+    },
   ] as const;
-  expect(commandsIn(blocks)).toEqual([
-    'kubectl get pods',
-    'kubectl rollout status deploy/a',
-    'kubectl rollout undo deploy/a',
+  expect(commandsIn(blocks).map(({ command, machine }) => `${machine}: ${command}`)).toEqual([
+    'local: kubectl get pods',
+    'local: kubectl rollout status deploy/a',
+    'local: kubectl rollout undo deploy/a',
+    'worker-1: kubeadm reset',
   ]);
 });
 

@@ -1,4 +1,5 @@
 import type { Block, GlossaryEntry, TermUse } from '../../../app/contracts/lab/index.ts';
+import { LOCAL, type Machine } from '../../../app/contracts/lab/machine.ts';
 import type { Route } from '../../../app/contracts/lab/routes.ts';
 
 interface ChapterText {
@@ -22,16 +23,32 @@ export function untaughtTerms(
   return [...used].filter(({ chapter }) => !taught.includes(chapter));
 }
 
+interface ShownCommand {
+  readonly command: string;
+  readonly machine: Machine;
+}
+
+/** A command block, or inline code that is a whole kubectl or helm command. */
+const COMMAND_IN_HTML =
+  /<pre><code[^>]* data-machine="([^"]+)">([^<]+)|<code(?: data-machine="([^"]+)")?>((?:kubectl|helm) \S+ [^<]+)/g;
+
+function commandsOf(block: Block): ShownCommand[] {
+  if (block.type === 'command') return [block];
+  return [...('html' in block ? block.html : '').matchAll(COMMAND_IN_HTML)].map((found) => ({
+    machine: found[1] ?? found[3] ?? LOCAL,
+    command: (found[2] ?? found[4]!).replaceAll(/&#x\w+;/g, (entity) => ENTITIES[entity] ?? entity),
+  }));
+}
+
 /** The commands in a chapter's text: the first of each subcommand, in the order in which they came. */
-export function commandsIn(blocks: readonly Block[]): string[] {
-  const commands = blocks.flatMap((block) => {
-    if (block.type === 'command') return block.command.includes('<<') ? [] : block.command.split(/(?<!\\)\n/);
-    const inline = 'html' in block ? (block.html.match(/(?<=<code>)(kubectl|helm) \S+ [^<]+/g) ?? []) : [];
-    return inline.map((html) => html.replaceAll(/&#x\w+;/g, (entity) => ENTITIES[entity] ?? entity));
-  });
-  const verbOf = (command: string): string =>
+export function commandsIn(blocks: readonly Block[]): ShownCommand[] {
+  const lines = blocks
+    .flatMap(commandsOf)
+    .filter(({ command }) => !command.includes('<<'))
+    .flatMap(({ command, machine }) => command.split(/(?<!\\)\n/).map((line) => ({ command: line, machine })));
+  const verbOf = ({ command }: ShownCommand): string =>
     /^\S+( (?:rollout|create|config|set|auth))?( [a-z][\w-]*)?/.exec(command)?.[0] ?? '';
-  return commands.filter(
-    (command, index) => command && commands.findIndex((other) => verbOf(other) === verbOf(command)) === index,
+  return lines.filter(
+    (line, index) => line.command && lines.findIndex((other) => verbOf(other) === verbOf(line)) === index,
   );
 }

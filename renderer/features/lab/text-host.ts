@@ -1,11 +1,11 @@
 import { getContext, setContext } from 'svelte';
-import type { TermUse } from '../../../app/contracts/lab/index.ts';
+import type { Machine, TermUse } from '../../../app/contracts/lab/index.ts';
 import { useTerminals } from '../terminal/terminals.svelte.ts';
 
 /** What rendered Markdown and commands need from the pane around them. */
 export interface TextHost {
-  /** Puts a command on the prompt, without Enter. */
-  type(command: string): void;
+  /** Puts a command on the prompt of its machine, without Enter. */
+  type(command: string, machine?: Machine): void;
   findTerms?(prose: string): TermUse[];
 }
 

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { TASK_HOME, TASK_HOST } from '../../../app/contracts/practice/index.ts';
+  import { BASE_HOST, TASK_HOME, TASK_HOST } from '../../../app/contracts/practice/index.ts';
   import Command from '../lab/Command.svelte';
 </script>
 
 <div role="note" aria-label="Host">
   <p>Do this task on its host. Your folder there is <code>{TASK_HOME}</code>.</p>
-  <Command command="ssh {TASK_HOST}" isTypable />
+  <Command command="ssh {TASK_HOST}" machine={BASE_HOST} />
 </div>
 
 <style>

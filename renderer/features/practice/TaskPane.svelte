@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import type { ChapterSummary } from '../../../app/contracts/lab/index.ts';
+  import type { ChapterSummary, Machine } from '../../../app/contracts/lab/index.ts';
   import { EXAMS, type TaskView } from '../../../app/contracts/practice/index.ts';
   import { commands } from '../../state/commands.svelte.ts';
   import Button from '../../ui/Button.svelte';
@@ -24,10 +24,10 @@
     task: TaskView;
     chapters: readonly ChapterSummary[];
     workspaces: WorkspacesState;
-    ontype: (command: string) => void;
+    ontype: (command: string, machine?: Machine) => void;
   }
   let { task, chapters, workspaces, ontype }: Props = $props();
-  provideTextHost({ type: (command) => ontype(command) });
+  provideTextHost({ type: (command, machine) => ontype(command, machine) });
   let scroller = $state<HTMLElement>();
   let isChecking = $state(false);
   const canCheck = $derived(workspaces.isLive && !isChecking && !task.isSolved);

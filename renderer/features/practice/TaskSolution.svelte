@@ -4,13 +4,13 @@
   import Command from '../lab/Command.svelte';
   import Html from '../lab/Html.svelte';
 
-  let { solution }: { solution: TaskSolution } = $props();
+  let { solution, isTypable = true }: { solution: TaskSolution; isTypable?: boolean } = $props();
 </script>
 
 <Html html={solution.explanation} />
-{#each solution.parts as { caption, text, isCommand }, index (index)}
+{#each solution.parts as { caption, text, machine }, index (index)}
   {#if caption}<p><Prose text={caption} /></p>{/if}
-  {#if text}<Command command={text} isTypable={isCommand} />{/if}
+  {#if text}<Command command={text} {machine} {isTypable} />{/if}
 {/each}
 
 <style>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { SchemaSource } from '../../../app/manifest/schema.ts';
+  import { LOCAL } from '../../../app/contracts/lab/machine.ts';
   import Command from '../lab/Command.svelte';
   import { fieldsOf, schemaAt } from './api-fields.ts';
   import ReferenceRow from './ReferenceRow.svelte';
@@ -13,7 +14,7 @@
   {#if schema}
     {#if parent}<p><code>{schema.typeName}</code></p>{/if}
     <p class="description">{schema.spec.description}</p>
-    <Command command="kubectl explain {path.replace(/^\w+/, (kind) => kind.toLowerCase())}" />
+    <Command command="kubectl explain {path.replace(/^\w+/, (kind) => kind.toLowerCase())}" machine={LOCAL} />
     {#if parent}<ReferenceRow title="↑ {parent}" onclick={() => onopen(parent)} />{/if}
     {#each fieldsOf(schema) as { name, type, isRequired } (name)}
       <ReferenceRow

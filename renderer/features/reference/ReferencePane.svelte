@@ -75,7 +75,11 @@
           <p class="section">{entry.section}</p>
           <h3>{entry.title}</h3>
           {#each entry.blocks as block, index (index)}
-            {#if block.type === 'command'}<Command command={block.command} isTypable={hasWorkspace} />
+            {#if block.type === 'command'}<Command
+                command={block.command}
+                machine={block.machine}
+                isTypable={hasWorkspace}
+              />
             {:else if block.type === 'html'}<Html html={block.html} />{/if}
           {/each}
           {#if chapter}<Button onclick={() => onchapter(chapter)}>Open the chapter</Button>{/if}

@@ -1,10 +1,12 @@
 <script lang="ts">
   import type { ShellName } from '../../../app/contracts/ipc/terminals.ts';
+  import { LOCAL } from '../../../app/contracts/lab/machine.ts';
   import { bridge } from '../../bridge/bridge.ts';
   import { notices } from '../../state/notices.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import InlineBanner from '../../ui/InlineBanner.svelte';
   import type { TerminalConnection } from './connection.svelte.ts';
+  import { machineName } from './machine-name.ts';
   import { quote } from './quote.ts';
   import { useTerminals, type TerminalModel } from './terminals.svelte.ts';
 
@@ -21,6 +23,20 @@
   const readsStartupFiles = $derived(model.isOwnShell && !model.where.examConditions);
   const isStarting = $derived(readsStartupFiles && model.status.phase === 'starting' && (model.shell ?? 'sh') !== 'sh');
   const shortKubeconfig = $derived(model.status.kubeconfig?.replace(/^.+(.{24})$/, '…$1'));
+  const isForOwnShell = $derived((model.pending?.machine ?? LOCAL) === LOCAL);
+  const waitingReason = $derived.by(() => {
+    const { pending, status } = model;
+    if (!pending) return undefined;
+    if (pending.waitsForEnter) return 'Press Enter to run this line. The next line is typed after it.';
+    const machine = pending.machine ?? LOCAL;
+    const typedLater = `Your text is typed at the next prompt on ${machineName(machine)}.`;
+    if (status.login && status.login.node !== machine)
+      return `This terminal is on ${status.login.node}. Leave it with exit. ${typedLater}`;
+    const isBusy = status.login ? !status.login.isAtPrompt : status.phase === 'running';
+    return isBusy
+      ? `A command is running. Press Ctrl+C to stop it, or exit if it is a shell. ${typedLater}`
+      : undefined;
+  });
   let isStuck = $state(false);
 
   $effect(() => {
@@ -115,15 +131,14 @@
     {/snippet}
   </InlineBanner>
 {/if}
-{#if model.pending && (model.pending.waitsForEnter || model.status.phase === 'running')}
-  {@const { waitsForEnter } = model.pending}
+{#if model.pending && waitingReason}
   <InlineBanner>
     {@render whose()}
-    {waitsForEnter
-      ? 'Press Enter to run this line. The next line is typed after it.'
-      : 'A command is running. Press Ctrl+C in the terminal to stop it. Your text is typed at the next prompt.'}
+    {waitingReason}
     {#snippet actions()}
-      {#if !waitsForEnter}<Button onclick={typeInNewTerminal}>Use a new terminal</Button>{/if}
+      {#if isForOwnShell && !model.pending?.waitsForEnter}<Button onclick={typeInNewTerminal}>
+          Use a new terminal
+        </Button>{/if}
       <Button kind="quiet" onclick={cancelTyping}>Cancel</Button>
     {/snippet}
   </InlineBanner>
@@ -131,7 +146,8 @@
 {#if model.exitCode !== undefined}
   <InlineBanner>
     {@render whose()}
-    The shell ended{model.exitCode === 0 ? '' : ` (exit ${model.exitCode})`}.
+    {#if model.unreachedNode}There is no shell on {model.unreachedNode}, so nothing was typed.
+    {:else}The shell ended{model.exitCode === 0 ? '' : ` (exit ${model.exitCode})`}.{/if}
     {#snippet actions()}<Button onclick={restart}>Open a new one</Button>{/snippet}
   </InlineBanner>
 {/if}

@@ -4,6 +4,7 @@
   import Columns2 from '@lucide/svelte/icons/columns-2';
   import Plus from '@lucide/svelte/icons/plus';
   import Search from '@lucide/svelte/icons/search';
+  import Server from '@lucide/svelte/icons/server';
   import Trash from '@lucide/svelte/icons/trash-2';
   import { Tabs } from 'bits-ui';
   import { useControls } from '../../state/calm-start.ts';
@@ -52,7 +53,8 @@
           class={{ shown: terminals.activeTab?.includes(terminal) }}
           onclick={() => terminals.focus(terminal)}
         >
-          {terminal.title}
+          {#if terminal.node !== terminal.title}{terminal.title}{terminal.node ? ' on' : ''}{/if}
+          {#if terminal.node}<span class="node"><Server size={12} />{terminal.node}</span>{/if}
         </Tabs.Trigger>
       {/each}
     </Tabs.List>
@@ -104,7 +106,19 @@
       transparent
     );
   }
+  .node {
+    display: inline-flex;
+    align-items: center;
+    gap: 4px;
+    color: var(--ink);
+  }
+  .node > :global(svg) {
+    color: var(--part-kubelet);
+  }
   .bar :global([role='tab']) {
+    display: flex;
+    align-items: center;
+    gap: 5px;
     height: 28px;
     padding: 0 12px;
     border: 0;

@@ -25,6 +25,7 @@
   let { model, tab, settings, dark, screenReader, isHostRunning, onconnection }: Props = $props();
   const { stage } = $derived.by(useSession());
   const terminals = useTerminals();
+  const isRemote = $derived(model.isRemote);
   let element: HTMLDivElement;
   let connection = $state.raw<TerminalConnection>();
 
@@ -50,7 +51,7 @@
     if (connection && isHostRunning) void untrack(() => connection?.join());
   });
   $effect(() => {
-    void dark;
+    void [dark, isRemote];
     if (connection) connection.view.terminal.options.theme = themeOf(element);
   });
   $effect(() => {
@@ -65,12 +66,17 @@
     if (!element.checkVisibility()) untrack(() => commands.run('pane.restore'));
     void tick().then(() => connection?.view.terminal.focus());
   });
+  // Text for a node whose shell has ended logs in again.
+  $effect(() => {
+    if (model.pending && model.exitCode !== undefined) void untrack(() => connection?.join());
+  });
   $effect(() => connection?.typePending());
 </script>
 
 <div
   class="pane"
   class:hidden={tab !== terminals.activeTab}
+  class:remote={isRemote}
   class:beside={tab[0] !== model}
   style:left="{(100 * tab.indexOf(model)) / tab.length}%"
   style:width="{100 / tab.length}%"
@@ -102,6 +108,11 @@
   /* A hidden terminal keeps its size, so that its output wraps correctly. */
   .hidden {
     visibility: hidden;
+  }
+  /* xterm.js takes its background from the same variable. */
+  .remote {
+    --paper: var(--node-paper);
+    box-shadow: inset 4px 0 var(--part-kubelet);
   }
   .beside {
     border-left: 1px solid var(--hairline);

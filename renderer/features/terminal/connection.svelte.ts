@@ -42,10 +42,10 @@ export class TerminalConnection {
         if (output.id === id) this.#paint(output);
       }),
       bridge.on('terminal:status', (change) => {
-        if (change.id === id) model.status = change.status;
+        if (change.id === id) model.setStatus(change.status);
       }),
       bridge.on('terminal:exit', (exit) => {
-        if (exit.id === id) model.exitCode = exit.exitCode;
+        if (exit.id === id) model.end(exit.exitCode);
       }),
     ];
     terminal.onData((data) => this.#onKeys(data));
@@ -63,7 +63,7 @@ export class TerminalConnection {
     const model = this.#model;
     const { terminal, gutter } = this.view;
     const turn = ++this.#joinCount;
-    this.problem = model.exitCode = this.#replayed = undefined;
+    this.problem = model.exitCode = model.unreachedNode = this.#replayed = undefined;
     this.#early = [];
     await document.fonts.ready;
     if (turn !== this.#joinCount) return;
@@ -82,7 +82,7 @@ export class TerminalConnection {
       this.remark = joined.remark;
       model.shell = joined.shell;
       // A status that overtook this answer is newer; a new shell's first prompt can do that.
-      if (joined.sent > 0 || this.#early.length === 0) model.status = joined.status;
+      if (joined.sent > 0 || this.#early.length === 0) model.setStatus(joined.status);
       terminal.write(RESET + joined.replay, () => gutter.restore(joined.marks, joined.status.phase === 'running'));
       this.#replayed = joined.sent;
       for (const output of this.#early.splice(0)) this.#paint(output);
@@ -104,6 +104,7 @@ export class TerminalConnection {
     while (row > 0 && buffer.getLine(row)?.isWrapped) row--;
     const typed = keysFor(pending, {
       phase: status.phase,
+      login: status.login,
       line: buffer.getLine(row)?.translateToString(true) ?? '',
       isFullScreen: buffer.type === 'alternate',
       hasBracketedPaste: terminal.modes.bracketedPasteMode,

@@ -5,6 +5,8 @@ import {
   type ShellStatus,
   type TerminalPlace,
 } from '../../../app/contracts/ipc/terminals.ts';
+import { ANY_NODE, LOCAL, type Machine } from '../../../app/contracts/lab/machine.ts';
+import { BASE_HOST, TASK_HOST } from '../../../app/contracts/practice/exam-conditions.ts';
 import { bridge } from '../../bridge/bridge.ts';
 import { notices } from '../../state/notices.svelte.ts';
 import type { StageState, StageTab } from '../../state/stage.svelte.ts';
@@ -12,6 +14,7 @@ import { confirmEnding } from './confirm-ending.ts';
 import type { PendingInput } from './typing.ts';
 
 const MAX_SPLITS = 3;
+const NODE_NAME = /^[a-z\d]([a-z\d.-]{0,251}[a-z\d])?$/;
 
 /** What the window knows about one terminal. */
 export class TerminalModel {
@@ -22,6 +25,8 @@ export class TerminalModel {
   exitCode = $state<number>();
   /** Text to type as soon as there is a prompt. */
   pending = $state.raw<PendingInput>();
+  /** The node for which text was waiting when the shell ended. */
+  unreachedNode = $state<string>();
   isFinding = $state(false);
   /** What should take the keyboard focus next; cleared by whoever takes it. */
   focusRequest = $state<'terminal' | 'find'>();
@@ -42,6 +47,29 @@ export class TerminalModel {
 
   get isOwnShell(): boolean {
     return this.where.place === undefined && this.exitCode === undefined;
+  }
+
+  /** The node whose shell has the keyboard now. */
+  get node(): string | undefined {
+    return this.exitCode === undefined ? this.status.login?.node : undefined;
+  }
+
+  /** Whether what is typed here goes to a node or a container. */
+  get isRemote(): boolean {
+    return this.node !== undefined || this.where.place !== undefined;
+  }
+
+  setStatus(status: ShellStatus): void {
+    // Text for a node must not turn up at some later login.
+    if (this.status.login && !status.login && this.pending?.machine === this.node) this.pending = undefined;
+    this.status = status;
+  }
+
+  end(exitCode: number): void {
+    this.unreachedNode = this.pending?.machine === LOCAL ? undefined : this.pending?.machine;
+    this.pending = undefined;
+    this.status = { phase: 'starting' };
+    this.exitCode = exitCode;
   }
 }
 
@@ -142,10 +170,18 @@ export class TerminalsState {
     this.active.focusRequest = 'find';
   }
 
-  /** Replaces what is typed at the learner's prompt, without pressing Enter. */
-  type(text: string): void {
-    const terminal = this.#firstMatching(({ isOwnShell }) => isOwnShell) ?? this.add();
-    if (terminal) terminal.pending = { text, run: false };
+  /** What a command's machine means in this workspace. Under exam conditions there is no local shell. */
+  machineFor(machine: Machine = LOCAL): Machine {
+    if (machine === LOCAL) return this.where?.examConditions ? TASK_HOST : LOCAL;
+    return NODE_NAME.test(machine) ? machine : ANY_NODE;
+  }
+
+  /** Replaces what is typed at the prompt of a machine, without pressing Enter. It logs in to a node if it has to. */
+  type(text: string, written?: Machine): void {
+    const machine = this.machineFor(written);
+    const terminal = this.#terminalOn(machine);
+    if (!terminal) return;
+    terminal.pending = { text, machine: machine === ANY_NODE ? terminal.node : machine, run: false };
     this.focus(terminal);
   }
 
@@ -153,10 +189,36 @@ export class TerminalsState {
   run(command: string | ((terminal: TerminalModel) => string)): void {
     const isIdle = ({ isOwnShell, status, pending }: TerminalModel): boolean =>
       isOwnShell && status.phase === 'prompt' && status.kubeconfig === undefined && !pending;
-    const terminal = this.#firstMatching(isIdle) ?? this.add();
+    const machine = this.machineFor(LOCAL);
+    const terminal = machine === LOCAL ? (this.#firstMatching(isIdle) ?? this.add()) : this.#terminalOn(machine);
     if (!terminal) return;
-    terminal.pending = { text: typeof command === 'string' ? command : () => command(terminal), run: true };
+    terminal.pending = { text: typeof command === 'string' ? command : () => command(terminal), machine, run: true };
     this.select(terminal);
+  }
+
+  #terminalOn(machine: Machine): TerminalModel | undefined {
+    if (machine === LOCAL) return this.#firstMatching(({ isOwnShell, node }) => isOwnShell && !node) ?? this.add();
+    if (machine === ANY_NODE) return this.#terminalOnAnyNode();
+    // A node's own terminal has no local shell beneath it, so a failed login leaves nothing to type into.
+    const place = `node/${machine}`;
+    return (
+      this.#firstMatching(({ node }) => node === machine) ??
+      this.#firstMatching(({ where }) => where.place === place) ??
+      this.add(place)
+    );
+  }
+
+  #terminalOnAnyNode(): TerminalModel | undefined {
+    const terminal = this.#firstMatching(({ node }) => node !== undefined && node !== BASE_HOST);
+    if (terminal) return terminal;
+    notices.show({
+      id: 'not-on-a-node',
+      severity: 'info',
+      title: 'This command is for a node',
+      message: 'Nothing was typed, because no terminal is logged in to one.',
+      remedy: 'Run ssh and the name of the node, then click the command again.',
+    });
+    return undefined;
   }
 
   #firstMatching(matches: (terminal: TerminalModel) => boolean): TerminalModel | undefined {

@@ -2,25 +2,51 @@ import { expect, test } from 'vitest';
 import { keysFor, type PromptState } from './typing.ts';
 
 const own: PromptState = { phase: 'prompt', line: '$ half', isFullScreen: false, hasBracketedPaste: true };
-const node: PromptState = { ...own, phase: 'running', line: 'root@worker-1:/# half', hasBracketedPaste: false };
+const running: PromptState = { ...own, phase: 'running', line: 'root@worker-1:/# half', hasBracketedPaste: false };
+const node: PromptState = { ...running, login: { node: 'worker-1', isAtPrompt: true } };
+const busyNode: PromptState = { ...running, login: { node: 'worker-1', isAtPrompt: false } };
 const block = { text: 'one\r\ntwo\n', run: false };
+const nodeBlock = { ...block, machine: 'worker-1' };
 
 test('a block replaces what is typed and is pasted whole', () => {
   expect(keysFor(block, own)).toEqual({ keys: '\x1b[24~\x1b[200~one\rtwo\x1b[201~' });
 });
 
-test('without bracketed paste the second line waits for Enter', () => {
-  const { keys, rest } = keysFor(block, node)!;
+test('without bracketed paste the second line waits for Enter and a new prompt on the same node', () => {
+  const { keys, rest } = keysFor(nodeBlock, node)!;
   expect(keys).toBe('\x05\x15one');
-  expect(keysFor(rest!, node)).toBeUndefined();
-  expect(keysFor({ ...rest!, waitsForEnter: false }, node)).toEqual({ keys: '\x05\x15two' });
+  const fresh = { ...node, line: 'root@worker-1:/#' };
+  expect(keysFor(rest!, fresh)).toBeUndefined();
+  const entered = { ...rest!, waitsForEnter: false };
+  expect(keysFor(entered, node)).toBeUndefined();
+  expect(keysFor(entered, own)).toBeUndefined();
+  expect(keysFor(entered, fresh)).toEqual({ keys: '\x05\x15two' });
+  expect(keysFor(entered, { ...busyNode, line: '>' })).toEqual({ keys: '\x05\x15two' });
 });
 
-test('nothing is typed into vim or a running watch', () => {
-  expect(keysFor(block, { ...node, isFullScreen: true })).toBeUndefined();
-  expect(keysFor(block, { ...node, line: '' })).toBeUndefined();
+test.each<[string, PromptState]>([
+  ["the learner's own prompt", own],
+  ['a prompt that only looks like that of the node', running],
+  ['another node', { ...running, login: { node: 'worker-2', isAtPrompt: true } }],
+  ['a program on the node', busyNode],
+])("a node's command is not typed at %s", (_, prompt) => {
+  expect(keysFor(nodeBlock, prompt)).toBeUndefined();
+});
+
+test.each<[string, PromptState]>([
+  ['a node', node],
+  ['a container', { ...running, line: '/ # ' }],
+  ['a container under a shell without marks', { ...running, phase: 'starting', line: '/ $ ' }],
+  ['vim', { ...running, phase: 'starting', line: '$ ', isFullScreen: true }],
+  ['a running watch', { ...running, line: '' }],
+])('a local command is not typed into %s', (_, prompt) => {
+  expect(keysFor(block, prompt)).toBeUndefined();
+});
+
+test('a local shell without marks is typed into at its prompt', () => {
+  expect(keysFor(block, { ...running, phase: 'starting', line: '$ ' })?.keys).toBe('\x05\x15one');
 });
 
 test('control characters cannot press keys', () => {
-  expect(keysFor({ text: 'a\rb\x1bc', run: false }, node)?.keys).toBe('\x05\x15a b c');
+  expect(keysFor({ ...nodeBlock, text: 'a\rb\x1bc' }, node)?.keys).toBe('\x05\x15a b c');
 });

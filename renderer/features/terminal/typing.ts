@@ -1,31 +1,49 @@
 import { CLEAR_INPUT_KEY, type ShellStatus } from '../../../app/contracts/ipc/terminals.ts';
+import { LOCAL, type Machine } from '../../../app/contracts/lab/machine.ts';
 
 export interface PendingInput {
   /** A function is called at the prompt, when the shell and its folder are known. */
   readonly text: string | (() => string);
+  /** The node at whose prompt it is typed. By default, the learner's own shell. */
+  readonly machine?: Machine;
   /** Press Enter too. */
   readonly run: boolean;
-  /** The rest of a block, whose previous line the learner has not entered yet. */
+  /** For the rest of a block: true until the learner has entered the previous line. */
   readonly waitsForEnter?: boolean;
 }
 
-export interface PromptState {
-  readonly phase: ShellStatus['phase'];
+export interface PromptState extends Pick<ShellStatus, 'phase' | 'login'> {
   /** The cursor's line, from its start. */
   readonly line: string;
   readonly isFullScreen: boolean;
   readonly hasBracketedPaste: boolean;
 }
 
-/** Ctrl+E, Ctrl+U: for shells without our integration, on nodes and in containers. */
+/** Ctrl+E, Ctrl+U: for shells without our integration. */
 const CLEAR_LINE = '\x05\x15';
-const LOOKS_LIKE_PROMPT = /^.{0,120}[#$>%]( |$)/;
+/** Of a local shell that sends no marks. A root shell's prompt ends with `#`, and busybox's begins with its folder. */
+const PLAIN_PROMPT = /^(?![/~])[^#]{0,120}[$>%]( |$)/;
+const EMPTY_PROMPT = /^[^#$]*[#$>%] ?$/;
 
-/** The keys that type `input`, and what is left for later. Undefined while there is no prompt to type at. */
+/** A shell asks so for the next line of a here-document or a loop. */
+const CONTINUATION_PROMPT = /^> ?$/;
+
+function isAtPromptOf({ machine = LOCAL, waitsForEnter }: PendingInput, prompt: PromptState): boolean {
+  const { phase, login, line, isFullScreen } = prompt;
+  const isContinued = waitsForEnter === false && CONTINUATION_PROMPT.test(line);
+  if (machine !== LOCAL) return login?.node === machine && (login.isAtPrompt || isContinued);
+  if (login) return false;
+  // While a command runs, a prompt is that of a container or of another computer.
+  return phase === 'prompt' || (phase === 'starting' && !isFullScreen && PLAIN_PROMPT.test(line));
+}
+
+/** The keys that type `input`, and what is left for later. Undefined while its machine shows no prompt. */
 export function keysFor(input: PendingInput, prompt: PromptState): { keys: string; rest?: PendingInput } | undefined {
+  const { waitsForEnter } = input;
+  if (waitsForEnter || !isAtPromptOf(input, prompt)) return undefined;
   const isOurPrompt = prompt.phase === 'prompt';
-  const isOtherPrompt = !prompt.isFullScreen && LOOKS_LIKE_PROMPT.test(prompt.line);
-  if (input.waitsForEnter || !(isOurPrompt || isOtherPrompt)) return undefined;
+  // Until the previous line has left the prompt, it may yet end the shell.
+  if (waitsForEnter === false && !isOurPrompt && !EMPTY_PROMPT.test(prompt.line)) return undefined;
   const clear = isOurPrompt ? CLEAR_INPUT_KEY : CLEAR_LINE;
   const text = typeof input.text === 'string' ? input.text : input.text();
   const lines = text
@@ -36,6 +54,6 @@ export function keysFor(input: PendingInput, prompt: PromptState): { keys: strin
   if (prompt.hasBracketedPaste) return { keys: `${clear}\x1b[200~${lines.join('\r')}\x1b[201~` };
   // Without bracketed paste a line break would run the line, so a block is typed one line at a time.
   const [first, ...later] = lines;
-  const rest = later.length > 0 ? { text: later.join('\n'), run: false, waitsForEnter: true } : undefined;
+  const rest = later.length > 0 ? { ...input, text: later.join('\n'), waitsForEnter: true } : undefined;
   return { keys: `${clear}${first}`, rest };
 }

@@ -6,6 +6,7 @@
   import Button from '../../ui/Button.svelte';
   import CauseChain from '../inspector/CauseChain.svelte';
   import CommandLine from '../inspector/CommandLine.svelte';
+  import { placeCommands } from '../inspector/place-commands.ts';
 
   /** The button goes with the last failure in the strip, but an open answer stays until it is closed. */
   let { bridge, hasFailures }: { bridge: Bridge; hasFailures: boolean } = $props();
@@ -39,7 +40,10 @@
             <strong>{symptom?.summary ?? 'No recent request failed.'}</strong>
             <CauseChain {causes} lastLabel="Cause" />
             {#if answer.commands?.length}<p class="note">Find this yourself</p>{/if}
-            {#each answer.commands ?? [] as command (command)}<CommandLine {command} />{/each}
+            {#each placeCommands(answer.commands ?? []) as { command, machine } (command)}<CommandLine
+                {command}
+                {machine}
+              />{/each}
           {:else if answer}
             <p>In an incident or a practice task, asking why counts as a hint.</p>
             <Button onclick={() => void ask(true)}>Use a hint</Button>
