@@ -3,7 +3,7 @@ import path from 'node:path';
 import { OrreryError, plainReason } from '../base/errors/index.ts';
 import { Emitter, type Disposable } from '../base/lifecycle/index.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import type { ChapterFolderView, ChapterProblem, ChapterSummary, GlossaryEntry } from '../contracts/lab/index.ts';
+import type { ChapterFolderView, ChapterSummary, GlossaryEntry } from '../contracts/lab/index.ts';
 import { formatProblem } from './loader/front-matter.ts';
 import { loadGlossary } from './loader/glossary.ts';
 import {
