@@ -1,5 +1,7 @@
+import { isDeepStrictEqual } from 'node:util';
 import type {
   CoreV1Event,
+  DaemonSet,
   Deployment,
   EndpointSlice,
   Job,
@@ -9,6 +11,7 @@ import type {
   Service,
 } from '../contracts/k8s/index.ts';
 import type { ObjectChange } from '../contracts/trace/object-change.ts';
+import { containerChange, unschedulableMessage } from './pod-trouble.ts';
 
 const MAX_TEXT_LENGTH = 400;
 
@@ -22,12 +25,22 @@ export function describeChange(before: KubeObject | undefined, after: KubeObject
   const change: ObjectChange = { action: actionOf(before, after) };
   const owner = (after ?? before)?.metadata.ownerReferences?.find(({ controller }) => controller);
   if (owner) change.owner = { kind: owner.kind, name: owner.name };
+  const workload = owner && workloadOf((after ?? before)!, owner);
+  if (workload) change.workload = workload;
   if (!after) return change;
   const { generation, deletionTimestamp, finalizers } = after.metadata;
   if (before && generation !== before.metadata.generation) change.newGeneration = true;
   if (deletionTimestamp && finalizers?.length) change.finalizers = finalizers;
   DESCRIBERS.get(`${after.apiVersion}/${after.kind}`)?.(change, before as never, after as never);
   return change;
+}
+
+/** A Deployment names each ReplicaSet after itself and the hash of the template, which is also a label of the Pods. */
+function workloadOf(object: KubeObject, { kind, name }: { kind: string; name: string }): ObjectChange['workload'] {
+  if (kind === 'Node' || (object.kind !== 'Pod' && object.kind !== 'ReplicaSet')) return undefined;
+  const suffix = `-${object.metadata.labels?.['pod-template-hash']}`;
+  const isOfDeployment = kind === 'ReplicaSet' && name.endsWith(suffix);
+  return isOfDeployment ? { kind: 'Deployment', name: name.slice(0, -suffix.length) } : { kind, name };
 }
 
 function actionOf(before: KubeObject | undefined, after: KubeObject | undefined): ObjectChange['action'] {
@@ -39,12 +52,16 @@ function actionOf(before: KubeObject | undefined, after: KubeObject | undefined)
 interface WithStatus {
   readonly status?: {
     readonly phase?: string;
-    readonly conditions?: readonly { readonly type: string; readonly status: string }[];
+    readonly conditions?: readonly { readonly type: string; readonly status: string; readonly message?: string }[];
   };
 }
 
 function conditionOf(object: WithStatus | undefined, type: string): string | undefined {
   return object?.status?.conditions?.find((condition) => condition.type === type)?.status;
+}
+
+function messageOf({ status }: WithStatus, type: string): string {
+  return clipText(status?.conditions?.find((condition) => condition.type === type)?.message ?? '');
 }
 
 function describeStatus(change: ObjectChange, before: WithStatus | undefined, after: WithStatus): void {
@@ -63,7 +80,12 @@ function describeMembers(change: ObjectChange, before: readonly string[], after:
 
 function describePod(change: ObjectChange, before: Pod | undefined, after: Pod): void {
   describeStatus(change, before, after);
+  const unschedulable = unschedulableMessage(after);
+  if (unschedulable && !unschedulableMessage(before)) change.unschedulable = clipText(unschedulable);
   if (!after.spec?.nodeName) return;
+  const container = before && containerChange(before, after);
+  if (container?.waiting) container.waiting = { ...container.waiting, message: clipText(container.waiting.message) };
+  if (container) change.container = container;
   change.node = after.spec.nodeName;
   if (before && !before.spec?.nodeName) change.bound = true;
 }
@@ -72,6 +94,8 @@ function describeNode(change: ObjectChange, before: Node | undefined, after: Nod
   const taints = (node?: Node): string[] => (node?.spec?.taints ?? []).map(({ key, effect }) => `${key}:${effect}`);
   describeStatus(change, before, after);
   describeMembers(change, taints(before), taints(after));
+  const isCordoned = after.spec?.unschedulable === true;
+  if (before && isCordoned !== (before.spec?.unschedulable === true)) change.cordoned = isCordoned;
 }
 
 function describeSlice(change: ObjectChange, before: EndpointSlice | undefined, after: EndpointSlice): void {
@@ -93,18 +117,46 @@ function isRolledOut({ metadata, spec, status = {} }: Deployment): boolean {
   return status.observedGeneration === metadata?.generation && counts.every((count = 0) => count === spec?.replicas);
 }
 
+function describeTemplate(change: ObjectChange, before: Deployment | DaemonSet, after: Deployment | DaemonSet): void {
+  if (!change.newGeneration || isDeepStrictEqual(before.spec?.template, after.spec?.template)) return;
+  const imagesOf = ({ spec }: Deployment | DaemonSet) =>
+    spec?.template.spec?.containers.map(({ image }) => image) ?? [];
+  const image = imagesOf(after).find((one) => !imagesOf(before).includes(one));
+  const isRecreated = (after as Deployment).spec?.strategy?.type === 'Recreate';
+  change.template = { rollout: isRecreated ? 'recreate' : 'rolling', image };
+}
+
+function describeDaemonSet(change: ObjectChange, before: DaemonSet | undefined, after: DaemonSet): void {
+  const readyOnAllNodes = ({ metadata, status }: DaemonSet): number | undefined => {
+    const wanted = status?.desiredNumberScheduled;
+    const isWhole = status?.numberReady === wanted && status?.updatedNumberScheduled === wanted;
+    return isWhole && status?.observedGeneration === metadata?.generation ? wanted : undefined;
+  };
+  if (!before) return;
+  describeTemplate(change, before, after);
+  if (readyOnAllNodes(after) && !readyOnAllNodes(before)) change.allReady = readyOnAllNodes(after);
+}
+
 function describeRollout(change: ObjectChange, before: Deployment | undefined, after: Deployment): void {
   describeScale(change, before, after);
   if (!before) return;
-  if (after.spec?.replicas && isRolledOut(after) && !isRolledOut(before)) change.outcome = 'available';
-  if (conditionOf(after, 'Progressing') === 'False' && conditionOf(before, 'Progressing') !== 'False')
+  describeTemplate(change, before, after);
+  if (after.spec?.replicas && isRolledOut(after) && !isRolledOut(before)) {
+    change.outcome = 'available';
+    change.allReady = after.spec.replicas;
+  }
+  if (conditionOf(after, 'Progressing') === 'False' && conditionOf(before, 'Progressing') !== 'False') {
     change.outcome = 'stalled';
+    change.outcomeMessage = messageOf(after, 'Progressing');
+  }
 }
 
 function describeJob(change: ObjectChange, before: Job | undefined, after: Job): void {
   const became = (type: string): boolean => conditionOf(after, type) === 'True' && conditionOf(before, type) !== 'True';
   if (became('Complete')) change.outcome = 'complete';
-  if (became('Failed')) change.outcome = 'failed';
+  if (!became('Failed')) return;
+  change.outcome = 'failed';
+  change.outcomeMessage = messageOf(after, 'Failed');
 }
 
 function describeService(change: ObjectChange, before: Service | undefined, after: Service): void {
@@ -134,5 +186,6 @@ const DESCRIBERS = new Map<string, (change: ObjectChange, before: never, after: 
   ['apps/v1/ReplicaSet', describeScale],
   ['apps/v1/Deployment', describeRollout],
   ['apps/v1/StatefulSet', describeRollout],
+  ['apps/v1/DaemonSet', describeDaemonSet],
   ['batch/v1/Job', describeJob],
 ]);

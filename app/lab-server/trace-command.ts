@@ -17,16 +17,17 @@ function trace(args: readonly string[], { explanations }: LabContext): string {
   return args.includes('--json') ? JSON.stringify(journeyJson(journey)) : journeyText(journey);
 }
 
-function journeyJson({ command, hops, ghosts }: JourneyView): object {
+function journeyJson({ command, hops, ghosts, beats }: JourneyView): object {
   const happened = hops.map((hop) => ({ ...hop, summary: [sentenceOf(hop), ...hop.reasons.slice(0, 1)].join(' ') }));
   const blocked = ghosts.filter(({ state }) => state === 'blocked');
   return {
     command,
     hops: [...happened, ...blocked].map(({ component, summary, object }) => ({ component, summary, object })),
+    beats: beats.map((beat) => ({ summary: sentenceOf(beat) })),
   };
 }
 
-function sentenceOf({ summary, inferred }: Hop): string {
+function sentenceOf({ summary, inferred }: Pick<Hop, 'summary' | 'inferred'>): string {
   return inferred ? `${summary} (inferred)` : summary;
 }
 

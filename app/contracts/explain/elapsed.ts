@@ -6,3 +6,9 @@ export function elapsed(milliseconds: number): string {
   if (minutes < 60) return `${minutes}m ${Math.floor(milliseconds / 1_000) % 60}s`;
   return `${Math.floor(minutes / 60)}h ${minutes % 60}m`;
 }
+
+/** A configured wait inside a sentence: `50 s`, `5 min`. */
+export function waited(milliseconds: number): string {
+  const seconds = Math.round(milliseconds / 1_000);
+  return seconds >= 120 && seconds % 60 === 0 ? `${seconds / 60} min` : `${seconds} s`;
+}

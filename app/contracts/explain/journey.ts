@@ -1,3 +1,4 @@
+import type { Beat } from './beat.ts';
 import type { Frame, JourneyStage } from './frame.ts';
 import type { ObjectRef } from './object-ref.ts';
 
@@ -41,6 +42,8 @@ export interface Hop extends HopBase {
 /** A hop that has not happened. `optional` needs another command; `blocked` cannot happen as things are. */
 export interface Ghost extends HopBase {
   readonly state: 'waiting' | 'blocked' | 'optional';
+  /** Its cause and effect as a beat tells them. Absent if waiting is all it takes. */
+  readonly stall?: string;
 }
 
 export interface JourneySummary {
@@ -60,6 +63,8 @@ export interface JourneyView extends JourneySummary {
   readonly ghosts: readonly Ghost[];
   /** Empty for a journey that version 0.1.0 saved. */
   readonly frames: readonly Frame[];
+  /** Empty for a journey that was saved without them. It is replayed in hops. */
+  readonly beats: readonly Beat[];
   /** More happened than a journey keeps. */
   readonly isTruncated: boolean;
 }

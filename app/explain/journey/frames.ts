@@ -53,13 +53,15 @@ export class FrameList {
     this.#open = [];
   }
 
-  add(draft: HopDraft, hop: number, atMs: number, occurrence: Occurrence): void {
+  /** Returns the position of the frame that shows it, if there was room for one. */
+  add(draft: HopDraft, hop: number, atMs: number, occurrence: Occurrence): number | undefined {
     const index = this.#waveOf(draft, atMs) ?? this.#begin(draft, hop, atMs, occurrence);
-    if (index === undefined) return;
+    if (index === undefined) return undefined;
     fold(this.#open[index]!, draft, atMs, occurrence);
-    if (isBeforeWrite(this.#open[index]!.frame)) return;
+    if (isBeforeWrite(this.#open[index]!.frame)) return index;
     for (const open of this.#open.slice(index))
       if (!isBeforeWrite(open.frame)) open.frame = { ...open.frame, revision: occurrence.revision };
+    return index;
   }
 
   /** The position of the frame that this occurrence belongs to, if there is one. */

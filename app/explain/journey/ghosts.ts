@@ -1,7 +1,7 @@
 import type { Ghost, JourneyStage } from '../../contracts/explain/journey.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import { API_SERVER } from './hop-draft.ts';
-import { counted, nameOf, nodeOf } from './words.ts';
+import { actorOf, counted, nameOf, nodeOf } from './words.ts';
 
 const STEPS = {
   reconcile: { stage: 'reconcile', task: 'act on' },
@@ -68,17 +68,21 @@ function ghostOf(waits: readonly [Wait, ...Wait[]], blocker: string | undefined,
   const ghost = { stage, component: awaited, from, to: boxOf(awaited), object };
   if (isNodeMissing) {
     const summary = `No node is named ${nodeOf(component)}, so no kubelet will ${task} ${objects}.`;
-    return { ...ghost, state: 'blocked', summary };
+    return { ...ghost, state: 'blocked', summary, stall: summary };
   }
-  if (blocker && step !== 'select')
-    return { ...ghost, state: 'blocked', summary: `Waiting for ${nameOf(blocker)}, which is stopped.` };
+  if (blocker && step !== 'select') {
+    const stall = `${actorOf(blocker)} is stopped, so nothing can ${task || 'remove'} ${objects}.`;
+    return { ...ghost, state: 'blocked', summary: `Waiting for ${nameOf(blocker)}, which is stopped.`, stall };
+  }
   if (step === 'select') {
     const condition = blocker ? ` and ${nameOf(blocker)} runs again` : '';
     const summary = `kube-proxy will route traffic to ${objects} once a Service selects ${waits.length === 1 ? 'it' : 'them'}${condition}.`;
     return { ...ghost, state: 'optional', summary };
   }
-  if (step === 'finalize')
-    return { ...ghost, state: 'waiting', summary: `Waiting for the finalizers of ${objects} to be removed.` };
+  if (step === 'finalize') {
+    const stall = `A finalizer holds ${objects}, so the deletion waits.`;
+    return { ...ghost, state: 'waiting', summary: `Waiting for the finalizers of ${objects} to be removed.`, stall };
+  }
   const who = waits.every((wait) => wait.component === component) ? nameOf(component) : 'the kubelets';
   return { ...ghost, state: 'waiting', summary: `Waiting for ${who} to ${task} ${objects}.` };
 }

@@ -2,6 +2,8 @@ import type { Hop, JourneySummary } from '../../contracts/explain/journey.ts';
 import type { Frame } from '../../contracts/explain/frame.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import { isSystemNamespace } from '../../contracts/explain/scope.ts';
+import { FactList } from './beats/fact-list.ts';
+import type { Fact, FoldedFact } from './beats/fact.ts';
 import { FrameList, type Occurrence } from './frames.ts';
 import type { HopDraft } from './hop-draft.ts';
 import { counted, keyOf } from './words.ts';
@@ -47,11 +49,24 @@ export class Journey {
   readonly frames: FrameList;
   /** It was saved without frames. Later ones would be a replay without a beginning. */
   readonly #lacksFrames: boolean;
+  readonly facts: FactList;
+  /** The same for the facts that beats are made of. */
+  readonly #lacksFacts: boolean;
+  /** The frame of the latest hop. */
+  #lastFrame: number | undefined;
   #lasting: OpenHop | undefined;
   /** The command itself named an object in a system namespace. */
   #concernsSystem: boolean;
 
-  constructor(command: string, at: number, saved: readonly SavedHop[] = [], frames: readonly Frame[] = []) {
+  constructor(
+    command: string,
+    at: number,
+    saved: readonly SavedHop[] = [],
+    frames: readonly Frame[] = [],
+    facts: readonly FoldedFact[] = [],
+  ) {
+    this.facts = new FactList(facts);
+    this.#lacksFacts = saved.length > 0 && facts.length === 0;
     this.frames = new FrameList(frames);
     this.#lacksFrames = saved.length > 0 && frames.length === 0;
     this.#concernsSystem = saved.some(({ stage, object }) => stage === 'request' && isSystem(object));
@@ -71,6 +86,7 @@ export class Journey {
     this.effect = 'none';
     this.#hops.clear();
     this.frames.clear();
+    this.facts.clear();
   }
 
   /** What happens to system Pods on the side, as when a node stops, would bury the learner's own. */
@@ -105,7 +121,13 @@ export class Journey {
       nodes: nodes.size > 1 ? `${nodes.size} nodes` : (draft.node ?? ''),
     });
     const isLoop = (hop.isProblem || draft.act === 'run') && hop.times > REPLAYED_ROUNDS * Math.max(1, hop.count);
-    if (!isLoop && !this.#lacksFrames) this.frames.add(draft, hop.number, offsetMs, occurrence);
+    if (!isLoop && !this.#lacksFrames) this.#lastFrame = this.frames.add(draft, hop.number, offsetMs, occurrence);
+  }
+
+  /** Call it after the hops of the same event: the last of them becomes the beat's most telling hop. */
+  tell(fact: Fact, { at, ...occurrence }: Occurrence): void {
+    if (this.#lacksFacts || this.#hops.size === 0 || !this.concerns(fact.object)) return;
+    this.facts.add(fact, { ...occurrence, atMs: Math.max(0, at - this.at), frame: this.#lastFrame });
   }
 
   /** Frees the hops: recent events may still point here. */
@@ -113,6 +135,7 @@ export class Journey {
     this.isDropped = true;
     this.#hops.clear();
     this.frames.clear();
+    this.facts.clear();
     this.#lasting = undefined;
   }
 

@@ -16,7 +16,7 @@ export interface Write {
 }
 
 /** Kinds that only repeat or index what another hop already says. */
-const BOOKKEEPING = new Set(['Endpoints', 'Event', 'Lease', 'IPAddress', 'ControllerRevision', 'CSINode']);
+export const BOOKKEEPING = new Set(['Endpoints', 'Event', 'Lease', 'IPAddress', 'ControllerRevision', 'CSINode']);
 
 const WARNINGS = new Map([
   ['BackOff', 'backed off before restarting a container of'],

@@ -1,6 +1,8 @@
 import * as z from 'zod';
 import type { SnapshotsCapability } from '../../cluster/cluster.ts';
 import { ACTS, JOURNEY_STAGES } from '../../contracts/explain/frame.ts';
+import { MAX_FACTS } from '../journey/beats/fact-list.ts';
+import { foldedFact, objectRef, stoppedComponents } from '../journey/beats/fact.ts';
 import { MAX_FRAMES } from '../journey/frames.ts';
 import { WAIT_STEPS } from '../journey/ghosts.ts';
 import { Journey, MAX_HOPS } from '../journey/journey.ts';
@@ -10,7 +12,6 @@ type Notes = Pick<SnapshotsCapability, 'recall' | 'remember'>;
 
 const MAX_SAVED_OBJECTS = 1_000;
 
-const objectRef = z.object({ kind: z.string(), namespace: z.string().optional(), name: z.string() });
 const strings = z.array(z.string());
 const savedHop = z.object({
   key: z.string(),
@@ -44,7 +45,7 @@ const savedFrame = savedHop
     objects: z.array(objectRef),
     revision: z.number().int().min(0),
     atMs: z.number(),
-    stopped: z.array(z.object({ id: z.string(), isNodeOff: z.boolean().optional() })),
+    stopped: stoppedComponents,
     verdicts: z
       .array(
         z.object({
@@ -69,6 +70,8 @@ const savedJourney = z.object({
   hops: z.array(savedHop).max(MAX_HOPS),
   /** Version 0.1.0 saved none. */
   frames: z.array(savedFrame).max(MAX_FRAMES).default([]),
+  /** A journey without them, or with some that this version does not know, is replayed in hops. */
+  facts: z.array(foldedFact).max(MAX_FACTS).catch([]),
   waits: z.array(z.object({ step: z.enum(WAIT_STEPS), component: z.string(), object: objectRef })),
   origins: strings,
 });
@@ -116,13 +119,14 @@ export class Archive {
       isTruncated: journey.isTruncated || journey.frames.isTruncated,
       hops: journey.save(),
       frames: journey.frames.all,
+      facts: journey.facts.all.map((fact) => ({ ...fact })),
       waits: this.#history.waits.of(journey).slice(0, MAX_SAVED_OBJECTS),
       origins: origins.slice(0, MAX_SAVED_OBJECTS).map(([key]) => key),
     };
   }
 
   #restore(saved: z.infer<typeof savedJourney>): Journey {
-    const journey = new Journey(saved.command, saved.at, saved.hops, saved.frames);
+    const journey = new Journey(saved.command, saved.at, saved.hops, saved.frames, saved.facts);
     journey.id = saved.id;
     journey.effect = saved.effect;
     journey.isTruncated = saved.isTruncated;

@@ -5,6 +5,7 @@ import { AuditTrace } from '../../cluster/audit-trace/audit-trace.ts';
 import { readLine } from '../../cluster/audit-trace/audit-event.ts';
 import { lineOf, type Recorded } from '../../cluster/audit-trace/testing.ts';
 import { TraceLog } from '../../cluster/trace-log.ts';
+import { beatsOf } from '../journey/beats/beats.ts';
 import { History } from './history.ts';
 
 it("builds a journey from a real API server's audit log and marks the inferred links", () => {
@@ -20,5 +21,10 @@ it("builds a journey from a real API server's audit log and marks the inferred l
     ['etcd stored Pod web.', false],
     ['The scheduler bound Pod web to node-2.', true],
     ['The kubelet on node-2 reported the status of Pod web.', true],
+  ]);
+  const beats = beatsOf(history.journeys.all[0]!.facts.all, [], 5);
+  expect(beats.map(({ summary, inferred = false }) => [summary, inferred])).toEqual([
+    ['You created Pod web.', false],
+    ['Pod web needs a node, so Kubernetes picks node-2.', true],
   ]);
 });

@@ -2,6 +2,8 @@ import type { StoppedComponent } from '../../contracts/explain/frame.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import type { Cause, TraceEvent } from '../../contracts/trace/index.ts';
 import type { ObjectChange } from '../../contracts/trace/object-change.ts';
+import { FactReader } from '../journey/beats/fact-reader.ts';
+import type { Fact } from '../journey/beats/fact.ts';
 import { answeredHops, isRead, parseRequest, storedHops } from '../journey/client-hops.ts';
 import { componentHops, type PodFacts } from '../journey/component-hops.ts';
 import type { HopDraft } from '../journey/hop-draft.ts';
@@ -21,7 +23,8 @@ const NO_FACTS: PodFacts = {};
 
 interface OpenRequest {
   readonly event: TraceEvent;
-  readonly reason: string | undefined;
+  /** The reason that a controller gave for it. */
+  readonly decision: TraceEvent | undefined;
   /** What caused it, or caused the decision behind it. */
   readonly grounds: Cause;
   /** Of etcd, when the request arrived. Zero if unknown. */
@@ -61,6 +64,7 @@ export class History {
   readonly #delivered = new RecentMap<number, ObjectRef>(2_000);
   readonly #pods = new RecentMap<string, KnownPod>(20_000);
   readonly #unprompted = new UnpromptedJourneys();
+  readonly #facts = new FactReader();
   readonly #onDidChange: (journey: Journey) => void;
   readonly #cluster: ClusterFacts;
   #tracedRevision = 0;
@@ -81,8 +85,8 @@ export class History {
     if (event.kind === 'request') {
       if (event.from === 'you') journeys = this.#command(event, realTime(event));
       const decision = this.#decisions.get(event.cause[0] ?? 0);
-      const [reason, grounds] = [decision && `${decision.label}.`, (decision ?? event).cause];
-      this.#requests.set(event.seq, { event, reason, grounds, revision: this.#revision, isStored: false });
+      const grounds = (decision ?? event).cause;
+      this.#requests.set(event.seq, { event, decision, grounds, revision: this.#revision, isStored: false });
     } else if (event.kind === 'store') journeys = this.#store(event, journeys);
     else if (event.kind === 'power') journeys = this.#power(event);
     else if (event.kind !== 'watch' || event.label.startsWith('ADDED pod ')) journeys = this.#work(event, journeys);
@@ -121,6 +125,7 @@ export class History {
     if (response.to !== 'you' || request.isStored) return;
     const concerned = isRead(request.event) ? journeys.filter(({ effect }) => effect === 'read') : journeys;
     this.#add(concerned, answeredHops(request.event, response), response.at);
+    this.#tell(concerned, this.#facts.ofAnswer(request.event, response), response.at);
   }
 
   #store(event: TraceEvent, causes: readonly Journey[]): readonly Journey[] {
@@ -136,10 +141,21 @@ export class History {
     if (journeys.length > known.length) for (const seq of request?.grounds ?? []) this.#owners.set(seq, journeys);
     const key = keyOf(object);
     const isTerminating = change.action === 'terminating' || this.#pods.get(key)?.isTerminating === true;
-    if (request && actor === 'you') this.#ownWrite(request, event, object, causes);
+    this.#facts.note(object, change, actor);
+    if (request && actor === 'you') this.#ownWrite(request, event, object, change, causes);
     else if (request && journeys.length > 0) {
-      const drafts = writeHops({ request: request.event, reason: request.reason, object, change, isTerminating });
-      this.#add(journeys, drafts, event.at, request.event.inferred);
+      const {
+        decision,
+        event: { inferred },
+      } = request;
+      const write = { request: request.event, object, change, isTerminating };
+      this.#add(journeys, writeHops({ ...write, reason: decision && `${decision.label}.` }), event.at, inferred);
+      this.#tell(
+        journeys,
+        this.#facts.ofWrite({ ...write, decision, before: this.#revisionBefore(request) }),
+        event.at,
+        inferred,
+      );
     }
     if (object.kind === 'Event') return NO_JOURNEYS;
     // A status report is a consequence, not an origin. A write without a request is Orrery's own, such as a fault.
@@ -149,16 +165,27 @@ export class History {
     return journeys;
   }
 
-  #ownWrite(request: OpenRequest, store: TraceEvent, object: ObjectRef, journeys: readonly Journey[]): void {
+  #ownWrite(
+    request: OpenRequest,
+    store: TraceEvent,
+    object: ObjectRef,
+    change: ObjectChange,
+    journeys: readonly Journey[],
+  ): void {
     // The API server also writes on the side, to a quota or an IPAddress, even if it then refuses the request.
     if (parseRequest(request.event).resource !== store.object?.resource) return;
     request.isStored = true;
     for (const journey of journeys) journey.effect = 'changed';
-    const before = request.revision || Math.max(0, this.#revision - 1);
+    const before = this.#revisionBefore(request);
     for (const draft of storedHops(request.event, store, object)) {
       const isBefore = draft.act === 'request' || draft.act === 'check';
       this.#add(journeys, [draft], store.at, false, isBefore ? before : this.#revision);
     }
+    this.#tell(journeys, this.#facts.ofOwnWrite(request.event, object, change), store.at);
+  }
+
+  #revisionBefore(request: OpenRequest): number {
+    return request.revision || Math.max(0, this.#revision - 1);
   }
 
   #notePod(key: string, { action, owner, node }: ObjectChange, isTerminating: boolean): void {
@@ -189,6 +216,7 @@ export class History {
       journey.beginWriting();
       journey.effect = 'changed';
       this.#add([journey], componentHops(event, undefined, NO_FACTS), event.at);
+      this.#tell([journey], this.#facts.ofPower(event), event.at);
     }
     this.#setOrigin(event.to, journey);
     this.waits.afterPower(event, journey);
@@ -200,6 +228,7 @@ export class History {
     const known = object ? union(causes, this.waits.resumedBy(event, object, componentOf(event))) : causes;
     const journeys = known.length === 0 && object ? this.#unpromptedWork(event, object) : known;
     if (event.kind === 'decision' && event.detail?.['reason']) this.#decisions.set(event.seq, event);
+    if (event.kind === 'cri') this.#facts.noteCall(event);
     if (journeys.length === 0) return journeys;
     const pod = (object && this.#pods.get(keyOf(object))) ?? NO_FACTS;
     const subject = object ?? (event.kind === 'cri' ? this.#delivered.get(event.cause[0] ?? 0) : undefined);
@@ -222,6 +251,16 @@ export class History {
     if (previous && previous !== journey) this.#onDidChange(previous);
     if (journey && journey.effect !== 'unprompted') this.origins.set(key, journey);
     else this.origins.delete(key);
+  }
+
+  #tell(journeys: readonly Journey[], facts: readonly Fact[], at: number, inferred = false): void {
+    if (facts.length === 0) return;
+    const occurrence = { at, inferred, revision: this.#revision, stopped: this.#cluster.stopped() };
+    for (const journey of journeys) {
+      if (journey.isDropped || journey.id === 0) continue;
+      for (const fact of facts) journey.tell(fact, occurrence);
+      this.#onDidChange(journey);
+    }
   }
 
   #add(

@@ -5,6 +5,7 @@ import type { Frame, StoppedComponent } from '../../contracts/explain/frame.ts';
 import type { JourneySummary, JourneyView } from '../../contracts/explain/journey.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import type { TraceEvent } from '../../contracts/trace/index.ts';
+import { beatsOf } from '../journey/beats/beats.ts';
 import { ghostsOf } from '../journey/ghosts.ts';
 import type { Journey } from '../journey/journey.ts';
 import { keyOf } from '../journey/words.ts';
@@ -56,7 +57,9 @@ export class JourneyStore implements Disposable {
     // A real cluster does not report every step, so only a stopped component is certain to hold one up.
     const certain = this.#cluster.provider === 'sim' ? ghosts : ghosts.filter(({ state }) => state === 'blocked');
     const isTruncated = journey.isTruncated || journey.frames.isTruncated;
-    return { ...journey.summary, hops: journey.hops(), frames: journey.frames.all, ghosts: certain, isTruncated };
+    const frames = journey.frames.all;
+    const beats = beatsOf(journey.facts.all, certain, frames.length);
+    return { ...journey.summary, hops: journey.hops(), frames, beats, ghosts: certain, isTruncated };
   }
 
   /** The commands that changed something and can be replayed, oldest first. */

@@ -9,8 +9,8 @@ import { RecentMap } from './recent-map.ts';
 const SAME_EPISODE_MS = 10 * 60_000;
 
 /**
- * Starts journeys for what happens without a command: a node that goes silent, a container that ends, a static Pod.
- * They begin with the symptom, so a chapter's fault is not given away.
+ * Starts journeys for what happens without a command: a node that goes silent, a container that ends, a static Pod,
+ * an autoscaler's decision. They begin with the symptom, so a chapter's fault is not given away.
  */
 export class UnpromptedJourneys {
   readonly #episodes = new RecentMap<string, { readonly journey: Journey; readonly lastAt: number }>(200);
@@ -19,6 +19,8 @@ export class UnpromptedJourneys {
     if (object.kind === 'Node' && change.ready === 'Unknown') return [begin(`Node ${object.name} went silent`, at)];
     if (object.kind === 'Node' && change.action === 'deleted' && actor.startsWith('cloud-controller-manager'))
       return [begin(`The machine of Node ${object.name} was gone`, at)];
+    if (change.scaled && actor.endsWith('/horizontal-pod-autoscaling'))
+      return [begin(`An autoscaler scaled ${object.kind} ${object.name}`, at)];
     const isMirror = object.kind === 'Pod' && change.owner?.kind === 'Node' && actor.startsWith('kubelet/');
     if (!isMirror || isSystemNamespace(object.namespace ?? '')) return [];
     if (change.action === 'created') return [begin(`Static Pod ${object.name} appeared`, at)];

@@ -124,6 +124,7 @@ describe('the data folder of 7a645c2', () => {
     expect(await find('Service', 'hello')).toMatchObject({ spec: { clusterIP: '10.96.57.170' } });
     expect(await host.lab('http', 'hello.default')).toContain('HTTP 200');
     expect(await host.lab('trace')).toContain('hello');
+    expect(JSON.parse(await host.lab('trace', '--json'))).toMatchObject({ beats: [] });
 
     const rollOut = await host.ask('lab:open', { chapter: 'roll-out' });
     expect(rollOut.setup.state).toBe('ready');

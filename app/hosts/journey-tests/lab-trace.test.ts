@@ -58,6 +58,10 @@ it('prints a journey that restarts, rewinds and resets with its cluster', async 
       { component: 'etcd', summary: 'etcd stored Pod web.', object },
       { component: 'kube-scheduler', summary: 'Waiting for kube-scheduler, which is stopped.', object },
     ],
+    beats: [
+      { summary: 'You created Pod web.' },
+      { summary: 'kube-scheduler is stopped, so nothing can find a node for Pod web.' },
+    ],
   });
 
   await close();

@@ -15,6 +15,7 @@ export async function pausedCluster(): Promise<{
   sim: SimCluster;
   store: JourneyStore;
   run: (...lines: string[]) => Promise<void>;
+  runLine: (line: string, complete: (command: string) => string) => Promise<void>;
   text: (id: number | undefined) => string;
 }> {
   const startAt = Date.UTC(2026, 0, 1);
@@ -40,15 +41,17 @@ export async function pausedCluster(): Promise<{
     await sim.close();
   });
   let terminal = 0;
-  /** Runs scenario commands as if each were typed in a terminal. */
-  async function run(...lines: string[]): Promise<void> {
-    for (const line of lines) {
-      const commandLine = line.replace(/ \{.*/, '');
-      store.mark({ terminal: ++terminal, commandLine, startedAt: 0 });
-      await store.during(commandLine, () => playScenario([line], sim));
-    }
+  /** Runs scenario commands, joined by `&&`, as one line in a terminal. `complete` edits each just before it runs. */
+  async function runLine(line: string, complete: (command: string) => string): Promise<void> {
+    const commandLine = line.replace(/ \{.*/, '');
+    store.mark({ terminal: ++terminal, commandLine, startedAt: 0 });
+    for (const command of line.split(' && '))
+      await store.during(commandLine, () => playScenario([complete(command)], sim));
   }
-  return { sim, store, run, text: (id) => journeyText(store.get(id)!) };
+  async function run(...lines: string[]): Promise<void> {
+    for (const line of lines) await runLine(line, (command) => command);
+  }
+  return { sim, store, run, runLine, text: (id) => journeyText(store.get(id)!) };
 }
 
 const SERVICE = 'create service web {"selector":{"app":"web"},"ports":[{"port":80}]}';

@@ -1,4 +1,5 @@
 import type { KubeObject, Stored } from '../../contracts/k8s/index.ts';
+import type { Grounds } from '../../contracts/trace/grounds.ts';
 import type { Cause } from '../../contracts/trace/index.ts';
 import type { Transport, TransportRequest, Verb } from '../machinery/transport.ts';
 
@@ -50,10 +51,12 @@ export class ApiClient {
     { resource, kind }: ResourceType<unknown>,
     { metadata }: Pick<KubeObject, 'metadata'>,
     cause: Cause,
+    grounds?: Grounds,
   ): Cause {
     const { namespace, name, uid } = metadata;
     const object = { resource, kind, namespace, name, uid };
-    return this.transport.decide?.({ label: `${kind} ${name} ${reason}`, cause, object, detail: { reason } }) ?? cause;
+    const detail = grounds ? { reason, grounds } : { reason };
+    return this.transport.decide?.({ label: `${kind} ${name} ${reason}`, cause, object, detail }) ?? cause;
   }
 
   get<T>(type: ResourceType<T>, namespace: string | undefined, name: string, cause: Cause = []): Promise<Stored<T>> {

@@ -303,7 +303,9 @@ class DaemonSetWorker implements Reconciler {
         tolerations: withDaemonTolerations(template.spec!),
       };
       try {
-        const decided = this.#context.client.because(`needs a Pod on ${nodesNow[index]}`, daemonSets, set, cause);
+        const decided = this.#context.client.because(`needs a Pod on ${nodesNow[index]}`, daemonSets, set, cause, {
+          plain: `DaemonSet ${set.metadata.name} wants a Pod on every eligible node`,
+        });
         await this.#podControl.create(subject(set), template, decided, { metadata: { labels }, spec });
       } catch (refusal) {
         if (!isNamespaceTerminating(refusal)) throw refusal;

@@ -140,7 +140,9 @@ class Collector {
     resourceVersion?: string,
   ): Promise<void> {
     const { namespace, name, uid } = object.metadata;
-    const decided = this.#context.client.because('has no owner left', type, object, cause);
+    const decided = this.#context.client.because('has no owner left', type, object, cause, {
+      plain: 'The owner is gone',
+    });
     await this.#context.client
       .delete(
         type,

@@ -233,12 +233,19 @@ class AutoscalingWorker implements Reconciler {
   ): Promise<void> {
     const { client, clock } = this.#context;
     const current = scale.spec?.replicas ?? 0;
+    const finding =
+      metrics.length > 0
+        ? `measures ${to > current ? 'more' : 'less'} load than its target`
+        : 'keeps the replicas within its limits';
+    const plain = `Autoscaler ${autoscaler.metadata.name} ${finding}`;
     try {
       await client.transport.send({
         method: 'PUT',
         path,
         body: { ...scale, spec: { ...scale.spec, replicas: to } },
-        cause: client.because(`wants ${to}, has ${current}: ${reason}`, horizontalPodAutoscalers, autoscaler, cause),
+        cause: client.because(`wants ${to}, has ${current}: ${reason}`, horizontalPodAutoscalers, autoscaler, cause, {
+          plain,
+        }),
       });
     } catch (error) {
       const { message } = error as Error;

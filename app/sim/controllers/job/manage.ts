@@ -103,7 +103,9 @@ export class JobPods {
     this.#expectations.expect(key, indexes.length);
     const template = isIndexed(job) ? withIndexVariable(job.spec!.template) : job.spec!.template;
     const reason = `needs ${indexes.length} more running`;
-    const decided = indexes.length > 0 ? this.#context.client.because(reason, jobs, job, cause) : cause;
+    const wanted = job.spec?.completions ?? 1;
+    const plain = `Job ${job.metadata.name} wants ${wanted} successful ${wanted === 1 ? 'Pod' : 'Pods'} and has ${counts.succeeded}`;
+    const decided = indexes.length > 0 ? this.#context.client.because(reason, jobs, job, cause, { plain }) : cause;
     let made = 0;
     const { started, failed, error } = await slowStartBatch(indexes.length, async (position) => {
       try {

@@ -1,3 +1,4 @@
+import { waited } from '../../../contracts/explain/elapsed.ts';
 import { rfc3339 } from '../../../base/clock/index.ts';
 import type { Node, NodeCondition, Stored } from '../../../contracts/k8s/index.ts';
 import type { Cause } from '../../../contracts/trace/index.ts';
@@ -83,7 +84,9 @@ export class NodeMonitor {
     const { name } = node.metadata;
     const conditions = this.#health.observe(node, informers.of(leases).get(`kube-node-lease/${name}`), clock.now());
     if (conditions) {
-      const decided = client.because('has stopped renewing its Lease', nodes, node, cause);
+      const waitedMs = this.#context.settings.nodeMonitorGracePeriodMs;
+      const grounds = { plain: `${name} has sent no heartbeat for ${waited(waitedMs)}`, waitedMs };
+      const decided = client.because('has stopped renewing its Lease', nodes, node, cause, grounds);
       await client.patch(nodes, undefined, name, { status: { conditions } }, decided, 'status');
     }
     const ready = conditions?.find(({ type }) => type === 'Ready') ?? readyOf(node);

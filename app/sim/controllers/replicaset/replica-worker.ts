@@ -6,6 +6,7 @@ import type {
   ReplicaSetStatus,
   Stored,
 } from '../../../contracts/k8s/index.ts';
+import type { Grounds } from '../../../contracts/trace/grounds.ts';
 import type { Cause } from '../../../contracts/trace/index.ts';
 import type { ResourceType } from '../../client/api-client.ts';
 import type { EventSubject } from '../../client/event-recorder.ts';
@@ -15,6 +16,7 @@ import { selectorFromSet, type Selector } from '../../machinery/labels.ts';
 import { clone, controllerOf, deepEqual, keyOf } from '../../machinery/objects.ts';
 import { claim, LOOKS_A_BREATH } from '../claim.ts';
 import type { ControllerContext } from '../context.ts';
+import { DESIRED_REPLICAS } from '../deployment/rolling.ts';
 import { Expectations } from '../expectations.ts';
 import { isNamespaceTerminating, PodControl, slowStartBatch } from '../pod-control.ts';
 import { availableInMs, deletionOrder, isActive, isAvailable, isReady, readySince } from '../pods.ts';
@@ -146,9 +148,19 @@ class ReplicaWorker<T extends Replicated> implements Reconciler {
     const difference = active.length - (set.spec?.replicas ?? 1);
     if (difference === 0) return;
     const reason = `wants ${set.spec?.replicas ?? 1}, has ${active.length}`;
-    const decided = this.#context.client.because(reason, this.#kind.type, set, cause);
+    const decided = this.#context.client.because(reason, this.#kind.type, set, cause, { gap: this.#gap(set, active) });
     if (difference < 0) await this.#createPods(set, Math.min(-difference, BURST), decided);
     else await this.#deletePods(set, active, Math.min(difference, BURST), decided);
+  }
+
+  /** A Deployment's only ReplicaSet with Pods counts for the Deployment. */
+  #gap(set: Stored<T>, active: readonly Stored<Pod>[]): Grounds['gap'] {
+    const wanted = set.spec?.replicas ?? 1;
+    const hasPods = (uid: string): boolean => this.#context.informers.of(pods).by('owner', uid).some(isActive);
+    const isAlone = !this.#kind.relatives(set, this.#context).some((uid) => uid !== set.metadata.uid && hasPods(uid));
+    const isWhole = isAlone && set.metadata.annotations?.[DESIRED_REPLICAS] === String(wanted);
+    const { kind, name } = (isWhole && controllerOf(set)) || { kind: this.#kind.type.kind, name: set.metadata.name };
+    return { kind, name, wanted, actual: active.length };
   }
 
   async #createPods(set: Stored<T>, count: number, cause: Cause): Promise<void> {

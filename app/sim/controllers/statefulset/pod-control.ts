@@ -34,7 +34,9 @@ export class StatefulPodControl {
       return false;
     try {
       const fresh = await this.createClaims(set, ordinal, cause);
-      const decided = client.because(`has no Pod with ordinal ${ordinal}`, statefulSets, set, cause);
+      const decided = client.because(`has no Pod with ordinal ${ordinal}`, statefulSets, set, cause, {
+        plain: `StatefulSet ${set.metadata.name} is missing its Pod number ${ordinal}`,
+      });
       const pod = await client.create(pods, set.metadata.namespace, makePod(set, template, revision, ordinal), decided);
       this.#event(set, 'Create', name, undefined, cause);
       await this.adjustClaims(set, pod, cause, fresh);

@@ -1,3 +1,4 @@
+import { waited } from '../../../contracts/explain/elapsed.ts';
 import { rfc3339 } from '../../../base/clock/index.ts';
 import type { Pod, Stored, Taint } from '../../../contracts/k8s/index.ts';
 import type { Cause } from '../../../contracts/trace/index.ts';
@@ -71,7 +72,8 @@ class Evictions implements Reconciler {
       patienceMs > 0
         ? `tolerates its node's NoExecute taint for only ${patienceMs / 1000} s`
         : "does not tolerate its node's NoExecute taint";
-    await this.#evict(key, this.#context.client.because(reason, pods, pod, cause));
+    const grounds = { plain: plainReason(node!.metadata.name, taints, patienceMs), waitedMs: patienceMs };
+    await this.#evict(key, this.#context.client.because(reason, pods, pod, cause, grounds));
   }
 
   #cancel(key: string, cause: Cause): void {
@@ -119,4 +121,10 @@ function patience(pod: Stored<Pod>, taints: readonly Taint[]): number | undefine
       shortest = Math.min(shortest ?? Infinity, Math.max(0, used.tolerationSeconds) * 1000);
   }
   return shortest;
+}
+
+function plainReason(node: string, taints: readonly { readonly key: string }[], waitedMs: number): string {
+  const isLost = taints.some(({ key }) => /^node\.kubernetes\.io\/(unreachable|not-ready)$/.test(key));
+  if (waitedMs > 0) return `${node} has ${isLost ? 'been NotReady' : 'had a NoExecute taint'} for ${waited(waitedMs)}`;
+  return `${node} has a NoExecute taint that is not tolerated`;
 }

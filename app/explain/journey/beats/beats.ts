@@ -1,0 +1,63 @@
+import type { Beat } from '../../../contracts/explain/beat.ts';
+import type { Ghost } from '../../../contracts/explain/journey.ts';
+import * as cluster from './cluster-beats.ts';
+import * as controllers from './controller-beats.ts';
+import { isRollingOut, isSame } from './fact-list.ts';
+import { isFailure, type FactType, type FoldedFact } from './fact.ts';
+import type { Teller, Wording } from './phrases.ts';
+import * as pods from './pod-beats.ts';
+import * as requests from './request-beats.ts';
+
+const TELLERS: Readonly<Record<FactType, Teller>> = { ...requests, ...controllers, ...pods, ...cluster };
+
+/** The ids of beats that have no fact of their own lie above those that do. */
+const PAUSE_IDS = 100_000;
+const GHOST_IDS = 200_000;
+
+type Unplaced = Omit<Beat, 'firstFrame'>;
+
+/** The beats of a journey: what happened, and then what holds it up. */
+export function beatsOf(all: readonly FoldedFact[], ghosts: readonly Ghost[], frameCount: number): Beat[] {
+  // That one request changed nothing is news only if none did.
+  const facts = all.filter(({ type }) => type !== 'answered' || all.every((other) => other.type === 'answered'));
+  const last = facts.at(-1);
+  if (!last) return [];
+  const happened = facts.flatMap((fact) => tell(fact, facts));
+  const awaited = ghosts.flatMap((ghost, index) => (ghost.stall ? [stall(ghost, index, frameCount, last)] : []));
+  let next = 0;
+  return [...happened, ...awaited].map((beat) => {
+    const { frame, revision } = beat;
+    const firstFrame = revision === undefined ? frame! : Math.min(next, frame ?? frameCount - 1);
+    next = Math.max(next, (frame ?? -1) + 1);
+    return { ...beat, firstFrame };
+  });
+}
+
+function tell(fact: FoldedFact, facts: readonly FoldedFact[]): Unplaced[] {
+  const story = facts.filter(({ subject }) => isSame(subject, fact.subject));
+  const beat = beatOf(fact, TELLERS[fact.type](fact, story.slice(0, story.indexOf(fact))));
+  const isLastWord = fact === story.findLast(({ type }) => type !== 'gaveUp');
+  if (!isLastWord || !isRollingOut(story) || !(isFailure(fact) || fact.type === 'restarted')) return [beat];
+  return [beat, { ...beatOf(fact, controllers.pause(story)), id: PAUSE_IDS + fact.id }];
+}
+
+function beatOf(fact: FoldedFact, { title, summary, cause, isBefore, failed }: Wording): Unplaced {
+  const { id, objects, atMs, stopped, frame, inferred } = fact;
+  return {
+    ...{ id, title, summary, atMs, stopped, frame },
+    cause: cause ?? fact.subject ?? fact.component,
+    effects: objects,
+    failed: failed ?? isFailure(fact),
+    revision: isBefore ? (fact.before ?? fact.revision) : fact.revision,
+    ...(inferred && { inferred }),
+  };
+}
+
+function stall(ghost: Ghost, index: number, frameCount: number, { atMs, stopped }: FoldedFact): Unplaced {
+  return {
+    ...{ id: GHOST_IDS + index, title: 'Held up', summary: ghost.stall!, atMs, stopped, frame: frameCount + index },
+    cause: ghost.component,
+    effects: ghost.object ? [ghost.object] : [],
+    failed: ghost.state === 'blocked',
+  };
+}

@@ -1,0 +1,49 @@
+// The parts that the sentences of beats share.
+import type { ObjectRef } from '../../../contracts/explain/object-ref.ts';
+import { LISTED } from '../frames.ts';
+import { counted } from '../words.ts';
+import type { FoldedFact } from './fact.ts';
+
+const MAX_QUOTE_LENGTH = 160;
+
+/** What a folded fact says. */
+export interface Wording {
+  readonly title: string;
+  readonly summary: string;
+  /** Default: the fact's subject, else its component. */
+  readonly cause?: ObjectRef | string;
+  /** The sentence is about the moment before the action. */
+  readonly isBefore?: boolean;
+  /** Default: whether the fact is a failure. */
+  readonly failed?: boolean;
+}
+
+/** @param story the facts about the same subject that came before it */
+export type Teller = (fact: FoldedFact, story: readonly FoldedFact[]) => Wording;
+
+export const named = (object: ObjectRef | undefined): string => (object ? `${object.kind} ${object.name}` : 'it');
+
+/** "Pod web" or "3 Pods". */
+export function objectsOf({ count, object }: FoldedFact): string {
+  return count > 1 && object ? counted(count, object.kind) : named(object);
+}
+
+/** "worker-1", "worker-1 and worker-2" or "5 nodes". */
+export function nodesOf({ nodes }: FoldedFact): string {
+  if (nodes.length <= 2) return nodes.join(' and ') || 'a node';
+  return nodes.length === LISTED ? 'many nodes' : `${nodes.length} nodes`;
+}
+
+/** The form that agrees with the number of objects. */
+export const agree = ({ count }: FoldedFact, one: string, several: string): string => (count > 1 ? several : one);
+
+export const amount = (count: number): string => (count === 1 ? 'one' : String(count));
+
+export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+
+/** Kubernetes' own message as the end of a sentence: ": its first line." */
+export function quoting(message: string | undefined): string {
+  const line = (message?.trim().split('\n')[0] ?? '').replace(/[.\s]+$/, '');
+  if (line === '') return '.';
+  return line.length > MAX_QUOTE_LENGTH ? `: ${line.slice(0, MAX_QUOTE_LENGTH)}…` : `: ${line}.`;
+}

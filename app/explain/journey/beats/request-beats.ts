@@ -1,0 +1,95 @@
+// What the learner did, and what the API server answered.
+import { actorOf, counted, nodeOf } from '../words.ts';
+import type { FoldedFact } from './fact.ts';
+import { agree, named, objectsOf, quoting, type Teller } from './phrases.ts';
+
+const PAST: Readonly<Record<string, string>> = {
+  create: 'created',
+  change: 'changed',
+  delete: 'deleted',
+  evict: 'evicted',
+  cordon: 'cordoned',
+  uncordon: 'uncordoned',
+};
+
+const CONSEQUENCES: Readonly<Record<string, string>> = {
+  cordon: ', so no new Pods go there',
+  uncordon: ', so new Pods may go there again',
+};
+
+export const asked: Teller = (fact) => {
+  const { component, variant = 'change', object, rollout, image, from, to = 0 } = fact;
+  const who = component === 'you' ? 'You' : actorOf(component);
+  const cause = component;
+  if (rollout) {
+    const version = image ? `a new Pod template with ${image}` : 'a new Pod template';
+    return { cause, title: 'New version', summary: `${who} gave ${objectsOf(fact)} ${version}.` };
+  }
+  if (variant === 'scale') {
+    const summary = `${who} scaled ${named(object)} from ${from} to ${counted(to, 'Pod')}.`;
+    return { cause, title: `You asked for ${to}`, summary };
+  }
+  const what = fact.count > 1 ? objectsOf(fact) : `${/^[AEIOU]/.test(object?.kind ?? '') ? 'an' : 'a'} ${object?.kind}`;
+  const summary = `${who} ${PAST[variant]} ${objectsOf(fact)}${CONSEQUENCES[variant] ?? ''}.`;
+  return { cause, title: `You ${PAST[variant]} ${what}`, summary };
+};
+
+const ANSWERS: Readonly<Record<string, string>> = {
+  read: 'You only read from the cluster, so nothing changed.',
+  'dry run': 'This was a dry run, so Kubernetes checked the request and stored nothing.',
+  same: 'The cluster already had what you asked for, so nothing changed.',
+};
+
+export const answered: Teller = ({ variant = 'same' }) => ({ title: 'Nothing changed', summary: ANSWERS[variant]! });
+
+export const refused: Teller = (fact) => {
+  const { variant, code, object, message } = fact;
+  const what = object ? objectsOf(fact) : 'what you named';
+  if (variant === 'evict' && code === 429) {
+    const summary = `Evicting ${what} would break a disruption budget, so Kubernetes refuses for now.`;
+    return { title: 'The budget says no', summary };
+  }
+  const reason = object && plainRefusal(fact);
+  if (reason) return { title: 'Refused', summary: `${what} ${reason}, so Kubernetes refused to ${variant} it.` };
+  return { title: 'Refused', summary: `Kubernetes refused to ${variant} ${what}${quoting(message)}` };
+};
+
+function plainRefusal({ code, variant, count }: FoldedFact): string | undefined {
+  if (count > 1) return undefined;
+  if (code === 409 && variant === 'create') return 'already exists';
+  // When a creation is not found, it is the namespace that is missing.
+  return code === 404 && variant !== 'create' ? 'does not exist' : undefined;
+}
+
+/** What does not happen while a program is stopped. */
+const OUTAGES: Readonly<Record<string, string>> = {
+  'kube-apiserver': 'nothing can be read or changed',
+  etcd: 'the API server cannot read or store anything',
+  'kube-scheduler': 'new Pods get no node',
+  'kube-controller-manager': 'nothing compares what is wanted with what is there',
+  'cloud-controller-manager': 'nothing manages load balancers or checks machines',
+  'kube-proxy': "that node's rules for Services no longer change",
+  'container-runtime': 'that node cannot start or stop containers',
+};
+
+export const power: Teller = (fact) => {
+  const { component, variant } = fact;
+  const [program = '', instance] = component.split('/');
+  const who = actorOf(component);
+  if (variant === 'started') return { title: 'Started', summary: `${who} runs again, so it catches up on its work.` };
+  if (program === 'kubelet') {
+    const node = { kind: 'Node', name: nodeOf(component) };
+    const isOff = fact.stopped.some(({ id, isNodeOff }) => id === component && isNodeOff);
+    const summary = `${isOff ? `The machine of ${node.name} is off` : `${who} stopped`}, so its heartbeats stop.`;
+    return { title: 'Heartbeats stop', summary, cause: node, failed: true };
+  }
+  const isOneOfSeveral = instance !== undefined && (program.endsWith('-manager') || program === 'etcd');
+  const outage = (!isOneOfSeveral && OUTAGES[program]) || 'its work is left undone';
+  return { title: 'Stopped', summary: `${who} stopped, so ${outage}.`, failed: true };
+};
+
+export const gone: Teller = (fact) => {
+  const cause = fact.object?.kind === 'Pod' ? agree(fact, 'Its containers have', 'Their containers have') : undefined;
+  const clause = cause ? `${cause} stopped` : `No finalizer holds ${agree(fact, 'it', 'them')} any more`;
+  return { title: 'Gone', summary: `${clause}, so ${objectsOf(fact)} ${agree(fact, 'is', 'are')} gone.` };
+};
