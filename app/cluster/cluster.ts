@@ -1,5 +1,6 @@
 import type { ProgramHost } from '../base/real-programs/protocol.ts';
 import type { Disposable, Event } from '../base/lifecycle/index.ts';
+import type { Timers } from '../contracts/explain/timers.ts';
 import type { CloudDetail } from '../contracts/inspection/index.ts';
 import type { PacketStep } from '../contracts/inspection/packet-step.ts';
 import type { KubeObject } from '../contracts/k8s/index.ts';
@@ -53,6 +54,7 @@ export interface Cluster extends AsyncDisposable {
 export interface Capabilities {
   readonly trace: TraceCapability;
   readonly time: TimeCapability;
+  readonly timers: TimersCapability;
   readonly components: ComponentsCapability;
   readonly inside: InsideCapability;
   readonly visitors: VisitorsCapability;
@@ -271,6 +273,11 @@ export interface TimeCapability {
   /** Lets this much time pass at once, with all that happens in it. */
   advance(ms: number): Promise<void>;
   setSpeed(speed: number): void;
+}
+
+/** What the components themselves are counting. */
+export interface TimersCapability {
+  read(): Timers;
 }
 
 /** Power switches and inspectors of the parts. */

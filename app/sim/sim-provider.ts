@@ -46,6 +46,7 @@ import { damageNotices } from './durability/damage-notices.ts';
 import { OwnImages } from './images/own/own-images.ts';
 import { simImages } from './sim-images.ts';
 import { simNodeShells } from './sim-node-shells.ts';
+import { simTimers } from './sim-timers.ts';
 
 export interface SimProviderOptions {
   /** Where the private kubeconfig goes (mode 0600). */
@@ -153,6 +154,7 @@ export class SimProvider implements Cluster {
       ownImages: simImages(ownImages, this.controls.notSimulated, () => this.sim),
       trace: this.#traceCapability(),
       time: this.#timeCapability(),
+      timers: simTimers(() => this.sim),
       components: this.#componentsCapability(),
       inside: this.#insideCapability(),
       visitors: simVisitors(() => this.sim),

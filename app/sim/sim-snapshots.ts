@@ -222,7 +222,7 @@ const momentOf = ({ at, revision }: Moment): Moment => ({ at, revision });
 const parsed = new WeakMap<Item['value'], KubeObject | undefined>();
 
 /** Undefined for what is no object, such as a key written with etcdctl. */
-function objectIn(value: Item['value']): KubeObject | undefined {
+export function objectIn(value: Item['value']): KubeObject | undefined {
   if (value instanceof StoredObject) return value.object;
   if (!parsed.has(value)) parsed.set(value, parseObject(value.encode()));
   return parsed.get(value);

@@ -1,9 +1,10 @@
 import type { Clock } from '../../base/clock/index.ts';
 import { DisposableStore, Emitter, type Disposable } from '../../base/lifecycle/index.ts';
 import type { ClusterSnapshot } from '../../contracts/ipc/map.ts';
-import type { EndpointSlice, KubeObject, Node, Pod, Service } from '../../contracts/k8s/index.ts';
+import type { EndpointSlice, KubeObject, Node, Pod, Service, Stored } from '../../contracts/k8s/index.ts';
 import type { Cluster, ResourceRef, TableRow } from '../cluster.ts';
 import { nodeViews, podViews, serviceViews } from './views.ts';
+import { WANTED_KINDS, wantedViews } from './wanted/index.ts';
 
 const core = (resource: string): ResourceRef => ({ group: '', version: 'v1', resource });
 const PUSH_PERIOD_MS = 200;
@@ -32,6 +33,8 @@ export class ClusterMap implements Disposable {
   #services: Rows<Service> = new Map();
   #slices: Rows<EndpointSlice> = new Map();
   #namespaces: Rows<KubeObject> = new Map();
+  /** By kind: the other objects that have a card. */
+  readonly #wanted = new Map<string, Rows<unknown>>();
   #sentCaptions = '';
   #captionTimer: Disposable | undefined;
   #isDisposed = false;
@@ -85,6 +88,7 @@ export class ClusterMap implements Disposable {
       { group: 'discovery.k8s.io', version: 'v1', resource: 'endpointslices' },
       (rows) => (this.#slices = rows),
     );
+    this.#watchWanted();
     this.#readVersion();
     await new Promise<void>((resolve) => {
       const timeout = this.#clock.schedule(FIRST_LIST_TIMEOUT_MS, resolve);
@@ -93,6 +97,25 @@ export class ClusterMap implements Disposable {
         resolve();
       });
     });
+  }
+
+  /** The first snapshot does not wait for these. */
+  #watchWanted(): void {
+    for (const ref of WANTED_KINDS.filter(({ kind }) => kind !== 'Service')) {
+      const onChange = (rows: Rows<unknown>): void => {
+        this.#wanted.set(ref.kind, rows);
+        this.#changed();
+      };
+      // Asking again for a kind that this user may not list would fill a real cluster's audit log.
+      const onError = ({ message }: Error): void => (/: 40[34] /.test(message) && !this.#wanted.has(ref.kind) ? watch.dispose() : undefined);
+      const watch = this.#cluster.client.watchRows(ref, onChange, onError);
+      this.#life.add({ dispose: () => watch.dispose() });
+    }
+  }
+
+  #list<T>(kind: string): Stored<T>[] {
+    const own: Partial<Record<string, Rows<unknown>>> = { Pod: this.#pods, Service: this.#services, EndpointSlice: this.#slices };
+    return [...((own[kind] ?? this.#wanted.get(kind))?.values() ?? [])].map(({ object }) => object as Stored<T>);
   }
 
   #readVersion(): void {
@@ -123,6 +146,7 @@ export class ClusterMap implements Disposable {
       namespaces: [...this.#namespaces.values()].map(({ object }) => object.metadata.name),
       nodes: nodeViews(this.#nodes, this.#pods),
       services: serviceViews(this.#services, this.#slices),
+      wanted: wantedViews((kind) => this.#list(kind)),
     };
   }
 

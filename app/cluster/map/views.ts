@@ -1,6 +1,8 @@
 import type { ContainerView, NodeView, PodView, Resources, ServiceView } from '../../contracts/ipc/map.ts';
 import type { Container, ContainerStatus, EndpointSlice, Node, Pod, Service } from '../../contracts/k8s/index.ts';
 import type { TableRow } from '../cluster.ts';
+import { probesOf } from './probes.ts';
+import { versionOf } from './version.ts';
 import { workloadOf } from './workload.ts';
 
 type Rows<T> = ReadonlyMap<string, TableRow<T>>;
@@ -19,6 +21,7 @@ export function podViews(rows: Rows<Pod>): PodView[] {
       ...(status?.podIP ? { ip: status.podIP } : {}),
       ...(owner ? { owner: `${owner.kind}/${owner.name}` } : {}),
       workload: workloadOf('Pod', metadata),
+      version: versionOf('Pod', metadata),
       ...(spec?.containers?.[0]?.image ? { image: spec.containers[0].image } : {}),
       ...(metadata?.creationTimestamp ? { createdAt: metadata.creationTimestamp } : {}),
       requests: requestsOf(object),
@@ -26,10 +29,10 @@ export function podViews(rows: Rows<Pod>): PodView[] {
       phase: status?.phase ?? 'Unknown',
       ready: status?.conditions?.some(({ type, status: value }) => type === 'Ready' && value === 'True') ?? false,
       ...whyOf(object),
-      containers: (spec?.containers ?? []).map(({ name }) =>
+      containers: (spec?.containers ?? []).map((container) =>
         containerView(
-          name,
-          status?.containerStatuses?.find((one) => one.name === name),
+          container,
+          status?.containerStatuses?.find(({ name }) => name === container.name),
         ),
       ),
       isStatic: metadata?.annotations?.[STATIC] !== undefined,
@@ -57,15 +60,17 @@ function whyOf({ status }: Pod): { why?: string } {
   return why ? { why } : {};
 }
 
-function containerView(name: string, status: ContainerStatus | undefined): ContainerView {
+function containerView(container: Container, status: ContainerStatus | undefined): ContainerView {
+  const probes = probesOf(container);
   const { running, terminated, waiting } = status?.state ?? {};
   const reason = waiting?.reason ?? terminated?.reason;
   return {
-    name,
+    name: container.name,
     state: running ? 'running' : terminated ? 'terminated' : 'waiting',
     ready: status?.ready ?? false,
     restarts: status?.restartCount ?? 0,
     ...(reason ? { reason } : {}),
+    ...(probes.length > 0 ? { probes } : {}),
   };
 }
 

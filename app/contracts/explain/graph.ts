@@ -9,6 +9,8 @@ export interface GraphNode extends ObjectStatus {
   readonly detail?: string;
   /** `NAMESPACE/KIND/NAME` of the workload whose colour it takes. */
   readonly workload?: string;
+  /** Of a Pod or ReplicaSet: the version whose colour it takes instead. */
+  readonly version?: string | undefined;
   readonly labels?: Readonly<Record<string, string>> | undefined;
   /** By which it finds its Pods, as kubectl's `-l` takes it. */
   readonly selector?: string | undefined;

@@ -113,6 +113,8 @@ export interface ProbeView {
   readonly nextAt?: number | undefined;
   /** The last answer; absent before the first. */
   readonly last?: boolean | undefined;
+  /** What the last answer said, if it was a failure. */
+  readonly failure?: string | undefined;
   /** So many answers like the last in a row. */
   readonly inARow: number;
   /** So many failures in a row count. */

@@ -1,3 +1,4 @@
+import type { Timers } from '../explain/timers.ts';
 import type { JourneyRequests } from './journey.ts';
 import type { GraphRequests } from '../explain/graph.ts';
 import type { TrafficRequests } from '../explain/traffic.ts';
@@ -130,6 +131,9 @@ export interface Requests
   'time:state': [void, TimeView];
   'time:set': [{ readonly paused?: boolean; readonly speed?: number }, TimeView];
   'time:step': [void, TimeView];
+  /** Runs the simulated clock to a moment, by an hour at most. */
+  'time:skip': [{ readonly until: number }, TimeView];
+  'timers:view': [void, Timers];
   'stand-ins:list': [void, readonly string[]];
   'outbound:allow': [{ readonly address: string }, void];
   'past:view': [void, PastView];

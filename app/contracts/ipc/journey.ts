@@ -7,7 +7,7 @@ import type { CommandMoment } from './past.ts';
 import type { CommandMark } from './terminals.ts';
 
 /** The objects of the Architecture view at an earlier revision. */
-export type PastCluster = Pick<ClusterSnapshot, 'nodes' | 'pods' | 'services'>;
+export type PastCluster = Pick<ClusterSnapshot, 'nodes' | 'pods' | 'services' | 'wanted' | 'timers'>;
 
 export interface JourneyRequests extends StorageRequests {
   /** Without an id: the last command that tried to change something, else the last command. Undefined while `known` is current. */

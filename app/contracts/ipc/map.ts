@@ -1,5 +1,9 @@
 /** What the diagram draws besides messages: state, pushed whole whenever it changes (it is small). */
 
+import type { Timers } from '../explain/timers.ts';
+import type { WantedView } from '../explain/wanted.ts';
+import type { ProbeView } from '../inspection/index.ts';
+
 export type ClusterState = 'starting' | 'running' | 'degraded' | 'stopped' | 'failed';
 
 /** A part with its power switch. */
@@ -20,6 +24,13 @@ export interface ContainerView {
   readonly restarts: number;
   /** `CrashLoopBackOff`, `ImagePullBackOff`, `Completed` … */
   readonly reason?: string;
+  readonly probes?: readonly ProbeSpecView[];
+}
+
+export interface ProbeSpecView {
+  readonly kind: ProbeView['kind'];
+  /** `GET /healthz`, `TCP 5432`, `cat /tmp/ready` */
+  readonly action: string;
 }
 
 export interface PodView {
@@ -42,6 +53,8 @@ export interface PodView {
   readonly owner?: string;
   /** What the learner created to get this Pod: `Deployment/web`, or the Pod itself. */
   readonly workload?: string;
+  /** Equal for the Pods of one template of one workload. It decides their colour. */
+  readonly version?: string;
   readonly createdAt?: string;
   /** Of its first container. */
   readonly image?: string;
@@ -95,5 +108,8 @@ export interface ClusterSnapshot {
   readonly nodes: readonly NodeView[];
   readonly pods: readonly PodView[];
   readonly services: readonly ServiceView[];
+  readonly wanted?: readonly WantedView[];
+  /** Of an earlier moment only, and without countdowns. The present's are asked for with `timers:view`. */
+  readonly timers?: Timers | undefined;
   readonly parts: readonly PartView[];
 }

@@ -126,8 +126,10 @@ export const REQUEST_CLASSES: { readonly [C in RequestChannel]: ClassOf<C> } = {
   'terminal:shells': 'tool',
   'terminal:write': 'tool',
   'time:set': 'power',
+  'time:skip': 'power',
   'time:state': 'tool',
   'time:step': 'power',
+  'timers:view': 'insight',
   // Empty where insight is refused.
   'trace:since': 'tool',
   'traffic:set': 'insight',

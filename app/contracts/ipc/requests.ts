@@ -79,6 +79,8 @@ export const validators: Readonly<Record<RequestChannel, z.ZodType>> = {
   'time:state': nothing,
   'time:set': z.strictObject({ paused: z.boolean().optional(), speed: z.number().min(0.01).max(10_000).optional() }),
   'time:step': nothing,
+  'time:skip': z.strictObject({ until: z.number().min(0) }),
+  'timers:view': nothing,
   'stand-ins:list': nothing,
   'outbound:allow': z.strictObject({ address: z.string().min(1).max(300) }),
   'past:view': nothing,

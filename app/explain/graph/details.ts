@@ -1,8 +1,9 @@
+import { imageTagOf } from '../../cluster/map/version.ts';
 import type { GraphNode } from '../../contracts/explain/graph.ts';
 import type { KubeObject, Pod, Stored } from '../../contracts/k8s/index.ts';
 import type { ObjectSource } from '../objects/object-source.ts';
 import { podTemplateOf } from '../objects/pods.ts';
-import { imageTagOf, isSuperseded } from '../objects/revisions.ts';
+import { isSuperseded } from '../objects/revisions.ts';
 import { formatSelector, selectorOf } from '../objects/selectors.ts';
 import { policiesFor } from '../why/causes/network-policies.ts';
 

@@ -1,3 +1,4 @@
+import { versionOf } from '../../cluster/map/version.ts';
 import { workloadOf } from '../../cluster/map/workload.ts';
 import type { GraphEdge, GraphNode, ObjectGraph } from '../../contracts/explain/graph.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
@@ -84,7 +85,8 @@ function byAge({ metadata: a }: KubeObject, { metadata: b }: KubeObject): number
 function objectNode(object: Stored<KubeObject>, source: ObjectSource): GraphNode {
   const ref = refOf(object);
   const workload = `${ref.namespace ?? ''}/${workloadOf(object.kind, object.metadata)}`;
-  return { id: idOf(ref), ref, workload, ...statusOf(object, source), ...detailsOf(object, source) };
+  const version = ['Pod', 'ReplicaSet'].includes(object.kind) ? versionOf(object.kind, object.metadata) : undefined;
+  return { id: idOf(ref), ref, workload, version, ...statusOf(object, source), ...detailsOf(object, source) };
 }
 
 function placeholder({ target, problem, isExternal }: Link, referrer: ObjectRef, source: ObjectSource): GraphNode {

@@ -1,15 +1,7 @@
-import type { KubeObject, PodSpec } from '../../contracts/k8s/index.ts';
+import type { KubeObject } from '../../contracts/k8s/index.ts';
 import type { ObjectSource } from './object-source.ts';
 
 const REVISION = 'deployment.kubernetes.io/revision';
-const DIGEST_LENGTH = 7;
-
-/** The first container's image without its registry and path: `nginx:1.27`. */
-export function imageTagOf(spec: PodSpec | undefined): string {
-  const [name = '', digest] = (spec?.containers?.[0]?.image ?? '').split('@');
-  const short = name.split('/').at(-1)!;
-  return digest && !short.includes(':') ? `${short}@${digest.replace(/^\w+:/, '').slice(0, DIGEST_LENGTH)}` : short;
-}
 
 /** The Deployment revision that a Pod belongs to. */
 export function revisionOf(pod: KubeObject, objects: ObjectSource): string | undefined {

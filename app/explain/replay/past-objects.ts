@@ -1,6 +1,7 @@
 import type { TableRow } from '../../cluster/cluster.ts';
 import { nodeStatusText, tallyPod } from '../../cluster/map/printed-status.ts';
 import { nodeViews, podViews, serviceViews } from '../../cluster/map/views.ts';
+import { wantedViews } from '../../cluster/map/wanted/index.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import type { PastCluster } from '../../contracts/ipc/journey.ts';
 import type { EndpointSlice, KubeObject, Node, Pod, Service, Stored } from '../../contracts/k8s/index.ts';
@@ -57,6 +58,7 @@ export class PastObjects implements ObjectSource {
       pods: podViews(pods),
       nodes: nodeViews(this.#rows<Node>('Node'), pods),
       services: serviceViews(this.#rows<Service>('Service'), this.#rows<EndpointSlice>('EndpointSlice')),
+      wanted: wantedViews((kind) => this.list(kind)),
     };
   }
 

@@ -1,11 +1,18 @@
 import type { Clock } from '../../base/clock/index.ts';
 import { DisposableStore, type Disposable } from '../../base/lifecycle/index.ts';
+import type { Countdown } from '../../contracts/explain/timers.ts';
 import type { Cause } from '../../contracts/trace/index.ts';
 import { WorkQueue, type Patience } from './work-queue.ts';
 
 /** Re-reads the state behind a key and moves the world towards it. Acts on level, not edge; throwing means: back off. */
 export interface Reconciler {
-  reconcile(key: string, cause: Cause): Promise<{ readonly requeueAfterMs?: number } | void>;
+  reconcile(key: string, cause: Cause): Promise<Reconciled | void>;
+}
+
+export interface Reconciled {
+  readonly requeueAfterMs?: number;
+  /** What it waits for on behalf of this key, until the key's next turn. */
+  readonly countdowns?: readonly Countdown[];
 }
 
 export interface LoopReport {
@@ -26,6 +33,7 @@ export class ControlLoop implements Disposable {
   readonly #clock: Clock;
   readonly #reconciler: Reconciler;
   readonly #disposables = new DisposableStore();
+  readonly #countdowns = new Map<string, readonly Countdown[]>();
   #lastReconcileAt: number | undefined;
   #lastKey: string | undefined;
   #lastError: string | undefined;
@@ -50,6 +58,10 @@ export class ControlLoop implements Disposable {
     };
   }
 
+  get countdowns(): Countdown[] {
+    return [...this.#countdowns.values()].flat();
+  }
+
   dispose(): void {
     this.#disposables.dispose();
   }
@@ -63,9 +75,12 @@ export class ControlLoop implements Disposable {
         const result = await this.#reconciler.reconcile(key, cause);
         this.queue.forget(key);
         this.#lastError = undefined;
+        if (result?.countdowns) this.#countdowns.set(key, result.countdowns);
+        else this.#countdowns.delete(key);
         if (result?.requeueAfterMs !== undefined) this.queue.addAfter(key, result.requeueAfterMs, cause);
       } catch (error) {
         this.#lastError = error instanceof Error ? error.message : String(error);
+        this.#countdowns.delete(key);
         this.queue.addRateLimited(key, cause);
       }
       this.queue.done(key);

@@ -1,4 +1,5 @@
 import { DisposableStore, Emitter } from '../../base/lifecycle/index.ts';
+import type { ComponentTimers } from '../../contracts/explain/timers.ts';
 import type { LoopView } from '../../contracts/inspection/index.ts';
 import type { PartId } from '../../contracts/trace/index.ts';
 import type { Component, Inspection } from '../machinery/component.ts';
@@ -71,6 +72,11 @@ export abstract class LoopManager<Loop extends { readonly name: string }> implem
 
   report(name: string): LoopReport | undefined {
     return this.leadership.work?.running.get(name)?.loop.report();
+  }
+
+  timers(): ComponentTimers {
+    const loops = [...(this.leadership.work?.running.values() ?? [])];
+    return { countdowns: loops.flatMap(({ loop }) => loop.countdowns), probes: [] };
   }
 
   /** All loops, those that do not run too. */

@@ -1,3 +1,4 @@
+import type { ComponentTimers } from '../../contracts/explain/timers.ts';
 import type { KubeletDetail } from '../../contracts/inspection/index.ts';
 import type { Clock, Ids } from '../../base/clock/index.ts';
 import { DisposableStore, Emitter, toDisposable, type Disposable } from '../../base/lifecycle/index.ts';
@@ -285,6 +286,14 @@ export class Kubelet implements Component {
     this.plugins.stop();
     this.#tokens.clear();
     this.#onDidChange.fire(false);
+  }
+
+  timers(): ComponentTimers {
+    const timers = [...(this.#run?.workers.values() ?? [])].map((worker) => worker.timers());
+    return {
+      countdowns: timers.flatMap(({ countdowns }) => countdowns),
+      probes: timers.flatMap(({ probes }) => probes),
+    };
   }
 
   inspect(): Inspection {

@@ -1,3 +1,4 @@
+import type { ComponentTimers } from '../../contracts/explain/timers.ts';
 import type { PartId } from '../../contracts/trace/index.ts';
 import type { Event } from '../../base/lifecycle/index.ts';
 
@@ -28,5 +29,7 @@ export interface Component {
   start(): void;
   stop(): void;
   inspect(): Inspection;
+  /** What it is waiting for, for the diagram. */
+  timers?(): ComponentTimers;
   dispose(): void;
 }

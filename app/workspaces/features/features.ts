@@ -7,6 +7,7 @@ import { journeyFeature } from './journey-feature.ts';
 import { memoryFeature } from './memory-feature.ts';
 import { outboundFeature } from './outbound-feature.ts';
 import { inspectorFeature } from './inspector-feature.ts';
+import { timersFeature } from './timers-feature.ts';
 import { trafficFeature } from './traffic-feature.ts';
 import { replayFeature } from './replay-feature.ts';
 import { whyFeature } from './why-feature.ts';
@@ -22,6 +23,7 @@ export const FEATURES: readonly FeatureFactory[] = [
   trafficFeature,
   journeyFeature,
   replayFeature,
+  timersFeature,
   notSimulatedFeature,
   outboundFeature,
   previewFeature,

@@ -1,5 +1,7 @@
 import { OrreryError } from '../../base/errors/index.ts';
 import { writeWhole } from '../../base/files/index.ts';
+import { heartbeatsOf } from '../../cluster/map/heartbeats.ts';
+import type { Lease } from '../../contracts/k8s/index.ts';
 import { buildGraph } from '../../explain/graph/graph.ts';
 import { momentsBeforeCommands } from '../../explain/replay/moments.ts';
 import { ObjectHistory } from '../../explain/replay/object-history.ts';
@@ -26,10 +28,16 @@ export const replayFeature: FeatureFactory = ({ cluster, explanations, gate }) =
 
   return {
     handlers: {
-      'replay:cluster': ({ revision }) => ({
-        ...objectsAt(revision).cluster(),
-        stoppedIds: snapshots?.stoppedAt({ revision }),
-      }),
+      'replay:cluster'({ revision }) {
+        const objects = objectsAt(revision);
+        const heartbeats = heartbeatsOf(objects.list<Lease>('Lease'));
+        const now = snapshots?.momentOf({ revision }).at;
+        return {
+          ...objects.cluster(),
+          timers: now === undefined ? undefined : { now, heartbeats, countdowns: [], probes: [], isInferred: false },
+          stoppedIds: snapshots?.stoppedAt({ revision }),
+        };
+      },
       'replay:graph'({ revision, ...scope }) {
         const objects = objectsAt(revision);
         const { problems, blocked } = diagnosePast(objects, cluster.provider);

@@ -1,11 +1,11 @@
 import { parseTime, rfc3339 } from '../../../base/clock/index.ts';
 import type { CronJob, CronJobStatus, Job, Stored } from '../../../contracts/k8s/index.ts';
 import type { Cause } from '../../../contracts/trace/index.ts';
-import { ControlLoop, type Reconciler } from '../../client/control-loop.ts';
+import { ControlLoop, type Reconciled, type Reconciler } from '../../client/control-loop.ts';
 import { cronJobs, jobs } from '../../client/resource-types.ts';
 import { cronTimes, type CronTimes } from '../../machinery/cron/cron.ts';
 import { zonedTime } from '../../machinery/cron/zoned-time.ts';
-import { clone, controllerOf, deepEqual, keyOf } from '../../machinery/objects.ts';
+import { clone, controllerOf, deepEqual, keyOf, splitKey } from '../../machinery/objects.ts';
 import { isAlreadyExists, isNotFound } from '../../machinery/status.ts';
 import type { Controller, ControllerContext } from '../context.ts';
 import { controllerReference, isNamespaceTerminating } from '../pod-control.ts';
@@ -41,7 +41,7 @@ class CronJobWorker implements Reconciler {
     this.#context = context;
   }
 
-  async reconcile(key: string, cause: Cause): Promise<{ requeueAfterMs?: number } | void> {
+  async reconcile(key: string, cause: Cause): Promise<Reconciled | void> {
     const { informers, client } = this.#context;
     const cronJob = informers.of(cronJobs).get(key);
     if (!cronJob) return;
@@ -64,7 +64,13 @@ class CronJobWorker implements Reconciler {
     if (!deepEqual(status, cronJob.status ?? {}))
       await client.update(cronJobs, { ...cronJob, status }, cause, 'status');
     if (failure) throw failure;
-    return waitMs === undefined ? undefined : { requeueAfterMs: waitMs };
+    if (waitMs === undefined) return;
+    const since = parseTime(status.lastScheduleTime ?? cronJob.metadata.creationTimestamp);
+    const dueAt = this.#context.clock.now() + waitMs;
+    return {
+      requeueAfterMs: waitMs,
+      countdowns: [{ end: 'next-job', object: { kind: 'CronJob', ...splitKey(key) }, since, dueAt }],
+    };
   }
 
   /** What became of its Jobs. models the first half of syncCronJob */

@@ -6,10 +6,10 @@ import type {
   V2MetricStatus,
 } from '../../../contracts/k8s/index.ts';
 import type { Cause } from '../../../contracts/trace/index.ts';
-import { ControlLoop, type Reconciler } from '../../client/control-loop.ts';
+import { ControlLoop, type Reconciled, type Reconciler } from '../../client/control-loop.ts';
 import { horizontalPodAutoscalers, pods } from '../../client/resource-types.ts';
 import { parseSelector } from '../../machinery/labels.ts';
-import { deepEqual, keyOf } from '../../machinery/objects.ts';
+import { deepEqual, keyOf, splitKey } from '../../machinery/objects.ts';
 import type { Controller, ControllerContext } from '../context.ts';
 import { AutoscalerStatus } from './conditions.ts';
 import { ScaleLimits } from './limits.ts';
@@ -58,12 +58,19 @@ class AutoscalingWorker implements Reconciler {
     this.#selectors.delete(key);
   }
 
-  async reconcile(key: string, cause: Cause): Promise<{ requeueAfterMs: number } | void> {
+  async reconcile(key: string, cause: Cause): Promise<Reconciled | void> {
     const autoscaler = this.#context.informers.of(horizontalPodAutoscalers).get(key);
     if (!autoscaler) return this.forget(key);
     // Whatever came out: again after the period.
     await this.#autoscale(key, autoscaler, cause).catch(() => {});
-    return { requeueAfterMs: this.#context.settings.autoscalerSyncPeriodMs };
+    const period = this.#context.settings.autoscalerSyncPeriodMs;
+    const held = this.#limits.heldDown(key);
+    if (!held) return { requeueAfterMs: period };
+    // It notices the end of the window at its next turn.
+    const now = this.#context.clock.now();
+    const dueAt = now + Math.ceil((held.until - now) / period) * period;
+    const object = { kind: 'HorizontalPodAutoscaler', ...splitKey(key) };
+    return { requeueAfterMs: period, countdowns: [{ end: 'scale-down', object, since: held.since, dueAt }] };
   }
 
   /** models reconcileAutoscaler */

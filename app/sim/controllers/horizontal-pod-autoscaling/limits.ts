@@ -9,6 +9,8 @@ const TOO_FEW = ['TooFewReplicas', 'the desired replica count is less than the m
 interface Memory {
   recommendations: { readonly replicas: number; readonly at: number }[];
   changes: { readonly change: number; readonly at: number }[];
+  /** While an earlier, higher recommendation keeps it from scaling down. */
+  held?: { readonly since: number; readonly until: number } | undefined;
 }
 
 /** What was recommended and done lately, for each autoscaler: how far it may go now follows from it. */
@@ -23,6 +25,10 @@ export class ScaleLimits {
 
   forget(key: string): void {
     this.#memory.delete(key);
+  }
+
+  heldDown(key: string): Memory['held'] {
+    return this.#memory.get(key)?.held;
   }
 
   noteChange(key: string, change: number, now: number): void {
@@ -51,6 +57,9 @@ export class ScaleLimits {
     const lowest = Math.min(desired, ...within(upWindow));
     const highest = Math.max(desired, ...within(downWindow));
     const stable = behavior ? Math.min(Math.max(current, lowest), highest) : highest;
+    const holding = memory.recommendations.findLast(({ replicas }) => replicas >= current);
+    const isHeld = holding && Math.max(desired, minReplicas) < current && stable >= current;
+    memory.held = isHeld ? { since: holding.at, until: holding.at + downWindow } : undefined;
     memory.recommendations = [
       ...memory.recommendations.filter(({ at }) => at > now - Math.max(upWindow, downWindow)),
       { replicas: desired, at: now },

@@ -1,7 +1,7 @@
 import { parseTime, rfc3339 } from '../../../base/clock/index.ts';
 import type { Job, JobCondition, JobStatus, Pod, Stored } from '../../../contracts/k8s/index.ts';
 import type { Cause } from '../../../contracts/trace/index.ts';
-import { ControlLoop, type Reconciler } from '../../client/control-loop.ts';
+import { ControlLoop, type Reconciled, type Reconciler } from '../../client/control-loop.ts';
 import { jobs, pods } from '../../client/resource-types.ts';
 import { selectorFromLabelSelector } from '../../machinery/labels.ts';
 import { controllerOf, keyOf } from '../../machinery/objects.ts';
@@ -107,7 +107,7 @@ class JobWorker implements Reconciler {
     this.#records.delete(key);
   }
 
-  async reconcile(key: string, cause: Cause): Promise<{ requeueAfterMs?: number } | void> {
+  async reconcile(key: string, cause: Cause): Promise<Reconciled | void> {
     const { informers, clock } = this.#context;
     if (!informers.of(pods).synced || !informers.of(jobs).synced) return { requeueAfterMs: 5 };
     if (key.startsWith(ORPHAN)) return this.#releaseOrphan(key.slice(ORPHAN.length), cause);
@@ -150,7 +150,12 @@ class JobWorker implements Reconciler {
     const waits = [turn.waitMs, this.#deadlineIn(job, status, now)].filter(
       (wait): wait is number => wait !== undefined && wait > 0,
     );
-    return waits.length > 0 ? { requeueAfterMs: Math.min(...waits) } : undefined;
+    if (waits.length === 0) return;
+    const object = { kind: 'Job', namespace: job.metadata.namespace, name: job.metadata.name };
+    return {
+      requeueAfterMs: Math.min(...waits),
+      countdowns: turn.waitMs ? [{ end: 'retry', object, since: now, dueAt: now + turn.waitMs }] : [],
+    };
   }
 
   /** Why the Job comes to its end now, if it does. */

@@ -1,5 +1,6 @@
 import { waited } from '../../../contracts/explain/elapsed.ts';
 import { rfc3339 } from '../../../base/clock/index.ts';
+import type { Countdown } from '../../../contracts/explain/timers.ts';
 import type { Node, NodeCondition, Stored } from '../../../contracts/k8s/index.ts';
 import type { Cause } from '../../../contracts/trace/index.ts';
 import { leases, nodes, pods } from '../../client/resource-types.ts';
@@ -45,6 +46,11 @@ export class NodeMonitor {
     if (change === 'entered')
       for (const node of all) await this.#markReachable(node, this.#causeOf(node.metadata.name));
     if (change === 'left') this.#health.forgive(this.#context.clock.now());
+  }
+
+  /** When each Ready node becomes NotReady if no heartbeat comes. */
+  countdowns(): Countdown[] {
+    return [...this.#known.keys()].flatMap((name) => this.#health.countdown(name, this.#context.clock.now()) ?? []);
   }
 
   /** Gives those a NoExecute taint whose turn it is. Returns how long until the next one's. */

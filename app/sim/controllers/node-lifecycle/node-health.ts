@@ -1,4 +1,5 @@
 import { parseTime, rfc3339 } from '../../../base/clock/index.ts';
+import type { Countdown } from '../../../contracts/explain/timers.ts';
 import type { Lease, Node, NodeCondition, Stored } from '../../../contracts/k8s/index.ts';
 import type { ControllerSettings } from '../settings.ts';
 
@@ -53,6 +54,15 @@ export class NodeHealth {
     const conditions = silent(node, now);
     this.#nodes.set(name, { ...health, ready: conditions.find(({ type }) => type === 'Ready') });
     return conditions;
+  }
+
+  /** For a node that is Ready: the look at which its silence will have been too long. Call it at a look. */
+  countdown(name: string, now: number): Countdown | undefined {
+    const { nodeMonitorGracePeriodMs: grace, nodeMonitorPeriodMs: period } = this.#settings;
+    const health = this.#nodes.get(name);
+    if (health?.ready?.status !== 'True') return undefined;
+    const looks = Math.floor((health.heardAt + grace - now) / period) + 1;
+    return { end: 'not-ready', object: { kind: 'Node', name }, since: health.heardAt, dueAt: now + looks * period };
   }
 
   /** As if all had been heard of just now: the silence was ours. */

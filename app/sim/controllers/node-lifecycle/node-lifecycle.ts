@@ -1,5 +1,5 @@
 import type { Cause } from '../../../contracts/trace/index.ts';
-import { ControlLoop } from '../../client/control-loop.ts';
+import { ControlLoop, type Reconciled } from '../../client/control-loop.ts';
 import { leases, nodes } from '../../client/resource-types.ts';
 import type { Controller, ControllerContext } from '../context.ts';
 import { NodeMonitor } from './monitor.ts';
@@ -56,7 +56,7 @@ class NodeWorker {
     this.monitor = new NodeMonitor(context);
   }
 
-  async reconcile(key: string, cause: Cause): Promise<{ requeueAfterMs: number } | void> {
+  async reconcile(key: string, cause: Cause): Promise<Reconciled | void> {
     if (key === MONITOR) return this.#look();
     if (key === EVICTIONS) return this.#evict();
     const { informers, client, clock } = this.#context;
@@ -68,12 +68,12 @@ class NodeWorker {
     if (labels) await client.patch(nodes, undefined, key, { metadata: { labels } }, cause);
   }
 
-  async #look(): Promise<{ requeueAfterMs: number }> {
+  async #look(): Promise<Reconciled> {
     const { informers } = this.#context;
     if (!informers.of(nodes).synced || !informers.of(leases).synced) return { requeueAfterMs: EVICTION_PERIOD_MS };
     await this.monitor.look();
     this.wake();
-    return { requeueAfterMs: this.#context.settings.nodeMonitorPeriodMs };
+    return { requeueAfterMs: this.#context.settings.nodeMonitorPeriodMs, countdowns: this.monitor.countdowns() };
   }
 
   async #evict(): Promise<{ requeueAfterMs: number } | void> {

@@ -2,7 +2,7 @@ import { waited } from '../../../contracts/explain/elapsed.ts';
 import { rfc3339 } from '../../../base/clock/index.ts';
 import type { Pod, Stored, Taint } from '../../../contracts/k8s/index.ts';
 import type { Cause } from '../../../contracts/trace/index.ts';
-import { ControlLoop, type Reconciler } from '../../client/control-loop.ts';
+import { ControlLoop, type Reconciled, type Reconciler } from '../../client/control-loop.ts';
 import { nodes, pods } from '../../client/resource-types.ts';
 import { deepEqual, keyOf, splitKey } from '../../machinery/objects.ts';
 import { isNotFound } from '../../machinery/status.ts';
@@ -55,7 +55,7 @@ class Evictions implements Reconciler {
   }
 
   /** models processPodOnNode */
-  async reconcile(key: string, cause: Cause): Promise<{ requeueAfterMs: number } | void> {
+  async reconcile(key: string, cause: Cause): Promise<Reconciled | void> {
     const { clock, informers } = this.#context;
     const pod = informers.of(pods).get(key);
     const node = pod?.spec?.nodeName ? informers.of(nodes).get(pod.spec.nodeName) : undefined;
@@ -65,7 +65,11 @@ class Evictions implements Reconciler {
     if (!pod || patienceMs === undefined) return this.#cancel(key, cause);
     const since = this.#since.get(key) ?? clock.now();
     this.#since.set(key, since);
-    if (since + patienceMs > clock.now()) return { requeueAfterMs: since + patienceMs - clock.now() };
+    const dueAt = since + patienceMs;
+    if (dueAt > clock.now()) {
+      const countdown = { end: 'eviction', object: { kind: 'Pod', ...splitKey(key) }, since, dueAt } as const;
+      return { requeueAfterMs: dueAt - clock.now(), countdowns: pod.metadata.deletionTimestamp ? [] : [countdown] };
+    }
     this.#since.delete(key);
     if (pod.metadata.deletionTimestamp) return;
     const reason =

@@ -9,12 +9,13 @@ const FIRST_BACKOFF_MS = 10_000;
 const LAST_BACKOFF_MS = 300_000;
 
 /** What is remembered of the pulls for one container. */
-export const newImageState = (): ImageState => ({ failures: 0, retryAt: 0, message: '' });
+export const newImageState = (): ImageState => ({ failures: 0, failedAt: 0, retryAt: 0, message: '' });
 
 export interface ImageState {
   /** The image that the other fields are about. */
   image?: string;
   failures: number;
+  failedAt: number;
   retryAt: number;
   message: string;
 }
@@ -144,6 +145,7 @@ async function pull({ container, state, runtime, clock, pulls, keyring, cause, e
     return imageRef;
   } catch (error) {
     if (!(error instanceof RuntimeError) || error.code === 'Unavailable') throw error;
+    state.failedAt = clock.now();
     state.retryAt = clock.now() + Math.min(FIRST_BACKOFF_MS * 2 ** state.failures, LAST_BACKOFF_MS);
     state.failures++;
     state.message = error.message;

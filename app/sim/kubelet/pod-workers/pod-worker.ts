@@ -1,5 +1,6 @@
 import { parseTime } from '../../../base/clock/index.ts';
 import { DisposableStore, type Disposable } from '../../../base/lifecycle/index.ts';
+import type { ComponentTimers } from '../../../contracts/explain/timers.ts';
 import type { WorkerView } from '../../../contracts/inspection/index.ts';
 import type { Container, Pod, PodCondition, PodStatus, Stored } from '../../../contracts/k8s/index.ts';
 import type { Cause } from '../../../contracts/trace/index.ts';
@@ -20,6 +21,7 @@ import { isEcho } from './news.ts';
 import { patchStatus, rejection, writeStatus } from './reporter.ts';
 import { startSandbox } from './sandbox.ts';
 import { startContainer, StartFailed } from './start.ts';
+import { workerTimers } from './timers.ts';
 
 /** models kubelet: syncFrequency with its jitter; workerBackOff of a turn that failed */
 const RESYNC_MS = 70_000;
@@ -68,7 +70,7 @@ export class PodWorker implements Disposable {
   /** The API was told that nothing is left of it. */
   #terminated = false;
   #ending: Ending | undefined;
-  #stopping: { grace: number; done: Promise<void> } | undefined;
+  #stopping: { since: number; grace: number; done: Promise<void> } | undefined;
   #mountRetryMs = FIRST_MOUNT_RETRY_MS;
   #mountRetryAt = 0;
   #podIP: string | undefined;
@@ -128,6 +130,10 @@ export class PodWorker implements Disposable {
         describeMemory(container.name, this.#of(container.name), now),
       ),
     };
+  }
+
+  timers(): ComponentTimers {
+    return workerTimers(this.pod, this.#memory, this.#stopping);
   }
 
   get isOver(): boolean {
@@ -514,7 +520,7 @@ export class PodWorker implements Disposable {
       );
     const grace = this.#grace();
     const done = stopAllContainers({ ...this.#stopOptions(cause), containers, graceSeconds: grace });
-    this.#stopping = { grace, done };
+    this.#stopping = { since: clock.now(), grace, done };
     await done;
     this.#stopping = undefined;
     for (const sandbox of sandboxes) await runtime.stopPodSandbox(sandbox.id, cause);
@@ -561,6 +567,7 @@ export class PodWorker implements Disposable {
     const grace = this.#grace();
     if (!stopping || grace >= stopping.grace) return;
     stopping.grace = grace;
+    stopping.since = this.#context.clock.now();
     const { runtime } = this.#context;
     void runtime
       .listContainers({ podUid: this.pod.metadata.uid })

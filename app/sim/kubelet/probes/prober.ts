@@ -12,6 +12,7 @@ interface Turns {
   readonly probe: Probe;
   inARow: number;
   last: boolean | undefined;
+  failure?: string | undefined;
   over: boolean;
   nextAt: number;
 }
@@ -34,6 +35,8 @@ export interface ProberOptions {
 
 /** How soon a container is asked whether it is ready, once its start is known. */
 const TRIGGER_MS = 100;
+/** For the diagram. The event has the whole output. */
+const MAX_FAILURE_LENGTH = 200;
 
 /**
  * Asks one container how it is, again and again, by each of its probes.
@@ -68,14 +71,15 @@ export class Prober implements Disposable {
 
   /** Each probe, when it is asked next, and what it said. */
   report(): ProbeView[] {
-    return [...this.#turns].map(([kind, { probe, inARow, last, over, nextAt }]) => {
+    return [...this.#turns].map(([kind, { probe, inARow, last, failure, over, nextAt }]) => {
       const isDue = !over && (kind === 'startup') === (this.#startedAt === undefined);
       return {
         kind,
         inARow,
         failureThreshold: probe.failureThreshold ?? 3,
         ...(last === undefined ? {} : { last }),
-        ...(isDue ? { nextAt } : {}),
+        ...(failure === undefined ? {} : { failure }),
+        ...(isDue && !this.#life.isDisposed ? { nextAt } : {}),
       };
     });
   }
@@ -114,6 +118,7 @@ export class Prober implements Disposable {
     const { success, output, isWarning } = result;
     run.inARow = success === run.last ? run.inARow + 1 : 1;
     run.last = success;
+    run.failure = success ? undefined : output.slice(0, MAX_FAILURE_LENGTH);
     if (isWarning) onWarning(`${titleOf(kind)} probe warning: ${output}`);
     if (!success) onFailure(`${titleOf(kind)} probe failed: ${output}`);
     if (run.inARow < (success ? (probe.successThreshold ?? 1) : (probe.failureThreshold ?? 3))) return;

@@ -1,0 +1,51 @@
+import type { WantedView } from '../../../contracts/explain/wanted.ts';
+import type { KubeObject, Stored } from '../../../contracts/k8s/index.ts';
+import type { ResourceRef } from '../../cluster.ts';
+import { compareCronJob, compareJob } from './jobs.ts';
+import { Members, type Comparison, type ListObjects } from './members.ts';
+import { compareAutoscaler, compareBudget, compareClaim, compareService } from './policies.ts';
+import { compareDaemonSet, compareDeployment, compareReplicaSet, compareStatefulSet } from './replicas.ts';
+
+export interface WantedKind extends ResourceRef {
+  readonly kind: string;
+  /** Undefined for an object that gets no card. */
+  readonly compare: (object: never, members: Members) => Comparison | undefined;
+}
+
+/** The kinds that get a card, in the order in which the cards stand. */
+export const WANTED_KINDS: readonly WantedKind[] = [
+  { kind: 'Deployment', group: 'apps', version: 'v1', resource: 'deployments', compare: compareDeployment },
+  { kind: 'ReplicaSet', group: 'apps', version: 'v1', resource: 'replicasets', compare: compareReplicaSet },
+  { kind: 'StatefulSet', group: 'apps', version: 'v1', resource: 'statefulsets', compare: compareStatefulSet },
+  { kind: 'DaemonSet', group: 'apps', version: 'v1', resource: 'daemonsets', compare: compareDaemonSet },
+  { kind: 'CronJob', group: 'batch', version: 'v1', resource: 'cronjobs', compare: compareCronJob },
+  { kind: 'Job', group: 'batch', version: 'v1', resource: 'jobs', compare: compareJob },
+  {
+    kind: 'HorizontalPodAutoscaler',
+    group: 'autoscaling',
+    version: 'v2',
+    resource: 'horizontalpodautoscalers',
+    compare: compareAutoscaler,
+  },
+  { kind: 'PodDisruptionBudget', group: 'policy', version: 'v1', resource: 'poddisruptionbudgets', compare: compareBudget },
+  { kind: 'Service', group: '', version: 'v1', resource: 'services', compare: compareService },
+  { kind: 'PersistentVolumeClaim', group: '', version: 'v1', resource: 'persistentvolumeclaims', compare: compareClaim },
+];
+
+/** Wanted against actual, for everything that has been asked for. */
+export function wantedViews(list: ListObjects): WantedView[] {
+  const members = new Members(list);
+  return WANTED_KINDS.flatMap(({ kind, group, compare }) =>
+    list<KubeObject>(kind).flatMap((object) => {
+      const comparison = isOfGroup(object, group) && compare(object as never, members);
+      if (!comparison) return [];
+      const { uid, namespace = '', name, creationTimestamp: createdAt } = object.metadata;
+      return [{ uid, ref: { kind, namespace, name }, createdAt, ...comparison }];
+    }),
+  );
+}
+
+/** A custom resource may have the name of a built-in kind. The items of a watch have no `apiVersion`. */
+function isOfGroup({ apiVersion }: Stored<KubeObject>, group: string): boolean {
+  return apiVersion === undefined || apiVersion.split('/').slice(0, -1).join('') === group;
+}

@@ -1,0 +1,75 @@
+import { matchesSelector } from '../../../base/k8s/label-selector.ts';
+import type { WantedView } from '../../../contracts/explain/wanted.ts';
+import type { KubeObject, LabelSelector, Pod, Stored } from '../../../contracts/k8s/index.ts';
+
+/** The stored objects of one kind. */
+export type ListObjects = <T>(kind: string) => readonly Stored<T>[];
+
+/** What a kind says of one of its objects. */
+export type Comparison = Pick<WantedView, 'wanted' | 'actual' | 'state' | 'rows' | 'note'>;
+
+/** Finds the objects that belong to another, without a pass over all of them for each. */
+export class Members {
+  readonly #list: ListObjects;
+  readonly #indexes = new Map<string, Map<string, Stored<KubeObject>[]>>();
+
+  constructor(list: ListObjects) {
+    this.#list = list;
+  }
+
+  ownedBy<T>(kind: string, owner: Pick<Stored<KubeObject>, 'metadata'>): readonly Stored<T>[] {
+    const controllerUid = ({ metadata }: KubeObject): string[] =>
+      (metadata.ownerReferences ?? []).filter(({ controller }) => controller).map(({ uid }) => uid);
+    return this.#find(kind, 'owner', owner.metadata.uid, controllerUid);
+  }
+
+  /** Those in a namespace that have one label. */
+  labelled<T>(kind: string, namespace: string | undefined, [key, value]: [string, string]): readonly Stored<T>[] {
+    const labelsOf = ({ metadata }: KubeObject): string[] =>
+      Object.entries(metadata.labels ?? {}).map((label) => `${metadata.namespace} ${label.join('=')}`);
+    return this.#find(kind, 'label', `${namespace} ${key}=${value}`, labelsOf);
+  }
+
+  selectedPods(namespace: string | undefined, selector: LabelSelector | undefined): Stored<Pod>[] {
+    const [label] = Object.entries(selector?.matchLabels ?? {});
+    const candidates = label
+      ? this.labelled<Pod>('Pod', namespace, label)
+      : this.#list<Pod>('Pod').filter(({ metadata }) => metadata.namespace === namespace);
+    return candidates.filter((pod) => isActive(pod) && matchesSelector(pod.metadata.labels, selector));
+  }
+
+  /** The Pods that a controller counts: its own, still selected, and neither ending nor ended. */
+  activePods(owner: Pick<Stored<KubeObject>, 'metadata'>, selector: LabelSelector | undefined): Stored<Pod>[] {
+    const owned = this.ownedBy<Pod>('Pod', owner);
+    return owned.filter((pod) => isActive(pod) && matchesSelector(pod.metadata.labels, selector));
+  }
+
+  #find<T>(kind: string, index: string, key: string, keysOf: (object: KubeObject) => string[]): readonly Stored<T>[] {
+    let byKey = this.#indexes.get(`${kind} ${index}`);
+    if (!byKey) {
+      this.#indexes.set(`${kind} ${index}`, (byKey = new Map<string, Stored<KubeObject>[]>()));
+      for (const object of this.#list<KubeObject>(kind))
+        for (const one of keysOf(object)) {
+          if (!byKey.has(one)) byKey.set(one, []);
+          byKey.get(one)!.push(object);
+        }
+    }
+    return (byKey.get(key) ?? []) as unknown as readonly Stored<T>[];
+  }
+}
+
+export function isActive({ metadata, status }: Stored<Pod>): boolean {
+  return !metadata.deletionTimestamp && status?.phase !== 'Succeeded' && status?.phase !== 'Failed';
+}
+
+export function isReady({ status }: Stored<Pod>): boolean {
+  return status?.conditions?.some((condition) => condition.type === 'Ready' && condition.status === 'True') ?? false;
+}
+
+/** The oldest first, so that a slot keeps its place. */
+export function uidsOf(pods: readonly Stored<Pod>[]): string[] {
+  const placeOf = ({ metadata }: Stored<Pod>): string => `${metadata.creationTimestamp} ${metadata.name}`;
+  return pods.toSorted((a, b) => (placeOf(a) < placeOf(b) ? -1 : 1)).map(({ metadata }) => metadata.uid);
+}
+
+export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;

@@ -1,0 +1,86 @@
+// Objects that want something of Pods that they do not own.
+import { amountOf } from '../../../base/k8s/amount.ts';
+import type {
+  EndpointSlice,
+  PersistentVolumeClaim,
+  PodDisruptionBudget,
+  Service,
+  Stored,
+  V2HorizontalPodAutoscaler,
+} from '../../../contracts/k8s/index.ts';
+import { counted, isReady, uidsOf, type Comparison, type Members } from './members.ts';
+
+export function compareService({ metadata, spec }: Stored<Service>, members: Members): Comparison | undefined {
+  const { name, namespace } = metadata;
+  if (namespace === 'default' && name === 'kubernetes') return undefined;
+  if (spec?.type === 'ExternalName')
+    return { wanted: 'is an alias', actual: '', state: 'met', rows: [], note: `for ${spec.externalName}` };
+  const endpoints = members
+    .labelled<EndpointSlice>('EndpointSlice', namespace, ['kubernetes.io/service-name', name])
+    .flatMap((slice) => slice.endpoints ?? [])
+    .filter(({ conditions }) => conditions?.ready !== false);
+  const targets = new Set(endpoints.map(({ targetRef, addresses }) => targetRef?.uid ?? addresses[0]));
+  const state = targets.size > 0 ? 'met' : 'gap';
+  const labels = Object.entries(spec?.selector ?? {});
+  if (labels.length === 0)
+    return { wanted: 'has no selector', actual: `leads to ${counted(targets.size, 'endpoint')}`, state, rows: [] };
+  const selected = members.selectedPods(namespace, { matchLabels: spec!.selector! });
+  return {
+    wanted: `selects ${labels.map((label) => label.join('=')).join(',')}`,
+    actual: selected.length + targets.size === 0 ? 'matches no Pod' : `leads to ${counted(targets.size, 'Pod')}`,
+    state,
+    rows: [],
+    note: selected.length > 0 && !selected.some(isReady) ? 'no selected Pod is ready' : undefined,
+  };
+}
+
+export function compareBudget({ metadata, spec, status }: Stored<PodDisruptionBudget>, members: Members): Comparison {
+  const pods = members.selectedPods(metadata.namespace, spec?.selector);
+  const ready = pods.filter(isReady).length;
+  const wants = status?.desiredHealthy ?? 0;
+  const allowed = status?.disruptionsAllowed ?? 0;
+  return {
+    wanted: `wants ${wants} ready`,
+    actual: `has ${ready}`,
+    state: ready >= wants ? 'met' : 'gap',
+    rows: [{ label: '', podUids: uidsOf(pods), missing: Math.max(0, wants - pods.length) }],
+    note: allowed === 0 ? 'no Pod may be evicted' : `${counted(allowed, 'Pod')} may be evicted`,
+  };
+}
+
+export function compareClaim({ spec, status }: Stored<PersistentVolumeClaim>): Comparison {
+  const wants = String(spec?.resources?.requests?.['storage'] ?? '');
+  const has = status?.phase === 'Bound' ? String(status.capacity?.['storage'] ?? '') : undefined;
+  const isMet = has !== undefined && amountOf(has) >= amountOf(wants);
+  return {
+    wanted: `wants ${wants}`,
+    actual: has ? `has ${has}` : 'has no volume',
+    state: status?.phase === 'Lost' ? 'failed' : isMet ? 'met' : 'gap',
+    rows: [],
+  };
+}
+
+export function compareAutoscaler({ spec, status }: Stored<V2HorizontalPodAutoscaler>): Comparison {
+  const { scaleTargetRef, minReplicas = 1, maxReplicas, metrics = [] } = spec;
+  const note = `scales ${scaleTargetRef.name} from ${minReplicas} to ${counted(maxReplicas, 'Pod')}`;
+  const isActive = status?.conditions?.some((one) => one.type === 'ScalingActive' && one.status === 'True');
+  const state = isActive && status?.desiredReplicas === status?.currentReplicas ? 'met' : 'gap';
+  const resource = metrics.length === 1 ? metrics[0]!.resource : undefined;
+  if (!resource) {
+    const wanted = `wants ${status?.desiredReplicas ?? minReplicas}`;
+    return { wanted, actual: `has ${status?.currentReplicas ?? 0}`, state, rows: [], note };
+  }
+  const { target } = resource;
+  const current = status?.currentMetrics?.[0]?.resource?.current;
+  const textOf = (value: typeof current): string | undefined => {
+    if (target.type !== 'Utilization') return value?.averageValue?.toString();
+    return value?.averageUtilization === undefined ? undefined : `${value.averageUtilization}%`;
+  };
+  return {
+    wanted: `wants ${textOf(target)} ${resource.name === 'cpu' ? 'CPU' : resource.name}`,
+    actual: textOf(current) ? `has ${textOf(current)}` : 'has no metrics',
+    state,
+    rows: [],
+    note,
+  };
+}

@@ -1,0 +1,28 @@
+import type { ObjectRef } from './object-ref.ts';
+
+/** The Pods of one version of a workload, or those that a Service or budget counts. */
+export interface SlotRow {
+  /** The `version` of its Pods, where they share one. */
+  readonly version?: string | undefined;
+  /** Tells it from the other rows: `nginx:1.27`, `revision 2`. */
+  readonly label: string;
+  readonly podUids: readonly string[];
+  /** Wanted, and not there. */
+  readonly missing: number;
+}
+
+/** One object that the learner asked for, with what it wants against what is there. */
+export interface WantedView {
+  readonly uid: string;
+  readonly ref: ObjectRef & { readonly namespace: string };
+  /** `wants 3` */
+  readonly wanted: string;
+  /** `has 2` */
+  readonly actual: string;
+  /** `failed`: its controller has given up. */
+  readonly state: 'met' | 'gap' | 'failed';
+  readonly rows: readonly SlotRow[];
+  /** The rule that limits what its controller does now: `at most 4 Pods, at least 3 ready`. */
+  readonly note?: string | undefined;
+  readonly createdAt: string;
+}

@@ -1,0 +1,52 @@
+import { OrreryError } from '../../base/errors/index.ts';
+import type { Disposable } from '../../base/lifecycle/index.ts';
+import { heartbeatsOf, NODE_LEASES } from '../../cluster/map/heartbeats.ts';
+import type { Timers } from '../../contracts/explain/timers.ts';
+import type { Lease } from '../../contracts/k8s/index.ts';
+import { inferCountdowns } from '../../explain/timers/inferred.ts';
+import type { FeatureFactory } from './feature.ts';
+
+const LEASES = { group: 'coordination.k8s.io', version: 'v1', resource: 'leases', namespace: NODE_LEASES };
+/** Lets the component act on the timer that has just ended. */
+const SETTLE_MS = 200;
+/** More cluster time than this would keep the host busy for long. */
+const LONGEST_SKIP_MS = 60 * 60_000;
+
+/** Heartbeats, probes and countdowns: the components' own on the simulator, inferred on a real cluster. */
+export const timersFeature: FeatureFactory = ({ cluster, explanations, clock }) => {
+  let leases: readonly Lease[] = [];
+  let watch: Disposable | undefined;
+
+  function infer(): Timers {
+    watch ??= cluster.client.watchAll<Lease>(
+      LEASES,
+      (items) => (leases = [...items.values()]),
+      (error) => {
+        // Leases that are no longer received would look like nodes that fell silent.
+        leases = [];
+        if (/: 403 /.test(error.message)) watch?.dispose();
+      },
+    );
+    const now = clock.now();
+    const heartbeats = heartbeatsOf(leases);
+    const countdowns = inferCountdowns(explanations.objects, heartbeats, now);
+    return { now, heartbeats, countdowns, probes: [], isInferred: true };
+  }
+
+  return {
+    handlers: {
+      'timers:view': () => cluster.capability('timers')?.read() ?? infer(),
+      async 'time:skip'({ until }) {
+        const time = cluster.capability('time');
+        if (!time)
+          throw new OrreryError('no-capability', 'The clock of a real cluster cannot skip ahead.', {
+            remedy: 'The simulated cluster can.',
+          });
+        const left = until - time.state.now;
+        if (left > 0) await time.advance(Math.min(left + SETTLE_MS, LONGEST_SKIP_MS));
+        return time.state;
+      },
+    },
+    dispose: () => watch?.dispose(),
+  };
+};
