@@ -23,6 +23,7 @@ const FEATURE_LAYERS = [
   'playground',
   'preview',
   'cluster-map',
+  'overview',
   'objects',
   'resources',
   'storage',

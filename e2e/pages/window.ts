@@ -54,7 +54,7 @@ export class Window {
     await this.terminal.isReady();
   }
 
-  /** As Look inside does, without moving the focus. Does nothing where all are drawn, or no diagram is. */
+  /** Switches All components on without moving the focus. Does nothing where all are drawn, or no diagram is. */
   async showAllComponents(): Promise<void> {
     const toggle = this.page.getByRole('button', { name: 'All components', pressed: false });
     if (await toggle.isVisible()) await toggle.dispatchEvent('click');

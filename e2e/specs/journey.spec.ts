@@ -91,6 +91,6 @@ test('the first chapter shows the control plane as one box until the learner loo
   const { window } = await orrery.start({}, 'first-app');
   await expect(window.part('Node worker-1')).toBeVisible();
   await expect(window.part('etcd')).toBeHidden();
-  await window.part('Look inside').click();
+  await window.command('Show or hide all components');
   await expect(window.part('etcd')).toBeVisible();
 });

@@ -3,6 +3,7 @@ import { Layout } from '../pages/layout.ts';
 
 test('the views and their panels fit a small window at 150 %', async ({ orrery }) => {
   const { app, window } = await orrery.start({}, 'playground');
+  await window.showAllComponents();
   const { page, terminal } = window;
   const layout = new Layout(app, page);
   const button = (name: string) => page.getByRole('button', { name, exact: true });

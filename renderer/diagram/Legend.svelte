@@ -46,8 +46,8 @@
   {@render lines(OBJECT_LINES)}
 {:else}{@render lines(isObjects ? OBJECT_LINES : ARCHITECTURE_LINES)}{/if}
 <p>
-  Pods of one workload share a colour; those of an older revision are paler. When space is short, each Pod is a square.
-  A striped Pod runs a stand-in, not the real image.
+  Pods of one version of a workload share a colour. A card has a slot for each Pod that it wants; a dashed one is
+  missing. When space is short, each Pod is a square. A striped Pod runs a stand-in, not the real image.
 </p>
 <p>Arrow keys move, Enter inspects. Drag to pan. Zoom with + and −, or Ctrl and the wheel; 0 resets.</p>
 

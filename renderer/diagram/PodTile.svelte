@@ -15,12 +15,14 @@
     services?: string | undefined;
     /** Follows the status where there is room: its image or namespace. */
     note?: string | undefined;
-    /** A newer revision of its workload has Pods. */
-    isOlder?: boolean;
+    /** What it waits for. It follows the status, or takes its place. */
+    wait?: string | undefined;
+    /** The step is about something else. */
+    isReceded?: boolean;
     /** Set while a hop concerns it. A text takes the place of its status. */
     activity?: string | undefined;
   }
-  let { box, color, services, note, isOlder, activity }: Props = $props();
+  let { box, color, services, note, wait, isReceded, activity }: Props = $props();
   const { stage, standIns } = $derived.by(useSession());
 
   /** A name that must be cut keeps its end, which tells replicas apart. */
@@ -35,15 +37,16 @@
   );
   const shownCaption = $derived.by(() => {
     if (activity) return activity;
-    const withNote = note ? `${caption} · ${note}` : caption;
-    return textMeasurer()(withNote, 'caption') <= box.width - TILE_CHROME ? withNote : caption;
+    const fits = (text: string): boolean => textMeasurer()(text, 'caption') <= box.width - TILE_CHROME;
+    const wordings = [[caption, note, wait], [caption, wait], [wait ?? caption]];
+    return wordings.map((parts) => parts.filter(Boolean).join(' · ')).find(fits) ?? caption;
   });
   /** What fits behind the name in a row: down to the tag of its image. */
   const aside = $derived.by(() => {
     const measure = textMeasurer();
     const room = box.width - TILE_CHROME - measure(name, 'name') - 8;
     const texts = health === 'ready' && note ? [note, note.split(':').at(-1)!] : [caption];
-    return texts.find((text) => measure(text, 'caption') <= room);
+    return [wait ?? [], texts].flat().find((text) => measure(text, 'caption') <= room);
   });
   const label = $derived(`Pod ${name}, namespace ${namespace}, ${caption}${activity ? `, ${activity}` : ''}`);
 </script>
@@ -52,7 +55,8 @@
   class="view-item pod {box.form} {health}"
   class:stand-in={isStandIn}
   class:served={services}
-  class:older={isOlder}
+  class:receded={isReceded}
+  class:watched={wait && health === 'ready'}
   class:subject={activity !== undefined}
   class:highlighted={isInFocus(stage.focus, { kind: 'Pod', name })}
   style={boxStyle(box)}
@@ -64,7 +68,7 @@
   onclick={() => stage.select(isSelected ? undefined : id)}
 >
   {#if box.form !== 'cell'}
-    <HealthIcon {health} />
+    <HealthIcon health={wait && health === 'ready' ? 'waiting' : health} />
     <span class="text">
       <span class="line" style:--name-scale={box.nameScale}>
         <span class="view-name">{name.slice(0, -SUFFIX_LENGTH)}</span><span class="view-name suffix">
@@ -129,9 +133,13 @@
   .cell.ready {
     background: color-mix(in srgb, var(--owner) 75%, var(--raised));
   }
-  .pod.older.ready {
-    border-color: color-mix(in srgb, var(--owner) 35%, var(--edge));
-    background: color-mix(in srgb, var(--owner) 6%, var(--panel));
+  .pod.receded {
+    border-color: color-mix(in srgb, var(--owner) 25%, var(--edge));
+    background: none;
+    color: var(--muted);
+  }
+  .watched {
+    border-style: dashed;
   }
   .cell {
     justify-content: center;
@@ -142,7 +150,8 @@
     border-style: dashed;
     background: var(--raised);
   }
-  .waiting .view-caption {
+  .waiting .view-caption,
+  .watched .view-caption {
     color: var(--warn);
   }
   .failed {
@@ -166,7 +175,7 @@
     background-image: repeating-linear-gradient(135deg, transparent 0 4px, var(--raised) 4px 8px);
   }
   .subject:not(.cell) {
-    box-shadow: 0 0 0 3px color-mix(in srgb, var(--owner) 35%, transparent);
+    box-shadow: 0 0 0 3px color-mix(in srgb, var(--cause, var(--owner)) 45%, transparent);
   }
   .served::after {
     content: '';

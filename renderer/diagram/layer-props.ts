@@ -1,3 +1,5 @@
+import type { Beat } from '../../app/contracts/explain/beat.ts';
+import type { Timers } from '../../app/contracts/explain/timers.ts';
 import type { ClusterSnapshot } from '../../app/contracts/ipc/index.ts';
 import type { Bridge } from '../bridge/bridge.ts';
 import type { TraceState } from '../state/trace.svelte.ts';
@@ -14,6 +16,10 @@ export interface LayerProps {
   revision?: number | undefined;
   /** The frame of a journey that `cluster` belongs to. */
   story?: Story | undefined;
+  /** The beat that `cluster` belongs to. */
+  beat?: Beat | undefined;
+  /** At the moment of `cluster`. */
+  timers?: Timers | undefined;
   /** The kinds of component that have been taught. Undefined: all. */
   taught?: ReadonlySet<string> | undefined;
   trace: TraceState;

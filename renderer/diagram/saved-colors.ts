@@ -1,11 +1,21 @@
-import { assignColors, type DrawnPod, type OwnerColors } from './workloads.ts';
+import { isSystemNamespace } from '../../app/contracts/explain/scope.ts';
+import { byPlaceOnNode, type DrawnPod, type OwnerColors } from './workloads.ts';
 
 const KEY = 'workload-colors';
-const MAX_SAVED = 200;
+const MAX_SAVED = 400;
+/** Olive, pink and brown are closest to the colours of health, so they come last. */
+const FIRST_COLORS = [0, 1, 2];
+const LAST_COLORS = [4, 3, 5];
+/** A new version avoids the colours of this many before it: a replay or the Traffic strip may still show them. */
+const RECENT_VERSIONS = 2;
 
-/** The colours of workloads, kept over restarts: when two names want one colour, only history says which has it. */
+/**
+ * The colours of versions. One keeps its colour in every view, after its Pods have gone and over restarts: when two
+ * want one colour, only history says which has it.
+ */
 export class SavedColors {
   readonly #storage: Pick<Storage, 'getItem' | 'setItem'>;
+  /** The most recently drawn first. */
   #saved: OwnerColors;
   #shown: OwnerColors = new Map();
 
@@ -15,13 +25,37 @@ export class SavedColors {
   }
 
   of(pods: readonly DrawnPod[]): OwnerColors {
-    const colors = (this.#shown = assignColors(pods, this.#shown, this.#saved));
-    if ([...colors].slice(0, MAX_SAVED).every(([workload, color]) => this.#saved.get(workload) === color))
-      return colors;
-    const others = [...this.#saved].filter(([workload]) => !colors.has(workload));
-    this.#saved = new Map([...colors, ...others].slice(0, MAX_SAVED));
-    this.#storage.setItem(KEY, JSON.stringify([...this.#saved]));
-    return colors;
+    const own = pods.filter(({ namespace }) => !isSystemNamespace(namespace));
+    const versions = new Set(own.map(({ version }) => version));
+    if (versions.size === this.#shown.size && [...versions].every((key) => this.#shown.has(key))) return this.#saved;
+
+    const workloads = new Map(own.toSorted(byPlaceOnNode).map(({ version, workload }) => [version, workload]));
+    const shown = new Map([...this.#shown].filter(([version]) => versions.has(version)));
+    for (const version of workloads.keys()) {
+      const color = this.#saved.get(version);
+      if (!shown.has(version) && color !== undefined && ![...shown.values()].includes(color)) shown.set(version, color);
+    }
+    for (const [version, workload] of workloads)
+      if (!shown.has(version)) shown.set(version, this.#freeColor(version, workload, new Set(shown.values())));
+    this.#shown = shown;
+
+    const current = new Map(shown);
+    for (const [version, workload] of workloads) current.set(workload, shown.get(version)!);
+    const others = [...this.#saved].filter(([key]) => !current.has(key));
+    this.#saved = new Map([...current, ...others.slice(0, Math.max(0, MAX_SAVED - current.size))]);
+    this.#storage.setItem(KEY, JSON.stringify([...this.#saved].slice(0, MAX_SAVED)));
+    return this.#saved;
+  }
+
+  /** The colour that was saved for the workload, else the one that follows from its name, else the next. */
+  #freeColor(version: string, workload: string, taken: ReadonlySet<number>): number {
+    const siblings = [...this.#saved].filter(([key]) => key !== version && key.startsWith(`${workload}#`));
+    const recent = siblings.slice(0, RECENT_VERSIONS).map(([, color]) => color);
+    const preferred = [...workload].reduce((hash, letter) => (hash * 31 + letter.charCodeAt(0)) % 9_973, 0);
+    const byName = FIRST_COLORS.map((_, step) => FIRST_COLORS[(preferred + step) % FIRST_COLORS.length]!);
+    const candidates = [this.#saved.get(workload) ?? [], byName, LAST_COLORS].flat();
+    const free = candidates.filter((color) => !taken.has(color));
+    return [...free, ...candidates].find((color) => !recent.includes(color))!;
   }
 }
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { PodView } from '../../app/contracts/ipc/index.ts';
 import { podView } from './testing.ts';
-import { assignColors, drawnPods, summarizeApps } from './workloads.ts';
+import { drawnPods, summarizeApps } from './workloads.ts';
 
 const draw = (...pods: PodView[]) => drawnPods({ pods, parts: [{ id: 'node/off', running: false, now: '' }] });
 
@@ -31,15 +31,9 @@ test('summarizes the learner’s apps, the worst first', () => {
   expect(summarizeApps(pods, [], 'kube-system').map(({ ref }) => ref.name)).toEqual(['coredns']);
 });
 
-test('a workload keeps its colour, and a new one takes a free colour', () => {
-  const before = assignColors(draw(podView('a'), podView('b')));
-  const after = assignColors(draw(podView('b'), podView('c'), podView('d')), before);
-  expect(after.get('default/Pod/b')).toBe(before.get('default/Pod/b'));
-  expect(new Set(after.values()).size).toBe(3);
-});
-
-test('a workload has the same colour after reopening, whatever else existed before', () => {
-  const earlier = assignColors(draw(podView('b')));
-  const session = assignColors(draw(podView('shop')), assignColors(draw(podView('b'), podView('shop')), earlier));
-  expect(assignColors(draw(podView('shop')))).toEqual(session);
+test('a workload that misses a Pod says so, even without any', () => {
+  const ref = { kind: 'Deployment', namespace: 'default', name: 'web' };
+  const rows = [{ label: 'nginx', podUids: [], missing: 1 }];
+  const card = { uid: 'w', ref, wanted: 'wants 1', actual: 'has 0', state: 'gap', rows, createdAt: '' } as const;
+  expect(summarizeApps([], [], undefined, [card])).toMatchObject([{ ref, status: 'wants 1, has 0' }]);
 });

@@ -8,6 +8,8 @@ import { groupBy } from './group-by.ts';
 export interface DrawnPod extends PodView, ObjectStatus {
   readonly id: string;
   readonly workload: string;
+  /** `WORKLOAD#HASH` */
+  readonly version: string;
 }
 
 export interface AppSummary extends ObjectStatus {
@@ -15,12 +17,9 @@ export interface AppSummary extends ObjectStatus {
   readonly ref: ObjectRef;
 }
 
-/** By workload: the number of a `data-owner` colour in views.css. */
+/** By version, and by workload for its newest version: the number of a `data-owner` colour in views.css. */
 export type OwnerColors = ReadonlyMap<string, number>;
 
-/** Olive, pink and brown are closest to the colours of health, so they come last. */
-const FIRST_COLORS = [0, 1, 2];
-const LAST_COLORS = [4, 3, 5];
 const WORST_FIRST: readonly Health[] = ['failed', 'waiting', 'ready', 'terminating', 'done'];
 
 /** kind lists a node's power as a component; the simulator marks the components on it. */
@@ -35,11 +34,13 @@ export function drawnPods({ pods, parts }: Pick<ClusterSnapshot, 'pods' | 'parts
     const reported = podStatus(pod);
     // The API keeps saying Running after a power failure, because no kubelet is left to report it.
     const isOff = offNodes.has(pod.node) && (reported.health === 'ready' || reported.health === 'waiting');
+    const workload = `${pod.namespace}/${pod.workload ?? `Pod/${pod.name}`}`;
     return {
       ...pod,
       ...(isOff ? { health: 'failed', status: 'Node is powered off' } : reported),
       id: `pod/${pod.namespace}/${pod.name}`,
-      workload: `${pod.namespace}/${pod.workload ?? `Pod/${pod.name}`}`,
+      workload,
+      version: pod.version ?? `${workload}#`,
     };
   });
 }
@@ -49,12 +50,23 @@ export function summarizeApps(
   pods: readonly DrawnPod[],
   services: ClusterSnapshot['services'],
   namespace?: string,
+  wanted: ClusterSnapshot['wanted'] = [],
 ): AppSummary[] {
   const isShown = (object: { namespace: string }): boolean =>
     isInScope(object.namespace, { namespace, showSystem: false });
-  const workloads = [...groupBy(pods.filter(isShown), ({ workload }) => workload)].map(([key, members]) => {
+  const statuses = new Map(
+    [...groupBy(pods.filter(isShown), ({ workload }) => workload)].map(([key, own]) => [key, workloadStatus(own)]),
+  );
+  // The Pods that exist cannot tell that one is missing.
+  for (const { ref, rows, wanted: wants, actual } of wanted) {
+    const key = `${ref.namespace}/${ref.kind}/${ref.name}`;
+    const isShort = isShown(ref) && rows.some(({ label, missing }) => label !== '' && missing > 0);
+    if (isShort && statuses.get(key)?.health !== 'failed')
+      statuses.set(key, { health: 'waiting', status: `${wants}, ${actual}` });
+  }
+  const workloads = [...statuses].map(([key, status]) => {
     const [ownNamespace, kind = '', name = ''] = key.split('/');
-    return { key, ref: { kind, namespace: ownNamespace, name }, ...workloadStatus(members) };
+    return { key, ref: { kind, namespace: ownNamespace, name }, ...status };
   });
   const brokenServices = services
     .filter((service) => isShown(service) && service.hasSelector && service.podUids.length === 0)
@@ -79,31 +91,11 @@ export function workloadStatus(pods: readonly ObjectStatus[]): ObjectStatus {
   return { health: ready === active.length ? 'ready' : 'waiting', status: `${ready} of ${active.length} Pods ready` };
 }
 
-/**
- * A workload keeps its colour while it has Pods. A new one gets the colour that was saved for it, else the one that
- * follows from its name, else the next that is free.
- */
-export function assignColors(
-  pods: readonly DrawnPod[],
-  previous: OwnerColors = new Map(),
-  saved: OwnerColors = new Map(),
-): OwnerColors {
-  const own = new Set(pods.filter(({ namespace }) => !isSystemNamespace(namespace)).map(({ workload }) => workload));
-  const colors = new Map([...previous].filter(([workload]) => own.has(workload)));
-  if (colors.size === previous.size && colors.size === own.size) return previous;
-  for (const [workload, color] of saved) {
-    if (own.has(workload) && !colors.has(workload) && ![...colors.values()].includes(color))
-      colors.set(workload, color);
-  }
-  for (const workload of [...own].sort()) {
-    if (colors.has(workload)) continue;
-    const taken = new Set(colors.values());
-    const preferred = [...workload].reduce((hash, letter) => (hash * 31 + letter.charCodeAt(0)) % 9_973, 0);
-    const candidates = [
-      ...FIRST_COLORS.map((_, step) => FIRST_COLORS[(preferred + step) % FIRST_COLORS.length]!),
-      ...LAST_COLORS,
-    ];
-    colors.set(workload, candidates.find((color) => !taken.has(color)) ?? candidates[0]!);
-  }
-  return colors;
+const collator = new Intl.Collator('en', { numeric: true });
+
+/** The oldest first, so that a new Pod does not move the others, and the same at every revision. */
+export function byPlaceOnNode(a: DrawnPod, b: DrawnPod): number {
+  const bySystem = Number(isSystemNamespace(a.namespace)) - Number(isSystemNamespace(b.namespace));
+  const [first, second] = [a.createdAt ?? '', b.createdAt ?? ''];
+  return bySystem || Number(first > second) - Number(first < second) || collator.compare(a.id, b.id);
 }

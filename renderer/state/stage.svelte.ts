@@ -19,8 +19,8 @@ export class StageState {
   tab = $state<StageTab>('architecture');
   /** What the Architecture view is about. */
   layer = $state<LayerName>('components');
-  /** Every component is drawn, also those that the chapter has not taught. */
-  looksInside = $state(false);
+  /** The learner's choice: every component, or the overview. Without one, the step decides. */
+  looksInside = $state<boolean>();
   /** The editor came to the front by itself, so the diagram stays beside it with the result of the last step. */
   keepsDiagram = $state(false);
   selection = $state.raw<Selection>();

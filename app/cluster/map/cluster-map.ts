@@ -107,14 +107,19 @@ export class ClusterMap implements Disposable {
         this.#changed();
       };
       // Asking again for a kind that this user may not list would fill a real cluster's audit log.
-      const onError = ({ message }: Error): void => (/: 40[34] /.test(message) && !this.#wanted.has(ref.kind) ? watch.dispose() : undefined);
+      const onError = ({ message }: Error): void =>
+        /: 40[34] /.test(message) && !this.#wanted.has(ref.kind) ? watch.dispose() : undefined;
       const watch = this.#cluster.client.watchRows(ref, onChange, onError);
       this.#life.add({ dispose: () => watch.dispose() });
     }
   }
 
   #list<T>(kind: string): Stored<T>[] {
-    const own: Partial<Record<string, Rows<unknown>>> = { Pod: this.#pods, Service: this.#services, EndpointSlice: this.#slices };
+    const own: Partial<Record<string, Rows<unknown>>> = {
+      Pod: this.#pods,
+      Service: this.#services,
+      EndpointSlice: this.#slices,
+    };
     return [...((own[kind] ?? this.#wanted.get(kind))?.values() ?? [])].map(({ object }) => object as Stored<T>);
   }
 

@@ -13,7 +13,14 @@ export interface DiagramBench {
 
 /** A paused simulated cluster that scenario commands drive. */
 export async function diagramBench(addons: readonly string[] = []): Promise<DiagramBench> {
-  const sim = await SimCluster.create({ workers: 2, seed: 1, speed: 1, startAt: Date.UTC(2026, 0, 1), paused: true, addons });
+  const sim = await SimCluster.create({
+    workers: 2,
+    seed: 1,
+    speed: 1,
+    startAt: Date.UTC(2026, 0, 1),
+    paused: true,
+    addons,
+  });
   await sim.clock.advance(10_000);
   const stored = (): PastObjects => {
     const { items } = sim.etcd.disk.range('/registry/', { end: prefixEnd('/registry/') });

@@ -75,11 +75,17 @@ test('a CronJob creates its Job, and the Job retries, when their countdowns end'
 test('an autoscaler scales down when its window ends', async () => {
   await bench.sim.close();
   bench = await diagramBench(['metrics']);
-  const resources = '{"spec":{"template":{"spec":{"containers":[{"name":"main","resources":{"requests":{"cpu":"500m"}}}]}}}}';
-  const metrics = [{ type: 'Resource', resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization: 50 } } }];
+  const resources =
+    '{"spec":{"template":{"spec":{"containers":[{"name":"main","resources":{"requests":{"cpu":"500m"}}}]}}}}';
+  const metrics = [
+    { type: 'Resource', resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization: 50 } } },
+  ];
   const scaleTargetRef = { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web' };
   await bench.run('create deployment web nginx:1.27 3', `patch deployment web ${resources}`, 'advance 60s');
-  await bench.run(`create autoscaler web ${JSON.stringify({ scaleTargetRef, maxReplicas: 5, metrics })}`, 'advance 70s');
+  await bench.run(
+    `create autoscaler web ${JSON.stringify({ scaleTargetRef, maxReplicas: 5, metrics })}`,
+    'advance 70s',
+  );
   await expectAtEnd('scale-down', 'web', () => get<Deployment>('Deployment', 'web').spec!.replicas === 1);
 });
 

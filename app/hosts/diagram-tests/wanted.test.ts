@@ -11,8 +11,10 @@ const card = (kind: string, name: string) =>
     .objects()
     .cluster()
     .wanted!.find(({ ref }) => ref.kind === kind && ref.name === name)!;
-const slots = ({ rows }: WantedView) => rows.map(({ label, podUids, missing }) => `${label} ${podUids.length}+${missing}`);
-const withImage = (image: string) => `{"spec":{"template":{"spec":{"containers":[{"name":"main","image":"${image}"}]}}}}`;
+const slots = ({ rows }: WantedView) =>
+  rows.map(({ label, podUids, missing }) => `${label} ${podUids.length}+${missing}`);
+const withImage = (image: string) =>
+  `{"spec":{"template":{"spec":{"containers":[{"name":"main","image":"${image}"}]}}}}`;
 
 test('a Deployment shows its gap for as long as no controller closes it', async () => {
   await bench.run('create deployment web nginx:1.27 3', 'advance 10s');
@@ -29,14 +31,26 @@ test('a Deployment shows its gap for as long as no controller closes it', async 
 });
 
 test('in a rollout, each row holds the Pods of its version, within the bounds that the card states', async () => {
-  await bench.run('create deployment web nginx:1.26 3', 'advance 10s', `patch deployment web ${withImage('nginx:1.27')}`);
+  await bench.run(
+    'create deployment web nginx:1.26 3',
+    'advance 10s',
+    `patch deployment web ${withImage('nginx:1.27')}`,
+  );
   const seen = new Set();
   for (let step = 0; step < 60; step++) {
     await bench.run('advance 0.2s');
     const { rows, note } = card('Deployment', 'web');
-    const pods = bench.objects().cluster().pods.filter(({ workload, deleting }) => workload === 'Deployment/web' && !deleting);
+    const pods = bench
+      .objects()
+      .cluster()
+      .pods.filter(({ workload, deleting }) => workload === 'Deployment/web' && !deleting);
     for (const { version, podUids } of rows)
-      expect(podUids.toSorted()).toEqual(pods.filter((pod) => pod.version === version).map(({ uid }) => uid).sort());
+      expect(podUids.toSorted()).toEqual(
+        pods
+          .filter((pod) => pod.version === version)
+          .map(({ uid }) => uid)
+          .sort(),
+      );
     expect(pods.length).toBeLessThanOrEqual(4);
     expect(pods.filter(({ ready }) => ready).length).toBeGreaterThanOrEqual(3);
     seen.add(note);

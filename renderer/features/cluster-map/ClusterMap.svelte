@@ -6,22 +6,36 @@
   import type { LayerProps } from '../../diagram/layer-props.ts';
   import { textMeasurer } from '../../diagram/measure-text.ts';
   import PodTile from '../../diagram/PodTile.svelte';
+  import { podRef } from '../../diagram/subject.ts';
   import { viewOptions } from '../../diagram/view-options.svelte.ts';
   import Viewport from '../../diagram/Viewport.svelte';
+  import { waitCaptions } from '../../diagram/waits.ts';
   import { poweredOffNodes } from '../../diagram/workloads.ts';
+  import { objectKey } from '../../state/stage.svelte.ts';
   import ActionLayer from './ActionLayer.svelte';
   import ComponentBox from './ComponentBox.svelte';
   import ControlPlaneFrame from './ControlPlaneFrame.svelte';
-  import { CONTROL_PLANE } from './layout-types.ts';
   import { preferredScale } from './layout.ts';
   import MessageLayer from './MessageLayer.svelte';
   import NodeFrame from './NodeFrame.svelte';
   import { drawnNodes } from './nodes.ts';
-  import { olderRevisions, podNotes } from './pod-notes.ts';
+  import { podNotes } from './pod-notes.ts';
   import { buildScene } from './scene.ts';
   import ServiceRules from './ServiceRules.svelte';
 
-  let { bridge, cluster, story, taught, trace, dark, pods, colors, size, zoom = $bindable() }: LayerProps = $props();
+  let {
+    bridge,
+    cluster,
+    story,
+    timers,
+    taught,
+    trace,
+    dark,
+    pods,
+    colors,
+    size,
+    zoom = $bindable(),
+  }: LayerProps = $props();
   const { stage } = $derived.by(useSession());
 
   /** With more Pods than this, they do not slide to their places. */
@@ -48,7 +62,7 @@
     ),
   );
   const notes = $derived(podNotes(layout.pods.map(({ pod }) => pod)));
-  const older = $derived(olderRevisions(pods));
+  const waits = $derived(waitCaptions(timers, pods));
   const servicesByPod = $derived.by(() => {
     const services = viewOptions.showServices ? cluster.services : [];
     return groupBy(
@@ -77,9 +91,6 @@
   >
     <ControlPlaneFrame
       {layout}
-      isActing={roleOf(CONTROL_PLANE) === 'actor'}
-      stopped={cluster.parts.find(({ id, running }) => !running && !id.includes('/'))?.id}
-      node={cluster.nodes.find(({ role }) => role === 'control-plane')?.name}
       isNodeMarked={stage.selectedId === `node/${joinedNode}` || stage.focus.includes(`Node/${joinedNode}`)}
     />
     <!-- Under the boxes, so that they cross no text. -->
@@ -98,7 +109,7 @@
       {#each action?.rules ?? [] as path, index (index)}<path d={path} marker-end="url(#rule-head)" />{/each}
     </svg>
     {#each layout.components as [id, box] (id)}
-      {#if id !== CONTROL_PLANE}<ComponentBox {id} {box} component={scene.components.get(id)!} role={roleOf(id)} />{/if}
+      <ComponentBox {id} {box} component={scene.components.get(id)!} role={roleOf(id)} />
     {/each}
     {#each layout.nodes as box (box.node.name)}
       <NodeFrame
@@ -106,7 +117,6 @@
         controlPlane={layout.frame}
         showHint={layout.pods.length === 0 && !action}
         isOff={offNodes.has(box.node.name)}
-        isActing={roleOf(`node/${box.node.name}`) === 'actor'}
         systemPods={systemPods.get(box.node.name) ?? []}
       />
     {/each}
@@ -121,9 +131,9 @@
     {#each layout.pods as box (box.pod.uid)}
       <PodTile
         {box}
-        color={colors.get(box.pod.workload)}
-        note={[notes.get(box.pod.id), older.has(box.pod.id) && 'old'].filter(Boolean).join(' · ')}
-        isOlder={older.has(box.pod.id)}
+        color={colors.get(box.pod.version)}
+        note={notes.get(box.pod.id)}
+        wait={waits.get(objectKey(podRef(box.pod)))}
         activity={subjects.get(box.pod.id)}
         services={servicesByPod
           .get(box.pod.uid)
@@ -134,7 +144,7 @@
     {#if viewOptions.showServices && !action && stage.selectedId?.startsWith('kube-proxy/')}
       <ServiceRules {bridge} {layout} proxy={stage.selectedId} />
     {/if}
-    <MessageLayer {trace} {layout} {dark} isMuted={action !== undefined || layout.form === 'overview'} />
+    <MessageLayer {trace} {layout} {dark} isMuted={action !== undefined} />
     {#if action}{#key story?.index}<ActionLayer {action} />{/key}{/if}
   </Viewport>
 </div>

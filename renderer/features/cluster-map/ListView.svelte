@@ -15,6 +15,7 @@
   let { cluster, pods, onpower }: Props = $props();
   const { stage } = $derived.by(useSession());
   const shown = $derived(pods.filter(({ namespace }) => isInScope(namespace, stage)));
+  const wanted = $derived(cluster.wanted?.filter(({ ref }) => isInScope(ref.namespace, stage)) ?? []);
   const control = $derived(cluster.parts.filter(({ id }) => !id.includes('/')));
   const onNode = (name: string) => cluster.parts.filter(({ id }) => id.endsWith(`/${name}`) && id !== `node/${name}`);
   const machine = (name: string) => cluster.parts.find(({ id }) => id === `node/${name}`);
@@ -49,6 +50,19 @@
 {/snippet}
 
 <div class="list">
+  {#if wanted.length > 0}
+    <section aria-label="What you asked for">
+      <h2>What you asked for</h2>
+      <ul>
+        {#each wanted as view (view.uid)}
+          <li>
+            <button class="name" onclick={() => stage.select(view.ref)}>{view.ref.kind} {view.ref.name}</button>
+            <span class="now">{[view.wanted, view.actual, view.note].filter(Boolean).join(' · ')}</span>
+          </li>
+        {/each}
+      </ul>
+    </section>
+  {/if}
   <section aria-label="Control plane">
     <h2>Control plane</h2>
     <ul>

@@ -14,13 +14,11 @@
     /** A joined node is named in its heading. */
     controlPlane: Box;
     isOff: boolean;
-    /** In the overview: one of its components acts. */
-    isActing: boolean;
     systemPods: readonly DrawnPod[];
     /** Say what the empty space is for. */
     showHint: boolean;
   }
-  const { box, controlPlane, isOff, isActing, systemPods, showHint }: Props = $props();
+  const { box, controlPlane, isOff, systemPods, showHint }: Props = $props();
   const { stage } = $derived.by(useSession());
 
   const HEADER_CHROME = 26;
@@ -75,13 +73,7 @@
 </script>
 
 {#if form !== 'joined'}
-  <div
-    class="frame {form}"
-    class:selected={stage.selectedId === id}
-    class:down={isDown}
-    class:acting={isActing}
-    style={boxStyle(box)}
-  ></div>
+  <div class="frame {form}" class:selected={stage.selectedId === id} class:down={isDown} style={boxStyle(box)}></div>
 {/if}
 <button
   class="view-item node"
@@ -167,10 +159,6 @@
   }
   .trailing {
     justify-content: flex-end;
-  }
-  .acting {
-    border-color: var(--part-kubelet);
-    box-shadow: 0 0 0 1px var(--part-kubelet);
   }
   .system {
     color: var(--muted);

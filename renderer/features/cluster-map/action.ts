@@ -45,12 +45,12 @@ export function actionOf(story: Story, layout: Layout, cluster: ClusterSnapshot,
     return edge ? [{ edge, node }] : [];
   });
   const distinct = [...new Map(edges.map((one) => [`${one.edge.from} ${one.edge.to}`, one])).values()];
-  const actors = new Set(onEachNode(actor, frame).map((id) => drawnId(layout, id)));
+  const actors = new Set(onEachNode(actor, frame).map((id) => drawnId(id)));
   const isStoring = frame.act === 'store' || frame.act === 'unstore';
   return {
     hue: kindOf(actor),
     actors,
-    partners: new Set(messages.flatMap(({ from, to }) => [drawnId(layout, from), drawnId(layout, to)])),
+    partners: new Set(messages.flatMap(({ from, to }) => [drawnId(from), drawnId(to)])),
     controller: kindOf(actor).endsWith('-manager') ? frame.actor : undefined,
     arrows: [...distinct.map(({ edge }) => ({ points: edge.points })), ...podArrows(frame, layout)],
     cards: cardsOf(frame, layout, distinct, measure),

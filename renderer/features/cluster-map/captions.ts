@@ -1,5 +1,4 @@
 import type { ClusterSnapshot, PartView } from '../../../app/contracts/ipc/index.ts';
-import { CONTROL_PLANE } from './layout-types.ts';
 
 export interface ComponentState {
   readonly presence: 'running' | 'stopped' | 'absent' | 'unknown';
@@ -18,7 +17,6 @@ export function componentState(
   provider: ClusterSnapshot['provider'],
 ): ComponentState {
   if (id === 'you') return { presence: 'running', spoken: '', captions: [] };
-  if (id === CONTROL_PLANE) return { presence: 'running', spoken: '', captions: [] };
   const part = parts.get(id);
   if (!part) return unlisted(id, parts.size > 0, provider);
 

@@ -48,7 +48,7 @@ function slotsOf(frame: StoryFrame, layout: Layout, edges: readonly Passage[]): 
   }
   const slots = edges.flatMap(({ edge, node }) => (edge.slot ? [{ slot: edge.slot, node }] : []));
   if (slots.length > 0) return slots;
-  return frame.act === 'check' || layout.form === 'overview' ? slotAt('you') : slotAt(frame.component);
+  return frame.act === 'check' ? slotAt('you') : slotAt(frame.component);
 }
 
 /** Each node's arrow carries only that node's Pods. */

@@ -5,8 +5,6 @@ import type { DrawnNode } from './nodes.ts';
 
 export const API_SERVER = 'kube-apiserver';
 export const SCHEDULER = 'kube-scheduler';
-/** The one box that stands for all of its components in the overview. */
-export const CONTROL_PLANE = 'control-plane';
 export const MARGIN = 8;
 export const NODE_GAP = 8;
 
@@ -52,8 +50,8 @@ export interface WaitingArea extends Box {
 }
 
 export interface Layout extends Size {
-  readonly form: 'overview' | 'columns' | 'tiles';
-  /** Around the control plane, or in the overview around the cluster. */
+  readonly form: 'columns' | 'tiles';
+  /** Around the control plane. */
   readonly frame: Box;
   /** kubectl, as `you`, and every component, by id. */
   readonly components: ReadonlyMap<string, Box>;

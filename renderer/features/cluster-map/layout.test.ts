@@ -4,7 +4,6 @@ import type { Size } from '../../diagram/geometry.ts';
 import { nextInDirection } from '../../diagram/navigation.ts';
 import { isInside, measure, overlapping, podView } from '../../diagram/testing.ts';
 import { drawnPods } from '../../diagram/workloads.ts';
-import { layOutOverview } from './layout-overview.ts';
 import type { Layout } from './layout-types.ts';
 import { layOut, preferredScale } from './layout.ts';
 
@@ -18,7 +17,7 @@ const SIZES = [
   { width: 1340, height: 540 },
 ];
 
-function cluster(size: Size, workers: number, running: number, pending = 0, arrange = layOut): Layout {
+function cluster(size: Size, workers: number, running: number, pending = 0): Layout {
   const nodes = Array.from({ length: workers + 1 }, (_, index): NodeView => ({
     name: `node-${index}`,
     role: index ? 'worker' : 'control-plane',
@@ -30,7 +29,7 @@ function cluster(size: Size, workers: number, running: number, pending = 0, arra
   const pods = Array.from({ length: running + pending }, (_, index) =>
     podView(`web-7d876db474-${10000 + index}`, index < running ? { node: `node-${1 + (index % workers)}` } : {}),
   );
-  return arrange({ nodes, pods: drawnPods({ pods, parts: [] }), etcdMembers: [], size, nameAllPods: false, measure });
+  return layOut({ nodes, pods: drawnPods({ pods, parts: [] }), etcdMembers: [], size, nameAllPods: false, measure });
 }
 
 describe.each(SIZES)('at $width x $height', (size) => {
@@ -68,27 +67,9 @@ describe.each(SIZES)('at $width x $height', (size) => {
     expect(slots.filter((slot) => overlapping([slot, ...layout.components.values()]).length > 0)).toEqual([]);
   });
 
-  test.each([
-    [1, 1],
-    [6, 3],
-    [50, 20],
-  ])('the overview holds %i running and %i pending Pods', (running, pending) => {
-    const layout = cluster(size, 2, running, pending, layOutOverview);
-    const frameOf = (name?: string) =>
-      layout.nodes.find(({ node }) => node.name === name) ?? layout.components.get('control-plane')!;
-    expect(layout.pods).toHaveLength(running + pending);
-    expect(layout.pods.filter((box) => !isInside(box, frameOf(box.pod.node)))).toEqual([]);
-    expect(overlapping([...layout.nodes.map(({ header }) => header), ...layout.pods])).toEqual([]);
-  });
-
   test('components stay in place as Pods come and go', () => {
     expect(cluster(size, 2, 50, 5).components).toEqual(cluster(size, 2, 0).components);
   });
-});
-
-test('beside the editor, the overview has room for whole Pod names', () => {
-  const { pods } = cluster({ width: 477, height: 335 }, 2, 4, 0, layOutOverview);
-  for (const { width, pod } of pods) expect(width).toBeGreaterThan(measure(pod.name, 'name'));
 });
 
 test('on a laptop ten Pods keep their names, beside a panel six, and fifty still fit', () => {

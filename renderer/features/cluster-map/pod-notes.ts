@@ -16,11 +16,3 @@ export function podNotes(pods: readonly DrawnPod[]): Map<string, string> {
   };
   return new Map(pods.map((pod) => [pod.id, noteOf(pod)]));
 }
-
-/** The ids of the Pods that a rollout is replacing: their Deployment has a newer Pod from another ReplicaSet. */
-export function olderRevisions(pods: readonly DrawnPod[]): Set<string> {
-  const newest = new Map<string, DrawnPod>();
-  for (const pod of pods)
-    if ((pod.createdAt ?? '') >= (newest.get(pod.workload)?.createdAt ?? '')) newest.set(pod.workload, pod);
-  return new Set(pods.filter(({ workload, owner }) => owner !== newest.get(workload)!.owner).map(({ id }) => id));
-}

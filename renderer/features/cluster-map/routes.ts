@@ -1,5 +1,5 @@
 import { bottom, center, right, type Box, type Point } from '../../diagram/geometry.ts';
-import { CONTROL_PLANE, type Edge, type Layout } from './layout-types.ts';
+import type { Edge, Layout } from './layout-types.ts';
 import { kindOf } from '../../diagram/parts.ts';
 
 const NODE_AGENT = /^(?:kubelet|kube-proxy|container-runtime)\/(.+)/;
@@ -7,19 +7,14 @@ const NODE_AGENT = /^(?:kubelet|kube-proxy|container-runtime)\/(.+)/;
 /** The node that a kubelet, kube-proxy or container runtime runs on. */
 export const nodeOfAgent = (id: string): string | undefined => NODE_AGENT.exec(id)?.[1];
 
-/** The box that stands for a component: a controller's manager, or in the overview its node or the control plane. */
-export function drawnId(layout: Layout, id: string): string {
-  if (id === 'you' || kindOf(id) === 'pod') return id;
-  if (layout.form !== 'overview') return kindOf(id).endsWith('controller-manager') ? kindOf(id) : id;
-  const node = layout.nodes.find((box) => box.node.name === nodeOfAgent(id));
-  return node ? `node/${node.node.name}` : CONTROL_PLANE;
-}
+/** The box that stands for a component: for a controller, its manager. */
+export const drawnId = (id: string): string => (kindOf(id).endsWith('controller-manager') ? kindOf(id) : id);
 
 /** The drawn edge between two components, with its points in the direction of travel. */
 export function edgeBetween(layout: Layout, from: string, to: string): Edge | undefined {
   const [start, end] = [from, to].map((id) => {
     if (layout.form === 'tiles' && nodeOfAgent(id)) return 'nodes';
-    return drawnId(layout, kindOf(id) === 'etcd' ? 'etcd' : id);
+    return drawnId(kindOf(id) === 'etcd' ? 'etcd' : id);
   });
   if (start === end) return undefined;
   const forward = layout.edges.find((edge) => edge.from === start && edge.to === end);

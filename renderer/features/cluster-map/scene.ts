@@ -1,10 +1,9 @@
 import { isInScope, isSystemNamespace, type Scope } from '../../../app/contracts/explain/scope.ts';
 import type { ClusterSnapshot } from '../../../app/contracts/ipc/map.ts';
 import type { MeasureText, Size } from '../../diagram/geometry.ts';
-import { drawnPods, type DrawnPod } from '../../diagram/workloads.ts';
+import { byPlaceOnNode, drawnPods, type DrawnPod } from '../../diagram/workloads.ts';
 import { actionOf, type Action } from './action.ts';
 import { componentState, type ComponentState } from './captions.ts';
-import { fitsOverview, layOutOverview } from './layout-overview.ts';
 import { SCHEDULER, type Layout, type LayoutInput } from './layout-types.ts';
 import { layOut } from './layout.ts';
 import { drawnNodes, missingNodes } from './nodes.ts';
@@ -19,7 +18,7 @@ export interface SceneInput {
   /** As it was at the story's frame, or as it is now. */
   readonly cluster: ClusterSnapshot;
   readonly story?: Story | undefined;
-  /** The kinds of component that have been taught. Undefined: all. Empty: the overview. */
+  /** The kinds of component that have been taught. Undefined or empty: all. */
   readonly taught?: ReadonlySet<string> | undefined;
   readonly scope: Scope;
   /** Whether a Pod is drawn whatever the scope, because it is selected or pointed at. */
@@ -99,17 +98,7 @@ function shownPods({ cluster, story, scope, isPinned }: SceneInput): DrawnPod[] 
     .sort(byPlaceOnNode);
 }
 
-const collator = new Intl.Collator('en', { numeric: true });
-
-/** The oldest first, so that a new Pod does not move the others, and the same at every revision. */
-function byPlaceOnNode(a: DrawnPod, b: DrawnPod): number {
-  const bySystem = Number(isSystemNamespace(a.namespace)) - Number(isSystemNamespace(b.namespace));
-  const [first, second] = [a.createdAt ?? '', b.createdAt ?? ''];
-  return bySystem || Number(first > second) - Number(first < second) || collator.compare(a.id, b.id);
-}
-
 function layoutFor(input: LayoutInput, taught: ReadonlySet<string> | undefined): Layout {
-  if (taught?.size === 0 && fitsOverview(input)) return layOutOverview(input);
   const layout = layOut(input);
   const missing = new Set(input.nodes.filter(({ isMissing }) => isMissing).map(({ name }) => name));
   const isTaught = (id: string): boolean => !taught?.size || id === 'you' || id === 'nodes' || taught.has(kindOf(id));

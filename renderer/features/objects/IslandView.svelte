@@ -19,7 +19,7 @@
 </script>
 
 {#each blocks as block (block.id)}
-  {@const color = colors.get(block.members[0]!.workload ?? '')}
+  {@const color = colors.get(block.members[0]!.version ?? '') ?? colors.get(block.members[0]!.workload ?? '')}
   {#if block.isPods}<PodBlock {block} {color} {lit} />{:else}<ObjectCard {block} {color} {lit} />{/if}
 {/each}
 <svg class="view-layer" aria-hidden="true">

@@ -7,8 +7,18 @@
   import type { Picture } from './picture.svelte.ts';
   import Scrubber from './Scrubber.svelte';
   import { sentenceOf, type Taught } from '../journey/stops.ts';
+  import type { Wait } from './wait-sentence.ts';
+  import WaitLine from './WaitLine.svelte';
 
-  const { journeys, picture, taught }: { journeys: JourneyState; picture: Picture; taught: Taught } = $props();
+  interface Props {
+    journeys: JourneyState;
+    picture: Picture;
+    taught: Taught;
+    /** What the cluster waits for. It is told while nothing else is. */
+    wait: Wait | undefined;
+    onskip: ((until: number) => Promise<unknown>) | undefined;
+  }
+  const { journeys, picture, taught, wait, onskip }: Props = $props();
   const shows = useControls();
   const { stage } = $derived.by(useSession());
 
@@ -60,31 +70,33 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (the keys of its buttons) -->
 <section aria-label="Replay" {onkeydown}>
-  <!-- A running command changes it too quickly to be read aloud. -->
-  <p
-    role="status"
-    aria-live={frame && !isReplay ? 'off' : 'polite'}
-    class:quiet={!frame && !journeys.message}
-    title={sentence}
-  >
-    {#if sentence}
-      <span class="sentence">{sentence}</span>
-    {:else if isUnprompted}
-      <span class="sentence">{journey?.command}. Replay what followed, hop by hop.</span>
-    {:else if journey?.effect === 'none'}
-      <span class="sentence"><code>{shortCommand}</code> changed nothing. Replay it to see why.</span>
-    {:else if journey}
-      <span class="sentence">Replay <code>{shortCommand}</code> hop by hop.</span>
-    {/if}
-    {#if frame?.inferred}<span class="tag" title="The audit log does not record causes. This link was deduced.">
-        inferred
-      </span>{/if}
-    {#if frame?.ghost}<span class="tag">not yet</span>
-    {:else if isReplay && frame && frame.atMs >= NOTABLE_MS}<span class="time">
-        {elapsed(frame.atMs)}
-        {isUnprompted ? 'later' : 'after the command'}
-      </span>{/if}
-  </p>
+  {#if wait && !frame && !journeys.message}<WaitLine {wait} {onskip} />{:else}
+    <!-- A running command changes it too quickly to be read aloud. -->
+    <p
+      role="status"
+      aria-live={frame && !isReplay ? 'off' : 'polite'}
+      class:quiet={!frame && !journeys.message}
+      title={sentence}
+    >
+      {#if sentence}
+        <span class="sentence">{sentence}</span>
+      {:else if isUnprompted}
+        <span class="sentence">{journey?.command}. Replay what followed, hop by hop.</span>
+      {:else if journey?.effect === 'none'}
+        <span class="sentence"><code>{shortCommand}</code> changed nothing. Replay it to see why.</span>
+      {:else if journey}
+        <span class="sentence">Replay <code>{shortCommand}</code> hop by hop.</span>
+      {/if}
+      {#if frame?.inferred}<span class="tag" title="The audit log does not record causes. This link was deduced.">
+          inferred
+        </span>{/if}
+      {#if frame?.ghost}<span class="tag">not yet</span>
+      {:else if isReplay && frame && frame.atMs >= NOTABLE_MS}<span class="time">
+          {elapsed(frame.atMs)}
+          {isUnprompted ? 'later' : 'after the command'}
+        </span>{/if}
+    </p>
+  {/if}
   {#if stops.length > 0 && shows('replay')}
     <Scrubber
       {frames}

@@ -4,7 +4,7 @@ import type { Bridge } from '../../bridge/bridge.ts';
 import { notices, RECEIPT_MS } from '../../state/notices.svelte.ts';
 import { storyFrames } from '../../diagram/story.ts';
 import { textMeasurer } from '../../diagram/measure-text.ts';
-import { assignColors, drawnPods, type OwnerColors } from '../../diagram/workloads.ts';
+import type { OwnerColors } from '../../diagram/workloads.ts';
 import type { Still } from './journey-svg.ts';
 import { clusterAt } from './picture.svelte.ts';
 
@@ -13,7 +13,7 @@ export function saveJourney(
   bridge: Bridge,
   journey: JourneyView,
   present: ClusterSnapshot,
-  shownColors: OwnerColors,
+  colors: OwnerColors,
 ): Promise<void> {
   return notices.attempt(async () => {
     const choice = { mode: 'save', title: 'Save the journey', extension: 'svg', suggestedName: 'journey.svg' } as const;
@@ -22,10 +22,6 @@ export function saveJourney(
     const stills: Still[] = [];
     for (const frame of storyFrames(journey))
       stills.push({ frame, cluster: frame.ghost ? present : await clusterAt(bridge, present, frame) });
-    const colors = assignColors(
-      stills.flatMap(({ cluster }) => drawnPods(cluster)),
-      shownColors,
-    );
     const { journeySvg } = await import('./journey-svg.ts');
     await bridge.request('replay:save', { file, svg: journeySvg(journey.command, stills, colors, textMeasurer()) });
     const message = `Saved as ${file}. It plays in any browser. It holds the names of objects, and none of their data.`;

@@ -54,7 +54,7 @@
             {#each shares as share (share.pod?.uid)}
               <span
                 class="share view-caption"
-                data-owner={share.pod && colors.get(share.pod.workload)}
+                data-owner={share.pod && colors.get(share.pod.version)}
                 style:width={percent(share.amount, allocatable)}
                 title="{share.pod ? `Pod ${share.pod.name}` : 'Pods in other namespaces'}: {amountText(
                   resource,
@@ -73,7 +73,7 @@
     </section>
   {/each}
   {#each scene.waiting as pod (pod.uid)}
-    <section class="row waiting" aria-label="Waiting Pod {pod.name}" data-owner={colors.get(pod.workload)}>
+    <section class="row waiting" aria-label="Waiting Pod {pod.name}" data-owner={colors.get(pod.version)}>
       <button
         type="button"
         class="name"

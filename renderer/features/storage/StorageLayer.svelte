@@ -80,7 +80,7 @@
               <button
                 type="button"
                 class="cell pod {pod.health}"
-                data-owner={colors.get(pod.workload)}
+                data-owner={colors.get(pod.version)}
                 onclick={() => stage.select(pod.id)}
               >
                 {@render lines({

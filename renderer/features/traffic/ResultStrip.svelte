@@ -1,11 +1,11 @@
 <script lang="ts">
   import type { AppVersion, Visit } from '../../../app/contracts/explain/traffic.ts';
-  import type { VersionColors } from './version-colors.ts';
+  import type { OwnerColors } from '../../diagram/workloads.ts';
 
   interface Props {
     visits: readonly Visit[];
     versions: readonly AppVersion[];
-    colors: VersionColors;
+    colors: OwnerColors;
   }
   let { visits, versions, colors }: Props = $props();
 

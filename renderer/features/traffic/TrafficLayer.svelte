@@ -15,10 +15,9 @@
   import { trafficScene } from './scene.ts';
   import { useSession } from '../../workspace/session.svelte.ts';
   import TrafficPicture from './TrafficPicture.svelte';
-  import { colorVersions, type VersionColors } from './version-colors.ts';
   import WhyFailed from './WhyFailed.svelte';
 
-  let { bridge, zoom = $bindable() }: LayerProps = $props();
+  let { bridge, colors, zoom = $bindable() }: LayerProps = $props();
   const { stage } = $derived.by(useSession());
 
   const REFRESH_MS = 200;
@@ -46,8 +45,6 @@
   const sceneWidth = $derived(scene?.width ?? 0);
   /** A view too narrow for the whole path shows its end, where the Pods are. */
   const farEnd = $derived({ x: sceneWidth - 1, y: 0, width: 1, height: 1 });
-  let previousColors: VersionColors = new Map();
-  const colors = $derived.by(() => (previousColors = colorVersions(view?.versions ?? [], previousColors)));
   const isOn = $derived(view?.state === 'on' || view?.state === 'paused');
   const options = $derived((view?.choices ?? []).map(({ to, label }) => ({ value: to, label })));
 

@@ -7,12 +7,12 @@
   import { trackOf } from './arrows.ts';
   import { drawnPath, type TrafficScene } from './scene.ts';
   import StationCard from './StationCard.svelte';
-  import type { VersionColors } from './version-colors.ts';
+  import type { OwnerColors } from '../../diagram/workloads.ts';
 
   interface Props {
     scene: TrafficScene;
     visits: readonly Visit[];
-    colors: VersionColors;
+    colors: OwnerColors;
     hiddenNodes: number;
   }
   let { scene, visits, colors, hiddenNodes }: Props = $props();

@@ -4,7 +4,6 @@ import { isInside, measure, overlapping } from '../../diagram/testing.ts';
 import { trackOf } from './arrows.ts';
 import { captionOf } from './caption.ts';
 import { trafficScene } from './scene.ts';
-import { colorVersions } from './version-colors.ts';
 import { visitorsWanted } from './visitors-wanted.ts';
 
 const LAPTOP = { width: 940, height: 280, measure };
@@ -170,13 +169,6 @@ it('tells the results in one sentence', () => {
   expect(say([visit(0, REFUSED), visit(1, other)])).toBe(say([visit(1, other), visit(0, REFUSED)]));
   expect(say([], { state: 'paused' })).toBe('Time is paused, so no visitors arrive.');
   expect(say([], { state: 'unavailable' })).toMatch(/^Visitors need the simulated cluster/);
-});
-
-it('keeps the colour of a version when an older one goes', () => {
-  const [old, next] = viewOf(shop(1)).versions;
-  const both = colorVersions([old!, next!], new Map());
-  expect(both.get('new')).not.toBe(both.get('old'));
-  expect(colorVersions([next!], both)).toEqual(new Map([['new', both.get('new')]]));
 });
 
 it("follows a step's wish for visitors until a later step has another", () => {

@@ -1,15 +1,19 @@
 <script lang="ts">
   import { useControls } from '../../state/calm-start.ts';
+  import { live } from '../../state/live.svelte.ts';
+  import { notices } from '../../state/notices.svelte.ts';
   import { useSession } from '../../workspace/session.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import ListView from '../../features/cluster-map/ListView.svelte';
   import { unavailableComponent } from '../../features/cluster-map/nodes.ts';
   import JourneyPanel from '../../features/journey/JourneyPanel.svelte';
   import ObjectsView from '../../features/objects/ObjectsView.svelte';
+  import Overview from '../../features/overview/Overview.svelte';
   import type { Picture } from '../../features/replay/picture.svelte.ts';
   import ReplayBar from '../../features/replay/ReplayBar.svelte';
   import ReplayHeader from '../../features/replay/ReplayHeader.svelte';
   import { saveJourney } from '../../features/replay/save-journey.ts';
+  import { mainWait } from '../../features/replay/wait-sentence.ts';
   import AppChips from './AppChips.svelte';
   import type { DiagramContext } from './diagram-context.ts';
   import { LAYERS } from './layers.ts';
@@ -24,11 +28,12 @@
   const shows = useControls();
   const { stage } = $derived.by(useSession());
 
+  const TIMERS_REFRESH_MS = 500;
   const size = $state({ width: 0, height: 0 });
   let width = $state(0);
   let zoom = $state<ZoomControl>();
 
-  const { app, journeys, pictures, taught, canLookInside } = $derived(context);
+  const { app, journeys, pictures, taught, toggleComponents } = $derived(context);
   const { bridge, trace, dark } = $derived(app);
   const isObjects = $derived(view === 'objects');
   const layer = $derived(LAYERS.find(({ id }) => id === stage.layer) ?? LAYERS[0]!);
@@ -45,7 +50,16 @@
     const thenAndNow = cluster === app.cluster ? pods : [...drawnPods(app.cluster), ...pods];
     return context.savedColors.of(thenAndNow);
   });
-  const apps = $derived(summarizeApps(pods, cluster.services, stage.namespace));
+  const apps = $derived(summarizeApps(pods, cluster.services, stage.namespace, cluster.wanted));
+  const isOverview = $derived(isComponents && !viewOptions.asList && taught?.size === 0);
+  const Layer = $derived(isOverview ? Overview : layer.component);
+  const isRunning = $derived(app.cluster.state === 'running' || app.cluster.state === 'degraded');
+  const present = live(async () => (isRunning ? bridge.request('timers:view') : undefined), TIMERS_REFRESH_MS);
+  const timers = $derived(picture.mode === 'live' || revision === undefined ? present.value : cluster.timers);
+  const wait = $derived(
+    timers && picture.mode === 'live' ? mainWait(timers, cluster, stage.subject, stage) : undefined,
+  );
+  const skipAhead = (until: number): Promise<unknown> => notices.attempt(() => bridge.request('time:skip', { until }));
   const unavailable = $derived(unavailableComponent(app.cluster.parts));
   const emptyText = $derived.by(() => {
     if (cluster.state !== 'running' && cluster.state !== 'degraded') return cluster.message;
@@ -58,7 +72,8 @@
   <div class="toolbar">
     {#if picture.mode === 'live'}
       {#if !isObjects && shows('layers')}<LayerSwitch isCompact={width < 760} />{/if}
-      <AppChips {apps} {colors} {emptyText} />
+      <!-- The overview's cards say the same. -->
+      <AppChips apps={isOverview ? [] : apps} {colors} emptyText={isOverview && isRunning ? '' : emptyText} />
     {:else}
       <ReplayHeader
         command={picture.mode === 'replay' ? journeys.journey?.command : undefined}
@@ -68,10 +83,8 @@
         onclose={() => journeys.goTo(undefined)}
       />
     {/if}
-    {#if isComponents && canLookInside && ((taught && shows('tools')) || stage.looksInside) && width >= 480}
-      <Button kind="quiet" pressed={stage.looksInside} onclick={() => (stage.looksInside = !stage.looksInside)}>
-        All components
-      </Button>
+    {#if isComponents && toggleComponents && (shows('tools') || stage.looksInside) && width >= 480}
+      <Button kind="quiet" pressed={!taught} onclick={toggleComponents}>All components</Button>
     {/if}
     <ViewControls namespaces={cluster.namespaces ?? []} {zoom} {width} {isObjects} />
   </div>
@@ -91,11 +104,12 @@
         {:else if viewOptions.asList}
           <ListView {cluster} {pods} onpower={(id, on) => app.power(id, on)} />
         {:else}
-          <layer.component
+          <Layer
             {bridge}
             {cluster}
             {revision}
             {story}
+            {timers}
             {taught}
             {trace}
             {dark}
@@ -113,7 +127,7 @@
       {unavailable} is unavailable. {#if cluster.nodes.length > 0}Objects are shown as last reported.{/if}
     </p>{/if}
   {#if picture.mode !== 'past' && (isComponents || (isObjects && journeys.stops.length > 0))}
-    <ReplayBar {journeys} {picture} {taught} />
+    <ReplayBar {journeys} {picture} {taught} {wait} onskip={timers?.isInferred ? undefined : skipAhead} />
   {/if}
 </div>
 

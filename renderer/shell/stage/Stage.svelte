@@ -1,23 +1,22 @@
 <script lang="ts">
   import Columns2 from '@lucide/svelte/icons/columns-2';
   import { untrack } from 'svelte';
-  import { COMPONENT_NAMES } from '../../../app/contracts/lab/view.ts';
   import type { AppState } from '../../state/app.svelte.ts';
   import { SavedColors } from '../../diagram/saved-colors.ts';
   import { controlsFor } from '../../state/calm-start.ts';
   import { commands } from '../../state/commands.svelte.ts';
   import Button from '../../ui/Button.svelte';
-  import { kindOf } from '../../diagram/parts.ts';
   import Inspector from '../../features/inspector/Inspector.svelte';
   import { JOURNEY_PANEL, JourneyState } from '../../features/journey/journey.svelte.ts';
+  import { fitsOverview } from '../../features/overview/scene.ts';
   import { PreviewState } from '../../features/preview/preview.svelte.ts';
   import { PictureState } from '../../features/replay/picture.svelte.ts';
   import TimeControls from '../../features/timeline/TimeControls.svelte';
   import Timeline from '../../features/timeline/Timeline.svelte';
   import ClusterViews from './ClusterViews.svelte';
+  import { automaticComponents, OVERVIEW } from './drawn-components.ts';
   import { stageCommands, timeCommands } from './stage-commands.ts';
   import StageBar, { type PanelEntry } from './StageBar.svelte';
-  import { taughtComponents } from '../../diagram/taught.ts';
   import ViewGuard from './ViewGuard.svelte';
   import { VIEWS, type StageContext } from './views.ts';
 
@@ -34,11 +33,21 @@
   let looksBack = $state(false);
   const isPanelHidden = $derived(stage.selection !== undefined && width < WIDTH_FOR_BOTH);
 
-  const introduced = $derived(taughtComponents(app.chapter?.steps ?? []));
+  const automatic = $derived(
+    automaticComponents({
+      steps: app.chapter?.steps ?? [],
+      named: [...stage.subject, ...stage.focus, stage.selectedId ?? ''],
+    }),
+  );
+  const needsComponents = $derived(stage.panel === JOURNEY_PANEL || !fitsOverview(app.cluster));
   const taught = $derived.by(() => {
-    const pointedAt = [...stage.focus, stage.selectedId ?? ''].map(kindOf);
-    const needsMore = COMPONENT_NAMES.some((name) => pointedAt.includes(name) && !introduced?.has(name));
-    return stage.looksInside || needsMore || stage.panel === JOURNEY_PANEL ? undefined : introduced;
+    if (needsComponents || stage.looksInside) return undefined;
+    return stage.looksInside === false ? OVERVIEW : automatic;
+  });
+  // A step about a component draws it, whatever was chosen for the step before.
+  $effect(() => {
+    void stage.subject;
+    if (untrack(() => stage.looksInside) === false) stage.looksInside = undefined;
   });
   const { bridge, cluster: firstSnapshot } = untrack(() => app);
   const journeys = new JourneyState(bridge, stage, () => taught);
@@ -52,7 +61,7 @@
     preview,
     savedColors,
     taught,
-    canLookInside: introduced !== undefined,
+    toggleComponents: needsComponents ? undefined : toggleComponents,
   });
   const view = $derived(VIEWS.find(({ id }) => id === stage.tab) ?? VIEWS[0]!);
   const viewProps = $derived(view.props(context));
@@ -109,8 +118,13 @@
     if (timeMatters) used.push('time');
     for (const group of used) stage.usedControls.add(group);
   });
-  $effect(() => commands.register(...stageCommands(stage, journeys)));
+  $effect(() => commands.register(...stageCommands(stage, journeys, toggleComponents)));
   $effect(() => (hasOwnClock ? commands.register(...timeCommands(app, toggleLookingBack)) : undefined));
+
+  function toggleComponents(): void {
+    if (taught) stage.looksInside = true;
+    else stage.looksInside = automatic ? undefined : false;
+  }
 
   function toggleLookingBack(): void {
     looksBack = !looksBack;

@@ -11,8 +11,8 @@ export interface DiagramContext {
   readonly pictures: PictureState;
   /** Outlives the views, so that apps keep their colours over a visit to the editor. */
   readonly savedColors: SavedColors;
-  /** The components that are drawn. */
+  /** The components that are drawn. With none, the picture is the overview. */
   readonly taught: Taught;
-  /** The chapter has not taught all components yet. */
-  readonly canLookInside: boolean;
+  /** Switches all components on or off. Absent while they are needed. */
+  readonly toggleComponents: (() => void) | undefined;
 }

@@ -8,7 +8,7 @@ import { LAYERS } from './layers.ts';
 import { VIEWS } from './views.ts';
 
 /** The palette's way to what the stage's controls do, whether they are shown or not. */
-export function stageCommands(stage: StageState, journeys: JourneyState): Command[] {
+export function stageCommands(stage: StageState, journeys: JourneyState, toggleComponents: () => void): Command[] {
   return inGroup('View', [
     ...VIEWS.map(({ id, label }) => ({
       id: `view.${id}`,
@@ -37,6 +37,12 @@ export function stageCommands(stage: StageState, journeys: JourneyState): Comman
         stage.show('architecture');
         journeys.play();
       },
+    },
+    {
+      id: 'view.components',
+      title: 'Show or hide all components',
+      keywords: 'overview control plane inside',
+      run: toggleComponents,
     },
     {
       id: 'view.list',

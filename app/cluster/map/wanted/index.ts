@@ -27,9 +27,21 @@ export const WANTED_KINDS: readonly WantedKind[] = [
     resource: 'horizontalpodautoscalers',
     compare: compareAutoscaler,
   },
-  { kind: 'PodDisruptionBudget', group: 'policy', version: 'v1', resource: 'poddisruptionbudgets', compare: compareBudget },
+  {
+    kind: 'PodDisruptionBudget',
+    group: 'policy',
+    version: 'v1',
+    resource: 'poddisruptionbudgets',
+    compare: compareBudget,
+  },
   { kind: 'Service', group: '', version: 'v1', resource: 'services', compare: compareService },
-  { kind: 'PersistentVolumeClaim', group: '', version: 'v1', resource: 'persistentvolumeclaims', compare: compareClaim },
+  {
+    kind: 'PersistentVolumeClaim',
+    group: '',
+    version: 'v1',
+    resource: 'persistentvolumeclaims',
+    compare: compareClaim,
+  },
 ];
 
 /** Wanted against actual, for everything that has been asked for. */

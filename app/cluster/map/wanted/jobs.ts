@@ -9,7 +9,8 @@ function endOf({ status }: Stored<Job>): { type: string; reason?: string | undef
 /** A CronJob's finished Jobs are history, not something that is still wanted. */
 export function compareJob(job: Stored<Job>, members: Members): Comparison | undefined {
   const end = endOf(job);
-  if (end?.type === 'Complete' && job.metadata.ownerReferences?.some(({ kind }) => kind === 'CronJob')) return undefined;
+  if (end?.type === 'Complete' && job.metadata.ownerReferences?.some(({ kind }) => kind === 'CronJob'))
+    return undefined;
   const { completions = 1, backoffLimit = 6, template, suspend } = job.spec!;
   const pods = members.ownedBy<Pod>('Pod', job);
   const succeeded = pods.filter(({ status }) => status?.phase === 'Succeeded');

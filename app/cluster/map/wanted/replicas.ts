@@ -53,7 +53,9 @@ export function compareDeployment(deployment: Stored<Deployment>, members: Membe
     pods: members.activePods(set, set.spec?.selector),
   });
   const newSet = sets.findLast((set) => isMadeFrom(set, template));
-  const current = newSet ? versionIn(newSet) : { key: undefined, image: imageTagOf(template.spec), name: 'new', pods: [] };
+  const current = newSet
+    ? versionIn(newSet)
+    : { key: undefined, image: imageTagOf(template.spec), name: 'new', pods: [] };
   const older = sets.filter((set) => set !== newSet).map(versionIn);
   const running = older.filter(({ pods }) => pods.length > 0);
   const comparison = compareVersions(wants, current, running);

@@ -1,0 +1,66 @@
+<script lang="ts">
+  import type { Timers } from '../../../app/contracts/explain/timers.ts';
+  import { boxStyle } from '../../diagram/geometry.ts';
+  import HealthIcon from '../../diagram/HealthIcon.svelte';
+  import type { ProbeBand } from './layout.ts';
+  import { probeRows } from './probe-rows.ts';
+
+  const { band, timers }: { band: ProbeBand; timers: Timers | undefined } = $props();
+
+  const ICONS = { passed: 'ready', failed: 'failed', open: 'idle' } as const;
+  const ROOM_FOR_ACTION = 380;
+  const rows = $derived(probeRows(band.pod, timers));
+</script>
+
+<ul style={boxStyle(band)} aria-label="Probes of Pod {band.pod.name}">
+  {#each rows as { title, action, failure, marks, status }, index (index)}
+    <li title="The kubelet checks {action}{failure ? `: ${failure}` : ''}">
+      <span class="view-name title">{title}</span>
+      <span class="view-caption action">
+        {#if band.width >= ROOM_FOR_ACTION}
+          {action}
+          {#if failure}<span class="bad">→ {failure}</span>{/if}
+        {/if}
+      </span>
+      {#each marks as mark, position (position)}<HealthIcon health={ICONS[mark]} />{/each}
+      <span class="view-caption status" class:warn={marks.includes('failed')}>{status}</span>
+    </li>
+  {/each}
+</ul>
+
+<style>
+  ul {
+    position: absolute;
+    display: flex;
+    flex-direction: column;
+    justify-content: end;
+    margin: 0;
+    padding: 0 8px;
+    border: 1px solid var(--hairline);
+    border-radius: var(--radius-s);
+    background: var(--raised);
+  }
+  li {
+    display: flex;
+    align-items: center;
+    gap: 2px;
+    height: 20px;
+  }
+  .title {
+    flex: none;
+    width: 64px;
+  }
+  .action {
+    flex: 1;
+  }
+  .status {
+    padding-left: 4px;
+    font-variant-numeric: tabular-nums;
+  }
+  .bad {
+    color: var(--bad);
+  }
+  .warn {
+    color: var(--warn);
+  }
+</style>

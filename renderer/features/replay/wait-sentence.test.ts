@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import type { Countdown } from '../../../app/contracts/explain/timers.ts';
+import type { ClusterSnapshot } from '../../../app/contracts/ipc/index.ts';
+import { podView } from '../../diagram/testing.ts';
+import { mainWait } from './wait-sentence.ts';
+
+const cluster = { pods: [podView('web'), podView('db')], services: [], parts: [] } as unknown as ClusterSnapshot;
+const ofPod = (end: Countdown['end'], name: string, namespace = 'default'): Countdown => ({
+  end,
+  object: { kind: 'Pod', namespace, name },
+  since: 0,
+  dueAt: 100_000,
+});
+const notReady: Countdown = { end: 'not-ready', object: { kind: 'Node', name: 'w' }, since: 0, dueAt: 50_000 };
+
+function told(now: number, countdowns: Countdown[], subject: string[] = []) {
+  const timers = { now, countdowns, heartbeats: [{ node: 'w', lastAt: 0, periodMs: 10_000 }], probes: [] };
+  return mainWait({ ...timers, isInferred: false }, cluster, subject, { showSystem: false })?.sentence;
+}
+
+test('a node is counted down only once its heartbeat is late', () => {
+  expect(told(9_000, [notReady])).toBeUndefined();
+  expect(told(32_400, [notReady])).toBe(
+    'No heartbeat from w for 32 s. In 18 s, the node controller marks it NotReady.',
+  );
+});
+
+test('the subject of the step comes first, and hidden namespaces are left out', () => {
+  const countdowns = [ofPod('restart', 'db'), ofPod('pull', 'web')];
+  expect(told(5_000, countdowns)).toContain('A container of db');
+  expect(told(5_000, countdowns, ['Pod/web'])).toContain('may try again in 1 min 35 s');
+  expect(told(5_000, [ofPod('restart', 'coredns', 'kube-system')])).toBeUndefined();
+});

@@ -1,0 +1,95 @@
+// Of all that the cluster waits for, the one thing that the bar tells.
+import type { ObjectRef } from '../../../app/contracts/explain/object-ref.ts';
+import type { Countdown, CountdownEnd, ProbeState, Timers } from '../../../app/contracts/explain/timers.ts';
+import type { ClusterSnapshot } from '../../../app/contracts/ipc/index.ts';
+import { isInScope, type Scope } from '../../../app/contracts/explain/scope.ts';
+import { isInFocus } from '../../diagram/focus.ts';
+import { podRef, subjectUids } from '../../diagram/subject.ts';
+import { duration, heartbeatAge, isCounting, runningCountdowns } from '../../diagram/waits.ts';
+import { drawnPods, type DrawnPod } from '../../diagram/workloads.ts';
+
+/** A Pod that stops at once is not worth a countdown of its grace period. */
+const NOTABLE_MS = 2_000;
+
+export interface Wait {
+  readonly sentence: string;
+  readonly dueAt: number;
+  /** How much of it has passed, 0 to 1. */
+  readonly progress: number;
+}
+
+interface Words {
+  readonly name: string;
+  readonly left: string;
+  /** Of a node. */
+  readonly silence: string;
+  /** The node of a Pod. */
+  readonly node: string | undefined;
+}
+
+/** The most important first. A probe comes after `eviction`. */
+const SENTENCES: Readonly<Record<CountdownEnd, (words: Words) => string>> = {
+  'not-ready': ({ name, left, silence }) =>
+    `No heartbeat from ${name} for ${silence}. In ${left}, the node controller marks it NotReady.`,
+  eviction: ({ name, left, node }) =>
+    `Pod ${name} tolerates the taint on ${node} for ${left} more. Then it is evicted.`,
+  kill: ({ name, left }) => `Pod ${name} was told to stop and still runs. Its grace period ends in ${left}.`,
+  restart: ({ name, left }) => `A container of ${name} keeps ending, so the kubelet waits. It restarts in ${left}.`,
+  pull: ({ name, left }) => `The image of ${name} could not be pulled. The kubelet may try again in ${left}.`,
+  retry: ({ name, left }) => `A Pod of Job ${name} failed, so the Job waits. Its next Pod comes in ${left}.`,
+  'scale-down': ({ name, left }) => `Autoscaler ${name} needs fewer Pods. If that lasts ${left} more, it scales down.`,
+  'next-job': ({ name, left }) => `CronJob ${name} creates its next Job in ${left}.`,
+};
+const ORDER: readonly string[] = Object.keys(SENTENCES).toSpliced(2, 0, 'probe');
+
+/** What the step is about comes first. */
+export function mainWait(
+  timers: Timers,
+  cluster: ClusterSnapshot,
+  subject: readonly string[],
+  scope: Scope,
+): Wait | undefined {
+  const pods = drawnPods(cluster);
+  const ofSubject = subjectUids(subject, cluster, pods);
+  const podsById = new Map(pods.flatMap((pod) => [pod.id, pod.uid].map((key) => [key, pod] as const)));
+  const podOf = ({ kind, namespace, name }: ObjectRef): DrawnPod | undefined =>
+    kind === 'Pod' ? podsById.get(`pod/${namespace}/${name}`) : undefined;
+  const isNotable = ({ end, since }: Countdown): boolean => end !== 'kill' || timers.now - since >= NOTABLE_MS;
+
+  const countdowns = runningCountdowns(timers)
+    .filter(isNotable)
+    .map((one) => ({ type: one.end, object: one.object, wait: countdownWait(one, timers, podOf(one.object)) }));
+  const probes = timers.probes.filter(isCounting).flatMap((probe) => {
+    const pod = podsById.get(probe.podUid);
+    const wait = pod && probeWait(probe, pod);
+    return wait ? [{ type: 'probe', object: podRef(pod), wait }] : [];
+  });
+  const isOther = (object: ObjectRef): number =>
+    Number(object.kind !== 'Node' && !isInFocus(subject, object) && !ofSubject.has(podOf(object)?.uid ?? ''));
+  return [...countdowns, ...probes]
+    .filter(({ object: { namespace } }) => namespace === undefined || isInScope(namespace, scope))
+    .sort(
+      (a, b) =>
+        isOther(a.object) - isOther(b.object) ||
+        ORDER.indexOf(a.type) - ORDER.indexOf(b.type) ||
+        a.wait.dueAt - b.wait.dueAt,
+    )[0]?.wait;
+}
+
+function countdownWait({ end, object, since, dueAt }: Countdown, timers: Timers, pod: DrawnPod | undefined): Wait {
+  const { now, heartbeats } = timers;
+  const heartbeat = heartbeats.find(({ node }) => node === object.name);
+  const silence = heartbeat ? heartbeatAge(heartbeat, now) : '';
+  const sentence = SENTENCES[end]({ name: object.name, left: duration(dueAt - now), silence, node: pod?.node });
+  return { sentence, dueAt, progress: (now - since) / (dueAt - since) };
+}
+
+/** A readiness probe that fails changes nothing for a Pod that is not ready anyway. */
+function probeWait({ kind, inARow, failureThreshold, nextAt }: ProbeState, pod: DrawnPod): Wait | undefined {
+  if (nextAt === undefined || (kind === 'readiness' && !pod.ready)) return undefined;
+  const failed = `The ${kind} probe of ${pod.name} failed ${inARow === 1 ? 'once' : `${inARow} times`}.`;
+  const more = failureThreshold - inARow;
+  const effect = kind === 'readiness' ? 'the Pod gets no traffic' : 'the kubelet restarts the container';
+  const sentence = `${failed} After ${more} more ${more === 1 ? 'failure' : 'failures'}, ${effect}.`;
+  return { sentence, dueAt: nextAt, progress: inARow / failureThreshold };
+}
