@@ -6,7 +6,6 @@ import { closeClusters, JOURNEYS, pausedCluster } from '../../app/hosts/journey-
 import { etcdContent } from '../../app/sim/durability/image.ts';
 import { buildScene } from '../../renderer/features/cluster-map/scene.ts';
 import { storyFrames } from '../../renderer/diagram/story.ts';
-import { journeySvg } from '../../renderer/features/replay/journey-svg.ts';
 import { measure } from '../../renderer/diagram/testing.ts';
 
 afterEach(closeClusters);
@@ -148,21 +147,6 @@ it('says how much a Pod needs and a node has', async () => {
   expect(choice.scene.action.verdicts.find(({ node }) => node === 'worker-1').text).toMatch(
     /^Needs 64 CPUs, has [\d.]+ free$/,
   );
-});
-
-it('saves a journey in which names stay text and values are left out', async () => {
-  const stills = await golden('apply-pod');
-  stills[0] = { ...stills[0], frame: { ...stills[0].frame, summary: '<script>alert(1)</script> & \u0007' } };
-  const svg = journeySvg(
-    'kubectl create secret generic db --from-literal=password=hunter2',
-    stills,
-    new Map(),
-    measure,
-  );
-  expect(svg).not.toMatch(/<script|hunter2|href|\p{Cc}(?!$)/u);
-  expect(svg).toContain('&#x3C;script>alert(1)');
-  expect(svg).toContain('$ kubectl create secret generic …');
-  expect(svg.match(/class="hop"/g)).toHaveLength(stills.length);
 });
 
 it('marks an object as unhealthy only from the hop on at which it was', async () => {

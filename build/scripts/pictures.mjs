@@ -50,6 +50,7 @@ async function takePictures(page) {
   await sentence.getByText(/^Replay kubectl scale/).waitFor();
   await page.getByText('3 of 3 Pods ready').waitFor();
   await save('tour');
+  await press('Details');
   await replayUntil(/^The scheduler chose/);
   await save('replay', '#stage-view');
   await replayUntil(/^kube-proxy on/);

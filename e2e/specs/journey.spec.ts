@@ -1,7 +1,14 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import AxeBuilder from '@axe-core/playwright';
+import type { ElectronApplication } from '@playwright/test';
 import { expect, test } from '../fixtures/app.ts';
+
+function chooseFile(app: ElectronApplication, filePath: string): Promise<void> {
+  return app.evaluate(({ dialog }, chosen) => {
+    dialog.showSaveDialog = () => Promise.resolve({ canceled: false, filePath: chosen });
+  }, filePath);
+}
 
 test('replays kubectl apply with the cluster as it was at each hop, saves it, and steps', async ({ orrery }) => {
   const { app, window } = await orrery.start({}, 'path-of-apply');
@@ -44,9 +51,7 @@ test('replays kubectl apply with the cluster as it was at each hop, saves it, an
 
   await test.step('it is saved as a well-formed SVG file', async () => {
     const filePath = path.join(orrery.data, 'journey.svg');
-    await app.evaluate(({ dialog }, chosen) => {
-      dialog.showSaveDialog = () => Promise.resolve({ canceled: false, filePath: chosen });
-    }, filePath);
+    await chooseFile(app, filePath);
     await press('Save as an animated picture');
     await expect(window.notice('Journey saved')).toBeVisible();
     const svg = readFileSync(filePath, 'utf8');
@@ -84,6 +89,88 @@ test('replays kubectl apply with the cluster as it was at each hop, saves it, an
     expect(await violations()).toEqual([]);
     await press('Storage');
     await expect(page.getByText('No PersistentVolumeClaims or PersistentVolumes yet.')).toBeVisible();
+  });
+});
+
+test('replays self-healing in beats, opens one into hops, and saves what is shown', async ({ orrery }) => {
+  const { app, window } = await orrery.start();
+  const { page, terminal } = window;
+  const bar = page.getByRole('region', { name: 'Replay' });
+  const sentence = bar.getByRole('status');
+  const press = (name: string): Promise<void> => bar.getByRole('button', { name, exact: true }).click();
+  const gap = 'Deployment hello wants 3 Pods and has 2, so Kubernetes creates one.';
+  /** The texts of each slide of a saved file. */
+  const slidesOf = (file: string): Promise<string[]> =>
+    page.evaluate(
+      (text) => {
+        const slides = new DOMParser().parseFromString(text, 'image/svg+xml').querySelectorAll('.slide');
+        return [...slides].map((slide) =>
+          [...slide.querySelectorAll('text')].map((line) => line.textContent).join('|'),
+        );
+      },
+      readFileSync(file, 'utf8'),
+    );
+
+  await terminal.type('kubectl create deployment hello --image=nginx:1.27 --replicas=3');
+  await expect(sentence).toContainText('Replay kubectl create deployment', { timeout: 60_000 });
+  await terminal.type('X="<b>hunter2"; kubectl delete $(kubectl get pods -o name | head -1)');
+  await expect(sentence).toContainText('Replay X=', { timeout: 60_000 });
+
+  await test.step('four beats name the Deployment', async () => {
+    await press('Next');
+    await expect(sentence).toContainText('You deleted Pod hello-');
+    await page.keyboard.press('ArrowRight');
+    await expect(sentence).toHaveText(gap);
+    await expect(bar.getByRole('slider', { name: 'Beat' })).toHaveAttribute(
+      'aria-valuetext',
+      'One is missing, beat 2 of 4',
+    );
+    expect((await new AxeBuilder({ page }).setLegacyMode().include('#stage-view').analyze()).violations).toEqual([]);
+  });
+
+  await test.step('Details opens the beat into hops, and closes it again', async () => {
+    await press('Details');
+    await expect(sentence).toContainText('created Pod hello-');
+    await press('Next hop');
+    await expect(sentence).toContainText('The scheduler saw');
+    await press('Details');
+    await expect(sentence).toContainText('needs a node');
+    await press('Back');
+    await expect(sentence).toHaveText(gap);
+  });
+
+  await test.step('the file has the view and the beats that are shown, and no value of the command', async () => {
+    const file = path.join(orrery.data, 'beats.svg');
+    await chooseFile(app, file);
+    await page.getByRole('tab', { name: 'Objects' }).click();
+    await page.getByRole('button', { name: 'Save as an animated picture' }).click();
+    await expect(window.notice('Journey saved')).toBeVisible();
+    const slides = await slidesOf(file);
+    expect(slides).toHaveLength(4);
+    expect(slides[1]).toContain(gap);
+    expect(slides[2]).toMatch(/ReplicaSet.*Pending/);
+    expect(slides[3]).not.toContain('Pending');
+    expect(readFileSync(file, 'utf8')).not.toMatch(/hunter2|<script|href/);
+    await expect(sentence).toHaveText(gap);
+    await page.getByRole('tab', { name: 'Architecture' }).click();
+  });
+
+  await test.step('a failure is named in plain words', async () => {
+    await terminal.type('kubectl run typo --image=ngnix:1.27');
+    await expect(bar).toContainText('Download fails', { timeout: 60_000 });
+    await press('Back');
+    await expect(sentence).toContainText('could not download ngnix:1.27. It will try again.');
+    await page.keyboard.press('Escape');
+  });
+
+  await test.step('any layer can be saved', async () => {
+    const file = path.join(orrery.data, 'resources.svg');
+    await chooseFile(app, file);
+    await page.getByRole('button', { name: 'Resources', exact: true }).click();
+    await page.getByRole('button', { name: 'View options and legend' }).click();
+    await page.getByRole('button', { name: 'Save as a picture' }).click();
+    await expect(window.notice('Picture saved')).toBeVisible();
+    expect(await slidesOf(file)).toEqual([expect.stringContaining('worker-1')]);
   });
 });
 

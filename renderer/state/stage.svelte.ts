@@ -1,6 +1,8 @@
 import { SvelteSet } from 'svelte/reactivity';
+import type { Beat } from '../../app/contracts/explain/beat.ts';
 import type { ObjectRef } from '../../app/contracts/explain/object-ref.ts';
 import type { RequestPath } from '../../app/contracts/explain/request-path.ts';
+import type { ClusterSnapshot } from '../../app/contracts/ipc/index.ts';
 import type { ControlGroup } from '../../app/contracts/lab/controls.ts';
 import type { LayerName } from '../../app/contracts/lab/view.ts';
 
@@ -28,6 +30,12 @@ export class StageState {
   focus = $state.raw<readonly string[]>([]);
   /** What the step that the reader is at is about, written like `focus`. The views frame it. */
   subject = $state.raw<readonly string[]>([]);
+  /** The picture tells a journey in hops between components. Otherwise it tells it in beats. */
+  showsHops = $state(false);
+  /** The beat that the picture shows, in a replay or while a command is acted out. */
+  beat = $state.raw<Beat>();
+  /** The cluster at that beat, at a hop or at a moment to go back to. Undefined: the picture is of the present. */
+  pastCluster = $state.raw<ClusterSnapshot>();
   /** The one namespace to show. Undefined shows all except the system namespaces. */
   namespace = $state<string>();
   /** Also show system namespaces and background traffic. */

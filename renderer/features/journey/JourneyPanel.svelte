@@ -17,7 +17,7 @@
     if (!panel?.contains(target) || target instanceof HTMLSelectElement) return;
     if (event.key === 'ArrowRight') journeys.move(1);
     else if (event.key === 'ArrowLeft') journeys.move(-1);
-    else if (event.key === 'Escape' && journeys.story) journeys.goTo(undefined);
+    else if (event.key === 'Escape' && journeys.isReplaying) journeys.goTo(undefined);
     else return;
     event.preventDefault();
     // The focused hop disappears when its stage closes.

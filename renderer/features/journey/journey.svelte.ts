@@ -1,3 +1,4 @@
+import type { Beat } from '../../../app/contracts/explain/beat.ts';
 import { elapsed } from '../../../app/contracts/explain/elapsed.ts';
 import type { Hop, JourneySummary, JourneyView } from '../../../app/contracts/explain/journey.ts';
 import type { Bridge } from '../../bridge/bridge.ts';
@@ -10,6 +11,9 @@ export const JOURNEY_PANEL = 'journey';
 const newestWrite = (commands: readonly JourneySummary[]): number | undefined =>
   commands.find(({ effect }) => effect === 'changed' || effect === 'none')?.id;
 
+/** Where a replay is: at the position of a frame, or at the id of a beat. */
+type Place = { readonly index: number; readonly beatId?: never } | { readonly index?: never; readonly beatId: number };
+
 /** The journey that the window shows, and the place of its replay. */
 export class JourneyState {
   commands = $state.raw<readonly JourneySummary[]>([]);
@@ -17,8 +21,18 @@ export class JourneyState {
   readonly frames: readonly StoryFrame[] = $derived(this.journey ? storyFrames(this.journey) : []);
   /** The positions of the frames at which the replay stops. */
   readonly stops: readonly number[] = $derived.by(() => stopsOf(this.frames, this.#taught()));
-  /** The position of the frame being replayed. Undefined shows the cluster as it is. */
-  index = $state<number>();
+  /** Undefined shows the cluster as it is. */
+  #place = $state.raw<Place>();
+  /** Hops go with the picture of the components, and beats with the overview, which draws none. */
+  readonly showsHops: boolean = $derived.by(() => this.#taught()?.size !== 0 || this.#place?.index !== undefined);
+  /** The position of the frame being replayed. */
+  readonly index: number | undefined = $derived.by(() => {
+    const opened = this.showsHops ? this.#beatAtPlace : undefined;
+    if (!opened) return this.#place?.index;
+    return this.stops.find((stop) => stop >= opened.firstFrame) ?? this.stops.at(-1);
+  });
+  /** The beat being replayed. */
+  readonly beat: Beat | undefined = $derived(this.showsHops ? undefined : this.#beatAtPlace);
   isPlaying = $state(false);
   isStepping = $state(false);
   /** Why the last Step found no hop, or why the journey could not be read. */
@@ -44,6 +58,35 @@ export class JourneyState {
     return this.journey?.hops ?? [];
   }
 
+  get beats(): readonly Beat[] {
+    return this.journey?.beats ?? [];
+  }
+
+  get #beatAtPlace(): Beat | undefined {
+    return this.beats.find(({ id }) => id === this.#place?.beatId);
+  }
+
+  /** What a replay moves in. A journey that was saved without beats has only hops. */
+  get unit(): 'beat' | 'hop' {
+    return this.showsHops || (this.beats.length === 0 && this.frames.length > 0) ? 'hop' : 'beat';
+  }
+
+  /** How many beats or hops the replay has. */
+  get length(): number {
+    return this.unit === 'beat' ? this.beats.length : this.stops.length;
+  }
+
+  /** Which of them is being replayed. */
+  get position(): number | undefined {
+    const { beat, index } = this;
+    if (beat) return this.beats.indexOf(beat);
+    return index === undefined ? undefined : this.stops.findLastIndex((stop) => stop <= index);
+  }
+
+  get isReplaying(): boolean {
+    return this.beat !== undefined || this.story !== undefined;
+  }
+
   get story(): Story | undefined {
     const { frames, index } = this;
     return index === undefined || !frames[index] ? undefined : { frames, index };
@@ -65,7 +108,7 @@ export class JourneyState {
   /** Whether Step is about this journey, rather than about whatever the cluster does next. */
   get takesStep(): boolean {
     if (!this.journey || this.frames.length === 0) return false;
-    return this.isOpen || this.index !== undefined || this.journey.ghosts.some(({ state }) => state === 'waiting');
+    return this.isOpen || this.isReplaying || this.journey.ghosts.some(({ state }) => state === 'waiting');
   }
 
   /** Follows the host until the returned function is called. */
@@ -88,11 +131,35 @@ export class JourneyState {
     return this.refresh();
   }
 
+  /** Shows a frame, or the present. */
   goTo(index: number | undefined): void {
+    this.#show(index === undefined ? undefined : { index });
+  }
+
+  /** Shows the beat or hop at a position. Past the last one lies the present. */
+  seek(position: number | undefined): void {
+    if (position === undefined || position >= this.length) this.#show(undefined);
+    else this.#show(this.unit === 'beat' ? { beatId: this.beats[position]!.id } : { index: this.stops[position]! });
+  }
+
+  /** Opens the current beat into its hops, or returns to the beat that the current hop belongs to. */
+  toggleDetails(): void {
+    const index = this.#place?.index;
+    const wantsHops = !this.showsHops;
+    if (!wantsHops && this.#stage.panel === JOURNEY_PANEL) this.#stage.panel = undefined;
+    // A choice is kept only where it differs from the step's.
+    this.#stage.looksInside = undefined;
+    if ((this.#taught()?.size !== 0) !== wantsHops) this.#stage.looksInside = wantsHops;
+    if (index === undefined) return;
+    const beat = this.beats.findLast(({ firstFrame }) => firstFrame <= index);
+    this.#show(beat && { beatId: beat.id });
+  }
+
+  #show(place: Place | undefined): void {
     this.isPlaying = false;
     this.message = '';
-    this.index = index;
-    if (index !== undefined) this.#stage.layer = 'components';
+    this.#place = place;
+    if (place) this.#stage.layer = 'components';
   }
 
   /** Shows the first frame of a hop. */
@@ -101,17 +168,16 @@ export class JourneyState {
     this.goTo(index < 0 ? undefined : index);
   }
 
-  /** One hop forwards or back. Past the last one lies the present. */
+  /** One beat or hop forwards or back. */
   move(by: 1 | -1): void {
-    const { index, stops } = this;
-    if (by === 1) this.goTo(stops.find((stop) => stop > (index ?? -1)));
-    else this.goTo(stops.findLast((stop) => stop < (index ?? Infinity)) ?? index);
+    const from = this.position ?? (by === 1 ? -1 : this.length);
+    this.seek(Math.max(0, from + by));
   }
 
-  /** Shows the next hop of a replay that runs by itself. */
+  /** Moves a replay that runs by itself. */
   play(): void {
     this.move(1);
-    this.isPlaying = this.index !== undefined;
+    this.isPlaying = this.isReplaying;
   }
 
   /** Shows the next hop, and runs the paused clock to it if it has not happened yet. */
@@ -143,7 +209,7 @@ export class JourneyState {
     this.commands = commands;
     this.#version = version;
     const isIntruder = journey?.effect === 'unprompted' && journey.id !== this.journey?.id && this.isLatest;
-    if (isIntruder && this.story) {
+    if (isIntruder && this.isReplaying) {
       // What the cluster does by itself does not end a replay.
       this.#chosen = this.journey?.id;
       return this.#read();
@@ -157,7 +223,7 @@ export class JourneyState {
     else if (journey.hops.length > this.hops.length) this.message = '';
     this.isLoaded = true;
     this.journey = journey;
-    if (this.index !== undefined && !this.story) this.goTo(undefined);
+    if (this.#place && !this.isReplaying) this.goTo(undefined);
   }
 
   async #reporting(action: () => Promise<void>): Promise<void> {

@@ -1,6 +1,6 @@
 <script lang="ts">
   import Boxes from '@lucide/svelte/icons/boxes';
-  import type { Frame } from '../../../app/contracts/explain/frame.ts';
+  import type { ObjectRef } from '../../../app/contracts/explain/object-ref.ts';
   import type { Bridge } from '../../bridge/bridge.ts';
   import { useSession } from '../../workspace/session.svelte.ts';
   import { boxStyle, clamp, type Size } from '../../diagram/geometry.ts';
@@ -22,11 +22,11 @@
     explainStale: boolean;
     /** Set to show the objects as they were. */
     revision?: number | undefined;
-    /** The hop of a replay, whose objects are lit. */
-    frame?: Frame | undefined;
+    /** The objects of a replay's beat or hop. They are lit. */
+    concerned?: readonly ObjectRef[] | undefined;
     zoom: ZoomControl | undefined;
   }
-  let { bridge, colors, size, explainStale, revision, frame, zoom = $bindable() }: Props = $props();
+  let { bridge, colors, size, explainStale, revision, concerned, zoom = $bindable() }: Props = $props();
   const { stage } = $derived.by(useSession());
 
   /** With more objects than this, changes are not animated. */
@@ -46,9 +46,9 @@
     graph?.matches?.command !== undefined && graph.matches.command === dismissedCommand ? undefined : graph?.matches,
   );
   const lit = $derived.by(() => {
-    if (!frame) return matches && { ids: new Set(matches.ids), keys: matches.keys };
+    if (!concerned) return matches && { ids: new Set(matches.ids), keys: matches.keys };
     const subjects = graph?.nodes.filter(({ ref }) =>
-      frame.objects.some(
+      concerned.some(
         ({ kind, name, namespace }) => kind === ref.kind && name === ref.name && namespace === ref.namespace,
       ),
     );
@@ -76,7 +76,7 @@
     // In a large graph something is always new.
     drawnIds = graph && graph.nodes.length <= MAX_ANIMATED ? new Set(graph.nodes.map(({ id }) => id)) : undefined;
     const isWanted = ({ id }: { id: string }): boolean =>
-      frame || isNewSelector ? lit?.ids.has(id) === true : before?.has(id) === false;
+      concerned || isNewSelector ? lit?.ids.has(id) === true : before?.has(id) === false;
     return layout?.islands.find(({ content }) => content.blocks.some(({ members }) => members.some(isWanted)));
   });
   const trouble = $derived(problem ?? (graph?.isStale ? 'The API server does not answer.' : undefined));
@@ -89,7 +89,7 @@
 </script>
 
 {#if graph && layout && (graph.nodes.length > 0 || (layout.headings.length > 0 && !stage.namespace))}
-  <div class="objects" class:animated={graph.nodes.length <= MAX_ANIMATED}>
+  <div class="objects" aria-busy={live.isLoading} class:animated={graph.nodes.length <= MAX_ANIMATED}>
     <Viewport
       label="Objects and their relations"
       {size}
@@ -129,7 +129,7 @@
       </p>{/if}
   </div>
 {:else}
-  <div class="empty" role="status">
+  <div class="empty" aria-busy={live.isLoading} role="status">
     {#if trouble}
       <strong>The objects could not be loaded</strong>
       <span>{trouble}</span>

@@ -10,26 +10,35 @@ const REFRESH_WHILE_FAILING_MS = 1_000;
 export class GraphState {
   graph = $state.raw<GraphView>();
   problem = $state<string>();
+  /** The graph is still that of another revision or scope. */
+  isLoading = $state(true);
 
   /** Shows the graph of an earlier revision until the returned function is called. */
   showAt(bridge: Bridge, scope: Scope, revision: number): () => void {
     let isStopped = false;
-    bridge.request('replay:graph', { ...scope, revision }).then(
-      (graph) => {
-        if (isStopped) return;
-        this.graph = { ...graph, version: `revision ${revision}`, isStale: false };
-        this.problem = undefined;
-      },
-      (error: Error) => {
-        if (!isStopped) this.problem = error.message;
-      },
-    );
+    this.isLoading = true;
+    bridge
+      .request('replay:graph', { ...scope, revision })
+      .then(
+        (graph) => {
+          if (isStopped) return;
+          this.graph = { ...graph, version: `revision ${revision}`, isStale: false };
+          this.problem = undefined;
+        },
+        (error: Error) => {
+          if (!isStopped) this.problem = error.message;
+        },
+      )
+      .finally(() => {
+        if (!isStopped) this.isLoading = false;
+      });
     return () => (isStopped = true);
   }
 
   /** Keeps the graph current until the returned function is called. */
   follow(bridge: Bridge, scope: Scope & { readonly selected?: ObjectRef | undefined }): () => void {
     let isStopped = false;
+    this.isLoading = true;
     const refresh = async (): Promise<void> => {
       try {
         const json = await bridge.request('graph:get', { ...scope, known: this.graph?.version });
@@ -40,6 +49,7 @@ export class GraphState {
         if (isStopped) return;
         this.problem = (error as Error).message;
       }
+      this.isLoading = false;
       timer = setTimeout(
         () => void refresh(),
         this.problem || this.graph?.isStale ? REFRESH_WHILE_FAILING_MS : REFRESH_MS,

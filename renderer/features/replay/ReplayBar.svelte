@@ -4,31 +4,39 @@
   import { useSession } from '../../workspace/session.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import type { JourneyState } from '../journey/journey.svelte.ts';
+  import { PLAY_MS, standingOf, toldBy } from './captions.ts';
   import type { Picture } from './picture.svelte.ts';
   import Scrubber from './Scrubber.svelte';
-  import { sentenceOf, type Taught } from '../journey/stops.ts';
+  import { beatSegments, hopSegments } from './segments.ts';
   import type { Wait } from './wait-sentence.ts';
   import WaitLine from './WaitLine.svelte';
 
   interface Props {
     journeys: JourneyState;
     picture: Picture;
-    taught: Taught;
     /** What the cluster waits for. It is told while nothing else is. */
     wait: Wait | undefined;
     onskip: ((until: number) => Promise<unknown>) | undefined;
   }
-  const { journeys, picture, taught, wait, onskip }: Props = $props();
+  const { journeys, picture, wait, onskip }: Props = $props();
   const shows = useControls();
   const { stage } = $derived.by(useSession());
 
-  /** Time to read one sentence and look at the picture. */
-  const PLAY_MS = 2_400;
   /** A shorter wait since the command is not worth a mention. */
   const NOTABLE_MS = 1_000;
   const COMMAND_LENGTH = 64;
-  const { journey, frames, stops } = $derived(journeys);
-  const frame = $derived(picture.story?.frames[picture.story.index]);
+  /** A longer sentence takes two lines. */
+  const LINE_LENGTH = 110;
+  const { journey, frames, stops, beats, unit, length } = $derived(journeys);
+  const told = $derived(toldBy(picture));
+  const standing = $derived(journey && standingOf(journey, unit === 'hop'));
+  const segments = $derived(unit === 'beat' ? beatSegments(beats) : hopSegments(frames, stops));
+  const position = $derived.by(() => {
+    const { beat, story } = picture;
+    if (unit === 'beat') return beats.findIndex(({ id }) => id === beat?.id);
+    const isOfJourney = story && (isReplay || story.frames[0] === frames[0]);
+    return isOfJourney ? stops.findLastIndex((stop) => stop <= story.index) : -1;
+  });
   const shortCommand = $derived.by(() => {
     const start = journey?.command.split('\n')[0]?.slice(0, COMMAND_LENGTH);
     return start === journey?.command ? start : `${start}…`;
@@ -37,19 +45,17 @@
   const isReplay = $derived(picture.mode === 'replay');
   const sentence = $derived.by(() => {
     if (picture.problem ?? journeys.message) return picture.problem ?? journeys.message;
-    if (frame) return sentenceOf(frame, taught);
+    if (told) return told.summary;
     if (journey && frames.length === 0)
       return 'An earlier version of Orrery recorded this command. Journey lists its hops.';
-    if (!journey || stops.length === 0) return 'Run a command that changes something, and the diagram acts it out.';
-    const awaited = journey.ghosts.find(({ state }) => state !== 'optional');
-    if (!awaited) return undefined;
-    const last = frames[stops.at(-1) ?? -1];
-    return taught?.size === 0 && awaited.state === 'waiting' && last ? sentenceOf(last, taught) : awaited.summary;
+    if (length === 0) return 'Run a command that changes something, and the diagram acts it out.';
+    // Without its controls there is no replay to offer.
+    return (standing ?? (shows('replay') ? undefined : beats.at(-1)))?.summary;
   });
 
   $effect(() => {
     if (!journeys.isPlaying) return;
-    const timer = setInterval(() => journeys.play(), PLAY_MS);
+    const timer = setInterval(() => journeys.play(), PLAY_MS[unit]);
     return () => clearInterval(timer);
   });
 
@@ -70,53 +76,62 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (the keys of its buttons) -->
 <section aria-label="Replay" {onkeydown}>
-  {#if wait && !frame && !journeys.message}<WaitLine {wait} {onskip} />{:else}
+  {#if wait && !told && !journeys.message}<WaitLine {wait} {onskip} />{:else}
     <!-- A running command changes it too quickly to be read aloud. -->
     <p
       role="status"
-      aria-live={frame && !isReplay ? 'off' : 'polite'}
-      class:quiet={!frame && !journeys.message}
+      aria-live={told && !isReplay ? 'off' : 'polite'}
+      class:quiet={!told && !journeys.message}
+      class:long={(sentence?.length ?? 0) > LINE_LENGTH}
       title={sentence}
     >
       {#if sentence}
         <span class="sentence">{sentence}</span>
       {:else if isUnprompted}
-        <span class="sentence">{journey?.command}. Replay what followed, hop by hop.</span>
+        <span class="sentence">{journey?.command}. Replay what followed.</span>
       {:else if journey?.effect === 'none'}
         <span class="sentence"><code>{shortCommand}</code> changed nothing. Replay it to see why.</span>
       {:else if journey}
-        <span class="sentence">Replay <code>{shortCommand}</code> hop by hop.</span>
+        <span class="sentence">
+          Replay <code>{shortCommand}</code>
+          {unit === 'hop' ? 'hop by hop' : 'to see what it caused'}.
+        </span>
       {/if}
-      {#if frame?.inferred}<span class="tag" title="The audit log does not record causes. This link was deduced.">
+      {#if (told ?? standing)?.inferred}<span
+          class="tag"
+          title="The audit log does not record causes. This link was deduced."
+        >
           inferred
         </span>{/if}
-      {#if frame?.ghost}<span class="tag">not yet</span>
-      {:else if isReplay && frame && frame.atMs >= NOTABLE_MS}<span class="time">
-          {elapsed(frame.atMs)}
+      {#if told?.ghost}<span class="tag">not yet</span>
+      {:else if isReplay && told && told.atMs >= NOTABLE_MS}<span class="time">
+          {elapsed(told.atMs)}
           {isUnprompted ? 'later' : 'after the command'}
         </span>{/if}
     </p>
   {/if}
-  {#if stops.length > 0 && shows('replay')}
-    <Scrubber
-      {frames}
-      {stops}
-      index={picture.story?.frames[0] === frames[0] || isReplay ? picture.story?.index : undefined}
-      hasLabels={taught?.size !== 0}
-      onchange={(index) => journeys.goTo(index)}
-    />
+  {#if length > 0 && shows('replay')}
+    <Scrubber {segments} {unit} {position} onchange={(chosen) => journeys.seek(chosen)} />
   {/if}
   {#if shows('replay')}
     <div class="controls">
-      <Button disabled={stops.length === 0} onclick={() => journeys.move(-1)}>Back</Button>
       <Button
-        disabled={stops.length === 0}
-        onclick={() => (journeys.isPlaying ? journeys.goTo(journeys.index) : journeys.play())}
+        kind="quiet"
+        pressed={unit === 'hop'}
+        disabled={length > 0 && beats.length === 0}
+        onclick={() => journeys.toggleDetails()}
+      >
+        Details
+      </Button>
+      <Button disabled={length === 0} onclick={() => journeys.move(-1)}>Back</Button>
+      <Button
+        disabled={length === 0}
+        onclick={() => (journeys.isPlaying ? (journeys.isPlaying = false) : journeys.play())}
       >
         {journeys.isPlaying ? 'Pause' : 'Play'}
       </Button>
-      <Button kind={isReplay ? 'primary' : 'plain'} disabled={stops.length === 0} onclick={() => journeys.move(1)}>
-        Next hop
+      <Button kind={isReplay ? 'primary' : 'plain'} disabled={length === 0} onclick={() => journeys.move(1)}>
+        {unit === 'hop' ? 'Next hop' : 'Next'}
       </Button>
     </div>
   {/if}
@@ -144,8 +159,14 @@
     white-space: nowrap;
   }
   .sentence {
+    max-height: 28px;
     overflow: hidden;
     text-overflow: ellipsis;
+  }
+  .long {
+    font-size: var(--size-2);
+    line-height: 14px;
+    white-space: normal;
   }
   .quiet {
     color: var(--muted);
@@ -190,9 +211,6 @@
       line-height: 14px;
       white-space: normal;
     }
-    .sentence {
-      max-height: 28px;
-    }
   }
   @container diagram (height < 340px) {
     section {
@@ -208,9 +226,6 @@
       font-size: var(--size-2);
       line-height: 14px;
       white-space: normal;
-    }
-    .sentence {
-      max-height: 28px;
     }
     .controls > :global(button) {
       min-width: 0;

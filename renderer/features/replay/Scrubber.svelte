@@ -1,24 +1,21 @@
 <script lang="ts">
-  import type { StoryFrame } from '../../diagram/story.ts';
   import { textMeasurer } from '../../diagram/measure-text.ts';
-  import { segmentsOf } from './segments.ts';
+  import type { Segment } from './segments.ts';
 
   interface Props {
-    frames: readonly StoryFrame[];
-    stops: readonly number[];
-    /** The position of the frame in the picture. */
-    index: number | undefined;
-    hasLabels: boolean;
-    onchange: (index: number) => void;
+    segments: readonly Segment[];
+    unit: 'beat' | 'hop';
+    /** Of the tick in the picture, or -1. */
+    position: number;
+    onchange: (position: number) => void;
   }
-  const { frames, stops, index, hasLabels, onchange }: Props = $props();
+  const { segments, unit, position, onchange }: Props = $props();
 
   const LABEL_GAP = 10;
   let element: HTMLElement;
   let width = $state(0);
-  const segments = $derived(segmentsOf(frames, stops));
-  const position = $derived(index === undefined ? -1 : stops.findLastIndex((stop) => stop <= index));
-  const current = $derived(segments.find((segment) => segment.stops.includes(stops[position] ?? -1)));
+  const count = $derived(segments.reduce((total, { ticks }) => total + ticks.length, 0));
+  const current = $derived(segments.find(({ ticks }) => ticks.some((tick) => tick.position === position)));
   /** Where all the names fit, each stage is as wide as its name at least. Otherwise only the current one is named. */
   const labelsFit = $derived.by(() => {
     const measure = textMeasurer();
@@ -29,54 +26,51 @@
     if (event.buttons !== 1) return;
     const ticks = [...element.querySelectorAll('i')];
     const reached = ticks.findLastIndex((tick) => tick.getBoundingClientRect().left <= event.clientX);
-    if (stops[Math.max(0, reached)] !== index) onchange(stops[Math.max(0, reached)]!);
+    if (Math.max(0, reached) !== position) onchange(Math.max(0, reached));
   }
 
   function onkeydown(event: KeyboardEvent): void {
-    const target = { ArrowLeft: position - 1, ArrowRight: position + 1, Home: 0, End: stops.length - 1 }[event.key];
+    const target = { ArrowLeft: position - 1, ArrowRight: position + 1, Home: 0, End: count - 1 }[event.key];
     if (target === undefined) return;
     event.preventDefault();
-    onchange(stops[Math.min(stops.length - 1, Math.max(0, target))]!);
+    onchange(Math.min(count - 1, Math.max(0, target)));
   }
 </script>
 
 <div
   class="scrubber"
-  class:dense={stops.length > 40}
+  class:dense={count > 40}
   bind:this={element}
   bind:clientWidth={width}
   role="slider"
   tabindex="0"
-  aria-label="Hop"
+  aria-label={unit === 'hop' ? 'Hop' : 'Beat'}
   aria-valuemin={0}
-  aria-valuemax={stops.length}
+  aria-valuemax={count}
   aria-valuenow={position + 1}
-  aria-valuetext={current ? `${current.label}, hop ${position + 1} of ${stops.length}` : 'Live'}
+  aria-valuetext={current ? `${current.label}, ${unit} ${position + 1} of ${count}` : 'Live'}
   {onkeydown}
   onpointerdown={point}
   onpointermove={point}
 >
-  {#each segments as segment (segment.stops[0])}
+  {#each segments as segment (segment.ticks[0]?.position)}
     <div
       class="segment"
       class:current={segment === current}
       data-part={segment.part}
-      style:flex-grow={segment.stops.length}
+      style:flex-grow={segment.ticks.length}
     >
       <div class="ticks">
-        {#each segment.stops as stop (stop)}
+        {#each segment.ticks as tick (tick.position)}
           <i
-            class:reached={index === undefined || stop <= index}
-            class:here={stop === stops[position]}
-            class:ghost={frames[stop]?.ghost}
-            class:problem={frames[stop]?.isProblem}
+            class:reached={position < 0 || tick.position <= position}
+            class:here={tick.position === position}
+            class:ghost={tick.isGhost}
+            class:problem={tick.isProblem}
           ></i>
         {/each}
       </div>
-      {#if hasLabels && (labelsFit || segment === current)}<span
-          class:floating={!labelsFit}
-          class:late={position > stops.length / 2}
-        >
+      {#if labelsFit || segment === current}<span class:floating={!labelsFit} class:late={position > count / 2}>
           {segment.label}
         </span>{/if}
     </div>
@@ -142,6 +136,9 @@
   }
   .current span {
     color: var(--hue);
+  }
+  .current:has(.problem.here) span {
+    color: var(--bad);
   }
   .floating {
     position: absolute;

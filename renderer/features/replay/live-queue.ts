@@ -1,3 +1,4 @@
+import type { Beat } from '../../../app/contracts/explain/beat.ts';
 import type { Act, Frame } from '../../../app/contracts/explain/frame.ts';
 
 /** The picture is never further behind the cluster than this. */
@@ -25,13 +26,14 @@ const IMPORTANCE: Readonly<Record<Act, number>> = {
 };
 
 interface Waiting {
+  /** The position of a frame, or the id of a beat. */
   readonly index: number;
   readonly importance: number;
   readonly dueAt: number;
 }
 
 /**
- * Paces the frames of a running command so that they can be followed. Times are the window's own.
+ * Paces the frames or beats of a running command so that they can be followed. Times are the window's own.
  *
  * Invariants
  * 1. Frames are shown in their order, and the newest is never left out.
@@ -42,6 +44,16 @@ export class LiveQueue {
 
   add(index: number, { act, isProblem }: Pick<Frame, 'act' | 'isProblem'>, now: number): void {
     this.#waiting.push({ index, importance: isProblem ? 4 : IMPORTANCE[act], dueAt: now + MAX_LAG_MS });
+  }
+
+  /** A beat takes the place of its earlier wording. Failures matter most, then what an object causes. */
+  addBeat({ id, cause, failed }: Pick<Beat, 'id' | 'cause' | 'failed'>, now: number): void {
+    this.#waiting = this.#waiting.filter(({ index }) => index !== id);
+    this.#waiting.push({
+      index: id,
+      importance: failed ? 2 : Number(typeof cause !== 'string'),
+      dueAt: now + MAX_LAG_MS,
+    });
   }
 
   clear(): void {

@@ -1,30 +1,43 @@
-import type { JourneyView } from '../../../app/contracts/explain/journey.ts';
-import type { ClusterSnapshot } from '../../../app/contracts/ipc/map.ts';
 import type { Bridge } from '../../bridge/bridge.ts';
-import { notices, RECEIPT_MS } from '../../state/notices.svelte.ts';
-import { storyFrames } from '../../diagram/story.ts';
-import { textMeasurer } from '../../diagram/measure-text.ts';
-import type { OwnerColors } from '../../diagram/workloads.ts';
-import type { Still } from './journey-svg.ts';
-import { clusterAt } from './picture.svelte.ts';
+import { savePicture, slideOf } from '../../diagram/export/save-picture.ts';
+import type { Slide } from '../../diagram/export/svg-file.ts';
+import type { JourneyState } from '../journey/journey.svelte.ts';
+import { PLAY_MS, toldBy } from './captions.ts';
+import { commandWithoutValues } from './command-title.ts';
+import type { PictureState } from './picture.svelte.ts';
 
-/** Asks for a file and writes the journey to it as an animated picture. */
+/** Plays the replay in `view`, and writes what it showed to one animated file. */
 export function saveJourney(
   bridge: Bridge,
-  journey: JourneyView,
-  present: ClusterSnapshot,
-  colors: OwnerColors,
+  journeys: JourneyState,
+  pictures: PictureState,
+  view: HTMLElement,
 ): Promise<void> {
-  return notices.attempt(async () => {
-    const choice = { mode: 'save', title: 'Save the journey', extension: 'svg', suggestedName: 'journey.svg' } as const;
-    const file = await bridge.request('app:choose-path', choice);
-    if (!file) return;
-    const stills: Still[] = [];
-    for (const frame of storyFrames(journey))
-      stills.push({ frame, cluster: frame.ghost ? present : await clusterAt(bridge, present, frame) });
-    const { journeySvg } = await import('./journey-svg.ts');
-    await bridge.request('replay:save', { file, svg: journeySvg(journey.command, stills, colors, textMeasurer()) });
-    const message = `Saved as ${file}. It plays in any browser. It holds the names of objects, and none of their data.`;
-    notices.show({ id: 'exported', severity: 'info', title: 'Journey saved', message, timeoutMs: RECEIPT_MS });
-  }, 'The journey could not be saved');
+  const { journey, unit, position: start } = journeys;
+
+  async function slideAt(position: number): Promise<Slide> {
+    journeys.seek(position);
+    const slide = await slideOf(view, () => {
+      const { mode, beat, story, problem } = pictures.shown;
+      if (problem) throw new Error(problem);
+      if (journeys.position !== position || journeys.unit !== unit || journeys.journey?.id !== journey?.id)
+        throw new Error('The replay changed while it was being saved.');
+      return mode === 'replay' && beat?.id === journeys.beat?.id && story?.index === journeys.index;
+    });
+    const { summary, ghost, inferred } = toldBy(pictures.shown)!;
+    return { ...slide, caption: [summary, ghost && '(not yet)', inferred && '(inferred)'].filter(Boolean).join(' ') };
+  }
+
+  return savePicture(bridge, {
+    name: 'journey',
+    title: `$ ${commandWithoutValues(journey?.command ?? '')}`,
+    secondsPerSlide: PLAY_MS[unit] / 1_000,
+    async slides() {
+      if (journeys.journey?.id !== journey?.id) throw new Error('Another command has replaced it.');
+      const slides: Slide[] = [];
+      while (slides.length < journeys.length) slides.push(await slideAt(slides.length));
+      journeys.seek(start);
+      return slides;
+    },
+  });
 }

@@ -1,21 +1,40 @@
+import type { Beat } from '../../../app/contracts/explain/beat.ts';
 import type { StoryFrame } from '../../diagram/story.ts';
 import { stageLabel, STAGES } from '../journey/stages.ts';
 
-/** Consecutive stops of one stage. */
+/** One beat or hop on the bar. */
+interface Tick {
+  readonly position: number;
+  readonly isProblem: boolean;
+  /** It has not happened. */
+  readonly isGhost: boolean;
+}
+
+/** A beat, or the consecutive hops of one stage. */
 export interface Segment {
   readonly label: string;
   /** Selects the hue. */
   readonly part: string;
-  readonly stops: number[];
+  readonly ticks: Tick[];
 }
 
-export function segmentsOf(frames: readonly StoryFrame[], stops: readonly number[]): Segment[] {
+export function beatSegments(beats: readonly Beat[]): Segment[] {
+  return beats.map(({ title, failed }, position) => ({
+    label: title,
+    part: 'kube-controller-manager',
+    ticks: [{ position, isProblem: failed, isGhost: false }],
+  }));
+}
+
+export function hopSegments(frames: readonly StoryFrame[], stops: readonly number[]): Segment[] {
+  const shown = stops.map((stop) => frames[stop]!);
+  const numbers = shown.flatMap(({ stage }) => STAGES[stage].number ?? []);
+  const isInOrder = numbers.every((number, index) => number >= (numbers[index - 1] ?? 0));
   const segments: Segment[] = [];
-  for (const stop of stops) {
-    const { stage } = frames[stop]!;
-    const label = stageLabel(stage);
-    if (segments.at(-1)?.label !== label) segments.push({ label, part: STAGES[stage].part, stops: [] });
-    segments.at(-1)!.stops.push(stop);
+  for (const [position, { stage, isProblem = false, ghost }] of shown.entries()) {
+    const label = isInOrder ? stageLabel(stage) : STAGES[stage].title;
+    if (segments.at(-1)?.label !== label) segments.push({ label, part: STAGES[stage].part, ticks: [] });
+    segments.at(-1)!.ticks.push({ position, isProblem, isGhost: ghost !== undefined });
   }
   return segments;
 }

@@ -18,6 +18,7 @@
   import type { DiagramContext } from './diagram-context.ts';
   import { LAYERS } from './layers.ts';
   import LayerSwitch from './LayerSwitch.svelte';
+  import { savePicture, slideOf } from '../../diagram/export/save-picture.ts';
   import { viewOptions } from '../../diagram/view-options.svelte.ts';
   import ViewControls from './ViewControls.svelte';
   import { drawnPods, summarizeApps } from '../../diagram/workloads.ts';
@@ -31,6 +32,7 @@
   const TIMERS_REFRESH_MS = 500;
   const size = $state({ width: 0, height: 0 });
   let width = $state(0);
+  let element: HTMLElement;
   let zoom = $state<ZoomControl>();
 
   const { app, journeys, pictures, taught, toggleComponents } = $derived(context);
@@ -44,7 +46,10 @@
       ? pictures.shown
       : { mode: 'live', cluster: app.cluster },
   );
-  const { cluster, story, revision } = $derived(picture);
+  const { cluster, story, beat, revision } = $derived(picture);
+  const concerned = $derived(
+    beat ? [beat.cause, ...beat.effects].filter((one) => typeof one !== 'string') : story?.frames[story.index]?.objects,
+  );
   const pods = $derived(drawnPods(cluster));
   const colors = $derived.by(() => {
     const thenAndNow = cluster === app.cluster ? pods : [...drawnPods(app.cluster), ...pods];
@@ -66,6 +71,11 @@
     if (unavailable) return 'Pods cannot be listed now';
     return stage.namespace ? `No Pods in ${stage.namespace}` : 'You have no Pods';
   });
+
+  function saveView(): Promise<void> {
+    const title = isObjects ? 'Objects' : layer.label;
+    return savePicture(bridge, { name: 'picture', title, slides: async () => [await slideOf(element)] });
+  }
 </script>
 
 <div class="views" bind:clientWidth={width}>
@@ -79,28 +89,20 @@
         command={picture.mode === 'replay' ? journeys.journey?.command : undefined}
         isUnprompted={journeys.journey?.effect === 'unprompted'}
         hasRoomForLabels={width >= 600}
-        onsave={() => saveJourney(bridge, journeys.journey!, app.cluster, colors)}
+        onsave={() => saveJourney(bridge, journeys, pictures, element)}
         onclose={() => journeys.goTo(undefined)}
       />
     {/if}
     {#if isComponents && toggleComponents && (shows('tools') || stage.looksInside) && width >= 480}
       <Button kind="quiet" pressed={!taught} onclick={toggleComponents}>All components</Button>
     {/if}
-    <ViewControls namespaces={cluster.namespaces ?? []} {zoom} {width} {isObjects} />
+    <ViewControls namespaces={cluster.namespaces ?? []} {zoom} {width} {isObjects} onsave={saveView} />
   </div>
   <div class="middle">
-    <div class="view" bind:clientWidth={size.width} bind:clientHeight={size.height}>
+    <div class="view" bind:this={element} bind:clientWidth={size.width} bind:clientHeight={size.height}>
       {#if size.width > 0}
         {#if isObjects}
-          <ObjectsView
-            {bridge}
-            {colors}
-            {size}
-            {revision}
-            frame={story?.frames[story.index]}
-            explainStale={!unavailable}
-            bind:zoom
-          />
+          <ObjectsView {bridge} {colors} {size} {revision} {concerned} explainStale={!unavailable} bind:zoom />
         {:else if viewOptions.asList}
           <ListView {cluster} {pods} onpower={(id, on) => app.power(id, on)} />
         {:else}
@@ -109,6 +111,7 @@
             {cluster}
             {revision}
             {story}
+            {beat}
             {timers}
             {taught}
             {trace}
@@ -127,7 +130,7 @@
       {unavailable} is unavailable. {#if cluster.nodes.length > 0}Objects are shown as last reported.{/if}
     </p>{/if}
   {#if picture.mode !== 'past' && (isComponents || (isObjects && journeys.stops.length > 0))}
-    <ReplayBar {journeys} {picture} {taught} {wait} onskip={timers?.isInferred ? undefined : skipAhead} />
+    <ReplayBar {journeys} {picture} {wait} onskip={timers?.isInferred ? undefined : skipAhead} />
   {/if}
 </div>
 

@@ -40,8 +40,8 @@
     }),
   );
   const needsComponents = $derived(stage.panel === JOURNEY_PANEL || !fitsOverview(app.cluster));
-  const taught = $derived.by(() => {
-    if (needsComponents || stage.looksInside) return undefined;
+  const chosen = $derived.by(() => {
+    if (stage.panel === JOURNEY_PANEL || stage.looksInside) return undefined;
     return stage.looksInside === false ? OVERVIEW : automatic;
   });
   // A step about a component draws it, whatever was chosen for the step before.
@@ -50,8 +50,13 @@
     if (untrack(() => stage.looksInside) === false) stage.looksInside = undefined;
   });
   const { bridge, cluster: firstSnapshot } = untrack(() => app);
-  const journeys = new JourneyState(bridge, stage, () => taught);
+  const journeys = new JourneyState(bridge, stage, () => chosen);
   const pictures = new PictureState(bridge, journeys, firstSnapshot);
+  const taught = $derived.by(() => {
+    // Hops run between components. Step, and a journey without beats, show them over the overview too.
+    const hasHop = chosen?.size === 0 && pictures.shown.story !== undefined;
+    return needsComponents || hasHop ? undefined : chosen;
+  });
   const preview = new PreviewState();
   const savedColors = new SavedColors(localStorage);
   const context: StageContext = $derived({
@@ -76,12 +81,13 @@
     untrack(() => void pictures.follow(present));
   });
   $effect(() => {
-    void journeys.journey;
+    void [journeys.journey, journeys.showsHops];
     untrack(() => pictures.narrate());
   });
   $effect(() => {
-    const [story, moment] = [journeys.story, pictures.moment];
-    untrack(() => void pictures.hold(story, moment));
+    const { story, beat, isReplaying } = journeys;
+    const { moment } = pictures;
+    untrack(() => void pictures.hold(isReplaying ? { story, beat } : undefined, moment));
   });
 
   /** The learner's choice. Without one, a wide stage shows the diagram, and a laptop's once a file has been applied. */
@@ -114,7 +120,7 @@
   $effect(() => {
     const used = controlsFor(stage.tab, stage.layer);
     if (stage.panel === JOURNEY_PANEL) used.push('journey');
-    if (journeys.story) used.push('replay');
+    if (journeys.isReplaying) used.push('replay');
     if (timeMatters) used.push('time');
     for (const group of used) stage.usedControls.add(group);
   });
@@ -123,7 +129,8 @@
 
   function toggleComponents(): void {
     if (taught) stage.looksInside = true;
-    else stage.looksInside = automatic ? undefined : false;
+    else if (automatic?.size) stage.looksInside = undefined;
+    else journeys.toggleDetails();
   }
 
   function toggleLookingBack(): void {

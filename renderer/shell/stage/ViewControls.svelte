@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Download from '@lucide/svelte/icons/download';
   import List from '@lucide/svelte/icons/list';
   import Network from '@lucide/svelte/icons/network';
   import Scan from '@lucide/svelte/icons/scan';
@@ -23,8 +24,9 @@
     /** Available to the whole toolbar. Controls that do not fit move into the popover. */
     width: number;
     isObjects: boolean;
+    onsave: () => void;
   }
-  let { namespaces, zoom, width, isObjects }: Props = $props();
+  let { namespaces, zoom, width, isObjects, onsave }: Props = $props();
   const shows = useControls();
   const { stage } = $derived.by(useSession());
 
@@ -104,6 +106,7 @@
           <div class="controls">
             {#if !hasRoomForFilter}{@render filter()}{/if}
             {#if !hasRoomForZoom}{@render zoomButtons()}{/if}
+            <Button kind="quiet" title="Save as a picture" onclick={onsave}><Download size={14} /></Button>
           </div>
           <label>
             <input type="checkbox" bind:checked={stage.showSystem} />

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { commandWithoutValues } from './journey-svg.ts';
+import { commandWithoutValues } from './command-title.ts';
 
 test.each([
   ['kubectl apply -f pod.yaml', 'kubectl apply -f pod.yaml'],

@@ -1,0 +1,80 @@
+// Drawings as one SVG file, which needs no script and no other file. Several play in turn.
+import type { MeasureText } from '../geometry.ts';
+import type { Drawing } from './drawing.ts';
+import { svgElement } from './svg-element.ts';
+
+const MARGIN = 12;
+const LINE_HEIGHT = 18;
+const BAR_HEIGHT = 4;
+
+export interface Slide {
+  readonly drawing: Drawing;
+  /** The sentence under it. */
+  readonly caption?: string | undefined;
+}
+
+export interface SvgFile {
+  readonly title: string;
+  readonly slides: readonly Slide[];
+  readonly secondsPerSlide: number;
+  readonly colors: Readonly<Record<'paper' | 'ink' | 'hairline' | 'accent', string>>;
+  readonly measure: MeasureText;
+}
+
+export function svgFile({ title, slides, secondsPerSlide, colors, measure }: SvgFile): string {
+  const width = Math.max(...slides.map(({ drawing }) => drawing.width));
+  const room = width - 2 * MARGIN;
+  const captions = slides.map(({ caption }) => wrap(caption ?? '', room, measure));
+  const top = LINE_HEIGHT + MARGIN;
+  const bottom = top + Math.max(...slides.map(({ drawing }) => drawing.height));
+  const barY = bottom + Math.max(...captions.map(({ length }) => length)) * LINE_HEIGHT + MARGIN;
+  const height = barY + BAR_HEIGHT + MARGIN;
+  const line = (text: string, y: number): SVGElement =>
+    svgElement('text', { x: MARGIN, y, fill: colors.ink, 'font-size': 12, 'font-weight': 600 }, text);
+  const bar = (share: number, fill: string): SVGElement[] =>
+    slides.length > 1
+      ? [svgElement('rect', { x: MARGIN, y: barY, width: room * share, height: BAR_HEIGHT, rx: 2, fill })]
+      : [];
+
+  // A program that plays no animation shows the last slide.
+  const groups = slides.map(({ drawing }, index) =>
+    svgElement(
+      'g',
+      {
+        class: 'slide',
+        opacity: Number(index === slides.length - 1),
+        style: `animation-delay:${(index - slides.length) * secondsPerSlide}s`,
+      },
+      svgElement('g', { transform: `translate(0 ${top})` }, drawing.shapes),
+      ...captions[index]!.map((text, row) => line(text, bottom + (row + 1) * LINE_HEIGHT)),
+      ...bar((index + 1) / slides.length, colors.accent),
+    ),
+  );
+  const animation =
+    `.slide{animation:slide ${slides.length * secondsPerSlide}s step-end infinite}` +
+    `@keyframes slide{0%{opacity:1}${100 / slides.length}%,100%{opacity:0}}` +
+    'svg:active .slide{animation-play-state:paused}';
+  const svg = svgElement(
+    'svg',
+    { viewBox: `0 0 ${width} ${height}`, role: 'img', 'font-family': 'Inter, Arial, sans-serif' },
+    svgElement('title', {}, title),
+    svgElement('desc', {}, slides.flatMap(({ caption }) => caption ?? []).join(' ')),
+    ...(slides.length > 1 ? [svgElement('style', {}, animation)] : []),
+    svgElement('rect', { width, height, fill: colors.paper }),
+    line(title, LINE_HEIGHT + 2),
+    ...bar(1, colors.hairline),
+    ...groups,
+  );
+  // XML cannot hold control characters, not even as references.
+  return `${new XMLSerializer().serializeToString(svg).replaceAll(/\p{Cc}/gu, ' ')}\n`;
+}
+
+function wrap(sentence: string, width: number, measure: MeasureText): string[] {
+  const lines: string[] = [];
+  for (const word of sentence.split(' ').filter(Boolean)) {
+    const longer = `${lines.at(-1)} ${word}`;
+    if (lines.length > 0 && measure(longer, 'title') <= width) lines[lines.length - 1] = longer;
+    else lines.push(word);
+  }
+  return lines;
+}

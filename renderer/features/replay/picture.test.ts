@@ -1,0 +1,108 @@
+// @vitest-environment happy-dom
+import { expect, test, vi } from 'vitest';
+import type { Beat } from '../../../app/contracts/explain/beat.ts';
+import type { Frame, JourneyStage } from '../../../app/contracts/explain/frame.ts';
+import type { JourneyView } from '../../../app/contracts/explain/journey.ts';
+import { bridge } from '../../bridge/bridge.ts';
+import { FakeBridge } from '../../bridge/fake.ts';
+import { StageState } from '../../state/stage.svelte.ts';
+import { JourneyState } from '../journey/journey.svelte.ts';
+import { standingOf } from './captions.ts';
+import { PictureState } from './picture.svelte.ts';
+import { hopSegments } from './segments.ts';
+
+const frame = (stage: JourneyStage, index: number): Frame => ({
+  ...{ hop: index + 1, stage, act: 'update', component: 'you', actor: '', from: 'you', to: 'kube-apiserver' },
+  ...{
+    summary: `hop ${index}`,
+    badge: '',
+    objects: [],
+    count: 0,
+    nodes: [],
+    revision: 10 + index,
+    atMs: 0,
+    stopped: [],
+  },
+});
+const beat = (id: number, firstFrame: number, failed = false): Beat => ({
+  ...{ id, firstFrame, failed, title: '', summary: `beat ${id}`, cause: 'you', effects: [] },
+  ...{ revision: 100 + id, atMs: 0, stopped: [] },
+});
+const JOURNEY: JourneyView = {
+  ...{ id: 1, at: 0, command: 'kubectl delete pod web', effect: 'changed', hops: [], ghosts: [], isTruncated: false },
+  frames: (['request', 'store', 'reconcile', 'schedule'] as const).map(frame),
+  beats: [beat(7, 0), beat(3, 2)],
+};
+const OBJECTS = { nodes: [], pods: [], services: [] };
+
+async function replayOf(journey: JourneyView, isAboutComponents = false) {
+  new FakeBridge().install().handle({
+    'journey:view': () => ({ commands: [journey], journey, version: String(journey.beats.length) }),
+    'replay:cluster': () => OBJECTS,
+  });
+  const stage = new StageState();
+  const journeys = new JourneyState(bridge, stage, () =>
+    (stage.looksInside ?? isAboutComponents) ? undefined : new Set(),
+  );
+  await journeys.refresh();
+  const present = {
+    ...OBJECTS,
+    provider: 'sim',
+    state: 'running',
+    message: '',
+    version: '',
+    revision: 200,
+    parts: [],
+  } as const;
+  return { journeys, pictures: new PictureState(bridge, journeys, present) };
+}
+
+test('a beat is shown with the cluster at its revision, and the present follows the last', async () => {
+  const { journeys, pictures } = await replayOf(JOURNEY);
+  journeys.move(-1);
+  await pictures.hold({ beat: journeys.beat }, undefined);
+  expect(pictures.shown).toMatchObject({ mode: 'replay', beat: { id: 3 }, cluster: { revision: 103 } });
+  journeys.move(1);
+  expect(journeys.isReplaying).toBe(false);
+});
+
+test('Details opens a beat at its first hop, and closes any of its hops to it', async () => {
+  const { journeys } = await replayOf(JOURNEY);
+  journeys.seek(1);
+  journeys.toggleDetails();
+  expect([journeys.unit, journeys.index, journeys.beat]).toEqual(['hop', 2, undefined]);
+  journeys.move(-1);
+  journeys.toggleDetails();
+  expect([journeys.unit, journeys.index, journeys.beat?.id]).toEqual(['beat', undefined, 7]);
+});
+
+test.each([
+  ['a lesson about components', JOURNEY, true],
+  ['a journey that was saved without beats', { ...JOURNEY, beats: [] }, false],
+])('%s starts in hops', async (_name, journey, isAboutComponents) => {
+  const { journeys } = await replayOf(journey, isAboutComponents);
+  journeys.move(1);
+  expect([journeys.unit, journeys.showsHops, journeys.index]).toEqual(['hop', true, 0]);
+});
+
+test('a running command is acted out in its new beats', async () => {
+  const { journeys, pictures } = await replayOf(JOURNEY);
+  pictures.narrate();
+  expect(pictures.shown.beat).toBeUndefined();
+  journeys.journey = { ...JOURNEY, beats: [...JOURNEY.beats, beat(8, 3)] };
+  pictures.narrate();
+  await vi.waitFor(() => expect(pictures.shown).toMatchObject({ mode: 'live', beat: { id: 8 }, revision: 108 }));
+});
+
+test('a failure says more than what the journey waits for', () => {
+  const ghost = { stage: 'run', component: 'kubelet', from: '', to: '', summary: 'Waiting', state: 'waiting' } as const;
+  expect(standingOf(JOURNEY, false)).toBeUndefined();
+  expect(standingOf({ ...JOURNEY, ghosts: [ghost] }, true)?.summary).toBe('Waiting');
+  expect(standingOf({ ...JOURNEY, ghosts: [ghost], beats: [beat(1, 0, true)] }, true)?.summary).toBe('beat 1');
+});
+
+test('stages have numbers only where they are in order', () => {
+  const labels = (...stages: JourneyStage[]) => hopSegments(stages.map(frame), [0, 1]).map(({ label }) => label);
+  expect(labels('schedule', 'network')).toEqual(['3 Schedule', '5 Route']);
+  expect(labels('network', 'schedule')).toEqual(['Route', 'Schedule']);
+});
