@@ -15,8 +15,8 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: cache
-          image: polinux/stress:1.0.4
-          command: [stress, --vm, "1", --vm-bytes, 150M]
+          image: busybox:1.36
+          command: [dd, if=/dev/zero, of=/dev/null, bs=150M]
           resources:
             requests: { cpu: 50m, memory: 64Mi }
             limits: { cpu: 100m, memory: 100Mi }
