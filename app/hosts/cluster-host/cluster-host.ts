@@ -15,6 +15,7 @@ import { ExamHost } from '../../practice/exam/exam-host.ts';
 import { PracticeHistory, TaskLibrary } from '../../practice/index.ts';
 import { servePractice } from '../../practice/practice-host.ts';
 import { transferHandlers } from '../../practice/transfer-handlers.ts';
+import { finishImport } from '../../practice/transfer.ts';
 import { Clusters } from '../../providers/clusters.ts';
 import { WorkspaceSimulator } from '../../providers/simulator.ts';
 import { FEATURES } from '../../workspaces/features/features.ts';
@@ -86,6 +87,13 @@ export async function startClusterHost(config: ClusterHostConfig, push: Push): P
   await simulator
     .migrate(store, knownChapters)
     .catch((error: unknown) => warn('Your earlier cluster could not be opened', error));
+  const unfinishedImport = path.join(folders.data, 'unfinished-import.json');
+  const stores = { progress, history, exams: exams.results, unfinishedImport };
+  try {
+    finishImport(stores);
+  } catch (error) {
+    warn('An interrupted import could not be completed', error);
+  }
   exams.resume();
   const chapterFolder = serveChapterFolder(course, folders.data, push);
 
@@ -95,7 +103,7 @@ export async function startClusterHost(config: ClusterHostConfig, push: Push): P
     ...chapterFolder.handlers,
     ...practice.handlers,
     ...exams.handlers,
-    ...transferHandlers(workspaces, progress, history, exams.results),
+    ...transferHandlers(workspaces, stores),
     ...workspaceHandlers(workspaces, store, exams, (id) => clusters.resumeFor(id)),
     ...playgroundHandlers(workspaces, store),
     'workspace:warm-up': ({ scope }) =>
