@@ -27,7 +27,7 @@ export interface ClustersOptions {
   /** The open workspace follows. Undefined is its own simulated cluster. */
   readonly workspaces: {
     readonly current?: { readonly id: string } | undefined;
-    whyNotOn(provider: Cluster['provider']): string | undefined;
+    whyNotOn(provider: Cluster['provider'], cluster?: Cluster): string | undefined;
     use(external: ShownCluster | undefined): Promise<void>;
   };
   readonly shown: () => ClusterSnapshot | undefined;
@@ -78,8 +78,8 @@ export class Clusters {
     'clusters:view': ({ id, mayChange }) => this.view(id, mayChange),
     'clusters:make': (wanted) => this.make(wanted),
     'clusters:cancel': ({ name }) => (this.#making.get(name) ?? this.#waits.get(name))?.abort(),
-    'workspace:reset-preview': ({ step }) =>
-      this.#external?.cluster.capability('ownership')?.preview(step, { signal: new AbortController().signal }),
+    'workspace:reset-preview': () =>
+      this.#external?.cluster.capability('ownership')?.preview({ signal: new AbortController().signal }),
     'clusters:power': async ({ name, on }) => {
       const kind = await this.#needKind();
       if (!on) await this.#leave(`kind/${name}`);
@@ -130,7 +130,8 @@ export class Clusters {
   followWorkspace(): void {
     const { current } = this.#options.workspaces;
     // Without a workspace, nothing in the window would say that a real cluster is still in use.
-    const reason = this.#external && this.#options.workspaces.whyNotOn(this.#external.cluster.provider);
+    const cluster = this.#external?.cluster;
+    const reason = cluster && this.#options.workspaces.whyNotOn(cluster.provider, cluster);
     if (!current || reason) void this.view('sim');
     if (reason)
       this.#questions.notify({

@@ -44,7 +44,9 @@ export interface WorkspaceDefinition {
   /** It never runs on a kind cluster or a context. */
   readonly isSimulatorOnly?: boolean;
   /** Why it stays on its simulated cluster while such a real one is chosen. Undefined: it runs there. */
-  whyNotOn?(provider: Exclude<Cluster['provider'], 'sim'>): string | undefined;
+  whyNotOn?(provider: Exclude<Cluster['provider'], 'sim'>, cluster?: Cluster): string | undefined;
+  /** Before it starts on a real cluster: finds out what `whyNotOn` has to know about that one. Never rejects. */
+  probe?(cluster: Cluster, signal: AbortSignal): Promise<void>;
   /** A reset on a real cluster also discards the simulated one, so that one does not keep running meanwhile. */
   readonly hasOneAttempt?: boolean;
   /** Its terminals start on the simulated base host. A reset can change the answer. */
@@ -72,6 +74,7 @@ export interface Activity {
   readonly handlers?: Handlers;
   /** Sets the cluster up, unless that was done before. Called again after going back in time. */
   start(): Promise<void>;
+  /** After a kill it is called again, and must then have the same result. */
   resetStep?(step: string): Promise<unknown>;
   /** Removes what was made in a cluster that Orrery cannot replace. Without it, such a cluster cannot be reset. */
   cleanUp?(): Promise<void>;

@@ -20,6 +20,8 @@ export class Workspaces {
   #session: WorkspaceSession | undefined;
   #chosenCluster: ShownCluster | undefined;
   #wantedId: string | undefined;
+  /** A probe takes its time, so opening or closing a workspace ends it. */
+  #probing: AbortController | undefined;
 
   constructor(options: WorkspacesOptions) {
     this.#options = {
@@ -88,6 +90,7 @@ export class Workspaces {
   async open(id: string): Promise<void> {
     const { store, clock, warn } = this.#options;
     const definition = this.find(id);
+    if (this.#wantedId !== id) this.#probing?.abort();
     this.#wantedId = id;
     await this.#turns.take(async () => {
       const isOpen = this.#session?.definition.id === id && this.#session.phase === 'open';
@@ -97,12 +100,14 @@ export class Workspaces {
       store.update(id, { kind: definition.kind, title: definition.title, openedAt: clock.now() });
       await this.#session?.dispose();
       await definition.prepare?.(openedAt).catch((error: unknown) => warn('Earlier work could not be put away', error));
+      if (!(await this.#probe(definition, this.#chosenCluster))) return void (this.#session = undefined);
       this.#session = new WorkspaceSession(definition, this.#options);
       await this.#session.start();
     });
   }
 
   close(): Promise<void> {
+    this.#probing?.abort();
     return this.#turns.take(() => this.#close());
   }
 
@@ -124,6 +129,7 @@ export class Workspaces {
     const choose = (): void => void (this.#chosenCluster = external);
     return this.#turns.take(async () => {
       const session = this.#session;
+      await this.#probe(session?.definition, external);
       const staysSimulated = session?.view().clusterId === 'sim' && (!external || this.#refuses(external));
       if (staysSimulated) {
         choose();
@@ -135,16 +141,25 @@ export class Workspaces {
   }
 
   /** Why the open workspace cannot run on such a cluster. */
-  whyNotOn(provider: Cluster['provider']): string | undefined {
+  whyNotOn(provider: Cluster['provider'], cluster?: Cluster): string | undefined {
     const definition = this.#session?.definition;
     if (provider === 'sim') return undefined;
     return definition?.isSimulatorOnly
       ? 'Mock exams run only on the simulated cluster.'
-      : definition?.whyNotOn?.(provider);
+      : definition?.whyNotOn?.(provider, cluster);
   }
 
   #refuses(shown: ShownCluster | undefined): boolean {
-    return shown !== undefined && this.whyNotOn(shown.cluster.provider) !== undefined;
+    return shown !== undefined && this.whyNotOn(shown.cluster.provider, shown.cluster) !== undefined;
+  }
+
+  /** @returns false if the user has turned to something else meanwhile */
+  async #probe(definition: WorkspaceDefinition | undefined, shown: ShownCluster | undefined): Promise<boolean> {
+    const cluster = shown?.cluster;
+    if (!definition?.probe || !cluster || cluster.provider === 'sim') return true;
+    const { signal } = (this.#probing = new AbortController());
+    if (!definition.whyNotOn?.(cluster.provider)) await definition.probe(cluster, signal);
+    return !signal.aborted;
   }
 
   /** Runs an operation of the open workspace, such as a reset, in its turn. */

@@ -1,6 +1,7 @@
 // What is proved of practice tasks on a kind cluster, where time is real and nothing can be restarted.
 import { withNodesOf } from '../../practice/real-cluster/node-names.ts';
-import { whySimulatorOnly } from '../../practice/real-cluster/simulator-needs.ts';
+import { probePolicies, whyNoPolicies } from '../../practice/real-cluster/policy-probe.ts';
+import { usesPolicies, whySimulatorOnly } from '../../practice/real-cluster/simulator-needs.ts';
 import { drawFromSource } from '../../practice/tasks/draw.ts';
 import type { TaskFile } from '../../practice/tasks/task-file.ts';
 import type { Bench } from './bench.ts';
@@ -18,8 +19,14 @@ export function kindTaskJobs(files: readonly TaskFile[], seed: number, ground: C
   });
 }
 
-async function* solutionPasses({ source }: TaskFile, seed: number, bench: Bench): AsyncIterable<string> {
-  const drawn = drawFromSource(withNodesOf(bench.cluster, source), seed);
+async function* solutionPasses(file: TaskFile, seed: number, bench: Bench): AsyncIterable<string> {
+  const { cluster, clock } = bench;
+  if (usesPolicies(file)) {
+    await probePolicies(cluster, { clock, signal: new AbortController().signal, notify() {} });
+    const lack = whyNoPolicies(cluster);
+    if (lack) return yield lack;
+  }
+  const drawn = drawFromSource(withNodesOf(cluster, file.source), seed);
   await bench.openTask(drawn);
   const untouched = await bench.task.gradeNow();
   const isWrong = untouched.checks.some(({ role, state }) => state === (role === 'constraint' ? 'failing' : 'passing'));

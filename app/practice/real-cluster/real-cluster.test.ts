@@ -1,11 +1,13 @@
+import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { TaskLibrary } from '../tasks/library.ts';
 import { withNodesOf } from './node-names.ts';
-import { whySimulatorOnly } from './simulator-needs.ts';
+import { usesPolicies, whySimulatorOnly } from './simulator-needs.ts';
 
-const library = new TaskLibrary(path.join(import.meta.dirname, '../../../labs'));
+const labs = path.join(import.meta.dirname, '../../../labs');
+const library = new TaskLibrary(labs);
 const kindWith = (...nodes: string[]) =>
   ({ provider: 'kind', capability: () => ({ nodes: () => nodes }) }) as unknown as Cluster;
 
@@ -23,6 +25,29 @@ test.each([
 
 test.each(['pipeline-access', 'dedicate-a-node', 'daily-report'])('%s runs on kind', (id) => {
   expect(whySimulatorOnly(library.find(id))).toBeUndefined();
+});
+
+test('only tasks with NetworkPolicies need the probe', () => {
+  const ids = ['admit-one-client', 'fit-the-existing-policies', 'daily-report'];
+  expect(ids.map((id) => usesPolicies(library.find(id)))).toEqual([true, true, false]);
+});
+
+test('what runs on kind uses only images that are published for ARM too', () => {
+  const multiArchitecture = ['busybox', 'curlimages/curl', 'hashicorp/http-echo', 'httpd', 'nginx'];
+  const builtByTheLearner = ['greeter', 'shop', 'status'];
+  const read = (...parts: string[]): string => readFileSync(path.join(labs, ...parts), 'utf8');
+  const chapters = readdirSync(labs)
+    .filter((folder) => /^\d/.test(folder) && /^backends:.*kind/m.test(read(folder, 'chapter.md')))
+    .flatMap((folder) =>
+      readdirSync(path.join(labs, folder), { recursive: true, encoding: 'utf8' })
+        .filter((file) => /\.(md|yaml)$|Dockerfile$/.test(file))
+        .map((file) => read(folder, file)),
+    );
+  const tasks = library.summaries.filter(({ id }) => !whySimulatorOnly(library.find(id)));
+  const text = [...chapters, ...tasks.map(({ id }) => library.source(id))].join('\n');
+  const named = text.matchAll(/(?:image[=:] *|FROM )["']?(?:docker\.io\/library\/)?([a-z][\w.-]*(?:\/[\w./-]+|(?=:)))/g);
+  const images = new Set([...named].map(([, image]) => image!));
+  expect([...images].filter((image) => !builtByTheLearner.includes(image)).sort()).toEqual(multiArchitecture);
 });
 
 test('a task gets the names of kind’s nodes, and keeps labels and similar names', () => {

@@ -50,12 +50,19 @@ export function whySimulatorOnly(file: TaskFile): string | undefined {
   return known.get(file);
 }
 
+/** Such a task runs on a kind cluster only if `probePolicies` finds that it enforces them. */
+export const usesPolicies = (file: TaskFile): boolean => variantsOf(file).some(({ text }) => /networkpolic/i.test(text));
+
 function firstNeed(file: TaskFile): Need | undefined {
-  const variants = Array.from({ length: Math.max(1, file.choices.variants.length) }, (_, seed) => {
+  const variants = variantsOf(file);
+  return NEEDS.find((need) => variants.some(({ task, text }) => need.isUsed(task, text)));
+}
+
+function variantsOf(file: TaskFile): { task: Task; text: string }[] {
+  return Array.from({ length: Math.max(1, file.choices.variants.length) }, (_, seed) => {
     const { task, setup: filled } = drawTask(file, seed);
     const { manifests } = filled;
     const { files, setup, checks, constraints, solve } = task;
     return { task, text: JSON.stringify({ manifests, files, setup, checks, constraints, solve }) };
   });
-  return NEEDS.find((need) => variants.some(({ task, text }) => need.isUsed(task, text)));
 }

@@ -13,7 +13,8 @@ import type { Activity, ListedWorkspace, WorkspaceDefinition, WorkspaceKind } fr
 import type { PracticeHistory } from '../history.ts';
 import { isDue, standingOf } from '../mastery/standing.ts';
 import { withNodesOf } from '../real-cluster/node-names.ts';
-import { whySimulatorOnly } from '../real-cluster/simulator-needs.ts';
+import { probePolicies, whyNoPolicies } from '../real-cluster/policy-probe.ts';
+import { usesPolicies, whySimulatorOnly } from '../real-cluster/simulator-needs.ts';
 import { drawFromSource } from '../tasks/draw.ts';
 import type { TaskLibrary } from '../tasks/library.ts';
 import { nextSeed } from '../tasks/next-seed.ts';
@@ -55,7 +56,7 @@ export class TaskKind implements WorkspaceKind {
   }
 
   find(id: string): WorkspaceDefinition | undefined {
-    const { library, store, preference } = this.#options;
+    const { library, store, preference, clock, notify } = this.#options;
     if (!library.has(id)) return undefined;
     const { summary, shape } = library.draw(id, 0);
     const hasExamConditions = (): boolean => storedConditions(this.#sessionFile(id)) ?? preference.examConditions;
@@ -67,11 +68,16 @@ export class TaskKind implements WorkspaceKind {
       filesFolder: store.folders(id).files,
       hasOneAttempt: true,
       hasExamConditions,
-      whyNotOn(provider) {
+      whyNotOn(provider, cluster) {
         if (provider === 'context') return 'Practice tasks run only on the simulated cluster and on kind.';
         const reason =
           whySimulatorOnly(library.find(id)) ?? (hasExamConditions() ? 'Exam conditions need its nodes.' : undefined);
-        return reason && `This task runs only on the simulated cluster. ${reason}`;
+        if (reason) return `This task runs only on the simulated cluster. ${reason}`;
+        const lack = cluster && whyNoPolicies(cluster);
+        return lack && usesPolicies(library.find(id)) ? `This task cannot run on that kind cluster. ${lack}` : undefined;
+      },
+      async probe(cluster, signal) {
+        if (usesPolicies(library.find(id))) await probePolicies(cluster, { clock, signal, notify });
       },
       prepare: (lastOpenedAt) => this.#prepare(id, lastOpenedAt),
       progress: (provider) => ({
