@@ -4,6 +4,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, expect, vi } from 'vitest';
 import { RealClock } from '../base/clock/index.ts';
 import { itKeepsOwnership } from '../cluster/ownership/testing.ts';
+import { itLosesNothingInAnySequence } from '../cluster/ownership/sequences/testing.ts';
 import { SimProvider } from '../sim/sim-provider.ts';
 import { ContextCluster } from './context-cluster.ts';
 import { readKubeconfig } from './kubeconfig.ts';
@@ -43,3 +44,5 @@ itKeepsOwnership({
     return cluster;
   },
 });
+
+itLosesNothingInAnySequence({ outsideKubeconfig: () => server.kubeconfigPath, folder, sequences: 3 });

@@ -22,13 +22,18 @@ export class ChapterActivity implements Activity {
   readonly rules: AssistanceRules;
   readonly handlers: Handlers;
   readonly #run: ChapterRun;
+  readonly #solutionShell: () => RunLine;
   readonly #subscription: Disposable;
 
   constructor({ loaded, run, solutionShell, push }: ChapterActivityOptions) {
     this.loaded = loaded;
     this.#run = run;
+    this.#solutionShell = solutionShell;
     this.rules = chapterRules(run);
-    this.handlers = chapterHandlers((id) => this.runOf(id), solutionShell);
+    this.handlers = {
+      ...chapterHandlers((id) => this.runOf(id), solutionShell),
+      'workspace:reset-preview': ({ step }) => run.resetPreview(step),
+    };
     this.#subscription = run.onDidChange((view) => push('lab:changed', view));
     // The chapter can be read while its cluster starts.
     push('lab:changed', run.view());
@@ -45,7 +50,7 @@ export class ChapterActivity implements Activity {
   }
 
   resetStep(step: string): Promise<unknown> {
-    return this.#run.resetStep(step);
+    return this.#run.resetStep(step, (line, cwd) => this.#solutionShell()(line, cwd));
   }
 
   cleanUp(): Promise<void> {

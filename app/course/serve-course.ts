@@ -43,6 +43,7 @@ export function serveCourse(
       await workspaces.withSession((session) =>
         step === undefined ? session.reset() : session.resetStep(run.step(step).id),
       );
+      await workspaces.session?.stepReset;
       return runOf(chapter).view();
     },
   };

@@ -174,6 +174,8 @@ export class KindCluster implements Cluster {
     this.#ownership = new Ownership({
       kubeconfigPath: this.kubeconfigPath,
       credentials,
+      // kubeadm signs servers and clients with one authority.
+      clientAuthority: credentials.authority,
       // The port may change when the engine restarts; the authority is new only in a new cluster.
       identity: credentials.authority ?? '',
       connection: new Connection(credentials, 'orrery/0.1'),

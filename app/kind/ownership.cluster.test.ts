@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { RealClock } from '../base/clock/index.ts';
 import { setDisposableTracker } from '../base/lifecycle/index.ts';
 import { NOBODY, type Prompter } from '../cluster/ownership/capability.ts';
+import { itLosesNothingInAnySequence } from '../cluster/ownership/sequences/testing.ts';
 import { itKeepsOwnership } from '../cluster/ownership/testing.ts';
 import { findKind } from './command.ts';
 import { environmentFor, execute, findEngine } from './engine.ts';
@@ -50,6 +51,8 @@ describe.skipIf(!name)('workspaces on a kind cluster', () => {
       outsideKubeconfig: () => outside.kubeconfigOf(name),
     });
   });
+
+  itLosesNothingInAnySequence({ outsideKubeconfig: () => outside.kubeconfigOf(name), folder, sequences: 30 });
 
   it('connects while a manifest is moved away, and the next workspace gets the component back', async () => {
     setDisposableTracker(undefined);

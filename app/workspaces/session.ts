@@ -48,7 +48,7 @@ interface StartOptions {
  * 1. Its caller runs one operation at a time.
  * 2. A reset changes nothing before its undo copy is on disk.
  * 3. Recovery and reset never start the cluster that failed as it was.
- * 4. A reset or undo of the simulated cluster that a kill interrupted is completed at the next start.
+ * 4. A reset of a step, and a reset or undo of the simulated cluster, that a kill interrupted is completed at the next start.
  */
 export class WorkspaceSession {
   readonly #options: SessionOptions;
@@ -59,6 +59,8 @@ export class WorkspaceSession {
   #onTimeTravel: Disposable | undefined;
   #phase: OpenWorkspace['phase'] = 'opening';
   #error: ErrorData | undefined;
+  #stepReset: Promise<void> = Promise.resolve();
+  #stepResetCount = 0;
 
   constructor(definition: WorkspaceDefinition, options: SessionOptions) {
     this.#definition = definition;
@@ -79,6 +81,11 @@ export class WorkspaceSession {
 
   get connection(): Connection | undefined {
     return this.#connection;
+  }
+
+  /** The last reset of a step. On a real cluster it takes minutes, so it outlasts its turn, and leaving interrupts it. */
+  get stepReset(): Promise<void> {
+    return this.#stepReset;
   }
 
   get gate(): Gate {
@@ -130,6 +137,7 @@ export class WorkspaceSession {
       if (needsCluster) this.#simulated?.restoreClock();
       await this.#connect(shown, activity);
       this.#onTimeTravel = shown.cluster.capability('snapshots')?.onDidGo(startInBackground);
+      await this.#resumeStepReset();
       this.#setPhase('open');
     } catch (error) {
       await this.#stop();
@@ -155,6 +163,7 @@ export class WorkspaceSession {
     }
     const undo = this.#undoCopy();
     undo.save({ clusterId: this.#clusterId, progress: this.#progress()?.read() }, shippedFiles);
+    this.#forgetStepReset();
     // A clean-up stops the activity, so even a failed one is followed by a restart.
     const cleanUp = this.#external && this.#activity?.cleanUp?.();
     await cleanUp?.catch(() => {});
@@ -172,7 +181,11 @@ export class WorkspaceSession {
     await snapshots?.flush();
     const note = { clusterId: this.#clusterId, progress: this.#progress()?.read() };
     this.#undoCopy().save(note, shippedFiles, { withLog: snapshots !== undefined });
-    await this.#activity.resetStep(step);
+    this.#options.store.update(this.#definition.id, { stepReset: { step, clusterId: this.#clusterId } });
+    this.#stepReset = this.#runStepReset(step);
+    // Whoever asked for it awaits `stepReset`.
+    if (this.#external) this.#stepReset.catch(() => {});
+    else await this.#stepReset;
     this.#options.onChange();
   }
 
@@ -180,6 +193,7 @@ export class WorkspaceSession {
     const undo = this.#undoCopy();
     const note = undo.read();
     if (note?.clusterId !== this.#clusterId) throw new OrreryError('no-undo', 'There is no reset to undo.');
+    this.#forgetStepReset();
     await this.#restart({}, () => {
       if (!this.#external) return new StoredReset(this.#options.store, this.#definition).run('undo');
       this.#progress()?.restore(note.progress);
@@ -199,6 +213,32 @@ export class WorkspaceSession {
 
   dispose(): Promise<void> {
     return this.#stop();
+  }
+
+  async #resumeStepReset(): Promise<void> {
+    const { stepReset } = this.#options.store.read(this.#definition.id);
+    if (stepReset?.clusterId !== this.#clusterId) return;
+    this.#stepReset = this.#runStepReset(stepReset.step).catch((error: OrreryError) => {
+      if (error.code !== 'reset-interrupted') this.#options.warn('An interrupted reset could not be completed', error);
+    });
+    if (!this.#external) await this.#stepReset;
+  }
+
+  /** An error ends the reset: it would only happen again at every start. @throws `reset-interrupted` */
+  async #runStepReset(step: string): Promise<void> {
+    const connection = this.#connection;
+    const count = ++this.#stepResetCount;
+    const [outcome] = await Promise.allSettled([this.#activity?.resetStep?.(step)]);
+    if (this.#connection !== connection)
+      throw new OrreryError('reset-interrupted', 'The reset of the step was interrupted.', {
+        remedy: 'It continues when you return to the chapter on that cluster.',
+      });
+    if (count === this.#stepResetCount) this.#forgetStepReset();
+    if (outcome.status === 'rejected') throw outcome.reason;
+  }
+
+  #forgetStepReset(): void {
+    this.#options.store.update(this.#definition.id, { stepReset: undefined });
   }
 
   #connect(shown: ShownCluster, activity: Activity): Promise<void> {

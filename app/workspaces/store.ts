@@ -27,6 +27,8 @@ const recordSchema = z.looseObject({
   clock: z.object({ paused: z.boolean(), speed: z.number().positive() }).optional().catch(undefined),
   /** A reset or an undo that has begun. See `StoredReset`. */
   unfinished: z.enum(['reset', 'fresh-files', 'undo']).optional().catch(undefined),
+  /** A reset of a step that has begun. The next start on that cluster repeats it. */
+  stepReset: z.object({ step: z.string(), clusterId: z.string() }).optional().catch(undefined),
   playground: playgroundSpec.optional().catch(undefined),
   /** The kind clusters that were given the sample app. */
   seededClusters: z.array(z.string()).optional().catch(undefined),

@@ -41,11 +41,11 @@ test('on kind, resets, another chapter and a restart leave other people’s obje
     outside('create configmap theirs');
   });
 
-  await test.step('Reset step lists what it does, and rebuilds the step’s start', async () => {
+  await test.step('Reset step lists what it does, and catches up to the step', async () => {
     await window.step(2).getByRole('button', { name: 'Reset step' }).click();
     const dialog = window.page.getByRole('dialog', { name: 'Reset this step?' });
     await expect(dialog.getByRole('listitem')).toHaveText(
-      ['Deployment hello', 'Namespace team: needed by Secret team/theirs'],
+      ['Namespace team: needed by Secret team/theirs'],
       SLOW,
     );
     await picture('reset-step');

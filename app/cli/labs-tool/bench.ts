@@ -20,6 +20,7 @@ import { listenForLab, standaloneContext } from '../../lab-server/lab-command.ts
 import { TaskRun, type DrawnTask } from '../../practice/index.ts';
 import type { Ground, GroundOptions } from './ground.ts';
 import { ScriptShell, type ScriptShellOptions, type ShellTools } from '../../course/solution-shell/script-shell.ts';
+import { solutionRunner } from '../../course/solution-shell/solution-runner.ts';
 import { HostShell } from './host-shell.ts';
 
 /** The cluster's time between two commands: nobody types faster. */
@@ -127,10 +128,11 @@ export class Bench {
     const kubeconfig = readFileSync(this.cluster.kubeconfigPath);
     return async () => {
       this.#closeShell();
-      await this.run.resetStep(step.id);
+      await this.run.resetStep(step.id, solutionRunner(this.shellOptions));
       rmSync(this.files, { recursive: true });
       cpSync(copy, this.files, { recursive: true });
-      writeFileSync(this.cluster.kubeconfigPath, kubeconfig);
+      // On a real cluster, catching up has written it again.
+      if (this.cluster.provider === 'sim') writeFileSync(this.cluster.kubeconfigPath, kubeconfig);
     };
   }
 

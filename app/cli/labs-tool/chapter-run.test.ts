@@ -69,7 +69,7 @@ it('remembers a broken rule until the step is reset, and rewinds ticks with the 
     checks: [{ state: 'passing' }, { needsReset: true, message: 'It was removed.' }],
   });
 
-  await run.resetStep('fix');
+  await run.resetStep('fix', () => Promise.reject(new Error('A rewind runs no solution.')));
   expect((await run.check()).steps[0]!.checks).toMatchObject([{ state: 'failing' }, { state: 'passing' }]);
   const snapshots = bench.cluster.capability('snapshots')!;
   await snapshots.save('before');

@@ -51,21 +51,17 @@ export interface OwnershipCapability {
   /** One of the entered workspace's notes. They are kept until `clear`. */
   recall(name?: NoteName): unknown;
   remember(note: object, name?: NoteName): void;
-  /** The entered workspace's objects with their Pods, as they are now. */
+  /** The entered workspace's objects with their Pods, as they are now. A UID belongs to it if it is among these. */
   objects(operation: Operation): Promise<ApiObject[]>;
-  /** Saves the workspace's present state under this name, unless the name is taken. */
-  checkpoint(name: string, operation: Operation): Promise<void>;
-  /** Returns to the first of these checkpoints, and drops them all. @returns false if there is none */
-  rewind(names: readonly string[], operation: Operation): Promise<boolean>;
-  /** What `rewind` to this checkpoint would delete, or without one, `clear`. */
-  preview(checkpoint: string | undefined, operation: Operation): Promise<ResetPreview>;
-  /** Deletes the entered workspace's objects and checkpoints, and leaves it. */
+  /** What `clear` would delete. */
+  preview(operation: Operation): Promise<ResetPreview>;
+  /** Deletes the entered workspace's objects and notes, and leaves it. If that is interrupted, `enter` completes it. */
   clear(operation: Operation): Promise<void>;
   /** `clear` for every workspace. */
   clearAll(operation: Operation): Promise<void>;
   /** Starts the components that were stopped since the workspace entered. */
   startComponents(operation: Operation): Promise<void>;
-  /** The terminal's writes wait until this settles. Otherwise they would become part of the starting state. */
+  /** The terminal's writes wait until this settles. Otherwise they would mix with the set-up. */
   holdTerminal(setUp: Promise<unknown>): void;
   /** While solutions are replayed, the terminal's kubeconfig cannot change other people's objects. */
   guarded<T>(work: () => Promise<T>): Promise<T>;

@@ -1,34 +1,40 @@
 // Deleting some objects destroys or breaks others, which may be somebody else's.
-import { growFamily, uidOf } from './family.ts';
-import { labelOf, type ApiObject, type Located, type ObjectApi } from './object-api.ts';
+import { objectPath } from './api-path.ts';
+import { provisionedName, uidOf, type Known } from './family.ts';
+import { foreignReleaseOf } from './helm-releases.ts';
+import { contentsOf } from './namespace-contents.ts';
+import { labelOf, unless, type ApiObject, type Located, type ObjectApi } from './object-api.ts';
 
-/** In the order of their deletion. */
+/** They are deleted last, in this order. */
 export const HOLDER_KINDS = ['PersistentVolumeClaim', 'PersistentVolume', 'CustomResourceDefinition', 'Namespace'];
 const NAMED = 3;
-
-interface ResourceList {
-  readonly resources: readonly { name: string; kind: string; namespaced: boolean; verbs: readonly string[] }[];
-}
 
 export const isHolder = ({ object }: { object: { kind: string } }): boolean => HOLDER_KINDS.includes(object.kind);
 
 /**
- * @param family the UIDs of what is being deleted
- * @returns why the holder must stay; undefined if it may go
+ * @param going the UIDs of what is being deleted
+ * @returns why the workspace's object must stay; undefined if it may go
  */
-export async function reasonToKeep(api: ObjectApi, holder: Located, family: Set<string>): Promise<string | undefined> {
+export async function reasonToKeep(
+  api: ObjectApi,
+  { object }: Located,
+  going: ReadonlySet<string>,
+  known: Known,
+): Promise<string | undefined> {
+  const release = await foreignReleaseOf(api, object.metadata, known);
+  if (release) return `${labelOf(object)}: part of the Helm release ${release}, which is not this workspace’s alone`;
   let held: Located[];
   try {
-    held = await heldBy(api, holder.object);
+    held = await heldBy(api, object);
   } catch (error) {
-    return `${labelOf(holder.object)}: its contents could not be listed (${(error as Error).message})`;
+    return `${labelOf(object)}: what depends on it could not be listed (${(error as Error).message})`;
   }
-  growFamily(family, held);
-  const others = held.filter((one) => !family.has(uidOf(one)) && !isDisposable(one.object));
+  const isVolumeOfOwn = (one: Located): boolean => one.object.kind === 'PersistentVolume' && uidOf(one) in known.created;
+  const others = held.filter((one) => !going.has(uidOf(one)) && !isVolumeOfOwn(one) && !isDisposable(one.object));
   if (others.length === 0) return undefined;
-  const names = others.slice(0, NAMED).map(({ object }) => labelOf(object));
+  const names = others.slice(0, NAMED).map((one) => labelOf(one.object));
   const more = others.length > NAMED ? ` and ${others.length - NAMED} more` : '';
-  return `${labelOf(holder.object)}: needed by ${names.join(', ')}${more}`;
+  return `${labelOf(object)}: needed by ${names.join(', ')}${more}`;
 }
 
 /** What is being deleted already, or what Kubernetes maintains by itself. */
@@ -42,7 +48,9 @@ function isDisposable({ kind, metadata }: ApiObject): boolean {
   );
 }
 
-async function heldBy(api: ObjectApi, { kind, metadata, spec = {} }: ApiObject): Promise<Located[]> {
+async function heldBy(api: ObjectApi, holder: ApiObject): Promise<Located[]> {
+  const { kind, metadata, spec = {} } = holder;
+  const inNamespace = `/api/v1/namespaces/${metadata.namespace}`;
   if (kind === 'Namespace') return contentsOf(api, metadata.name);
   if (kind === 'CustomResourceDefinition') {
     const { group, names, versions } = spec as {
@@ -61,6 +69,22 @@ async function heldBy(api: ObjectApi, { kind, metadata, spec = {} }: ApiObject):
     const object = await api.get(path);
     return object && object.metadata.uid === claim.uid ? [{ path, object }] : [];
   }
+  if (kind === 'PersistentVolumeClaim') return [...(await podsUsing(api, holder)), ...(await volumesFor(api, holder))];
+  // Controllers delete the next two along with the object that they name.
+  if (kind === 'Service') {
+    const path = objectPath(`${inNamespace}/endpoints`, metadata.name);
+    const object = await api.get(path).catch(unless('http-403'));
+    return object && !spec['selector'] ? [{ path, object }] : [];
+  }
+  if (kind !== 'ServiceAccount') return [];
+  const query = '?fieldSelector=type%3Dkubernetes.io%2Fservice-account-token';
+  const tokens = api.list(`${inNamespace}/secrets`, 'Secret', { metadataOnly: true, query });
+  return ((await tokens.catch(unless('http-403'))) ?? []).filter(
+    ({ object }) => object.metadata.annotations?.['kubernetes.io/service-account.name'] === metadata.name,
+  );
+}
+
+async function podsUsing(api: ObjectApi, { metadata }: ApiObject): Promise<Located[]> {
   const pods = await api.list(`/api/v1/namespaces/${metadata.namespace}/pods`, 'Pod');
   return pods.filter(({ object }) => {
     const volumes = (object.spec?.['volumes'] ?? []) as { persistentVolumeClaim?: { claimName: string } }[];
@@ -68,18 +92,23 @@ async function heldBy(api: ObjectApi, { kind, metadata, spec = {} }: ApiObject):
   });
 }
 
-/** Every kind that the cluster serves, as the namespace controller finds them. */
-async function contentsOf(api: ObjectApi, namespace: string): Promise<Located[]> {
-  const { groups } = await api.send<{ groups: { versions: { groupVersion: string }[] }[] }>('GET', '/apis');
-  const prefixes = ['/api/v1', ...groups.flatMap(({ versions }) => versions.map((one) => `/apis/${one.groupVersion}`))];
-  const contents = prefixes.map(async (prefix) => {
-    const { resources = [] } = (await api.get<ResourceList>(prefix)) ?? {};
-    const lists = resources
-      .filter(({ name, namespaced, verbs }) => namespaced && !name.includes('/') && verbs.includes('delete'))
-      .filter(({ kind }) => kind !== 'Event')
-      .map(({ name, kind }) => api.list(`${prefix}/namespaces/${namespace}/${name}`, kind, { metadataOnly: true }));
-    return (await Promise.all(lists)).flat();
+/**
+ * The volumes that were not provisioned for a claim, but are bound to it or may be at any moment. Without the claim, such
+ * a volume is deleted, or never binds again.
+ */
+async function volumesFor(api: ObjectApi, claim: ApiObject): Promise<Located[]> {
+  const { metadata, spec = {} } = claim;
+  const bound = spec['volumeName'];
+  if (bound === provisionedName(claim)) return [];
+  const volumes = await api
+    .list('/api/v1/persistentvolumes', 'PersistentVolume')
+    .catch(bound ? unless() : unless('http-403'));
+  return (volumes ?? []).filter(({ object }) => {
+    const reference = object.spec?.['claimRef'] as { namespace: string; name: string; uid?: string } | undefined;
+    if (object.metadata.name === provisionedName(claim)) return false;
+    if (reference?.uid) return reference.uid === metadata.uid;
+    if (reference) return reference.namespace === metadata.namespace && reference.name === metadata.name;
+    if (bound) return object.metadata.name === bound;
+    return (object.spec?.['storageClassName'] ?? '') === (spec['storageClassName'] ?? '');
   });
-  const byUid = new Map((await Promise.all(contents)).flat().map((one) => [uidOf(one), one]));
-  return [...byUid.values()];
 }

@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto';
-import { readFileSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
-import { writeWhole } from '../../base/files/index.ts';
+import { OrreryError, plainReason } from '../../base/errors/index.ts';
+import { JsonFile } from '../../base/files/json-file.ts';
 import { labelOf, type Located } from './object-api.ts';
 
 const VERSION = 1;
@@ -13,22 +14,29 @@ const settingsSchema = z.record(
   z.record(z.string(), z.object({ before: z.unknown().optional(), after: z.unknown().optional() })),
 );
 
-const execsSchema = z.record(z.string(), z.number());
+const createdSchema = z.object({
+  path: z.string(),
+  label: z.string(),
+  /** The components that were stopped then. */
+  whileStopped: z.array(z.string()),
+  /** Its deletion has begun, so it may have lost its owner or its children. It is never saved again. */
+  isLeaving: z.boolean().optional(),
+});
 
 const recordSchema = z.object({
   title: z.string(),
   keepsData: z.boolean(),
   /** Its objects are in the cluster, as opposed to set aside. */
   isPresent: z.boolean(),
-  /** By UID. `whileStopped`: the components that were stopped then. */
-  created: z.record(z.string(), z.object({ path: z.string(), label: z.string(), whileStopped: z.array(z.string()) })),
+  /** A reset has begun. */
+  isClearing: z.boolean().optional(),
+  /** By UID. */
+  created: z.record(z.string(), createdSchema),
+  /** The UIDs of objects that existed before one of its workloads, but have the same creation time. */
+  foreign: z.array(z.string()).optional(),
+  /** The names of other people's objects that its terminal deleted. What takes such a name is theirs again. */
+  replaced: z.array(z.string()).optional(),
   settings: settingsSchema,
-  /** Changes to its own namespaces, definitions, volumes and claims. A reset keeps those objects, and changes them back. */
-  edits: settingsSchema.optional(),
-  /** By UID: how often the terminal ran a command in that Pod, which may have changed its files or processes. */
-  execs: execsSchema.optional(),
-  /** The checkpoints that lack their objects, because the API server was stopped. */
-  incomplete: z.array(z.string()).optional(),
   /** The components that were stopped already when it entered. Absent once it has restored the others. */
   stoppedBefore: z.array(z.string()).optional(),
   note: z.unknown().optional(),
@@ -43,8 +51,6 @@ const savedSchema = z.object({
   whileStopped: z.array(z.string()),
   /** Of a claim: the volume that it was bound to. */
   volume: z.string().optional(),
-  /** Of a Job, a Pod or a certificate request. */
-  hasEnded: z.boolean().optional(),
   /** Of a workload: its Pods that had a node. */
   pods: z.array(z.object({ node: z.string(), isReady: z.boolean() })).optional(),
   /** Its `managedFields`, if a server-side apply wrote some of it. */
@@ -53,20 +59,14 @@ const savedSchema = z.object({
 });
 
 const checkpointSchema = z.object({
-  /** Absent if the API server was stopped. Then only `paths` is known. */
-  objects: z.array(savedSchema).optional(),
-  paths: z.array(z.string()),
+  objects: z.array(savedSchema).default([]),
   settings: settingsSchema,
-  edits: settingsSchema.optional(),
-  execs: execsSchema.optional(),
-  /** The UIDs of the Pods that had a node. */
-  placed: z.array(z.string()).optional(),
-  /** The UIDs of the Pods that had not started. */
-  pending: z.array(z.string()).optional(),
-  /** For each Pod of a controller, its namespace and the start of its name. */
-  replicas: z.array(z.string()).optional(),
   stopped: z.array(z.string()),
 });
+
+const ledgerFile = z.object({ version: z.literal(VERSION), workspaces: z.record(z.string(), recordSchema) });
+/** Version 0.1 wrote no `version` into these. */
+const checkpointFile = checkpointSchema.extend({ version: z.literal(VERSION).optional() });
 
 export type Settings = z.infer<typeof settingsSchema>;
 export type WorkspaceRecord = z.infer<typeof recordSchema>;
@@ -76,24 +76,33 @@ export type Checkpoint = z.infer<typeof checkpointSchema>;
 export const ledgerFolderOf = (kubeconfigPath: string): string => `${kubeconfigPath}.owned`;
 export const digestOf = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, 16);
 
-/** What each workspace created and changed in one cluster, on disk. A damaged file owns nothing, so nothing is deleted. */
+/** The checkpoint of a workspace that is set aside. Version 0.1 also kept one for each step. */
+export const SET_ASIDE = '(set aside)';
+
+/**
+ * What each workspace created and changed in one cluster, on disk.
+ *
+ * Invariant: a file that is damaged, unreadable or newer is neither taken as empty nor overwritten. Whatever needs it
+ * throws `ownership-unreadable`.
+ */
 export class Ledger {
   readonly #folder: string;
-  readonly #records: Map<string, WorkspaceRecord>;
+  readonly #file: JsonFile<z.infer<typeof ledgerFile>>;
+  #records: Map<string, WorkspaceRecord> | undefined;
 
   constructor(folder: string) {
     this.#folder = folder;
-    const schema = z.object({ version: z.literal(VERSION), workspaces: z.record(z.string(), recordSchema) });
-    this.#records = new Map(Object.entries(read(this.#file, schema)?.workspaces ?? {}));
+    this.#file = jsonFile(path.join(folder, 'ledger.json'), ledgerFile);
   }
 
   /** Change them in place, then `save`. */
   get records(): Map<string, WorkspaceRecord> {
-    return this.#records;
+    return (this.#records ??= new Map(Object.entries(read(this.#file, LEDGER)?.workspaces ?? {})));
   }
 
   save(): void {
-    writeWhole(this.#file, JSON.stringify({ version: VERSION, workspaces: Object.fromEntries(this.#records) }));
+    read(this.#file, LEDGER);
+    this.#file.save({ version: VERSION, workspaces: Object.fromEntries(this.records) });
   }
 
   claim(record: WorkspaceRecord, objects: readonly Located[], whileStopped: readonly string[] = []): void {
@@ -104,35 +113,69 @@ export class Ledger {
     if (unknown.length > 0) this.save();
   }
 
+  /** @param before what `adoptable` returned before the object was created */
+  claimNew(record: WorkspaceRecord, one: Located, before: readonly Located[], whileStopped: readonly string[]): void {
+    const createdAt = one.object.metadata.creationTimestamp!;
+    const asOld = before.filter(({ object }) => object.metadata.creationTimestamp! >= createdAt);
+    if (asOld.length > 0) record.foreign = [...(record.foreign ?? []), ...asOld.map(({ object }) => object.metadata.uid)];
+    this.claim(record, [one], whileStopped);
+  }
+
+  markLeaving(record: WorkspaceRecord, objects: readonly Located[]): void {
+    for (const { object } of objects) record.created[object.metadata.uid]!.isLeaving = true;
+    if (objects.length > 0) this.save();
+  }
+
   readCheckpoint(workspace: string, name: string): Checkpoint | undefined {
-    return read(this.#checkpointFile(workspace, name), checkpointSchema);
+    const title = this.records.get(workspace)?.title ?? workspace;
+    const subject = { what: `the saved objects of “${title}”`, without: 'without those objects' };
+    const stored = read(this.#checkpointFile(workspace, name), subject);
+    return stored && { objects: stored.objects, settings: stored.settings, stopped: stored.stopped };
   }
 
   writeCheckpoint(workspace: string, name: string, checkpoint: Checkpoint): void {
-    writeWhole(this.#checkpointFile(workspace, name), JSON.stringify(checkpoint));
+    this.readCheckpoint(workspace, name);
+    this.#checkpointFile(workspace, name).save({ version: VERSION, ...checkpoint });
   }
 
   dropCheckpoint(workspace: string, name: string): void {
-    rmSync(this.#checkpointFile(workspace, name), { force: true });
+    rmSync(this.#checkpointFile(workspace, name).path, { force: true });
   }
 
   dropCheckpoints(workspace: string): void {
     rmSync(path.join(this.#folder, digestOf(workspace)), { recursive: true, force: true });
   }
 
-  get #file(): string {
-    return path.join(this.#folder, 'ledger.json');
-  }
-
-  #checkpointFile(workspace: string, name: string): string {
-    return path.join(this.#folder, digestOf(workspace), `${digestOf(name)}.json`);
+  #checkpointFile(workspace: string, name: string): JsonFile<z.infer<typeof checkpointFile>> {
+    return jsonFile(path.join(this.#folder, digestOf(workspace), `${digestOf(name)}.json`), checkpointFile);
   }
 }
 
-function read<T>(file: string, schema: z.ZodType<T>): T | undefined {
-  try {
-    return schema.parse(JSON.parse(readFileSync(file, 'utf8')));
-  } catch {
-    return undefined;
-  }
+/** What a file holds, and how Orrery goes on if the user removes it. */
+interface Subject {
+  readonly what: string;
+  readonly without: string;
+}
+
+const LEDGER: Subject = {
+  what: 'its record of what it created in this cluster',
+  without: 'and treat every object in the cluster as yours',
+};
+
+const jsonFile = <T>(file: string, schema: z.ZodType<T>): JsonFile<T> =>
+  new JsonFile(file, { version: VERSION, parse: (value) => schema.safeParse(value).data });
+
+function read<T>(file: JsonFile<T>, { what, without }: Subject): T | undefined {
+  const { values, damaged, locked } = file.load();
+  if (!locked && damaged.length === 0) return values[0];
+  const [problem, remedy] = !locked
+    ? ['is damaged', `Repair it, or move it away to go on ${without}.`]
+    : locked.isNewer
+      ? ['is from a newer version of Orrery', 'Update Orrery, or use another cluster.']
+      : [`cannot be opened (${plainReason(locked.error)})`, 'Check its permissions, then try again.'];
+  // A chapter shows only the message of a failed set-up, so the remedy is part of it.
+  throw new OrreryError(
+    'ownership-unreadable',
+    `Orrery stopped, because it cannot read ${what}. The file ${file.path} ${problem}, and was left unchanged. ${remedy}`,
+  );
 }

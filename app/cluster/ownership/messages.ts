@@ -32,6 +32,20 @@ export const nameTaken = ({ object }: Located): Notice => ({
   remedy: 'If you no longer need it, delete it with kubectl and run your command again.',
 });
 
+export const staysTheirs = ({ object }: Located, reason: string): Notice => ({
+  id: 'stays-theirs',
+  severity: 'info',
+  title: `${labelOf(object)} does not belong to this workspace`,
+  message: `${reason} It stays in the cluster when you reset this workspace or open another.`,
+});
+
+export const notRecorded = (error: Error): Notice => ({
+  id: 'ownership-not-saved',
+  severity: 'warning',
+  title: 'The workspace’s record could not be saved',
+  message: error.message,
+});
+
 export const COMMAND_WAITS: Notice = {
   id: 'command-waits',
   severity: 'info',

@@ -11,6 +11,13 @@ export interface OwnerReference {
   readonly uid: string;
 }
 
+export interface ManagedFields {
+  readonly manager?: string;
+  readonly operation?: string;
+  readonly subresource?: string;
+  readonly fieldsV1?: Readonly<Record<string, Readonly<Record<string, unknown>>>>;
+}
+
 /** Any object, with the fields that ownership reads. */
 export interface ApiObject {
   readonly apiVersion?: string;
@@ -21,16 +28,13 @@ export interface ApiObject {
     readonly namespace?: string;
     readonly generateName?: string;
     readonly resourceVersion?: string;
+    readonly generation?: number;
     readonly creationTimestamp?: string;
     readonly deletionTimestamp?: string;
     readonly labels?: Readonly<Record<string, string>>;
     readonly annotations?: Readonly<Record<string, string>>;
     readonly ownerReferences?: readonly OwnerReference[];
-    readonly managedFields?: readonly {
-      readonly manager?: string;
-      readonly operation?: string;
-      readonly subresource?: string;
-    }[];
+    readonly managedFields?: readonly ManagedFields[];
   };
   readonly spec?: Readonly<Record<string, unknown>>;
   readonly status?: Readonly<Record<string, unknown>>;
@@ -77,10 +81,10 @@ export class ObjectApi {
   }
 
   /** @param options.metadataOnly keeps the data of other people's Secrets on the server */
-  async list(collection: string, kind: string, { metadataOnly = false } = {}): Promise<Located[]> {
+  async list(collection: string, kind: string, { metadataOnly = false, query = '' } = {}): Promise<Located[]> {
     const list = await this.send<{ items: ApiObject[] | null }>(
       'GET',
-      collection,
+      collection + query,
       undefined,
       metadataOnly ? METADATA_ONLY : undefined,
     ).catch(unless('http-404'));
@@ -90,10 +94,10 @@ export class ObjectApi {
     }));
   }
 
-  /** By UID: an object that has taken the name since is left alone. */
+  /** By UID, and without its dependents. An object that has taken the name since is left alone. */
   async delete({ path, object }: Located, options: object = {}): Promise<void> {
     const preconditions = { uid: object.metadata.uid };
-    const body = { apiVersion: 'v1', kind: 'DeleteOptions', propagationPolicy: 'Background', preconditions };
+    const body = { apiVersion: 'v1', kind: 'DeleteOptions', propagationPolicy: 'Orphan', preconditions };
     await this.send('DELETE', path, { ...body, ...options }).catch(unless('http-404', 'http-409'));
   }
 

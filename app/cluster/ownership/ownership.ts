@@ -6,7 +6,6 @@ import { Turns, type Disposable } from '../../base/lifecycle/index.ts';
 import type { ResetPreview } from '../../contracts/ipc/index.ts';
 import { Connection, type Channel, type Credentials, type Exchange } from '../kube-client/connection.ts';
 import { HttpsKubeClient } from '../kube-client/kube-client.ts';
-import { parseApiPath } from './api-path.ts';
 import {
   NOBODY,
   type NoteName,
@@ -18,18 +17,16 @@ import {
 } from './capability.ts';
 import { uidOf } from './family.ts';
 import { isHolder } from './holders.ts';
-import { digestOf, Ledger, ledgerFolderOf, type Checkpoint, type WorkspaceRecord } from './ledger.ts';
-import { inCreationOrder, outdatedObjects } from './manifests.ts';
+import { digestOf, Ledger, ledgerFolderOf, SET_ASIDE, type Checkpoint, type WorkspaceRecord } from './ledger.ts';
+import { inCreationOrder } from './manifests.ts';
 import * as messages from './messages.ts';
 import { ObjectApi, type ApiObject, type Located } from './object-api.ts';
-import { Recorder, writtenBy, type Guard } from './recorder.ts';
+import { Recorder, type Guard } from './recorder.ts';
 import { Relay } from './relay.ts';
 import { TerminalKubeconfig } from './terminal-kubeconfig.ts';
 import { stoppedAmong, WorkspaceState } from './workspace-state.ts';
 
-/** The checkpoint of a workspace that is set aside. No step has this name. */
-const ASIDE = '(set aside)';
-const NO_CHANGES: ResetPreview = { deleted: [], recreated: [], kept: [] };
+const NO_CHANGES: ResetPreview = { deleted: [], kept: [] };
 const DELETION_LIMIT_MS = 60_000;
 /** A shorter wait of a command needs no explanation. */
 const NOTICED_WAIT_MS = 2_000;
@@ -39,6 +36,8 @@ export interface OwnershipOptions {
   readonly kubeconfigPath: string;
   /** The server and its authority. A `certificate` is one that the terminal keeps; otherwise it gets a token. */
   readonly credentials: Credentials;
+  /** PEM. The authority of client certificates, where it is known. A kubeconfig names only that of the server. */
+  readonly clientAuthority?: string | undefined;
   /** Tells this cluster from an earlier one of the same name. */
   readonly identity: string;
   readonly connection: Channel;
@@ -59,7 +58,8 @@ export interface OwnershipOptions {
  * ```
  *
  * Invariants
- * 1. Only objects whose UID is in the ledger are deleted, with their descendants, and those that the user confirms by name.
+ * 1. Only objects whose UID is in the ledger are deleted, without cascading, and those that the user confirms by name.
+ *    What existed before the workspace touched it never enters the ledger.
  * 2. Objects are on disk before they are deleted to be set aside, so a crash at any point loses none.
  * 3. Operations take turns, and the terminal's writes wait for them and for set-ups.
  */
@@ -95,22 +95,17 @@ export class Ownership implements OwnershipCapability, Disposable {
       stoppedComponents: () => stoppedAmong(components),
       makeWay: (obstacle, signal) => this.#makeWay(obstacle, signal),
       onNameTaken: (obstacle) => this.#prompter.notify(messages.nameTaken(obstacle)),
+      onStaysTheirs: (object, reason) => this.#prompter.notify(messages.staysTheirs(object, reason)),
     });
     this.channel = { open: (exchange) => this.#send(connection, exchange, 'ask'), dispose: () => connection.dispose() };
     this.#relay = new Relay({
       asUser: connection,
       anonymous: this.#anonymous,
       userCertificate: certificate,
-      clusterAuthority: authority,
-      send: async (channel, exchange) => {
-        if (writtenBy(exchange)) await this.#terminalMayWrite();
-        return this.#send(channel, exchange, this.#terminalGuard);
-      },
-      beforeTunnel: async (url) => {
-        const target = parseApiPath(url);
-        if (target?.subresource !== 'exec') return;
+      clientAuthority: options.clientAuthority,
+      write: async (channel, exchange) => {
         await this.#terminalMayWrite();
-        if (this.#entered) await this.#recorder.noteExec(target, this.#entered.record);
+        return this.#send(channel, exchange, this.#terminalGuard);
       },
     });
   }
@@ -131,6 +126,9 @@ export class Ownership implements OwnershipCapability, Disposable {
       this.leave();
       await this.#options.components?.refresh();
       const { records } = this.#ledger;
+      // If its objects cannot be brought back, nothing else is touched either.
+      this.#ledger.readCheckpoint(id, SET_ASIDE);
+      await this.#finishClearing(operation);
       for (const [other, record] of records) if (other !== id) await this.#setAside(other, record, operation, true);
       const record = records.get(id) ?? { title, keepsData, isPresent: true, created: {}, settings: {} };
       record.stoppedBefore ??= stoppedAmong(this.#options.components);
@@ -149,13 +147,18 @@ export class Ownership implements OwnershipCapability, Disposable {
     this.#entered.record.kubeconfig = this.#kubeconfig?.additions();
     for (const key of this.#declined) if (!this.#ledger.records.has(key)) this.#declined.delete(key);
     this.#entered = undefined;
-    this.#ledger.save();
+    try {
+      this.#ledger.save();
+    } catch (error) {
+      this.#prompter.notify(messages.notRecorded(error as Error));
+    }
   }
 
   vacate(operation: Operation): Promise<void> {
     return this.#turns.take(async () => {
       this.leave();
       await this.#options.components?.refresh();
+      await this.#finishClearing(operation);
       for (const [id, record] of this.#ledger.records) await this.#setAside(id, record, operation, false);
     });
   }
@@ -175,44 +178,9 @@ export class Ownership implements OwnershipCapability, Disposable {
     return this.#inTurn(operation, (state) => state.objects());
   }
 
-  checkpoint(name: string, operation: Operation): Promise<void> {
-    return this.#inTurn(operation, async (state, id, record) => {
-      if (this.#ledger.readCheckpoint(id, name)) return;
-      const checkpoint = await state.save();
-      this.#ledger.writeCheckpoint(id, name, checkpoint);
-      if (checkpoint.objects) return;
-      record.incomplete = [...(record.incomplete ?? []), name];
-      this.#ledger.save();
-    });
-  }
-
-  rewind(names: readonly string[], operation: Operation): Promise<boolean> {
-    return this.#inTurn(operation, async (state, id) => {
-      const checkpoint = this.#ledger.readCheckpoint(id, names[0] ?? '');
-      if (checkpoint) {
-        await state.startComponents();
-        operation.report?.('Deleting what the step created');
-        const stale = await state.staleObjects(checkpoint);
-        // First, so that the Pods that replace them find the nodes as they were.
-        await state.moveSettingsTo(checkpoint.settings);
-        this.#reportKept(await state.remove((live) => outdatedObjects(live, checkpoint, stale)));
-        const unrestored = await state.restore(checkpoint);
-        if (unrestored.length > 0) this.#prompter.notify(messages.notRestored(unrestored));
-      }
-      for (const name of names) this.#ledger.dropCheckpoint(id, name);
-      return checkpoint !== undefined;
-    });
-  }
-
-  preview(name: string | undefined, operation: Operation): Promise<ResetPreview> {
-    return this.#turns.over.then(() => (this.#entered ? this.#preview(name, operation) : NO_CHANGES));
-  }
-
-  #preview(name: string | undefined, operation: Operation): Promise<ResetPreview> {
-    return this.#inTurn(operation, async (state, id) => {
-      const checkpoint = name === undefined ? undefined : this.#ledger.readCheckpoint(id, name);
-      return name === undefined || checkpoint ? state.preview(checkpoint) : NO_CHANGES;
-    });
+  async preview(operation: Operation): Promise<ResetPreview> {
+    await this.#turns.over;
+    return this.#entered ? this.#inTurn(operation, (state) => state.preview()) : NO_CHANGES;
   }
 
   clear(operation: Operation): Promise<void> {
@@ -254,22 +222,7 @@ export class Ownership implements OwnershipCapability, Disposable {
     timer.dispose();
   }
 
-  /** While the API server was stopped no object could change, so they are saved before the first write after that. */
-  #completeCheckpoints(): Promise<void> {
-    return this.#inTurn({ signal: new AbortController().signal }, async (state, id, record) => {
-      if (state.isApiStopped) return;
-      const { objects } = await state.save();
-      for (const name of record.incomplete ?? []) {
-        const checkpoint = this.#ledger.readCheckpoint(id, name);
-        if (checkpoint && !checkpoint.objects) this.#ledger.writeCheckpoint(id, name, { ...checkpoint, objects });
-      }
-      delete record.incomplete;
-      this.#ledger.save();
-    });
-  }
-
-  async #send(channel: Channel, exchange: Exchange, guard: Guard): Promise<IncomingMessage> {
-    if (this.#entered?.record.incomplete && writtenBy(exchange)) await this.#completeCheckpoints();
+  #send(channel: Channel, exchange: Exchange, guard: Guard): Promise<IncomingMessage> {
     const record = this.#entered?.record;
     return record ? this.#recorder.send(channel, exchange, record, guard) : channel.open(exchange);
   }
@@ -277,15 +230,14 @@ export class Ownership implements OwnershipCapability, Disposable {
   async #setAside(id: string, record: WorkspaceRecord, operation: Operation, mayAsk: boolean): Promise<void> {
     if (!record.isPresent) return;
     const state = this.#stateOf(record, operation);
-    const earlier = this.#ledger.readCheckpoint(id, ASIDE);
+    const earlier = this.#ledger.readCheckpoint(id, SET_ASIDE);
     // Written before each change. After a crash, what an earlier attempt wrote is kept.
     let aside: Checkpoint = {
       objects: earlier?.objects ?? [],
-      paths: [],
       settings: { ...earlier?.settings, ...record.settings },
       stopped: [...new Set([...(earlier?.stopped ?? []), ...state.stopped])],
     };
-    this.#ledger.writeCheckpoint(id, ASIDE, aside);
+    this.#ledger.writeCheckpoint(id, SET_ASIDE, aside);
     await state.startComponents();
     delete record.stoppedBefore;
     await state.moveSettingsTo({});
@@ -300,44 +252,54 @@ export class Ownership implements OwnershipCapability, Disposable {
         return;
     }
     operation.report?.(`Setting aside the objects of “${record.title}”`);
-    const { objects = [] } = await state.save();
-    const missing = aside.objects!.filter((old) => !objects.some((saved) => saved.path === old.path));
+    const objects = await state.save();
+    const missing = aside.objects.filter((old) => !objects.some((saved) => saved.path === old.path));
     aside = { ...aside, objects: inCreationOrder([...missing, ...objects]) };
-    this.#ledger.writeCheckpoint(id, ASIDE, aside);
-    this.#reportKept(await state.remove(movable));
+    this.#ledger.writeCheckpoint(id, SET_ASIDE, aside);
+    this.#reportKept(await state.remove(movable, { sparesVolumes: record.keepsData }));
     record.isPresent = false;
     this.#ledger.save();
   }
 
   async #bringBack(id: string, record: WorkspaceRecord, operation: Operation): Promise<boolean> {
-    const aside = this.#ledger.readCheckpoint(id, ASIDE);
+    const aside = this.#ledger.readCheckpoint(id, SET_ASIDE);
     if (!aside) return false;
-    const { objects = [], settings, stopped } = aside;
+    const { objects, settings, stopped } = aside;
     const state = this.#stateOf(record, operation);
+    this.#reportKept(await state.finishRemoval());
     if (objects.length > 0) operation.report?.('Bringing your objects back');
     if (objects.length + Object.keys(settings).length > 0) await state.startComponents([]);
     const unrestored = await state.restore({ ...aside, settings: { ...settings, ...record.settings }, stopped });
     if (unrestored.length > 0) {
       // The next return tries them again.
-      const rest = { objects: unrestored.map(({ saved }) => saved), paths: [], settings: {}, stopped: [] };
-      this.#ledger.writeCheckpoint(id, ASIDE, rest);
+      const rest = { objects: unrestored.map(({ saved }) => saved), settings: {}, stopped: [] };
+      this.#ledger.writeCheckpoint(id, SET_ASIDE, rest);
       this.#prompter.notify(messages.notRestored(unrestored));
-    } else this.#ledger.dropCheckpoint(id, ASIDE);
+    } else this.#ledger.dropCheckpoint(id, SET_ASIDE);
     const isRestored = objects.length > unrestored.length;
     if (isRestored) this.#prompter.notify(messages.restored(record, objects));
     return isRestored;
   }
 
+  async #finishClearing(operation: Operation): Promise<void> {
+    for (const [id, record] of this.#ledger.records) if (record.isClearing) await this.#clear(id, record, operation);
+  }
+
   async #clear(id: string, record: WorkspaceRecord, operation: Operation): Promise<void> {
     const state = this.#stateOf(record, operation);
+    // A file that cannot be read is not deleted either.
+    this.#ledger.readCheckpoint(id, SET_ASIDE);
+    if (this.#entered?.id === id) this.leave();
+    record.isClearing = true;
+    this.#ledger.save();
+    operation.report?.(`Deleting the objects of “${record.title}”`);
     await state.startComponents();
     await state.moveSettingsTo({});
     this.#reportKept(await state.remove((live) => live));
-    if (this.#entered?.id === id) this.leave();
     this.#ledger.dropCheckpoints(id);
     // What had to stay is still the workspace's.
-    const { title, keepsData, created } = record;
-    this.#ledger.records.set(id, { title, keepsData, created, isPresent: false, settings: {} });
+    const { title, keepsData, created, foreign } = record;
+    this.#ledger.records.set(id, { title, keepsData, created, foreign, isPresent: false, settings: {} });
     if (Object.keys(created).length === 0) this.#ledger.records.delete(id);
     this.#ledger.save();
   }
@@ -347,7 +309,8 @@ export class Ownership implements OwnershipCapability, Disposable {
     if (isHolder(obstacle)) return false;
     if (!(await this.#consent(uidOf(obstacle), messages.mayDelete(obstacle), { signal }))) return false;
     const api = this.#api(signal);
-    await api.delete(obstacle);
+    // The question says that what it owns goes too.
+    await api.delete(obstacle, { propagationPolicy: 'Background' });
     return api.until(DELETION_LIMIT_MS, async () => !(await api.exists(obstacle)));
   }
 

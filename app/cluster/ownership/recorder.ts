@@ -3,7 +3,8 @@ import { Readable } from 'node:stream';
 import { OrreryError } from '../../base/errors/index.ts';
 import { textOf, type Channel, type Exchange } from '../kube-client/connection.ts';
 import { objectPath, parseApiPath, type ApiPath } from './api-path.ts';
-import { dependentsOf, isOwn, liveObjects, storageOf, uidOf } from './family.ts';
+import { adoptable, dependentsOf, isOwn, isWorkloadResource, liveObjects, storageOf, uidOf } from './family.ts';
+import { foreignReleaseOf } from './helm-releases.ts';
 import { isHolder } from './holders.ts';
 import type { Ledger, WorkspaceRecord } from './ledger.ts';
 import { labelOf, unless, type ApiObject, type Located, type ObjectApi } from './object-api.ts';
@@ -25,6 +26,8 @@ export interface RecorderOptions {
   readonly makeWay: (obstacle: Located, signal: AbortSignal | undefined) => Promise<boolean>;
   /** A person could not create an object, because somebody else's has the name. */
   readonly onNameTaken: (obstacle: Located) => void;
+  /** A person created an object that continues somebody else's. */
+  readonly onStaysTheirs: (object: Located, reason: string) => void;
 }
 
 /** The target of a request that may change what is stored. */
@@ -36,8 +39,10 @@ export function writtenBy({ method, path }: Exchange): ApiPath | undefined {
 /**
  * Sends a workspace's writes, and records what they create and change.
  *
- * Invariant: a creation is in the ledger before its client learns of it. A crash in between leaves an object that
- * belongs to nobody, which is never deleted.
+ * Invariants
+ * 1. A creation is in the ledger before its client learns of it. A crash in between leaves an object that belongs to
+ *    nobody, which is never deleted.
+ * 2. An object that replaces somebody else's, or joins their Helm release, is theirs.
  */
 export class Recorder {
   readonly #options: RecorderOptions;
@@ -57,16 +62,20 @@ export class Recorder {
     const isForeign = existing !== undefined && !(await this.#isOwn(record, existing));
     const isSetting =
       isForeign && isClusterSetting(target) && (exchange.method !== 'DELETE' || target.resource === 'pods');
-    const isEdit = existing && !isForeign && isHolder(existing) && !target.subresource && exchange.method !== 'DELETE';
     if (isForeign && !isSetting && guard !== 'allow') {
       // A namespace can be shared as it is.
-      if (target.resource === 'namespaces' && exchange.method === 'PATCH') return answerOf(200, existing.object);
+      if (target.resource === 'namespaces' && exchange.method === 'PATCH')
+        return channel.open({ ...exchange, method: 'GET', path: existing.path, body: undefined });
       if (guard === 'refuse' || !(await this.#options.makeWay(existing, exchange.signal))) throw inTheWay(existing);
     }
     if (existing && !isForeign && guard !== 'allow' && exchange.method === 'DELETE')
       await this.#spareContents(record, existing);
-    if (target.subresource === 'ephemeralcontainers') await this.noteExec(target, record);
     if (existing && !isForeign) await this.#claimBeforeLinksBreak(record, existing, exchange.method);
+    const isDeletion = exchange.method === 'DELETE' || target.subresource === 'eviction';
+    if (isDeletion && isForeign) this.#noteReplaced(record, [existing.path]);
+    if (isDeletion && !target.name) this.#noteReplaced(record, await this.#foreignPathsIn(record, target));
+    const mayAdopt = (!existing || isForeign) && !isDeletion && isWorkloadResource(target.resource);
+    const others = mayAdopt && target.namespace ? await adoptable(api, target.namespace, record) : [];
 
     // Not aborted with its client: the API server may carry it out all the same.
     const headers = { ...exchange.headers, accept: 'application/json', 'accept-encoding': 'identity' };
@@ -76,26 +85,37 @@ export class Recorder {
     if (answer.statusCode === 201 && !target.subresource) {
       const object = JSON.parse(text) as ApiObject;
       const path = objectPath(target.collection, object.metadata.name);
-      if (object.metadata.uid) ledger.claim(record, [{ path, object }], this.#options.stoppedComponents());
+      const reason = guard === 'allow' ? await this.#whyTheirs(record, { path, object }) : undefined;
+      if (reason) this.#options.onStaysTheirs({ path, object }, reason);
+      else if (object.metadata.uid) ledger.claimNew(record, { path, object }, others, this.#options.stoppedComponents());
+    } else if (answer.statusCode! < 300 && isDeletion && !existing && target.name) {
+      // It existed, but may not be read.
+      this.#noteReplaced(record, [objectPath(target.collection, decodeURIComponent(target.name))]);
     } else if (answer.statusCode === 200 && isSetting && target.resource !== 'pods') {
       const after = target.subresource ? await api.get(existing.path) : (JSON.parse(text) as ApiObject);
       if (after) noteChange(record.settings, existing.path, existing.object, after);
-      ledger.save();
-    } else if (answer.statusCode === 200 && isEdit) {
-      noteChange((record.edits ??= {}), existing.path, existing.object, JSON.parse(text) as ApiObject);
       ledger.save();
     } else if (answer.statusCode === 409 && !target.name) await this.#explainConflict(record, target, text);
     return answerOf(answer.statusCode, text, answer.headers);
   }
 
-  /** Call it before a command runs in a Pod. */
-  async noteExec(target: ApiPath, record: WorkspaceRecord): Promise<void> {
-    const { ledger } = this.#options;
-    const pod = await this.#existing(target, 'allow');
-    if (!pod || !(await this.#isOwn(record, pod))) return;
-    ledger.claim(record, [pod]);
-    record.execs = { ...record.execs, [uidOf(pod)]: (record.execs?.[uidOf(pod)] ?? 0) + 1 };
-    ledger.save();
+  #noteReplaced(record: WorkspaceRecord, paths: readonly string[]): void {
+    record.replaced = [...new Set([...(record.replaced ?? []), ...paths.map(withoutVersion)])];
+    this.#options.ledger.save();
+  }
+
+  async #foreignPathsIn(record: WorkspaceRecord, { collection }: ApiPath): Promise<string[]> {
+    const objects = await this.#options.api.list(collection, '', { metadataOnly: true }).catch(unless('http-403'));
+    return (objects ?? []).filter((one) => !(uidOf(one) in record.created)).map(({ path }) => path);
+  }
+
+  async #whyTheirs(record: WorkspaceRecord, { path, object: { metadata } }: Located): Promise<string | undefined> {
+    const { replaced = [] } = record;
+    if (replaced.includes(withoutVersion(path))) return 'It replaces an object that this workspace did not create.';
+    if (metadata.namespace && replaced.includes(withoutVersion(objectPath('/api/v1/namespaces', metadata.namespace))))
+      return 'Its namespace replaces one that this workspace did not create.';
+    const release = await foreignReleaseOf(this.#options.api, metadata, record);
+    return release && `It is part of the Helm release ${release}, which this workspace did not install.`;
   }
 
   async #existing({ collection, name }: ApiPath, guard: Guard): Promise<Located | undefined> {
@@ -116,15 +136,15 @@ export class Recorder {
 
   async #claimStorage(record: WorkspaceRecord): Promise<void> {
     const { api, ledger } = this.#options;
-    ledger.claim(record, await storageOf(api, await liveObjects(api, record)));
+    ledger.claim(record, await storageOf(api, await liveObjects(api, record), record));
   }
 
-  /** A set-up or a replayed solution may delete its own namespace, but not other people's objects with it. */
+  /** A set-up or a replayed solution may delete its own object, but not other people's with it. */
   async #spareContents(record: WorkspaceRecord, own: Located): Promise<void> {
-    if (!isHolder(own)) return;
     const { api } = this.#options;
-    const { deleted, kept } = await planRemoval(api, await liveObjects(api, record));
-    if (deleted.some(({ path }) => path === own.path)) return;
+    const doomed = isHolder(own) ? await liveObjects(api, record) : [own];
+    const { deleted, kept, adopted } = await planRemoval(api, record, doomed);
+    if (deleted.some(({ path }) => path === own.path) && (isHolder(own) || adopted.length === 0)) return;
     throw new OrreryError('in-the-way', `Orrery does not delete ${labelOf(own.object)}. ${kept.join('. ')}.`);
   }
 
@@ -132,7 +152,7 @@ export class Recorder {
   async #claimBeforeLinksBreak(record: WorkspaceRecord, own: Located, method: string): Promise<void> {
     const { api, ledger } = this.#options;
     const descendants =
-      method === 'DELETE' ? [...(await dependentsOf(api, own)), ...(await storageOf(api, [own]))] : [];
+      method === 'DELETE' ? [...(await dependentsOf(api, own, record)), ...(await storageOf(api, [own], record))] : [];
     ledger.claim(record, [own, ...descendants]);
   }
 
@@ -143,6 +163,9 @@ export class Recorder {
   }
 }
 
+/** An object has one name in all versions of its API. */
+const withoutVersion = (path: string): string => path.replace(/^(\/api|\/apis\/[^/]+)\/[^/]+/, '$1');
+
 const inTheWay = ({ object }: Located): OrreryError =>
   new OrreryError(
     'in-the-way',
@@ -150,8 +173,8 @@ const inTheWay = ({ object }: Located): OrreryError =>
   );
 
 /** An answer that was read already, for its client to read. */
-function answerOf(statusCode: number | undefined, body: string | object, headers: object = {}): IncomingMessage {
-  const bytes = Buffer.from(typeof body === 'string' ? body : JSON.stringify(body));
+function answerOf(statusCode: number | undefined, body: string, headers: object): IncomingMessage {
+  const bytes = Buffer.from(body);
   const stream = Readable.from([bytes], { objectMode: false });
   return Object.assign(stream, { statusCode, headers: { 'content-type': 'application/json', ...headers } }) as never;
 }

@@ -9,6 +9,7 @@ import type { TLSSocket } from 'node:tls';
 import { OrreryError, toErrorData } from '../../base/errors/index.ts';
 import type { Disposable } from '../../base/lifecycle/index.ts';
 import { textOf, type Channel, type Exchange } from '../kube-client/connection.ts';
+import { writtenBy } from './recorder.ts';
 
 const HOP_BY_HOP = /^(connection|keep-alive|transfer-encoding|upgrade|host|content-length|expect)$/;
 /** The API server adds this to every user whom it knows by a certificate. */
@@ -26,12 +27,12 @@ export interface RelayOptions {
   readonly asUser: Channel;
   /** To the API server, with no credentials but those in the request. */
   readonly anonymous: Channel;
-  /** PEM. The user's own certificate, if the terminal has it; and the authority that signs other users' ones. */
+  /** PEM. The user's own certificate, if the terminal has it. */
   readonly userCertificate?: string | undefined;
-  readonly clusterAuthority?: string | undefined;
-  readonly send: (channel: Channel, exchange: Exchange) => Promise<IncomingMessage>;
-  /** Awaited before an exec, attach or port-forward is passed on. */
-  readonly beforeTunnel: (path: string) => Promise<void>;
+  /** PEM. The authority that the API server is known to trust for clients. Without it, no other certificate is accepted. */
+  readonly clientAuthority?: string | undefined;
+  /** Gets only the writes of callers who are authenticated, because it also acts with the user's own rights. */
+  readonly write: (channel: Channel, exchange: Exchange) => Promise<IncomingMessage>;
 }
 
 export interface RelayAddress {
@@ -61,7 +62,7 @@ export class Relay implements Disposable {
     const { loopbackCertificate } = await import('./loopback-certificate.ts');
     const { key, cert } = await loopbackCertificate(now);
     if (this.#isDisposed) throw new OrreryError('cancelled', 'The connection was closed.');
-    const ca = this.#options.clusterAuthority ?? [];
+    const ca = this.#options.clientAuthority ?? [];
     const server = (this.#server = createServer({ key, cert, ca, requestCert: true, rejectUnauthorized: false }));
     server.on('secureConnection', (socket) => {
       this.#sockets.add(socket.once('close', () => this.#sockets.delete(socket)));
@@ -88,13 +89,15 @@ export class Relay implements Disposable {
     try {
       const { channel, headers } = this.#identify(request);
       const body = await buffer(request);
-      const answer = await this.#options.send(channel, {
+      const exchange: Exchange = {
         method: request.method!,
         path: request.url!,
         headers,
         signal: abort.signal,
         ...(body.length > 0 ? { body } : {}),
-      });
+      };
+      const isRecorded = writtenBy(exchange) && (channel === this.#options.asUser || (await this.#isKnown(exchange)));
+      const answer = await (isRecorded ? this.#options.write(channel, exchange) : channel.open(exchange));
       response.writeHead(answer.statusCode!, endToEnd(answer.headersDistinct ?? answer.headers)).flushHeaders();
       pipeline(answer, response, () => {});
     } catch (error) {
@@ -120,7 +123,6 @@ export class Relay implements Disposable {
     };
     try {
       const { channel, headers } = this.#identify(request);
-      await this.#options.beforeTunnel(request.url!);
       const answer = await channel.open({
         method: request.method!,
         path: request.url!,
@@ -140,7 +142,7 @@ export class Relay implements Disposable {
 
   /** The API server must see the user whom the client's credentials name, and never a more powerful one. */
   #identify(request: IncomingMessage): { channel: Channel; headers: Headers } {
-    const { asUser, anonymous, userCertificate } = this.#options;
+    const { asUser, anonymous, userCertificate, clientAuthority } = this.#options;
     if (!request.url?.startsWith('/') || /^\/[/\\]/.test(request.url))
       throw new OrreryError('forbidden', 'The path is not valid.');
     const socket = request.socket as TLSSocket;
@@ -150,6 +152,8 @@ export class Relay implements Disposable {
     if (raw && userCertificate && raw.equals(new X509Certificate(userCertificate).raw))
       return { channel: asUser, headers };
     if (!raw) return { channel: anonymous, headers: { ...headers, ...(authorization ? { authorization } : {}) } };
+    if (!clientAuthority)
+      throw new OrreryError('forbidden', 'In Orrery’s terminal, other users’ client certificates work only on kind.');
     if (!socket.authorized || !subject.CN) throw new OrreryError('unauthorized', 'Unauthorized');
     // The relay lacks the certificate's key, so it impersonates the certificate's user.
     if (Object.keys(headers).some((name) => name.startsWith('impersonate-')))
@@ -161,6 +165,21 @@ export class Relay implements Disposable {
       ...(groups.length > 0 ? { 'impersonate-group': groups } : {}),
     };
     return { channel: asUser, headers: { ...headers, ...identity } };
+  }
+
+  /** Whether the API server accepts the credentials in a request. */
+  async #isKnown({ headers = {}, signal }: Exchange): Promise<boolean> {
+    const { authorization } = headers;
+    if (!authorization) return false;
+    const answer = await this.#options.anonymous.open({
+      method: 'POST',
+      path: '/apis/authentication.k8s.io/v1/selfsubjectreviews',
+      headers: { authorization, 'content-type': 'application/json' },
+      body: Buffer.from(JSON.stringify({ apiVersion: 'authentication.k8s.io/v1', kind: 'SelfSubjectReview' })),
+      signal,
+    });
+    await textOf(answer);
+    return answer.statusCode === 201;
   }
 
   #isOwnToken(authorization = ''): boolean {

@@ -1,62 +1,172 @@
-import { growFamily, isProvisioned, namespacesOf, uidOf, workloadObjects } from './family.ts';
+// Deletes a workspace's objects one by one, by UID. Nothing is left to the garbage collector: an owner reference may
+// also lead to somebody else's object.
+import { distinct, familyOf, isMadeFor, isOwnedBy, isProvisioned, namespacesOf, possibleChildren, stillThere, storageOf, uidOf } from './family.ts';
 import { HOLDER_KINDS, isHolder, reasonToKeep } from './holders.ts';
-import { labelOf, unless, type Located, type ObjectApi } from './object-api.ts';
+import type { Ledger, WorkspaceRecord } from './ledger.ts';
+import { labelOf, unless, type ApiObject, type Located, type ObjectApi } from './object-api.ts';
 
 /** A Pod may take half a minute to stop. */
 const DELETION_LIMIT_MS = 60_000;
+const OBSERVED_LIMIT_MS = 10_000;
+const RETAIN = { whenDeleted: 'Retain', whenScaled: 'Retain' };
 
 export interface RemovalPlan {
+  /** With their descendants. */
   readonly deleted: readonly Located[];
   /** One line for each object that stays, with the reason. */
   readonly kept: readonly string[];
+  /** The dependents among those. */
+  readonly adopted: readonly Located[];
+}
+
+export interface RemovalOptions {
+  readonly api: ObjectApi;
+  readonly ledger: Ledger;
+  readonly record: WorkspaceRecord;
+  /** The claims of StatefulSets stay, with their volumes. */
+  readonly sparesVolumes: boolean;
+  /** The UIDs and namespaces of objects whose Events go too. */
+  readonly deletedBefore: readonly { uid: string; namespace: string | undefined }[];
 }
 
 /** What `removeObjects` would do now. */
-export async function planRemoval(api: ObjectApi, doomed: readonly Located[]): Promise<RemovalPlan> {
-  const family = new Set(doomed.map(uidOf));
-  growFamily(family, await workloadObjects(api, namespacesOf(doomed)));
-  const kept: string[] = [];
-  for (const holder of holdersAmong(doomed)) {
-    const reason = await reasonToKeep(api, holder, family);
+export async function planRemoval(
+  api: ObjectApi,
+  record: WorkspaceRecord,
+  doomed: readonly Located[],
+): Promise<RemovalPlan> {
+  const { deleted, kept, adopted } = await planBeforeHolders(api, record, doomed);
+  const going = new Set(deleted.map(uidOf));
+  const held: string[] = [];
+  for (const holder of holdersAmong(deleted)) {
+    const reason = await reasonToKeep(api, holder, going, record);
     if (reason === undefined) continue;
-    kept.push(reason);
-    family.delete(uidOf(holder));
+    held.push(reason);
+    going.delete(uidOf(holder));
   }
-  return { deleted: doomed.filter((one) => family.has(uidOf(one))), kept };
+  return { deleted: deleted.filter((one) => going.has(uidOf(one))), kept: [...kept, ...held], adopted };
 }
 
 /**
  * Deletes objects with their descendants and Events, and waits until they are gone.
- * @param options.isGraceful Pods get their grace period, so that they can write their data
- * @param options.deletedBefore the UIDs and namespaces of objects whose Events go too
  * @returns one line for each object that stays, with the reason
  */
-export async function removeObjects(
-  api: ObjectApi,
-  doomed: readonly Located[],
-  options: { isGraceful: boolean; deletedBefore: readonly { uid: string; namespace: string | undefined }[] },
-): Promise<string[]> {
-  const family = new Set(doomed.map(uidOf));
-  const kept: string[] = [];
-  await removeWorkloads(api, doomed, family, options.isGraceful);
-  for (const holder of holdersAmong(doomed)) {
+export async function removeObjects(doomed: readonly Located[], options: RemovalOptions): Promise<string[]> {
+  const { api, ledger, record, sparesVolumes, deletedBefore } = options;
+  const plan = await planBeforeHolders(api, record, doomed);
+  const kept = [...plan.kept];
+  const { family, left } = await removeTopDown(plan.deleted, plan.seen, options);
+  // Controllers and provisioners were at work until now.
+  const storage = await storageOf(api, family, record);
+  ledger.claim(record, storage);
+  const holders = holdersAmong(distinct([...family, ...(sparesVolumes ? [] : storage)]));
+  const going = new Set([...family, ...holders].map(uidOf));
+  for (const holder of holders) {
     // Asked as late as possible: somebody may have put an object there since the preview.
-    const reason = await reasonToKeep(api, holder, family);
+    const reason = await reasonToKeep(api, holder, going, record);
     if (reason !== undefined) {
       kept.push(reason);
-      family.delete(uidOf(holder));
+      going.delete(uidOf(holder));
     } else if (!goesWithItsClaim(holder)) await api.delete(holder);
   }
-  let left = doomed.filter((one) => family.has(uidOf(one)));
+  let waiting = holders.filter((one) => going.has(uidOf(one)));
+  await api.until(DELETION_LIMIT_MS, async () => (waiting = await stillThere(api, waiting)).length === 0);
+  for (const { uid } of deletedBefore) going.add(uid);
+  const earlier = deletedBefore.flatMap(({ namespace }) => namespace ?? []);
+  await removeEvents(api, [...new Set([...namespacesOf(doomed), ...earlier])], going);
+  return [...kept, ...[...left, ...waiting].map(({ object }) => `${labelOf(object)}: still being deleted`)];
+}
+
+/** Whether a holder may go depends on what else has gone, so those are all still in `deleted`. */
+async function planBeforeHolders(
+  api: ObjectApi,
+  record: WorkspaceRecord,
+  doomed: readonly Located[],
+): Promise<RemovalPlan & { seen: ReadonlySet<string> }> {
+  const candidates = await possibleChildren(api, doomed);
+  const all = new Set(doomed.map(uidOf));
+  const kept: string[] = [];
+  const spared: Located[] = [];
+  for (const one of doomed.filter((object) => !isHolder(object))) {
+    const reason = await reasonToKeep(api, one, all, record);
+    if (reason === undefined) continue;
+    kept.push(reason);
+    spared.push(one);
+  }
+  const staying = new Set([...spared, ...familyOf(spared, candidates, record)].map(uidOf));
+  const roots = doomed.filter((one) => !staying.has(uidOf(one)));
+  // A StatefulSet may own its claims, but they are not replaceable as its Pods are.
+  const isData = ({ object: { kind, metadata } }: Located): boolean =>
+    kind === 'PersistentVolumeClaim' && metadata.uid in record.created;
+  const deleted = distinct([...roots, ...familyOf(roots, candidates, record).filter((one) => !isData(one))]);
+  const adopted: Located[] = [];
+  for (const one of candidates) {
+    const owner = deleted.find(({ object }) => isOwnedBy(one.object, object));
+    if (!owner || uidOf(one) in record.created || deleted.some((member) => uidOf(member) === uidOf(one))) continue;
+    adopted.push(one);
+    kept.push(`${labelOf(one.object)}: depends on ${labelOf(owner.object)}, but this workspace did not create it`);
+  }
+  return { deleted, kept, adopted, seen: new Set(candidates.map(uidOf)) };
+}
+
+/**
+ * Deletes all but the holders, each owner before its children, which it would replace.
+ * @param seen the UIDs of the possible children that existed when the plan was made
+ */
+async function removeTopDown(
+  planned: readonly Located[],
+  seen: ReadonlySet<string>,
+  { api, ledger, record }: RemovalOptions,
+): Promise<{ family: Located[]; left: Located[] }> {
+  const family: Located[] = [];
+  let left: Located[] = [];
+  const add = (objects: readonly Located[]): void => {
+    const unknown = objects.filter((one) => !family.some((member) => uidOf(member) === uidOf(one)));
+    const others = unknown.filter((one) => !isHolder(one));
+    family.push(...unknown);
+    left.push(...others);
+    // Once their owner is gone, nothing else shows whose they are.
+    ledger.claim(record, unknown);
+    ledger.markLeaving(record, others);
+  };
+  /** It was created after the plan was made, and has lost its owner already. */
+  const isStraggler = (one: Located): boolean =>
+    !seen.has(uidOf(one)) &&
+    !isHolder(one) &&
+    !one.object.metadata.ownerReferences?.length &&
+    family.some(({ object }) => isMadeFor(one.object, object, record));
+  add(planned);
+  for (const one of left) await releaseClaims(api, one);
+  const requested = new Set<string>();
   await api.until(DELETION_LIMIT_MS, async () => {
-    const exists = await Promise.all(left.map((one) => api.exists(one)));
-    left = left.filter((_, index) => exists[index]);
+    left = await stillThere(api, left);
+    const candidates = await possibleChildren(api, planned);
+    const descendants = familyOf([...family, ...candidates.filter(isStraggler)], candidates, record);
+    add(descendants.filter((one) => !isHolder(one)));
+    const hasOwner = ({ object }: Located): boolean => left.some((owner) => isOwnedBy(object, owner.object));
+    for (const one of left.filter((object) => !requested.has(uidOf(object)) && !hasOwner(object)).reverse()) {
+      // A playground's Pods get their grace period, so that they can write their data.
+      await api.delete(one, one.object.kind === 'Pod' && !record.keepsData ? { gracePeriodSeconds: 0 } : {});
+      requested.add(uidOf(one));
+    }
     return left.length === 0;
   });
-  for (const { uid } of options.deletedBefore) family.add(uid);
-  const earlier = options.deletedBefore.flatMap(({ namespace }) => namespace ?? []);
-  await removeEvents(api, [...new Set([...namespacesOf(doomed), ...earlier])], family);
-  return [...kept, ...left.map(({ object }) => `${labelOf(object)}: still being deleted`)];
+  return { family, left };
+}
+
+/** Otherwise its controller could make it a claim's owner just after the garbage collector has orphaned its dependents. */
+async function releaseClaims(api: ObjectApi, { path, object: { kind, metadata, spec } }: Located): Promise<void> {
+  const deletesClaims = (of: ApiObject['spec']): boolean =>
+    Object.values(of?.['persistentVolumeClaimRetentionPolicy'] ?? {}).includes('Delete');
+  if (kind !== 'StatefulSet' || metadata.deletionTimestamp || !deletesClaims(spec)) return;
+  await api.until(OBSERVED_LIMIT_MS, async () => {
+    const set = await api.get(path);
+    if (set?.metadata.uid !== metadata.uid) return true;
+    if (!deletesClaims(set.spec)) return set.status?.['observedGeneration'] === set.metadata.generation;
+    const retaining = { ...set, spec: { ...set.spec, persistentVolumeClaimRetentionPolicy: RETAIN } };
+    await api.send('PUT', path, retaining).catch(unless('http-403', 'http-409'));
+    return false;
+  });
 }
 
 const holdersAmong = (objects: readonly Located[]): Located[] =>
@@ -66,28 +176,6 @@ const holdersAmong = (objects: readonly Located[]): Located[] =>
 const goesWithItsClaim = ({ object }: Located): boolean =>
   isProvisioned(object) && object.spec?.['persistentVolumeReclaimPolicy'] === 'Delete';
 
-async function removeWorkloads(
-  api: ObjectApi,
-  doomed: readonly Located[],
-  family: Set<string>,
-  isGraceful: boolean,
-): Promise<void> {
-  const namespaces = namespacesOf(doomed);
-  const { adopted } = growFamily(family, await workloadObjects(api, namespaces));
-  // The garbage collector would take adopted objects along.
-  const policy = adopted.length > 0 ? { propagationPolicy: 'Orphan' } : {};
-  const remove = (one: Located): Promise<void> =>
-    api.delete(one, one.object.kind === 'Pod' ? (isGraceful ? {} : { gracePeriodSeconds: 0 }) : policy);
-  for (const one of doomed.filter((object) => !isHolder(object)).reverse()) await remove(one);
-  await api.until(DELETION_LIMIT_MS, async () => {
-    const { members } = growFamily(family, await workloadObjects(api, namespaces));
-    const owners = members.filter(({ object }) => object.kind !== 'Pod');
-    // A Pod whose controller still exists would be replaced.
-    await Promise.all((owners.length > 0 ? owners : members).map(remove));
-    return members.length === 0;
-  });
-}
-
 /** Old Events would describe the next object of the same name. */
 async function removeEvents(api: ObjectApi, namespaces: readonly string[], about: ReadonlySet<string>): Promise<void> {
   for (const namespace of namespaces) {
@@ -95,6 +183,7 @@ async function removeEvents(api: ObjectApi, namespaces: readonly string[], about
     const ours = (events ?? []).filter(({ object }) =>
       about.has((object as { involvedObject?: { uid?: string } }).involvedObject?.uid ?? ''),
     );
-    for (const event of ours) await api.delete(event).catch(unless('http-403'));
+    // The garbage collector does not watch Events, so it would never finish orphaning one.
+    for (const event of ours) await api.delete(event, { propagationPolicy: 'Background' }).catch(unless('http-403'));
   }
 }

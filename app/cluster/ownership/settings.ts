@@ -1,6 +1,7 @@
 // Objects that belong to the cluster itself, which a workspace may change and has to change back.
 import { isDeepStrictEqual } from 'node:util';
-import { objectPath, parseApiPath, type ApiPath } from './api-path.ts';
+import { OrreryError } from '../../base/errors/index.ts';
+import { objectPath, type ApiPath } from './api-path.ts';
 import type { Settings } from './ledger.ts';
 import { unless, type ApiObject, type ObjectApi } from './object-api.ts';
 
@@ -62,18 +63,6 @@ export function withoutCordons(settings: Settings, nodes: readonly string[]): Se
   return copy;
 }
 
-/** Compares lines, which do not depend on whether the settings were read from disk. */
-export function areNodesAlike(a: Settings, b: Settings): boolean {
-  const lines = (settings: Settings): string[] =>
-    Object.entries(settings)
-      .filter(([path]) => parseApiPath(path)?.resource === 'nodes')
-      .flatMap(([path, fields]) =>
-        Object.entries(fields).map(([field, { after }]) => JSON.stringify([path, field, after])),
-      )
-      .sort();
-  return isDeepStrictEqual(lines(a), lines(b));
-}
-
 /** Adds what one write changed. */
 export function noteChange(settings: Settings, path: string, before: ApiObject, after: ApiObject): void {
   const [was, is] = [fieldsOf(before), fieldsOf(after)];
@@ -87,10 +76,11 @@ export function noteChange(settings: Settings, path: string, before: ApiObject, 
 /**
  * Takes the cluster from one set of changes to another. A field that somebody else has changed since is left alone.
  * @returns the changes that are in effect now
+ * @throws `settings-conflict`; calling it again completes the move
  */
 export async function moveSettings(api: ObjectApi, from: Settings, to: Settings): Promise<Settings> {
   for (const path of Object.keys({ ...from, ...to })) {
-    await api.until(CONFLICT_LIMIT_MS, async () => {
+    const isMoved = await api.until(CONFLICT_LIMIT_MS, async () => {
       const object = await api.get(path);
       if (!object) return true;
       const fields = fieldsOf(object);
@@ -100,6 +90,7 @@ export async function moveSettings(api: ObjectApi, from: Settings, to: Settings)
       }
       return (await api.send('PUT', path, withFields(object, fields)).catch(unless('http-409'))) !== undefined;
     });
+    if (!isMoved) throw new OrreryError('settings-conflict', `${path} kept changing, so Orrery could not update it.`);
   }
   return structuredClone(to);
 }

@@ -1,15 +1,18 @@
 import type { OrreryError } from '../../base/errors/index.ts';
 import { unlessAborted } from '../../base/lifecycle/index.ts';
+import { matchesSelector } from '../../base/k8s/label-selector.ts';
 import type { ResetPreview } from '../../contracts/ipc/index.ts';
+import type { LabelSelector } from '../../contracts/k8s/index.ts';
 import { collectionOf, objectPath, parseApiPath } from './api-path.ts';
 import type { Operation, Switches } from './capability.ts';
-import { growFamily, liveObjects, namespacesOf, storageOf, uidOf, workloadObjects } from './family.ts';
+import { adoptable, familyOf, isWorkloadResource, liveObjects, namespacesOf, storageOf, uidOf, workloadObjects } from './family.ts';
+import { foreignReleaseOf } from './helm-releases.ts';
 import { isHolder } from './holders.ts';
 import type { Checkpoint, Ledger, SavedObject, WorkspaceRecord } from './ledger.ts';
-import { isPlaced, isWaiting, outdatedObjects, podsOf, saveObjects } from './manifests.ts';
+import { isWaiting, podsOf, saveObjects } from './manifests.ts';
 import { labelOf, unless, type ApiObject, type Located, type ObjectApi } from './object-api.ts';
 import { planRemoval, removeObjects } from './removal.ts';
-import { areNodesAlike, isCordoned, moveSettings, nodePath, withoutCordons } from './settings.ts';
+import { isCordoned, moveSettings, nodePath, withoutCordons } from './settings.ts';
 
 /** Nothing can be saved or restored without these. */
 const API_COMPONENTS = ['etcd', 'kube-apiserver'];
@@ -55,7 +58,7 @@ export class WorkspaceState {
   async live(): Promise<Located[]> {
     const { api, ledger, record } = this.#options;
     const recorded = await liveObjects(api, record);
-    const storage = (await storageOf(api, recorded)).filter((one) => !(uidOf(one) in record.created));
+    const storage = (await storageOf(api, recorded, record)).filter((one) => !(uidOf(one) in record.created));
     ledger.claim(record, storage);
     return [...recorded, ...storage].map(({ path, object }) => ({ path, object: { apiVersion: 'v1', ...object } }));
   }
@@ -66,70 +69,24 @@ export class WorkspaceState {
     return [...live, ...members].map(({ object }) => object);
   }
 
-  /**
-   * What a reset replaces although its manifest is unchanged: a Pod that has started, run a command or got its node under
-   * other settings since the checkpoint, and a workload that has left a cordoned or stopped node. @returns their UIDs
-   */
-  async staleObjects(checkpoint: Checkpoint): Promise<Set<string>> {
-    const { objects = [], execs, placed, pending, settings } = checkpoint;
-    const { ledger, record } = this.#options;
-    const live = await this.live();
-    const workloads = await this.#workloadsOf(live);
-    const haveNodesChanged = !areNodesAlike(record.settings, settings);
-    const pods = workloads.filter((one) => {
-      const isMisplaced = haveNodesChanged && isPlaced(one) && placed?.includes(uidOf(one)) === false;
-      const hasStarted = pending?.includes(uidOf(one)) && !isPending(one);
-      return isMisplaced || hasStarted || record.execs?.[uidOf(one)] !== execs?.[uidOf(one)];
-    });
-    ledger.claim(record, pods);
-    const drained = live.filter((one) => {
-      const before = objects.find(({ path }) => path === one.path)?.pods ?? [];
-      const nodes = podsOf(one, workloads).map(({ node }) => node);
-      return before.some(({ node }) => takesNoPods(checkpoint, node) && !nodes.includes(node));
-    });
-    return new Set([...pods, ...drained].map(uidOf));
-  }
-
   async #workloadsOf(live: readonly Located[]): Promise<Located[]> {
-    return growFamily(new Set(live.map(uidOf)), await workloadObjects(this.#options.api, namespacesOf(live))).members;
+    const { api, record } = this.#options;
+    return familyOf(live, await workloadObjects(api, namespacesOf(live)), record);
   }
 
-  async save(): Promise<Checkpoint> {
+  async save(): Promise<SavedObject[]> {
     const { api, record } = this.#options;
-    const live = this.isApiStopped ? undefined : await this.live();
-    const objects = live && (await saveObjects(api, record, live));
-    const workloads = live && (await this.#workloadsOf(live));
-    const placed = workloads?.filter(isPlaced).map(uidOf);
-    const pending = workloads?.filter(isPending).map(uidOf);
-    const replicas = workloads?.flatMap((one) => replicaKey(one) ?? []);
-    const paths = Object.values(record.created).map(({ path }) => path);
-    const { settings, edits = {}, execs } = structuredClone(record);
-    return { objects, paths, settings, edits, execs, placed, pending, replicas, stopped: this.stopped };
+    return saveObjects(api, record, await this.live());
   }
 
-  async preview(checkpoint: Checkpoint | undefined): Promise<ResetPreview> {
+  async preview(): Promise<ResetPreview> {
     const { api, record } = this.#options;
-    if (this.isApiStopped) {
-      const recorded = Object.values(record.created).filter(({ path }) => !checkpoint?.paths.includes(path));
-      return { deleted: [...new Set(recorded.map(({ label }) => label))], recreated: [], kept: [] };
-    }
-    const stale = checkpoint ? await this.staleObjects(checkpoint) : new Set<string>();
-    const live = await this.live();
-    const { deleted, kept } = await planRemoval(api, checkpoint ? outdatedObjects(live, checkpoint, stale) : live);
-    const staying = live.filter((one) => !deleted.includes(one)).map(({ path }) => path);
-    const recreated = (checkpoint?.objects ?? []).filter(({ path, manifest }) => {
-      return !staying.includes(path) && !isHistory(manifest);
+    if (this.isApiStopped) return { deleted: [...new Set(Object.values(record.created).map(({ label }) => label))], kept: [] };
+    const { deleted, kept } = await planRemoval(api, record, await this.live());
+    const listed = deleted.filter(({ object: { kind, metadata } }) => {
+      return !metadata.deletionTimestamp && (!metadata.ownerReferences || isHolder({ object: { kind } }));
     });
-    const listed = deleted.filter(({ path, object: { metadata } }) => {
-      return !metadata.deletionTimestamp && !metadata.ownerReferences && !recreated.some((one) => one.path === path);
-    });
-    // Their controllers create them again.
-    const replaced = deleted.filter((one) => one.object.metadata.ownerReferences && stale.has(uidOf(one)));
-    return {
-      deleted: listed.map(({ object }) => labelOf(object)),
-      recreated: [...recreated.map(({ manifest }) => manifest), ...replaced.map(({ object }) => object)].map(labelOf),
-      kept,
-    };
+    return { deleted: listed.map(({ object }) => labelOf(object)), kept };
   }
 
   /** @param ids by default, those that the workspace stopped */
@@ -153,45 +110,39 @@ export class WorkspaceState {
     ledger.save();
   }
 
-  /** Changes back the objects that a reset keeps. What the API server refuses, such as a smaller claim, stays. */
-  async #undoEdits(edits: Checkpoint['settings']): Promise<void> {
-    const { api, ledger, record } = this.#options;
-    const edited = (await this.live()).filter(({ path }) => record.edits?.[path]);
-    for (const { path } of edited) {
-      const [from, to] = [{ [path]: record.edits![path]! }, { [path]: edits[path] ?? {} }];
-      await moveSettings(api, from, to).catch(unless('http-403', 'http-422'));
-    }
-    record.edits = structuredClone(edits);
-    ledger.save();
-  }
-
   /** @returns one line for each object that stays, with the reason */
-  async remove(choose: (live: Located[]) => Located[]): Promise<string[]> {
+  async remove(choose: (live: Located[]) => Located[], { sparesVolumes = false } = {}): Promise<string[]> {
     const { api, ledger, record } = this.#options;
     const recorded = Object.entries(record.created);
     const live = await this.live();
     const deletedBefore = recorded
       .filter(([uid]) => !live.some((one) => uidOf(one) === uid))
       .map(([uid, { path }]) => ({ uid, namespace: parseApiPath(path)?.namespace }));
-    const doomed = choose(live);
-    const kept = await removeObjects(api, doomed, { isGraceful: record.keepsData, deletedBefore });
-    for (const { uid } of deletedBefore) delete record.created[uid];
-    for (const one of doomed) if (!(await api.exists(one))) delete record.created[uidOf(one)];
+    const kept = await removeObjects(choose(live), { api, ledger, record, sparesVolumes, deletedBefore });
+    const remaining = new Set((await liveObjects(api, record)).map(uidOf));
+    for (const uid of Object.keys(record.created)) if (!remaining.has(uid)) delete record.created[uid];
     ledger.save();
     return kept;
   }
 
+  /** Completes a removal that was interrupted. An object that is half deleted cannot be used any more. */
+  async finishRemoval(): Promise<string[]> {
+    const { created } = this.#options.record;
+    if (!Object.values(created).some(({ isLeaving }) => isLeaving)) return [];
+    await this.startComponents([]);
+    const isLeaving = (one: Located): boolean =>
+      created[uidOf(one)]?.isLeaving ?? one.object.metadata.deletionTimestamp !== undefined;
+    return this.remove((live) => live.filter(isLeaving), { sparesVolumes: true });
+  }
+
   /** Creates the checkpoint's missing objects, and stops its components. Nothing of the workspace is deleted. */
   async restore(checkpoint: Checkpoint): Promise<Unrestored[]> {
-    const { objects = [], stopped } = checkpoint;
+    const { objects, stopped } = checkpoint;
     const reopened = await this.#reopenNodes(checkpoint);
     const unrestored = await this.#create(objects.filter((saved) => !isWaiting(saved, checkpoint)));
     await this.#podsStarted(objects);
     if (reopened.length > 0) await this.moveSettingsTo(checkpoint.settings);
-    // Only now: a released volume would be deleted with the policy that it had while it was bound.
-    if (checkpoint.edits) await this.#undoEdits(checkpoint.edits);
     await this.#stop(stopped.filter((id) => !API_COMPONENTS.includes(id)));
-    if (checkpoint.replicas && stopped.includes('kube-controller-manager')) await this.#keepOnly(checkpoint.replicas);
     unrestored.push(...(await this.#create(objects.filter((saved) => isWaiting(saved, checkpoint)))));
     await this.#stop(stopped.filter((id) => API_COMPONENTS.includes(id)));
     return unrestored;
@@ -199,7 +150,7 @@ export class WorkspaceState {
 
   /** Applies the checkpoint's settings, but leaves the cordoned nodes open that Pods must return to. @returns those nodes */
   async #reopenNodes(checkpoint: Checkpoint): Promise<string[]> {
-    const { objects = [], settings } = checkpoint;
+    const { objects, settings } = checkpoint;
     const { api } = this.#options;
     const paths = this.isApiStopped ? [] : (await this.live()).map(({ path }) => path);
     const nodes = objects
@@ -240,15 +191,26 @@ export class WorkspaceState {
   async #createOne(saved: SavedObject): Promise<string | undefined> {
     const { api, ledger, record, signal } = this.#options;
     const { path, manifest, whileStopped } = saved;
-    if (await this.#isKept(saved)) {
-      const isUsable = manifest.kind === 'Namespace' || ((await api.get(path))?.metadata.uid ?? '') in record.created;
-      return isUsable ? undefined : 'another object has its name';
+    const { namespace, resource } = parseApiPath(path)!;
+    const release = await foreignReleaseOf(api, manifest.metadata as ApiObject['metadata'], record);
+    if (release) {
+      const isThere = ((await api.get(path))?.metadata.uid ?? '') in record.created;
+      return isThere ? undefined : `somebody else has a Helm release named ${release}`;
     }
+    if (await this.#isKept(saved)) {
+      const { uid = '', deletionTimestamp } = (await api.get(path))?.metadata ?? {};
+      if (deletionTimestamp || !uid) return 'an object of its name is still being deleted';
+      return manifest.kind === 'Namespace' || uid in record.created ? undefined : 'another object has its name';
+    }
+    const others = namespace && isWorkloadResource(resource) ? await adoptable(api, namespace, record) : [];
+    const [endangered] = endangeredBy(manifest, others);
+    if (endangered) return `it would adopt ${labelOf(endangered.object)}, which this workspace did not create`;
     await this.#reserveVolume(saved);
     let failure: { code?: string; message: string } | undefined;
     await api.until(DEPENDENCY_LIMIT_MS, async () => {
       try {
-        ledger.claim(record, [{ path, object: await api.send('POST', collectionOf(path), manifest) }], whileStopped);
+        const object = await api.send('POST', collectionOf(path), manifest);
+        ledger.claimNew(record, { path, object }, others, whileStopped);
         failure = undefined;
       } catch (error) {
         signal.throwIfAborted();
@@ -278,17 +240,6 @@ export class WorkspaceState {
     });
   }
 
-  /** The controllers ran during the reset, and replaced Pods that were missing when the checkpoint was saved. */
-  async #keepOnly(replicas: readonly string[]): Promise<void> {
-    const wanted = [...replicas];
-    for (const one of await this.#workloadsOf(await this.live())) {
-      const key = replicaKey(one);
-      if (key === undefined) continue;
-      if (wanted.includes(key)) wanted.splice(wanted.indexOf(key), 1);
-      else await this.#options.api.delete(one, { gracePeriodSeconds: 0 });
-    }
-  }
-
   /** A volume that outlasted its claim binds again only when it has forgotten that claim's UID. */
   async #reserveVolume({ volume, manifest }: SavedObject): Promise<void> {
     if (!volume) return;
@@ -308,16 +259,15 @@ export class WorkspaceState {
 
   /** Checks and stopped components expect the Pods that were running or ready to be so again. */
   async #podsStarted(objects: readonly SavedObject[]): Promise<void> {
-    const { api, report } = this.#options;
+    const { api, record, report } = this.#options;
     const live = await this.live();
-    const namespaces = namespacesOf(live);
-    if (namespaces.length === 0) return;
+    if (namespacesOf(live).length === 0) return;
     report?.('Waiting for the Pods to start');
     await api.until(PODS_START_LIMIT_MS, async () => {
-      const { members } = growFamily(new Set(live.map(uidOf)), await workloadObjects(api, namespaces));
+      const members = await this.#workloadsOf(live);
       const readyAmong = (pods: SavedObject['pods'] = []): number => pods.filter(({ isReady }) => isReady).length;
       const isAsReady = (one: Located): boolean =>
-        readyAmong(podsOf(one, members)) >= readyAmong(objects.find(({ path }) => path === one.path)?.pods);
+        readyAmong(podsOf(one, members, record)) >= readyAmong(objects.find(({ path }) => path === one.path)?.pods);
       return members.every(({ object }) => !isStarting(object)) && live.every(isAsReady);
     });
   }
@@ -340,12 +290,18 @@ const isDown = (stopped: readonly string[], node: string): boolean =>
 const takesNoPods = ({ settings, stopped }: Checkpoint, node: string): boolean =>
   isCordoned(settings, node) || isDown(stopped, node);
 
-const isPending = ({ object }: Located): boolean => object.kind === 'Pod' && object.status?.['phase'] === 'Pending';
-
-/** What the Pods of one controller have in common. Undefined for anything else. */
-function replicaKey({ object: { kind, metadata } }: Located): string | undefined {
-  const isReplica = kind === 'Pod' && metadata.ownerReferences && !metadata.deletionTimestamp;
-  return isReplica ? `${metadata.namespace}/${metadata.generateName}` : undefined;
+/** What a workload would adopt and may then delete, as surplus or as outdated. */
+function endangeredBy({ kind, spec }: SavedObject['manifest'], others: readonly Located[]): Located[] {
+  const { selector, replicas = 1 } = (spec ?? {}) as { selector?: LabelSelector; replicas?: number };
+  if (!selector) return [];
+  const wanted = kind === 'ReplicationController' ? { matchLabels: selector as Record<string, string> } : selector;
+  const matching = others.filter(
+    ({ object }) =>
+      object.kind === (kind === 'Deployment' ? 'ReplicaSet' : 'Pod') &&
+      !object.metadata.deletionTimestamp &&
+      matchesSelector(object.metadata.labels, wanted),
+  );
+  return kind.startsWith('Replica') && matching.length <= replicas ? [] : matching;
 }
 
 /** A ReplicaSet that was saved with the Deployment that follows it. */

@@ -74,8 +74,7 @@ interface FilePath {
 /** What a reset would do to the objects of a real cluster. Each entry is one line, such as `Deployment web`. */
 export interface ResetPreview {
   readonly deleted: readonly string[];
-  readonly recreated: readonly string[];
-  /** The workspace's own objects that stay, each with the reason. */
+  /** What stays although it is the workspace's or depends on it, each with the reason. */
   readonly kept: readonly string[];
 }
 

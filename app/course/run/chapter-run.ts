@@ -4,7 +4,7 @@ import type { Clock, Random } from '../../base/clock/index.ts';
 import { OrreryError, toErrorData } from '../../base/errors/index.ts';
 import { DisposableStore, Emitter, Turns, unlessAborted, type Disposable } from '../../base/lifecycle/index.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
-import type { Notice } from '../../contracts/ipc/index.ts';
+import type { Notice, ResetPreview } from '../../contracts/ipc/index.ts';
 import type { Block, Chapter, ChapterView, Step } from '../../contracts/lab/index.ts';
 import type { CheckContext } from '../../grading/checks/index.ts';
 import { fill } from '../../grading/fill.ts';
@@ -33,7 +33,7 @@ const CHANGES_STAY: Notice = {
   id: 'step-not-rewound',
   severity: 'warning',
   title: 'Your changes are still in the cluster',
-  message: 'The step is open again, but Orrery has no record of the cluster at its start.',
+  message: 'The step is open again, but Orrery cannot return the cluster to its start.',
   remedy: 'For a clean start, reset the chapter.',
 };
 
@@ -202,15 +202,26 @@ export class ChapterRun implements Disposable {
     this.#update({ position });
   }
 
-  /** Reopens a step and those after it, on the cluster as it was when the step began. The learner's files stay. */
-  async resetStep(id: string): Promise<ChapterView> {
+  /**
+   * Reopens a step and those after it. A simulated cluster is rewound. A real one is cleared, set up again and caught up
+   * with `run`. The learner's files stay. Calling it again completes a reset that was interrupted.
+   */
+  async resetStep(id: string, run: RunLine): Promise<ChapterView> {
     const { steps } = this.chapter;
     const reopened = steps.slice(steps.indexOf(this.step(id))).map((step) => step.id);
     if (this.#setup.state === 'elsewhere') return this.view();
+    const startsOver = this.#startsOver(id);
     this.#interrupt();
     this.#setState({ state: 'pending', message: 'Resetting the step' });
-    await this.#holdingTerminal(this.#turns.take(() => this.#reopen(reopened)).finally(() => this.start()));
+    await this.#holdingTerminal(this.#turns.take(() => this.#reopen(reopened, startsOver)).finally(() => this.start()));
+    if (startsOver) await this.#catchUp(run);
     return this.view();
+  }
+
+  /** What a reset of the chapter or of a step would delete from a real cluster. Undefined: nothing. */
+  async resetPreview(step: string | undefined): Promise<ResetPreview | undefined> {
+    if (step !== undefined && !this.#startsOver(step)) return undefined;
+    return this.#options.cluster.capability('ownership')?.preview({ signal: new AbortController().signal });
   }
 
   /** Brings a cluster that is `behind` up to the ticks by replaying solutions. Without `run`, takes the cluster as it is. */
@@ -219,30 +230,7 @@ export class ChapterRun implements Disposable {
       throw new OrreryError('no-catch-up', 'Solutions of this chapter are not run on this cluster.', {
         remedy: 'Restart the chapter instead.',
       });
-    await this.#inTurn(async () => {
-      if (this.#setup.state !== 'behind') return;
-      const { clock, cluster, files, loaded } = this.#options;
-      const ownership = cluster.capability('ownership');
-      try {
-        if (run)
-          await replaySteps({
-            steps: this.chapter.steps,
-            stateOf: this.#stateOf,
-            scene: this.#scene,
-            grader: this.grader,
-            context: () => this.context(),
-            run: (line, cwd) => ownership?.guarded(() => run(line, cwd)) ?? run(line, cwd),
-            files,
-            shipped: path.join(loaded.folder, 'files'),
-            clock,
-            report: this.#report,
-          });
-      } catch (error) {
-        return this.#setState({ state: 'behind', message: toErrorData(error).message });
-      }
-      await this.#follow();
-      this.#setState({ state: 'ready' });
-    });
+    await this.#catchUp(run);
     return this.view();
   }
 
@@ -313,10 +301,47 @@ export class ChapterRun implements Disposable {
     };
   }
 
-  async #reopen(ids: readonly string[]): Promise<void> {
+  #catchUp(run: RunLine | undefined): Promise<void> {
+    return this.#inTurn(async () => {
+      if (this.#setup.state !== 'behind') return;
+      const { clock, cluster, files, loaded } = this.#options;
+      const ownership = cluster.capability('ownership');
+      try {
+        if (run)
+          await replaySteps({
+            steps: this.chapter.steps,
+            stateOf: this.#stateOf,
+            scene: this.#scene,
+            grader: this.grader,
+            context: () => this.context(),
+            run: (line, cwd) => ownership?.guarded(() => run(line, cwd)) ?? run(line, cwd),
+            files,
+            shipped: path.join(loaded.folder, 'files'),
+            clock,
+            report: this.#report,
+          });
+      } catch (error) {
+        return this.#setState({ state: 'behind', message: toErrorData(error).message });
+      }
+      await this.#follow();
+      this.#setState({ state: 'ready' });
+    });
+  }
+
+  /** Where solutions are not run, the work on earlier steps could not be made again. */
+  #startsOver(id: string): boolean {
+    const earlier = this.chapter.steps.slice(0, this.chapter.steps.indexOf(this.step(id)));
+    const needsSolutions = earlier.some((step) => this.#stateOf(step.id) === 'done' && step.solve.length > 0);
+    return this.#options.cluster.capability('ownership') !== undefined && (this.#canCatchUp || !needsSolutions);
+  }
+
+  async #reopen(ids: readonly string[], startsOver: boolean): Promise<void> {
     const { notify, progress, loaded, files } = this.#options;
     await this.#enter();
-    if (!(await this.#undo.undoSteps(ids, this.#report))) notify(CHANGES_STAY);
+    // A reset that is repeated may come before the first set-up.
+    if (!this.#scene.note.states) this.#scene.recall();
+    if (startsOver) await this.#undo.undoChapter(this.#report);
+    else if (!(await this.#undo.undoSteps(ids))) notify(CHANGES_STAY);
     const emptied = Object.fromEntries(ids.map((id) => [id, emptyStep()]));
     this.#update({ steps: { ...progress.get().steps, ...this.#skippedAgain(), ...emptied } });
     layOutFiles(path.join(loaded.folder, 'files'), files, false);

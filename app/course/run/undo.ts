@@ -3,7 +3,7 @@ import type { ComponentsCapability } from '../../cluster/cluster.ts';
 import type { ActionContext } from '../../grading/faults/actions.ts';
 import type { Scene } from '../../grading/scene.ts';
 
-/** Takes the learner's work back. A simulated cluster is rewound; on a real one, the chapter's own objects are restored. */
+/** Takes the learner's work back. A simulated cluster is rewound; on a real one, the chapter's own objects are deleted. */
 export class Undo {
   readonly #scene: Scene;
   readonly #context: () => ActionContext;
@@ -14,33 +14,24 @@ export class Undo {
   }
 
   async markStep(id: string): Promise<void> {
-    const { cluster, signal } = this.#context();
-    const time = cluster.capability('time');
-    if (time) {
-      if (id in this.#scene.note.begunAt) return;
-      this.#scene.note.begunAt[id] = time.state.now;
-      this.#scene.save();
-      // Otherwise what the learner does next would belong to the same moment.
-      await time.advance(1);
-    } else {
-      // If the API server does not answer now, a reset of this step says that it has no record.
-      await cluster
-        .capability('ownership')
-        ?.checkpoint(id, { signal })
-        .catch(() => {});
-    }
+    const time = this.#context().cluster.capability('time');
+    if (!time || id in this.#scene.note.begunAt) return;
+    this.#scene.note.begunAt[id] = time.state.now;
+    this.#scene.save();
+    // Otherwise what the learner does next would belong to the same moment.
+    await time.advance(1);
   }
 
-  async undoChapter(): Promise<void> {
+  async undoChapter(report?: (step: string) => void): Promise<void> {
     const { cluster, signal } = this.#context();
     await this.#repair();
-    await cluster.capability('ownership')?.clear({ signal });
+    await cluster.capability('ownership')?.clear({ signal, report });
   }
 
   /** Goes back to where the first of the steps began. @returns false if that is unknown, so the learner's changes stay */
-  async undoSteps(ids: readonly string[], report: (step: string) => void): Promise<boolean> {
+  async undoSteps(ids: readonly string[]): Promise<boolean> {
     const [first = ''] = ids;
-    const { cluster, signal } = this.#context();
+    const { cluster } = this.#context();
     const snapshots = cluster.capability('snapshots');
     const at = this.#scene.note.begunAt[first];
     if (snapshots && at !== undefined && at >= snapshots.span.first.at) {
@@ -49,12 +40,9 @@ export class Undo {
       return true;
     }
     await this.#repair();
-    const isRewound = (await cluster.capability('ownership')?.rewind(ids, { signal, report })) ?? false;
-    // A checkpoint holds the set-up of its own step.
-    this.#scene.forget(isRewound ? ids.slice(1) : ids);
-    this.#scene.forgetObservations(ids);
+    this.#scene.forget(ids);
     this.#scene.save();
-    return isRewound;
+    return false;
   }
 
   /** Starts the components that were stopped, and reverts the faults. */

@@ -1,6 +1,9 @@
 // A kill leaves the data folder as it is at that moment. These tests copy it in the middle of an operation and open the copy.
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { Undo } from '../../course/run/undo.ts';
+import { ChapterRun } from '../../course/run/chapter-run.ts';
+import { PracticeHistory } from '../../practice/history.ts';
 import { WorkspaceStore } from '../../workspaces/store.ts';
 import { UndoCopy } from '../../workspaces/undo-copy.ts';
 import { TestHost } from './testing.ts';
@@ -68,6 +71,33 @@ test('an interrupted undo is completed, and later work is left alone', async () 
   await host.ask('workspace:undo-reset');
   expect(await workLeft()).toEqual({ progress: true, cluster: true, file: true });
   expect(new WorkspaceStore(afterKill.data).read(CHAPTER).unfinished).toBeUndefined();
+});
+
+test.each(['before', 'after'])('a step reset that is killed %s its rewind is completed, once', async (when) => {
+  await work();
+  const step = (await host.ask('lab:open', { chapter: CHAPTER })).steps[0]!.id;
+  if (when === 'before') killAt('before', ChapterRun.prototype, 'resetStep');
+  else {
+    const { undoSteps } = Undo.prototype;
+    vi.spyOn(Undo.prototype, 'undoSteps').mockImplementationOnce(function (this: Undo, ids) {
+      return undoSteps.call(this, ids).finally(copyData);
+    });
+  }
+  await host.ask('lab:reset', { chapter: CHAPTER, step });
+  expect(await workLeft()).toEqual({ progress: false, cluster: false, file: true });
+  expect(new WorkspaceStore(afterKill.data).read(CHAPTER).stepReset).toBeUndefined();
+});
+
+test('an interrupted progress import is completed at the next start', async () => {
+  const file = host.path('export.json');
+  const attempt = { task: 'daily-report', seed: 1, at: 1, score: 1, source: 'practice', help: 'none' };
+  const chapters = { 'two-halves': { steps: { 'count-nodes': { state: 'done' } } } };
+  writeFileSync(file, JSON.stringify({ version: 1, chapters, practice: { version: 1, attempts: [attempt] } }));
+  killAt('before', PracticeHistory.prototype, 'merge');
+  await host.ask('progress:import', { file });
+  await afterKill.ask('progress:export', { file });
+  expect(JSON.parse(readFileSync(file, 'utf8'))).toMatchObject({ chapters, practice: { attempts: [attempt] } });
+  expect(existsSync(afterKill.path('unfinished-import.json'))).toBe(false);
 });
 
 test.each([

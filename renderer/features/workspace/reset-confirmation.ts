@@ -17,11 +17,14 @@ export function resetConfirmation(
   const cluster = isSimulated
     ? 'The cluster starts over'
     : 'The objects that this chapter and its terminal created are deleted';
+  const startOver = preview
+    ? 'The objects that this chapter and its terminal created are deleted. Orrery then sets the chapter up again and runs the solutions of the earlier steps, which can take minutes. Your files stay.'
+    : 'Your changes stay in the cluster, because Orrery does not run this chapter’s solutions here to rebuild the earlier steps.';
   const rewind = isSimulated
-    ? 'What you changed in the cluster since it began is undone.'
-    : 'The objects that this chapter and its terminal created return to how they were when it began.';
+    ? 'What you changed in the cluster since it began is undone. Your files and kubeconfig stay.'
+    : startOver;
   const effects = {
-    step: `This step and the ones after it open again. ${rewind} Your files and kubeconfig stay.`,
+    step: `This step and the ones after it open again. ${rewind}`,
     chapter: `${cluster}, your progress in this chapter is cleared, and its files return to their original content. Files that you added stay.`,
     exam: 'Only this task starts over, on a new cluster. The other tasks and the countdown are not affected.',
     task: isSimulated
@@ -38,7 +41,6 @@ export function resetConfirmation(
     action: purpose?.action ?? `Reset ${noun}`,
     lists: preview && [
       { title: 'Deleted', items: preview.deleted },
-      { title: 'Created again as they were', items: preview.recreated },
       { title: 'Kept', items: preview.kept },
     ],
     danger: true,

@@ -34,14 +34,10 @@ async function createConfigMap(name: string): Promise<void> {
 const OPERATIONS: Record<string, () => Promise<unknown>> = {
   async create() {
     await client.create({ group: '', version: 'v1', resource: 'namespaces' }, { metadata: { name: 'held' } });
-    await createConfigMap('a');
-    await createConfigMap('b');
-    await ownership.checkpoint('step', operation);
-    for (const later of ['c', 'd', 'never']) await createConfigMap(later);
+    for (const letter of ['a', 'b', 'c', 'd', 'never']) await createConfigMap(letter);
   },
   switch: () => ownership.enter({ id: 'two', title: 'Two' }, operation),
   return: () => Promise.resolve(),
-  'reset-step': () => ownership.rewind(['step'], operation),
   reset: () => ownership.clear(operation),
 };
 
