@@ -44,10 +44,7 @@ test('on kind, resets, another chapter and a restart leave other people’s obje
   await test.step('Reset step lists what it does, and catches up to the step', async () => {
     await window.step(2).getByRole('button', { name: 'Reset step' }).click();
     const dialog = window.page.getByRole('dialog', { name: 'Reset this step?' });
-    await expect(dialog.getByRole('listitem')).toHaveText(
-      ['Namespace team: needed by Secret team/theirs'],
-      SLOW,
-    );
+    await expect(dialog.getByRole('listitem')).toHaveText(['Namespace team: needed by Secret team/theirs'], SLOW);
     await picture('reset-step');
     await dialog.getByRole('button', { name: 'Reset step' }).click();
     await expect(window.notice('The step was reset')).toBeVisible(SLOW);

@@ -29,7 +29,8 @@ export async function reasonToKeep(
   } catch (error) {
     return `${labelOf(object)}: what depends on it could not be listed (${(error as Error).message})`;
   }
-  const isVolumeOfOwn = (one: Located): boolean => one.object.kind === 'PersistentVolume' && uidOf(one) in known.created;
+  const isVolumeOfOwn = (one: Located): boolean =>
+    one.object.kind === 'PersistentVolume' && uidOf(one) in known.created;
   const others = held.filter((one) => !going.has(uidOf(one)) && !isVolumeOfOwn(one) && !isDisposable(one.object));
   if (others.length === 0) return undefined;
   const names = others.slice(0, NAMED).map((one) => labelOf(one.object));

@@ -117,7 +117,8 @@ export class Ledger {
   claimNew(record: WorkspaceRecord, one: Located, before: readonly Located[], whileStopped: readonly string[]): void {
     const createdAt = one.object.metadata.creationTimestamp!;
     const asOld = before.filter(({ object }) => object.metadata.creationTimestamp! >= createdAt);
-    if (asOld.length > 0) record.foreign = [...(record.foreign ?? []), ...asOld.map(({ object }) => object.metadata.uid)];
+    if (asOld.length > 0)
+      record.foreign = [...(record.foreign ?? []), ...asOld.map(({ object }) => object.metadata.uid)];
     this.claim(record, [one], whileStopped);
   }
 

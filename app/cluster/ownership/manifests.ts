@@ -57,7 +57,11 @@ function manifestOf(object: ApiObject): SavedObject['manifest'] {
 const isPlaced = ({ object: { kind, spec, status } }: Located): boolean =>
   kind === 'Pod' && spec?.['nodeName'] !== undefined && !['Succeeded', 'Failed'].includes(status?.['phase'] as string);
 
-export function podsOf(workload: Located, candidates: readonly Located[], known: Known): NonNullable<SavedObject['pods']> {
+export function podsOf(
+  workload: Located,
+  candidates: readonly Located[],
+  known: Known,
+): NonNullable<SavedObject['pods']> {
   return familyOf([workload], candidates, known)
     .filter((one) => isPlaced(one) && !one.object.metadata.deletionTimestamp)
     .map(({ object: { spec, status } }) => ({

@@ -87,7 +87,8 @@ export class Recorder {
       const path = objectPath(target.collection, object.metadata.name);
       const reason = guard === 'allow' ? await this.#whyTheirs(record, { path, object }) : undefined;
       if (reason) this.#options.onStaysTheirs({ path, object }, reason);
-      else if (object.metadata.uid) ledger.claimNew(record, { path, object }, others, this.#options.stoppedComponents());
+      else if (object.metadata.uid)
+        ledger.claimNew(record, { path, object }, others, this.#options.stoppedComponents());
     } else if (answer.statusCode! < 300 && isDeletion && !existing && target.name) {
       // It existed, but may not be read.
       this.#noteReplaced(record, [objectPath(target.collection, decodeURIComponent(target.name))]);

@@ -22,7 +22,9 @@ const KUBECONFIG = JSON.stringify({
 const answering = (statusCode: number, seen: Exchange[] = []): Channel => ({
   open(exchange) {
     seen.push(exchange);
-    return Promise.resolve(Object.assign(Readable.from([Buffer.from('{}')]), { statusCode, headers: {} }) as IncomingMessage);
+    return Promise.resolve(
+      Object.assign(Readable.from([Buffer.from('{}')]), { statusCode, headers: {} }) as IncomingMessage,
+    );
   },
   dispose() {},
 });
@@ -56,10 +58,13 @@ async function callRelay(
   }
 }
 
-it.each<Record<string, string>>([{}, { authorization: 'Bearer wrong' }])('reads nothing as the user for a caller with %j', async (headers) => {
-  const patch = { method: 'PATCH', path: '/api/v1/namespaces/theirs', headers };
-  expect(await callRelay(patch)).toEqual({ code: 401, sentAsUser: [] });
-});
+it.each<Record<string, string>>([{}, { authorization: 'Bearer wrong' }])(
+  'reads nothing as the user for a caller with %j',
+  async (headers) => {
+    const patch = { method: 'PATCH', path: '/api/v1/namespaces/theirs', headers };
+    expect(await callRelay(patch)).toEqual({ code: 401, sentAsUser: [] });
+  },
+);
 
 it('does not trust the server’s authority for client certificates', async () => {
   const certificate = await loopbackCertificate(clock.now());

@@ -1,6 +1,17 @@
 // Deletes a workspace's objects one by one, by UID. Nothing is left to the garbage collector: an owner reference may
 // also lead to somebody else's object.
-import { distinct, familyOf, isMadeFor, isOwnedBy, isProvisioned, namespacesOf, possibleChildren, stillThere, storageOf, uidOf } from './family.ts';
+import {
+  distinct,
+  familyOf,
+  isMadeFor,
+  isOwnedBy,
+  isProvisioned,
+  namespacesOf,
+  possibleChildren,
+  stillThere,
+  storageOf,
+  uidOf,
+} from './family.ts';
 import { HOLDER_KINDS, isHolder, reasonToKeep } from './holders.ts';
 import type { Ledger, WorkspaceRecord } from './ledger.ts';
 import { labelOf, unless, type ApiObject, type Located, type ObjectApi } from './object-api.ts';

@@ -6,7 +6,15 @@ import { build } from 'esbuild';
 import { describe, expect, it, vi } from 'vitest';
 import { itSparesForeignObjects } from './foreign-objects/testing.ts';
 import { digestOf, ledgerFolderOf, SET_ASIDE } from './ledger.ts';
-import { LIMIT_MS, ONE, operation, TWO, useTerminals, type OwnershipSubject, type Terminals } from './terminals/testing.ts';
+import {
+  LIMIT_MS,
+  ONE,
+  operation,
+  TWO,
+  useTerminals,
+  type OwnershipSubject,
+  type Terminals,
+} from './terminals/testing.ts';
 
 const CONFIG_MAPS = { group: '', version: 'v1', resource: 'configmaps', namespace: 'default' };
 
@@ -41,7 +49,9 @@ function itTakesTurns(lab: Terminals, subject: OwnershipSubject): void {
       deleted: ['Namespace private', 'Deployment private/mine', 'ConfigMap shared/mine'],
       kept: ['Namespace shared: needed by Secret shared/theirs'],
     });
-    await expect(lab.ownership.guarded(() => inside('delete namespace shared'))).rejects.toThrow('Secret shared/theirs');
+    await expect(lab.ownership.guarded(() => inside('delete namespace shared'))).rejects.toThrow(
+      'Secret shared/theirs',
+    );
     await lab.ownership.clear(operation);
     expect(await existing('namespace shared private project')).toEqual(['namespace/shared', 'namespace/project']);
     expect(await existing('secret/theirs configmap/mine -n shared')).toEqual(['secret/theirs']);

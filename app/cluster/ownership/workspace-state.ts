@@ -5,7 +5,16 @@ import type { ResetPreview } from '../../contracts/ipc/index.ts';
 import type { LabelSelector } from '../../contracts/k8s/index.ts';
 import { collectionOf, objectPath, parseApiPath } from './api-path.ts';
 import type { Operation, Switches } from './capability.ts';
-import { adoptable, familyOf, isWorkloadResource, liveObjects, namespacesOf, storageOf, uidOf, workloadObjects } from './family.ts';
+import {
+  adoptable,
+  familyOf,
+  isWorkloadResource,
+  liveObjects,
+  namespacesOf,
+  storageOf,
+  uidOf,
+  workloadObjects,
+} from './family.ts';
 import { foreignReleaseOf } from './helm-releases.ts';
 import { isHolder } from './holders.ts';
 import type { Checkpoint, Ledger, SavedObject, WorkspaceRecord } from './ledger.ts';
@@ -81,7 +90,8 @@ export class WorkspaceState {
 
   async preview(): Promise<ResetPreview> {
     const { api, record } = this.#options;
-    if (this.isApiStopped) return { deleted: [...new Set(Object.values(record.created).map(({ label }) => label))], kept: [] };
+    if (this.isApiStopped)
+      return { deleted: [...new Set(Object.values(record.created).map(({ label }) => label))], kept: [] };
     const { deleted, kept } = await planRemoval(api, record, await this.live());
     const listed = deleted.filter(({ object: { kind, metadata } }) => {
       return !metadata.deletionTimestamp && (!metadata.ownerReferences || isHolder({ object: { kind } }));

@@ -45,7 +45,9 @@ test('what runs on kind uses only images that are published for ARM too', () => 
     );
   const tasks = library.summaries.filter(({ id }) => !whySimulatorOnly(library.find(id)));
   const text = [...chapters, ...tasks.map(({ id }) => library.source(id))].join('\n');
-  const named = text.matchAll(/(?:image[=:] *|FROM )["']?(?:docker\.io\/library\/)?([a-z][\w.-]*(?:\/[\w./-]+|(?=:)))/g);
+  const named = text.matchAll(
+    /(?:image[=:] *|FROM )["']?(?:docker\.io\/library\/)?([a-z][\w.-]*(?:\/[\w./-]+|(?=:)))/g,
+  );
   const images = new Set([...named].map(([, image]) => image!));
   expect([...images].filter((image) => !builtByTheLearner.includes(image)).sort()).toEqual(multiArchitecture);
 });

@@ -51,7 +51,8 @@ export function whySimulatorOnly(file: TaskFile): string | undefined {
 }
 
 /** Such a task runs on a kind cluster only if `probePolicies` finds that it enforces them. */
-export const usesPolicies = (file: TaskFile): boolean => variantsOf(file).some(({ text }) => /networkpolic/i.test(text));
+export const usesPolicies = (file: TaskFile): boolean =>
+  variantsOf(file).some(({ text }) => /networkpolic/i.test(text));
 
 function firstNeed(file: TaskFile): Need | undefined {
   const variants = variantsOf(file);

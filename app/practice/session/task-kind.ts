@@ -74,7 +74,9 @@ export class TaskKind implements WorkspaceKind {
           whySimulatorOnly(library.find(id)) ?? (hasExamConditions() ? 'Exam conditions need its nodes.' : undefined);
         if (reason) return `This task runs only on the simulated cluster. ${reason}`;
         const lack = cluster && whyNoPolicies(cluster);
-        return lack && usesPolicies(library.find(id)) ? `This task cannot run on that kind cluster. ${lack}` : undefined;
+        return lack && usesPolicies(library.find(id))
+          ? `This task cannot run on that kind cluster. ${lack}`
+          : undefined;
       },
       async probe(cluster, signal) {
         if (usesPolicies(library.find(id))) await probePolicies(cluster, { clock, signal, notify });

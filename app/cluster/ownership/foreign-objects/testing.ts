@@ -97,7 +97,10 @@ export function itSparesForeignObjects(lab: Terminals): void {
     await inside('create -f -', { ...plain('Planet', 'mars'), apiVersion: 'tests.example/v1' });
     const uid = await outside('get planet mars -o jsonpath={.metadata.uid}');
     const ownerReferences = [{ apiVersion: 'tests.example/v1', kind: 'Planet', name: 'mars', uid }];
-    const filled = (name: string, metadata = {}): Manifest => ({ ...plain('ConfigMap', name, metadata), data: { a: 'b' } });
+    const filled = (name: string, metadata = {}): Manifest => ({
+      ...plain('ConfigMap', name, metadata),
+      data: { a: 'b' },
+    });
     const moon = { ...pod('moon', ''), metadata: { name: 'moon', ownerReferences } };
     await outside('create --field-manager=operator -f -', moon, filled('made', { ownerReferences }));
     await outside('create -f -', theirs(filled('attached', { ownerReferences })));
@@ -149,7 +152,10 @@ export function itSparesForeignObjects(lab: Terminals): void {
     await inside(`helm upgrade own ${chart}`);
 
     await expectToSurvive('secrets -l owner=helm,name!=own');
-    expect(await existing('configmap upgraded-2 shared-2 own-2')).toEqual(['configmap/upgraded-2', 'configmap/shared-2']);
+    expect(await existing('configmap upgraded-2 shared-2 own-2')).toEqual([
+      'configmap/upgraded-2',
+      'configmap/shared-2',
+    ]);
     expect(await existing('secrets -l name=own')).toEqual([]);
     await outside('helm uninstall upgraded shared');
   });

@@ -71,7 +71,10 @@ class Run {
       dispose: () => direct.dispose(),
     };
     // The user never agrees to the deletion of an object of theirs.
-    const prompter = { ask: ({ action }: { action: string }) => Promise.resolve(action === 'Set aside' && agrees()), notify() {} };
+    const prompter = {
+      ask: ({ action }: { action: string }) => Promise.resolve(action === 'Set aside' && agrees()),
+      notify() {},
+    };
     this.ownership = new Ownership({ kubeconfigPath, credentials, identity: 'test', connection, clock, prompter });
   }
 
@@ -121,7 +124,10 @@ class Sequence {
   async play(): Promise<void> {
     try {
       await this.#userCreates(plain('Namespace', this.#namespaces[0]));
-      await vi.waitFor(() => this.#user.send('GET', `/api/v1/namespaces/${this.#namespaces[0]}/serviceaccounts/default`), 30_000);
+      await vi.waitFor(
+        () => this.#user.send('GET', `/api/v1/namespaces/${this.#namespaces[0]}/serviceaccounts/default`),
+        30_000,
+      );
       await this.#restart();
       for (let move = 0; move < MOVES; move++) {
         await this.#move(move);
@@ -168,7 +174,9 @@ class Sequence {
         if (!isWatched && count < 2) await this.#userCreates(pod('adopter', this.#pick(['adopter-', 'mine-'])), home);
       },
       async () => {
-        const owner = await this.#user.get([...this.#own.get(this.#open)!][0] ?? pathOf(plain('ConfigMap', 'none'), home));
+        const owner = await this.#user.get(
+          [...this.#own.get(this.#open)!][0] ?? pathOf(plain('ConfigMap', 'none'), home),
+        );
         const { name, uid } = owner?.metadata ?? {};
         const ownerReferences = [{ apiVersion: 'v1', kind: 'ConfigMap', name, uid }];
         if (owner) await this.#userCreates(plain('Secret', `${name}-dependent`, { ownerReferences }), home);
@@ -268,7 +276,9 @@ class Sequence {
     for (const [at, { uid }] of this.#theirs) {
       const { metadata, status } = (await this.#user.get(at)) ?? {};
       const isStranded = ['Released', 'Failed'].includes(status?.['phase'] as string);
-      expect(metadata?.uid === uid && !metadata.deletionTimestamp && !isStranded, this.#story(`${at} is lost`)).toBe(true);
+      expect(metadata?.uid === uid && !metadata.deletionTimestamp && !isStranded, this.#story(`${at} is lost`)).toBe(
+        true,
+      );
     }
   }
 
