@@ -4,7 +4,7 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path, { posix } from 'node:path';
 import { promisify } from 'node:util';
-import { isKustomizationName, isRemoteReference, referencesOfField } from '../base/real-programs/kustomization.ts';
+import { isKustomizationName, isRemoteReference, referencesOfField, rewriteKustomization } from '../base/real-programs/kustomization.ts';
 import { isPortablePath } from '../base/real-programs/protocol.ts';
 import { readYaml } from '../base/yaml/read-yaml.ts';
 import type { CheckContext } from './checks/check.ts';
@@ -42,8 +42,8 @@ export function sourcesOf(folder: string, place: Place): Sources {
   const add = (file: string, text: string): void => {
     if (!isKustomizationName(posix.basename(file))) return void sources.files.set(file, text);
     const kustomization = parse(file, text);
-    // As JSON, so that kustomize reads exactly what was checked.
-    sources.files.set(file, JSON.stringify(kustomization));
+    for (const [name, rewritten] of rewriteKustomization(posix.basename(file), kustomization))
+      sources.files.set(posix.join(posix.dirname(file), name), rewritten);
     for (const [key, value] of Object.entries(kustomization)) {
       const references = referencesOfField(key, value);
       if (references === 'unknown') throw new OverlayError(`${file} has the unknown field ${key}`);

@@ -23,7 +23,11 @@ const folded = (key: string): string => key.normalize('NFKC').toLowerCase();
 const isRecord = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null;
 const strings = (value: unknown): string[] => [value].flat().filter((item) => typeof item === 'string');
 
-export const isKustomizationName = (name: string): boolean => KUSTOMIZATION_NAMES.map(folded).includes(folded(name));
+/** Disks that ignore case also take the dotless i for an i, and HFS+ skips invisible characters. */
+const onAnyDisk = (name: string): string => folded(name.replace(/\p{DI}/gu, '')).toUpperCase();
+
+export const isKustomizationName = (name: string): boolean =>
+  KUSTOMIZATION_NAMES.map(onAnyDisk).includes(onAnyDisk(name));
 export const isRemoteReference = (reference: string): boolean => /[:@?]|^github\.com/i.test(reference);
 
 /** The paths that a field names. They cannot be told for a plug-in's field or an unknown one. */
@@ -34,6 +38,24 @@ export function referencesOfField(key: string, value: unknown): string[] | 'plug
   if (PATH_FIELDS.has(field)) return strings(value);
   if (ENTRY_FIELDS.has(field)) return [value].flat().filter(isRecord).flatMap(pathsOfEntry);
   return PLUGIN_FIELDS.has(field) ? 'plugin' : 'unknown';
+}
+
+/**
+ * The files to give kustomize for a kustomization, by their names in its folder. As JSON, it reads exactly what was
+ * checked. Inline patches become files, because kustomize loads one that it cannot parse as a path or a URL.
+ */
+export function rewriteKustomization(name: string, kustomization: object): Map<string, string> {
+  const files = new Map<string, string>();
+  const toFile = (patch: unknown): unknown => {
+    if (typeof patch !== 'string' || !isInlinePatch(patch)) return patch;
+    const file = `.inline-patch-${files.size + 1}.yaml`;
+    files.set(file, patch);
+    return file;
+  };
+  const entries = Object.entries(kustomization).map(([key, value]: [string, unknown]) =>
+    folded(key) === 'patchesstrategicmerge' && Array.isArray(value) ? [key, value.map(toFile)] : [key, value],
+  );
+  return files.set(name, JSON.stringify(Object.fromEntries(entries)));
 }
 
 function isInlinePatch(patch: string): boolean {

@@ -22,6 +22,7 @@ export interface ProgramRequest {
   readonly args: readonly string[];
   readonly cwd: string;
   readonly files: readonly FileCopy[];
+  /** At least one. Each is among `files`, with `isKubeconfig`. */
   readonly kubeconfigs: readonly string[];
   /** `terminal`: the program takes over the learner's terminal, as `kubectl exec -it` needs. */
   readonly input: 'none' | 'pipe' | 'terminal';
@@ -66,8 +67,11 @@ export interface Login extends ProgramHost {
   readonly server: string;
 }
 
-/** Windows reads these as separators, drives, streams or devices, and drops trailing dots and spaces. */
-const UNPORTABLE_NAME = /[\\:<>"|?*\p{Cc}]|[. ]$|^(con|prn|aux|nul|com.|lpt.|conin\$|conout\$) *(\.|$)/iu;
+/**
+ * Windows reads these as separators, drives, streams or devices, and drops trailing dots and spaces.
+ * helm trims every kind of space, which could leave `..` or an absolute path.
+ */
+const UNPORTABLE_NAME = /[\\:<>"|?*\p{Cc}]|[.\s]$|^(con|prn|aux|nul|com.|lpt.|conin\$|conout\$) *(\.|$)/iu;
 
 /** Whether an absolute path stays inside the private folder on every system. */
 export function isPortablePath(path: string): boolean {

@@ -2,7 +2,9 @@ import type { Socket } from 'node:net';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
 import type { ShellMessage } from '../../lab-server/node-shell.ts';
+import type { LentTerminal } from './real-programs/program-run.ts';
 import { ProgramRunner } from './real-programs/program-runner.ts';
+import { terminalDescriptors } from './windows-console.ts';
 
 export interface JoinOptions {
   /** One command runs, not a prompt. */
@@ -64,11 +66,12 @@ function toolsFolder(): string {
   return path.resolve(process.env['ORRERY_TOOLS'] ?? path.join(import.meta.dirname, '../../.cache/tools'));
 }
 
-function lendTerminal(): () => void {
+function lendTerminal(): LentTerminal {
   process.stdin.pause();
-  return () => {
+  return {
+    ...terminalDescriptors,
     // The program may have left other settings, and Node skips a change to the mode that it set last.
-    process.stdin.setRawMode(false).setRawMode(true).resume();
+    takeBack: () => void process.stdin.setRawMode(false).setRawMode(true).resume(),
   };
 }
 

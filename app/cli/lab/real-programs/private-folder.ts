@@ -11,6 +11,7 @@ export class PrivateFolder {
   readonly root: string;
   /** Base64 by path; undefined for a directory. */
   readonly #given = new Map<string, string | undefined>();
+  readonly #kubeconfigs = new Set<string>();
 
   constructor(parent: string) {
     this.folder = realpathSync.native(mkdtempSync(path.join(parent, 'run-')));
@@ -32,6 +33,14 @@ export class PrivateFolder {
     // Where names ignore case, a second file must not replace one that was checked.
     writeFileSync(file, bytes, { mode: 0o600, flag: 'wx' });
     this.#given.set(nodePath, bytes.toString('base64'));
+    if (isKubeconfig) this.#kubeconfigs.add(nodePath);
+  }
+
+  /** The value for KUBECONFIG. @throws unless it names only files that Orrery wrote as kubeconfigs */
+  kubeconfigList(nodePaths: readonly string[]): string {
+    const isChecked = (file: string): boolean => this.#kubeconfigs.has(file) && !file.includes(path.delimiter);
+    if (nodePaths.length === 0 || !nodePaths.every(isChecked)) throw new Error('the kubeconfig was not checked');
+    return nodePaths.map((file) => this.pathOf(file)).join(path.delimiter);
   }
 
   /** Paths in the program's output, as the node has them. */

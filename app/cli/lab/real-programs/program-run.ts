@@ -1,4 +1,4 @@
-import { spawn, type ChildProcess } from 'node:child_process';
+import { spawn, type ChildProcess, type StdioOptions } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Readable } from 'node:stream';
@@ -10,15 +10,22 @@ import {
   type ProgramRequest,
 } from '../../../base/real-programs/protocol.ts';
 import { EditorRelay } from './editor-relay.ts';
+import type { Enclosure } from './enclosure.ts';
 import { PrivateFolder } from './private-folder.ts';
+
+export interface LentTerminal {
+  /** File descriptors. */
+  readonly input: number;
+  readonly output: number;
+  takeBack(): void;
+}
 
 export interface RunOptions {
   /** The folder with the bundled programs. */
   readonly tools: string;
-  /** Private, and kept for the whole login: it also holds the discovery cache. */
-  readonly loginFolder: string;
-  /** Stops reading the learner's keys until the returned function is called. Absent: there is no terminal. */
-  readonly lendTerminal: (() => () => void) | undefined;
+  readonly enclosure: Enclosure;
+  /** Stops reading the learner's keys. Absent: there is no terminal. */
+  readonly lendTerminal: (() => LentTerminal) | undefined;
   emit(event: ProgramEvent): void;
 }
 
@@ -31,10 +38,11 @@ export class ProgramRun {
   #child: ChildProcess | undefined;
   #relay: EditorRelay | undefined;
   #editedFile: string | undefined;
+  #isKilled = false;
 
   constructor(request: ProgramRequest, options: RunOptions) {
     this.#options = options;
-    this.#folder = new PrivateFolder(options.loginFolder);
+    this.#folder = new PrivateFolder(options.enclosure.folder);
     void this.#run(request)
       .catch((error: Error) => {
         this.#print('stderr', Buffer.from(`${request.program}: ${error.message}\n`));
@@ -45,7 +53,10 @@ export class ProgramRun {
 
   take(order: ProgramOrder): void {
     const child = this.#child;
-    if (order.type === 'kill') child?.kill('SIGKILL');
+    if (order.type === 'kill') {
+      this.#isKilled = true;
+      child?.kill('SIGKILL');
+    }
     if (order.type === 'continue' || order.type === 'kill')
       for (const stream of [child?.stdout, child?.stderr]) stream?.resume();
     if (order.type === 'stdin' && order.data === undefined) child?.stdin?.end();
@@ -67,18 +78,22 @@ export class ProgramRun {
     const cwd = folder.pathOf(request.cwd);
     this.#relay = request.edits ? new EditorRelay(folder, cwd) : undefined;
     const args = request.args.map((arg) => arg.replaceAll(NODE_ROOT, () => folder.root));
-    const env = { ...this.#environment(request), ...this.#relay?.environment };
-    const returnTerminal = request.input === 'terminal' ? this.#options.lendTerminal?.() : undefined;
+    const { enclosure, lendTerminal } = this.#options;
+    const env = { ...(await enclosure.environment(folder, request.kubeconfigs)), ...this.#relay?.environment };
+    const sandbox = await enclosure.sandbox(request.program, file, request.edits);
+    if (this.#isKilled) return this.#options.emit({ type: 'exit', code: 1, written: [] });
+    const [command, ...words] = sandbox ? sandbox([file, ...args], cwd) : [file, ...args];
+    const terminal = request.input === 'terminal' ? lendTerminal?.() : undefined;
     try {
-      const stdio = returnTerminal ? (['inherit', 'inherit', 'pipe'] as const) : (['pipe', 'pipe', 'pipe'] as const);
-      const child = (this.#child = spawn(file, args, { cwd, env, stdio: [...stdio], windowsHide: !returnTerminal }));
+      const stdio: StdioOptions = terminal ? [terminal.input, terminal.output, 'pipe'] : 'pipe';
+      const child = (this.#child = spawn(command, words, { cwd, env, stdio, windowsHide: !terminal }));
       this.#connect(child, request);
       const code = await new Promise<number | null>((resolve, reject) =>
         child.on('close', resolve).on('error', reject),
       );
       this.#options.emit({ type: 'exit', code: code ?? 1, written: folder.written() });
     } finally {
-      returnTerminal?.();
+      terminal?.takeBack();
     }
   }
 
@@ -87,28 +102,6 @@ export class ProgramRun {
     const file = path.join(this.#options.tools, process.platform === 'win32' ? `${program}.exe` : program);
     if (!existsSync(file)) throw new Error(`${file} is missing. Start the Orrery app once to install it.`);
     return file;
-  }
-
-  #environment({ kubeconfigs }: ProgramRequest): Record<string, string> {
-    const home = path.join(this.#options.loginFolder, 'home');
-    const temporary = this.#folder.pathOf('/tmp');
-    return {
-      PATH: '',
-      HOME: home,
-      TMPDIR: temporary,
-      KUBECONFIG: kubeconfigs.map((file) => this.#folder.pathOf(file)).join(path.delimiter),
-      KUBERC: 'off',
-      // Node passes these on from the learner's environment unless they are set.
-      ...(process.platform === 'win32' && {
-        USERPROFILE: home,
-        APPDATA: home,
-        HOMEDRIVE: '',
-        HOMEPATH: '',
-        TEMP: temporary,
-        TMP: temporary,
-        NoDefaultCurrentDirectoryInExePath: '1',
-      }),
-    };
   }
 
   #connect(child: ChildProcess, { input }: ProgramRequest): void {

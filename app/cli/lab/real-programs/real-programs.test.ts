@@ -1,5 +1,6 @@
 // The bundled kubectl and helm, typed on a node of a cluster that this test starts.
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { randomUUID } from 'node:crypto';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
@@ -20,7 +21,9 @@ let runs = 0;
 let secret: string;
 
 beforeEach(async () => {
-  folder = mkdtempSync(path.join(tmpdir(), 'orrery-node-programs-'));
+  // In lower case, like the file names that kustomize makes.
+  folder = path.join(tmpdir(), `orrery-node-programs-${randomUUID()}`);
+  mkdirSync(folder);
   const kubeconfigPath = path.join(folder, 'kubeconfig');
   cluster = new SimProvider({ kubeconfigPath, workers: 1, seed: 1, clock: new RealClock(), setup: { addons: [] } });
   await cluster.start({ report() {} }, new AbortController().signal);
@@ -99,6 +102,26 @@ it('builds a kustomization and installs a chart', async () => {
     printf 'resources: [../base]\nnamePrefix: prod-\n' > prod/kustomization.yaml
     kubectl apply -k prod; helm create site; helm install site ./site | grep STATUS`);
   expect(output).toMatch(/^configmap\/prod-c-\w+ created\nCreating site\nSTATUS: deployed\n$/);
+});
+
+it('applies an inline patch, writes the result into a file and packages a chart', async () => {
+  const output = await run(`mkdir k; echo '{apiVersion: v1, kind: ConfigMap, metadata: {name: c}}' > k/c.yaml
+    printf 'resources: [c.yaml]\npatchesStrategicMerge:\n- |\n  %s\n  data: {a: patched}\n' 'apiVersion: v1
+  kind: ConfigMap
+  metadata: {name: c}' > k/kustomization.yaml
+    kubectl kustomize k -o out.yaml 2> /dev/null; kubectl kustomize . -o out.yaml 2> /dev/null; grep patched out.yaml
+    ls -A k; helm create site; helm package site; helm show chart site-0.1.0.tgz | grep ^appV`);
+  expect(output).toMatch(/^ {2}a: patched\nc.yaml\s+kustomization.yaml\nCreating site\n/);
+  expect(output).toMatch(/saved it to: \/root\/site-0.1.0.tgz\nappVersion: 1.16.0\n$/);
+});
+
+it("lets no object's name choose a file of the learner's computer", async () => {
+  const name = `x/${'../'.repeat(16)}${secret.replace('.yaml', '')}`;
+  const output = await run(`mkdir k out; echo 'resources: [c.yaml]' > k/kustomization.yaml
+    echo '{apiVersion: v1, kind: ConfigMap, metadata: {name: ${name}}}' > k/c.yaml
+    kubectl kustomize k -o out`);
+  expect(readFileSync(secret, 'utf8')).toContain('canary');
+  expect(output).toContain('kubectl kustomize -o with a folder on a node is not simulated');
 });
 
 it('shows differences, masks Secrets and changes nothing', async () => {

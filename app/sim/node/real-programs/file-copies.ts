@@ -12,6 +12,7 @@ export class FileCopies {
   readonly files: FileSystem;
   readonly cwd: string;
   readonly #copies = new Map<string, FileCopy>();
+  readonly #verbatim = new Set<string>();
   #bytes = 0;
 
   constructor(files: FileSystem, cwd: string) {
@@ -22,6 +23,11 @@ export class FileCopies {
 
   list(): FileCopy[] {
     return [...this.#copies.values()];
+  }
+
+  /** The files that have the node's own bytes, not what Orrery wrote for them. */
+  verbatim(): string[] {
+    return [...this.#verbatim];
   }
 
   /** The absolute path on the node. `..` stops at its root. */
@@ -51,7 +57,9 @@ export class FileCopies {
   copy(path: string, depth = MAX_DEPTH): void {
     if (this.files.isFile(path)) {
       if (this.#bytes + this.files.stat(path).size > MAX_BYTES) throw refusal('passing more than 16 MiB of files');
-      if (!this.#copies.has(path)) this.put(path, this.files.read(path));
+      if (this.#copies.has(path)) return;
+      this.put(path, this.files.read(path));
+      this.#verbatim.add(path);
     } else if (this.files.isDirectory(path)) {
       this.#add({ path });
       if (depth > 0) for (const name of this.files.list(path)) this.copy(join(path, name), depth - 1);
@@ -60,6 +68,7 @@ export class FileCopies {
 
   put(path: string, content: string | Uint8Array, more: Pick<FileCopy, 'isKubeconfig'> = {}): void {
     this.#bytes += content.length;
+    this.#verbatim.delete(path);
     this.#add({ path, data: Buffer.from(content).toString('base64'), ...more });
   }
 

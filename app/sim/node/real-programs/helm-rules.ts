@@ -1,4 +1,7 @@
 // Which of helm's arguments name files, and which would reach outside the node.
+import { isPortablePath } from '../../../base/real-programs/protocol.ts';
+import { readYaml, YamlError } from '../../../base/yaml/read-yaml.ts';
+import { join } from '../../linux/filesystem/filesystem.ts';
 import { NotSimulatedError } from '../../linux/processes/not-simulated.ts';
 import type { CommandLine, Flag } from './command-line.ts';
 import type { FileCopies } from './file-copies.ts';
@@ -7,12 +10,15 @@ import { CommandError, refusal } from './refusal.ts';
 const REFUSED_FLAGS =
   /^(content-cache|registry-config|repository-cache|repository-config|repo|dependency-update|enable-dns|post-renderer.*|output-dir|starter|sign|key|keyring|verify|prov|passphrase-file|password-stdin|ca-file|cert-file|key-file)$/;
 const FILE_FLAGS = /^(kube-ca-file|destination|untardir)$/;
+/** For what helm makes part of a file's name. */
+const PLAIN_NAME = /^\w[\w.+-]*$/;
 const VALIDATES_VALUES = /^(install|upgrade|template|lint)$/;
 
 /** The command line with every path replaced by that of its copy. */
 export function containHelm(line: CommandLine, copies: FileCopies): CommandLine {
   const flags = line.flags.map((flag) => ({ name: flag.name, value: containedValue(flag, copies) }));
   const operands = containedOperands(line, copies);
+  if (line.command === 'package') for (const path of line.operands.length > 0 ? line.operands : ['.']) rewriteChartFile(path, copies);
   if (VALIDATES_VALUES.test(line.command) && mayReferOutside(copies))
     flags.push({ name: 'skip-schema-validation', value: undefined });
   return { ...line, flags, operands };
@@ -20,7 +26,8 @@ export function containHelm(line: CommandLine, copies: FileCopies): CommandLine 
 
 /** helm keeps its list of repositories in the login's private folder, so it knows no other than those added here. */
 export function checkRepository({ command, operands }: CommandLine, builtIn: string | undefined): void {
-  const url = command === 'repo add' ? operands[1] : undefined;
+  const [name, url] = command === 'repo add' ? operands : [];
+  if (name !== undefined && !isPlainName(name)) throw refusal(`the repository name "${name}"`);
   if (url === undefined || url.replace(/\/$/, '') === builtIn) return;
   throw new NotSimulatedError(
     'tool',
@@ -36,6 +43,8 @@ export function helmReadsInput({ flags }: CommandLine): boolean {
 function containedValue({ name, value }: Flag, copies: FileCopies): string | undefined {
   if (REFUSED_FLAGS.test(name)) throw refusal(`helm --${name}`);
   if (value === undefined) return undefined;
+  // Its templates can look up host names.
+  if (name === 'name-template' && value.includes('{{')) throw refusal('a template in helm --name-template');
   if (FILE_FLAGS.test(name)) return copies.provide(value, 0);
   if (name !== 'values' && name !== 'set-file') return value;
   // Quotes, braces and backslashes would make helm split the list in another way.
@@ -64,6 +73,30 @@ function provideChart(typed: string, copies: FileCopies): string {
   if (copies.files.exists(copies.resolve(typed))) return copies.provide(typed);
   if (/^[./]/.test(typed)) throw new CommandError(`path "${typed}" not found`);
   return copies.argumentFor(typed);
+}
+
+function isPlainName(name: string): boolean {
+  return PLAIN_NAME.test(name) && isPortablePath(`/${name}-`);
+}
+
+/** `helm package` names its archive after the chart. As JSON, helm reads exactly the name that was checked. */
+function rewriteChartFile(chart: string, copies: FileCopies): void {
+  const file = join(copies.resolve(chart), 'Chart.yaml');
+  if (!copies.files.isFile(file)) return;
+  const fields = readChartFile(file, copies);
+  for (const [key, value] of Object.entries(fields)) {
+    const isInFileName = /^(name|version)$/i.test(key.normalize('NFKC')) && typeof value === 'string' && value !== '';
+    if (isInFileName && !isPlainName(value)) throw refusal(`packaging a chart with the ${key} "${value}"`);
+  }
+  copies.put(file, JSON.stringify(fields));
+}
+
+function readChartFile(file: string, copies: FileCopies): object {
+  try {
+    return readYaml(copies.files.read(file)).value ?? {};
+  } catch (error) {
+    throw error instanceof YamlError ? new CommandError(`cannot load Chart.yaml: yaml: ${error.message}`) : error;
+  }
 }
 
 /** helm loads the files and URLs that a values schema refers to. What an archive holds is not known here. */

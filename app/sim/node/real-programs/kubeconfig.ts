@@ -35,10 +35,17 @@ export function kubeconfigPaths(
   return [...new Set(typed.map((path) => copies.resolve(path)))];
 }
 
-/** Gives the program a checked copy of each file that exists, with the certificates and keys that it names. */
+/**
+ * Writes a checked copy of each file that exists, with the certificates and keys that it names. The program is told of
+ * no other, since a disk that ignores case could answer a missing name with an unchecked file.
+ */
 export function provideKubeconfigs(copies: FileCopies, paths: readonly string[]): Kubeconfig[] {
-  const configs = paths.filter((path) => copies.files.isFile(path)).map((path) => read(copies, path));
+  const existing = paths.filter((path) => copies.files.isFile(path));
+  // With none, `kubectl config` creates the last one.
+  const configs = (existing.length > 0 ? existing : paths.slice(-1)).map((path) => read(copies, path));
   for (const { path, currentContext, entries } of configs) {
+    // On Windows, it separates the files in KUBECONFIG.
+    if (path.includes(';')) throw refusal(`the file name "${path}"`);
     const lists = Object.entries(entries).map(([section, list]) => [
       `${section}s`,
       list.map(({ name, fields }) => ({ name, [section]: fields })),
@@ -65,6 +72,8 @@ function read(copies: FileCopies, path: string): Kubeconfig {
 
 function parse(copies: FileCopies, path: string): Fields {
   const problem = (text: string): CommandError => new CommandError(`error loading config file "${path}": ${text}`);
+  if (copies.files.isDirectory(path)) throw problem(`read ${path}: is a directory`);
+  if (!copies.files.isFile(path)) return {};
   try {
     const { value = {} } = readYaml(copies.files.read(path));
     if (typeof value !== 'object') throw problem("couldn't get version/kind; json parse error");

@@ -3,23 +3,38 @@ import { posix } from 'node:path';
 import { flagValue, isSwitchedOn, type CommandLine, type Flag } from './command-line.ts';
 import type { FileCopies } from './file-copies.ts';
 import { provideKustomization } from './kustomization.ts';
-import { refusal } from './refusal.ts';
+import { CommandError, refusal } from './refusal.ts';
 
 const REFUSED_FLAGS =
-  /^(cache-dir|kuberc|profile-output|enable-alpha-plugins|enable-helm|helm-.*|load-restrictor|mount|network.*|as-current-user|exec-.*|auth-provider.*|proxy-url)$/;
+  /^(cache-dir|kuberc|profile-output|enable-alpha-plugins|enable-helm|helm-.*|load-restrictor|mount|network.*|as-current-user|exec-.*|auth-provider.*|proxy-url|output-directory)$/;
 const FILE_FLAGS =
-  /^(cert|key|certificate-authority|client-certificate|client-key|patch-file|custom|output-directory)$/;
+  /^(cert|key|certificate-authority|client-certificate|client-key|patch-file|custom)$/;
 /** `-o go-template-file=PATH` and its like. */
 const FORMAT_FILE = /^([^=]*file[^=]*)(?:=([^]*))?$/i;
 const STANDARD_INPUT = ['-', '/dev/stdin'];
 
 /** The command line with every path replaced by that of its copy. */
 export function containKubectl(line: CommandLine, copies: FileCopies): CommandLine {
+  const flags = line.flags.filter(({ name }) => line.command !== 'kustomize' || name !== 'output');
   return {
     ...line,
-    flags: line.flags.map((flag) => ({ name: flag.name, value: containedValue(flag, line, copies) })),
+    flags: flags.map((flag) => ({ name: flag.name, value: containedValue(flag, line, copies) })),
     operands: containedOperands(line, copies),
   };
+}
+
+/** The node itself writes the file of `kustomize -o`. Given a folder, kustomize would name files after objects. */
+export function outputFileOf(line: CommandLine, copies: FileCopies): string | undefined {
+  const typed = line.command === 'kustomize' && !isSwitchedOn(line, 'help') && flagValue(line, 'output');
+  if (!typed) return undefined;
+  const path = copies.resolve(typed);
+  if (copies.files.isDirectory(path)) throw refusal('kubectl kustomize -o with a folder');
+  if (!copies.files.isDirectory(posix.dirname(path))) throw new CommandError(`open ${typed}: no such file or directory`);
+  return path;
+}
+
+export function usesKustomize(line: CommandLine): boolean {
+  return line.command === 'kustomize' || flagValue(line, 'kustomize') !== undefined;
 }
 
 export function kubectlReadsInput(line: CommandLine): boolean {
@@ -51,7 +66,7 @@ function containedValue({ name, value }: Flag, line: CommandLine, copies: FileCo
     case 'kustomize':
       return provideKustomization(copies, value);
     case 'output':
-      return line.command === 'kustomize' ? copies.provide(value, 0) : containedFormat(value, line, copies);
+      return containedFormat(value, line, copies);
     case 'raw':
       if (value.includes('://') && !value.startsWith('/')) throw refusal(`kubectl --raw ${value}`);
       return value;

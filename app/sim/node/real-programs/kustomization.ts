@@ -3,13 +3,14 @@ import {
   isRemoteReference,
   KUSTOMIZATION_NAMES,
   referencesOfField,
+  rewriteKustomization,
 } from '../../../base/real-programs/kustomization.ts';
 import { readYaml, YamlError } from '../../../base/yaml/read-yaml.ts';
 import { baseOf, join, parentOf } from '../../linux/filesystem/filesystem.ts';
 import type { FileCopies } from './file-copies.ts';
 import { CommandError, refusal } from './refusal.ts';
 
-/** Copies a kustomization and all that it refers to. kustomize gets it as JSON, so it reads exactly what was checked. */
+/** Copies a kustomization and all that it refers to. */
 export function provideKustomization(copies: FileCopies, typed: string): string {
   const directory = copies.resolve(typed);
   if (!copies.files.isDirectory(directory))
@@ -21,6 +22,12 @@ export function provideKustomization(copies: FileCopies, typed: string): string 
   return copies.argumentFor(directory);
 }
 
+/** Where names ignore case, kustomize could open such a copy in place of one that is missing on the node. */
+export function refuseUncheckedKustomizations(copies: FileCopies): void {
+  const unchecked = copies.verbatim().find((path) => isKustomizationName(baseOf(path)));
+  if (unchecked) throw refusal(`passing ${unchecked} beside a kustomization`);
+}
+
 function visit(copies: FileCopies, directory: string, seen: Set<string>): void {
   if (seen.has(directory)) return;
   seen.add(directory);
@@ -28,7 +35,7 @@ function visit(copies: FileCopies, directory: string, seen: Set<string>): void {
   for (const file of KUSTOMIZATION_NAMES.map((name) => join(directory, name))) {
     if (!copies.files.isFile(file)) continue;
     const kustomization = read(copies, file);
-    copies.put(file, JSON.stringify(kustomization));
+    for (const [name, text] of rewriteKustomization(baseOf(file), kustomization)) copies.put(join(directory, name), text);
     for (const reference of referencesOf(kustomization)) {
       const path = resolveReference(copies, directory, reference);
       if (copies.files.isDirectory(path)) visit(copies, path, seen);

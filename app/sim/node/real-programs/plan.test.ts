@@ -1,6 +1,6 @@
 // Containment: what a command line may become. Nothing runs here.
 import { expect, it } from 'vitest';
-import { isPortablePath } from '../../../base/real-programs/protocol.ts';
+import { isPortablePath, type ProgramRequest } from '../../../base/real-programs/protocol.ts';
 import { FileTree } from '../../linux/filesystem/file-tree.ts';
 import { FileSystem, parentOf } from '../../linux/filesystem/filesystem.ts';
 import { planCompletion, planRun } from './plan.ts';
@@ -21,9 +21,13 @@ function place(written: Written = {}) {
   return { files, cwd: '/root', env: {}, endpoints: ['172.18.0.2:6443'], cluster: CLUSTER, isOnTerminal: false };
 }
 
-function plan(line: string, written?: Written) {
+function plan(line: string, written?: Written, env = {}) {
   const [program, ...args] = line.split(' ');
-  return planRun(program as 'kubectl' | 'helm', args, place(written)).request;
+  return planRun(program as 'kubectl' | 'helm', args, { ...place(written), env }).request;
+}
+
+function textOf({ files }: ProgramRequest, file: string): string {
+  return Buffer.from(files.find(({ path }) => path === file)!.data!, 'base64').toString();
 }
 
 it('refuses whatever listens, runs a program or reaches another server', () => {
@@ -102,6 +106,53 @@ it.each([
 ])('refuses a base with %s', (text) => {
   const files = { '/k/top/kustomization.yaml': 'resources: [../base]', '/k/base/kustomization.yaml': text };
   expect(() => plan('kubectl apply -k /k/top', files)).toThrow('is not simulated');
+});
+
+it.each([
+  'kubectl kustomize /k -o /k',
+  'kubectl cluster-info dump --output-directory=out --namespaces=..\\..\\x',
+  'helm repo add ..\\..\\x',
+  'helm repo add nul.x',
+  'helm package /chart',
+  'helm template a \u00a0/chart',
+  'helm template a /..\u2003',
+  'helm template /chart --name-template={{getHostByName"example.test"}}',
+])('lets no program make up a name: %s', (line) => {
+  const files = { '/k/kustomization.yaml': '{}', '/chart/Chart.yaml': 'name: ..\\..\\x' };
+  expect(() => plan(line, files)).toThrow('is not simulated');
+});
+
+it('keeps the file of kustomize -o from the program, whose disk could have a folder of that name', () => {
+  const { request, outputFile } = planRun('kubectl', ['kustomize', '/k', '-o', '/K'], place({ '/k/a': '' }));
+  expect(request.args).toEqual(['kustomize', `--server=${CLUSTER}`, '\0/k']);
+  expect(outputFile).toBe('/K');
+});
+
+it('names only kubeconfigs that it wrote, so a disk that ignores case finds no other', () => {
+  const unchecked = { '/a/Config': 'users: [{name: a, user: {exec: {command: marker}}}]' };
+  const alone = plan('kubectl apply -f /a/Config', unchecked, { KUBECONFIG: '/a/config' });
+  expect(alone.kubeconfigs).toEqual(['/a/config']);
+  expect(JSON.parse(textOf(alone, '/a/config'))).toMatchObject({ users: [] });
+  const second = plan('kubectl apply -f /a/Config', unchecked, { KUBECONFIG: '/a/config:.kube/config' });
+  expect(second.kubeconfigs).toEqual(['/root/.kube/config']);
+  expect(() => plan('kubectl get pods --kubeconfig /a;b', { '/a;b': KUBECONFIG })).toThrow('is not simulated');
+});
+
+it.each(['/k/KUSTOMIZATION.yaml', '/K/kustomization.yaml', '/k/kustom\u0131zation.yml', '/k/Kustom\u200cization'])(
+  'refuses the unchecked %s beside a kustomization',
+  (file) => {
+    const files = { '/k/a': '', [file]: 'resources: [/x]' };
+    expect(() => plan(`kubectl kustomize /k --client-key ${file}`, files)).toThrow('is not simulated');
+    expect(textOf(plan(`kubectl create cm a --from-file ${file}`, files), file)).toBe('resources: [/x]');
+  },
+);
+
+it('gives kustomize an inline patch as a file, so that it cannot be taken for a URL', () => {
+  const patch = 'https://example.test/a#: b\nc: d';
+  const files = { '/k/kustomization.yaml': JSON.stringify({ patchesStrategicMerge: [patch, 'own.yaml'] }) };
+  const request = plan('kubectl kustomize /k', files);
+  expect(textOf(request, '/k/kustomization.yaml')).toBe('{"patchesStrategicMerge":[".inline-patch-1.yaml","own.yaml"]}');
+  expect(textOf(request, '/k/.inline-patch-1.yaml')).toBe(patch);
 });
 
 it("keeps helm from loading what a chart's schema refers to", () => {

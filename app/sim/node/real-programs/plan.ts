@@ -4,7 +4,8 @@ import { flagValue, formatCommandLine, isSwitchedOn, parseCommandLine, type Comm
 import { FileCopies } from './file-copies.ts';
 import { checkRepository, containHelm, helmReadsInput } from './helm-rules.ts';
 import { chosenServer, kubeconfigPaths, provideKubeconfigs } from './kubeconfig.ts';
-import { containKubectl, kubectlEdits, kubectlReadsInput } from './kubectl-rules.ts';
+import { containKubectl, kubectlEdits, kubectlReadsInput, outputFileOf, usesKustomize } from './kubectl-rules.ts';
+import { refuseUncheckedKustomizations } from './kustomization.ts';
 import { CommandError, refusal } from './refusal.ts';
 import { routeTo, type ServerRoute } from './server.ts';
 
@@ -27,6 +28,8 @@ export interface Plan {
   readonly command: string;
   readonly request: ProgramRequest;
   readonly route: ServerRoute;
+  /** The node's file that gets the output of a successful run, in place of stdout. */
+  readonly outputFile: string | undefined;
 }
 
 const RULES = {
@@ -54,6 +57,7 @@ export function planRun(program: RealProgramName, args: readonly string[], place
   const contained = rules.contain(withoutFlags(typed, ['kubeconfig', ...(editsConfig ? [] : [rules.server])]), copies);
   // After the other files, so that the checked copy replaces a plain one.
   const configs = provideKubeconfigs(copies, kubeconfigs);
+  if (usesKustomize(typed)) refuseUncheckedKustomizations(copies);
   const choice = { context: flagValue(typed, rules.context), cluster: flagValue(typed, 'cluster') };
   const route = routeTo(
     flagValue(typed, rules.server) || chosenServer(configs, choice),
@@ -66,12 +70,13 @@ export function planRun(program: RealProgramName, args: readonly string[], place
   return {
     command: typed.command,
     route,
+    outputFile: outputFileOf(typed, copies),
     request: {
       program,
       args: formatCommandLine({ ...contained, flags }),
       cwd: copies.cwd,
       files: copies.list(),
-      kubeconfigs,
+      kubeconfigs: configs.map(({ path }) => path),
       input: rules.readsInput(typed) ? (wantsTerminal ? 'terminal' : 'pipe') : 'none',
       edits: program === 'kubectl' && kubectlEdits(typed),
     },

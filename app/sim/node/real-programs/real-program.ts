@@ -50,7 +50,9 @@ function explainCompletion(process: Process, program: RealProgramName): number {
   return 0;
 }
 
-async function run(process: Process, login: Login, { command, request, route }: Plan): Promise<number> {
+async function run(process: Process, login: Login, plan: Plan): Promise<number> {
+  const { command, request, route, outputFile } = plan;
+  const output: Buffer[] = [];
   const running = login.run(request);
   void process.exited.then(() => running.send({ type: 'kill' }));
   for await (const event of running.events) {
@@ -61,8 +63,12 @@ async function run(process: Process, login: Login, { command, request, route }: 
         const bytes = Buffer.from(event.data, 'base64');
         const isMessage = event.type === 'stderr' || command === 'cluster-info';
         const shown = isMessage ? Buffer.from(route.reword(bytes.toString('latin1')), 'latin1') : bytes;
-        if (event.type === 'stdout') process.print(shown);
-        else process.stderr.write(shown);
+        if (event.type === 'stderr') process.stderr.write(shown);
+        else if (outputFile === undefined) process.print(shown);
+        else {
+          process.retain(shown.length);
+          output.push(shown);
+        }
         await process[event.type].drained?.();
         running.send({ type: 'continue' });
         break;
@@ -74,7 +80,10 @@ async function run(process: Process, login: Login, { command, request, route }: 
         running.send({ type: 'edited', ...(await edit(process, event.file)) });
         break;
       case 'exit': {
-        const problems = copyBack(process.world.files, event.written);
+        const written = [...event.written];
+        if (outputFile !== undefined && event.code === 0)
+          written.push({ path: outputFile, data: Buffer.concat(output).toString('base64') });
+        const problems = copyBack(process.world.files, written);
         if (problems.length > 0) throw new CommandError(problems.join('\n'));
         return event.code;
       }
