@@ -70,7 +70,7 @@ afterEach(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-function look(): Promise<void> {
+function look(environment = {}): Promise<void> {
   const real = new DebUpdater(null, {
     version: '0.1.0',
     name: 'orrery',
@@ -98,6 +98,7 @@ function look(): Promise<void> {
   return new Updates({
     updater: async () => updater,
     version: '0.1.0',
+    environment,
     ask: async () => answers.shift() ?? false,
     notify: (notice) => void told.push(notice),
   }).look();
@@ -117,6 +118,13 @@ it('fetches nothing without a yes, and installs at the end when that is wanted',
   answers = [true, false];
   await look();
   expect(installed).toEqual(['a package']);
+});
+
+it('only tells a portable copy of a newer version', async () => {
+  answers = [true, true];
+  await look({ PORTABLE_EXECUTABLE_FILE: 'D:\\orrery-portable.exe' });
+  expect(asked).toEqual(['/latest-linux.yml']);
+  expect(told).toMatchObject([{ title: 'Orrery 0.2.0 is available' }]);
 });
 
 it.each([

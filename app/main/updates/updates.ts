@@ -17,6 +17,7 @@ export interface UpdatesOptions {
   /** Loaded when it is first needed. */
   readonly updater: () => Promise<Updater>;
   readonly version: string;
+  readonly environment: Readonly<Record<string, string | undefined>>;
   /** True when the person agrees. */
   readonly ask: (question: {
     readonly message: string;
@@ -57,7 +58,7 @@ export class Updates {
   }
 
   async #look(): Promise<void> {
-    const { version, ask } = this.#options;
+    const { version, ask, environment } = this.#options;
     const updater = await this.#options.updater();
     updater.autoDownload = false;
     updater.autoInstallOnAppQuit = true;
@@ -71,6 +72,14 @@ export class Updates {
       );
     if (!found.isUpdateAvailable) return this.#tell('info', 'Orrery is up to date', `You have version ${version}.`);
     const next = found.updateInfo.version;
+    // The portable Windows build sets this. It shares the installer's feed, so updating would install a second copy.
+    if (environment['PORTABLE_EXECUTABLE_FILE'])
+      return this.#tell(
+        'info',
+        `Orrery ${next} is available`,
+        `A portable copy cannot update itself. You have version ${version}.`,
+        'Download the new portable file from where you got this one. Your progress and files stay.',
+      );
     if (
       !(await ask({
         message: `Orrery ${next} is available.`,

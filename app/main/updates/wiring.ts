@@ -13,6 +13,7 @@ export function updatesOf(
   if (!app.isPackaged || !existsSync(path.join(process.resourcesPath, 'app-update.yml'))) return undefined;
   return new Updates({
     version: app.getVersion(),
+    environment: process.env,
     notify,
     async updater() {
       const file = path.join(root, 'out/main/updates.cjs');
