@@ -13,6 +13,7 @@ asar: true
 asarUnpack:
   - '**/*.node'
   - '**/spawn-helper' # node-pty runs it on macOS
+  - '**/conpty/*' # Windows loads conpty.dll and runs OpenConsole.exe from beside conpty.node
 npmRebuild: false # node-pty comes built, one package a platform
 afterPack: build/scripts/after-pack.cjs
 files:
@@ -81,6 +82,7 @@ rpm:
 mac:
   extraResources: *notices # codesign refuses loose files in Contents/, where extraFiles go
   category: public.app-category.education
+  minimumSystemVersion: '13.0' # Electron 44 and later
   hardenedRuntime: true
   gatekeeperAssess: false
   entitlements: build/resources/entitlements.plist

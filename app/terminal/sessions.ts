@@ -15,6 +15,7 @@ import {
   type TerminalView,
 } from '../contracts/ipc/index.ts';
 import { ContextWatch } from './context-watch.ts';
+import { onBundledConpty } from './conpty.ts';
 import { launchAt, launchShell, type Launch, type TerminalFolders } from './environment.ts';
 import { SavedState } from './saved-state.ts';
 import { Screen, type ScreenListener } from './screen.ts';
@@ -144,8 +145,8 @@ export class TerminalSessions implements Disposable {
       nonce: randomBytes(8).toString('hex'),
       skipStartupFiles: request.skipStartupFiles,
     };
-    // ConPTY clears the visible rows when it starts, so the restored text is pushed above them.
-    const padding = platform === 'win32' ? '\r\n'.repeat(rows) : '';
+    // ConPTY takes the visible rows to be empty and the cursor at their top, so the restored text is pushed above them.
+    const padding = platform === 'win32' ? `${'\r\n'.repeat(rows)}\x1b[H` : '';
     const remotePlace = place ?? (request.examConditions ? `node/${BASE_HOST}` : undefined);
     const session = new TerminalSession({
       pty: this.#spawn(
@@ -239,8 +240,9 @@ export class TerminalSessions implements Disposable {
   }
 
   #spawn(launch: Launch, cwd: string, columns: number, rows: number): ReturnType<Spawn> {
+    const { platform, spawn } = this.#options;
     try {
-      return this.#options.spawn(launch.file, [...launch.args], {
+      return (platform === 'win32' ? onBundledConpty(spawn) : spawn)(launch.file, [...launch.args], {
         name: 'xterm-256color',
         cols: columns,
         rows,

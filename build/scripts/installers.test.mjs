@@ -53,6 +53,18 @@ it('copies each extra file once, and on macOS only into Resources', async () => 
     ]);
 });
 
+it('lets macOS refuse a version on which Electron does not start', () => {
+  expect(config.mac.minimumSystemVersion).toBe('13.0');
+});
+
+it("keeps node-pty's ConPTY outside the archive, where Windows can load it", () => {
+  const { FileMatcher } = require('app-builder-lib/out/fileMatcher');
+  const isUnpacked = new FileMatcher(root, root, (pattern) => pattern, config.asarUnpack).createFilter();
+  const folder = path.join(root, 'node_modules/@lydell/node-pty-win32-x64/prebuilds/win32-x64');
+  for (const file of ['conpty.node', 'conpty/conpty.dll', 'conpty/OpenConsole.exe'])
+    expect(isUnpacked(path.join(folder, file), { isDirectory: () => false }), file).toBe(true);
+});
+
 it('has an icon of its own, large enough for every system', () => {
   const width = readFileSync(path.join(root, config.icon)).readUInt32BE(16); // of a PNG's header
   expect(width).toBeGreaterThanOrEqual(512);
