@@ -1,5 +1,5 @@
 // Windows code paths, on Windows' own Node.js under Wine. The window and ConPTY are not tested,
-// and the suite uses the built package, and this system's kubectl.
+// and the suite uses the built package, this system's kubectl, and a stand-in for the programs on a node.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -7,6 +7,7 @@ import {
   closeSync,
   cpSync,
   existsSync,
+  linkSync,
   mkdirSync,
   mkdtempSync,
   openSync,
@@ -35,6 +36,8 @@ const env = {
   npm_execpath: undefined,
 };
 const ORRERY = 'build/scripts/orrery.mjs';
+/** On a node: the files that the stand-in runs. A command gets its file by naming it in a flag. */
+const WRITE_STAND_INS = `echo "require('C:/my orrery/build/scripts/suites/wine-stand-in.cjs')" | tee exec repo > install`;
 const TIMEOUT_MS = 5 * 60_000;
 
 async function install() {
@@ -67,6 +70,9 @@ async function install() {
     cpSync(path.join(root, part), path.join(folder, part), { recursive: true });
   }
   await installWindowedNode(path.join(drive, 'node'), folder);
+  mkdirSync(path.join(folder, 'data'));
+  for (const program of ['kubectl.exe', 'helm.exe'])
+    linkSync(path.join(drive, 'node/node.exe'), path.join(folder, 'data', program));
   const { build } = await import('esbuild');
   const entryPoints = [path.join(root, 'app/terminal/wine-probe.ts')];
   await build({ entryPoints, bundle: true, platform: 'node', outfile: path.join(folder, 'terminal-lab.cjs') });
@@ -94,7 +100,7 @@ async function node(...args) {
 }
 
 /**
- * Runs a command line in a console of 100 columns, and types each line when the node's prompt shows.
+ * Runs a command line in a console of 100 columns, and types each line when a node's or a Pod's prompt shows.
  * @param {string} command @param {string[]} lines @returns {Promise<string>} what the console showed
  */
 async function typeIntoNodeShell(command, lines) {
@@ -107,7 +113,7 @@ async function typeIntoNodeShell(command, lines) {
   let typedAt = 0;
   terminal.onData((data) => {
     shown += data;
-    if (lines.length === 0 || !/@worker-1\S*#/.test(stripVTControlCharacters(shown.slice(typedAt)))) return;
+    if (lines.length === 0 || !/root@\S+#/.test(stripVTControlCharacters(shown.slice(typedAt)))) return;
     typedAt = shown.length;
     terminal.write(`${lines.shift()}\r`);
   });
@@ -197,6 +203,17 @@ const TESTS = {
   'a shell on a node reads the keyboard, although lab runs in a windowed program': () =>
     withCluster(async () => {
       assert.match(await typeIntoNodeShell('lab shell worker-1', ['echo typed-$((6*7)); exit']), /typed-42/);
+    }),
+  'helm on a node remembers its repository': () =>
+    withCluster(async () => {
+      const add = 'helm repo add own $(lab charts) --kube-ca-file repo';
+      const line = `${WRITE_STAND_INS}; ${add}; helm install a own/b --kube-ca-file install; exit`;
+      assert.match(await typeIntoNodeShell('lab shell control-plane', [line]), /STATUS: deployed/);
+    }),
+  'kubectl exec -it on a node gets every key, and gives the keyboard back': () =>
+    withCluster(async () => {
+      const lines = [`${WRITE_STAND_INS}; kubectl exec -it -f exec -- sh`, 'true #pod', 'echo back-$((6*7)); exit'];
+      assert.match(await typeIntoNodeShell('lab shell control-plane', lines), /\[TRUE #POD\][^]*back-42/);
     }),
 };
 
