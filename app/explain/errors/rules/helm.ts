@@ -3,6 +3,13 @@ import { insertBefore, replace, type Failure, type Rule } from '../failure.ts';
 import { closest } from '../../../base/text/similar.ts';
 import { didYouMean, listOf, validName } from '../wording.ts';
 
+const MAX_RELEASE_NAME = 53;
+
+function validReleaseName(name: string): string {
+  const parts = name.slice(0, MAX_RELEASE_NAME).split('.').map(validName);
+  return parts.filter((part) => part !== '').join('.');
+}
+
 /** Helm keeps each revision of a release in a Secret. */
 function revisions({ around }: Failure): { name: string; namespace: string; version: string }[] {
   return around.objects
@@ -109,9 +116,13 @@ const rules: Rule[] = [
         };
       if (name.text.includes('/'))
         return { explanation: `${failure.commandName} takes the name of a release, not a chart.`, fix: 'helm list' };
+      const valid = validReleaseName(name.text);
       return {
-        explanation: 'A release name may contain only lowercase letters, digits and dashes.',
-        fix: failure.edited(replace(name, validName(name.text))),
+        explanation:
+          name.text.length > MAX_RELEASE_NAME
+            ? `A release name may have at most ${MAX_RELEASE_NAME} characters, and this one has ${name.text.length}.`
+            : 'A release name may contain only lowercase letters and digits, with dashes or single dots between them.',
+        fix: valid === '' ? undefined : failure.edited(replace(name, valid)),
       };
     },
   },

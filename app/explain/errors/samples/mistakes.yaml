@@ -3089,6 +3089,16 @@ commands:
     output: |-
       level=ERROR msg="release name check failed" error="release name \"My_Site\": invalid release name, must match regex ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$ and the length must not be longer than 53"
       Error: INSTALLATION FAILED: release name check failed: release name "My_Site": invalid release name, must match regex ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$ and the length must not be longer than 53
+  - command: helm install Shop.v2 ./chart
+    exitCode: 1
+    output: |-
+      level=ERROR msg="release name check failed" error="release name \"Shop.v2\": invalid release name, must match regex ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$ and the length must not be longer than 53"
+      Error: INSTALLATION FAILED: release name check failed: release name "Shop.v2": invalid release name, must match regex ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$ and the length must not be longer than 53
+  - command: helm install the-storefront-of-the-online-shop-for-the-autumn-sale-2026 ./chart
+    exitCode: 1
+    output: |-
+      level=ERROR msg="release name check failed" error="release name \"the-storefront-of-the-online-shop-for-the-autumn-sale-2026\": invalid release name, must match regex ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$ and the length must not be longer than 53"
+      Error: INSTALLATION FAILED: release name check failed: release name "the-storefront-of-the-online-shop-for-the-autumn-sale-2026": invalid release name, must match regex ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$ and the length must not be longer than 53
   - command: helm install x ./chart -n staging
     exitCode: 1
     output: 'Error: INSTALLATION FAILED: create: failed to create: namespaces "staging" not found'
