@@ -12,8 +12,9 @@ import { SavedState } from '../../terminal/saved-state.ts';
 import { TerminalSessions } from '../../terminal/sessions.ts';
 import { TestHost } from './testing.ts';
 
-const sample = (name: string) => path.join(import.meta.dirname, '../../workspaces/samples', `7a645c2-${name}`);
+const sample = (name: string) => path.join(import.meta.dirname, '../../workspaces/samples', name);
 const HOUR_MS = 3_600_000;
+const RUNNING_EXAM = { '7a645c2': 'exam-2', c92cd49: 'exam-1' };
 
 let host: TestHost;
 beforeEach(() => {
@@ -86,20 +87,27 @@ async function firstOutputOfTerminal(workspace: string) {
 }
 
 /** Unpacks the data folder, with the running exam's deadline this far from now. */
-function unpack(deadlineInMs = HOUR_MS) {
+function unpack(release: keyof typeof RUNNING_EXAM, deadlineInMs = HOUR_MS) {
   execFileSync('tar', ['xf', '-'], {
     cwd: host.data,
-    input: brotliDecompressSync(readFileSync(sample('data.tar.br'))),
+    input: brotliDecompressSync(readFileSync(sample(`${release}-data.tar.br`))),
   });
-  const file = 'exams/exam-2/attempt.json';
+  const file = `exams/${RUNNING_EXAM[release]}/attempt.json`;
   const deadline = Date.now() + deadlineInMs;
   const attempt = { ...(JSON.parse(read(file)) as object), startedAt: deadline - 2 * HOUR_MS, deadline };
   writeFileSync(host.path(file), JSON.stringify(attempt));
 }
 
+/** Time goes on, and a task that has come due would open with new values. */
+function makeAttemptsRecent() {
+  const { attempts } = JSON.parse(read('practice.json')) as { attempts: object[] };
+  const recent = JSON.stringify({ version: 1, attempts: attempts.map((one) => ({ ...one, at: Date.now() })) });
+  writeFileSync(host.path('practice.json'), recent);
+}
+
 describe('the data folder of 7a645c2', () => {
   test('keeps its settings, terminals and drafts', async () => {
-    unpack();
+    unpack('7a645c2');
     expect(validators['settings:set'].parse(JSON.parse(read('settings.json')))).toMatchObject({
       theme: 'dark',
       terminalFontSize: 16,
@@ -115,7 +123,7 @@ describe('the data folder of 7a645c2', () => {
   });
 
   test('resumes its chapters at their steps', async () => {
-    unpack();
+    unpack('7a645c2');
     await expectChapterProgress();
     const firstApp = await host.ask('lab:open', { chapter: 'first-app' });
     expect(firstApp.setup.state).toBe('ready');
@@ -139,7 +147,7 @@ describe('the data folder of 7a645c2', () => {
   });
 
   test('opens its playground with image, volume, snapshot and files', async () => {
-    unpack();
+    unpack('7a645c2');
     await open('playground-1');
     expect(await host.ask('workspace:current')).toMatchObject({ title: 'My shop', phase: 'open' });
     expect(await names('Node')).toHaveLength(4);
@@ -158,11 +166,8 @@ describe('the data folder of 7a645c2', () => {
   });
 
   test('opens its tasks with their results, and grades them as before', async () => {
-    unpack();
-    // Time goes on, and a task that has come due would open with new values.
-    const { attempts } = JSON.parse(read('practice.json')) as { attempts: object[] };
-    const recent = JSON.stringify({ version: 1, attempts: attempts.map((one) => ({ ...one, at: Date.now() })) });
-    writeFileSync(host.path('practice.json'), recent);
+    unpack('7a645c2');
+    makeAttemptsRecent();
 
     await open('publish-on-node-port');
     expect(await host.ask('practice:task')).toMatchObject({
@@ -182,7 +187,7 @@ describe('the data folder of 7a645c2', () => {
   });
 
   test('reviews its finished exam, and goes on with the running one', async () => {
-    unpack();
+    unpack('7a645c2');
     await expectFinishedExam();
     await open('exam-1-task-15');
     expect(await revisionsOf('billing', 'poplar')).toEqual([1, 2, 4, 5, 6]);
@@ -198,7 +203,7 @@ describe('the data folder of 7a645c2', () => {
   });
 
   test('grades an exam that ran out meanwhile', async () => {
-    unpack(-1);
+    unpack('7a645c2', -1);
     const attempt = async () => (await host.ask('exam:list')).find(({ id }) => id === 'exam-2')!;
     await expect.poll(async () => (await attempt()).state, { timeout: 110_000 }).toBe('finished');
     const graded = { isGraded: true, score: expect.any(Number) as number, problem: undefined };
@@ -207,7 +212,7 @@ describe('the data folder of 7a645c2', () => {
 });
 
 test('a progress export of 7a645c2 imports whole', async () => {
-  await host.ask('progress:import', { file: sample('progress.json') });
+  await host.ask('progress:import', { file: sample('7a645c2-progress.json') });
   await expectChapterProgress();
   await expectFinishedExam();
   expect(await host.ask('exam:list')).toHaveLength(1);
@@ -216,11 +221,77 @@ test('a progress export of 7a645c2 imports whole', async () => {
 });
 
 test('a playground export of 7a645c2 imports whole', async () => {
-  const { id } = await host.ask('playground:import', { file: sample('playground.zip') });
+  const { id } = await host.ask('playground:import', { file: sample('7a645c2-playground.zip') });
   await open(id);
   expect(await host.ask('workspace:current')).toMatchObject({ title: 'My shop', playground: { workers: 3 } });
   expect(await names('Deployment')).toEqual(['site', 'storefront']);
   expect(read(`workspaces/${id}/shop.yaml`)).toContain('# edited and saved by the learner');
   expect(read(`workspaces/${id}/site/Dockerfile`)).toContain('FROM');
   expect(read(`workspaces/${id}/site/index.html`)).not.toContain('draft');
+});
+
+async function expectShopOfC92cd49(id: string) {
+  expect(await host.ask('workspace:current')).toMatchObject({ title: 'My shop', playground: { workers: 3 } });
+  const pods = await list('Pod');
+  const running = pods.filter((pod) => 'status' in pod && (pod.status as { phase: string }).phase === 'Running');
+  const storefront = expect.stringMatching(/^storefront-/) as string;
+  expect(running.map(({ metadata }) => metadata?.name)).toEqual(['cart-0', storefront, storefront, 'web']);
+  expect(await names('Secret')).toContain('word');
+  expect(await configMaps()).toEqual(['after-snapshot', 'in-snapshot']);
+  expect(await host.kubectl('exec', 'cart-0', '--', 'cat', '/data/kept.txt')).toContain('written-before-the-upgrade');
+  expect(read(`workspaces/${id}/shop.yaml`).trimEnd()).toMatch(/# edited and saved by the learner$/);
+  expect(read(`workspaces/${id}/pod.yaml`)).toMatch(/name: web\n[^]*status: \{\}\n$/);
+}
+
+describe('the data folder of c92cd49', () => {
+  const exam = async () => (await host.ask('exam:list'))[0]!;
+
+  test('keeps its settings, terminals, draft and chapter', async () => {
+    unpack('c92cd49');
+    expect(validators['settings:set'].parse(JSON.parse(read('settings.json')))).toMatchObject({
+      theme: 'dark',
+      terminalFontSize: 14,
+      skipStartupFiles: true,
+      chapter: 'exam-1-task-2',
+    });
+    expect(await host.ask('practice:conditions')).toBe(true);
+    expect(new SavedState(host.data).read('playground-1', 'layout', terminalLayout)).toMatchObject({ view: 'editor' });
+    expect(await firstOutputOfTerminal('playground-1')).toContain('lab snapshot');
+    expect(new SavedState(host.data, 'state').read('playground-1', 'editor', editorSession)).toMatchObject({
+      active: 'pod.yaml',
+      files: [{ draft: { text: expect.stringMatching(/\n# unsaved draft: grüße 世界$/) as string } }],
+    });
+
+    const firstApp = await host.ask('lab:open', { chapter: 'first-app' });
+    expect(firstApp).toMatchObject({ setup: { state: 'ready' }, stepsDone: 3 });
+    expect(firstApp.steps[3]).toMatchObject({ isActive: true, hints: [expect.any(String)] });
+    expect(await find('Deployment', 'hello')).toMatchObject({ status: { readyReplicas: 1 } });
+    expect(await find('Service', 'hello')).toMatchObject({ spec: { clusterIP: '10.96.77.46' } });
+    expect(await host.lab('http', 'hello.default')).toContain('HTTP 200');
+    expect(await find('ConfigMap', 'mine')).toMatchObject({ data: { text: 'grüße 世界' } });
+    expect(read('workspaces/first-app/notes.txt')).toBe('my notes\n');
+    expect(read('workspaces/first-app/own/mine.yaml')).toContain('name: mine');
+  });
+
+  test('grades that exam if it ran out meanwhile', async () => {
+    unpack('c92cd49', -1);
+    await expect.poll(async () => (await exam()).state, { timeout: 110_000 }).toBe('finished');
+    expect((await exam()).score?.percent).toBe(5);
+    const resultOf = async (number: number) => (await host.ask('exam:task', { attempt: 'exam-1', number })).result;
+    expect(await resultOf(1)).toMatchObject({ points: 0, maxPoints: 3 });
+    expect(await resultOf(2)).toMatchObject({ points: 3, maxPoints: 3 });
+  });
+});
+
+test('a progress export of c92cd49 imports whole', async () => {
+  await host.ask('progress:import', { file: sample('c92cd49-progress.json') });
+  expect((await host.ask('lab:chapters')).find(({ id }) => id === 'first-app')).toMatchObject({ stepsDone: 3 });
+  expect(JSON.parse(read('practice.json'))).toMatchObject({ attempts: [{ score: 1 }, { score: 0.2 }] });
+  expect(await host.ask('exam:list')).toEqual([]);
+});
+
+test('a playground export of c92cd49 imports whole', async () => {
+  const { id } = await host.ask('playground:import', { file: sample('c92cd49-playground.zip') });
+  await open(id);
+  await expectShopOfC92cd49(id);
 });
