@@ -4,7 +4,12 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path, { posix } from 'node:path';
 import { promisify } from 'node:util';
-import { isKustomizationName, isRemoteReference, referencesOfField, rewriteKustomization } from '../base/real-programs/kustomization.ts';
+import {
+  isKustomizationName,
+  isRemoteReference,
+  referencesOfField,
+  rewriteKustomization,
+} from '../base/real-programs/kustomization.ts';
 import { isPortablePath } from '../base/real-programs/protocol.ts';
 import { readYaml } from '../base/yaml/read-yaml.ts';
 import type { CheckContext } from './checks/check.ts';

@@ -7,7 +7,14 @@ import type { Screen } from './screen.ts';
 export type Spawn = (
   file: string,
   args: string[],
-  options: { name: string; cols: number; rows: number; cwd: string; env: Record<string, string>; useConptyDll?: boolean },
+  options: {
+    name: string;
+    cols: number;
+    rows: number;
+    cwd: string;
+    env: Record<string, string>;
+    useConptyDll?: boolean;
+  },
 ) => IPty;
 
 /** What a shell printed; `at`: how many characters it had printed before. */

@@ -12,7 +12,8 @@ import type { FileCopy, ProgramRequest } from '../../../base/real-programs/proto
 import { ProgramRunner, type RunnerOptions } from './program-runner.ts';
 
 const HAS_SANDBOX =
-  process.platform === 'darwin' || spawnSync('unshare', ['--map-root-user', '--mount', '--root=/', 'true']).status === 0;
+  process.platform === 'darwin' ||
+  spawnSync('unshare', ['--map-root-user', '--mount', '--root=/', 'true']).status === 0;
 const MARKER = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: marker}\n';
 
 /** Stands for the learner's files. */
@@ -40,12 +41,25 @@ afterEach(() => {
 const file = (nodePath: string, text: string): FileCopy => ({ path: nodePath, data: btoa(text) });
 
 /** @returns all that the program printed */
-async function run(line: string, more: Partial<ProgramRequest> = {}, options: Partial<RunnerOptions> = {}): Promise<string> {
+async function run(
+  line: string,
+  more: Partial<ProgramRequest> = {},
+  options: Partial<RunnerOptions> = {},
+): Promise<string> {
   const [program, ...args] = line.split(' ') as [ProgramRequest['program'], ...string[]];
   const kubeconfig = `{current-context: a, contexts: [{name: a, context: {cluster: a}}],
     clusters: [{name: a, cluster: {server: 'http://127.0.0.1:${port}'}}]}`;
   const files = [{ ...file('/config', kubeconfig), isKubeconfig: true }, ...(more.files ?? [])];
-  const request: ProgramRequest = { program, args, cwd: '/tmp', kubeconfigs: ['/config'], input: 'none', edits: false, ...more, files };
+  const request: ProgramRequest = {
+    program,
+    args,
+    cwd: '/tmp',
+    kubeconfigs: ['/config'],
+    input: 'none',
+    edits: false,
+    ...more,
+    files,
+  };
   const tools = path.resolve('.cache/tools');
   const events = new EventEmitter();
   let output = '';
@@ -64,7 +78,10 @@ async function run(line: string, more: Partial<ProgramRequest> = {}, options: Pa
 describe.skipIf(!HAS_SANDBOX)('in the sandbox', () => {
   it('a program cannot overwrite a file of the computer', async () => {
     const name = `x/${'../'.repeat(16)}${outside}/marker`;
-    const files = [file('/tmp/kustomization.yaml', 'resources: [a.yaml]'), file('/tmp/a.yaml', MARKER.replace('marker', name))];
+    const files = [
+      file('/tmp/kustomization.yaml', 'resources: [a.yaml]'),
+      file('/tmp/a.yaml', MARKER.replace('marker', name)),
+    ];
     const output = await run('kubectl kustomize . --output=.', { files });
     expect(readFileSync(path.join(outside, 'marker.yaml'), 'utf8')).toBe(MARKER);
     expect(output).toContain('marker.yaml');
@@ -76,10 +93,13 @@ describe.skipIf(!HAS_SANDBOX)('in the sandbox', () => {
   });
 });
 
-it.for(['/bin/false', '/missing/sandbox', '/usr/bin/true'])('runs without a sandbox that fails its probe: %s', async (command) => {
-  const sandbox: RunnerOptions['sandbox'] = () => (argv) => [command, ...argv];
-  expect(await run(`kubectl kustomize ${outside}`, {}, { sandbox })).toContain('name: marker');
-});
+it.for(['/bin/false', '/missing/sandbox', '/usr/bin/true'])(
+  'runs without a sandbox that fails its probe: %s',
+  async (command) => {
+    const sandbox: RunnerOptions['sandbox'] = () => (argv) => [command, ...argv];
+    expect(await run(`kubectl kustomize ${outside}`, {}, { sandbox })).toContain('name: marker');
+  },
+);
 
 // In capitals, Go does not know the name as this computer's, and treats it as any other host.
 it.for(['http', 'https'])('refuses another server over %s', async (scheme) => {

@@ -18,7 +18,8 @@ const VALIDATES_VALUES = /^(install|upgrade|template|lint)$/;
 export function containHelm(line: CommandLine, copies: FileCopies): CommandLine {
   const flags = line.flags.map((flag) => ({ name: flag.name, value: containedValue(flag, copies) }));
   const operands = containedOperands(line, copies);
-  if (line.command === 'package') for (const path of line.operands.length > 0 ? line.operands : ['.']) rewriteChartFile(path, copies);
+  if (line.command === 'package')
+    for (const path of line.operands.length > 0 ? line.operands : ['.']) rewriteChartFile(path, copies);
   if (VALIDATES_VALUES.test(line.command) && mayReferOutside(copies))
     flags.push({ name: 'skip-schema-validation', value: undefined });
   return { ...line, flags, operands };

@@ -7,8 +7,7 @@ import { CommandError, refusal } from './refusal.ts';
 
 const REFUSED_FLAGS =
   /^(cache-dir|kuberc|profile-output|enable-alpha-plugins|enable-helm|helm-.*|load-restrictor|mount|network.*|as-current-user|exec-.*|auth-provider.*|proxy-url|output-directory)$/;
-const FILE_FLAGS =
-  /^(cert|key|certificate-authority|client-certificate|client-key|patch-file|custom)$/;
+const FILE_FLAGS = /^(cert|key|certificate-authority|client-certificate|client-key|patch-file|custom)$/;
 /** `-o go-template-file=PATH` and its like. */
 const FORMAT_FILE = /^([^=]*file[^=]*)(?:=([^]*))?$/i;
 const STANDARD_INPUT = ['-', '/dev/stdin'];
@@ -29,7 +28,8 @@ export function outputFileOf(line: CommandLine, copies: FileCopies): string | un
   if (!typed) return undefined;
   const path = copies.resolve(typed);
   if (copies.files.isDirectory(path)) throw refusal('kubectl kustomize -o with a folder');
-  if (!copies.files.isDirectory(posix.dirname(path))) throw new CommandError(`open ${typed}: no such file or directory`);
+  if (!copies.files.isDirectory(posix.dirname(path)))
+    throw new CommandError(`open ${typed}: no such file or directory`);
   return path;
 }
 

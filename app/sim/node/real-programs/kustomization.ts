@@ -35,7 +35,8 @@ function visit(copies: FileCopies, directory: string, seen: Set<string>): void {
   for (const file of KUSTOMIZATION_NAMES.map((name) => join(directory, name))) {
     if (!copies.files.isFile(file)) continue;
     const kustomization = read(copies, file);
-    for (const [name, text] of rewriteKustomization(baseOf(file), kustomization)) copies.put(join(directory, name), text);
+    for (const [name, text] of rewriteKustomization(baseOf(file), kustomization))
+      copies.put(join(directory, name), text);
     for (const reference of referencesOf(kustomization)) {
       const path = resolveReference(copies, directory, reference);
       if (copies.files.isDirectory(path)) visit(copies, path, seen);

@@ -151,7 +151,9 @@ it('gives kustomize an inline patch as a file, so that it cannot be taken for a 
   const patch = 'https://example.test/a#: b\nc: d';
   const files = { '/k/kustomization.yaml': JSON.stringify({ patchesStrategicMerge: [patch, 'own.yaml'] }) };
   const request = plan('kubectl kustomize /k', files);
-  expect(textOf(request, '/k/kustomization.yaml')).toBe('{"patchesStrategicMerge":[".inline-patch-1.yaml","own.yaml"]}');
+  expect(textOf(request, '/k/kustomization.yaml')).toBe(
+    '{"patchesStrategicMerge":[".inline-patch-1.yaml","own.yaml"]}',
+  );
   expect(textOf(request, '/k/.inline-patch-1.yaml')).toBe(patch);
 });
 
