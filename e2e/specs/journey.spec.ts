@@ -93,7 +93,7 @@ test('replays kubectl apply with the cluster as it was at each hop, saves it, an
 });
 
 test('replays self-healing in beats, opens one into hops, and saves what is shown', async ({ orrery }) => {
-  const { app, window } = await orrery.start();
+  const { app, window } = await orrery.start({}, 'playground');
   const { page, terminal } = window;
   const bar = page.getByRole('region', { name: 'Replay' });
   const sentence = bar.getByRole('status');

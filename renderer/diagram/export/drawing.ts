@@ -32,9 +32,9 @@ function shapesOf(element: Element, outerScale: number, edge: number): SVGElemen
   if (element instanceof SVGSVGElement) return [copyOf(element)];
   const box = element.getBoundingClientRect();
   const scale = outerScale * Number(style.zoom) * new DOMMatrix(style.transform).a;
-  const overflows = element.scrollWidth > element.clientWidth || element.scrollHeight > element.clientHeight;
-  const isClipped = overflows && style.overflowX !== 'visible';
-  const innerEdge = isClipped && style.textOverflow === 'ellipsis' ? box.right : edge;
+  const isTooWide = element.scrollWidth > element.clientWidth;
+  const isClipped = style.overflowX !== 'visible' && (isTooWide || element.scrollHeight > element.clientHeight);
+  const innerEdge = isTooWide && style.textOverflow === 'ellipsis' ? box.right : edge;
   const content = inPaintOrder(element.childNodes).flatMap((node) => {
     if (node instanceof Text) return textLines(node, style, scale, innerEdge);
     return node instanceof Element ? shapesOf(node, scale, innerEdge) : [];

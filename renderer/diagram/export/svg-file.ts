@@ -45,7 +45,7 @@ export function svgFile({ title, slides, secondsPerSlide, colors, measure }: Svg
         opacity: Number(index === slides.length - 1),
         style: `animation-delay:${(index - slides.length) * secondsPerSlide}s`,
       },
-      svgElement('g', { transform: `translate(0 ${top})` }, drawing.shapes),
+      svgElement('g', { transform: `translate(0 ${top})` }, withOwnIds(drawing.shapes, `slide-${index}`)),
       ...captions[index]!.map((text, row) => line(text, bottom + (row + 1) * LINE_HEIGHT)),
       ...bar((index + 1) / slides.length, colors.accent),
     ),
@@ -67,6 +67,17 @@ export function svgFile({ title, slides, secondsPerSlide, colors, measure }: Svg
   );
   // XML cannot hold control characters, not even as references.
   return `${new XMLSerializer().serializeToString(svg).replaceAll(/\p{Cc}/gu, ' ')}\n`;
+}
+
+/** Each slide has its own arrowheads, which may differ in colour. */
+function withOwnIds(shapes: SVGElement, prefix: string): SVGElement {
+  const copy = shapes.cloneNode(true) as SVGElement;
+  for (const element of copy.querySelectorAll('*'))
+    for (const attribute of element.attributes) {
+      const { name, value } = attribute;
+      attribute.value = name === 'id' ? `${prefix}-${value}` : value.replace(/^url\("?#/, `$&${prefix}-`);
+    }
+  return copy;
 }
 
 function wrap(sentence: string, width: number, measure: MeasureText): string[] {
