@@ -1,12 +1,18 @@
 import type { LabCommand } from './command.ts';
 
+const MAX_SKIP_SECONDS = 600;
+
 export const clockCommand: LabCommand = {
   section: 'time',
-  usage: ['lab clock [pause|resume|step|speed X]  Show or change the simulated clock'],
+  usage: ['lab clock [pause|resume|step|speed X]  Show or change the simulated clock',
+    'lab clock skip SECONDS                 Let that much time pass at once'],
   assistance: 'power',
-  async run([verb, speed], { cluster }) {
+  async run([verb, argument], { cluster }) {
+    const amount = Number(argument);
+    if (verb === 'skip' && !(amount > 0 && amount <= MAX_SKIP_SECONDS))
+      throw new Error(`usage: lab clock skip SECONDS, up to ${MAX_SKIP_SECONDS}`);
     const isKnown =
-      verb === undefined || ['pause', 'resume', 'step'].includes(verb) || (verb === 'speed' && Number(speed) > 0);
+      verb === undefined || ['pause', 'resume', 'step', 'skip'].includes(verb) || (verb === 'speed' && amount > 0);
     if (!isKnown) throw new Error('usage: lab clock pause, resume, step or speed X');
     const time = cluster.capability('time');
     // No failure: a chapter that goes on after a wait does so here too, only later.
@@ -15,7 +21,8 @@ export const clockCommand: LabCommand = {
     if (verb === 'pause') time.pause();
     else if (verb === 'resume') time.resume();
     else if (verb === 'step') await time.step();
-    else if (verb === 'speed') time.setSpeed(Number(speed));
+    else if (verb === 'speed') time.setSpeed(amount);
+    else if (verb === 'skip') await time.advance(Math.round(amount * 1_000));
     const { now, paused, speed: current } = time.state;
     return `${new Date(now).toISOString()}  ${paused ? 'paused' : `${current}×`}${apart(now - Date.now())}`;
   },

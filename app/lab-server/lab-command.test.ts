@@ -17,6 +17,16 @@ it.each([
   });
 });
 
+it('skips a bounded number of seconds', async () => {
+  const skipped: number[] = [];
+  const context = withTime({ state: { now: Date.now(), speed: 1 }, advance: (ms: number) => skipped.push(ms) });
+  const codes = [];
+  for (const seconds of ['0.25', '600', '601', '0', '-1', 'soon'])
+    codes.push((await runLabCommand(['clock', 'skip', seconds], context)).code);
+  expect(codes).toEqual([0, 0, 1, 1, 1, 1]);
+  expect(skipped).toEqual([250, 600_000]);
+});
+
 it.each([['clock'], ['clock', 'speed', '20'], ['clock', 'pause']])(
   'says of a real cluster, asked for %s %s %s, that its time is real',
   async (...argv) => {

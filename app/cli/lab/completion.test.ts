@@ -13,7 +13,7 @@ test.each([
   ['lab component stop kube-', ['kube-scheduler']],
   ['lab shell ', ['worker-1']],
   ['lab cloud outage ', ['off', 'on']],
-  ['lab clock s', ['speed', 'step']],
+  ['lab clock s', ['skip', 'speed', 'step']],
   ['lab snapshot e', ['export']],
   ['lab why pod/web --j', ['--json']],
   ['lab open p', ['path-of-apply', 'playground']],
