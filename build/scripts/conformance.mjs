@@ -6,8 +6,8 @@
 //
 //   PATTERN    only those whose name contains it: api/, rbac-can-i
 //   --accept   add to that list what is equal now
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { readArguments } from './arguments.mjs';
@@ -18,9 +18,17 @@ import { capture } from './run.mjs';
 import { withCluster } from './with-cluster.mjs';
 
 const GROUPS = { api: ['--addons', 'none'], workloads: ['--addons', 'none'], runtime: ['--addons', 'dns'] };
+const MAX_LANES = 6;
 const runner = path.join(root, 'e2e/conformance/transcripts.mjs');
 const recordings = process.env['ORRERY_RECORDINGS'];
 const equalFile = path.join(root, 'e2e/conformance/equal.txt');
+
+const isAlone = (file) => /^#: alone$/m.test(readFileSync(file, 'utf8'));
+
+let loading;
+/** A fresh clone has no packages yet when this module is loaded. */
+const labServer = () =>
+  (loading ??= import('tsx/esm/api').then(({ tsImport }) => tsImport('../../app/lab-server/find-cluster.ts', import.meta.url)));
 
 /** The transcripts of a group: the repository's, and those in ORRERY_RECORDINGS that the repository does not have. */
 function transcriptsOf(group, pattern) {
@@ -38,46 +46,38 @@ function transcriptsOf(group, pattern) {
   return [...found.values()].sort();
 }
 
-/** Replays all that match; `only`: just those files. Returns one result a command, with an id that stays the same. */
-export async function replay(pattern = '', only, jobs = 6) {
+/** Returns one result a command, with an id that stays the same. */
+async function replayFile(group, file, { kubeconfig, pid }) {
   const { kubectl } = await ensureKubectl();
+  const { headlessSocket } = await labServer();
+  const report = path.join(path.dirname(kubeconfig), 'report.json');
+  const flags = { kubeconfig, kubectl, report, 'lab-socket': headlessSocket(kubeconfig), 'cluster-pid': String(pid) };
+  const args = Object.entries(flags).flatMap(([name, value]) => [`--${name}`, value]);
+  const { code, output } = await capture(process.execPath, [runner, 'replay', ...args, file], {
+    // kubectl lives for a moment: collecting its garbage is a fifth of its work.
+    env: { ...process.env, GOGC: '800', PATH: `${tools}${path.delimiter}${process.env.PATH}` },
+  });
+  if (code !== 0) throw new Error(`${file} could not be replayed:\n${output}`);
+  const results = JSON.parse(readFileSync(report, 'utf8'));
+  return results.map((result, index) => ({ ...result, id: `${group}/${result.file}#${index + 1}` }));
+}
+
+/**
+ * Replays all that match; `only`: just those files. Each lane has a cluster of its own and plays one transcript at a
+ * time, so a transcript meets no other's definitions or nodes, and the clock can skip its waits.
+ */
+export async function replay(pattern = '', only, lanes = Math.min(MAX_LANES, availableParallelism() + 1)) {
   const results = [];
   for (const [group, args] of Object.entries(GROUPS)) {
     const files = transcriptsOf(group, pattern).filter((file) => !only || only.has(`${group}/${path.basename(file)}`));
-    if (files.length === 0) continue;
-    const folder = mkdtempSync(path.join(tmpdir(), 'orrery-conformance-'));
-    const report = path.join(folder, 'report.json');
-    await withCluster(args, ({ kubeconfig }) =>
-      capture(
-        process.execPath,
-        [
-          runner,
-          'replay',
-          '--kubeconfig',
-          kubeconfig,
-          '--kubectl',
-          kubectl,
-          '--jobs',
-          String(jobs),
-          '--timeout',
-          '120',
-          '--report',
-          report,
-          ...files,
-        ],
-        // kubectl lives for a moment: collecting its garbage is a fifth of its work.
-        { env: { ...process.env, GOGC: '800', PATH: `${tools}${path.delimiter}${process.env.PATH}` } },
-      ),
-    );
-    const counts = new Map();
-    for (const result of JSON.parse(readFileSync(report, 'utf8'))) {
-      const index = (counts.get(result.file) ?? 0) + 1;
-      counts.set(result.file, index);
-      results.push({ ...result, id: `${group}/${result.file}#${index}` });
-    }
-    rmSync(folder, { recursive: true, force: true });
+    // Those that change nodes come last.
+    const queue = [...files.filter((file) => !isAlone(file)), ...files.filter(isAlone)];
+    const lane = async (cluster) => {
+      for (let file = queue.shift(); file; file = queue.shift()) results.push(...(await replayFile(group, file, cluster)));
+    };
+    await Promise.all(files.slice(0, lanes).map(() => withCluster(args, lane)));
   }
-  return results;
+  return results.sort((a, b) => a.id.localeCompare(b.id, 'en', { numeric: true }));
 }
 
 export function listedEqual() {
