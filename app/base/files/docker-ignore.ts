@@ -9,7 +9,10 @@ export interface IgnoreRules {
   readonly hasExceptions: boolean;
 }
 
-/** The rules of a `.dockerignore` file. The last one that matches decides. */
+/**
+ * The rules of a `.dockerignore` file. The last one that matches decides.
+ * `@balena/dockerignore` matches with backtracking, so a pattern such as `*a*a*a*a*b` could stall the cluster.
+ */
 export function parseDockerIgnore(text: string): IgnoreRules {
   const lines = text
     .split('\n')

@@ -1,4 +1,4 @@
-// Writes GNU tar archives.
+// Writes GNU tar archives, as the simulated `tar` must. tar-stream writes only ustar and pax, and only to a stream.
 
 const BLOCK = 512;
 const MAX_NAME_BYTES = 100;
