@@ -30,6 +30,7 @@ export class Course implements Disposable {
   /** The teacher's folder was opened, saved or closed. */
   readonly onDidChange = this.#onDidChange.event;
   readonly #root: string;
+  readonly #onUse: (folder: string) => void;
   readonly #builtIn: ReturnType<typeof scanChapters>;
   #glossary: readonly GlossaryEntry[] | undefined;
   #reference: Reference | undefined;
@@ -39,11 +40,14 @@ export class Course implements Disposable {
   #watchers: FSWatcher[] = [];
   #reloadTimer: NodeJS.Timeout | undefined;
 
-  constructor(root: string, read: ReadChapters = {}) {
+  /** @param onUse receives the folder of each chapter that is opened or searched */
+  constructor(root: string, read: ReadChapters = {}, onUse: (folder: string) => void = () => {}) {
+    this.#onUse = onUse;
     this.#root = root;
     this.#builtIn = scanChapters(root, read);
   }
 
+  /** For lists. The content of a chapter comes from {@link find}, which the test cache observes. */
   get chapters(): readonly LoadedChapter[] {
     return [...this.#builtIn.chapters, ...this.#custom];
   }
@@ -54,6 +58,7 @@ export class Course implements Disposable {
 
   /** Indexed on first use. */
   get reference(): Reference {
+    if (!this.#reference) for (const { folder } of this.#builtIn.chapters) this.#onUse(folder);
     return (this.#reference ??= new Reference(this.#root, this.#builtIn.chapters, this.glossary));
   }
 
@@ -71,7 +76,10 @@ export class Course implements Disposable {
 
   find(id: string): LoadedChapter {
     const found = this.chapters.find(({ chapter }) => chapter.id === id);
-    if (found) return found;
+    if (found) {
+      this.#onUse(found.folder);
+      return found;
+    }
     const problem = this.#builtIn.broken.map(brokenSummary).find((summary) => summary.id === id)?.problem;
     if (problem) throw new OrreryError('chapter-broken', `This chapter cannot be read. ${problem}`);
     throw new OrreryError('no-chapter', `There is no chapter ${id}.`);

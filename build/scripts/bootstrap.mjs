@@ -83,7 +83,7 @@ export async function ensureProcesses() {
   await once(
     'app',
     ['app', 'build/scripts/bundle-app.mjs', 'build/scripts/program.mjs', 'package-lock.json'],
-    ['out/main/main.cjs', 'out/hosts/labs-tool.mjs'],
+    ['out/main/main.cjs', 'out/hosts/labs-tool.mjs', 'out/advice-modules.json'],
     () => run(process.execPath, [path.join(root, 'build/scripts/bundle-app.mjs')]),
   );
 }

@@ -7,6 +7,7 @@ import { build } from 'esbuild';
 import { writeParts } from './parts.mjs';
 import { root } from './paths.mjs';
 import { bundleProgram } from './program.mjs';
+import { adviceModules, LABS_TOOL } from './suites/proof-program.mjs';
 
 const out = (...parts) => path.join(root, 'out', ...parts);
 const common = {
@@ -92,11 +93,13 @@ const results = await Promise.all([
   }),
   build({
     ...asModule,
-    entryPoints: [path.join(root, 'app/cli/labs-tool/labs-tool.ts')],
+    entryPoints: [path.join(root, LABS_TOOL)],
     outfile: out('hosts/labs-tool.mjs'),
   }),
   build({ ...asModule, entryPoints: [path.join(root, 'app/cli/lab/main.ts')], outfile: out('hosts/lab.mjs') }),
 ]);
+const labsTool = results.find(({ metafile }) => LABS_TOOL in metafile.inputs);
+writeFileSync(out('advice-modules.json'), JSON.stringify(adviceModules(labsTool.metafile.inputs)));
 // Whose work ended up inside: for the list of licences and the bill of materials.
 writeParts(out('parts.json'), [
   ...results.flatMap((result) => Object.keys(result?.metafile?.inputs ?? {})),

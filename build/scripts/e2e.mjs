@@ -47,23 +47,27 @@ export async function runEndToEnd(args = [], more = {}) {
     });
     const { stats, suites, errors } = JSON.parse(readFileSync(report, 'utf8'));
     const passed = stats.expected + stats.flaky;
+    const tests = testsOf(suites);
+    const namesOf = (outcome) => tests.filter(({ status }) => status === outcome).map(({ file, title }) => `${file}: ${title}`);
     return {
       passed,
-      failed: stats.unexpected + errors.length + (passed + stats.unexpected === 0 ? 1 : 0),
-      late: specsThatAre('flaky', suites),
-      skipped: specsThatAre('skipped', suites),
-      output: specsThatAre('unexpected', suites)
-        .map((title) => `failed twice: ${title}`)
+      failed: stats.unexpected + errors.length + (tests.length === 0 ? 1 : 0),
+      late: namesOf('flaky'),
+      skipped: namesOf('skipped'),
+      output: namesOf('unexpected')
+        .map((name) => `failed twice: ${name}`)
         .join('\n'),
+      // After an error outside a test, no result can be trusted.
+      tests: errors.length === 0 ? tests : [],
     };
   });
 }
 
-/** Titles of the specs with this outcome. */
-const specsThatAre = (outcome, suites = []) =>
+/** @returns {{ file: string, title: string, status: string }[]} */
+const testsOf = (suites = []) =>
   suites.flatMap(({ specs = [], suites: inner }) => [
-    ...specs.filter(({ tests }) => tests.some(({ status }) => status === outcome)).map(({ title }) => title),
-    ...specsThatAre(outcome, inner),
+    ...specs.flatMap(({ file, title, tests }) => tests.map(({ status }) => ({ file, title, status }))),
+    ...testsOf(inner),
   ]);
 
 if (import.meta.url === pathToFileURL(process.argv[1]).href) {

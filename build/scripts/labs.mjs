@@ -5,6 +5,7 @@ import path from 'node:path';
 import { bootstrap, ensureProcesses } from './bootstrap.mjs';
 import { fastRuntime } from './fast-runtime.mjs';
 import { root } from './paths.mjs';
+import { proofCacheSettings } from './suites/proof-program.mjs';
 
 await bootstrap({ withTools: true });
 await ensureProcesses();
@@ -15,9 +16,10 @@ const V8_FLAGS = [...GC_FLAGS, '--no-flush-bytecode'];
 const args = process.argv.slice(2);
 const isSimulated = ['check', 'grade', 'mutate'].includes(args[0]) && !args.some((arg) => arg.startsWith('--kind'));
 const { executable, env } = isSimulated ? fastRuntime() : { executable: process.execPath, env: process.env };
+const cacheSettings = args[0] === 'check' && isSimulated ? await proofCacheSettings() : {};
 const child = spawn(executable, [...V8_FLAGS, path.join(root, 'out/hosts/labs-tool.mjs'), ...args], {
   cwd: root,
   stdio: 'inherit',
-  env: { ...env, ORRERY_ROOT: root },
+  env: { ...env, ...cacheSettings, ORRERY_ROOT: root },
 });
 child.on('exit', (code) => process.exit(code ?? 1));

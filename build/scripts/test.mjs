@@ -1,13 +1,15 @@
 #!/usr/bin/env node
-// npm test [-- --all | --only LIST] [--no-cache]
+// npm test [-- --all | --only LIST] [--no-cache] [--shard I/N]
 //
-// From a fresh clone, sets up what is missing and runs the static checks, the unit tests, the API transcripts and one
+// From a fresh clone, sets up what is missing and runs the static checks, the unit tests, a few transcripts and one
 // pass through the real window. The last line is `N passed, N failed, N skipped`. The times go to .cache/test-times.json.
+// A suite that fails does not stop the others.
 //
-//   --all         then the long suites too: host, conformance, e2e, packaged, chapters, kind
+//   --all         then the long suites too: host, api-conformance, conformance, e2e, packaged, chapters, kind
 //   --only LIST   only these suites, by the names that a run prints: lint,unit
 //                 These run only when named: why, installer-smoke, npm-installs, wine
-//   --no-cache    also run the proofs whose inputs have passed before
+//   --no-cache    also run what has passed before with the same inputs. ORRERY_TEST_CACHE names the cache's folder
+//   --shard I/N   of the proofs, only the I-th of N parts
 import { readArguments } from './arguments.mjs';
 import { audit } from './audit.mjs';
 import { bootstrap, ensureApp, ensureHeadlessBundle, ensureRuntime } from './bootstrap.mjs';
@@ -20,47 +22,50 @@ import { runSuites } from './suites/report.mjs';
 import { limitSecondTries } from './suites/second-tries.mjs';
 import { installerSmoke } from './suites/smoke.mjs';
 import { staticChecks } from './suites/static-checks.mjs';
+import { prune, TestCache, testCacheFolder } from './suites/test-cache.mjs';
+import { inputsReader } from './suites/test-inputs.mjs';
 import { timesRecorder } from './suites/times.mjs';
 import { transcripts } from './suites/transcripts.mjs';
 import { hostTests, unitTests } from './suites/unit.mjs';
+import { windowTests } from './suites/window.mjs';
 import { wine } from './suites/wine.mjs';
 
 const { values } = readArguments(import.meta.url, {
-  options: { all: { type: 'boolean' }, only: { type: 'string' }, 'no-cache': { type: 'boolean' } },
+  options: { all: { type: 'boolean' }, only: { type: 'string' }, 'no-cache': { type: 'boolean' }, shard: { type: 'string' } },
 });
 
 /** Stored objects are frozen, so that code that mutates one fails. The other suites test the program as it ships. */
 const FROZEN = { KUBE_CACHE_MUTATION_DETECTOR: 'true' };
-const proofs = (name, ...args) => ({
-  name,
-  run: () => labProofs(name, [...args, ...(values['no-cache'] ? [] : ['--cache'])], FROZEN),
-});
+const proofFlags = [...(values['no-cache'] ? [] : ['--cache']), ...(values.shard ? ['--shard', values.shard] : [])];
+const proofs = (name, ...args) => ({ name, run: () => labProofs(name, [...args, ...proofFlags], FROZEN) });
 
 /** These need the cores at once and often wait, so they run one at a time, and all suites that compute give way to them. */
-const inRealTime = (name, run) => ({ name, run: limitSecondTries(name, run), lane: 'real time' });
+const inRealTime = (name, run) => ({ name, run: limitSecondTries(run), lane: 'real time' });
 
-const CHEAP = [
-  ...staticChecks,
-  { name: 'audit', run: audit, lane: 'real time' },
-  inRealTime('api-conformance', () => transcripts('api')),
-];
+/** From the API server to a running container. */
+const SAMPLE = ['api/apply-client', 'api/crd-columns', 'api/rbac-can-i', 'workloads/deploy-scaling', 'runtime/logs-basic'];
+
+const CHEAP = [...staticChecks(() => cache), { name: 'audit', run: audit, lane: 'real time' }];
+const TRANSCRIPTS = inRealTime('conformance-sample', () => transcripts(SAMPLE, cache));
 const UNIT = { name: 'unit', run: unitTests };
 const WINDOW = inRealTime('window', () => runEndToEnd(SMOKE_TEST));
 const LONG = [
-  inRealTime('conformance', () => transcripts('workloads', 'runtime')),
+  inRealTime('api-conformance', () => transcripts(['api/'], cache)),
+  inRealTime('conformance', () => transcripts(['workloads/', 'runtime/'], cache)),
   UNIT,
   { name: 'host', run: hostTests },
-  inRealTime('e2e', () => runEndToEnd([], FROZEN)),
+  inRealTime('e2e', () => windowTests(FROZEN, cache)),
   inRealTime('packaged', packagedApp),
   // Proofs have no limits in real time, so they can do with what the other suites leave of the cores.
   { ...proofs('chapters'), lane: 'proofs', after: ['unit', 'host'] },
-  { name: 'kind', run: () => kindSuite(values.only !== undefined), lane: 'kind', after: ['host', 'conformance'] },
+  { name: 'kind', run: () => kindSuite(values.only !== undefined, cache), lane: 'kind', after: ['host', 'conformance'] },
 ];
 
 const BY_NAME = [
   ...CHEAP,
   ...LONG,
-  // The e2e and chapters suites include these two.
+  // The long suites include these three.
+  TRANSCRIPTS,
   WINDOW,
   proofs('why', '--why'),
   { name: 'installer-smoke', run: installerSmoke, after: ['packaged', 'window', 'e2e'] },
@@ -78,12 +83,18 @@ function suiteNamed(wanted) {
 const named = values.only?.split(',').map(suiteNamed);
 const suites = named
   ? BY_NAME.filter((suite) => named.includes(suite))
-  : [...CHEAP, ...(values.all ? LONG : [UNIT, WINDOW])];
+  : [...CHEAP, ...(values.all ? LONG : [UNIT, TRANSCRIPTS, WINDOW])];
 await bootstrap({ withTools: true });
 // Unit tests and proofs are faster on Electron's runtime, so it comes first. The window's suite reports a failure here.
 const opensWindow = suites.some(({ name }) => name === 'window' || name === 'e2e');
 const runtime = opensWindow && ensureRuntime({ display: true }).catch((error) => console.log(error.message));
+const cacheFolder = await testCacheFolder();
+prune(cacheFolder);
 await ensureHeadlessBundle();
 await ensureApp();
 await runtime;
+const cache = new TestCache(cacheFolder, await inputsReader(), !values['no-cache']);
+// Only a file that was saved meanwhile is built again. The cache must describe what is tested.
+await ensureHeadlessBundle();
+await ensureApp();
 process.exitCode = (await runSuites(suites, console.log, timesRecorder())) ? 0 : 1;

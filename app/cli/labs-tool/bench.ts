@@ -15,8 +15,8 @@ import type { Results } from '../../grading/grader.ts';
 import { hurry, strides } from '../../grading/pace.ts';
 import { playLine } from '../../course/run/solution.ts';
 import type { Goal } from '../../grading/scene.ts';
-import type { LabContext } from '../../lab-server/command.ts';
-import { listenForLab, standaloneContext } from '../../lab-server/lab-command.ts';
+import { COMMANDS } from '../../lab-server/commands.ts';
+import { listenForLab, standaloneContext, type ServerContext } from '../../lab-server/lab-command.ts';
 import { TaskRun, type DrawnTask } from '../../practice/index.ts';
 import type { Ground, GroundOptions } from './ground.ts';
 import { ScriptShell, type ScriptShellOptions, type ShellTools } from '../../course/solution-shell/script-shell.ts';
@@ -47,8 +47,10 @@ export class Bench {
   #shell: ScriptShell | HostShell | undefined;
   run!: ChapterRun;
   task!: TaskRun;
+  /** How often `lab error` has run. */
+  adviceRequests = 0;
   #open: ChapterRun | TaskRun | undefined;
-  #labContext!: { -readonly [K in keyof LabContext]: LabContext[K] };
+  #labContext!: { -readonly [K in keyof ServerContext]: ServerContext[K] };
 
   constructor(tools: ShellTools, makeGround: (options: GroundOptions) => Promise<Ground>) {
     this.#tools = tools;
@@ -79,7 +81,11 @@ export class Bench {
     // An inventory lists every kind at once.
     setMaxListeners(0, signal);
     this.#ground = await this.#makeGround({ folder: this.folder, tools: this.#tools.tools, clock: this.clock, signal });
-    this.#labContext = standaloneContext(this.cluster);
+    const error = (args: readonly string[]): Promise<string> | string => {
+      this.adviceRequests++;
+      return COMMANDS.error.run(args, this.#labContext);
+    };
+    this.#labContext = { ...standaloneContext(this.cluster), appCommands: { error } };
     this.#server = await listenForLab(this.shellOptions.socket, this.#labContext);
     this.#server.once('close', () => this.explanations.dispose());
   }

@@ -23,6 +23,8 @@ export interface Outcome {
   readonly title: string;
   readonly problems: readonly string[];
   readonly ms?: number;
+  /** It ran `lab error`, whose code the proof cache does not cover. */
+  readonly hasUsedAdvice?: boolean;
 }
 
 /** A lane is this program again, with the same arguments. It builds the same list of jobs and is sent their indexes. */
@@ -45,16 +47,18 @@ async function work(
     benches.set(ground, bench);
     return bench;
   };
+  const adviceRequests = (): number => [...benches.values()].reduce((sum, bench) => sum + bench.adviceRequests, 0);
   for (let job = await next(); job; job = await next()) {
     const started = performance.now();
     const problems: string[] = [];
+    const adviceBefore = adviceRequests();
     try {
       if ('read' in job) problems.push(...job.read());
       else for await (const problem of job.run(await benchOn(job.ground))) problems.push(problem);
     } catch (error) {
       problems.push(error instanceof Error ? error.message : String(error));
     }
-    report({ title: job.title, problems, ms: performance.now() - started });
+    report({ title: job.title, problems, ms: performance.now() - started, hasUsedAdvice: adviceRequests() > adviceBefore });
   }
   for (const bench of benches.values()) await bench.dispose();
 }

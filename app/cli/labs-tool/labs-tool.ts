@@ -18,8 +18,8 @@ import { kindTaskJobs } from './kind-task-jobs.ts';
 import { changedTasks, mutationJobs } from './mutation-proof.ts';
 import { newChapter } from './new.ts';
 import { ProofCache } from './proof-cache.ts';
-import { sharedInputs } from './proof-inputs.ts';
 import { proofsOf, routesAndSolutionPass, solutionPasses } from './proofs.ts';
+import { parseShard, shareOf } from './shard.ts';
 import { taskJobs } from './task-jobs.ts';
 import { courseProblems, textProofs } from './text-proofs.ts';
 import { tryChapter, tryTask } from './try.ts';
@@ -35,6 +35,7 @@ const USAGE = `npm run labs -- check [CHAPTER|TASK...]     prove every chapter a
                   --why                     only that Why finds each fault and raises no false alarm
                   --step ID                 only the faults, alternative and wrong solutions of one step, drill or incident
                   --cache                   leave out the proofs whose inputs have passed before
+                  --shard I/N               only the I-th of N parts of the proofs
                   --kind NAME               on a kind cluster, which is created if needed; tasks only if asked for
                   --course                  with --kind: the solutions in course order, with no cleaning but Orrery's own
                   --routes                  with --course: also the faults, alternative and wrong solutions of each step
@@ -55,6 +56,7 @@ const OPTIONS = {
   folder: { type: 'string' },
   jobs: { type: 'string' },
   seed: { type: 'string' },
+  shard: { type: 'string' },
   variant: { type: 'string' },
   changed: { type: 'string' },
   tasks: { type: 'boolean' },
@@ -138,7 +140,8 @@ function chapterJobs(names: readonly string[], flags: Flags): Job[] {
     ...chapter.drills.flatMap((drill) => [drill, ...drill.pool]),
   ]);
   if (only !== undefined && !steps.some(({ id }) => id === only)) throw new Error(`there is no step ${only}`);
-  if (!isLane && !flags.why && !flags.course) checkText(scanned, chosen, flags);
+  const isFirstShard = parseShard(flags.shard).index === 1;
+  if (!isLane && isFirstShard && !flags.why && !flags.course) checkText(scanned, chosen, flags);
   const ground: ClusterJob['ground'] =
     kind === undefined ? simulated : (options) => kindCluster(kind, options, { cleansBetweenProofs: !flags.course });
   const jobs: Job[] = [];
@@ -205,23 +208,21 @@ function practiceJobs(library: TaskLibrary, names: readonly string[], flags: Fla
   return [files, ...ids.flatMap((id) => taskJobs(id, options))];
 }
 
-async function runUncached(jobs: readonly Job[], lanes: number, flags: Flags): Promise<void> {
-  const cache = new ProofCache(
-    path.join(root, '.cache/proofs'),
-    sharedInputs(root, import.meta.dirname, seedOf(flags)),
-  );
+async function prove(jobs: readonly Job[], lanes: number, flags: Flags): Promise<void> {
+  const cache = isLane ? undefined : ProofCache.from(process.env, seedOf(flags));
   const isDue = (job: Job): boolean => {
-    if (!cache.hasPassed(job)) return true;
+    // Asked in any case, because a run without --cache records its results too.
+    if (!cache?.hasPassed(job) || !flags.cache) return true;
     total.cached++;
     console.log(`cached ${job.title}`);
     return false;
   };
   const reportAndRecord = (outcome: Outcome): void => {
     report(outcome);
-    cache.record(outcome.title, outcome.problems.length === 0);
+    cache?.record(outcome.title, outcome.problems.length === 0 && !outcome.hasUsedAdvice);
   };
   await runJobs(jobs, lanes, tools, reportAndRecord, isDue);
-  console.log(`${total.cached} cached`);
+  if (flags.cache && !isLane) console.log(`${total.cached} cached`);
 }
 
 async function check(names: readonly string[], flags: Flags): Promise<void> {
@@ -234,14 +235,15 @@ async function check(names: readonly string[], flags: Flags): Promise<void> {
   if (flags.course && (flags.kind === undefined || flags.why || flags.step || flags.text))
     throw new Error('--course needs --kind NAME, and does not go with --why, --step or --text');
   if (flags.routes && !flags.course) throw new Error('--routes needs --course');
+  if (flags.course && flags.shard) throw new Error('--course does not go with --shard');
+  const shard = parseShard(flags.shard);
   const hasChapters = names.length === 0 ? !flags.tasks && !flags['exam-conditions'] : chapterNames.length > 0;
   const hasTasks = names.length === 0 ? !isAboutChapters && (flags.tasks || !flags.kind) : taskNames.length > 0;
   const jobs = [
     ...(hasChapters ? chapterJobs(chapterNames, flags) : []),
     ...(hasTasks ? practiceJobs(library, taskNames, flags) : []),
   ];
-  if (flags.cache && !isLane) await runUncached(jobs, lanesFor(flags, names), flags);
-  else await runJobs(jobs, lanesFor(flags, names), tools, report);
+  await prove(shareOf(jobs, shard), lanesFor(flags, names), flags);
   if (!isLane) console.log(`${total.passed} passed, ${total.failed} failed`);
 }
 

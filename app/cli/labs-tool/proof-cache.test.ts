@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, cpSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
@@ -7,13 +7,13 @@ import { ProofCache } from './proof-cache.ts';
 let folder: string;
 const at = (name: string) => path.join(folder, name);
 const proof = () => ({ title: 'dns: the solution passes', inputs: [at('dns')] });
-const open = (seed = 0) => new ProofCache(at('cache'), { files: [at('kubectl')], settings: { seed } });
+const open = (seed = 0, program = 'first') =>
+  ProofCache.from({ ORRERY_TEST_CACHE: at('cache'), ORRERY_PROOF_PROGRAM: program }, seed)!;
 
 beforeEach(() => {
   folder = mkdtempSync(path.join(tmpdir(), 'orrery-proof-cache-'));
   mkdirSync(at('dns/files'), { recursive: true });
   writeFileSync(at('dns/files/pod.yaml'), 'a');
-  writeFileSync(at('kubectl'), 'a');
   const cache = open();
   cache.hasPassed(proof());
   cache.record(proof().title, true);
@@ -23,6 +23,7 @@ afterEach(() => rmSync(folder, { recursive: true }));
 it('knows a proof that passed with the same inputs, and no other', () => {
   writeFileSync(at('another-chapter.md'), 'new');
   expect(open().hasPassed(proof())).toBe(true);
+  expect(open(0, 'second').hasPassed(proof())).toBe(false);
   expect(open(1).hasPassed(proof())).toBe(false);
   expect(open().hasPassed({ ...proof(), title: 'dns: a slow reader passes' })).toBe(false);
   expect(open().hasPassed({ title: proof().title })).toBe(false);
@@ -32,7 +33,6 @@ it.each([
   ['an edited file', () => writeFileSync(at('dns/files/pod.yaml'), 'b')],
   ['a new file', () => writeFileSync(at('dns/empty'), '')],
   ['a renamed file', () => renameSync(at('dns/files/pod.yaml'), at('dns/files/web.yaml'))],
-  ['another program', () => writeFileSync(at('kubectl'), 'b')],
 ])('runs it again after %s', (_, change) => {
   change();
   expect(open().hasPassed(proof())).toBe(false);
@@ -47,4 +47,19 @@ it.each([
   meanwhile();
   cache.record(proof().title, isPassed);
   expect(open().hasPassed(proof())).toBe(false);
+});
+
+it('knows the proof in another checkout, whatever its umask', () => {
+  cpSync(at('dns'), at('clone/dns'), { recursive: true });
+  chmodSync(at('clone/dns/files/pod.yaml'), 0o664);
+  expect(open().hasPassed({ ...proof(), inputs: [at('clone/dns')] })).toBe(true);
+});
+
+it('does not credit the old text with a pass of the edited one', () => {
+  const cache = open(1);
+  cache.hasPassed(proof());
+  writeFileSync(at('dns/files/pod.yaml'), 'b');
+  cache.record(proof().title, true);
+  writeFileSync(at('dns/files/pod.yaml'), 'a');
+  expect(open(1).hasPassed(proof())).toBe(false);
 });

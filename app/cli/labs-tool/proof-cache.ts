@@ -1,5 +1,5 @@
 import { createHash, type Hash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
 export interface CachedProof {
@@ -8,56 +8,67 @@ export interface CachedProof {
   readonly inputs?: readonly string[];
 }
 
-export interface SharedInputs {
-  /** Programs and data that every proof uses. */
-  readonly files: readonly string[];
-  /** Anything else that can change a result, such as a seed. */
-  readonly settings: unknown;
-}
-
-/** Remembers, for each proof, the hash of the inputs with which it last passed. */
+/**
+ * An empty file for each proof that has passed, named by the digest of its inputs.
+ * `build/scripts/labs.mjs` chooses the folder and bounds its size.
+ */
 export class ProofCache {
   readonly #folder: string;
   readonly #shared: string;
-  /** Taken before the proof runs: a file that is saved meanwhile has not been proved. */
-  readonly #hashes = new Map<string, string>();
+  readonly #asked = new Map<string, { readonly proof: CachedProof; readonly entry: string }>();
+  #hasWarned = false;
 
-  constructor(folder: string, { files, settings }: SharedInputs) {
-    this.#folder = folder;
-    this.#shared = hashOf(JSON.stringify(settings), files);
+  /** The cache that `build/scripts/labs.mjs` describes, with the digest of the program and the system. */
+  static from(environment: NodeJS.ProcessEnv, seed: number): ProofCache | undefined {
+    const { ORRERY_TEST_CACHE: folder, ORRERY_PROOF_PROGRAM: program } = environment;
+    return folder && program ? new ProofCache(folder, [program, seed, process.versions]) : undefined;
   }
 
-  hasPassed({ title, inputs }: CachedProof): boolean {
-    if (!inputs) return false;
-    const hash = hashOf(this.#shared, inputs);
-    this.#hashes.set(title, hash);
-    const file = this.#fileOf(title);
-    return existsSync(file) && readFileSync(file, 'utf8') === hash;
+  /** @param shared what can change the result of any proof */
+  private constructor(folder: string, shared: unknown) {
+    this.#folder = folder;
+    this.#shared = JSON.stringify(shared);
+  }
+
+  hasPassed(proof: CachedProof): boolean {
+    if (!proof.inputs) return false;
+    const entry = this.#entryOf(proof);
+    this.#asked.set(proof.title, { proof, entry });
+    try {
+      // The entries that were used longest ago are removed first.
+      utimesSync(entry, new Date(), new Date());
+      return true;
+    } catch {
+      return false;
+    }
   }
 
   /** Records the result of a proof that {@link hasPassed} was asked about. */
   record(title: string, isPassed: boolean): void {
-    const hash = this.#hashes.get(title);
-    if (hash === undefined) return;
-    mkdirSync(this.#folder, { recursive: true });
-    if (isPassed) writeFileSync(this.#fileOf(title), hash);
-    else rmSync(this.#fileOf(title), { force: true });
+    const asked = this.#asked.get(title);
+    if (!asked) return;
+    try {
+      mkdirSync(this.#folder, { recursive: true });
+      if (!isPassed) rmSync(asked.entry, { force: true });
+      // A file that was saved during the run may have been proved in either state.
+      else if (this.#entryOf(asked.proof) === asked.entry) writeFileSync(asked.entry, '');
+    } catch (error) {
+      if (!this.#hasWarned) console.log(`warning: results are not cached (ORRERY_TEST_CACHE moves the cache): ${String(error)}`);
+      this.#hasWarned = true;
+    }
   }
 
-  #fileOf(title: string): string {
-    return path.join(this.#folder, hashOf(title, []));
+  #entryOf({ title, inputs = [] }: CachedProof): string {
+    const hash = createHash('sha256').update(`${this.#shared}\0${title}`);
+    for (const file of inputs) addFile(hash, file, path.basename(file));
+    return path.join(this.#folder, hash.digest('hex'));
   }
 }
 
-function hashOf(text: string, files: readonly string[]): string {
-  const hash = createHash('sha256').update(text);
-  for (const file of files) addFile(hash, file, path.basename(file));
-  return hash.digest('hex');
-}
-
+/** Of a file's mode, only the executable bit is the same in every checkout. */
 function addFile(hash: Hash, file: string, name: string): void {
   const stat = statSync(file, { throwIfNoEntry: false });
-  if (stat?.isFile()) hash.update(`\0${name}\0${stat.mode}\0${stat.size}\0`).update(readFileSync(file));
+  if (stat?.isFile()) hash.update(`\0${name}\0${stat.mode & 0o100}\0${stat.size}\0`).update(readFileSync(file));
   if (!stat?.isDirectory()) return;
   for (const entry of readdirSync(file).sort()) addFile(hash, path.join(file, entry), `${name}/${entry}`);
 }

@@ -8,6 +8,7 @@ import type { Handlers, HostFolders, Push } from '../../contracts/ipc/host.ts';
 import type { Notice } from '../../contracts/ipc/index.ts';
 import { serveChapterFolder } from '../../course/chapter-folder.ts';
 import { ChapterKind } from '../../course/chapter-kind.ts';
+import { chapterLog } from '../../course/chapter-log.ts';
 import { Course, Progress, shapeFor, type ReadChapters } from '../../course/index.ts';
 import { serveCourse } from '../../course/serve-course.ts';
 import { settle } from '../../grading/settle.ts';
@@ -49,7 +50,7 @@ export async function startClusterHost(config: ClusterHostConfig, push: Push): P
   };
 
   const store = new WorkspaceStore(folders.data);
-  const course = new Course(folders.labs, chaptersOfBuild());
+  const course = new Course(folders.labs, chaptersOfBuild(), chapterLog(environment));
   const progress = new Progress(path.join(folders.data, 'progress.json'), notify, clock.now());
   const library = new TaskLibrary(folders.labs);
   const history = new PracticeHistory(path.join(folders.data, 'practice.json'), notify, clock.now());

@@ -5,19 +5,26 @@ import path from 'node:path';
 import { cache, tools } from '../paths.mjs';
 import { ensureProgram } from '../programs.mjs';
 import { capture } from '../run.mjs';
+import { ChapterLogs, specTest } from './window.mjs';
+
+/** @import { Result } from './report.mjs' */
+/** @import { Test, TestCache } from './test-cache.mjs' */
 
 const CLUSTER = 'orrery-suite';
 const NODES = [{ role: 'control-plane' }, { role: 'worker' }, { role: 'worker' }];
 const COURSE = ['build/scripts/labs.mjs', 'check', '--kind', CLUSTER, '--course'];
+const CHAPTERS = ['scheduler', 'kubelet-and-runtime'];
+const WINDOW = 'the window on kind';
+const WINDOW_SPEC = 'kind-workspaces.spec.ts';
 
 /** Arguments of node, by name. */
 const SHORT_PASS = {
   // Playwright empties its output folder, and the other window tests may be running.
-  'the window on kind': ['build/scripts/e2e.mjs', 'kind-workspaces.spec', '--output=.cache/kind-test-results'],
-  'two chapters in course order': [...COURSE, 'scheduler', 'kubelet-and-runtime'],
+  [WINDOW]: ['build/scripts/e2e.mjs', WINDOW_SPEC, '--output=.cache/kind-test-results'],
+  'two chapters in course order': [...COURSE, ...CHAPTERS],
 };
 const FULL_PASS = {
-  'the window on kind': SHORT_PASS['the window on kind'],
+  [WINDOW]: SHORT_PASS[WINDOW],
   'ownership on kind': ['node_modules/vitest/vitest.mjs', 'run', 'app/kind/ownership.cluster.test.ts'],
   'contexts on a real API server': [
     'node_modules/vitest/vitest.mjs',
@@ -30,15 +37,16 @@ const FULL_PASS = {
 /**
  * @typedef {object} Engine
  * @property {() => Promise<void>} create
- * @property {(args: string[]) => Promise<{ code: number, output: string }>} node
+ * @property {(args: string[], more: Record<string, string>) => Promise<{ code: number, output: string }>} node
  * @property {() => Promise<void>} remove
  */
 
 /**
- * @param {boolean} isNamed the suite was asked for by name, so it may take long and use this computer's Docker
- * @returns {Promise<import('./report.mjs').Result>}
+ * @param {boolean} isNamed the suite was asked for by name, so it may take long, uses no cache, and may use Docker
+ * @param {TestCache} testCache
+ * @returns {Promise<Result>}
  */
-export async function kindSuite(isNamed) {
+export async function kindSuite(isNamed, testCache) {
   const rig = process.env['ORRERY_KIND_RIG'];
   const pass = rig || !isNamed ? SHORT_PASS : FULL_PASS;
   const engine = rig ? onRig(rig) : isNamed ? await onDocker() : undefined;
@@ -46,23 +54,33 @@ export async function kindSuite(isNamed) {
     const need = isNamed ? 'Docker' : 'ORRERY_KIND_RIG, or npm test -- --only kind';
     return { passed: 0, failed: 0, skipped: Object.keys(pass).map((name) => `${name} (needs ${need})`) };
   }
+  const due = Object.entries(pass).filter(([name]) => isNamed || testCache.passesOf(testOf(name, testCache)) === 0);
+  const cached = Object.keys(pass).length - due.length;
+  if (due.length === 0) return { passed: 0, failed: 0, cached };
   const failures = [];
   try {
-    const problem = await engine.create().catch((/** @type {Error} */ error) => error);
-    // Where the rig's own script cannot build a cluster, no code of Orrery has run.
-    if (problem && rig && !isNamed) {
-      console.log(problem.message);
-      return { passed: 0, failed: 0, skipped: Object.keys(pass).map((name) => `${name} (the rig built no cluster)`) };
-    }
-    if (problem) throw problem;
-    for (const [name, args] of Object.entries(pass)) {
-      const { code, output } = await engine.node(args);
+    await engine.create();
+    for (const [name, args] of due) {
+      const logs = new ChapterLogs(testCache);
+      const { code, output } = await engine.node(args, logs.environment);
       if (code !== 0) failures.push(`FAILED ${name}\n${output}`);
+      const revealed = name === WINDOW ? logs.chaptersOf(WINDOW_SPEC) : [];
+      testCache.record([{ test: testOf(name, testCache), isPassed: code === 0, revealed }]);
+      logs.remove();
     }
   } finally {
     await engine.remove();
   }
-  return { passed: Object.keys(pass).length - failures.length, failed: failures.length, output: failures.join('\n') };
+  return { passed: due.length - failures.length, failed: failures.length, cached, output: failures.join('\n') };
+}
+
+/** Without a rig, one of its inputs is unknown, and it is never cached.
+ * @param {string} name @param {TestCache} testCache @returns {Test} */
+function testOf(name, testCache) {
+  const folderOf = (/** @type {string} */ id) =>
+    testCache.inputNames.find((input) => input.replace(/^labs\/\d+-/, '') === id) ?? id;
+  const own = name === WINDOW ? specTest(WINDOW_SPEC, testCache).inputs : ['system', 'source', ...CHAPTERS.map(folderOf)];
+  return { name: `kind: ${name}`, inputs: ['rig', ...own] };
 }
 
 /** @param {string} command @param {string[]} args @param {object} [options] */
@@ -79,7 +97,7 @@ function onRig(rig) {
       await succeed(rig, ['up']);
       await succeed(rig, ['create', CLUSTER]);
     },
-    node: (args) => capture(rig, ['run', process.execPath, ...args], { env }),
+    node: (args, more) => capture(rig, ['run', process.execPath, ...args], { env: { ...env, ...more } }),
     remove: () => succeed(rig, ['down']),
   };
 }
@@ -99,7 +117,7 @@ async function onDocker() {
   return {
     create: () =>
       succeed('kind', ['create', 'cluster', '--name', CLUSTER, '--config', config, '--wait', '180s'], { env }),
-    node: (args) => capture(process.execPath, args, { env }),
+    node: (args, more) => capture(process.execPath, args, { env: { ...env, ...more } }),
     remove: () => succeed('kind', ['delete', 'cluster', '--name', CLUSTER], { env }),
   };
 }

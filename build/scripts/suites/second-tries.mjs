@@ -1,33 +1,45 @@
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { cache } from '../paths.mjs';
+import { root } from '../paths.mjs';
 
 /** @import { Result } from './report.mjs' */
 
+const LIST = 'build/checks/second-tries.txt';
+
+/** @param {string} text lines of `NAME # REASON` @returns {string[]} the names */
+export function parseTolerated(text) {
+  const lines = text.split(/\r?\n/).filter((line) => line.trim() !== '' && !line.startsWith('#'));
+  return lines.map((line) => {
+    const [, name] = /^(\S.*?)\s+# \S/.exec(line) ?? [];
+    if (!name) throw new Error(`${LIST}: write "NAME # REASON" instead of "${line}"`);
+    return name;
+  });
+}
+
+export const toleratedTests = () => parseTolerated(readFileSync(path.join(root, LIST), 'utf8'));
+
 /**
- * A second try excuses a busy machine, not a flaky test: what needs it on two runs in a row fails.
- * @param {string} suite
+ * A test that passes only at its second try fails, unless it or its file is on the list.
  * @param {() => Promise<Result>} run
- * @param {string} folder holds, for each suite, the names that needed it in the last run
+ * @param {readonly string[]} tolerated
  * @returns {() => Promise<Result>}
  */
-export function limitSecondTries(suite, run, folder = path.join(cache, 'second-tries')) {
+export function limitSecondTries(run, tolerated = toleratedTests()) {
+  /** @param {string} name */
+  const isTolerated = (name) => tolerated.some((listed) => name === listed || name.startsWith(`${listed}: `));
   return async () => {
     const result = await run();
     const { late = [] } = result;
-    const file = path.join(folder, `${suite}.txt`);
-    const lastTime = existsSync(file) ? readFileSync(file, 'utf8').split('\n') : [];
-    mkdirSync(folder, { recursive: true });
-    writeFileSync(file, late.join('\n'));
-    const repeated = late.filter((name) => lastTime.includes(name));
-    if (repeated.length === 0) return result;
-    const complaints = repeated.map((name) => `needed its second try on two runs in a row: ${name}`);
+    const unlisted = late.filter((name) => !isTolerated(name));
+    if (unlisted.length === 0) return result;
+    const complaints = unlisted.map((name) => `failed, then passed at the second try: ${name}`);
+    const remedy = `Such a test is flaky. Fix the cause, or list it with a reason in ${LIST}.`;
     return {
       ...result,
-      passed: result.passed - repeated.length,
-      failed: result.failed + repeated.length,
-      late: late.filter((name) => !repeated.includes(name)),
-      output: [result.output, ...complaints].filter(Boolean).join('\n'),
+      passed: result.passed - unlisted.length,
+      failed: result.failed + unlisted.length,
+      late: late.filter(isTolerated),
+      output: [result.output, ...complaints, remedy].filter(Boolean).join('\n'),
     };
   };
 }

@@ -1,21 +1,26 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import path from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
-import { limitSecondTries } from './second-tries.mjs';
+import { existsSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { limitSecondTries, parseTolerated, toleratedTests } from './second-tries.mjs';
 
-it('fails a test that needs its second try on two runs in a row, and only then', async () => {
-  const folder = mkdtempSync(path.join(tmpdir(), 'orrery-tries-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  const run = (suite, ...late) => limitSecondTries(suite, async () => ({ passed: 5, failed: 0, late }), folder)();
-  expect(await run('e2e', 'a')).toMatchObject({ passed: 5, failed: 0 });
-  expect(await run('packaged', 'a')).toMatchObject({ failed: 0 });
-  expect(await run('e2e', 'a', 'b')).toEqual({
-    passed: 4,
-    failed: 1,
-    late: ['b'],
-    output: 'needed its second try on two runs in a row: a',
-  });
-  expect(await run('e2e')).toMatchObject({ failed: 0 });
-  expect(await run('e2e', 'a', 'b')).toMatchObject({ failed: 0 });
+const run = (late, tolerated) => limitSecondTries(async () => ({ passed: 5, failed: 0, late }), tolerated)();
+
+it('tolerates a second try of a listed test, or of any test in a listed file', async () => {
+  const late = ['api/leases.console', 'why.spec.ts: finds the cause'];
+  expect(await run(late, ['api/leases.console', 'why.spec.ts'])).toEqual({ passed: 5, failed: 0, late });
+});
+
+it('fails any other test that needed one, and says what to do', async () => {
+  const result = await run(['why.spec.ts: finds the cause', 'why.spec.ts: finds'], ['why.spec.ts: finds']);
+  expect(result).toMatchObject({ passed: 4, failed: 1, late: ['why.spec.ts: finds'] });
+  expect(result.output).toMatch(/second try: why.spec.ts: finds the cause\n.*second-tries\.txt/);
+});
+
+it('wants a reason for each name', () => {
+  expect(parseTolerated('# comment\r\n\r\na.spec.ts: b  # slow\r\n')).toEqual(['a.spec.ts: b']);
+  expect(() => parseTolerated('a.spec.ts\n')).toThrow('NAME # REASON');
+});
+
+it('lists only files that exist', () => {
+  const exists = (file) => existsSync(`e2e/specs/${file}`) || existsSync(`e2e/conformance/transcripts/${file}`);
+  expect(toleratedTests().filter((name) => !exists(name.split(': ')[0]))).toEqual([]);
 });

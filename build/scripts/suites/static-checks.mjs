@@ -1,8 +1,10 @@
 import { olderFiles } from '../../checks/older-files.mjs';
 import { capture } from '../run.mjs';
 import { lowPriority } from './priority.mjs';
+import { isCode } from './test-inputs.mjs';
 
 /** @import { Result, Suite } from './report.mjs' */
+/** @import { TestCache } from './test-cache.mjs' */
 
 // The native compiler is ten times as fast. The linter and Svelte need the other one for its API.
 const TSC = 'node_modules/typescript-native/bin/tsc';
@@ -32,9 +34,11 @@ async function scriptTypes() {
   return inNewFiles.length === 0 ? { passed: 1, failed: 0 } : { passed: 0, failed: 1, output: inNewFiles.join('\n') };
 }
 
+/** Never cached, because it writes the declarations that later checks read. */
+const TYPES = tool('types', TSC, '-b');
+
 /** @type {Suite[]} */
-export const staticChecks = [
-  tool('types', TSC, '-b'),
+const CHECKS = [
   tool('format', 'build/scripts/check-format.mjs'),
   { name: 'script-types', run: scriptTypes },
   tool(
@@ -47,3 +51,20 @@ export const staticChecks = [
   tool('imports', 'node_modules/dependency-cruiser/bin/dependency-cruise.mjs', 'app', 'renderer'),
   { ...tool('lint', 'build/scripts/lint.mjs'), lane: 'lint' },
 ];
+
+/** @param {() => TestCache} openCache @returns {Suite[]} */
+export function staticChecks(openCache) {
+  /** @param {Suite} check @returns {Suite} */
+  const cached = (check) => ({
+    ...check,
+    async run() {
+      const cache = openCache();
+      const test = { name: check.name, inputs: ['system', ...cache.inputNames.filter(isCode)] };
+      if (cache.passesOf(test) > 0) return { passed: 0, failed: 0, cached: 1 };
+      const result = await check.run();
+      cache.record([{ test, isPassed: result.failed === 0 }]);
+      return result;
+    },
+  });
+  return [TYPES, ...CHECKS.map(cached)];
+}

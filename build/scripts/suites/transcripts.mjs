@@ -1,36 +1,55 @@
 import { listedEqual, replay } from '../conformance.mjs';
 
+/** @import { Result } from './report.mjs' */
+/** @import { Test, TestCache } from './test-cache.mjs' */
+/** @typedef {{ id: string, equal: boolean, command: string, expected: string, actual: string }} Replayed */
+
 /** @param {string} id a command, `api/leases.console#3` */
 const fileOf = (id) => id.slice(0, id.lastIndexOf('#'));
 
+/** @param {string} file @returns {Test} */
+const testOf = (file) => ({ name: file, inputs: ['system', 'source', `e2e/conformance/transcripts/${file}`] });
+
 /**
- * Replays the commands that are listed as equal to a real cluster's. Transcripts sleep in real time and six share a
- * cluster, so one that differs is replayed alone, and named when only that run passes.
- * @param {string[]} groups
- * @returns {Promise<import('./report.mjs').Result>}
+ * Replays the commands that are listed as equal to a real cluster's. A transcript that differs is replayed once more, to
+ * tell a flaky one from a broken one.
+ * @param {readonly string[]} prefixes of names: `api/`, `api/leases`
+ * @param {TestCache} cache
+ * @param {(pattern: string, files: Set<string>) => Promise<Replayed[]>} play
+ * @returns {Promise<Result>}
  */
-export async function transcripts(...groups) {
+export async function transcripts(prefixes, cache, play = replay) {
   if (process.platform !== 'linux')
-    return {
-      passed: 0,
-      failed: 0,
-      skipped: groups.map((group) => `${group} transcripts: they need Linux's GNU tools`),
-    };
-  const listed = listedEqual().filter((id) => groups.some((group) => id.startsWith(`${group}/`)));
-  const results = new Map((await replay('', new Set(listed.map(fileOf)))).map((result) => [result.id, result]));
-  const unequal = () => listed.filter((id) => !results.get(id)?.equal);
-  for (const id of unequal()) console.log(`differs at the first try: ${id}`);
-  const again = new Set(unequal().map(fileOf));
-  for (const result of await replay('', again, 1)) results.set(result.id, result);
-  const lost = unequal();
-  const differences = lost.map((id) => {
-    const { expected, actual } = results.get(id) ?? {};
-    return `no longer equal: ${id}\n  expected: ${expected}\n  actual:   ${actual}`;
-  });
+    return { passed: 0, failed: 0, skipped: [`the transcripts ${prefixes.join(', ')}: they need Linux's GNU tools`] };
+  /** @type {string[]} */
+  const listed = listedEqual().filter((id) => prefixes.some((prefix) => id.startsWith(prefix)));
+  const files = new Set([...new Set(listed.map(fileOf))].filter((file) => cache.passesOf(testOf(file)) === 0));
+  const due = listed.filter((id) => files.has(fileOf(id)));
+
+  const firstTry = differences(due, await play('', files));
+  for (const { text } of firstTry) console.log(`differs at the first try: ${text}`);
+  const again = new Set(firstTry.map(({ file }) => file));
+  // A pass at the second try is not cached, so that the next run shows the fault again.
+  cache.record([...files].map((file) => ({ test: testOf(file), isPassed: !again.has(file) })));
+  const repeated = due.filter((id) => again.has(fileOf(id)));
+  const lost = differences(repeated, await play('', again));
   return {
-    passed: listed.length - lost.length,
+    passed: due.length - lost.length,
     failed: lost.length,
-    late: [...again].filter((file) => !lost.map(fileOf).includes(file)),
-    output: differences.join('\n'),
+    cached: listed.length - due.length,
+    late: [...again].filter((file) => !lost.some((one) => one.file === file)),
+    output: lost.map(({ text }) => `no longer equal: ${text}`).join('\n'),
   };
+}
+
+/** @param {readonly string[]} ids @param {readonly Replayed[]} results */
+function differences(ids, results) {
+  const byId = new Map(results.map((result) => [result.id, result]));
+  return ids
+    .filter((id) => !byId.get(id)?.equal)
+    .map((id) => {
+      const { command = '', expected, actual = '(not run)' } = byId.get(id) ?? {};
+      const text = `${id}\n  $ ${command.split('\n')[0]}\n  expected: ${expected}\n  actual:   ${actual}`;
+      return { file: fileOf(id), text };
+    });
 }

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fastRuntime } from '../fast-runtime.mjs';
 import { cache, root } from '../paths.mjs';
@@ -13,20 +13,31 @@ const OPTIONAL_PACKAGES = {
   '/usr/bin/fish': 'fish',
 };
 
-/** These start the whole cluster host for every test, and so run with the long suites. */
+/** Most tests in these folders start a whole cluster or a host, and so run with the long suites. */
 const HOST_TESTS = [
-  'app/hosts/cluster-host/interrupted.test.ts',
-  'app/hosts/cluster-host/workspaces.test.ts',
-  'app/hosts/cluster-host/practice-host.test.ts',
-  'app/hosts/cluster-host/released-data.test.ts',
-  'app/hosts/cluster-host/exam/exam-host.test.ts',
+  'app/cli/labs-tool/',
+  'app/hosts/',
+  'app/lab-server/',
+  'app/sim/addons/',
+  'app/sim/cluster-tests/',
+  'app/sim/durability/',
+  'app/sim/node/',
 ];
 
-export const unitTests = () => runVitest(HOST_TESTS.map((file) => `--exclude=${file}`));
-export const hostTests = () => runVitest(HOST_TESTS);
+export const unitTests = () => runVitest('unit', HOST_TESTS.map((folder) => `--exclude=${folder}**`));
+export const hostTests = () => runVitest('host', HOST_TESTS);
 
-/** @param {readonly string[]} selection @returns {Promise<import('./report.mjs').Result>} */
-async function runVitest(selection) {
+/** The slowest first. @param {import('vitest/reporters').JsonTestResults} report */
+function timesOfFiles({ testResults }) {
+  return testResults
+    .map(({ name, startTime, endTime }) => ({ file: path.relative(root, name), seconds: (endTime - startTime) / 1000 }))
+    .sort((a, b) => b.seconds - a.seconds)
+    .map(({ file, seconds }) => `${seconds.toFixed(1).padStart(7)} s  ${file}\n`)
+    .join('');
+}
+
+/** @param {string} suite @param {readonly string[]} selection @returns {Promise<import('./report.mjs').Result>} */
+async function runVitest(suite, selection) {
   await ensureOlderClients();
   if (process.platform === 'linux') {
     // Tests that need one of these skip themselves, and are counted.
@@ -52,6 +63,7 @@ async function runVitest(selection) {
   if (!existsSync(file)) return { passed: 0, failed: 1, output };
   /** @type {import('vitest/reporters').JsonTestResults} */
   const report = JSON.parse(readFileSync(file, 'utf8'));
+  writeFileSync(path.join(cache, `${suite}.log`), timesOfFiles(report));
   const skipped = report.testResults.flatMap(({ name, assertionResults }) =>
     assertionResults
       .filter(({ status }) => status !== 'passed' && status !== 'failed')
