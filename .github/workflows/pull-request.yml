@@ -1,4 +1,4 @@
-# Runs `npm test` on every pull request and on main.
+# Runs the suites of `npm test -- --all` side by side, except `kind`, on every pull request and on main.
 name: Test
 on:
   pull_request:
@@ -11,8 +11,27 @@ concurrency:
   cancel-in-progress: true
 jobs:
   test:
-    runs-on: ubuntu-24.04
+    name: ${{ matrix.name }}
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { name: npm test, runner: ubuntu-24.04, flags: '' }
+          - { name: unit on macOS, runner: macos-15, flags: --only unit }
+          - { name: unit on Windows, runner: windows-2025, flags: --only unit }
+          - { name: hosts and transcripts, runner: ubuntu-24.04, flags: '--only host,api-conformance,conformance' }
+          - { name: window, runner: ubuntu-24.04, flags: '--only e2e,packaged' }
+          - { name: proofs 1, runner: ubuntu-24.04, flags: --only chapters --shard 1/4 }
+          - { name: proofs 2, runner: ubuntu-24.04, flags: --only chapters --shard 2/4 }
+          - { name: proofs 3, runner: ubuntu-24.04, flags: --only chapters --shard 3/4 }
+          - { name: proofs 4, runner: ubuntu-24.04, flags: --only chapters --shard 4/4 }
+    runs-on: ${{ matrix.runner }}
     timeout-minutes: 45
+    defaults:
+      run:
+        shell: bash
+    env:
+      ORRERY_TEST_CACHE: .cache/passed-tests
     steps:
       - uses: actions/checkout@v5
         with:
@@ -20,26 +39,25 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 22
-      - run: sudo apt-get update && sudo apt-get install -y xvfb libgtk-3-0t64 libnss3 libasound2t64 libgbm1 zsh fish python3-kubernetes
-      # Ubuntu 24.04 denies Chromium's sandbox its user namespace.
-      - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-      # What needed a second try in the last run of this branch.
-      - uses: actions/cache/restore@v5
+      - if: runner.os == 'Linux'
+        run: |
+          sudo apt-get update
+          sudo apt-get install -y xvfb libgtk-3-0t64 libnss3 libasound2t64 libgbm1 zsh fish python3-kubernetes
+          # Ubuntu 24.04 denies Chromium's sandbox its user namespace.
+          sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+      # Entries are named by their inputs, so any earlier state of the folder is safe to use.
+      - uses: actions/cache@v5
         with:
-          path: .cache/second-tries
-          key: second-tries-${{ github.run_id }}-${{ github.run_attempt }}
-          restore-keys: second-tries-
-      - run: npm test
-      - if: ${{ !cancelled() }}
-        uses: actions/cache/save@v5
-        with:
-          path: .cache/second-tries
-          key: second-tries-${{ github.run_id }}-${{ github.run_attempt }}
+          path: .cache/passed-tests
+          key: passed-${{ strategy.job-index }}-${{ github.run_id }}-${{ github.run_attempt }}
+          restore-keys: passed-${{ strategy.job-index }}-
+      - run: npm test -- ${{ matrix.flags }}
       - if: ${{ !cancelled() }}
         uses: actions/upload-artifact@v7
         with:
-          name: test-results-${{ github.run_attempt }}
+          name: ${{ matrix.name }} (attempt ${{ github.run_attempt }})
           include-hidden-files: true
           path: |
             .cache/test-times.json
+            .cache/*.log
             test-results
