@@ -49,10 +49,6 @@ export function toErrorData(error: unknown): ErrorData {
   return { code: 'unexpected', message: String(error) };
 }
 
-export function fromErrorData(data: ErrorData): OrreryError {
-  return new OrreryError(data.code, data.message, data.remedy === undefined ? {} : { remedy: data.remedy });
-}
-
 function systemCode(error: Error): string | undefined {
   const code = (error as NodeJS.ErrnoException).code;
   return typeof code === 'string' ? code : undefined;

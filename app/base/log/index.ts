@@ -5,8 +5,6 @@ export interface Log {
   error(message: string, detail?: unknown): void;
 }
 
-export const silentLog: Log = { info() {}, warn() {}, error() {} };
-
 /** One line a message on standard error, so that standard output stays for contracts. */
 export const stderrLog: Log = {
   info: (message, detail) => write('info', message, detail),

@@ -2,7 +2,7 @@ import type { Beat } from './beat.ts';
 import type { Frame, JourneyStage } from './frame.ts';
 import type { ObjectRef } from './object-ref.ts';
 
-export { JOURNEY_STAGES, type JourneyStage } from './frame.ts';
+export type { JourneyStage } from './frame.ts';
 
 interface HopBase {
   readonly stage: JourneyStage;

@@ -19,16 +19,3 @@ export interface KubeObject {
 
 /** A typed object as it comes from the API server: `Stored<Pod>`. */
 export type Stored<T> = Omit<T, 'metadata'> & { apiVersion: string; kind: string; metadata: StoredMeta };
-
-/** An object's place: `namespace` is absent for cluster-scoped kinds. */
-export interface ObjectKey {
-  readonly namespace?: string;
-  readonly name: string;
-}
-
-/** Which REST resource: `{ group: 'apps', version: 'v1', resource: 'deployments' }`; the core group is ''. */
-export interface GroupVersionResource {
-  readonly group: string;
-  readonly version: string;
-  readonly resource: string;
-}

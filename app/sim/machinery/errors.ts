@@ -127,10 +127,6 @@ export function newModifiedConflict(resource: GroupResource, name: string): Stat
   );
 }
 
-export function newGone(message: string): StatusError {
-  return new StatusError({ message, reason: 'Gone', code: 410 });
-}
-
 export function newResourceExpired(message: string): StatusError {
   return new StatusError({ message, reason: 'Expired', code: 410 });
 }
@@ -169,15 +165,6 @@ export function newInvalid(kind: GroupKind, name: string, findings: readonly Fie
   });
 }
 
-export function newTooManyRequests(message: string, retryAfterSeconds: number): StatusError {
-  return new StatusError({
-    message,
-    reason: 'TooManyRequests',
-    ...(retryAfterSeconds > 0 ? { details: { retryAfterSeconds } } : {}),
-    code: 429,
-  });
-}
-
 export function newInternalError(message: string): StatusError {
   return new StatusError({
     message: `Internal error occurred: ${message}`,
@@ -199,15 +186,6 @@ export function newRejected(): StatusError {
     reason: 'Invalid',
     details: {},
     code: 422,
-  });
-}
-
-export function newServerTimeout(resource: GroupResource, operation: string, retryAfterSeconds: number): StatusError {
-  return new StatusError({
-    message: `The ${operation} operation against ${groupResourceText(resource)} could not be completed at this time, please try again.`,
-    reason: 'ServerTimeout',
-    details: { ...details(resource), ...(retryAfterSeconds ? { retryAfterSeconds } : {}) },
-    code: 500,
   });
 }
 

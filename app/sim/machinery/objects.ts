@@ -104,10 +104,6 @@ export function controllerOf(object: Pick<KubeObject, 'metadata'>): OwnerReferen
   return object.metadata.ownerReferences?.find((reference) => reference.controller);
 }
 
-export function isOwnedBy(object: Pick<KubeObject, 'metadata'>, owner: Pick<KubeObject, 'metadata'>): boolean {
-  return object.metadata.ownerReferences?.some((reference) => reference.uid === owner.metadata.uid) ?? false;
-}
-
 /** True for a plain JSON object. */
 export function isRecord(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);

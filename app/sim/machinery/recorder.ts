@@ -7,5 +7,3 @@ export interface TraceRecorder {
   /** The event that stopped a component; empty while it runs. */
   stopOf?(part: PartId): Cause;
 }
-
-export const silentRecorder: TraceRecorder = { record: () => 0 };

@@ -1,4 +1,4 @@
-import type { Status, StatusCause, StatusDetails } from '../../contracts/k8s/index.ts';
+import type { Status } from '../../contracts/k8s/index.ts';
 
 /** A refusal as the API server sends it: a metav1.Status with an HTTP code. */
 export class StatusError extends Error {
@@ -28,15 +28,12 @@ export class StatusError extends Error {
   }
 }
 
-export type { Status, StatusCause, StatusDetails };
+export type { Status };
 
 export const isNotFound = (error: unknown): boolean => error instanceof StatusError && error.reason === 'NotFound';
 export const isAlreadyExists = (error: unknown): boolean =>
   error instanceof StatusError && error.reason === 'AlreadyExists';
 export const isConflict = (error: unknown): boolean => error instanceof StatusError && error.reason === 'Conflict';
-export const isForbidden = (error: unknown): boolean => error instanceof StatusError && error.reason === 'Forbidden';
-export const isExpired = (error: unknown): boolean =>
-  error instanceof StatusError && (error.reason === 'Expired' || error.reason === 'Gone');
 
 /** For `catch`: what is not there is undefined; every other error goes on. */
 export function unlessNotFound(error: unknown): undefined {

@@ -37,6 +37,8 @@ async function scriptTypes() {
 /** Never cached, because it writes the declarations that later checks read. */
 const TYPES = tool('types', TSC, '-b');
 
+export const DEAD_CODE = tool('dead-code', 'node_modules/knip/bin/knip.js', '--no-progress');
+
 /** @type {Suite[]} */
 const CHECKS = [
   tool('format', 'build/scripts/check-format.mjs'),

@@ -232,5 +232,3 @@ function rangeOf(namespace: string | undefined): readonly [string, string] {
   // `0` is the letter after `/`.
   return namespace === undefined ? ['', '\u{10ffff}'] : [`${namespace}/`, `${namespace}0`];
 }
-
-export type { CacheEvent };

@@ -1,4 +1,4 @@
-import { DirectoryNode, type Inode } from './inode.ts';
+import type { Inode } from './inode.ts';
 import type { FileTree } from './file-tree.ts';
 
 /** Something mounted at a path: a directory, or a single file (subPath, /etc/hosts). */
@@ -92,8 +92,4 @@ function defaultOptions(tree: FileTree): string {
     default:
       return 'nosuid,nodev,noexec,relatime';
   }
-}
-
-export function isDirectory(node: Inode | undefined): node is DirectoryNode {
-  return node instanceof DirectoryNode;
 }

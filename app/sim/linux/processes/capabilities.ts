@@ -80,13 +80,6 @@ export function capabilitiesOf({
   return new Set([...base.filter((name) => !drop.includes(name)), ...add.filter((name) => name !== 'ALL')]);
 }
 
-/** The first capability that no kernel knows. */
-export function unknownCapability(names: readonly string[]): string | undefined {
-  return names.find(
-    (name) => name.toUpperCase() !== 'ALL' && !NAMES.includes(name.toUpperCase().replace(/^CAP_/, '') as 'CHOWN'),
-  );
-}
-
 /** Sixteen hexadecimal digits, as /proc/PID/status shows them. */
 export function capabilityMask(set: ReadonlySet<string>): string {
   let mask = 0n;

@@ -6,7 +6,7 @@ import { typeText, type CelType } from './types.ts';
 export { Lazy };
 export { isSharedBudgetSpent, withSharedBudget } from './budget.ts';
 export { keyedList } from './keyed-lists.ts';
-export { CelError, fromJson, toJson, Optional, Timestamp, Duration, Opaque } from './values.ts';
+export { CelError, fromJson, toJson, Optional, Opaque } from './values.ts';
 export { parseTimestamp, parseDuration } from './functions/conversions.ts';
 export * from './types.ts';
 export type { Scope, Variables };

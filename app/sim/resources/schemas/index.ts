@@ -1,4 +1,4 @@
-import type { FieldSchema, Schemas, TypeSchema } from '../../machinery/schema.ts';
+import type { Schemas, TypeSchema } from '../../machinery/schema.ts';
 import { readDataFile } from '../data.ts';
 
 /** Reads the generated files. */
@@ -53,4 +53,4 @@ function readGenerated(file: string): string {
 
 export const schemas = new BuiltInSchemas();
 
-export type { FieldSchema, TypeSchema };
+export type { TypeSchema };

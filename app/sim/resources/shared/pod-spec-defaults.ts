@@ -1,4 +1,4 @@
-import type { Container, Pod, PodSpec, Probe, ResourceRequirements, Volume } from '../../../contracts/k8s/index.ts';
+import type { Container, PodSpec, Probe, ResourceRequirements, Volume } from '../../../contracts/k8s/index.ts';
 import { podAmounts } from '../../machinery/pod-resources.ts';
 
 /** models pkg/apis/core/v1: SetDefaults_PodSpec and its neighbours; used by Pods and by every template of Pods. */
@@ -162,6 +162,3 @@ export function qosClass(spec: Readonly<PodSpec>): 'Guaranteed' | 'Burstable' | 
   if (!any) return 'BestEffort';
   return guaranteed ? 'Guaranteed' : 'Burstable';
 }
-
-/** The generation of a Pod's or template's spec changes only with its content. */
-export type PodLike = Pick<Pod, 'spec'>;

@@ -26,9 +26,6 @@ export function restored(
   return before;
 }
 
-/** 0, 1, 2 and what a script opens besides. */
-export type Descriptors = ReadonlyMap<number, Descriptor>;
-
 /** Writes to a file; what happens to the file's place does not matter. */
 export class FileOutput implements Output {
   readonly #file: OpenFile;
