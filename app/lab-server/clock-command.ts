@@ -4,8 +4,10 @@ const MAX_SKIP_SECONDS = 600;
 
 export const clockCommand: LabCommand = {
   section: 'time',
-  usage: ['lab clock [pause|resume|step|speed X]  Show or change the simulated clock',
-    'lab clock skip SECONDS                 Let that much time pass at once'],
+  usage: [
+    'lab clock [pause|resume|step|speed X]  Show or change the simulated clock',
+    'lab clock skip SECONDS                 Let that much time pass at once',
+  ],
   assistance: 'power',
   async run([verb, argument], { cluster }) {
     const amount = Number(argument);

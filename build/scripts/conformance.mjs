@@ -28,7 +28,9 @@ const isAlone = (file) => /^#: alone$/m.test(readFileSync(file, 'utf8'));
 let loading;
 /** A fresh clone has no packages yet when this module is loaded. */
 const labServer = () =>
-  (loading ??= import('tsx/esm/api').then(({ tsImport }) => tsImport('../../app/lab-server/find-cluster.ts', import.meta.url)));
+  (loading ??= import('tsx/esm/api').then(({ tsImport }) =>
+    tsImport('../../app/lab-server/find-cluster.ts', import.meta.url),
+  ));
 
 /** The transcripts of a group: the repository's, and those in ORRERY_RECORDINGS that the repository does not have. */
 function transcriptsOf(group, pattern) {
@@ -73,7 +75,8 @@ export async function replay(pattern = '', only, lanes = Math.min(MAX_LANES, ava
     // Those that change nodes come last.
     const queue = [...files.filter((file) => !isAlone(file)), ...files.filter(isAlone)];
     const lane = async (cluster) => {
-      for (let file = queue.shift(); file; file = queue.shift()) results.push(...(await replayFile(group, file, cluster)));
+      for (let file = queue.shift(); file; file = queue.shift())
+        results.push(...(await replayFile(group, file, cluster)));
     };
     await Promise.all(files.slice(0, lanes).map(() => withCluster(args, lane)));
   }

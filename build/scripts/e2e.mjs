@@ -48,7 +48,8 @@ export async function runEndToEnd(args = [], more = {}) {
     const { stats, suites, errors } = JSON.parse(readFileSync(report, 'utf8'));
     const passed = stats.expected + stats.flaky;
     const tests = testsOf(suites);
-    const namesOf = (outcome) => tests.filter(({ status }) => status === outcome).map(({ file, title }) => `${file}: ${title}`);
+    const namesOf = (outcome) =>
+      tests.filter(({ status }) => status === outcome).map(({ file, title }) => `${file}: ${title}`);
     return {
       passed,
       failed: stats.unexpected + errors.length + (tests.length === 0 ? 1 : 0),

@@ -31,7 +31,12 @@ import { windowTests } from './suites/window.mjs';
 import { wine } from './suites/wine.mjs';
 
 const { values } = readArguments(import.meta.url, {
-  options: { all: { type: 'boolean' }, only: { type: 'string' }, 'no-cache': { type: 'boolean' }, shard: { type: 'string' } },
+  options: {
+    all: { type: 'boolean' },
+    only: { type: 'string' },
+    'no-cache': { type: 'boolean' },
+    shard: { type: 'string' },
+  },
 });
 
 /** Stored objects are frozen, so that code that mutates one fails. The other suites test the program as it ships. */
@@ -43,7 +48,13 @@ const proofs = (name, ...args) => ({ name, run: () => labProofs(name, [...args, 
 const inRealTime = (name, run) => ({ name, run: limitSecondTries(run), lane: 'real time' });
 
 /** From the API server to a running container. */
-const SAMPLE = ['api/apply-client', 'api/crd-columns', 'api/rbac-can-i', 'workloads/deploy-scaling', 'runtime/logs-basic'];
+const SAMPLE = [
+  'api/apply-client',
+  'api/crd-columns',
+  'api/rbac-can-i',
+  'workloads/deploy-scaling',
+  'runtime/logs-basic',
+];
 
 const CHEAP = [...staticChecks(() => cache), { name: 'audit', run: audit, lane: 'real time' }];
 const TRANSCRIPTS = inRealTime('conformance-sample', () => transcripts(SAMPLE, cache));
@@ -58,7 +69,12 @@ const LONG = [
   inRealTime('packaged', packagedApp),
   // Proofs have no limits in real time, so they can do with what the other suites leave of the cores.
   { ...proofs('chapters'), lane: 'proofs', after: ['unit', 'host'] },
-  { name: 'kind', run: () => kindSuite(values.only !== undefined, cache), lane: 'kind', after: ['host', 'conformance'] },
+  {
+    name: 'kind',
+    run: () => kindSuite(values.only !== undefined, cache),
+    lane: 'kind',
+    after: ['host', 'conformance'],
+  },
 ];
 
 const BY_NAME = [

@@ -58,7 +58,12 @@ async function work(
     } catch (error) {
       problems.push(error instanceof Error ? error.message : String(error));
     }
-    report({ title: job.title, problems, ms: performance.now() - started, hasUsedAdvice: adviceRequests() > adviceBefore });
+    report({
+      title: job.title,
+      problems,
+      ms: performance.now() - started,
+      hasUsedAdvice: adviceRequests() > adviceBefore,
+    });
   }
   for (const bench of benches.values()) await bench.dispose();
 }

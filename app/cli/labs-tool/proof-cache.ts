@@ -53,7 +53,8 @@ export class ProofCache {
       // A file that was saved during the run may have been proved in either state.
       else if (this.#entryOf(asked.proof) === asked.entry) writeFileSync(asked.entry, '');
     } catch (error) {
-      if (!this.#hasWarned) console.log(`warning: results are not cached (ORRERY_TEST_CACHE moves the cache): ${String(error)}`);
+      if (!this.#hasWarned)
+        console.log(`warning: results are not cached (ORRERY_TEST_CACHE moves the cache): ${String(error)}`);
       this.#hasWarned = true;
     }
   }

@@ -79,7 +79,8 @@ export async function kindSuite(isNamed, testCache) {
 function testOf(name, testCache) {
   const folderOf = (/** @type {string} */ id) =>
     testCache.inputNames.find((input) => input.replace(/^labs\/\d+-/, '') === id) ?? id;
-  const own = name === WINDOW ? specTest(WINDOW_SPEC, testCache).inputs : ['system', 'source', ...CHAPTERS.map(folderOf)];
+  const own =
+    name === WINDOW ? specTest(WINDOW_SPEC, testCache).inputs : ['system', 'source', ...CHAPTERS.map(folderOf)];
   return { name: `kind: ${name}`, inputs: ['rig', ...own] };
 }
 

@@ -4,7 +4,9 @@ import { adviceModules, LABS_TOOL, withoutModules } from './proof-program.mjs';
 const COMMANDS = 'app/lab-server/commands.ts';
 const ERROR = 'app/lab-server/error-command.ts';
 const graph = (imports) =>
-  Object.fromEntries(Object.entries(imports).map(([name, paths]) => [name, { imports: paths.map((path) => ({ path })) }]));
+  Object.fromEntries(
+    Object.entries(imports).map(([name, paths]) => [name, { imports: paths.map((path) => ({ path })) }]),
+  );
 const MODULES = {
   [LABS_TOOL]: [COMMANDS, 'yaml.ts'],
   [COMMANDS]: [ERROR],

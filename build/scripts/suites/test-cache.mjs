@@ -1,7 +1,17 @@
 // Remembers which tests have passed, in a folder that all checkouts of a user share.
 // An entry is a file named by the digest of a test's inputs, so concurrent runs need no lock.
 import { createHash, randomUUID } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import path from 'node:path';
 
 /** A full run makes about a thousand. */

@@ -99,7 +99,8 @@ describe.skipIf(process.platform !== 'linux')('a transcript', () => {
   const ids = listedEqual().filter((id) => id.startsWith('api/leases.console#'));
   /** @param failures how many tries of its first command differ */
   async function run(failures) {
-    const play = async (_, files) => (files.size > 0 ? ids.map((id, at) => ({ id, equal: at > 0 || failures-- <= 0 })) : []);
+    const play = async (_, files) =>
+      files.size > 0 ? ids.map((id, at) => ({ id, equal: at > 0 || failures-- <= 0 })) : [];
     return transcripts(['api/leases.'], await open(), play);
   }
 

@@ -57,7 +57,9 @@ export function systemDigest() {
 }
 
 /** What the app reads only of a chapter that it opens or searches. A field that is not listed counts for every spec. */
-const CHAPTER_CONTENT = new Set('alternatives capture checks constraints faults hints quiz setup solve wrong'.split(' '));
+const CHAPTER_CONTENT = new Set(
+  'alternatives capture checks constraints faults hints quiz setup solve wrong'.split(' '),
+);
 
 /**
  * What the app may use of any other chapter: for its row on Home, the shape of its cluster and the workers that it needs.

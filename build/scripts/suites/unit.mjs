@@ -24,7 +24,11 @@ const HOST_TESTS = [
   'app/sim/node/',
 ];
 
-export const unitTests = () => runVitest('unit', HOST_TESTS.map((folder) => `--exclude=${folder}**`));
+export const unitTests = () =>
+  runVitest(
+    'unit',
+    HOST_TESTS.map((folder) => `--exclude=${folder}**`),
+  );
 export const hostTests = () => runVitest('host', HOST_TESTS);
 
 /** The slowest first. @param {import('vitest/reporters').JsonTestResults} report */

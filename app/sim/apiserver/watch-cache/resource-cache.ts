@@ -2,7 +2,7 @@ import { SortedKeys } from '../../../base/collections/index.ts';
 import type { Change, WatchBatch } from '../../etcd/store.ts';
 import type { StoredObject } from '../registry/stored-object.ts';
 import { History, type HistoryEntry, type HistorySource } from './history.ts';
-import { Watcher, type CacheEvent, type WatchFilter } from './watcher.ts';
+import { Watcher, type WatchFilter } from './watcher.ts';
 
 /** So many objects tell what one of their kind weighs. */
 const SAMPLE = 5;
