@@ -1,4 +1,4 @@
-import type { Disposable } from '../base/lifecycle/index.ts';
+import type { Disposable, Event } from '../base/lifecycle/index.ts';
 import type { Pod, Stored } from '../contracts/k8s/index.ts';
 
 export type ConnectionOutcome =
@@ -52,10 +52,35 @@ export interface VisitorResult {
   readonly connections: readonly ObservedConnection[];
 }
 
+/** A question to a DNS server. */
+export interface NameLookup {
+  readonly connection: ConnectionAttempt;
+  /** `NOERROR`, `NXDOMAIN`. Undefined: there was no reply. */
+  readonly code?: string | undefined;
+  /** The address, or what another type of record says. */
+  readonly answer?: string | undefined;
+}
+
+/** What a program such as wget or nslookup, which the learner started in a Pod, has sent and received so far. */
+export interface OwnRequest extends VisitorResult {
+  readonly client: Stored<Pod>;
+  /** A name or an address. */
+  readonly host: string;
+  /** Undefined until it dials. */
+  readonly port?: number;
+  readonly lookup?: NameLookup | undefined;
+  /** From its request, if that is plain HTTP. */
+  readonly http?: { readonly host: string; readonly path: string };
+  /** The program has ended. */
+  readonly isOver: boolean;
+}
+
 /** Requests whose path through the cluster's network is observed. They leave nothing in the trace. */
 export interface VisitorsCapability {
   /** On the cluster's clock. A reset or rewind drops the timer. */
   schedule(delayMs: number, callback: () => void): Disposable;
   /** A failed request is a result. @throws an OrreryError if the origin does not run */
   send(request: VisitorRequest): Promise<VisitorResult>;
+  /** Fires again as the request goes on. */
+  readonly onOwnRequest: Event<OwnRequest>;
 }

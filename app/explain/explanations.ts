@@ -2,6 +2,7 @@ import type { Disposable } from '../base/lifecycle/index.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { ObjectCache } from './objects/object-cache.ts';
 import { JourneyStore } from './store/journey-store.ts';
+import { LatestRequest } from './traffic/latest-request.ts';
 import { Visitors } from './traffic/visitors.ts';
 import { Why } from './why/why.ts';
 
@@ -11,6 +12,7 @@ export class Explanations implements Disposable {
   readonly journeys: JourneyStore;
   readonly why: Why;
   readonly visitors: Visitors;
+  readonly latestRequest: LatestRequest;
   #objects: ObjectCache | undefined;
   #isDisposed = false;
 
@@ -19,6 +21,7 @@ export class Explanations implements Disposable {
     this.journeys = new JourneyStore(cluster);
     this.why = new Why(this);
     this.visitors = new Visitors(this);
+    this.latestRequest = new LatestRequest(this);
   }
 
   /** Created on first use, because it lists and watches every kind. */
@@ -32,6 +35,7 @@ export class Explanations implements Disposable {
   dispose(): void {
     this.#isDisposed = true;
     this.visitors.dispose();
+    this.latestRequest.dispose();
     this.#objects?.dispose();
     this.journeys.dispose();
   }

@@ -157,7 +157,7 @@ export class SimProvider implements Cluster {
       timers: simTimers(() => this.sim),
       components: this.#componentsCapability(),
       inside: this.#insideCapability(),
-      visitors: simVisitors(() => this.sim),
+      visitors: simVisitors(() => this.sim, this.controls.requests.event),
       network,
       wires: network,
       diagnostics: simDiagnostics(() => this.sim),

@@ -19,10 +19,10 @@ export interface Boundary {
 
 /** Something that a request passes on its way. */
 export interface Station {
-  /** `visitors`, `visitors/NODE`, `balancer`, `rules/NODE` or `pod/NAMESPACE/NAME`. */
+  /** `visitors`, `visitors/NODE`, `dns`, `balancer`, `rules/NODE` or `pod/NAMESPACE/NAME`. */
   readonly id: string;
   /** `proxy`: the Pod of an Ingress or Gateway controller. */
-  readonly role: 'visitors' | 'balancer' | 'rules' | 'proxy' | 'pod';
+  readonly role: 'visitors' | 'dns' | 'balancer' | 'rules' | 'proxy' | 'pod';
   /** Undefined outside the cluster. Empty for a Pod that has no node yet. */
   readonly node?: string | undefined;
   readonly title: string;
@@ -34,6 +34,8 @@ export interface Station {
   readonly version?: string | undefined;
   /** Egress for visitors, ingress for the others. */
   readonly boundary?: Boundary | undefined;
+  /** A Pod that the Service does not select. */
+  readonly isLeftOut?: boolean;
   /** For a group of Pods: the ids that it stands for. */
   readonly members?: readonly string[] | undefined;
 }
@@ -105,12 +107,16 @@ export interface TrafficView {
   /** The latest, oldest first. */
   readonly visits: readonly Visit[];
   readonly status: TrafficStatus;
+  /** The learner's latest request from a Pod. While there is one, the map is about it and there are no visits. */
+  readonly request?: (Pick<Visit, 'path' | 'failure'> & { readonly summary: string }) | undefined;
 }
 
 export interface TrafficRequests {
   /** With `preview`: the map of that target, without visits. */
   'traffic:view': [{ readonly preview?: TrafficTarget | undefined }, TrafficView];
   'traffic:set': [{ readonly target: TrafficTarget; readonly isOn: boolean }, void];
+  /** Returns from the learner's request to the visitors. */
+  'traffic:forget-request': [void, void];
   /** Why the latest failed request failed. No causes while Why would count as a hint and `acceptHint` is false. */
   'traffic:why': [
     { readonly acceptHint: boolean },
@@ -119,5 +125,6 @@ export interface TrafficRequests {
 }
 
 export const BALANCER_STATION = 'balancer';
+export const DNS_STATION = 'dns';
 export const rulesStation = (node: string): string => `rules/${node}`;
 export const visitorsStation = (node?: string): string => (node ? `visitors/${node}` : 'visitors');

@@ -134,6 +134,7 @@ export const REQUEST_CLASSES: { readonly [C in RequestChannel]: ClassOf<C> } = {
   'trace:since': 'tool',
   'traffic:set': 'insight',
   'traffic:view': 'insight',
+  'traffic:forget-request': 'insight',
   'traffic:why': ({ acceptHint }) => (acceptHint ? 'diagnosis' : 'insight'),
   'why:ask': ({ acceptHint }) => (acceptHint ? 'diagnosis' : 'insight'),
   // Empty unless a diagnosis is free, because the window polls it.

@@ -1,5 +1,5 @@
 import type { RequestPath } from '../../contracts/explain/request-path.ts';
-import { BALANCER_STATION, visitorsStation } from '../../contracts/explain/traffic.ts';
+import { BALANCER_STATION, DNS_STATION, visitorsStation } from '../../contracts/explain/traffic.ts';
 import type { Hop } from './hops.ts';
 import type { RequestSource } from './source.ts';
 
@@ -8,8 +8,9 @@ export function routeOf(source: RequestSource, hops: readonly Hop[]): RequestPat
   const stations = hops.flatMap(({ station }) => station ?? []);
   const start = visitorsStation(stations.includes(BALANCER_STATION) ? undefined : source.node);
   const dropped = hops.find(({ isDropped }) => isDropped);
+  const endsAtDns = source.pod !== undefined && dropped?.stage === 'DNS';
   return {
-    path: [start, ...stations],
+    path: [start, ...(endsAtDns ? [DNS_STATION] : stations)],
     failure: dropped && { blocked: dropped.blocked, label: 'dropped here', summary: dropped.summary },
   };
 }

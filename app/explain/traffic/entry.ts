@@ -1,6 +1,6 @@
 import { isIPv4 } from 'node:net';
 import { OrreryError } from '../../base/errors/index.ts';
-import type { VisitorOrigin } from '../../cluster/visitors.ts';
+import type { OwnRequest, VisitorOrigin } from '../../cluster/visitors.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import { isSystemNamespace } from '../../contracts/explain/scope.ts';
 import type { TrafficTarget, TrafficView } from '../../contracts/explain/traffic.ts';
@@ -34,6 +34,8 @@ export interface Entry {
   readonly url: URL;
   /** Known without cluster DNS. */
   readonly address?: string | undefined;
+  /** The client is a Pod, and asks DNS first. */
+  readonly looksUpName?: boolean;
   readonly via: 'balancer' | 'node-port' | 'cluster-ip' | 'direct';
   /** The Service that has this address or name. */
   readonly service?: Stored<Service> | undefined;
@@ -128,15 +130,45 @@ function entryOfService(service: Stored<Service>, from: string | undefined, cont
   return at(`${name}.${namespace}`, isHeadless ? Number(port.targetPort) : port.port);
 }
 
+/** The way that a Pod's own request took. The Pod may be gone by now. Undefined for a host that no URL can name. */
+export function entryOfRequest(request: OwnRequest, context: Investigation): Entry | undefined {
+  const { client: pod, host, http, lookup, connections } = request;
+  const { namespace, name } = pod.metadata;
+  const named = context.objects.get<Service>(serviceRefOf(host, namespace));
+  // A request that got no further than DNS has no port.
+  const port = request.port ?? (named && tcpPorts(named)[0]?.port) ?? 80;
+  const text = `http://${http?.host ?? host}:${port}${http?.path ?? ''}`;
+  if (!URL.canParse(text)) return undefined;
+  const clients = [{ origin: { type: 'pod', pod: `${namespace}/${name}` }, node: pod.spec?.nodeName, pod }] as const;
+  const destination = destinationAt(new URL(text), connections[0]?.dialled, named, context);
+  return { ...destination, clients, looksUpName: lookup !== undefined };
+}
+
 function entryOfUrl(url: URL, from: string | undefined, context: Investigation): Entry | string {
+  const { objects } = context;
+  const clientNamespace = from?.includes('/') ? from.split('/')[0] : undefined;
+  const named = isIPv4(url.hostname) ? undefined : objects.get<Service>(serviceRefOf(url.hostname, clientNamespace));
+  const publicAddress = named && from !== INTERNET ? undefined : addressOfHost(url.hostname, httpRules(objects));
+  const address = isIPv4(url.hostname) ? url.hostname : publicAddress;
+  const destination = destinationAt(url, address, named, context);
+  const isPublic = destination.via === 'balancer' || destination.via === 'node-port';
+  const clients = findClients(from ?? (isPublic ? INTERNET : undefined), context);
+  if (typeof clients === 'string') return clients;
+  if (!isPublic && from === INTERNET)
+    return `${url.hostname} is not reachable from outside. Only load balancers and node ports are.`;
+  return { ...destination, clients, looksUpName: address === undefined && clients[0]?.pod !== undefined };
+}
+
+/** @param named the Service that the URL's host names, which counts where the address is not known */
+function destinationAt(
+  url: URL,
+  address: string | undefined,
+  named: Stored<Service> | undefined,
+  context: Investigation,
+): Omit<Entry, 'clients'> {
   const { objects } = context;
   const rules = httpRules(objects);
   const number = Number(url.port || 80);
-  const clientNamespace = from?.includes('/') ? from.split('/')[0] : undefined;
-  const named = isIPv4(url.hostname) ? undefined : objects.get<Service>(serviceRefOf(url.hostname, clientNamespace));
-  const publicAddress = named && from !== INTERNET ? undefined : addressOfHost(url.hostname, rules);
-  const address = isIPv4(url.hostname) ? url.hostname : publicAddress;
-
   const services = address ? objects.list<Service>('Service') : [];
   const balanced = services.find((service) => balancerAddress(service) === address);
   const isNode = address !== undefined && nodeAt(address, context) !== undefined;
@@ -149,10 +181,6 @@ function entryOfUrl(url: URL, from: string | undefined, context: Investigation):
   else if (isNode) via = 'node-port';
   else if (service?.spec?.clusterIP && service.spec.clusterIP !== 'None') via = 'cluster-ip';
 
-  const clients = findClients(from ?? (balanced || isNode ? INTERNET : undefined), context);
-  if (typeof clients === 'string') return clients;
-  const isPrivate = !balanced && !isNode && from === INTERNET;
-  if (isPrivate) return `${url.hostname} is not reachable from outside. Only load balancers and node ports are.`;
   return {
     url,
     address,
@@ -161,7 +189,6 @@ function entryOfUrl(url: URL, from: string | undefined, context: Investigation):
     port: service && tcpPorts(service).find(hasPort),
     hasProxy: address !== undefined && rules.some((rule) => rule.address === address),
     rule: address === undefined ? undefined : matchingRule(url, address, rules),
-    clients,
   };
 }
 

@@ -1,5 +1,5 @@
 import type { ObservedConnection, VisitorResult } from '../../cluster/visitors.ts';
-import { BALANCER_STATION, rulesStation, visitorsStation, type VisitFailure } from '../../contracts/explain/traffic.ts';
+import { BALANCER_STATION, DNS_STATION, rulesStation, visitorsStation, type VisitFailure } from '../../contracts/explain/traffic.ts';
 import type { Pod, Stored } from '../../contracts/k8s/index.ts';
 import { nodeAt, placeOfPod } from '../request/hops.ts';
 import { policyBlocksDns } from '../why/causes/dns.ts';
@@ -28,6 +28,7 @@ export const clientStation = ({ via }: Entry, { node }: Client): string =>
 export function outcomeOf(entry: Entry, client: Client, result: VisitorResult, context: Investigation): Outcome {
   const { connections } = result;
   const path = [clientStation(entry, client)];
+  if (entry.looksUpName && connections.length === 0) path.push(DNS_STATION);
   let ruleNode: string | undefined;
   for (const [index, connection] of connections.entries()) {
     const isFirst = index === 0;

@@ -1,5 +1,5 @@
 import { podStatus } from '../../contracts/explain/health.ts';
-import { BALANCER_STATION, rulesStation, type Station } from '../../contracts/explain/traffic.ts';
+import { BALANCER_STATION, DNS_STATION, rulesStation, type Station } from '../../contracts/explain/traffic.ts';
 import type { Pod, Stored } from '../../contracts/k8s/index.ts';
 import { groupBy } from '../objects/object-index.ts';
 import { refOf } from '../objects/object-source.ts';
@@ -31,6 +31,14 @@ export function stationOfClient(entry: Entry, client: Client, context: Investiga
   const inside = isOutside ? `on ${node}` : 'on this node';
   return { ...station, title: 'Visitors', detail: node ? inside : 'on the internet', health: 'none' };
 }
+
+export const STATION_OF_DNS: Station = {
+  id: DNS_STATION,
+  role: 'dns',
+  title: 'DNS',
+  detail: 'is asked first',
+  health: 'none',
+};
 
 export function stationOfBalancer({ address, service }: Entry): Station {
   return {

@@ -1,5 +1,6 @@
 import {
   BALANCER_STATION,
+  DNS_STATION,
   rulesStation,
   type Station,
   type TrafficLink,
@@ -18,7 +19,7 @@ import { policyDenial, type Flow } from '../why/causes/network-policies.ts';
 import type { Investigation } from '../why/investigation.ts';
 import { poweredOffNodes, runningWorkers, type Client, type Entry } from './entry.ts';
 import { clientStation } from './outcome.ts';
-import { asProxy, groupPods, stationOfBalancer, stationOfClient, stationOfPod, stationOfRules } from './stations.ts';
+import { asProxy, groupPods, STATION_OF_DNS, stationOfBalancer, stationOfClient, stationOfPod, stationOfRules } from './stations.ts';
 
 const MAX_NODES = 8;
 
@@ -61,6 +62,8 @@ class TrafficMapper {
     for (const backend of rule?.backends ?? [])
       for (const pod of this.#selectedPods(this.#context.objects.get<Service>(backend.service))) this.#addPod(pod);
 
+    if (!hasProxy && this.#pods.size === 0) this.#addLeftOutPods();
+
     const all = [...this.#stations.values()];
     const names = [...new Set(all.flatMap(({ node }) => node ?? []))].sort(byNodeName);
     const shown = names.slice(0, MAX_NODES);
@@ -85,21 +88,25 @@ class TrafficMapper {
     const entry = this.#entry;
     const from = clientStation(entry, client);
     this.#stations.set(from, stationOfClient(entry, client, this.#context));
+    if (entry.looksUpName && client.pod) this.#addDns(from, client.pod);
     if (entry.via === 'balancer') return this.#addBalancer(from);
     const source = client.pod ?? this.#visitorAddress(client.node);
     if (entry.via === 'direct') {
       const port = Number(entry.url.port || 80);
       const addresses = entry.service ? this.#endpoints().map((one) => destinationOf(one).address) : [entry.address];
-      for (const address of addresses) this.#link(from, source, `${address}:${port}`);
+      for (const address of addresses) this.#link(from, source, `${address}:${port}`, client.pod);
       return;
     }
     const node = entry.via === 'node-port' ? nodeAt(entry.address!, this.#context)! : client.node!;
     const endpoints = this.#addRules(node, entry.via === 'cluster-ip' ? source : undefined);
     const isDenied = (endpoint: string): boolean => this.#isDenied('egress', source, endpoint);
-    const needsDns = entry.address === undefined;
-    const isDnsBlocked = needsDns && client.pod && policyBlocksDns(client.pod, this.#context);
-    const isBlocked = isDnsBlocked || (endpoints.length > 0 && endpoints.every(isDenied));
+    const isBlocked = endpoints.length > 0 && endpoints.every(isDenied);
     this.#links.push({ from, to: rulesStation(node), blocked: isBlocked ? 'egress' : undefined });
+  }
+
+  #addDns(from: string, pod: Stored<Pod>): void {
+    this.#stations.set(DNS_STATION, STATION_OF_DNS);
+    this.#links.push({ from, to: DNS_STATION, blocked: policyBlocksDns(pod, this.#context) && 'egress' });
   }
 
   #addBalancer(client: string): void {
@@ -152,14 +159,32 @@ class TrafficMapper {
     this.#stations.set(id, stationOfPod(pod, this.#offNodes.has(pod.spec?.nodeName), this.#context));
   }
 
-  #link(from: string, source: Flow['from'], endpoint: string): void {
+  /** For a Service that selects none: the Pods that it may be meant for, which no other Service has. */
+  #addLeftOutPods(): void {
+    const { service, clients } = this.#entry;
+    if (!service?.spec?.selector) return;
+    const { objects } = this.#context;
+    const { namespace } = service.metadata;
+    const taken = objects.list<Service>('Service', namespace).flatMap((other) => this.#selectedPods(other));
+    const others = new Set([...taken, ...clients.flatMap(({ pod }) => pod ?? [])].map(placeOfPod));
+    for (const pod of objects.list<Pod>('Pod', namespace)) {
+      if (isFinished(pod) || others.has(placeOfPod(pod))) continue;
+      const station = stationOfPod(pod, this.#offNodes.has(pod.spec?.nodeName), this.#context);
+      this.#stations.set(station.id, { ...station, detail: 'not selected', version: undefined, isLeftOut: true });
+    }
+  }
+
+  /** @param sender the Pod at the link's start, if its egress policies are drawn there */
+  #link(from: string, source: Flow['from'], endpoint: string, sender?: Stored<Pod>): void {
     const pod = this.#podsByAddress.get(destinationOf(endpoint).address);
     if (!pod) return;
     this.#addPod(pod);
     const node = this.#node(pod.spec?.nodeName);
     const isFromOwnNode = node !== undefined && source === nodeAddress(node);
     const isBlocked = !isFromOwnNode && this.#isDenied('ingress', source, endpoint);
-    this.#links.push({ from, to: placeOfPod(pod), blocked: isBlocked ? 'ingress' : undefined });
+    const isKeptIn = sender && this.#isDenied('egress', sender, endpoint);
+    const blocked = isKeptIn ? 'egress' : isBlocked ? 'ingress' : undefined;
+    this.#links.push({ from, to: placeOfPod(pod), blocked });
   }
 
   #isDenied(direction: 'ingress' | 'egress', from: Flow['from'], endpoint: string): boolean {
@@ -184,8 +209,8 @@ class TrafficMapper {
 
   #services(): TrafficMap['services'] {
     const { service, hasProxy, rule } = this.#entry;
-    if (!hasProxy)
-      return service ? [{ ref: refOf(service), note: this.#endpoints().length > 0 ? undefined : 'no endpoints' }] : [];
+    const lack = service?.spec?.selector && this.#pods.size === 0 ? 'selects no Pods' : 'no endpoints';
+    if (!hasProxy) return service ? [{ ref: refOf(service), note: this.#endpoints().length > 0 ? undefined : lack }] : [];
     const backends = rule?.backends ?? [];
     const total = backends.reduce((sum, { weight }) => sum + weight, 0);
     return backends.map((backend) => {

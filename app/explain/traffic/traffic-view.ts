@@ -5,12 +5,14 @@ import { mapTraffic } from './traffic-map.ts';
 import { versionKey, versionsOf } from './versions.ts';
 
 /** What the traffic layer draws. @param preview another target to map, without the visitors' results */
-export async function trafficView({ why, visitors }: Explanations, preview?: TrafficTarget): Promise<TrafficView> {
+export async function trafficView({ why, visitors, latestRequest }: Explanations, preview?: TrafficTarget): Promise<TrafficView> {
   const context = await why.investigation();
   const choices = targetChoices(context);
   const target = preview ?? visitors.target ?? (choices[0] && { to: choices[0].to });
-  const { map, pods = [] } = target ? mapTraffic(findEntry(target, context), context) : {};
-  const recent = preview ? [] : visitors.recent;
+  const own = preview ? undefined : latestRequest.draw(context);
+  const { map, pods = [] } = own ?? (target && mapTraffic(findEntry(target, context), context)) ?? {};
+  const showsVisits = !preview && !own;
+  const recent = showsVisits ? visitors.recent : [];
   const chosen = target && choiceOf(target.to);
   return {
     target: chosen && { ...target, to: chosen.to },
@@ -19,6 +21,7 @@ export async function trafficView({ why, visitors }: Explanations, preview?: Tra
     map,
     versions: versionsOf([...recent.flatMap(({ pod }) => pod ?? []), ...pods], context.objects),
     visits: recent.map(({ seq, path, pod, failure }) => ({ seq, path, version: pod && versionKey(pod), failure })),
-    status: preview ? { sent: 0, failed: 0, byPod: {} } : visitors.status,
+    status: showsVisits ? visitors.status : { sent: 0, failed: 0, byPod: {} },
+    request: own?.request,
   };
 }

@@ -1,6 +1,7 @@
 import { image, tags, type Image } from './image.ts';
 import { releases } from './releases.ts';
 import { ALPINE_FILES, alpineFiles, BUSYBOX_FILES, SHARED_MODES } from './userlands.ts';
+import { observed } from '../userland/tools/network/observed.ts';
 import { oldNslookup } from '../userland/tools/network/old-nslookup.ts';
 
 export const busybox = image({
@@ -29,7 +30,7 @@ export const busybox = image({
   userland: 'busybox',
 });
 
-export const OLD_APPLETS = { '/bin/nslookup': oldNslookup };
+export const OLD_APPLETS = { '/bin/nslookup': observed(oldNslookup) };
 
 /** The published image. Other images are built on `busybox`, whatever their own version is. */
 export const officialBusybox: Image = {

@@ -1,3 +1,4 @@
+import type { Event } from '../../base/lifecycle/index.ts';
 import type {
   ConnectionAttempt,
   ObservedConnection,
@@ -7,6 +8,7 @@ import type {
 } from '../../cluster/visitors.ts';
 import type { Pod, Stored } from '../../contracts/k8s/index.ts';
 import { Capture } from '../machinery/capture.ts';
+import type { PodRequest } from '../machinery/pod-request.ts';
 import { resolveBy } from '../network/dns/resolver.ts';
 import { INTERNET, type SimCluster } from '../sim-cluster.ts';
 import { fetchOver } from '../userland/http-server.ts';
@@ -19,8 +21,16 @@ const REQUEST_TIMEOUT_MS = 3_000;
 type Place = Awaited<ReturnType<typeof placeOf>>;
 
 /** @param current the simulator: a reset replaces it */
-export function simVisitors(current: () => SimCluster): VisitorsCapability {
+export function simVisitors(current: () => SimCluster, onPodRequest: Event<PodRequest>): VisitorsCapability {
+  const allPods = (): readonly Stored<Pod>[] => current().apiServer.cache.list('pods') as readonly Stored<Pod>[];
   return {
+    onOwnRequest: (listener) =>
+      onPodRequest((request) => {
+        const pods = allPods();
+        const { namespace, name } = request.client;
+        const client = pods.find(({ metadata }) => metadata.name === name && metadata.namespace === namespace);
+        if (client) listener({ ...request, client, connections: withPods(request.connections, pods) });
+      }),
     schedule: (delayMs, callback) => current().clock.schedule(delayMs, callback),
     async send(request) {
       const sim = current();

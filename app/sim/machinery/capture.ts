@@ -7,6 +7,12 @@ import type { ConnectionAttempt } from '../../cluster/visitors.ts';
 export class Capture {
   #attempt: ConnectionAttempt | undefined;
   #onward: Capture | undefined;
+  readonly #onRecord: (() => void) | undefined;
+
+  /** @param onRecord called for this connection and all onward ones */
+  constructor(onRecord?: () => void) {
+    this.#onRecord = onRecord;
+  }
 
   /** From the client onwards. Of several tries for one connection, only the last is kept. */
   get attempts(): ConnectionAttempt[] {
@@ -20,6 +26,7 @@ export class Capture {
 
   record(attempt: ConnectionAttempt): void {
     this.#attempt = attempt;
-    this.#onward = new Capture();
+    this.#onward = new Capture(this.#onRecord);
+    this.#onRecord?.();
   }
 }

@@ -24,6 +24,7 @@ export class BytePipe implements ByteSource, ByteSink {
   #ended = false;
   #abandoned = false;
   #wake: (() => void) | undefined;
+  #peek: ((chunk: Uint8Array) => void) | undefined;
   #buffered = 0;
   #drained: (() => void)[] = [];
 
@@ -36,8 +37,15 @@ export class BytePipe implements ByteSource, ByteSink {
     if (this.closed) return false;
     if (chunk.length > 0) this.#chunks.push(chunk);
     this.#buffered += chunk.length;
+    this.#peek?.(chunk);
+    this.#peek = undefined;
     this.#notify();
     return true;
+  }
+
+  /** Shows the next chunk that is written to an observer. The reader still gets it. */
+  peek(observer: (chunk: Uint8Array) => void): void {
+    this.#peek = observer;
   }
 
   /** What to wait for before writing more, when the reader is slow; undefined when it keeps up. */

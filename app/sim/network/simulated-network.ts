@@ -174,7 +174,7 @@ export class SimulatedNetwork implements ClusterNetwork, Wires {
   ): Promise<Connection> {
     const address = host === 'localhost' ? LOOPBACK : host;
     if (!isAddress(address)) throw new DialError('ENOTFOUND', 'No such host');
-    if (protocol === 'udp') return this.#dialUdp(from, address, port);
+    if (protocol === 'udp') return this.#dialUdp(from, address, port, capture);
     for (let attempt = 0; attempt < SYN_TRIES; attempt++) {
       const arrival = this.#send(from, address, port, 'tcp', capture);
       if (arrival === 'refused') throw new DialError('ECONNREFUSED', 'Connection refused', address);
@@ -221,8 +221,8 @@ export class SimulatedNetwork implements ClusterNetwork, Wires {
   }
 
   /** A flow of datagrams: nothing is sent yet, so nothing can fail yet. */
-  async #dialUdp(from: Namespace, address: string, port: number): Promise<Connection> {
-    const arrival = this.#send(from, address, port, 'udp');
+  async #dialUdp(from: Namespace, address: string, port: number, capture?: Capture): Promise<Connection> {
+    const arrival = this.#send(from, address, port, 'udp', capture);
     if (typeof arrival !== 'string') return this.#join(from, arrival, `${address}:${port}`, 'udp');
     const { client, server } = connect({
       clock: this.#clock,

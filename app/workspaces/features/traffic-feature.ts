@@ -6,16 +6,21 @@ import type { FeatureFactory } from './feature.ts';
 
 /** Serves the traffic layer. */
 export const trafficFeature: FeatureFactory = ({ explanations, gate }) => {
-  const { visitors, why } = explanations;
+  const { visitors, latestRequest, why } = explanations;
   return {
     handlers: {
       'traffic:view': ({ preview }) => trafficView(explanations, preview),
-      'traffic:set': ({ target, isOn }) =>
+      'traffic:set'({ target, isOn }) {
+        latestRequest.forget();
         // A chapter asks for visitors on any cluster. Where there are none, the layer says so.
-        isOn && visitors.state !== 'unavailable' ? visitors.start(target) : visitors.select(target),
+        if (isOn && visitors.state !== 'unavailable') visitors.start(target);
+        else visitors.select(target);
+      },
+      'traffic:forget-request': () => latestRequest.forget(),
       async 'traffic:why'({ acceptHint }) {
         if (gate.verdict('diagnosis') !== 'allow' && !acceptHint) return {};
-        const failed = visitors.recent.findLast(({ failure }) => failure);
+        const own = latestRequest.draw(await why.investigation());
+        const failed = own?.outcome ?? visitors.recent.findLast(({ failure }) => failure);
         const chain = chainOf(failed && (await why.examine((context) => whyFailed(failed, context))));
         const commands = [...new Set(chain.flatMap((finding) => finding.commands ?? []))];
         return { causes: chain.map(causeOf), commands };

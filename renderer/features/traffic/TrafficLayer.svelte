@@ -40,7 +40,7 @@
   const scene = $derived.by(() => {
     if (!view?.map?.stations.length || size.width === 0) return undefined;
     const room = { width: size.width / scale, height: size.height / scale };
-    return trafficScene(view, view.map, { ...room, measure: textMeasurer(), request: request?.route });
+    return trafficScene(view, view.map, { ...room, measure: textMeasurer(), request: request?.route ?? view.request });
   });
   const sceneWidth = $derived(scene?.width ?? 0);
   /** A view too narrow for the whole path shows its end, where the Pods are. */
@@ -74,6 +74,12 @@
     <div class="footer line">
       <p>{captionOfRequest(request.route)}</p>
       <Button onclick={() => (stage.request = undefined)}>Show visitors</Button>
+    </div>
+  {:else if view?.request}
+    <div class="footer line">
+      <p role="status">{view.request.summary}</p>
+      <WhyFailed {bridge} hasFailures={view.request.failure !== undefined} />
+      <Button onclick={() => notices.attempt(() => bridge.request('traffic:forget-request'))}>Show visitors</Button>
     </div>
   {:else if view?.target}
     {@const { target, visits, versions } = view}

@@ -47,10 +47,10 @@
   }
 </script>
 
-<div class="control-plane" style={boxStyle(scene.controlPlane)}>
+{#if scene.controlPlane}<div class="control-plane" style={boxStyle(scene.controlPlane)}>
   <span class="view-title">Control plane</span>
   <span class="view-caption">visitors’ requests do not pass through it</span>
-</div>
+</div>{/if}
 {#each scene.nodes as node, index (node.name)}
   <div class="node" class:unscheduled={!node.name} style={boxStyle(node)}>
     <span class="view-title">{node.name || 'Waiting for a node'}</span>
@@ -74,7 +74,8 @@
     <rect class="inside" x={wall.x} y={wall.y} width={wall.width} height={wall.height} rx="8" />
     <path class="wall" d={wall.path} />
   {/each}
-  {#each scene.arrows as { id, state, path, end, mark } (id)}
+  {#each scene.arrows as { id, state, path, end, mark, rest } (id)}
+    {#if rest}<path class="arrow idle not-reached" d={rest} />{/if}
     <g class="arrow {state}">
       <path d={path} />
       {#if !mark}<path class="head" d="M{end.x + 1} {Math.round(end.y)}l-8 -4.5v9z" />{/if}
@@ -178,6 +179,9 @@
   .idle {
     color: color-mix(in srgb, var(--muted) 70%, var(--panel));
     stroke-width: 1;
+  }
+  .not-reached {
+    stroke-dasharray: 2 4;
   }
   .failed,
   .blocked {

@@ -16,7 +16,10 @@ export interface Arrow {
   readonly state: 'idle' | 'used' | 'failed' | 'blocked';
   /** SVG path data. */
   readonly path: string;
+  readonly start: Point;
   readonly end: Point;
+  /** Where a blocked arrow would go on, if it stops at its own start. */
+  readonly rest?: string | undefined;
   /** Where a failed or blocked request stops. */
   readonly mark?: Point | undefined;
 }
@@ -48,10 +51,11 @@ export function arrowOf(link: TrafficLink, latest: ReturnType<typeof latestByLin
   const blocked = link.blocked ?? failure?.blocked;
   const start = { x: right(from), y: center(from).y };
   const y = center(to).y;
-  const arrow = { id, from: link.from, to: link.to };
+  const arrow = { id, from: link.from, to: link.to, start };
   if (blocked) {
     const mark = blocked === 'egress' ? { ...start, x: start.x + WALL_GAP } : { x: to.x - WALL_GAP, y };
-    return { ...arrow, state: 'blocked', path: curve(start, mark), end: mark, mark };
+    const rest = blocked === 'egress' ? curve(mark, { x: to.x - 1, y }) : undefined;
+    return { ...arrow, state: 'blocked', path: curve(start, mark), end: mark, mark, rest };
   }
   if (failure) {
     const mark = { x: to.x - MARK_RADIUS - 2, y };

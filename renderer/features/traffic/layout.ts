@@ -11,12 +11,14 @@ const POD = { gap: 4, card: 38, row: 20, maxWidth: 300 };
 export const WALL_GAP = 9;
 /** Two lines of text under a client that has a boundary. */
 const EGRESS_LABEL_HEIGHT = 38;
+const DNS_WIDTH = 150;
 const BAND = { minWidth: 88, padding: 8, gap: 12 };
 /** A narrower view, such as one beside the inspector, gets short texts and gaps. */
 export const COMPACT_BELOW = 800;
 
 export interface TrafficLayout extends Size {
-  readonly controlPlane: Box;
+  /** Undefined where DNS takes its place. */
+  readonly controlPlane: Box | undefined;
   readonly nodes: ReadonlyMap<string, Box>;
   readonly stations: ReadonlyMap<string, Box>;
   /** Across all nodes, because a Service is on none of them. */
@@ -32,7 +34,7 @@ export interface LayoutOptions extends Size {
   readonly bandLines: readonly string[];
 }
 
-type Column = 'outside' | Station['role'];
+type Column = 'outside' | Exclude<Station['role'], 'dns'>;
 const COLUMNS: readonly Column[] = ['outside', 'balancer', 'visitors', 'rules', 'proxy', 'pod'];
 /** Least widths of the columns, and of the gaps for a plain arrow, a fan of arrows, and beside the band. */
 const REGULAR = {
@@ -44,12 +46,17 @@ const COMPACT = {
   gaps: { plain: 18, fan: 32, beside: 18 },
 };
 
-const columnOf = ({ role, node }: Station): Column => (role === 'visitors' && node === undefined ? 'outside' : role);
+function columnOf({ role, node }: Station): Column {
+  if (role === 'dns') return 'rules';
+  return role === 'visitors' && node === undefined ? 'outside' : role;
+}
 
 /** Requests travel from left to right, and each node is one row. The result is larger than the view if it has to be. */
 export function layOutTraffic(map: TrafficMap, options: LayoutOptions): TrafficLayout {
   const { columns, band, nodeLeft, width } = placeColumns(map.stations, options);
-  const headerHeight = Math.max(2, options.bandLines.length) * HEADER.line + HEADER.padding;
+  const dns = map.stations.find(({ role }) => role === 'dns');
+  const linesHeight = Math.max(2, options.bandLines.length) * HEADER.line + HEADER.padding;
+  const headerHeight = Math.max(linesHeight, dns ? POD.card : 0);
   const top = HEADER.top + headerHeight + HEADER.gap;
   const rows = map.nodes.map(({ name }) => map.stations.filter(({ node }) => node === name));
   const { heights, podHeight } = sizeRows(rows, options.height - top - NODE.inset - NODE.gap * (rows.length - 1));
@@ -77,11 +84,16 @@ export function layOutTraffic(map: TrafficMap, options: LayoutOptions): TrafficL
   const bottom = Math.max(y - NODE.gap, top + BOX.height);
   for (const station of map.stations) if (station.node === undefined) stack([station], (top + bottom) / 2, top);
 
+  if (dns) {
+    const { x } = columns.get('rules')!;
+    stations.set(dns.id, { x, y: HEADER.top, width: Math.min(DNS_WIDTH, band.x - BAND.gap - x), height: headerHeight });
+  }
+
   const across = { y: HEADER.top, height: bottom + NODE.inset / 2 - HEADER.top };
   return {
     width,
     height: bottom + NODE.inset,
-    controlPlane: { x: MARGIN, y: HEADER.top, width: band.x - MARGIN - BAND.gap, height: headerHeight },
+    controlPlane: dns ? undefined : { x: MARGIN, y: HEADER.top, width: band.x - MARGIN - BAND.gap, height: headerHeight },
     nodes,
     stations,
     band: { ...band, ...across },

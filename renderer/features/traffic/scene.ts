@@ -1,5 +1,5 @@
 import type { ObjectRef } from '../../../app/contracts/explain/object-ref.ts';
-import type { Station, TrafficLink, TrafficMap, TrafficView } from '../../../app/contracts/explain/traffic.ts';
+import { DNS_STATION, type Station, type TrafficLink, type TrafficMap, type TrafficView } from '../../../app/contracts/explain/traffic.ts';
 import type { Box, MeasureText, Size } from '../../diagram/geometry.ts';
 import { arrowId, arrowOf, besideOpening, latestByLink, type Arrow, type Travel } from './arrows.ts';
 import { counted } from './caption.ts';
@@ -8,16 +8,18 @@ import { wallsOf, type Wall, type WallLabel } from './walls.ts';
 
 /** A failure marks a station other than a Pod for this many requests, so that the mark does not flicker. */
 const MARKED_FOR_VISITS = 8;
+/** A client's lookup leaves above its middle and its request below, so that each can have its own opening. */
+const EXIT_OFFSET = 11;
 
 export interface StationBox extends Station, Box {
-  /** Not on the path of the request that is shown. */
+  /** Not on the path of the request that is shown, or on no path at all. */
   readonly isReceded: boolean;
   /** The view is narrow: only what matters is written. */
   readonly isBrief: boolean;
 }
 
 export interface TrafficScene extends Size {
-  readonly controlPlane: Box;
+  readonly controlPlane: Box | undefined;
   readonly nodes: readonly (Box & { readonly name: string; readonly trouble?: string | undefined })[];
   readonly band: Box & { readonly services: readonly { readonly ref: ObjectRef; readonly label: string }[] };
   readonly stations: readonly StationBox[];
@@ -48,19 +50,28 @@ export function trafficScene(view: TrafficView, map: TrafficMap, options: SceneO
   const layout = layOutTraffic(map, { ...options, bandLines: services.map(({ label }) => label) });
   // Results from before visitors were switched off say nothing about the present.
   const visits = view.state === 'off' ? [] : view.visits;
-  const travels = (request ? [request] : visits).map((one) => ({ ...one, path: drawnPath(one.path, map.stations) }));
+  const hasDns = map.stations.some(({ id }) => id === DNS_STATION);
+  const travels = (request ? [request] : visits)
+    .map((one) => ({ ...one, path: drawnPath(one.path, map.stations) }))
+    .flatMap((one) => (hasDns ? withLookup(one) : [one]));
 
   const isPod = (id: string): boolean => map.stations.some((station) => station.id === id && station.role === 'pod');
   const latest = latestByLink(travels, isPod);
-  const links = request ? withPath(map, travels[0]!) : map.links;
+  const links = request ? withPaths(map, travels) : map.links;
   const boxOf = (id: string): Box => layout.stations.get(id)!;
+  const startOf = ({ from, to }: TrafficLink): Box => {
+    const box = boxOf(from);
+    const asksDns = links.some((link) => link.from === from && link.to === DNS_STATION);
+    return asksDns ? { ...box, y: box.y + (to === DNS_STATION ? -EXIT_OFFSET : EXIT_OFFSET) } : box;
+  };
   const arrows = links
-    .map((link) => arrowOf(link, latest, boxOf(link.from), boxOf(link.to)))
-    .map((arrow, _, all) => besideOpening(arrow, all, boxOf(arrow.from), boxOf(arrow.to)))
+    .map((link) => arrowOf(link, latest, startOf(link), boxOf(link.to)))
+    .map((arrow, _, all) => besideOpening(arrow, all, startOf(arrow), boxOf(arrow.to)))
     .sort((a, b) => Number(a.state !== 'idle') - Number(b.state !== 'idle'));
 
   const stations = map.stations.map((station): StationBox => {
     const failure = failureAt(station, travels, arrows);
+    const isPassed = travels.some(({ path }) => path.includes(station.id));
     const detail = failure?.label ?? station.detail;
     return {
       ...station,
@@ -68,7 +79,7 @@ export function trafficScene(view: TrafficView, map: TrafficMap, options: SceneO
       health: failure ? 'failed' : station.health,
       detail: station.role === 'pod' ? podDetail(station, detail, view) : detail,
       isBrief: options.width < COMPACT_BELOW,
-      isReceded: request !== undefined && !travels[0]!.path.includes(station.id),
+      isReceded: station.isLeftOut === true || (request !== undefined && !isPassed),
     };
   });
   return {
@@ -83,10 +94,16 @@ export function trafficScene(view: TrafficView, map: TrafficMap, options: SceneO
   };
 }
 
+/** A request that got beyond DNS was preceded by a lookup that succeeded. */
+function withLookup(travel: Travel): Travel[] {
+  const [client = '', next] = travel.path;
+  return next === DNS_STATION ? [travel] : [{ path: [client, DNS_STATION] }, travel];
+}
+
 /** What one request did overrides what the objects predict for those links. */
-function withPath({ links, stations }: TrafficMap, { path }: Travel): TrafficLink[] {
+function withPaths({ links, stations }: TrafficMap, travels: readonly Travel[]): TrafficLink[] {
   const isDrawn = (id: string): boolean => stations.some((station) => station.id === id);
-  const taken = path.slice(1).map((to, index) => ({ from: path[index]!, to }));
+  const taken = travels.flatMap(({ path }) => path.slice(1).map((to, index) => ({ from: path[index]!, to })));
   const drawn = taken.filter(({ from, to }) => isDrawn(from) && isDrawn(to));
   return [...new Map([...links, ...drawn].map((link) => [arrowId(link.from, link.to), link])).values()];
 }

@@ -30,8 +30,7 @@ export function wallsOf(
   layout: TrafficLayout,
 ): { walls: Wall[]; wallLabels: WallLabel[] } {
   const boxOf = ({ id }: Station): Box => layout.stations.get(id)!;
-  const isOpen = ({ id, role }: Station): boolean =>
-    arrows.some((arrow) => (role === 'visitors' ? arrow.from : arrow.to) === id && arrow.state !== 'blocked');
+  const isOpen = ({ id }: Station): boolean => arrows.some(({ to, state }) => to === id && state !== 'blocked');
   const openingsAt = (members: readonly Station[]): number[] =>
     members.filter(isOpen).map((station) => center(boxOf(station)).y);
   const walls: Wall[] = [];
@@ -57,7 +56,8 @@ export function wallsOf(
     if (!station.boundary || (station.role === 'pod' && isOneWall)) continue;
     const isClient = station.role === 'visitors';
     const box = widen(boxOf(station), station.role === 'pod' ? 2 : WALL_GAP - 3);
-    walls.push(wall(station.id, box, openingsAt([station]), isClient ? 'right' : 'left'));
+    const exits = arrows.filter(({ from, rest }) => from === station.id && !rest).map(({ start }) => start.y);
+    walls.push(isClient ? wall(station.id, box, [...new Set(exits)], 'right') : wall(station.id, box, openingsAt([station]), 'left'));
     if (!isClient) continue;
     const labelBox = { x: box.x, y: bottom(box) + 3, width: layout.band.x - box.x - WALL_GAP, height: LABEL_HEIGHT };
     wallLabels.push(labelOf(station.id, [station.boundary], 'to', labelBox));

@@ -103,6 +103,9 @@ export class Container {
   readonly #network: ContainerNetwork;
   #world: ContainerWorld | undefined;
   #main: Process | undefined;
+  /** The first processes of `kubectl exec` sessions. */
+  #sessions: WeakSet<Process> | undefined;
+  #hasSentRequest = false;
   #stdin: ByteSink | undefined;
   #terminal: Terminal | undefined;
   #startedAt = 0;
@@ -289,18 +292,37 @@ export class Container {
     command,
     stdin: wantsStdin,
     tty,
+    isSession = false,
   }: {
     command: readonly string[];
     stdin: boolean;
     tty: boolean;
+    /** Unlike the command of a probe or a hook. */
+    isSession?: boolean;
   }): ProcessSession & { kill(): void } {
     if (this.state !== 'running' || !this.#world || this.#main?.ended)
       throw new RuntimeError('NotFound', `container ${this.id} is not running`);
     if (this.#heldBy) throw new RuntimeError('Unknown', HELD_MESSAGE);
-    return openSession((streams) => this.#spawnExec(command, streams, tty), this.#processes, {
-      stdin: wantsStdin,
-      tty,
-    });
+    return openSession(
+      (streams) => {
+        const process = this.#spawnExec(command, streams, tty);
+        if (isSession) (this.#sessions ??= new WeakSet()).add(process);
+        return process;
+      },
+      this.#processes,
+      { stdin: wantsStdin, tty },
+    );
+  }
+
+  /** In the Pod of a `kubectl run`, the first request counts and those that somebody watches, but no loop that was left running. */
+  #isLearners(process: Process): boolean {
+    if (process.background) return false;
+    if (process.parent) return this.#isLearners(process.parent);
+    if (process !== this.#main) return this.#sessions?.has(process) ?? false;
+    const isRun = this.config.stdin || this.sandbox.labels['run'] === this.sandbox.podName;
+    const isFirst = !this.#hasSentRequest && this.config.attempt === 0 && !this.#isResumed;
+    this.#hasSentRequest = true;
+    return isRun && (isFirst || Boolean(this.#watchers?.size));
   }
 
   #spawnExec(
@@ -498,6 +520,7 @@ export class Container {
       isResumed: this.#isResumed,
       pids: this.pids,
       processes: this.#processes,
+      isLearners: (process) => this.#isLearners(process),
       spawn: (argv, options) => spawn(world, argv, options),
       find: (argv, options) => findProgram(world, argv, options),
     };

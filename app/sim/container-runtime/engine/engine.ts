@@ -541,7 +541,7 @@ export class Engine implements ContainerRuntime, Component {
     this.#check();
     const container = this.#container(containerId);
     this.#record('Exec', container.sandbox, cause, container.config.name);
-    return container.exec(options);
+    return container.exec({ ...options, isSession: true });
   }
 
   async attach(containerId: string, options: { stdin: boolean; tty: boolean }, cause: Cause): Promise<ProcessSession> {

@@ -1,3 +1,5 @@
+import { Emitter } from '../../../base/lifecycle/index.ts';
+import type { PodRequest } from '../../machinery/pod-request.ts';
 import { NotSimulatedLog } from '../../machinery/not-simulated.ts';
 import type { Program } from './process.ts';
 import type { OwnImages } from '../../images/own/own-images.ts';
@@ -9,6 +11,8 @@ export const HELD_MESSAGE = 'Orrery is holding this container: it runs no comman
 export class ProgramControls {
   readonly notSimulated = new NotSimulatedLog();
   readonly standIns = new StandInPods();
+  /** What the learner sends from Pods. */
+  readonly requests = new Emitter<PodRequest>();
   readonly images: OwnImages | undefined;
   readonly #waiting = new Set<() => void>();
   #isHolding: boolean;

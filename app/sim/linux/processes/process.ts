@@ -67,6 +67,8 @@ export interface ContainerWorld {
   readonly pids: PidNamespace;
   /** Processes that run now, by pid. */
   readonly processes: Map<number, Process>;
+  /** Whether the learner started this process, and not the Pod's app or a probe. */
+  isLearners?(process: Process): boolean;
   /** Runs a program of the container's files by its arguments. Throws {@link CommandNotFound}. */
   spawn(argv: readonly string[], options: SpawnOptions): Process;
   /** The program behind a command, and the arguments that it gets. Throws {@link CommandNotFound}. */

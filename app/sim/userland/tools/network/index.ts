@@ -5,6 +5,7 @@ import { httpd } from './httpd.ts';
 import { nc, telnet } from './netcat.ts';
 import { bindNslookup, busyboxNslookup } from './nslookup.ts';
 import { interfaceTools } from './interfaces.ts';
+import { observed } from './observed.ts';
 import { ping } from './ping.ts';
 import { netstat, ss } from './sockets.ts';
 import { traceroute } from './traceroute.ts';
@@ -12,9 +13,9 @@ import { wget } from './wget.ts';
 
 /** Applets of busybox. */
 export const busyboxNetworkTools: Readonly<Record<string, Program>> = {
-  wget,
-  nslookup: busyboxNslookup,
-  nc,
+  wget: observed(wget),
+  nslookup: observed(busyboxNslookup),
+  nc: observed(nc),
   telnet,
   ping,
   netstat,
@@ -28,17 +29,17 @@ export const debianNetworkTools: Readonly<Record<string, Program>> = { getent };
 
 /** What images for debugging bring besides. */
 export const debuggingNetworkTools: Readonly<Record<string, Program>> = {
-  wget,
-  nc,
+  wget: observed(wget),
+  nc: observed(nc),
   telnet,
   ping,
   netstat,
-  curl,
+  curl: observed(curl),
   getent,
   ss,
-  dig,
-  host,
-  nslookup: bindNslookup,
+  dig: observed(dig),
+  host: observed(host),
+  nslookup: observed(bindNslookup),
   traceroute,
   ...interfaceTools,
 };

@@ -1,0 +1,63 @@
+import type { NameLookup, OwnRequest } from '../../cluster/visitors.ts';
+import { DNS_STATION, type TrafficView, type VisitFailure } from '../../contracts/explain/traffic.ts';
+import { noInternet } from '../why/causes/simulator-limits.ts';
+import type { Investigation } from '../why/investigation.ts';
+import { entryOfRequest } from './entry.ts';
+import { clientStation, outcomeOf, type Outcome } from './outcome.ts';
+import { mapTraffic, type MappedTraffic } from './traffic-map.ts';
+
+/** The learner's request from a Pod, as the traffic layer draws it. */
+export interface DrawnRequest extends MappedTraffic {
+  readonly outcome: Outcome;
+  readonly request: NonNullable<TrafficView['request']>;
+}
+
+/** Undefined for a host that no URL can name. */
+export function drawRequest(own: OwnRequest, context: Investigation): DrawnRequest | undefined {
+  const entry = entryOfRequest(own, context);
+  if (!entry) return undefined;
+  const client = entry.clients[0]!;
+  const seen = outcomeOf(entry, client, own, context);
+  const { lookup, connections } = own;
+  // Without HTTP, or before the program gives up, a connection without a response is no failure.
+  const isOpen = connections.at(-1)?.outcome === 'connected' && own.code === undefined && !(own.http && own.isOver);
+  const outcome =
+    lookup && connections.length === 0
+      ? { ...seen, path: [clientStation(entry, client), DNS_STATION], failure: lookupFailure(own, lookup, context) }
+      : { ...seen, failure: isOpen ? undefined : seen.failure };
+  const { map, pods } = mapTraffic(entry, context);
+  const stations = map.stations.map((station) =>
+    station.id === DNS_STATION && lookup?.answer ? { ...station, detail: `answers ${lookup.answer}` } : station,
+  );
+  const { path, failure } = outcome;
+  return { outcome, pods, map: { ...map, stations }, request: { path, failure, summary: summaryOf(own, outcome) } };
+}
+
+function lookupFailure(own: OwnRequest, lookup: NameLookup, context: Investigation): VisitFailure | undefined {
+  if (lookup.answer) return undefined;
+  const limit = lookup.code && noInternet([own.host], own.client, context);
+  if (limit) return { label: 'no internet', summary: limit.summary };
+  if (lookup.code === 'NOERROR') return { label: 'no record', summary: 'DNS has no such record for that name.' };
+  if (lookup.code === 'NXDOMAIN') return { label: 'name not found', summary: 'DNS does not know that name.' };
+  if (lookup.code) return { label: lookup.code, summary: `The DNS server answers ${lookup.code}.` };
+  const { outcome, dialled } = lookup.connection;
+  if (outcome === 'egress-denied' || outcome === 'ingress-denied') {
+    const blocked = outcome === 'egress-denied' ? 'egress' : 'ingress';
+    return { blocked, label: 'blocked', summary: 'A NetworkPolicy blocks its DNS lookup.' };
+  }
+  const isWaiting = outcome === 'connected' && !own.isOver;
+  return isWaiting ? undefined : { label: 'no answer', summary: `No DNS server answers at ${dialled}.` };
+}
+
+function summaryOf({ client, host, lookup, connections, code }: OwnRequest, { pod, failure }: Outcome): string {
+  const sender = `Pod ${client.metadata.name}`;
+  if (connections.length === 0) {
+    if (failure) return `${sender} could not look up ${host}. ${failure.summary}`;
+    return lookup?.answer ? `${sender} looked up ${host}: ${lookup.answer}.` : `${sender} is looking up ${host}.`;
+  }
+  const found = lookup?.answer ? `looked up ${host}` : undefined;
+  if (failure) return `${sender} ${found ? `${found}, but its request` : `sent a request to ${host}, which`} failed. ${failure.summary}`;
+  const server = pod ? `Pod ${pod.metadata.name}` : connections.at(-1)!.address;
+  const result = code === undefined ? `connected to ${server}` : `got HTTP ${code} from ${server}`;
+  return `${sender} ${found ? `${found} and ` : ''}${result}.`;
+}

@@ -1,0 +1,97 @@
+// What the learner sends from a Pod with the real kubectl, as the traffic layer gets it.
+import { execFile } from 'node:child_process';
+import path from 'node:path';
+import { promisify } from 'node:util';
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { setDisposableTracker } from '../base/lifecycle/index.ts';
+import type { TrafficView } from '../contracts/explain/traffic.ts';
+import { trafficView } from '../explain/traffic/traffic-view.ts';
+import { DELIVERY, denyAll, deployment, manifest, podSpec, script, service, TestLab } from './testing.ts';
+
+const KUBECTL = path.resolve('.cache/tools', process.platform === 'win32' ? 'kubectl.exe' : 'kubectl');
+
+let lab: TestLab;
+beforeAll(async () => {
+  lab = await TestLab.start();
+  const client = manifest('Pod', 'client', { spec: podSpec(script('sleep 100000')) });
+  const closed = { ...service({ ports: [{ port: 80, targetPort: 81 }] }), metadata: { name: 'closed' } };
+  const empty = { ...service({ selector: { app: 'wbe' } }), metadata: { name: 'empty' } };
+  await lab.apply('shop', deployment(), service(), closed, empty, client);
+  await lab.apply('walled', client, denyAll('Egress'));
+  await lab.advance(30);
+  lab.cluster.capability('time').setSpeed(5);
+}, 120_000);
+afterAll(() => lab.close());
+// The tests share one cluster.
+beforeEach(() => {
+  setDisposableTracker(undefined);
+  lab.context.explanations.latestRequest.forget();
+});
+
+const view = (): Promise<TrafficView> => trafficView(lab.context.explanations);
+
+/** Whether it succeeded. */
+function kubectl(line: string): Promise<boolean> {
+  const env = { HOME: lab.folder, KUBECONFIG: lab.cluster.kubeconfigPath };
+  return promisify(execFile)(KUBECTL, line.split(' '), { env }).then(
+    () => true,
+    () => false,
+  );
+}
+
+test.each([
+  ['wget -qO- web', true, 'visitors rules pod', /^Pod client looked up web and got HTTP 200 from Pod web-/],
+  ['wget -qO- web/missing', false, 'visitors rules pod', /its request failed\. Pod web-\S+ answers with HTTP 404/],
+  ['wget -qO- closed', false, 'visitors rules pod', /refuses connections on port 81/],
+  ['wget -qO- empty', false, 'visitors rules', /has no endpoints/],
+  ['wget -qO- wbe', false, 'visitors dns', /could not look up wbe\. DNS does not know that name/],
+  ['wget -qO- example.com', false, 'visitors dns', /the simulator has no internet/],
+  ['nslookup web.shop.svc.cluster.local', true, 'visitors dns', /looked up web\.shop\.svc\.cluster\.local: 10\./],
+  ['nc -z web 80', true, 'visitors rules pod', /connected to Pod web-/],
+])('%s is drawn as far as it got', async (command, succeeds, stations, summary) => {
+  expect(await kubectl(`exec -n shop client -- ${command}`)).toBe(succeeds);
+  const { request, map } = await view();
+  expect(request?.summary).toMatch(summary);
+  expect(request?.failure === undefined).toBe(succeeds);
+  expect(request?.path.map((id) => id.split('/')[0]).join(' ')).toBe(stations);
+  expect(map?.stations.map(({ id }) => id)).toEqual(expect.arrayContaining([...request!.path, 'dns']));
+});
+
+test('a policy stops the request at DNS, and after an opening for DNS, at the Service', async () => {
+  const request = (): Promise<boolean> => kubectl('exec -n walled client -- wget -qO- -T 3 web.shop');
+  expect(await request()).toBe(false);
+  expect((await view()).request).toMatchObject({ path: [expect.anything(), 'dns'], failure: { blocked: 'egress' } });
+
+  const egress = [{ ports: [{ protocol: 'UDP', port: 53 }] }];
+  await lab.apply('walled', manifest('NetworkPolicy', 'dns', { spec: { podSelector: {}, egress } }));
+  await expect.poll(async () => (await view()).request, DELIVERY).toBeUndefined();
+  await lab.advance(5);
+  expect(await request()).toBe(false);
+  const { request: second, map } = await view();
+  expect(second?.summary).toMatch(/looked up web.shop, but .* A NetworkPolicy keeps the client from connecting/);
+  expect(map?.links.find(({ to }) => to === 'dns')?.blocked).toBeUndefined();
+}, 60_000);
+
+test('the request of kubectl run stays after its Pod is removed', async () => {
+  expect(await kubectl('run -n shop once --rm -i --restart=Never --image=busybox:1.36 -- wget -qO- web')).toBe(true);
+  expect((await view()).request?.summary).toMatch(/^Pod once looked up web and got HTTP 200/);
+}, 60_000);
+
+test('the requests of apps and probes are not the learner’s', async () => {
+  const readinessProbe = { exec: { command: ['wget', '-qO-', 'web'] }, periodSeconds: 1 };
+  const spec = podSpec({ ...script('while wget -qO- web; do sleep 1; done'), readinessProbe });
+  await lab.apply('shop', manifest('Pod', 'busy', { spec }));
+  await lab.advance(15);
+  expect(await kubectl('wait -n shop pod/busy --for=condition=Ready')).toBe(true);
+  expect((await view()).request).toBeUndefined();
+}, 60_000);
+
+test('a Service that selects no Pods is drawn with those that it misses', async () => {
+  await lab.apply('typo', deployment(), service({ selector: { app: 'wbe' } }));
+  await lab.advance(15);
+  const pods = async () =>
+    (await trafficView(lab.context.explanations, { to: 'service/typo/web' })).map?.stations.filter(
+      ({ role }) => role === 'pod',
+    );
+  await expect.poll(pods, DELIVERY).toMatchObject([{ isLeftOut: true, detail: 'not selected', health: 'ready' }]);
+});
