@@ -1,5 +1,6 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '../fixtures/app.ts';
+import { Learner } from '../pages/learner.ts';
 
 const SLOW = { timeout: 60_000 };
 const DENY =
@@ -78,4 +79,46 @@ test('visitors show a rollout, a request and a NetworkPolicy, and Objects agrees
   await terminal.type('k delete ingress,service --all');
   await shows('deleted', 'Nothing to visit yet');
   expect(orrery.loggedErrors()).toEqual([]);
+});
+
+test('the learner’s own request is drawn, and stops at DNS until a policy allows that', async ({ orrery }, info) => {
+  const { window } = await orrery.start({}, 'doors-and-walls');
+  const { page, terminal } = window;
+  const learner = new Learner(window);
+  const view = page.locator('#stage-view');
+  const picture = (name: string) => page.screenshot({ path: info.outputPath(`${name}.png`) });
+  const request = 'k exec -n shop client -- wget -qO- -T 3 web.shop';
+  await page.setViewportSize({ width: 1366, height: 768 });
+  for (const step of ['ingress', 'host-and-tls']) await learner.press('Skip', learner.step(step));
+
+  await test.step('Objects keeps the subject of the step in view', async () => {
+    await learner.step('not-resolved').scrollIntoViewIfNeeded();
+    await expect(page.getByRole('tab', { name: 'Objects', selected: true })).toBeVisible(SLOW);
+    await terminal.type('k apply -f route.yaml');
+    await expect(view.getByRole('button', { name: /^HTTPRoute web/ })).toBeInViewport({ ratio: 1, ...SLOW });
+    await picture('objects');
+    await learner.press('Skip', learner.step('not-resolved'));
+    await learner.step('right-port').scrollIntoViewIfNeeded();
+    await expect(learner.code).toHaveAccessibleName('Text of route.yaml', SLOW);
+    await learner.press('Skip', learner.step('right-port'));
+  });
+
+  await learner.step('deny').scrollIntoViewIfNeeded();
+  await expect(view).toContainText('is asked first', SLOW);
+  await terminal.type(request);
+  await expect(view).toContainText('Pod client looked up web.shop and got HTTP 200', SLOW);
+  await picture('answered');
+
+  await terminal.type(`k apply -f deny.yaml; sleep 2; ${request}`);
+  await expect(view).toContainText('could not look up web.shop. A NetworkPolicy blocks its DNS lookup.', SLOW);
+  await picture('stopped-at-dns');
+  await terminal.shows('bad address', SLOW.timeout);
+
+  await terminal.type(`k apply -f dns.yaml; sleep 2; ${request}`);
+  await expect(view).toContainText('looked up web.shop, but its request failed', SLOW);
+  await picture('through-the-opening');
+  expect((await new AxeBuilder({ page }).setLegacyMode().include('#stage-view').analyze()).violations).toEqual([]);
+  await terminal.shows('timed out', SLOW.timeout);
+  await learner.press('Show visitors');
+  await expect(page.getByRole('switch', { name: 'Visitors' })).toBeChecked();
 });

@@ -19,11 +19,13 @@
     maxScale?: number;
     /** The scale of content that is too tall to fit. */
     overflowScale?: number;
+    /** The part that matters. Unless all of the content fits at full size, the scale suits this part, and it is in view. */
+    frames?: Box | undefined;
     /** A part of the content that is brought into view, unless the learner has chosen a scale. */
     follows?: Box | undefined;
     children: Snippet;
   }
-  let { label, size, content, maxScale = 1, overflowScale = 1, follows, children }: Props = $props();
+  let { label, size, content, maxScale = 1, overflowScale = 1, frames, follows, children }: Props = $props();
   const { stage } = $derived.by(useSession());
 
   /** Content shrinks no further by itself, so that its text stays readable. */
@@ -47,9 +49,13 @@
   const viewWidth = $derived(size.width);
   const fittingScale = $derived(Math.min(maxScale, size.width / width, size.height / height));
   const readableScale = $derived(size.height < SHORT_VIEW.height ? SHORT_VIEW.readableScale : READABLE_SCALE);
-  const automaticScale = $derived(
-    fittingScale >= readableScale ? fittingScale : clamp(size.width / width, readableScale, overflowScale),
-  );
+  const automaticScale = $derived.by(() => {
+    const framing = frames && Math.min(size.width / frames.width, size.height / frames.height);
+    if (framing) return Math.max(fittingScale, clamp(framing, readableScale, 1));
+    return fittingScale >= readableScale ? fittingScale : clamp(size.width / width, readableScale, overflowScale);
+  });
+  /** As text, so that an equal frame leaves the view where the learner has moved it. */
+  const frameKey = $derived(frames && JSON.stringify([frames, automaticScale]));
   const cutSides = $derived.by(() => {
     const hidden = {
       top: -transform.y,
@@ -94,14 +100,17 @@
   });
 
   $effect(() => {
+    if (frameKey && !isZoomed) untrack(() => bringIntoView(frames!, 0));
+  });
+  $effect(() => {
     const box = follows;
     if (box && !isZoomed) untrack(() => bringIntoView(box));
   });
 
   /** Of a box that is larger than the view, the top left corner. */
-  function bringIntoView(box: Box): void {
+  function bringIntoView(box: Box, margin = REVEAL_MARGIN): void {
     const shift = (start: number, end: number, room: number): number =>
-      Math.max(REVEAL_MARGIN - start, Math.min(0, room - REVEAL_MARGIN - end));
+      Math.max(margin - start, Math.min(0, room - margin - end));
     panBy(
       shift(transform.applyX(box.x), transform.applyX(right(box)), size.width),
       shift(transform.applyY(box.y), transform.applyY(bottom(box)), size.height),

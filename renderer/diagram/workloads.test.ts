@@ -19,12 +19,14 @@ test('summarizes the learner’s apps, the worst first', () => {
   const service = { uid: 's', namespace: 'default', name: 'shop', type: '', clusterIP: '', ports: [], podUids: [] };
   const apps = summarizeApps(pods, [
     { ...service, hasSelector: true },
+    { ...service, name: 'typo', hasSelector: true, selectsPods: false },
     { ...service, name: 'kubernetes' },
   ]);
   expect(apps.map(({ ref, status }) => `${ref.name}: ${status}`)).toEqual([
     'web: 1 of 2 ready, 1 failing',
     'lost: Node is powered off',
     'shop: Service has no ready Pods',
+    'typo: Service selects no Pods',
     'probing: Running, not ready',
     'fine: Running',
   ]);

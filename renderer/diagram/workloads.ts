@@ -74,7 +74,7 @@ export function summarizeApps(
       key: service.uid,
       ref: { kind: 'Service', namespace: service.namespace, name: service.name },
       health: 'failed',
-      status: 'Service has no ready Pods',
+      status: service.selectsPods === false ? 'Service selects no Pods' : 'Service has no ready Pods',
     }));
   return [...workloads, ...brokenServices].sort(
     (a, b) => WORST_FIRST.indexOf(a.health) - WORST_FIRST.indexOf(b.health),

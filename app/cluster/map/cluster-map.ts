@@ -150,7 +150,7 @@ export class ClusterMap implements Disposable {
       parts,
       namespaces: [...this.#namespaces.values()].map(({ object }) => object.metadata.name),
       nodes: nodeViews(this.#nodes, this.#pods),
-      services: serviceViews(this.#services, this.#slices),
+      services: serviceViews(this.#services, this.#slices, this.#pods),
       wanted: wantedViews((kind) => this.#list(kind)),
     };
   }

@@ -1,3 +1,4 @@
+import { hasLabels } from '../../base/k8s/label-selector.ts';
 import type { ContainerView, NodeView, PodView, Resources, ServiceView } from '../../contracts/ipc/map.ts';
 import type { Container, ContainerStatus, EndpointSlice, Node, Pod, Service } from '../../contracts/k8s/index.ts';
 import type { TableRow } from '../cluster.ts';
@@ -155,7 +156,7 @@ function amount(quantity: unknown): number {
   return match ? Number(match[1]) * (SUFFIXES[match[2]!] ?? 1) : 0;
 }
 
-export function serviceViews(rows: Rows<Service>, slices: Rows<EndpointSlice>): ServiceView[] {
+export function serviceViews(rows: Rows<Service>, slices: Rows<EndpointSlice>, pods: Rows<Pod>): ServiceView[] {
   return [...rows].map(([uid, { object, cells }]) => {
     const { metadata, spec } = object;
     const own = [...slices.values()].filter(
@@ -168,6 +169,8 @@ export function serviceViews(rows: Rows<Service>, slices: Rows<EndpointSlice>): 
         .filter(({ conditions }) => conditions?.ready !== false)
         .flatMap(({ targetRef }) => (targetRef?.kind === 'Pod' && targetRef.uid ? [targetRef.uid] : [])),
     );
+    const isSelected = ({ object: pod }: TableRow<Pod>): boolean =>
+      pod.metadata?.namespace === metadata?.namespace && hasLabels(pod.metadata?.labels, spec?.selector);
     return {
       uid,
       namespace: metadata?.namespace ?? '',
@@ -177,6 +180,7 @@ export function serviceViews(rows: Rows<Service>, slices: Rows<EndpointSlice>): 
       ports: (cells['Port(s)'] ?? '').split(',').filter(Boolean),
       hasSelector: spec?.type !== 'ExternalName' && Object.keys(spec?.selector ?? {}).length > 0,
       podUids: [...new Set(podUids)],
+      selectsPods: podUids.length > 0 || [...pods.values()].some(isSelected),
     };
   });
 }

@@ -89,6 +89,8 @@ export interface ServiceView {
   readonly clusterIP: string;
   readonly ports: readonly string[];
   readonly hasSelector?: boolean;
+  /** Its selector matches a Pod, ready or not. */
+  readonly selectsPods?: boolean;
   /** UIDs of the Pods behind it now. */
   readonly podUids: readonly string[];
 }

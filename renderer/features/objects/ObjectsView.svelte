@@ -8,6 +8,7 @@
   import { viewOptions } from '../../diagram/view-options.svelte.ts';
   import Viewport, { type ZoomControl } from '../../diagram/Viewport.svelte';
   import type { OwnerColors } from '../../diagram/workloads.ts';
+  import { frameOf } from './framing.ts';
   import { GraphState } from './graph.svelte.ts';
   import IslandView from './IslandView.svelte';
   import { iconOfKind } from '../../diagram/kind-icons.ts';
@@ -64,11 +65,15 @@
         nameAllPods: viewOptions.nameAllPods,
         labelKeys: commandKeys ?? (stage.showsLabels ? [] : undefined),
         measure: textMeasurer(),
+        subject: stage.subject,
       }),
+  );
+  const subjectFrame = $derived(
+    layout && frameOf(layout, stage.subject, { width: size.width / COMPACT.scale, height: size.height / COMPACT.scale }),
   );
   let drawnIds: ReadonlySet<string> | undefined;
   let drawnCommand: string | undefined;
-  /** The island with the objects of the hop or of a new selector, or with one that has just appeared. */
+  /** The island with the objects of the hop or of a new selector, or without a subject, with one that has just appeared. */
   const followed = $derived.by(() => {
     const isNewSelector = matches?.command !== undefined && matches.command !== drawnCommand;
     drawnCommand = matches?.command;
@@ -76,7 +81,7 @@
     // In a large graph something is always new.
     drawnIds = graph && graph.nodes.length <= MAX_ANIMATED ? new Set(graph.nodes.map(({ id }) => id)) : undefined;
     const isWanted = ({ id }: { id: string }): boolean =>
-      concerned || isNewSelector ? lit?.ids.has(id) === true : before?.has(id) === false;
+      concerned || isNewSelector ? lit?.ids.has(id) === true : !subjectFrame && before?.has(id) === false;
     return layout?.islands.find(({ content }) => content.blocks.some(({ members }) => members.some(isWanted)));
   });
   const trouble = $derived(problem ?? (graph?.isStale ? 'The API server does not answer.' : undefined));
@@ -95,6 +100,7 @@
       {size}
       content={layout}
       maxScale={clamp(size.width / NATURAL_WIDTH, 1.1, MAX_SCALE)}
+      frames={subjectFrame}
       follows={followed}
       overflowScale={isCompact ? COMPACT.scale : 0.85}
       bind:this={zoom}

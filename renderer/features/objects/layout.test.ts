@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { GraphNode, ObjectGraph, Relation } from '../../../app/contracts/explain/graph.ts';
-import { measure, overlapping } from '../../diagram/testing.ts';
+import { isInside, measure, overlapping } from '../../diagram/testing.ts';
+import { frameOf } from './framing.ts';
 import { GraphLayouter, type ObjectsLayout } from './layout.ts';
 
 const OPTIONS = { width: 900, nameAllPods: false, measure };
@@ -75,4 +76,18 @@ test('nothing overlaps with many Pods, shared objects and an ownership cycle', (
   expect(layout.islands.flatMap(({ content }) => content.connectors.map(({ path }) => path)).join()).not.toMatch(
     /NaN|undefined/,
   );
+});
+
+test('frames the subject of a step: with what is linked to it if that fits, and else alone', () => {
+  const graph = graphOf([...app('alpha', 2), ...app('beta', 2), ...app('gamma', 2)]);
+  const subject = ['Service/alpha', 'Service/gamma'];
+  const layout = new GraphLayouter().layOut(graph, { ...OPTIONS, subject });
+  const framed = (width: number): string[] =>
+    blocksOf(layout)
+      .filter((block) => isInside(block, frameOf(layout, subject, { width, height: 400 })!))
+      .flatMap(({ members }) => members.map(({ id }) => id))
+      .sort();
+  expect(framed(1_200)).toEqual(graph.nodes.flatMap(({ id }) => (id.includes('beta') ? [] : id)).sort());
+  expect(framed(300)).toEqual(subject);
+  expect(frameOf(layout, ['Service/missing'], { width: 900, height: 400 })).toBeUndefined();
 });

@@ -5,6 +5,7 @@ import { groupBy } from '../../diagram/group-by.ts';
 import { arrange, type Arrangement, type Shape } from './arrange.ts';
 import { sizeBlock, type BlockOptions } from './blocks.ts';
 import { connect, pointsLeft, type Connector, type PlacedBlock } from './connectors.ts';
+import { isAbout } from './framing.ts';
 import { groupGraph, type Island } from './grouping.ts';
 
 const MARGIN = 12;
@@ -29,13 +30,15 @@ export interface ObjectsLayout extends Size {
 
 export interface LayoutOptions extends BlockOptions {
   readonly width: number;
+  /** Islands with these objects come first, so that they stand together. */
+  readonly subject?: readonly string[];
 }
 
 /**
  * Lays out one graph after another and moves as little as it can.
  *
  * Invariants
- * 1. Islands are arranged separately and keep their order, so a change in one never rearranges another.
+ * 1. Islands are arranged separately and keep their order while the subject stays, so a change in one never rearranges another.
  * 2. dagre runs only for a shape that no recent graph had.
  * 3. An unchanged island is the same object as before, so Svelte skips it.
  */
@@ -94,14 +97,16 @@ function connectIsland(
 function pack(
   contents: readonly IslandLayout[],
   emptyNamespaces: readonly string[],
-  { width: viewWidth, isCompact }: LayoutOptions,
+  { width: viewWidth, isCompact, subject = [] }: LayoutOptions,
 ): ObjectsLayout {
   const rowGap = isCompact ? ISLAND_GAP / 2 : ISLAND_GAP;
   const limit = Math.max(viewWidth - MARGIN, ...contents.map(({ width }) => width + MARGIN));
-  const sections = [...groupBy(contents, ({ namespace }) => namespace)].sort(
-    ([a], [b]) => sectionRank(a) - sectionRank(b),
-  );
+  const isSubject = ({ blocks }: IslandLayout): boolean => blocks.some((block) => isAbout(subject, block));
   const isLoose = ({ blocks }: IslandLayout): boolean => blocks.length === 1 && !blocks[0]!.isPods;
+  const rank = (island: IslandLayout): number => (isSubject(island) ? -1 : Number(isLoose(island)));
+  const sections = [...groupBy(contents, ({ namespace }) => namespace)].sort(
+    ([a, inA], [b, inB]) => Number(inB.some(isSubject)) - Number(inA.some(isSubject)) || sectionRank(a) - sectionRank(b),
+  );
   const islands: ObjectsLayout['islands'][number][] = [];
   const headings: { text: string; y: number }[] = [];
   let nextRow = MARGIN;
@@ -112,7 +117,7 @@ function pack(
       nextRow += HEADING_HEIGHT;
     }
     let cursor = { x: MARGIN, y: nextRow };
-    for (const content of members.sort((a, b) => Number(isLoose(a)) - Number(isLoose(b)))) {
+    for (const content of members.sort((a, b) => rank(a) - rank(b))) {
       if (cursor.x + content.width > limit) cursor = { x: MARGIN, y: nextRow };
       islands.push({ ...cursor, width: content.width, height: content.height, content });
       nextRow = Math.max(nextRow, cursor.y + content.height + rowGap);
