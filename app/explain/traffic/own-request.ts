@@ -56,7 +56,8 @@ function summaryOf({ client, host, lookup, connections, code }: OwnRequest, { po
     return lookup?.answer ? `${sender} looked up ${host}: ${lookup.answer}.` : `${sender} is looking up ${host}.`;
   }
   const found = lookup?.answer ? `looked up ${host}` : undefined;
-  if (failure) return `${sender} ${found ? `${found}, but its request` : `sent a request to ${host}, which`} failed. ${failure.summary}`;
+  if (failure)
+    return `${sender} ${found ? `${found}, but its request` : `sent a request to ${host}, which`} failed. ${failure.summary}`;
   const server = pod ? `Pod ${pod.metadata.name}` : connections.at(-1)!.address;
   const result = code === undefined ? `connected to ${server}` : `got HTTP ${code} from ${server}`;
   return `${sender} ${found ? `${found} and ` : ''}${result}.`;

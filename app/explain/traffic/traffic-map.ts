@@ -19,7 +19,15 @@ import { policyDenial, type Flow } from '../why/causes/network-policies.ts';
 import type { Investigation } from '../why/investigation.ts';
 import { poweredOffNodes, runningWorkers, type Client, type Entry } from './entry.ts';
 import { clientStation } from './outcome.ts';
-import { asProxy, groupPods, STATION_OF_DNS, stationOfBalancer, stationOfClient, stationOfPod, stationOfRules } from './stations.ts';
+import {
+  asProxy,
+  groupPods,
+  STATION_OF_DNS,
+  stationOfBalancer,
+  stationOfClient,
+  stationOfPod,
+  stationOfRules,
+} from './stations.ts';
 
 const MAX_NODES = 8;
 
@@ -210,7 +218,8 @@ class TrafficMapper {
   #services(): TrafficMap['services'] {
     const { service, hasProxy, rule } = this.#entry;
     const lack = service?.spec?.selector && this.#pods.size === 0 ? 'selects no Pods' : 'no endpoints';
-    if (!hasProxy) return service ? [{ ref: refOf(service), note: this.#endpoints().length > 0 ? undefined : lack }] : [];
+    if (!hasProxy)
+      return service ? [{ ref: refOf(service), note: this.#endpoints().length > 0 ? undefined : lack }] : [];
     const backends = rule?.backends ?? [];
     const total = backends.reduce((sum, { weight }) => sum + weight, 0);
     return backends.map((backend) => {

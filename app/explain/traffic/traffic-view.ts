@@ -5,7 +5,10 @@ import { mapTraffic } from './traffic-map.ts';
 import { versionKey, versionsOf } from './versions.ts';
 
 /** What the traffic layer draws. @param preview another target to map, without the visitors' results */
-export async function trafficView({ why, visitors, latestRequest }: Explanations, preview?: TrafficTarget): Promise<TrafficView> {
+export async function trafficView(
+  { why, visitors, latestRequest }: Explanations,
+  preview?: TrafficTarget,
+): Promise<TrafficView> {
   const context = await why.investigation();
   const choices = targetChoices(context);
   const target = preview ?? visitors.target ?? (choices[0] && { to: choices[0].to });

@@ -69,7 +69,8 @@
       }),
   );
   const subjectFrame = $derived(
-    layout && frameOf(layout, stage.subject, { width: size.width / COMPACT.scale, height: size.height / COMPACT.scale }),
+    layout &&
+      frameOf(layout, stage.subject, { width: size.width / COMPACT.scale, height: size.height / COMPACT.scale }),
   );
   let drawnIds: ReadonlySet<string> | undefined;
   let drawnCommand: string | undefined;

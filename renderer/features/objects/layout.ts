@@ -105,7 +105,8 @@ function pack(
   const isLoose = ({ blocks }: IslandLayout): boolean => blocks.length === 1 && !blocks[0]!.isPods;
   const rank = (island: IslandLayout): number => (isSubject(island) ? -1 : Number(isLoose(island)));
   const sections = [...groupBy(contents, ({ namespace }) => namespace)].sort(
-    ([a, inA], [b, inB]) => Number(inB.some(isSubject)) - Number(inA.some(isSubject)) || sectionRank(a) - sectionRank(b),
+    ([a, inA], [b, inB]) =>
+      Number(inB.some(isSubject)) - Number(inA.some(isSubject)) || sectionRank(a) - sectionRank(b),
   );
   const islands: ObjectsLayout['islands'][number][] = [];
   const headings: { text: string; y: number }[] = [];

@@ -48,9 +48,9 @@
 </script>
 
 {#if scene.controlPlane}<div class="control-plane" style={boxStyle(scene.controlPlane)}>
-  <span class="view-title">Control plane</span>
-  <span class="view-caption">visitors’ requests do not pass through it</span>
-</div>{/if}
+    <span class="view-title">Control plane</span>
+    <span class="view-caption">visitors’ requests do not pass through it</span>
+  </div>{/if}
 {#each scene.nodes as node, index (node.name)}
   <div class="node" class:unscheduled={!node.name} style={boxStyle(node)}>
     <span class="view-title">{node.name || 'Waiting for a node'}</span>

@@ -93,7 +93,9 @@ export function layOutTraffic(map: TrafficMap, options: LayoutOptions): TrafficL
   return {
     width,
     height: bottom + NODE.inset,
-    controlPlane: dns ? undefined : { x: MARGIN, y: HEADER.top, width: band.x - MARGIN - BAND.gap, height: headerHeight },
+    controlPlane: dns
+      ? undefined
+      : { x: MARGIN, y: HEADER.top, width: band.x - MARGIN - BAND.gap, height: headerHeight },
     nodes,
     stations,
     band: { ...band, ...across },

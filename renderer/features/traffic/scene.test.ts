@@ -73,21 +73,24 @@ describe('the traffic scene', () => {
   it.each<[string, string[], object, string[]]>([
     ['DNS', ['dns'], { dns: 'blocked', 'rules/worker-1': 'blocked' }, []],
     ['the Service', ['rules/worker-1'], { dns: 'used', 'rules/worker-1': 'blocked' }, ['dns']],
-  ])('opens a client’s wall only where its request passed, when it is blocked on its way to %s', (_, path, states, open) => {
-    const boundary = { policies: [{ kind: 'NetworkPolicy', name: 'deny' }], openings: [] };
-    const client = station('visitors/worker-1', 'visitors', { node: 'worker-1', boundary });
-    const rules = station('rules/worker-1', 'rules', { node: 'worker-1' });
-    const map: TrafficMap = {
-      ...shop(2),
-      stations: [client, station('dns', 'dns'), rules, ...shop(2).stations.slice(-2)],
-      links: ['dns', rules.id].map((to) => ({ from: client.id, to, blocked: 'egress' })),
-    };
-    const request = { path: [client.id, ...path], failure: { ...REFUSED, blocked: 'egress' } } as const;
-    const { arrows, walls, stations, band } = trafficScene(viewOf(map), map, { ...LAPTOP, request });
-    expect(Object.fromEntries(arrows.map(({ to, state }) => [to, state]))).toEqual(states);
-    expect(walls[0]!.openings).toEqual(arrows.filter(({ to }) => open.includes(to)).map(({ start }) => start.y));
-    expect(overlapping([...stations, band])).toEqual([]);
-  });
+  ])(
+    'opens a client’s wall only where its request passed, when it is blocked on its way to %s',
+    (_, path, states, open) => {
+      const boundary = { policies: [{ kind: 'NetworkPolicy', name: 'deny' }], openings: [] };
+      const client = station('visitors/worker-1', 'visitors', { node: 'worker-1', boundary });
+      const rules = station('rules/worker-1', 'rules', { node: 'worker-1' });
+      const map: TrafficMap = {
+        ...shop(2),
+        stations: [client, station('dns', 'dns'), rules, ...shop(2).stations.slice(-2)],
+        links: ['dns', rules.id].map((to) => ({ from: client.id, to, blocked: 'egress' })),
+      };
+      const request = { path: [client.id, ...path], failure: { ...REFUSED, blocked: 'egress' } } as const;
+      const { arrows, walls, stations, band } = trafficScene(viewOf(map), map, { ...LAPTOP, request });
+      expect(Object.fromEntries(arrows.map(({ to, state }) => [to, state]))).toEqual(states);
+      expect(walls[0]!.openings).toEqual(arrows.filter(({ to }) => open.includes(to)).map(({ start }) => start.y));
+      expect(overlapping([...stations, band])).toEqual([]);
+    },
+  );
 
   it('fits beside the inspector with brief texts', () => {
     const map = shop(3);

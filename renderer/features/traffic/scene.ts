@@ -1,5 +1,11 @@
 import type { ObjectRef } from '../../../app/contracts/explain/object-ref.ts';
-import { DNS_STATION, type Station, type TrafficLink, type TrafficMap, type TrafficView } from '../../../app/contracts/explain/traffic.ts';
+import {
+  DNS_STATION,
+  type Station,
+  type TrafficLink,
+  type TrafficMap,
+  type TrafficView,
+} from '../../../app/contracts/explain/traffic.ts';
 import type { Box, MeasureText, Size } from '../../diagram/geometry.ts';
 import { arrowId, arrowOf, besideOpening, latestByLink, type Arrow, type Travel } from './arrows.ts';
 import { counted } from './caption.ts';

@@ -57,7 +57,11 @@ export function wallsOf(
     const isClient = station.role === 'visitors';
     const box = widen(boxOf(station), station.role === 'pod' ? 2 : WALL_GAP - 3);
     const exits = arrows.filter(({ from, rest }) => from === station.id && !rest).map(({ start }) => start.y);
-    walls.push(isClient ? wall(station.id, box, [...new Set(exits)], 'right') : wall(station.id, box, openingsAt([station]), 'left'));
+    walls.push(
+      isClient
+        ? wall(station.id, box, [...new Set(exits)], 'right')
+        : wall(station.id, box, openingsAt([station]), 'left'),
+    );
     if (!isClient) continue;
     const labelBox = { x: box.x, y: bottom(box) + 3, width: layout.band.x - box.x - WALL_GAP, height: LABEL_HEIGHT };
     wallLabels.push(labelOf(station.id, [station.boundary], 'to', labelBox));

@@ -110,7 +110,8 @@ class RequestObserver {
     });
     connection.input.peek((chunk) => {
       const { rcode: code, questions = [], answers = [] } = messageOf(chunk) ?? {};
-      if (!code || this.#seen.lookup?.answer) return;
+      // Of refusals the first counts: it is about the name in the Pod's own namespace.
+      if (!code || this.#seen.lookup?.answer || (this.#seen.lookup?.code && answers.length === 0)) return;
       const record = answers.find(({ type }) => type === 'A') ?? answers[0];
       const answer = record && ('data' in record && typeof record.data === 'string' ? record.data : record.type);
       const host = answer && !this.#isNamed ? questions[0]?.name : undefined;
