@@ -82,7 +82,11 @@ function chapterRules(run: ChapterRun): AssistanceRules {
 
 function chapterHandlers(run: (chapter: string) => ChapterRun, solutionShell: () => RunLine): Handlers {
   return {
-    'lab:check': ({ chapter }) => run(chapter).check(),
+    'lab:reach': ({ chapter, step }) => run(chapter).reach(step),
+    async 'lab:check'({ chapter, step }) {
+      await run(chapter).reach(step);
+      return run(chapter).check();
+    },
     'lab:hint': ({ chapter, step }) => run(chapter).hint(step),
     'lab:solution': ({ chapter, step }) => run(chapter).solution(step),
     'lab:skip': ({ chapter, step }) => run(chapter).skip(step),

@@ -77,6 +77,7 @@ export class ChapterKind implements WorkspaceKind {
       cluster,
       clock,
       freshFiles,
+      waitsForReader: true,
       files: store.folders(id).files,
       progress: progress.slot(progressKey(id, cluster.provider)),
       random: new SeededRandom(clock.now() % 2 ** 31),

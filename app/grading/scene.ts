@@ -68,8 +68,19 @@ export class Scene {
     if (this.note.states) cluster.capability('ownership')?.remember(this.note);
   }
 
-  /** Reverts the faults that no active step names, and prepares the active steps. @returns whether anything was added */
-  async follow(stateOf: StateOf): Promise<boolean> {
+  /** Whether preparing the step would change more than the clock. */
+  isChangedBy({ id, setup = [], faults }: Step): boolean {
+    const isForClock = (action: object): boolean => Object.keys(action).every((key) => key.startsWith('clock.'));
+    const hasSetup = !this.note.prepared.includes(id) && !setup.every(isForClock);
+    return hasSetup || faults.some((fault) => !this.note.injected.includes(fault));
+  }
+
+  /**
+   * Reverts the faults that no active step names, and prepares the active steps.
+   * @param waiting the ids of active steps that are not prepared yet
+   * @returns whether anything was added
+   */
+  async follow(stateOf: StateOf, waiting: ReadonlySet<string> = new Set()): Promise<boolean> {
     const { steps, faults } = this.#chapter;
     const { note } = this;
     const active = steps.filter((step) => isActive(step, stateOf));
@@ -78,8 +89,9 @@ export class Scene {
       const last = steps.findLast((step) => step.faults.includes(id) && stateOf(step.id) !== 'open');
       await this.#revert(id, last !== undefined && stateOf(last.id) === 'done');
     }
-    const unprepared = this.#withNeeded(active).filter(({ id, setup }) => setup && !note.prepared.includes(id));
-    const missing = [...wanted].filter((id) => !note.injected.includes(id));
+    const begun = active.filter(({ id }) => !waiting.has(id));
+    const unprepared = this.#withNeeded(begun).filter(({ id, setup }) => setup && !note.prepared.includes(id));
+    const missing = [...new Set(begun.flatMap((step) => step.faults))].filter((id) => !note.injected.includes(id));
     note.states = Object.fromEntries(steps.map(({ id }) => [id, stateOf(id)]));
     try {
       for (const { id, setup = [] } of unprepared) {

@@ -87,6 +87,13 @@ export class Learner {
     await expect(this.step(step)).toHaveAttribute('aria-current', 'step');
   }
 
+  /** Goes on to a step whose set-up waits for that. */
+  async reach(step: string): Promise<void> {
+    await this.isAt(step);
+    await this.step(step).getByText('Your turn').click();
+    await expect(this.step(step).getByRole('button', { name: 'Start this step' })).toBeHidden();
+  }
+
   /** Asks for a check, which leaves the step open and says why. */
   async isCorrected(step: string, feedback: string): Promise<void> {
     await this.press('Check now', this.step(step));

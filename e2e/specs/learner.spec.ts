@@ -80,7 +80,7 @@ test('manifests: in the Editor, with Diff and Apply', async ({ orrery }, info) =
   await window.page.screenshot({ path: info.outputPath('diff.png') });
   await learner.apply('shop configured');
 
-  await learner.isAt('select');
+  await learner.reach('select');
   await learner.run('kubectl wait pod/report-d --for=create', 'condition met');
   await learner.run('kubectl delete pods -l env=test', '"report-c" deleted');
   await learner.isCorrected('select', 'had to stay was deleted');
@@ -237,7 +237,7 @@ test('a-service-is-a-query: with a scratch Pod, a long break and a visit to the 
   const [pod] = /pod\/shop-\S+/.exec(await window.terminal.text())!;
   await learner.run(`kubectl label ${pod} app=aside --overwrite`, 'labeled');
 
-  await learner.isAt('write-a-service');
+  await learner.reach('write-a-service');
   await learner.run('kubectl create service clusterip reviews --tcp=8080:80', 'created');
   await learner.isCorrected('write-a-service', 'other Pods too');
   await learner.run('kubectl set selector service reviews app=reviews,track=stable', 'updated');

@@ -25,6 +25,8 @@ export class StageState {
   looksInside = $state<boolean>();
   /** The editor came to the front by itself, so the diagram stays beside it with the result of the last step. */
   keepsDiagram = $state(false);
+  /** A replay runs by itself. */
+  isReplaying = $state(false);
   selection = $state.raw<Selection>();
   /** What the chapter points at: components (`kubelet`), kinds (`Service`) or objects (`Service/web`). */
   focus = $state.raw<readonly string[]>([]);

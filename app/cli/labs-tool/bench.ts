@@ -93,7 +93,7 @@ export class Bench {
   /** The chapter on a fresh, settled cluster. */
   async open(
     loaded: LoadedChapter,
-    { seed = 7, progress = emptyChapter(), shape = shapeFor(loaded.chapter) } = {},
+    { seed = 7, progress = emptyChapter(), shape = shapeFor(loaded.chapter), waitsForReader = false } = {},
   ): Promise<ChapterRun> {
     await this.#clear(shape);
     this.#open = this.run = new ChapterRun({
@@ -106,6 +106,7 @@ export class Bench {
       random: new SeededRandom(seed),
       notify: ({ title, message }) => console.error(`       ${loaded.chapter.id}: ${title}: ${message}`),
       autoCheck: false,
+      waitsForReader,
     });
     const { setup } = await this.run.start();
     if (setup.state === 'failed' || setup.state === 'elsewhere') throw new Error(`set-up failed: ${setup.message}`);

@@ -28,6 +28,7 @@ const perform = (action: Action): Promise<void> => act([action], bench.run.conte
 const holds = async (check: Parameters<typeof runCheck>[0]): Promise<boolean> =>
   (await runCheck(check, bench.run.context())).passed;
 const states = (): string[] => bench.run.view().steps.map(({ state }) => state);
+const noSolutions = (): Promise<never> => Promise.reject(new Error('A rewind runs no solution.'));
 const fix = { id: 'fix', checks: [{ id: 'fixed', assert: labelled({ disk: 'mine' }) }], solve: ['repair'] };
 const ask = { id: 'ask', needs: ['fix'], checks: [{ id: 'count', answer: { question: 'How many?', correct: [3] } }] };
 
@@ -50,6 +51,33 @@ it('keeps a repair, reverts the rest of the fault, and takes answers in any orde
   expect(await holds({ assert: labelled({ disk: 'good' }, 'worker-2') })).toBe(true);
 });
 
+it('neither sets up nor checks the next step until its reader reaches it', async () => {
+  const isLabelled = (name: string) => holds({ assert: labelled({ [name]: 'yes' }, 'worker-2') });
+  const label = (name: string, value: string) => ({ patch: labelled({ [name]: value }, 'worker-2') });
+  const faults = [{ id: 'broken', inject: label('broken', 'yes'), revert: label('broken', 'no') }];
+  const checks = [{ id: 'repaired', absent: labelled({ broken: 'yes' }, 'worker-2') }];
+  const next = { id: 'next', needs: ['fix'], setup: label('ready', 'yes'), faults: ['broken'], checks };
+  const run = await bench.open(chapterWith({ faults, steps: [fix, next] }), { waitsForReader: true });
+  const finishFirstStep = async () => {
+    await perform({ patch: labelled({ disk: 'mine' }) });
+    await run.check();
+    return (await run.check()).steps[1];
+  };
+  expect(await finishFirstStep()).toMatchObject({ state: 'open', isActive: true, waitsForReader: true });
+  expect([await isLabelled('ready'), await isLabelled('broken')]).toEqual([false, false]);
+
+  expect((await run.reach('next')).steps[1]).not.toHaveProperty('waitsForReader');
+  expect([await isLabelled('ready'), await isLabelled('broken')]).toEqual([true, true]);
+
+  // A step that was skipped while it waited can be reset like any other.
+  await run.resetStep('fix', noSolutions);
+  expect(await finishFirstStep()).toMatchObject({ waitsForReader: true });
+  await run.skip('next');
+  await run.resetStep('next', noSolutions);
+  expect(states()).toEqual(['done', 'open']);
+  expect([await isLabelled('ready'), await isLabelled('broken')]).toEqual([true, true]);
+});
+
 it('remembers a broken rule until the step is reset, and rewinds ticks with the cluster', async () => {
   const onNode = { node: 'worker-1', run: 'test -f /opt/keep' };
   const constraints = [{ id: 'keep', name: 'Keep it', failure_message: 'It was removed.', mode: 'always', onNode }];
@@ -69,7 +97,7 @@ it('remembers a broken rule until the step is reset, and rewinds ticks with the 
     checks: [{ state: 'passing' }, { needsReset: true, message: 'It was removed.' }],
   });
 
-  await run.resetStep('fix', () => Promise.reject(new Error('A rewind runs no solution.')));
+  await run.resetStep('fix', noSolutions);
   expect((await run.check()).steps[0]!.checks).toMatchObject([{ state: 'failing' }, { state: 'passing' }]);
   const snapshots = bench.cluster.capability('snapshots')!;
   await snapshots.save('before');

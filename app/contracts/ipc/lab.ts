@@ -14,6 +14,8 @@ export interface LabRequests {
   /** `replay`: run the solutions of the ticked steps. Otherwise the cluster is taken as it is. */
   'lab:catch-up': [{ readonly chapter: string; readonly replay: boolean }, ChapterView];
   'lab:position': [{ readonly chapter: string; readonly position: number }, void];
+  /** The reader has arrived at a step whose set-up waits for that. */
+  'lab:reach': [{ readonly chapter: string; readonly step: string }, ChapterView];
   'lab:glossary': [void, readonly GlossaryEntry[]];
   /** Empty outside a chapter. */
   'lab:original-files': [void, readonly OriginalFile[]];
@@ -30,6 +32,7 @@ const chapter = z.string().regex(/^[a-z0-9][a-z0-9-]{0,62}$/);
 export const labValidators: Readonly<Record<keyof LabRequests, z.ZodType>> = {
   'lab:catch-up': z.strictObject({ chapter, replay: z.boolean() }),
   'lab:position': z.strictObject({ chapter, position: z.number().min(0) }),
+  'lab:reach': z.strictObject({ chapter, step: z.string().max(100) }),
   'lab:glossary': z.undefined(),
   'lab:original-files': z.undefined(),
   'reference:contents': z.undefined(),

@@ -56,6 +56,7 @@ export const REQUEST_CLASSES: { readonly [C in RequestChannel]: ClassOf<C> } = {
   'lab:position': 'tool',
   'lab:predict': 'tool',
   'lab:quiz': 'tool',
+  'lab:reach': 'tool',
   'lab:reset': 'tool',
   'lab:resume': 'tool',
   'lab:skip': 'tool',

@@ -1,7 +1,7 @@
 import * as z from 'zod';
 import { CONTROL_GROUPS } from './controls.ts';
 import { taskCheckSpecs } from './task-checks.ts';
-import { COMPONENT_NAMES, LAYER_NAMES, STEP_VIEWS, TRACKS } from './view.ts';
+import { COMPONENT_NAMES, LAYER_NAMES, POINT_KINDS, STEP_VIEWS, TRACKS } from './view.ts';
 
 /** The front matter of a chapter, version `lab/v1alpha1` (see docs/writing-chapters.md). */
 export const id = z.string().regex(/^[a-z0-9][a-z0-9-]{0,62}$/, 'lower-case letters, digits and dashes');
@@ -117,6 +117,8 @@ export const checkSpecs = {
       kind: z.enum(['text', 'choice', 'order']).default('text'),
       /** How a typed answer is read. Inferred from the right answer when absent. */
       type: z.enum(['number', 'duration', 'name', 'path', 'text']).optional(),
+      /** The answer can be pointed at in the diagram, which gives its name. */
+      point: z.enum(POINT_KINDS).optional(),
       /** Right answers. For `order`: the right order. */
       correct: answers.optional(),
       /** Plausible wrong answers, each with the feedback it gets. An answer that also names one of them is wrong. */
@@ -277,7 +279,7 @@ const step = z.strictObject({
   passive: z.boolean().optional(),
   /** One sentence. Any other cluster shows it in place of the step. */
   whySimulatorOnly: z.string().optional(),
-  /** Run once, when the step opens. */
+  /** Run once, when the reader reaches the step. */
   setup: actions.optional(),
   faults: z.array(id).default([]),
   ...grading,

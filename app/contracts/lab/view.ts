@@ -35,6 +35,10 @@ export const COMPONENT_NAMES = [
 ] as const;
 export type ComponentName = (typeof COMPONENT_NAMES)[number];
 
+/** What the learner can point at in the diagram, to answer or to predict. */
+export const POINT_KINDS = ['component', 'node', 'pod'] as const;
+export type PointKind = (typeof POINT_KINDS)[number];
+
 /** A mistake in a chapter's files. */
 export interface ChapterProblem {
   readonly file: string;
@@ -124,6 +128,8 @@ export interface StepView {
   readonly state: StepState;
   /** It is open and all steps that it needs are closed, so its checks run. */
   readonly isActive: boolean;
+  /** It is active, but its set-up and checks begin with `lab:reach`. */
+  readonly waitsForReader?: boolean;
   readonly checks: readonly CheckView[];
   /** Its solution has a command that must fail. */
   readonly expectsFailure?: boolean;
@@ -143,6 +149,7 @@ export interface QuestionView {
   /** HTML, like `feedback`. */
   readonly prompt: string;
   readonly type?: 'number' | 'duration' | 'name' | 'path' | 'text';
+  readonly point?: PointKind;
   readonly feedback?: string;
   /** Shuffled, for `choice` and `order`. */
   readonly options?: readonly string[];
@@ -176,6 +183,8 @@ export type Block =
       readonly step: string;
       readonly html: string;
       readonly answer: string;
+      /** The guess is made on the diagram, and this is the right one: `kubelet`, `Node/worker-1` or `Pod/web`. */
+      readonly point?: string;
     }
   | { readonly type: 'diagram'; readonly focus: readonly string[]; readonly show?: string; readonly html: string }
   | { readonly type: 'drill'; readonly drill: string }

@@ -53,6 +53,8 @@ export interface ChapterRunOptions {
   readonly notify: (notice: Notice) => void;
   /** False: checks run only when `check` is called. */
   readonly autoCheck?: boolean;
+  /** After a step is done, the next one changes the cluster only when `reach` is called. */
+  readonly waitsForReader?: boolean;
 }
 
 /**
@@ -64,6 +66,7 @@ export interface ChapterRunOptions {
  * 3. While steps are ticked that this cluster has not seen, the run is `behind` and nothing is checked.
  * 4. Set-up, rounds of checks and resets take turns. Replacing the cluster aborts the turn in progress.
  * 5. A cluster that the chapter is not made for is never touched.
+ * 6. A step that waits for its reader is neither set up nor checked. Every start of the run ends that wait.
  */
 export class ChapterRun implements Disposable {
   /** With its variables filled in and its incidents drawn. */
@@ -79,6 +82,8 @@ export class ChapterRun implements Disposable {
   readonly #undo: Undo;
   readonly #loop: CheckLoop;
   readonly #turns = new Turns();
+  /** The ids of the steps that wait for their reader. */
+  readonly #waiting = new Set<string>();
   readonly #stateOf: StateOf = (id) => this.#progressOf(id).state;
   readonly #report = (message: string): void => this.#setState({ state: 'pending', message });
   #abort = new AbortController();
@@ -137,6 +142,16 @@ export class ChapterRun implements Disposable {
     return this.view();
   }
 
+  /** The reader has arrived at a step, so it may be set up. */
+  async reach(id: string): Promise<ChapterView> {
+    if (!this.#waiting.has(id)) return this.view();
+    await this.#inTurn(async () => {
+      if (this.#waiting.delete(id) && this.#setup.state === 'ready') await this.#follow();
+    });
+    this.poke();
+    return this.#announce();
+  }
+
   hint(id: string): ChapterView {
     return this.#updateStep(id, { hints: Math.min(this.step(id).hints.length, this.#progressOf(id).hints + 1) });
   }
@@ -158,6 +173,7 @@ export class ChapterRun implements Disposable {
 
   async skip(id: string): Promise<ChapterView> {
     const step = this.step(id);
+    await this.reach(id);
     await this.#inTurn(() => this.#close(step, 'skipped'));
     this.poke();
     return this.view();
@@ -185,6 +201,7 @@ export class ChapterRun implements Disposable {
 
   /** Any question can be answered at any time. The answer is stored with its verdict, so no other verdict shows first. */
   async answer(id: string, given: string | readonly string[]): Promise<ChapterView> {
+    await this.reach(id);
     const isRight = await this.#isRight(this.step(id), given);
     this.#updateStep(id, { given: typeof given === 'string' ? given : [...given], isRight });
     return this.check();
@@ -211,6 +228,7 @@ export class ChapterRun implements Disposable {
     const reopened = steps.slice(steps.indexOf(this.step(id))).map((step) => step.id);
     if (this.#setup.state === 'elsewhere') return this.view();
     const startsOver = this.#startsOver(id);
+    await this.reach(id);
     this.#interrupt();
     this.#setState({ state: 'pending', message: 'Resetting the step' });
     await this.#holdingTerminal(this.#turns.take(() => this.#reopen(reopened, startsOver)).finally(() => this.start()));
@@ -270,9 +288,10 @@ export class ChapterRun implements Disposable {
       canCatchUp: this.#canCatchUp,
       position: progress.position ?? 0,
       predictions: progress.predictions,
-      steps: chapter.steps.map((step) =>
-        stepView(step, this.#progressOf(step.id), isActive(step, this.#stateOf), this.grader),
-      ),
+      steps: chapter.steps.map((step) => ({
+        ...stepView(step, this.#progressOf(step.id), isActive(step, this.#stateOf), this.grader),
+        ...(this.#waiting.has(step.id) ? { waitsForReader: true } : {}),
+      })),
       quiz: chapter.quiz.map((question, index) => quizView(question, progress.quiz[index])),
       drills: drillViews(chapter, progress),
     };
@@ -354,12 +373,16 @@ export class ChapterRun implements Disposable {
     return Object.fromEntries(skipped.map(({ id }) => [id, { ...this.#progressOf(id), state: 'skipped' }]));
   }
 
+  get #begunSteps(): readonly Step[] {
+    return this.chapter.steps.filter((step) => isActive(step, this.#stateOf) && !this.#waiting.has(step.id));
+  }
+
   get #incidents(): readonly Step[] {
     return this.chapter.steps.slice(this.#options.loaded.chapter.steps.length);
   }
 
   get #unaidedIncident(): Step | undefined {
-    return this.#incidents.find((step) => isActive(step, this.#stateOf) && this.#progressOf(step.id).hints === 0);
+    return this.#incidents.find((step) => this.#begunSteps.includes(step) && this.#progressOf(step.id).hints === 0);
   }
 
   get #canCatchUp(): boolean {
@@ -371,6 +394,7 @@ export class ChapterRun implements Disposable {
     const { signal } = this.#abort;
     const { steps, setup } = this.chapter;
     this.grader.clear();
+    this.#waiting.clear();
     const hasNewObjects = await this.#enter();
     const isResumed = this.#scene.recall();
     if (hasNewObjects) this.#scene.forgetObservations(steps.map(({ id }) => id));
@@ -434,7 +458,7 @@ export class ChapterRun implements Disposable {
     if (this.#setup.state !== 'ready') return;
     const { signal } = this.#abort;
     // Steps that open during this round wait for the next: their faults have not taken effect yet.
-    for (const step of this.chapter.steps.filter((one) => isActive(one, this.#stateOf))) {
+    for (const step of this.#begunSteps) {
       const isWorkDone = await this.grader.gradeWork(step, this.context());
       const isAnswered = await this.#isAnswered(step);
       signal.throwIfAborted();
@@ -459,13 +483,22 @@ export class ChapterRun implements Disposable {
 
   async #close(step: Step, state: 'done' | 'skipped'): Promise<void> {
     if (this.#stateOf(step.id) !== 'open') return;
+    if (state === 'done' && this.#options.waitsForReader) this.#letNextStepsWait(step);
     this.#updateStep(step.id, { state });
     if (this.#setup.state === 'ready') await this.#follow();
     this.poke();
   }
 
+  /** The result that the learner has just earned stays in view. */
+  #letNextStepsWait(done: Step): void {
+    const stateAfter: StateOf = (id) => (id === done.id ? 'done' : this.#stateOf(id));
+    for (const step of this.chapter.steps) {
+      if (isActive(step, stateAfter) && this.#scene.isChangedBy(step)) this.#waiting.add(step.id);
+    }
+  }
+
   #follow(): Promise<void> {
-    return this.#holdingTerminal(this.#scene.follow(this.#stateOf).then(() => this.#markActiveSteps()));
+    return this.#holdingTerminal(this.#scene.follow(this.#stateOf, this.#waiting).then(() => this.#markActiveSteps()));
   }
 
   /** On a real cluster a step takes a while to begin. What the learner types meanwhile belongs to the step. */
@@ -475,7 +508,7 @@ export class ChapterRun implements Disposable {
   }
 
   async #markActiveSteps(): Promise<void> {
-    const active = this.chapter.steps.filter((step) => isActive(step, this.#stateOf));
+    const active = this.#begunSteps;
     for (const step of active) await this.#scene.capture(step);
     if (active[0]) await this.#undo.markStep(active[0].id);
   }

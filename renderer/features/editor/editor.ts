@@ -62,12 +62,15 @@ export class Editor implements TerminalEditor {
     return file;
   }
 
-  /** Opens the first of these names that is a file of the workspace, unless the open one has unsaved changes. The focus stays where it is. */
-  async offer(names: readonly string[]): Promise<void> {
-    if (!this.#terminals.where) return;
+  /**
+   * Opens the first of these names that is a file of the workspace, unless the open one has unsaved changes. The focus stays where it is.
+   */
+  async offer(names: readonly string[]): Promise<{ isEmpty: boolean }> {
+    if (!this.#terminals.where) return { isEmpty: false };
     const workspace = await this.workspace();
     const path = names.find((name) => workspace.listing.paths.includes(name));
     if (path && !workspace.active?.isDirty) await workspace.open(path);
+    return { isEmpty: !workspace.active };
   }
 
   /** Puts the text that came with the chapter into the editor, where it can be saved or undone. */

@@ -8,12 +8,11 @@
   import { notices } from '../../state/notices.svelte.ts';
   import { useSession } from '../../workspace/session.svelte.ts';
   import { useEditor } from '../editor/editor.ts';
+  import { RESULT_STAYS_MS, whenInView, whenReaderMovesTo } from './arrival.ts';
   import { showView, useLab } from './lab.svelte.ts';
   import OtherWays from './OtherWays.svelte';
   import TaskBody from './TaskBody.svelte';
 
-  /** The learner gets to see what the last step did before the next one changes the view. */
-  const VIEW_DELAY_MS = 2_500;
   const WORDS = { current: 'Your turn', done: 'Done', skipped: 'Skipped', later: '' };
 
   interface Props {
@@ -55,34 +54,57 @@
     await focusCard();
   }
 
-  // The step's view and visitors take over once, when the reader arrives at the step.
+  // The step's set-up, view, subject and visitors take over once, when the reader arrives at the step.
   const isCurrent = $derived(phase === 'current');
   const id = $derived(step.id);
+  const waitsForReader = $derived(step.waitsForReader ?? false);
+  let hasWaited = false;
+  /** Set from the reader's arrival until the view is shown. It aborts when the step ends. */
+  let viewIsDue = $state.raw<AbortSignal>();
   $effect.pre(() => {
     if (!isCurrent) return;
     const own = id;
-    if (!wasCurrentAtFirst) lab.approachedStep = own;
+    if (!wasCurrentAtFirst || waitsForReader) lab.approachedStep = own;
     const arrive = (): void => {
-      observer.disconnect();
       if (lab.approachedStep === own) lab.approachedStep = undefined;
     };
     const stay = new AbortController();
-    const observer = new IntersectionObserver(
-      (entries) => {
-        if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
-        arrive();
-        if (!isUsingAView()) showOwnView();
-        else if (view === 'editor') showOwnViewLater(stay.signal);
-      },
-      { threshold: 0.3 },
-    );
-    const timer = setTimeout(() => observer.observe(card!), wasCurrentAtFirst ? 0 : VIEW_DELAY_MS);
+    const takeOver = (): void => {
+      arrive();
+      viewIsDue = stay.signal;
+    };
+    const cancel = waitsForReader
+      ? whenReaderMovesTo(() => card!, reach)
+      : whenInView(() => card!, wasCurrentAtFirst || hasWaited ? 0 : RESULT_STAYS_MS, takeOver);
+    hasWaited = waitsForReader;
     return () => {
-      clearTimeout(timer);
+      cancel();
       stay.abort();
       arrive();
     };
   });
+
+  // A replay of the last step runs to its end first.
+  $effect(() => {
+    const signal = viewIsDue;
+    if (!signal || stage.isReplaying) return;
+    untrack(() => {
+      viewIsDue = undefined;
+      if (signal.aborted) return;
+      if (!isUsingAView()) showOwnView();
+      else if (view === 'editor') showOwnViewLater(signal);
+    });
+  });
+
+  function reach(): void {
+    void lab.send('lab:reach', { step: step.id });
+  }
+
+  // The button goes when the step has started.
+  function start(): void {
+    card?.focus({ preventScroll: true });
+    reach();
+  }
 
   function isUsingAView(): boolean {
     return Boolean(document.activeElement?.closest('#stage-view, [aria-controls="stage-view"]'));
@@ -100,13 +122,19 @@
   }
 
   function showOwnView(): void {
-    if (!view) return;
-    const wasWatching = !wasCurrentAtFirst && (stage.tab === 'architecture' || stage.tab === 'objects');
-    showView(stage, view, step.layer);
-    if (view !== 'editor') return;
-    stage.keepsDiagram ||= wasWatching;
+    if (view === 'editor') void notices.attempt(showEditor);
+    else if (view) showView(stage, view, step.layer);
+  }
+
+  /** An empty editor would only crowd the picture out. */
+  async function showEditor(): Promise<void> {
+    const { layer } = step;
     const names = [...card!.querySelectorAll('code')].map(({ textContent }) => textContent ?? '');
-    void notices.attempt(() => editor.offer(names));
+    const { isEmpty } = await editor.offer(names);
+    if (layer) stage.layer = layer;
+    if (isEmpty) return;
+    stage.keepsDiagram ||= !wasCurrentAtFirst && (stage.tab === 'architecture' || stage.tab === 'objects');
+    showView(stage, 'editor');
   }
 </script>
 
@@ -139,6 +167,12 @@
   {/if}
   {#if isExpanded}
     <div class="body">
+      {#if isCurrent && waitsForReader}
+        <p class="start">
+          <Button kind="primary" onclick={start}>Start this step</Button>
+          It changes the cluster, so it waits for you.
+        </p>
+      {/if}
       <Html {html} />
       {#key isClosed}<TaskBody
           {step}
@@ -238,6 +272,15 @@
   .lesson {
     margin: 0;
     padding: 0 14px 10px 42px;
+    color: var(--muted);
+    font-size: var(--size-2);
+  }
+  .start {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 4px 10px;
+    margin: 0 0 12px;
     color: var(--muted);
     font-size: var(--size-2);
   }

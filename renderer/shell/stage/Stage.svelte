@@ -76,6 +76,7 @@
     if (stage.tab !== view.id) stage.tab = view.id;
   });
   $effect(() => journeys.connect());
+  $effect(() => void (stage.isReplaying = journeys.isPlaying && stage.tab === 'architecture'));
   $effect(() => {
     const present = app.cluster;
     untrack(() => void pictures.follow(present));

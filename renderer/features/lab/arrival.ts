@@ -1,0 +1,72 @@
+// When the reader has arrived at a step's card.
+
+/** The learner gets to see what the last step did before the next one changes anything. */
+export const RESULT_STAYS_MS = 2_500;
+/** The finished card folds, which can pull the next one into view without the reader's doing. */
+const FOLDING_MS = 500;
+
+/** Calls `onChange` with whether the card is in view, from `delayMs` on, until `signal` aborts. */
+function watchCard(card: () => Element, delayMs: number, signal: AbortSignal, onChange: (isInView: boolean) => void): void {
+  const observer = new IntersectionObserver((entries) => onChange(entries.at(-1)!.isIntersecting), { threshold: 0.3 });
+  const timer = setTimeout(() => observer.observe(card()), delayMs);
+  signal.addEventListener('abort', () => {
+    clearTimeout(timer);
+    observer.disconnect();
+  });
+}
+
+/** Calls `arrive` once, when the card is in view. Returns what cancels it. */
+export function whenInView(card: () => Element, delayMs: number, arrive: () => void): () => void {
+  const watching = new AbortController();
+  watchCard(card, delayMs, watching.signal, (isInView) => {
+    if (!isInView) return;
+    watching.abort();
+    arrive();
+  });
+  return () => watching.abort();
+}
+
+/** A step's card, and the commands in the text between it and the card before. */
+function workOf(card: Element): Element[] {
+  const all = [...(card.closest('article')?.querySelectorAll('[id^="step-"], .command, [data-command]') ?? [])];
+  const upToCard = all.slice(0, all.indexOf(card));
+  const lastInEarlierStep = upToCard.findLastIndex((element) => element.closest('[id^="step-"]') !== null);
+  return [...upToCard.slice(lastInEarlierStep + 1), card];
+}
+
+function isOnScreen(element: Element): boolean {
+  const box = element.getBoundingClientRect();
+  const pane = element.closest('.scroller')?.getBoundingClientRect();
+  return pane !== undefined && box.bottom > pane.top && box.top < pane.bottom;
+}
+
+/**
+ * Calls `arrive` once, when the reader scrolls to the card, clicks in it or on one of its commands, or types in the
+ * terminal with one of those in view. A card that is in view anyway proves nothing. Returns what cancels it.
+ */
+export function whenReaderMovesTo(card: () => Element, arrive: () => void): () => void {
+  const watching = new AbortController();
+  const { signal } = watching;
+  const options = { signal, capture: true, passive: true };
+  const arriveIf = (hasArrived: boolean): void => {
+    if (!hasArrived) return;
+    watching.abort();
+    arrive();
+  };
+  let wasInView: boolean | undefined;
+  watchCard(card, FOLDING_MS, signal, (isInView) => {
+    arriveIf(isInView && wasInView === false);
+    wasInView = isInView;
+  });
+  const onClick = ({ target }: Event): void => arriveIf(workOf(card()).some((work) => work.contains(target as Node)));
+  const onKey = (event: KeyboardEvent): void => arriveIf(startsCommand(event) && workOf(card()).some(isOnScreen));
+  document.addEventListener('click', onClick, options);
+  document.addEventListener('keydown', onKey, options);
+  return () => watching.abort();
+}
+
+/** Ctrl+C only ends the watch with which the learner finished the last step. */
+function startsCommand({ target, key, ctrlKey }: KeyboardEvent): boolean {
+  const isText = key === 'Enter' || (key.length === 1 && !ctrlKey);
+  return isText && target instanceof Element && target.closest('.xterm') !== null;
+}
