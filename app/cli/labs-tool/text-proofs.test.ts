@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { LoadedChapter } from '../../course/index.ts';
 import { blocksOf } from '../../course/loader/text.ts';
-import { termsAreDefined } from './text-proofs.ts';
+import { termsAreDefined, wrongAnswersGetReasons } from './text-proofs.ts';
 
 const glossary = [{ term: 'Pod', also: [], definition: '', chapter: 'pods' }];
 
@@ -13,4 +13,17 @@ it.each([
 ])('judges the terms of %j', (text, complaint) => {
   const loaded = { chapter: { id: 'pods' }, blocks: blocksOf(text) } as unknown as LoadedChapter;
   expect([...termsAreDefined(loaded, { chapters: [loaded], glossary })].join()).toMatch(complaint);
+});
+
+const CHOICE = { kind: 'choice', options: ['a', 'b'], correct: ['a'] };
+
+it.each([
+  [{ kind: 'text', wrong: { b: 'Because.' } }, /needs otherwise/],
+  [{ kind: 'text', otherwise: 'Because.' }, /^$/],
+  [CHOICE, /no reason for the answer b/],
+  [{ ...CHOICE, wrong: { b: 'Because.' } }, /^$/],
+  [{ ...CHOICE, wrong: { b: 'Because.' }, point: 'component' }, /needs otherwise/],
+])('finds wrong answers to %j that get no reason', (answer, complaint) => {
+  const loaded = { chapter: { steps: [{ id: 'ask', checks: [{ answer }] }], drills: [] } } as unknown as LoadedChapter;
+  expect([...wrongAnswersGetReasons(loaded)].join()).toMatch(complaint);
 });

@@ -2,6 +2,7 @@
 import path from 'node:path';
 import {
   ANY_NODE,
+  COMPONENT_NAMES,
   LOCAL,
   termFinder,
   type GlossaryEntry,
@@ -41,6 +42,8 @@ const PROGRAMS = new Set(
   ),
 );
 
+const POINT_TARGET = new RegExp(`^(${COMPONENT_NAMES.join('|')}|(Node|Pod)/[^/\\s]+)$`);
+
 function* namesExist({ chapter, blocks }: LoadedChapter): Iterable<string> {
   const ids = chapter.steps.map(({ id }) => id);
   for (const id of ids) {
@@ -53,6 +56,8 @@ function* namesExist({ chapter, blocks }: LoadedChapter): Iterable<string> {
   }
   for (const block of blocks) {
     if ('step' in block && !ids.includes(block.step)) yield `there is no step ${block.step}`;
+    if (block.type === 'predict' && block.point && !POINT_TARGET.test(block.point))
+      yield `${block.point} is no component, Node/NAME or Pod/NAME to point at`;
     if (block.type !== 'command' || block.machine !== LOCAL) continue;
     for (const line of block.command.split('\n')) {
       if (!PROGRAMS.has(line.trim().split(/\s/)[0]!)) yield `a learner may not have the command ${line}`;
@@ -149,6 +154,19 @@ function* stepsHaveSubjects({ chapter }: LoadedChapter): Iterable<string> {
   for (const { id, subject = [] } of chapter.steps) if (subject.length === 0) yield `step ${id} needs a subject`;
 }
 
+/** `otherwise` covers every answer that `wrong` does not. Only a choice has a known set of them. */
+export function* wrongAnswersGetReasons(loaded: LoadedChapter): Iterable<string> {
+  for (const { id, checks } of gradedOf(loaded)) {
+    const spec = checks.find(({ answer }) => answer)?.answer;
+    if (!spec || spec.otherwise) continue;
+    const { kind, point, options = [], correct = [], wrong = {} } = spec;
+    if (kind !== 'choice' || point) yield `the question of step ${id} needs otherwise`;
+    for (const option of options) {
+      if (!correct.includes(option) && !wrong[option]) yield `step ${id} gives no reason for the answer ${option}`;
+    }
+  }
+}
+
 /** @param isInCourse other authors' chapters keep passing without what only the course promises */
 export function textProofs(loaded: LoadedChapter, isInCourse = false): Readonly<Record<string, TextProof>> {
   return {
@@ -158,7 +176,9 @@ export function textProofs(loaded: LoadedChapter, isInCourse = false): Readonly<
     'machines exist': machinesExist,
     'subjects fit their views': subjectsFitTheirViews,
     ...(isInCourse ? { 'commands name their machine': () => warningsOf(loaded).map(formatProblem) } : {}),
-    ...(isInCourse && followsStandard(loaded) ? { 'every step has a subject': stepsHaveSubjects } : {}),
+    ...(isInCourse && followsStandard(loaded)
+      ? { 'every step has a subject': stepsHaveSubjects, 'wrong answers get a reason': wrongAnswersGetReasons }
+      : {}),
     ...(followsStandard(loaded)
       ? { 'terms are defined before use': termsAreDefined, 'meets the course standard': meetsStandard }
       : {}),

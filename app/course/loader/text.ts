@@ -26,6 +26,7 @@ const DIRECTIVES: Readonly<
     step: attributes['step'] ?? '',
     html,
     answer: attributes['answer'] ?? '',
+    ...(attributes['point'] ? { point: attributes['point'] } : {}),
   }),
   diagram: (attributes, html) => ({
     type: 'diagram',

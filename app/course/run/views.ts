@@ -138,6 +138,7 @@ export function questionView(
     kind: spec.kind,
     prompt: inlineHtml(spec.question),
     ...(spec.type ? { type: spec.type } : {}),
+    ...(spec.point ? { point: spec.point } : {}),
     ...(options ? { options } : {}),
     ...(spec.labels ? { labels: spec.labels.map(inlineHtml) } : {}),
   };
@@ -147,7 +148,9 @@ export function questionView(
   if (!grade || grade.passed) return { ...base, given };
   if (grade.error || (spec.correctCel && state === 'open' && !isActive)) return { ...base, given, verdict: 'pending' };
   // A remark says what is wrong with the answer, and `otherwise` where to look.
-  const feedback = feedbackFor(spec, given) ?? [grade.hint, spec.otherwise].filter(Boolean).join(' ');
+  const exact = feedbackFor(spec, given);
+  const remarks = exact === undefined || spec.kind === 'order' ? [exact ?? grade.hint, spec.otherwise] : [exact];
+  const feedback = remarks.filter(Boolean).join(' ');
   const wrongMatches = spec.labels && spec.correct?.flatMap((item, index) => (item === given[index] ? [] : index));
   return {
     ...base,

@@ -1,29 +1,57 @@
 <script lang="ts">
+  import Play from '@lucide/svelte/icons/play';
+  import { untrack } from 'svelte';
   import type { Block } from '../../../app/contracts/lab/index.ts';
+  import { commands } from '../../state/commands.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import Prose from '../../ui/Prose.svelte';
   import Html from './Html.svelte';
   import { useLab } from './lab.svelte.ts';
+  import PointAt from './PointAt.svelte';
+  import { pointKindOf, roleOf, titleOf } from './pointing.ts';
+
+  /** The journey has arrived by then, and the next step has not taken the view yet. */
+  const REPLAY_DELAY_MS = 1_500;
 
   let { block }: { block: Extract<Block, { type: 'predict' }> } = $props();
   const lab = useLab();
   const guess = $derived(lab.chapter.predictions[block.id]);
-  const isRevealed = $derived(lab.chapter.steps.find(({ id }) => id === block.step)?.state !== 'open');
+  const stepState = $derived(lab.chapter.steps.find(({ id }) => id === block.step)?.state);
+  const isRevealed = $derived(stepState !== 'open');
+  const wasOpenAtFirst = untrack(() => !isRevealed);
+  const isLatestDone = $derived(lab.chapter.steps.findLast(({ state }) => state === 'done')?.id === block.step);
+  /** The replay is of the last command, so it is offered only until another step is done. */
+  const canReplay = $derived(block.point !== undefined && wasOpenAtFirst && isLatestDone);
   let text = $state('');
   let card: HTMLElement;
 
   function submit(event?: Event): void {
     event?.preventDefault();
-    if (text.trim() === '') return;
-    card.focus({ preventScroll: true });
-    void lab.send('lab:predict', { id: block.id, text });
+    if (text.trim() !== '') save(text);
   }
+
+  function save(said: string): void {
+    card.focus({ preventScroll: true });
+    void lab.send('lab:predict', { id: block.id, text: said });
+  }
+
+  function replay(): void {
+    commands.run('view.replay');
+  }
+
+  $effect(() => {
+    if (!canReplay || guess === undefined || matchMedia('(prefers-reduced-motion)').matches) return;
+    const timer = setTimeout(replay, REPLAY_DELAY_MS);
+    return () => clearTimeout(timer);
+  });
 </script>
 
 <div bind:this={card} class="predict" role="group" aria-label="Prediction" tabindex="-1">
   <p class="label">Predict</p>
   <Html html={block.html} />
-  {#if guess === undefined && !isRevealed}
+  {#if guess === undefined && !isRevealed && block.point}
+    <PointAt kind={pointKindOf(block.point)} onpick={save} />
+  {:else if guess === undefined && !isRevealed}
     <form onsubmit={submit}>
       <input
         class="ui-input"
@@ -36,13 +64,24 @@
     </form>
   {:else}
     <dl>
-      {#if guess !== undefined}<dt>You said</dt>
-        <dd>{guess}</dd>{/if}
+      {#if guess !== undefined && block.point}
+        <dt>You chose</dt>
+        <dd>
+          {titleOf(guess)}{#if isRevealed && guess === block.point}. <span class="right">Correct.</span>
+          {:else if isRevealed}. <span class="wrong">Not quite.</span> {roleOf(guess)}{/if}
+        </dd>
+      {:else if guess !== undefined}
+        <dt>You said</dt>
+        <dd>{guess}</dd>
+      {/if}
       <dt>Result</dt>
       <dd>
         {#if isRevealed}<Prose text={block.answer} />{:else}Do the step to find out.{/if}
       </dd>
     </dl>
+    {#if canReplay}<p class="replay">
+        <Button onclick={replay}><Play size={14} /> Replay the last command</Button>
+      </p>{/if}
   {/if}
 </div>
 
@@ -78,6 +117,15 @@
   dt {
     color: var(--muted);
     font-size: var(--size-2);
+  }
+  .right {
+    color: var(--good);
+  }
+  .wrong {
+    color: var(--warn);
+  }
+  .replay {
+    margin: 8px 0 0;
   }
   dd {
     margin: 0;

@@ -6,6 +6,8 @@
   import Choices from './Choices.svelte';
   import Html from './Html.svelte';
   import Ordering from './Ordering.svelte';
+  import PointAt from './PointAt.svelte';
+  import { nameOf } from './pointing.ts';
 
   const PLACEHOLDERS = {
     number: 'A number',
@@ -33,6 +35,7 @@
   let status = $state<HTMLElement>();
   const { given, options = [] } = $derived(question);
   const text = $derived(typed ?? (typeof given === 'string' ? given : ''));
+  const isPointedAt = $derived(question.kind === 'choice' && question.point && text !== '' && !options.includes(text));
   // A kept order may belong to an earlier wording of the question.
   const ifCurrent = (kept: QuestionView['given']): readonly string[] | undefined =>
     typeof kept === 'object' && kept.length === options.length && options.every((item) => kept.includes(item))
@@ -51,6 +54,11 @@
     if (String(draftOrders.get(key)) === String(answer)) draftOrders.delete(key);
     await tick();
     status?.scrollIntoView({ block: 'nearest' });
+  }
+
+  function pick(target: string): void {
+    typed = undefined;
+    void send(nameOf(target));
   }
 
   function submit(event?: Event): void {
@@ -77,7 +85,7 @@
       <Button kind={isLocked || text.trim() === '' ? 'plain' : 'primary'} onclick={submit}>Answer</Button>
     </form>
   {:else if question.kind === 'choice'}
-    <Choices {options} given={text} {verdict} {isLocked} onchoose={send} />
+    <Choices {options} given={isPointedAt ? undefined : text} {verdict} {isLocked} onchoose={send} />
   {:else}
     <Ordering
       {order}
@@ -88,9 +96,11 @@
     />
     <Button onclick={() => isLocked || send([...order])}>Check the {question.labels ? 'matches' : 'order'}</Button>
   {/if}
+  {#if question.point && !isLocked}<PointAt kind={question.point} onpick={pick} />{/if}
   <div bind:this={status} role="status">
     {#if verdict}
       <p class="verdict {verdict}">
+        {#if isPointedAt}You pointed at {text}.{/if}
         {VERDICTS[verdict]}
         {#if question.feedback}<Html inline html={question.feedback} />{/if}
       </p>

@@ -6,7 +6,12 @@ export const RESULT_STAYS_MS = 2_500;
 const FOLDING_MS = 500;
 
 /** Calls `onChange` with whether the card is in view, from `delayMs` on, until `signal` aborts. */
-function watchCard(card: () => Element, delayMs: number, signal: AbortSignal, onChange: (isInView: boolean) => void): void {
+function watchCard(
+  card: () => Element,
+  delayMs: number,
+  signal: AbortSignal,
+  onChange: (isInView: boolean) => void,
+): void {
   const observer = new IntersectionObserver((entries) => onChange(entries.at(-1)!.isIntersecting), { threshold: 0.3 });
   const timer = setTimeout(() => observer.observe(card()), delayMs);
   signal.addEventListener('abort', () => {

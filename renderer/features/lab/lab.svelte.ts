@@ -18,7 +18,8 @@ export interface LabHost {
   readonly ontype: (command: string, machine?: Machine) => void;
 }
 
-type Verb = `lab:${'check' | 'hint' | 'solution' | 'skip' | 'reach' | 'resume' | 'answer' | 'quiz' | 'predict' | 'catch-up'}`;
+type Verb =
+  `lab:${'check' | 'hint' | 'solution' | 'skip' | 'reach' | 'resume' | 'answer' | 'quiz' | 'predict' | 'catch-up'}`;
 
 /** The open chapter, shared by the parts of the pane. */
 export class LabState {

@@ -1,0 +1,85 @@
+import { AxeBuilder } from '@axe-core/playwright';
+import { expect, test } from '../fixtures/app.ts';
+import { Learner } from '../pages/learner.ts';
+
+const LAPTOP = { width: 1366, height: 768 };
+
+test('an answer and a prediction are pointed at in the diagram', async ({ orrery }, info) => {
+  const { window } = await orrery.start();
+  const { page } = window;
+  const learner = new Learner(window);
+  const question = learner.step('find-etcd');
+  await page.setViewportSize(LAPTOP);
+  await learner.answer('count-nodes', '2');
+  await expect(learner.step('count-nodes')).toContainText('control plane is a node too');
+  await learner.answer('count-nodes', '3');
+
+  await test.step('by mouse, with two wrong turns', async () => {
+    await learner.press('Point at it', question);
+    await window.part('etcd').click();
+    await expect(question).toContainText('That is not a node');
+    await page.screenshot({ path: info.outputPath('pointing.png') });
+    expect((await new AxeBuilder({ page }).setLegacyMode().include('article').analyze()).violations).toEqual([]);
+    await window.part('Node worker-1').click();
+    await expect(question).toContainText(/Not quite.*The NODE column/);
+    await learner.press('Point at it', question);
+    await window.part('Node control-plane').click();
+    await learner.isAt('name-the-parts');
+    await learner.press('Skip', learner.step('name-the-parts'));
+  });
+
+  const prediction = page.getByRole('group', { name: 'Prediction' });
+  await test.step('by keyboard', async () => {
+    const point = prediction.getByRole('button', { name: 'Point at it' });
+    const diagram = page.getByRole('group', { name: /^Cluster diagram/ });
+    await point.press('Enter');
+    await expect(diagram).toBeFocused();
+    await page.keyboard.press('Escape');
+    await expect(point).toBeFocused();
+    await page.keyboard.press('Enter');
+    await expect(diagram).toBeFocused();
+    await window.part('kube-scheduler').press('Enter');
+    await expect(prediction).toContainText(/You chose\s*kube-scheduler\s*Result\s*Do the step/);
+  });
+
+  await learner.run(
+    'k create configmap halves --from-literal=decides=control-plane --from-literal=runs=worker',
+    'created',
+  );
+  await expect(prediction).toContainText('Not quite. Assigns each new Pod to a node');
+  await expect(page.getByRole('region', { name: 'Replay' }).getByRole('button', { name: 'Pause' })).toBeVisible();
+  await page.screenshot({ path: info.outputPath('replay.png') });
+});
+
+test('a result stays in view until the reader goes on, and then the next subject is framed', async ({
+  orrery,
+}, info) => {
+  const { window } = await orrery.start({}, 'a-service-is-a-query');
+  const { page } = window;
+  const learner = new Learner(window);
+  const card = (name: string) =>
+    page.locator('#stage-view .view-item', { hasText: 'Deployment' }).filter({ hasText: name });
+  await page.setViewportSize(LAPTOP);
+  await learner.answer('read-labels', 'front');
+  await learner.answer('nothing-found', 'unset');
+  await learner.run(
+    `k patch svc shop -p '{"spec":{"selector":{"app":"shop"},"ports":[{"port":80,"targetPort":80}]}}'`,
+    'patched',
+  );
+  await learner.isAt('take-one-out');
+  await learner.step('take-one-out').evaluate((step) => step.scrollIntoView({ block: 'end' }));
+  await learner.run('k label $(k get pods -o name | head -1) app=aside --overwrite', 'labeled');
+  await learner.isAt('write-a-service');
+
+  await learner.run('k get deployments -o name', 'deployment.apps/shop');
+  expect(await window.terminal.text()).not.toContain('reviews');
+  await expect(page.getByRole('button', { name: 'Start this step' })).toBeAttached();
+  await page.screenshot({ path: info.outputPath('result.png') });
+
+  await learner.step('write-a-service').scrollIntoViewIfNeeded();
+  await expect(page.getByRole('button', { name: 'Start this step' })).toBeHidden();
+  await expect(card('reviews-stable')).toBeInViewport({ ratio: 0.99 });
+  await expect(card('reviews-beta')).toBeInViewport({ ratio: 0.99 });
+  await expect(page.getByRole('tab', { name: 'Objects' })).toHaveAttribute('aria-selected', 'true');
+  await page.screenshot({ path: info.outputPath('framed.png') });
+});

@@ -1,0 +1,94 @@
+<script lang="ts">
+  import Crosshair from '@lucide/svelte/icons/crosshair';
+  import { onDestroy, tick, untrack } from 'svelte';
+  import type { PointKind } from '../../../app/contracts/lab/index.ts';
+  import { commands } from '../../state/commands.svelte.ts';
+  import type { StageState } from '../../state/stage.svelte.ts';
+  import Button from '../../ui/Button.svelte';
+  import { useSession } from '../../workspace/session.svelte.ts';
+  import { useLab } from './lab.svelte.ts';
+  import { NOUNS, targetOf } from './pointing.ts';
+
+  /** Takes the next selection in the diagram as an answer. */
+  let { kind, onpick }: { kind: PointKind; onpick: (target: string) => void } = $props();
+  const { stage } = $derived.by(useSession());
+  const lab = useLab();
+  const id = $props.id();
+  const isPointing = $derived(lab.pointing?.id === id);
+  let hasMissed = $state(false);
+  let viewBefore: Pick<StageState, 'tab' | 'layer' | 'looksInside'> | undefined;
+  let root: HTMLElement;
+
+  async function begin(): Promise<void> {
+    viewBefore = { tab: stage.tab, layer: stage.layer, looksInside: stage.looksInside };
+    hasMissed = false;
+    stage.select(undefined);
+    stage.showLayer('components');
+    // Every candidate is drawn, also the control plane's own node.
+    if (kind !== 'pod') stage.looksInside = true;
+    lab.pointing = { id, kind };
+    if (!document.querySelector('#stage-view')?.checkVisibility()) commands.run('pane.restore');
+    await tick();
+    // The diagram's one tab stop. After a change of tab, it is drawn once its room has been measured.
+    await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
+    document.querySelector<HTMLElement>('#stage-view [role=group][tabindex="0"]')?.focus();
+  }
+
+  function end(): void {
+    lab.pointing = undefined;
+    Object.assign(stage, viewBefore);
+    root.querySelector('button')?.focus();
+  }
+
+  // Before the inspector opens, which could tell the answer.
+  $effect.pre(() => {
+    const { selection } = stage;
+    if (!isPointing || !selection) return;
+    untrack(() => {
+      const target = targetOf(selection, kind);
+      stage.select(undefined);
+      hasMissed = target === undefined;
+      if (target === undefined) return;
+      end();
+      onpick(target);
+    });
+  });
+
+  onDestroy(() => {
+    if (lab.pointing?.id !== id) return;
+    lab.pointing = undefined;
+    Object.assign(stage, viewBefore);
+  });
+</script>
+
+<svelte:window onkeydown={({ key }) => key === 'Escape' && isPointing && end()} />
+
+<div bind:this={root}>
+  <Button pressed={isPointing} onclick={() => (isPointing ? end() : begin())}>
+    <Crosshair size={14} /> Point at it in the diagram
+  </Button>
+  <p aria-live="polite">
+    {#if isPointing}
+      {#if hasMissed}<strong>That is not {NOUNS[kind]}.</strong>{/if}
+      Click the name of {NOUNS[kind]}, or use the arrow keys and Enter. Escape cancels.
+    {/if}
+  </p>
+</div>
+
+<style>
+  div {
+    margin-top: 8px;
+  }
+  p {
+    margin: 0;
+    color: var(--muted);
+    font-size: var(--size-2);
+  }
+  div:has(> :global([aria-pressed='true'])) p {
+    margin-top: 6px;
+  }
+  strong {
+    color: var(--warn);
+    font-weight: 500;
+  }
+</style>
