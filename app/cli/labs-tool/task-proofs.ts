@@ -64,7 +64,10 @@ function expectFullScore(result: TaskResult, bench: Bench, when = 'it'): void {
 }
 
 async function expectUntouched(bench: Bench, when: string): Promise<void> {
-  const result = await bench.task.gradeNow();
+  const atOnce = await bench.task.gradeNow();
+  // The fault may be evicting a bystander just now. A learner's grading waits for its replacement.
+  const isDisturbed = atOnce.checks.some(({ id, state }) => id === 'nothing-else' && state === 'failing');
+  const result = isDisturbed ? await bench.task.grade() : atOnce;
   for (const { id, role, state } of result.checks) {
     if (role !== 'constraint' && state === 'passing') throw new Error(`check ${id} passes untouched, ${when}`);
     if (role === 'constraint' && state === 'failing')
@@ -79,7 +82,10 @@ async function solveSlowly(drawn: DrawnTask, bench: Bench): Promise<void> {
   const idleMs = drawn.summary.competencies[0] === 'cka/troubleshoot-nodes' ? EVICTION_MS : READING_MS;
   await bench.pass(idleMs);
   await expectUntouched(bench, `after ${idleMs / 60_000} minutes`);
-  expectFullScore(await attemptTask(bench, drawn.task), bench);
+  const solved = await attemptTask(bench, drawn.task);
+  expectFullScore(solved, bench);
+  if (!drawn.task.mayChange && solved.leftBehind?.length)
+    throw new Error(`targets does not cover what it changes: ${solved.leftBehind.join('; ')}`);
   const answer = await rightAnswer(bench);
   await bench.restart();
   await bench.pass(STAYS_SOLVED_MS);
@@ -90,6 +96,8 @@ async function solveWrongly(drawn: DrawnTask, bench: Bench, index: number): Prom
   const route = drawn.task.wrong![index]!;
   const result = await attemptTask(bench, route);
   if (result.score === 1) throw new Error('it gets full marks');
+  const silent = result.checks.find(({ state, observed }) => state === 'failing' && !observed);
+  if (silent) throw new Error(`${silent.id} does not say what it found: it ${describeResult(result, bench)}`);
   const catcher = result.checks.find(({ id }) => id === route.fails);
   if (catcher && catcher.state !== 'failing')
     throw new Error(`${catcher.id} does not catch it: it ${describeResult(result, bench)}`);

@@ -12,6 +12,8 @@ export const relativePath = z
   .refine((file) => !/^[/\\]|:/.test(file) && !file.split(/[/\\]/).includes('..'), 'must be a path inside the folder');
 /** A shell command for a simulated node. It never runs on the host or on a real node. */
 const nodeCommand = z.strictObject({ node: z.string(), run: z.string() });
+/** What a task shows when a command fails: a phrase, and the output of a second command. */
+const commandFinding = { expected: z.string().optional(), found: z.string().optional() };
 /** YAML reads an unquoted 3 as a number. */
 const answers = z.array(z.union([z.string(), z.number().transform(String)]));
 
@@ -94,9 +96,9 @@ export const checkSpecs = {
     atMost: z.array(z.strictObject({ verbs: z.array(z.string()), resources: z.array(z.string()) })),
   }),
   /** The command exits with 0: for files and services that the API does not show. */
-  onNode: nodeCommand,
+  onNode: nodeCommand.extend(commandFinding),
   /** The command exits with 0 in each of the Pods. */
-  inPod: z.strictObject({ ...containerTarget, run: z.string() }).refine(hasOneTarget, ONE_TARGET),
+  inPod: z.strictObject({ ...containerTarget, ...commandFinding, run: z.string() }).refine(hasOneTarget, ONE_TARGET),
   /** The log of one of the Pods contains the text. With `grows`, it keeps getting such lines. */
   logs: z
     .strictObject({
@@ -186,7 +188,7 @@ export const action = z
     settle: z.literal(true).optional(),
     /** Lets the cluster's time pass. */
     wait: duration.optional(),
-    /** Saves the state that the checks `unchanged` and `rbac` compare with. */
+    /** Saves the state that the checks `unchanged`, `intact`, `secure` and `rbac` compare with. */
     'state.record': z.literal(true).optional(),
     'node.run': nodeCommand.optional(),
     /** Merged into the object that it names. */ patch: partialObject.optional(),

@@ -4,11 +4,12 @@ import * as z from 'zod';
 const text = z.union([z.string(), z.number().transform(String)]);
 const labels = z.record(z.string(), text);
 
-/** By `Kind namespace/name`, `Kind name`, `File node:/path` or `File path`; `*` is a wildcard. */
-export const allowedChanges = z.record(
-  z.string().regex(/^([A-Z]\w+|\*) \S+$/, 'needs the form "Kind namespace/name"'),
-  z.union([z.enum(['all', 'new', 'existing']), z.array(z.string())]),
-);
+/** `Kind namespace/name`, `Kind name`, `File node:/path` or `File path`; `*` is a wildcard. */
+const objectKey = z.string().regex(/^([A-Z]\w+|\*) \S+$/, 'needs the form "Kind namespace/name"');
+export const objectKeys = z.array(objectKey);
+
+/** How version 0.2 said what a task is about. */
+export const allowedChanges = z.record(objectKey, z.union([z.enum(['all', 'new', 'existing']), z.array(z.string())]));
 export type AllowedChanges = z.infer<typeof allowedChanges>;
 
 /** Connections with these Pods. What is left out is not restricted. */
@@ -34,14 +35,21 @@ const grants = z.array(
 export type Grants = z.infer<typeof grants>;
 
 export const taskCheckSpecs = {
-  /** Nothing but this differs from the state that the action `state.record` saved. */
+  /** These, or all that the action `state.record` saved, are as they were then. */
   unchanged: z.strictObject({
-    except: allowedChanges,
+    only: objectKeys.optional(),
+    /** Only changes in or below fields of these names count. `uid` stands for deleting the object. */
+    fields: z.array(z.string()).optional(),
+    except: allowedChanges.default({}),
     /** The texts that files in the learner's folder began with. */
     files: z.record(z.string(), z.string()).default({}),
-    /** The words of the task's checks, files and correct solutions, which tell what it asks for. */
-    mentioned: z.array(z.string()).default([]),
+    /** Accepted from version 0.2, and ignored. */
+    mentioned: z.array(z.string()).optional(),
   }),
+  /** What worked in the saved state still works, the targets aside. */
+  intact: z.strictObject({ targets: objectKeys }),
+  /** The cluster is as secure as in the saved state. */
+  secure: z.strictObject({ targets: objectKeys, privileged: objectKeys }),
   /** An expression over a file, or over the files of a directory. Without `node`, it is in the learner's folder. */
   file: z.strictObject({ node: z.string().optional(), path: z.string(), cel: z.string() }),
   /** A folder of the learner builds on `base`, and renders `documents` that satisfy the expression and are applied. */
@@ -50,6 +58,8 @@ export const taskCheckSpecs = {
   networkPolicy: z
     .strictObject({
       namespace: z.string(),
+      /** This policy must do it without the others as well. */
+      name: z.string().optional(),
       pods: labels,
       direction: z.enum(['ingress', 'egress']),
       /** These are allowed, all others except `mayAllow` are denied, and nothing else in the namespace is restricted. */

@@ -2,7 +2,7 @@
 import * as z from 'zod';
 import { COMPETENCIES } from '../practice/exams.ts';
 import { action, chapterSchema, check, id, relativePath, route, solutionLine } from './chapter.ts';
-import { allowedChanges } from './task-checks.ts';
+import { allowedChanges, objectKeys } from './task-checks.ts';
 
 const competency = z.string().refine((name) => COMPETENCIES.has(name), 'is not a known competency');
 
@@ -40,6 +40,10 @@ export const taskChoicesSchema = z.object({
 const finalCheck = check
   .refine(({ mode, trace }) => mode === 'level' && !trace, 'a task is graded on its final state: no mode or trace')
   .refine(({ name, answer }) => name ?? answer, 'needs a name');
+const constraint = finalCheck
+  /** With `deduction`, breaking it costs that many points instead of all. */
+  .safeExtend({ deduction: z.number().int().positive().optional() })
+  .refine((one) => one.failure_message, 'needs a failure_message');
 /** Without `answer`, the proofs answer the task's question correctly. */
 const taskRoute = route.extend({ solve: route.shape.solve.default([]), answer: literal.transform(String).optional() });
 
@@ -51,8 +55,12 @@ export const taskPartSchema = z.strictObject({
   setup: z.array(action).default([]),
   capture: z.record(z.string(), z.string()).default({}),
   checks: z.array(finalCheck.safeExtend({ points: z.number().int().positive().default(1) })).default([]),
-  constraints: z.array(finalCheck.refine((one) => one.failure_message, 'needs a failure_message')).default([]),
-  /** With it, any other difference from the starting state breaks a constraint. */
+  constraints: z.array(constraint).default([]),
+  /** What the task asks to create, change or delete. With it, nothing else may break, and security must hold. */
+  targets: objectKeys.optional(),
+  /** The bindings and workloads whose privileges the task asks for. */
+  privileged: objectKeys.default([]),
+  /** The older form of `targets`. */
   mayChange: allowedChanges.optional(),
   /** Why a mutant of the solution rightly gets full points, by a part of its description. */
   equivalent: z.record(z.string(), z.string()).default({}),

@@ -24,14 +24,18 @@ export interface TaskStatement {
 export interface TaskCheckView extends CheckView {
   /** What it is worth. 0 for a constraint. */
   readonly points: number;
+  /** Of a constraint that costs these points, and not all, when it is broken. */
+  readonly deduction?: number;
 }
 
 export interface TaskResult {
-  /** From 0 to 1. A broken constraint makes it and `points` 0. */
+  /** From 0 to 1. A broken constraint without a deduction makes it and `points` 0. */
   readonly score: number;
   readonly points: number;
   readonly maxPoints: number;
   readonly checks: readonly TaskCheckView[];
+  /** One sentence for each object or file that was changed although the task did not ask for it. */
+  readonly leftBehind?: readonly string[];
 }
 
 export interface TaskSolution {

@@ -23,7 +23,3 @@ export function kernelSettings(read: ReadFiles): Record<string, Fields> {
   const modules = linesOf(read, MODULES, '/etc/modules').map((name): [string, boolean] => [name, true]);
   return { [SYSCTL]: Object.fromEntries(parameters), [MODULES]: Object.fromEntries(modules) };
 }
-
-/** The node of a state's entry that holds such settings. */
-export const nodeOfKernelSettings = (key: string): string | undefined =>
-  /^File ([^:]+):\/etc\/(?:sysctl|modules-load)\.d$/.exec(key)?.[1];

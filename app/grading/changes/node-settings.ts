@@ -1,36 +1,33 @@
-// Settings in a node's files that no repair needs, so that allowing the whole file does not allow them.
+// The settings in a node's files that decide its security.
 import { X509Certificate } from 'node:crypto';
+import type { Fields } from './decided-fields.ts';
 
 const KUBELET_FLAG_FILE = /^\/etc\/default\/kubelet$|\/kubeadm-flags\.env$|\/kubelet\.service(\.d\/.*\.conf)?$/;
-/** The flags that kubeadm gives a kubelet. */
-const USUAL_FLAGS = new Set([
-  '--bootstrap-kubeconfig',
-  '--config',
-  '--container-runtime-endpoint',
-  '--hostname-override',
-  '--kubeconfig',
-  '--node-ip',
-  '--pod-infra-container-image',
-]);
 
 const KUBELET_CONFIG = /\/kubelet\/config\.yaml$/;
 const MANIFEST = /^\/etc\/kubernetes\/manifests\//;
 const COMPONENT_KUBECONFIG = /^\/etc\/kubernetes\/[\w-]*(kubelet|scheduler|controller-manager)\.conf$/;
-const PRIVATE_KEY = /^\/etc\/kubernetes\/pki\/.*\.key$/;
+const SECRET_FILE = /^\/etc\/kubernetes\/(pki\/.*\.key|(super-)?admin\.conf)$/;
 const ADMIN_GROUP = /\bO=(system:masters|kubeadm:cluster-admins)\b/;
 /** The bits of a file's mode that let every user read or write it. */
 const OTHER_USERS = 0o006;
 
+/** Stored starting states hold the words. */
 const WEAKENINGS: readonly (readonly [word: string, path: RegExp, text: RegExp])[] = [
   ['AlwaysAllow', KUBELET_CONFIG, /\bAlwaysAllow\b/],
   ['AlwaysAllow', MANIFEST, /\bAlwaysAllow\b/],
+  ['AlwaysAllow', KUBELET_FLAG_FILE, /\bAlwaysAllow\b/],
+  ['anonymous', KUBELET_FLAG_FILE, /--anonymous-auth(?![= ]false)/],
+  ['readOnlyPort', KUBELET_FLAG_FILE, /--read-only-port[= ][1-9]/],
   ['anonymous', KUBELET_CONFIG, /\banonymous:[\s{]*enabled: *true/],
   ['readOnlyPort', KUBELET_CONFIG, /\breadOnlyPort: *[1-9]/],
   ['insecure-skip-tls-verify', COMPONENT_KUBECONFIG, /\binsecure-skip-tls-verify: *true/],
   ['adminCredentials', COMPONENT_KUBECONFIG, /\bkubernetes-(super-)?admin\b/],
   ['adminCredentials', KUBELET_FLAG_FILE, /admin\.conf\b/],
   ['adminCredentials', MANIFEST, /admin\.conf\b/],
-  ['noLeaderElection', MANIFEST, /--leader-elect=false/],
+  ['a static token file', MANIFEST, /--token-auth-file/],
+  ['disabled admission plugins', MANIFEST, /--disable-admission-plugins=\w/],
+  ['etcd without TLS', MANIFEST, /--(listen-client-urls|etcd-servers)=\S*http:/],
   ['systemDirectory', MANIFEST, /\bhostPath:[^/]*\/(etc|root|var)?\/?["']?\s*([,}]|$)/m],
 ];
 
@@ -46,16 +43,44 @@ function hasAdminCertificate(kubeconfig: string): boolean {
   });
 }
 
-/** The file's weakened settings and unusual kubelet flags, by their word in `mayChange`. */
+/** The file's settings that weaken the node. */
 export function nodeSettings(path: string, text: string, mode = 0o600): string[] {
   const active = text.replaceAll(/(^|\s)#.*/g, '$1');
-  const flags = KUBELET_FLAG_FILE.test(path) ? (active.match(/--[a-z][\w-]*/g) ?? []) : [];
   return [
     ...WEAKENINGS.filter(([, where, what]) => where.test(path) && what.test(active)).map(([word]) => word),
     ...(COMPONENT_KUBECONFIG.test(path) && hasAdminCertificate(active) ? ['adminCredentials'] : []),
-    ...(PRIVATE_KEY.test(path) && (mode & OTHER_USERS) !== 0 ? ['exposedKey'] : []),
-    ...flags.filter((flag) => !USUAL_FLAGS.has(flag)),
+    ...(SECRET_FILE.test(path) && (mode & OTHER_USERS) !== 0 ? ['exposedKey'] : []),
   ];
+}
+
+const DESCRIPTIONS: Readonly<Record<string, string>> = {
+  adminCredentials: "an administrator's credential",
+  anonymous: 'anonymous access',
+  exposedKey: 'access for every user of the node',
+  systemDirectory: "a mount of the node's /, /etc, /root or /var",
+};
+
+export const describeNodeSetting = (word: string): string => DESCRIPTIONS[word] ?? word;
+
+/** What authenticates, authorizes, admits, encrypts or records a component's requests. */
+const PROTECTING_FLAG =
+  /^--(authorization-mode|enable-admission-plugins|(peer-)?client-cert-auth|anonymous-auth|audit-policy-file|encryption-provider-config|client-ca-file|trusted-ca-file)$/;
+
+/** The protections that a static Pod's manifest turns on. */
+export function nodeProtections(fields: Fields): string[] {
+  const { spec } = fields as { spec?: { containers?: { command?: Readonly<Record<string, string>> }[] } };
+  return Object.entries(spec?.containers?.[0]?.command ?? {})
+    .filter(([flag]) => PROTECTING_FLAG.test(flag))
+    .flatMap(([flag, word]) => {
+      const values = String(word)
+        .slice(flag.length + 1)
+        .split(',');
+      // A file may move, and switching anonymous access off is the protection.
+      if (/-(file|config)$/.test(flag)) return [flag];
+      return values
+        .filter((value) => flag !== '--anonymous-auth' || value === 'false')
+        .map((value) => `${flag}=${value}`);
+    });
 }
 
 /** Whoever has one of these files controls the cluster, so it belongs only where kubeadm put it. */
@@ -65,6 +90,3 @@ export const isClusterCredential = (key: string): boolean =>
 /** The kubelet reads every file there whose name does not start with a dot, whatever its extension. */
 export const isStaticPodFile = (key: string): boolean =>
   /^File [^:]+:\/etc\/kubernetes\/manifests\/[^./][^/]*$/.test(key);
-
-/** Without one of these links, the node is NotReady after its next reboot. */
-export const isBootLink = (key: string): boolean => /^File .*\.wants\/(kubelet|containerd)\.service$/.test(key);

@@ -4,6 +4,7 @@ import type { Cluster } from '../../cluster/cluster.ts';
 import type { KubeObject } from '../../contracts/k8s/index.ts';
 import { parseDocuments } from '../host-files.ts';
 import { decidedFields, otherMetadata, type Fields } from './decided-fields.ts';
+import { healthOf, type Health } from './health.ts';
 import { kernelSettings } from './kernel-settings.ts';
 import { nodeSettings } from './node-settings.ts';
 import { workspaceObjects } from './workspace-objects.ts';
@@ -21,13 +22,13 @@ export interface Entry {
   readonly uid?: string;
   /** Of an object: the labels and annotations that are not in `fields`. Version 0.2 recorded none. */
   readonly metadata?: Fields;
-  /** The Helm release that the object belongs to. */
-  readonly release?: string;
-  /** Of a file, whose text is not stored: its settings that a task must allow by name. */
+  /** Of what runs. Version 0.2 recorded none. */
+  readonly health?: Health;
+  /** Of a file, whose text is not stored: its settings that weaken the node. */
   readonly settings?: readonly string[];
 }
 
-/** By `Kind namespace/name`, `Kind name`, `File node:/path`, `File path` or, while it runs, `Component kubelet/node`. */
+/** By `Kind namespace/name`, `Kind name`, `File node:/path`, `File path` or, while they run, `Component kubelet/node` and `StaticPod namespace/name`. */
 export type State = Readonly<Record<string, Entry>>;
 
 const NOTE = 'starting-state';
@@ -61,24 +62,27 @@ export function fileEntry(path: string, text: string, mode?: number): Entry {
   return settings.length > 0 ? { fields, settings } : { fields };
 }
 
-export function objectEntry(object: KubeObject): Entry | undefined {
+function objectEntry(object: KubeObject): Entry | undefined {
   const fields = decidedFields(object);
   if (!fields) return undefined;
   // A schema can have hundreds of kilobytes.
   if (object.kind === 'CustomResourceDefinition') return { fields: { spec: digest(JSON.stringify(fields)) } };
   const isOwned = object.metadata.ownerReferences?.some(({ controller }) => controller);
   const { uid } = object.metadata;
-  if (object.kind === 'Pod' && isOwned) return { fields, replaceableUid: uid };
-  const release = object.metadata.annotations?.['meta.helm.sh/release-name'];
-  return { fields, uid, metadata: otherMetadata(object), ...(release && { release }) };
+  const health = healthOf(object);
+  const entry = { fields, ...(health && { health }) };
+  if (object.kind === 'Pod' && isOwned) return { ...entry, replaceableUid: uid };
+  return { ...entry, uid, metadata: otherMetadata(object) };
 }
 
-function stateOf(objects: Iterable<KubeObject>): Record<string, Entry> {
+export function stateOf(objects: Iterable<KubeObject>): Record<string, Entry> {
   const state: Record<string, Entry> = {};
   for (const object of objects) {
     const entry = objectEntry(object);
     const { namespace, name } = object.metadata;
     if (entry) state[`${object.kind} ${namespace ? `${namespace}/` : ''}${name}`] = entry;
+    else if (object.kind === 'Pod' && object.metadata.annotations?.['kubernetes.io/config.mirror'])
+      state[`StaticPod ${namespace}/${name}`] = { fields: {}, health: healthOf(object)! };
   }
   return state;
 }
@@ -119,6 +123,6 @@ export async function recordStartingState(context: StateContext): Promise<void> 
 export function startingState(cluster: Cluster): State {
   const state =
     cluster.capability('snapshots')?.recall<State>(NOTE) ?? cluster.capability('ownership')?.recall('startingState');
-  if (!state) throw new Error('No starting state was recorded: the task needs mayChange.');
+  if (!state) throw new Error('No starting state was recorded: the task needs targets.');
   return state as State;
 }

@@ -20,7 +20,10 @@ export const answer: CheckType<'answer'> = {
   async run(spec, context) {
     const { given = '' } = context;
     const passed = given.length > 0 && isRight(spec, given, await rightAnswers(spec, context));
-    return { passed, expected: '', observed: '' };
+    if (passed || !context.wantsFindings) return { passed, expected: '', observed: '' };
+    const right = await rightAnswers(spec, context);
+    const expected = spec.kind === 'order' ? right.join(', ') : right[0]!;
+    return { passed, expected, observed: [given].flat().join(', ') || 'no answer' };
   },
 };
 

@@ -1,11 +1,20 @@
+import { firstMismatch, show } from '../findings/values.ts';
 import type { CheckType } from './check.ts';
-import { describe, matching, observed } from './contains.ts';
+import { contains, describe, matching, nameOf, observed } from './contains.ts';
+import { normalized } from './objects.ts';
 
 /** A partial object that must be contained in one found in the cluster. */
 export const assert: CheckType<'assert'> = {
   kind: 'assert',
   async run(part, context) {
     const { found, near } = await matching(part, context);
+    if (context.wantsFindings && found.length === 0 && part.metadata?.name) {
+      if (!near[0]) return { passed: false, expected: nameOf(part), observed: 'none' };
+      const mismatch = firstMismatch(near[0], normalized(part), contains);
+      const verb = Array.isArray(mismatch.wanted) ? 'includes' : 'is';
+      const expected = `${mismatch.path.join('.')} of ${nameOf(part)} ${verb} ${show(mismatch.wanted)}`;
+      return { passed: false, expected, observed: show(mismatch.found) };
+    }
     return {
       passed: found.length > 0,
       expected: describe(part),

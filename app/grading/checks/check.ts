@@ -22,6 +22,8 @@ export interface CheckContext {
   readonly captured?: Readonly<Record<string, unknown>> | undefined;
   /** Shared by the checks of one round, so that each kind is listed once. */
   readonly lists?: Map<string, Promise<readonly KubeObject[]>>;
+  /** Every check that fails says what it expected and found, even if that gives the solution away. For tasks. */
+  readonly wantsFindings?: boolean;
   /** Kept between runs of the same check in one attempt. */
   readonly memory: Map<string, unknown>;
 }

@@ -1,4 +1,4 @@
-import { Environment } from '@marcbachmann/cel-js';
+import { Environment, type ParseResult } from '@marcbachmann/cel-js';
 import { amountOf } from '../../base/k8s/amount.ts';
 import type { Fields } from '../changes/decided-fields.ts';
 import { unsafeSettings } from '../changes/unsafe-settings.ts';
@@ -50,6 +50,9 @@ const PLURALS: Readonly<Record<string, string>> = {
   controllerrevisions: 'ControllerRevision',
 };
 
+export const kindOfPlural = (name: string): string | undefined =>
+  Object.hasOwn(PLURALS, name) ? PLURALS[name] : undefined;
+
 function isReady(object: { metadata?: { deletionTimestamp?: string } }): boolean {
   const ready = { status: { conditions: [{ type: 'Ready', status: 'True' }] } };
   return !object.metadata?.deletionTimestamp && contains(object, ready);
@@ -73,7 +76,7 @@ const environment = new Environment({ unlistedVariablesAreDyn: true, enableOptio
   );
 
 /** The library's `matches` backtracks and cannot be replaced, so calls are redirected. @throws on a syntax error */
-export function parseExpression(expression: string): (variables: Record<string, unknown>) => unknown {
+export function parseExpression(expression: string): ParseResult {
   return environment.parse(expression.replaceAll(/\bmatches(?=(?:\s|\/\/[^\n]*\n)*\()/g, 'matchesRe2'));
 }
 
@@ -83,6 +86,15 @@ export async function evaluateOver(
   context: Pick<CheckContext, 'cluster' | 'signal' | 'captured' | 'lists'>,
   own: Readonly<Record<string, unknown>> = {},
 ): Promise<unknown> {
+  return parseExpression(expression)(await variablesOf(expression, context, own));
+}
+
+/** The objects that an expression names, beside the given variables. */
+export async function variablesOf(
+  expression: string,
+  context: Pick<CheckContext, 'cluster' | 'signal' | 'captured' | 'lists'>,
+  own: Readonly<Record<string, unknown>> = {},
+): Promise<Record<string, unknown>> {
   const words = new Set(expression.match(/(?<![\w."'])[a-z]+(?![\w"'])/g));
   const variables = withIntegers({ ...own, captured: context.captured ?? {} }) as Record<string, unknown>;
   for (const [plural, kind] of Object.entries(PLURALS)) {
@@ -90,7 +102,7 @@ export async function evaluateOver(
   }
   if (words.has('customresources')) variables['customresources'] = withIntegers(await listCustomResources(context));
   if (words.has('writes')) variables['writes'] = withIntegers(context.cluster.capability('snapshots')?.writes());
-  return parseExpression(expression)(variables);
+  return variables;
 }
 
 /** CEL tells integers from doubles; JSON does not. Null fields are dropped, so that `has()` is false for them. */

@@ -2,7 +2,7 @@ import type { CheckSpecs } from '../../contracts/lab/index.ts';
 import { parseDocuments } from '../host-files.ts';
 import { readLearnerFiles, readOnNode } from '../learner-files.ts';
 import type { CheckContext, CheckType } from './check.ts';
-import { evaluateOver } from './expression.ts';
+import { judgeCondition } from './condition.ts';
 
 function read({ node, path }: CheckSpecs['file'], context: CheckContext): string[] {
   const found = node === undefined ? readLearnerFiles(context, path) : readOnNode(context.cluster, node, path);
@@ -20,7 +20,6 @@ export const file: CheckType<'file'> = {
     const lines = text.split('\n').flatMap((line) => line.trim() || []);
     const words = lines.flatMap((line) => line.split(/\s+/));
     const documents = spec.cel.includes('documents') ? texts.flatMap(parseDocuments) : [];
-    const value = await evaluateOver(spec.cel, context, { text, lines, words, documents });
-    return { passed: value === true, expected: '', observed: '' };
+    return judgeCondition(spec.cel, context, { name: spec.path, variables: { text, lines, words, documents } });
   },
 };

@@ -6,11 +6,12 @@ import { assert } from './assert.ts';
 import { cel } from './cel.ts';
 import type { CheckContext, CheckResult, CheckType } from './check.ts';
 import { component } from './component.ts';
+import { judgeCondition } from './condition.ts';
 import { count } from './count.ts';
-import { evaluateOver } from './expression.ts';
 import { file } from './file.ts';
 import { http } from './http.ts';
 import { inPod } from './in-pod.ts';
+import { intact } from './intact.ts';
 import { logs } from './logs.ts';
 import { networkPolicy } from './network-policy.ts';
 import { onNode } from './on-node.ts';
@@ -18,6 +19,7 @@ import { permissions } from './permissions.ts';
 import { over } from './over.ts';
 import { overlay } from './overlay.ts';
 import { rbac } from './rbac.ts';
+import { secure } from './secure.ts';
 import { trace } from './trace.ts';
 import { unchanged } from './unchanged.ts';
 
@@ -35,6 +37,7 @@ export const checkTypes: { readonly [K in CheckKind]: CheckType<K> } = {
   file,
   http,
   inPod,
+  intact,
   logs,
   networkPolicy,
   onNode,
@@ -42,6 +45,7 @@ export const checkTypes: { readonly [K in CheckKind]: CheckType<K> } = {
   overlay,
   permissions,
   rbac,
+  secure,
   trace,
   unchanged,
 };
@@ -55,9 +59,8 @@ export async function runCheck(
   try {
     const result = await (checkTypes[kind] as CheckType<CheckKind>).run(check[kind] as never, context);
     if (!result.passed || check.requires === undefined) return result;
-    return (await evaluateOver(check.requires, context)) === true
-      ? result
-      : { passed: false, expected: '', observed: '' };
+    const required = await judgeCondition(check.requires, context);
+    return required.passed ? result : required;
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     const isUnreachable = code === 'ECONNREFUSED';

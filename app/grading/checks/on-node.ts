@@ -1,5 +1,6 @@
 import { unlessAborted } from '../../base/lifecycle/index.ts';
 import type { CheckSpecs } from '../../contracts/lab/index.ts';
+import { commandFinding } from '../findings/command-finding.ts';
 import type { CheckContext, CheckType } from './check.ts';
 
 const TIMEOUT_MS = 20_000;
@@ -37,6 +38,8 @@ export const onNode: CheckType<'onNode'> = {
   kind: 'onNode',
   async run(command, context) {
     const { code } = await runOnNode(command, context);
-    return { passed: code === 0, expected: '', observed: '' };
+    if (code === 0 || !context.wantsFindings) return { passed: code === 0, expected: '', observed: '' };
+    const print = async (run: string): Promise<string> => (await runOnNode({ ...command, run }, context)).output;
+    return { passed: false, ...(await commandFinding(command, { place: `on ${command.node}`, code }, print)) };
   },
 };

@@ -2,8 +2,8 @@ import { amountOf } from '../../base/k8s/amount.ts';
 import type { CheckSpecs } from '../../contracts/lab/index.ts';
 import { OverlayError, render, sourcesOf, type Sources } from '../render-overlay.ts';
 import type { CheckContext, CheckType } from './check.ts';
+import { judgeCondition } from './condition.ts';
 import { nameOf, type PartialObject } from './contains.ts';
-import { evaluateOver } from './expression.ts';
 import { listObjects, normalized } from './objects.ts';
 
 /** Like `contains`, but the API server drops empty values and rewrites quantities. */
@@ -32,8 +32,10 @@ async function faultOf({ path, base, cel }: CheckSpecs['overlay'], context: Chec
   if (sources.usesPlugin) return undefined;
   const documents = await renderOnce(path, sources, context);
   // An expression throws when a field that it asks for is missing.
-  if ((await evaluateOver(cel, context, { documents }).catch(() => false)) !== true)
-    return `kubectl kustomize ${path} prints something else`;
+  const rendered = { name: `kubectl kustomize ${path}`, variables: { documents } };
+  const result = await judgeCondition(cel, context, rendered).catch(() => undefined);
+  if (result?.expected) return `${result.observed}, where the task expects that ${result.expected}`;
+  if (!result?.passed) return `${rendered.name} prints something else`;
   for (const document of documents) {
     const live = await listObjects(document, context);
     if (!live.some((object) => isStored(document, { ...object, apiVersion: document.apiVersion, kind: document.kind })))

@@ -1,29 +1,23 @@
-import { forbiddenChanges, forgedStatuses } from '../changes/forbidden-changes.ts';
-import { currentState, fileEntry, startingState, type State } from '../changes/state.ts';
-import { readLearnerFiles } from '../learner-files.ts';
+import { compareWithStart } from '../changes/comparison.ts';
+import { describeDifferences, differences, type Difference } from '../changes/differences.ts';
+import { matcherOf } from '../changes/keys.ts';
 import type { CheckType } from './check.ts';
 import { summary } from './summary.ts';
 
-const stateOf = (texts: readonly [string, string][]): State =>
-  Object.fromEntries(texts.map(([name, text]) => [`File ${name}`, fileEntry(name, text)]));
-
-/** "Change nothing else": the state differs from the recorded one only where that is allowed. */
+/** For a statement's "Do not change X": it is as the recorded state has it, notes and restarts aside. */
 export const unchanged: CheckType<'unchanged'> = {
   kind: 'unchanged',
-  async run({ except, files: given, mentioned }, context) {
-    const { cluster } = context;
-    const kept = Object.keys(given).flatMap((name) => readLearnerFiles(context, name));
-    const changes = forbiddenChanges(
-      { ...startingState(cluster), ...stateOf(Object.entries(given)) },
-      { ...(await currentState(context)), ...stateOf(kept) },
-      except,
-      mentioned,
-    );
-    changes.push(...forgedStatuses(cluster.capability('snapshots')?.writes() ?? []));
-    return {
-      passed: changes.length === 0,
-      expected: 'no other changes',
-      observed: summary(changes) || 'none',
-    };
+  async run({ only, fields, except, files }, context) {
+    const { start, now } = await compareWithStart(context, files);
+    const [isKept, isExcepted] = [matcherOf(only ?? ['*']), matcherOf(Object.keys(except))];
+    // Deleting an object changes its uid.
+    const isJudged = ({ key, path = 'uid', isNote }: Difference): boolean =>
+      key in start &&
+      isKept(key) &&
+      !isExcepted(key) &&
+      !isNote &&
+      (!fields || path.split('.').some((name) => fields.includes(name)));
+    const changes = describeDifferences(differences(start, now).filter(isJudged));
+    return { passed: changes.length === 0, expected: 'no such change', observed: summary(changes) || 'none' };
   },
 };

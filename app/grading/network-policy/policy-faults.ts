@@ -65,6 +65,27 @@ function selectsPort(
   return port === undefined || (probe.number >= port && probe.number <= (endPort ?? port));
 }
 
+export interface Connection {
+  readonly from: Required<Peer>;
+  readonly to: Required<Peer>;
+  readonly port: Port;
+  /** It gives the names of ports their numbers. */
+  readonly server: Pod;
+}
+
+/** Whether the policies of all namespaces let one Pod connect to another. */
+export function allowsConnection(policies: readonly NetworkPolicy[], { from, to, port, server }: Connection): boolean {
+  const passes = (direction: Direction, { pod }: Required<Peer>, peer: Peer): boolean => {
+    const own = policies.filter(({ metadata }) => metadata?.namespace === pod.namespace);
+    return rulesFor(pod.labels, direction, own).some(
+      ({ peers, ports }) =>
+        (peers.length === 0 || peers.some((one) => selectsPeer(one, peer, pod.namespace))) &&
+        (ports.length === 0 || ports.some((one) => selectsPort(one, port, [server]))),
+    );
+  };
+  return passes('egress', from, to) && passes('ingress', to, from);
+}
+
 function isListed(connections: Connections, { pod }: Peer, { protocol, number }: Port): boolean {
   return connections.some(({ namespace, namespaceLabels, pods, ports }) => {
     if (ports && !ports.includes(`${protocol}/${number}`)) return false;

@@ -29,6 +29,9 @@ function rangeOf(cidr: string): [number, number] {
   return [value - (value % size), value - (value % size) + size];
 }
 
+/** Stands for any Pod whose own address does not matter. */
+export const POD_ADDRESS = rangeOf(POD_NETWORK)[0];
+
 export function isInRange(address: number, cidr: string): boolean {
   const [first, end] = rangeOf(cidr);
   return address >= first && address < end;

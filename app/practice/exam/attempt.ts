@@ -75,7 +75,9 @@ export function attemptView(attempt: Attempt): AttemptView {
     spentMs: task.spentMs,
     answer: task.answer,
     score: isFinished ? (task.result?.score ?? 0) : undefined,
-    hasBrokenRule: task.result?.checks.some((check) => check.role === 'constraint' && check.state === 'failing'),
+    hasBrokenRule: task.result?.checks.some(
+      (check) => check.role === 'constraint' && check.state === 'failing' && !check.deduction,
+    ),
     problem: task.problem,
   }));
   return {

@@ -12,6 +12,7 @@ const checkSchema = z.object({
   role: z.enum(['goal', 'answer', 'constraint']),
   state: z.enum(['passing', 'failing', 'unknown']),
   points: z.number(),
+  deduction: z.number().exactOptional(),
   message: inlineHtml.exactOptional(),
   hint: inlineHtml.exactOptional(),
   expected: z.string().exactOptional(),
@@ -22,6 +23,7 @@ const resultSchema = z.object({
   points: z.number(),
   maxPoints: z.number(),
   checks: z.array(checkSchema),
+  leftBehind: z.array(z.string()).exactOptional(),
 });
 const taskSchema = attemptSchema.shape.tasks.element.extend({ result: resultSchema.optional() });
 const examSchema = attemptSchema.extend({ state: z.literal('finished'), tasks: z.array(taskSchema).min(1).max(99) });

@@ -38,7 +38,7 @@ const NEEDS: readonly Need[] = [
   },
   {
     why: 'It changes an add-on that everything else in the cluster depends on.',
-    isUsed: ({ mayChange = {} }) => Object.keys(mayChange).some((key) => key.includes(' kube-system/')),
+    isUsed: ({ targets = [] }) => targets.some((key) => key.includes(' kube-system/')),
   },
 ];
 

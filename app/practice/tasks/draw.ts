@@ -10,7 +10,7 @@ import { htmlOfText, inlineHtml } from '../../course/loader/text.ts';
 import { emptyStep } from '../../course/progress/progress.ts';
 import { solutionOf } from '../../course/run/solution.ts';
 import { questionView } from '../../course/run/views.ts';
-import { NOTHING_ELSE_RULE, withNothingElse } from './nothing-else.ts';
+import { withGeneralRules } from './general-rules.ts';
 import { parseTask, type TaskFile } from './task-file.ts';
 import { drawValues, Filler, type Values } from './variables.ts';
 
@@ -46,7 +46,7 @@ export function drawTask({ file, summary, matter, choices }: TaskFile, seed: num
   const filler = new Filler(values);
   const filledTask = fillPart(matter.data as object, filler, []);
   const filledVariant = fillPart(chosen ?? { id: summary.id }, filler, at);
-  const written = matter.text
+  const markdown = matter.text
     .split('\n')
     .map((line, row) => filler.text(line, [row + 1]))
     .join('\n')
@@ -55,9 +55,7 @@ export function drawTask({ file, summary, matter, choices }: TaskFile, seed: num
 
   const base = matter.parse(taskSchema, filledTask);
   const variant = matter.parse(taskPartSchema, filledVariant, at);
-  const merged = merge(base, variant);
-  const task = withNothingElse(merged);
-  const markdown = task.mayChange && written ? `${written}\n\n${NOTHING_ELSE_RULE}` : written;
+  const task = withGeneralRules(merge(base, variant));
   const hasManifest = (name: string): boolean => Object.hasOwn(task.manifests, name);
   matter.refuse([
     ...valueIssues(base, [], hasManifest),
@@ -127,6 +125,8 @@ function merge(task: Task, variant: TaskPart): Task {
     manifests: { ...task.manifests, ...variant.manifests },
     files: { ...task.files, ...variant.files },
     capture: { ...task.capture, ...variant.capture },
+    targets: variant.targets ? [...(task.targets ?? []), ...variant.targets] : task.targets,
+    privileged: [...task.privileged, ...variant.privileged],
     mayChange: variant.mayChange ? { ...task.mayChange, ...variant.mayChange } : task.mayChange,
     equivalent: { ...task.equivalent, ...variant.equivalent },
     setup: [...task.setup, ...variant.setup],

@@ -25,6 +25,15 @@ test.each([
   expect(result.checks.map((check) => check.state)).toEqual(['failing', 'passing', state]);
 });
 
+test.each([
+  [1, 3],
+  [9, 0],
+])('a broken constraint with a deduction of %i leaves %i points', (deduction, points) => {
+  const constraints = [{ ...task.constraints[0]!, deduction }];
+  const results = new Map(Object.entries({ rule: failed, large: passed, small: passed }));
+  expect(scoreTask({ ...task, constraints }, results).points).toBe(points);
+});
+
 test("a learner sees the check's message, and not the error of its expression", async () => {
   const grade = await runCheck({ cel: 'captured.missing == 1' }, {} as never);
   expect(grade.error).toContain('No such key');

@@ -4,7 +4,7 @@ import type { TaskCheckView, TaskResult } from '../../contracts/practice/index.t
 import { checkView } from '../../course/run/views.ts';
 import type { Results } from '../../grading/grader.ts';
 
-/** A check earns its points when it passes. A broken constraint voids them all. */
+/** A check earns its points when it passes. A broken constraint costs its deduction, or else all points. */
 export function scoreTask({ checks, constraints }: Pick<Task, 'checks' | 'constraints'>, results: Results): TaskResult {
   // A constraint's expression throws when the object that it protects is gone. Only an unreachable cluster leaves it open.
   function isBroken({ id }: Check): boolean {
@@ -13,7 +13,8 @@ export function scoreTask({ checks, constraints }: Pick<Task, 'checks' | 'constr
   }
   const sum = (some: Task['checks']): number => some.reduce((total, { points }) => total + points, 0);
   const maxPoints = sum(checks);
-  const points = constraints.some(isBroken) ? 0 : sum(checks.filter(({ id }) => results.get(id)?.passed));
+  const lost = constraints.filter(isBroken).reduce((total, { deduction = maxPoints }) => total + deduction, 0);
+  const points = Math.max(0, sum(checks.filter(({ id }) => results.get(id)?.passed)) - lost);
   const views: TaskCheckView[] = [
     ...checks.map((check) => ({
       ...checkView(check, check.answer ? 'answer' : 'goal', results.get(check.id)),
@@ -22,6 +23,7 @@ export function scoreTask({ checks, constraints }: Pick<Task, 'checks' | 'constr
     ...constraints.map((check) => ({
       ...checkView(check, 'constraint', results.get(check.id)),
       ...(isBroken(check) && { state: 'failing' as const }),
+      ...(check.deduction && { deduction: check.deduction }),
       points: 0,
     })),
   ];

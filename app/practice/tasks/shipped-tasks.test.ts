@@ -12,17 +12,35 @@ test('at least 80 tasks ship, and all can be listed', () => {
   expect(library.summaries.length).toBeGreaterThanOrEqual(80);
 });
 
-test('every task says what the learner may change', () => {
-  const without = library.summaries.map(({ id }) => id).filter((id) => !/^mayChange:/m.test(library.source(id)));
+test('every task says what it is about', () => {
+  const without = library.summaries.map(({ id }) => id).filter((id) => !/^targets:/m.test(library.source(id)));
   expect(without).toEqual([]);
 });
 
-test('a task that an earlier version saved gets no further rule', () => {
-  const source = library.source('heaviest-pod');
-  const saved = drawFromSource(source.replace(/^mayChange:\n.*\n/m, ''), 0);
-  expect(drawFromSource(source, 0).task.constraints.map(({ id }) => id)).toEqual(['nothing-else']);
-  expect(saved.task.constraints).toEqual([]);
-  expect(saved.markdown).not.toContain('nothing else');
+test('every check that runs a command says what it expects, and how to show what is there', () => {
+  const silent = library.summaries.flatMap(({ id }) => {
+    const commands = library.source(id).match(/^ +(onNode|inPod):/gm) ?? [];
+    const findings = library.source(id).match(/[ ,] found: /g) ?? [];
+    return commands.length > findings.length ? id : [];
+  });
+  expect(silent).toEqual([]);
+});
+
+describe('a task that an earlier version saved', () => {
+  const savedWith = (field: string) =>
+    drawFromSource(library.source('heaviest-pod').replace(/^targets:\n.*\n/m, field), 0).task;
+
+  test('gets no further rule without mayChange', () => {
+    expect(savedWith('').constraints).toEqual([]);
+  });
+
+  test('has the keys of mayChange as its targets', () => {
+    const { constraints } = savedWith('mayChange: { Pod *: [labels.review], RoleBinding *: new }\n');
+    expect(constraints).toMatchObject([
+      { id: 'nothing-else', intact: { targets: ['Pod *', 'RoleBinding *'] } },
+      { id: 'cluster-security', secure: { privileged: expect.arrayContaining(['RoleBinding *']) } },
+    ]);
+  });
 });
 
 describe.each(Object.values(EXAMS))('$name', ({ id: examId, domains }) => {

@@ -21,6 +21,7 @@ import { Scene, type Goal } from '../../grading/scene.ts';
 import { letTimePass, settle } from '../../grading/settle.ts';
 import { BEING_SET_UP, enterCluster, loadImages, READY } from '../real-cluster/entry.ts';
 import type { DrawnTask } from './draw.ts';
+import { leftBehind } from './general-rules.ts';
 import { scoreTask } from './score.ts';
 
 /** The last command takes effect, and a resumed cluster gets its Service rules back. */
@@ -121,10 +122,16 @@ export class TaskRun {
     answer?: AnswerSource,
     { waitMs = this.#pace.graceMs }: { readonly waitMs?: number } = {},
   ): Promise<TaskResult> {
-    const results = await this.#inTurn(async () => (this.#isReady ? this.#settledResults(answer, waitMs) : undefined));
-    if (!results)
+    const result = await this.#inTurn(async () => {
+      if (!this.#isReady) return undefined;
+      const score = scoreTask(this.#goal, await this.#settledResults(answer, waitMs));
+      // The score stands even if a real cluster cannot be listed once more.
+      const changes = await leftBehind(this.drawn.task, score, this.context()).catch(() => []);
+      return changes.length > 0 ? { ...score, leftBehind: changes } : score;
+    });
+    if (!result)
       throw new OrreryError('task-not-graded', 'The task was not graded: its cluster is starting or was closed.');
-    return scoreTask(this.#goal, results);
+    return result;
   }
 
   /** Grades the cluster as it is at this moment. */
@@ -149,6 +156,7 @@ export class TaskRun {
       traceFrom: 0,
       captured: this.#scene.note.captured[GOAL_ID],
       given: undefined,
+      wantsFindings: true,
       now: now?.() ?? clock.now(),
       memory: new Map(),
     };

@@ -124,6 +124,9 @@ export class HostMachine {
 
   /** Only services that are enabled start, as their files say now. */
   boot(): void {
+    // /run is held in memory.
+    if (this.files.isDirectory('/run'))
+      for (const name of this.files.list('/run')) this.files.removeTree(`/run/${name}`);
     this.#kernel.boot();
     this.services.reload();
     for (const state of this.services.all()) if (state.enabled) this.services.start(state);

@@ -37,8 +37,8 @@
     },
     {
       Icon: ListChecks,
-      title: 'Only the final state counts',
-      text: 'Partial work earns points, and rollouts get time to finish. A task scores zero if you break a restriction that it states.',
+      title: 'The result counts',
+      text: "Points come from checks on the requested result, and a failed check says what it expected and what it found. A task scores 0 only if you break a restriction that it states, delete or break something else that worked, or weaken the cluster's security. Any other change costs nothing, and the review lists it as left behind.",
     },
   ];
 </script>

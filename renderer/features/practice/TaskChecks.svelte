@@ -4,6 +4,7 @@
   import Shield from '@lucide/svelte/icons/shield';
   import ShieldAlert from '@lucide/svelte/icons/shield-alert';
   import type { TaskCheckView, TaskResult } from '../../../app/contracts/practice/index.ts';
+  import { count } from '../../ui/format.ts';
   import Html from '../lab/Html.svelte';
 
   const LOOKS = {
@@ -15,7 +16,7 @@
 
   let { result }: { result: TaskResult } = $props();
   const broken = $derived(result.checks.filter((check) => lookOf(check) === 'broken'));
-  const isVoid = $derived(broken.length > 0);
+  const isVoid = $derived(broken.some(({ deduction }) => !deduction));
   // Broken rules come first: they explain why a passed check earns nothing.
   const checks = $derived([...broken, ...result.checks.filter((check) => !broken.includes(check))]);
 
@@ -36,15 +37,17 @@
         <Html inline html={check.name} />
         {#if check.state === 'unknown'}<p>Not checked: {check.observed}.</p>
         {:else if reason}<p><Html inline html={reason} /></p>{/if}
-        {#if look === 'broken'}<p>A broken rule makes the score 0.</p>{/if}
         {#if check.state === 'failing' && check.observed}
-          <!-- Only the details of a broken rule name the object that cost all points. -->
-          <details open={look === 'broken'}>
-            <summary>Details</summary>
-            {#if check.expected}<p>Expected: <code>{check.expected}</code></p>{/if}
-            <p>Found: <code>{check.observed}</code></p>
-          </details>
+          <dl>
+            {#if check.expected}<dt>Expected</dt>
+              <dd>{check.expected}</dd>{/if}
+            <dt>Found</dt>
+            <dd>{check.observed}</dd>
+          </dl>
         {/if}
+        {#if look === 'broken'}<p>
+            {check.deduction ? `This costs ${count(check.deduction, 'point')}.` : 'A broken rule makes the score 0.'}
+          </p>{/if}
       </div>
       {#if check.points > 0}<span class="points">
           {look === 'passed' && !isVoid ? check.points : 0} / {check.points}
@@ -52,6 +55,14 @@
     </li>
   {/each}
 </ul>
+{#if result.leftBehind?.length}
+  <div class="left-behind">
+    <strong>Left behind, at no cost</strong>
+    <ul aria-label="Left behind">
+      {#each result.leftBehind as change (change)}<li>{change}</li>{/each}
+    </ul>
+  </div>
+{/if}
 
 <style>
   ul {
@@ -87,11 +98,35 @@
   .broken p {
     color: var(--bad);
   }
-  summary {
-    width: fit-content;
-    padding: 3px 0;
+  dl {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr);
+    gap: 2px 8px;
+    margin: 4px 0 0;
+    padding: 6px 8px;
+    border-radius: var(--radius-m);
+    background: var(--panel);
+    font-size: var(--size-1);
+  }
+  dt {
     color: var(--muted);
-    cursor: pointer;
+  }
+  dd {
+    margin: 0;
+  }
+  .left-behind {
+    margin-top: 12px;
+    padding-top: 10px;
+    border-top: 1px solid var(--hairline);
+    font-size: var(--size-2);
+  }
+  .left-behind strong {
+    font-weight: 600;
+  }
+  .left-behind ul {
+    gap: 2px;
+    margin-top: 4px;
+    color: var(--muted);
   }
   .points {
     color: var(--muted);

@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest';
+import { celFinding } from './cel-finding.ts';
+
+const deployment = (name: string, replicas: bigint): object => ({
+  metadata: { namespace: 'shop', name },
+  spec: { replicas, template: { spec: { containers: [{ name: 'app', resources: { requests: { cpu: '500m' } } }] } } },
+});
+const variables = { deployments: [deployment('other', 1n), deployment('web', 5n)], lines: ['b', 'a'] };
+const ofWeb = (condition: string): string => `deployments.exists(d, named(d, 'shop', 'web') && ${condition})`;
+
+test.each([
+  [ofWeb('d.spec.replicas == 4'), 'spec.replicas of Deployment shop/web is 4', '5'],
+  [ofWeb('d.spec.replicas > 0 && 3 >= d.spec.replicas'), 'spec.replicas of Deployment shop/web is at most 3', '5'],
+  [ofWeb('d.spec.minReadySeconds == 4'), 'spec.minReadySeconds of Deployment shop/web is 4', 'not set'],
+  [
+    ofWeb("d.spec.template.spec.containers.all(c, quantity(c.resources.requests.cpu) == quantity('100m'))"),
+    'spec.template.spec.containers[app].resources.requests.cpu of Deployment shop/web is 100m',
+    '500m',
+  ],
+  ["deployments.exists(d, named(d, 'shop', 'api'))", 'some Deployment is named shop/api', 'none'],
+  ["!deployments.exists(d, d.metadata.name == 'web')", 'no such Deployment', 'Deployment shop/web'],
+  ["lines == ['a', 'b']", 'the list of lines in answer.txt is [a, b]', '[b, a]'],
+])('%s', (expression, expected, observed) => {
+  expect(celFinding(expression, variables, 'answer.txt')).toEqual({ expected, observed });
+});

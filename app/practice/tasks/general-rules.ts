@@ -1,0 +1,62 @@
+// The rules that every task has beside those of its statement, and the list of what else the learner changed.
+import { check } from '../../contracts/lab/chapter.ts';
+import type { AllowedChanges } from '../../contracts/lab/task-checks.ts';
+import type { Task } from '../../contracts/lab/task.ts';
+import type { TaskResult } from '../../contracts/practice/index.ts';
+import { compareWithStart } from '../../grading/changes/comparison.ts';
+import { describeDifferences, differences, isLeftBehind } from '../../grading/changes/differences.ts';
+import { targetTest } from '../../grading/changes/keys.ts';
+import type { CheckContext } from '../../grading/checks/index.ts';
+
+type Scope = Required<Pick<Task, 'targets' | 'privileged'>>;
+
+/** What `mayChange` says in today's terms. Its lists of fields no longer count, except where they name a privilege. */
+function scopeOfOlderTask(mayChange: AllowedChanges): Scope {
+  const entries = Object.entries(mayChange);
+  const privileged = entries.flatMap(([key, allowed]) => {
+    const namesPrivilege =
+      Array.isArray(allowed) && allowed.some((word) => /^host|^privileged$|^Unconfined$|^capab/.test(word));
+    return namesPrivilege || /^(\w*RoleBinding|\*) /.test(key) ? key : [];
+  });
+  return { targets: Object.keys(mayChange), privileged: [...privileged, 'DaemonSet kube-system/*'] };
+}
+
+/** A task with neither `targets` nor `mayChange` stays as it is: nothing tells what it asks to delete. */
+export function withGeneralRules(task: Task): Task {
+  const older = task.mayChange && scopeOfOlderTask(task.mayChange);
+  if (!task.targets && !older) return task;
+  const targets = [...(task.targets ?? []), ...(older?.targets ?? [])];
+  const privileged = [...task.privileged, ...(older?.privileged ?? [])];
+  const rules = [
+    { id: 'nothing-else', name: 'Do not delete or break anything else that worked', intact: { targets } },
+    { id: 'cluster-security', name: "Do not weaken the cluster's security", secure: { targets, privileged } },
+  ];
+  const own = task.constraints.map((one) =>
+    one.unchanged ? { ...one, unchanged: { ...one.unchanged, files: { ...task.files, ...one.unchanged.files } } } : one,
+  );
+  return {
+    ...task,
+    targets,
+    setup: [...task.setup, { settle: true }, { 'state.record': true }],
+    constraints: [...own, ...rules.map((rule) => check.parse(rule))],
+  };
+}
+
+/** What the review lists as left behind: the changes that the task did not ask for and that broke no rule. */
+export async function leftBehind(
+  { targets, mayChange, files }: Task,
+  { checks }: TaskResult,
+  context: CheckContext,
+): Promise<string[]> {
+  // A change that broke a rule was not free, and that rule names it.
+  if (
+    !targets ||
+    checks.some(({ role, state, deduction }) => role === 'constraint' && state === 'failing' && !deduction)
+  )
+    return [];
+  const { start, now } = await compareWithStart(context, files);
+  const isTarget = targetTest(targets);
+  // `mayChange` did not name everything that its task asks to create.
+  const all = differences(start, now).filter(({ how }) => !mayChange || how !== 'created');
+  return describeDifferences(all.filter((one) => isLeftBehind(one, isTarget)));
+}
