@@ -29,6 +29,7 @@ import type { ClusterTemplates } from './cluster-templates.ts';
 import { emptyImage } from './durability/image.ts';
 import { SnapshotShelf } from './durability/snapshot-shelf.ts';
 import { Timeline } from './durability/timeline.ts';
+import { absenceOf } from './node/absence.ts';
 import { expectContainer } from './expect-container.ts';
 import { placeOf } from './inside/place.ts';
 import { requestFrom } from './inside/request.ts';
@@ -374,12 +375,13 @@ export class SimProvider implements Cluster {
 
   #partsChanged(): void {
     const parts = this.#capabilities.components.list();
-    const stopped = parts.filter(({ running }) => !running).map(({ id }) => id);
+    const stopped = parts.filter(({ running, absence }) => !running && !absence).map(({ id }) => id);
+    const message = stopped.length > 0 ? `Stopped: ${stopped.join(', ')}` : 'Not every machine is set up';
     if (this.#status.state === 'running' || this.#status.state === 'degraded') {
       this.#setStatus(
-        stopped.length === 0
+        parts.every(({ running }) => running)
           ? { state: 'running', message: 'All components are running' }
-          : { state: 'degraded', message: `Stopped: ${stopped.join(', ')}` },
+          : { state: 'degraded', message },
       );
     }
     this.#onDidChangeParts.fire(parts);
@@ -426,6 +428,11 @@ export class SimProvider implements Cluster {
     // A part that is stopped says what goes on without it; without power nothing does.
     const inspect = (part: Component): Inspection =>
       !part.running && machineOf(part)?.hasPower === false ? { now: 'node is off', facts: [] } : part.inspect();
+    const absence = (part: Component): PartView['absence'] => {
+      if (part.running) return undefined;
+      const machine = machineOf(part) ?? this.#sim?.nodes.find(({ config }) => config.role === 'control-plane');
+      return machine && absenceOf(part.id, machine);
+    };
     return {
       list: () =>
         this.#sim?.components.map((one) => ({
@@ -433,6 +440,9 @@ export class SimProvider implements Cluster {
           running: one.running,
           ...(!one.running && machineOf(one)?.hasPower === false ? { isNodeOff: true } : {}),
           // On demand: this list is made whenever any component changes, and inspecting a kubelet visits all its Pods.
+          get absence() {
+            return absence(one);
+          },
           get now() {
             return inspect(one).now;
           },

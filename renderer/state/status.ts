@@ -21,7 +21,7 @@ export function clusterWarnings({
   state,
   message,
 }: Pick<ClusterSnapshot, 'parts' | 'nodes' | 'state' | 'message'>): string[] {
-  const stopped = parts.filter(({ running }) => !running).map(({ id }) => id);
+  const stopped = parts.filter(({ running, absence }) => !running && !absence).map(({ id }) => id);
   // The cluster's own message names a node that is off, so its components are not listed.
   const components = stopped.filter((id) => !stopped.includes(`node/${id.split('/').at(-1)}`));
   const notReady = nodes.filter(({ ready }) => !ready).map(({ name }) => name);
@@ -32,6 +32,9 @@ export function clusterWarnings({
   if (lacksQuorum) warnings.add('etcd has no quorum');
   if (listed.length > 0) warnings.add(`Stopped: ${listed.join(', ')}`);
   if (notReady.length > 0) warnings.add(`NotReady: ${notReady.join(', ')}`);
-  if (state !== 'running' && !(lacksQuorum && state === 'degraded')) warnings.add(message);
+  // A machine is reset after its components have stopped, so the message can be older than the parts.
+  const isBare = parts.some(({ absence }) => absence);
+  if (isBare) warnings.add('Not every machine is set up');
+  if (state !== 'running' && !((lacksQuorum || isBare) && state === 'degraded')) warnings.add(message);
   return [...warnings];
 }

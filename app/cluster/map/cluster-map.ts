@@ -136,8 +136,9 @@ export class ClusterMap implements Disposable {
 
   snapshot(): ClusterSnapshot {
     const { state, message } = this.#cluster.status;
-    const pods = podViews(this.#pods);
     const parts = this.#cluster.capability('components')?.list() ?? [];
+    // What was last reported belongs to a cluster that has been taken apart.
+    const isGone = parts.some(({ id, absence }) => id === 'kube-apiserver' && absence);
     return {
       provider: this.#cluster.provider,
       ...(this.#name ? { name: this.#name } : {}),
@@ -146,8 +147,14 @@ export class ClusterMap implements Disposable {
       message,
       version: this.#version,
       revision: this.#revision,
-      pods,
       parts,
+      ...(isGone ? { pods: [], nodes: [], services: [] } : this.#objects()),
+    };
+  }
+
+  #objects(): Pick<ClusterSnapshot, 'pods' | 'namespaces' | 'nodes' | 'services' | 'wanted'> {
+    return {
+      pods: podViews(this.#pods),
       namespaces: [...this.#namespaces.values()].map(({ object }) => object.metadata.name),
       nodes: nodeViews(this.#nodes, this.#pods),
       services: serviceViews(this.#services, this.#slices, this.#pods),

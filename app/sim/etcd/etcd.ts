@@ -220,7 +220,7 @@ export class Etcd implements Store, Component {
     return {
       now: this.running
         ? `revision ${this.revision}${list.length > 1 ? ` · ${up} of ${list.length} members up` : ''}`
-        : `no quorum: ${up} of ${list.length} members up`,
+        : `${2 * up > list.length ? 'electing a leader' : 'no quorum'}: ${up} of ${list.length} members up`,
       facts: [
         { name: 'Revision', value: this.revision },
         { name: 'Keys', value: this.disk.size },

@@ -8,6 +8,7 @@
   import { textMeasurer } from '../../diagram/measure-text.ts';
   import type { DrawnPod } from '../../diagram/workloads.ts';
   import type { NodeBox } from './layout-types.ts';
+  import { STATUS_UNKNOWN } from './nodes.ts';
 
   interface Props {
     box: NodeBox;
@@ -67,7 +68,7 @@
 
   const hint = $derived.by(() => {
     if (form === 'tile' || !showHint || isDown || podArea.height < 18) return undefined;
-    if (node.isUnlisted) return 'Pods unknown';
+    if (node.isUnlisted) return node.status === STATUS_UNKNOWN ? 'Pods unknown' : undefined;
     return node.role === 'worker' && !isCordoned ? 'Your Pods will run here' : undefined;
   });
 </script>

@@ -20,6 +20,8 @@ export function componentState(
   const part = parts.get(id);
   if (!part) return unlisted(id, parts.size > 0, provider);
 
+  if (part.absence) return { presence: 'absent', spoken: part.absence, captions: [part.absence] };
+
   const presence = part.running ? 'running' : 'stopped';
   if (id.startsWith('etcd/')) {
     const position = [...parts.keys()].filter((other) => other.startsWith('etcd/')).indexOf(id) + 1;

@@ -40,8 +40,8 @@
   class:involved={isInvolved}
   style={boxStyle(row)}
 >
-  {#if showHint && !isDown && !isCordoned && row.height > 56}
-    <span class="view-caption">{node.isUnlisted ? 'Pods unknown' : 'Your Pods will run here'}</span>
+  {#if showHint && !isDown && !isCordoned && !node.isUnlisted && row.height > 56}
+    <span class="view-caption">Your Pods will run here</span>
   {/if}
 </div>
 <button

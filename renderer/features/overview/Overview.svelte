@@ -50,7 +50,7 @@
   const notes = $derived(podNotes(pods));
   const waits = $derived(waitCaptions(timers, pods));
   const offNodes = $derived(poweredOffNodes(cluster.parts));
-  const stopped = $derived(cluster.parts.filter(({ running }) => !running).map(({ id }) => id));
+  const stopped = $derived(cluster.parts.filter(({ running, absence }) => !running && !absence).map(({ id }) => id));
   const stoppedInPlane = $derived(stopped.find((id) => !id.includes('/')));
   const planeNode = $derived(drawnNodes(cluster).find(({ role }) => role === 'control-plane'));
 

@@ -28,10 +28,10 @@ type Moment = Pick<CommandMoment, 'revision'> & { readonly stopped?: readonly St
 async function clusterAt(bridge: Bridge, present: ClusterSnapshot, moment: Moment): Promise<ClusterSnapshot> {
   const { revision, stopped } = moment;
   const { stoppedIds, ...objects } = await bridge.request('replay:cluster', { revision });
-  const parts = present.parts.map(({ id, running, isNodeOff }) => {
+  const parts = present.parts.map(({ id, running, isNodeOff, absence }) => {
     const wasStopped = stoppedIds?.includes(id) ?? !running;
     const then = stopped ? stopped.find((part) => part.id === id) : wasStopped ? { isNodeOff } : undefined;
-    return { id, running: !then, isNodeOff: then?.isNodeOff, now: then ? 'stopped' : '' };
+    return { id, running: !then, isNodeOff: then?.isNodeOff, absence: then && absence, now: then ? 'stopped' : '' };
   });
   return { ...present, ...objects, revision, parts };
 }

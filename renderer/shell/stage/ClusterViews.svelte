@@ -66,9 +66,10 @@
   );
   const skipAhead = (until: number): Promise<unknown> => notices.attempt(() => bridge.request('time:skip', { until }));
   const unavailable = $derived(unavailableComponent(app.cluster.parts));
+  const isBare = $derived(app.cluster.parts.some(({ id, absence }) => id === unavailable && absence));
   const emptyText = $derived.by(() => {
     if (cluster.state !== 'running' && cluster.state !== 'degraded') return cluster.message;
-    if (unavailable) return 'Pods cannot be listed now';
+    if (unavailable) return isBare ? 'There is no cluster yet' : 'Pods cannot be listed now';
     return stage.namespace ? `No Pods in ${stage.namespace}` : 'You have no Pods';
   });
 
@@ -126,7 +127,7 @@
     </div>
     {#if journeys.isOpen}<JourneyPanel {journeys} />{/if}
   </div>
-  {#if unavailable && picture.mode === 'live'}<p class="view-notice" role="status">
+  {#if unavailable && !isBare && picture.mode === 'live'}<p class="view-notice" role="status">
       {unavailable} is unavailable. {#if cluster.nodes.length > 0}Objects are shown as last reported.{/if}
     </p>{/if}
   {#if picture.mode !== 'past' && (isComponents || (isObjects && journeys.stops.length > 0))}
