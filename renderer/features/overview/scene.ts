@@ -9,6 +9,7 @@ import { isSameObject, podRef, subjectUids } from '../../diagram/subject.ts';
 import { placeCards, type PlacedCards } from '../../diagram/wanted-cards.ts';
 import { byPlaceOnNode, drawnPods, type DrawnPod } from '../../diagram/workloads.ts';
 import { drawnNodes, missingNodes, type DrawnNode } from '../cluster-map/nodes.ts';
+import { nodeOfAgent } from '../cluster-map/routes.ts';
 import { arrowsBetween } from './arrows.ts';
 import { layOutLane, type Lane } from './lane.ts';
 import { layOutOverview, type Layout } from './layout.ts';
@@ -126,7 +127,9 @@ function beatArrows(beat: Pick<Beat, 'cause' | 'effects'>, layout: Layout, lane:
     // An arrow stops at the first column, so that it crosses no other Pod.
     return onNode ? { ...onNode, x: Math.min(...layout.pods.map(({ x }) => x)) } : lane.pods.find(isIt);
   };
-  const cause = typeof beat.cause === 'string' ? undefined : boxOf(beat.cause);
+  const boxOfComponent = (id: string): Box | undefined =>
+    id === 'you' || nodeOfAgent(id) ? undefined : { ...layout.controlPlane, height: layout.cardArea.y };
+  const cause = typeof beat.cause === 'string' ? boxOfComponent(beat.cause) : boxOf(beat.cause);
   const effects = [lane.ghost, ...beat.effects.map(boxOf)].filter((box) => box !== undefined);
   return cause ? arrowsBetween(cause, effects) : [];
 }
