@@ -58,7 +58,7 @@
   const apps = $derived(summarizeApps(pods, cluster.services, stage.namespace, cluster.wanted));
   const isOverview = $derived(isComponents && !viewOptions.asList && taught?.size === 0);
   const Layer = $derived(isOverview ? Overview : layer.component);
-  const isRunning = $derived(app.cluster.state === 'running' || app.cluster.state === 'degraded');
+  const isRunning = $derived([app.cluster, cluster].every(({ state }) => state === 'running' || state === 'degraded'));
   const present = live(async () => (isRunning ? bridge.request('timers:view') : undefined), TIMERS_REFRESH_MS);
   const timers = $derived(picture.mode === 'live' || revision === undefined ? present.value : cluster.timers);
   const wait = $derived(
