@@ -25,6 +25,7 @@ interface Words {
   readonly silence: string;
   /** The node of a Pod. */
   readonly node: string | undefined;
+  readonly image: string;
 }
 
 /** The most important first. A probe comes after `eviction`. */
@@ -35,7 +36,7 @@ const SENTENCES: Readonly<Record<CountdownEnd, (words: Words) => string>> = {
     `Pod ${name} tolerates the taint on ${node} for ${left} more. Then it is evicted.`,
   kill: ({ name, left }) => `Pod ${name} was told to stop and still runs. Its grace period ends in ${left}.`,
   restart: ({ name, left }) => `A container of ${name} keeps ending, so the kubelet waits. It restarts in ${left}.`,
-  pull: ({ name, left }) => `The image of ${name} could not be pulled. The kubelet may try again in ${left}.`,
+  pull: ({ left, node, image }) => `${node} could not download ${image}. It may try again in ${left}.`,
   retry: ({ name, left }) => `A Pod of Job ${name} failed, so the Job waits. Its next Pod comes in ${left}.`,
   'scale-down': ({ name, left }) => `Autoscaler ${name} needs fewer Pods. If that lasts ${left} more, it scales down.`,
   'next-job': ({ name, left }) => `CronJob ${name} creates its next Job in ${left}.`,
@@ -80,7 +81,8 @@ function countdownWait({ end, object, since, dueAt }: Countdown, timers: Timers,
   const { now, heartbeats } = timers;
   const heartbeat = heartbeats.find(({ node }) => node === object.name);
   const silence = heartbeat ? heartbeatAge(heartbeat, now) : '';
-  const sentence = SENTENCES[end]({ name: object.name, left: duration(dueAt - now), silence, node: pod?.node });
+  const image = (pod?.containers.length === 1 && pod.image) || `an image of ${object.name}`;
+  const sentence = SENTENCES[end]({ image, name: object.name, left: duration(dueAt - now), silence, node: pod?.node });
   return { sentence, dueAt, progress: (now - since) / (dueAt - since) };
 }
 
