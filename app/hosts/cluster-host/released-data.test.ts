@@ -2,10 +2,13 @@
 import { spawn } from '@lydell/node-pty';
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { connect } from 'node:net';
 import path from 'node:path';
+import { text } from 'node:stream/consumers';
 import { brotliDecompressSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { RealClock } from '../../base/clock/index.ts';
+import { accessTo } from '../../cluster/access.ts';
 import { editorSession, terminalLayout } from '../../contracts/ipc/terminal-validators.ts';
 import { validators } from '../../contracts/ipc/requests.ts';
 import { SavedState } from '../../terminal/saved-state.ts';
@@ -27,6 +30,11 @@ afterEach(async () => {
 
 const open = (id: string) => host.ask('workspace:open', { id });
 const read = (file: string) => readFileSync(host.path(file), 'utf8');
+
+async function openUnderExamConditions(id: string) {
+  await open(id);
+  expect(await host.ask('workspace:current')).toMatchObject({ id, examConditions: true });
+}
 
 async function list(kind: string, namespace = 'default') {
   return host.withClient(async (client) => {
@@ -103,6 +111,14 @@ function makeAttemptsRecent() {
   const { attempts } = JSON.parse(read('practice.json')) as { attempts: object[] };
   const recent = JSON.stringify({ version: 1, attempts: attempts.map((one) => ({ ...one, at: Date.now() })) });
   writeFileSync(host.path('practice.json'), recent);
+}
+
+/** What a command prints on the simulated node `control-plane`. */
+async function onControlPlane(command: string) {
+  const socket = connect(accessTo(host.data, process.platform).socket);
+  socket.write(`${JSON.stringify(['shell', 'control-plane', '-c', command])}\n`);
+  const messages = (await text(socket)).trim().split('\n');
+  return messages.map((line) => atob((JSON.parse(line) as { data?: string }).data ?? '')).join('');
 }
 
 describe('the data folder of 7a645c2', () => {
@@ -271,6 +287,69 @@ describe('the data folder of c92cd49', () => {
     expect(await find('ConfigMap', 'mine')).toMatchObject({ data: { text: 'grüße 世界' } });
     expect(read('workspaces/first-app/notes.txt')).toBe('my notes\n');
     expect(read('workspaces/first-app/own/mine.yaml')).toContain('name: mine');
+  });
+
+  test('opens its playground with journey, volume, snapshot and files', async () => {
+    unpack('c92cd49');
+    await open('playground-1');
+    expect(await host.lab('trace')).toContain('kubectl apply -f pod.yaml');
+    const { hops, frames, ghosts } = (await host.ask('journey:view', {}))!.journey!;
+    // The replay's last hop has not happened: no Service selects the Pod.
+    expect(ghosts).toMatchObject([{ state: 'optional', object: { name: 'web' } }]);
+    const states: (string | undefined)[] = [];
+    for (const { number } of hops) {
+      const { revision } = frames.findLast(({ hop }) => hop === number)!;
+      states.push((await host.ask('replay:cluster', { revision })).pods.find(({ name }) => name === 'web')?.status);
+    }
+    expect(states).toEqual([
+      ...Array<undefined>(2).fill(undefined),
+      ...Array<string>(5).fill('Pending'),
+      ...Array<string>(2).fill('ContainerCreating'),
+      'Running',
+    ]);
+    expect(await find('Pod', 'web')).toMatchObject({ spec: { nodeName: 'worker-3' } });
+    await expectShopOfC92cd49('playground-1');
+
+    expect(await host.lab('snapshot', 'list')).toMatch(/^mine +975 /m);
+    await host.lab('back', 'mine');
+    expect(await configMaps()).toEqual(['in-snapshot']);
+    await host.lab('back', 'undo');
+    expect(await configMaps()).toEqual(['after-snapshot', 'in-snapshot']);
+  });
+
+  test('opens its tasks with their results and the files on their nodes, and grades them as before', async () => {
+    unpack('c92cd49');
+    makeAttemptsRecent();
+
+    await open('publish-on-node-port');
+    expect(await host.ask('practice:task')).toMatchObject({
+      result: { points: 4, maxPoints: 4 },
+      standing: { status: 'mastered' },
+    });
+    expect(await find('Service', 'portal', 'harbor')).toMatchObject({
+      spec: { ports: [{ port: 8036, nodePort: 30044 }] },
+    });
+
+    await openUnderExamConditions('daily-report');
+    const result = { points: 1, maxPoints: 5 };
+    expect(await host.ask('practice:task')).toMatchObject({ result, checkCount: 1 });
+    expect(await onControlPlane('ls; cat todo.txt')).toMatch(/cronjob\.yaml[^]*half done/);
+    expect(await find('CronJob', 'catalog-report', 'birch')).toMatchObject({
+      spec: { schedule: '44 14 * * *', timeZone: 'Europe/Lisbon' },
+    });
+    await host.ask('practice:check', { id: 'daily-report' });
+    expect(await host.ask('practice:task')).toMatchObject({ result, checkCount: 2 });
+  });
+
+  test('goes on with its running exam', async () => {
+    unpack('c92cd49');
+    expect(await exam()).toMatchObject({ id: 'exam-1', exam: 'cka', state: 'running', current: 2 });
+    expect((await exam()).tasks[0]?.isFlagged).toBe(true);
+    await openUnderExamConditions('exam-1-task-2');
+    expect(await onControlPlane('cat /opt/answers/node-ports.txt')).toMatch(/30020\s+30044\s+30075/);
+    await open('exam-1-task-1');
+    expect(await names('ConfigMap')).toContain('exam-work');
+    expect(await onControlPlane('cat notes.txt')).toContain('exam notes');
   });
 
   test('grades that exam if it ran out meanwhile', async () => {

@@ -12,7 +12,14 @@ test.each(['kube-apiserver', 'etcd'])('nodes are drawn without a status when %s 
 });
 
 test('a machine stays in its place before it joins', () => {
-  const worker = { name: 'worker-1', role: 'worker', ready: true, status: 'Ready', cpuRequested: 0, memoryRequested: 0 } as const;
+  const worker = {
+    name: 'worker-1',
+    role: 'worker',
+    ready: true,
+    status: 'Ready',
+    cpuRequested: 0,
+    memoryRequested: 0,
+  } as const;
   expect(drawnNodes({ nodes: [worker], parts: partsWithout() })).toMatchObject([
     { name: 'control-plane', status: 'Not in a cluster' },
     worker,
@@ -21,7 +28,10 @@ test('a machine stays in its place before it joins', () => {
 
 test('a bare control plane is no outage', () => {
   const parts = IDS.map((id) => ({ id, running: false, absence: 'not set up' as const, now: '' }));
-  expect(drawnNodes({ nodes: [], parts }).map(({ status }) => status)).toEqual(['Not in a cluster', 'Not in a cluster']);
+  expect(drawnNodes({ nodes: [], parts }).map(({ status }) => status)).toEqual([
+    'Not in a cluster',
+    'Not in a cluster',
+  ]);
 });
 
 test('a node that a Pod names and that does not exist is drawn as missing', () => {
