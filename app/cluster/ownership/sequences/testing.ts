@@ -50,6 +50,8 @@ class Run {
   readonly death = new Promise<void>((resolve) => (this.#die = resolve));
   /** It is killed when this reaches 0. Sending a write counts, and so does its answer. */
   fuse = Infinity;
+  /** The path of an object that it created as it was killed. Nothing proves whose that is, so it stays. */
+  unrecorded: string | undefined;
   terminal!: ObjectApi;
   #client: HttpsKubeClient | undefined;
 
@@ -63,9 +65,11 @@ class Run {
       await new Promise(() => {});
     };
     const connection: Channel = {
-      async open(exchange) {
+      open: async (exchange) => {
         const isWrite = writtenBy(exchange) !== undefined;
         await tick(isWrite);
+        if (exchange.method === 'POST' && this.fuse === 1)
+          this.unrecorded = `${exchange.path}/${(JSON.parse(String(exchange.body)) as Manifest).metadata.name}`;
         return direct.open(exchange).finally(() => tick(isWrite));
       },
       dispose: () => direct.dispose(),
@@ -155,6 +159,8 @@ class Sequence {
     await Promise.race([work, this.#run.death]);
     if (!isKilled) return;
     this.#moves.push(this.#run.fuse > 0 ? 'kill afterwards' : 'kill midway');
+    if (this.#run.unrecorded) this.#moves.push(`${this.#run.unrecorded} was not recorded`);
+    for (const paths of this.#own.values()) paths.delete(this.#run.unrecorded ?? '');
     this.#open = this.#pick(WORKSPACES);
     await this.#restart();
   }
