@@ -23,7 +23,7 @@ export function itKeepsOwnership(subject: OwnershipSubject): void {
   describe('in two terminals', () => {
     const lab = useTerminals(subject);
     itTakesTurns(lab, subject);
-    itSparesForeignObjects(lab);
+    itSparesForeignObjects(lab, subject.isShortPass);
   });
 }
 

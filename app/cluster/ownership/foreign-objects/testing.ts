@@ -13,7 +13,7 @@ const theirs = (manifest: Manifest): Manifest => ({
   metadata: { ...manifest.metadata, labels: { ...manifest.metadata.labels, outside: 'yes' } },
 });
 
-export function itSparesForeignObjects(lab: Terminals): void {
+export function itSparesForeignObjects(lab: Terminals, isShortPass = false): void {
   const { inside, outside, existing } = lab;
   const shows = (what: string, fields: string, expected: string): Promise<void> =>
     vi.waitFor(async () => expect(await outside(`get ${what} -o jsonpath=${fields}`)).toBe(expected), POLL);
@@ -91,26 +91,6 @@ export function itSparesForeignObjects(lab: Terminals): void {
     await outside('delete replicasets -l app=heir --cascade=foreground');
   });
 
-  it('deletes what an operator made for its custom resource, and spares what that adopted', SLOW, async () => {
-    await inside('create -f -', PLANETS);
-    await inside(`wait --for=condition=Established crd/${PLANETS.metadata.name}`);
-    await inside('create -f -', { ...plain('Planet', 'mars'), apiVersion: 'tests.example/v1' });
-    const uid = await outside('get planet mars -o jsonpath={.metadata.uid}');
-    const ownerReferences = [{ apiVersion: 'tests.example/v1', kind: 'Planet', name: 'mars', uid }];
-    const filled = (name: string, metadata = {}): Manifest => ({
-      ...plain('ConfigMap', name, metadata),
-      data: { a: 'b' },
-    });
-    const moon = { ...pod('moon', ''), metadata: { name: 'moon', ownerReferences } };
-    await outside('create --field-manager=operator -f -', moon, filled('made', { ownerReferences }));
-    await outside('create -f -', theirs(filled('attached', { ownerReferences })));
-    await outside('create --field-manager=script -f -', theirs(filled('found')));
-    const adoption = JSON.stringify({ metadata: { ownerReferences } });
-    await outside(`patch configmap found --field-manager=operator --type=merge -p ${adoption}`);
-    await expectToSurvive('configmap/attached configmap/found');
-    expect(await existing('pod/moon configmap/made')).toEqual([]);
-  });
-
   it('spares what a controller would delete along with a Service or a ServiceAccount', SLOW, async () => {
     await inside('create -f -', plain('ServiceAccount', 'robot'), {
       ...plain('Service', 'manual'),
@@ -158,5 +138,27 @@ export function itSparesForeignObjects(lab: Terminals): void {
     ]);
     expect(await existing('secrets -l name=own')).toEqual([]);
     await outside('helm uninstall upgraded shared');
+  });
+
+  if (isShortPass) return;
+
+  it('deletes what an operator made for its custom resource, and spares what that adopted', SLOW, async () => {
+    await inside('create -f -', PLANETS);
+    await inside(`wait --for=condition=Established crd/${PLANETS.metadata.name}`);
+    await inside('create -f -', { ...plain('Planet', 'mars'), apiVersion: 'tests.example/v1' });
+    const uid = await outside('get planet mars -o jsonpath={.metadata.uid}');
+    const ownerReferences = [{ apiVersion: 'tests.example/v1', kind: 'Planet', name: 'mars', uid }];
+    const filled = (name: string, metadata = {}): Manifest => ({
+      ...plain('ConfigMap', name, metadata),
+      data: { a: 'b' },
+    });
+    const moon = { ...pod('moon', ''), metadata: { name: 'moon', ownerReferences } };
+    await outside('create --field-manager=operator -f -', moon, filled('made', { ownerReferences }));
+    await outside('create -f -', theirs(filled('attached', { ownerReferences })));
+    await outside('create --field-manager=script -f -', theirs(filled('found')));
+    const adoption = JSON.stringify({ metadata: { ownerReferences } });
+    await outside(`patch configmap found --field-manager=operator --type=merge -p ${adoption}`);
+    await expectToSurvive('configmap/attached configmap/found');
+    expect(await existing('pod/moon configmap/made')).toEqual([]);
   });
 }
