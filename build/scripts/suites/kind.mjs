@@ -14,6 +14,7 @@ const CLUSTER = 'orrery-suite';
 const NODES = [{ role: 'control-plane' }, { role: 'worker' }, { role: 'worker' }];
 const COURSE = ['build/scripts/labs.mjs', 'check', '--kind', CLUSTER, '--course'];
 const CHAPTERS = ['scheduler', 'kubelet-and-runtime'];
+const OWNERSHIP = ['node_modules/vitest/vitest.mjs', 'run', 'app/kind/ownership.cluster.test.ts'];
 const WINDOW = 'the window on kind';
 const WINDOW_SPEC = 'kind-workspaces.spec.ts';
 
@@ -22,10 +23,11 @@ const SHORT_PASS = {
   // Playwright empties its output folder, and the other window tests may be running.
   [WINDOW]: ['build/scripts/e2e.mjs', WINDOW_SPEC, '--output=.cache/kind-test-results'],
   'two chapters in course order': [...COURSE, ...CHAPTERS],
+  'three ownership sequences': [...OWNERSHIP, '-t', 'sequence [123]$'],
 };
 const FULL_PASS = {
   [WINDOW]: SHORT_PASS[WINDOW],
-  'ownership on kind': ['node_modules/vitest/vitest.mjs', 'run', 'app/kind/ownership.cluster.test.ts'],
+  'ownership on kind': OWNERSHIP,
   'contexts on a real API server': [
     'node_modules/vitest/vitest.mjs',
     'run',
