@@ -13,6 +13,9 @@ const withoutTimestamp = (line: string): string => line.slice(line.indexOf(' ') 
 /** As when a file is printed again and again. Each line begins with its timestamp. */
 const hasRepeats = (lines: readonly string[]): boolean => new Set(lines.map(withoutTimestamp)).size < lines.length;
 
+const withoutDoubles = (lines: readonly string[]): string[] =>
+  lines.filter((line, index) => withoutTimestamp(line) !== withoutTimestamp(lines[index - 1] ?? ''));
+
 /** A shell command that succeeds if the file has these lines with no other between them. */
 const hasConsecutive = (path: string, lines: readonly string[]): string =>
   `tr '\\n' '|' < ${shellQuote(path)} | grep -qF -e ${shellQuote(`${lines.join('|')}|`)}`;
@@ -33,7 +36,8 @@ export const logs: CheckType<'logs'> = {
       if (code !== 200 || !body.includes(spec.contains)) continue;
       const matching = body.split('\n').filter((line) => line.includes(spec.contains));
       observed = 'the same lines again and again';
-      if (spec.grows && hasRepeats(matching)) continue;
+      // An app that restarts within a second writes a line twice. The comparison with its file decides those.
+      if (spec.grows && hasRepeats(spec.copies ? withoutDoubles(matching) : matching)) continue;
       const last = matching.at(-1);
       if (!memory.has(path)) memory.set(path, last);
       observed = 'no new lines';
