@@ -1,5 +1,4 @@
 import { readFileSync } from 'node:fs';
-import path from 'node:path';
 import AxeBuilder from '@axe-core/playwright';
 import type { ElectronApplication } from '@playwright/test';
 import { expect, test } from '../fixtures/app.ts';
@@ -8,6 +7,12 @@ function chooseFile(app: ElectronApplication, filePath: string): Promise<void> {
   return app.evaluate(({ dialog }, chosen) => {
     dialog.showSaveDialog = () => Promise.resolve({ canceled: false, filePath: chosen });
   }, filePath);
+}
+
+/** The texts of each slide of a saved file. The window's own parser would report its style sheet as an error. */
+function slidesOf(file: string): string[] {
+  const [, ...slides] = readFileSync(file, 'utf8').split('<g class="slide"');
+  return slides.map((slide) => [...slide.matchAll(/<text[^>]*>([^<]*)/g)].map(([, text]) => text).join('|'));
 }
 
 test('replays kubectl apply with the cluster as it was at each hop, saves it, and steps', async ({ orrery }) => {
@@ -50,7 +55,7 @@ test('replays kubectl apply with the cluster as it was at each hop, saves it, an
   });
 
   await test.step('it is saved as a well-formed SVG file', async () => {
-    const filePath = path.join(orrery.data, 'journey.svg');
+    const filePath = test.info().outputPath('journey.svg');
     await chooseFile(app, filePath);
     await press('Save as an animated picture');
     await expect(window.notice('Journey saved')).toBeVisible();
@@ -99,17 +104,6 @@ test('replays self-healing in beats, opens one into hops, and saves what is show
   const sentence = bar.getByRole('status');
   const press = (name: string): Promise<void> => bar.getByRole('button', { name, exact: true }).click();
   const gap = 'Deployment hello wants 3 Pods and has 2, so Kubernetes creates one.';
-  /** The texts of each slide of a saved file. */
-  const slidesOf = (file: string): Promise<string[]> =>
-    page.evaluate(
-      (text) => {
-        const slides = new DOMParser().parseFromString(text, 'image/svg+xml').querySelectorAll('.slide');
-        return [...slides].map((slide) =>
-          [...slide.querySelectorAll('text')].map((line) => line.textContent).join('|'),
-        );
-      },
-      readFileSync(file, 'utf8'),
-    );
 
   await terminal.type('kubectl create deployment hello --image=nginx:1.27 --replicas=3');
   await expect(sentence).toContainText('Replay kubectl create deployment', { timeout: 60_000 });
@@ -140,12 +134,12 @@ test('replays self-healing in beats, opens one into hops, and saves what is show
   });
 
   await test.step('the file has the view and the beats that are shown, and no value of the command', async () => {
-    const file = path.join(orrery.data, 'beats.svg');
+    const file = test.info().outputPath('beats.svg');
     await chooseFile(app, file);
     await page.getByRole('tab', { name: 'Objects' }).click();
     await page.getByRole('button', { name: 'Save as an animated picture' }).click();
     await expect(window.notice('Journey saved')).toBeVisible();
-    const slides = await slidesOf(file);
+    const slides = slidesOf(file);
     expect(slides).toHaveLength(4);
     expect(slides[1]).toContain(gap);
     expect(slides[2]).toMatch(/ReplicaSet.*Pending/);
@@ -164,13 +158,13 @@ test('replays self-healing in beats, opens one into hops, and saves what is show
   });
 
   await test.step('any layer can be saved', async () => {
-    const file = path.join(orrery.data, 'resources.svg');
+    const file = test.info().outputPath('resources.svg');
     await chooseFile(app, file);
     await page.getByRole('button', { name: 'Resources', exact: true }).click();
     await page.getByRole('button', { name: 'View options and legend' }).click();
     await page.getByRole('button', { name: 'Save as a picture' }).click();
     await expect(window.notice('Picture saved')).toBeVisible();
-    expect(await slidesOf(file)).toEqual([expect.stringContaining('worker-1')]);
+    expect(slidesOf(file)).toEqual([expect.stringContaining('worker-1')]);
   });
 });
 

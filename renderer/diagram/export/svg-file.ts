@@ -40,18 +40,19 @@ export function svgFile({ title, slides, secondsPerSlide, colors, measure }: Svg
   const groups = slides.map(({ drawing }, index) =>
     svgElement(
       'g',
-      {
-        class: 'slide',
-        opacity: Number(index === slides.length - 1),
-        style: `animation-delay:${(index - slides.length) * secondsPerSlide}s`,
-      },
+      { class: 'slide', opacity: Number(index === slides.length - 1) },
       svgElement('g', { transform: `translate(0 ${top})` }, withOwnIds(drawing.shapes, `slide-${index}`)),
       ...captions[index]!.map((text, row) => line(text, bottom + (row + 1) * LINE_HEIGHT)),
       ...bar((index + 1) / slides.length, colors.accent),
     ),
   );
+  // The window's Content Security Policy refuses style attributes, even outside the page.
+  const delays = slides.map(
+    (_, index) => `.slide:nth-of-type(${index + 1}){animation-delay:${(index - slides.length) * secondsPerSlide}s}`,
+  );
   const animation =
     `.slide{animation:slide ${slides.length * secondsPerSlide}s step-end infinite}` +
+    delays.join('') +
     `@keyframes slide{0%{opacity:1}${100 / slides.length}%,100%{opacity:0}}` +
     'svg:active .slide{animation-play-state:paused}';
   const svg = svgElement(
