@@ -1,77 +1,118 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { execFile } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest';
-import { parse, parseAllDocuments } from 'yaml';
+import { promisify } from 'node:util';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { parseAllDocuments } from 'yaml';
 import { setDisposableTracker } from '../base/lifecycle/index.ts';
-import type { FinishedCommand } from '../contracts/explain/command-help.ts';
+import type { CommandHelp, FinishedCommand } from '../contracts/explain/command-help.ts';
 import { OPEN_GATE } from '../contracts/ipc/assistance.ts';
-import { findProblems } from '../manifest/problems.ts';
+import { Command } from '../explain/errors/command/command.ts';
+import { flagsOf } from '../explain/errors/command/tools.ts';
 import { explainFailure } from '../explain/errors/explain-failure.ts';
+import { OTHERWISE, REFUSALS, WHILE_RUNNING } from '../explain/errors/rules/index.ts';
+import { PROBLEM_TYPES } from '../explain/errors/search/describe.ts';
+import { EDITS } from '../explain/errors/search/search.ts';
 import { surroundingsOf } from '../explain/errors/surroundings.ts';
+import { findProblems } from '../manifest/problems.ts';
 import { helpWith } from './error-command.ts';
+import { commands, files, LABS, SAMPLES, startSampleLab } from './error-samples/testing.ts';
 import { runLabCommand } from './lab-command.ts';
-import { DELIVERY, manifest, podSpec, TestLab } from './testing.ts';
-
-const LABS = path.join(import.meta.dirname, '../../labs');
-const SAMPLES = path.join(import.meta.dirname, '../explain/errors/samples');
-const { files, commands } = parse(readFileSync(path.join(SAMPLES, 'mistakes.yaml'), 'utf8')) as {
-  files: Record<string, string>;
-  commands: { command: string; output: string; exitCode?: number; isRunning?: boolean }[];
-};
-
-function deployment(name: string) {
-  const labels = { app: name };
-  const template = { metadata: { labels }, spec: podSpec({ name: 'nginx' }) };
-  return manifest('Deployment', name, { spec: { selector: { matchLabels: labels }, template } });
-}
-const release = (name: string) => ({
-  kind: 'Secret',
-  metadata: { name: `sh.helm.release.v1.${name}.v1`, labels: { owner: 'helm', name, version: '1' } },
-});
+import { DELIVERY, manifest, type TestLab } from './testing.ts';
 
 let lab: TestLab;
 let cwd: string;
-beforeAll(async () => {
-  lab = await TestLab.start();
-  cwd = path.join(lab.folder, 'files');
-  for (const [name, text] of Object.entries(files)) {
-    mkdirSync(path.dirname(path.join(cwd, name)), { recursive: true });
-    writeFileSync(path.join(cwd, name), text);
-  }
-  await lab.apply(
-    'default',
-    deployment('hello'),
-    ...['pod.yaml', 'two.yaml', 'pending.yaml'].map((file) => parse(files[file]!)),
-    manifest('Pod', 'badimage', { spec: podSpec({ image: 'nginx:1.99-none' }) }),
-    manifest('Service', 'hello', { spec: { ports: [{ port: 80 }] } }),
-    manifest('ConfigMap', 'settings'),
-    release('site'),
-  );
-  await lab.apply('shop', deployment('cart'), release('docs'));
-  await lab.apply('kube-public', manifest('Pod', 'tools', { spec: podSpec({ image: 'busybox:1.36' }) }));
-  const mailer = readFileSync(path.join(LABS, '013-pods-and-debugging/manifests/mailer.yaml'), 'utf8');
-  await lab.apply('mail', parse(mailer.replace('namespace: default', 'namespace: mail')));
-  await lab.advance(60);
-  await vi.waitUntil(async () => (await lab.why('deploy/cart -n shop')).healthy, DELIVERY);
-}, 120_000);
+beforeAll(async () => void ({ lab, cwd } = await startSampleLab()), 600_000);
 beforeEach(() => void setDisposableTracker(undefined));
 afterAll(() => lab.close());
 
 const explain = (commandLine: string, output: string, more: Partial<FinishedCommand> = {}, gate = OPEN_GATE) =>
   helpWith({ commandLine, output, cwd, ...more }, { ...lab.context, gate });
 
-it('explains the sample mistakes as reviewed', async () => {
-  let transcript = '';
-  for (const { command, output, exitCode, isRunning } of commands) {
-    const help = await explain(command, output, { exitCode, isRunning });
-    transcript += `$ ${command}\n  ${help?.explanation ?? '(no advice)'}\n${help?.fix ? `  > ${help.fix}\n` : ''}`;
-  }
-  const steady = transcript
-    .replaceAll(/(hello|cart|mailer)-(?!11111)\w{8,10}-\w{5}/g, '$1-HASH')
-    .replaceAll('ErrImagePull', 'ImagePullBackOff')
-    .replaceAll('status CrashLoopBackOff', 'status Error');
-  await expect(steady).toMatchFileSnapshot(path.join(SAMPLES, 'explained.txt'));
-}, 120_000);
+/** The arguments with which a fix runs by itself and changes nothing. Undefined if it cannot be run so. */
+function harmlessArguments(fix: Command, effect: CommandHelp['effect']): string[] | undefined {
+  const { tool, verb, words, rest, others } = fix;
+  const isEndless = verb === 'port-forward' || fix.flag('watch', 'follow', 'rm', 'wait') || verb === 'wait';
+  if (!tool || tool === 'lab' || isEndless || others.length > 0 || words.at(-1)!.end < fix.line.length)
+    return undefined;
+  const typed = words.slice(1).map(({ text }) => text);
+  if (effect === 'read' || /^(exec|edit)$/.test(verb) || fix.flag('dry-run')) return typed;
+  // kubectl has no dry run for a replacement by force.
+  const hasDryRun = flagsOf(tool, verb).some(({ name }) => name === 'dry-run') && !fix.flag('force', 'stdin');
+  return hasDryRun ? typed.toSpliced(typed.length - rest.length, 0, '--dry-run=server') : undefined;
+}
+
+describe('the sample mistakes', () => {
+  const answers: ((typeof commands)[number] & { help: CommandHelp | undefined })[] = [];
+  beforeAll(async () => {
+    // Nothing changes meanwhile, and discovery for each sample would take most of the time.
+    const sync = vi.spyOn(lab.context.explanations.objects, 'sync').mockResolvedValue();
+    for (const sample of commands) {
+      const { command: commandLine, isTimePaused = false, ...more } = sample;
+      const finished = { commandLine, cwd, ...more };
+      const around = async () => ({
+        ...(await surroundingsOf(lab.context.explanations, finished, true)),
+        isTimePaused,
+      });
+      answers.push({ ...sample, help: await explainFailure(finished, around) });
+    }
+    sync.mockRestore();
+  }, 600_000);
+
+  it('are explained as reviewed', async () => {
+    const entries = answers.flatMap(({ command, node, shell, help }) => [
+      `${node ?? shell ?? ''}$ ${command}\n`,
+      help ? `  ${help.explanation} [${help.reasons?.join(' ')}]\n` : '  (no advice)\n',
+      help?.cause ? `  ? ${help.cause}\n` : '',
+      help?.fix ? `  > ${help.fix}\n` : '',
+    ]);
+    const steady = entries
+      .join('')
+      .replaceAll(/(hello|cart|mailer)-(?!11111)\w{8,10}-\w{5}/g, '$1-HASH')
+      .replaceAll('ErrImagePull', 'ImagePullBackOff')
+      .replaceAll('status CrashLoopBackOff', 'status Error');
+    await expect(steady).toMatchFileSnapshot(path.join(SAMPLES, 'explained.txt'));
+  });
+
+  it('reach every rule, edit and type of problem', () => {
+    const reached = new Set(answers.flatMap(({ help }) => help?.reasons ?? []));
+    const ids = [
+      ...[REFUSALS, OTHERWISE, WHILE_RUNNING, EDITS].flatMap((table) => Object.keys(table)),
+      ...PROBLEM_TYPES,
+    ];
+    expect(ids.filter((id) => !reached.has(id))).toEqual([]);
+    expect(ids.filter((id, at) => ids.indexOf(id) < at)).toEqual([]);
+  });
+
+  it('get fixes that the real kubectl and helm accept', async () => {
+    const around = await surroundingsOf(lab.context.explanations, { commandLine: '', output: '', cwd }, true);
+    const env = {
+      KUBECONFIG: lab.cluster.kubeconfigPath,
+      HOME: lab.folder,
+      PATH: process.env['PATH'],
+      KUBE_EDITOR: 'true',
+    };
+    const fixes = new Map(
+      answers.flatMap(({ help, node, shell, fixFails }) =>
+        help?.fix && !node && !shell && !fixFails ? [[help.fix, help.effect]] : [],
+      ),
+    );
+    const failures: string[] = [];
+    let count = 0;
+    for (const [line, effect] of fixes) {
+      const fix = Command.at(0, line, around);
+      const args = fix && harmlessArguments(fix, effect);
+      // The sample releases are only labels on Secrets, which helm cannot read.
+      if (!args || (fix.tool === 'helm' && /\b(site|docs)\b|list/.test(line))) continue;
+      const run = promisify(execFile)(path.resolve('.cache/tools', fix.tool!), args, { cwd, env, timeout: 60_000 });
+      run.child.stdin?.end();
+      await run.catch((error: Error) => failures.push(error.message));
+      count++;
+    }
+    expect(failures).toEqual([]);
+    expect(count).toBeGreaterThan(200);
+  }, 600_000);
+});
 
 it.each([
   '002-manifests/files/pod.yaml',
@@ -210,6 +251,17 @@ it("does not use this cluster's objects for a command that went to another", asy
   expect(await explain('kubectl logs hello', output, { kubeconfig: 'other.conf' })).toBeUndefined();
 });
 
+it('keeps a cause apart from the explanation, and leaves it out where finding it is the task', async () => {
+  const request = ['lab http hello.default', 'lab: Connection refused'] as const;
+  await lab.apply(
+    'default',
+    manifest('Service', 'hello', { spec: { selector: { app: 'hello' }, ports: [{ port: 80, targetPort: 8080 }] } }),
+  );
+  await expect.poll(async () => (await explain(...request))?.cause, DELIVERY).toContain('forwards to port 8080');
+  expect((await explain(...request))?.explanation).not.toContain('8080');
+  expect((await explain(...request, {}, { ...OPEN_GATE, verdict: () => 'counts-as-help' }))?.cause).toBeUndefined();
+});
+
 it('is refused where insight is', async () => {
   const gate = { ...OPEN_GATE, run: (assistance: string) => Promise.reject(new Error(`refused: ${assistance}`)) };
   expect((await runLabCommand(['error'], { ...lab.context, gate })).output).toContain('refused: insight');
@@ -231,4 +283,12 @@ it('names a stopped API server, unless finding it is the task', async () => {
   expect((await explain('kubectl get pods', refused))?.fix).toBe('lab component start kube-apiserver');
   const inTask = await explain('kubectl get pods', refused, {}, { ...OPEN_GATE, verdict: () => 'counts-as-help' });
   expect(inTask).toMatchObject({ explanation: expect.stringContaining('does not answer'), fix: undefined });
+});
+
+it('does not offer to start an API server whose container has ended', async () => {
+  const command = { commandLine: 'kubectl get pods', output: 'The connection to the server x:6443 was refused' };
+  const around = await surroundingsOf(lab.context.explanations, command, true);
+  const components = [{ id: 'kube-apiserver', running: false, hasEnded: true, now: '' }];
+  const help = await explainFailure(command, () => Promise.resolve({ ...around, components }));
+  expect(help).toMatchObject({ explanation: expect.stringContaining('manifest'), fix: 'lab shell control-plane' });
 });

@@ -34,7 +34,8 @@ export async function answerError(
   const { values, positionals } = parseFlags(args, OPTIONS, USAGE);
   if (positionals.length > 0) throw new Error(`put the whole line in quotes\n${USAGE}`);
   const command = values.finished ? finishedCommand.parse(JSON.parse(values.finished)) : lastFailed;
-  const { explanation, fix } = (command && (await helpWith(command, context))) ?? {};
+  const help = command && (await helpWith(command, context));
+  const [explanation, fix] = [help && [help.explanation, help.cause ?? []].flat().join(' '), help?.fix];
   if (values.json) return JSON.stringify({ explanation, fix });
   if (!command)
     return 'No command has failed in a terminal of the app. To explain another: COMMAND 2>&1 | lab error --command "COMMAND"';

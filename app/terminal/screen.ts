@@ -1,11 +1,14 @@
 import { SerializeAddon } from '@xterm/addon-serialize';
 import headless, { type IMarker, type Terminal } from '@xterm/headless';
 import { TERMINAL_SCROLLBACK, type GutterMark, type ShellStatus } from '../contracts/ipc/index.ts';
+import { latestNodeCommand, OPENS_NODE_SHELL, type NodeCommand } from './node-commands.ts';
 
 export interface ScreenListener {
   onStatus(): void;
   onCommandStart(commandLine: string): void;
   onCommandEnd(exitCode: number, output: string): void;
+  /** When a command in a node's shell prints more, and when it ends. */
+  onNodeCommand(command: NodeCommand): void;
 }
 
 /** Of longer output, only the end is read. */
@@ -44,6 +47,8 @@ export class Screen {
   #commandLine: string | undefined;
   /** During a login: the node, then the others that ssh reaches from it. */
   #machines: readonly string[] = [];
+  /** Set while a node's shell is open: what was last reported of it. */
+  #nodeReport: string | undefined;
 
   constructor(size: { columns: number; rows: number }, nonce: string, listener: ScreenListener) {
     this.#listener = listener;
@@ -73,6 +78,7 @@ export class Screen {
   write(data: string, onParsed: () => void): void {
     this.#terminal.write(data, () => {
       this.#followLogin();
+      if (this.#nodeReport !== undefined) this.#followNodeShell();
       onParsed();
     });
   }
@@ -133,7 +139,18 @@ export class Screen {
     this.#outputStart?.dispose();
     this.#outputStart = this.#terminal.registerMarker();
     this.#setPhase('running');
-    this.#listener.onCommandStart((this.#commandLine ?? this.#typedText()).trim());
+    const commandLine = (this.#commandLine ?? this.#typedText()).trim();
+    if (OPENS_NODE_SHELL.test(commandLine)) this.#nodeReport = '';
+    this.#listener.onCommandStart(commandLine);
+  }
+
+  #followNodeShell(): void {
+    const command = latestNodeCommand(this.#output());
+    const { baseY, cursorY } = this.#terminal.buffer.normal;
+    const report = JSON.stringify([baseY + cursorY, command]);
+    if (!command || report === this.#nodeReport) return;
+    this.#nodeReport = report;
+    this.#listener.onNodeCommand(command);
   }
 
   /** A line with a syntax error never starts, so it has no C mark. An empty line has none either, and is no command. */
@@ -153,6 +170,7 @@ export class Screen {
       this.#exitCodes.set(marker, exitCode);
       marker.onDispose(() => this.#exitCodes.delete(marker));
     }
+    this.#nodeReport = undefined;
     this.#setPhase('finished');
     this.#listener.onCommandEnd(exitCode, output);
   }

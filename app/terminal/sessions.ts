@@ -5,7 +5,7 @@ import type { Clock } from '../base/clock/index.ts';
 import { OrreryError } from '../base/errors/index.ts';
 import type { Disposable } from '../base/lifecycle/index.ts';
 import { accessTo } from '../cluster/access.ts';
-import type { FinishedCommand } from '../contracts/explain/command-help.ts';
+import type { FinishedCommand, ShellDialect } from '../contracts/explain/command-help.ts';
 import { shortenOutput } from '../contracts/explain/command-output.ts';
 import {
   terminalId,
@@ -47,11 +47,22 @@ interface OpenTerminal {
   readonly shell: Shell;
   readonly session: TerminalSession;
   saveTimer?: Disposable;
+  hangTimer?: Disposable;
 }
 
 /** `folder` is the learner's own folder that was open: `cwd` does not apply with another one. */
 const savedScreen = z.object({ scrollback: z.string(), cwd: z.string().optional(), folder: z.string().optional() });
 const RESTORED_LINE = '\x1b[0m\r\n\x1b[90m── Earlier output restored. This is a new shell. ──\x1b[0m\r\n';
+/** A command on a node that prints nothing for this long may be waiting for something. */
+const HANGING_MS = 4_000;
+const DIALECTS: Readonly<Record<Shell['name'], ShellDialect>> = {
+  bash: 'bash',
+  sh: 'bash',
+  zsh: 'zsh',
+  fish: 'fish',
+  pwsh: 'powershell',
+  powershell: 'powershell',
+};
 /** Scrollback is saved this long after a command, so that a crash loses little. */
 const SAVE_DELAY_MS = 5_000;
 
@@ -169,6 +180,14 @@ export class TerminalSessions implements Disposable {
   #listenerFor(id: string, { workspace, cluster = 'sim' }: TerminalRequest): ScreenListener {
     const { clock, onCommand, onResult } = this.#options;
     let mark: CommandMark | undefined;
+    const report = (result: FinishedCommand): void => {
+      this.#terminals.get(id)?.hangTimer?.dispose();
+      onResult?.(id, {
+        ...result,
+        commandLine: shortenOutput(result.commandLine),
+        output: shortenOutput(result.output),
+      });
+    };
     return {
       onStatus: () => this.#reportStatus(),
       onCommandStart: (commandLine) => {
@@ -188,10 +207,16 @@ export class TerminalSessions implements Disposable {
       onCommandEnd: (exitCode, output) => {
         mark &&= { ...mark, endedAt: clock.now(), exitCode };
         if (mark) onCommand?.(mark);
-        if (mark)
-          onResult?.(id, { commandLine: shortenOutput(mark.commandLine), exitCode, output: shortenOutput(output) });
         const terminal = this.#terminals.get(id);
+        if (mark)
+          report({ commandLine: mark.commandLine, exitCode, output, shell: terminal && DIALECTS[terminal.shell.name] });
         if (terminal) terminal.saveTimer ??= clock.schedule(SAVE_DELAY_MS, () => this.#save(id));
+      },
+      onNodeCommand: (command) => {
+        const terminal = this.#terminals.get(id);
+        terminal?.hangTimer?.dispose();
+        if (!command.isRunning) report(command);
+        else if (terminal) terminal.hangTimer = clock.schedule(HANGING_MS, () => report(command));
       },
     };
   }
@@ -233,6 +258,7 @@ export class TerminalSessions implements Disposable {
     if (!terminal) return;
     this.#terminals.delete(id);
     terminal.saveTimer?.dispose();
+    terminal.hangTimer?.dispose();
     terminal.session.dispose();
     const { exited } = terminal.session;
     this.#exiting.add(exited);

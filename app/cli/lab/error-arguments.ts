@@ -13,6 +13,8 @@ export async function errorArguments(argv: readonly string[]): Promise<string[]>
   const finished = {
     commandLine: shortenOutput(line),
     output: shortenOutput(stripVTControlCharacters(output).replaceAll(/(?![\n\t])\p{Cc}/gu, '')),
+    // Only cmd sets PROMPT. It quotes unlike the other shells, and has no messages of its own to be told by.
+    shell: process.platform === 'win32' && process.env['PROMPT'] && !process.env['SHELL'] ? 'cmd' : undefined,
     cwd: process.cwd(),
     kubeconfig: process.env['KUBECONFIG'] || undefined,
   };

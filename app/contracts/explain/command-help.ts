@@ -1,6 +1,9 @@
 import * as z from 'zod';
 import { OUTPUT_LIMIT } from './command-output.ts';
 
+const shellDialect = z.enum(['bash', 'zsh', 'fish', 'powershell', 'cmd']);
+export type ShellDialect = z.infer<typeof shellDialect>;
+
 export const finishedCommand = z.strictObject({
   commandLine: z.string().max(OUTPUT_LIMIT),
   output: z.string().max(OUTPUT_LIMIT),
@@ -8,6 +11,10 @@ export const finishedCommand = z.strictObject({
   exitCode: z.number().int().optional(),
   /** It has been running for a while, and has not ended. */
   isRunning: z.boolean().optional(),
+  /** Without it, the shell is told from its messages. */
+  shell: shellDialect.optional(),
+  /** The node in whose shell it ran. */
+  node: z.string().max(253).optional(),
   cwd: z.string().max(4_096).optional(),
   /** The value of KUBECONFIG, if it may be another than the cluster's own. */
   kubeconfig: z.string().max(4_096).optional(),
@@ -24,6 +31,10 @@ export interface CommandHelp {
   readonly explanation: string;
   /** A command to try next. It is typed for the learner, never run. */
   readonly fix?: string | undefined;
+  /** A fault in the cluster that explains the failure. Finding it may be the step, so it is shown on request. */
+  readonly cause?: string | undefined;
+  /** The ids of the rules, edits and problems that led to this advice. */
+  readonly reasons?: readonly string[] | undefined;
   readonly effect?: FixEffect | undefined;
   /** The line to correct. The path is absolute. */
   readonly location?: { readonly file: string; readonly line: number } | undefined;

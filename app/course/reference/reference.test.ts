@@ -40,8 +40,9 @@ it('finds nothing for nonsense or an empty query', () => {
 });
 
 it('has an entry for every topic that an explanation names', () => {
-  const folder = path.resolve('app/explain/errors/rules');
-  const sources = readdirSync(folder).map((name) => readFileSync(path.join(folder, name), 'utf8'));
+  const folder = path.resolve('app/explain/errors');
+  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.ts'));
+  const sources = names.map((name) => readFileSync(path.join(folder, name), 'utf8'));
   const topics = sources.join().match(/(?<=topic: ')[\w-]+/g)!;
   expect(topics.filter((topic) => !reference.entry(topic))).toEqual([]);
 });

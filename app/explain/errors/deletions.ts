@@ -1,5 +1,5 @@
 import { findKind } from '../objects/kinds.ts';
-import type { Failure } from './failure.ts';
+import type { Command } from './command/command.ts';
 import { listOf, pluralOf } from './wording.ts';
 
 export interface NamedObject {
@@ -8,7 +8,7 @@ export interface NamedObject {
 }
 
 /** The objects that kubectl reports on. `pattern` captures a resource and a name. */
-export function reported({ output, around }: Failure, pattern: RegExp): NamedObject[] {
+export function reported({ output, around }: Command, pattern: RegExp): NamedObject[] {
   return [...output.matchAll(pattern)].map(([, resource = '', name = '']) => ({
     kind: findKind(around.kinds, resource)?.kind ?? resource,
     name,
@@ -16,8 +16,8 @@ export function reported({ output, around }: Failure, pattern: RegExp): NamedObj
 }
 
 /** kubectl delete goes on after an error, so a failed command may have deleted some of its objects. */
-export const deletedBy = (failure: Failure): NamedObject[] =>
-  reported(failure, /^([\w.]+) "(.+?)" (?:force )?deleted(?!.*dry run)/gm);
+export const deletedBy = (command: Command): NamedObject[] =>
+  reported(command, /^([\w.]+) "(.+?)" (?:force )?deleted(?!.*dry run)/gm);
 
 /** `Pods a and b`, `Deployment a and Service a` */
 export function objectList(objects: readonly NamedObject[], conjunction = 'and'): string {
@@ -29,7 +29,7 @@ export function objectList(objects: readonly NamedObject[], conjunction = 'and')
 }
 
 /** Goes before any advice on a kubectl delete that partly succeeded. */
-export function deletionNotice(failure: Failure): string {
-  const deleted = failure.call.command === 'delete' ? deletedBy(failure) : [];
+export function deletionNotice(command: Command): string {
+  const deleted = command.verb === 'delete' ? deletedBy(command) : [];
   return deleted.length > 0 ? `kubectl deleted ${objectList(deleted)}. ` : '';
 }

@@ -1,9 +1,9 @@
 import type { CommandHelp, FixEffect } from '../../contracts/explain/command-help.ts';
 import { kindOf, manifestsOf, parseDocuments } from '../../manifest/manifest.ts';
 import { findKind } from '../objects/kinds.ts';
-import { parseCommandLine, type SimpleCommand } from './command-line.ts';
-import { Failure, removeFlag, replace } from './failure.ts';
-import { readInvocation } from './invocation.ts';
+import { Command, removeFlag, replace } from './command/command.ts';
+import { objectsOf } from './command/targets.ts';
+import { parseCommandLine, type SimpleCommand } from './command/words.ts';
 import type { Surroundings } from './surroundings.ts';
 
 /** By the program and its subcommand. What is in neither list changes something. */
@@ -34,22 +34,23 @@ function unwrapped(simple: SimpleCommand): SimpleCommand {
   return { ...simple, words: simple.words.slice(Math.max(at, 0)) };
 }
 
-const commandsOf = (line: string, around: Surroundings): Failure[] =>
-  parseCommandLine(line).map((simple) => new Failure(line, '', readInvocation(unwrapped(simple)), around));
+const commandsOf = (line: string, around: Surroundings): Command[] =>
+  parseCommandLine(line).map((simple) => new Command(line, unwrapped(simple), around));
 
-function effectOfCommand({ call, commandName }: Failure): FixEffect {
-  const name = call.tool ? commandName : call.words.map(({ text }) => text).join(' ');
-  if (call.words.some((word) => word.text === '--help' && !call.rest.includes(word))) return 'read';
-  if (DELETES.test(name) || call.flags.some((flag) => DELETING_FLAGS.test(`${name} --${flag.name}`))) return 'delete';
-  return READS.test(name) && call.others.length === 0 ? 'read' : 'change';
+function effectOfCommand(command: Command): FixEffect {
+  const name = command.tool ? command.name : command.words.map(({ text }) => text).join(' ');
+  if (command.words.some((word) => word.text === '--help' && !command.rest.includes(word))) return 'read';
+  if (DELETES.test(name) || command.flags.some((flag) => DELETING_FLAGS.test(`${name} --${flag.name}`)))
+    return 'delete';
+  return READS.test(name) && command.others.length === 0 ? 'read' : 'change';
 }
 
-export function effectOf(line: string, around: Surroundings): FixEffect {
+function effectOf(line: string, around: Surroundings): FixEffect {
   const effects = commandsOf(line, around).map(effectOfCommand);
   return (['delete', 'change'] as const).find((effect) => effects.includes(effect)) ?? 'read';
 }
 
-function doomedByFile({ around, namespace }: Failure, file: string): Doomed[] {
+function doomedByFile({ around, namespace }: Command, file: string): Doomed[] {
   const manifests = parseDocuments(around.files.read(file) ?? '').flatMap(manifestsOf);
   return manifests.map((manifest) => ({
     kind: kindOf(manifest).kind,
@@ -60,19 +61,19 @@ function doomedByFile({ around, namespace }: Failure, file: string): Doomed[] {
 }
 
 /** Every object that a command deletes. Empty if they cannot be told from its words. */
-function doomedBy(deletion: Failure): Doomed[] {
-  const { call, around, namespace } = deletion;
+function doomedBy(deletion: Command): Doomed[] {
+  const { around, namespace } = deletion;
   const isExpanded = /[$`*?]|\bxargs\b/.test(deletion.line);
-  if (isExpanded || call.flags.some(({ name }) => UNNAMED.test(name))) return [];
-  const words = call.args.map(({ text }) => text);
-  if (call.command === 'uninstall') return words.map((name) => ({ kind: 'Release', name, namespace }));
-  if (call.command === 'drain') return words.map((name) => ({ kind: 'Node', name, namespace }));
-  const files = call.flags
+  if (isExpanded || deletion.flags.some(({ name }) => UNNAMED.test(name))) return [];
+  const words = deletion.args.map(({ text }) => text);
+  if (deletion.verb === 'uninstall') return words.map((name) => ({ kind: 'release', name, namespace }));
+  if (deletion.verb === 'drain') return words.map((name) => ({ kind: 'Node', name, namespace }));
+  const files = deletion.flags
     .filter(({ name }) => name === 'filename')
     .map(({ value = '' }) => doomedByFile(deletion, value));
-  if (call.tool !== 'kubectl' || files.some((objects) => objects.length === 0)) return [];
+  if (deletion.tool !== 'kubectl' || files.some((objects) => objects.length === 0)) return [];
   // Whoever applies a file does not ask to delete the other objects in it, such as a claim with its data.
-  if (call.command !== 'delete') return files.flat().length === 1 ? files.flat() : [];
+  if (deletion.verb !== 'delete') return files.flat().length === 1 ? files.flat() : [];
   const [types = '', ...names] = words;
   const pairs = types.includes('/')
     ? words.map((word) => word.split('/'))
@@ -86,52 +87,44 @@ function doomedBy(deletion: Failure): Doomed[] {
 }
 
 /** The typed line may be wrong in any other way, so it is read as loose words. */
-function isNamed({ kind, name, namespace, file }: Doomed, typed: string, deletion: Failure): boolean {
+function isNamed({ kind, name, namespace, file }: Doomed, typed: string, deletion: Command): boolean {
   const { around } = deletion;
   const typedNamespace = /\s(?:-n|--namespace)[ =]?([\w-]+)/.exec(typed)?.[1] ?? around.kubeconfig.namespace;
   const words = typed.split(/[\s='"]+/);
   const parts = words.flatMap((word) => word.split(/[,/&]/));
   if (file && words.includes(file)) return deletion.namespace === typedNamespace;
-  const impliedBy = { Pod: 'run', Node: 'drain', Release: 'helm' }[kind] ?? '';
+  const impliedBy = { Pod: 'run', Node: 'drain', release: 'helm' }[kind] ?? '';
   const hasKind = parts.some((part) => part && (part === impliedBy || findKind(around.kinds, part)?.kind === kind));
   return hasKind && parts.includes(name) && namespace === typedNamespace;
 }
 
-/** A release is stored in Secrets, one for each revision. */
-function uidsOf({ kind, name, namespace }: Doomed, { objects }: Surroundings): string[] {
-  const stored =
-    kind === 'Release'
-      ? objects
-          .list('Secret')
-          .filter(({ metadata: { labels } }) => labels?.['owner'] === 'helm' && labels['name'] === name)
-      : objects.list(kind).filter(({ metadata }) => metadata.name === name);
-  return stored
-    .filter(({ metadata }) => (metadata.namespace ?? namespace) === namespace)
+const uidsOf = ({ kind, name, namespace }: Doomed, deletion: Command): string[] =>
+  objectsOf(deletion, kind)
+    .filter(({ metadata }) => metadata.name === name && (metadata.namespace ?? namespace) === namespace)
     .map(({ metadata }) => metadata.uid);
-}
 
 /** Why a deletion is not offered, as a sentence that may be empty. Undefined if it is offered. */
-async function objection(deletion: Failure, typed: string): Promise<string | undefined> {
-  const { around, call } = deletion;
+async function objection(deletion: Command, typed: string): Promise<string | undefined> {
+  const { around } = deletion;
   const typedWords = typed.split(/\s+/);
   if (/^rm(dir)?$/.test(deletion.program.text))
-    return call.args.length > 0 && call.args.every(({ raw }) => typedWords.includes(raw)) ? undefined : '';
+    return deletion.args.length > 0 && deletion.args.every(({ raw }) => typedWords.includes(raw)) ? undefined : '';
   const doomed = doomedBy(deletion);
   if (!around.usesThisCluster || doomed.length === 0 || !doomed.every((one) => isNamed(one, typed, deletion)))
     return '';
   const owned = await around.ownedUids();
-  const foreign = doomed.find((one) => owned && !uidsOf(one, around).every((uid) => owned.has(uid)));
+  const foreign = doomed.find((one) => owned && !uidsOf(one, deletion).every((uid) => owned.has(uid)));
   if (foreign) return ` Take care: this workspace did not create ${foreign.kind} ${foreign.name}.`;
-  return owned && doomed.some((one) => uidsOf(one, around).length === 0) ? '' : undefined;
+  return owned && doomed.some((one) => uidsOf(one, deletion).length === 0) ? '' : undefined;
 }
 
 /** The command that shows what a deletion would remove. */
-function previewOf(deletion: Failure): string | undefined {
-  const { call, line } = deletion;
-  const [verb] = call.commandWords;
-  const instead = { delete: 'get', uninstall: 'status' }[call.command];
+function previewOf(deletion: Command): string | undefined {
+  const { line } = deletion;
+  const [verb] = deletion.verbWords;
+  const instead = { delete: 'get', uninstall: 'status' }[deletion.verb];
   if (!verb || !instead || deletion.program.start > 0 || parseCommandLine(line).length > 1) return undefined;
-  const dropped = call.flags.filter(
+  const dropped = deletion.flags.filter(
     ({ name }) => !/^(namespace|selector|field-selector|filename|all-namespaces|context)$/.test(name),
   );
   return deletion.edited(replace(verb, instead), ...dropped.map(removeFlag));

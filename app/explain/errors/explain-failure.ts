@@ -1,115 +1,112 @@
 import { stripVTControlCharacters } from 'node:util';
 import type { CommandHelp, FinishedCommand } from '../../contracts/explain/command-help.ts';
-import { parseCommandLine } from './command-line.ts';
+import { Command } from './command/command.ts';
+import { ANY_ERROR } from './command/shells.ts';
+import { parseCommandLine } from './command/words.ts';
 import { deletionNotice } from './deletions.ts';
 import { withEffect } from './effect.ts';
-import { Failure } from './failure.ts';
-import { readInvocation, type Invocation } from './invocation.ts';
-import { predictedError } from './predicted-error.ts';
 import { quoteCommands } from './quote-commands.ts';
-import { containerShell } from './rules/container-shell.ts';
-import { RULES } from './rules/index.ts';
-import { stillRunning } from './rules/still-running.ts';
+import { OTHERWISE, REFUSALS, WHILE_RUNNING } from './rules/index.ts';
+import { apply, isAbout, type Rules } from './rules/rule.ts';
+import type { Problem } from './search/problem.ts';
+import { correct } from './search/search.ts';
+import { isAboutCluster, validate } from './search/validate.ts';
 import { keepingStepNames } from './step-names.ts';
 import type { Surroundings } from './surroundings.ts';
 
 /** Ctrl+C */
 const INTERRUPTED = 130;
-/** A program in a container failed. Its messages are about the container's files and programs, not the learner's. */
-const CONTAINER_FAILED = /^command terminated with exit code/m;
+/** The errors in such an output are about a container's or a node's files and programs, not the learner's. */
+const FROM_ELSEWHERE = /^command terminated with exit code|^\w+@[\w.-]+:\S*[#$] /m;
+/** kubectl and helm answer some mistakes like this, and succeed. */
+const NON_ANSWER = /^No resources found|^Available Commands:/m;
+const REFUSAL = /error|invalid|not found|resource type|already exists|^lab: /im;
+/** A line of operators alone has no words, but the shell still complains about it. */
+const NO_WORDS = { words: [{ text: '', raw: '', start: 0, end: 0 }], others: [] };
 
-const RUNNING_RULES = [...containerShell, ...stillRunning];
-/** A flag without its value: such a command would fail as offered. */
-const INCOMPLETE = /\s--[\w-]+=(\s|$)/;
-
-/** More than this in one line would make the explanation too long to read. */
-const MAX_FURTHER_MISTAKES = 2;
-
-/**
- * Advice whose correction is not known to fail. A correction that has a further mistake is explained and corrected
- * in turn, or else left out. `surroundings` is called only if a rule fits the output.
- */
+/** Asks the named rules, then the validator, then the general rules. `surroundings` is called only when needed. */
 export async function explainFailure(
-  command: FinishedCommand,
+  finished: FinishedCommand,
   surroundings: () => Promise<Surroundings>,
 ): Promise<CommandHelp | undefined> {
-  let loaded: Promise<Surroundings> | undefined;
-  const around = (): Promise<Surroundings> => (loaded ??= surroundings());
-  const help = await checkedAdvice(command, around);
-  if (!help) return undefined;
-  const fix = INCOMPLETE.test(help.fix ?? '') ? undefined : help.fix;
-  return withEffect(
-    { ...help, explanation: quoteCommands(help.explanation), fix },
-    command.commandLine,
-    await around(),
+  const { exitCode, isRunning } = finished;
+  const line = finished.commandLine.trim();
+  const output = stripVTControlCharacters(finished.output).replaceAll('\r\n', '\n');
+  // Without an exit status, the errors in a log must not be taken for the command's own.
+  const isLog =
+    /^(kubectl logs|journalctl|crictl logs|cat) /.test(line) && !ANY_ERROR.test(output.split('\n', 2).join('\n'));
+  const hasSucceeded = exitCode === 0 || (exitCode === undefined && !!finished.node && isLog);
+  if (exitCode === INTERRUPTED) return undefined;
+  let loaded: Promise<Command[]> | undefined;
+  const commands = () => (loaded ??= surroundings().then((around) => suspects(line, output, around)));
+
+  async function byRules(rules: Rules): Promise<[Command, CommandHelp] | undefined> {
+    for (const [id, rule] of Object.entries(rules)) {
+      if ((hasSucceeded && !rule.explainsSuccess) || (rule.program !== 'kubectl' && FROM_ELSEWHERE.test(output)))
+        continue;
+      if (!rule.when.test(output) || rule.typed?.test(line) === false) continue;
+      for (const command of await commands()) {
+        const help = isAbout(rule, command) && (await apply(rule, command));
+        if (help) return [command, checked({ ...help, reasons: [id, ...(help.reasons ?? [])] }, command.around)];
+      }
+    }
+    return undefined;
+  }
+
+  async function byValidator(): Promise<[Command, CommandHelp] | undefined> {
+    const isRefused = NON_ANSWER.test(output) || (!hasSucceeded && REFUSAL.test(output));
+    if (!isRefused || FROM_ELSEWHERE.test(output)) return undefined;
+    for (const command of await commands()) {
+      const problems = validate(command).filter((problem) => isConfirmed(problem, output));
+      if (problems.length > 0) return [command, correct(command, problems)];
+    }
+    return undefined;
+  }
+
+  const found = isRunning
+    ? await byRules(WHILE_RUNNING)
+    : ((await byRules(REFUSALS)) ?? (await byValidator()) ?? (await byRules(OTHERWISE)));
+  if (!found) return undefined;
+  const [command, advice] = found;
+  const help = keepingStepNames(command, advice);
+  const explanation = quoteCommands((isRunning ? '' : deletionNotice(command)) + help.explanation);
+  const cause = command.around.mayDiagnose ? help.cause : undefined;
+  const isUseless = help.fix === line || (!!command.around.node && help.fix?.startsWith('lab '));
+  return withEffect({ ...help, explanation, cause, fix: isUseless ? undefined : help.fix }, line, command.around);
+}
+
+/** The cluster may have changed since the command ran, not least through the command itself. */
+function isConfirmed(problem: Problem, output: string): boolean {
+  if (problem.type === 'name-taken') return /already exists|still in use/.test(output);
+  return (
+    !isAboutCluster(problem) ||
+    /not found|does not exist|no deployed|name is invalid|not valid for pod|unable to find|^No resources found in/im.test(
+      output,
+    )
   );
 }
 
-async function checkedAdvice(
-  command: FinishedCommand,
-  around: () => Promise<Surroundings>,
-): Promise<CommandHelp | undefined> {
-  let help = await firstAdvice(command, around);
-  for (let further = 0; help?.fix; further++) {
-    const output = errorOf(help.fix, await around());
-    if (!output) break;
-    const attempt = { ...command, commandLine: help.fix, output, exitCode: 1, isRunning: false };
-    const next = further < MAX_FURTHER_MISTAKES ? await firstAdvice(attempt, around) : undefined;
-    if (!next || help.explanation.includes(next.explanation)) return { ...help, fix: undefined };
-    help = { ...help, explanation: `${help.explanation} ${next.explanation}`, fix: next.fix };
-  }
-  return help;
-}
-
-/** Only the first command of a line is judged, because it may change what the later ones find. */
-function errorOf(line: string, around: Surroundings): string | undefined {
-  const [first] = parseCommandLine(line);
-  if (!first || first.others.some(({ raw }) => raw.startsWith('KUBECONFIG='))) return undefined;
-  // The shell may expand a word into anything, a namespace flag included.
-  if (/[$`]/.test(line)) return undefined;
-  return predictedError(new Failure(line, '', readInvocation(first), around));
-}
-
-/** The advice of the first rule that is sure. */
-async function firstAdvice(
-  command: FinishedCommand,
-  surroundings: () => Promise<Surroundings>,
-): Promise<CommandHelp | undefined> {
-  const line = command.commandLine.trim();
-  const output = stripVTControlCharacters(command.output).replaceAll('\r\n', '\n');
-  if (command.exitCode === INTERRUPTED) return undefined;
-  const parsed = parseCommandLine(line);
-  // A line of operators alone has no words, but the shell still complains about it.
-  const commands = parsed.length > 0 ? parsed : [{ words: [{ text: '', raw: '', start: 0, end: 0 }], others: [] }];
-  const calls = suspects(commands.map(readInvocation), output);
-  for (const rule of command.isRunning ? RUNNING_RULES : RULES) {
-    if (command.exitCode === 0 && !rule.explainsSuccess) continue;
-    if (rule.program !== 'kubectl' && CONTAINER_FAILED.test(output)) continue;
-    const match = rule.when.exec(output);
-    if (!match || rule.typed?.test(line) === false) continue;
-    for (const call of calls.filter(({ tool = 'shell' }) => (rule.program ?? tool) === tool)) {
-      const around = await surroundings();
-      const groups = match.slice(1).map((group) => group ?? '');
-      const failure = new Failure(line, output, call, around);
-      const advice = await rule.explain(failure, ...groups);
-      if (!advice) continue;
-      const help = keepingStepNames(failure, advice);
-      return {
-        topic: rule.topic,
-        mayBeIntended: rule.mayBeIntended,
-        ...help,
-        explanation: (command.isRunning ? '' : deletionNotice(failure)) + help.explanation,
-        fix: help.fix === line ? undefined : help.fix,
-      };
-    }
-  }
-  return undefined;
+/** A rule's fix may have a further mistake. Only its first command is judged, which may change what later ones find. */
+function checked(help: CommandHelp, around: Surroundings): CommandHelp {
+  const [first] = parseCommandLine(help.fix ?? '');
+  const fix = first && new Command(help.fix!, first, around);
+  const problems = fix ? validate(fix) : [];
+  if (!fix || problems.length === 0) return help;
+  const next = correct(fix, problems);
+  return {
+    ...help,
+    explanation: `${help.explanation} ${next.explanation}`,
+    fix: next.fix,
+    reasons: [...help.reasons!, ...next.reasons!],
+  };
 }
 
 /** The commands of a line, those first whose words the error repeats. */
-function suspects(calls: readonly Invocation[], output: string): Invocation[] {
+function suspects(line: string, output: string, around: Surroundings): Command[] {
   const errors = output.match(/^.*\b(error|not found|invalid)\b.*$/gim)?.join('\n') ?? '';
-  const mentions = ({ words }: Invocation): number =>
+  const mentions = ({ words }: Command): number =>
     words.filter(({ text }) => text.length > 1 && errors.includes(text)).length;
-  return calls.toSorted((a, b) => mentions(b) - mentions(a));
+  const parsed = parseCommandLine(line);
+  const commands = (parsed.length > 0 ? parsed : [NO_WORDS]).map((simple) => new Command(line, simple, around, output));
+  return commands.toSorted((a, b) => mentions(b) - mentions(a));
 }

@@ -1,4 +1,4 @@
-import { findSubcommand } from './tools.ts';
+import { findSubcommand } from './command/tools.ts';
 
 const ARGUMENT = String.raw`(?:-[\w-]+|[A-Z][A-Z_]+|[^\s"',]*[=/][^\s"']*?)`;
 const END = String.raw`(?=\.(?: |$))`;

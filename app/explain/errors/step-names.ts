@@ -1,6 +1,6 @@
 import { closest } from '../../base/text/similar.ts';
 import type { CommandHelp } from '../../contracts/explain/command-help.ts';
-import type { Failure } from './failure.ts';
+import type { Command } from './command/command.ts';
 
 const KINDS = ['Namespace', 'Deployment', 'Service', 'Pod', 'ConfigMap', 'Secret', 'StatefulSet', 'Job'];
 
@@ -10,10 +10,10 @@ const namesIn = (line: string): string[] => line.match(/[a-z\d][a-z\d-]*/g) ?? [
  * A command and the cluster can disagree because of an earlier mistake. When the command has the name that the open
  * step asks for, the cluster is wrong, and the command must not be "corrected" to match it.
  */
-export function keepingStepNames(failure: Failure, help: CommandHelp): CommandHelp {
-  const { stepNames, objects } = failure.around;
-  if (!help.fix || failure.call.command === 'delete') return help;
-  const [typed, offered] = [namesIn(failure.line), namesIn(help.fix)];
+export function keepingStepNames(command: Command, help: CommandHelp): CommandHelp {
+  const { stepNames, objects } = command.around;
+  if (!help.fix || command.verb === 'delete') return help;
+  const [typed, offered] = [namesIn(command.line), namesIn(help.fix)];
   const wanted = stepNames.find((name) => typed.includes(name) && !offered.includes(name));
   if (!wanted) return help;
   const added = offered.filter((name) => !typed.includes(name) && !stepNames.includes(name));
@@ -26,7 +26,7 @@ export function keepingStepNames(failure: Failure, help: CommandHelp): CommandHe
       explanation: `This step needs the name ${wanted}, but you have a ${kind} ${misspelled}. An object cannot be renamed, so create it again as ${wanted}.`,
       fix: kind === 'Namespace' ? `kubectl create namespace ${wanted}` : undefined,
     };
-  if (failure.flag('namespace')?.value !== wanted || !added.some((name) => kindOf(name) === 'Namespace')) return help;
+  if (command.flag('namespace')?.value !== wanted || !added.some((name) => kindOf(name) === 'Namespace')) return help;
   return {
     ...help,
     explanation: `${help.explanation} This step works in ${wanted}, so create it there.`,

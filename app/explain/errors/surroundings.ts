@@ -4,12 +4,14 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { decodeText } from '../../base/yaml/decode-text.ts';
 import { readYaml } from '../../base/yaml/read-yaml.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
-import type { FinishedCommand } from '../../contracts/explain/command-help.ts';
+import type { FinishedCommand, ShellDialect } from '../../contracts/explain/command-help.ts';
+import type { PartView } from '../../contracts/ipc/map.ts';
 import type { SchemaSource } from '../../manifest/schema.ts';
 import type { ServedKind } from '../objects/kinds.ts';
 import type { Explanations } from '../explanations.ts';
 import type { ObjectSource } from '../objects/object-source.ts';
 import { ClusterSchemas } from '../schemas/cluster-schemas.ts';
+import { shellOf } from './command/shells.ts';
 
 /** What is known about the place where a command ran. */
 export interface Surroundings {
@@ -17,6 +19,10 @@ export interface Surroundings {
   readonly kinds: readonly ServedKind[];
   readonly objects: Pick<ObjectSource, 'list' | 'knows' | 'cells'>;
   readonly schemas: SchemaSource;
+  readonly shell: ShellDialect;
+  /** The node in whose shell the command ran. */
+  readonly node: string | undefined;
+  /** There are none on a node. */
   readonly files: Files;
   readonly kubeconfig: KubeconfigFacts;
   /** The kubeconfig's current context is on this cluster. */
@@ -26,7 +32,8 @@ export interface Surroundings {
   readonly mayDiagnose: boolean;
   /** What the open steps' checks call by name. */
   readonly stepNames: readonly string[];
-  readonly components: readonly { readonly id: string; readonly running: boolean }[];
+  /** `hasEnded`: it stopped with its container, so `lab component start` cannot help. */
+  readonly components: readonly (PartView & { readonly hasEnded: boolean })[];
   /** On a real cluster, the objects that the open workspace created. Undefined where all objects are its own. */
   ownedUids(): Promise<ReadonlySet<string> | undefined>;
 }
@@ -43,14 +50,14 @@ const CLUSTER_WAIT_MS = 10_000;
 
 /** Files as seen from the command's folder. What cannot be read counts as missing. */
 export class Files {
-  readonly #cwd: string;
+  readonly #cwd: string | undefined;
 
-  constructor(cwd: string) {
+  constructor(cwd: string | undefined) {
     this.#cwd = cwd;
   }
 
   absolute(name: string): string {
-    return path.resolve(this.#cwd, name);
+    return this.#cwd === undefined ? '' : path.resolve(this.#cwd, name);
   }
 
   exists(name: string): boolean {
@@ -129,8 +136,17 @@ export async function surroundingsOf(
   const files = new Files(command.cwd ?? '.');
   const chosenFile = /(?:--kubeconfig[= ]|\bKUBECONFIG=)([^\s'"$]+)/.exec(command.commandLine)?.[1];
   const chosenContext = /--(?:kube-)?context[= ]([^\s'"$]+)/.exec(command.commandLine)?.[1];
-  const kubeconfig = readKubeconfig(files, chosenFile ?? command.kubeconfig ?? cluster.kubeconfigPath, chosenContext);
-  const usesThisCluster = kubeconfig.server === readKubeconfig(files, cluster.kubeconfigPath).server;
+  const { server } = readKubeconfig(files, cluster.kubeconfigPath);
+  // ssh also reaches machines that are not in this cluster.
+  const isOwnNode = cluster
+    .capability('components')
+    ?.list()
+    .some(({ id }) => id === `kubelet/${command.node}`);
+  const kubeconfig = command.node
+    ? { server: isOwnNode ? server : undefined, namespace: 'default', contexts: [] }
+    : readKubeconfig(files, chosenFile ?? command.kubeconfig ?? cluster.kubeconfigPath, chosenContext);
+  const usesThisCluster = kubeconfig.server === server;
+  const hasEnded = (id: string): boolean => cluster.capability('diagnostics')?.endedWithContainer(id) ?? false;
   const components = cluster.capability('components')?.list() ?? [];
   const isApiUp = !components.some(({ id, running }) => (id === 'kube-apiserver' || id === 'etcd') && !running);
   if (usesThisCluster && isApiUp) await orNothing(cache.sync());
@@ -143,13 +159,15 @@ export async function surroundingsOf(
       kinds: async () => (usesThisCluster && isApiUp ? orNothing(schemas.kinds()) : undefined),
       schemaOf: async (kind) => (usesThisCluster && isApiUp ? orNothing(schemas.schemaOf(kind)) : undefined),
     },
-    files,
+    shell: command.shell ?? shellOf(command.output),
+    node: command.node,
+    files: command.node ? new Files(undefined) : files,
     kubeconfig,
     usesThisCluster,
     isTimePaused: cluster.capability('time')?.state.paused ?? false,
     mayDiagnose,
     stepNames: command.stepNames ?? [],
-    components: mayDiagnose ? components : [],
+    components: mayDiagnose ? components.map((one) => ({ ...one, hasEnded: !one.running && hasEnded(one.id) })) : [],
     ownedUids: () => ownedUids(cluster),
   };
 }

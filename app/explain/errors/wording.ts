@@ -10,7 +10,7 @@ export const pluralOf = (kind: string): string =>
   kind === 'Endpoints' ? kind : kind.replace(/(?<![aeiou])y$/, 'ie').replace(/s$/, 'se') + 's';
 
 export const existingNames = (names: readonly string[]): string =>
-  ` ${names.length === 1 ? 'The only one is' : 'The existing ones are'} ${listOf(names)}.`;
+  `${names.length === 1 ? 'The only one is' : 'The existing ones are'} ${listOf(names)}.`;
 
 export const didYouMean = (similar: string | undefined): string => (similar ? ` Did you mean ${similar}?` : '');
 

@@ -24,6 +24,10 @@
   onDestroy(() => help.dispose());
   const model = $derived(terminals.activeTab?.find(({ id }) => id === help.shown?.terminal));
   const shown = $derived(isOn && model ? help.shown : undefined);
+  /** The advice whose cause the learner has asked for. */
+  let revealed = $state.raw<ShownHelp>();
+  /** While a step is open, finding the cause may be that step. */
+  const isCauseShown = $derived(openSteps.length === 0 || revealed === shown);
 
   function type(text: string): void {
     if (model) model.pending = { text, run: false };
@@ -36,6 +40,11 @@
     help.dismiss();
   }
 
+  function reveal(advice: ShownHelp): void {
+    revealed = advice;
+    terminals.focus(model);
+  }
+
   function dismiss(): void {
     terminals.focus(model);
     help.dismiss();
@@ -44,10 +53,10 @@
 
 <div role="status" aria-label="Help with the last command">
   {#if shown}
-    {@const { explanation, fix, location, topic, unsavedFile } = shown}
+    {@const { explanation, cause, fix, location, topic, unsavedFile } = shown}
     <div class="help">
       <div class="advice">
-        <p>{explanation}</p>
+        <p>{explanation} {isCauseShown ? cause : ''}</p>
         {#if unsavedFile}
           <button type="button" class="link" onclick={() => notices.attempt(() => saveAndType(shown))}>
             Save, and type the command again
@@ -56,6 +65,9 @@
           <button type="button" class="fix" title="Type it into the terminal, without Enter" onclick={() => type(fix)}>
             {fix}
           </button>
+        {/if}
+        {#if cause && !isCauseShown}
+          <button type="button" class="link" onclick={() => reveal(shown)}>Hint: show the cause</button>
         {/if}
         {#if location}
           <button

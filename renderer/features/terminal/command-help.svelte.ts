@@ -139,7 +139,8 @@ export class CommandHelpState {
     try {
       const stepNames = this.#sources.stepNames();
       const help = await this.#sources.bridge.request('help:explain', { ...command, cwd, kubeconfig, stepNames });
-      const unsavedFile = command.isRunning ? undefined : await this.#sources.unsavedFileOf(command.commandLine, cwd);
+      const unsavedFile =
+        command.isRunning || command.node ? undefined : await this.#sources.unsavedFileOf(command.commandLine, cwd);
       if (turn !== this.#turn) return;
       if (unsavedFile) {
         const explanation = `${unsavedFile} has unsaved changes, so this command read the older text.`;

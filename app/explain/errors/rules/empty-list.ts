@@ -1,148 +1,89 @@
-import type { CommandHelp } from '../../../contracts/explain/command-help.ts';
-import type { KubeObject } from '../../../contracts/k8s/index.ts';
-import { findKind } from '../../objects/kinds.ts';
-import { replaceValue, type Failure, type Rule } from '../failure.ts';
 import { closest } from '../../../base/text/similar.ts';
-import { namesOf, objectsHere } from '../targets.ts';
-import { didYouMean, listOf, pluralOf } from '../wording.ts';
+import type { KubeObject } from '../../../contracts/k8s/index.ts';
+import type { Command } from '../command/command.ts';
+import { listing, objectsHere, objectsOf } from '../command/targets.ts';
+import { listOf, pluralOf } from '../wording.ts';
+import { group, type Advice, type Rules } from './rule.ts';
 
 /** Every cluster has objects in these, and the learner is not looking for them. */
 const SYSTEM_NAMESPACE = /^kube-|-system$|^local-path-storage$|^orrery-gateway$/;
 
-function misspelledLabel(failure: Failure, kind: string): CommandHelp | undefined {
-  const flag = failure.flag('selector');
-  const labels = objectsHere(failure, kind).flatMap(({ metadata }) =>
-    Object.entries(metadata.labels ?? {}).map((pair) => pair.join('=')),
+const labelsOf = ({ metadata }: KubeObject): string[] =>
+  Object.entries(metadata.labels ?? {}).map((pair) => pair.join('='));
+const selected = (command: Command): string[] => command.flag('selector')?.value?.split(',') ?? [];
+
+function kindListed(command: Command): string | undefined {
+  if (!/^(get|describe|delete|logs)$/.test(command.verb) || command.flag('field-selector', 'all-namespaces'))
+    return undefined;
+  return command.kindOf(command.verb === 'logs' ? 'pods' : command.args[0]?.text.replace(/^all$/, 'pods'))?.kind;
+}
+
+function elsewhere(command: Command): Advice {
+  const [kind, pairs] = [kindListed(command), selected(command)];
+  // Whoever names a namespace means it.
+  if (!kind || kind === 'Event' || command.verb === 'delete' || command.flag('namespace', 'sort-by')) return undefined;
+  const matching = objectsOf(command, kind).filter((one) => pairs.every((pair) => labelsOf(one).includes(pair)));
+  const all = [...new Set(matching.map(({ metadata }) => metadata.namespace ?? ''))];
+  const others = all.filter((namespace) => pairs.length > 0 || !SYSTEM_NAMESPACE.test(namespace));
+  if (!others[0] || all.includes(command.namespace)) return undefined;
+  return {
+    explanation: `This command looked only in namespace ${command.namespace}. There are ${pairs[0] ? 'matching ' : ''}${pluralOf(kind)} in namespace ${listOf(others)}.`,
+    fix: command.edited(others[1] ? command.append('-A') : command.useNamespace(others[0])),
+  };
+}
+
+function absentLabel(command: Command): Advice {
+  const [kind, flag, pairs] = [kindListed(command), command.flag('selector'), selected(command)];
+  const labels = kind ? [...new Set(objectsHere(command, kind).flatMap(labelsOf))].sort() : [];
+  const withKey = (key: string): string[] => labels.filter((label) => label.startsWith(`${key}=`));
+  const absent = pairs.find(
+    (pair) => /^[\w./-]+(=[\w.-]+)?$/.test(pair) && !labels.includes(pair) && !withKey(pair)[0],
   );
-  const pairs = flag?.value?.split(',') ?? [];
-  const keys = pairs.flatMap((pair) => /^[\w./-]+(?==)/.exec(pair)?.[0] ?? []);
-  const twice = new Set(pairs).size === pairs.length && keys.find((key, at) => keys.indexOf(key) < at);
+  const twice = pairs
+    .map((pair) => pair.split('=')[0]!)
+    .find((key, at, keys) => /\w$/.test(key) && keys.indexOf(key) < at);
   if (twice)
-    return {
-      explanation: `A comma means "and", and no ${kind} has two values for ${twice}. For either value, write: -l "${twice} in (A,B)"`,
-    };
-  const absent = pairs.filter((pair) => !labels.includes(pair));
-  const meant = absent.map((pair) => meantLabel(pair, labels));
-  if (!flag) return undefined;
-  if (!meant[0]) return absentLabel(failure, kind, absent[0], labels);
-  const corrected = pairs.map((pair) => meant[absent.indexOf(pair)] ?? pair);
-  return {
-    explanation: `No ${kind} has the label ${listOf(
-      absent.filter((_, at) => meant[at]),
-      'or',
-    )}.${didYouMean(listOf(meant.filter((label) => label !== undefined)))}`,
-    fix: failure.edited(replaceValue(flag, corrected.join(','))),
-  };
-}
-
-/** Nothing is near enough to be a misspelling, so this says what there is. */
-function absentLabel(
-  failure: Failure,
-  kind: string,
-  typed: string | undefined,
-  labels: readonly string[],
-): CommandHelp | undefined {
-  const [, key = '', value] = /^([\w./-]+)(?:=([\w.-]+))?$/.exec(typed ?? '') ?? [];
-  const sameKey = [...new Set(labels.filter((label) => label.startsWith(`${key}=`)))].sort();
-  if (!key || labels.length === 0 || (!value && sameKey.length > 0)) return undefined;
-  const flag = failure.flag('selector')!;
-  const withValue = (text: string): string | undefined => labels.find((label) => label.endsWith(`=${text}`));
-  const whole = value ? undefined : withValue(key);
-  if (whole)
-    return {
-      explanation: `No ${kind} has a label with the key ${key}. A selector needs the key and the value: ${whole}.`,
-      fix: failure.edited(
-        replaceValue(
-          flag,
-          flag
-            .value!.split(',')
-            .map((one) => withValue(one) ?? one)
-            .join(','),
-        ),
-      ),
-    };
-  return {
-    explanation:
-      sameKey.length > 0
-        ? `No ${kind} has the label ${typed}. With that key, there ${sameKey.length === 1 ? 'is' : 'are'} only ${listOf(sameKey)}.`
-        : `No ${kind} has a label with the key ${key}.`,
-    fix: `kubectl get ${pluralOf(kind).toLowerCase()}${failure.namespaceFlag()} --show-labels`,
-  };
-}
-
-function meantLabel(typed: string, labels: readonly string[]): string | undefined {
-  if (!/^[\w./-]+=[\w.-]+$/.test(typed)) return undefined;
-  const [key = '', value] = typed.split('=');
+    return `A comma means "and", and no object has two values for ${twice}. For either value, write: -l "${twice} in (A,B)"`;
+  if (!kind || !flag || !absent || labels.length === 0) return undefined;
+  const [key = '', value = key] = absent.split('=');
   // v1 and v2 are different values, not misspellings.
-  const unnumbered = labels.filter((label) => label.replaceAll(/\d/g, '') !== typed.replaceAll(/\d/g, ''));
-  const similar = closest(typed, unnumbered);
-  const isKeyUsed = labels.some((label) => label.startsWith(`${key}=`));
-  const underOtherKey = isKeyUsed ? undefined : labels.find((label) => label.endsWith(`=${value}`));
-  return similar && similar.split('=')[1]!.length >= 4 ? similar : underOtherKey;
+  const unnumbered = labels.filter(
+    (label) => label.replaceAll(/\d/g, '') !== absent.replaceAll(/\d/g, '') && !/=.{0,3}$/.test(label),
+  );
+  const meant =
+    closest(absent, unnumbered) ?? (withKey(key)[0] ? undefined : labels.find((label) => label.endsWith(`=${value}`)));
+  const said = `No ${kind} has the label ${absent}.`;
+  if (meant)
+    return {
+      explanation: `${said} Did you mean ${meant}?`,
+      fix: command.edited(command.setValue(flag, flag.value!.replace(absent, meant))),
+    };
+  return {
+    explanation: withKey(key)[0] ? `${said} That key has only ${listOf(withKey(key))}.` : said,
+    fix: `${listing(command, kind)} --show-labels`,
+  };
 }
 
-export const emptyList: Rule[] = [
+/** Nobody refused, but the list is empty. */
+export const EMPTY_LIST: Rules = group(
+  { program: 'kubectl', explainsSuccess: true, when: /^No resources found(?: in \S+ namespace\.)?\s*$/ },
   {
-    when: /^No resources found\s*$/,
-    program: 'kubectl',
-    explainsSuccess: true,
-    explain(failure) {
-      const kind = findKind(failure.around.kinds, failure.call.args[0]?.text ?? '')?.kind;
-      return kind && !failure.flag('all-namespaces') ? misspelledLabel(failure, kind) : undefined;
+    'empty-while-paused': {
+      say: (command) =>
+        command.around.isTimePaused &&
+        kindListed(command) === 'Pod' &&
+        !objectsHere(command, 'Pod')[0] &&
+        objectsHere(command, 'Deployment').length > 0 &&
+        'Time is paused, so no controller creates Pods.',
+      fix: 'lab clock resume',
+    },
+    'empty-namespace': { say: elsewhere },
+    'empty-selection': { say: absentLabel },
+    'empty-sort': {
+      when: /^No resources found|couldn't find any field with path/,
+      typed: /--sort-by[= ]\w+(?: |$)/,
+      topic: 'jsonpath',
+      say: '--sort-by takes a whole path, such as .metadata.name.',
     },
   },
-  {
-    when: /^No resources found in (\S+) namespace\.\s*$/,
-    program: 'kubectl',
-    explainsSuccess: true,
-    explain(failure, namespace) {
-      const { around, call } = failure;
-      const type =
-        call.command === 'logs' ? 'pods' : /^(get|describe)$/.test(call.command) ? call.args[0]?.text : undefined;
-      const kind = findKind(around.kinds, type === 'all' ? 'pods' : (type ?? ''))?.kind;
-      const namespaces = namesOf(around.objects.list('Namespace'));
-      if (!kind || namespaces.length === 0 || failure.flag('field-selector')) return undefined;
-      if (!namespaces.includes(namespace)) {
-        const meant = closest(namespace, namespaces);
-        return {
-          explanation: `There is no namespace ${namespace}.${didYouMean(meant)}`,
-          fix: meant ? failure.edited(failure.useNamespace(meant)) : 'kubectl get namespaces',
-        };
-      }
-      if (
-        kind === 'Pod' &&
-        around.isTimePaused &&
-        objectsHere(failure, 'Deployment').length > 0 &&
-        objectsHere(failure, kind).length === 0
-      )
-        return { explanation: 'Time is paused, so no controller creates Pods.', fix: 'lab clock resume' };
-      const pairs =
-        failure
-          .flag('selector')
-          ?.value?.split(',')
-          .map((pair) => pair.split('=')) ?? [];
-      const matches = ({ metadata }: KubeObject): boolean =>
-        pairs.every(([key = '', value]) => value && metadata.labels?.[key] === value);
-      if (objectsHere(failure, kind).some(matches))
-        return (
-          failure.flag('sort-by') && {
-            explanation: 'No object has the field to sort by. --sort-by takes a whole path, such as .metadata.name.',
-            topic: 'jsonpath',
-          }
-        );
-      const found = around.objects
-        .list(kind)
-        .filter(matches)
-        .map(({ metadata }) => metadata.namespace ?? '');
-      const elsewhere = [...new Set(found)].filter(
-        (other) => other !== namespace && (pairs.length > 0 || !SYSTEM_NAMESPACE.test(other)),
-      );
-      // Whoever names a namespace means it.
-      if (!elsewhere[0] || failure.flag('namespace') || kind === 'Event') return misspelledLabel(failure, kind);
-      return {
-        explanation: `This command looked only in namespace ${namespace}. There are ${pairs.length > 0 ? 'matching ' : ''}${pluralOf(kind)} in namespace ${listOf(elsewhere)}.`,
-        fix: failure.edited(elsewhere.length === 1 ? failure.useNamespace(elsewhere[0]) : failure.append('-A')),
-      };
-    },
-  },
-];
+);

@@ -1,282 +1,275 @@
+import path from 'node:path';
 import { isScalar, visit } from 'yaml';
+import { closest } from '../../../base/text/similar.ts';
 import type { CommandHelp } from '../../../contracts/explain/command-help.ts';
 import { findCause } from '../../../manifest/cause.ts';
 import { placeInWords } from '../../../manifest/field-paths.ts';
 import { keyName, kindOf, manifestsOf, parseDocuments, positionAt } from '../../../manifest/manifest.ts';
 import { findProblems } from '../../../manifest/problems.ts';
-import type { Failure, Rule } from '../failure.ts';
-import { fieldPaths, similarFieldPaths } from '../field-paths.ts';
-import { listOf, withArticle } from '../wording.ts';
-import { helpAt, manifestSources, type ManifestSource } from '../manifest-sources.ts';
-import { closest } from '../../../base/text/similar.ts';
+import { replace, type Command } from '../command/command.ts';
+import { fieldPaths, similarFieldPaths } from '../command/field-paths.ts';
+import { fileMeant } from '../command/files.ts';
+import { helpAt, helpAtLine, manifestSources, type ManifestSource } from '../command/manifest-sources.ts';
+import { didYouMean, listOf, withArticle } from '../wording.ts';
+import { group, type Advice, type Rules } from './rule.ts';
 
-const UNREADABLE = /error converting YAML|error parsing|failed to parse|invalid Yaml document separator/;
-const REJECTED =
-  /cannot unmarshal|unknown field|unrecognized type|error validating|no matches for kind|cannot be handled as|unable to decode|resource name may not be empty|cannot restore|field not declared in schema|failed to create typed patch|error when (?:applying|creating) patch|must be of type|expected a (?:slice|map)|invalid object to validate|request is invalid: patch/;
-
-async function textMistake(failure: Failure, source: ManifestSource): Promise<CommandHelp | undefined> {
-  const cause = await findCause(source.text, failure.around.schemas);
+async function textMistake(command: Command, source: ManifestSource): Promise<CommandHelp | undefined> {
+  const cause = await findCause(source.text, command.around.schemas);
   if (!cause) return undefined;
   if (cause.offset === undefined) return { explanation: `${source.file ?? 'The manifest'}: ${cause.message}` };
-  return helpAt(failure, source, cause.offset, cause.message);
+  return helpAt(command, source, cause.offset, cause.message);
 }
 
-function missingHeader(failure: Failure, source: ManifestSource): CommandHelp | undefined {
+function missingHeader(command: Command, source: ManifestSource): CommandHelp | undefined {
   for (const manifest of parseDocuments(source.text).flatMap(manifestsOf)) {
-    const required = ['apiVersion', 'kind', 'metadata'];
-    const missing = required.find((name) => !manifest.has(name));
-    const misspelled = missing && manifest.items.find(({ key }) => closest(keyName(key), [missing]));
-    if (misspelled)
-      return helpAt(
-        failure,
-        source,
-        misspelled.key.range[0],
-        `"${keyName(misspelled.key)}" must be spelled exactly "${missing}".`,
+    const at = (message: string, offset = manifest.range[0]) => helpAt(command, source, offset, message);
+    const missing = ['apiVersion', 'kind', 'metadata'].find((name) => !manifest.has(name));
+    const key = missing && manifest.items.find((item) => closest(keyName(item.key), [missing]))?.key;
+    if (key) return at(`"${keyName(key)}" must be spelled exactly "${missing}".`, key.range[0]);
+    if (missing && manifest.items.length === 1 && manifest.has('spec'))
+      return at(
+        'This is a part of an object, not a whole manifest. As a patch, it needs: kubectl patch TYPE NAME --patch-file FILE',
       );
-    if (missing)
-      return helpAt(
-        failure,
-        source,
-        manifest.range[0],
-        `This object has no ${missing}. Every manifest needs apiVersion, kind and metadata.name.`,
-      );
-    if (
-      failure.output.includes('name may not be empty') &&
-      !manifest.hasIn(['metadata', 'name']) &&
-      !manifest.has('name')
-    )
-      return helpAt(failure, source, manifest.range[0], `This ${kindOf(manifest).kind} has no metadata.name.`);
+    if (missing) return at(`This object has no ${missing}. Every manifest needs apiVersion, kind and metadata.name.`);
+    const hasName = manifest.hasIn(['metadata', 'name']) || manifest.has('name');
+    if (!hasName && command.output.includes('name may not be empty'))
+      return at(`This ${kindOf(manifest).kind} has no metadata.name.`);
   }
   return undefined;
 }
 
 /** What the editor underlines. */
-async function schemaProblem(failure: Failure, source: ManifestSource): Promise<CommandHelp | undefined> {
-  const { schemas } = failure.around;
+async function schemaProblem(command: Command, source: ManifestSource): Promise<CommandHelp | undefined> {
+  const { schemas } = command.around;
   const problems = await findProblems(source.text, schemas);
-  const isAboutKind = /no matches for kind|no kind "/.test(failure.output);
+  const isAboutKind = /no matches for kind|no kind "/.test(command.output);
   const problem = problems.find(({ severity, subject }) => (isAboutKind ? subject === 'kind' : severity === 'error'));
   if (!problem) return undefined;
   const position = problem.subject === 'value' ? await positionAt(source.text, problem.from, schemas) : undefined;
   const name = position && keyName(position.key);
   if (position && name === 'matchLabels' && kindOf(position.manifest).kind === 'Service')
     return helpAt(
-      failure,
+      command,
       source,
       problem.from,
       'A Service has no matchLabels. Put the labels directly under selector.',
     );
   const field = name ? `Fix the field "${name}". ` : '';
   const unknown = problem.unplacedField;
-  const place = unknown ? ` ${await placeOf(failure, source, problem.from, unknown)}` : '';
-  return helpAt(failure, source, problem.from, field + problem.message + place);
+  const place = unknown ? ` ${await placeOf(command, source, problem.from, unknown)}` : '';
+  return helpAt(command, source, problem.from, field + problem.message + place);
 }
 
-/** The API server's message has the path that leads to the unknown field. */
-function listedBy({ output }: Failure, kind: string | undefined, name: string): string {
-  const path = [...output.matchAll(/unknown field "([\w.[\]]+)"/g)].find(([, one]) => one!.endsWith(`.${name}`))?.[1];
-  if (!kind || !path) return '';
-  const parent = path.slice(0, -name.length - 1).replaceAll(/\[\d+\]/g, '');
-  return ` "kubectl explain ${kind.toLowerCase()}.${parent}" lists the fields of that place.`;
-}
-
-async function placeOf(failure: Failure, source: ManifestSource, offset: number, name: string): Promise<string> {
+async function placeOf(command: Command, source: ManifestSource, offset: number, name: string): Promise<string> {
   const manifest = parseDocuments(source.text)
     .flatMap(manifestsOf)
     .findLast(({ range }) => range[0] <= offset);
   const kind = manifest && kindOf(manifest).kind;
-  const all = kind ? await fieldPaths(failure.around, kind, name) : [];
-  const usual = all.filter((path) => !/(initContainers|ephemeralContainers|volumes)\./.test(path));
+  const all = kind ? await fieldPaths(command.around, kind, name) : [];
+  const usual = all.filter((one) => !/(initContainers|ephemeralContainers|volumes)\./.test(one));
   const paths = usual.length > 0 ? usual : all;
   const label = paths.length === 0 && /^[a-z]+$/.test(name) ? ' If it is a label, it belongs under "labels".' : '';
-  const [similar, ...others] = kind && paths.length === 0 ? await similarFieldPaths(failure.around, kind, name) : [];
+  const [similar, ...others] = kind && paths.length === 0 ? await similarFieldPaths(command.around, kind, name) : [];
   if (similar && others.length === 0)
     return `Did you mean "${similar.replace(/.*\./, '')}"? That belongs ${placeInWords(similar)}.`;
   return kind && paths.length > 0 && paths.length <= 2
     ? `In ${withArticle(kind)}, it belongs ${listOf(paths.map(placeInWords), 'or')}.`
-    : `Check its spelling and its indentation.${label || listedBy(failure, kind, name)}`;
+    : `Check its spelling and its indentation.${label}`;
 }
 
-function badScalar(
-  failure: Failure,
-  source: ManifestSource,
-  find: (path: string, value: string) => string | undefined,
-): CommandHelp | undefined {
-  let help: CommandHelp | undefined;
-  for (const document of parseDocuments(source.text)) {
-    visit(document, {
-      Pair(_, { key, value }, ancestors) {
-        if (!isScalar(value)) return;
-        const path = [...ancestors.flatMap((node) => ('key' in node ? keyName(node.key) : [])), keyName(key)].join('.');
-        const message = find(path, value.source ?? '');
-        if (message) help ??= helpAt(failure, source, value.range?.[0] ?? 0, message);
-      },
-    });
-  }
-  return help;
+/** Tries each way to find the mistake in each manifest that the command read. */
+function inManifests(...ways: ((command: Command, source: ManifestSource) => Promise<Advice> | Advice)[]) {
+  return async (command: Command): Promise<Advice> => {
+    for (const source of manifestSources(command))
+      for (const way of ways) {
+        const advice = await way(command, source);
+        if (advice) return advice;
+      }
+    return undefined;
+  };
 }
 
-async function firstOf(
-  failure: Failure,
-  explain: (source: ManifestSource) => Promise<CommandHelp | undefined> | CommandHelp | undefined,
-): Promise<CommandHelp | undefined> {
-  for (const source of manifestSources(failure)) {
-    const help = await explain(source);
-    if (help) return help;
-  }
-  return undefined;
+/** For errors that name no place: advice at the first value that `judge` has something to say about. */
+function atValue(judge: (field: string, value: string) => string | false) {
+  return inManifests((command, source) => {
+    let help: CommandHelp | undefined;
+    for (const document of parseDocuments(source.text))
+      visit(document, {
+        Pair(_, { key, value }, ancestors) {
+          const field = [...ancestors.flatMap((node) => ('key' in node ? keyName(node.key) : [])), keyName(key)].join(
+            '.',
+          );
+          const message = isScalar(value) && judge(field, value.source ?? '');
+          if (message) help ??= helpAt(command, source, value.range?.[0] ?? 0, message);
+        },
+      });
+    return help;
+  });
+}
+
+const atText = (pattern: RegExp, message: string) => (command: Command) => helpAtLine(command, pattern, message);
+
+/** Advice at the line of the kustomization that has this text. */
+function inKustomization(command: Command, text: string, message: (folder: string) => string): Advice {
+  const folder = command.flag('kustomize')?.value ?? command.args[0]?.text ?? '.';
+  const file = path.posix.join(folder, 'kustomization.yaml');
+  const source = { file, text: command.around.files.read(file) ?? '' };
+  return source.text.includes(text)
+    ? helpAt(command, source, source.text.indexOf(text), message(folder))
+    : message(folder);
 }
 
 const QUANTITY = /^[+-]?[\d.]+([KMGTPE]i|[numkMGTPE]|[eE][+-]?\d+)?$/;
-const QUANTITY_ADVICE = 'Write memory and storage like 128Mi or 1Gi, and CPU like 500m or 0.5.';
+const QUANTITIES = 'Write memory and storage like 128Mi or 1Gi, and CPU like 500m or 0.5.';
+const badQuantity = atValue(
+  (field, value) =>
+    /(requests|limits|capacity|hard)\.|sizeLimit$/.test(field) &&
+    !QUANTITY.test(value) &&
+    `${value} is not a quantity. ${QUANTITIES}`,
+);
 
-/** The parser reports these without a line: its message, the text that causes it, and what to do. */
-const UNPLACED: readonly (readonly [RegExp, RegExp, string])[] = [
-  [
-    /unknown anchor/,
-    /(?<=[:,-] +|\[)\*\w/,
-    'YAML reads * as a reference to an anchor, and there is no such anchor. Put the value in quotes.',
-  ],
-  [/map merge requires/, /<<:/, '<< merges a map, so its value must be one, or a reference such as *name.'],
-  [
-    /control characters are not allowed/,
-    /[^\P{Cc}\t\n\r]/u,
-    'This line has an invisible control character, such as a colour code. Type the line again.',
-  ],
-  [
-    /found unknown escape character/,
-    /"[^"\n]*\\[^"\\nrt]/,
-    'In double quotes, a backslash starts an escape. Use single quotes, or write two backslashes.',
-  ],
-  [
-    /unexpected GroupVersion string/,
-    /^apiVersion: \S*\/\S*\//m,
-    'apiVersion has at most one slash, as in v1 or apps/v1.',
-  ],
-];
-
-const rules: Rule[] = [
-  ...UNPLACED.map(([when, cause, message]): Rule => ({
-    when,
-    explain: (failure) =>
-      firstOf(failure, (source) => {
-        const index = source.text.search(cause);
-        return index < 0 ? undefined : helpAt(failure, source, index, message);
+/** kubectl or the API server could not read a file. */
+export const MANIFEST_FILES: Rules = group(
+  { program: 'tool', topic: 'yaml-errors' },
+  {
+    'chart-as-manifest': {
+      when: /error validating "(?:(.*)\/)?Chart\.yaml"/,
+      say: (command, folder = '') => ({
+        explanation: 'This is a Helm chart, not a folder of manifests. Install it with helm.',
+        fix: `helm install my-release ${command.quote(`./${folder}`)}${command.namespaceFlag()}`,
       }),
-  })),
-  {
-    when: UNREADABLE,
-    explain: (failure) =>
-      firstOf(
-        failure,
-        async (source) => (await textMistake(failure, source)) ?? (await schemaProblem(failure, source)),
-      ),
-  },
-  {
-    when: /quantities must match the regular expression|unable to parse quantity's suffix/,
-    explain: async (failure) =>
-      (await firstOf(failure, (source) =>
-        badScalar(failure, source, (path, value) =>
-          /(requests|limits|capacity|hard)\.|sizeLimit$/.test(path) && !QUANTITY.test(value)
-            ? `${value} is not a quantity. ${QUANTITY_ADVICE}`
-            : undefined,
+    },
+    'kustomization-as-manifest': {
+      when: /no matches for kind "Kustomization"|error validating "(?:.*\/)?kustomization\.ya?ml"/,
+      say(command) {
+        const flag = command.flag('filename');
+        const folder = flag?.value?.replace(/\/?kustomization\.ya?ml$/, '') || '.';
+        const fix = flag && command.edited(replace(flag.word, `-k ${command.quote(folder)}`, flag.valueWord));
+        return { explanation: 'A kustomization is not an object of the cluster. Apply its folder with -k.', fix };
+      },
+    },
+    'kustomization-resource': {
+      when: /accumulating resources from '(.+?)'.*(?:no such file|cannot find)/,
+      say: (command, entry) =>
+        inKustomization(command, entry, (folder) => {
+          const meant = fileMeant(command.around.files, `${folder}/${entry}`);
+          return `The kustomization lists ${entry}, which does not exist. Paths start at its own folder.${didYouMean(meant && path.posix.relative(folder, meant))}`;
+        }),
+    },
+    'kustomization-field': {
+      when: /invalid Kustomization: .*unknown field "(\w+)"/,
+      say: (command, field) =>
+        inKustomization(
+          command,
+          field,
+          () => `A kustomization has no field ${field} here. Check its spelling and its indentation.`,
         ),
-      )) ?? { explanation: `A quantity has a unit that Kubernetes does not know. ${QUANTITY_ADVICE}` },
-  },
-  {
-    when: /illegal base64 data/,
-    explain: (failure) =>
-      firstOf(failure, (source) =>
-        badScalar(failure, source, (path, value) =>
-          path.startsWith('data.') && !(/^[\w+/]*=*$/.test(value) && value.length % 4 === 0)
-            ? `The value of ${path} is not base64. Encode it, or put plain text under stringData.`
-            : undefined,
+    },
+    'no-kustomization': {
+      when: /unable to find one of 'kustomization.yaml'|must build at directory/,
+      say: 'Kustomize needs a folder that contains a kustomization.yaml. Plain manifests are applied with -f.',
+    },
+    'no-objects': {
+      when: /no objects passed to|recognized file extensions/,
+      say: (command) =>
+        command.flag('selector')
+          ? 'A selector adds no label. It picks the objects in the file that have it, and none does.'
+          : `kubectl found no objects there. ${command.flag('filename')?.value === '-' ? '-f - reads them from a pipe.' : 'Is the file saved, and is it the right one?'}`,
+    },
+    'generated-name': {
+      when: /cannot use generate name with apply/,
+      typed: / apply /,
+      say: 'kubectl apply needs a fixed metadata.name. An object with generateName needs kubectl create.',
+      rewrite: ' create ',
+    },
+    // Either may be the right one, so no command is offered.
+    'two-namespaces': {
+      when: /the namespace from the provided object "(.*)" does not match the namespace "(.*?)"/,
+      say: (command, inFile, inFlag) =>
+        helpAtLine(
+          command,
+          /\bnamespace:/,
+          `The manifest says namespace ${inFile}, and the command says ${inFlag}. Change that field, or leave out -n.`,
         ),
+    },
+    'yaml-alias': {
+      when: /unknown anchor/,
+      say: atText(/(?<=[:,-] +|\[)\*\w/, 'YAML reads * as a reference to an anchor. Put the value in quotes.'),
+    },
+    'yaml-control': {
+      when: /control characters are not allowed/,
+      say: atText(
+        /[^\P{Cc}\t\n\r]/u,
+        'This line has an invisible control character, such as a colour code. Type the line again.',
       ),
-  },
-  {
-    when: /cannot unmarshal number -?\d+\.\d+ into|cannot convert float64 to int/,
-    explain: (failure) =>
-      firstOf(failure, (source) =>
-        badScalar(failure, source, (path, value) =>
-          /^-?\d+\.\d+$/.test(value) && !/(requests|limits)\./.test(path) && failure.output.includes(value)
-            ? `${path.replace(/.*\./, '')} takes a whole number, not ${value}.`
-            : undefined,
-        ),
+    },
+    'yaml-escape': {
+      when: /found unknown escape character/,
+      say: atText(
+        /"[^"\n]*\\[^"\\nrt]/,
+        'In double quotes, a backslash starts an escape. Use single quotes, or write two backslashes.',
       ),
-  },
-  {
-    when: /does not contain declared merge key: (\w+)/,
-    explain: async (failure, key) =>
-      (await firstOf(failure, async (source) => {
-        const problems = await findProblems(source.text, failure.around.schemas);
-        const cause =
-          problems.some(({ severity }) => severity === 'error') &&
-          ((await textMistake(failure, source)) ?? (await schemaProblem(failure, source)));
-        const gap = problems.find(({ missingField }) => missingField === key);
+    },
+    quantity: {
+      when: /quantities must match the regular expression|unable to parse quantity's suffix/,
+      say: async (command) =>
+        (await badQuantity(command)) ?? `A quantity has a unit that Kubernetes does not know. ${QUANTITIES}`,
+    },
+    'secret-data': {
+      when: /illegal base64 data/,
+      say: atValue(
+        (field, value) =>
+          field.startsWith('data.') &&
+          !(/^[\w+/]*=*$/.test(value) && value.length % 4 === 0) &&
+          `The value of ${field} is not base64. Encode it, or put plain text under stringData.`,
+      ),
+    },
+    fraction: {
+      when: /cannot unmarshal number -?\d+\.\d+ into|cannot convert float64 to int/,
+      say: atValue(
+        (field, value) =>
+          /^-?\d+\.\d+$/.test(value) &&
+          !/(requests|limits)\./.test(field) &&
+          `${field} takes a whole number, not ${value}.`,
+      ),
+    },
+    'yaml-syntax': {
+      when: /error converting YAML|error parsing|failed to parse|invalid Yaml document separator|^Warning: unknown field/m,
+      // kubectl diff only warns about what kubectl apply rejects.
+      explainsSuccess: true,
+      say: inManifests(textMistake, schemaProblem),
+    },
+    'manifest-schema': {
+      when: /cannot unmarshal|unknown field|unrecognized type|error validating|no matches for kind|cannot be handled as|unable to decode|name may not be empty|cannot restore|not declared in schema|create typed patch|error when (?:applying|creating) patch|must be of type|expected a (?:slice|map)|object to validate|request is invalid: patch|declared merge key/,
+      say: inManifests(textMistake, missingHeader, schemaProblem),
+    },
+    'repeated-field': {
+      when: /^\S+\/\S+ (?:created|configured|unchanged)$/m,
+      explainsSuccess: true,
+      say: inManifests(async (command, source) => {
+        const repeated = (await findProblems(source.text, command.around.schemas)).find((one) => one.isRepeatedKey);
         return (
-          cause ||
-          (gap &&
-            helpAt(failure, source, gap.from, `This list item needs the field "${key}". Each dash starts a new item.`))
-        );
-      })) ?? { explanation: `A list item has no "${key}", by which kubectl matches it to the stored one.` },
-  },
-  {
-    when: REJECTED,
-    explain: (failure) =>
-      firstOf(
-        failure,
-        async (source) =>
-          (await textMistake(failure, source)) ??
-          missingHeader(failure, source) ??
-          (await schemaProblem(failure, source)),
-      ),
-  },
-  {
-    when: /^\S+\/\S+ (?:created|configured|unchanged)$/m,
-    explainsSuccess: true,
-    explain: (failure) =>
-      firstOf(failure, async (source) => {
-        const repeated = (await findProblems(source.text, failure.around.schemas)).find(
-          ({ isRepeatedKey }) => isRepeatedKey,
-        );
-        return (
-          repeated && helpAt(failure, source, repeated.from, `${repeated.message} kubectl used only the last one.`)
+          repeated && helpAt(command, source, repeated.from, `${repeated.message} kubectl used only the last one.`)
         );
       }),
+    },
+    // The next rules are for a text that the advice cannot read, or in which it finds no mistake.
+    'merge-key': {
+      when: /does not contain declared merge key: (\w+)/,
+      say: 'Each list item needs its "$1", by which it is matched to the stored one. Each dash starts a new item.',
+    },
+    'unplaced-field': {
+      when: /strict decoding error: unknown field "(.+?)"/,
+      say: 'This kind has no field $1. Check its spelling and its indentation.',
+    },
+    'unplaced-yaml': {
+      when: /error converting YAML to JSON: yaml: (?:line (\d+))?/,
+      say: (_, line) =>
+        `The YAML cannot be read${line ? ` at or just before line ${line}` : ''}. Check the indentation, colons and quotes.`,
+    },
+    'not-a-manifest': {
+      when: /invalid object to validate|into Go value of type unstructured|(?:apiVersion|kind) not set|unexpected GroupVersion/,
+      say: 'This file is not a valid manifest. A manifest starts with apiVersion, such as v1 or apps/v1, then kind and metadata.',
+    },
   },
-  {
-    // kubectl diff only warns about what kubectl apply rejects.
-    when: /^Warning: unknown field/m,
-    explainsSuccess: true,
-    explain: (failure) =>
-      firstOf(
-        failure,
-        async (source) => (await textMistake(failure, source)) ?? (await schemaProblem(failure, source)),
-      ),
-  },
-  {
-    when: /strict decoding error: unknown field "(.+?)"/,
-    explain: (_, field) => ({
-      explanation: `This kind has no field ${field}. Check its spelling and its indentation.`,
-    }),
-  },
-  {
-    when: /error converting YAML to JSON: yaml: line (\d+)/,
-    explain: (_, line) => ({
-      explanation: `The YAML cannot be read at or just before line ${line}. Check the indentation, colons and quotes there.`,
-    }),
-  },
-  {
-    when: /invalid object to validate|cannot unmarshal \w+ into Go value of type unstructured/,
-    explain: () => ({
-      explanation: 'This file is not a manifest. A manifest starts with apiVersion, kind and metadata.',
-    }),
-  },
-];
-
-export const manifest: Rule[] = rules.map((rule) => ({
-  ...rule,
-  topic: 'yaml-errors',
-  explain: (failure, ...groups) => failure.call.tool && rule.explain(failure, ...groups),
-}));
+);

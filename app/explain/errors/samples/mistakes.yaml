@@ -1,5 +1,8 @@
 # Model-written mistakes, with what bash, kubectl and helm printed for them against the simulator.
 files:
+  startup.yaml: |
+    spec:
+      replicas: 2
   no-dash.yaml: |
     apiVersion: v1
     kind: Pod
@@ -4375,7 +4378,7 @@ commands:
 
       \      --colour string                   use colored output (never, auto, always) (default \"auto\")
 
-      \      --content-cache string            path to the directory containing cached content (e.g. charts) (default \"/tmp/help/helm/content\")
+      \      --content-cache string            path to the directory containing cached content (e.g. charts) (default \"/home/learner/.cache/helm/content\")
 
       \      --debug                           enable verbose output
 
@@ -5976,4 +5979,213 @@ commands:
     exitCode: 0
   - command: "kubectl apply -f relabelled.yaml"
     output: "The Deployment \"hello\" is invalid: spec.template.metadata.labels: Invalid value: {\"tier\":\"front\"}: `selector` does not match template `labels`"
+    exitCode: 1
+  # The outputs below were not recorded. They are model-written, after the wording of each shell and program.
+  - command: "NS = dev"
+    output: "fish: Unknown command: NS"
+    shell: "fish"
+    exitCode: 1
+  - command: "export NS=dev"
+    output: "export: The term 'export' is not recognized as a name of a cmdlet, function, script file, or executable program."
+    shell: "powershell"
+    exitCode: 1
+  - command: "kubectl get pods -o jsonpath={.items[*].metadata.name}"
+    output: "fish: No matches for wildcard 'jsonpath={.items[*].metadata.name}'. See `help wildcards-globbing`."
+    shell: "fish"
+    exitCode: 1
+  - command: "kubectl get pods hello*"
+    output: "zsh: no matches found: hello*"
+    shell: "zsh"
+    exitCode: 1
+  - command: "kubectl get pods >"
+    output: "zsh: parse error near `\\n'"
+    shell: "zsh"
+    exitCode: 1
+  - command: "echo \"hi!there\""
+    output: "zsh: event not found: there"
+    shell: "zsh"
+    exitCode: 1
+  - command: "kubectl logs <pod-name>"
+    output: "At line:1 char:14\nThe '<' operator is reserved for future use.\n    + CategoryInfo          : ParserError: (:) [], ParentContainsErrorRecordException"
+    shell: "powershell"
+    exitCode: 1
+  - command: "kubectl get pods | grep web"
+    output: "grep : The term 'grep' is not recognized as the name of a cmdlet, function, script file, or operable program."
+    shell: "powershell"
+    exitCode: 1
+  - command: "kubectl get pods | head"
+    output: "head : The term 'head' is not recognized as the name of a cmdlet, function, script file, or operable program."
+    shell: "powershell"
+    exitCode: 1
+  - command: "echo YQ== | base64 -d"
+    output: "base64 : The term 'base64' is not recognized as the name of a cmdlet, function, script file, or operable program."
+    shell: "powershell"
+    exitCode: 1
+  - command: "kubectl get pods \\"
+    output: "Error from server (NotFound): pods \"\\\\\" not found"
+    shell: "powershell"
+    exitCode: 1
+  - command: "kubectl patch deployment hello -p '{\"spec\":{\"replicas\":2}}'"
+    output: "Error from server (BadRequest): invalid character 's' looking for beginning of object key string"
+    shell: "powershell"
+    exitCode: 1
+  - command: "kubectl get pods -l 'app=hello'"
+    output: "Error from server (BadRequest): Unable to find \"/v1, Resource=pods\" that match label selector \"'app=hello'\", field selector \"\": unable to parse requirement"
+    shell: "cmd"
+    exitCode: 1
+  - command: "kubectl get pods | grep web"
+    output: "'grep' is not recognized as an internal or external command,\noperable program or batch file."
+    shell: "cmd"
+    exitCode: 1
+  - command: "lab why pod/web"
+    output: "bash: lab: command not found"
+    node: "worker-1"
+  - command: "crictk ps"
+    output: "bash: crictk: command not found"
+    node: "worker-1"
+  - command: "kubeadm version"
+    output: "bash: kubeadm: command not found"
+    node: "worker-1"
+  - command: "cat pod.yaml"
+    output: "cat: pod.yaml: No such file or directory"
+    node: "worker-1"
+  - command: "kubectl get nodes"
+    output: "The connection to the server localhost:8080 was refused - did you specify the right host or port?"
+    node: "worker-1"
+  - command: "kubectl get pdos"
+    output: "error: the server doesn't have a resource type \"pdos\""
+    node: "control-plane"
+  - command: "kubectl logs web"
+    output: "starting\nready\nerror: pods \"a\" not found"
+    node: "control-plane"
+  - command: "systemctl restart kublet"
+    output: "Failed to restart kublet.service: Unit kublet.service not found."
+    node: "worker-1"
+  - command: "kubeadm jion"
+    output: "unknown command \"jion\" for \"kubeadm\""
+    node: "worker-1"
+  - command: "kubeadm init"
+    output: "[preflight] Some fatal errors occurred:\n\t[ERROR FileContent--proc-sys-net-ipv4-ip_forward]: /proc/sys/net/ipv4/ip_forward contents are not set to 1\nerror: error execution phase preflight: preflight checks failed"
+    node: "worker-1"
+  - command: "kubeadm join control-plane:6443"
+    output: "error: discovery: Invalid value: \"\": bootstrapToken or file must be set"
+    node: "worker-1"
+  - command: "kubeadm join control-plane:6443 --token abcdef.0123456789abcdef --discovery-token-unsafe-skip-ca-verification"
+    output: "\t[WARNING Swap]: swap is supported for cgroup v2 only.\n[kubelet-check] Waiting for a healthy kubelet at http://127.0.0.1:10248/healthz. This can take up to 4m0s"
+    isRunning: true
+    node: "worker-1"
+  - command: "kubeadm join control-plane:6443 --token abcdef.0123456789abcdef --discovery-token-unsafe-skip-ca-verification"
+    output: "\t[WARNING Swap]: swap is supported for cgroup v2 only.\n[kubelet-check] Waiting for a healthy kubelet at http://127.0.0.1:10248/healthz. This can take up to 4m0s\n[kubelet-check] The kubelet is not healthy after 4m0s"
+    node: "worker-1"
+  - command: "kubectl apply -f startup.yaml"
+    output: "error: error validating \"startup.yaml\": error validating data: [apiVersion not set, kind not set]; if you choose to ignore these errors, turn validation off with --validate=false"
+    exitCode: 1
+  - command: "kubectl create configmap c --from-literal=a=b,c=d"
+    output: "configmap/c created"
+    exitCode: 0
+  - command: "helm upgrade site ./chart"
+    output: "Error: UPGRADE FAILED: another operation (install/upgrade/rollback) is in progress"
+    exitCode: 1
+  - command: "helm template x ./chart"
+    output: "Error: YAML parse error on chart/templates/cm.yaml: error converting YAML to JSON: yaml: line 5: did not find expected key"
+    exitCode: 1
+  - command: "helm install x ./chart"
+    output: "Error: INSTALLATION FAILED: unable to continue with install: ConfigMap \"settings\" in namespace \"default\" exists and cannot be imported into the current release: invalid ownership metadata"
+    exitCode: 1
+  - command: "curl http://hello.default"
+    output: "curl: (6) Could not resolve host: hello.default"
+    exitCode: 6
+  - command: "kubectl get pods | jq .items"
+    output: "jq: parse error: Invalid numeric literal at line 1, column 5"
+    exitCode: 5
+  - command: "kubectl get cm settings -o yaml | base64 -d"
+    output: "base64: invalid input"
+    exitCode: 1
+  - command: "kubectl get pods"
+    output: "The connection to the server localhost:8080 was refused - did you specify the right host or port?"
+    exitCode: 1
+  - command: "kubectl get pods"
+    output: "Unable to connect to the server: tls: failed to verify certificate: x509: certificate signed by unknown authority"
+    exitCode: 1
+  - command: "kubectl get pods"
+    output: "error: You must be logged in to the server (Unauthorized)"
+    exitCode: 1
+  - command: "kubectl get pods"
+    output: "Error from server: etcdserver: request timed out"
+    exitCode: 1
+  - command: "kubectl top pods"
+    output: "error: Metrics API not available"
+    exitCode: 1
+  - command: "kubectl run x --image=nginx"
+    output: "Error from server (Forbidden): pods \"x\" is forbidden: exceeded quota: small, requested: pods=1, used: pods=2, limited: pods=2"
+    exitCode: 1
+  - command: "kubectl run x --image=nginx"
+    output: "Error from server (Forbidden): pods \"x\" is forbidden: maximum memory usage per Container is 64Mi, but limit is 1Gi"
+    exitCode: 1
+  - command: "kubectl run x --image=nginx"
+    output: "Error from server (Forbidden): pods \"x\" is forbidden: violates PodSecurity \"restricted:latest\": allowPrivilegeEscalation != false"
+    exitCode: 1
+  - command: "kubectl run x --image=nginx"
+    output: "Error from server (Forbidden): pods \"x\" is forbidden: unable to create new content in namespace default because it is being terminated"
+    exitCode: 1
+  - command: "kubectl run x --image=nginx"
+    output: "Error from server (Forbidden): pods \"x\" is forbidden: no PriorityClass with name high was found"
+    exitCode: 1
+  - command: "kubectl drain worker-1 --ignore-daemonsets --timeout=10s"
+    output: "error when evicting pods/\"web\" -n \"default\" (will retry after 5s): Cannot evict pod as it would violate the pod's disruption budget."
+    exitCode: 1
+  - command: "kubectl apply --server-side -f pod.yaml"
+    output: "error: Apply failed with 1 conflict: conflict with \"kubectl-set\" using v1: .spec.containers[name=\"app\"].image"
+    exitCode: 1
+  - command: "kubectl patch gateway main -p '{\"spec\":{}}'"
+    output: "error: application/strategic-merge-patch+json is not supported by gateway.networking.k8s.io/v1, Kind=Gateway: the body of the request was in an unknown format"
+    exitCode: 1
+  - command: "kubectl rollout restart deployment hello"
+    output: "error: deployments.apps \"hello\" can't restart paused deployment (run rollout resume first)"
+    fixFails: "hello is not paused"
+    exitCode: 1
+  - command: "kubectl logs web --previous"
+    output: "unable to retrieve container logs for containerd://1a2b"
+    exitCode: 0
+  - command: "kubectl get pods -n mail -l app=none"
+    output: "No resources found in mail namespace."
+    exitCode: 0
+  - command: "kubectl delete pod web"
+    output: "pod \"web\" deleted from default namespace"
+    isRunning: true
+    isTimePaused: true
+  - command: "kubectl delete configmap leaving -n kube-public"
+    output: "configmap \"leaving\" deleted from kube-public namespace"
+    isRunning: true
+  - command: "kubectl get pods -n kube-node-lease"
+    output: "No resources found in kube-node-lease namespace."
+    isTimePaused: true
+    exitCode: 0
+  - command: "kubectl apply -f /dev/stdin"
+    output: "Error from server (BadRequest): error when creating \"/dev/stdin\": Pod in version \"v1\" cannot be handled as a Pod: strict decoding error: unknown field \"spec.container\""
+    exitCode: 1
+  - command: "kubectl apply -f /dev/stdin"
+    output: "error: error parsing /dev/stdin: error converting YAML to JSON: yaml: line 4: mapping values are not allowed in this context"
+    exitCode: 1
+  - command: "kubectl patch deployment hello -p '{\"spec\":{\"template\":{\"spec\":{\"containers\":[{\"image\":\"nginx\"}]}}}}'"
+    output: "Error from server: map: map[image:nginx] does not contain declared merge key: name"
+    exitCode: 1
+  - command: "kubectl set replicas deployment/hello 3"
+    output: "error: unknown command \"replicas deployment/hello 3\""
+    exitCode: 1
+  - command: "kubectl --version"
+    output: "error: unknown flag: --version"
+    exitCode: 1
+  - command: "kubectl get users"
+    output: "error: the server doesn't have a resource type \"users\""
+    exitCode: 1
+  - command: "kubectl run -f pod.yaml"
+    output: "error: required flag(s) \"image\" not set"
+    exitCode: 1
+  - command: "kubectl create -f /dev/stdin"
+    output: "Error from server (AlreadyExists): error when creating \"/dev/stdin\": pods \"web\" already exists"
+    exitCode: 1
+    fixFails: "standard input is empty"
+  - command: "helm install site:1 ./chart"
+    output: "Error: INSTALLATION FAILED: release name \"site:1\": invalid release name"
     exitCode: 1

@@ -1,0 +1,209 @@
+import { kindWord } from '../../../contracts/explain/kubectl.ts';
+import { removeFlag, type Command } from '../command/command.ts';
+import { helpAtLine } from '../command/manifest-sources.ts';
+import { mention, workloadOf } from '../command/targets.ts';
+import { about } from './kubectl.ts';
+import { group, type Advice, type Rules } from './rule.ts';
+
+function stoppedComponent({ around }: Command, ids: RegExp): Advice {
+  const stopped = around.components.find(({ id, running }) => !running && ids.test(id));
+  if (!stopped) return undefined;
+  const effect =
+    stopped.id === 'kube-apiserver' ? 'nothing answers kubectl' : 'the API server cannot read or store objects';
+  const said = `${stopped.id} is not running, so ${effect}.`;
+  if (stopped.isNodeOff) return `${said} Its node has no power.`;
+  if (!stopped.hasEnded) return { explanation: said, fix: `lab component start ${stopped.id}` };
+  const explanation = `${said} On its node, check its manifest in /etc/kubernetes/manifests, and its container with crictl ps -a`;
+  return { explanation, fix: around.node ? 'crictl ps -a' : 'lab shell control-plane' };
+}
+
+function noConnection(command: Command): Advice {
+  const { around, output, tool } = command;
+  const server = command.flag('server');
+  if (server)
+    return {
+      explanation: `-s and --server send kubectl to ${server.value}, where no API server answers.`,
+      fix: command.edited(removeFlag(server)),
+    };
+  if (/(localhost|127\.0\.0\.1):8080/.test(output))
+    return {
+      explanation: `${tool} found no cluster in its kubeconfig and tried its default, localhost:8080. Check KUBECONFIG and the current context.`,
+      fix: 'kubectl config get-contexts',
+    };
+  if (!around.usesThisCluster && !around.node)
+    return {
+      explanation: "This kubeconfig names another server than the lab's, and that server does not answer.",
+      fix: 'kubectl config view --minify',
+    };
+  return (
+    stoppedComponent(command, /^(kube-apiserver|etcd)$/) ??
+    'The API server does not answer. It may be restarting, or its node or static Pod may be broken.'
+  );
+}
+
+function notPermitted(command: Command, user: string, verb: string, resource: string, namespace?: string): Advice {
+  const [, home, account] = /^system:serviceaccount:(.+):(.+)$/.exec(user) ?? [];
+  const who = account ? `ServiceAccount ${account} of namespace ${home}` : `User ${user}`;
+  const grant = namespace
+    ? `in namespace ${namespace}. RBAC needs a Role and a RoleBinding`
+    : 'across the cluster. RBAC needs a ClusterRole and a ClusterRoleBinding';
+  const identity = command.flags.filter(({ name }) => /^(as|as-group|context|kubeconfig|user)$/.test(name));
+  const flags = identity.map(({ name, value = '' }) => ` --${name}=${command.quote(value)}`).join('');
+  const fix = `kubectl auth can-i --list${namespace ? command.namespaceFlag(namespace) : ''}${flags}`;
+  return { explanation: `${who} has no permission to ${verb} ${resource} ${grant} that allow it.`, fix };
+}
+
+export function immutable(command: Command, kind: string, name: string, field: string): Advice {
+  // With a further error, kubectl replace --force would delete the object and then fail to create it.
+  const entries = command.output.match(/^\* .*/gm) ?? [];
+  if (entries.some((entry) => !/immutable|may not change|cannot change|: Forbidden: /.test(entry))) return undefined;
+  const said =
+    kind === 'Pod'
+      ? 'The spec of an existing Pod is immutable, except for a few fields such as its images.'
+      : `The field ${field} of ${kind} ${name} is immutable.`;
+  const owner = kind === 'Pod' ? workloadOf(command, name) : undefined;
+  if (owner?.kind) {
+    const explanation = `${said} Change the Pod template of ${kindWord(owner.kind)} ${owner.metadata.name}, which then replaces its Pods.`;
+    return { explanation, fix: `kubectl edit ${mention(command, owner.kind, owner.metadata.name)}` };
+  }
+  const file = command.flag('filename')?.value ?? /changes has been stored to "(.+)"/.exec(command.output)?.[1];
+  if (kind.startsWith('PersistentVolume'))
+    return `${said} Undo that change. Deleting the object and creating it again can lose its data.`;
+  if (!file || file === '-') return `${said} Undo that change, or delete the object and create it again.`;
+  const explanation = `${said} Undo that change, or use kubectl replace --force, which deletes the object and creates it again.`;
+  return { explanation, fix: `kubectl replace --force -f ${command.quote(file)}${command.namespaceFlag()}` };
+}
+
+const FORBIDDEN: Rules = group(
+  { program: 'tool', topic: 'forbidden', mayBeIntended: true },
+  {
+    rbac: {
+      when: /User "(.+?)" cannot (\w+) resource "(.+?)" in API group ".*?" (?:in the namespace "(.+?)"|at the cluster scope)/,
+      say: notPermitted,
+    },
+    'no-service-account': {
+      when: /error looking up service account (\S+)\/(\S+):/,
+      say: 'The Pod uses the ServiceAccount $2, which does not exist in namespace $1. Create it first.',
+      fix: 'kubectl create serviceaccount $2 -n $1',
+    },
+    quota: {
+      when: /(?:exceeded|failed) quota: (\S+?)[,:] /,
+      say: 'The ResourceQuota $1 does not allow this. Every container must state the resources that it counts, and their sum must fit.',
+      fix: 'kubectl describe resourcequota$n',
+    },
+    'limit-range': {
+      when: /forbidden: \[?(?:maximum|minimum) (\w+) usage per/,
+      say: "The $1 is outside what the namespace's LimitRange allows.",
+      fix: 'kubectl describe limitrange$n',
+    },
+    'pod-security': {
+      when: /forbidden: violates PodSecurity "(\w+)/,
+      say: 'The namespace enforces the $1 Pod Security Standard. The message lists what the Pod must change, mostly under securityContext.',
+    },
+    'system-namespace': {
+      when: /namespaces "(.+)" is forbidden: this namespace may not be deleted/,
+      say: 'The cluster needs the namespace $1, so it cannot be deleted. Delete the objects in it instead.',
+    },
+    'still-deleting': {
+      when: /because it is being terminated|object is being deleted: /,
+      say: 'The old object, or its namespace, is still being deleted. Try again when it is gone.',
+    },
+    'no-priority-class': {
+      when: /no PriorityClass with name (\S+) was found/,
+      say: 'There is no PriorityClass $1. Create it before the Pod.',
+      fix: 'kubectl get priorityclasses',
+    },
+    'disruption-budget': {
+      when: /would violate the pod's disruption budget/,
+      say: 'A PodDisruptionBudget allows no more of these Pods to be evicted.',
+      fix: 'kubectl get poddisruptionbudgets -A',
+    },
+  },
+);
+
+/** The API server refused, or did not answer. */
+export const API_SERVER: Rules = group(
+  { program: 'tool', mayBeIntended: true },
+  {
+    'unknown-authority': {
+      when: /x509: certificate signed by unknown authority/,
+      say: "The certificate authority in this kubeconfig did not sign the API server's certificate.",
+      fix: 'kubectl config view --minify',
+    },
+    unauthorized: {
+      when: /You must be logged in to the server|Please enter Username/,
+      topic: 'unauthorized',
+      say: 'The API server does not know who you are: the certificate or token of this context is missing, expired or not from this cluster.',
+      fix: 'kubectl config view --minify',
+    },
+    'no-connection': {
+      when: /connection to the server .* was refused|Unable to connect to the server|cluster unreachable|couldn't get current server API group list|failed to download openapi.*(?:refused|EOF)/i,
+      topic: 'connection-refused',
+      say: noConnection,
+    },
+    'etcd-down': {
+      when: /etcdserver: |Error from server \((?:Timeout|InternalError|ServiceUnavailable)\)|context deadline exceeded/,
+      say: (command) =>
+        stoppedComponent(command, /^etcd/) ??
+        (command.output.includes('etcdserver') && 'The API server answers, but etcd behind it does not.'),
+    },
+    'no-metrics': {
+      when: /Metrics API not available|[Mm]etrics not available/,
+      say: 'kubectl top needs metrics-server, and a minute until it has measured new Pods.',
+      fix: 'kubectl get deployment metrics-server -n kube-system',
+    },
+    ...FORBIDDEN,
+    immutable: {
+      when: /(\w+)(?:\.[\w.]+)? "([^"]+)" is invalid:[^]*?([\w.[\]]+): (?:Invalid value|Forbidden): .*(?:is immutable|may not change|cannot change roleRef|updates to statefulset spec)/,
+      topic: 'field-is-immutable',
+      say: immutable,
+    },
+    'stale-copy': {
+      when: /the object has been modified; please apply/,
+      topic: 'conflict',
+      say: (command) =>
+        command.flag('filename')
+          ? helpAtLine(
+              command,
+              /^ +resourceVersion:/m,
+              'This file is a copy of a stored object, which has changed since. Remove its resourceVersion line.',
+            )
+          : 'Something else changed the object at the same time. Run the command again.',
+    },
+    'field-manager': {
+      when: /Apply failed with \d+ conflicts?: conflicts? with "(.+?)"/,
+      topic: 'conflict',
+      say: '$1 manages a field that this file changes. Remove the field from the file, or take it over with --force-conflicts.',
+    },
+    'field-selector': {
+      when: /field label not supported: (\S+)|"(\S+)" is not a known field selector/,
+      topic: 'labels-and-selectors',
+      say: 'Only a few fields can be selected, by their whole path, such as metadata.name and status.phase. $1 is not one. Labels are selected with -l.',
+    },
+    'patch-path': {
+      when: /the server rejected our request due to an error in our request/,
+      typed: /--type[= ]json/,
+      say: 'An operation of the JSON patch cannot be applied. replace and remove need a path that exists, and add needs its parent.',
+    },
+    'patch-type': {
+      when: /strategic-merge-patch\+json is not supported|request was in an unknown format/,
+      say: 'Custom resources do not support the default, a strategic merge patch.',
+      add: '--type=merge',
+    },
+    'verb-not-allowed': {
+      when: /\(MethodNotAllowed\)/,
+      say: 'This kind does not support that verb. The column VERBS lists those that it does.',
+      fix: 'kubectl api-resources -o wide',
+    },
+    'timed-out': {
+      when: /timed out waiting for|exceeded its progress deadline/,
+      say: (command) =>
+        command.around.isTimePaused
+          ? { explanation: 'Time is paused, so nothing in the cluster changes.', fix: 'lab clock resume' }
+          : about(
+              'describe',
+              'The object did not reach that state in time. Its conditions and events say why.',
+            )(command),
+    },
+  },
+);

@@ -1,0 +1,133 @@
+import { closest, closestOrLonger } from '../../../base/text/similar.ts';
+import type { Service } from '../../../contracts/k8s/index.ts';
+import { insertBefore, remove, replace, type Command } from '../command/command.ts';
+import { containersOf, portOf } from '../command/images.ts';
+import { namesOf, objectsOf } from '../command/targets.ts';
+import { findSubcommand } from '../command/tools.ts';
+import { listOf } from '../wording.ts';
+import { group, type Advice, type Rules } from './rule.ts';
+
+/** Why a Service that exists reaches no program. */
+function causeBehind({ around }: Command, { metadata, spec }: Service, port: number): string | undefined {
+  const selector = Object.entries(spec?.selector ?? {});
+  const [pod] = around.objects
+    .list('Pod', metadata?.namespace)
+    .filter((one) => selector.every(([key, value]) => one.metadata.labels?.[key] === value));
+  if (selector.length === 0) return undefined;
+  if (!pod) return 'No Pod has the labels that it selects.';
+  const target = spec?.ports?.find((one) => one.port === port)?.targetPort;
+  const declared = containersOf(pod).flatMap(({ ports = [] }) => ports);
+  if (!portOf(pod) || declared.some(({ name, containerPort }) => target === name || target === containerPort))
+    return undefined;
+  return target === portOf(pod) ? undefined : `It forwards to port ${target}, and its Pods use port ${portOf(pod)}.`;
+}
+
+function refusedRequest(command: Command, name: string, ...more: string[]): Advice {
+  const namespace = more.find((one) => /^[a-z]/.test(one)) ?? command.namespace;
+  const port = Number(more.find((one) => /^\d/.test(one)) ?? 80);
+  const service = command.around.objects
+    .list<Service>('Service', namespace)
+    .find(({ metadata }) => metadata.name === name);
+  const ports = service?.spec?.ports?.map((one) => one.port) ?? [];
+  if (!service || ports.length === 0) return undefined;
+  const fix = `kubectl get service ${name}${command.namespaceFlag(namespace)}`;
+  if (!ports.includes(port))
+    return {
+      explanation: `This request went to port ${port}, and Service ${name} has port ${listOf(ports.map(String))}.`,
+      fix,
+    };
+  if (!/Connection refused|[Tt]imed out/.test(command.output)) return undefined;
+  return {
+    explanation: `Service ${name} exists, but nothing behind it accepted the connection. --trace shows where the request stops.`,
+    fix: command.line.includes('--trace') ? undefined : command.edited(command.append('--trace')),
+    cause: causeBehind(command, service, port),
+    mayBeIntended: true,
+  };
+}
+
+/** Looks for a Service among all parts of the address, however they are joined. */
+function wrongAddress(command: Command, typed: string): Advice {
+  const parts = typed.replace(/^http:\/\//, '').split(/[./ ]/);
+  const [first = ''] = parts;
+  const services = objectsOf(command, 'Service');
+  const scope = namesOf(objectsOf(command, 'Namespace')).find((one) => parts.includes(one));
+  const isInScope = ({ metadata }: (typeof services)[number]): boolean =>
+    metadata.namespace === (scope ?? command.namespace);
+  const isNamed = (name: string | undefined) => (one: (typeof services)[number]) => one.metadata.name === name;
+  const deployment = objectsOf(command, 'Deployment').filter(isInScope).find(isNamed(first));
+  if (deployment && !services.filter(isInScope).some(isNamed(first)))
+    return {
+      explanation: `Deployment ${first} has no Service of that name, so the name does not resolve. Create one with kubectl expose.`,
+      fix: portOf(deployment)
+        ? `kubectl expose deployment ${first}${command.namespaceFlag(scope)} --port=${portOf(deployment)}`
+        : undefined,
+    };
+  const named = services.filter(
+    isNamed(parts.find((part) => services.some(isNamed(part))) ?? closest(first, namesOf(services))),
+  );
+  const { name, namespace } = (named.find(isInScope) ?? named[0])?.metadata ?? {};
+  const form = "lab http takes one address: a Service's name, a dot, then its namespace.";
+  // This may be any host, such as example.com.
+  if (!name)
+    return (
+      (scope ?? parts.length === 1) && {
+        explanation: `There is no Service ${first}. ${form}`,
+        fix: `kubectl get services${command.namespaceFlag(scope)}`,
+      }
+    );
+  const fix = command.line.replace(` http ${typed}`, ` http ${name}.${namespace}`);
+  return fix !== command.line && { explanation: `${form} Did you mean ${name}.${namespace}?`, fix };
+}
+
+function unknownLabCommand(command: Command, typed: string): Advice {
+  const [word, second] = command.args;
+  if (!word) return undefined;
+  // The usage that `lab` printed lists its subcommands.
+  const verbs = [...new Set(command.output.match(/(?<=^ {2}lab )[a-z]+/gm))];
+  const meant = closestOrLonger(typed, verbs);
+  const said = `lab has no command ${typed}.`;
+  if (namesOf(objectsOf(command, 'Service')).includes(typed.split('.')[0]!))
+    return {
+      explanation: `${said} lab http fetches the page of a Service.`,
+      fix: command.edited(insertBefore(word, 'http'), second?.text === 'http' && remove(second)),
+    };
+  if (findSubcommand('kubectl', '', typed))
+    return { explanation: `${said} kubectl has.`, fix: command.edited(replace(command.program, 'kubectl')) };
+  return meant
+    ? { explanation: `${said} Did you mean ${meant}?`, fix: command.edited(replace(word, meant)) }
+    : { explanation: said, fix: 'lab help' };
+}
+
+/** The `lab` command refused. `lab why` names objects as kubectl does, so the validator checks it. */
+export const LAB: Rules = group(
+  { program: 'lab', when: /^lab: /m },
+  {
+    'lab-unknown-command': { when: /^lab: unknown command "(.+?)"/m, say: unknownLabCommand },
+    'lab-http-refused': {
+      when: /^lab: (?!usage|.*(?:not known|no node))/m,
+      typed: /^lab http (?:http:\/\/)?([a-z][\w-]*)(?:\.([a-z][\w-]*)[\w.]*)?(?::(\d+))?/,
+      say: refusedRequest,
+    },
+    'lab-http-localhost': {
+      typed: /^lab http (?:http:\/\/)?localhost/,
+      say: 'lab http sends its request from inside the cluster. Give it a Service, as NAME.NAMESPACE.',
+      fix: 'kubectl get services',
+    },
+    'lab-http-address': {
+      when: /^lab: .*(?:not known|no node)/m,
+      typed: /^lab http ((?:http:\/\/)?[\w.-]+(?:[ /][a-z][\w.-]*)?)/,
+      say: wrongAddress,
+    },
+    'lab-unknown-name': {
+      typed: /^lab (component \w+|shell|cloud \w+) (\S+)/,
+      say(command, verb, typed) {
+        const isNode = !verb.startsWith('component');
+        const names = isNode ? namesOf(objectsOf(command, 'Node')) : command.around.components.map(({ id }) => id);
+        const meant =
+          !names.includes(typed) && (names.find((name) => name === `kube-${typed}`) ?? closestOrLonger(typed, names));
+        const explanation = `There is no ${isNode ? 'node' : 'component'} ${typed}. Did you mean ${meant}?`;
+        return meant && { explanation, fix: command.line.replace(`${verb} ${typed}`, `${verb} ${meant}`) };
+      },
+    },
+  },
+);

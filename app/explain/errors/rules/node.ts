@@ -1,0 +1,100 @@
+import { closest } from '../../../base/text/similar.ts';
+import { replace } from '../command/command.ts';
+import { NO_SUCH_PROGRAM } from '../command/shells.ts';
+import { group, type Rules } from './rule.ts';
+
+const NODE_PROGRAMS = 'kubectl kubeadm crictl etcdctl systemctl journalctl sysctl swapoff modprobe apt-get apt-mark';
+const KUBEADM_COMMANDS = 'init join reset token upgrade certs config version';
+
+const kubeletCause = (output: string): string | undefined =>
+  output.includes('[WARNING Swap]')
+    ? 'Swap is on, and by default the kubelet does not start with it. swapoff -a turns it off.'
+    : undefined;
+
+/** A program in a node's shell refused. The advice cannot read a node's files, and its commands have no exit status. */
+export const NODE: Rules = group(
+  { program: 'node' },
+  {
+    'node-program': {
+      when: NO_SUCH_PROGRAM,
+      say(command, name) {
+        if (command.program.text !== name) return undefined;
+        const said = `${command.around.node} has no program ${name}.`;
+        if (name === 'lab')
+          return { explanation: `${said} It runs on your own computer, so leave the node first.`, fix: 'exit' };
+        if (/^kube(adm|let|ctl)$/.test(name)) return `${said} It comes in the package ${name}, which apt-get installs.`;
+        const meant = closest(name, NODE_PROGRAMS.split(' '));
+        return meant
+          ? { explanation: `${said} Did you mean ${meant}?`, fix: command.edited(replace(command.program, meant)) }
+          : said;
+      },
+    },
+    'node-file': {
+      when: /the path "(.+?)" does not exist|['‘ ]([^\s:'‘’]+)['’]?: No such file or directory$/m,
+      say: ({ words, others, rest, around }, path) =>
+        [...words, ...others].some((word) => word.text === path && !rest.includes(word)) &&
+        `${around.node} has no ${path}. Each node has its own files, apart from your computer's.`,
+    },
+    'node-kubeconfig': {
+      when: /localhost:8080.* refused|127\.0\.0\.1:8080.* refused/,
+      typed: /^(?:sudo )?(?:kubectl|k|helm) /,
+      say: 'This user has no kubeconfig on this node. On a control-plane node, use: export KUBECONFIG=/etc/kubernetes/admin.conf',
+    },
+    'node-unit': {
+      when: /^(?:Failed to .*: )?Unit (\S+) (?:could not be|not) found/m,
+      say: 'This node has no unit $1. The usual ones are kubelet and containerd.',
+    },
+    'kubeadm-command': {
+      when: /unknown command "(.+?)" for "kubeadm"/,
+      say({ line }, typed) {
+        const meant = closest(typed, KUBEADM_COMMANDS.split(' '));
+        const explanation = `kubeadm has no command ${typed}.${meant ? ` Did you mean ${meant}?` : ''}`;
+        return { explanation, fix: meant ? line.replace(typed, meant) : 'kubeadm --help' };
+      },
+    },
+    'kubeadm-preflight': {
+      when: /\[ERROR (\w+)/,
+      typed: /kubeadm /,
+      say({ output }) {
+        const remedies = [
+          /ERROR CRI/.test(output) && 'The container runtime is not running: start containerd with systemctl.',
+          /ERROR FileContent.*ip_forward/.test(output) &&
+            'IP forwarding is off: set net.ipv4.ip_forward to 1 with sysctl.',
+          /ERROR KubeletVersion/.test(output) && 'The kubelet is not installed.',
+          /ERROR (FileAvailable|Port)/.test(output) &&
+            'kubeadm has already run on this node, so check that it is the right one.',
+        ];
+        const explanation =
+          'kubeadm changed nothing, because the node is not ready for it. Each [ERROR] line is a check that failed.';
+        return { explanation, cause: remedies.filter(Boolean).join(' ') || undefined };
+      },
+    },
+    'kubeadm-join': {
+      when: /couldn't validate the identity of the API Server|discovery\S*: Invalid value|without caCertHashes/,
+      typed: /kubeadm /,
+      say: 'The address, token or CA hash is missing, wrong or expired. On the control plane, this prints the whole command: kubeadm token create --print-join-command',
+    },
+    'kubeadm-kubelet': {
+      when: /The kubelet is not healthy after/,
+      say: ({ output }) => ({
+        explanation: 'The kubelet did not start. Its log says why.',
+        fix: 'journalctl -u kubelet -n 20',
+        cause: kubeletCause(output),
+      }),
+    },
+  },
+);
+
+export const RUNNING_ON_NODE: Rules = group(
+  { program: 'node' },
+  {
+    'kubeadm-waiting': {
+      when: /Waiting for a healthy kubelet.*\s*$/,
+      say: ({ output }) => ({
+        explanation:
+          'A healthy kubelet starts within seconds. If this goes on, press Ctrl+C and read its log: journalctl -u kubelet',
+        cause: kubeletCause(output),
+      }),
+    },
+  },
+);
