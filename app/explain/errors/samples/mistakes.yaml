@@ -2946,6 +2946,7 @@ commands:
     output: 'error: taint "a:NoSchedule" not found'
   - command: kubectl drain worker-1 --dry-run=client
     exitCode: 1
+    fixFails: worker-1 also has Pods with no controller
     output: |-
       node/worker-1 cordoned (dry run)
       error: unable to drain node "worker-1" due to error: [cannot delete cannot delete Pods that declare no controller (use --force to override): default/badimage, cannot delete Pods with local storage (use --delete-emptydir-data to override): kube-system/disk-csi-controller-76474d9694-pscjz, kube-system/metrics-server-5cc758989-45nht, cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore): kube-system/disk-csi-node-6sn82, kube-system/kindnet-k7vgm, kube-system/kube-proxy-zvcz9], continuing command...
@@ -3534,6 +3535,7 @@ commands:
     output: 'error: unknown command "get-contexts" for "kubectl"'
   - command: kubectl undo deployment/hello
     exitCode: 1
+    fixFails: hello has one revision
     output: 'error: unknown command "undo" for "kubectl"'
   - command: kubectl namespace shop
     exitCode: 1
@@ -3555,6 +3557,7 @@ commands:
       See 'kubectl rollout -h' for help and examples
   - command: kubectl rollout rollback deployment/hello
     exitCode: 1
+    fixFails: hello has one revision
     output: |-
       error: unknown command "rollback deployment/hello"
       See 'kubectl rollout -h' for help and examples
@@ -4358,6 +4361,7 @@ commands:
       error: resource(s) were provided, but no name was specified
     exitCode: 1
   - command: helm search nginx
+    fixFails: there is no repository
     output: "Available Commands:
 
       \  hub         search for charts in the Artifact Hub or your own hub instance
@@ -4439,6 +4443,7 @@ commands:
       error: accumulating resources: accumulation err='accumulating resources from 'deploy.yml': evalsymlink failure on '/home/learner/kust/deploy.yml' : lstat /home/learner/kust/deploy.yml: no such file or directory': must build at directory: not a valid directory: evalsymlink failure on '/home/learner/kust/deploy.yml' : lstat /home/learner/kust/deploy.yml: no such file or directory
     exitCode: 1
   - command: kubectl apply -f kust/kustomization.yaml
+    fixFails: the kustomization lists a missing file
     output: |
       error: error validating "kust/kustomization.yaml": error validating data: [apiVersion not set, kind not set]; if you choose to ignore these errors, turn validation off with --validate=false
     exitCode: 1
@@ -4457,6 +4462,7 @@ commands:
       error: Invalid argument syntax cpu:200m, expected <resource>=<value>
     exitCode: 1
   - command: kubectl create job j --from=tick
+    fixFails: there is no CronJob tick
     output: |
       error: the server doesn't have a resource type "tick"
     exitCode: 1
@@ -4806,6 +4812,7 @@ commands:
       Error from server (NotFound): the server could not find the requested resource
     exitCode: 1
   - command: kubectl rollout undo hello
+    fixFails: hello has one revision
     output: |
       error: the server doesn't have a resource type "hello"
     exitCode: 1
@@ -4994,6 +5001,7 @@ commands:
     output: "error: error from server (NotFound): pods \"deployment\" not found in namespace \"default\""
     exitCode: 1
   - command: kubectl logs web previous
+    fixFails: web has not restarted
     output: "error: container previous is not valid for pod web"
     exitCode: 1
   - command: kubectl get pods watch
@@ -5012,6 +5020,7 @@ commands:
     output: "bash: =shop: command not found"
     exitCode: 127
   - command: kubectl exec pod hello ps
+    fixFails: nginx has no such program
     output: "error: exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead"
     exitCode: 1
   - command: kubectl exec -it deployment hello
@@ -5147,6 +5156,7 @@ commands:
     output: "error: --all-containers=true should not be specified with container name app"
     exitCode: 1
   - command: "kubectl logs service/hello2"
+    fixFails: this Service has no selector
     output: "error: error from server (NotFound): services \"hello2\" not found in namespace \"default\""
     exitCode: 1
   - command: "kubectl delete pod web --now --grace-period=5 --dry-run=client"
@@ -5648,15 +5658,18 @@ commands:
     output: "error: resource mapping not found for name: \"shop\" namespace: \"\" from \"core-version.yaml\": no matches for kind \"Deployment\" in version \"v1\"\nensure CRDs are installed first"
     exitCode: 1
   - command: "kubectl exec deploy/hello -- tasklist"
+    fixFails: nginx has no such program
     output: "error: Internal error occurred: Internal error occurred: error executing command in container: failed to exec in container: failed to start exec \"a39a6f48dac3a6e36ef78bbff04e8119246723f8ac79af15644c1b42d05ede14\": OCI runtime exec failed: exec failed: unable to start container process: exec: \"tasklist\": executable file not found in $PATH"
     exitCode: 1
   - command: "kubectl exec deploy/hello -- type /etc/hosts"
     output: "error: Internal error occurred: Internal error occurred: error executing command in container: failed to exec in container: failed to start exec \"ad493cd182f65b66b15eec3d880dfa6a918e240c554d3adbd3ce8c42f65c4d1f\": OCI runtime exec failed: exec failed: unable to start container process: exec: \"type\": executable file not found in $PATH"
     exitCode: 1
   - command: "kubectl exec deploy/hello -- ipconfig /all"
+    fixFails: nginx has no such program
     output: "error: Internal error occurred: Internal error occurred: error executing command in container: failed to exec in container: failed to start exec \"25f99766bc1731be11a9c3e415dc20140a7ba12a370ed599a76cf370ded989b2\": OCI runtime exec failed: exec failed: unable to start container process: exec: \"ipconfig\": executable file not found in $PATH"
     exitCode: 1
   - command: "kubectl exec -it tools -n kube-public bash"
+    fixFails: its container has exited
     output: "error: exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead\nSee 'kubectl exec -h' for help and examples"
     exitCode: 1
   - command: "kubectl describe pod web | find \"Exit Code\""
@@ -5804,6 +5817,7 @@ commands:
     output: "error: unknown command \"deployment\" for \"kubectl\""
     exitCode: 1
   - command: "kubectl exec deploy.hello -- ps"
+    fixFails: nginx has no such program
     output: "Error from server (NotFound): pods \"deploy.hello\" not found"
     exitCode: 1
   - command: "kubectl get logs deployment/hello"
@@ -5945,6 +5959,7 @@ commands:
     output: "error: unknown flag: --all\nSee 'kubectl logs --help' for usage."
     exitCode: 1
   - command: "kubectl exec deploy/hello -ps"
+    fixFails: nginx has no such program
     output: "error: unknown shorthand flag: 'p' in -ps\nSee 'kubectl exec --help' for usage."
     exitCode: 1
   - command: "kubectl exec -l app=api -- ps"
