@@ -7,7 +7,12 @@ const PROMPT = 'root@worker-1:~# ';
 
 let screen: Screen;
 beforeEach(() => {
-  screen = new Screen({ columns: 30, rows: 5 }, 'secret', { onStatus() {}, onCommandStart() {}, onNodeCommand() {}, onCommandEnd() {} });
+  screen = new Screen({ columns: 30, rows: 5 }, 'secret', {
+    onStatus() {},
+    onCommandStart() {},
+    onNodeCommand() {},
+    onCommandEnd() {},
+  });
 });
 afterEach(() => screen.dispose());
 

@@ -42,7 +42,9 @@ export const HELM: Rules = group(
       say(command) {
         const word = command.args.find(({ text }) => text.length > MAX_RELEASE_NAME && !text.includes('/'));
         const explanation = `A release name may have at most ${MAX_RELEASE_NAME} characters, and this one has ${word?.text.length}.`;
-        return word && { explanation, fix: command.edited(replace(word, validName(word.text.slice(0, MAX_RELEASE_NAME)))) };
+        return (
+          word && { explanation, fix: command.edited(replace(word, validName(word.text.slice(0, MAX_RELEASE_NAME)))) }
+        );
       },
     },
     'release-pending': {

@@ -40,7 +40,8 @@ function spellings(command: Command, problem: Problem): [string | undefined, num
   const { type, text, word } = problem;
   const choices = problem.choices?.() ?? [];
   if (type === 'missing-file') return [[fileMeant(command.around.files, text), 2]];
-  if (type === 'bad-name') return [[/[/:]/.test(text) ? undefined : text.split('.').map(validName).filter(Boolean).join('.'), 2.5]];
+  if (type === 'bad-name')
+    return [[/[/:]/.test(text) ? undefined : text.split('.').map(validName).filter(Boolean).join('.'), 2.5]];
   const isOnlyGuess =
     /chart|context/.test(type) ||
     (type === 'missing-container' && word !== command.args[1]) ||
