@@ -53,7 +53,9 @@ async function replayFile(group, file, { kubeconfig, pid }) {
   const { kubectl } = await ensureKubectl();
   const { headlessSocket } = await labServer();
   const report = path.join(path.dirname(kubeconfig), 'report.json');
-  const flags = { kubeconfig, kubectl, report, 'lab-socket': headlessSocket(kubeconfig), 'cluster-pid': String(pid) };
+  // A clock that has skipped shifts the times that kubectl reads, and the API's transcripts read back times that they wrote.
+  const skipping = group === 'api' ? {} : { 'lab-socket': headlessSocket(kubeconfig), 'cluster-pid': String(pid) };
+  const flags = { kubeconfig, kubectl, report, ...skipping };
   const args = Object.entries(flags).flatMap(([name, value]) => [`--${name}`, value]);
   const { code, output } = await capture(process.execPath, [runner, 'replay', ...args, file], {
     // kubectl lives for a moment: collecting its garbage is a fifth of its work.
