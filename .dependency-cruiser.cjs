@@ -90,7 +90,7 @@ module.exports = {
     rule(
       'renderer-imports-contracts',
       { path: '^renderer/' },
-      { path: '^app/(?!contracts/|manifest/)' },
+      { path: '^app/(?!contracts/|manifest/|shared/)' },
       'The window talks through the bridge.',
     ),
     rule(
@@ -98,6 +98,12 @@ module.exports = {
       { path: '^app/manifest/' },
       { path: '^(app/(?!manifest/|contracts/)|renderer/|node:)' },
       'The editor and the cluster host both check manifests.',
+    ),
+    rule(
+      'shared-runs-anywhere',
+      { path: '^app/shared/' },
+      { path: '^(app/(?!shared/|contracts/)|renderer/|node:)' },
+      'The window and the hosts both use it.',
     ),
     ...hostRules,
     ...featureRules,
@@ -208,7 +214,7 @@ module.exports = {
     rule(
       'explain-knows-the-port',
       { path: '^app/explain/' },
-      { path: '^app/(?!explain/|cluster/|base/|manifest/|contracts/)' },
+      { path: '^app/(?!explain/|cluster/|base/|manifest/|shared/|contracts/)' },
       'Explanations work on every provider.',
     ),
   ],

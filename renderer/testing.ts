@@ -2,7 +2,8 @@
 import { cleanup, render } from '@testing-library/svelte/pure';
 import type { Component } from 'svelte';
 import { expect, onTestFinished, vi } from 'vitest';
-import { EXAM_TASKS, parseExamWorkspaceId, type AttemptView } from '../app/contracts/ipc/exams.ts';
+import { EXAM_TASKS, type AttemptView } from '../app/contracts/ipc/exams.ts';
+import { parseExamWorkspaceId } from '../app/shared/exam-workspace-id.ts';
 import type { ClusterSnapshot, OpenWorkspace, Settings } from '../app/contracts/ipc/index.ts';
 import type { TaskView } from '../app/contracts/practice/index.ts';
 import { bridge } from './bridge/bridge.ts';

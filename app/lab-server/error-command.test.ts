@@ -6,7 +6,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vites
 import { parseAllDocuments } from 'yaml';
 import { setDisposableTracker } from '../base/lifecycle/index.ts';
 import type { CommandHelp, FinishedCommand } from '../contracts/explain/command-help.ts';
-import { OPEN_GATE } from '../contracts/ipc/assistance.ts';
+import { OPEN_GATE } from './assistance.ts';
 import { Command } from '../explain/errors/command/command.ts';
 import { flagsOf } from '../explain/errors/command/tools.ts';
 import { explainFailure } from '../explain/errors/explain-failure.ts';

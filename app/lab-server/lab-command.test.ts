@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { OPEN_GATE } from '../contracts/ipc/assistance.ts';
+import { OPEN_GATE } from './assistance.ts';
 import type { LabContext } from './command.ts';
 import { runLabCommand } from './lab-command.ts';
 

@@ -4,7 +4,7 @@ import { toErrorData } from '../base/errors/index.ts';
 import type { Disposable } from '../base/lifecycle/index.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { prepareSocketFolder } from '../cluster/socket-paths.ts';
-import { classify, OPEN_GATE } from '../contracts/ipc/assistance.ts';
+import { classify, OPEN_GATE } from './assistance.ts';
 import { Explanations } from '../explain/explanations.ts';
 import type { LabContext } from './command.ts';
 import { COMMANDS, isCommandName, type CommandName } from './commands.ts';

@@ -1,4 +1,4 @@
-import { elapsed } from '../contracts/explain/elapsed.ts';
+import { elapsed } from '../shared/elapsed.ts';
 import type { Hop, JourneyView } from '../contracts/explain/journey.ts';
 import type { LabCommand, LabContext } from './command.ts';
 

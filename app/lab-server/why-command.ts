@@ -3,7 +3,7 @@ import { OrreryError } from '../base/errors/index.ts';
 import { readYaml } from '../base/yaml/read-yaml.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Diagnosis, DiagnosisCause, Problem } from '../contracts/explain/diagnosis.ts';
-import { kindWord, namespaceFlag } from '../contracts/explain/kubectl.ts';
+import { kindWord, namespaceFlag } from '../shared/kubectl.ts';
 import type { ObjectRef } from '../contracts/explain/object-ref.ts';
 import type { Explanations } from '../explain/explanations.ts';
 import { findKind } from '../explain/objects/kinds.ts';

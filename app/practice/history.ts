@@ -4,7 +4,8 @@ import { OrreryError, plainReason } from '../base/errors/index.ts';
 import { JsonFile, parseJson } from '../base/files/json-file.ts';
 import { Emitter } from '../base/lifecycle/index.ts';
 import type { Notice } from '../contracts/ipc/index.ts';
-import { HELP_LEVELS, mostHelp, type Attempt } from '../contracts/practice/index.ts';
+import { HELP_LEVELS, type Attempt } from '../contracts/practice/index.ts';
+import { mostHelp } from './most-help.ts';
 
 const VERSION = 1;
 const attemptSchema = z.object({

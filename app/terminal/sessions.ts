@@ -6,14 +6,9 @@ import { OrreryError } from '../base/errors/index.ts';
 import type { Disposable } from '../base/lifecycle/index.ts';
 import { accessTo } from '../cluster/access.ts';
 import type { FinishedCommand, ShellDialect } from '../contracts/explain/command-help.ts';
-import { shortenOutput } from '../contracts/explain/command-output.ts';
-import {
-  terminalId,
-  type CommandMark,
-  type ShellStatus,
-  type TerminalRequest,
-  type TerminalView,
-} from '../contracts/ipc/index.ts';
+import { shortenOutput } from '../shared/shorten-output.ts';
+import type { CommandMark, ShellStatus, TerminalRequest, TerminalView } from '../contracts/ipc/index.ts';
+import { terminalId } from '../shared/terminal-id.ts';
 import { ContextWatch } from './context-watch.ts';
 import { onBundledConpty } from './conpty.ts';
 import { launchAt, launchShell, type Launch, type TerminalFolders } from './environment.ts';

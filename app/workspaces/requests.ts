@@ -1,5 +1,6 @@
 import { OrreryError } from '../base/errors/index.ts';
-import { classify, OPEN_GATE, type Classifier } from '../contracts/ipc/assistance.ts';
+import type { Classifier } from '../contracts/ipc/assistance.ts';
+import { classify, OPEN_GATE } from '../lab-server/assistance.ts';
 import type { Handlers } from '../contracts/ipc/host.ts';
 import type { RequestChannel } from '../contracts/ipc/index.ts';
 import { REQUEST_CLASSES } from '../contracts/ipc/request-classes.ts';

@@ -4,7 +4,7 @@ import path from 'node:path';
 import * as z from 'zod';
 import { OrreryError } from '../base/errors/index.ts';
 import { writeWhole } from '../base/files/index.ts';
-import { parseExamWorkspaceId } from '../contracts/ipc/exams.ts';
+import { parseExamWorkspaceId } from '../shared/exam-workspace-id.ts';
 import type { WorkspaceDiskUse, WorkspaceKindName, WorkspaceSummary } from '../contracts/ipc/index.ts';
 import { playgroundSpec, WORKSPACE_ID } from '../contracts/ipc/workspace-validators.ts';
 import { folderBytes } from './files.ts';

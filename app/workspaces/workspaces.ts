@@ -1,7 +1,7 @@
 import { OrreryError } from '../base/errors/index.ts';
 import { Emitter, Turns } from '../base/lifecycle/index.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { parseExamWorkspaceId } from '../contracts/ipc/exams.ts';
+import { parseExamWorkspaceId } from '../shared/exam-workspace-id.ts';
 import { DEFAULT_PLAYGROUND, type OpenWorkspace } from '../contracts/ipc/index.ts';
 import { openCommandFeature } from './features/open-feature.ts';
 import { defaultPlayground, playgroundNamed } from './playground/playgrounds.ts';

@@ -87,6 +87,7 @@ describe('imports', () => {
   const cases = [
     ['contracts-import-nothing', 'app/contracts/a.ts', 'app/base/b.ts'],
     ['manifest-runs-anywhere', 'app/manifest/a.ts', 'app/base/b.ts'],
+    ['shared-runs-anywhere', 'app/shared/a.ts', 'app/base/b.ts'],
     ['base-imports-contracts', 'app/base/a.ts', 'app/sim/b.ts'],
     ['renderer-imports-contracts', 'renderer/a.ts', 'app/base/b.ts'],
     ['host-layers', 'app/grading/a.ts', 'app/course/b.ts'],

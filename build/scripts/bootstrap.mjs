@@ -72,7 +72,7 @@ export async function ensureApp() {
   await ensureProcesses();
   await once(
     'window',
-    ['renderer', 'app/contracts', 'app/manifest', 'build/scripts/bundle-window.mjs', 'package-lock.json'],
+    ['renderer', 'app/contracts', 'app/manifest', 'app/shared', 'build/scripts/bundle-window.mjs', 'package-lock.json'],
     ['out/renderer/index.html'],
     () => run(process.execPath, [path.join(root, 'build/scripts/bundle-window.mjs')]),
   );

@@ -1,4 +1,4 @@
-import { isSystemNamespace } from '../../app/contracts/explain/scope.ts';
+import { isSystemNamespace } from '../../app/shared/namespaces.ts';
 import { byPlaceOnNode, type DrawnPod, type OwnerColors } from './workloads.ts';
 
 const KEY = 'workload-colors';

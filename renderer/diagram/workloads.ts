@@ -1,6 +1,7 @@
-import { podStatus, type Health, type ObjectStatus } from '../../app/contracts/explain/health.ts';
+import type { Health, ObjectStatus } from '../../app/contracts/explain/health.ts';
+import { podStatus } from '../../app/shared/pod-status.ts';
 import type { ObjectRef } from '../../app/contracts/explain/object-ref.ts';
-import { isInScope, isSystemNamespace } from '../../app/contracts/explain/scope.ts';
+import { isInScope, isSystemNamespace } from '../../app/shared/namespaces.ts';
 import type { ClusterSnapshot, PodView } from '../../app/contracts/ipc/index.ts';
 import { groupBy } from './group-by.ts';
 

@@ -1,4 +1,5 @@
-import { routeNamed, type RouteId } from '../../app/contracts/lab/routes.ts';
+import type { RouteId } from '../../app/contracts/lab/routes.ts';
+import { routeNamed } from '../../app/shared/routes.ts';
 import { bridge } from '../bridge/bridge.ts';
 import { notices } from './notices.svelte.ts';
 

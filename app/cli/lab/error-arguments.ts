@@ -1,7 +1,7 @@
 import { buffer } from 'node:stream/consumers';
 import { stripVTControlCharacters } from 'node:util';
 import { decodeText } from '../../base/yaml/decode-text.ts';
-import { shortenOutput } from '../../contracts/explain/command-output.ts';
+import { shortenOutput } from '../../shared/shorten-output.ts';
 
 /** Replaces `--command LINE` of `lab error` with all that only this process knows about the line. */
 export async function errorArguments(argv: readonly string[]): Promise<string[]> {

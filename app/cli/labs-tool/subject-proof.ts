@@ -1,5 +1,5 @@
 // Proves that what a step names as its subject is in its picture.
-import { isInScope } from '../../contracts/explain/scope.ts';
+import { isInScope } from '../../shared/namespaces.ts';
 import { COMPONENT_NAMES, type LayerName, type Step } from '../../contracts/lab/index.ts';
 import type { LoadedChapter } from '../../course/index.ts';
 import { buildGraph } from '../../explain/graph/graph.ts';

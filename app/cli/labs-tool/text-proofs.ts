@@ -4,11 +4,11 @@ import {
   ANY_NODE,
   COMPONENT_NAMES,
   LOCAL,
-  termFinder,
   type GlossaryEntry,
   type SolutionLine,
   type Step,
 } from '../../contracts/lab/index.ts';
+import { termFinder } from '../../shared/term-finder.ts';
 import { matchesAnswer } from '../../grading/checks/typed-answer.ts';
 import type { LoadedChapter } from '../../course/index.ts';
 import { formatProblem } from '../../course/loader/front-matter.ts';

@@ -9,8 +9,3 @@ export interface NotSimulated {
   readonly unknownImage?: string;
   readonly pod?: { readonly namespace: string; readonly name: string };
 }
-
-/** The wording for stderr, Warning headers, events and logs. */
-export function notSimulatedMessage({ what, remedy = 'Run this on a kind cluster.' }: NotSimulated): string {
-  return `${what} is not simulated. ${remedy}`;
-}

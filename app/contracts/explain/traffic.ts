@@ -126,5 +126,3 @@ export interface TrafficRequests {
 
 export const BALANCER_STATION = 'balancer';
 export const DNS_STATION = 'dns';
-export const rulesStation = (node: string): string => `rules/${node}`;
-export const visitorsStation = (node?: string): string => (node ? `visitors/${node}` : 'visitors');

@@ -20,10 +20,3 @@ export interface AssistanceGate {
   /** Runs the work unless its class is refused. Help is counted only when the work succeeds. */
   run<T>(assistance: AssistanceClass, work: () => Promise<T> | T): Promise<T>;
 }
-
-/** For a cluster without a workspace, such as a headless one. */
-export const OPEN_GATE: AssistanceGate = { verdict: () => 'allow', run: async (_, work) => work() };
-
-export function classify<Input>(classifier: Classifier<Input>, input: Input): AssistanceClass {
-  return typeof classifier === 'function' ? classifier(input) : classifier;
-}

@@ -18,13 +18,6 @@ export interface ExamTaskRef extends AttemptRef {
   readonly number: number;
 }
 
-export const examWorkspaceId = ({ attempt, number }: ExamTaskRef): string => `${attempt}-task-${number}`;
-
-export function parseExamWorkspaceId(id: string): ExamTaskRef | undefined {
-  const [attempt = '', number] = id.split(/-task-([1-9]\d?)$/);
-  return number && ATTEMPT_ID.test(attempt) ? { attempt, number: Number(number) } : undefined;
-}
-
 export interface ExamTaskView {
   readonly number: number;
   readonly title: string;

@@ -48,8 +48,6 @@ export interface TaskSolution {
 export const HELP_LEVELS = ['none', 'feedback', 'hint', 'solution'] as const;
 export type Help = (typeof HELP_LEVELS)[number];
 
-export const mostHelp = (a: Help, b: Help): Help => (HELP_LEVELS.indexOf(a) > HELP_LEVELS.indexOf(b) ? a : b);
-
 /** One graded try at a task with one set of values. */
 export interface Attempt {
   readonly task: string;

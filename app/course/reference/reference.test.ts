@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { ROUTES } from '../../contracts/lab/routes.ts';
+import { ROUTES } from '../../shared/routes.ts';
 import { Course } from '../course.ts';
 import { docsLinks } from './documents.ts';
 

@@ -1,5 +1,6 @@
 import { nodeStatusText } from '../../cluster/map/printed-status.ts';
-import { podStatus, type Health, type ObjectStatus } from '../../contracts/explain/health.ts';
+import type { Health, ObjectStatus } from '../../contracts/explain/health.ts';
+import { podStatus } from '../../shared/pod-status.ts';
 import type * as k8s from '../../contracts/k8s/index.ts';
 import type { KubeObject, Stored } from '../../contracts/k8s/index.ts';
 import type { ObjectSource } from '../objects/object-source.ts';

@@ -1,4 +1,5 @@
-import { isInScope, type Scope } from '../../contracts/explain/scope.ts';
+import type { Scope } from '../../contracts/explain/scope.ts';
+import { isInScope } from '../../shared/namespaces.ts';
 import type { ClusterRoleBinding, KubeObject, PersistentVolume, Secret, Stored } from '../../contracts/k8s/index.ts';
 import { qualifiedKind } from './qualified-kind.ts';
 

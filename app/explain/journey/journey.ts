@@ -1,7 +1,7 @@
 import type { Hop, JourneySummary } from '../../contracts/explain/journey.ts';
 import type { Frame } from '../../contracts/explain/frame.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
-import { isSystemNamespace } from '../../contracts/explain/scope.ts';
+import { isSystemNamespace } from '../../shared/namespaces.ts';
 import { FactList } from './beats/fact-list.ts';
 import type { Fact, FoldedFact } from './beats/fact.ts';
 import { FrameList, type Occurrence } from './frames.ts';

@@ -1,5 +1,6 @@
 import type { RequestPath } from '../../contracts/explain/request-path.ts';
-import { BALANCER_STATION, DNS_STATION, visitorsStation } from '../../contracts/explain/traffic.ts';
+import { BALANCER_STATION, DNS_STATION } from '../../contracts/explain/traffic.ts';
+import { visitorsStation } from '../traffic/station-ids.ts';
 import type { Hop } from './hops.ts';
 import type { RequestSource } from './source.ts';
 

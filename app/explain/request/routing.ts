@@ -1,4 +1,5 @@
-import { BALANCER_STATION, rulesStation } from '../../contracts/explain/traffic.ts';
+import { BALANCER_STATION } from '../../contracts/explain/traffic.ts';
+import { rulesStation } from '../traffic/station-ids.ts';
 import type { Node, Service, ServicePort, Stored } from '../../contracts/k8s/index.ts';
 import { refOf } from '../objects/object-source.ts';
 import { endpointsProblem, missingServicePort } from '../why/causes/backends.ts';

@@ -1,4 +1,5 @@
-import { isInScope, type Scope } from '../../contracts/explain/scope.ts';
+import type { Scope } from '../../contracts/explain/scope.ts';
+import { isInScope } from '../../shared/namespaces.ts';
 import type { ClaimView, StorageChain, VolumeView } from '../../contracts/explain/storage.ts';
 import type { PersistentVolume, PersistentVolumeClaim, Pod, StorageClass, Stored } from '../../contracts/k8s/index.ts';
 import type { ObjectSource } from '../objects/object-source.ts';

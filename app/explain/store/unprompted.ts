@@ -1,5 +1,5 @@
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
-import { isSystemNamespace } from '../../contracts/explain/scope.ts';
+import { isSystemNamespace } from '../../shared/namespaces.ts';
 import type { TraceEvent } from '../../contracts/trace/index.ts';
 import type { ObjectChange } from '../../contracts/trace/object-change.ts';
 import { Journey } from '../journey/journey.ts';

@@ -2,7 +2,7 @@ import { isIPv4 } from 'node:net';
 import { OrreryError } from '../../base/errors/index.ts';
 import type { OwnRequest, VisitorOrigin } from '../../cluster/visitors.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
-import { isSystemNamespace } from '../../contracts/explain/scope.ts';
+import { isSystemNamespace } from '../../shared/namespaces.ts';
 import type { TrafficTarget, TrafficView } from '../../contracts/explain/traffic.ts';
 import type { Node, Pod, Service, ServicePort, Stored } from '../../contracts/k8s/index.ts';
 import { isFinished } from '../objects/pods.ts';

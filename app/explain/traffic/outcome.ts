@@ -1,11 +1,6 @@
 import type { ObservedConnection, VisitorResult } from '../../cluster/visitors.ts';
-import {
-  BALANCER_STATION,
-  DNS_STATION,
-  rulesStation,
-  visitorsStation,
-  type VisitFailure,
-} from '../../contracts/explain/traffic.ts';
+import { BALANCER_STATION, DNS_STATION, type VisitFailure } from '../../contracts/explain/traffic.ts';
+import { rulesStation, visitorsStation } from './station-ids.ts';
 import type { Pod, Stored } from '../../contracts/k8s/index.ts';
 import { nodeAt, placeOfPod } from '../request/hops.ts';
 import { policyBlocksDns } from '../why/causes/dns.ts';

@@ -1,5 +1,6 @@
-import { podStatus } from '../../contracts/explain/health.ts';
-import { BALANCER_STATION, DNS_STATION, rulesStation, type Station } from '../../contracts/explain/traffic.ts';
+import { podStatus } from '../../shared/pod-status.ts';
+import { BALANCER_STATION, DNS_STATION, type Station } from '../../contracts/explain/traffic.ts';
+import { rulesStation } from './station-ids.ts';
 import type { Pod, Stored } from '../../contracts/k8s/index.ts';
 import { groupBy } from '../objects/object-index.ts';
 import { refOf } from '../objects/object-source.ts';

@@ -1,11 +1,11 @@
 import {
   BALANCER_STATION,
   DNS_STATION,
-  rulesStation,
   type Station,
   type TrafficLink,
   type TrafficMap,
 } from '../../contracts/explain/traffic.ts';
+import { rulesStation } from './station-ids.ts';
 import type { Node, Pod, Service, Stored } from '../../contracts/k8s/index.ts';
 import { conditionOf } from '../objects/conditions.ts';
 import { refOf } from '../objects/object-source.ts';

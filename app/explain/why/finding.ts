@@ -1,5 +1,5 @@
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
-import { kubectl } from '../../contracts/explain/kubectl.ts';
+import { kubectl } from '../../shared/kubectl.ts';
 import type { KubeObject, Stored } from '../../contracts/k8s/index.ts';
 import { refOf } from '../objects/object-source.ts';
 import type { Investigation } from './investigation.ts';

@@ -1,5 +1,5 @@
 import type { Cluster } from '../../cluster/cluster.ts';
-import { kindWord, namespaceFlag } from '../../contracts/explain/kubectl.ts';
+import { kindWord, namespaceFlag } from '../../shared/kubectl.ts';
 import type { LogQuery } from '../../contracts/explain/object-details.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import type { KubeObject, Stored } from '../../contracts/k8s/index.ts';

@@ -1,7 +1,8 @@
 import type { Clock } from '../../base/clock/index.ts';
 import { OrreryError } from '../../base/errors/index.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
-import { parseExamWorkspaceId, type ExamTaskRef } from '../../contracts/ipc/exams.ts';
+import type { ExamTaskRef } from '../../contracts/ipc/exams.ts';
+import { parseExamWorkspaceId } from '../../shared/exam-workspace-id.ts';
 import type { Handlers } from '../../contracts/ipc/host.ts';
 import type { Notice } from '../../contracts/ipc/index.ts';
 import { EXAMS } from '../../contracts/practice/index.ts';

@@ -1,5 +1,6 @@
 import type { Clock } from '../../base/clock/index.ts';
-import { mostHelp, type Answer, type Help, type TaskView } from '../../contracts/practice/index.ts';
+import type { Answer, Help, TaskView } from '../../contracts/practice/index.ts';
+import { mostHelp } from '../most-help.ts';
 import type { PracticeHistory } from '../history.ts';
 import { canMaster, isDue, standingOf } from '../mastery/standing.ts';
 import type { TaskRun } from '../tasks/task-run.ts';

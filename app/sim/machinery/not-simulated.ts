@@ -1,5 +1,6 @@
 import { Emitter } from '../../base/lifecycle/index.ts';
-import { notSimulatedMessage, type NotSimulated } from '../../contracts/explain/not-simulated.ts';
+import type { NotSimulated } from '../../contracts/explain/not-simulated.ts';
+import { notSimulatedMessage } from '../../shared/not-simulated-message.ts';
 
 /** A script in a loop can name new subjects without end. */
 const MAX_NOTICES = 200;

@@ -33,7 +33,7 @@ import type { ProgramControls } from '../linux/processes/controls.ts';
 import type { KubeadmNode } from '../addons/control-plane/kubeadm/call.ts';
 import { KUBELET_PKI, kubeletCertificates } from '../addons/control-plane/kubeadm/issue.ts';
 import type { KeyAndCertificate } from '../apiserver/pki/pki.ts';
-import { notSimulatedMessage } from '../../contracts/explain/not-simulated.ts';
+import { notSimulatedMessage } from '../../shared/not-simulated-message.ts';
 import { hasCniConfig } from './cni-config.ts';
 import { decodeText } from '../../base/yaml/decode-text.ts';
 import { ssh } from './login-tools.ts';

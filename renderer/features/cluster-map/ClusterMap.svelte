@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { isSystemNamespace } from '../../../app/contracts/explain/scope.ts';
+  import { isSystemNamespace } from '../../../app/shared/namespaces.ts';
   import { useSession } from '../../workspace/session.svelte.ts';
   import { boxStyle, roundedPath } from '../../diagram/geometry.ts';
   import { groupBy } from '../../diagram/group-by.ts';

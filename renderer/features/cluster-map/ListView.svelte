@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { isInScope } from '../../../app/contracts/explain/scope.ts';
+  import { isInScope } from '../../../app/shared/namespaces.ts';
   import type { ClusterSnapshot } from '../../../app/contracts/ipc/index.ts';
   import { useSession } from '../../workspace/session.svelte.ts';
   import Switch from '../../ui/Switch.svelte';

@@ -1,4 +1,4 @@
-import { isSystemNamespace } from '../../../app/contracts/explain/scope.ts';
+import { isSystemNamespace } from '../../../app/shared/namespaces.ts';
 import { sum } from '../../diagram/geometry.ts';
 import type { DrawnPod } from '../../diagram/workloads.ts';
 

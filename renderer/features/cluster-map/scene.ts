@@ -1,4 +1,5 @@
-import { isInScope, isSystemNamespace, type Scope } from '../../../app/contracts/explain/scope.ts';
+import type { Scope } from '../../../app/contracts/explain/scope.ts';
+import { isInScope, isSystemNamespace } from '../../../app/shared/namespaces.ts';
 import type { ClusterSnapshot } from '../../../app/contracts/ipc/map.ts';
 import type { MeasureText, Size } from '../../diagram/geometry.ts';
 import { byPlaceOnNode, drawnPods, type DrawnPod } from '../../diagram/workloads.ts';

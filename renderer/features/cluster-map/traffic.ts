@@ -1,4 +1,5 @@
-import { isInScope, type Scope } from '../../../app/contracts/explain/scope.ts';
+import type { Scope } from '../../../app/contracts/explain/scope.ts';
+import { isInScope } from '../../../app/shared/namespaces.ts';
 import type { TraceEvent } from '../../../app/contracts/trace/index.ts';
 
 const BOOKKEEPING = new Set(['events', 'leases']);

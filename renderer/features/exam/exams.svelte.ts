@@ -1,11 +1,5 @@
-import {
-  examWorkspaceId,
-  parseExamWorkspaceId,
-  type AttemptView,
-  type ExamTaskDetail,
-  type ExamTaskRef,
-  type ExamTaskView,
-} from '../../../app/contracts/ipc/exams.ts';
+import type { AttemptView, ExamTaskDetail, ExamTaskRef, ExamTaskView } from '../../../app/contracts/ipc/exams.ts';
+import { examWorkspaceId, parseExamWorkspaceId } from '../../../app/shared/exam-workspace-id.ts';
 import type { Answer, ExamId } from '../../../app/contracts/practice/index.ts';
 import type { Bridge } from '../../bridge/bridge.ts';
 import { notices } from '../../state/notices.svelte.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ChapterSummary } from '../../../app/contracts/lab/index.ts';
-  import { chaptersOn } from '../../../app/contracts/lab/routes.ts';
+  import { chaptersOn } from '../../../app/shared/routes.ts';
   import { TRACKS } from '../../../app/contracts/lab/view.ts';
   import { count, formatMinutes } from '../../ui/format.ts';
   import { matchesQuery } from '../../ui/search.ts';

@@ -3,7 +3,7 @@
   import type { AttemptView } from '../../../app/contracts/ipc/exams.ts';
   import { DEFAULT_PLAYGROUND, type WorkspaceSummary } from '../../../app/contracts/ipc/workspaces.ts';
   import type { ChapterSummary } from '../../../app/contracts/lab/index.ts';
-  import { chaptersOn } from '../../../app/contracts/lab/routes.ts';
+  import { chaptersOn } from '../../../app/shared/routes.ts';
   import Prose from '../../ui/Prose.svelte';
   import type { ExamsState } from '../exam/exams.svelte.ts';
   import { examTitle, formatDate } from '../exam/words.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ChapterSummary } from '../../../app/contracts/lab/index.ts';
-  import { chaptersOn, ROUTES } from '../../../app/contracts/lab/routes.ts';
+  import { chaptersOn, ROUTES } from '../../../app/shared/routes.ts';
   import { count } from '../../ui/format.ts';
   import { route } from '../../state/route.svelte.ts';
 

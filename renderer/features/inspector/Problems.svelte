@@ -1,6 +1,6 @@
 <script lang="ts">
   import CircleAlert from '@lucide/svelte/icons/circle-alert';
-  import { isSystemNamespace } from '../../../app/contracts/explain/scope.ts';
+  import { isSystemNamespace } from '../../../app/shared/namespaces.ts';
   import { bridge } from '../../bridge/bridge.ts';
   import Menu from '../../ui/Menu.svelte';
   import { live } from '../../state/live.svelte.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { elapsed } from '../../../app/contracts/explain/elapsed.ts';
+  import { elapsed } from '../../../app/shared/elapsed.ts';
 
   interface Props {
     startMs: number;

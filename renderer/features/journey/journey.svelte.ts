@@ -1,5 +1,5 @@
 import type { Beat } from '../../../app/contracts/explain/beat.ts';
-import { elapsed } from '../../../app/contracts/explain/elapsed.ts';
+import { elapsed } from '../../../app/shared/elapsed.ts';
 import type { Hop, JourneySummary, JourneyView } from '../../../app/contracts/explain/journey.ts';
 import type { Bridge } from '../../bridge/bridge.ts';
 import type { StageState } from '../../state/stage.svelte.ts';

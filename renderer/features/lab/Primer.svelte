@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { routesThrough } from '../../../app/contracts/lab/routes.ts';
+  import { routesThrough } from '../../../app/shared/routes.ts';
   import { route } from '../../state/route.svelte.ts';
   import { useLab } from './lab.svelte.ts';
   import { untaughtTerms } from './recap.ts';

@@ -1,5 +1,5 @@
 // Makes a chapter's HTML interactive.
-import type { TermUse } from '../../../app/contracts/lab/index.ts';
+import type { TermUse } from '../../../app/shared/term-finder.ts';
 import { LOCAL, type Machine } from '../../../app/contracts/lab/machine.ts';
 import { machineName, typingTitle } from '../terminal/machine-name.ts';
 import { PLACEHOLDER_TITLE, splitPlaceholders } from './placeholders.ts';

@@ -1,6 +1,6 @@
 import { createContext } from 'svelte';
 import type { Requests } from '../../../app/contracts/ipc/index.ts';
-import { termFinder } from '../../../app/contracts/lab/glossary.ts';
+import { termFinder } from '../../../app/shared/term-finder.ts';
 import type { ChapterView, LayerName, Machine, PointKind, StepViewName } from '../../../app/contracts/lab/index.ts';
 import type { Bridge } from '../../bridge/bridge.ts';
 import { notices } from '../../state/notices.svelte.ts';

@@ -1,5 +1,5 @@
 import type { ChapterSummary } from '../../../app/contracts/lab/index.ts';
-import { chaptersOn, routesThrough, type Route } from '../../../app/contracts/lab/routes.ts';
+import { chaptersOn, routesThrough, type Route } from '../../../app/shared/routes.ts';
 
 export interface NextChapter {
   readonly next: ChapterSummary;

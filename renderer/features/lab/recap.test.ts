@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { termFinder } from '../../../app/contracts/lab/glossary.ts';
-import { routeNamed, routesThrough } from '../../../app/contracts/lab/routes.ts';
+import { termFinder } from '../../../app/shared/term-finder.ts';
+import { routeNamed, routesThrough } from '../../../app/shared/routes.ts';
 import { commandsIn, untaughtTerms } from './recap.ts';
 
 it('lists each subcommand of a chapter once', () => {

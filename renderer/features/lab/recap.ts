@@ -1,6 +1,7 @@
-import type { Block, GlossaryEntry, TermUse } from '../../../app/contracts/lab/index.ts';
+import type { Block, GlossaryEntry } from '../../../app/contracts/lab/index.ts';
+import type { TermUse } from '../../../app/shared/term-finder.ts';
 import { LOCAL, type Machine } from '../../../app/contracts/lab/machine.ts';
-import type { Route } from '../../../app/contracts/lab/routes.ts';
+import type { Route } from '../../../app/shared/routes.ts';
 
 interface ChapterText {
   readonly id: string;

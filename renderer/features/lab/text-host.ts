@@ -1,5 +1,6 @@
 import { getContext, setContext } from 'svelte';
-import type { Machine, TermUse } from '../../../app/contracts/lab/index.ts';
+import type { Machine } from '../../../app/contracts/lab/index.ts';
+import type { TermUse } from '../../../app/shared/term-finder.ts';
 import { useTerminals } from '../terminal/terminals.svelte.ts';
 
 /** What rendered Markdown and commands need from the pane around them. */

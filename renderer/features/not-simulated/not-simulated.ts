@@ -1,4 +1,5 @@
-import { notSimulatedMessage, type NotSimulated } from '../../../app/contracts/explain/not-simulated.ts';
+import type { NotSimulated } from '../../../app/contracts/explain/not-simulated.ts';
+import { notSimulatedMessage } from '../../../app/shared/not-simulated-message.ts';
 import type { PodView } from '../../../app/contracts/ipc/index.ts';
 import type { Bridge } from '../../bridge/bridge.ts';
 import { notices } from '../../state/notices.svelte.ts';

@@ -1,5 +1,5 @@
 import type { ObjectGraph } from '../../../app/contracts/explain/graph.ts';
-import { isSystemNamespace } from '../../../app/contracts/explain/scope.ts';
+import { isSystemNamespace } from '../../../app/shared/namespaces.ts';
 import { right, type Box, type Size } from '../../diagram/geometry.ts';
 import { groupBy } from '../../diagram/group-by.ts';
 import { arrange, type Arrangement, type Shape } from './arrange.ts';

@@ -1,6 +1,7 @@
 import type { Beat } from '../../../app/contracts/explain/beat.ts';
 import type { ObjectRef } from '../../../app/contracts/explain/object-ref.ts';
-import { isInScope, type Scope } from '../../../app/contracts/explain/scope.ts';
+import type { Scope } from '../../../app/contracts/explain/scope.ts';
+import { isInScope } from '../../../app/shared/namespaces.ts';
 import type { ClusterSnapshot } from '../../../app/contracts/ipc/index.ts';
 import { isInFocus } from '../../diagram/focus.ts';
 import { sum, type Box, type MeasureText, type Size } from '../../diagram/geometry.ts';

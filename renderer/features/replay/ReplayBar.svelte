@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { elapsed } from '../../../app/contracts/explain/elapsed.ts';
+  import { elapsed } from '../../../app/shared/elapsed.ts';
   import { useControls } from '../../state/calm-start.ts';
   import { useSession } from '../../workspace/session.svelte.ts';
   import Button from '../../ui/Button.svelte';

@@ -2,7 +2,8 @@
 import type { ObjectRef } from '../../../app/contracts/explain/object-ref.ts';
 import type { Countdown, CountdownEnd, ProbeState, Timers } from '../../../app/contracts/explain/timers.ts';
 import type { ClusterSnapshot } from '../../../app/contracts/ipc/index.ts';
-import { isInScope, type Scope } from '../../../app/contracts/explain/scope.ts';
+import type { Scope } from '../../../app/contracts/explain/scope.ts';
+import { isInScope } from '../../../app/shared/namespaces.ts';
 import { isInFocus } from '../../diagram/focus.ts';
 import { podRef, subjectUids } from '../../diagram/subject.ts';
 import { duration, heartbeatAge, isCounting, runningCountdowns } from '../../diagram/waits.ts';

@@ -1,4 +1,5 @@
-import { isInScope, type Scope } from '../../../app/contracts/explain/scope.ts';
+import type { Scope } from '../../../app/contracts/explain/scope.ts';
+import { isInScope } from '../../../app/shared/namespaces.ts';
 import type { NodeView, Resources } from '../../../app/contracts/ipc/map.ts';
 import { cpuText, memoryText } from '../../diagram/amounts.ts';
 import { sum } from '../../diagram/geometry.ts';

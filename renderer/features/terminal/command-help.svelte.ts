@@ -1,5 +1,6 @@
 import type { CommandHelp, FinishedCommand } from '../../../app/contracts/explain/command-help.ts';
-import { shortenOutput, TYPED_COMMAND } from '../../../app/contracts/explain/command-output.ts';
+import { TYPED_COMMAND } from '../../../app/contracts/explain/command-output.ts';
+import { shortenOutput } from '../../../app/shared/shorten-output.ts';
 import type { CommandMark, ShellStatus } from '../../../app/contracts/ipc/terminals.ts';
 import type { Bridge } from '../../bridge/bridge.ts';
 

@@ -1,10 +1,6 @@
 import { createContext } from 'svelte';
-import {
-  terminalId,
-  type ShellName,
-  type ShellStatus,
-  type TerminalPlace,
-} from '../../../app/contracts/ipc/terminals.ts';
+import type { ShellName, ShellStatus, TerminalPlace } from '../../../app/contracts/ipc/terminals.ts';
+import { terminalId } from '../../../app/shared/terminal-id.ts';
 import { ANY_NODE, LOCAL, type Machine } from '../../../app/contracts/lab/machine.ts';
 import { BASE_HOST, TASK_HOST } from '../../../app/contracts/practice/exam-conditions.ts';
 import { bridge } from '../../bridge/bridge.ts';

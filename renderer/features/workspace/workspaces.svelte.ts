@@ -1,5 +1,5 @@
 import { tick } from 'svelte';
-import { parseExamWorkspaceId } from '../../../app/contracts/ipc/exams.ts';
+import { parseExamWorkspaceId } from '../../../app/shared/exam-workspace-id.ts';
 import type { OpenWorkspace, Recovery, WorkspaceSummary } from '../../../app/contracts/ipc/index.ts';
 import type { Bridge } from '../../bridge/bridge.ts';
 import { commands } from '../../state/commands.svelte.ts';

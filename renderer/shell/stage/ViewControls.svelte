@@ -9,7 +9,7 @@
   import ZoomIn from '@lucide/svelte/icons/zoom-in';
   import ZoomOut from '@lucide/svelte/icons/zoom-out';
   import { Popover } from 'bits-ui';
-  import { isSystemNamespace } from '../../../app/contracts/explain/scope.ts';
+  import { isSystemNamespace } from '../../../app/shared/namespaces.ts';
   import { useControls } from '../../state/calm-start.ts';
   import { useSession } from '../../workspace/session.svelte.ts';
   import Button from '../../ui/Button.svelte';

@@ -1,5 +1,5 @@
 import type { ShellDialect } from '../../../contracts/explain/command-help.ts';
-import { shellWord } from '../../../contracts/explain/kubectl.ts';
+import { shellWord } from '../../../shared/kubectl.ts';
 
 /** An error of kubectl, helm, lab or a shell, whatever it says. */
 export const ANY_ERROR =

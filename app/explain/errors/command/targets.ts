@@ -1,4 +1,4 @@
-import { kindWord } from '../../../contracts/explain/kubectl.ts';
+import { kindWord } from '../../../shared/kubectl.ts';
 import type { KubeObject, Pod } from '../../../contracts/k8s/index.ts';
 import type { Command } from './command.ts';
 import { containersOf } from './images.ts';

@@ -1,4 +1,4 @@
-import { kindWord } from '../../../contracts/explain/kubectl.ts';
+import { kindWord } from '../../../shared/kubectl.ts';
 import { removeFlag, type Command } from '../command/command.ts';
 import { helpAtLine } from '../command/manifest-sources.ts';
 import { mention, workloadOf } from '../command/targets.ts';

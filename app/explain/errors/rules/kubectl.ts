@@ -1,5 +1,5 @@
 import { closest } from '../../../base/text/similar.ts';
-import { kindWord } from '../../../contracts/explain/kubectl.ts';
+import { kindWord } from '../../../shared/kubectl.ts';
 import type { Service } from '../../../contracts/k8s/index.ts';
 import { Schema } from '../../../manifest/schema.ts';
 import { replace, type Command } from '../command/command.ts';

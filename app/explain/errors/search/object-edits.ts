@@ -1,5 +1,5 @@
 import { closest } from '../../../base/text/similar.ts';
-import { kindWord } from '../../../contracts/explain/kubectl.ts';
+import { kindWord } from '../../../shared/kubectl.ts';
 import type { KubeObject } from '../../../contracts/k8s/index.ts';
 import { insertBefore, replace, type Change, type Command } from '../command/command.ts';
 import { MANIFEST } from '../command/files.ts';

@@ -1,5 +1,5 @@
 // Services, claims and nodes.
-import { waited } from '../../../contracts/explain/elapsed.ts';
+import { waited } from '../../../shared/elapsed.ts';
 import { agree, named, objectsOf, type Teller } from './phrases.ts';
 
 export const routed: Teller = (fact) => ({

@@ -1,5 +1,5 @@
 // A controller compares what is wanted with what is there, and acts.
-import { waited } from '../../../contracts/explain/elapsed.ts';
+import { waited } from '../../../shared/elapsed.ts';
 import { counted, nameOf } from '../words.ts';
 import { isRollingOut, isSame } from './fact-list.ts';
 import type { FoldedFact } from './fact.ts';

@@ -1,4 +1,4 @@
-import { kubectl } from '../../../contracts/explain/kubectl.ts';
+import { kubectl } from '../../../shared/kubectl.ts';
 import type {
   CustomResourceDefinition,
   KubeObject,

@@ -1,4 +1,4 @@
-import { kubectl } from '../../../contracts/explain/kubectl.ts';
+import { kubectl } from '../../../shared/kubectl.ts';
 import type { Deployment, KubeObject, Pod, ReplicaSet, Stored } from '../../../contracts/k8s/index.ts';
 import { conditionOf, formatCondition } from '../../objects/conditions.ts';
 import { refOf } from '../../objects/object-source.ts';

@@ -1,4 +1,4 @@
-import { namespaceFlag } from '../../../contracts/explain/kubectl.ts';
+import { namespaceFlag } from '../../../shared/kubectl.ts';
 import { refOf } from '../../objects/object-source.ts';
 import { bindingsOf, misdirectedBinding, rulesGrantedBy, userNameOf } from '../causes/access.ts';
 import { about, chainOf, firstFinding, type Analyzer } from '../finding.ts';

@@ -1,4 +1,4 @@
-import { namespaceFlag } from '../../../contracts/explain/kubectl.ts';
+import { namespaceFlag } from '../../../shared/kubectl.ts';
 import type { ObjectRef } from '../../../contracts/explain/object-ref.ts';
 import type { KubeObject, PolicyRule, Role, RoleBinding, Stored } from '../../../contracts/k8s/index.ts';
 import type { ObjectIndex } from '../../objects/object-index.ts';

@@ -1,4 +1,4 @@
-import { namespaceFlag } from '../../../contracts/explain/kubectl.ts';
+import { namespaceFlag } from '../../../shared/kubectl.ts';
 import type { Pod, Service, ServicePort, Stored } from '../../../contracts/k8s/index.ts';
 import { isReady } from '../../objects/pods.ts';
 import { about, firstFinding, resultOf, rootOf, type Finding } from '../finding.ts';

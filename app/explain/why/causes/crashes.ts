@@ -1,4 +1,4 @@
-import { kubectlLogs } from '../../../contracts/explain/kubectl.ts';
+import { kubectlLogs } from '../../../shared/kubectl.ts';
 import type { Container, ContainerStatus, Pod, Stored } from '../../../contracts/k8s/index.ts';
 import { refOf } from '../../objects/object-source.ts';
 import { about, type Finding } from '../finding.ts';

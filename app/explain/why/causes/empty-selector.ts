@@ -1,4 +1,4 @@
-import { kubectl, namespaceFlag } from '../../../contracts/explain/kubectl.ts';
+import { kubectl, namespaceFlag } from '../../../shared/kubectl.ts';
 import type { Deployment, KubeObject, LabelSelector, Pod, Stored } from '../../../contracts/k8s/index.ts';
 import { refOf } from '../../objects/object-source.ts';
 import { podTemplateOf } from '../../objects/pods.ts';

@@ -1,5 +1,5 @@
 import type { ListeningSocket } from '../../../cluster/diagnostics.ts';
-import { kubectl } from '../../../contracts/explain/kubectl.ts';
+import { kubectl } from '../../../shared/kubectl.ts';
 import type { Container, Pod, Service, ServicePort, Stored } from '../../../contracts/k8s/index.ts';
 import { conditionOf } from '../../objects/conditions.ts';
 import { refOf } from '../../objects/object-source.ts';

@@ -1,4 +1,4 @@
-import { kubectl } from '../../../contracts/explain/kubectl.ts';
+import { kubectl } from '../../../shared/kubectl.ts';
 import type { KubeObject, Pod, ReplicaSet, Stored } from '../../../contracts/k8s/index.ts';
 import { refOf } from '../../objects/object-source.ts';
 import { isActive, isFinished, isReady } from '../../objects/pods.ts';

@@ -1,5 +1,5 @@
 import { matchesNodeSelector } from '../../../base/k8s/node-selector.ts';
-import { kubectl } from '../../../contracts/explain/kubectl.ts';
+import { kubectl } from '../../../shared/kubectl.ts';
 import type {
   Container,
   LabelSelector,

@@ -2,7 +2,7 @@ import type { Pod, Service } from '../../../contracts/k8s/index.ts';
 import type { ObjectReader, StandInCheck } from '../../apiserver/interfaces.ts';
 import { findImage } from '../../images/catalogue.ts';
 import type { ProgramControls } from '../../linux/processes/controls.ts';
-import { notSimulatedMessage } from '../../../contracts/explain/not-simulated.ts';
+import { notSimulatedMessage } from '../../../shared/not-simulated-message.ts';
 import { selects } from './ports.ts';
 
 /** Pods count before they run: they may wait for a certificate that another stand-in will never issue. */

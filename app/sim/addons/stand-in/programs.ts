@@ -1,4 +1,4 @@
-import { notSimulatedMessage } from '../../../contracts/explain/not-simulated.ts';
+import { notSimulatedMessage } from '../../../shared/not-simulated-message.ts';
 import type { Container, Pod, Service, Stored } from '../../../contracts/k8s/index.ts';
 import type { ObjectReader } from '../../apiserver/interfaces.ts';
 import { ApiClient } from '../../client/api-client.ts';

@@ -1,4 +1,4 @@
-import { notSimulatedMessage } from '../../../contracts/explain/not-simulated.ts';
+import { notSimulatedMessage } from '../../../shared/not-simulated-message.ts';
 import { standInNotice } from '../../images/stand-in/program.ts';
 import { plain } from '../../images/until-told.ts';
 import type { Process } from '../../linux/processes/process.ts';

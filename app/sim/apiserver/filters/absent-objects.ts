@@ -1,4 +1,4 @@
-import { notSimulatedMessage } from '../../../contracts/explain/not-simulated.ts';
+import { notSimulatedMessage } from '../../../shared/not-simulated-message.ts';
 import type { RequestInfo } from '../interfaces.ts';
 
 /** ConfigMaps that kubeadm creates in every real cluster, and what to do without them. */

@@ -1,4 +1,4 @@
-import { waited } from '../../../contracts/explain/elapsed.ts';
+import { waited } from '../../../shared/elapsed.ts';
 import { rfc3339 } from '../../../base/clock/index.ts';
 import type { Pod, Stored, Taint } from '../../../contracts/k8s/index.ts';
 import type { Cause } from '../../../contracts/trace/index.ts';

@@ -1,4 +1,4 @@
-import { notSimulatedMessage } from '../../../contracts/explain/not-simulated.ts';
+import { notSimulatedMessage } from '../../../shared/not-simulated-message.ts';
 import type { Cgroup } from '../../linux/processes/cgroup.ts';
 import { reportNotSimulated } from '../../linux/processes/not-simulated.ts';
 import type { Process, Program } from '../../linux/processes/process.ts';

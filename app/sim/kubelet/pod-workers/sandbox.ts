@@ -1,4 +1,4 @@
-import { notSimulatedMessage } from '../../../contracts/explain/not-simulated.ts';
+import { notSimulatedMessage } from '../../../shared/not-simulated-message.ts';
 import type { Pod, Stored } from '../../../contracts/k8s/index.ts';
 import type { Cause } from '../../../contracts/trace/index.ts';
 import { runtimeClasses } from '../../client/resource-types.ts';

@@ -1,4 +1,5 @@
-import { notSimulatedMessage, type NotSimulated } from '../../../contracts/explain/not-simulated.ts';
+import type { NotSimulated } from '../../../contracts/explain/not-simulated.ts';
+import { notSimulatedMessage } from '../../../shared/not-simulated-message.ts';
 import type { Process } from './process.ts';
 
 /** Ends the program that throws it: {@link Process.run} states the limit on stderr. */

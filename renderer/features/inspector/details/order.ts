@@ -1,4 +1,4 @@
-import { isSystemNamespace } from '../../../../app/contracts/explain/scope.ts';
+import { isSystemNamespace } from '../../../../app/shared/namespaces.ts';
 
 /**
  * Puts the learner's objects before the cluster's own, and otherwise keeps the order.

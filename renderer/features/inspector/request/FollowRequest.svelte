@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { shellWord } from '../../../../app/contracts/explain/kubectl.ts';
+  import { shellWord } from '../../../../app/shared/kubectl.ts';
   import type { ObjectRef } from '../../../../app/contracts/explain/object-ref.ts';
   import type { RequestPath } from '../../../../app/contracts/explain/request-path.ts';
   import { bridge } from '../../../bridge/bridge.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { kindWord, namespaceFlag, shellWord } from '../../../../app/contracts/explain/kubectl.ts';
+  import { kindWord, namespaceFlag, shellWord } from '../../../../app/shared/kubectl.ts';
   import type { ObjectRef } from '../../../../app/contracts/explain/object-ref.ts';
   import { bridge } from '../../../bridge/bridge.ts';
   import { live } from '../../../state/live.svelte.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { kubectlLogs } from '../../../../app/contracts/explain/kubectl.ts';
+  import { kubectlLogs } from '../../../../app/shared/kubectl.ts';
   import type { ObjectContainer } from '../../../../app/contracts/explain/object-details.ts';
   import { bridge } from '../../../bridge/bridge.ts';
   import { live } from '../../../state/live.svelte.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import SquareTerminal from '@lucide/svelte/icons/square-terminal';
-  import { kubectl } from '../../../../app/contracts/explain/kubectl.ts';
+  import { kubectl } from '../../../../app/shared/kubectl.ts';
   import type { ObjectSummary } from '../../../../app/contracts/explain/object-details.ts';
   import type { ObjectRef } from '../../../../app/contracts/explain/object-ref.ts';
   import Button from '../../../ui/Button.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { kubectl } from '../../../../app/contracts/explain/kubectl.ts';
+  import { kubectl } from '../../../../app/shared/kubectl.ts';
   import type { ObjectRef } from '../../../../app/contracts/explain/object-ref.ts';
   import { bridge } from '../../../bridge/bridge.ts';
   import { live } from '../../../state/live.svelte.ts';

@@ -1,4 +1,4 @@
-import type { ObjectRef } from './object-ref.ts';
+import type { ObjectRef } from '../contracts/explain/object-ref.ts';
 
 /** One word of a shell command. RBAC names can hold any character, and commands are typed into a terminal. */
 export function shellWord(text: string): string {

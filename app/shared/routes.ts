@@ -1,0 +1,53 @@
+import type { RouteId } from '../contracts/lab/routes.ts';
+
+export interface Route {
+  readonly id: RouteId;
+  readonly title: string;
+  readonly summary: string;
+  /** Ids, in the order in which to take them. */
+  readonly chapters: readonly string[];
+}
+
+const START = ['first-app', 'manifests', 'two-halves'];
+
+/** Two ways through the course. Every built-in chapter is on at least one. */
+export const ROUTES: readonly Route[] = [
+  {
+    id: 'applications',
+    title: 'Run applications',
+    summary: 'Logs, rollouts, configuration, storage and networking.',
+    chapters: [
+      ...START,
+      ...['pods-and-debugging', 'init-and-sidecars', 'roll-out', 'build-an-image', 'a-service-is-a-query', 'names'],
+      ...['configmaps-and-secrets', 'probes', 'storage', 'placement', 'jobs-and-identity', 'doors-and-walls', 'canary'],
+      ...['limits-and-priority', 'who-may', 'metrics-and-limits', 'packages-and-loops'],
+    ],
+  },
+  {
+    id: 'inside',
+    title: 'See inside',
+    summary: 'What each component does, and how to repair a cluster.',
+    chapters: [
+      ...START,
+      ...['path-of-apply', 'the-only-door', 'the-only-memory', 'scheduler', 'controllers', 'heartbeats'],
+      ...['kubelet-and-runtime', 'packet-rules', 'the-cloud', 'who-may', 'users-and-kubeconfig', 'broken-node'],
+      ...['kubeadm', 'on-call', 'build-a-cluster'],
+    ],
+  },
+];
+
+export const routeNamed = (id: string | undefined): Route | undefined => ROUTES.find((route) => route.id === id);
+
+/** Without a route, all chapters. */
+export function chaptersOn<T extends { readonly id: string }>(
+  route: Route | undefined,
+  chapters: readonly T[],
+): readonly T[] {
+  return route ? route.chapters.flatMap((id) => chapters.filter((chapter) => chapter.id === id)) : chapters;
+}
+
+/** The chosen route if the chapter is on it, and otherwise those that have the chapter. */
+export function routesThrough(chapter: string, chosen: string | undefined): readonly Route[] {
+  const routes = ROUTES.filter(({ chapters }) => chapters.includes(chapter));
+  return routes.some(({ id }) => id === chosen) ? routes.filter(({ id }) => id === chosen) : routes;
+}
