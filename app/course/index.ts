@@ -1,7 +1,7 @@
 export { Course } from './course.ts';
 export { parseChapter, type LoadedChapter, type ReadChapters } from './loader/loader.ts';
 export { shapeFor } from './place.ts';
-export { emptyChapter, memorySlot, Progress, progressKey, type ChapterProgress } from './progress/progress.ts';
+export { emptyChapter, memorySlot, Progress } from './progress/progress.ts';
 export { ChapterRun } from './run/chapter-run.ts';
 export type { RunLine } from './run/solution.ts';
-export { HEAD_START_MS, settle } from '../grading/settle.ts';
+export { HEAD_START_MS } from '../grading/settle.ts';

@@ -7,7 +7,7 @@
 //
 //   --all         then the long suites too: host, api-conformance, conformance, e2e, packaged, chapters, kind
 //   --only LIST   only these suites, by the names that a run prints: lint,unit
-//                 These run only when named: why, dead-code, installer-smoke, npm-installs, wine
+//                 These run only when named: why, installer-smoke, npm-installs, wine
 //   --no-cache    also run what has passed before with the same inputs. ORRERY_TEST_CACHE names the cache's folder
 //   --shard I/N   of the proofs, only the I-th of N parts
 import { readArguments } from './arguments.mjs';
@@ -21,7 +21,7 @@ import { packagedApp, SMOKE_TEST } from './suites/packaged-app.mjs';
 import { runSuites } from './suites/report.mjs';
 import { limitSecondTries } from './suites/second-tries.mjs';
 import { installerSmoke } from './suites/smoke.mjs';
-import { DEAD_CODE, staticChecks } from './suites/static-checks.mjs';
+import { staticChecks } from './suites/static-checks.mjs';
 import { prune, TestCache, testCacheFolder } from './suites/test-cache.mjs';
 import { inputsReader } from './suites/test-inputs.mjs';
 import { timesRecorder } from './suites/times.mjs';
@@ -84,7 +84,6 @@ const BY_NAME = [
   TRANSCRIPTS,
   WINDOW,
   proofs('why', '--why'),
-  DEAD_CODE,
   { name: 'installer-smoke', run: installerSmoke, after: ['packaged', 'window', 'e2e'] },
   { name: 'npm-installs', run: npmInstalls, after: ['packaged', 'window', 'e2e'] },
   { name: 'wine', run: wine },

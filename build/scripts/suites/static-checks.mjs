@@ -37,8 +37,6 @@ async function scriptTypes() {
 /** Never cached, because it writes the declarations that later checks read. */
 const TYPES = tool('types', TSC, '-b');
 
-export const DEAD_CODE = tool('dead-code', 'node_modules/knip/bin/knip.js', '--no-progress');
-
 /** @type {Suite[]} */
 const CHECKS = [
   tool('format', 'build/scripts/check-format.mjs'),
@@ -51,6 +49,7 @@ const CHECKS = [
     '--fail-on-warnings',
   ),
   tool('imports', 'node_modules/dependency-cruiser/bin/dependency-cruise.mjs', 'app', 'renderer'),
+  tool('dead-code', 'node_modules/knip/bin/knip.js', '--no-progress'),
   { ...tool('lint', 'build/scripts/lint.mjs'), lane: 'lint' },
 ];
 

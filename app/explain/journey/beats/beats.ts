@@ -2,6 +2,7 @@ import type { Beat } from '../../../contracts/explain/beat.ts';
 import type { Ghost } from '../../../contracts/explain/journey.ts';
 import * as cluster from './cluster-beats.ts';
 import * as controllers from './controller-beats.ts';
+import { pause } from './controller-beats.ts';
 import { isRollingOut, isSame } from './fact-list.ts';
 import { isFailure, type FactType, type FoldedFact } from './fact.ts';
 import type { Teller, Wording } from './phrases.ts';
@@ -38,7 +39,7 @@ function tell(fact: FoldedFact, facts: readonly FoldedFact[]): Unplaced[] {
   const beat = beatOf(fact, TELLERS[fact.type](fact, story.slice(0, story.indexOf(fact))));
   const isLastWord = fact === story.findLast(({ type }) => type !== 'gaveUp');
   if (!isLastWord || !isRollingOut(story) || !(isFailure(fact) || fact.type === 'restarted')) return [beat];
-  return [beat, { ...beatOf(fact, controllers.pause(story)), id: PAUSE_IDS + fact.id }];
+  return [beat, { ...beatOf(fact, pause(story)), id: PAUSE_IDS + fact.id }];
 }
 
 function beatOf(fact: FoldedFact, { title, summary, cause, isBefore, failed }: Wording): Unplaced {
