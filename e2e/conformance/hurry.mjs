@@ -15,6 +15,7 @@ const WAITS_FOR_CLUSTER = /^(\S*\/)?kubectl (.* )?(wait|rollout status|delete) /
 const SLEEPS = /^(?:\S*\/)?sleep ([\d.]+)$/;
 /** So short a limit is there to expire, and it counts real time. */
 const HAS_SHORT_LIMIT = /^timeout |^(\S*\/)?kubectl .*--timeout[= ]1?\ds/;
+const READS_REAL_TIME = /date \+%s/;
 
 /** Stands first on PATH as `sleep`. The real one is ended with SIGPIPE, which no shell reports. */
 export const SLEEP_SCRIPT = '#!/bin/sh\n/bin/sleep "$@"\n[ $? != 1 ]\n';
@@ -78,7 +79,7 @@ export class Hurry {
       for (const { pid, line } of sleepers)
         if (!wakeTimes.has(pid)) wakeTimes.set(pid, this.now() + 1000 * Number(SLEEPS.exec(line)?.[1]));
       const isWaiting = sleepers.length > 0 || tree.some(({ line }) => WAITS_FOR_CLUSTER.test(line));
-      if (!isWaiting || tree.some(({ line }) => HAS_SHORT_LIMIT.test(line))) continue;
+      if (!isWaiting || tree.some(({ line }) => HAS_SHORT_LIMIT.test(line) || READS_REAL_TIME.test(line))) continue;
       if (![...tree.map(({ pid }) => pid), this.#clusterPid].every(isAsleep)) continue;
       const timesLeft = sleepers.map(({ pid }) => (wakeTimes.get(pid) ?? 0) - this.now());
       const stride = Math.ceil(Math.min(STRIDE_MS, ...timesLeft));
