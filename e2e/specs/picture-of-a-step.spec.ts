@@ -13,6 +13,7 @@ test('an answer and a prediction are pointed at in the diagram', async ({ orrery
   await learner.answer('count-nodes', '2');
   await expect(learner.step('count-nodes')).toContainText('control plane is a node too');
   await learner.answer('count-nodes', '3');
+  await learner.isAt('find-etcd');
 
   await test.step('by mouse, with two wrong turns', async () => {
     await learner.press('Point at it', question);

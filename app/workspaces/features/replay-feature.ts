@@ -2,6 +2,7 @@ import { OrreryError } from '../../base/errors/index.ts';
 import { writeWhole } from '../../base/files/index.ts';
 import { heartbeatsOf } from '../../cluster/map/heartbeats.ts';
 import type { Lease } from '../../contracts/k8s/index.ts';
+import { withReadyPodsCounted } from '../../explain/graph/counted-ready.ts';
 import { buildGraph } from '../../explain/graph/graph.ts';
 import { momentsBeforeCommands } from '../../explain/replay/moments.ts';
 import { ObjectHistory } from '../../explain/replay/object-history.ts';
@@ -41,7 +42,8 @@ export const replayFeature: FeatureFactory = ({ cluster, explanations, gate }) =
       'replay:graph'({ revision, ...scope }) {
         const objects = objectsAt(revision);
         const { problems, blocked } = diagnosePast(objects, cluster.provider);
-        return buildGraph(objects, scope, { problems: gate.verdict('diagnosis') === 'allow' ? problems : [], blocked });
+        const diagnosed = { problems: gate.verdict('diagnosis') === 'allow' ? problems : [], blocked };
+        return withReadyPodsCounted(buildGraph(objects, scope, diagnosed), objects);
       },
       async 'storage:view'({ revision, ...scope }) {
         if (revision !== undefined) return storageChains(objectsAt(revision), scope);
