@@ -24,6 +24,8 @@
   const DISC_SPACING_MS = 80;
   interface Disc {
     readonly seq: number;
+    readonly path: Visit['path'];
+    readonly track: string;
     readonly style: string;
     readonly fails: boolean;
   }
@@ -40,10 +42,19 @@
     });
   });
 
+  // After a new layout a disc would fly beside the arrows.
+  $effect(() => {
+    const onTrack = discs.filter(({ path, track }) => trackInScene(path).track === track);
+    if (onTrack.length < discs.length) discs = onTrack;
+  });
+
+  const trackInScene = (path: Visit['path']) => trackOf(drawnPath(path, scene.stations), scene.arrows);
+
   function discOf({ seq, path, failure }: Visit, index: number): Disc[] {
-    const { track, length } = trackOf(drawnPath(path, scene.stations), scene.arrows);
+    const { track, length } = trackInScene(path);
     const timing = `animation-duration:${length * MS_PER_ARROW}ms;animation-delay:${index * DISC_SPACING_MS}ms`;
-    return length > 0 ? [{ seq, style: `offset-path:path('${track}');${timing}`, fails: failure !== undefined }] : [];
+    const style = `offset-path:path('${track}');${timing}`;
+    return length > 0 ? [{ seq, path, track, style, fails: failure !== undefined }] : [];
   }
 </script>
 
