@@ -92,6 +92,17 @@ describe('the traffic scene', () => {
     },
   );
 
+  it('keeps the Pods’ wall closed for a request that never left its client', () => {
+    const open = shop(2, { boundary: { policies: [{ kind: 'NetworkPolicy', name: 'deny' }], openings: [] } });
+    const links = open.links.map((link) => (link.to.startsWith('pod/') ? { ...link, blocked: 'ingress' as const } : link));
+    const map = { ...open, links };
+    const request = visit(0, { ...REFUSED, blocked: 'egress' });
+    const { walls, wallLabels, stations } = trafficScene(viewOf(map), map, { ...LAPTOP, request });
+    expect(walls.map(({ openings }) => openings)).toEqual([[]]);
+    expect(wallLabels).toMatchObject([{ detail: 'Lets nothing in' }]);
+    expect(stations.find(({ id }) => id === podId(0))!.isReceded).toBe(true);
+  });
+
   it('fits beside the inspector with brief texts', () => {
     const map = shop(3);
     const scene = trafficScene(viewOf(map), map, { ...LAPTOP, width: 680 });

@@ -57,7 +57,7 @@ export function trafficScene(view: TrafficView, map: TrafficMap, options: SceneO
   // Results from before visitors were switched off say nothing about the present.
   const visits = view.state === 'off' ? [] : view.visits;
   const hasDns = map.stations.some(({ id }) => id === DNS_STATION);
-  const travels = (request ? [request] : visits)
+  const travels = (request ? [asFarAsSent(request)] : visits)
     .map((one) => ({ ...one, path: drawnPath(one.path, map.stations) }))
     .flatMap((one) => (hasDns ? withLookup(one) : [one]));
 
@@ -98,6 +98,11 @@ export function trafficScene(view: TrafficView, map: TrafficMap, options: SceneO
     arrows,
     ...wallsOf(map.stations, arrows, layout),
   };
+}
+
+/** A request that its client may not send reaches no Pod, so it says nothing about that Pod's boundary. */
+function asFarAsSent(request: Travel): Travel {
+  return request.failure?.blocked === 'egress' ? { ...request, path: request.path.slice(0, 2) } : request;
 }
 
 /** A request that got beyond DNS was preceded by a lookup that succeeded. */
