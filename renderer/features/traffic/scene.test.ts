@@ -94,7 +94,9 @@ describe('the traffic scene', () => {
 
   it('keeps the Pods’ wall closed for a request that never left its client', () => {
     const open = shop(2, { boundary: { policies: [{ kind: 'NetworkPolicy', name: 'deny' }], openings: [] } });
-    const links = open.links.map((link) => (link.to.startsWith('pod/') ? { ...link, blocked: 'ingress' as const } : link));
+    const links = open.links.map((link) =>
+      link.to.startsWith('pod/') ? { ...link, blocked: 'ingress' as const } : link,
+    );
     const map = { ...open, links };
     const request = visit(0, { ...REFUSED, blocked: 'egress' });
     const { walls, wallLabels, stations } = trafficScene(viewOf(map), map, { ...LAPTOP, request });

@@ -29,7 +29,9 @@ export const asked: Teller = (fact) => {
     const summary = `${who} scaled ${named(object)} from ${from} to ${counted(to, 'Pod')}.`;
     return { cause, title: `You asked for ${to}`, summary };
   }
-  const what = fact.count > 1 ? objectsOf(fact) : `${/^[AEIOU]/.test(object?.kind ?? '') ? 'an' : 'a'} ${object?.kind}`;
+  // An abbreviation is read letter by letter: an HTTPRoute.
+  const article = /^([AEIOU]|[FHLMNRSX][A-Z])/.test(object?.kind ?? '') ? 'an' : 'a';
+  const what = fact.count > 1 ? objectsOf(fact) : `${article} ${object?.kind}`;
   const summary = `${who} ${PAST[variant]} ${objectsOf(fact)}${CONSEQUENCES[variant] ?? ''}.`;
   return { cause, title: `You ${PAST[variant]} ${what}`, summary };
 };
