@@ -11,7 +11,7 @@ import { run } from './run.mjs';
 
 const FRAMES_A_SECOND = 15;
 const [WIDTH, HEIGHT] = [1440, 860];
-const HOPS = 13;
+const BEAT_MS = 2_600;
 const target = path.join(root, 'build/resources/readme');
 
 /** The window in the corner of the screen, its content as large as said: what the camera looks at. */
@@ -34,7 +34,7 @@ await withDisplay(async (env) => {
     args: [
       root,
       '--open',
-      'path-of-apply',
+      'roll-out',
       '--force-renderer-accessibility',
       ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
     ],
@@ -49,11 +49,19 @@ await withDisplay(async (env) => {
     .filter({ hasText: /\$\s*$/ })
     .waitFor();
   await page.waitForTimeout(2_000);
-  const press = (name) => page.getByRole('button', { name }).first().click();
-  // With a Service that selects the Pod, the journey has all five stages.
-  await page.locator('.xterm-helper-textarea').focus();
-  await page.keyboard.type('kubectl create service clusterip web --tcp=80; clear\n');
-  await page.waitForTimeout(4_000);
+  await page.getByRole('button', { name: /^Deployment web.*wants 3, has 3$/ }).waitFor();
+  /** Runs a command, and then goes through its beats. */
+  async function show(command, waitMs) {
+    await page.locator('.xterm-helper-textarea').focus();
+    await page.keyboard.type(`${command}\n`, { delay: 35 });
+    await page.waitForTimeout(waitMs);
+    const replay = page.getByRole('region', { name: 'Replay' });
+    const beats = Number(await replay.getByRole('slider').getAttribute('aria-valuemax'));
+    for (let beat = 0; beat < beats; beat++) {
+      await replay.getByRole('button', { name: 'Next' }).click();
+      await page.waitForTimeout(BEAT_MS);
+    }
+  }
   const raw = path.join(folder, 'film.mkv');
   const camera = spawn(
     'ffmpeg',
@@ -83,24 +91,18 @@ await withDisplay(async (env) => {
   );
   const filmed = new Promise((resolve) => camera.once('exit', resolve));
   await page.waitForTimeout(1_500);
-  await page.locator('.xterm-helper-textarea').focus();
-  await page.keyboard.type('kubectl apply -f pod.yaml', { delay: 45 });
-  await page.keyboard.press('Enter');
-  await page.waitForTimeout(5_000);
-  for (let hop = 1; hop <= HOPS; hop++) {
-    await press('Next hop');
-    await page.waitForTimeout(1_500);
-  }
+  const pod = await page
+    .getByRole('button', { name: /^Pod web/ })
+    .first()
+    .getAttribute('aria-label');
+  await show(`kubectl delete pod ${pod.split(/[ ,]/)[1]}`, 6_000);
+  await page.getByRole('button', { name: 'Show live' }).click();
+  await show('kubectl set image deployment/web nginx=nginx:1.27', 14_000);
   camera.stdin.end('q');
   await filmed;
   await page.keyboard.press('Control+Shift+H');
-  await page.locator('[data-workspace="a-service-is-a-query"]').click();
-  await press(/unhealthy object/);
-  await page.getByRole('menuitem').first().click();
-  await page.getByRole('tab', { name: 'Objects' }).click();
-  await page.locator('.xterm-helper-textarea').focus();
-  await page.keyboard.type('kubectl get pods --show-labels\n');
-  await page.waitForTimeout(2_000);
+  await page.locator('[data-workspace="probes"]').click();
+  await page.getByText(/^The liveness probe of slow/).waitFor({ timeout: 120_000 });
   await page.screenshot({ path: path.join(target, 'window.png') });
   await app.close();
   // Frames that are like the one before are left out: the film is as long as life, and small.

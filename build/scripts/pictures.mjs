@@ -43,12 +43,12 @@ async function takePictures(page) {
 
   await page.locator('.xterm-accessibility-tree', { hasText: /\$\s*$/ }).waitFor();
   await type('kubectl create deployment web --image=nginx:1.27 --replicas=2');
-  await page.getByText('2 of 2 Pods ready').waitFor();
+  await page.getByRole('button', { name: /wants 2, has 2$/ }).waitFor();
   await type('kubectl expose deployment web --port=80');
   await sentence.getByText(/^Replay kubectl expose/).waitFor();
   await type('kubectl scale deployment web --replicas=3');
   await sentence.getByText(/^Replay kubectl scale/).waitFor();
-  await page.getByText('3 of 3 Pods ready').waitFor();
+  await page.getByRole('button', { name: /wants 3, has 3$/ }).waitFor();
   await save('tour');
   await press('Details');
   await replayUntil(/^The scheduler chose/);
