@@ -76,12 +76,13 @@
     <WantedCards placed={cards} {colors} {waits} {involved} />
     {#each layout.nodes as row (row.node.name)}
       {@const { name } = row.node}
+      {@const blamesHealthyNode = beat?.failed && row.node.ready && !stoppedOn(name)}
       <NodeBox
         {row}
         isOff={offNodes.has(name)}
         stopped={stoppedOn(name)}
         wait={waits.get(objectKey({ kind: 'Node', name }))}
-        isInvolved={involved.has(name)}
+        isInvolved={involved.has(name) && !blamesHealthyNode}
         showHint={tiles.length === 0}
       />
     {/each}
@@ -89,7 +90,7 @@
       {@const heartbeat = timers?.heartbeats.find(({ node }) => node === box.node)}
       {#if timers && heartbeat}<Heartbeat {box} {heartbeat} now={timers.now} />{/if}
     {/each}
-    <svg class="view-layer" aria-hidden="true">
+    <svg class="view-layer arrows" aria-hidden="true">
       <marker
         id="cause-head"
         markerWidth="9"
@@ -146,6 +147,9 @@
   .link {
     stroke: var(--edge);
     stroke-width: 1.25;
+  }
+  .arrows {
+    z-index: 1;
   }
   polygon {
     fill: var(--cause);

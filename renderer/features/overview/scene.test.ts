@@ -69,6 +69,17 @@ test('a missing Pod is an empty slot, and the beat that creates it draws an arro
   expect(scene(pods, [card('web', pods)], { beat }).lane.ghost).toBeUndefined();
 });
 
+test('an arrow ends on its own Pod, and a Service has none to a Pod that it does not serve', () => {
+  const pods = podsOf('web', 2, { node: 'worker-1' });
+  const effects = [refOf(pods[1]!.name, 'Pod')];
+  const service = { ...card('web', []), uid: 'service', ref: refOf('web', 'Service') };
+  const from = (kind: string) =>
+    scene(pods, [card('web', pods), service], { beat: { cause: refOf('web', kind), effects } });
+  const { arrows, layout } = from('Deployment');
+  expect(Number(/H([\d.]+)/.exec(arrows[0]!)![1])).toBeGreaterThan(layout.pods[1]!.x);
+  expect(from('Service').arrows).toEqual([]);
+});
+
 test('what the step is not about recedes, unless it fails', () => {
   const [web, blog] = [podsOf('web', 1), podsOf('blog', 1)];
   const broken = podsOf('shop', 1, { ready: false, status: 'CrashLoopBackOff' });

@@ -11,7 +11,7 @@ import { placeCards, type PlacedCards } from '../../diagram/wanted-cards.ts';
 import { byPlaceOnNode, drawnPods, type DrawnPod } from '../../diagram/workloads.ts';
 import { drawnNodes, missingNodes, type DrawnNode } from '../cluster-map/nodes.ts';
 import { nodeOfAgent } from '../cluster-map/routes.ts';
-import { arrowsBetween } from './arrows.ts';
+import { arrowsBetween, type Target } from './arrows.ts';
 import { layOutLane, type Lane } from './lane.ts';
 import { layOutOverview, type Layout } from './layout.ts';
 import { probeCount } from './probe-rows.ts';
@@ -90,7 +90,14 @@ export function overviewScene(input: OverviewInput): OverviewScene {
     measure,
   });
   const receded = new Set(pods.filter(recedes).map(({ uid }) => uid));
-  return { layout, lane, cards, involved, receded, arrows: beat ? beatArrows(beat, layout, lane, cards) : [] };
+  return {
+    layout,
+    lane,
+    cards,
+    involved,
+    receded,
+    arrows: beat ? beatArrows(pointed(beat, cluster), layout, lane, cards) : [],
+  };
 }
 
 /** The control plane's own node gets a row only for Pods that are shown. */
@@ -119,14 +126,23 @@ function newPodCount({ cause, effects }: Pick<Beat, 'cause' | 'effects'>, { want
   return Math.min(absent.length, sum(card?.rows.map(({ missing }) => missing) ?? []));
 }
 
+/** An arrow from a Service reads as traffic, so it goes only to Pods that get some. */
+function pointed(beat: Pick<Beat, 'cause' | 'effects'>, cluster: ClusterSnapshot): Pick<Beat, 'cause' | 'effects'> {
+  const { cause, effects } = beat;
+  if (typeof cause === 'string' || cause.kind !== 'Service') return beat;
+  const service = cluster.services.find(({ name, namespace }) => name === cause.name && namespace === cause.namespace);
+  const served = cluster.pods.filter(({ uid }) => service?.podUids.includes(uid));
+  return { cause, effects: effects.filter((effect) => served.some(({ name }) => name === effect.name)) };
+}
+
 function beatArrows(beat: Pick<Beat, 'cause' | 'effects'>, layout: Layout, lane: Lane, cards: PlacedCards): string[] {
-  const boxOf = (ref: ObjectRef): Box | undefined => {
+  const boxOf = (ref: ObjectRef): Target | undefined => {
     if (ref.kind === 'Node') return layout.nodes.find(({ node }) => node.name === ref.name)?.header;
     if (ref.kind !== 'Pod') return cards.cards.find(({ view }) => isSameObject(view.ref, ref));
     const isIt = ({ pod }: { pod: DrawnPod }): boolean => isSameObject(podRef(pod), ref);
     const onNode = layout.pods.find(isIt);
-    // An arrow stops at the first column, so that it crosses no other Pod.
-    return onNode ? { ...onNode, x: Math.min(...layout.pods.map(({ x }) => x)) } : lane.pods.find(isIt);
+    const firstX = Math.min(...layout.pods.map(({ x }) => x));
+    return onNode ? { ...onNode, behind: onNode.x > firstX ? firstX : undefined } : lane.pods.find(isIt);
   };
   const boxOfComponent = (id: string): Box | undefined =>
     id === 'you' || nodeOfAgent(id) ? undefined : { ...layout.controlPlane, height: layout.cardArea.y };

@@ -25,9 +25,12 @@ export function compareService({ metadata, spec }: Stored<Service>, members: Mem
   if (labels.length === 0)
     return { wanted: 'has no selector', actual: `leads to ${counted(targets.size, 'endpoint')}`, state, rows: [] };
   const selected = members.selectedPods(namespace, { matchLabels: spec!.selector! });
+  // The endpoints follow the Pods a moment later.
+  const isBehind = !spec?.publishNotReadyAddresses && targets.size > selected.filter(isReady).length;
+  const leadsTo = `${isBehind ? 'still leads' : 'leads'} to ${counted(targets.size, 'Pod')}`;
   return {
     wanted: `selects ${labels.map((label) => label.join('=')).join(',')}`,
-    actual: selected.length + targets.size === 0 ? 'matches no Pod' : `leads to ${counted(targets.size, 'Pod')}`,
+    actual: selected.length + targets.size === 0 ? 'matches no Pod' : leadsTo,
     state,
     rows: [],
     note: selected.length > 0 && !selected.some(isReady) ? 'no selected Pod is ready' : undefined,

@@ -36,7 +36,7 @@ function compareVersions(wants: number, current: Version, older: readonly Versio
   const ready = current.pods.filter(isReady).length;
   return {
     wanted: older.length > 0 ? `wants ${wants} new` : `wants ${wants}`,
-    actual: ready < has ? `has ${has}, ${ready} ready` : `has ${has}`,
+    actual: `has ${has}${older.length > 0 ? ' new' : ''}${ready < has ? `, ${ready} ready` : ''}`,
     state: has === wants && ready === has && older.length === 0 ? 'met' : 'gap',
     rows,
   };
