@@ -219,6 +219,17 @@ it.each([
   },
 );
 
+it.each([
+  'kubectl run web --image=httpd --context=other',
+  'kubectl run web --image=httpd --kubeconfig pod.yaml',
+  'KUBECONFIG=other.yaml kubectl run web --image=httpd',
+])('offers no deletion that would leave the context of "%s"', async (commandLine) => {
+  const command = { commandLine, output: 'pods "web" already exists', cwd };
+  // The other context leads to this cluster too.
+  const around = await surroundingsOf(lab.context.explanations, { ...command, commandLine: 'kubectl' }, true);
+  expect((await explainFailure(command, () => Promise.resolve(around)))?.fix).toBe('kubectl get pod web');
+});
+
 it('says nothing about a log that contains errors', async () => {
   expect(
     await explain('kubectl logs web', 'error: unknown flag: --x\npods "a" not found', { exitCode: 0 }),

@@ -191,7 +191,16 @@ export class Screen {
     const value = assignment.slice(assignment.indexOf('=') + 1) || undefined;
     if (assignment.startsWith('Cwd=')) this.#status = { ...this.#status, cwd: value };
     if (assignment.startsWith('Kubeconfig=')) this.#status = { ...this.#status, kubeconfig: value };
-    if (assignment.startsWith('Login=')) this.#machines = value?.split(' ') ?? [];
+    if (assignment.startsWith('Login=')) this.#setLogin(value?.split(' ') ?? []);
+  }
+
+  #setLogin(machines: readonly string[]): void {
+    this.#machines = machines;
+    if (this.#status.phase === 'running') return;
+    // A node's own terminal has no local shell that reports the start and the end of the login.
+    this.#nodeReport = machines.length > 0 ? '' : undefined;
+    this.#outputStart?.dispose();
+    this.#outputStart = this.#terminal.registerMarker();
   }
 
   #followLogin(): void {

@@ -2,7 +2,7 @@ import { AxeBuilder } from '@axe-core/playwright';
 import { expect, test } from '../fixtures/app.ts';
 import { Learner } from '../pages/learner.ts';
 
-// No line of the chapter is ever entered here: only hostname runs.
+// No line of the chapter is ever entered here: only hostname and a typo run.
 test("a node's command is typed only on that node", async ({ orrery }, info) => {
   const { window } = await orrery.start({}, 'build-a-cluster');
   const { page, terminal } = window;
@@ -22,7 +22,7 @@ test("a node's command is typed only on that node", async ({ orrery }, info) => 
     await expect(step).toContainText('Paste it only on control-plane');
   });
 
-  await test.step('the button logs in first', async () => {
+  await test.step('the button logs in first, and advice for the node is typed there', async () => {
     await typeFirstBlock();
     await terminal.shows("# echo 'net.ipv4");
     await page.screenshot({ path: info.outputPath('logged-in.png') });
@@ -30,9 +30,12 @@ test("a node's command is typed only on that node", async ({ orrery }, info) => 
     await dropsLineOn('control-plane');
     await terminal.type('hostname');
     await terminal.shows(/\ncontrol-plane\n/);
+    await terminal.type('crictk ps');
+    await page.getByRole('button', { name: 'crictl ps', exact: true }).click();
+    await terminal.shows(/root@control-plane:.*# crictl ps$/);
     await page.getByRole('button', { name: 'Close terminal' }).click();
     await expect(tabs).toHaveCount(1);
-    expect(await terminal.text()).not.toContain('net.ipv4');
+    expect(await terminal.text()).not.toMatch(/net\.ipv4|crictl/);
   });
 
   await test.step("the learner's own login is used, but not one on another node", async () => {

@@ -103,12 +103,18 @@ const uidsOf = ({ kind, name, namespace }: Doomed, deletion: Command): string[] 
     .filter(({ metadata }) => metadata.name === name && (metadata.namespace ?? namespace) === namespace)
     .map(({ metadata }) => metadata.uid);
 
+/** The words by which a line chooses another context or kubeconfig. */
+const contextChoiceOf = (line: string): string =>
+  [...line.matchAll(/(?:--(?:kube-)?context[= ]|--kubeconfig[= ]|\bKUBECONFIG=)\S+/g)].sort().join(' ');
+
 /** Why a deletion is not offered, as a sentence that may be empty. Undefined if it is offered. */
 async function objection(deletion: Command, typed: string): Promise<string | undefined> {
   const { around } = deletion;
   const typedWords = typed.split(/\s+/);
   if (/^rm(dir)?$/.test(deletion.program.text))
     return deletion.args.length > 0 && deletion.args.every(({ raw }) => typedWords.includes(raw)) ? undefined : '';
+  // The objects were looked up in the typed line's context. In another, the same names are other objects.
+  if (contextChoiceOf(deletion.line) !== contextChoiceOf(typed)) return '';
   const doomed = doomedBy(deletion);
   if (!around.usesThisCluster || doomed.length === 0 || !doomed.every((one) => isNamed(one, typed, deletion)))
     return '';

@@ -30,7 +30,7 @@
   const isCauseShown = $derived(openSteps.length === 0 || revealed === shown);
 
   function type(text: string): void {
-    if (model) model.pending = { text, run: false };
+    if (model) model.pending = { text, machine: shown?.node, run: false };
     terminals.focus(model);
   }
 

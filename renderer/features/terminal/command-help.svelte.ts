@@ -38,6 +38,8 @@ const PROMPT_MARK = ']633;B';
 
 export interface ShownHelp extends CommandHelp {
   readonly terminal: string;
+  /** The node on which the command ran. Its fix is typed only there. */
+  readonly node?: string | undefined;
   /** A file that the command read while the editor had newer text. */
   readonly unsavedFile?: string;
   /** It goes at the next prompt. */
@@ -136,7 +138,8 @@ export class CommandHelpState {
 
   async #explain(terminal: string, command: FinishedCommand): Promise<void> {
     const turn = ++this.#turn;
-    const { cwd, kubeconfig } = this.#sources.statusOf(terminal) ?? {};
+    const { cwd, kubeconfig, login } = this.#sources.statusOf(terminal) ?? {};
+    const node = command.node ?? login?.node;
     try {
       const stepNames = this.#sources.stepNames();
       const help = await this.#sources.bridge.request('help:explain', { ...command, cwd, kubeconfig, stepNames });
@@ -146,7 +149,7 @@ export class CommandHelpState {
       if (unsavedFile) {
         const explanation = `${unsavedFile} has unsaved changes, so this command read the older text.`;
         this.shown = { terminal, explanation, unsavedFile, fix: command.commandLine };
-      } else if (help && !(help.mayBeIntended && this.#wasFailureExpected)) this.shown = { ...help, terminal };
+      } else if (help && !(help.mayBeIntended && this.#wasFailureExpected)) this.shown = { ...help, terminal, node };
       else this.shown = undefined;
     } catch {
       // An exam refuses the request, and a cluster that is starting cannot answer it. The real error is on screen.
