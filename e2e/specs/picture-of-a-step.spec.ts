@@ -69,6 +69,8 @@ test('a result stays in view until the reader goes on, and then the next subject
   );
   await learner.isAt('take-one-out');
   await learner.step('take-one-out').evaluate((step) => step.scrollIntoView({ block: 'end' }));
+  // The step's view takes over only after the last result has been in sight for a moment.
+  await expect(page.getByRole('tab', { name: 'Objects' })).toHaveAttribute('aria-selected', 'true');
   await learner.run('k label $(k get pods -o name | head -1) app=aside --overwrite', 'labeled');
   await learner.isAt('write-a-service');
 
