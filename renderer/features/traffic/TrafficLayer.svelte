@@ -9,6 +9,7 @@
   import { clamp } from '../../diagram/geometry.ts';
   import type { LayerProps } from '../../diagram/layer-props.ts';
   import { textMeasurer } from '../../diagram/measure-text.ts';
+  import { inNextFrame } from '../../diagram/next-frame.ts';
   import Viewport from '../../diagram/Viewport.svelte';
   import { captionOf, captionOfRequest } from './caption.ts';
   import ResultStrip from './ResultStrip.svelte';
@@ -54,7 +55,11 @@
 </script>
 
 <div class="traffic">
-  <div class="picture" bind:clientWidth={size.width} bind:clientHeight={size.height}>
+  <div
+    class="picture"
+    bind:clientWidth={null, inNextFrame((pixels) => (size.width = pixels))}
+    bind:clientHeight={null, inNextFrame((pixels) => (size.height = pixels))}
+  >
     {#if view && scene}
       <!-- The view's controls can ask for its size once more after the scene has gone. -->
       <Viewport label="Traffic" {size} content={scene ?? size} maxScale={scale} follows={farEnd} bind:this={zoom}>

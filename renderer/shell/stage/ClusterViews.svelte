@@ -19,6 +19,7 @@
   import { LAYERS } from './layers.ts';
   import LayerSwitch from './LayerSwitch.svelte';
   import { savePicture, slideOf } from '../../diagram/export/save-picture.ts';
+  import { inNextFrame } from '../../diagram/next-frame.ts';
   import { viewOptions } from '../../diagram/view-options.svelte.ts';
   import ViewControls from './ViewControls.svelte';
   import { drawnPods, summarizeApps } from '../../diagram/workloads.ts';
@@ -100,8 +101,13 @@
     <ViewControls namespaces={cluster.namespaces ?? []} {zoom} {width} {isObjects} onsave={saveView} />
   </div>
   <div class="middle">
-    <div class="view" bind:this={element} bind:clientWidth={size.width} bind:clientHeight={size.height}>
-      {#if size.width > 0}
+    <div
+      class="view"
+      bind:this={element}
+      bind:clientWidth={null, inNextFrame((pixels) => (size.width = pixels))}
+      bind:clientHeight={null, inNextFrame((pixels) => (size.height = pixels))}
+    >
+      {#if size.width > 0 && size.height > 0}
         {#if isObjects}
           <ObjectsView {bridge} {colors} {size} {revision} {concerned} explainStale={!unavailable} bind:zoom />
         {:else if viewOptions.asList}
