@@ -151,7 +151,7 @@ test('a request that is not on the map, or malformed, is refused with words', as
     };
     const asked: [string, unknown?][] = [
       ['app:quit'],
-      ['cluster:power', { id: '../../etc', on: 'yes' }],
+      ['cluster:inspect', { id: '../../etc', on: 'yes' }],
       ['terminal:open', { workspace: '../..', columns: 80, rows: 24 }],
       ['shell:openExternal', { url: `file://${data}/settings.json` }],
       ['lab:open', { chapter: 'no-such-chapter' }],
@@ -166,7 +166,7 @@ test('a request that is not on the map, or malformed, is refused with words', as
   }, orrery.data);
   expect(answers).toEqual([
     ['app:quit', false, 'unknown-channel'],
-    ['cluster:power', false, 'bad-request'],
+    ['cluster:inspect', false, 'bad-request'],
     ['terminal:open', false, 'bad-request'],
     ['shell:openExternal', false, 'bad-request'],
     ['lab:open', false, 'no-chapter'],

@@ -122,7 +122,6 @@ export interface Requests
 
   'cluster:snapshot': [void, ClusterSnapshot];
   'cluster:reset': [void, void];
-  'cluster:power': [{ readonly id: string; readonly on: boolean }, void];
   'cluster:inspect': [{ readonly id: string }, InspectionView];
   /** The way of one packet from a node; nothing is sent. */
   'cluster:packet': [

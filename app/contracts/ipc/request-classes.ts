@@ -24,7 +24,6 @@ export const REQUEST_CLASSES: { readonly [C in RequestChannel]: ClassOf<C> } = {
   'clipboard:write': 'tool',
   'cluster:inspect': 'insight',
   'cluster:packet': 'insight',
-  'cluster:power': ({ on }) => (on ? 'repair' : 'power'),
   'cluster:reset': 'tool',
   // The window asks this of every workspace. The answer is empty where insight is refused.
   'cluster:snapshot': 'tool',

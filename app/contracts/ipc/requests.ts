@@ -57,7 +57,6 @@ export const validators: Readonly<Record<RequestChannel, z.ZodType>> = {
   'hosts:state': nothing,
   'cluster:snapshot': nothing,
   'cluster:reset': nothing,
-  'cluster:power': z.strictObject({ id: part, on: z.boolean() }),
   'cluster:inspect': z.strictObject({ id: part }),
   'cluster:packet': z.strictObject({
     from: part,

@@ -95,7 +95,6 @@ test('a task that has come due opens with new values, and the oldest cluster is 
 });
 
 test.each([
-  ['a power switch', () => host.ask('cluster:power', { id: 'kube-scheduler', on: true })],
   ['lab component start', () => host.lab('component', 'start', 'kube-scheduler')],
   ['lab cloud start', () => host.lab('cloud', 'start', 'worker-1')],
 ])('%s counts as help, but looking and a mistyped command do not', async (_name, start) => {

@@ -209,7 +209,7 @@ test('a Service answers at once after a return, also while components are stoppe
     client.get<Service>({ ...CONFIG_MAPS, resource: 'services' }, 'web'),
   );
   for (const stopped of ['kube-scheduler', 'kube-proxy/worker-1', 'kube-apiserver']) {
-    await host.ask('cluster:power', { id: stopped, on: false });
+    await host.lab('component', 'stop', stopped);
     await host.ask('workspace:close');
     await open(id);
     for (const node of ['control-plane', 'worker-1']) {

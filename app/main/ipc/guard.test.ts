@@ -21,9 +21,9 @@ describe('who may ask', () => {
 
 describe('what may be asked', () => {
   it('gives channel and payload back when both are right', () => {
-    expect(checkRequest('cluster:power', { id: 'kubelet/worker-1', on: false })).toEqual({
-      channel: 'cluster:power',
-      payload: { id: 'kubelet/worker-1', on: false },
+    expect(checkRequest('cluster:inspect', { id: 'kubelet/worker-1' })).toEqual({
+      channel: 'cluster:inspect',
+      payload: { id: 'kubelet/worker-1' },
     });
     expect(checkRequest('app:info', undefined)).toEqual({ channel: 'app:info', payload: undefined });
   });

@@ -9,7 +9,7 @@ import { TraceFeed } from './trace-feed.ts';
 const MAX_TRACE_EVENTS = 5_000;
 
 /** The shown cluster's state, components, trace, clock and history. */
-export const clusterFeature: FeatureFactory = ({ cluster, explanations, gate, map, clock, push }) => {
+export const clusterFeature: FeatureFactory = ({ cluster, gate, map, clock, push }) => {
   const need = <K extends keyof Capabilities>(name: K): Capabilities[K] => {
     const capability = cluster.capability(name);
     if (capability) return capability;
@@ -33,10 +33,6 @@ export const clusterFeature: FeatureFactory = ({ cluster, explanations, gate, ma
     handlers: {
       ...(snapshots && pastHandlers(snapshots)),
       'cluster:snapshot': () => (isHidden() ? emptied(map.snapshot()) : map.snapshot()),
-      'cluster:power'({ id, on }) {
-        const verb = on ? 'start' : 'stop';
-        explanations.journeys.during(`lab component ${verb} ${id}`, () => need('components')[verb](id));
-      },
       'cluster:packet': ({ from, ...to }) => need('network').explain(from, to),
       'cluster:inspect'({ id }) {
         const program = id === 'program' && cluster.capability('programs')?.current;

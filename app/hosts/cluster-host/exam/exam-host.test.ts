@@ -60,7 +60,6 @@ test('during the exam, nothing explains, repairs or rewinds the cluster', async 
   expect(await host.lab('component', 'list')).toMatch(/^kubelet\/worker-1$/m);
   for (const channel of ['why:problems', 'graph:get', 'journey:view', 'object:summary', 'past:go', 'time:set'] as const)
     await expect(host.ask(channel)).rejects.toThrow(REFUSAL);
-  await expect(host.ask('cluster:power', { id: 'kube-scheduler', on: true })).rejects.toThrow(REFUSAL);
   await expect(host.ask('exam:check', {})).rejects.toThrow('only in the review');
   await expect(host.ask('cluster:reset')).rejects.toThrow('cannot be reset');
   await expect(host.ask('workspace:free', { id: attempt })).rejects.toThrow('needed until');
