@@ -70,6 +70,17 @@ test('a write reaches its watchers, and a controller closes the gap', async () =
   expect(counted?.event).toMatch(/^ADDED replicaset web-/);
 }, 60_000);
 
+test('a warning belongs to admission only if admission gave it', async () => {
+  await afterKubectl('create namespace strict');
+  await afterKubectl('label namespace strict pod-security.kubernetes.io/warn=restricted');
+  const [warned] = (await afterKubectl('run lax -n strict --image=nginx:1.27')).requests;
+  expect(warned?.code).toBe(201);
+  expect(warned?.warning).toContain('would violate PodSecurity');
+  const [deprecated] = (await afterKubectl('get endpoints')).requests;
+  expect(deprecated?.request).toBe('GET endpoints');
+  expect(deprecated?.warning).toBeUndefined();
+}, 60_000);
+
 test('a Pod shows its processes and the names of its files, never their contents', async () => {
   const container = { ...script('sleep 9999'), volumeMounts: [{ name: 'keys', mountPath: '/keys' }] };
   const spec = podSpec(container, { volumes: [{ name: 'keys', secret: { secretName: 'keys' } }] });

@@ -28,5 +28,7 @@ export interface Passage {
   /** It asks what a user may do, as `kubectl auth can-i` does. That it passes is not the answer. */
   readonly isQuestion?: boolean;
   readonly permission?: Permission | undefined;
+  /** Admission let it pass, but objected. Only the simulator reports this. */
+  readonly warning?: string;
   readonly refusal?: Refusal | undefined;
 }

@@ -16,6 +16,7 @@ export function passageOf(request: TraceEvent, response: TraceEvent): Passage | 
   const isDiscovery = request.detail?.['discovery'] && request.client?.program !== 'curl';
   if (typeof user !== 'string' || (isDiscovery && !refusal)) return undefined;
   const grant = response.detail?.['grant'] as GateGrant | undefined;
+  const warning = response.detail?.['admissionWarning'];
   return {
     seq: request.seq,
     request: request.label,
@@ -25,6 +26,7 @@ export function passageOf(request: TraceEvent, response: TraceEvent): Passage | 
     code: response.code ?? 200,
     isRead: request.detail?.['read'] === true && !CONNECTS.has(parseRequest(request).subresource),
     ...(parseRequest(request).resource.endsWith('accessreviews') && { isQuestion: true }),
+    ...(typeof warning === 'string' && { warning }),
     permission: grant && permissionOf(grant),
     refusal,
   };

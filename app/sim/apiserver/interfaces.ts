@@ -149,5 +149,5 @@ export interface RequestContext {
   readonly dryRun: boolean;
   readonly info: RequestInfo;
   readonly query: Readonly<Record<string, string | undefined>>;
-  warn(text: string): void;
+  warn(text: string, by?: 'admission'): void;
 }

@@ -12,6 +12,7 @@
   const QUESTIONS = { authentication: 'Who is it?', authorization: 'May they?', admission: 'Is it acceptable?' };
   /** The sender, three gates and etcd. */
   const COLUMNS = 5;
+  const ADMISSION_COLUMN = 3;
 
   const props: DrawingProps = $props();
   let chosen = $state('');
@@ -81,6 +82,14 @@
       color="var(--bad)"
     />
     <div class="in-card in-failed verdict"><b>{plugin ?? 'Refused'}:</b> {reason}</div>
+  {:else if request?.warning}
+    <Wires
+      above={COLUMNS}
+      below={COLUMNS}
+      wires={[{ from: ADMISSION_COLUMN, to: ADMISSION_COLUMN, isLive: true }]}
+      color="var(--warn)"
+    />
+    <div class="in-card verdict warned"><b>Warning:</b> {request.warning}</div>
   {:else if permission}
     <Wires above={1} below={1} wires={[{ from: 0, to: 0, isLive: true }]} color="var(--good)" />
     <div class="in-card in-row verdict allowed" role="group" aria-label="What allowed it">
@@ -221,5 +230,9 @@
     from {
       width: 0;
     }
+  }
+  .verdict.warned {
+    border-color: var(--warn);
+    background: var(--warn-tint);
   }
 </style>

@@ -28,7 +28,13 @@
   {/if}
   {#each gates as gate, index (gate.name)}
     {#if index > 0}{@render arrow(isReached(gate))}{/if}
-    <div class="gate {gate.state}" role="note" aria-label="{gate.title}: {gate.state}" title={gate.caption}>
+    <div
+      class="gate {gate.state}"
+      class:warned={gate.hasWarned}
+      role="note"
+      aria-label="{gate.title}: {gate.state}"
+      title={gate.caption}
+    >
       <span class="heading">
         <HealthIcon health={ICONS[gate.state]} /><span class="view-title">{gate.title}</span>
       </span>
@@ -98,5 +104,10 @@
   }
   .taken {
     color: var(--ink);
+  }
+  .gate.warned {
+    flex-shrink: 0;
+    border-color: var(--warn);
+    background: var(--warn-tint);
   }
 </style>

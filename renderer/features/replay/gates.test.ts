@@ -67,6 +67,28 @@ test('a success is drawn after a refusal or for another user, with what allowed 
   expect(after(undefined, true)).toBeUndefined();
 });
 
+test('a warning is drawn, and a request names itself if the replay is of an earlier command', () => {
+  const passage = {
+    seq: 1,
+    request: 'POST pods',
+    sender: 'kubectl',
+    user: 'admin',
+    code: 201,
+    isRead: false,
+    isAdmin: true,
+    warning: 'no hostPath',
+  };
+  const withReplayOf = (id: number) =>
+    gateScene({
+      picture: { mode: 'live' },
+      journey: { id, beats: [] },
+      commands: [{ id: 2, effect: 'read', passage }],
+    });
+  expect(drawn(withReplayOf(2))?.at(-1)).toBe('passed Admission (admitted with a warning)');
+  expect(withReplayOf(2)?.sentence).toBeUndefined();
+  expect(withReplayOf(1)?.sentence).toBe('Your latest request was POST pods.');
+});
+
 test("a controller's refusal ends when it succeeds, and the learner's own stands", () => {
   const ofController = { ...refused(QUOTA), cause: { kind: 'Deployment', name: 'web' } };
   expect(live([SUCCESS, ofController])).toBeDefined();

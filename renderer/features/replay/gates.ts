@@ -11,6 +11,7 @@ export interface DrawnGate {
   /** `ahead`: the request is still on its way to the API server. */
   readonly state: 'passed' | 'stopped' | 'unreached' | 'skipped' | 'ahead';
   readonly caption: string;
+  readonly hasWarned?: boolean;
 }
 
 export interface GateScene {
@@ -18,6 +19,8 @@ export interface GateScene {
   /** What the sender got back: `403 Forbidden`. Empty while the request is on its way. */
   readonly answer: string;
   readonly isFailure: boolean;
+  /** Set if the request is of a later command than the one that the bar offers to replay. */
+  readonly sentence?: string;
   readonly gates: readonly DrawnGate[];
 }
 
@@ -48,7 +51,7 @@ const STATUSES: Readonly<Record<number, string>> = {
 
 /**
  * The live picture is about the newest command only. Its success is drawn if access is in question: it follows a
- * refusal, or was sent as another user than the administrator.
+ * refusal, got a warning, or was sent as another user than the administrator.
  */
 export function gateScene({ picture, journey, commands }: GateInput): GateScene | undefined {
   if (picture.mode === 'past') return undefined;
@@ -57,9 +60,11 @@ export function gateScene({ picture, journey, commands }: GateInput): GateScene 
     const refusal = journey && journey.id === newest?.id ? standingRefusal(journey) : undefined;
     const passage = newest?.passage;
     if (refusal && !passage?.refusal) return stoppedScene(refusal);
-    return passage && (passage.refusal || !passage.isAdmin || previous?.passage?.refusal)
-      ? passageScene(passage)
-      : undefined;
+    const isInQuestion =
+      passage && (passage.refusal || passage.warning || !passage.isAdmin || previous?.passage?.refusal);
+    if (!isInQuestion) return undefined;
+    const isLater = journey !== undefined && journey.id !== newest.id;
+    return { ...passageScene(passage), ...(isLater && { sentence: `Your latest request was ${passage.request}.` }) };
   }
   const [frame, next] = picture.story?.frames.slice(picture.story.index) ?? [];
   const refusal = picture.beat?.refusal ?? frame?.refusal;
@@ -76,18 +81,20 @@ function standingRefusal({ beats }: Pick<JourneyView, 'beats'>): Refusal | undef
 
 const answerOf = (code: number): string => `${code} ${STATUSES[code] ?? (code < 400 ? '' : 'Error')}`.trim();
 
-export function passageScene({ refusal, sender, user, permission, isRead, isQuestion, code }: Passage): GateScene {
+export function passageScene(passage: Passage): GateScene {
+  const { refusal, sender, user, permission, isRead, isQuestion, code, warning } = passage;
   if (refusal) return stoppedScene(refusal);
   const isFailure = code >= 400;
   const allowed = permission ? `allowed by ${permission.source}` : 'allowed';
-  const verdicts: Record<GateName, Pick<DrawnGate, 'state' | 'caption'>> = {
+  const admitted = warning ? { caption: 'admitted with a warning', hasWarned: true } : { caption: 'admitted' };
+  const verdicts: Record<GateName, Pick<DrawnGate, 'state' | 'caption' | 'hasWarned'>> = {
     authentication: { state: 'passed', caption: user },
     authorization: { state: 'passed', caption: isQuestion ? 'may ask; the answer is in the terminal' : allowed },
     // An invalid or missing object can end a request before admission, or between its two phases.
     admission:
       isRead || isFailure
         ? { state: 'skipped', caption: isRead ? 'reads skip it' : 'no verdict known' }
-        : { state: 'passed', caption: 'admitted' },
+        : { state: 'passed', ...admitted },
   };
   const gates = GATES.map((name): DrawnGate => ({ name, title: TITLES[name], ...verdicts[name] }));
   return { sender, answer: answerOf(code), isFailure, gates };

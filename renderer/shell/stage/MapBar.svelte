@@ -63,7 +63,7 @@
   {picture}
   {wait}
   onskip={timers?.isInferred ? undefined : skipAhead}
-  remark={isLive && (isUrgent || (!wait && !isRefused && !isHeldUp)) ? ofOverlay : undefined}
+  remark={isLive && (isUrgent || (!wait && !isRefused && !isHeldUp)) ? (ofOverlay ?? gates?.sentence) : undefined}
   strip={traffic?.chart && !isRefused ? chart : gates && gateStrip}
 >
   {#if traffic?.status.caveat}<span

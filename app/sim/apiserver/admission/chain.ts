@@ -119,7 +119,7 @@ export class AdmissionChain {
       previous,
       dryRun,
       cause,
-      warn,
+      warn: (text) => warn(text, 'admission'),
       annotate: (key, value, isDetail) => audit?.annotate(key, value, isDetail),
     };
   }

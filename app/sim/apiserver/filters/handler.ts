@@ -23,6 +23,12 @@ import type { RequestMetrics } from './request-metrics.ts';
 const LONG_RUNNING = new Set(['attach', 'exec', 'proxy', 'log', 'portforward']);
 const READS = new Set(['get', 'list', 'watch', 'head', 'options']);
 
+interface Verdicts {
+  readonly error?: unknown;
+  readonly grant?: Decision | undefined;
+  readonly admissionWarning?: string | undefined;
+}
+
 /** The chain behind authentication: trace → audit → priority and fairness → authorization → dry-run check → handler → trace. */
 export class RequestHandler {
   readonly #router: Router;
@@ -62,6 +68,7 @@ export class RequestHandler {
       isApply: request.contentType.startsWith('application/apply-patch'),
       dryRun: request.query['dryRun'],
     });
+    let admissionWarning: string | undefined;
     let seat: Seat | undefined;
     let grant: Decision | undefined;
     try {
@@ -76,13 +83,16 @@ export class RequestHandler {
         info,
         query: request.query,
         dryRun: info.isResource && checkOptions(info.verb, request.query),
-        warn: (text) => void (warnings.includes(text) || warnings.push(text)),
+        warn: (text, by) => {
+          if (!warnings.includes(text)) warnings.push(text);
+          if (by === 'admission') admissionWarning ??= text;
+        },
         audit: audited,
       };
       const answer = this.#audited(await this.#router.route(request, context), audited);
       const code = 'code' in answer ? answer.code : 200;
       end(code);
-      if (seq !== undefined) this.#recordResponse(request, info, seq, code, undefined, grant);
+      if (seq !== undefined) this.#recordResponse(request, info, seq, code, { grant, admissionWarning });
       return { answer, warnings, headers: seat?.headers ?? {}, cause };
     } catch (error) {
       const code = error instanceof StatusError ? error.code : 500;
@@ -92,7 +102,7 @@ export class RequestHandler {
       if (absence) warnings.push(absence);
       if (error instanceof StatusError) error.warnings = warnings;
       if (error instanceof StatusError && seat) error.headers = { ...error.headers, ...seat.headers };
-      if (seq !== undefined) this.#recordResponse(request, info, seq, code, error, grant);
+      if (seq !== undefined) this.#recordResponse(request, info, seq, code, { error, grant });
       throw error;
     } finally {
       seat?.leave();
@@ -103,7 +113,7 @@ export class RequestHandler {
   turnedAway(request: HandledRequest, error: StatusError): void {
     const info = request.info ?? requestInfo(request.method, request.path, request.query);
     const seq = this.#recordRequest(request, info, { turnedAway: true });
-    if (seq !== undefined) this.#recordResponse(request, info, seq, error.code, error);
+    if (seq !== undefined) this.#recordResponse(request, info, seq, error.code, { error });
   }
 
   #authorize(attributes: Attributes, audited: AuditedRequest | undefined): Decision {
@@ -180,8 +190,7 @@ export class RequestHandler {
     info: RequestInfo,
     seq: number,
     code: number,
-    error?: unknown,
-    grant?: Decision,
+    { error, grant, admissionWarning }: Verdicts,
   ): void {
     const isQuiet = !request.external && READS.has(info.verb) && code < 400;
     if (isQuiet || (info.resource === 'leases' && code < 400)) return;
@@ -189,6 +198,7 @@ export class RequestHandler {
     const stop = error instanceof StatusError ? error.stop : undefined;
     if (stop) detail['stop'] = stop;
     if (grant && request.external) detail['grant'] = grant;
+    if (admissionWarning && request.external) detail['admissionWarning'] = clipText(admissionWarning);
     if (error instanceof Error && (stop || request.part === 'you' || request.part === 'program'))
       detail['message'] = clipText(error.message);
     this.#trace.record({
