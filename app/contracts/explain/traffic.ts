@@ -62,6 +62,8 @@ export interface TrafficMap {
   readonly hiddenNodes: number;
   readonly stations: readonly Station[];
   readonly links: readonly TrafficLink[];
+  /** The Service has session affinity. */
+  readonly keepsClients?: boolean;
   /** The Services whose endpoints answer. `note` is a share of the requests, or a fault. */
   readonly services: readonly { readonly ref: ObjectRef; readonly note?: string | undefined }[];
 }
@@ -85,6 +87,8 @@ export interface VisitFailure {
 /** One request that has ended. */
 export interface Visit {
   readonly seq: number;
+  /** Its place in the order of sending, where that can differ: a request that times out ends after later ones. */
+  readonly turn?: number;
   /** Station ids, up to where it was answered or failed. */
   readonly path: readonly string[];
   /** Of the Pod that it was sent to. */

@@ -91,6 +91,8 @@ class TrafficMapper {
         stations,
         links: linksBetween(stations, this.#links),
         services: this.#services(),
+        ...(!this.#entry.hasProxy &&
+          this.#entry.service?.spec?.sessionAffinity === 'ClientIP' && { keepsClients: true }),
       },
     };
   }

@@ -28,7 +28,7 @@ interface VisitorSources {
   readonly objects: ObjectCache;
 }
 
-export type NumberedOutcome = Outcome & { readonly seq: number; readonly tookMs: number };
+export type NumberedOutcome = Outcome & { readonly seq: number; readonly turn: number; readonly tookMs: number };
 
 /**
  * Sends HTTP requests to one target through the cluster's network, and keeps the results.
@@ -180,7 +180,8 @@ export class Visitors implements Disposable {
     const context = this.#investigation();
     const entry = findEntry(this.#target!, context);
     if (typeof entry === 'string' || entry.obstacle) return;
-    const client = entry.clients[this.#turn++ % entry.clients.length]!;
+    const turn = this.#turn++;
+    const client = entry.clients[turn % entry.clients.length]!;
     const request = { url: entry.url.href, address: entry.address, origin: client.origin };
     const sent = { at: clusterTime(this.#cluster), coversMs: Math.ceil(this.#intervalMs()) };
     // The client's Pod or node can be gone before the API says so. Then there is nobody to send.
@@ -194,7 +195,7 @@ export class Visitors implements Disposable {
     results.history.add({ ...sent, version: outcome.pod && versionKey(outcome.pod), failed: Boolean(outcome.failure) });
     if (outcome.failure) results.failed++;
     else if (name) results.byPod.set(name, (results.byPod.get(name) ?? 0) + 1);
-    results.recent = [...results.recent, { ...outcome, seq: ++this.#seq, tookMs }].slice(-KEPT_VISITS);
+    results.recent = [...results.recent, { ...outcome, seq: ++this.#seq, turn, tookMs }].slice(-KEPT_VISITS);
   }
 
   #caveatOf({ connections }: Outcome): string | undefined {

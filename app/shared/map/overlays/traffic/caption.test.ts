@@ -70,3 +70,18 @@ it('tells the results in one sentence', () => {
   expect(say([], { state: 'paused' })).toBe('Time is paused, so no visitors arrive.');
   expect(say([], { state: 'unavailable' })).toMatch(/^Visitors need the simulated cluster/);
 });
+
+it('judges recovery by the order of sending, because timeouts end late', () => {
+  const timeout = { label: 'times out', summary: 'It timed out.' };
+  const sentenceWith = (turnsOf: (index: number) => [number, number]) => {
+    const visits = Array.from({ length: 20 }, (_, index) => turnsOf(index)).flatMap(([answered, timedOut]) => [
+      { ...visit(1), turn: answered },
+      { ...visit(1, timeout), turn: timedOut },
+    ]);
+    return captionOf(viewOf(shop(2), visits));
+  };
+  const repaired = sentenceWith((index) => [40 + index, index]);
+  const halfStillHang = sentenceWith((index) => [40 + 2 * index, 2 * index + 1]);
+  expect(repaired).toBe('20 of the last 40 requests failed. Requests succeed again.');
+  expect(halfStillHang).toBe('20 of the last 40 requests failed. It timed out.');
+});

@@ -1,4 +1,5 @@
 import type { TrafficView, Visit } from '../../../../contracts/explain/traffic.ts';
+import { inOrderSent } from './travels.ts';
 
 /** After this many successes in a row, earlier failures are told as past. */
 const RECOVERED_AFTER = 16;
@@ -42,8 +43,14 @@ function results({ visits, versions, responseMs }: TrafficView, stillBlocked: st
   return pods.size > 0 ? `${answered}, by ${counted(pods.size, 'Pod')}.${time}` : `${answered}.${time}`;
 }
 
-function hasRecovered(visits: readonly Visit[]): boolean {
-  const end = visits.findLastIndex(({ failure }) => failure) + 1;
+function hasRecovered(ended: readonly Visit[]): boolean {
+  const visits = inOrderSent(ended);
+  // A gap in the turns is a request that still hangs, and may yet time out.
+  const precedesGap = (turn = 0, next = turn): boolean => next > turn + 1;
+  const end =
+    visits.findLastIndex(
+      ({ failure, turn }, index) => failure !== undefined || precedesGap(turn, visits[index + 1]?.turn),
+    ) + 1;
   const before = visits.slice(0, end).slice(-RECOVERED_FROM_OUTAGE_AFTER);
   const wasOutage = before.filter(({ failure }) => failure).length >= before.length / 2;
   return visits.length - end >= (wasOutage ? RECOVERED_FROM_OUTAGE_AFTER : RECOVERED_AFTER);

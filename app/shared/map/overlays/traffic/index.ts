@@ -1,6 +1,7 @@
 // Visitors come from the right and reach the Pods through each node's rules. They never touch the control plane.
 import { objectKey } from '../../../diagram/object-key.ts';
 import type { Overlay } from '../overlay.ts';
+import { drawAffinityNotes } from './affinity-notes.ts';
 import { captionOf, captionOfRequest } from './caption.ts';
 import { drawPaths } from './paths.ts';
 import { drawRouteNotes } from './route-notes.ts';
@@ -28,6 +29,7 @@ export const traffic: Overlay = {
     drawStations(flow, sheet);
     drawWalls(flow, sheet);
     drawRuleNotes(flow, sheet);
+    drawAffinityNotes(flow, sheet);
     drawRouteNotes(flow, sheet);
     // A Pod that the step is about shows its address, unless it has more to say.
     for (const { id, uid, ip } of sheet.contents.pods)

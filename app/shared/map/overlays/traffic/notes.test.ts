@@ -32,6 +32,17 @@ it('shows the route of each node between two Pods', () => {
   expect(itemIn(scene, 'route/worker-2')!.label).toContain('10.244.2.5 into its veth');
 });
 
+it('says which Pod the rules keep choosing, if the Service has session affinity and they do', () => {
+  const noteAfter = (chosen: number[], keepsClients: boolean) => {
+    const visits = chosen.map((pod, seq) => ({ seq, path: ['rules/worker-1', ids[pod]!] }));
+    const traffic = { ...view, visits, map: { ...view.map!, keepsClients } };
+    return itemIn(sceneOf(cluster, { ...shown, traffic }), 'affinity/worker-1')?.label;
+  };
+  expect(noteAfter([0, 1, 1, 1], true)).toContain(`stays with web ${pods[1]!.name.slice(-5)}`);
+  expect(noteAfter([1, 1, 1, 0], true)).toBeUndefined();
+  expect(noteAfter([1, 1, 1, 1], false)).toBeUndefined();
+});
+
 it('walls exactly the isolated Pods', () => {
   const walls = sceneOf(cluster, shown).items.filter(({ shape }) => shape === 'wall');
   expect(walls.map(({ id }) => id)).toEqual([`wall/${ids[1]}`]);

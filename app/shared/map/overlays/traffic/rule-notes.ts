@@ -1,14 +1,19 @@
 // Where a step is about kube-proxy, each node's rule is spelled out: one address becomes one of several.
-import { bottom } from '../../../diagram/geometry.ts';
+import { bottom, type Box } from '../../../diagram/geometry.ts';
 import { isNamedBy } from '../../identity.ts';
 import { PLACES } from '../../item.ts';
 import type { Sheet } from '../../sheet.ts';
+import type { Tag } from '../../tags.ts';
 import { quiet, strong } from '../../typesetter.ts';
 import type { Flow } from './travels.ts';
 
 const MAX_ADDRESSES = 3;
 /** From the rules' lower left corner to the free seats beside them. */
 const OFFSET = { x: -120, y: 28 };
+
+export function besideRules(rules: Box, node: string): Pick<Tag, 'near' | 'place' | 'hue'> {
+  return { near: { x: rules.x + OFFSET.x, y: bottom(rules) + OFFSET.y }, place: PLACES.node(node), hue: 'kube-proxy' };
+}
 
 export function drawRuleNotes({ map }: Flow, sheet: Sheet): void {
   const { subject = [], cluster } = sheet.input;
@@ -27,9 +32,7 @@ export function drawRuleNotes({ map }: Flow, sheet: Sheet): void {
         sheet.captions.set(to, { wordings: [addresses[index]!], tone: 'muted' });
     sheet.tags.push({
       id: `rule/${node}`,
-      near: { x: box.x + OFFSET.x, y: bottom(box) + OFFSET.y },
-      place: PLACES.node(node),
-      hue: 'kube-proxy',
+      ...besideRules(box, node),
       lines: [strong(`Rule for ${service.clusterIP}`, 'hue'), quiet(`to ${addresses.join(' or ')}`)],
     });
   }

@@ -12,7 +12,7 @@ import type { MapState } from '../../input.ts';
 /** A failure marks a station other than a Pod for this many requests, so that the mark does not flicker. */
 const MARKED_FOR_VISITS = 8;
 
-type Travel = Pick<Visit, 'path' | 'failure'>;
+type Travel = Pick<Visit, 'path' | 'failure' | 'turn'>;
 
 export interface Flow {
   readonly view: TrafficView;
@@ -29,6 +29,9 @@ export const linkId = ({ from, to }: TrafficLink): string => `request/${from} ${
 export const linksAlong = (path: readonly string[]): TrafficLink[] =>
   path.slice(1).map((to, index) => ({ from: path[index]!, to }));
 
+export const inOrderSent = (travels: readonly Travel[]): Travel[] =>
+  travels.toSorted((a, b) => (a.turn ?? 0) - (b.turn ?? 0));
+
 export function flowOf({ traffic: view, request = view?.request }: MapState): Flow | undefined {
   const map = view?.map;
   if (!view || !map) return undefined;
@@ -38,7 +41,7 @@ export function flowOf({ traffic: view, request = view?.request }: MapState): Fl
   const travels = (request ? [request] : visits).map(asFarAsSent).flatMap((one) => (hasDns ? withLookup(one) : [one]));
   const pods = new Set(map.stations.filter(({ role }) => role === 'pod').map(({ id }) => id));
   const latest = new Map<string, Travel['failure']>();
-  for (const { path, failure } of travels) {
+  for (const { path, failure } of inOrderSent(travels)) {
     for (const [index, link] of linksAlong(path).entries()) {
       const failsHere = index === path.length - 2 && (failure?.blocked !== undefined || pods.has(link.to));
       latest.set(linkId(link), failsHere ? failure : undefined);
@@ -58,7 +61,7 @@ function asFarAsSent(travel: Travel): Travel {
 /** A request that got beyond DNS was preceded by a lookup that succeeded. */
 function withLookup(travel: Travel): Travel[] {
   const [client = '', next] = travel.path;
-  return next === DNS_STATION ? [travel] : [{ path: [client, DNS_STATION] }, travel];
+  return next === DNS_STATION ? [travel] : [{ ...travel, path: [client, DNS_STATION], failure: undefined }, travel];
 }
 
 /** A blocked request is the wall's doing, and does not mark the station behind it. */
