@@ -38,6 +38,10 @@ export function runningCountdowns(timers: Timers): Countdown[] {
 export const isCounting = ({ last, inARow, failureThreshold }: ProbeState): boolean =>
   last === false && inARow < failureThreshold;
 
+/** Probes that pass are not drawn, and the system Pods always have some. */
+export const isWaiting = (timers: Timers): boolean =>
+  timers.probes.some(({ last }) => last === false) || runningCountdowns(timers).length > 0;
+
 export const failuresOf = ({ inARow, failureThreshold }: ProbeState): string =>
   `${Math.min(inARow, failureThreshold)} of ${failureThreshold} failures`;
 

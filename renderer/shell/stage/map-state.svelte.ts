@@ -1,4 +1,5 @@
-import { runningCountdowns } from '../../../app/shared/diagram/waits.ts';
+import { isWaiting } from '../../../app/shared/diagram/waits.ts';
+import { showsHeartbeats } from '../../../app/shared/map/base/connection.ts';
 import type { MapState } from '../../../app/shared/map/input.ts';
 import type { Picture } from '../../features/replay/picture.svelte.ts';
 import { commands } from '../../state/commands.svelte.ts';
@@ -6,7 +7,7 @@ import { live } from '../../state/live.svelte.ts';
 import { useSession } from '../../workspace/session.svelte.ts';
 import type { DiagramContext } from './diagram-context.ts';
 
-const REFRESH_MS = { timers: 500, idleTimers: 2_000, traffic: 200, storage: 400, records: 3_000 };
+const REFRESH_MS = { timers: 500, heartbeats: 1_000, idleTimers: 2_000, traffic: 200, storage: 400, records: 3_000 };
 
 interface FollowedMap {
   readonly state: MapState;
@@ -28,9 +29,8 @@ export function followMap(context: () => DiagramContext, shown: () => Picture, i
   const timers = live(
     () => (isRunning ? bridge.request('timers:view') : undefined),
     (last) => {
-      const isCounting = last && (last.probes.length > 0 || runningCountdowns(last).length > 0);
-      const showsHeartbeats = stage.subject.some((entry) => entry.startsWith('Node'));
-      return isCounting || showsHeartbeats ? REFRESH_MS.timers : REFRESH_MS.idleTimers;
+      if (last && isWaiting(last)) return REFRESH_MS.timers;
+      return showsHeartbeats(stage.subject) ? REFRESH_MS.heartbeats : REFRESH_MS.idleTimers;
     },
   );
   const traffic = live(() => {

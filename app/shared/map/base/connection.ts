@@ -7,6 +7,14 @@ import type { PlacedNode } from '../layout/nodes.ts';
 import type { Sheet } from '../sheet.ts';
 import { LINE, quiet } from '../typesetter.ts';
 
+/** Healthy nodes show them only in a step about one node's state. Elsewhere the counting distracts and costs power. */
+export function showsHeartbeats(subject: readonly string[]): boolean {
+  return (
+    subject.some((entry) => entry.startsWith('Node/')) &&
+    subject.every((entry) => ['Node', 'kubelet', 'Lease'].includes(kindOf(entry)))
+  );
+}
+
 /** The line from a node to the control plane, with its heartbeat where that matters. */
 export function drawConnection({ node, wireY: y, form }: PlacedNode, isOff: boolean, sheet: Sheet): void {
   if (node.isMissing || node.isUnlisted) return;
@@ -26,11 +34,8 @@ export function drawConnection({ node, wireY: y, form }: PlacedNode, isOff: bool
   };
   sheet.link(isSilent || isOff ? { ...drawn, state: 'cut' } : drawn);
 
-  const isAboutNodes =
-    subject.some((entry) => kindOf(entry) === 'Node') &&
-    subject.every((entry) => ['Node', 'kubelet', 'Lease'].includes(kindOf(entry)));
   if (!timers || !heartbeat || form !== 'row' || !layout.isWide) return;
-  if (!isAboutNodes && silentNodes(timers).length === 0) return;
+  if (!showsHeartbeats(subject) && silentNodes(timers).length === 0) return;
   const box = { x: lane.x + 2, y: y - 2 * LINE - 8, width: lane.width - 4, height: 2 * LINE + 15 };
   if (tray.count > 0 && sharedArea(box, tray) > 0) return;
   const age = heartbeatAge(heartbeat, timers.now);
