@@ -86,3 +86,22 @@ test('a result stays in view until the reader goes on, and then the next subject
   await expect(page.getByRole('tab', { name: 'Objects' })).toHaveAttribute('aria-selected', 'true');
   await page.screenshot({ path: info.outputPath('framed.png') });
 });
+
+test('a picture that would give the answer away comes with the right answer', async ({ orrery }) => {
+  const { window } = await orrery.start({}, 'the-only-memory');
+  const { page } = window;
+  const learner = new Learner(window);
+  const inside = page.getByRole('dialog', { name: 'Look inside' });
+  const key = '/registry/configmaps/default/note';
+  await page.setViewportSize(LAPTOP);
+  await learner.run('k create configmap note', 'created');
+  for (const step of ['remember', 'read-revision', 'conflict']) await learner.press('Skip', learner.step(step));
+  await learner.answer('find-the-key', '/note');
+  await expect(learner.step('find-the-key')).toContainText('Not quite');
+  await expect(inside).toBeHidden();
+
+  await learner.answer('find-the-key', key);
+  await expect(inside).toContainText(key);
+  await learner.step('lose-the-memory').scrollIntoViewIfNeeded();
+  await expect(inside).toBeHidden();
+});

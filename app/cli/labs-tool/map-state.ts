@@ -1,4 +1,5 @@
 // What the window would give the map at a step, read from a proof's cluster.
+import type { Step } from '../../contracts/lab/index.ts';
 import type { StepView } from '../../contracts/lab/view.ts';
 import type { MapState } from '../../shared/map/input.ts';
 import { componentsInQuestion, overlaysOf } from '../../shared/map/step-picture.ts';
@@ -11,12 +12,15 @@ import type { Bench } from './bench.ts';
 /** What the views show before the learner changes the filter. */
 export const SCOPE = { showSystem: false };
 
-export async function mapStateAt(stepId: string, { run, cluster, explanations }: Bench): Promise<MapState> {
+export async function mapStateAt(
+  { id: stepId, subject = [], inside = '' }: Step,
+  { run, cluster, explanations }: Bench,
+): Promise<MapState> {
   const all = run.view().steps;
   const index = all.findIndex(({ id }) => id === stepId);
   const steps = all.map((step, position): StepView => ({ ...step, state: position < index ? 'done' : 'open' }));
   const reached = steps.slice(0, index + 1);
-  const { subject = [], inside = '' } = steps[index]!;
+
   const asked = reached.map(overlaysOf).findLast((overlays) => overlays !== undefined) ?? [];
   const taught = componentsInQuestion(steps, [...subject, inside]);
   const target = reached.flatMap(({ visitors }) => visitors || []).at(-1);

@@ -17,25 +17,27 @@ const asksForObjects = ({ view }: Step): boolean => view === 'objects' || view =
 async function drawnAt(step: Step, bench: Bench): Promise<readonly Pick<Item, 'target' | 'aliases'>[]> {
   const { steps } = bench.run.chapter;
   const deciding = steps
-    .slice(0, steps.indexOf(step) + 1)
+    .slice(0, steps.findIndex(({ id }) => id === step.id) + 1)
     .findLast((one) => asksForObjects(one) || overlaysOf(one) || one.inside);
   if (deciding && asksForObjects(deciding)) {
     const { objects } = await bench.explanations.why.investigation();
     return buildGraph(objects, SCOPE).nodes.flatMap(({ ref, isMissing }) => (isMissing ? [] : { target: ref }));
   }
-  const state = await mapStateAt(step.id, bench);
+  const state = await mapStateAt(step, bench);
   return buildScene({ ...state, size: LAPTOP_VIEW, measure: estimateText, seats: new Seats() }).items;
 }
 
 /** Plays a step, and yields each of its subjects that is drawn neither before nor afterwards. */
 export async function* subjectsExist(step: Step, bench: Bench, play: () => Promise<void>): AsyncIterable<string> {
-  const missingOf = async (entries: readonly string[]): Promise<readonly string[]> => {
-    const items = entries.length > 0 ? await drawnAt(step, bench) : [];
+  const missingOf = async (entries: readonly string[], shown = step): Promise<readonly string[]> => {
+    const items = entries.length > 0 ? await drawnAt(shown, bench) : [];
     return entries.filter((entry) => !items.some((item) => isNamedBy([entry], item)));
   };
   // Another cluster has other components, and looking would load it with watches.
-  const missingBefore = await missingOf(bench.cluster.provider === 'sim' ? (step.subject ?? []) : []);
+  if (bench.cluster.provider !== 'sim') return await play();
+  const missingBefore = await missingOf(step.subject ?? []);
   await play();
-  for (const entry of await missingOf(missingBefore))
+  const missingAfterwards = await missingOf(step.afterwards?.subject ?? [], { ...step, ...step.afterwards });
+  for (const entry of [...(await missingOf(missingBefore)), ...missingAfterwards])
     yield `the subject ${entry} of step ${step.id} is not in the picture, before or after the solution`;
 }

@@ -292,16 +292,7 @@ const visitors = z.union([
   z.strictObject({ to: z.string().min(1), from: z.string().min(1).optional() }),
 ]);
 
-const step = z.strictObject({
-  id,
-  needs: z.array(id).default([]),
-  title: z.string().optional(),
-  /** Shown when the step becomes the current one. */
-  view: z.enum(STEP_VIEWS).optional(),
-  /** The layer of the Architecture view that the step is about. */
-  layer: z.enum(LAYER_NAMES).optional(),
-  /** The overlays of the map that the step is about. */
-  overlays: z.array(z.enum(LAYER_NAMES)).optional(),
+const stepFocus = z.strictObject({
   /** What the step opens with Look inside: a component, or a Pod by its name or the start of its name. */
   inside: z
     .string()
@@ -312,6 +303,21 @@ const step = z.strictObject({
     .optional(),
   /** What the picture frames: components (`kubelet`), kinds (`Service`) or objects (`Deployment/web`). */
   subject: z.array(z.string().regex(/^[^\s/]+(\/[^\s/]+)?$/, 'a component, a kind or KIND/NAME')).optional(),
+});
+
+const step = z.strictObject({
+  id,
+  needs: z.array(id).default([]),
+  title: z.string().optional(),
+  /** Shown when the step becomes the current one. */
+  view: z.enum(STEP_VIEWS).optional(),
+  /** The layer of the Architecture view that the step is about. */
+  layer: z.enum(LAYER_NAMES).optional(),
+  /** The overlays of the map that the step is about. */
+  overlays: z.array(z.enum(LAYER_NAMES)).optional(),
+  ...stepFocus.shape,
+  /** Shown once the step is done, because it would give the answer away. */
+  afterwards: stepFocus.optional(),
   /** Added to the diagram from this step on. A chapter that never names any shows all. */
   components: z.array(z.enum(COMPONENT_NAMES)).optional(),
   /** Of the controls that the chapter hides, those shown from this step on. */

@@ -128,6 +128,8 @@ export interface StepView {
   readonly inside?: string;
   /** What the picture frames: components (`kubelet`), kinds (`Service`) or objects (`Deployment/web`). */
   readonly subject?: readonly string[];
+  /** Only once it is done. */
+  readonly afterwards?: { readonly inside?: string | undefined; readonly subject?: readonly string[] | undefined };
   /** Where visitors go from this step on. `false` stops them. */
   readonly visitors?: TrafficTarget | false;
   /** The components that the diagram shows from this step on. Absent from every step: all of them. */

@@ -143,13 +143,15 @@ export async function playChapter(page, written, { data, steps, selector }) {
   const rows = [];
   for (const [index, step] of played.entries()) {
     await request(page, 'lab:reach', { chapter, step: step.id });
+    // Scrolling counts as reading on only after the last card has folded.
+    await page.waitForTimeout(TRANSITION_MS);
     await page
       .locator(`#step-${step.id}`)
       .evaluate((card) => (card.closest('.scroller').scrollTop = card.offsetTop - 16));
     /** @type {Row} */
     const row = {
       title: `${index + 1}. ${step.title ?? step.id}`,
-      pictures: [await capture(RESULT_STAYS_MS + TRANSITION_MS)],
+      pictures: [await capture(RESULT_STAYS_MS)],
     };
     // With the next card in view, the next step would take the picture over.
     await page.locator('article .scroller').evaluate((scroller) => (scroller.scrollTop = 0));

@@ -8,7 +8,7 @@
   import { notices } from '../../state/notices.svelte.ts';
   import { useSession } from '../../workspace/session.svelte.ts';
   import { useEditor } from '../editor/editor.ts';
-  import { RESULT_STAYS_MS, whenInView, whenReaderMovesTo } from './arrival.ts';
+  import { RESULT_STAYS_MS, whenInView, whenReaderMovesTo, whenResultWasSeen } from './arrival.ts';
   import { showOnMap, showView, useLab } from './lab.svelte.ts';
   import OtherWays from './OtherWays.svelte';
   import TaskBody from './TaskBody.svelte';
@@ -77,9 +77,7 @@
       arrive();
       viewIsDue = stay.signal;
     };
-    const cancel = waitsForReader
-      ? whenReaderMovesTo(() => card!, reach)
-      : whenInView(() => card!, wasCurrentAtFirst || hasWaited ? 0 : RESULT_STAYS_MS, takeOver);
+    const cancel = waitsForReader ? whenReaderMovesTo(() => card!, reach) : untrack(() => whenDue(takeOver));
     // The set-up has changed the cluster, so the learner's last request no longer says how it answers.
     if (hasWaited && !waitsForReader) untrack(forgetOwnRequest);
     hasWaited = waitsForReader;
@@ -88,6 +86,19 @@
       stay.abort();
       arrive();
     };
+  });
+
+  function whenDue(takeOver: () => void): () => void {
+    if (wasCurrentAtFirst || hasWaited) return whenInView(() => card!, 0, takeOver);
+    const followsResult = lab.chapter.steps[number - 2]?.state === 'done';
+    return followsResult
+      ? whenResultWasSeen(() => card!, takeOver)
+      : whenInView(() => card!, RESULT_STAYS_MS, takeOver);
+  }
+
+  const opensAsResult = $derived(isJustDone ? step.afterwards?.inside : undefined);
+  $effect(() => {
+    if (opensAsResult) stage.opened = opensAsResult;
   });
 
   // A replay of the last step runs to its end first.

@@ -2,6 +2,8 @@
 
 /** The learner gets to see what the last step did before the next one changes anything. */
 export const RESULT_STAYS_MS = 2_500;
+/** A reader who does nothing is still looking at it, or reading what the text says about it. */
+const RESULT_STAYS_UNDISTURBED_MS = 10_000;
 /** The finished card folds, which can pull the next one into view without the reader's doing. */
 const FOLDING_MS = 500;
 
@@ -29,6 +31,35 @@ export function whenInView(card: () => Element, delayMs: number, arrive: () => v
     arrive();
   });
   return () => watching.abort();
+}
+
+/** Like `whenInView`, after the last step's result has stayed for as long as the reader seems to look at it. */
+export function whenResultWasSeen(card: () => Element, arrive: () => void): () => void {
+  const since = performance.now();
+  const listening = new AbortController();
+  let cancel = whenInView(card, RESULT_STAYS_UNDISTURBED_MS, onArrival);
+
+  function onArrival(): void {
+    listening.abort();
+    arrive();
+  }
+  function onEvent(event: Event): void {
+    const stayedMs = performance.now() - since;
+    const isInText = event.target instanceof Element && event.target.closest('article')?.contains(card());
+    const isFolding = event.type === 'scroll' && stayedMs < FOLDING_MS;
+    const goesOn = isInText ? !isFolding : event instanceof KeyboardEvent && startsCommand(event);
+    if (!goesOn) return;
+    listening.abort();
+    cancel();
+    cancel = whenInView(card, Math.max(0, RESULT_STAYS_MS - stayedMs), arrive);
+  }
+
+  for (const type of ['scroll', 'click', 'keydown'])
+    document.addEventListener(type, onEvent, { signal: listening.signal, capture: true, passive: true });
+  return () => {
+    listening.abort();
+    cancel();
+  };
 }
 
 /** A step's card, and the commands in the text between it and the card before. */

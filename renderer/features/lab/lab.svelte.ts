@@ -46,7 +46,8 @@ export class LabState {
     const { steps } = this.chapter;
     const current = steps.findIndex(({ isActive }) => isActive);
     const passed = current < 0 ? steps : steps.slice(0, this.approachedStep ? current : current + 1);
-    return passed.at(-1)?.subject ?? [];
+    const step = passed.at(-1);
+    return step?.afterwards?.subject ?? step?.subject ?? [];
   }
 
   get isReady(): boolean {

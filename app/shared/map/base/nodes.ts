@@ -45,7 +45,9 @@ function statusOf({ node }: PlacedNode, isOff: boolean, { input, contents }: She
   );
   const isAboutRoutes = input.overlays.includes('traffic') && input.subject?.includes('Node');
   const addresses = isAboutRoutes ? [node.address, node.podRange && `Pods ${node.podRange}`] : [];
-  const all = [...troubles, ...marks, ...addresses.flatMap((text) => text ?? [])];
+  // Where a step is about this node, its recovery is news too.
+  const saysReady = node.ready && troubles.length === 0 && input.subject?.includes(`Node/${name}`);
+  const all = [...(saysReady ? ['Ready'] : troubles), ...marks, ...addresses.flatMap((text) => text ?? [])];
   if (all.length === 0) return { wordings: ROLES[node.role], tone: 'muted' };
   const wordings = all.map((_, dropped) => all.slice(0, all.length - dropped).join(' · '));
   if (isOff || (!node.ready && !node.isUnlisted)) return { wordings, tone: 'bad' };
