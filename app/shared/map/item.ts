@@ -15,7 +15,8 @@ export interface TextRun extends Box {
 
 /** A small drawing. Its box is relative to its item. */
 export interface Glyph extends Box {
-  readonly kind: 'container' | 'slot' | 'share' | 'disk' | 'people' | 'rules' | 'fork' | 'power' | 'pulse' | 'health';
+  readonly kind:
+    'container' | 'slot' | 'share' | 'level' | 'disk' | 'people' | 'rules' | 'fork' | 'power' | 'pulse' | 'health';
   readonly state?: Health | 'missing' | undefined;
   readonly version?: string | undefined;
 }

@@ -1,5 +1,5 @@
 // Lines run between the rows of Pods, never through one.
-import { center, right, type Box, type Point } from '../diagram/geometry.ts';
+import { bottom, center, right, sharedArea, type Box, type Point } from '../diagram/geometry.ts';
 import { kindOf } from '../diagram/parts.ts';
 import { itemIdOf } from './identity.ts';
 import type { Sheet } from './sheet.ts';
@@ -19,12 +19,25 @@ export function approach(sheet: Sheet, x: number, box: Box): Point[] {
       { x, y },
       { x: side, y },
     ];
+  const tile = [...sheet.layout.nodes.values()].find((node) => node.form === 'tile' && sharedArea(node.box, box) > 0);
+  if (tile) return fromBelow(x, tile.box, box);
   const inset = Math.min(11, box.width / 2);
   const dropX = isFromLeft ? side + inset : side - inset;
   return [
     { x, y: box.y - CHANNEL },
     { x: dropX, y: box.y - CHANNEL },
     { x: dropX, y: box.y + Math.min(8, box.height / 5) },
+  ];
+}
+
+/** Tiles stand side by side, so a line passes under their row and crosses no other node. */
+function fromBelow(x: number, tile: Box, box: Box): Point[] {
+  const y = bottom(tile) + CHANNEL / 2;
+  const riseX = center(box).x;
+  return [
+    { x, y },
+    { x: riseX, y },
+    { x: riseX, y: Math.min(bottom(box), bottom(tile) - 2 * CHANNEL) },
   ];
 }
 

@@ -65,6 +65,19 @@ it.each([
   expect(scene.items.filter((item) => item.shape === shape)).toHaveLength(count);
 });
 
+it('keeps gauges on small tiles, and lines off the nodes that they only pass', () => {
+  const pods = spread(380, 19);
+  const large = clusterOf(19, pods);
+  const request = { path: ['visitors/worker-1', 'rules/worker-1', `pod/default/${pods[5]!.name}`] };
+  const scene = sceneOf(large, { overlays: ['traffic', 'resources'], traffic: trafficTo(large), request });
+  expect(itemIn(scene, 'cpu/worker-19')?.label).toContain('CPU 5 of 4');
+  const corners = scene.links.filter(({ state }) => state === 'used').flatMap(({ points }) => points);
+  const ofNodes = [...scene.layout.nodes.values()].map(({ box }) => box);
+  const onTrunk = corners.filter(({ x }) => x > scene.layout.outside.x).slice(2);
+  expect(onTrunk).toHaveLength(3);
+  expect(onTrunk.filter(({ y }) => ofNodes.some((box) => y > box.y && y < bottom(box)))).toEqual([]);
+});
+
 it('gives Pods their names back after a large app has shrunk', () => {
   const seats = new Seats();
   const pods = spread(100, 2);

@@ -63,6 +63,10 @@
     border-right: 1px solid var(--owner);
     background: color-mix(in srgb, var(--owner) 28%, var(--raised));
   }
+  .level {
+    border-radius: 2px;
+    background: var(--muted);
+  }
   .slot {
     border: 1.5px solid var(--owner);
     border-radius: 4px;

@@ -10,7 +10,7 @@ import type { Overlay } from '../overlay.ts';
 import { amountText, buildResourcesScene, requestOf, RESOURCES, type Bar, type Resource } from './use.ts';
 
 const TITLES: Readonly<Record<Resource, string>> = { cpu: 'CPU', memory: 'Memory' };
-const GAUGE = { height: 19, gap: 3, widthInHeader: 128, leastWidth: 36 };
+const GAUGE = { height: 19, gap: 3, widthInHeader: 128, leastWidth: 36, thinHeight: 4 };
 
 export const resources: Overlay = {
   id: 'resources',
@@ -23,7 +23,7 @@ export const resources: Overlay = {
     const areLarge = [...layout.nodes.values()].every((node) => node.form === 'strip' || hasRoomUnderPods(node, sheet));
     for (const { node, bars } of nodes) {
       const placed = layout.nodes.get(node.name)!;
-      const boxes = areLarge && placed.form !== 'strip' ? boxesUnderPods(placed) : boxesInHeader(placed, sheet);
+      const boxes = boxesOf(placed, areLarge, sheet);
       for (const [index, box] of boxes.entries()) drawGauge(node.name, bars[index]!, box, sheet);
     }
     for (const pod of contents.pods) {
@@ -51,6 +51,22 @@ function requestsOf(pod: DrawnPod): string[] {
   return requested.map(
     (resource) => `${amountText(resource, requestOf(pod, resource))}${resource === 'cpu' ? ' CPU' : ''}`,
   );
+}
+
+function boxesOf(node: PlacedNode, areLarge: boolean, sheet: Sheet): Box[] {
+  if (areLarge && node.form !== 'strip') return boxesUnderPods(node);
+  const inHeader = boxesInHeader(node, sheet);
+  return inHeader.length === 0 && node.form === 'tile' ? boxesAlongEdge(node) : inHeader;
+}
+
+function boxesAlongEdge({ podArea }: PlacedNode): Box[] {
+  const width = (podArea.width - GAUGE.gap) / 2;
+  return RESOURCES.map((_, index) => ({
+    x: podArea.x + index * (width + GAUGE.gap),
+    y: bottom(podArea),
+    width,
+    height: GAUGE.thinHeight,
+  }));
 }
 
 function boxesUnderPods({ podArea }: PlacedNode): Box[] {
@@ -92,13 +108,14 @@ function drawGauge(node: string, { resource, allocatable, requested, shares }: B
     span,
     'end',
   );
+  // A thin gauge has room for the total only.
+  const level: Glyph = { kind: 'level', x: 1, y: 0, width: requested * perUnit, height: box.height };
   sheet.add({
     id: `${resource}/${node}`,
     shape: 'gauge',
     box,
     label: `${node}: ${whole}`,
     place: PLACES.node(node),
-    glyphs,
-    texts,
+    ...(box.height >= LINE ? { glyphs, texts } : { glyphs: [level] }),
   });
 }
