@@ -60,6 +60,21 @@ const MISS = {
   solution: { explanation: '', parts: [] },
 } as unknown as RepOutcome;
 
+test.each([
+  ['I don’t know', 'giveUp', {}],
+  ['Next rep', 'next', { outcome: MISS }],
+] as const)('“%s” ignores the second half of a double click', async (name, action, change) => {
+  const { today } = await showRep(change, true);
+  const act = vi.spyOn(today, action).mockResolvedValue();
+  const button = screen.getByRole('button', { name });
+  await fireEvent.click(button, { detail: 2 });
+  expect(act).not.toHaveBeenCalled();
+  await fireEvent.click(button, { detail: 1 });
+  // Enter and Space count no clicks.
+  await fireEvent.click(button, { detail: 0 });
+  expect(act).toHaveBeenCalledTimes(2);
+});
+
 test('the name of a rep’s file opens the editor', async () => {
   const { editor } = await showRep({});
   const open = vi.spyOn(editor, 'open').mockResolvedValue(undefined as never);

@@ -43,6 +43,14 @@
     void notices.attempt(() => editor.open(file), 'The file could not be opened');
   }
 
+  /** Going on and giving up take each other's place, so a double click would do both. */
+  function onFirstClick(act: () => Promise<void>): (event: MouseEvent) => void {
+    return ({ detail: clickCount }) => {
+      if (clickCount <= 1) void act();
+      else terminals.focus();
+    };
+  }
+
   /** The numbers beside the choices. Where text is typed, they are only digits. */
   function chooseByNumber(event: KeyboardEvent): void {
     const { key, target, ctrlKey, metaKey, altKey, repeat, defaultPrevented } = event;
@@ -162,10 +170,10 @@
   <p class="visually-hidden" role="status">{outcome ? verdictOf(outcome, question !== undefined) : ''}</p>
   <footer>
     {#if hasEnded}
-      <Button kind="primary" disabled={!canAct} onclick={() => today.next()}>{nextLabel}</Button>
+      <Button kind="primary" disabled={!canAct} onclick={onFirstClick(() => today.next())}>{nextLabel}</Button>
       <Keys shortcut={NEXT_SHORTCUT} />
     {:else}
-      <Button disabled={!canAct} onclick={() => today.giveUp()}>{giveUpLabel}</Button>
+      <Button disabled={!canAct} onclick={onFirstClick(() => today.giveUp())}>{giveUpLabel}</Button>
       <Keys shortcut={GIVE_UP_SHORTCUT} />
       {#if rep.canAskForHelp}
         <span class="help">
