@@ -63,6 +63,8 @@ it('approves who may, signs for as long as was asked, and clears away what is ov
   await ask(admin, 'long');
   await cluster.clock.advance(2_000);
   const [short, long] = [(await find('short'))!, (await find('long'))!];
+  // As on kind 1.34: nobody owns the spec, and later updates add no manager to an object that has none.
+  expect(short.metadata.managedFields).toBeUndefined();
   expect(short.status!.conditions).toMatchObject([
     {
       type: 'Approved',

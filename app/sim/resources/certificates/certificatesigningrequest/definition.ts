@@ -19,6 +19,7 @@ export const certificateSigningRequest = defineResource<CertificateSigningReques
   storage: 'certificatesigningrequests',
   deleteReturns: 'status',
   nameRule: 'path-segment',
+  // As on a real cluster, a request without labels or annotations therefore has no managedFields.
   resetFields: ['spec', 'status'],
 
   /** Who asks is what authentication found, whatever was sent. models pkg/registry/certificates: csrStrategy.PrepareForCreate */
