@@ -30,13 +30,23 @@ export class Grader {
   readonly #scene: Scene;
   readonly #grades = new Map<Check, Grade>();
   readonly #memories = new Map<Check, Map<string, unknown>>();
+  readonly #progress = new Map<Check, string>();
+  readonly #onProgress: (() => void) | undefined;
 
-  constructor(scene: Scene) {
+  /** @param onProgress called in the middle of a round, when a slow check reports something new */
+  constructor(scene: Scene, onProgress?: () => void) {
     this.#scene = scene;
+    this.#onProgress = onProgress;
   }
 
   gradeOf(check: Check): Grade | undefined {
     return this.#grades.get(check);
+  }
+
+  /** What a check is doing or waiting for, while its next verdict is on the way. */
+  progressOf(check: Check): string | undefined {
+    const grade = this.#grades.get(check);
+    return this.#progress.get(check) ?? (grade?.isWaiting ? grade.observed : undefined);
   }
 
   /** The latest grades of a goal's checks and constraints. One that has not run is missing. */
@@ -52,6 +62,7 @@ export class Grader {
   clear(): void {
     this.#grades.clear();
     this.#memories.clear();
+    this.#progress.clear();
   }
 
   /** Whether all checks and constraints of the step pass, its question aside. */
@@ -61,10 +72,15 @@ export class Grader {
     const gradeAll = async (checks: readonly Check[], withAdvice: boolean): Promise<boolean> => {
       const round = { ...context, captured, lists: new Map() };
       const graded = await Promise.all(
-        checks.map(async (check) => [check, await this.#judge(step, check, round)] as const),
+        checks.map(async (check) => {
+          const grade = await this.#judge(step, check, round);
+          // A pass needs no advice, so it does not wait for slower checks.
+          if (grade.passed) this.#keep(check, grade, context);
+          return [check, grade] as const;
+        }),
       );
       const grades = withAdvice ? await this.#advised(step, graded, round) : graded;
-      if (!context.signal.aborted) for (const [check, grade] of grades) this.#grades.set(check, grade);
+      for (const [check, grade] of grades) this.#keep(check, grade, context);
       return grades.every(([, { passed }]) => passed);
     };
     const isReached = await gradeAll(
@@ -77,8 +93,14 @@ export class Grader {
 
   async grade(step: Goal, check: Check, context: CheckContext): Promise<Grade> {
     const grade = await this.#judge(step, check, context);
-    if (!context.signal.aborted) this.#grades.set(check, grade);
+    this.#keep(check, grade, context);
     return grade;
+  }
+
+  #keep(check: Check, grade: Grade, { signal }: CheckContext): void {
+    if (signal.aborted) return;
+    this.#grades.set(check, grade);
+    this.#progress.delete(check);
   }
 
   async #advised(step: Goal, graded: readonly Graded[], context: CheckContext): Promise<readonly Graded[]> {
@@ -98,7 +120,12 @@ export class Grader {
     const memory = this.#memories.get(check) ?? new Map<string, unknown>();
     this.#memories.set(check, memory);
     const key = `${step.id}/${check.id}`;
-    const outcome = await this.#run(key, check, { ...context, memory });
+    const reportProgress = (text: string): void => {
+      if (context.signal.aborted || this.#progress.get(check) === text) return;
+      this.#progress.set(check, text);
+      this.#onProgress?.();
+    };
+    const outcome = await this.#run(key, check, { ...context, memory, reportProgress });
     const outage = outcome.passed || check.answer || check.component ? undefined : outageOf(context);
     const result = outage ? { ...outcome, outage } : outcome;
     const hint = result.passed ? undefined : await nearMiss(check, { ...context, memory });

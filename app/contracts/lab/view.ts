@@ -95,6 +95,8 @@ export interface CheckView {
   /** It was broken earlier in the step, and only a reset of the step clears that. */
   readonly needsReset?: boolean;
   readonly state: CheckState;
+  /** What a slow check is doing, as plain text. The other fields are then about its last run. */
+  readonly progress?: string;
   /** Why it does not pass yet, with expected and observed. */
   readonly message?: string;
   readonly expected?: string;

@@ -114,7 +114,7 @@ export class ChapterRun implements Disposable {
     this.#setup = reason ? { state: 'elsewhere', message: reason } : { state: 'pending' };
     this.#scene = new Scene(this.chapter, () => this.context(), options.notify);
     this.#undo = new Undo(this.#scene, () => this.context());
-    this.grader = new Grader(this.#scene);
+    this.grader = new Grader(this.#scene, () => this.#announce());
     this.#reset = new StepReset(this.#options, {
       chapter: this.chapter,
       scene: this.#scene,

@@ -69,7 +69,9 @@ export function stepView(step: Step, progress: StepProgress, isActive: boolean, 
   const asked = step.checks.find((check) => check.answer);
   const viewOf = (check: Check, role: CheckView['role']): CheckView => {
     const isSettled = progress.state === 'done' || (check.answer && progress.isRight);
-    return checkView(check, role, isSettled ? PASSED : isActive ? grader.gradeOf(check) : undefined);
+    if (isSettled || !isActive) return checkView(check, role, isSettled ? PASSED : undefined);
+    const doing = grader.progressOf(check);
+    return { ...checkView(check, role, grader.gradeOf(check)), ...(doing ? { progress: doing } : {}) };
   };
   return {
     id: step.id,

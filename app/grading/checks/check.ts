@@ -26,11 +26,15 @@ export interface CheckContext {
   readonly wantsFindings?: boolean;
   /** Kept between runs of the same check in one attempt. */
   readonly memory: Map<string, unknown>;
+  /** A check that takes seconds tells the learner what it is doing. */
+  readonly reportProgress?: (text: string) => void;
 }
 
 export interface CheckResult {
   /** It is true now, and only has to stay so. */
   readonly isUnderway?: boolean;
+  /** There is no verdict yet, and one will come without the learner's help. `observed` says what it waits for. */
+  readonly isWaiting?: boolean;
   readonly passed: boolean;
   /** What must be, as a reader understands it. */
   readonly expected: string;

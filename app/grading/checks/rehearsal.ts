@@ -5,7 +5,7 @@ import { isFinished, isReady } from '../../explain/objects/pods.ts';
 import { captureCluster, playScenario } from '../../explain/rehearsal/play.ts';
 import { latestResult } from '../../explain/rehearsal/rehearsals.ts';
 import { isSystemNamespace } from '../../shared/namespaces.ts';
-import type { CheckContext, CheckType } from './check.ts';
+import type { CheckContext, CheckResult, CheckType } from './check.ts';
 import { evaluateOver } from './expression.ts';
 import { listObjects } from './objects.ts';
 
@@ -35,7 +35,7 @@ export const rehearsal: CheckType<'rehearsal'> = {
     const verdicts = spec.verdict === 'either' ? ['survived', 'failed'] : [spec.verdict];
     const expected = `the scenario ${spec.scenario} is ${verdicts.join(' or ')}`;
     const result = await resultOf(spec, context);
-    if (typeof result === 'string') return { passed: false, expected, observed: result };
+    if ('observed' in result) return { passed: false, expected, ...result };
     return { passed: verdicts.includes(result.verdict), expected, observed: result.summary };
   },
 };
@@ -44,22 +44,26 @@ export const rehearsal: CheckType<'rehearsal'> = {
 async function resultOf(
   { target, scenario, rate, when, byLearner }: CheckSpecs['rehearsal'],
   context: CheckContext,
-): Promise<ScenarioResult | string> {
-  const { cluster, memory, signal } = context;
+): Promise<ScenarioResult | Pick<CheckResult, 'observed' | 'isWaiting'>> {
+  const { cluster, memory, signal, reportProgress } = context;
   if (when !== undefined && (await evaluateOver(when, context)) !== true)
-    return 'This is rehearsed once you have made your change.';
-  if (byLearner) return latestResult(cluster, scenario, target) ?? 'You have not rehearsed this yet.';
+    return { observed: 'This is rehearsed once you have made your change.' };
+  if (byLearner) return latestResult(cluster, scenario, target) ?? { observed: 'You have not rehearsed this yet.' };
   // A cluster without the gateway add-on serves no HTTPRoute.
   const lists = await Promise.all(INPUT_KINDS.map((kind) => listObjects({ kind }, context).catch(() => [])));
   const objects = lists.flat().filter(({ metadata }) => !isSystemNamespace(metadata.namespace ?? ''));
   if (areChanging(objects.filter(({ kind }) => kind === 'Pod') as Stored<Pod>[], context))
-    return 'Pods are still starting or stopping. This is rehearsed when they have settled.';
+    return { observed: 'Waiting for Pods to start or stop…', isWaiting: true };
   const inputs = inputsOf(objects, context);
   if (memory.get('inputs') !== inputs) {
+    const onProgress = (simulatedMs: number): void =>
+      reportProgress?.(`Rehearsing on a copy: minute ${Math.floor(simulatedMs / 60_000) + 1}…`);
+    onProgress(0);
     const { result } = await playScenario(scenario, {
       openCopy: captureCluster(cluster),
       target: { to: target, rate },
       signal,
+      onProgress,
     });
     memory.set('inputs', inputs).set('result', result);
   }

@@ -1,6 +1,7 @@
 <script lang="ts">
   import Circle from '@lucide/svelte/icons/circle';
   import CircleCheck from '@lucide/svelte/icons/circle-check';
+  import LoaderCircle from '@lucide/svelte/icons/loader-circle';
   import Shield from '@lucide/svelte/icons/shield';
   import ShieldAlert from '@lucide/svelte/icons/shield-alert';
   import type { CheckView } from '../../../app/contracts/lab/index.ts';
@@ -10,6 +11,7 @@
 
   const LOOKS = {
     open: { icon: Circle, word: 'To do' },
+    checking: { icon: LoaderCircle, word: 'Being checked' },
     met: { icon: CircleCheck, word: 'Passed' },
     rule: { icon: Shield, word: 'Rule' },
     broken: { icon: ShieldAlert, word: 'Broken rule' },
@@ -23,8 +25,9 @@
   }
   let { check, isExplained, step }: Props = $props();
   const lab = useLab();
-  const isFailing = $derived(check.state === 'failing');
+  const isFailing = $derived(check.state === 'failing' && !check.progress);
   const look = $derived.by(() => {
+    if (check.progress) return 'checking';
     if (check.role === 'constraint' || check.needsReset) return isFailing ? 'broken' : 'rule';
     return check.state === 'passing' ? 'met' : 'open';
   });
@@ -39,7 +42,8 @@
     {#if showsReason && (!check.hint || look === 'broken')}
       <p><Html inline html={check.message ?? 'This is not true at the moment.'} /></p>
     {/if}
-    {#if check.hint && (showsReason || check.isHintNew)}<p><Html inline html={check.hint} /></p>{/if}
+    {#if check.progress}<p>{check.progress}</p>
+    {:else if check.hint && (showsReason || check.isHintNew)}<p><Html inline html={check.hint} /></p>{/if}
     {#if showsReason && check.observed}
       <details>
         <summary>Details</summary>
@@ -77,6 +81,10 @@
   .broken > :global(svg) {
     color: var(--bad);
   }
+  .checking > :global(svg) {
+    color: var(--accent);
+  }
+  .checking p,
   details {
     color: var(--muted);
   }
@@ -96,6 +104,16 @@
     margin: 0;
     font-family: var(--mono);
     overflow-wrap: anywhere;
+  }
+  @media (prefers-reduced-motion: no-preference) {
+    .checking > :global(svg) {
+      animation: spin 1.2s steps(12) infinite;
+    }
+  }
+  @keyframes spin {
+    to {
+      rotate: 1turn;
+    }
   }
   @media (width < 1000px) {
     dl {
