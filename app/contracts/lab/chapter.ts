@@ -3,7 +3,16 @@ import { SCENARIO_IDS } from '../explain/rehearsal.ts';
 import { VISITOR_RATE } from '../explain/traffic.ts';
 import { CONTROL_GROUPS } from './controls.ts';
 import { taskCheckSpecs } from './task-checks.ts';
-import { COMPONENT_NAMES, INSIDE_COMPONENTS, LAYER_NAMES, POINT_KINDS, STEP_VIEWS, TRACKS } from './view.ts';
+import {
+  COMPONENT_NAMES,
+  INSIDE_COMPONENTS,
+  LAYER_NAMES,
+  LEAD_PANES,
+  POINT_KINDS,
+  STEP_REPLAYS,
+  STEP_VIEWS,
+  TRACKS,
+} from './view.ts';
 
 /** The front matter of a chapter, version `lab/v1alpha1` (see docs/writing-chapters.md). */
 export const id = z.string().regex(/^[a-z0-9][a-z0-9-]{0,62}$/, 'lower-case letters, digits and dashes');
@@ -311,6 +320,10 @@ const step = z.strictObject({
   title: z.string().optional(),
   /** Shown when the step becomes the current one. */
   view: z.enum(STEP_VIEWS).optional(),
+  /** The pane that gets most of the room. Default: the editor with `view: editor`, and otherwise the map. */
+  lead: z.enum(LEAD_PANES).optional(),
+  /** What of a command's journey the step is about. */
+  replay: z.enum(STEP_REPLAYS).optional(),
   /** The layer of the Architecture view that the step is about. */
   layer: z.enum(LAYER_NAMES).optional(),
   /** The overlays of the map that the step is about. */

@@ -19,6 +19,17 @@ export type TrackId = (typeof TRACKS)[number]['id'];
 export const STEP_VIEWS = ['architecture', 'objects', 'labels', 'journey', 'editor', 'preview'] as const;
 export type StepViewName = (typeof STEP_VIEWS)[number];
 
+/** The panes, of which one gets most of the room. */
+export const LEAD_PANES = ['map', 'terminal', 'editor'] as const;
+export type LeadPane = (typeof LEAD_PANES)[number];
+
+/**
+ * `chain`: the step is about a chain of causes, which plays by itself at reading pace.
+ * `request`: it is about the request of a command that only reads, which otherwise gets no replay.
+ */
+export const STEP_REPLAYS = ['chain', 'request'] as const;
+export type StepReplay = (typeof STEP_REPLAYS)[number];
+
 /** What the Architecture view can be about. */
 export const LAYER_NAMES = ['components', 'traffic', 'resources', 'storage'] as const;
 export type LayerName = (typeof LAYER_NAMES)[number];
@@ -124,6 +135,9 @@ export interface StepView {
   readonly id: string;
   readonly title?: string;
   readonly view?: StepViewName;
+  /** Absent: the editor with `view: editor`, and otherwise the map. */
+  readonly lead?: LeadPane;
+  readonly replay?: StepReplay;
   readonly layer?: LayerName;
   readonly overlays?: readonly LayerName[];
   /** What Look inside opens: one of `INSIDE_COMPONENTS`, or `Pod/NAME` with a name or the start of one. */

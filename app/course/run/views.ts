@@ -87,6 +87,8 @@ export function stepView(step: Step, progress: StepProgress, isActive: boolean, 
     ...(isStillNew(progress) ? { isNew: true } : {}),
     ...(step.title ? { title: step.title } : {}),
     ...(step.view ? { view: step.view } : {}),
+    ...(step.lead ? { lead: step.lead } : {}),
+    ...(step.replay ? { replay: step.replay } : {}),
     ...(step.visitors === undefined
       ? {}
       : { visitors: typeof step.visitors === 'string' ? { to: step.visitors } : step.visitors }),
