@@ -6,7 +6,8 @@ import type { RequestPath } from '../../app/contracts/explain/request-path.ts';
 import type { ReplayMoment } from '../../app/contracts/ipc/challenges.ts';
 import type { ClusterSnapshot } from '../../app/contracts/ipc/index.ts';
 import type { ControlGroup } from '../../app/contracts/lab/controls.ts';
-import type { LayerName, PointKind } from '../../app/contracts/lab/view.ts';
+import type { DetailName, LayerName, PointKind } from '../../app/contracts/lab/view.ts';
+import { withOverlaysFor } from '../../app/shared/map/details.ts';
 import { Seats } from '../../app/shared/map/layout/seats.ts';
 import { objectKey } from '../../app/shared/diagram/object-key.ts';
 
@@ -25,6 +26,8 @@ export class StageState {
   tab = $state<StageTab>('architecture');
   /** The overlays that the step or the learner has switched on. Components also comes with a step that is about them. */
   overlays = $state.raw<readonly LayerName[]>([]);
+  /** The details that the step or the learner has switched on. */
+  details = $state.raw<readonly DetailName[]>([]);
   /** The learner's choice: every component, or none. Without one, the step decides. */
   wantsComponents = $state<boolean>();
   /** The learner's choice: a replay in hops, or in beats. Without one, the step decides. */
@@ -98,6 +101,12 @@ export class StageState {
   showOverlay(overlay: LayerName): void {
     this.show('architecture');
     if (!this.overlays.includes(overlay)) this.overlays = [...this.overlays, overlay];
+  }
+
+  toggleDetail(detail: DetailName): void {
+    const wasOn = this.details.includes(detail);
+    this.details = wasOn ? this.details.filter((other) => other !== detail) : [...this.details, detail];
+    if (!wasOn) this.overlays = withOverlaysFor([detail], this.overlays);
   }
 
   clearFocus(): void {

@@ -1,6 +1,7 @@
 // What the window would give the map at a step, read from a proof's cluster.
 import type { Step } from '../../contracts/lab/index.ts';
 import type { StepView } from '../../contracts/lab/view.ts';
+import { withOverlaysFor } from '../../shared/map/details.ts';
 import type { MapState } from '../../shared/map/input.ts';
 import { componentsInQuestion, overlaysOf } from '../../shared/map/step-picture.ts';
 import { presentRecords } from '../../explain/objects/records.ts';
@@ -13,7 +14,7 @@ import type { Bench } from './bench.ts';
 export const SCOPE = { showSystem: false };
 
 export async function mapStateAt(
-  { id: stepId, subject = [], inside = '' }: Step,
+  { id: stepId, subject = [], details = [], inside = '' }: Step,
   { run, cluster, explanations }: Bench,
 ): Promise<MapState> {
   const all = run.view().steps;
@@ -21,7 +22,7 @@ export async function mapStateAt(
   const steps = all.map((step, position): StepView => ({ ...step, state: position < index ? 'done' : 'open' }));
   const reached = steps.slice(0, index + 1);
 
-  const asked = reached.map(overlaysOf).findLast((overlays) => overlays !== undefined) ?? [];
+  const asked = withOverlaysFor(details, reached.map(overlaysOf).findLast((overlays) => overlays !== undefined) ?? []);
   const taught = componentsInQuestion(steps, [...subject, inside]);
   const target = reached.flatMap(({ visitors }) => visitors || []).at(-1);
   const { objects } = await explanations.why.investigation();
@@ -39,6 +40,7 @@ export async function mapStateAt(
     taught: taught.length > 0 ? taught : undefined,
     scope: SCOPE,
     subject,
+    details,
     records: await presentRecords(explanations.objects, SCOPE, subject),
     storage: storageChains(objects, SCOPE),
     traffic: asked.includes('traffic') ? await trafficView(explanations, target) : undefined,

@@ -5,6 +5,7 @@ import { CONTROL_GROUPS } from './controls.ts';
 import { taskCheckSpecs } from './task-checks.ts';
 import {
   COMPONENT_NAMES,
+  DETAIL_NAMES,
   INSIDE_COMPONENTS,
   LAYER_NAMES,
   LEAD_PANES,
@@ -312,6 +313,8 @@ const stepFocus = z.strictObject({
     .optional(),
   /** What the picture frames: components (`kubelet`), kinds (`Service`) or objects (`Deployment/web`). */
   subject: z.array(z.string().regex(/^[^\s/]+(\/[^\s/]+)?$/, 'a component, a kind or KIND/NAME')).optional(),
+  /** What the map draws in this step, besides its usual picture. */
+  details: z.array(z.enum(DETAIL_NAMES)).optional(),
 });
 
 const step = z.strictObject({

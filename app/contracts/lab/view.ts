@@ -34,6 +34,10 @@ export type StepReplay = (typeof STEP_REPLAYS)[number];
 export const LAYER_NAMES = ['components', 'traffic', 'resources', 'storage'] as const;
 export type LayerName = (typeof LAYER_NAMES)[number];
 
+/** What the map draws only on request. */
+export const DETAIL_NAMES = ['addresses', 'versions', 'readiness', 'heartbeats', 'routes', 'rules', 'classes'] as const;
+export type DetailName = (typeof DETAIL_NAMES)[number];
+
 /** The components that Look inside opens. */
 export const INSIDE_COMPONENTS = ['kube-apiserver', 'kube-scheduler', 'etcd', 'kube-controller-manager'] as const;
 
@@ -144,8 +148,13 @@ export interface StepView {
   readonly inside?: string;
   /** What the picture frames: components (`kubelet`), kinds (`Service`) or objects (`Deployment/web`). */
   readonly subject?: readonly string[];
+  readonly details?: readonly DetailName[];
   /** Only once it is done. */
-  readonly afterwards?: { readonly inside?: string | undefined; readonly subject?: readonly string[] | undefined };
+  readonly afterwards?: {
+    readonly inside?: string | undefined;
+    readonly subject?: readonly string[] | undefined;
+    readonly details?: readonly DetailName[] | undefined;
+  };
   /** Where visitors go from this step on. `false` stops them. */
   readonly visitors?: TrafficTarget | false;
   /** The components that the diagram shows from this step on. Absent from every step: all of them. */

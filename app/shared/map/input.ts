@@ -5,7 +5,7 @@ import type { StorageChain } from '../../contracts/explain/storage.ts';
 import type { Timers } from '../../contracts/explain/timers.ts';
 import type { TrafficView, Visit } from '../../contracts/explain/traffic.ts';
 import type { ClusterSnapshot } from '../../contracts/ipc/map.ts';
-import type { LayerName } from '../../contracts/lab/view.ts';
+import type { DetailName, LayerName } from '../../contracts/lab/view.ts';
 import type { MeasureText, Size } from '../diagram/geometry.ts';
 import type { Story, StoryFrame } from '../diagram/story.ts';
 import type { Seats } from './layout/seats.ts';
@@ -14,6 +14,7 @@ import type { Seats } from './layout/seats.ts';
 export interface MapState {
   readonly cluster: ClusterSnapshot;
   readonly overlays: readonly LayerName[];
+  readonly details?: readonly DetailName[] | undefined;
   readonly scope: Scope;
   readonly timers?: Timers | undefined;
   readonly traffic?: TrafficView | undefined;

@@ -101,6 +101,11 @@
     if (opensAsResult) stage.opened = opensAsResult;
   });
 
+  const addsDetails = $derived(isJustDone && step.afterwards?.details !== undefined);
+  $effect(() => {
+    if (addsDetails) untrack(() => (stage.details = step.afterwards?.details ?? []));
+  });
+
   // A replay of the last step runs to its end first.
   $effect(() => {
     const signal = viewIsDue;

@@ -1,5 +1,6 @@
 import { createContext } from 'svelte';
 import type { Requests } from '../../../app/contracts/ipc/index.ts';
+import { withOverlaysFor } from '../../../app/shared/map/details.ts';
 import { overlaysOf } from '../../../app/shared/map/step-picture.ts';
 import { termFinder } from '../../../app/shared/term-finder.ts';
 import type { ChapterView, Machine, StepView, StepViewName } from '../../../app/contracts/lab/index.ts';
@@ -69,7 +70,8 @@ export const [useLab, provideLab] = createContext<LabState>();
 
 /** Sets the map up as a step asks, also for when it stands beside the editor. */
 export function showOnMap(stage: StageState, step: StepView): void {
-  stage.overlays = overlaysOf(step) ?? stage.overlays;
+  stage.details = step.details ?? [];
+  stage.overlays = withOverlaysFor(stage.details, overlaysOf(step) ?? stage.overlays);
   if (step.inside || typeof stage.opened === 'string') stage.opened = step.inside;
 }
 

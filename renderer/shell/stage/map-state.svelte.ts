@@ -1,5 +1,5 @@
 import { isWaiting } from '../../../app/shared/diagram/waits.ts';
-import { showsHeartbeats } from '../../../app/shared/map/base/connection.ts';
+import { showsDetail } from '../../../app/shared/map/details.ts';
 import type { MapState } from '../../../app/shared/map/input.ts';
 import type { Picture } from '../../features/replay/picture.svelte.ts';
 import { commands } from '../../state/commands.svelte.ts';
@@ -30,7 +30,7 @@ export function followMap(context: () => DiagramContext, shown: () => Picture, i
     () => (isRunning ? bridge.request('timers:view') : undefined),
     (last) => {
       if (last && isWaiting(last)) return REFRESH_MS.timers;
-      return showsHeartbeats(stage.subject) ? REFRESH_MS.heartbeats : REFRESH_MS.idleTimers;
+      return showsDetail(stage, 'heartbeats') ? REFRESH_MS.heartbeats : REFRESH_MS.idleTimers;
     },
   );
   const traffic = live(() => {
@@ -63,6 +63,7 @@ export function followMap(context: () => DiagramContext, shown: () => Picture, i
       beat,
       happened: story ? story.frames.slice(0, story.index + 1) : journeys.isLatest || beat ? upToNow : [],
       subject: stage.subject,
+      details: stage.details,
       pinned: [...stage.focus, ...(selected ? [`${selected.kind}/${selected.name}`] : [])],
       timers: mode === 'live' || revision === undefined ? timers.value : cluster.timers,
       traffic: wantsTraffic ? traffic.value : undefined,

@@ -1,11 +1,11 @@
 // The objects that get a card.
 
 import type { SlotRow, WantedView } from '../../../contracts/explain/wanted.ts';
-import { COMPONENT_NAMES } from '../../../contracts/lab/view.ts';
 import { objectKey } from '../../diagram/object-key.ts';
 import { podRef } from '../../diagram/subject.ts';
 import type { DrawnPod } from '../../diagram/workloads.ts';
 import { isInScope } from '../../namespaces.ts';
+import { showsDetail } from '../details.ts';
 import { isNamedBy } from '../identity.ts';
 import type { Tone } from '../item.ts';
 import type { Sheet } from '../sheet.ts';
@@ -103,10 +103,10 @@ function podCards({ contents, input }: Sheet): Card[] {
   }));
 }
 
-/** Where a step is about etcd, a record shows the version that etcd gave it. */
-function recordCards({ input: { records = [], subject = [], happened = [] } }: Sheet): Card[] {
+function recordCards({ input }: Sheet): Card[] {
+  const { records = [], subject = [], happened = [] } = input;
   const written = new Set(happened.flatMap(({ act, objects }) => (act === 'store' ? objects.map(objectKey) : [])));
-  const showsVersion = subject.includes('etcd') && subject.length < COMPONENT_NAMES.length;
+  const showsVersion = showsDetail(input, 'versions');
   return records.map(({ ref, resourceVersion, detail }): Card => {
     const isFeatured = written.has(objectKey(ref)) || isNamedBy(subject, { target: ref });
     return {

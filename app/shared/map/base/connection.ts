@@ -1,26 +1,18 @@
 import { right, sharedArea } from '../../diagram/geometry.ts';
-import { kindOf } from '../../diagram/parts.ts';
 import { heartbeatAge, isLate, silentNodes } from '../../diagram/waits.ts';
+import { showsDetail } from '../details.ts';
 import { API_SERVER } from '../identity.ts';
 import { PLACES } from '../item.ts';
 import type { PlacedNode } from '../layout/nodes.ts';
 import type { Sheet } from '../sheet.ts';
 import { LINE, quiet } from '../typesetter.ts';
 
-/** Healthy nodes show them only in a step about one node's state. Elsewhere the counting distracts and costs power. */
-export function showsHeartbeats(subject: readonly string[]): boolean {
-  return (
-    subject.some((entry) => entry.startsWith('Node/')) &&
-    subject.every((entry) => ['Node', 'kubelet', 'Lease'].includes(kindOf(entry)))
-  );
-}
-
 /** The line from a node to the control plane, with its heartbeat where that matters. */
 export function drawConnection({ node, wireY: y, form }: PlacedNode, isOff: boolean, sheet: Sheet): void {
   if (node.isMissing || node.isUnlisted) return;
   const { type, layout, input } = sheet;
   const { lane, tray } = layout;
-  const { timers, subject = [] } = input;
+  const { timers } = input;
   const heartbeat = timers?.heartbeats.find((one) => one.node === node.name);
   const isSilent = timers !== undefined && heartbeat !== undefined && isLate(heartbeat, timers.now);
   const id = `kubelet/${node.name} ${API_SERVER}`;
@@ -35,7 +27,7 @@ export function drawConnection({ node, wireY: y, form }: PlacedNode, isOff: bool
   sheet.link(isSilent || isOff ? { ...drawn, state: 'cut' } : drawn);
 
   if (!timers || !heartbeat || form !== 'row' || !layout.isWide) return;
-  if (!showsHeartbeats(subject) && silentNodes(timers).length === 0) return;
+  if (!showsDetail(input, 'heartbeats') && silentNodes(timers).length === 0) return;
   const box = { x: lane.x + 2, y: y - 2 * LINE - 8, width: lane.width - 4, height: 2 * LINE + 15 };
   if (tray.count > 0 && sharedArea(box, tray) > 0) return;
   const age = heartbeatAge(heartbeat, timers.now);

@@ -1,5 +1,6 @@
 import { right } from '../../diagram/geometry.ts';
 import { objectKey } from '../../diagram/object-key.ts';
+import { showsDetail } from '../details.ts';
 import { isNamedBy } from '../identity.ts';
 import { routeVia } from '../routes.ts';
 import type { Sheet } from '../sheet.ts';
@@ -7,14 +8,11 @@ import type { Sheet } from '../sheet.ts';
 /** More lines than this say less than none. */
 const MAX_LINES = 8;
 
-/** Where a step is first of all about a Service, its Pods show the addresses that it stands for. */
-export function sayEndpointAddresses(sheet: Sheet): void {
-  const { subject = [], cluster } = sheet.input;
-  const listed = cluster.services
-    .filter(({ name }) => subject[0] === `Service/${name}`)
-    .flatMap(({ podUids }) => podUids);
-  for (const { id, uid, ip } of sheet.contents.pods)
-    if (ip && listed.includes(uid)) sheet.say(id, { wordings: [ip], tone: 'muted' });
+/** A Pod shows its address, unless it has trouble to report. */
+export function sayEndpointAddresses({ input, contents, captions }: Sheet): void {
+  if (!showsDetail(input, 'addresses')) return;
+  for (const { id, ip } of contents.pods)
+    if (ip && captions.get(id)?.tone !== 'bad') captions.set(id, { wordings: [ip], tone: 'muted' });
 }
 
 /** Quiet lines from a Service that is in question to the Pods that it lists. Arrows would suggest that requests take them. */

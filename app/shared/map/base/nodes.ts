@@ -4,6 +4,7 @@ import { objectKey } from '../../diagram/object-key.ts';
 import { partInfo } from '../../diagram/parts.ts';
 import { poweredOffNodes, type DrawnPod } from '../../diagram/workloads.ts';
 import { isSystemNamespace } from '../../namespaces.ts';
+import { showsDetail } from '../details.ts';
 import { PLACES, type Glyph, type Item } from '../item.ts';
 import type { PlacedNode } from '../layout/nodes.ts';
 import type { Sheet } from '../sheet.ts';
@@ -43,10 +44,9 @@ function statusOf({ node }: PlacedNode, isOff: boolean, { input, contents }: She
   const troubles = [contents.waits.get(objectKey({ kind: 'Node', name })) ?? reported, cause].flatMap(
     (text) => text || [],
   );
-  const isAboutRoutes = input.overlays.includes('traffic') && input.subject?.includes('Node');
+  const isAboutRoutes = input.overlays.includes('traffic') && showsDetail(input, 'routes');
   const addresses = isAboutRoutes ? [node.address, node.podRange && `Pods ${node.podRange}`] : [];
-  // Where a step is about this node, its recovery is news too.
-  const saysReady = node.ready && troubles.length === 0 && input.subject?.includes(`Node/${name}`);
+  const saysReady = node.ready && troubles.length === 0 && showsDetail(input, 'readiness');
   const all = [...(saysReady ? ['Ready'] : troubles), ...marks, ...addresses.flatMap((text) => text ?? [])];
   if (all.length === 0) return { wordings: ROLES[node.role], tone: 'muted' };
   const wordings = all.map((_, dropped) => all.slice(0, all.length - dropped).join(' · '));

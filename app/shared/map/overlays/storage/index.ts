@@ -4,6 +4,7 @@ import type { StorageChain, VolumeView } from '../../../../contracts/explain/sto
 import { bottom, center, right, type Box } from '../../../diagram/geometry.ts';
 import { objectKey } from '../../../diagram/object-key.ts';
 import type { Card } from '../../base/card.ts';
+import { showsDetail } from '../../details.ts';
 import { isNamedBy } from '../../identity.ts';
 import { PLACES, type Tone } from '../../item.ts';
 import { isNamed, POD_HEIGHT, seatBox } from '../../layout/grid.ts';
@@ -30,8 +31,8 @@ const podIds = ({ pods, claim }: StorageChain): string[] => pods.map((name) => `
 export const storage: Overlay = {
   id: 'storage',
   label: 'Storage',
-  sentence({ storage: chains, subject = [] }) {
-    if (subject.length > 0 && subject.every((entry) => entry.startsWith('StorageClass')))
+  sentence({ storage: chains, subject = [], details }) {
+    if (showsDetail({ details }, 'classes'))
       return 'A StorageClass says how the volumes of new claims are made, and what becomes of them.';
     const inQuestion = chains?.filter(
       ({ claim }) => claim && isNamedBy(subject, { target: { kind: 'PersistentVolumeClaim', name: claim.name } }),

@@ -20,14 +20,14 @@ const shown = {
   traffic: { ...view, map: { ...view.map!, services: [{ ref }], isolated: [ids[1]!] } },
 };
 
-it('spells out the rule of the kube-proxy that a step is about', () => {
-  const scene = sceneOf(cluster, { ...shown, subject: ['kube-proxy/worker-1'] });
+it('spells out the rules only on request', () => {
+  const scene = sceneOf(cluster, { ...shown, details: ['rules'] });
   expect(itemIn(scene, 'rule/worker-1')!.label).toBe('Rule for 10.96.0.7: to 10.244.1.5 or 10.244.2.5');
-  expect(itemIn(scene, 'rule/worker-2')).toBeUndefined();
+  expect(itemIn(sceneOf(cluster, { ...shown, subject: ['kube-proxy'] }), 'rule/worker-1')).toBeUndefined();
 });
 
 it('shows the route of each node between two Pods', () => {
-  const scene = sceneOf(cluster, { ...shown, subject: ['Node'], request: { path: ids } });
+  const scene = sceneOf(cluster, { ...shown, details: ['routes'], request: { path: ids } });
   expect(itemIn(scene, 'route/worker-1')!.label).toContain('10.244.2.0/24 via 172.18.0.2');
   expect(itemIn(scene, 'route/worker-2')!.label).toContain('10.244.2.5 into its veth');
 });

@@ -1,5 +1,6 @@
-// Where a step is about nodes, a packet from Pod to Pod shows the route that each of their nodes applies.
+// A packet from Pod to Pod shows the route that each of their nodes applies.
 import { bottom, right } from '../../../diagram/geometry.ts';
+import { showsDetail } from '../../details.ts';
 import { PLACES } from '../../item.ts';
 import type { Sheet } from '../../sheet.ts';
 import { quiet, strong } from '../../typesetter.ts';
@@ -11,7 +12,7 @@ const INSET = { x: 80, y: 22 };
 
 export function drawRouteNotes({ isSingle, travels, map }: Flow, sheet: Sheet): void {
   const travel = travels.at(-1);
-  if (!isSingle || travel?.path.length !== 2 || travel.failure || !sheet.input.subject?.includes('Node')) return;
+  if (!isSingle || travel?.path.length !== 2 || travel.failure || !showsDetail(sheet.input, 'routes')) return;
   const [sender, receiver] = travel.path.map((id) => {
     const station = map.stations.find((one) => one.id === id);
     return station && sheet.contents.pods.find((pod) => pod.id === itemOfStation(station, sheet));

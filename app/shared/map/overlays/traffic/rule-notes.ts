@@ -1,6 +1,6 @@
-// Where a step is about kube-proxy, each node's rule is spelled out: one address becomes one of several.
+// Each node's rule is spelled out: one address becomes one of several.
 import { bottom, type Box } from '../../../diagram/geometry.ts';
-import { isNamedBy } from '../../identity.ts';
+import { showsDetail } from '../../details.ts';
 import { PLACES } from '../../item.ts';
 import type { Sheet } from '../../sheet.ts';
 import type { Tag } from '../../tags.ts';
@@ -16,13 +16,13 @@ export function besideRules(rules: Box, node: string): Pick<Tag, 'near' | 'place
 }
 
 export function drawRuleNotes({ map }: Flow, sheet: Sheet): void {
-  const { subject = [], cluster } = sheet.input;
+  const { cluster } = sheet.input;
   const ref = map.services.length === 1 ? map.services[0]!.ref : undefined;
   const service = cluster.services.find(({ name, namespace }) => name === ref?.name && namespace === ref.namespace);
-  if (!service) return;
+  if (!service || !showsDetail(sheet.input, 'rules')) return;
   for (const { id, role, node = '' } of map.stations) {
     const box = sheet.boxOf(id);
-    if (role !== 'rules' || !box || !isNamedBy(subject, { target: `kube-proxy/${node}` })) continue;
+    if (role !== 'rules' || !box) continue;
     const links = map.links.filter(({ from }) => from === id);
     const addresses = links.flatMap(({ to }) => sheet.contents.pods.find((pod) => pod.id === to)?.ip ?? []);
     if (links.length === 0 || links.length > MAX_ADDRESSES || addresses.length < links.length) continue;
