@@ -16,6 +16,7 @@ import type { CopiesCapability } from './copies.ts';
 import type { StandInsCapability } from './stand-ins.ts';
 import type { Write } from './past/write.ts';
 import type { ConnectionAttempt, VisitorsCapability } from './visitors.ts';
+import type { MachinesCapability } from './machines.ts';
 
 export interface ClusterStatus {
   readonly state: ClusterState;
@@ -61,6 +62,7 @@ export interface Capabilities {
   readonly components: ComponentsCapability;
   readonly inside: InsideCapability;
   readonly visitors: VisitorsCapability;
+  readonly machines: MachinesCapability;
   readonly wires: WiresCapability;
   readonly network: NetworkCapability;
   readonly nodeShell: NodeShellCapability;

@@ -1,6 +1,7 @@
 import type { Cluster, MachineState } from '../cluster/cluster.ts';
 import type { CloudDetail } from '../contracts/inspection/index.ts';
 import type { LabCommand } from './command.ts';
+import { table } from './table.ts';
 
 const STATES = new Map<string, MachineState>([
   ['start', 'running'],
@@ -75,19 +76,4 @@ function accountText({ instances, routes, loadBalancers, disks, hasOutage }: Clo
   ]
     .filter(Boolean)
     .join('\n\n');
-}
-
-/** As kubectl prints one; nothing without rows. */
-function table(head: readonly string[], rows: readonly (readonly (string | undefined)[])[]): string {
-  if (rows.length === 0) return '';
-  const lines = [head, ...rows].map((cells) => cells.map((cell) => cell ?? '<none>'));
-  const widths = head.map((_, column) => Math.max(...lines.map((cells) => cells[column]!.length)));
-  return lines
-    .map((cells) =>
-      cells
-        .map((cell, column) => cell.padEnd(widths[column]!))
-        .join('   ')
-        .trimEnd(),
-    )
-    .join('\n');
 }

@@ -8,6 +8,8 @@ import { errorCommand } from './error-command.ts';
 import { backCommand, historyCommand, snapshotCommand } from './history-commands.ts';
 import { httpCommand } from './http-command.ts';
 import { imageCommand } from './image-command.ts';
+import { networkCommand } from './network-command.ts';
+import { nodeCommand } from './node-command.ts';
 import { rehearseCommand } from './rehearse-command.ts';
 import { standInCommand } from './stand-in-command.ts';
 import { traceCommand } from './trace-command.ts';
@@ -23,6 +25,8 @@ export const COMMANDS = {
   traffic: trafficCommand,
   rehearse: rehearseCommand,
   component: componentCommand,
+  node: nodeCommand,
+  network: networkCommand,
   shell: shellCommand,
   run: runCommand,
   cloud: cloudCommand,

@@ -60,6 +60,8 @@ export class ClusterMap implements Disposable {
     this.#life.add(cluster.onDidChangeStatus(() => this.#changed()));
     const components = cluster.capability('components');
     if (components) this.#life.add(components.onDidChange(() => this.#changed()));
+    const machines = cluster.capability('machines');
+    if (machines) this.#life.add(machines.onDidChange(() => this.#changed()));
     const programs = cluster.capability('programs');
     if (programs) this.#life.add(programs.onDidChange(() => this.#changed()));
     const writes = cluster.capability('trace')?.onDidAppend(({ kind, object, label }) => {
@@ -153,6 +155,7 @@ export class ClusterMap implements Disposable {
     const { state, message } = this.#cluster.status;
     const parts = this.#cluster.capability('components')?.list() ?? [];
     const program = this.#cluster.capability('programs')?.current;
+    const machines = this.#cluster.capability('machines');
     // What was last reported belongs to a cluster that has been taken apart.
     const isGone = parts.some(({ id, absence }) => id === 'kube-apiserver' && absence);
     return {
@@ -164,6 +167,7 @@ export class ClusterMap implements Disposable {
       version: this.#version,
       revision: this.#revision,
       parts,
+      ...(machines && { machines: machines.list(), cuts: machines.cuts() }),
       ...(program && { program }),
       ...(isGone ? { pods: [], nodes: [], services: [] } : this.#objects()),
     };

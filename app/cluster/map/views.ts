@@ -161,6 +161,7 @@ export function nodeViews(rows: Rows<Node>, pods: Rows<Pod>): NodeView[] {
       const name = metadata?.name ?? '';
       const sum = requested.get(name) ?? { cpu: 0, memory: 0 };
       const address = status?.addresses?.find(({ type }) => type === 'InternalIP')?.address;
+      const zone = metadata?.labels?.['topology.kubernetes.io/zone'];
       const allocatable = {
         cpu: amount(status?.allocatable?.['cpu']),
         memory: amount(status?.allocatable?.['memory']),
@@ -172,6 +173,7 @@ export function nodeViews(rows: Rows<Node>, pods: Rows<Pod>): NodeView[] {
         status: cells['Status'] ?? '',
         ...(address ? { address } : {}),
         ...(object.spec?.podCIDR ? { podRange: object.spec.podCIDR } : {}),
+        ...(zone ? { zone } : {}),
         ...marksOf(object, showsVersions),
         cpuRequested: share(sum.cpu, allocatable.cpu),
         memoryRequested: share(sum.memory, allocatable.memory),

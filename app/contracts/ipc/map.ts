@@ -110,12 +110,42 @@ export interface NodeView {
   readonly status: string;
   readonly address?: string;
   readonly podRange?: string;
+  /** Its label `topology.kubernetes.io/zone`. */
+  readonly zone?: string;
   /** What sets it apart: its version during an upgrade, and the taints and labels that people gave it. */
   readonly marks?: readonly string[];
   /** Requested share of allocatable, 0–1. */
   readonly cpuRequested: number;
   readonly memoryRequested: number;
   readonly allocatable?: Resources;
+}
+
+/** A Pod with a running container, as its machine's container runtime knows it. */
+export interface RunningPod {
+  readonly uid: string;
+  readonly namespace: string;
+  readonly name: string;
+  readonly ip?: string;
+}
+
+/** What is true of a node's machine, whatever its Node object says. */
+export interface MachineView {
+  readonly name: string;
+  readonly role: NodeView['role'];
+  readonly zone?: string;
+  readonly hasPower: boolean;
+  /**
+   * What runs there, static Pods excepted. Present only while the stored Pods may be wrong, because the kubelet cannot
+   * report, and only if the provider can tell. A Pod that was deleted by force is listed here and nowhere else.
+   */
+  readonly running?: readonly RunningPod[];
+}
+
+/** No packet passes between two groups of machines, in either direction. */
+export interface NetworkCut {
+  readonly nodes: readonly string[];
+  /** Absent: everything else, including load balancers, visitors and the learner's kubectl. */
+  readonly from?: readonly string[];
 }
 
 export interface ServiceView {
@@ -151,5 +181,8 @@ export interface ClusterSnapshot {
   /** Of an earlier moment only, and without countdowns. The present's are asked for with `timers:view`. */
   readonly timers?: Timers | undefined;
   readonly parts: readonly PartView[];
+  /** These two do not come from the API server, so they stay current without it. */
+  readonly machines?: readonly MachineView[];
+  readonly cuts?: readonly NetworkCut[];
   readonly program?: ProgramView | undefined;
 }
