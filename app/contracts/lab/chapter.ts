@@ -6,6 +6,7 @@ import { taskCheckSpecs } from './task-checks.ts';
 import {
   COMPONENT_NAMES,
   DETAIL_NAMES,
+  HELD_TOPICS,
   INSIDE_COMPONENTS,
   LAYER_NAMES,
   LEAD_PANES,
@@ -332,6 +333,10 @@ const step = z.strictObject({
   /** The overlays of the map that the step is about. */
   overlays: z.array(z.enum(LAYER_NAMES)).optional(),
   ...stepFocus.shape,
+  /** What the map keeps to itself until the question is answered. */
+  holdsBack: z.array(z.enum(['answer', ...HELD_TOPICS])).optional(),
+  /** One sentence: why the map may show the answer while the question is open. */
+  whyAnswerShows: z.string().min(1).optional(),
   /** Shown once the step is done, because it would give the answer away. */
   afterwards: stepFocus.optional(),
   /** Added to the diagram from this step on. A chapter that never names any shows all. */

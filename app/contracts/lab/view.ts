@@ -38,6 +38,16 @@ export type LayerName = (typeof LAYER_NAMES)[number];
 export const DETAIL_NAMES = ['addresses', 'versions', 'readiness', 'heartbeats', 'routes', 'rules', 'classes'] as const;
 export type DetailName = (typeof DETAIL_NAMES)[number];
 
+/** What an open question or prediction can keep off the map, besides the words of its answer. */
+export const HELD_TOPICS = ['explanations', 'paths', 'counts', 'inside'] as const;
+export type HeldTopic = (typeof HELD_TOPICS)[number];
+
+export interface HeldBack {
+  /** The right answers, which are drawn as a question mark. */
+  readonly words: readonly string[];
+  readonly topics: readonly HeldTopic[];
+}
+
 /** The components that Look inside opens. */
 export const INSIDE_COMPONENTS = ['kube-apiserver', 'kube-scheduler', 'etcd', 'kube-controller-manager'] as const;
 
@@ -149,6 +159,8 @@ export interface StepView {
   /** What the picture frames: components (`kubelet`), kinds (`Service`) or objects (`Deployment/web`). */
   readonly subject?: readonly string[];
   readonly details?: readonly DetailName[];
+  /** Only while its question is open. */
+  readonly heldBack?: HeldBack | undefined;
   /** Only once it is done. */
   readonly afterwards?: {
     readonly inside?: string | undefined;
@@ -223,6 +235,8 @@ export type Block =
       readonly answer: string;
       /** The guess is made on the diagram, and this is the right one: `kubelet`, `Node/worker-1` or `Pod/web`. */
       readonly point?: string;
+      /** Until the learner has guessed, or the step is closed. */
+      readonly holdsBack?: readonly HeldTopic[];
     }
   | { readonly type: 'diagram'; readonly focus: readonly string[]; readonly show?: string; readonly html: string }
   | { readonly type: 'drill'; readonly drill: string }

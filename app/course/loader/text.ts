@@ -6,7 +6,7 @@ import { gfmFromMarkdown } from 'mdast-util-gfm';
 import { toHast } from 'mdast-util-to-hast';
 import { directive } from 'micromark-extension-directive';
 import { gfm } from 'micromark-extension-gfm';
-import type { Block } from '../../contracts/lab/index.ts';
+import { HELD_TOPICS, type Block, type HeldTopic } from '../../contracts/lab/index.ts';
 import { COMMAND_LANGUAGES, machineOfBlock, machineOfInlineCode } from './machines.ts';
 
 /** After inline code: `crictl ps`{on=worker-1}. The name may be a variable that is filled in later. */
@@ -30,6 +30,7 @@ const DIRECTIVES: Readonly<
     html,
     answer: attributes['answer'] ?? '',
     ...(attributes['point'] ? { point: attributes['point'] } : {}),
+    ...(attributes['holdsBack'] ? { holdsBack: heldTopicsIn(attributes['holdsBack']) } : {}),
   }),
   diagram: (attributes, html) => ({
     type: 'diagram',
@@ -103,7 +104,19 @@ function blockOf(node: ContainerDirective, index: number): Block {
     throw new Error(
       `line ${node.position?.start.line}: there is no :::${node.name}; known are ${Object.keys(DIRECTIVES).join(', ')}`,
     );
-  return make(node.attributes ?? {}, htmlOf(node.children), index);
+  try {
+    return make(node.attributes ?? {}, htmlOf(node.children), index);
+  } catch (error) {
+    throw new Error(`line ${node.position?.start.line}: ${(error as Error).message}`, { cause: error });
+  }
+}
+
+function heldTopicsIn(list: string): HeldTopic[] {
+  return list.split(',').map((name) => {
+    const topic = HELD_TOPICS.find((known) => known === name.trim());
+    if (!topic) throw new Error(`a prediction cannot hold back ${name}; known are ${HELD_TOPICS.join(', ')}`);
+    return topic;
+  });
 }
 
 function htmlOf(children: readonly RootContent[]): string {

@@ -20,6 +20,7 @@ import { layOutProject } from '../project-files.ts';
 import { chapterOn } from '../simulator-only-steps.ts';
 import { layOutFiles } from '../workspace.ts';
 import { CheckLoop } from './check-loop.ts';
+import { HeldAnswers } from './held-answers.ts';
 import { Grader } from '../../grading/grader.ts';
 import { isActive, Scene, type StateOf } from '../../grading/scene.ts';
 import { settle } from '../../grading/settle.ts';
@@ -80,6 +81,7 @@ export class ChapterRun implements Disposable {
   readonly #undo: Undo;
   readonly #reset: StepReset;
   readonly #loop: CheckLoop;
+  readonly #heldAnswers = new HeldAnswers();
   readonly #turns = new Turns();
   /** The ids of the steps that wait for their reader. */
   readonly #waiting = new Set<string>();
@@ -290,6 +292,7 @@ export class ChapterRun implements Disposable {
       predictions: progress.predictions,
       steps: chapter.steps.map((step) => ({
         ...stepView(step, this.#progressOf(step.id), isActive(step, this.#stateOf), this.grader),
+        heldBack: this.#heldAnswers.of(step, this.#progressOf(step.id)),
         ...(this.#waiting.has(step.id) ? { waitsForReader: true } : {}),
       })),
       quiz: chapter.quiz.map((question, index) => quizView(question, currentWording(question, progress.quiz[index]))),
@@ -411,6 +414,7 @@ export class ChapterRun implements Disposable {
     const { signal } = this.#abort;
     // Steps that open during this round wait for the next: their faults have not taken effect yet.
     for (const step of this.#begunSteps) {
+      await this.#heldAnswers.read(step, this.context(step));
       const isWorkDone = await this.grader.gradeWork(step, this.context());
       const isAnswered = await this.#isAnswered(step);
       signal.throwIfAborted();
@@ -464,7 +468,10 @@ export class ChapterRun implements Disposable {
 
   async #markActiveSteps(): Promise<void> {
     const active = this.#begunSteps;
-    for (const step of active) await this.#scene.capture(step);
+    for (const step of active) {
+      await this.#scene.capture(step);
+      await this.#heldAnswers.read(step, this.context(step));
+    }
     if (active[0]) await this.#undo.markStep(active[0].id);
   }
 

@@ -5,7 +5,7 @@ import type { StorageChain } from '../../contracts/explain/storage.ts';
 import type { Timers } from '../../contracts/explain/timers.ts';
 import type { TrafficView, Visit } from '../../contracts/explain/traffic.ts';
 import type { ClusterSnapshot } from '../../contracts/ipc/map.ts';
-import type { DetailName, LayerName } from '../../contracts/lab/view.ts';
+import type { DetailName, HeldBack, LayerName } from '../../contracts/lab/view.ts';
 import type { MeasureText, Size } from '../diagram/geometry.ts';
 import type { Story, StoryFrame } from '../diagram/story.ts';
 import type { Seats } from './layout/seats.ts';
@@ -29,6 +29,8 @@ export interface MapState {
   readonly happened?: readonly StoryFrame[] | undefined;
   /** What the step is about. */
   readonly subject?: readonly string[] | undefined;
+  /** What an open question asks for. */
+  readonly heldBack?: HeldBack | undefined;
   /** What is selected or highlighted, written like `subject`. It is drawn whatever the scope and the room. */
   readonly pinned?: readonly string[] | undefined;
   /** The kinds of component that have been taught. Undefined: all. */

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { useSession } from '../../workspace/session.svelte.ts';
   import { fitDetail } from './fit-detail.ts';
 
   interface Props {
@@ -10,12 +11,13 @@
     children?: Snippet;
   }
   const { sentence, choice, children }: Props = $props();
+  const { stage } = $derived.by(useSession());
 </script>
 
 <div class="choice">{@render choice?.()}</div>
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (a scrolling region must be reachable by keyboard) -->
 <div class="drawing" role="group" aria-label="Drawing" tabindex="0" {@attach fitDetail}>{@render children?.()}</div>
-<p>{sentence}</p>
+<p>{stage.heldBack?.topics.includes('explanations') ? '' : sentence}</p>
 
 <style>
   .choice {

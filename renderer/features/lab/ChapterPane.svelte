@@ -8,6 +8,7 @@
   import Command from './Command.svelte';
   import Definition from './Definition.svelte';
   import Drill from './Drill.svelte';
+  import { holdBackAnswers } from './hold-back.svelte.ts';
   import Html from './Html.svelte';
   import { LabState, provideLab, type LabHost } from './lab.svelte.ts';
   import Pointer from './Pointer.svelte';
@@ -49,6 +50,7 @@
   // As text, because every round of checks brings an equal list.
   const subject = $derived((stage.pointing ? CANDIDATES[stage.pointing.kind] : lab.subject).join(' '));
   $effect(() => void (stage.subject = subject === '' ? [] : subject.split(' ')));
+  holdBackAnswers(lab, () => stage);
   const isFinished = $derived(chapter.steps.every(({ state }) => state !== 'open'));
   // svelte-ignore non_reactive_update
   let scroller: HTMLElement;

@@ -64,6 +64,7 @@ export function followMap(context: () => DiagramContext, shown: () => Picture, i
       happened: story ? story.frames.slice(0, story.index + 1) : journeys.isLatest || beat ? upToNow : [],
       subject: stage.subject,
       details: stage.details,
+      heldBack: stage.heldBack,
       pinned: [...stage.focus, ...(selected ? [`${selected.kind}/${selected.name}`] : [])],
       timers: mode === 'live' || revision === undefined ? timers.value : cluster.timers,
       traffic: wantsTraffic ? traffic.value : undefined,

@@ -1,0 +1,29 @@
+// What a chapter holds back at this point. The window and the proofs both go by this.
+import type { Block, ChapterView, HeldBack, StepView } from '../../../contracts/lab/view.ts';
+
+type Reading = Pick<ChapterView, 'blocks' | 'predictions'> & {
+  readonly steps: readonly Pick<StepView, 'id' | 'state' | 'isActive' | 'heldBack'>[];
+};
+
+/**
+ * Undefined: nothing.
+ * @param hasArrived the reader is at the current step. Until then, the result of the last one is still explained
+ */
+export function heldBackIn(chapter: Reading, hasArrived: boolean): HeldBack | undefined {
+  const ofQuestion = chapter.steps.find(({ isActive }) => isActive)?.heldBack;
+  const ofPredictions = openPredictions(chapter).flatMap(({ holdsBack = [] }) => holdsBack);
+  const words = ofQuestion?.words ?? [];
+  const topics = [...((hasArrived && ofQuestion?.topics) || []), ...ofPredictions];
+  return words.length + topics.length > 0 ? { words, topics } : undefined;
+}
+
+/** Those before the current step's card that have neither a guess nor a result. */
+function openPredictions({ blocks, steps, predictions }: Reading): Extract<Block, { type: 'predict' }>[] {
+  const current = steps.find(({ isActive }) => isActive);
+  const card = blocks.findIndex((block) => block.type === 'task' && block.step === current?.id);
+  const isOpen = (step: string): boolean => steps.some(({ id, state }) => id === step && state === 'open');
+  return blocks
+    .slice(0, card + 1)
+    .filter((block) => block.type === 'predict')
+    .filter(({ id, step }) => predictions[id] === undefined && isOpen(step));
+}

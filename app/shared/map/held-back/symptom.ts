@@ -1,0 +1,35 @@
+import { drawnPods } from '../../diagram/workloads.ts';
+import { isInScope } from '../../namespaces.ts';
+import type { MapState } from '../input.ts';
+import { maskOf } from './mask.ts';
+
+/** What stands under the map in place of every explanation, while an open question holds those back. */
+export function symptomSentence(state: MapState): string | undefined {
+  const topics = state.heldBack?.topics ?? [];
+  if (!topics.includes('explanations') && !topics.includes('paths')) return undefined;
+  const symptom = failedRequests(state) ?? unreadyNodes(state) ?? unreadyPods(state);
+  const promise = `The map ${topics.includes('paths') ? 'shows where requests go' : 'says more'} once you have answered.`;
+  return symptom ? `${maskOf(state.heldBack)(symptom)} ${promise}` : promise;
+}
+
+function failedRequests({ traffic, request = traffic?.request }: MapState): string | undefined {
+  if (request) return request.failure && 'Your request failed.';
+  const visits = traffic?.visits ?? [];
+  const failed = visits.filter(({ failure }) => failure).length;
+  if (failed === 0) return undefined;
+  return visits.length === 1
+    ? "A visitor's request failed."
+    : `${failed} of the last ${visits.length} requests failed.`;
+}
+
+function unreadyNodes({ cluster }: MapState): string | undefined {
+  const [first, ...others] = cluster.nodes.filter(({ ready }) => !ready);
+  return others.length > 0 ? `${others.length + 1} nodes are NotReady.` : first && `Node ${first.name} is NotReady.`;
+}
+
+function unreadyPods({ cluster, scope }: MapState): string | undefined {
+  const [first, ...others] = drawnPods(cluster).filter(
+    ({ namespace, health }) => isInScope(namespace, scope) && (health === 'failed' || health === 'waiting'),
+  );
+  return others.length > 0 ? `${others.length + 1} Pods are not ready.` : first && `Pod ${first.name} is not ready.`;
+}
