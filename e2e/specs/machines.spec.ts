@@ -34,7 +34,7 @@ test("a node's command is typed only on that node", async ({ orrery }, info) => 
     await page.getByRole('button', { name: 'crictl ps', exact: true }).click();
     await terminal.shows(/root@control-plane:.*# crictl ps$/);
     await page.getByRole('button', { name: 'Close terminal' }).click();
-    await expect(tabs).toHaveCount(1);
+    await expect(tabs).toHaveCount(0);
     expect(await terminal.text()).not.toMatch(/net\.ipv4|crictl/);
   });
 

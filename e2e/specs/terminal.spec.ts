@@ -93,6 +93,6 @@ test('a terminal opens on a machine and in a container of the cluster, beside on
   await expect(page.getByRole('tab', { name: 'worker-1' })).toHaveAttribute('aria-selected', 'true');
   await page.getByRole('tab', { name: 'worker-1' }).focus();
   await page.keyboard.press('Delete');
-  await expect(page.getByRole('tablist', { name: 'Terminals' }).getByRole('tab')).toHaveCount(1);
+  await expect(page.getByRole('tablist', { name: 'Terminals' }).getByRole('tab')).toHaveCount(0);
   await window.terminal.shows('pod/web condition met');
 });

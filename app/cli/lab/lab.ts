@@ -109,6 +109,13 @@ function printAnswer(from: Socket): void {
     if (text === '')
       return void process.stderr.write('lab: the cluster closed before it answered.\n', () => process.exit(1));
     const { code, output } = JSON.parse(text) as { code: number; output: string };
-    (code === 0 ? process.stdout : process.stderr).write(output, () => process.exit(code));
+    (code === 0 ? process.stdout : process.stderr).write(withStatusLast(output), () => process.exit(code));
   });
+}
+
+/** In a terminal, a page pushes its HTTP status off the screen. A pipe gets the answer as it is. */
+function withStatusLast(output: string): string {
+  const [status, ...page] = output.trimEnd().split('\n');
+  const isPage = argv[0] === 'http' && !argv.includes('--trace') && status?.startsWith('HTTP ') && page.length > 4;
+  return isPage && process.stdout.isTTY ? `${page.join('\n')}\n\n${status}\n` : output;
 }

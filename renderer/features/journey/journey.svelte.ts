@@ -34,6 +34,8 @@ export class JourneyState {
   });
   /** The beat being replayed. */
   readonly beat: Beat | undefined = $derived(this.showsHops ? undefined : this.#beatAtPlace);
+  /** The id of a journey whose result a step's set-up may have undone. */
+  outdated = $state<number>();
   isPlaying = $state(false);
   isStepping = $state(false);
   /** Why the last Step found no hop, or why the journey could not be read. */
@@ -127,7 +129,8 @@ export class JourneyState {
     return this.#nextRefresh;
   }
 
-  choose(id: number): Promise<void> {
+  /** Without an id, follows the latest command again. */
+  choose(id: number | undefined): Promise<void> {
     this.#chosen = id;
     return this.refresh();
   }

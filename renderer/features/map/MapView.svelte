@@ -3,6 +3,7 @@
   import type { OwnerColors } from '../../../app/shared/diagram/workloads.ts';
   import type { MapState } from '../../../app/shared/map/input.ts';
   import { LAPTOP_VIEW, scaleFor } from '../../../app/shared/map/layout/layout.ts';
+  import { namedInOutput } from '../../../app/shared/map/named-in-output.ts';
   import { buildScene } from '../../../app/shared/map/scene.ts';
   import { textMeasurer } from '../../diagram/measure-text.ts';
   import { viewOptions } from '../../diagram/view-options.svelte.ts';
@@ -38,6 +39,7 @@
     return stage.offersActions ? built : { ...built, items: built.items.filter(({ does }) => does !== 'open-actions') };
   });
   const subject = $derived(scene.items.find(({ emphasis }) => emphasis === 'subject')?.box);
+  const highlighted = $derived([...stage.focus, ...namedInOutput(stage.pointedName, scene.items)]);
 </script>
 
 {#if viewOptions.asList}<MapList items={scene.items} />{:else}
@@ -52,7 +54,7 @@
       bind:this={zoom}
     >
       <MapControls items={scene.items}>
-        <MapDrawing {scene} {colors} selectedId={idOfSelection(stage.selection)} highlighted={stage.focus} />
+        <MapDrawing {scene} {colors} selectedId={idOfSelection(stage.selection)} {highlighted} />
       </MapControls>
       {#if map.overlays.includes('components')}
         <MessageLayer {trace} {scene} {dark} isMuted={!isLive || map.story !== undefined} />

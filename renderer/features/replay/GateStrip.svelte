@@ -38,7 +38,7 @@
       <span class="heading">
         <HealthIcon health={ICONS[gate.state]} /><span class="view-title">{gate.title}</span>
       </span>
-      <!-- The sentence above the strip has the reason. -->
+      <!-- The sentence beside the strip has the reason. -->
       {#if gate.caption}<span class="view-caption">{gate.state === 'stopped' ? 'refused' : gate.caption}</span>{/if}
     </div>
   {/each}
@@ -49,7 +49,6 @@
     display: flex;
     flex: none;
     align-items: center;
-    width: 100%;
     height: 36px;
   }
   .gate,
@@ -61,11 +60,10 @@
   }
   .sender {
     flex: none;
-    max-width: 150px;
+    max-width: 108px;
   }
   .gate {
-    flex: 1 1 auto;
-    min-width: 120px;
+    max-width: 132px;
     border: 1px solid var(--hairline);
     border-radius: var(--radius-m);
     background: var(--raised);
@@ -86,7 +84,6 @@
   }
   .skipped,
   .unreached {
-    min-width: 96px;
     border: 1px dashed var(--edge);
     background: none;
     color: var(--muted);
@@ -106,7 +103,7 @@
     color: var(--ink);
   }
   .gate.warned {
-    flex-shrink: 0;
+    max-width: 200px;
     border-color: var(--warn);
     background: var(--warn-tint);
   }

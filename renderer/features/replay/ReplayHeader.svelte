@@ -2,17 +2,21 @@
   import Download from '@lucide/svelte/icons/download';
   import History from '@lucide/svelte/icons/history';
   import Button from '../../ui/Button.svelte';
+  import type { JourneyState } from '../journey/journey.svelte.ts';
+  import Scrubber from './Scrubber.svelte';
+  import { beatSegments, hopSegments } from './segments.ts';
 
   interface Props {
-    /** The command being replayed. Without one, the picture is of a moment to go back to. */
-    command: string | undefined;
-    /** `command` is no command, and says what happened. */
-    isUnprompted: boolean;
-    hasRoomForLabels: boolean;
+    journeys: JourneyState;
+    /** Otherwise the picture is of a moment to go back to. */
+    isReplay: boolean;
     onsave: () => void;
-    onclose: () => void;
   }
-  const { command, isUnprompted, hasRoomForLabels, onsave, onclose }: Props = $props();
+  const { journeys, isReplay, onsave }: Props = $props();
+
+  const { journey, frames, stops, beats, unit, position } = $derived(journeys);
+  const command = $derived(isReplay ? journey?.command : undefined);
+  const segments = $derived(unit === 'beat' ? beatSegments(beats) : hopSegments(frames, stops));
 </script>
 
 <div class="header">
@@ -20,12 +24,13 @@
   {#if command === undefined}
     <span>The cluster as it was at the chosen moment</span>
   {:else}
-    {#if isUnprompted}<span>Replay: {command}</span>
+    {#if journey?.effect === 'unprompted'}<span title={command}>Replay: {command}</span>
     {:else}<span>Replay of <code title={command}>{command.split('\n')[0]}</code></span>{/if}
+    <Scrubber {segments} {unit} position={position ?? -1} onchange={(chosen) => journeys.seek(chosen)} />
     <Button kind="quiet" title="Save as an animated picture" onclick={onsave}>
-      <Download size={13} />{#if hasRoomForLabels}Save{/if}
+      <Download size={13} />
     </Button>
-    <Button kind="quiet" onclick={onclose}>Show live</Button>
+    <Button kind="quiet" onclick={() => journeys.goTo(undefined)}>Show live</Button>
   {/if}
 </div>
 
@@ -36,10 +41,8 @@
     align-items: center;
     gap: 6px;
     min-width: 0;
-    height: 24px;
+    height: 28px;
     padding-left: 8px;
-    border-radius: var(--radius-s);
-    background: var(--accent-tint);
     color: var(--accent);
     font-size: var(--size-2);
     font-weight: 500;

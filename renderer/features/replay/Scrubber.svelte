@@ -80,7 +80,7 @@
 <style>
   .scrubber {
     display: flex;
-    flex: 1;
+    flex: 2.5;
     height: 28px;
     gap: 5px;
     min-width: 40px;

@@ -40,18 +40,17 @@
     gap: 8px;
     min-width: 0;
     font-weight: 500;
-    white-space: nowrap;
+    line-height: 18px;
   }
-  @container views (width < 760px) or (height < 310px) {
+  @container sentence (width < 600px) {
     div {
       font-size: var(--size-2);
-      line-height: 14px;
-      white-space: normal;
+      line-height: 13px;
     }
   }
   div > :global(button) {
     flex: none;
-    min-height: 22px;
+    min-height: 26px;
     padding-block: 0;
   }
   svg {
@@ -66,7 +65,7 @@
   }
   .sentence {
     flex: 1;
-    max-height: 28px;
+    max-height: 39px;
     overflow: hidden;
     text-overflow: ellipsis;
   }

@@ -6,11 +6,14 @@ import type { Bridge } from '../../bridge/bridge.ts';
 import type { Story } from '../../../app/shared/diagram/story.ts';
 import type { JourneyState } from '../journey/journey.svelte.ts';
 import { LiveQueue } from './live-queue.ts';
+import { Reading, readingTime } from './reading-pace.ts';
 
 /** What the views draw. Its parts change together, so the sentence always belongs to the picture. */
 export interface Picture {
-  /** `live` may lag by two seconds. `past`: a moment that the learner considers going back to. */
+  /** `live` may lag by two seconds, or more while it is slowed. `past`: a moment that the learner considers going back to. */
   readonly mode: 'live' | 'replay' | 'past';
+  /** It is told at reading pace, while the cluster goes on. */
+  readonly isSlowed?: boolean;
   readonly cluster: ClusterSnapshot;
   /** The hop or the beat that it shows. It never has both. */
   readonly story?: Story;
@@ -23,6 +26,8 @@ export interface Picture {
 
 /** With more, reading an earlier state for each beat would slow the cluster that is being watched. */
 const MAX_ACTED_PODS = 80;
+/** A command's first beats arrive out of order. */
+const SETTLE_MS = 400;
 
 type Subject = Pick<Picture, 'story' | 'beat'>;
 type Moment = Pick<CommandMoment, 'revision'> & { readonly stopped?: readonly StoppedComponent[] };
@@ -43,6 +48,8 @@ async function clusterAt(bridge: Bridge, present: ClusterSnapshot, moment: Momen
 export class PictureState {
   /** The moment that the learner is considering. */
   moment = $state.raw<Moment>();
+  /** The step is about a chain of causes, so a new command is told at reading pace. */
+  wantsReadingPace = false;
   #live = $state.raw<Picture>() as Picture;
   #held = $state.raw<Picture>();
   readonly #bridge: Bridge;
@@ -51,6 +58,10 @@ export class PictureState {
   #present: ClusterSnapshot;
   /** What has been queued: the journey, the number of its frames and its beats. Undefined until the first is known. */
   #told: { key: string; count: number; beats: readonly Beat[] } | undefined;
+  #reading: Reading | undefined;
+  /** A command is slowed only the first time. */
+  readonly #slowedCommands: string[] = [];
+  #wake: (() => void) | undefined;
   #queuesHops = false;
   #isNarrating = false;
   #requests = 0;
@@ -76,8 +87,11 @@ export class PictureState {
   /** Queues the beats or frames that are new. Call it whenever the journey or the unit of its replay has changed. */
   narrate(): void {
     const { journey, stops, showsHops, isLoaded, isLatest } = this.#journeys;
-    if (showsHops !== this.#queuesHops) this.#queue.clear();
-    this.#queuesHops = showsHops;
+    // The next step may go in another unit, but a chain that has begun is told to its end.
+    if (showsHops !== this.#queuesHops && !this.#live.isSlowed) {
+      this.catchUp();
+      this.#queuesHops = showsHops;
+    }
     if (isLoaded && isLatest) {
       const key = `${journey?.id}/${journey?.at}`;
       const { frames, beats } = journey && journey.effect !== 'read' ? journey : { frames: [], beats: [] };
@@ -85,20 +99,40 @@ export class PictureState {
       const isFirst = this.#told === undefined || this.#present.state === 'starting';
       const isOther = this.#told?.key !== key;
       const told = isFirst ? all : isOther ? { count: 0, beats: [] } : this.#told!;
-      if (isOther) this.#queue.clear();
+      if (isOther) {
+        this.catchUp();
+        this.#queuesHops = showsHops;
+      }
+      if (told.count === 0 && frames.length > 0) this.#beginReading();
       this.#told = all;
       const newStops = stops.filter((index) => index >= told.count && index < frames.length);
       const isNew = (beat: Beat): boolean =>
         !told.beats.some(({ id, summary }) => id === beat.id && summary === beat.summary);
       if (showsHops) for (const index of newStops) this.#queue.add(index, frames[index]!, performance.now());
       else for (const beat of beats.filter(isNew)) this.#queue.addBeat(beat, performance.now());
-    } else this.#queue.clear();
+    } else this.catchUp();
     if (!this.#isNarrating) void this.#playQueue();
+  }
+
+  /** Leaves out what has not been told yet, and shows the present. */
+  catchUp(): void {
+    this.#queue.clear();
+    if (!this.#reading) return;
+    this.#reading = undefined;
+    this.#wake?.();
+  }
+
+  #beginReading(): void {
+    const { command = '', effect } = this.#journeys.journey ?? {};
+    if (!this.wantsReadingPace || effect === 'none' || this.#slowedCommands.includes(command)) return;
+    this.#slowedCommands.push(command);
+    this.#reading = new Reading();
   }
 
   /** Loads what the replay or the chosen moment shows. Call it whenever one of them has changed. */
   async hold(subject: Subject | undefined, moment: Moment | undefined): Promise<void> {
     const request = ++this.#requests;
+    if (subject ?? moment) this.catchUp();
     let held: Picture | undefined;
     if (moment) held = await this.#load('past', moment);
     else if (subject) held = await this.#pictureOf('replay', subject);
@@ -107,20 +141,50 @@ export class PictureState {
 
   async #playQueue(): Promise<void> {
     this.#isNarrating = true;
-    for (let next = this.#queue.next(performance.now()); next; next = this.#queue.next(performance.now())) {
-      const until = performance.now() + next.dwellMs;
-      const subject = this.#queued(next.index);
-      if (!subject) continue;
-      // An audit log arrives after the change has been drawn, and the picture must not go back.
-      const isLate = this.#present.provider !== 'sim';
-      const isLarge = this.#present.pods.length > MAX_ACTED_PODS;
-      const picture = isLate || isLarge ? undefined : await this.#pictureOf('live', subject);
-      this.#live = picture && !picture.problem ? picture : { mode: 'live', cluster: this.#present, ...subject };
-      await new Promise((resolve) => setTimeout(resolve, until - performance.now()));
-    }
+    let hasMore = true;
+    while (hasMore) hasMore = await (this.#reading ? this.#tellSlowly(this.#reading) : this.#tellQuickly());
     this.#isNarrating = false;
     const { story, beat, cluster } = this.#live;
     if (story || beat || cluster !== this.#present) this.#live = { mode: 'live', cluster: this.#present };
+  }
+
+  /** Shows the next beat or hop. False: there is none. */
+  async #tellQuickly(): Promise<boolean> {
+    const next = this.#queue.next(performance.now());
+    if (!next) return false;
+    const until = performance.now() + next.dwellMs;
+    const subject = this.#queued(next.index);
+    if (!subject) return true;
+    // An audit log arrives after the change has been drawn, and the picture must not go back.
+    const isLate = this.#present.provider !== 'sim';
+    const isLarge = this.#present.pods.length > MAX_ACTED_PODS;
+    const picture = isLate || isLarge ? undefined : await this.#pictureOf('live', subject);
+    this.#live = picture && !picture.problem ? picture : { mode: 'live', cluster: this.#present, ...subject };
+    await this.#dwell(until - performance.now());
+    return true;
+  }
+
+  /** As `#tellQuickly`, with time to read. */
+  async #tellSlowly(reading: Reading): Promise<boolean> {
+    if (!reading.hasBegun) await this.#dwell(SETTLE_MS);
+    if (reading !== this.#reading) return true;
+    const { frames, stops, beats } = this.#journeys;
+    const index = this.#queuesHops ? reading.nextFrame(stops.filter((stop) => !frames[stop]?.ghost)) : undefined;
+    const beat = this.#queuesHops ? undefined : reading.nextBeat(beats);
+    const told = index === undefined ? beat : frames[index];
+    if (!told) return false;
+    const picture = await this.#pictureOf('live', index === undefined ? { beat } : { story: { frames, index } });
+    if (reading !== this.#reading || picture.problem) return true;
+    this.#live = { ...picture, isSlowed: true };
+    await this.#dwell(readingTime(told.summary));
+    return true;
+  }
+
+  #dwell(ms: number): Promise<void> {
+    return new Promise((resolve) => {
+      this.#wake = resolve;
+      setTimeout(resolve, ms);
+    });
   }
 
   #queued(index: number): Subject | undefined {

@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import type { Beat } from '../../../app/contracts/explain/beat.ts';
 import type { Frame, JourneyStage } from '../../../app/contracts/explain/frame.ts';
 import type { JourneyView } from '../../../app/contracts/explain/journey.ts';
@@ -9,6 +9,7 @@ import { StageState } from '../../state/stage.svelte.ts';
 import { JourneyState } from '../journey/journey.svelte.ts';
 import { standingOf } from './captions.ts';
 import { PictureState } from './picture.svelte.ts';
+import { readingTime } from './reading-pace.ts';
 import { hopSegments } from './segments.ts';
 
 const frame = (stage: JourneyStage, index: number): Frame => ({
@@ -92,6 +93,41 @@ test('a running command is acted out in its new beats', async () => {
   journeys.journey = { ...JOURNEY, beats: [...JOURNEY.beats, beat(8, 3)] };
   pictures.narrate();
   await vi.waitFor(() => expect(pictures.shown).toMatchObject({ mode: 'live', beat: { id: 8 }, revision: 108 }));
+});
+
+async function chainStep() {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const { journeys, pictures } = await replayOf(JOURNEY);
+  pictures.wantsReadingPace = true;
+  pictures.narrate();
+  await vi.advanceTimersByTimeAsync(0);
+  const happen = (id: number, ...beats: number[]) => {
+    journeys.journey = { ...JOURNEY, id, beats: beats.map((one) => beat(one, 0)) };
+    pictures.narrate();
+  };
+  const slowedAfter = async (ms: number) => {
+    await vi.advanceTimersByTimeAsync(ms);
+    return pictures.shown.isSlowed ? pictures.shown.beat?.id : 'live';
+  };
+  return { pictures, happen, slowedAfter };
+}
+
+test('a chain of causes is told in its order at reading pace, the first time only', async () => {
+  const { happen, slowedAfter } = await chainStep();
+  happen(2, 3);
+  happen(2, 1, 2, 3);
+  for (const told of [1, 2, 3, 'live']) expect(await slowedAfter(readingTime('beat 1'))).toBe(told);
+  happen(3, 1, 2, 3);
+  expect(await slowedAfter(1_000)).toBe('live');
+});
+
+test('catching up shows the present at once', async () => {
+  const { pictures, happen, slowedAfter } = await chainStep();
+  happen(2, 1, 2, 3);
+  expect(await slowedAfter(500)).toBe(1);
+  pictures.catchUp();
+  expect([await slowedAfter(0), pictures.shown.cluster.revision]).toEqual(['live', 200]);
 });
 
 test('a failure says more than what the journey waits for', () => {

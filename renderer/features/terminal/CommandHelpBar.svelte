@@ -2,14 +2,25 @@
   import { onDestroy } from 'svelte';
   import type { StepView } from '../../../app/contracts/lab/view.ts';
   import { bridge } from '../../bridge/bridge.ts';
+  import { inNextFrame } from '../../diagram/next-frame.ts';
   import { notices } from '../../state/notices.svelte.ts';
   import { reference } from '../../state/reference.svelte.ts';
   import { CommandHelpState, type ShownHelp } from './command-help.svelte.ts';
   import type { TerminalEditor } from './terminal-editor.ts';
   import { useTerminals } from './terminals.svelte.ts';
 
-  let { editor, isOn, openSteps }: { editor: TerminalEditor; isOn: boolean; openSteps: readonly StepView[] } = $props();
+  interface Props {
+    editor: TerminalEditor;
+    isOn: boolean;
+    openSteps: readonly StepView[];
+    /** The height that the terminal can give up without losing a row of the last command. */
+    spareHeight: number;
+  }
+  let { editor, isOn, openSteps, spareHeight }: Props = $props();
   const terminals = useTerminals();
+
+  const MARGINS = 8;
+  let height = $state(0);
 
   /** A check's name is HTML, with the names of objects as code. */
   const OBJECT_NAME = /(?<=<code>)[a-z][a-z\d-]{0,62}(?=<\/code>)/g;
@@ -54,7 +65,7 @@
 <div role="status" aria-label="Help with the last command">
   {#if shown}
     {@const { explanation, cause, fix, location, topic, unsavedFile } = shown}
-    <div class="help">
+    <div class="help" class:above={height + MARGINS > spareHeight} bind:offsetHeight={null, inNextFrame((pixels) => (height = pixels))}>
       <div class="advice">
         <p>{explanation} {isCauseShown ? cause : ''}</p>
         {#if unsavedFile}
@@ -99,6 +110,15 @@
     border-radius: var(--radius-m);
     background: var(--warn-tint);
     font-size: var(--size-2);
+  }
+  /* Below the terminal, it would push out the error that it explains. */
+  .above {
+    position: fixed;
+    position-anchor: --terminals;
+    inset: auto anchor(right) anchor(top) anchor(left);
+    z-index: 10;
+    margin-bottom: 3px;
+    outline: 1px solid var(--warn);
   }
   .advice {
     display: flex;

@@ -1,21 +1,13 @@
 <script lang="ts">
-  import AArrowDown from '@lucide/svelte/icons/a-arrow-down';
-  import AArrowUp from '@lucide/svelte/icons/a-arrow-up';
-  import Columns2 from '@lucide/svelte/icons/columns-2';
-  import Plus from '@lucide/svelte/icons/plus';
-  import Search from '@lucide/svelte/icons/search';
   import Server from '@lucide/svelte/icons/server';
   import Trash from '@lucide/svelte/icons/trash-2';
   import { Tabs } from 'bits-ui';
-  import { useControls } from '../../state/calm-start.ts';
   import Button from '../../ui/Button.svelte';
-  import { setFontSize } from './terminal-commands.ts';
   import { useTerminals } from './terminals.svelte.ts';
 
-  let { fontSize }: { fontSize: number } = $props();
-  const shows = useControls();
   const terminals = useTerminals();
-  const isPlain = $derived(!shows('tools') && terminals.all.length <= 1);
+  /** One terminal on the learner's own computer needs no tab. */
+  const isPlain = $derived(terminals.all.length <= 1 && !terminals.active?.isRemote);
   const select = (id: string) => terminals.select(terminals.all.find((terminal) => terminal.id === id));
 
   let list = $state<HTMLElement | null>(null);
@@ -34,12 +26,12 @@
 
 <div
   class="bar"
+  class:plain={isPlain}
   bind:clientWidth={width}
   style:--fade-left="min(32px, {hiddenPixels.left}px)"
   style:--fade-right="min(32px, {hiddenPixels.right}px)"
 >
-  {#if isPlain}<span class="only-terminal">{terminals.active?.title}</span>{/if}
-  <Tabs.Root hidden={isPlain} bind:value={() => terminals.active?.id ?? '', select}>
+  <Tabs.Root bind:value={() => terminals.active?.id ?? '', select}>
     <Tabs.List
       aria-label="Terminals"
       bind:ref={list}
@@ -59,19 +51,8 @@
       {/each}
     </Tabs.List>
   </Tabs.Root>
-  {#if !isPlain}
-    <Button kind="quiet" title="New terminal" onclick={() => terminals.add()}><Plus size={14} /></Button>
-    <span class="space"></span>
-    <Button kind="quiet" title="Smaller text" onclick={() => setFontSize(fontSize - 1)}>
-      <AArrowDown size={15} />
-    </Button>
-    <Button kind="quiet" title="Larger text" onclick={() => setFontSize(fontSize + 1)}><AArrowUp size={15} /></Button>
-    <Button kind="quiet" title="Find in terminal" onclick={() => terminals.find()}><Search size={14} /></Button>
-    <Button kind="quiet" title="Split terminal" disabled={!terminals.canSplit} onclick={() => terminals.split()}>
-      <Columns2 size={14} />
-    </Button>
-    <Button kind="quiet" title="Close terminal" onclick={() => terminals.closeActive()}><Trash size={14} /></Button>
-  {/if}
+  <span class="space"></span>
+  <Button kind="quiet" title="Close terminal" onclick={() => terminals.closeActive()}><Trash size={14} /></Button>
 </div>
 
 <style>
@@ -79,14 +60,11 @@
     display: flex;
     flex: none;
     align-items: center;
-    padding: 0 8px;
+    padding-left: 8px;
     border-bottom: 1px solid var(--hairline);
   }
-  .only-terminal {
-    padding: 0 4px;
-    font-size: var(--size-2);
-    font-weight: 500;
-    line-height: 28px;
+  .plain {
+    display: none;
   }
   .space {
     flex: 1;

@@ -7,6 +7,7 @@
 
   import { TerminalConnection } from './connection.svelte.ts';
   import FindBar from './FindBar.svelte';
+  import { followPointedNames } from './pointed-names.ts';
   import { terminalMenu } from './terminal-menu.ts';
   import { themeOf } from './terminal.ts';
   import { useTerminals, type TerminalModel } from './terminals.svelte.ts';
@@ -19,9 +20,10 @@
     dark: boolean;
     screenReader: boolean;
     isHostRunning: boolean;
+    onpoint: (name: string | undefined) => void;
     onconnection: (connection: TerminalConnection | undefined) => void;
   }
-  let { model, tab, settings, dark, screenReader, isHostRunning, onconnection }: Props = $props();
+  let { model, tab, settings, dark, screenReader, isHostRunning, onpoint, onconnection }: Props = $props();
 
   const terminals = useTerminals();
   const isRemote = $derived(model.isRemote);
@@ -32,6 +34,7 @@
     const opened = new TerminalConnection(element, model, settings.terminalFontSize, () => settings);
     connection = opened;
     onconnection(opened);
+    followPointedNames(opened.view.terminal, onpoint);
     // After a reset from a menu, the focus is left on the menu's button.
     if (model === terminals.active && document.activeElement?.matches('body, [aria-haspopup=menu]'))
       model.focusRequest ??= 'terminal';
@@ -74,6 +77,7 @@
 <div
   class="pane"
   class:hidden={tab !== terminals.activeTab}
+  class:last={tab.at(-1) === model}
   class:remote={isRemote}
   class:beside={tab[0] !== model}
   style:left="{(100 * tab.indexOf(model)) / tab.length}%"
@@ -111,6 +115,10 @@
   .remote {
     --paper: var(--node-paper);
     box-shadow: inset 4px 0 var(--part-kubelet);
+  }
+  /* The margin for TerminalTools. */
+  .last {
+    padding-right: 20px;
   }
   .beside {
     border-left: 1px solid var(--hairline);

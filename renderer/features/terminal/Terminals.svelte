@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { SvelteMap } from 'svelte/reactivity';
+  import { inNextFrame } from '../../diagram/next-frame.ts';
   import type { AppState } from '../../state/app.svelte.ts';
   import { commands } from '../../state/commands.svelte.ts';
   import { notices } from '../../state/notices.svelte.ts';
@@ -8,11 +9,14 @@
   import Button from '../../ui/Button.svelte';
   import CommandHelpBar from './CommandHelpBar.svelte';
   import type { TerminalConnection } from './connection.svelte.ts';
+  import { NO_OUTPUT, type CommandOutput } from './last-output.ts';
+  import OutputReader from './OutputReader.svelte';
   import { terminalCommands } from './terminal-commands.ts';
   import type { TerminalEditor } from './terminal-editor.ts';
   import TerminalBanners from './TerminalBanners.svelte';
   import TerminalBar from './TerminalBar.svelte';
   import TerminalPane from './TerminalPane.svelte';
+  import TerminalTools from './TerminalTools.svelte';
   import { useTerminals, type TerminalModel } from './terminals.svelte.ts';
 
   interface Props {
@@ -30,6 +34,25 @@
   const identity = $derived([workspace, folder, examConditions, app.clusterId].join('\n'));
   const isEntered = $derived(terminals.where?.workspace === workspace && terminals.where.cluster === app.clusterId);
 
+  /** A row's height, as a multiple of the text's size. */
+  const ROW_HEIGHT = 1.55;
+  const active = $derived(terminals.active && connections.get(terminals.active));
+  const fit = $derived(active?.outputFit ?? NO_OUTPUT);
+  let height = $state(0);
+  let reading = $state.raw<CommandOutput>();
+  const point = (name: string | undefined): void => void (stage.pointedName = name);
+
+  function toggleReading(): void {
+    reading = reading ? undefined : active?.lastOutput.read();
+    if (!reading) active?.view.terminal.focus();
+  }
+
+  // The reader must not cover a new command, such as the editor's Apply, or another terminal.
+  $effect(() => {
+    void [active, terminals.active?.pending, stage];
+    reading = undefined;
+  });
+
   function enter(): void {
     void notices.attempt(
       () => terminals.enter({ workspace, folder, examConditions, cluster: app.clusterId }),
@@ -45,17 +68,18 @@
     untrack(() => isEntered && terminals.saveLayout());
   });
   $effect(() => (isEntered && isHostRunning ? editor.listen() : undefined));
-  $effect(() => commands.register(...terminalCommands(terminals, () => app.settings.terminalFontSize)));
+  $effect(() => commands.register(...terminalCommands(terminals, () => app.settings.terminalFontSize, toggleReading)));
 </script>
 
-<TerminalBar fontSize={app.settings.terminalFontSize} />
+<TerminalBar />
 <!-- Above all terminals of a split: inside a narrow one, a banner would leave no room for output. -->
 <div class="banners">
   {#each connections as [model, connection] (model)}
     <div hidden={!terminals.activeTab?.includes(model)}><TerminalBanners {model} {connection} /></div>
   {/each}
 </div>
-<div class="panes">
+<div class="room" bind:clientHeight={null, inNextFrame((pixels) => (height = pixels))}>
+<div class="panes" onfocusin={({ target }) => target === active?.view.terminal.textarea && (reading = undefined)}>
   {#if isEntered}
     {#each terminals.all as model (model)}
       {@const tab = terminals.tabs.find((tab) => tab.includes(model)) ?? [model]}
@@ -66,9 +90,11 @@
         dark={app.dark}
         screenReader={app.screenReader}
         {isHostRunning}
+        onpoint={point}
         onconnection={(connection) => (connection ? connections.set(model, connection) : connections.delete(model))}
       />
     {/each}
+    <TerminalTools fit={active?.isTyping ? NO_OUTPUT : fit} />
   {:else if isHostRunning}
     <p><Button kind="quiet" onclick={enter}>Open the terminal</Button></p>
   {/if}
@@ -78,7 +104,12 @@
       {editor}
       isOn={app.settings.explainErrors !== false}
       openSteps={app.chapter?.steps.filter(({ isActive }) => isActive) ?? []}
+      spareHeight={height - fit.rows * ROW_HEIGHT * app.settings.terminalFontSize}
     />{/key}
+{/if}
+</div>
+{#if reading}
+  <OutputReader output={reading} fontSize={app.settings.terminalFontSize} onpoint={point} onclose={toggleReading} />
 {/if}
 
 <style>
@@ -87,7 +118,14 @@
     max-height: 55%;
     overflow-y: auto;
   }
+  .room {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    min-height: 0;
+  }
   .panes {
+    anchor-name: --terminals;
     position: relative;
     flex: 1;
     min-height: 0;

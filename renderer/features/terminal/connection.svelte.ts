@@ -2,6 +2,7 @@ import type { TerminalPushes, TerminalSettings } from '../../../app/contracts/ip
 import { bridge } from '../../bridge/bridge.ts';
 import { textToCopy } from './clipboard-request.ts';
 import { inputPieces } from './input-pieces.ts';
+import { LastOutput, NO_OUTPUT, type OutputFit } from './last-output.ts';
 import { openTerminal, type OpenTerminal } from './terminal.ts';
 import type { TerminalModel } from './terminals.svelte.ts';
 import { keysFor } from './typing.ts';
@@ -18,6 +19,10 @@ const ignore = (): void => {};
 /** Joins one xterm.js to its shell in the terminals' process. */
 export class TerminalConnection {
   readonly view: OpenTerminal;
+  readonly lastOutput: LastOutput;
+  outputFit = $state.raw<OutputFit>(NO_OUTPUT);
+  /** Something has been typed since the last Enter. */
+  isTyping = $state(false);
   problem = $state<string>();
   remark = $state<string>();
   /** What a program wants to put on the clipboard, until the learner decides. */
@@ -37,6 +42,8 @@ export class TerminalConnection {
     this.view = openTerminal(element, fontSize, bridge);
     const { terminal } = this.view;
     const { id } = model;
+    this.lastOutput = new LastOutput(terminal);
+    terminal.onRender(() => (this.outputFit = this.lastOutput.fit));
     this.#unsubscribe = [
       bridge.on('terminal:data', (output) => {
         if (output.id === id) this.#paint(output);
@@ -83,7 +90,10 @@ export class TerminalConnection {
       model.shell = joined.shell;
       // A status that overtook this answer is newer; a new shell's first prompt can do that.
       if (joined.sent > 0 || this.#early.length === 0) model.setStatus(joined.status);
-      terminal.write(RESET + joined.replay, () => gutter.restore(joined.marks, joined.status.phase === 'running'));
+      terminal.write(RESET + joined.replay, () => {
+        gutter.restore(joined.marks, joined.status.phase === 'running');
+        this.lastOutput.restore(joined.marks.map(({ line }) => Math.max(0, line)));
+      });
       this.#replayed = joined.sent;
       for (const output of this.#early.splice(0)) this.#paint(output);
       this.#typeWhenQuiet();
@@ -138,6 +148,8 @@ export class TerminalConnection {
   }
 
   #send(data: string): void {
+    if (data.endsWith('\r')) this.lastOutput.noteCommand();
+    this.isTyping = !data.endsWith('\r') && data !== '\x03';
     for (const piece of inputPieces(data)) {
       bridge
         .request('terminal:write', { id: this.#model.id, data: piece })

@@ -3,11 +3,13 @@ import type { Command } from '../../state/commands.svelte.ts';
 import { notices } from '../../state/notices.svelte.ts';
 import type { TerminalsState } from './terminals.svelte.ts';
 
-export function setFontSize(size: number): void {
+export const READ_SHORTCUT = 'F3';
+
+function setFontSize(size: number): void {
   void notices.attempt(() => bridge.request('settings:set', { terminalFontSize: Math.min(32, Math.max(8, size)) }));
 }
 
-export function terminalCommands(terminals: TerminalsState, fontSize: () => number): Command[] {
+export function terminalCommands(terminals: TerminalsState, fontSize: () => number, readOutput: () => void): Command[] {
   const command = (id: string, title: string, run: () => unknown, shortcut?: string): Command => ({
     id: `terminal.${id}`,
     group: 'Terminal',
@@ -17,6 +19,7 @@ export function terminalCommands(terminals: TerminalsState, fontSize: () => numb
   });
   return [
     command('focus', 'Focus the terminal', () => terminals.focus(), 'Ctrl+`'),
+    command('read', 'Read the last output from its first line', readOutput, READ_SHORTCUT),
     command('new', 'New terminal', () => terminals.add(), 'Mod+Shift+T'),
     command('split', 'Split terminal', () => terminals.split(), 'Mod+Shift+D'),
     command('close', 'Close terminal', () => terminals.closeActive(), 'Mod+Shift+W'),

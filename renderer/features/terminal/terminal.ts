@@ -54,7 +54,7 @@ export function openTerminal(element: HTMLElement, fontSize: number, bridge: Bri
   const terminal = new Terminal({
     fontFamily: '"JetBrains Mono Variable", monospace',
     fontSize,
-    lineHeight: 1.25,
+    lineHeight: 1.13,
     scrollback: TERMINAL_SCROLLBACK,
     allowProposedApi: true,
     cursorBlink: false,

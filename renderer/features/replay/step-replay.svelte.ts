@@ -1,0 +1,40 @@
+import { untrack } from 'svelte';
+import type { Bridge } from '../../bridge/bridge.ts';
+import type { StageState } from '../../state/stage.svelte.ts';
+import type { JourneyState } from '../journey/journey.svelte.ts';
+import type { PictureState } from './picture.svelte.ts';
+
+interface Telling {
+  readonly bridge: Pick<Bridge, 'on'>;
+  readonly stage: Pick<StageState, 'replay'>;
+  readonly journeys: JourneyState;
+  readonly pictures: PictureState;
+  /** Whether the view that is in sight acts commands out. */
+  actsOut(): boolean;
+}
+
+/** Tells commands as the step asks, while the calling component is mounted. */
+export function followStepReplay(telling: Telling): void {
+  const { bridge, stage, journeys, pictures } = telling;
+  $effect(() => {
+    pictures.wantsReadingPace = stage.replay === 'chain' && telling.actsOut();
+    if (!telling.actsOut()) pictures.catchUp();
+    return () => (pictures.wantsReadingPace = false);
+  });
+  // The next command's output is about the present, so the map has to be too.
+  $effect(() =>
+    bridge.on('terminal:command', ({ endedAt }) => {
+      if (endedAt === undefined && pictures.shown.isSlowed) pictures.catchUp();
+    }),
+  );
+  // Otherwise an earlier change stays in view after a command that only reads.
+  const read = $derived.by(() => {
+    const [newest] = journeys.commands;
+    return stage.replay === 'request' && newest?.effect === 'read' ? newest.id : undefined;
+  });
+  $effect(() => {
+    if (read === undefined) return;
+    untrack(() => void journeys.choose(read));
+    return () => void journeys.choose(undefined);
+  });
+}

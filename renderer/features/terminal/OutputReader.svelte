@@ -1,0 +1,105 @@
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import Button from '../../ui/Button.svelte';
+  import Keys from '../../ui/Keys.svelte';
+  import type { CommandOutput } from './last-output.ts';
+  import { nameAt } from './pointed-names.ts';
+
+  /** One command's output from its first line. It grows out of the terminal as far as the output needs. */
+  interface Props {
+    output: CommandOutput;
+    fontSize: number;
+    onpoint: (name: string | undefined) => void;
+    onclose: () => void;
+  }
+  const { output, fontSize, onpoint, onclose }: Props = $props();
+
+  let wraps = $derived(!output.isTable);
+  let page: HTMLElement;
+
+  onMount(() => {
+    page.focus();
+    return () => onpoint(undefined);
+  });
+
+  /** The focus returns before the character arrives, so typing goes on at the prompt. */
+  function onkeydown(event: KeyboardEvent): void {
+    const isTyping = /^\S$/.test(event.key) && !event.ctrlKey && !event.metaKey;
+    if (isTyping || event.key === 'Escape') onclose();
+  }
+
+  function onpointermove({ clientX, clientY }: PointerEvent): void {
+    const caret = document.caretPositionFromPoint(clientX, clientY);
+    if (caret?.offsetNode.parentElement !== page) return onpoint(undefined);
+    const start = output.text.lastIndexOf('\n', caret.offset) + 1;
+    onpoint(nameAt(output.text.slice(start).split('\n', 1).join(''), caret.offset - start));
+  }
+</script>
+
+<div class="reader" class:wraps role="dialog" aria-label="Output of the last command" tabindex="-1" {onkeydown}>
+  <div class="head">
+    <code title={output.command}>{output.command}</code>
+    <Button kind="quiet" pressed={wraps} onclick={() => (wraps = !wraps)}>Wrap lines</Button>
+    <Button kind="quiet" onclick={onclose}>Close <Keys shortcut="Esc" /></Button>
+  </div>
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex (the keys scroll it) -->
+  <pre
+    bind:this={page}
+    tabindex="0"
+    style:font-size="{fontSize}px"
+    {onpointermove}
+    onpointerleave={() => onpoint(undefined)}>{output.text}</pre>
+</div>
+
+<style>
+  .reader {
+    position: fixed;
+    position-anchor: --terminals;
+    right: anchor(right);
+    bottom: anchor(bottom);
+    z-index: 20;
+    display: flex;
+    flex-direction: column;
+    min-width: anchor-size(width);
+    max-width: 100vw;
+    min-height: anchor-size(height);
+    /* The title bar and the band stay in sight. */
+    max-height: calc(100vh - 92px);
+    border: 1px solid var(--accent);
+    border-radius: var(--radius-m) var(--radius-m) 0 0;
+    background: var(--raised);
+  }
+  .wraps {
+    width: anchor-size(width);
+  }
+  .head {
+    display: flex;
+    align-items: center;
+    gap: 4px;
+    padding: 2px 6px 2px 18px;
+    border-bottom: 1px solid var(--hairline);
+  }
+  code {
+    flex: 1;
+    width: 0;
+    overflow: hidden;
+    color: var(--muted);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  pre {
+    flex: 1;
+    margin: 0;
+    padding: 6px 12px 8px 18px;
+    overflow: auto;
+    outline-offset: -2px;
+    font-family: var(--mono);
+    font-variant-ligatures: none;
+    line-height: 1.45;
+    user-select: text;
+  }
+  .wraps pre {
+    overflow-wrap: anywhere;
+    white-space: pre-wrap;
+  }
+</style>
