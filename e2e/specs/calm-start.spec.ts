@@ -25,7 +25,7 @@ test('chapter 1 opens with at most 20 controls, and adds them as they are taught
   const { page } = window;
   const learner = new Learner(window);
   const tabs = page.getByRole('tablist', { name: 'Views' }).getByRole('tab');
-  const play = page.getByRole('button', { name: 'Play', exact: true });
+  const play = page.getByRole('button', { name: /^(Replay|Show live)$/ });
   const speed = page.getByRole('combobox', { name: 'Speed' });
   await page.setViewportSize(LAPTOP);
   await learner.isAt('deploy');

@@ -67,7 +67,7 @@ test('a mock exam survives a restart, is graded, and reopens with its journeys',
   expect(await layout.inspect('exam-result')).toEqual([]);
   await button('Reopen your cluster').click();
   await window.isOpen('exam-1-task-1');
-  await page.getByRole('region', { name: 'Replay' }).getByRole('button', { name: 'Next', exact: true }).click();
+  await page.getByRole('region', { name: 'Replay' }).getByRole('button', { name: 'Replay', exact: true }).click();
   await expect(page.getByText(/^Replay of .*kubectl scale/)).toBeVisible();
   await button('Home').click();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('You passed with 70%');

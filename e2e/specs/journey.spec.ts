@@ -27,7 +27,10 @@ test('replays kubectl apply with the cluster as it was at each hop, saves it, an
     (await new AxeBuilder({ page }).setLegacyMode().include('#stage-view').analyze()).violations;
 
   await terminal.type('kubectl apply -f pod.yaml');
-  await expect(sentence).toContainText('Replay kubectl apply -f pod.yaml hop by hop', { timeout: 30_000 });
+  await terminal.shows('pod/web created');
+  await terminal.type('kubectl wait pod/web --for=condition=Ready');
+  await terminal.shows('condition met');
+  await expect(sentence).toContainText(/^\s*kubectl apply -f pod.yaml/, { timeout: 30_000 });
   await expect(pod).toHaveAccessibleName(/Running/);
 
   await test.step('each hop shows its own moment', async () => {
@@ -107,16 +110,17 @@ test('replays self-healing in beats, opens one into hops, and saves what is show
   const gap = 'Deployment hello wants 3 Pods and has 2, so Kubernetes creates one.';
 
   await terminal.type('kubectl create deployment hello --image=nginx:1.27 --replicas=3');
-  await expect(sentence).toContainText('Replay kubectl create deployment', { timeout: 60_000 });
+  await expect(sentence).toContainText(/kubectl create deployment.*3 Pods/, { timeout: 60_000 });
   await terminal.type('X="<b>hunter2"; kubectl delete $(kubectl get pods -o name | head -1)');
-  await expect(sentence).toContainText('Replay X=', { timeout: 60_000 });
+  await expect(sentence).toContainText(/kubectl delete.*3 Pods/, { timeout: 60_000 });
 
   await test.step('four beats name the Deployment', async () => {
-    await press('Next');
+    await press('Replay');
+    await press('Pause');
     await expect(sentence).toContainText('You deleted Pod hello-');
     await page.keyboard.press('ArrowRight');
     await expect(sentence).toHaveText(gap);
-    await expect(bar.getByRole('slider', { name: 'Beat' })).toHaveAttribute(
+    await expect(page.getByRole('slider', { name: 'Beat' })).toHaveAttribute(
       'aria-valuetext',
       'One is missing, beat 2 of 4',
     );
@@ -154,10 +158,12 @@ test('replays self-healing in beats, opens one into hops, and saves what is show
 
   await test.step('a failure is named in plain words', async () => {
     await terminal.type('kubectl run typo --image=ngnix:1.27');
-    await expect(bar).toContainText('Download fails', { timeout: 60_000 });
-    await press('Back');
+    await expect(window.part('Pod typo')).toHaveAccessibleName(/ImagePull/, { timeout: 60_000 });
+    await press('Replay');
+    await expect(page.getByRole('slider', { name: 'Beat' })).toContainText('Download fails');
+    await page.getByRole('slider', { name: 'Beat' }).press('End');
     await expect(sentence).toContainText('could not download ngnix:1.27. It will try again.');
-    await page.keyboard.press('Escape');
+    await page.getByRole('button', { name: 'Show live' }).click();
   });
 
   await test.step('any overlay can be saved', async () => {

@@ -48,7 +48,9 @@ test('an answer and a prediction are pointed at in the diagram', async ({ orrery
     'created',
   );
   await expect(prediction).toContainText('Not quite. Assigns each new Pod to a node');
-  await expect(page.getByRole('region', { name: 'Replay' }).getByRole('button', { name: 'Pause' })).toBeVisible();
+  await expect(
+    page.getByRole('region', { name: 'Replay' }).getByRole('button', { name: /^(Pause|Show live)$/ }),
+  ).toBeVisible();
   await page.screenshot({ path: info.outputPath('replay.png') });
 });
 

@@ -50,6 +50,7 @@
   // As text, because every round of checks brings an equal list.
   const subject = $derived((stage.pointing ? CANDIDATES[stage.pointing.kind] : lab.subject).join(' '));
   $effect(() => void (stage.subject = subject === '' ? [] : subject.split(' ')));
+  $effect(() => void (stage.replay = lab.readStep?.replay));
   holdBackAnswers(lab, () => stage);
   const isFinished = $derived(chapter.steps.every(({ state }) => state !== 'open'));
   // svelte-ignore non_reactive_update

@@ -5,6 +5,7 @@
   import { commands } from '../../state/commands.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import Prose from '../../ui/Prose.svelte';
+  import { useSession } from '../../workspace/session.svelte.ts';
   import Html from './Html.svelte';
   import { useLab } from './lab.svelte.ts';
   import PointAt from './PointAt.svelte';
@@ -15,6 +16,7 @@
 
   let { block }: { block: Extract<Block, { type: 'predict' }> } = $props();
   const lab = useLab();
+  const { stage } = $derived.by(useSession());
   const guess = $derived(lab.chapter.predictions[block.id]);
   const stepState = $derived(lab.chapter.steps.find(({ id }) => id === block.step)?.state);
   const isRevealed = $derived(stepState !== 'open');
@@ -41,7 +43,7 @@
 
   $effect(() => {
     if (!canReplay || guess === undefined || matchMedia('(prefers-reduced-motion)').matches) return;
-    const timer = setTimeout(replay, REPLAY_DELAY_MS);
+    const timer = setTimeout(() => stage.isReplaying || replay(), REPLAY_DELAY_MS);
     return () => clearTimeout(timer);
   });
 </script>

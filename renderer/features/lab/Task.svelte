@@ -120,6 +120,7 @@
   });
 
   function forgetOwnRequest(): void {
+    stage.setUps++;
     void notices.attempt(() => lab.host.bridge.request('traffic:forget-request'));
   }
 

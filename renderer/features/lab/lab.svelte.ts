@@ -42,12 +42,16 @@ export class LabState {
     return this.chapter.steps.find(({ isActive }) => isActive)?.id;
   }
 
-  /** Of the step that the reader is at: until they arrive at the next one, that of the step that they have just closed. */
-  get subject(): readonly string[] {
+  /** The step that the reader is at: until they arrive at the next one, the step that they have just closed. */
+  get readStep(): StepView | undefined {
     const { steps } = this.chapter;
     const current = steps.findIndex(({ isActive }) => isActive);
     const passed = current < 0 ? steps : steps.slice(0, this.approachedStep ? current : current + 1);
-    const step = passed.at(-1);
+    return passed.at(-1);
+  }
+
+  get subject(): readonly string[] {
+    const step = this.readStep;
     return step?.afterwards?.subject ?? step?.subject ?? [];
   }
 

@@ -2,12 +2,16 @@
   import HealthIcon from '../../diagram/HealthIcon.svelte';
   import type { DrawnGate, GateScene } from './gates.ts';
 
-  const { scene, width }: { scene: GateScene; width: number } = $props();
+  interface Props {
+    scene: GateScene;
+    /** The sender and all gates fit beside the sentence. Otherwise only the deciding gate is drawn. */
+    showsAll: boolean;
+    mask: (text: string) => string;
+  }
+  const { scene, showsAll, mask }: Props = $props();
 
-  /** The width of the view from which the sender and all gates fit beside the replay's buttons. */
-  const ROOM_FOR_ALL = 820;
   const deciding = $derived(scene.gates.find(({ state }) => state === 'stopped')?.name ?? 'authorization');
-  const gates = $derived(scene.gates.filter(({ name }) => width >= ROOM_FOR_ALL || name === deciding));
+  const gates = $derived(scene.gates.filter(({ name }) => showsAll || name === deciding));
   const ICONS = { passed: 'ready', stopped: 'failed', unreached: 'idle', skipped: 'idle', ahead: 'idle' } as const;
   const isReached = ({ state }: DrawnGate): boolean => state !== 'unreached' && state !== 'ahead';
 </script>
@@ -19,10 +23,10 @@
 {/snippet}
 
 <div class="strip" role="group" aria-label="The request at the API server's gates">
-  {#if width >= ROOM_FOR_ALL}
+  {#if showsAll}
     <div class="sender">
-      <span class="view-title" title={scene.sender}>{scene.sender}</span>
-      {#if scene.answer}<span class="view-caption" class:failure={scene.isFailure}>{scene.answer}</span>{/if}
+      <span class="view-title" title={mask(scene.sender)}>{mask(scene.sender)}</span>
+      {#if scene.answer}<span class="view-caption" class:failure={scene.isFailure}>{mask(scene.answer)}</span>{/if}
     </div>
     {@render arrow(true)}
   {/if}
@@ -33,13 +37,15 @@
       class:warned={gate.hasWarned}
       role="note"
       aria-label="{gate.title}: {gate.state}"
-      title={gate.caption}
+      title={mask(gate.caption)}
     >
       <span class="heading">
         <HealthIcon health={ICONS[gate.state]} /><span class="view-title">{gate.title}</span>
       </span>
       <!-- The sentence beside the strip has the reason. -->
-      {#if gate.caption}<span class="view-caption">{gate.state === 'stopped' ? 'refused' : gate.caption}</span>{/if}
+      {#if gate.caption}<span class="view-caption">
+          {gate.state === 'stopped' ? 'refused' : mask(gate.caption)}
+        </span>{/if}
     </div>
   {/each}
 </div>

@@ -23,13 +23,18 @@
     remark?: string | undefined;
     /** The step is about the request of a command that only reads. */
     offersReads: boolean;
+    /** While a question holds explanations back, this is all that the bar says. */
+    symptom: string | undefined;
+    /** Takes an open question's answer out of a sentence. */
+    mask: (text: string) => string;
     oncatchup: () => void;
     /** A small picture beside the sentence. */
     strip?: Snippet | undefined;
     /** Buttons behind the sentence. */
     children?: Snippet;
   }
-  const { journeys, picture, wait, onskip, remark, offersReads, oncatchup, strip, children }: Props = $props();
+  const { journeys, picture, wait, onskip, remark, offersReads, symptom, mask, oncatchup, strip, children }: Props =
+    $props();
   const shows = useControls();
 
   /** A shorter wait since the command is not worth a mention. */
@@ -41,18 +46,18 @@
   const told = $derived(toldBy(picture));
   const isUnprompted = $derived(journey?.effect === 'unprompted');
   const isReplay = $derived(picture.mode === 'replay');
-  const isOffered = $derived(length > 0 && (journey?.effect !== 'read' || offersReads || journeys.isOpen));
+  const isOffered = $derived(length > 0 && !symptom && (journey?.effect !== 'read' || offersReads || journeys.isOpen));
   /** Where the last command stands, or how it ended. It stays until the next one. */
   const conclusion = $derived.by(() => {
     if (!journey || !isOffered || journey.id === journeys.outdated) return undefined;
     return standingOf(journey, unit === 'hop') ?? beats.at(-1);
   });
-  const news = $derived(picture.problem ?? (journeys.message || undefined) ?? told?.summary ?? remark);
+  const news = $derived(symptom ?? picture.problem ?? (journeys.message || undefined) ?? told?.summary ?? remark);
   const sentence = $derived.by(() => {
-    if (news) return news;
+    if (news) return mask(news);
     if (journey && frames.length === 0)
       return 'An earlier version of Orrery recorded this command. Journey lists its hops.';
-    return conclusion?.summary ?? '';
+    return mask(conclusion?.summary ?? '');
   });
   const origin = $derived(journey && conclusion && !news && !strip ? commandWithoutValues(journey.command) : '');
 
@@ -75,7 +80,7 @@
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (the keys of its buttons) -->
 <section aria-label="Replay" {onkeydown}>
   <div class="line">
-    {#if wait && !told && !journeys.message && !remark}<WaitLine {wait} {onskip} />{:else}
+    {#if wait && !news}<WaitLine wait={{ ...wait, sentence: mask(wait.sentence) }} {onskip} />{:else}
       <!-- A running command changes it too quickly to be read aloud. -->
       <p
         role="status"
@@ -84,7 +89,10 @@
         class:long={(sentence.length + origin.length) * LETTER_WIDTH > width}
         title={sentence}
       >
-        <span class="sentence">{#if origin}<code>{origin}</code>{/if} {sentence}</span>
+        <span class="sentence">
+          {#if origin}<code>{origin}</code>{/if}
+          {sentence}
+        </span>
         {#if (told ?? (remark ? undefined : conclusion))?.inferred}<span
             class="tag"
             title="The audit log does not record causes. This link was deduced."
@@ -97,7 +105,10 @@
             {isUnprompted ? 'after it began' : 'after the command'}
           </span>{/if}
       </p>
-      {#if wait && remark && onskip}<Button title="Skip ahead. {wait.sentence}" onclick={() => onskip(wait.dueAt)}>
+      {#if wait && (symptom ?? remark) && onskip}<Button
+          title={symptom ? undefined : `Skip ahead. ${mask(wait.sentence)}`}
+          onclick={() => onskip(wait.dueAt)}
+        >
           Skip ahead
         </Button>{/if}
     {/if}
@@ -105,10 +116,14 @@
   </div>
   {#if strip}<div class="strip">{@render strip()}</div>{/if}
   {#if picture.isSlowed}
-    <span class="slowed" title="The cluster is ahead of the map. Your next command returns to the present.">Slowed down</span>
+    <span class="slowed" title="The cluster is ahead of the map. Your next command returns to the present.">
+      Slowed down
+    </span>
     <Button onclick={oncatchup}>Show live</Button>
   {/if}
-  {#if (isOffered || isReplay) && shows('replay') && (!picture.isSlowed || unit === 'hop')}<ReplayControls {journeys} />{/if}
+  {#if (isOffered || isReplay) && shows('replay') && (!picture.isSlowed || unit === 'hop')}<ReplayControls
+      {journeys}
+    />{/if}
 </section>
 
 <style>

@@ -10,7 +10,12 @@
 
 <div>
   {#if isReplaying}
-    <Button kind="quiet" pressed={unit === 'hop'} disabled={beats.length === 0} onclick={() => journeys.toggleDetails()}>
+    <Button
+      kind="quiet"
+      pressed={unit === 'hop'}
+      disabled={beats.length === 0}
+      onclick={() => journeys.toggleDetails()}
+    >
       Details
     </Button>
     <Button onclick={() => journeys.move(-1)}>Back</Button>

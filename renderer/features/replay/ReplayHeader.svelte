@@ -19,7 +19,7 @@
   const segments = $derived(unit === 'beat' ? beatSegments(beats) : hopSegments(frames, stops));
 </script>
 
-<div class="header">
+<div class="header" role="presentation" onkeydown={({ key }) => key === 'Escape' && journeys.goTo(undefined)}>
   <History size={13} />
   {#if command === undefined}
     <span>The cluster as it was at the chosen moment</span>

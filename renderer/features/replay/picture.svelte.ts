@@ -50,6 +50,8 @@ export class PictureState {
   moment = $state.raw<Moment>();
   /** The step is about a chain of causes, so a new command is told at reading pace. */
   wantsReadingPace = false;
+  /** Whether the view that is in sight acts commands out. */
+  isActedOut = $state(false);
   #live = $state.raw<Picture>() as Picture;
   #held = $state.raw<Picture>();
   readonly #bridge: Bridge;

@@ -6,25 +6,24 @@ import type { PictureState } from './picture.svelte.ts';
 
 interface Telling {
   readonly bridge: Pick<Bridge, 'on'>;
-  readonly stage: Pick<StageState, 'replay'>;
+  readonly stage: Pick<StageState, 'replay' | 'setUps'>;
   readonly journeys: JourneyState;
   readonly pictures: PictureState;
-  /** Whether the view that is in sight acts commands out. */
-  actsOut(): boolean;
 }
 
 /** Tells commands as the step asks, while the calling component is mounted. */
-export function followStepReplay(telling: Telling): void {
-  const { bridge, stage, journeys, pictures } = telling;
+export function followStepReplay({ bridge, stage, journeys, pictures }: Telling): void {
   $effect(() => {
-    pictures.wantsReadingPace = stage.replay === 'chain' && telling.actsOut();
-    if (!telling.actsOut()) pictures.catchUp();
-    return () => (pictures.wantsReadingPace = false);
+    pictures.wantsReadingPace = stage.replay === 'chain' && pictures.isActedOut;
+    if (!pictures.isActedOut) pictures.catchUp();
+  });
+  $effect(() => {
+    if (stage.setUps > 0) journeys.outdated = untrack(() => journeys.journey?.id);
   });
   // The next command's output is about the present, so the map has to be too.
   $effect(() =>
     bridge.on('terminal:command', ({ endedAt }) => {
-      if (endedAt === undefined && pictures.shown.isSlowed) pictures.catchUp();
+      if (endedAt === undefined) pictures.catchUp();
     }),
   );
   // Otherwise an earlier change stays in view after a command that only reads.

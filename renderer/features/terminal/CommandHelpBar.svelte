@@ -65,7 +65,11 @@
 <div role="status" aria-label="Help with the last command">
   {#if shown}
     {@const { explanation, cause, fix, location, topic, unsavedFile } = shown}
-    <div class="help" class:above={height + MARGINS > spareHeight} bind:offsetHeight={null, inNextFrame((pixels) => (height = pixels))}>
+    <div
+      class="help"
+      class:above={height + MARGINS > spareHeight}
+      bind:offsetHeight={null, inNextFrame((pixels) => (height = pixels))}
+    >
       <div class="advice">
         <p>{explanation} {isCauseShown ? cause : ''}</p>
         {#if unsavedFile}

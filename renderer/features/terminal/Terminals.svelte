@@ -79,34 +79,34 @@
   {/each}
 </div>
 <div class="room" bind:clientHeight={null, inNextFrame((pixels) => (height = pixels))}>
-<div class="panes" onfocusin={({ target }) => target === active?.view.terminal.textarea && (reading = undefined)}>
+  <div class="panes" onfocusin={({ target }) => target === active?.view.terminal.textarea && (reading = undefined)}>
+    {#if isEntered}
+      {#each terminals.all as model (model)}
+        {@const tab = terminals.tabs.find((tab) => tab.includes(model)) ?? [model]}
+        <TerminalPane
+          {model}
+          {tab}
+          settings={app.settings}
+          dark={app.dark}
+          screenReader={app.screenReader}
+          {isHostRunning}
+          onpoint={point}
+          onconnection={(connection) => (connection ? connections.set(model, connection) : connections.delete(model))}
+        />
+      {/each}
+      <TerminalTools fit={active?.isTyping ? NO_OUTPUT : fit} />
+    {:else if isHostRunning}
+      <p><Button kind="quiet" onclick={enter}>Open the terminal</Button></p>
+    {/if}
+  </div>
   {#if isEntered}
-    {#each terminals.all as model (model)}
-      {@const tab = terminals.tabs.find((tab) => tab.includes(model)) ?? [model]}
-      <TerminalPane
-        {model}
-        {tab}
-        settings={app.settings}
-        dark={app.dark}
-        screenReader={app.screenReader}
-        {isHostRunning}
-        onpoint={point}
-        onconnection={(connection) => (connection ? connections.set(model, connection) : connections.delete(model))}
-      />
-    {/each}
-    <TerminalTools fit={active?.isTyping ? NO_OUTPUT : fit} />
-  {:else if isHostRunning}
-    <p><Button kind="quiet" onclick={enter}>Open the terminal</Button></p>
+    {#key stage}<CommandHelpBar
+        {editor}
+        isOn={app.settings.explainErrors !== false}
+        openSteps={app.chapter?.steps.filter(({ isActive }) => isActive) ?? []}
+        spareHeight={height - fit.rows * ROW_HEIGHT * app.settings.terminalFontSize}
+      />{/key}
   {/if}
-</div>
-{#if isEntered}
-  {#key stage}<CommandHelpBar
-      {editor}
-      isOn={app.settings.explainErrors !== false}
-      openSteps={app.chapter?.steps.filter(({ isActive }) => isActive) ?? []}
-      spareHeight={height - fit.rows * ROW_HEIGHT * app.settings.terminalFontSize}
-    />{/key}
-{/if}
 </div>
 {#if reading}
   <OutputReader output={reading} fontSize={app.settings.terminalFontSize} onpoint={point} onclose={toggleReading} />

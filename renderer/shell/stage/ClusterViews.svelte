@@ -46,6 +46,7 @@
   /** The map acts out a running command, except while visitors come: their requests belong to the present. */
   let hasVisitors = $state(false);
   const actsOut = $derived(!isObjects && !viewOptions.asList && !hasVisitors);
+  $effect(() => void (pictures.isActedOut = actsOut));
   const picture: Picture = $derived(
     actsOut || pictures.shown.mode !== 'live' ? pictures.shown : { mode: 'live', cluster: app.cluster },
   );
@@ -105,11 +106,9 @@
       <AppChips apps={isObjects ? apps : []} {colors} {emptyText} />
     {:else}
       <ReplayHeader
-        command={picture.mode === 'replay' ? journeys.journey?.command : undefined}
-        isUnprompted={journeys.journey?.effect === 'unprompted'}
-        hasRoomForLabels={width >= 600}
+        {journeys}
+        isReplay={picture.mode === 'replay'}
         onsave={() => saveJourney(bridge, journeys, pictures, element)}
-        onclose={() => journeys.goTo(undefined)}
       />
     {/if}
 

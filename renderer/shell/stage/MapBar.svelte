@@ -1,5 +1,7 @@
 <script lang="ts">
   import type { OwnerColors } from '../../../app/shared/diagram/workloads.ts';
+  import { maskOf } from '../../../app/shared/map/held-back/mask.ts';
+  import { symptomSentence } from '../../../app/shared/map/held-back/symptom.ts';
   import type { MapState } from '../../../app/shared/map/input.ts';
   import { OVERLAYS } from '../../../app/shared/map/overlays/index.ts';
   import RequestChart from '../../diagram/RequestChart.svelte';
@@ -25,12 +27,16 @@
   const { context, picture, map, problem, colors, width }: Props = $props();
   const shows = useControls();
 
-  const { app, journeys } = $derived(context);
+  const ROOM_FOR_GATES = 880;
+  const { app, journeys, pictures } = $derived(context);
   const { timers, traffic } = $derived(map);
-  const isLive = $derived(picture.mode === 'live');
+  const isLive = $derived(picture.mode === 'live' && !picture.isSlowed);
+  const symptom = $derived(symptomSentence(map));
+  const mask = $derived(maskOf(map.heldBack));
+  const showsGates = $derived(shows('journey') && !symptom && !map.heldBack?.topics.includes('inside'));
   const wait = $derived(timers && isLive ? mainWait(timers, map.cluster, map.subject ?? [], map.scope) : undefined);
   const gates = $derived(
-    shows('journey') ? gateScene({ picture, journey: journeys.journey, commands: journeys.commands }) : undefined,
+    showsGates ? gateScene({ picture, journey: journeys.journey, commands: journeys.commands }) : undefined,
   );
   const isRefused = $derived(gates?.gates.some(({ state }) => state === 'stopped'));
   const ofOverlay = $derived(
@@ -52,16 +58,22 @@
 </script>
 
 {#snippet chart()}
-  {#if traffic?.chart}<RequestChart chart={traffic.chart} colorOf={(key) => colors.get(key)} />{/if}
+  {#if traffic?.chart}<div style:width="{Math.round(width * 0.3)}px">
+      <RequestChart chart={traffic.chart} colorOf={(key) => colors.get(key)} />
+    </div>{/if}
 {/snippet}
 {#snippet gateStrip()}
-  {#if gates}<GateStrip scene={gates} {width} />{/if}
+  {#if gates}<GateStrip scene={gates} {mask} showsAll={isLive && width >= ROOM_FOR_GATES} />{/if}
 {/snippet}
 
 <ReplayBar
   {journeys}
   {picture}
   {wait}
+  {symptom}
+  {mask}
+  offersReads={app.session.stage.replay === 'request'}
+  oncatchup={() => pictures.catchUp()}
   onskip={timers?.isInferred ? undefined : skipAhead}
   remark={isLive && (isUrgent || (!wait && !isRefused && !isHeldUp)) ? (ofOverlay ?? gates?.sentence) : undefined}
   strip={traffic?.chart && !isRefused ? chart : gates && gateStrip}
@@ -74,7 +86,7 @@
     >
       stand-in
     </span>{/if}
-  {#if traffic}<WhyFailed bridge={app.bridge} {hasFailures} />{/if}
+  {#if traffic && !symptom}<WhyFailed bridge={app.bridge} {hasFailures} />{/if}
 </ReplayBar>
 
 <style>

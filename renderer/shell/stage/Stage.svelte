@@ -12,6 +12,7 @@
   import ActionMenu from '../../features/actions/ActionMenu.svelte';
   import { PreviewState } from '../../features/preview/preview.svelte.ts';
   import { PictureState } from '../../features/replay/picture.svelte.ts';
+  import { followStepReplay } from '../../features/replay/step-replay.svelte.ts';
   import TimeControls from '../../features/timeline/TimeControls.svelte';
   import Timeline from '../../features/timeline/Timeline.svelte';
   import ClusterViews from './ClusterViews.svelte';
@@ -71,13 +72,18 @@
     if (stage.tab !== view.id) stage.tab = view.id;
   });
   $effect(() => journeys.connect());
+  followStepReplay({ bridge, stage, journeys, pictures });
   $effect(() => {
     const moment = stage.wantedMoment;
     if (!moment) return;
     stage.wantedMoment = undefined;
     untrack(() => (moment === 'live' ? journeys.goTo(undefined) : void journeys.open(moment)));
   });
-  $effect(() => void (stage.isReplaying = journeys.isPlaying && stage.tab === 'architecture'));
+  $effect(
+    () =>
+      void (stage.isReplaying =
+        (journeys.isPlaying || pictures.shown.isSlowed === true) && stage.tab === 'architecture'),
+  );
   $effect(() => {
     const present = app.cluster;
     untrack(() => void pictures.follow(present));

@@ -19,11 +19,11 @@ interface FollowedMap {
 export function followMap(context: () => DiagramContext, shown: () => Picture, isDrawn: () => boolean): FollowedMap {
   const { stage, standIns } = $derived.by(useSession());
   const { app, journeys, overlays, taught } = $derived.by(context);
-  const { cluster, story, beat, revision, mode } = $derived.by(shown);
+  const { cluster, story, beat, revision, mode, isSlowed } = $derived.by(shown);
   const { bridge } = $derived(app);
   const scope = $derived({ namespace: stage.namespace, showSystem: stage.showSystem });
   const isRunning = $derived([app.cluster, cluster].every(({ state }) => state === 'running' || state === 'degraded'));
-  const wantsTraffic = $derived(isDrawn() && overlays.includes('traffic') && mode === 'live');
+  const wantsTraffic = $derived(isDrawn() && overlays.includes('traffic') && mode === 'live' && !isSlowed);
   const wantsStorage = $derived(isDrawn() && overlays.includes('storage'));
 
   const timers = live(
@@ -66,7 +66,7 @@ export function followMap(context: () => DiagramContext, shown: () => Picture, i
       details: stage.details,
       heldBack: stage.heldBack,
       pinned: [...stage.focus, ...(selected ? [`${selected.kind}/${selected.name}`] : [])],
-      timers: mode === 'live' || revision === undefined ? timers.value : cluster.timers,
+      timers: (mode === 'live' && !isSlowed) || revision === undefined ? timers.value : cluster.timers,
       traffic: wantsTraffic ? traffic.value : undefined,
       request: wantsTraffic ? stage.request?.route : undefined,
       storage: storage.value,
