@@ -101,6 +101,7 @@ win:
 portable:
   artifactName: orrery-${version}-${os}-${arch}-portable.${ext} # the installer is an .exe too
 nsis:
+  include: build/resources/installer.nsh
   oneClick: false
   perMachine: false
   allowToChangeInstallationDirectory: true

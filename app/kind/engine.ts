@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync } from 'node:fs';
+import { accessSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import Docker from 'dockerode';
 
@@ -49,8 +49,18 @@ export function findEngine(environment: Environment, platform: string): Engine |
       isRemote: scheme !== 'tcp' || !/^(localhost|127\..*|\[::1\])$/.test(hostname),
     };
   }
-  const socketPath = (chosen ? [place] : socketPaths(environment, platform)).find((file) => existsSync(file));
+  const socketPath = (chosen ? [place] : socketPaths(environment, platform)).find(socketExists);
   return socketPath === undefined ? undefined : { docker: new Docker({ socketPath }), socketPath, isRemote: false };
+}
+
+/** Docker's named pipe on Windows serves one caller at a time, and `existsSync` takes a busy one for missing. */
+function socketExists(file: string): boolean {
+  try {
+    accessSync(file);
+    return true;
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === 'EBUSY';
+  }
 }
 
 /** Podman also serves Docker's socket, and reports a bare version. Only it knows Buildah. */

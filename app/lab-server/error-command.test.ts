@@ -48,11 +48,12 @@ describe('the sample mistakes', () => {
     // Nothing changes meanwhile, and discovery for each sample would take most of the time.
     const sync = vi.spyOn(lab.context.explanations.objects, 'sync').mockResolvedValue();
     for (const sample of commands) {
-      const { command: commandLine, isTimePaused = false, ...more } = sample;
+      const { command: commandLine, isTimePaused = false, isWindows = false, ...more } = sample;
       const finished = { commandLine, cwd, ...more };
       const around = async () => ({
         ...(await surroundingsOf(lab.context.explanations, finished, true)),
         isTimePaused,
+        isWindows,
       });
       answers.push({ ...sample, help: await explainFailure(finished, around) });
     }

@@ -8,6 +8,10 @@ const OPTIONS = { name: 'xterm-256color', cols: 80, rows: 24, cwd: 'C:\\', env: 
 /** As in node-pty, `onData` is a getter of the class. */
 class FakePty {
   readonly write = vi.fn();
+  readonly resize = vi.fn();
+  readonly kill = vi.fn();
+  readonly onExit = (listener: FakePty['exit']): void => void (this.exit = listener);
+  exit: (event: { exitCode: number }) => void = () => {};
   print: (data: string) => void = () => {};
 
   get onData(): (listener: (data: string) => void) => void {
@@ -34,4 +38,37 @@ it("falls back to Windows' own ConPTY", () => {
     return pty;
   };
   expect(onBundledConpty(spawn)('pwsh.exe', [], OPTIONS)).toBe(pty);
+});
+
+function startOnFakes() {
+  const [bundled, system] = [new FakePty(), new FakePty()];
+  const spawn = vi.fn<Spawn>((_file, _args, { useConptyDll }) => (useConptyDll ? bundled : system) as unknown as IPty);
+  const pty = onBundledConpty(spawn)('pwsh.exe', [], OPTIONS);
+  const [shown, exited] = [vi.fn(), vi.fn()];
+  pty.onData(shown);
+  pty.onExit(exited);
+  return { bundled, system, spawn, pty, shown, exited };
+}
+
+it('falls back once when the shell ends before it has shown any text', () => {
+  const { bundled, system, spawn, pty, shown, exited } = startOnFakes();
+  pty.resize(100, 30);
+  bundled.print('\x1b[1t\x1b[c\x1b[?1004h');
+  bundled.exit({ exitCode: -1 });
+  expect(spawn).toHaveBeenLastCalledWith('pwsh.exe', [], { ...OPTIONS, cols: 100, rows: 30 });
+  pty.write('exit');
+  system.print('PS>');
+  system.exit({ exitCode: 3 });
+  expect(system.write.mock.calls).toEqual([['exit']]);
+  expect(shown).toHaveBeenLastCalledWith('PS>');
+  expect(exited.mock.calls).toEqual([[{ exitCode: 3 }]]);
+});
+
+it.each(['showed text', 'was closed'])('does not restart a shell that %s', (reason) => {
+  const { bundled, spawn, pty, exited } = startOnFakes();
+  if (reason === 'was closed') pty.kill();
+  else bundled.print('PS>');
+  bundled.exit({ exitCode: 0 });
+  expect(spawn).toHaveBeenCalledOnce();
+  expect(exited).toHaveBeenCalledOnce();
 });

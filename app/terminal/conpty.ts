@@ -1,7 +1,7 @@
 // On Windows, shells run on the ConPTY that comes with node-pty. Older ones in Windows itself can send a mark ahead of
 // the text before it, so a command's output would be read before it is complete.
-import type { IPty } from '@lydell/node-pty';
-import type { Spawn } from './session.ts';
+import { stripVTControlCharacters } from 'node:util';
+import type { Pty, Spawn } from './session.ts';
 
 const ATTRIBUTES_QUERY = '\x1b[c';
 /** A VT100-level terminal with no extensions. */
@@ -10,7 +10,8 @@ const ATTRIBUTES = '\x1b[?61c';
 export function onBundledConpty(spawn: Spawn): Spawn {
   return (file, args, options) => {
     try {
-      return answeringFirstQuery(spawn(file, args, { ...options, useConptyDll: true }));
+      const bundled = answeringFirstQuery(spawn(file, args, { ...options, useConptyDll: true }));
+      return withFallback(bundled, (size) => spawn(file, args, { ...options, ...size }));
     } catch {
       // Its library could not be loaded. Any other fault happens again here.
       return spawn(file, args, options);
@@ -18,11 +19,53 @@ export function onBundledConpty(spawn: Spawn): Spawn {
   };
 }
 
+type Size = { cols: number; rows: number };
+
+/** node-pty reports a failed connection to its ConPTY later, as an exit. A shell that showed no text is started once more. */
+function withFallback(first: Pty, spawnFallback: (size: Size | undefined) => Pty): Pty {
+  let current = first;
+  let size: Size | undefined;
+  let mayFallBack = true;
+  let onData: Parameters<Pty['onData']>[0] = () => {};
+  let onExit: Parameters<Pty['onExit']>[0] = () => {};
+  first.onData((data) => {
+    mayFallBack &&= stripVTControlCharacters(data).trim() === '';
+    onData(data);
+  });
+  first.onExit((exit) => {
+    if (current !== first) return;
+    if (!mayFallBack) return onExit(exit);
+    try {
+      current = spawnFallback(size);
+    } catch (error) {
+      onData(`${String(error)}\r\n`);
+      return onExit(exit);
+    }
+    current.onData(onData);
+    current.onExit(onExit);
+  });
+  return {
+    onData: (listener) => (onData = listener),
+    onExit: (listener) => (onExit = listener),
+    write: (data) => current.write(data),
+    pause: () => current.pause(),
+    resume: () => current.resume(),
+    resize(cols, rows) {
+      size = { cols, rows };
+      current.resize(cols, rows);
+    },
+    kill() {
+      mayFallBack = false;
+      current.kill();
+    },
+  };
+}
+
 /**
  * This ConPTY asks for the terminal's attributes, and holds the shell back for three seconds unless it gets them. No
  * window may have joined yet, so the query is answered here. A window must not see it: a second answer would be typed.
  */
-function answeringFirstQuery(pty: IPty): IPty {
+function answeringFirstQuery(pty: Pty): Pty {
   const onData = pty.onData;
   let isAnswered = false;
   const withoutQuery = (data: string): string => {
@@ -31,6 +74,6 @@ function answeringFirstQuery(pty: IPty): IPty {
     pty.write(ATTRIBUTES);
     return data.replace(ATTRIBUTES_QUERY, '');
   };
-  const filtered: IPty['onData'] = (listener) => onData((data) => listener(withoutQuery(data)));
+  const filtered: Pty['onData'] = (listener) => onData((data) => listener(withoutQuery(data)));
   return Object.defineProperty(pty, 'onData', { value: filtered });
 }

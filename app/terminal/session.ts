@@ -3,6 +3,12 @@ import type { Clock } from '../base/clock/index.ts';
 import type { Disposable } from '../base/lifecycle/index.ts';
 import type { Screen } from './screen.ts';
 
+/** What a session uses of node-pty's terminal. Each event has one listener. */
+export interface Pty extends Pick<IPty, 'write' | 'resize' | 'pause' | 'resume' | 'kill'> {
+  readonly onData: (listener: (data: string) => void) => unknown;
+  readonly onExit: (listener: (exit: { exitCode: number }) => void) => unknown;
+}
+
 /** Starts a process on a pseudo terminal: node-pty's own `spawn`, or a stand-in. */
 export type Spawn = (
   file: string,
@@ -15,7 +21,7 @@ export type Spawn = (
     env: Record<string, string>;
     useConptyDll?: boolean;
   },
-) => IPty;
+) => Pty;
 
 /** What a shell printed; `at`: how many characters it had printed before. */
 export interface TerminalOutput {
@@ -24,7 +30,7 @@ export interface TerminalOutput {
 }
 
 export interface SessionOptions {
-  readonly pty: IPty;
+  readonly pty: Pty;
   readonly screen: Screen;
   readonly clock: Clock;
   /** Shown before the shell's own output. */
@@ -51,7 +57,7 @@ export class TerminalSession implements Disposable {
   /** Resolves when the process is gone. */
   readonly exited: Promise<void>;
   readonly #options: SessionOptions;
-  readonly #pty: IPty;
+  readonly #pty: Pty;
   #gathered = '';
   #timer: Disposable | undefined;
   #underWay = 0;

@@ -3,37 +3,37 @@
 //
 // Sets up whatever is missing: packages, generated files, kubectl and helm, Electron and its libraries, the built app. Does
 // nothing when all is there.
+import './setup/node-version.cjs';
+import { existsSync, readdirSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import path from 'node:path';
 import { readArguments } from './arguments.mjs';
 import { ensureElectron } from './setup/electron.mjs';
 import { ensureKubectl } from './setup/programs.mjs';
-import { npmCommand } from './setup/npm.mjs';
+import { npmInstallCommand } from './setup/npm.mjs';
 import { root } from './paths.mjs';
 import { run } from './run.mjs';
 import { once } from './stamp.mjs';
 import { ensureSystemLibraries } from './setup/system.mjs';
 
+/** npm silently leaves this package out under a Node.js that is too old, or is built for another processor. */
+function nativeBundler() {
+  const scope = path.join(root, 'node_modules/@rolldown');
+  const prefix = `binding-${process.platform}-${process.arch}`;
+  const installed = existsSync(scope) ? readdirSync(scope) : [];
+  return `node_modules/@rolldown/${installed.find((name) => name.startsWith(prefix)) ?? prefix}`;
+}
+
 export async function ensurePackages() {
-  await once('packages', ['package-lock.json'], ['node_modules/typescript', 'node_modules/esbuild'], async () => {
+  const outputs = ['node_modules/typescript', 'node_modules/esbuild', nativeBundler()];
+  await once('packages', ['package-lock.json'], outputs, async () => {
     process.stderr.write('Installing packages …\n');
-    await run(
-      ...npmCommand([
-        'ci',
-        '--global=false',
-        '--dry-run=false',
-        '--include=dev',
-        '--ignore-scripts',
-        '--no-audit',
-        '--no-fund',
-        '--loglevel=error',
-      ]),
-      {
-        // Standard output belongs to the ready line, and to the file name that `npm pack` prints.
-        stdio: ['ignore', 2, 2],
-        env: { ...process.env, ELECTRON_SKIP_BINARY_DOWNLOAD: '1' },
-      },
-    );
+    // Standard output belongs to the ready line, and to the file name that `npm pack` prints.
+    await run(...npmInstallCommand(['ci'], { stdio: ['ignore', 2, 2] })).catch((cause) => {
+      throw new Error('The packages could not be installed. Fix what npm reports above, and run this again.', {
+        cause,
+      });
+    });
   });
 }
 

@@ -1,6 +1,5 @@
 import { accessSync, constants, existsSync, mkdirSync, statfsSync } from 'node:fs';
 import path from 'node:path';
-import satisfies from 'semver/functions/satisfies.js';
 import { findElectron } from './setup/electron.mjs';
 import { manifest } from './manifest.mjs';
 import { cache, tools } from './paths.mjs';
@@ -25,10 +24,8 @@ async function bundledTool(name, ...args) {
 
 /** @type {Record<string, () => Finding | Promise<Finding>>} */
 const CHECKS = {
-  'Node.js': () =>
-    satisfies(process.version, manifest.engines.node)
-      ? ['ok', process.version]
-      : ['FAIL', `${process.version} is not supported. Install ${manifest.engines.node}.`],
+  // An unsupported version has already ended the process, in setup/node-version.cjs.
+  'Node.js': () => ['ok', process.version],
   Cache() {
     mkdirSync(cache, { recursive: true });
     accessSync(cache, constants.W_OK);

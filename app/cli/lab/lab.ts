@@ -14,6 +14,7 @@ import { joinShell } from './join-shell.ts';
 import { commandOf, runProgram } from './run.ts';
 import { scpCommand, scpNamesNode } from './scp.ts';
 import { namesNode } from './ssh.ts';
+import { onWindowsCtrlC } from './windows-console.ts';
 
 /** The usage comes with the commands' code, which most calls do not need. */
 const loadUsage = () => import('../../lab-server/usage.ts');
@@ -93,6 +94,8 @@ function printAnswer(from: Socket): void {
   let text = '';
   let hasProgress = false;
   const showProgress = (line: string): void => {
+    // Only in a long command: reading keys would swallow what is typed ahead of the next prompt.
+    if (!hasProgress) onWindowsCtrlC(() => process.exit(130));
     hasProgress = true;
     if (process.stderr.isTTY) process.stderr.write(`\r\x1b[K${line}`);
   };

@@ -27,6 +27,7 @@ export interface Surroundings {
   readonly kubeconfig: KubeconfigFacts;
   /** The kubeconfig's current context is on this cluster. */
   readonly usesThisCluster: boolean;
+  readonly isWindows: boolean;
   readonly isTimePaused: boolean;
   /** False where finding a fault in the cluster is the learner's task. */
   readonly mayDiagnose: boolean;
@@ -160,6 +161,7 @@ export async function surroundingsOf(
       schemaOf: async (kind) => (usesThisCluster && isApiUp ? orNothing(schemas.schemaOf(kind)) : undefined),
     },
     shell: command.shell ?? shellOf(command.output),
+    isWindows: process.platform === 'win32',
     node: command.node,
     files: command.node ? new Files(undefined) : files,
     kubeconfig,

@@ -12,6 +12,7 @@ interface Sample extends Partial<FinishedCommand> {
   readonly command: string;
   readonly output: string;
   readonly isTimePaused?: boolean;
+  readonly isWindows?: boolean;
   /** Why its fix, though right, cannot succeed in the sample cluster. */
   readonly fixFails?: string;
 }

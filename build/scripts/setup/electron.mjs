@@ -3,7 +3,7 @@
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { manifest } from '../manifest.mjs';
-import { npmCommand } from './npm.mjs';
+import { npmInstallCommand } from './npm.mjs';
 import { cache, isCheckout, root } from '../paths.mjs';
 import { fetchPackage } from './npm-package.mjs';
 import { capture } from '../run.mjs';
@@ -55,8 +55,8 @@ export function findElectron() {
 async function installOfficial(timeout) {
   const installer = path.join(electronPrefix, 'node_modules/electron/install.js');
   if (!existsSync(installer)) {
-    const args = ['install', '--prefix', electronPrefix, '--ignore-scripts', '--no-audit', `electron@${VERSION}`];
-    const installed = await capture(...npmCommand(args), { timeout });
+    const args = ['install', '--prefix', electronPrefix, `electron@${VERSION}`];
+    const installed = await capture(...npmInstallCommand(args, { timeout }));
     if (installed.code !== 0) return installed;
   }
   const startedAt = Date.now();

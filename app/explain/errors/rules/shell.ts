@@ -175,6 +175,15 @@ export const SHELL: Rules = group(
           fix: line.replace(path, path.replaceAll('\\', '/')),
         },
     },
+    'git-bash-path': {
+      program: 'tool',
+      when: /path "(\/.+?)" (?:does not exist|not found)| (\/[^:\n]+): The system cannot find/,
+      say: ({ around }, path) =>
+        around.isWindows &&
+        around.shell === 'bash' &&
+        !around.node &&
+        `Only Git Bash understands the path ${path}. A Windows program needs a relative path, or one that starts with a drive, such as C:/.`,
+    },
     'unfinished-line': {
       typed: /[^<]*(\||&&|>+)$/,
       say: 'The line ends with $1. Something must follow it: a file name after >, or else a command.',

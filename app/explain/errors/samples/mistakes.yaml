@@ -6042,6 +6042,10 @@ commands:
     output: "grep : The term 'grep' is not recognized as the name of a cmdlet, function, script file, or operable program."
     shell: "powershell"
     exitCode: 1
+  - command: "kubectl apply -f /tmp/app.yaml"
+    output: "error: the path \"/tmp/app.yaml\" does not exist"
+    isWindows: true
+    exitCode: 1
   - command: "kubectl get pods | head"
     output: "head : The term 'head' is not recognized as the name of a cmdlet, function, script file, or operable program."
     shell: "powershell"
