@@ -48,17 +48,14 @@ export class StageState {
   focus = $state.raw<readonly string[]>([]);
   /** What the step that the reader is at is about, written like `focus`. The views frame it. */
   subject = $state.raw<readonly string[]>([]);
-<<<<<<< HEAD
   /** What the views keep to themselves while a question or prediction is open. */
   heldBack = $state.raw<HeldBack>();
-=======
   /** The word of the terminal's output under the pointer. The map lights the objects of that name. */
   pointedName = $state<string>();
   /** How the step that the reader is at wants its commands told. */
   replay = $state<StepReplay>();
   /** Counts the set-ups of steps. After one, an earlier command's result may no longer hold. */
   setUps = $state(0);
->>>>>>> 77934a89 (Read a command's output from its first line)
   /** The question or prediction that the next selection in the diagram answers. */
   pointing = $state.raw<{ readonly id: string; readonly kind: PointKind }>();
 
