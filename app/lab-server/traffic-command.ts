@@ -43,7 +43,7 @@ async function start(target: TrafficTarget, { why, visitors }: Explanations): Pr
   if (target.from !== undefined) findSource(target.from, context);
   const entry = findEntry(target, context);
   if (typeof entry === 'string') throw new OrreryError('no-target', entry);
-  visitors.start(target);
+  visitors.startByCommand(target);
   if (entry.obstacle) return `${entry.obstacle} They start when it has one.`;
   const origins = entry.clients.map(({ node, pod }) => (pod ? `Pod ${pod.metadata.name}` : (node ?? 'the internet')));
   const next = visitors.state === 'paused' ? 'They wait, because the clock is paused.' : 'See: lab traffic status';

@@ -13,8 +13,8 @@ export const isLive = (nodes: number | void): boolean => {
   const view = document.querySelector('[role=tab][aria-selected=true]')?.textContent ?? '';
   return (
     document.querySelector('h1') !== null &&
-    (/Objects|Editor|Preview/.test(view) ||
-      document.querySelector('#stage-view :is(.traffic, .rows)') !== null ||
+    (/Objects|Preview/.test(view) ||
+      document.querySelector('#stage-view :is(.traffic, .rows, .unfold)') !== null ||
       document.querySelectorAll('#stage-view :is(.view-item.node, [aria-label^="Node "])').length >= (nodes ?? 1)) &&
     lines.join('').endsWith('$')
   );

@@ -64,7 +64,8 @@ export class Learner {
   }
 
   async openFile(name: string): Promise<void> {
-    await this.page.getByRole('tab', { name: 'Editor' }).click();
+    await this.window.lead('Editor');
+    await this.window.listFiles();
     await this.page.getByRole('radio', { name }).click();
     await expect(this.code).toHaveAccessibleName(`Text of ${name}`);
   }
@@ -130,7 +131,7 @@ export class KeyboardLearner extends Learner {
       const focused = document.activeElement!;
       if (focused === target) return undefined;
       // The terminal and the editor use Tab themselves.
-      if (focused.closest('.xterm, #stage-view')) return 'F6';
+      if (focused.closest('.xterm, .cm-editor, #stage-view')) return 'F6';
       return focused.compareDocumentPosition(target) & Node.DOCUMENT_POSITION_FOLLOWING ? 'Tab' : 'Shift+Tab';
     });
     await expect(control).toBeInViewport();

@@ -1,5 +1,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 
+type PaneName = 'Map' | 'Terminal' | 'Editor';
+
 /** The window as a person knows it: chapter, diagram, terminal. */
 export class Window {
   readonly page: Page;
@@ -54,8 +56,9 @@ export class Window {
     await this.terminal.isReady();
   }
 
-  /** Switched on by the learner, Components draws all of them. The focus stays. Does nothing where there is no map. */
+  /** Switched on by the learner, Components draws all of them. The map leads for this step, and the terminal gets the focus. Does nothing where there is no map. */
   async showAllComponents(): Promise<void> {
+    if (await this.paneButton('Map').isVisible()) await this.paneButton('Map').dispatchEvent('click');
     const toggle = this.page.getByRole('button', { name: 'Components', exact: true });
     if (!(await toggle.isVisible())) return;
     if ((await toggle.getAttribute('aria-pressed')) === 'true') await toggle.dispatchEvent('click');
@@ -78,6 +81,28 @@ export class Window {
       const { orrery } = globalThis as unknown as { orrery: { request(...message: unknown[]): Promise<unknown> } };
       return orrery.request('settings:set', { controls: 'all' });
     });
+  }
+
+  /** A button of the title bar's switch. */
+  paneButton(name: PaneName): Locator {
+    return this.page.getByRole('group', { name: 'Leading pane' }).getByRole('button', { name });
+  }
+
+  async lead(name: PaneName): Promise<void> {
+    await this.paneButton(name).click();
+  }
+
+  async isLedBy(name: PaneName): Promise<void> {
+    await expect(this.paneButton(name)).toHaveAttribute('aria-pressed', 'true');
+  }
+
+  /** Unfolds the editor's list of files, and returns it. */
+  async listFiles(): Promise<Locator> {
+    const list = this.page.getByRole('radiogroup', { name: 'Files' });
+    const folded = this.page.getByRole('button', { name: /^Files: /, expanded: false });
+    await expect(list.or(folded)).toBeVisible();
+    if (await folded.isVisible()) await folded.click();
+    return list;
   }
 
   /** A task by its number in the chapter. */

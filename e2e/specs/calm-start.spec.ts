@@ -40,7 +40,7 @@ test('chapter 1 opens with at most 20 controls, and adds them as they are taught
   await expect(play).toBeVisible();
   await expect(tabs).toHaveCount(0);
   await learner.run('kubectl expose deployment hello --port=80', 'exposed');
-  await expect(tabs).toHaveText(['Architecture', 'Objects', 'Preview']);
+  await expect(tabs).toHaveText(['Map', 'Objects', 'Preview']);
   await page.screenshot({ path: info.outputPath('third-step.png') });
 
   await test.step('the palette has what is hidden, and what is used stays', async () => {
@@ -48,8 +48,10 @@ test('chapter 1 opens with at most 20 controls, and adds them as they are taught
     await window.command('Pause or resume time');
     await page.getByRole('button', { name: 'Resume time' }).first().click();
     await expect(page.getByRole('button', { name: 'Pause time' })).toBeVisible();
-    await window.command('Show the Editor tab');
-    await expect(page.getByRole('tab', { name: 'Editor', selected: true })).toBeVisible();
+    await window.command('Give the editor the room');
+    await window.isLedBy('Editor');
+    await window.lead('Map');
+    await expect(window.paneButton('Editor')).toBeVisible();
   });
 
   await test.step('a playground has everything, and a restart keeps the chapter calm', async () => {
@@ -70,8 +72,9 @@ test('chapter 1 opens with at most 20 controls, and adds them as they are taught
 
 test('data of an earlier release keeps the full window', async ({ orrery }) => {
   execFileSync('tar', ['-xzf', 'app/workspaces/samples/v0.1.0-data.tar.gz', '-C', orrery.data]);
-  const { page } = (await orrery.start({}, 'first-app')).window;
-  await expect(page.getByRole('tab', { name: 'Editor' })).toBeVisible();
+  const { window } = await orrery.start({}, 'first-app');
+  const { page } = window;
+  await expect(window.paneButton('Editor')).toBeVisible();
   await expect(page.getByRole('combobox', { name: 'Speed' })).toBeVisible();
   await page.keyboard.press('ControlOrMeta+,');
   await expect(page.getByRole('switch', { name: 'Show all controls' })).toBeChecked();

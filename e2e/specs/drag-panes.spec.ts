@@ -1,8 +1,11 @@
 import { expect, test } from '../fixtures/app.ts';
 
 // The fixture also fails on a logged "ResizeObserver loop" or Trusted Types error.
-test('dragging a divider resizes its panes without an error', async ({ orrery }) => {
-  const { page } = (await orrery.start({}, 'playground')).window;
+test('dragging a divider resizes its panes without an error, and the size comes back with its pane', async ({
+  orrery,
+}) => {
+  const { window } = await orrery.start({}, 'playground');
+  const { page } = window;
   for (const name of ['Width of the side pane', 'Height of the diagram']) {
     const divider = page.getByRole('separator', { name });
     const before = (await divider.boundingBox())!;
@@ -13,4 +16,10 @@ test('dragging a divider resizes its panes without an error', async ({ orrery })
     await page.mouse.up();
     await expect.poll(() => divider.boundingBox()).not.toEqual(before);
   }
+  const mapHeight = async () => (await page.locator('#stage-view').boundingBox())!.height;
+  const dragged = await mapHeight();
+  await window.lead('Editor');
+  await expect.poll(mapHeight).toBeLessThan(dragged);
+  await window.lead('Map');
+  await expect.poll(mapHeight).toBeCloseTo(dragged, 0);
 });

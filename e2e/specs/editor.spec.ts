@@ -34,8 +34,9 @@ test('a manifest is checked, completed and applied, and unsaved text is never lo
   await orrery.stop();
   expect(readFileSync(file, 'utf8')).toBe('# theirs\n');
 
-  const reopened = (await orrery.start()).window.page;
-  await reopened.getByRole('tab', { name: 'Editor' }).click();
+  const { window } = await orrery.start();
+  const reopened = window.page;
+  await window.lead('Editor');
   await reopened.getByRole('button', { name: 'Save my version' }).click();
   await expect.poll(() => readFileSync(file, 'utf8')).toContain('      imagePullPolicy: Always # mine');
 
@@ -44,6 +45,7 @@ test('a manifest is checked, completed and applied, and unsaved text is never lo
   const renamed = path.join(path.dirname(file), 'web.yaml');
   await codeOf(reopened).press('ControlOrMeta+End');
   await reopened.keyboard.insertText(' too');
+  await window.listFiles();
   await reopened.getByRole('radio', { name: 'my pod.yaml, unsaved' }).press('F2');
   await reopened.getByRole('textbox', { name: 'File name' }).fill('web');
   await reopened.getByRole('button', { name: 'Rename', exact: true }).click();
@@ -58,7 +60,8 @@ test('a manifest is checked, completed and applied, and unsaved text is never lo
 });
 
 test('kubectl edit waits for the editor, and an interrupted edit keeps its text', async ({ orrery }) => {
-  const { page, terminal } = (await orrery.start()).window;
+  const { window } = await orrery.start();
+  const { page, terminal } = window;
   const code = codeOf(page);
   const append = async (text: string): Promise<void> => {
     await expect(code).toBeFocused({ timeout: 30_000 });
@@ -69,7 +72,7 @@ test('kubectl edit waits for the editor, and an interrupted edit keeps its text'
   await append('data: { colour: blue }');
   await page.keyboard.press('ControlOrMeta+S');
   await terminal.shows(/configmap\/note edited\n.*\$$/);
-  await expect(page.getByRole('tab', { name: 'Architecture' })).toHaveAttribute('aria-selected', 'true');
+  await window.isLedBy('Map');
 
   await terminal.type('kubectl edit cm note');
   await append('keep: [me');
@@ -77,7 +80,7 @@ test('kubectl edit waits for the editor, and an interrupted edit keeps its text'
   await page.keyboard.press('ControlOrMeta+S');
   await expect(page.getByText('Your change was rejected. Invalid YAML')).toBeVisible();
   await page.locator('.xterm-helper-textarea').press('Control+C');
-  await expect(page.getByRole('radio', { name: /^unsaved-kubectl-edit/ })).toBeChecked();
+  await expect(code).toHaveAccessibleName(/^Text of unsaved-kubectl-edit/);
   await expect(code).toContainText('keep: [me');
 });
 
@@ -111,8 +114,10 @@ test('text is replaced and pasted by menu, and a draft never lands on its namesa
   }, folder);
   await window.command('Open folder');
   await expect(window.notice('Your unsaved changes were kept')).toContainText('unsaved-values.yaml');
+  await window.listFiles();
   await page.getByRole('radio', { name: 'unsaved-values.yaml' }).click();
   await expect(code).toHaveText('tiers: [db, db]');
+  await window.listFiles();
   await page.getByRole('radio', { name: 'values.yaml', exact: true }).click();
   await expect(code).toHaveText('mine: true');
 

@@ -37,7 +37,8 @@ test('a mock exam survives a restart, is graded, and reopens with its journeys',
   let { window } = await orrery.startAtHome();
   const button = (name: string) => window.page.getByRole('button', { name, exact: true });
   await window.isLive();
-  await expect(window.page.getByRole('tab', { name: 'Architecture' })).toHaveCount(0);
+  await expect(window.paneButton('Map')).toHaveCount(0);
+  await window.isLedBy('Terminal');
   await window.terminal.type('lab why; kubectl scale deploy web --replicas=2');
   await window.terminal.shows(/not available during a mock exam[^]*web scaled/);
   await window.page.getByRole('textbox', { name: 'Which port is probed?' }).fill('80');

@@ -36,7 +36,7 @@ test('each part shows what it is doing now, and a single loop can be switched of
 test('the etcd chapter has three members: each is drawn, and goes off by itself', async ({ orrery }, info) => {
   const { window } = await orrery.start({}, 'the-only-memory');
   const { page } = window;
-  await page.getByRole('tab', { name: 'Architecture' }).click();
+  await window.lead('Map');
   await window.part('etcd on member-2, follows').click({ timeout: 60_000 });
   await page.getByRole('button', { name: 'Actions for etcd on member-2' }).click();
   await window.runAction('Stop');

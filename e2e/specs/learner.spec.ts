@@ -71,6 +71,7 @@ test('manifests: in the Editor, with Diff and Apply', async ({ orrery }, info) =
   await learner.apply('shop created');
 
   await learner.isAt('explain');
+  await learner.openFile('shop.yaml');
   await learner.replaceLine('replicas: 2', 'replicas: 2\n  minReadySecond: 5');
   await expect(window.page.getByRole('button', { name: /Did you mean "minReadySeconds"/ })).toBeVisible();
   await learner.replaceLine('minReadySecond', 'minReadySeconds: 5');

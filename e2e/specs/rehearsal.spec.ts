@@ -38,6 +38,8 @@ test('a rehearsal shows its cause, replays it and stands beside the last one', a
   await page.screenshot({ path: info.outputPath('stand-in.png') });
 
   await press('Traffic');
+  const visitorOptions = page.getByRole('button', { name: /^Options: Visitors/ });
+  await visitorOptions.click();
   await press('Rehearse');
   await expect(rollout).toContainText(/down for 1\d s\s*before: down for \d s/, SLOW);
   await press('Cancel');
@@ -47,9 +49,8 @@ test('a rehearsal shows its cause, replays it and stands beside the last one', a
   await terminal.type('k label deploy shop tier=web');
   await expect(panel).toBeHidden(SLOW);
   await terminal.type('lab stand-in shop:v1 --response 200ms');
-  // Beside the inspector, a small window has no room for the rate.
-  await page.setViewportSize({ width: 1920, height: 1080 });
   await page.getByRole('switch', { name: 'Visitors' }).click();
+  await visitorOptions.click();
   await page.getByRole('combobox', { name: 'Requests a second: 4/s' }).click();
   await page.getByRole('option', { name: '10/s' }).click();
   await expect(page.getByText(/Median response time: 2\d\d ms/)).toBeVisible(SLOW);

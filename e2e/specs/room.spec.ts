@@ -1,24 +1,155 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '../fixtures/app.ts';
+import { Layout } from '../pages/layout.ts';
+import { Learner } from '../pages/learner.ts';
+import type { Window } from '../pages/window.ts';
 
-test('on a laptop neither long output nor a notice resizes the map, which stays beside the editor', async ({
-  orrery,
-}) => {
-  const { window } = await orrery.start({}, 'playground');
+const LAPTOP = { width: 1366, height: 768 };
+const BAND_HEIGHT = 52;
+
+/** Runs in the page, on a file whose first line is not empty. */
+function measureEditor(scroller: Element): { columns: number; lines: number } {
+  const line = scroller.querySelector('.cm-line')!;
+  const text = document.createRange();
+  text.selectNodeContents(line);
+  const { left, width } = text.getBoundingClientRect();
+  const room = scroller.getBoundingClientRect().left + scroller.clientWidth - left;
+  return { columns: (room / width) * line.textContent.length, lines: scroller.clientHeight / line.clientHeight };
+}
+
+function measure({ page, terminal }: Window) {
+  return {
+    mapHeight: async () => Math.round((await page.locator('#stage-picture').boundingBox())!.height),
+    rows: () => terminal.screen.locator(':scope > div').count(),
+    editor: () => page.locator('.cm-scroller').evaluate(measureEditor),
+  };
+}
+
+test('the pane that leads has its room, and nothing but the learner resizes the map', async ({ orrery }) => {
+  const { app, window } = await orrery.start({}, 'playground');
   const { page, terminal } = window;
-  await page.setViewportSize({ width: 1366, height: 768 });
-  const stageHeight = async () => (await page.locator('#stage-view').boundingBox())!.height;
-  await expect.poll(stageHeight).toBeLessThan(450);
-  const before = await stageHeight();
+  const { mapHeight, rows, editor } = measure(window);
+  const showMap = page.getByRole('button', { name: 'Show map' });
+  await page.setViewportSize(LAPTOP);
+  await terminal.type('kubectl run web --image=nginx:1.27 --port=80 --expose -o yaml > web.yaml');
+  const pod = window.part('Pod web,.*Running');
+  await expect(pod).toBeVisible();
+  const leadingHeight = await mapHeight();
 
-  await terminal.type('clear; seq 101 114');
-  await terminal.shows(/114\n/);
-  await terminal.type('kubectl run typo --image=ngnix');
-  await expect(window.notice('Unknown image')).toBeVisible({ timeout: 30_000 });
-  await expect.poll(stageHeight).toBeCloseTo(before, 0);
+  await test.step('the map has 380 px beside 13 rows, also after a click, a pause and a notice', async () => {
+    expect(leadingHeight).toBeGreaterThanOrEqual(380);
+    await expect.poll(rows).toBe(13);
+    const before = await page.locator('#stage-picture').boundingBox();
+    await pod.click();
+    await expect(page.getByRole('complementary', { name: /^Inspector/ })).toBeVisible();
+    await page.getByRole('button', { name: 'Pause time' }).click();
+    await expect(window.status).toContainText('Time is paused');
+    expect(await page.locator('#stage-picture').boundingBox()).toEqual(before);
+    await page.getByRole('button', { name: 'Resume time' }).click();
+    await terminal.type('kubectl run typo --image=ngnix');
+    await expect(window.notice('Unknown image')).toBeVisible();
+    await expect.poll(mapHeight).toBe(leadingHeight);
+    await window.notice('Unknown image').getByRole('button', { name: 'Dismiss' }).click();
+  });
 
-  await page.getByRole('tab', { name: 'Editor' }).click();
-  await expect(window.part('Node worker-1')).toBeVisible();
-  await terminal.type('kubectl run web --image=nginx:1.27');
-  await expect(window.part('Pod web,')).toBeVisible();
-  await expect(page.getByRole('tab', { name: 'Editor' })).toHaveAttribute('aria-selected', 'true');
+  await test.step('the terminal has 32 rows under the band', async () => {
+    await page.keyboard.press('F7');
+    await expect.poll(rows).toBeGreaterThanOrEqual(32);
+    expect(await mapHeight()).toBe(BAND_HEIGHT);
+    await expect(page.locator('#stage-view').getByLabel(/^Pod web,.*Running/)).toBeInViewport();
+  });
+
+  await test.step('the editor has 100 columns and 22 lines, between the band and 6 rows', async () => {
+    await page.keyboard.press('F7');
+    await expect(page.getByRole('textbox', { name: 'Text of web.yaml' })).toBeFocused();
+    const { columns, lines } = await editor();
+    expect(columns).toBeGreaterThanOrEqual(100);
+    expect(lines).toBeGreaterThanOrEqual(22);
+    await expect.poll(rows).toBeLessThan(13);
+    expect(await rows()).toBeGreaterThanOrEqual(6);
+    expect(await mapHeight()).toBe(BAND_HEIGHT);
+    const axe = new AxeBuilder({ page }).setLegacyMode().exclude('.xterm').exclude('.cm-scroller');
+    expect((await axe.analyze()).violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
+  });
+
+  await test.step('a large window folds nothing, and a small one cuts nothing off', async () => {
+    await page.setViewportSize({ width: 1920, height: 1080 });
+    await expect.poll(mapHeight).toBeGreaterThan(300);
+    await expect(page.getByRole('radiogroup', { name: 'Files' })).toBeVisible();
+    expect((await editor()).lines).toBeGreaterThanOrEqual(22);
+    await page.setViewportSize({ width: 1280, height: 640 });
+    await showMap.click();
+    await expect.poll(mapHeight).toBeGreaterThan(300);
+    await expect.poll(rows).toBeGreaterThanOrEqual(10);
+    expect(await new Layout(app, page).problems('.viewport')).toEqual([]);
+  });
+
+  await test.step('visitors that a command starts are shown', async () => {
+    await terminal.type('lab traffic start service/web');
+    await expect(page.getByRole('switch', { name: 'Visitors' })).toBeChecked();
+  });
+});
+
+const step = (id: string, fields: string): string =>
+  `  - { id: ${id}, ${fields} checks: [{ id: ${id}, answer: { question: Ready?, correct: [ready] } }] }`;
+const LESSON = `---
+apiVersion: lab/v1alpha1
+kind: Chapter
+id: lesson
+title: Panes
+minutes: 5
+difficulty: beginner
+steps:
+${step('read', 'lead: terminal,')}
+${step('read-on', 'lead: terminal, overlays: [resources],')}
+${step('watch', 'overlays: [storage],')}
+---
+${['read', 'read-on', 'watch'].map((id) => `:::task{#${id}}\nAnswer.\n:::\n`).join('\n')}`;
+
+test('a step says which pane leads, but not while the learner types or against their choice', async ({ orrery }) => {
+  const folder = path.join(orrery.data, 'class');
+  mkdirSync(folder);
+  writeFileSync(path.join(folder, 'chapter.md'), LESSON);
+  const { app, window } = await orrery.startAtHome();
+  const { page } = window;
+  const learner = new Learner(window);
+  const overlay = (name: string) => page.getByRole('button', { name, exact: true, pressed: true });
+  await page.setViewportSize(LAPTOP);
+  await app.evaluate(({ dialog }, chosen) => {
+    dialog.showOpenDialog = () => Promise.resolve({ canceled: false, filePaths: [chosen] });
+  }, folder);
+  await learner.press('Open chapters');
+  await window.openChapter('lesson');
+  await window.isLedBy('Terminal');
+
+  await test.step('the map confirms an answer, and the next step waits for the end of the line', async () => {
+    await learner.answer('read', 'ready');
+    await window.isLedBy('Map');
+    await page.locator('.xterm-helper-textarea').pressSequentially('true');
+    await expect(overlay('Resources')).toBeVisible();
+    await window.isLedBy('Map');
+    await page.keyboard.press('Enter');
+    await window.isLedBy('Terminal');
+  });
+
+  await test.step('a choice holds for the step', async () => {
+    await learner.answer('read-on', 'ready');
+    await learner.isAt('watch');
+    await window.lead('Terminal');
+    await page.keyboard.press('Enter');
+    // Here the overlays' switches are in sight, and show that the step has arrived.
+    await page.setViewportSize({ width: 1920, height: 1080 });
+    await expect(overlay('Storage')).toBeVisible();
+    await window.isLedBy('Terminal');
+  });
+
+  await test.step('the inspector leaves the task in sight', async () => {
+    await page.setViewportSize(LAPTOP);
+    await window.lead('Map');
+    await window.part('Node worker-1').press('Enter');
+    await expect(page.getByRole('complementary', { name: /^Inspector/ })).toBeVisible();
+    await expect(learner.step('watch')).toBeInViewport({ ratio: 0.99 });
+  });
 });

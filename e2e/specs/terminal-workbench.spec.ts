@@ -108,7 +108,7 @@ test('the keyboard moves between the terminal, the editor and its files', async 
 
   await page.keyboard.press('F8');
   await page.getByRole('button', { name: 'Show all panes' }).click();
-  await page.locator('header [aria-haspopup=menu]').click();
+  await page.getByRole('button', { name: /^Workspace: / }).click();
   await page.getByRole('menuitem', { name: 'Reset playground…' }).click();
   await page.getByRole('button', { name: 'Reset playground' }).click();
   await expect(window.notice('The playground was reset')).toBeVisible();

@@ -20,7 +20,7 @@ test('visitors show a rollout, a request and a NetworkPolicy, and Objects agrees
   }
 
   // The chapter's first step asks for visitors.
-  await page.getByRole('tab', { name: 'Architecture' }).click();
+  await window.lead('Map');
   const overlay = page.getByRole('button', { name: 'Traffic', exact: true });
   if ((await overlay.getAttribute('aria-pressed')) === 'false') await overlay.click();
   await expect(view).toContainText('were answered, by 3 Pods', SLOW);
@@ -31,8 +31,10 @@ test('visitors show a rollout, a request and a NetworkPolicy, and Objects agrees
 
   await terminal.type(`${holdFor(0)}; k rollout status deploy/web; k create ingress web --rule='/*=web:80'`);
   await terminal.shows('web created', SLOW.timeout);
+  await press(/^Options: Visitors/);
   await page.getByRole('combobox', { name: /^Target/ }).click();
   await page.getByRole('option', { name: 'Ingress web' }).click(SLOW);
+  await press(/^Options: Visitors/);
   await shows('ingress', /Load balancer.*All of the last \d\d requests were answered/s);
 
   await page
@@ -79,7 +81,7 @@ test('visitors show a rollout, a request and a NetworkPolicy, and Objects agrees
   await view.getByRole('button', { name: /^Service web/ }).click();
   await shows('selected', 'app=web matches 3 Pods');
 
-  await page.getByRole('tab', { name: 'Architecture' }).click();
+  await page.getByRole('tab', { name: 'Map' }).click();
   await expect(window.part('Service rules on worker-1')).toBeVisible();
   await terminal.type('k delete ingress,service --all');
   await shows('deleted', 'Nothing to visit');

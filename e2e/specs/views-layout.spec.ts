@@ -17,14 +17,15 @@ test('the views and their panels fit a small window at 150 %', async ({ orrery }
     await page.getByRole('tab', { name: 'Objects' }).click();
     await expect(page.getByRole('button', { name: /^ReplicaSet / })).toHaveCount(2);
     await expect(button('Show all')).toBeHidden();
-    await page.getByRole('tab', { name: 'Architecture' }).click();
+    await page.getByRole('tab', { name: 'Map' }).click();
     await expect(window.part('Pod cart-')).toBeInViewport({ ratio: 0.99 });
     await expect(button('Show all')).toBeHidden();
   });
 
-  await test.step('beside the inspector the map does not shrink, and keeps the selection in view', async () => {
+  await test.step('the inspector takes no room from the map', async () => {
     await window.part('Pod cart-').click();
-    await expect(button('Show all')).toBeVisible();
+    await expect(page.getByRole('complementary', { name: /^Inspector/ })).toBeVisible();
+    await expect(button('Show all')).toBeHidden();
     await expect(window.part('Pod cart-')).toBeInViewport({ ratio: 0.99 });
   });
 
@@ -35,8 +36,6 @@ test('the views and their panels fit a small window at 150 %', async ({ orrery }
   });
 
   await test.step('a long preview of going back keeps its buttons', async () => {
-    // The inspector leaves no room for the time controls.
-    await page.keyboard.press('Escape');
     await button('Go back in time').click();
     const moment = page.getByRole('slider', { name: 'Moment to go back to' });
     await expect(moment).toBeFocused();
@@ -62,5 +61,5 @@ test('a workspace that opens with the API server down draws its nodes', async ({
 
   await window.terminal.type('lab component start kube-apiserver');
   await expect(window.part('Node worker-1, Ready')).toBeVisible({ timeout: 30_000 });
-  await expect(window.page.getByRole('button', { name: /^Choose a cluster: / })).toContainText(/v1\.\d+/);
+  await expect(window.page.getByRole('button', { name: /^Choose a cluster: / })).toHaveAccessibleName(/v1\.\d+/);
 });

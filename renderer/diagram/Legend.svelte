@@ -40,7 +40,7 @@
   </ul>
 {/snippet}
 {#if isObjects === undefined}
-  <h2>Lines in the Architecture view</h2>
+  <h2>Lines on the map</h2>
   {@render lines(ARCHITECTURE_LINES)}
   <h2>Lines in the Objects view</h2>
   {@render lines(OBJECT_LINES)}

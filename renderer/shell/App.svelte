@@ -19,10 +19,10 @@
   import { provideApp } from './create-app.ts';
   import Dialogs from './Dialogs.svelte';
   import ExamWorkbench from './ExamWorkbench.svelte';
+  import { offeredPanes } from './frame/arrangement.ts';
   import Notices from './Notices.svelte';
   import { screenOf } from './screen.ts';
   import { shellCommands, workspaceCommands } from './shell-commands.ts';
-  import StatusBar from './StatusBar.svelte';
   import TitleBar from './TitleBar.svelte';
   import Waiting from './Waiting.svelte';
   import Workbench from './Workbench.svelte';
@@ -32,6 +32,9 @@
   const { bridge, workspaces, playgrounds, exams, today } = $derived(app);
   const workspace = $derived(workspaces.current);
   const screen = $derived(screenOf(app));
+  const hasMap = $derived(screen.name !== 'exam' && !today.hidesDiagram);
+  const hasEditor = $derived(!workspace?.examConditions);
+  const offered = $derived(offeredPanes({ hasMap, hasEditor }));
   const hasReference = $derived(app.ready && !exams.running);
 
   $effect.pre(() => void (route.id = app.settings.route));
@@ -68,7 +71,7 @@
 <svelte:window onkeydowncapture={onkeydown} />
 
 <main data-live={workspaces.isLive && !workspaces.atHome ? workspace?.id : undefined}>
-  <TitleBar {app} />
+  <TitleBar {app} screen={screen.name} {offered} />
   {#if app.ready}<ExamHeader {exams} atHome={workspaces.atHome} />{/if}
   <div class="beside">
     <div class="body">
@@ -106,17 +109,9 @@
       {:else if screen.name === 'recovery'}
         <Recovery workspace={screen.workspace} {workspaces} {playgrounds} />
       {:else if screen.name === 'exam'}
-        <ExamWorkbench {app} open={screen.open} />
+        <ExamWorkbench {app} {offered} open={screen.open} />
       {:else}
-        <Workbench {app} />
-        <StatusBar
-          {bridge}
-          cluster={app.cluster}
-          hosts={app.hosts}
-          paused={app.time.paused}
-          isLive={workspaces.isLive}
-          isDiscreet={today.hidesDiagram}
-        />
+        <Workbench {app} {offered} />
       {/if}
     </div>
     {#if reference.isOpen && hasReference}

@@ -2,34 +2,58 @@
   import { Pane, PaneGroup, PaneResizer } from 'paneforge';
   import { tick, untrack, type Snippet } from 'svelte';
   import type { Settings } from '../../app/contracts/ipc/index.ts';
+  import type { LeadPane } from '../../app/contracts/lab/view.ts';
   import { commands } from '../state/commands.svelte.ts';
 
   import { PANE_KEYS } from '../ui/pane-keys.ts';
+  import { useSession } from '../workspace/session.svelte.ts';
+  import { leaderAmong } from './frame/arrangement.ts';
+  import SidePane from './frame/SidePane.svelte';
+  import WorkArea from './frame/WorkArea.svelte';
 
   type PaneName = (typeof PANE_KEYS)[string];
 
-  interface Props extends Record<PaneName, Snippet> {
+  interface Props {
+    chapter: Snippet;
+    /** The inspector or the Journey, while one is open. */
+    details?: Snippet | undefined;
+    /** The side pane has a task, which stays in sight above the details. */
+    hasTask?: boolean;
+    map?: Snippet;
+    editor: Snippet;
+    terminal: Snippet;
+    offered: readonly LeadPane[];
     layout: Settings['layout'];
     onlayout: (changed: Settings['layout']) => void;
     /** The pane that fills the window. The others are hidden and keep their state. */
     maximized?: PaneName | undefined;
-    /** False: the terminal takes the place of the diagram's pane too. */
-    hasStage?: boolean;
   }
-  let { chapter, diagram, terminal, layout, onlayout, hasStage = true, maximized = $bindable() }: Props = $props();
+  let {
+    chapter,
+    details,
+    hasTask = true,
+    map,
+    editor,
+    terminal,
+    offered,
+    layout,
+    onlayout,
+    maximized = $bindable(),
+  }: Props = $props();
+  const { stage } = $derived.by(useSession());
 
-  const PANE_TITLES = { chapter: 'side pane', diagram: 'diagram or editor', terminal: 'terminal' };
+  const PANE_TITLES = { chapter: 'side pane', diagram: 'map or editor', terminal: 'terminal' };
   const SAVE_DELAY_MS = 250;
   const left = untrack(() => layout['columns']?.[0] ?? 30);
-  const top = untrack(() => layout['rows']?.[0] ?? 66);
-  const sizes: Record<string, number[]> = {};
+  let sizes = $state.raw(untrack(() => $state.snapshot(layout)));
   let saveTimer: ReturnType<typeof setTimeout> | undefined;
   let hiddenFocus: HTMLElement | undefined;
   let root = $state<HTMLElement>();
 
-  function remember(group: 'columns' | 'rows', percentages: number[]): void {
-    sizes[group] = percentages.map((size) => Math.round(size * 10) / 10);
-    if (String(sizes[group]) === String(layout[group]) && !saveTimer) return;
+  function remember(group: string, percentages: number[]): void {
+    const rounded = percentages.map((size) => Math.round(size * 10) / 10);
+    if (String(rounded) === String(sizes[group])) return;
+    sizes = { ...sizes, [group]: rounded };
     clearTimeout(saveTimer);
     saveTimer = setTimeout(() => onlayout(sizes), SAVE_DELAY_MS);
   }
@@ -53,6 +77,8 @@
   async function maximize(pane: PaneName | undefined): Promise<void> {
     const focused = (maximized && hiddenFocus) || document.activeElement;
     hiddenFocus = undefined;
+    if (pane === 'diagram' && leaderAmong(offered, stage.leader) === 'terminal')
+      stage.lead(offered.includes('map') ? 'map' : 'editor');
     maximized = pane;
     await tick();
     if (!(focused instanceof HTMLElement) || !focused.isConnected) return;
@@ -83,36 +109,37 @@
         title: `Maximize or restore the ${PANE_TITLES[pane]}`,
         group: 'View',
         shortcut,
+        enabled: () => pane !== 'diagram' || offered.length > 1,
         run: () => maximize(maximized === pane ? undefined : pane),
       })),
     ),
   );
 
-  const isHidden = (pane: PaneName): boolean => maximized !== undefined && maximized !== pane;
+  const isSideHidden = $derived(maximized !== undefined && maximized !== 'chapter');
+  /** Over a map that fills the window, the details lie on top. */
+  const isFloating = $derived(maximized === 'diagram' && details !== undefined);
 </script>
 
 <div class="panes" bind:this={root}>
   <PaneGroup direction="horizontal" onLayoutChange={(changed) => remember('columns', changed)}>
-    <Pane class="side-pane" defaultSize={left} minSize={18} hidden={isHidden('chapter')}>
-      <div class="pane-content" tabindex="-1">{@render chapter()}</div>
+    <Pane
+      class={['stack side-pane', { floating: isFloating }]}
+      defaultSize={left}
+      minSize={18}
+      hidden={isSideHidden && !isFloating}
+    >
+      <SidePane text={chapter} {details} keepsText={hasTask && !isFloating} />
     </Pane>
     <PaneResizer class="resizer vertical" aria-label="Width of the side pane" hidden={!!maximized} />
     <Pane defaultSize={100 - left} minSize={30} hidden={maximized === 'chapter'}>
-      <PaneGroup direction="vertical" onLayoutChange={(changed) => remember('rows', changed)}>
-        <Pane defaultSize={top} minSize={20} hidden={isHidden('diagram') || !hasStage}>
-          <div class="pane-content" tabindex="-1">{@render diagram()}</div>
-        </Pane>
-        <PaneResizer class="resizer horizontal" aria-label="Height of the diagram" hidden={!!maximized || !hasStage} />
-        <Pane class="terminal-pane" defaultSize={100 - top} minSize={10} hidden={isHidden('terminal')}>
-          <div class="pane-content" tabindex="-1">{@render terminal()}</div>
-        </Pane>
-      </PaneGroup>
+      <WorkArea {map} {editor} {terminal} {offered} {maximized} layout={sizes} ondrag={remember} />
     </Pane>
   </PaneGroup>
 </div>
 
 <style>
   .panes {
+    position: relative;
     flex: 1;
     min-height: 0;
   }
@@ -121,16 +148,17 @@
     --gutter: max(clamp(16px, 6%, 28px), (100% - 620px) / 2);
     min-width: min(240px, 40%);
   }
-
-  /* A notice takes its room from the terminal alone, so that the map holds still. */
-  @media (height >= 640px) {
-    .panes :global(.terminal-pane) {
-      --yielded: min(var(--notices-height, 0px), 56px);
-      margin-bottom: calc(-1 * var(--yielded));
-    }
-    .panes :global(.terminal-pane > .pane-content) {
-      height: calc(100% - var(--yielded));
-    }
+  .panes :global(.floating) {
+    position: absolute;
+    z-index: 6;
+    inset: 40px 8px 48px auto;
+    width: 400px;
+    border: 1px solid var(--edge);
+    border-radius: var(--radius-l);
+  }
+  .panes :global(.stack) {
+    display: flex;
+    flex-direction: column;
   }
   @media (width < 1000px) {
     .panes :global(.side-pane) {
@@ -139,15 +167,19 @@
       --size-4: 16px;
     }
   }
-  .pane-content {
+  .panes :global(.pane-content) {
     position: relative;
     display: flex;
     flex-direction: column;
+    flex: var(--share, 1) 1 0;
     min-width: 0;
-    height: 100%;
+    min-height: 0;
     outline: none;
   }
-  .pane-content:focus-visible::after {
+  .panes :global(:is(.stack, .pane-content)[hidden]) {
+    display: none;
+  }
+  .panes :global(.pane-content:focus-visible::after) {
     content: '';
     position: absolute;
     z-index: 5;

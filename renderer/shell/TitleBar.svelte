@@ -6,17 +6,30 @@
   import Search from '@lucide/svelte/icons/search';
   import Settings from '@lucide/svelte/icons/settings';
   import Sun from '@lucide/svelte/icons/sun';
+  import type { LeadPane } from '../../app/contracts/lab/view.ts';
+  import { SIMULATED_RELEASE } from '../../app/contracts/practice/index.ts';
   import ClusterChooser from '../features/clusters/ClusterChooser.svelte';
   import { LimitNotice } from '../features/not-simulated/not-simulated.ts';
+  import TimeControls from '../features/timeline/TimeControls.svelte';
   import type { AppState } from '../state/app.svelte.ts';
   import { commands, WORKSPACE_GROUP } from '../state/commands.svelte.ts';
   import Keys from '../ui/Keys.svelte';
   import Logo from '../ui/Logo.svelte';
   import Menu from '../ui/Menu.svelte';
+  import { isMac, keyCaps } from '../ui/shortcuts.ts';
   import Tooltip from '../ui/Tooltip.svelte';
+  import ClusterStatus from './frame/ClusterStatus.svelte';
+  import LeadSwitch from './frame/LeadSwitch.svelte';
+  import type { Screen } from './screen.ts';
   import { PALETTE_SHORTCUT } from './shell-commands.ts';
 
-  let { app }: { app: AppState } = $props();
+  let { app, screen, offered }: { app: AppState; screen: Screen['name']; offered: readonly LeadPane[] } = $props();
+  const ABOUT_EXAM = `This task has its own simulated Kubernetes ${SIMULATED_RELEASE} cluster. Reach a node with ssh NODE.`;
+  const hasPanes = $derived(screen === 'workbench' || screen === 'exam');
+  const hasMap = $derived(hasPanes && offered.includes('map'));
+  const hasClock = $derived(hasMap && app.workspaces.isLive && app.cluster.provider === 'sim' && app.shows('time'));
+  const whyNoMap = $derived(screen === 'exam' ? ABOUT_EXAM : 'The map returns when this rep ends');
+  const restorePanes = $derived(commands.find('pane.restore')?.run);
   const workspace = $derived(app.workspaces.atHome ? undefined : app.workspaces.current);
   const title = $derived(`${app.chapter ? `${app.chapter.number}. ` : ''}${workspace?.title}`);
   const items = $derived(
@@ -38,28 +51,50 @@
 
 <svelte:head><title>{workspace ? `${workspace.title} – Orrery` : 'Orrery'}</title></svelte:head>
 
-<header>
-  {#if app.workspaces.atHome}
-    <span class="brand"><Logo />Orrery</span>
-  {:else}
-    <button type="button" class="ui-trigger home" onclick={() => commands.run('home')}><Logo />Home</button>
+<header class:has-panes={hasPanes}>
+  <div class="place">
+    {#if app.workspaces.atHome}
+      <span class="brand"><Logo />Orrery</span>
+    {:else}
+      <button type="button" class="ui-trigger home" onclick={() => commands.run('home')}><Logo />Home</button>
+    {/if}
+    {#if workspace}
+      <span class="slash"></span>
+      {#if app.shows('tools')}<Menu label="Workspace: {title}" align="start" {items}>
+          <span class="title">{title}</span><ChevronDown size={13} />
+        </Menu>{:else}<span class="title plain">{title}</span>{/if}
+    {/if}
+  </div>
+  {#if hasPanes}
+    <LeadSwitch {offered} />
+    {#if restorePanes}<button type="button" class="ui-trigger restore" onclick={restorePanes}>
+        Show all panes
+      </button>{/if}
+    <ClusterStatus
+      bridge={app.bridge}
+      cluster={app.cluster}
+      hosts={app.hosts}
+      paused={app.time.paused}
+      isLive={app.workspaces.isLive}
+      discreetText={hasMap ? undefined : whyNoMap}
+    />
   {/if}
-  {#if workspace}
-    <span class="slash"></span>
-    {#if app.shows('tools')}<Menu label="Workspace: {title}" align="start" {items}>
-        <span class="title">{title}</span><ChevronDown size={13} />
-      </Menu>{:else}<span class="title plain">{title}</span>{/if}
+  {#if hasClock}
+    <div class="clock" role="group" aria-label="Cluster time">
+      <TimeControls {app} looksBack={app.session.stage.looksBack} canLookBack={app.cluster.state !== 'starting'} />
+    </div>
   {/if}
-  <span class="space"></span>
   <!-- On Home too while a real cluster is in use, because the next chapter opens on it. -->
   {#if (workspace && !workspace.isSimulatorOnly) || app.clusterId !== 'sim'}<ClusterChooser {app} />{/if}
   <button
     type="button"
-    class="ui-trigger outlined palette"
+    class="ui-trigger palette"
+    class:outlined={!hasPanes}
+    title="Commands ({keyCaps(PALETTE_SHORTCUT, isMac()).join('+')})"
     aria-label="Commands"
     onclick={() => commands.run('palette')}
   >
-    <Search size={13} /><span>Commands <Keys shortcut={PALETTE_SHORTCUT} /></span>
+    <Search size={hasPanes ? 15 : 13} />{#if !hasPanes}<span>Commands <Keys shortcut={PALETTE_SHORTCUT} /></span>{/if}
   </button>
   {#if app.shows('tools')}
     {#each tools as { command, label, Icon } (command)}
@@ -114,10 +149,30 @@
     font-weight: 600;
     text-overflow: ellipsis;
   }
-  .space {
-    flex: 1;
+  .place,
+  .clock {
+    display: flex;
+    flex: none;
+    align-items: center;
   }
-  .palette {
+  .place {
+    flex: 1;
+    gap: 4px;
+    min-width: 0;
+  }
+  .has-panes {
+    gap: 0;
+  }
+  /* The switch keeps its place from chapter to chapter. */
+  .has-panes .place {
+    flex: 0 1 calc(30vw - 4px);
+    padding-right: 8px;
+  }
+  .restore {
+    margin-left: 8px;
+    color: var(--accent);
+  }
+  .palette.outlined {
     margin: 0 6px;
     color: var(--muted);
     font-weight: 400;
@@ -127,7 +182,7 @@
     gap: 16px;
   }
   @media (width < 1100px) {
-    header .palette {
+    header .palette.outlined {
       margin: 0;
       padding: 0 7px;
     }

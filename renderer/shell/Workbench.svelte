@@ -1,7 +1,10 @@
 <script lang="ts">
+  import type { LeadPane } from '../../app/contracts/lab/view.ts';
   import ChallengePane from '../features/challenge/ChallengePane.svelte';
   import ClusterBanner from '../features/clusters/ClusterBanner.svelte';
   import ReviewPane from '../features/exam/ReviewPane.svelte';
+  import Inspector from '../features/inspector/Inspector.svelte';
+  import JourneyPanel from '../features/journey/JourneyPanel.svelte';
   import ChapterPane from '../features/lab/ChapterPane.svelte';
   import PlaygroundPane from '../features/playground/PlaygroundPane.svelte';
   import TaskPane from '../features/practice/TaskPane.svelte';
@@ -10,17 +13,21 @@
   import Stage from './stage/Stage.svelte';
   import HeldBanner from '../features/workspace/HeldBanner.svelte';
   import type { AppState } from '../state/app.svelte.ts';
-  import { commands } from '../state/commands.svelte.ts';
   import Panes from './Panes.svelte';
   import Waiting from './Waiting.svelte';
   import WorkspaceTerminals from './WorkspaceTerminals.svelte';
 
-  let { app }: { app: AppState } = $props();
+  let { app, offered }: { app: AppState; offered: readonly LeadPane[] } = $props();
   let maximized = $state<'chapter' | 'diagram' | 'terminal'>();
   const { workspaces, playgrounds, session, today } = $derived(app);
   const workspace = $derived(workspaces.current);
-  /** The stage would put the hidden diagram beside the editor, or one tab away. */
-  const isEditorAlone = $derived(today.hidesDiagram && session.stage.tab === 'editor');
+  let stageView = $state<ReturnType<typeof Stage>>();
+  const openJourneys = $derived(stageView?.journeys.isOpen ? [stageView.journeys] : []);
+  /** A selection that answers a question opens nothing. */
+  const isInspecting = $derived(session.stage.selection !== undefined && !session.stage.pointing);
+  const hasDetails = $derived(
+    workspaces.isLive && offered.includes('map') && (isInspecting || openJourneys.length > 0),
+  );
   const isAtChapterEnd = $derived(app.chapter?.steps.every(({ state }) => state !== 'open'));
 
   // A chapter's end skips what placement found known. Reading the skills any earlier would delay its opening.
@@ -34,12 +41,19 @@
   }
 </script>
 
+{#snippet details()}
+  {#each openJourneys as journeys (journeys)}<JourneyPanel {journeys} />{/each}
+  {#if isInspecting}<Inspector {app} />{/if}
+{/snippet}
+
 {#if workspaces.isLive}<ClusterBanner {app} />{/if}
 {#if workspace?.containersHeld}<HeldBanner onrelease={() => workspaces.recover('retry')} />{/if}
 <Panes
   layout={app.settings.layout}
   onlayout={(layout) => app.change({ layout })}
-  hasStage={!today.hidesDiagram || isEditorAlone}
+  {offered}
+  details={hasDetails ? details : undefined}
+  hasTask={workspace?.kind !== 'playground'}
   bind:maximized
 >
   {#snippet chapter()}
@@ -86,23 +100,15 @@
         />{/key}
     {/if}
   {/snippet}
-  {#snippet diagram()}
-    {#if workspaces.isLive && isEditorAlone}
-      <div class="editor-alone"><EditorTab fontSize={app.settings.terminalFontSize} /></div>
-    {:else if workspaces.isLive}
-      {#key session}
-        <Stage {app} maximized={maximized === 'diagram'} onmaximize={() => commands.run('pane.diagram')} />
-      {/key}
+  {#snippet map()}
+    {#if workspaces.isLive}
+      {#key session}<Stage {app} bind:this={stageView} />{/key}
     {:else}<Waiting text="Starting the cluster…" />{/if}
+  {/snippet}
+  {#snippet editor()}
+    {#if workspaces.isLive}<EditorTab fontSize={app.settings.terminalFontSize} />{/if}
   {/snippet}
   {#snippet terminal()}
     <WorkspaceTerminals {app} {workspaces} />
   {/snippet}
 </Panes>
-
-<style>
-  .editor-alone {
-    display: flex;
-    height: 100%;
-  }
-</style>

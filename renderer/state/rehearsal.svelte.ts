@@ -23,7 +23,7 @@ export class RehearsalState {
     if (view.run !== this.view?.run) {
       this.stopWatching();
       this.isOpen = true;
-      this.#stage.tab = 'architecture';
+      this.#stage.show('architecture');
     }
     this.view = view;
   }

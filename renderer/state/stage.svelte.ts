@@ -6,13 +6,13 @@ import type { RequestPath } from '../../app/contracts/explain/request-path.ts';
 import type { ReplayMoment } from '../../app/contracts/ipc/challenges.ts';
 import type { ClusterSnapshot } from '../../app/contracts/ipc/index.ts';
 import type { ControlGroup } from '../../app/contracts/lab/controls.ts';
-import type { DetailName, HeldBack, LayerName, PointKind, StepReplay } from '../../app/contracts/lab/view.ts';
+import type { DetailName, HeldBack, LayerName, LeadPane, PointKind, StepReplay } from '../../app/contracts/lab/view.ts';
 import { withOverlaysFor } from '../../app/shared/map/details.ts';
 import { Seats } from '../../app/shared/map/layout/seats.ts';
 import { objectKey } from '../../app/shared/diagram/object-key.ts';
 
 /** Saved layouts hold these ids. */
-export type StageTab = 'architecture' | 'objects' | 'editor' | 'preview';
+export type StageTab = 'architecture' | 'objects' | 'preview';
 
 export type InspectorTab = 'summary' | 'yaml' | 'events' | 'logs' | 'related' | 'history' | 'request';
 
@@ -23,7 +23,17 @@ export type Selection =
 
 /** What the views of one workspace share: the current tab, the selection, the chapter's highlight and the namespace filter. */
 export class StageState {
+  /** The view in the map's pane. */
   tab = $state<StageTab>('architecture');
+  /** Undefined until a step, the learner or the saved layout has named one. */
+  #leader = $state<LeadPane>();
+  #isLeaderChosen = false;
+  /** The pane that leads as soon as the learner is not typing. */
+  suggested = $state<LeadPane>();
+  /** Another pane leads, and the window has room only for the map's band. */
+  isFolded = $state(false);
+  /** The learner is choosing a moment to go back to. */
+  looksBack = $state(false);
   /** The overlays that the step or the learner has switched on. Components also comes with a step that is about them. */
   overlays = $state.raw<readonly LayerName[]>([]);
   /** The details that the step or the learner has switched on. */
@@ -69,7 +79,7 @@ export class StageState {
   namespace = $state<string>();
   /** Also show system namespaces and background traffic. */
   showSystem = $state(false);
-  /** The open side panel beside the Architecture view, such as `journey`. */
+  /** The open panel under the chapter, such as `journey`. */
   panel = $state<string>();
   /** Whether the Objects view shows labels. The learner and a chapter's step both set it. */
   showsLabels = $state(false);
@@ -83,7 +93,7 @@ export class StageState {
   /** What a command or the palette has brought into use keeps its controls, taught or not. */
   readonly usedControls = new SvelteSet<ControlGroup>();
 
-  /** The selection as the Architecture view names it: a component id, `pod/NAMESPACE/NAME` or `node/NAME`. */
+  /** The selection as the map names it: a component id, `pod/NAMESPACE/NAME` or `node/NAME`. */
   get selectedId(): string | undefined {
     if (this.selection?.type !== 'object') return this.selection?.id;
     const { kind, namespace, name } = this.selection.ref;
@@ -100,10 +110,51 @@ export class StageState {
     this.selection = typeof target === 'string' ? selectionForId(target) : target && { type: 'object', ref: target };
   }
 
+  /** The pane that has the room. */
+  get leader(): LeadPane {
+    return this.#leader ?? 'map';
+  }
+
+  /** What a saved layout calls `view`: the leading pane, or its tab if that is the map's. */
+  get savedView(): string {
+    return this.leader === 'map' ? this.tab : this.leader;
+  }
+
+  /** Does nothing if the learner or the current step has been quicker. */
+  restoreView(saved: string): void {
+    if (this.#leader || this.tab !== 'architecture') return;
+    if (saved === 'editor' || saved === 'terminal') this.lead(saved);
+    else if (saved === 'objects' || saved === 'preview') this.tab = saved;
+  }
+
+  /** For something that the learner has asked to see. */
+  lead(pane: LeadPane): void {
+    this.#leader = pane;
+    this.suggested = undefined;
+    if (pane === 'editor') this.usedControls.add('editor');
+    if (pane !== 'map') this.looksBack = false;
+  }
+
+  /** The learner's own choice, which no suggestion overrules until `forgetChoice`. */
+  choose(pane: LeadPane): void {
+    this.lead(pane);
+    this.#isLeaderChosen = true;
+  }
+
+  forgetChoice(): void {
+    this.#isLeaderChosen = false;
+  }
+
+  /** A step's wish. */
+  suggest(pane: LeadPane): void {
+    if (!this.#isLeaderChosen) this.suggested = pane;
+  }
+
   /** Brings a view to the front and highlights things in it. */
   show(tab: StageTab, focus: readonly string[] = []): void {
     this.tab = tab;
     this.focus = focus;
+    this.lead('map');
   }
 
   showOverlay(overlay: LayerName): void {
@@ -115,6 +166,14 @@ export class StageState {
     const wasOn = this.details.includes(detail);
     this.details = wasOn ? this.details.filter((other) => other !== detail) : [...this.details, detail];
     if (!wasOn) this.overlays = withOverlaysFor([detail], this.overlays);
+  }
+
+  /** The learner may already be typing the next command. */
+  showVisitors(): void {
+    this.tab = 'architecture';
+    this.request = undefined;
+    if (!this.overlays.includes('traffic')) this.overlays = [...this.overlays, 'traffic'];
+    this.suggest('map');
   }
 
   clearFocus(): void {

@@ -110,6 +110,7 @@ export class WorkspaceSession {
       bridge.on('stand-ins:changed', (pods) => (this.standIns = pods)),
       bridge.on('rehearsal:changed', (view) => this.rehearsal.receive(view)),
       bridge.on('trace:events', (events) => this.rehearsal.noteEvents(events)),
+      bridge.on('traffic:started', () => this.stage.showVisitors()),
       bridge.on('time:changed', (time) => this.setTime(time)),
       bridge.on('challenge:changed', (view) => this.#setChallenge(view)),
       bridge.on('lab:changed', (view) => this.setChapter(view)),

@@ -29,7 +29,7 @@ async function askWindow(
   wait: boolean,
 ): Promise<{ outcome: EditOutcome; message?: string }> {
   const showsHint = wait && process.stderr.isTTY;
-  if (showsHint) process.stderr.write('Waiting for the Editor tab…');
+  if (showsHint) process.stderr.write('Waiting for the editor…');
   try {
     const socket = connect(address);
     socket.write(`${JSON.stringify({ file, wait })}\n`);

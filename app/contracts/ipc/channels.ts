@@ -190,6 +190,8 @@ export interface Pushes
   notice: Notice;
   'not-simulated': NotSimulated;
   'stand-ins:changed': readonly string[];
+  /** `lab traffic start` has started visitors. */
+  'traffic:started': undefined;
   'rehearsal:changed': RehearsalView;
   'settings:changed': Settings;
   'app:screen-reader': boolean;

@@ -93,7 +93,7 @@ export interface TerminalView {
 export interface TerminalLayout {
   readonly tabs: readonly (readonly number[])[];
   readonly active: number;
-  /** The id of the view above the terminals. Only the window knows its views. */
+  /** The pane that leads, or its tab if that is the map's. Only the window knows its views. */
   readonly view?: string;
   readonly overlays?: readonly LayerName[];
 }

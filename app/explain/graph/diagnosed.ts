@@ -10,7 +10,7 @@ import type { Investigation } from '../why/investigation.ts';
 
 /** What Why knows and an object's own status does not say. */
 export interface Diagnosed {
-  /** As the status bar counts them. */
+  /** As the title bar counts them. */
   readonly problems: readonly Problem[];
   /** Traffic that NetworkPolicies stop. Without `to`: to all of a Service's Pods. */
   readonly blocked: readonly { readonly from: ObjectRef; readonly to?: ObjectRef }[];

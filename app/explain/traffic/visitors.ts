@@ -45,6 +45,8 @@ export class Visitors implements Disposable {
   readonly #onDidSwitch = new Emitter<void>();
   /** They were started or stopped, or got another target. */
   readonly onDidSwitch = this.#onDidSwitch.event;
+  readonly #onDidStartByCommand = new Emitter<void>();
+  readonly onDidStartByCommand = this.#onDidStartByCommand.event;
   #target: TrafficTarget | undefined;
   #isOn = false;
   #timer: { readonly dueAt: number; readonly handle: Disposable } | undefined;
@@ -125,6 +127,12 @@ export class Visitors implements Disposable {
     this.#isOn = true;
     this.#schedule();
     this.#onDidSwitch.fire();
+  }
+
+  /** Like `start`, and the window shows them. */
+  startByCommand(target: TrafficTarget): void {
+    this.start(target);
+    this.#onDidStartByCommand.fire();
   }
 
   /** Keeps the results. Requests that are under way are not counted. */

@@ -18,7 +18,7 @@ export const graphFeature: FeatureFactory = ({ cluster, explanations, gate, cloc
   async function diagnose(): Promise<NonNullable<typeof latest>> {
     if (latest && clock.now() - latest.at < DIAGNOSIS_KEPT_MS) return latest;
     const { why } = explanations;
-    // As the status bar, which counts nothing where finding the unhealthy object is the task.
+    // As the title bar, which counts nothing where finding the unhealthy object is the task.
     const problems = gate.verdict('diagnosis') === 'allow' ? await why.problems() : [];
     const diagnosed = { problems, blocked: blockedTraffic(await why.investigation()) };
     const hasChanged = JSON.stringify(diagnosed) !== JSON.stringify(latest?.diagnosed);

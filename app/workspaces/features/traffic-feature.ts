@@ -5,9 +5,14 @@ import { causeOf } from '../../explain/why/why.ts';
 import type { FeatureFactory } from './feature.ts';
 
 /** Serves the traffic layer. */
-export const trafficFeature: FeatureFactory = ({ explanations, gate }) => {
+export const trafficFeature: FeatureFactory = ({ explanations, gate, push }) => {
   const { visitors, latestRequest, why } = explanations;
+  const listener = visitors.onDidStartByCommand(() => {
+    latestRequest.forget();
+    push('traffic:started', undefined);
+  });
   return {
+    dispose: () => listener.dispose(),
     handlers: {
       'traffic:view': ({ preview }) => trafficView(explanations, preview),
       'traffic:set'({ target, isOn }) {

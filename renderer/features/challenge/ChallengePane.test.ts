@@ -37,9 +37,9 @@ test('only a click starts the program', async () => {
 
 test('a check uses the program that is running, in whatever language', async () => {
   const { app, run } = await show({}, { program: 'mine.py' });
-  app.session.stage.tab = 'editor';
+  app.session.stage.lead('editor');
   await check();
-  await expect.poll(() => app.session.stage.tab).toBe('architecture');
+  await expect.poll(() => app.session.stage.leader).toBe('map');
   expect(run).not.toHaveBeenCalled();
 });
 

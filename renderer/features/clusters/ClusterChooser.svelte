@@ -4,7 +4,7 @@
   import type { AppState } from '../../state/app.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import Prose from '../../ui/Prose.svelte';
-  import { describe, titleOf } from './words.ts';
+  import { describe, nameOf, titleOf } from './words.ts';
   import { LimitNotice } from '../not-simulated/not-simulated.ts';
 
   let { app }: { app: AppState } = $props();
@@ -121,11 +121,11 @@
     class="shown {app.cluster.state}"
     aria-haspopup="dialog"
     aria-expanded={open}
-    title="Choose a cluster"
+    title="Choose a cluster: {titleOf(app.cluster, app.time.paused)}"
     aria-label="Choose a cluster: {titleOf(app.cluster, app.time.paused)}"
     onclick={toggle}
   >
-    <i></i><span>{titleOf(app.cluster, app.time.paused)}</span><ChevronDown size={14} />
+    <i></i><span>{nameOf(app.cluster)}</span><ChevronDown size={14} />
   </button>
   {#if open}
     <div class="panel" bind:this={panel} role="dialog" aria-label="Clusters" tabindex="-1" {onfocusout}>
@@ -248,7 +248,7 @@
     align-items: center;
     gap: 8px;
     height: 28px;
-    max-width: min(420px, 40vw);
+    max-width: min(260px, 14vw);
     padding: 0 8px;
     border: 1px solid transparent;
     border-radius: var(--radius-s);

@@ -8,11 +8,16 @@ const STATES: Readonly<Record<ClusterSnapshot['state'], string>> = {
   failed: 'failed',
 };
 
-/** What the title bar says of the cluster that is shown. */
-export function titleOf({ provider, name, version, state }: ClusterSnapshot, isPaused = false): string {
-  const what = provider === 'sim' ? 'simulated cluster' : provider === 'kind' ? `kind ${name}` : (name ?? 'context');
+/** What the title bar calls the cluster that is shown. */
+export function nameOf({ provider, name }: ClusterSnapshot): string {
+  return provider === 'sim' ? 'simulated cluster' : provider === 'kind' ? `kind ${name}` : (name ?? 'context');
+}
+
+/** Its name, version and state. */
+export function titleOf(cluster: ClusterSnapshot, isPaused = false): string {
+  const { provider, version, state } = cluster;
   const how = provider === 'context' && state === 'degraded' ? 'not responding' : STATES[state];
-  return `${what} ${version} · ${isPaused && state === 'running' ? 'paused' : how}`;
+  return `${nameOf(cluster)} ${version} · ${isPaused && state === 'running' ? 'paused' : how}`;
 }
 
 /** State, version and nodes of one line of the chooser. */

@@ -18,6 +18,12 @@
   const editor = useEditor();
   /** Polling works on every file system, and survives a folder being replaced. It runs only while the tab is shown. */
   const DISK_POLL_MS = 1_000;
+  /** From this width on, the list of files leaves the text more than 100 columns. */
+  const WINDOW_WIDTH_FOR_LIST = 1600;
+  let windowWidth = $state(innerWidth);
+  /** The learner's choice. */
+  let wantsList = $state<boolean>();
+  const showsList = $derived(!workspace.active || (wantsList ?? windowWidth >= WINDOW_WIDTH_FOR_LIST));
   let isNaming = $state(false);
   let renaming = $state.raw<OpenFile>();
   let problem = $state<string>();
@@ -28,6 +34,11 @@
   });
   const onrename = () => (renaming = ownFile);
   const ondelete = () => notices.attempt(() => ownFile && editor.delete(ownFile), 'The file was not deleted');
+
+  function leaveList(): void {
+    wantsList = undefined;
+    workspace.wantsFocus = true;
+  }
 
   function closeDialog(isDone: boolean): void {
     isNaming = false;
@@ -48,6 +59,12 @@
   });
   $effect(() =>
     commands.register(
+      {
+        id: 'editor.files',
+        group: 'Editor',
+        title: 'Show or hide the list of files',
+        run: () => (wantsList = !showsList),
+      },
       { id: 'editor.new', group: 'Editor', title: 'New file', run: () => (isNaming = true) },
       { id: 'editor.rename', group: 'Editor', title: 'Rename file…', enabled: () => !!ownFile, run: onrename },
       { id: 'editor.delete', group: 'Editor', title: 'Delete file…', enabled: () => !!ownFile, run: ondelete },
@@ -55,12 +72,30 @@
   );
 </script>
 
-<div class="editor">
-  <FileList {workspace} ownPath={ownFile?.ref.path} {onrename} {ondelete} onnew={() => (isNaming = true)} />
+<svelte:window bind:innerWidth={windowWidth} />
+
+<section class="editor" aria-label="Editor">
+  {#if showsList}
+    <FileList
+      {workspace}
+      ownPath={ownFile?.ref.path}
+      takesFocus={wantsList === true}
+      {onrename}
+      {ondelete}
+      onnew={() => (isNaming = true)}
+      onbrowse={() => (wantsList = true)}
+      onleave={leaveList}
+    />
+  {/if}
   <div class="file">
     {#if problem && !workspace.active?.problem}<InlineBanner warning>{problem}</InlineBanner>{/if}
     {#each workspace.active ? [workspace.active] : [] as file (file)}
-      <FileBar {file} onresolved={() => (workspace.wantsFocus = true)} />
+      <FileBar
+        {file}
+        {showsList}
+        ontogglelist={() => (wantsList = !showsList)}
+        onresolved={() => (workspace.wantsFocus = true)}
+      />
       <CodeEditor {file} {workspace} {fontSize} />
     {:else}
       <div class="empty">
@@ -74,7 +109,7 @@
       </div>
     {/each}
   </div>
-</div>
+</section>
 {#if isNaming || renaming}<FileNameDialog
     current={renaming?.ref.path}
     onname={(path) => (renaming ? workspace.rename(renaming, path) : workspace.create(path))}
@@ -83,7 +118,6 @@
 
 <style>
   .editor {
-    container: editor / inline-size;
     display: flex;
     flex: 1;
     min-width: 0;

@@ -1,4 +1,6 @@
 <script lang="ts">
+  import ChevronDown from '@lucide/svelte/icons/chevron-down';
+  import ChevronLeft from '@lucide/svelte/icons/chevron-left';
   import X from '@lucide/svelte/icons/x';
   import { commands } from '../../state/commands.svelte.ts';
   import { notices } from '../../state/notices.svelte.ts';
@@ -8,11 +10,18 @@
   import type { OpenFile } from './open-file.svelte.ts';
   import { baseName, canApply, isAbsolute } from './paths.ts';
 
-  /** `onresolved`: a conflict's buttons are gone, so the focus needs a new place. */
-  let { file, onresolved }: { file: OpenFile; onresolved: () => void } = $props();
+  interface Props {
+    file: OpenFile;
+    showsList: boolean;
+    ontogglelist: () => void;
+    /** A conflict's buttons are gone, so the focus needs a new place. */
+    onresolved: () => void;
+  }
+  let { file, showsList, ontogglelist, onresolved }: Props = $props();
   const editor = useEditor();
   const isWaitedFor = $derived(file.waitingRequest !== undefined);
   const shownPath = $derived(isAbsolute(file.ref.path) ? baseName(file.ref.path) : file.ref.path);
+  const name = $derived(shownPath.replace(/^kubectl.*-edit-\d+\.\w+$/, 'kubectl edit'));
   const isManifest = $derived(!isWaitedFor && canApply(file.ref.path, file.text));
 
   const save = (overwrite = false) => notices.attempt(() => editor.save(file, { overwrite }), 'The file was not saved');
@@ -62,8 +71,18 @@
 </script>
 
 <div class="bar" class:waiting={isWaitedFor}>
-  <p title={file.ref.path}>
-    <strong>{shownPath.replace(/^kubectl.*-edit-\d+\.\w+$/, 'kubectl edit')}</strong>
+  <button
+    type="button"
+    class="ui-trigger"
+    title={file.ref.path}
+    aria-label="Files: {name}"
+    aria-expanded={showsList}
+    onclick={ontogglelist}
+  >
+    <strong>{name}</strong>
+    {#if showsList}<ChevronLeft size={13} />{:else}<ChevronDown size={13} />{/if}
+  </button>
+  <p>
     <span>
       {#if isWaitedFor}The terminal is waiting.{:else if !file.exists}Not on disk{:else if file.isDirty}Unsaved{/if}
     </span>
@@ -109,7 +128,7 @@
     flex: none;
     align-items: center;
     gap: 4px;
-    padding: 4px 8px 4px 12px;
+    padding: 4px 8px;
     border-bottom: 1px solid var(--hairline);
   }
   .waiting {
@@ -125,7 +144,6 @@
     white-space: nowrap;
   }
   strong {
-    margin-right: 8px;
     overflow: hidden;
     text-overflow: ellipsis;
     color: var(--ink);

@@ -17,11 +17,16 @@
     workspace: EditorWorkspace;
     /** The file that Rename and Delete apply to. */
     ownPath: string | undefined;
+    takesFocus: boolean;
+    /** A file is opened, and the learner goes on using the list. */
+    onbrowse: () => void;
+    /** A file was picked, or Escape pressed. */
+    onleave: () => void;
     onnew: () => void;
     onrename: () => void;
     ondelete: () => void;
   }
-  let { workspace, ownPath, onnew, onrename, ondelete }: Props = $props();
+  let { workspace, ownPath, takesFocus, onbrowse, onleave, onnew, onrename, ondelete }: Props = $props();
   const editor = useEditor();
 
   let originals = $state.raw<readonly string[]>([]);
@@ -47,9 +52,23 @@
     const all = [...new Set([...workspace.listing.paths, ...open.map(({ ref }) => ref.path)])];
     return all.sort((a, b) => folderOf(a).localeCompare(folderOf(b)) || byName(a, b));
   });
-  const open = (path: string) => notices.attempt(() => workspace.open(path), 'The file could not be opened');
+
+  function open(path: string): Promise<void> {
+    onbrowse();
+    return notices.attempt(() => workspace.open(path), 'The file could not be opened');
+  }
+
+  async function pick(event: Event, path: string): Promise<void> {
+    // The group would open it a second time.
+    event.preventDefault();
+    await open(path);
+    if (workspace.active?.ref.path === path) onleave();
+  }
 
   let list: HTMLElement;
+  onMount(() => {
+    if (takesFocus) list.querySelector<HTMLElement>('[aria-checked="true"]')?.focus();
+  });
   $effect(() => {
     if (workspace.active) list.querySelector('[aria-checked="true"]')?.scrollIntoView({ block: 'nearest' });
   });
@@ -66,6 +85,7 @@
   }
 
   function onkeydown({ key, target }: KeyboardEvent): void {
+    if (key === 'Escape') onleave();
     // The focus can rest on a file that did not open, such as an image.
     if ((target as HTMLElement).ariaChecked !== 'true') return;
     if (key === 'F2') onrename();
@@ -73,7 +93,7 @@
   }
 </script>
 
-<div class="files" class:optional={workspace.active} bind:this={list}>
+<div class="files" bind:this={list}>
   <div class="head">
     <span>Files</span>
     <Button kind="quiet" title="New file" onclick={onnew}><FilePlus size={14} /></Button>
@@ -105,6 +125,7 @@
         <RadioGroup.Item
           value={path}
           title={path}
+          onclick={(event) => pick(event, path)}
           oncontextmenu={() => {
             rightClicked = path;
             void open(path);
@@ -125,7 +146,7 @@
     display: flex;
     flex: none;
     flex-direction: column;
-    width: clamp(120px, 20%, 220px);
+    width: min(220px, 35%);
     border-right: 1px solid var(--hairline);
     font-size: var(--size-2);
   }
@@ -148,7 +169,7 @@
     align-items: center;
     gap: 4px;
     width: 100%;
-    height: 26px;
+    height: 24px;
     padding: 0 8px;
     border: 0;
     border-radius: var(--radius-s);
@@ -185,11 +206,5 @@
     height: 6px;
     border-radius: 50%;
     background: currentColor;
-  }
-  /* Beside the inspector in a small window, the text needs all the room. */
-  @container editor (width < 400px) {
-    .optional {
-      display: none;
-    }
   }
 </style>

@@ -19,13 +19,13 @@ export const codeTheme = [
   ),
   EditorView.theme({
     '&.cm-editor': { height: '100%', outline: 'none' },
-    '.cm-scroller': { fontFamily: 'var(--mono)', fontVariantLigatures: 'none', lineHeight: '1.6' },
+    '.cm-scroller': { fontFamily: 'var(--mono)', fontVariantLigatures: 'none', lineHeight: '1.5' },
     '.cm-cursor': { borderLeft: '2px solid var(--accent)' },
     '.cm-selectionBackground, &.cm-focused > .cm-scroller > .cm-selectionLayer .cm-selectionBackground': {
       background: tint('--accent', 25),
     },
     '.cm-indentation': {
-      padding: '0.14em 0',
+      padding: '0.09em 0',
       background: 'linear-gradient(to right, var(--hairline) 1px, transparent 1px) 0 0 / 2ch',
     },
     '.cm-gutters': { border: 'none', background: 'var(--paper)', color: 'var(--muted)' },

@@ -1,10 +1,11 @@
 import { createContext } from 'svelte';
 import type { EditOutcome, EditRequest } from '../../../app/contracts/ipc/editor.ts';
 import type { TerminalPlace } from '../../../app/contracts/ipc/terminals.ts';
+import type { LeadPane } from '../../../app/contracts/lab/view.ts';
 import { bridge } from '../../bridge/bridge.ts';
 import { commands } from '../../state/commands.svelte.ts';
 import { notices, RECEIPT_MS } from '../../state/notices.svelte.ts';
-import type { StageState, StageTab } from '../../state/stage.svelte.ts';
+import type { StageState } from '../../state/stage.svelte.ts';
 import { confirm } from '../../ui/confirm.svelte.ts';
 import type { TerminalEditor } from '../terminal/terminal-editor.ts';
 import type { TerminalsState } from '../terminal/terminals.svelte.ts';
@@ -24,7 +25,7 @@ export class Editor implements TerminalEditor {
   readonly #stage: () => StageState;
   #loaded: { where: TerminalPlace; workspace: Promise<EditorWorkspace> } | undefined;
   #requests: readonly EditRequest[] = [];
-  #tabBeforeEdit: StageTab = 'architecture';
+  #leaderBeforeEdit: LeadPane = 'map';
 
   constructor(terminals: TerminalsState, stage: () => StageState) {
     this.#terminals = terminals;
@@ -51,15 +52,20 @@ export class Editor implements TerminalEditor {
     return bridge.on('terminal:editor:requests', (requests) => void take(requests));
   }
 
-  /** Shows a file in the Editor tab. `path` is absolute, or relative to the workspace. */
+  /** Shows a file in the editor. `path` is absolute, or relative to the workspace. */
   async open(path: string, line?: number): Promise<OpenFile> {
     const workspace = await this.workspace();
     const file = await workspace.open(relativeTo(workspace.listing.root, path));
     commands.run('pane.restore');
-    this.#stage().tab = 'editor';
+    this.#stage().choose('editor');
     workspace.wantedLine = line;
     workspace.wantsFocus = true;
     return file;
+  }
+
+  /** Puts the cursor into the open file. */
+  async focus(): Promise<void> {
+    if (this.#terminals.where) (await this.workspace()).wantsFocus = true;
   }
 
   /**
@@ -126,7 +132,7 @@ export class Editor implements TerminalEditor {
       return;
     (await this.workspace()).close(file);
     if (file.waitingRequest === undefined) return;
-    this.#stage().tab = this.#tabBeforeEdit;
+    this.#stage().lead(this.#leaderBeforeEdit);
     this.#terminals.focus();
     await answer(file.waitingRequest, 'done');
   }
@@ -182,7 +188,7 @@ export class Editor implements TerminalEditor {
   async #serve({ id, file, wait }: EditRequest): Promise<void> {
     const { editor = 'builtin' } = await bridge.request('settings:get');
     if (editor !== 'builtin') return answer(id, editor);
-    this.#tabBeforeEdit = this.#stage().tab;
+    this.#leaderBeforeEdit = this.#stage().leader;
     const opened = await this.open(file);
     if (wait) opened.waitingRequest = id;
     else await answer(id, 'done');

@@ -1,6 +1,9 @@
 <script lang="ts">
+  import BookOpen from '@lucide/svelte/icons/book-open';
   import { untrack } from 'svelte';
   import type { AttemptView } from '../../../app/contracts/ipc/exams.ts';
+  import { bridge } from '../../bridge/bridge.ts';
+  import { notices } from '../../state/notices.svelte.ts';
   import { commands, WORKSPACE_GROUP } from '../../state/commands.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import { useTerminals } from '../terminal/terminals.svelte.ts';
@@ -14,6 +17,8 @@
   let isFinishing = $state(false);
   const isRunning = $derived(attempt.state === 'running');
   const showResult = (): void => exams.show({ attempt: attempt.id, number: current });
+  const openDocs = (): Promise<void> =>
+    notices.attempt(() => bridge.request('shell:openExternal', { url: 'https://kubernetes.io/docs/' }));
 
   function open(number: number): void {
     isFinishing = false;
@@ -32,6 +37,7 @@
     commands.register(
       { id: 'exam.next', title: 'Next task', group, shortcut: 'Alt+PageDown', run: () => exams.step(1) },
       { id: 'exam.previous', title: 'Previous task', group, shortcut: 'Alt+PageUp', run: () => exams.step(-1) },
+      { id: 'exam.docs', title: 'Open the Kubernetes docs', group, run: openDocs },
       {
         id: 'exam.flag',
         title: 'Flag or unflag this task',
@@ -68,6 +74,7 @@
 <div class="bar">
   <nav aria-label="Exam tasks"><TaskChips tasks={attempt.tasks} {current} onopen={open} /></nav>
   {#if isRunning}
+    <Button kind="quiet" onclick={openDocs}><BookOpen size={13} />Kubernetes docs</Button>
     <span class="time"><Countdown deadline={attempt.deadline} /></span>
     <Button onclick={() => (isFinishing = true)}>Finish exam…</Button>
   {:else}
@@ -90,7 +97,7 @@
     flex: none;
     align-items: center;
     gap: 16px;
-    padding: 10px 16px 10px 20px;
+    padding: 6px 16px 6px 20px;
     border-bottom: 1px solid var(--hairline);
   }
   nav {

@@ -54,7 +54,7 @@
   }
 
   onMount(() => void today.refresh());
-  // The status bar says so when the cluster host does not answer.
+  // The title bar says so when the cluster host does not answer.
   const loadChallenges = async () => (challenges = await bridge.request('challenge:list').catch(() => []));
   $effect(() => void loadChallenges());
   $effect(() =>

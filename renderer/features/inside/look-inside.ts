@@ -3,7 +3,7 @@ import type { Selection, StageState } from '../../state/stage.svelte.ts';
 /** The drawing needs the live map, and the inspector's room. */
 export function lookInside(target: Selection, stage: StageState): void {
   stage.select(undefined);
-  stage.tab = 'architecture';
+  stage.show('architecture');
   stage.wantedMoment = 'live';
   stage.opened = target;
 }

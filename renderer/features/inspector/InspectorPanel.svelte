@@ -49,33 +49,17 @@
 <style>
   aside {
     display: flex;
-    flex: none;
+    flex: 1;
     flex-direction: column;
-    width: clamp(380px, 32cqw, 480px);
-    border-left: 1px solid var(--hairline);
+    min-height: 0;
     background: var(--paper);
     font-size: var(--size-2);
-  }
-  @container diagram (width < 800px) {
-    aside {
-      width: 320px;
-    }
-  }
-  /* With no room beside the view, the inspector takes its place. */
-  @container diagram (width < 560px) {
-    aside {
-      position: absolute;
-      z-index: 3;
-      inset: 0;
-      width: auto;
-      border: 0;
-    }
   }
   header {
     display: flex;
     align-items: center;
     gap: 8px;
-    padding: 3px 8px 2px 16px;
+    padding: 8px 8px 2px 16px;
   }
   div {
     display: flex;
@@ -95,7 +79,7 @@
     margin: 0;
     color: var(--muted);
   }
-  @container diagram (height < 340px) {
+  @container details (height < 340px) {
     header {
       padding-block: 0;
       line-height: 18px;

@@ -79,7 +79,7 @@
   div :global([role='tabpanel']) {
     scroll-padding: 78px 0 44px;
   }
-  @container diagram (width < 800px) {
+  @container details (width < 380px) {
     div {
       --tabs-inset: 6px;
     }
@@ -88,7 +88,7 @@
       font-size: var(--size-1);
     }
   }
-  @container diagram (height < 340px) {
+  @container details (height < 340px) {
     div :global([role='tablist'] > button[role='tab']) {
       height: 26px;
     }

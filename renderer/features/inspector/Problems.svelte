@@ -6,6 +6,8 @@
   import { live } from '../../state/live.svelte.ts';
   import { useSession } from '../../workspace/session.svelte.ts';
 
+  /** `isCompact`: only the number is written, to leave room for what else is broken. */
+  const { isCompact }: { isCompact: boolean } = $props();
   const { stage } = $derived.by(useSession());
 
   const MAX_ITEMS = 20;
@@ -26,18 +28,35 @@
 </script>
 
 {#if problems.length > 0}
-  <span><Menu {label} {items} align="start"><CircleAlert size={12} />{label}</Menu></span>
+  <div class:compact={isCompact} title={label}>
+    <Menu {label} {items}>
+      <CircleAlert size={13} /><span class="words">{label}</span><span class="count">{problems.length}</span>
+    </Menu>
+  </div>
 {/if}
 
 <style>
-  span {
+  div {
     display: flex;
     flex: none;
   }
-  span :global(.ui-trigger) {
-    height: 22px;
-    min-height: 0;
+  div :global(.ui-trigger) {
     color: var(--bad);
     font-size: inherit;
+  }
+  .count,
+  .compact .words {
+    display: none;
+  }
+  .compact .count {
+    display: inline;
+  }
+  @container status (width < 220px) {
+    .words {
+      display: none;
+    }
+    .count {
+      display: inline;
+    }
   }
 </style>

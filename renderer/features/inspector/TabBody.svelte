@@ -82,7 +82,7 @@
     flex: none;
   }
   /* Pinned, they would leave only a few lines for the content. */
-  @container diagram (height < 340px) {
+  @container details (height < 340px) {
     .tools,
     .command {
       position: static;

@@ -1,5 +1,7 @@
 <script lang="ts">
   import Route from '@lucide/svelte/icons/route';
+  import X from '@lucide/svelte/icons/x';
+  import Button from '../../ui/Button.svelte';
   import { useSession } from '../../workspace/session.svelte.ts';
   import type { JourneyState } from './journey.svelte.ts';
   import StageRow from './StageRow.svelte';
@@ -11,6 +13,11 @@
   const journey = $derived(journeys.journey);
   const groups = $derived(journey ? groupByStage(journey) : []);
   const scale = $derived(waterfallScale(journeys.hops));
+
+  function showHop(number: number | undefined): void {
+    if (stage.isFolded) stage.lead('map');
+    journeys.goToHop(number);
+  }
 
   function onkeydown(event: KeyboardEvent): void {
     const target = event.target as HTMLElement;
@@ -27,9 +34,9 @@
 
 <svelte:window {onkeydown} />
 
-<section bind:this={panel} aria-label="Journey" tabindex="-1" class:beside-inspector={stage.selection}>
-  {#if journey}
-    <header>
+<section bind:this={panel} aria-label="Journey" tabindex="-1" hidden={stage.selection !== undefined}>
+  <header>
+    {#if journey}
       <span aria-hidden="true">$</span>
       <select
         aria-label="Command to follow"
@@ -41,11 +48,16 @@
             {command.split('\n')[0]?.slice(0, 100)}
           </option>{/each}
       </select>
-    </header>
+    {/if}
+    <Button kind="quiet" title="Close the list of hops" onclick={() => (stage.panel = undefined)}>
+      <X size={15} />
+    </Button>
+  </header>
+  {#if journey}
     {#key journey.id}
       <ol aria-label="Stages">
         {#each groups as group, index (index)}
-          <StageRow {group} cursor={journeys.cursor} {scale} onselect={(number) => journeys.goToHop(number)} />
+          <StageRow {group} cursor={journeys.cursor} {scale} onselect={showHop} />
         {/each}
       </ol>
     {/key}
@@ -63,33 +75,25 @@
   section {
     position: relative;
     display: flex;
-    flex: none;
+    flex: 1;
     flex-direction: column;
-    width: clamp(min(256px, 50%), 36%, 320px);
     min-height: 0;
     container: journey / size;
-    border-left: 1px solid var(--hairline);
     background: var(--paper);
     font-size: var(--size-2);
     line-height: 16px;
     overflow-wrap: anywhere;
     outline-offset: -2px;
   }
-  @container diagram (width >= 1200px) {
-    section {
-      width: 380px;
-    }
-  }
-  @container diagram (width < 1200px) {
-    .beside-inspector {
-      display: none;
-    }
+  section[hidden] {
+    display: none;
   }
   header {
     display: flex;
     flex: none;
     align-items: center;
-    height: 32px;
+    justify-content: end;
+    height: 36px;
     color: var(--muted);
     gap: 2px;
     padding: 0 8px 0 12px;

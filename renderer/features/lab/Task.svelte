@@ -9,7 +9,7 @@
   import { useSession } from '../../workspace/session.svelte.ts';
   import { useEditor } from '../editor/editor.ts';
   import { RESULT_STAYS_MS, whenInView, whenReaderMovesTo, whenResultWasSeen } from './arrival.ts';
-  import { showOnMap, showView, useLab } from './lab.svelte.ts';
+  import { prepareView, showOnMap, useLab } from './lab.svelte.ts';
   import OtherWays from './OtherWays.svelte';
   import TaskBody from './TaskBody.svelte';
 
@@ -27,11 +27,8 @@
   const number = $derived(lab.chapter.steps.findIndex(({ id }) => id === step.id) + 1);
   const isClosed = $derived(step.state !== 'open');
   const phase = $derived(step.state !== 'open' ? step.state : step.id === lab.currentStep ? 'current' : 'later');
-  const view = $derived(
-    phase === 'current'
-      ? (step.view ?? ((step.layer ?? step.overlays ?? step.inside) ? 'architecture' : undefined))
-      : undefined,
-  );
+  const setsUpMap = $derived(Boolean(step.layer ?? step.overlays ?? step.inside));
+  const wantedLeader = $derived(step.lead ?? (step.view === 'editor' ? 'editor' : 'map'));
   let isExpanded = $derived(!isClosed);
   let card: HTMLElement | undefined;
   const wasCurrentAtFirst = untrack(() => phase === 'current');
@@ -106,6 +103,19 @@
     if (addsDetails) untrack(() => (stage.details = step.afterwards?.details ?? []));
   });
 
+  // The map confirms an answer, and shows what a file did. A command's output stays, because it may be the result.
+  let wasCurrent = wasCurrentAtFirst;
+  $effect(() => {
+    const hasEnded = wasCurrent && !isCurrent;
+    wasCurrent = isCurrent;
+    if (hasEnded) untrack(showResult);
+  });
+
+  function showResult(): void {
+    stage.forgetChoice();
+    if (phase === 'done' && (step.question || stage.leader === 'editor')) stage.suggest('map');
+  }
+
   // A replay of the last step runs to its end first.
   $effect(() => {
     const signal = viewIsDue;
@@ -114,8 +124,8 @@
       viewIsDue = undefined;
       if (signal.aborted) return;
       showOnMap(stage, step);
-      if (!isUsingAView()) showOwnView();
-      else if (view === 'editor') showOwnViewLater(signal);
+      if (!isUsingAView()) showOwnView(signal);
+      else if (wantedLeader !== 'map') showOwnViewLater(signal);
     });
   });
 
@@ -135,36 +145,32 @@
   }
 
   function isUsingAView(): boolean {
-    return Boolean(document.activeElement?.closest('#stage-view, [aria-controls="stage-view"]'));
+    return Boolean(document.activeElement?.closest('#stage-view'));
   }
 
-  /** The step needs the editor, so it comes when the learner leaves the present view, unless they chose another. */
+  /** The map does not fold under the learner's hands, but when they leave it. */
   function showOwnViewLater(signal: AbortSignal): void {
-    const { tab } = stage;
     const onFocus = (): void => {
-      if (isUsingAView()) return;
+      if (isUsingAView() || document.activeElement?.closest('[role="menu"], [role="dialog"], aside')) return;
       document.removeEventListener('focusin', onFocus);
-      if (stage.tab === tab) showOwnView();
+      showOwnView(signal);
     };
-    if (tab !== view) document.addEventListener('focusin', onFocus, { signal });
+    document.addEventListener('focusin', onFocus, { signal });
   }
 
-  function showOwnView(): void {
-    if (view === 'editor') void notices.attempt(showEditor);
-    else if (view) showView(stage, view);
+  function showOwnView(signal: AbortSignal): void {
+    const { view } = step;
+    if (view && view !== 'editor') prepareView(stage, view);
+    else if (setsUpMap || (view && stage.tab === 'preview')) prepareView(stage, 'architecture');
+    if (view === 'editor' || wantedLeader === 'editor') void notices.attempt(() => offerFile(signal));
+    else stage.suggest(wantedLeader);
   }
 
   /** An editor without the step's file would only crowd the picture out. */
-  async function showEditor(): Promise<void> {
+  async function offerFile(signal: AbortSignal): Promise<void> {
     const names = [...card!.querySelectorAll('code')].map(({ textContent }) => textContent ?? '');
-    // The map that the step sets up must be the picture beside its file.
-    if (stage.tab === 'objects' && (step.layer ?? step.overlays ?? step.inside)) showView(stage, 'architecture');
     const { isEmpty } = await editor.offer(names);
-
-    if (isEmpty && stage.tab === 'preview') showView(stage, 'architecture');
-    if (isEmpty) return;
-
-    showView(stage, 'editor');
+    if (!signal.aborted) stage.suggest(step.lead ?? (isEmpty ? 'map' : 'editor'));
   }
 </script>
 

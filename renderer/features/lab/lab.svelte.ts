@@ -72,19 +72,29 @@ export class LabState {
 
 export const [useLab, provideLab] = createContext<LabState>();
 
-/** Sets the map up as a step asks, also for when it stands beside the editor. */
+/** Sets the map up as a step asks, also for when another pane leads. */
 export function showOnMap(stage: StageState, step: StepView): void {
   stage.details = step.details ?? [];
   stage.overlays = withOverlaysFor(stage.details, overlaysOf(step) ?? stage.overlays);
   if (step.inside || typeof stage.opened === 'string') stage.opened = step.inside;
 }
 
+/** Shows a view that the learner has asked for. */
 export function showView(stage: StageState, view: StepViewName): void {
-  stage.show(view === 'labels' ? 'objects' : view === 'journey' ? 'architecture' : view);
+  if (view !== 'editor') prepareView(stage, view);
+  stage.lead(view === 'editor' ? 'editor' : 'map');
+}
+
+/** Puts a view into the map's pane, whichever pane leads. */
+export function prepareView(stage: StageState, view: Exclude<StepViewName, 'editor'>): void {
+  stage.tab = view === 'labels' ? 'objects' : view === 'journey' ? 'architecture' : view;
+  stage.clearFocus();
   if (view === 'labels' || view === 'objects') stage.showsLabels = view === 'labels';
   if (view === 'journey') stage.panel = 'journey';
 }
 
 export function isViewShown(stage: StageState, view: StepViewName): boolean {
+  if (view === 'editor') return stage.leader === 'editor';
+  if (stage.isFolded) return false;
   return view === 'journey' ? stage.tab === 'architecture' && stage.panel === 'journey' : stage.tab === view;
 }

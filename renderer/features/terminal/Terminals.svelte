@@ -64,7 +64,7 @@
     if (isHostRunning && identity) untrack(enter);
   });
   $effect(() => {
-    void [stage.tab, stage.overlays];
+    void [stage.savedView, stage.overlays];
     untrack(() => isEntered && terminals.saveLayout());
   });
   $effect(() => (isEntered && isHostRunning ? editor.listen() : undefined));

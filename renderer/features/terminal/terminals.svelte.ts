@@ -5,7 +5,7 @@ import { ANY_NODE, LOCAL, type Machine } from '../../../app/contracts/lab/machin
 import { BASE_HOST, TASK_HOST } from '../../../app/contracts/practice/exam-conditions.ts';
 import { bridge } from '../../bridge/bridge.ts';
 import { notices } from '../../state/notices.svelte.ts';
-import type { StageState, StageTab } from '../../state/stage.svelte.ts';
+import type { StageState } from '../../state/stage.svelte.ts';
 import { confirmEnding } from './confirm-ending.ts';
 import type { PendingInput } from './typing.ts';
 
@@ -98,8 +98,7 @@ export class TerminalsState {
     this.tabs = numbers.map((tab) => tab.map((number) => new TerminalModel({ ...where, number })));
     this.active = this.all.find((terminal) => terminal.where.number === layout?.active) ?? this.all[0];
     const stage = this.#stage();
-    // Unless the learner or the current step has chosen another view in the meantime.
-    if (layout?.view && stage.tab === 'architecture') stage.tab = layout.view as StageTab;
+    if (layout?.view) stage.restoreView(layout.view);
     if (layout?.overlays && stage.overlays.length === 0) stage.overlays = layout.overlays;
   }
 
@@ -248,7 +247,7 @@ export class TerminalsState {
     const layout = {
       tabs,
       active: this.active?.where.number ?? 1,
-      view: this.#stage().tab,
+      view: this.#stage().savedView,
       overlays: this.#stage().overlays,
     };
     void notices.attempt(

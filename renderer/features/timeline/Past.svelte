@@ -158,7 +158,7 @@
     bottom: 100%;
     display: flex;
     flex-direction: column;
-    height: calc(100cqh - 64px);
+    height: calc(100cqh - 29px);
     overflow: auto;
     z-index: 5;
     width: var(--past-width);

@@ -2,25 +2,32 @@
   import History from '@lucide/svelte/icons/history';
   import Pause from '@lucide/svelte/icons/pause';
   import Play from '@lucide/svelte/icons/play';
-  import type { TimeView } from '../../../app/contracts/ipc/index.ts';
+  import StepForward from '@lucide/svelte/icons/step-forward';
+  import type { AppState } from '../../state/app.svelte.ts';
+  import { commands } from '../../state/commands.svelte.ts';
   import Button from '../../ui/Button.svelte';
+  import ClockFace from './ClockFace.svelte';
   import { speedsWith } from './speeds.ts';
 
   interface Props {
-    time: TimeView;
+    app: Pick<AppState, 'time' | 'nowAt' | 'setTime'>;
     looksBack: boolean;
     canLookBack: boolean;
-    onchange: (change: { paused?: boolean; speed?: number }) => void;
-    onlookback: () => void;
   }
-  const { time, looksBack, canLookBack, onchange, onlookback }: Props = $props();
+  const { app, looksBack, canLookBack }: Props = $props();
+  const { time } = $derived(app);
 </script>
 
+<!-- What comes and goes stands first, so that the buttons stay under the pointer. -->
+{#if time.paused || time.speed !== 1}<ClockFace {app} />{/if}
+{#if time.paused && !looksBack}
+  <Button kind="quiet" onclick={() => commands.run('time.step')}><StepForward size={14} /> Step</Button>
+{/if}
 <Button
   kind="quiet"
   title={time.paused ? 'Resume time' : 'Pause time'}
   pressed={time.paused}
-  onclick={() => onchange({ paused: !time.paused })}
+  onclick={() => app.setTime({ paused: !time.paused })}
 >
   {#if time.paused}<Play size={14} />{:else}<Pause size={14} />{/if}
 </Button>
@@ -28,11 +35,17 @@
   aria-label="Speed"
   title="Speed of the cluster's clock"
   value={String(time.speed)}
-  onchange={(event) => onchange({ speed: Number(event.currentTarget.value) })}
+  onchange={(event) => app.setTime({ speed: Number(event.currentTarget.value) })}
 >
   {#each speedsWith(time.speed) as speed (speed)}<option value={String(speed)}>{speed}×</option>{/each}
 </select>
-<Button kind="quiet" title="Go back in time" pressed={looksBack} disabled={!canLookBack} onclick={onlookback}>
+<Button
+  kind="quiet"
+  title="Go back in time"
+  pressed={looksBack}
+  disabled={!canLookBack}
+  onclick={() => commands.run('time.back')}
+>
   <History size={14} />
 </Button>
 

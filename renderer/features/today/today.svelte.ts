@@ -180,8 +180,8 @@ export class TodayState {
 
   get #isShellIdle(): boolean {
     const [terminal, ...others] = this.#terminals.all;
-    const { tab, usedControls } = this.#stage();
-    if (!terminal?.isOwnShell || others.length > 0 || tab === 'editor' || usedControls.has('editor')) return false;
+    const { usedControls } = this.#stage();
+    if (!terminal?.isOwnShell || others.length > 0 || usedControls.has('editor')) return false;
     const { phase, login, kubeconfig, cwd } = terminal.status;
     return phase === 'prompt' && !login && kubeconfig === undefined && cwd?.split(/[\\/]/).at(-1) === TODAY;
   }

@@ -1,18 +1,21 @@
 <script lang="ts">
+  import ChevronDown from '@lucide/svelte/icons/chevron-down';
+  import { Popover } from 'bits-ui';
   import { VISITOR_RATE, type TrafficTarget, type TrafficView } from '../../../app/contracts/explain/traffic.ts';
   import type { Bridge } from '../../bridge/bridge.ts';
+  import { commands } from '../../state/commands.svelte.ts';
   import { notices } from '../../state/notices.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import Select from '../../ui/Select.svelte';
   import Switch from '../../ui/Switch.svelte';
   import { useSession } from '../../workspace/session.svelte.ts';
-  import RehearseButton from '../rehearsal/RehearseButton.svelte';
 
   const { bridge, view, isCompact }: { bridge: Bridge; view: TrafficView; isCompact: boolean } = $props();
   const { stage } = $derived.by(useSession());
 
   const RATES = [1, VISITOR_RATE.usual, 10, 40, VISITOR_RATE.most];
 
+  let isOpen = $state(false);
   const isOn = $derived(view.state === 'on' || view.state === 'paused');
   const options = $derived(view.choices.map(({ to, label }) => ({ value: to, label })));
   const rate = $derived(view.target?.rate ?? VISITOR_RATE.usual);
@@ -23,46 +26,85 @@
     void notices.attempt(() => bridge.request('traffic:set', { target, isOn: on }));
   }
 
+  function rehearse(): void {
+    isOpen = false;
+    commands.run('traffic.rehearse');
+  }
+
   function showVisitors(): void {
     stage.request = undefined;
     void notices.attempt(() => bridge.request('traffic:forget-request'));
   }
 </script>
 
-<div>
+{#snippet targetChoice(target: TrafficTarget)}
+  <Select label="Target" align="start" {options} value={target.to} onchange={(to) => set({ to, rate }, isOn)} />
+{/snippet}
+
+<div class="visitors">
   {#if stage.request ?? view.request}<Button onclick={showVisitors}>Show visitors</Button>
+  {:else if view.target && view.state === 'unavailable'}{@render targetChoice(view.target)}
   {:else if view.target}
     {@const { target } = view}
-    {#if view.state !== 'unavailable'}
-      <Switch on={isOn} label="Visitors" onchange={(on) => set(target, on)} />
-      {#if isOn && !isCompact}
-        <Select
-          label="Requests a second"
-          options={rates.map((one) => ({ value: String(one), label: `${one}/s` }))}
-          value={String(rate)}
-          onchange={(chosen) => set({ ...target, rate: Number(chosen) }, true)}
-        />
-      {/if}
-      {#if !isCompact}<span>{isOn ? 'to' : 'Visitors to'}</span>{/if}
-    {/if}
-    <Select label="Target" align="start" {options} value={target.to} onchange={(to) => set({ to, rate }, isOn)} />
-    {#if view.state !== 'unavailable'}<RehearseButton {target} />{/if}
+    {@const name = `Visitors to ${options.find(({ value }) => value === target.to)?.label ?? target.to}`}
+    <Switch on={isOn} label="Visitors" onchange={(on) => set(target, on)} />
+    <Popover.Root bind:open={isOpen}>
+      <Popover.Trigger class="ui-trigger" aria-label="Options: {name}">
+        <span class="name">{isCompact ? 'Visitors' : name}</span><ChevronDown size={13} />
+      </Popover.Trigger>
+      <Popover.Portal>
+        <Popover.Content
+          class="ui-popup"
+          role="dialog"
+          aria-label="Visitors"
+          align="start"
+          sideOffset={4}
+          collisionPadding={8}
+        >
+          <div class="options">
+            <span>Target</span>
+            {@render targetChoice(target)}
+            <span>Requests a second</span>
+            <Select
+              label="Requests a second"
+              options={rates.map((one) => ({ value: String(one), label: `${one}/s` }))}
+              value={String(rate)}
+              onchange={(chosen) => set({ ...target, rate: Number(chosen) }, isOn)}
+            />
+            <span>Try failures on a copy</span>
+            <Button onclick={rehearse}>Rehearse</Button>
+          </div>
+        </Popover.Content>
+      </Popover.Portal>
+    </Popover.Root>
   {/if}
 </div>
 
 <style>
-  div {
+  .visitors {
     display: flex;
     align-items: center;
-    gap: 6px;
+    gap: 2px;
     min-width: 0;
     color: var(--muted);
     font-size: var(--size-2);
     white-space: nowrap;
   }
-  div :global(.ui-trigger) {
+  .visitors :global(.ui-trigger) {
     min-width: 0;
-    max-width: 170px;
+    max-width: 240px;
     min-height: 24px;
+  }
+  .name {
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .options {
+    display: grid;
+    grid-template-columns: auto minmax(120px, auto);
+    align-items: center;
+    gap: 8px 16px;
+    padding: 8px;
+    font-size: var(--size-2);
   }
 </style>

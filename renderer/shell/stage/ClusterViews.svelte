@@ -7,7 +7,6 @@
   import RehearsalPlayer from '../../features/rehearsal/RehearsalPlayer.svelte';
   import VisitorControls from '../../features/traffic/VisitorControls.svelte';
   import { unavailableComponent } from '../../../app/shared/diagram/nodes.ts';
-  import JourneyPanel from '../../features/journey/JourneyPanel.svelte';
   import ObjectsView from '../../features/objects/ObjectsView.svelte';
 
   import type { Picture } from '../../features/replay/picture.svelte.ts';
@@ -16,7 +15,6 @@
   import { saveJourney } from '../../features/replay/save-journey.ts';
 
   import AppChips from './AppChips.svelte';
-  import type { DiagramContext } from './diagram-context.ts';
   import { followMap } from './map-state.svelte.ts';
   import MapBar from './MapBar.svelte';
   import OverlaySwitches from './OverlaySwitches.svelte';
@@ -24,16 +22,20 @@
   import { inNextFrame } from '../../diagram/next-frame.ts';
   import { viewOptions } from '../../diagram/view-options.svelte.ts';
   import ViewControls from './ViewControls.svelte';
+  import ViewGuard from './ViewGuard.svelte';
+  import ViewTabs from './ViewTabs.svelte';
+  import type { StageContext, View } from './views.ts';
+  import { commands } from '../../state/commands.svelte.ts';
   import { drawnPods, summarizeApps } from '../../../app/shared/diagram/workloads.ts';
   import type { ZoomControl } from '../../diagram/zoom-control.ts';
   import '../../diagram/views.css';
 
-  const { context, view }: { context: DiagramContext; view: 'architecture' | 'objects' } = $props();
+  const { context, view }: { context: StageContext; view: View } = $props();
   const shows = useControls();
   const { stage } = $derived.by(useSession());
 
-  /** With the visitors' rate in the toolbar, the namespace filter moves into its menu sooner. */
-  const VISITOR_RATE_WIDTH = 120;
+  /** With the visitors' controls in the toolbar, the namespace filter moves into its menu sooner. */
+  const VISITOR_CONTROLS_WIDTH = 240;
 
   const size = $state({ width: 0, height: 0 });
   let width = $state(0);
@@ -42,13 +44,14 @@
 
   const { app, journeys, pictures, overlays, toggleOverlay } = $derived(context);
   const { bridge, dark } = $derived(app);
-  const isObjects = $derived(view === 'objects');
+  const isObjects = $derived(view.id === 'objects');
+  const isBand = $derived(stage.isFolded);
   /** The map acts out a running command, except while visitors come: their requests belong to the present. */
   let hasVisitors = $state(false);
-  const actsOut = $derived(!isObjects && !viewOptions.asList && !hasVisitors);
+  const actsOut = $derived(view.id === 'architecture' && !isBand && !viewOptions.asList && !hasVisitors);
   $effect(() => void (pictures.isActedOut = actsOut));
   const picture: Picture = $derived(
-    actsOut || pictures.shown.mode !== 'live' ? pictures.shown : { mode: 'live', cluster: app.cluster },
+    actsOut || (pictures.shown.mode !== 'live' && !isBand) ? pictures.shown : { mode: 'live', cluster: app.cluster },
   );
   const { cluster, story, beat, revision } = $derived(picture);
   const concerned = $derived(
@@ -57,7 +60,7 @@
   const map = followMap(
     () => context,
     () => picture,
-    () => !isObjects,
+    () => view.id === 'architecture',
   );
   $effect(() => {
     if (picture.mode === 'live') hasVisitors = map.state.traffic?.state === 'on';
@@ -80,83 +83,110 @@
   });
 
   function saveView(): Promise<void> {
-    const title = isObjects ? 'Objects' : 'Architecture';
+    const title = view.label;
     return savePicture(bridge, { name: 'picture', title, slides: async () => [await slideOf(element)] });
   }
+
+  function unfold(): void {
+    stage.tab = 'architecture';
+    commands.run('lead.map');
+  }
+
+  $effect(() =>
+    commands.register({
+      id: 'view.save',
+      title: 'Save the view as a picture',
+      group: 'View',
+      enabled: () => !isBand && !view.page,
+      run: saveView,
+    }),
+  );
 </script>
 
-<div class="views" bind:clientWidth={width}>
-  <div class="toolbar">
-    {#if picture.mode === 'live'}
-      {#if !isObjects && shows('layers')}<OverlaySwitches
-          shown={overlays}
-          isCompact={width < (map.state.traffic ? 900 : 560)}
-          ontoggle={toggleOverlay}
-        />{/if}
-      {#if map.state.traffic && !stage.scene}<VisitorControls
-          {bridge}
-          view={map.state.traffic}
-          isCompact={width < 600}
-        />{/if}
-      {#if unavailable && !isBare}
-        {@const notice = `${unavailable} is unavailable.${cluster.nodes.length > 0 ? ' Objects are shown as last reported.' : ''}`}
-        <p class="view-notice" role="status" title={notice}>{notice}</p>
-      {/if}
-      <!-- The map's cards say the same. -->
-      <AppChips apps={isObjects ? apps : []} {colors} {emptyText} />
-    {:else}
-      <ReplayHeader
-        {journeys}
-        isReplay={picture.mode === 'replay'}
-        onsave={() => saveJourney(bridge, journeys, pictures, element)}
-      />
+{#snippet controls()}
+  {#if picture.mode === 'live'}
+    {#if !isObjects && shows('layers')}<OverlaySwitches
+        shown={overlays}
+        isCompact={width < (map.state.traffic ? 860 : 680)}
+        ontoggle={toggleOverlay}
+      />{/if}
+    {#if map.state.traffic && !stage.scene}<VisitorControls
+        {bridge}
+        view={map.state.traffic}
+        isCompact={width < 760}
+      />{/if}
+    {#if unavailable && !isBare}
+      {@const notice = `${unavailable} is unavailable.${cluster.nodes.length > 0 ? ' Objects are shown as last reported.' : ''}`}
+      <p class="view-notice" role="status" title={notice}>{notice}</p>
     {/if}
-
-    <ViewControls
-      namespaces={cluster.namespaces ?? []}
-      {zoom}
-      width={map.state.traffic ? width - VISITOR_RATE_WIDTH : width}
-      {isObjects}
-      onsave={saveView}
+    <!-- The map's cards say the same. -->
+    <AppChips apps={isObjects ? apps : []} {colors} {emptyText} />
+  {:else}
+    <ReplayHeader
+      {journeys}
+      isReplay={picture.mode === 'replay'}
+      onsave={() => saveJourney(bridge, journeys, pictures, element)}
     />
-  </div>
+  {/if}
+
+  <ViewControls
+    namespaces={cluster.namespaces ?? []}
+    {zoom}
+    width={map.state.traffic ? width - VISITOR_CONTROLS_WIDTH : width}
+    {isObjects}
+    onsave={saveView}
+  />
+{/snippet}
+
+<div class="views" bind:clientWidth={width}>
+  {#if !isBand}
+    <div class="toolbar">
+      {#if !view.page}{@render controls()}{/if}
+      <ViewTabs />
+    </div>
+  {/if}
   <div class="middle">
-    <div class="picture" bind:this={element}>
+    <div id="stage-picture" class="picture" bind:this={element}>
       <div
         class="view"
         bind:clientWidth={null, inNextFrame((pixels) => (size.width = pixels))}
         bind:clientHeight={null, inNextFrame((pixels) => (size.height = pixels))}
       >
-        {#if size.width > 0 && size.height > 0}
-          {#if isObjects}
-            <ObjectsView {bridge} {colors} {size} {revision} {concerned} explainStale={!unavailable} bind:zoom />
-          {:else}
-            <MapView
-              map={map.state}
-              isLive={picture.mode === 'live' && !stage.scene}
-              {colors}
-              {dark}
-              {size}
-              bind:zoom
-            />
-          {/if}
-        {/if}
+        {#key view}<ViewGuard>
+            {#if view.page}<view.page.component {...view.page.props(context)} />
+            {:else if size.width > 0 && size.height > 0}
+              {#if isObjects}
+                <ObjectsView {bridge} {colors} {size} {revision} {concerned} explainStale={!unavailable} bind:zoom />
+              {:else}
+                <MapView
+                  map={map.state}
+                  isLive={picture.mode === 'live' && !stage.scene}
+                  {colors}
+                  {dark}
+                  {isBand}
+                  {size}
+                  bind:zoom
+                />
+              {/if}
+            {/if}
+          </ViewGuard>{/key}
       </div>
     </div>
-    {#if journeys.isOpen}<JourneyPanel {journeys} />{/if}
+    {#if isBand}<button type="button" class="ui-trigger unfold" onclick={unfold}>Show map</button>{/if}
   </div>
-  <RehearsalPanel />
-  {#if stage.scene}<RehearsalPlayer />
-  {:else if picture.mode !== 'past'}
-    <MapBar
-      {context}
-      {picture}
-      map={isObjects ? { ...map.state, overlays: [] } : map.state}
-      problem={map.problem}
-      {colors}
-      {width}
-    />
-  {/if}
+  {#if !isBand && !view.page}
+    <RehearsalPanel />
+    {#if stage.scene}<RehearsalPlayer />
+    {:else if picture.mode !== 'past'}
+      <MapBar
+        {context}
+        {picture}
+        map={isObjects ? { ...map.state, overlays: [] } : map.state}
+        problem={map.problem}
+        {colors}
+        {width}
+      />
+    {/if}{/if}
 </div>
 
 <style>
@@ -175,6 +205,12 @@
     gap: 4px;
     height: 32px;
     padding: 0 6px 0 8px;
+  }
+  .unfold {
+    flex: none;
+    align-self: center;
+    margin-right: 8px;
+    color: var(--accent);
   }
   .view-notice {
     overflow: hidden;

@@ -32,7 +32,7 @@
       aria-pressed={shown.includes(id)}
       onclick={() => ontoggle(id)}
     >
-      {#if Icon}<Icon size={13} />{:else}<i></i>{label}{/if}
+      {#if Icon}<Icon size={13} />{:else}{label}{/if}
     </button>
   {/each}
 </div>
@@ -41,7 +41,7 @@
   div {
     display: flex;
     flex: none;
-    gap: 3px;
+    gap: 4px;
     margin-right: 6px;
   }
   button {
@@ -49,7 +49,7 @@
     align-items: center;
     gap: 5px;
     height: 24px;
-    padding: 0 7px;
+    padding: 0 9px;
     border: 1px solid var(--hairline);
     border-radius: 12px;
     background: none;
@@ -60,18 +60,9 @@
   button:hover {
     color: var(--ink);
   }
-  i {
-    width: 8px;
-    height: 8px;
-    border: 1px solid;
-    border-radius: 2px;
-  }
   button[aria-pressed='true'] {
-    border-color: color-mix(in srgb, var(--accent) 45%, var(--hairline));
+    border-color: var(--accent);
     background: var(--accent-tint);
     color: var(--accent);
-  }
-  [aria-pressed='true'] i {
-    background: currentColor;
   }
 </style>

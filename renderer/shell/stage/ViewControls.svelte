@@ -2,6 +2,7 @@
   import Download from '@lucide/svelte/icons/download';
   import List from '@lucide/svelte/icons/list';
   import Network from '@lucide/svelte/icons/network';
+  import Route from '@lucide/svelte/icons/route';
   import Scan from '@lucide/svelte/icons/scan';
   import Shrink from '@lucide/svelte/icons/shrink';
   import SlidersHorizontal from '@lucide/svelte/icons/sliders-horizontal';
@@ -9,6 +10,9 @@
   import ZoomIn from '@lucide/svelte/icons/zoom-in';
   import ZoomOut from '@lucide/svelte/icons/zoom-out';
   import { Popover } from 'bits-ui';
+  import { DETAIL_NAMES } from '../../../app/contracts/lab/view.ts';
+  import { DETAILS } from '../../../app/shared/map/details.ts';
+  import { JOURNEY_PANEL } from '../../features/journey/journey.svelte.ts';
   import { isSystemNamespace } from '../../../app/shared/namespaces.ts';
   import { useControls } from '../../state/calm-start.ts';
   import { useSession } from '../../workspace/session.svelte.ts';
@@ -31,12 +35,9 @@
   const { stage } = $derived.by(useSession());
 
   const ALL = '*';
-  const hasRoomForLabels = $derived(width >= 420);
-  const hasRoomForZoom = $derived(width >= 1100);
+  const hasRoomForLabels = $derived(width >= 660);
   const hasChoice = $derived(namespaces.filter((name) => !isSystemNamespace(name)).length > 1);
-  const hasRoomForFilter = $derived(
-    width >= (hasChoice ? 900 : 1100) || (hasRoomForLabels && stage.namespace !== undefined),
-  );
+  const hasRoomForFilter = $derived((hasChoice && width >= 900) || (hasRoomForLabels && stage.namespace !== undefined));
   const hidesActiveFilter = $derived(!hasRoomForFilter && stage.namespace !== undefined);
   const options = $derived([
     { value: ALL, label: stage.showSystem ? 'All namespaces' : 'Your namespaces' },
@@ -44,6 +45,14 @@
       .toSorted((a, b) => Number(isSystemNamespace(a)) - Number(isSystemNamespace(b)) || a.localeCompare(b))
       .map((name) => ({ value: name, label: name })),
   ]);
+  /** The inspector covers it. */
+  const isJourneyShown = $derived(stage.panel === JOURNEY_PANEL && !isObjects && !stage.selection);
+
+  function toggleJourney(): void {
+    stage.panel = isJourneyShown ? undefined : JOURNEY_PANEL;
+    stage.tab = 'architecture';
+    stage.select(undefined);
+  }
 </script>
 
 {#snippet action(label: string, Icon: typeof X, onclick: () => void)}
@@ -73,12 +82,16 @@
 <div class="controls">
   {#if stage.focus.length > 0}{@render action('Clear highlight', X, () => stage.clearFocus())}{/if}
   {#if zoom?.isCutOff()}{@render action('Show all', Shrink, () => zoom.showAll())}{/if}
+  {#if shows('journey')}
+    <Button kind="quiet" title="Journey" pressed={isJourneyShown} onclick={toggleJourney}>
+      <Route size={13} />{#if hasRoomForLabels}Journey{/if}
+    </Button>
+  {/if}
   {#if shows('tools') || viewOptions.asList}{@render tools()}{/if}
 </div>
 
 {#snippet tools()}
   {#if hasRoomForFilter}{@render filter()}{/if}
-  {#if hasRoomForZoom}{@render zoomButtons()}{/if}
   {#if !isObjects}
     <Button
       kind="quiet"
@@ -89,9 +102,8 @@
     </Button>
   {/if}
   <Popover.Root>
-    <Popover.Trigger class="ui-trigger" aria-label="View options and legend">
+    <Popover.Trigger class="ui-trigger" title="View options and legend" aria-label="View options and legend">
       <SlidersHorizontal size={14} color={hidesActiveFilter ? 'var(--accent)' : 'currentColor'} />
-      {#if hasRoomForLabels}View{/if}
     </Popover.Trigger>
     <Popover.Portal>
       <Popover.Content
@@ -105,7 +117,7 @@
         <div class="options">
           <div class="controls">
             {#if !hasRoomForFilter}{@render filter()}{/if}
-            {#if !hasRoomForZoom}{@render zoomButtons()}{/if}
+            {@render zoomButtons()}
             <Button kind="quiet" title="Save as a picture" onclick={onsave}><Download size={14} /></Button>
           </div>
           <label>
@@ -114,6 +126,17 @@
           </label>
 
           <label><input type="checkbox" bind:checked={viewOptions.nameAllPods} /> Always show Pod names</label>
+          {#if !isObjects}
+            <fieldset>
+              <legend>Details</legend>
+              {#each DETAIL_NAMES as id (id)}
+                <label>
+                  <input type="checkbox" checked={stage.details.includes(id)} onchange={() => stage.toggleDetail(id)} />
+                  {DETAILS[id].label}
+                </label>
+              {/each}
+            </fieldset>
+          {/if}
           <Legend {isObjects} />
         </div>
       </Popover.Content>
@@ -136,6 +159,18 @@
     width: 340px;
     padding: 6px 10px 8px;
     font-size: var(--size-2);
+  }
+  fieldset {
+    display: grid;
+    grid-template-columns: 1fr 1fr;
+    margin: 8px 0 4px;
+    padding: 0;
+    border: 0;
+  }
+  legend {
+    padding: 0;
+    color: var(--muted);
+    font-weight: 600;
   }
   label {
     display: flex;

@@ -4,12 +4,12 @@ import type { JourneyState } from '../../features/journey/journey.svelte.ts';
 import type { PictureState } from '../../features/replay/picture.svelte.ts';
 import type { LayerName } from '../../../app/contracts/lab/view.ts';
 
-/** What the Architecture and Objects views share. */
+/** What the Map and Objects views share. */
 export interface DiagramContext {
   readonly app: Pick<AppState, 'bridge' | 'cluster' | 'trace' | 'dark'>;
   readonly journeys: JourneyState;
   readonly pictures: PictureState;
-  /** Outlives the views, so that apps keep their colours over a visit to the editor. */
+  /** Outlives the views, so that apps keep their colours over a visit to another view. */
   readonly savedColors: SavedColors;
   readonly overlays: readonly LayerName[];
   /** The kinds of component that Components draws. Undefined: all. */

@@ -4,7 +4,8 @@ import { speedsWith } from '../../features/timeline/speeds.ts';
 import type { AppState } from '../../state/app.svelte.ts';
 import { inGroup, type Command } from '../../state/commands.svelte.ts';
 import type { StageState } from '../../state/stage.svelte.ts';
-import type { LayerName } from '../../../app/contracts/lab/view.ts';
+import { DETAIL_NAMES, type LayerName } from '../../../app/contracts/lab/view.ts';
+import { DETAILS } from '../../../app/shared/map/details.ts';
 import { OVERLAYS } from '../../../app/shared/map/overlays/index.ts';
 import { VIEWS } from './views.ts';
 
@@ -18,14 +19,23 @@ export function stageCommands(
     ...VIEWS.map(({ id, label }) => ({
       id: `view.${id}`,
       title: `Show the ${label} tab`,
-      run: () => (stage.tab = id),
+      run: () => stage.show(id),
     })),
     ...OVERLAYS.map(({ id, label }) => ({
       id: `layer.${id}`,
       title: `Show or hide the ${label} overlay`,
       run() {
-        stage.tab = 'architecture';
+        stage.show('architecture');
         toggleOverlay(id);
+      },
+    })),
+    ...DETAIL_NAMES.map((id) => ({
+      id: `detail.${id}`,
+      title: `Show or hide on the map: ${DETAILS[id].label}`,
+      keywords: 'details',
+      run() {
+        stage.show('architecture');
+        stage.toggleDetail(id);
       },
     })),
     {
@@ -33,6 +43,7 @@ export function stageCommands(
       title: 'Show the Journey panel',
       run() {
         stage.show('architecture');
+        stage.select(undefined);
         stage.panel = JOURNEY_PANEL;
       },
     },
@@ -57,13 +68,18 @@ export function stageCommands(
 }
 
 /** For a cluster that has its own clock. */
-export function timeCommands(app: Pick<AppState, 'time' | 'setTime'>, lookBack: () => void): Command[] {
+export function timeCommands(
+  app: Pick<AppState, 'time' | 'setTime'>,
+  lookBack: () => void,
+  step: () => unknown,
+): Command[] {
   const changeSpeed = (by: 1 | -1): Promise<void> => {
     const speeds = speedsWith(app.time.speed);
     return app.setTime({ speed: speeds[speeds.indexOf(app.time.speed) + by] ?? app.time.speed });
   };
   return inGroup('Time', [
     { id: 'time.pause', title: 'Pause or resume time', run: () => app.setTime({ paused: !app.time.paused }) },
+    { id: 'time.step', title: 'Step while time is paused', enabled: () => app.time.paused, run: step },
     { id: 'time.faster', title: 'Speed time up', keywords: 'clock faster', run: () => changeSpeed(1) },
     { id: 'time.slower', title: 'Slow time down', keywords: 'clock speed', run: () => changeSpeed(-1) },
     { id: 'time.back', title: 'Go back in time', keywords: 'history snapshot rewind', run: lookBack },

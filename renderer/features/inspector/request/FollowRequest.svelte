@@ -22,7 +22,7 @@
   const from = $derived(sources.value?.find((source) => source === chosenSource) ?? sources.value?.[0]);
 
   const isDrawn = $derived(
-    stage.tab === 'architecture' && stage.overlays.includes('traffic') && stage.request === path,
+    !stage.isFolded && stage.tab === 'architecture' && stage.overlays.includes('traffic') && stage.request === path,
   );
 
   function draw(): void {

@@ -1,0 +1,54 @@
+<script lang="ts">
+  import { tick, untrack, type Snippet } from 'svelte';
+
+  /** The chapter or task, and under it the inspector or the Journey, so that neither takes room from the map. */
+  interface Props {
+    text: Snippet;
+    details: Snippet | undefined;
+    /** Without a task to keep in sight, the details have the whole pane. */
+    keepsText: boolean;
+  }
+  const { text, details, keepsText }: Props = $props();
+
+  const CARD_MARGIN = 8;
+  const hasDetails = $derived(details !== undefined);
+  let textPane = $state<HTMLElement>();
+
+  /** A step that the reader has not come to stays where it is: scrolling to it would start it. */
+  async function keepStepInSight(): Promise<void> {
+    const card = textPane?.querySelector<HTMLElement>('section[aria-current="step"]');
+    const scroller = card?.closest('.scroller');
+    if (!card || !scroller) return;
+    const top = card.offsetTop - CARD_MARGIN;
+    const bottom = card.offsetTop + card.offsetHeight + CARD_MARGIN;
+    if (top > scroller.scrollTop + scroller.clientHeight) return;
+    await tick();
+    scroller.scrollTop = Math.min(top, Math.max(scroller.scrollTop, bottom - scroller.clientHeight));
+  }
+
+  $effect.pre(() => {
+    if (hasDetails) void untrack(keepStepInSight);
+  });
+</script>
+
+<div class="pane-content text" tabindex="-1" hidden={hasDetails && !keepsText} bind:this={textPane}>
+  {@render text()}
+</div>
+{#if details}<div class="pane-content details" class:under-text={keepsText} tabindex="-1">{@render details()}</div>{/if}
+
+<style>
+  .text {
+    --share: 4;
+    overflow: hidden auto;
+  }
+  .details {
+    --share: 5;
+    --paper: var(--raised);
+    container: details / size;
+    background: var(--raised);
+  }
+  .under-text {
+    border-top: 1px solid var(--edge);
+    box-shadow: 0 -6px 12px -8px var(--backdrop);
+  }
+</style>
