@@ -66,6 +66,7 @@ export class PictureState {
   #wake: (() => void) | undefined;
   #queuesHops = false;
   #isNarrating = false;
+  #mayHaveMore = false;
   #requests = 0;
 
   constructor(bridge: Bridge, journeys: JourneyState, present: ClusterSnapshot) {
@@ -113,6 +114,7 @@ export class PictureState {
       if (showsHops) for (const index of newStops) this.#queue.add(index, frames[index]!, performance.now());
       else for (const beat of beats.filter(isNew)) this.#queue.addBeat(beat, performance.now());
     } else this.catchUp();
+    this.#mayHaveMore = true;
     if (!this.#isNarrating) void this.#playQueue();
   }
 
@@ -143,8 +145,10 @@ export class PictureState {
 
   async #playQueue(): Promise<void> {
     this.#isNarrating = true;
-    let hasMore = true;
-    while (hasMore) hasMore = await (this.#reading ? this.#tellSlowly(this.#reading) : this.#tellQuickly());
+    while (this.#mayHaveMore) {
+      this.#mayHaveMore = false;
+      if (await (this.#reading ? this.#tellSlowly(this.#reading) : this.#tellQuickly())) this.#mayHaveMore = true;
+    }
     this.#isNarrating = false;
     const { story, beat, cluster } = this.#live;
     if (story || beat || cluster !== this.#present) this.#live = { mode: 'live', cluster: this.#present };

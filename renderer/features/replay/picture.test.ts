@@ -96,9 +96,9 @@ test('a running command is acted out in its new beats', async () => {
 });
 
 async function chainStep() {
+  const { journeys, pictures } = await replayOf(JOURNEY);
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
-  const { journeys, pictures } = await replayOf(JOURNEY);
   pictures.wantsReadingPace = true;
   pictures.narrate();
   await vi.advanceTimersByTimeAsync(0);
