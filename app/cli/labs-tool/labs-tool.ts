@@ -184,7 +184,12 @@ function chapterJobs(names: readonly string[], flags: Flags): Job[] {
       continue;
     }
     if (flags.why) {
-      jobs.push({ title: `${id}: Why is right`, ground, ...inputs, run: (bench) => whyIsRight(loaded, bench) });
+      jobs.push({
+        title: `${id}: Why is right`,
+        ground,
+        ...inputs,
+        run: (bench) => whyIsRight(loaded, bench, flags.folder === undefined),
+      });
       continue;
     }
     const proofs = proofsOf(loaded, { isVirtual: kind === undefined, only, isInCourse: flags.folder === undefined });

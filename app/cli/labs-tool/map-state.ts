@@ -1,7 +1,7 @@
 // What the window would give the map at a step, read from a proof's cluster.
 import type { Step } from '../../contracts/lab/index.ts';
 import type { StepView } from '../../contracts/lab/view.ts';
-import { withOverlaysFor } from '../../shared/map/details.ts';
+import { namedRecords, withOverlaysFor } from '../../shared/map/details.ts';
 import type { MapState } from '../../shared/map/input.ts';
 import { componentsInQuestion, overlaysOf } from '../../shared/map/step-picture.ts';
 import { presentRecords } from '../../explain/objects/records.ts';
@@ -41,7 +41,7 @@ export async function mapStateAt(
     scope: SCOPE,
     subject,
     details,
-    records: await presentRecords(explanations.objects, SCOPE, subject),
+    records: await presentRecords(explanations.objects, SCOPE, namedRecords({ subject, details })),
     storage: storageChains(objects, SCOPE),
     traffic: asked.includes('traffic') ? await trafficView(explanations, target) : undefined,
   };

@@ -6,7 +6,7 @@ import { act } from '../../grading/faults/actions.ts';
 import type { LoadedChapter } from '../../course/index.ts';
 import { timeLimitOf } from '../../course/run/catch-up.ts';
 import type { Bench } from './bench.ts';
-import { subjectsExist } from './subject-proof.ts';
+import { solveWithPictures } from './picture-proof.ts';
 import { followsStandard } from './text-proofs.ts';
 import { whyIsRight } from './why-proof.ts';
 
@@ -45,7 +45,7 @@ async function* failsWhenFresh({ run }: Bench): AsyncIterable<string> {
 export const solutionPasses: Proof = async function* (loaded, bench) {
   const { chapter } = await bench.open(withoutDrills(loaded));
   yield* failsWhenFresh(bench);
-  for (const step of chapter.steps) yield* subjectsExist(step, bench, () => solve(step, bench));
+  for (const step of chapter.steps) yield* solveWithPictures(step, bench);
 };
 
 /** Five minutes pass before each step. It must not complete by itself, and its rules must still hold. */
@@ -179,7 +179,8 @@ export function proofsOf(loaded: LoadedChapter, { isVirtual, only, isInCourse }:
   if (only === undefined) {
     const isReadSlowly = followsStandard(loaded) && isVirtual;
     // Proving Why plays the whole solution, so it needs no pass of its own.
-    if (isReadSlowly && isInCourse) proofs['the solution passes, and Why is right'] = whyIsRight;
+    if (isReadSlowly && isInCourse)
+      proofs['the solution passes, and Why is right'] = (_, bench) => whyIsRight(loaded, bench, isInCourse);
     else proofs['a fresh cluster fails, the solution passes'] = solutionPasses;
     if (isReadSlowly) proofs['a fresh cluster fails, a slow reader passes'] = slowReaderPasses;
     else proofs['the solution passes again'] = solutionPasses;

@@ -2,8 +2,7 @@ import type { Fault } from '../../contracts/lab/index.ts';
 import { targetsOf } from '../../grading/faults/actions.ts';
 import type { LoadedChapter } from '../../course/index.ts';
 import type { Bench } from './bench.ts';
-import type { Proof } from './proofs.ts';
-import { subjectsExist } from './subject-proof.ts';
+import { solveWithPictures } from './picture-proof.ts';
 import type { Pod } from '../../contracts/k8s/index.ts';
 import { conditionOf } from '../../explain/objects/conditions.ts';
 import { isReady } from '../../explain/objects/pods.ts';
@@ -15,18 +14,18 @@ const SHOW_MS = 45_000;
 const RECOVER_MS = 330_000;
 
 /** Why leads to the component or object that each fault touches, and raises no false alarm on the solved chapter. */
-export const whyIsRight: Proof = async function* (loaded, bench) {
+export async function* whyIsRight(loaded: LoadedChapter, bench: Bench, isInCourse: boolean): AsyncIterable<string> {
   const { chapter } = loaded;
-  yield* play({ ...loaded, chapter: { ...chapter, drills: [] } }, bench);
+  yield* play({ ...loaded, chapter: { ...chapter, drills: [] } }, bench, isInCourse);
   const isQuiet = async (): Promise<boolean> => (await falseAlarms(bench)).length === 0;
   if (!(await bench.eventually(isQuiet, RECOVER_MS))) yield* await falseAlarms(bench);
   for (const drill of chapter.drills) {
     const drills = [{ ...drill, take: drill.pool.length, needs: [] }];
-    yield* play({ ...loaded, chapter: { ...chapter, steps: [], faults: [], drills } }, bench);
+    yield* play({ ...loaded, chapter: { ...chapter, steps: [], faults: [], drills } }, bench, isInCourse);
   }
-};
+}
 
-async function* play(loaded: LoadedChapter, bench: Bench): AsyncIterable<string> {
+async function* play(loaded: LoadedChapter, bench: Bench, isInCourse: boolean): AsyncIterable<string> {
   const { chapter } = await bench.open(loaded);
   const unnamed = new Set(chapter.faults);
   for (const step of chapter.steps) {
@@ -36,11 +35,8 @@ async function* play(loaded: LoadedChapter, bench: Bench): AsyncIterable<string>
       return active.every((fault) => !unnamed.has(fault));
     };
     await bench.eventually(areNamed, SHOW_MS);
-    yield* subjectsExist(step, bench, async () => {
-      // Some faults show only in what the learner does next.
-      await bench.play(step.solve, () => areNamed().then(bench.check));
-      if (!(await bench.completes(step))) throw new Error(`step ${step.id} is not done: ${bench.explain(step)}`);
-    });
+    // Some faults show only in what the learner does next.
+    yield* solveWithPictures(step, bench, { watch: () => areNamed().then(bench.check), isInCourse });
   }
   for (const { id, inject } of unnamed) yield `no root cause points at fault ${id}: ${JSON.stringify(inject)}`;
 }

@@ -138,7 +138,7 @@ export interface MachineView {
    * What runs there, static Pods excepted. Present only while the stored Pods may be wrong, because the kubelet cannot
    * report, and only if the provider can tell. A Pod that was deleted by force is listed here and nowhere else.
    */
-  readonly running?: readonly RunningPod[];
+  readonly running?: readonly RunningPod[] | undefined;
 }
 
 /** No packet passes between two groups of machines, in either direction. */

@@ -22,16 +22,18 @@ const LEASE_NAMESPACES = ['kube-system', 'kube-node-lease'];
 
 /**
  * What people have asked for, besides workloads, Services and claims.
- * @param named a step's subject: what it names as `KIND/NAME` is listed whoever made it
+ * @param named a step's subject: what it names as `KIND/NAME` or `KIND/*` is listed whoever made it
  */
 export function storedRecords(
   objects: readonly Stored<KubeObject>[],
   scope: Scope,
   named: readonly string[] = [],
 ): StoredRecord[] {
+  const isNamed = ({ kind, metadata }: Stored<KubeObject>): boolean =>
+    named.includes(`${kind}/${metadata.name}`) || named.includes(`${kind}/*`);
   return objects
     .filter(({ kind }) => !DRAWN_ELSEWHERE.has(kind))
-    .filter((object) => named.includes(`${object.kind}/${object.metadata.name}`) || wasAskedFor(object, scope))
+    .filter((object) => isNamed(object) || wasAskedFor(object, scope))
     .sort((a, b) => (ageKey(a) < ageKey(b) ? -1 : 1))
     .map((object) => ({
       ref: refOf(object),

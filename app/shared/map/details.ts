@@ -26,3 +26,8 @@ export function showsDetail({ details = [] }: Pick<MapState, 'details'>, detail:
 export function withOverlaysFor(details: readonly DetailName[], overlays: readonly LayerName[]): readonly LayerName[] {
   return [...new Set([...overlays, ...details.flatMap((detail) => DETAILS[detail].overlay ?? [])])];
 }
+
+/** The records to load whoever made them. */
+export function namedRecords({ subject = [], details }: Pick<MapState, 'subject' | 'details'>): string[] {
+  return [...subject, ...(showsDetail({ details }, 'classes') ? ['StorageClass/*'] : [])];
+}

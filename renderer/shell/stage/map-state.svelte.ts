@@ -1,5 +1,5 @@
 import { isWaiting } from '../../../app/shared/diagram/waits.ts';
-import { showsDetail } from '../../../app/shared/map/details.ts';
+import { namedRecords, showsDetail } from '../../../app/shared/map/details.ts';
 import type { MapState } from '../../../app/shared/map/input.ts';
 import type { Picture } from '../../features/replay/picture.svelte.ts';
 import { commands } from '../../state/commands.svelte.ts';
@@ -47,7 +47,7 @@ export function followMap(context: () => DiagramContext, shown: () => Picture, i
     // A command's first write shows at once.
     void command;
     return isDrawn() && isRunning
-      ? bridge.request('records:view', { ...scope, revision, named: [...stage.subject] })
+      ? bridge.request('records:view', { ...scope, revision, named: namedRecords(stage) })
       : undefined;
   }, REFRESH_MS.records);
 

@@ -22,4 +22,5 @@ export function maskOf(heldBack: HeldBack | undefined): (text: string) => string
   return (text) => (pattern ? text.replaceAll(pattern, BLANK) : text);
 }
 
-export const withoutNumbers = (text: string): string => text.replaceAll(/\d+/g, BLANK);
+/** "has 3" becomes "has ?". A count in words, as in "matches no Pod", goes as a whole. */
+export const withoutCount = (text: string): string => (/\d/.test(text) ? text.replaceAll(/\d+/g, BLANK) : BLANK);

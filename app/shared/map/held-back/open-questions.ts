@@ -1,19 +1,23 @@
 // What a chapter holds back at this point. The window and the proofs both go by this.
-import type { Block, ChapterView, HeldBack, StepView } from '../../../contracts/lab/view.ts';
+import type { Block, ChapterView, HeldBack, HeldTopic, StepView } from '../../../contracts/lab/view.ts';
 
 type Reading = Pick<ChapterView, 'blocks' | 'predictions'> & {
   readonly steps: readonly Pick<StepView, 'id' | 'state' | 'isActive' | 'heldBack'>[];
 };
 
+/** These show the last step's result, so they stay until the reader has gone on. */
+const HELD_ON_ARRIVAL: readonly HeldTopic[] = ['explanations', 'paths', 'inside'];
+
 /**
  * Undefined: nothing.
- * @param hasArrived the reader is at the current step. Until then, the result of the last one is still explained
+ * @param hasArrived the reader is at the current step
  */
 export function heldBackIn(chapter: Reading, hasArrived: boolean): HeldBack | undefined {
   const ofQuestion = chapter.steps.find(({ isActive }) => isActive)?.heldBack;
   const ofPredictions = openPredictions(chapter).flatMap(({ holdsBack = [] }) => holdsBack);
   const words = ofQuestion?.words ?? [];
-  const topics = [...((hasArrived && ofQuestion?.topics) || []), ...ofPredictions];
+  const due = ofQuestion?.topics.filter((topic) => hasArrived || !HELD_ON_ARRIVAL.includes(topic)) ?? [];
+  const topics = [...due, ...ofPredictions];
   return words.length + topics.length > 0 ? { words, topics } : undefined;
 }
 

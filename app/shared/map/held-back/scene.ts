@@ -1,8 +1,8 @@
 // Keeps an open question's answer out of the scene. It works on what goes in and what comes out, so no drawing knows of it.
-import type { WantedView } from '../../../contracts/explain/wanted.ts';
-import type { MapState, SceneInput } from '../input.ts';
+import type { SceneInput } from '../input.ts';
 import type { Item, Link } from '../item.ts';
-import { maskOf, withoutNumbers } from './mask.ts';
+import { maskOf } from './mask.ts';
+import { withoutTopics } from './topics.ts';
 
 interface Drawn {
   readonly items: readonly Item[];
@@ -14,26 +14,11 @@ export function holdingBack<Scene extends Drawn>(input: SceneInput, draw: (input
   if (!input.heldBack) return draw(input);
   const mask = maskOf(input.heldBack);
   // Text is measured as it will be shown, so neither a gap nor a shortened name betrays the answer.
-  const scene = draw({ ...withoutTopics(input), measure: (text, style) => input.measure(mask(text), style) });
+  const scene = draw({ ...input, ...withoutTopics(input), measure: (text, style) => input.measure(mask(text), style) });
   const masked = <Part extends Pick<Item, 'id' | 'label' | 'texts'>>(part: Part): Part => ({
     ...part,
     ...(part.label && { label: mask(part.label) }),
     ...(part.texts && { texts: part.texts.map((run) => ({ ...run, text: mask(run.text) })) }),
   });
   return { ...scene, items: scene.items.map(masked), links: scene.links.map(masked) };
-}
-
-function withoutTopics<State extends MapState>(state: State): State {
-  const { heldBack, overlays, cluster } = state;
-  const topics = heldBack?.topics ?? [];
-  return {
-    ...state,
-    ...(topics.includes('explanations') && { story: undefined, beat: undefined, happened: undefined }),
-    ...(topics.includes('paths') && { overlays: overlays.filter((overlay) => overlay !== 'traffic') }),
-    ...(topics.includes('counts') && { cluster: { ...cluster, wanted: cluster.wanted?.map(withoutCounts) } }),
-  };
-}
-
-function withoutCounts(card: WantedView): WantedView {
-  return { ...card, actual: withoutNumbers(card.actual), rows: [], note: undefined, staleStatus: undefined };
 }

@@ -1,0 +1,60 @@
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { parseChapter, type ChapterRun } from '../../course/index.ts';
+import { Bench } from './bench.ts';
+import { simulated } from './ground.ts';
+import { solveWithPictures } from './picture-proof.ts';
+
+let bench: Bench;
+beforeEach(() => (bench = new Bench({ tools: '', labCommand: '', runtime: '' }, simulated)).start());
+afterEach(() => bench.dispose());
+
+const HEAD = { apiVersion: 'lab/v1alpha1', kind: 'Chapter', id: 'a', title: 'A', minutes: 1, difficulty: 'beginner' };
+const TAINTED = {
+  kind: 'Node',
+  metadata: { name: 'worker-1' },
+  spec: { taints: [{ key: 'wet', effect: 'NoSchedule' }] },
+};
+const QUESTION = {
+  question: 'Which taint does worker-1 have?',
+  correctCel: "nodes.filter(n, n.metadata.name == 'worker-1')[0].spec.taints[0].key",
+};
+
+/** Each step asks the same question, after the one before it. */
+function open(...fields: object[]): Promise<ChapterRun> {
+  const steps = fields.map((own, index) => ({
+    id: `ask-${index}`,
+    needs: index > 0 ? [`ask-${index - 1}`] : [],
+    checks: [{ id: 'taint', answer: QUESTION }],
+    ...own,
+  }));
+  const matter = JSON.stringify({ ...HEAD, setup: [{ patch: TAINTED }], steps });
+  return bench.open(parseChapter(`---\n${matter}\n---\n`, `${bench.folder}/chapter`));
+}
+
+async function problemsOf(step: string, isInCourse = false): Promise<string> {
+  let problems = '';
+  for await (const problem of solveWithPictures(bench.run.step(step), bench, { isInCourse })) problems += problem;
+  return problems;
+}
+
+it('fails a step whose picture holds the answer, unless it holds that back or says why', async () => {
+  await open({}, { holdsBack: ['answer'] }, { whyAnswerShows: 'The task is to read the map.' });
+  expect(await problemsOf('ask-0')).toMatch(/the picture answers the question of step ask-0 with ".*wet/);
+  expect(await problemsOf('ask-1')).toBe('');
+  expect(await problemsOf('ask-2')).toBe('');
+});
+
+it('asks that of a chapter without these fields only if it is in the course', async () => {
+  await open({}, {});
+  expect(await problemsOf('ask-0')).toBe('');
+  expect(await problemsOf('ask-1', true)).toContain('the picture answers');
+});
+
+it("holds the cluster's answer back until the learner gives it or asks for the solution", async () => {
+  const run = await open({ holdsBack: ['answer'] }, { holdsBack: ['answer'] });
+  const heldBack = { words: ['wet'], topics: ['inside'] };
+  expect(run.view().steps[0]!.heldBack).toEqual(heldBack);
+  expect((await run.answer('ask-0', 'dry')).steps[0]!.heldBack).toEqual(heldBack);
+  expect((await run.answer('ask-0', 'wet')).steps.map((step) => step.heldBack)).toEqual([undefined, heldBack]);
+  expect(run.solution('ask-1').steps[1]!.heldBack).toBeUndefined();
+});

@@ -1,0 +1,58 @@
+// Proves that a step's picture draws its subject, and keeps the answer to its question.
+import type { Step } from '../../contracts/lab/index.ts';
+import { heldBackBy } from '../../course/run/held-answers.ts';
+import { buildGraph } from '../../explain/graph/graph.ts';
+import { rightAnswers } from '../../grading/checks/answer.ts';
+import { isNamedBy } from '../../shared/map/identity.ts';
+import type { Bench } from './bench.ts';
+import { givenAway } from './given-away.ts';
+import { mapStateAt, SCOPE } from './map-state.ts';
+import { pictureOfMap, pictureOfObjects, showsObjects, type Picture } from './picture.ts';
+
+interface Playing {
+  /** Called around each line of the solution. */
+  readonly watch?: () => Promise<unknown>;
+  readonly isInCourse?: boolean;
+}
+
+/** Plays a step's solution, and yields what is wrong with its pictures. @throws when the step does not complete */
+export async function* solveWithPictures(step: Step, bench: Bench, playing: Playing = {}): AsyncIterable<string> {
+  // Another cluster has other components, and looking would load it with watches.
+  const looks = bench.cluster.provider === 'sim';
+  // Other authors' chapters promise to keep their answers once they use these fields.
+  const keepsAnswers = playing.isInCourse || bench.run.chapter.steps.some((one) => one.holdsBack ?? one.whyAnswerShows);
+  const shownAnswers = async (): Promise<string[]> => (looks && keepsAnswers ? await answersIn(step, bench) : []);
+  const missingOf = async (entries: readonly string[] = [], shown = step): Promise<string[]> => {
+    if (!looks || entries.length === 0) return [];
+    const { items } = await pictureAt(shown, bench);
+    return entries.filter((entry) => !items.some((item) => isNamedBy([entry], item)));
+  };
+
+  const missingBefore = await missingOf(step.subject);
+  const shownBefore = await shownAnswers();
+  bench.tell(`${step.id}: the solution`);
+  await bench.play(step.solve, playing.watch);
+  for (const text of new Set([...shownBefore, ...(await shownAnswers())]))
+    yield `the picture answers the question of step ${step.id} with "${text}"; set holdsBack, or whyAnswerShows`;
+  if (!(await bench.completes(step))) throw new Error(`step ${step.id} is not done: ${bench.explain(step)}`);
+  const missingAfterwards = await missingOf(step.afterwards?.subject, { ...step, ...step.afterwards });
+  for (const entry of [...(await missingOf(missingBefore)), ...missingAfterwards])
+    yield `the subject ${entry} of step ${step.id} is not in the picture, before or after the solution`;
+}
+
+async function answersIn(step: Step, bench: Bench): Promise<string[]> {
+  const spec = step.checks.find(({ answer }) => answer)?.answer;
+  // The items of an order are no secret.
+  if (!spec || spec.kind === 'order' || step.whyAnswerShows) return [];
+  const answers = await rightAnswers(spec, bench.run.context(step)).catch(() => []);
+  return givenAway(await pictureAt(step, bench, answers), answers);
+}
+
+/** @param openAnswers the right answers, for the picture while the question is open */
+async function pictureAt(step: Step, bench: Bench, openAnswers?: readonly string[]): Promise<Picture> {
+  if (showsObjects(step, bench.run.chapter.steps)) {
+    const { objects } = await bench.explanations.why.investigation();
+    return pictureOfObjects(buildGraph(objects, SCOPE), step);
+  }
+  return pictureOfMap({ ...(await mapStateAt(step, bench)), heldBack: openAnswers && heldBackBy(step, openAnswers) });
+}
