@@ -31,6 +31,12 @@ test('visitors show a rollout, a request and a NetworkPolicy, and Objects agrees
 
   await terminal.type(`${holdFor(0)}; k rollout status deploy/web; k create ingress web --rule='/*=web:80'`);
   await terminal.shows('web created', SLOW.timeout);
+  // While its question is open, the map explains nothing.
+  const learner = new Learner(window);
+  await learner.isAt('history');
+  await learner.answer('history', '2');
+  await learner.isAt('bad-image');
+  await window.lead('Map');
   await press(/^Options: Visitors/);
   await page.getByRole('combobox', { name: /^Target/ }).click();
   await page.getByRole('option', { name: 'Ingress web' }).click(SLOW);
@@ -88,7 +94,7 @@ test('visitors show a rollout, a request and a NetworkPolicy, and Objects agrees
   expect(orrery.loggedErrors()).toEqual([]);
 });
 
-test('the learner’s own request is drawn, and stops at DNS until a policy allows that', async ({ orrery }, info) => {
+test('the learner’s own request is drawn once they have said where it stops', async ({ orrery }, info) => {
   const { window } = await orrery.start({}, 'doors-and-walls');
   const { page, terminal } = window;
   const learner = new Learner(window);
@@ -105,7 +111,9 @@ test('the learner’s own request is drawn, and stops at DNS until a policy allo
 
   await test.step('Objects keeps the subject of the step in view', async () => {
     await learner.step('not-resolved').scrollIntoViewIfNeeded();
-    await expect(page.getByRole('tab', { name: 'Objects', selected: true })).toBeVisible(SLOW);
+    await window.isLedBy('Terminal');
+    await window.lead('Map');
+    await page.getByRole('tab', { name: 'Objects' }).click();
     await terminal.type('k apply -f route.yaml');
     await expect(view.getByRole('button', { name: /^HTTPRoute web/ })).toBeInViewport({ ratio: 1, ...SLOW });
     await picture('objects');
@@ -116,21 +124,26 @@ test('the learner’s own request is drawn, and stops at DNS until a policy allo
   });
 
   await learner.step('deny').scrollIntoViewIfNeeded();
-  await expect(view).toContainText('CoreDNS Pods', SLOW);
-  await terminal.type(request);
-  await expect(view).toContainText('Pod client looked up web.shop and got HTTP 200', SLOW);
-  await picture('answered');
-
+  await window.isLedBy('Terminal');
   await terminal.type(`k apply -f deny.yaml; sleep 2; ${request}`);
-  await expect(view).toContainText('could not look up web.shop. A NetworkPolicy blocks its DNS lookup.', SLOW);
-  await picture('stopped-at-dns');
   await terminal.shows('bad address', SLOW.timeout);
+  await window.lead('Map');
+  await expect(view).toContainText('Your request failed.');
+  await expect(view).not.toContainText('DNS');
+  await picture('held-back');
+  await learner.press('finding the address', learner.step('deny'));
+  await expect(view).toContainText('could not look up web.shop. A NetworkPolicy blocks its DNS lookup.');
+  await picture('stopped-at-dns');
 
+  await learner.step('dns').scrollIntoViewIfNeeded();
   await terminal.type(`k apply -f dns.yaml; sleep 2; ${request}`);
+  await terminal.shows('timed out', SLOW.timeout);
+  await learner.press('connecting to web', learner.step('dns'));
+  await learner.isAt('matrix');
+  await window.lead('Map');
   await expect(view).toContainText('looked up web.shop, but its request failed', SLOW);
   await picture('through-the-opening');
   expect((await new AxeBuilder({ page }).setLegacyMode().include('#stage-view').analyze()).violations).toEqual([]);
-  await terminal.shows('timed out', SLOW.timeout);
   await learner.press('Show visitors');
   await expect(page.getByRole('switch', { name: 'Visitors' })).toBeChecked();
 });
