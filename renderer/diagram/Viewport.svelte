@@ -245,7 +245,7 @@
     inset: 0;
     overflow: clip;
     contain: strict;
-    background: var(--paper);
+    background: var(--view-ground, var(--paper));
     outline-offset: -2px;
     user-select: none;
   }

@@ -2,8 +2,10 @@ import { createSubscriber } from 'svelte/reactivity';
 import type { MeasureText, TextStyle } from '../../app/shared/diagram/geometry.ts';
 
 const FAMILY = '"Inter Variable", system-ui, sans-serif';
-/** The same as `.view-title`, `.view-name` and `.view-caption` in views.css. */
+/** The same as `.view-title` and its siblings in views.css. */
 const FONTS: Readonly<Record<TextStyle, string>> = {
+  heading: `600 13px ${FAMILY}`,
+  label: `600 11px ${FAMILY}`,
   title: `600 12px ${FAMILY}`,
   name: `500 12px ${FAMILY}`,
   caption: `400 11px ${FAMILY}`,

@@ -14,7 +14,7 @@ const storage = (stored = 'damaged') => ({
   setItem: (_: string, text: string) => void (stored = text),
 });
 
-test('workloads whose names want the same colour keep theirs after a restart', () => {
+test('workloads keep their colours after a restart', () => {
   const kept = storage();
   const created = ['web', 'shop', 'db', 'cache', 'api'];
   const session = new SavedColors(kept);

@@ -3,9 +3,10 @@ import { byPlaceOnNode, type DrawnPod, type OwnerColors } from '../../app/shared
 
 const KEY = 'workload-colors';
 const MAX_SAVED = 400;
-/** Olive, pink and brown are closest to the colours of health, so they come last. */
-const FIRST_COLORS = [0, 1, 2];
-const LAST_COLORS = [4, 3, 5];
+/** Olive, violet and brown are closest to other colours, so they come last. */
+const COLORS = [0, 2, 1, 4, 3, 5];
+/** Blue and teal are too alike for the two sides of a rollout, so one side is magenta. */
+const CONTRAST = 1;
 /** A new version avoids the colours of this many before it: a replay or the Traffic strip may still show them. */
 const RECENT_VERSIONS = 2;
 
@@ -47,13 +48,11 @@ export class SavedColors {
     return this.#saved;
   }
 
-  /** The colour that was saved for the workload, else the one that follows from its name, else the next. */
+  /** The colour that was saved for the workload, else the next that is free. */
   #freeColor(version: string, workload: string, taken: ReadonlySet<number>): number {
     const siblings = [...this.#saved].filter(([key]) => key !== version && key.startsWith(`${workload}#`));
     const recent = siblings.slice(0, RECENT_VERSIONS).map(([, color]) => color);
-    const preferred = [...workload].reduce((hash, letter) => (hash * 31 + letter.charCodeAt(0)) % 9_973, 0);
-    const byName = FIRST_COLORS.map((_, step) => FIRST_COLORS[(preferred + step) % FIRST_COLORS.length]!);
-    const candidates = [this.#saved.get(workload) ?? [], byName, LAST_COLORS].flat();
+    const candidates = [this.#saved.get(workload) ?? [], recent.length > 0 ? CONTRAST : [], COLORS].flat();
     const free = candidates.filter((color) => !taken.has(color));
     return [...free, ...candidates].find((color) => !recent.includes(color))!;
   }

@@ -7,9 +7,10 @@
   import Scene from './Scene.svelte';
 
   const SIZES: Readonly<Record<string, Size>> = {
-    narrow: { ...LAPTOP_VIEW, width: 477 },
+    narrow: { width: 600, height: 240 },
+    small: { width: 895, height: 323 },
     laptop: LAPTOP_VIEW,
-    desktop: { width: 1343, height: 537 },
+    desktop: { width: 1343, height: 614 },
   };
   const files = import.meta.glob<MapState>('./scenes/*.json', { eager: true, import: 'default' });
   const scenes = Object.entries(files).map(([file, map]) => ({

@@ -8,6 +8,7 @@
   import { textMeasurer } from '../diagram/measure-text.ts';
   import { SavedColors } from '../diagram/saved-colors.ts';
   import MapDrawing from '../features/map/MapDrawing.svelte';
+  import { legibilityProblems } from '../../app/shared/map/legibility.ts';
 
   const { name, map, size }: { name: string; map: MapState; size: Size } = $props();
 
@@ -20,6 +21,7 @@
 <figure>
   <figcaption>{name}</figcaption>
   <div style:zoom={scale}><MapDrawing {scene} {colors} /></div>
+  {#each legibilityProblems(scene) as problem (problem)}<p role="alert">{problem}</p>{/each}
 </figure>
 
 <style>

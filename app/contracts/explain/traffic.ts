@@ -31,6 +31,8 @@ export interface Station {
   /** Undefined outside the cluster. Empty for a Pod that has no node yet. */
   readonly node?: string | undefined;
   readonly title: string;
+  /** The Gateway or Ingress that a controller's Pod serves. */
+  readonly serves?: ObjectRef | undefined;
   readonly detail: string;
   readonly health: Health;
   /** What selecting it inspects: an object, or a component's id. */
@@ -64,8 +66,12 @@ export interface TrafficMap {
   readonly links: readonly TrafficLink[];
   /** The Service has session affinity. */
   readonly keepsClients?: boolean;
-  /** The Services whose endpoints answer. `note` is a share of the requests, or a fault. */
-  readonly services: readonly { readonly ref: ObjectRef; readonly note?: string | undefined }[];
+  /** The Services whose endpoints answer. `note` is a share of the requests, or a fault. A broken route is listed too. */
+  readonly services: readonly {
+    readonly ref: ObjectRef;
+    readonly note?: string | undefined;
+    readonly isBroken?: boolean;
+  }[];
 }
 
 /** Pods that were made from the same template. */

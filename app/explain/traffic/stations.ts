@@ -39,7 +39,7 @@ export const STATION_OF_DNS: Station = {
   id: DNS_STATION,
   role: 'dns',
   title: 'DNS',
-  detail: 'CoreDNS Pods',
+  detail: 'CoreDNS Pod',
   health: 'none',
 };
 
@@ -87,6 +87,7 @@ export function asProxy(station: Station, { rule }: Entry): Station {
   return {
     ...station,
     role: 'proxy',
+    serves: rule && refOf(rule.gateway ?? rule.owner),
     title: rule ? named(rule.gateway ?? rule.owner) : 'Ingress controller',
     detail: station.detail || (rule ? 'controller Pod' : 'no rule matches'),
     health: station.health === 'ready' ? 'none' : station.health,

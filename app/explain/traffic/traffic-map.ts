@@ -8,7 +8,7 @@ import {
 import { rulesStation } from './station-ids.ts';
 import type { Node, Pod, Service, Stored } from '../../contracts/k8s/index.ts';
 import { refOf } from '../objects/object-source.ts';
-import { isFinished } from '../objects/pods.ts';
+import { isFinished, isReady } from '../objects/pods.ts';
 import { hasLabels } from '../objects/selectors.ts';
 import { destinationOf, nodeAddress, nodeAt, placeOfPod } from '../request/hops.ts';
 import { backendEndpoints } from '../request/ingress-hops.ts';
@@ -130,7 +130,11 @@ class TrafficMapper {
   }
 
   #addDns(from: string, pod: Stored<Pod>): void {
-    this.#stations.set(DNS_STATION, STATION_OF_DNS);
+    const service = this.#context.objects.get<Service>({ kind: 'Service', namespace: 'kube-system', name: 'kube-dns' });
+    const hosts = this.#selectedPods(service).flatMap((server) => (isReady(server) && server.spec?.nodeName) || []);
+    // Any of them may answer. One on a worker is drawn.
+    const worker = runningWorkers(this.#context).find(({ metadata }) => hosts.includes(metadata.name));
+    this.#stations.set(DNS_STATION, { ...STATION_OF_DNS, node: worker?.metadata.name ?? hosts[0] });
     this.#links.push({ from, to: DNS_STATION, blocked: policyBlocksDns(pod, this.#context) && 'egress' });
   }
 
@@ -162,7 +166,9 @@ class TrafficMapper {
     const isOn = node !== undefined && !this.#offNodes.has(name);
     const steps = isOn ? this.#context.cluster.capability('network')?.explain(name, to) : undefined;
     const rule = steps?.find((step) => step.kind === 'rule');
-    const endpoints = steps ? (rule?.endpoints ?? []) : this.#endpoints();
+    // Where rules cannot be read, those that a stopped kube-proxy left behind are unknown.
+    const inferred = this.#context.stoppedComponents.has(`kube-proxy/${name}`) ? [] : this.#endpoints();
+    const endpoints = steps ? (rule?.endpoints ?? []) : inferred;
     this.#stations.set(rulesStation(name), stationOfRules(name, !steps || rule !== undefined, this.#context));
     const keepsSource = service?.spec?.externalTrafficPolicy === 'Local';
     const source = client ?? (keepsSource ? (this.#entry.address ?? '') : to.address);
@@ -240,6 +246,10 @@ class TrafficMapper {
     const backends = rule?.backends ?? [];
     const total = backends.reduce((sum, { weight }) => sum + weight, 0);
     return backends.map((backend) => {
+      const ports = this.#context.objects.get<Service>(backend.service)?.spec?.ports;
+      // The Service is sound if the route names one that does not exist, or a port that it lacks.
+      if (rule && !ports?.some(({ port, name }) => backend.port === port || backend.port === name))
+        return { ref: refOf(rule.owner), note: 'reaches no backend', isBroken: true };
       const isEmpty = backend.weight > 0 && backendEndpoints(backend, this.#context).length === 0;
       const share = backends.length > 1 ? `${Math.round((100 * backend.weight) / (total || 1))}%` : undefined;
       return { ref: backend.service, note: isEmpty ? 'no endpoints' : share };

@@ -8,7 +8,7 @@ export interface Size {
 }
 export interface Box extends Point, Size {}
 
-export type TextStyle = 'title' | 'name' | 'caption';
+export type TextStyle = 'heading' | 'title' | 'label' | 'name' | 'caption';
 /** The width of a text in pixels. */
 export type MeasureText = (text: string, style: TextStyle) => number;
 

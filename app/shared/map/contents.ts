@@ -5,16 +5,21 @@ import { drawnNodes, missingNodes, type DrawnNode } from '../diagram/nodes.ts';
 import { placeOf } from '../diagram/story.ts';
 import { subjectUids } from '../diagram/subject.ts';
 import { waitCaptions } from '../diagram/waits.ts';
-import { byPlaceOnNode, drawnPods, type DrawnPod } from '../diagram/workloads.ts';
+import { byPlaceOnNode, poweredOffNodes, type DrawnPod } from '../diagram/workloads.ts';
 import { isInScope } from '../namespaces.ts';
 import { itemIdOf } from './identity.ts';
 import type { MapState } from './input.ts';
+import { truePods, type TruePod } from './true-pods.ts';
 
 export interface Contents {
   readonly nodes: readonly DrawnNode[];
-  readonly pods: readonly DrawnPod[];
+  readonly pods: readonly TruePod[];
   /** Also those outside the scope. */
-  readonly allPods: readonly DrawnPod[];
+  readonly allPods: readonly TruePod[];
+  /** The machines without power. */
+  readonly off: ReadonlySet<string | undefined>;
+  /** By node. Empty if all are in one zone. */
+  readonly zones: ReadonlyMap<string, string>;
   readonly wanted: readonly WantedView[];
   /** The item ids of the objects that the hop or beat is about. */
   readonly told: ReadonlySet<string>;
@@ -27,9 +32,11 @@ export interface Contents {
 export function contentsOf(state: MapState): Contents {
   const { cluster, story, scope, subject = [], pinned = [] } = state;
   const told = new Set(toldObjects(state).map(itemIdOf));
-  const allPods = drawnPods(cluster);
-  const machines = drawnNodes(cluster);
-  // A system Pod that is only mentioned must not unfold a control plane node, which would move all the others.
+  const allPods = truePods(story ? { ...cluster, machines: [] } : cluster);
+  const zones = zonesOf(state);
+  const zoneOf = ({ name, role }: DrawnNode): string => (role === 'worker' && zones.get(name)) || '';
+  const machines = drawnNodes(cluster).toSorted((a, b) => zoneOf(a).localeCompare(zoneOf(b)));
+  // A system Pod that is only mentioned must not take the room of the control plane's components.
   const isToldOfWorker = ({ id, node }: DrawnPod): boolean =>
     told.has(id) && machines.every(({ name, role }) => name !== node || role === 'worker');
   const pods = allPods
@@ -54,6 +61,8 @@ export function contentsOf(state: MapState): Contents {
     nodes: [...machines, ...missingNodes(machines, pods)],
     pods,
     allPods,
+    off: poweredOffNodes(cluster.parts),
+    zones,
     wanted,
     told,
     featured: new Set([...wanted, ...pods].map(({ uid }) => uid).filter((uid) => ofSubject.has(uid))),
@@ -64,4 +73,9 @@ export function contentsOf(state: MapState): Contents {
 function toldObjects({ beat, story }: MapState): readonly ObjectRef[] {
   if (beat) return [beat.cause, ...beat.effects].filter((one) => typeof one !== 'string');
   return story?.frames[story.index]?.objects ?? [];
+}
+
+function zonesOf({ cluster: { nodes, machines = [] } }: MapState): Map<string, string> {
+  const zones = new Map([...nodes, ...machines].flatMap(({ name, zone }) => (zone ? [[name, zone] as const] : [])));
+  return new Set(zones.values()).size > 1 ? zones : new Map();
 }

@@ -16,19 +16,42 @@ export interface TextRun extends Box {
 /** A small drawing. Its box is relative to its item. */
 export interface Glyph extends Box {
   readonly kind:
-    'container' | 'slot' | 'share' | 'level' | 'disk' | 'people' | 'rules' | 'fork' | 'power' | 'pulse' | 'health';
-  readonly state?: Health | 'missing' | undefined;
+    | 'pod'
+    | 'container'
+    | 'slot'
+    | 'sphere'
+    | 'planet'
+    | 'disk'
+    | 'wall'
+    | 'rules'
+    | 'people'
+    | 'fork'
+    | 'names'
+    | 'machine'
+    | 'power'
+    | 'pulse'
+    | 'health'
+    | 'track'
+    | 'share';
+  readonly state?: Item['state'];
   readonly version?: string | undefined;
+  /** The directions in which a wall lets something pass. */
+  readonly openings?: readonly ('in' | 'out')[];
 }
 
-/** A `frame` or `wall` lies around other items. No two others overlap. */
-export type Shape = 'frame' | 'wall' | 'tag' | 'label' | 'card' | 'pod' | 'cell' | 'component' | 'station' | 'gauge';
+/** A `frame`, `zone` or `wall` lies around other items. No two others overlap. */
+export type Shape =
+  'frame' | 'zone' | 'wall' | 'tag' | 'label' | 'card' | 'pod' | 'cell' | 'component' | 'station' | 'gauge';
 
 export interface Item {
   /** The same in every scene: a component's id, `pod/NAMESPACE/NAME`, `node/NAME` or an object's key. */
   readonly id: string;
   readonly shape: Shape;
   readonly box: Box;
+  /** The part that lines touch, relative to the box. */
+  readonly figure?: Box;
+  /** What a link calls it, if not by its target. */
+  readonly name?: string;
   /** All that it says, for screen readers, tooltips and the list. Decoration has none. */
   readonly label?: string | undefined;
   /** The heading under which the list shows it. */
@@ -48,6 +71,8 @@ export interface Item {
   readonly version?: string | undefined;
   readonly emphasis?: Emphasis | undefined;
   readonly isStandIn?: boolean;
+  /** Of a machine without power. */
+  readonly isOff?: boolean;
   /** Where it comes from when it appears. */
   readonly origin?: Point | undefined;
 }
@@ -56,10 +81,20 @@ export type Emphasis = 'acting' | 'involved' | 'subject' | 'receded';
 
 export interface Link {
   readonly id: string;
+  /** The ids of the items at its ends. */
+  readonly from: string;
+  readonly to: string;
+  /** What stands between their names in a sentence: `sends requests to`. */
+  readonly verb: string;
+  /** That sentence, for screen readers and the list. A finished scene has it. */
+  readonly label?: string;
   readonly points: readonly Point[];
+  /** Where a network cut is marked. */
+  readonly cutAt?: Point | undefined;
   /** `wire`: a connection at rest. `cut`: one end is down. `ghost`: it has not happened, or is only a reference. */
   readonly state: 'wire' | 'cut' | 'idle' | 'used' | 'told' | 'ghost' | 'failed';
   readonly hue?: string | undefined;
+  readonly start?: 'bar';
   readonly end?: 'arrow' | 'cross' | 'bar' | undefined;
 }
 
@@ -68,12 +103,15 @@ export interface Trip {
   readonly seq: number;
   readonly points: readonly Point[];
   readonly fails: boolean;
+  /** Of the Pod that answers. */
+  readonly version?: string | undefined;
 }
 
 export const PLACES = {
   asked: 'What you asked for',
   controlPlane: 'Control plane',
   waiting: 'Pods without a node',
+  message: 'This hop',
   outside: 'Outside the nodes',
   node: (name: string): string => `Node ${name}`,
 } as const;

@@ -1,33 +1,62 @@
 // Lines run between the rows of Pods, never through one.
-import { bottom, center, right, sharedArea, type Box, type Point } from '../diagram/geometry.ts';
+import { bottom, center, clamp, right, sharedArea, type Box, type Point } from '../diagram/geometry.ts';
 import { kindOf } from '../diagram/parts.ts';
 import { itemIdOf } from './identity.ts';
+import { isUpright } from './layout/grid.ts';
+import type { Layout } from './layout/layout.ts';
 import type { Sheet } from './sheet.ts';
+
+/** A line keeps out of the box, except to touch its figure. */
+export interface Anchor extends Box {
+  readonly figure?: Box;
+}
 
 /** Above a box, in the gap to the row before. */
 const CHANNEL = 4;
 
+export const channelAbove = (box: Box): number => box.y - (box.height >= 112 ? 10 : isUpright(box) ? 7 : CHANNEL);
+
 /** From an upright line at `x` to a box: straight if nothing is in the way, else over the top of its row. */
-export function approach(sheet: Sheet, x: number, box: Box): Point[] {
-  const isFromLeft = x < box.x;
-  const side = isFromLeft ? box.x : right(box);
-  const y = Math.round(center(box).y);
+export function approach(sheet: Sheet, x: number, anchor: Anchor): Point[] {
+  const { figure = anchor } = anchor;
+  const sideOf = (box: Box): number => (x < anchor.x ? box.x : right(box));
+  const side = sideOf(anchor);
+  const y = Math.round(center(figure).y);
   const between = { x: Math.min(x, side) + 1, y: y - 1, width: Math.abs(side - x) - 2, height: 2 };
   // A line from a card passes under the API server, as every change does.
-  if (box.x < sheet.layout.lane.x || sheet.isFree(between))
-    return [
-      { x, y },
-      { x: side, y },
-    ];
-  const tile = [...sheet.layout.nodes.values()].find((node) => node.form === 'tile' && sharedArea(node.box, box) > 0);
-  if (tile) return fromBelow(x, tile.box, box);
-  const inset = Math.min(11, box.width / 2);
-  const dropX = isFromLeft ? side + inset : side - inset;
+  if (anchor.x >= sheet.layout.lane.x && !sheet.isFree(between)) return fromAbove(sheet, x, anchor);
+  const isTextInTheWay = Math.abs(sideOf(figure) - side) > anchor.width / 2;
   return [
-    { x, y: box.y - CHANNEL },
-    { x: dropX, y: box.y - CHANNEL },
-    { x: dropX, y: box.y + Math.min(8, box.height / 5) },
+    { x, y },
+    { x: isTextInTheWay ? side : sideOf(figure), y },
   ];
+}
+
+/** Along the top of a box's row, and down onto its figure. */
+export function fromAbove(sheet: Sheet, x: number, anchor: Anchor): Point[] {
+  const tile = [...sheet.layout.nodes.values()].find(({ form, box }) => form === 'tile' && sharedArea(box, anchor) > 0);
+  if (tile) return fromBelow(x, tile.box, anchor);
+  const { figure = anchor } = anchor;
+  const y = channelAbove(anchor);
+  return [
+    { x, y },
+    { x: center(figure).x, y },
+    { x: center(figure).x, y: figure.y + 1 },
+  ];
+}
+
+/** Across the lane to the API server's bar, which it meets as near to `entryY` as the bar reaches. */
+export function toApiServer({ apiServer, lane }: Layout, from: Point, entryY = from.y): Point[] {
+  const y = clamp(entryY, apiServer.y + 10, bottom(apiServer) - 10);
+  const x = from.x > lane.x ? right(lane) - 6 : lane.x + 8;
+  const bend =
+    y === from.y
+      ? []
+      : [
+          { x, y: from.y },
+          { x, y },
+        ];
+  return [from, ...bend, { x: right(apiServer), y }];
 }
 
 /** Tiles stand side by side, so a line passes under their row and crosses no other node. */
@@ -42,7 +71,7 @@ function fromBelow(x: number, tile: Box, box: Box): Point[] {
 }
 
 /** From one box to another, by way of an upright line at `x`. */
-export function routeVia(sheet: Sheet, from: Box, x: number, to: Box): Point[] {
+export function routeVia(sheet: Sheet, from: Anchor, x: number, to: Anchor): Point[] {
   return [...approach(sheet, x, from).toReversed(), ...approach(sheet, x, to)];
 }
 

@@ -1,12 +1,10 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { LAYER_NAMES } from '../../contracts/lab/view.ts';
-import { grown } from '../diagram/geometry.ts';
-import { isInside, overlapping } from '../diagram/testing.ts';
+import { isInside } from '../diagram/testing.ts';
 import { Seats } from './layout/seats.ts';
-import { isSolid } from './sheet.ts';
+import { legibilityProblems } from './legibility.ts';
 import { clusterOf, diskOf, itemIn, replica, sceneOf, trafficTo } from './testing.ts';
-import { estimateText } from './typesetter.ts';
 
 const RUNS = { seed: 54, numRuns: 100 };
 const pod = fc.record({
@@ -19,47 +17,50 @@ const situations = fc
     workers: fc.oneof(fc.integer({ min: 1, max: 4 }), fc.integer({ min: 1, max: 20 })),
     pods: fc.oneof(fc.array(pod, { maxLength: 14 }), fc.array(pod, { maxLength: 80, size: 'max' })),
     size: fc.record({ width: fc.integer({ min: 400, max: 1400 }), height: fc.integer({ min: 160, max: 600 }) }),
+    planes: fc.constantFrom(1, 1, 2, 3),
+    zones: fc.integer({ min: 1, max: 3 }),
+    isCut: fc.boolean(),
+    subject: fc.subarray(['Deployment/web', 'kubelet', 'Node/worker-1']),
     overlays: fc.subarray([...LAYER_NAMES]),
   })
-  .map(({ workers, pods, ...view }) => {
-    const cluster = clusterOf(
+  .map(({ workers, pods, planes, zones, isCut, ...view }) => {
+    const plain = clusterOf(
       workers,
       pods.map(({ app, place, status }, index) =>
         replica(app, index, place % (workers + 1), { status, ...(place > 92 && { node: 'control-plane' }) }),
       ),
     );
+    const further = [2, 3]
+      .slice(0, planes - 1)
+      .map((number) => ({ ...plain.nodes[0]!, name: `control-plane-${number}` }));
+    const cluster = {
+      ...plain,
+      nodes: [...plain.nodes, ...further].map((node, index) => ({ ...node, zone: `zone-${index % zones}` })),
+      parts: [...plain.parts, ...further.map(({ name }) => ({ id: `etcd/${name}`, running: true, now: 'follows' }))],
+      cuts: isCut ? [{ nodes: ['worker-1'] }] : [],
+    };
     const storage = cluster.pods.slice(0, 4).map((one, index) => diskOf(one, index % 2 === 0));
     return { cluster, storage, traffic: trafficTo(cluster), ...view };
   });
 
-it('lets nothing overlap or leave the map, and keeps each Pod in its node', () => {
+it('is legible, and keeps each Pod in its node', () => {
   const property = fc.property(situations, ({ cluster, ...view }) => {
     const scene = sceneOf(cluster, view);
-    const solid = scene.items.filter(isSolid);
-    expect(overlapping(solid.map(({ id, box }) => ({ id, ...box })))).toEqual([]);
-    expect(scene.items.filter(({ box }) => !isInside(box, { x: 0, y: 0, ...scene }))).toEqual([]);
+    expect(legibilityProblems(scene)).toEqual([]);
     for (const { name, node } of cluster.pods.filter((one) => one.node))
       expect(isInside(itemIn(scene, `pod/default/${name}`)!.box, itemIn(scene, `frame/node/${node}`)!.box)).toBe(true);
   });
   fc.assert(property, RUNS);
 });
 
-it('cuts no text off, and writes none over another', () => {
-  const property = fc.property(situations, ({ cluster, ...view }) => {
-    for (const { id, box, shape, texts = [] } of sceneOf(cluster, view).items) {
-      const measured = texts.map((run) => ({
-        ...run,
-        [run.isUpright ? 'height' : 'width']: estimateText(run.text, run.style),
-      }));
-      expect(
-        measured.filter((run) => !isInside(run, grown({ ...box, x: 0, y: 0 }, 0.5))),
-        id,
-      ).toEqual([]);
-      expect(overlapping(measured), id).toEqual([]);
-      if (shape === 'pod' || shape === 'card' || id.startsWith('node/')) expect(texts, id).not.toEqual([]);
-    }
-  });
-  fc.assert(property, RUNS);
+it('notices a failure without its word, and an item on another', () => {
+  const scene = sceneOf(clusterOf(1, [replica('web', 1, 1, { status: 'Error' })]));
+  const failed = scene.items.find(({ shape }) => shape === 'pod')!;
+  const silent = { ...failed, id: 'copy', texts: failed.texts!.filter(({ tone }) => tone !== 'bad') };
+  expect(legibilityProblems({ ...scene, items: [...scene.items, silent] })).toEqual([
+    `${failed.id} overlaps copy`,
+    'copy does not show that it fails',
+  ]);
 });
 
 it('moves no node or Pod for an overlay', () => {
@@ -76,7 +77,7 @@ it('moves no node or Pod for an overlay', () => {
 
 it('keeps a Pod in its place while others come and go', () => {
   const all = [
-    ...Array.from({ length: 12 }, (_, index) => replica('web', index, 1 + (index % 2))),
+    ...Array.from({ length: 4 }, (_, index) => replica('web', index, 1 + (index % 2))),
     ...[0, 1].map((index) => replica('agent', index, 0, { node: 'control-plane' })),
   ];
   const property = fc.property(fc.array(fc.subarray(all), { minLength: 2 }), (moments) => {

@@ -2,10 +2,12 @@ import { describe, expect, it } from 'vitest';
 import type { TrafficView, Visit } from '../../contracts/explain/traffic.ts';
 import { bottom, right } from '../diagram/geometry.ts';
 import { isInside } from '../diagram/testing.ts';
-import { LAPTOP_VIEW } from './layout/layout.ts';
+import { LAPTOP_VIEW, scaleFor } from './layout/layout.ts';
 import { Seats } from './layout/seats.ts';
 import { openedBy } from './opened.ts';
 import { clusterOf, diskOf, itemIn, replica, sceneOf, trafficTo, wordsOf } from './testing.ts';
+import type { SceneInput } from './input.ts';
+import { LAYER_NAMES } from '../../contracts/lab/view.ts';
 
 const web = replica('web', 1, 1);
 const db = replica('db', 2, 2);
@@ -22,7 +24,7 @@ it('has control on the left and visitors on the right, and keeps the cards in et
   );
   for (const [index, box] of boxes.slice(1).entries()) expect(box.x).toBeGreaterThan(right(boxes[index]!));
   expect(isInside(boxes[0]!, itemIn(scene, 'frame/etcd')!.box)).toBe(true);
-  expect(wordsOf(itemIn(scene, WEB))).toBe('web xxxx1 Pod nginx:1.27');
+  expect(wordsOf(itemIn(scene, WEB))).toBe('web xxxx1 nginx:1.27');
 });
 
 it('draws only the components that have been taught', () => {
@@ -50,9 +52,10 @@ it('leads a beat from its cause to its effect', () => {
     effects: [{ kind: 'Pod', namespace: 'default', name: web.name }],
     failed: false,
   };
-  const scene = sceneOf(cluster, { beat });
-  const { points } = scene.links.find(({ state }) => state === 'told')!;
-  expect([points[0]!.x, points.at(-1)!.x]).toEqual([right(itemIn(scene, CARD)!.box), itemIn(scene, WEB)!.box.x]);
+  const told = (overlays: SceneInput['overlays']) =>
+    sceneOf(cluster, { beat, overlays }).links.find(({ state }) => state === 'told');
+  expect(told([])).toMatchObject({ from: 'controller', to: WEB, label: `A controller acts on Pod ${web.name}` });
+  expect(told(['components'])).toMatchObject({ from: CARD, to: WEB });
 });
 
 it.each([
@@ -85,10 +88,15 @@ it('gives Pods their names back after a large app has shrunk', () => {
   expect(sceneOf(clusterOf(2, pods.slice(-3)), { seats }).items.filter(({ shape }) => shape === 'pod')).toHaveLength(3);
 });
 
-it('draws a folder under its Pod, and a network disk outside the nodes', () => {
+it("draws a folder behind its Pod's claim, and a network disk outside the nodes", () => {
   const scene = sceneOf(cluster, { overlays: ['storage'], storage: [diskOf(web), diskOf(db, false)] });
-  const pod = itemIn(scene, WEB)!.box;
-  expect(itemIn(scene, `PersistentVolume//pvc-${web.name}`)!.box).toMatchObject({ x: pod.x, y: bottom(pod) + 7 });
+  expect(
+    isInside(itemIn(scene, `PersistentVolume//pvc-${web.name}`)!.box, itemIn(scene, 'frame/node/worker-1')!.box),
+  ).toBe(true);
+  expect(scene.links.filter(({ id }) => id.includes(WEB)).map(({ label }) => label)).toEqual([
+    `Pod ${web.name} mounts PersistentVolumeClaim data-${web.name}`,
+    `PersistentVolumeClaim data-${web.name} is bound to PersistentVolume pvc-${web.name}`,
+  ]);
   expect(isInside(itemIn(scene, `PersistentVolume//pvc-${db.name}`)!.box, scene.layout.outside)).toBe(true);
 });
 
@@ -137,7 +145,7 @@ describe('Traffic', () => {
 });
 
 it.each([
-  ['an adopted Pod', { name: 'web-original' }, 'web-original Pod'],
+  ['an adopted Pod', { name: 'web-original' }, 'web-original'],
   ["a CronJob's Pod", { name: 'tick-29974266-x7q2k', workload: 'Job/tick-29974266' }, 'tick x7q2k'],
 ])('names %s as the learner would', (_, pod, words) => {
   expect(wordsOf(itemIn(sceneOf(clusterOf(2, [{ ...web, ...pod }])), `pod/default/${pod.name}`))).toContain(words);
@@ -150,11 +158,49 @@ it('tells Pods of one name apart by their namespace', () => {
 
 it('says on a context what it cannot know, and offers no power button there', () => {
   const scene = sceneOf({ ...cluster, provider: 'context', parts: [] }, { overlays: ['components'] });
-  expect(wordsOf(itemIn(scene, 'cloud-controller-manager'))).toBe('cloud state unknown');
+  expect(wordsOf(itemIn(scene, 'cloud-controller-manager'))).toBe('cloud-controller-manager state unknown');
   expect(itemIn(scene, 'power/worker-1')).toBeUndefined();
 });
 
 it("keeps the workloads' cards when an overlay brings more than fit", () => {
   const storage = spread(9, 2).map((pod) => diskOf(pod, true));
   expect(itemIn(sceneOf(cluster, { overlays: ['components', 'storage'], storage }), CARD)).toBeDefined();
+});
+
+it.each([0, 2])('draws the control plane once, as its machine, beside %i workers', (workers) => {
+  const scene = sceneOf(clusterOf(workers, []), { overlays: ['components'] });
+  const machine = itemIn(scene, 'frame/node/control-plane')!.box;
+  for (const id of ['etcd', 'kube-apiserver', 'kube-scheduler', 'kubelet/control-plane'])
+    expect(isInside(itemIn(scene, id)!.box, machine), id).toBe(true);
+  expect(itemIn(scene, 'frame/control-plane')).toBeUndefined();
+});
+
+it.each([1, 2, 3, 4])('names each of twelve Pods on %i workers, with every overlay on', (workers) => {
+  const pods = Array.from({ length: 12 }, (_, index) => replica('frontend', index, 1 + (index % workers)));
+  const full = clusterOf(workers, pods);
+  const scene = sceneOf(full, { overlays: LAYER_NAMES, traffic: trafficTo(full) });
+  for (const { name } of pods)
+    expect(wordsOf(itemIn(scene, `pod/default/${name}`))).toContain(`frontend ${name.slice(-5)}`);
+});
+
+it.each([2, 4, 6, 8, 12])('resizes none of %i Pods for a rollout, and names the versions', (count) => {
+  const seats = new Seats();
+  const old = spread(count, 2);
+  const surge = [50, 51].map((number) => replica('web', number, 1, { version: 'new', image: 'nginx:1.28' }));
+  const before = sceneOf(clusterOf(2, old), { seats });
+  const during = sceneOf(clusterOf(2, [...old, ...surge]), { seats, overlays: ['resources'] });
+  expect(during.layout.grid).toEqual(before.layout.grid);
+  expect(wordsOf(itemIn(during, `pod/default/${surge[0]!.name}`))).toContain('1.28');
+});
+
+it('shows more cards in a large window, and not only larger ones', () => {
+  const many = clusterOf(
+    2,
+    Array.from({ length: 30 }, (_, index) => replica(`app${index}`, index, 1)),
+  );
+  const [onLaptop, onDesktop] = [LAPTOP_VIEW, { width: 1343, height: 614 }].map((view) => {
+    const size = { width: view.width / scaleFor(view), height: view.height / scaleFor(view) };
+    return sceneOf(many, { size }).items.filter(({ shape }) => shape === 'card').length;
+  });
+  expect(onDesktop).toBeGreaterThan(onLaptop! + 3);
 });

@@ -16,6 +16,8 @@ import { drawHop } from './replay/hop.ts';
 import { drawVerdicts } from './replay/verdicts.ts';
 import { Sheet } from './sheet.ts';
 import { placeTags } from './tags.ts';
+import { spokenName } from '../diagram/parts.ts';
+import { drawZones } from './base/zones.ts';
 
 /** Everything that the map draws. It holds no DOM and no clock. */
 export interface MapScene extends Size {
@@ -43,6 +45,7 @@ function drawScene(input: SceneInput): MapScene {
   drawControlPlane(sheet);
   drawCards(sheet);
   drawNodes(sheet);
+  drawZones(sheet);
   drawPods(sheet);
   for (const overlay of overlays) overlay.connect?.(sheet);
   drawEndpoints(sheet);
@@ -50,7 +53,7 @@ function drawScene(input: SceneInput): MapScene {
   placeTags(sheet);
   const items = [...sheet.items.values()].map((item) => ({ ...item, emphasis: emphasisOf(item, sheet) }));
   const { width, height } = layout;
-  return { width, height, layout, items, links: [...sheet.links.values()], wires: sheet.wires, trips: sheet.trips };
+  return { width, height, layout, items, links: spokenLinks(sheet), wires: sheet.wires, trips: sheet.trips };
 }
 
 /** What is being told comes before what the step is about. */
@@ -60,4 +63,15 @@ function emphasisOf(item: Item, { emphasis, contents, input }: Sheet): Emphasis 
   if (input.story && item.shape === 'component') return 'receded';
   // An outline would make a component that is not there look present.
   return !item.does && item.state !== 'missing' && isNamedBy(input.subject ?? [], item) ? 'subject' : item.emphasis;
+}
+
+function spokenLinks({ links, items }: Sheet): Link[] {
+  const nameOf = (id: string): string => {
+    const { name, target = id } = items.get(id) ?? {};
+    return name ?? (typeof target === 'string' ? spokenName(target) : `${target.kind} ${target.name}`);
+  };
+  return [...links.values()].map((link) => ({
+    ...link,
+    label: `${nameOf(link.from)} ${link.verb} ${nameOf(link.to)}`,
+  }));
 }

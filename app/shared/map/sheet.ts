@@ -1,4 +1,4 @@
-import { right, sharedArea, type Box, type Point } from '../diagram/geometry.ts';
+import { bottom, right, sharedArea, type Box, type Point } from '../diagram/geometry.ts';
 import type { Card } from './base/card.ts';
 import type { Contents } from './contents.ts';
 import { API_SERVER } from './identity.ts';
@@ -6,12 +6,14 @@ import type { SceneInput } from './input.ts';
 import type { Emphasis, Item, Link, Trip } from './item.ts';
 import type { Layout } from './layout/layout.ts';
 import type { Tag } from './tags.ts';
-import { strong, Typesetter, type Caption } from './typesetter.ts';
+import { heading, Typesetter, type Caption } from './typesetter.ts';
+import { arrangeSeat, isNamed } from './layout/grid.ts';
+import type { Anchor } from './routes.ts';
 
 /** Padding, and a mark for the node's state. */
 const NAME_CHROME = 28;
 
-export const isSolid = ({ shape }: Item): boolean => shape !== 'frame' && shape !== 'wall';
+export const isSolid = ({ shape }: Item): boolean => shape !== 'frame' && shape !== 'zone' && shape !== 'wall';
 
 /** A scene while it is drawn. Overlays and the replay add to it, and cannot change its layout. */
 export class Sheet {
@@ -31,7 +33,12 @@ export class Sheet {
   /** Placed last, wherever there is room. */
   readonly tags: Tag[] = [];
   readonly trips: Trip[] = [];
-  cardArea: Box;
+  /** The Pods that stand inside a wall, and so are drawn smaller. */
+  readonly walled = new Set<string>();
+  /** The room of etcd and its cards. */
+  store: Box;
+  /** Lines cross the workers' headers. */
+  hasTrunk = false;
   readonly #headers = new Map<string, Box>();
 
   constructor(input: SceneInput, contents: Contents, layout: Layout) {
@@ -39,7 +46,10 @@ export class Sheet {
     this.contents = contents;
     this.layout = layout;
     this.type = new Typesetter(input.measure);
-    this.cardArea = { ...layout.planeBody, width: right(layout.apiServer) - layout.planeBody.x };
+    const { planeBody, controlPlane, nodes, host = '' } = layout;
+    const padding = planeBody.x - controlPlane.x;
+    const height = nodes.get(host)?.seats?.length ? planeBody.height : bottom(controlPlane) - padding - planeBody.y;
+    this.store = { ...planeBody, width: controlPlane.width - 2 * padding, height };
     this.wires.set(`you ${API_SERVER}`, layout.clientWire);
   }
 
@@ -56,8 +66,23 @@ export class Sheet {
     if (!this.captions.get(id)?.wordings.length || caption.tone === 'bad') this.captions.set(id, caption);
   }
 
-  boxOf(id: string): Box | undefined {
-    return this.layout.pods.get(id) ?? this.items.get(id)?.box;
+  boxOf(id: string): Anchor | undefined {
+    const seat = this.layout.pods.get(id);
+    const item = this.items.get(id);
+    const box = seat ?? item?.box;
+    const figure = seat && isNamed(seat) ? arrangeSeat(seat).figure : item?.figure;
+    return box && figure ? { ...box, figure: { ...figure, x: box.x + figure.x, y: box.y + figure.y } } : box;
+  }
+
+  /** Until the API server is drawn, its machine stands for it. */
+  get apiServerId(): string {
+    if (this.items.has(API_SERVER)) return API_SERVER;
+    return this.layout.host === undefined ? 'frame/control-plane' : `node/${this.layout.host}`;
+  }
+
+  /** A wire to the API server, ended at the edge of whatever stands for it. */
+  upToPlane(wire: readonly Point[]): readonly Point[] {
+    return this.items.has(API_SERVER) ? wire : wire.with(-1, { x: this.layout.lane.x, y: wire.at(-1)!.y });
   }
 
   isFree(box: Box): boolean {
@@ -73,7 +98,7 @@ export class Sheet {
 
   /** The width that can be taken from a header without cutting the node's name. */
   roomInHeader(node: string): number {
-    return this.headerOf(node).width - this.type.width(strong(node)) - NAME_CHROME;
+    return this.headerOf(node).width - this.type.width(heading(node)) - NAME_CHROME;
   }
 
   takeFromHeader(node: string, width: number): Box | undefined {

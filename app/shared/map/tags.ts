@@ -6,8 +6,8 @@ import type { Words } from './typesetter.ts';
 
 export interface Tag extends Pick<Item, 'id' | 'target' | 'hue' | 'state' | 'origin' | 'aliases' | 'place'> {
   readonly near: Point;
-  /** A line leads there from wherever the note finds room. */
-  readonly tiedTo?: Point;
+  /** The id of an item, to which a line leads from wherever the note finds room. */
+  readonly tiedTo?: string;
   readonly lines: readonly Words[];
 }
 
@@ -18,11 +18,20 @@ interface Obstacles {
 
 const PADDING = { x: 5, y: 2 };
 /** The last one fits into the lane. */
-const TEXT_WIDTHS = [190, 130, 70];
+const TEXT_WIDTHS = [400, 250, 170, 120, 66];
 const STEP = 4;
 const REACH = { x: 240, y: 140 };
 /** In pixels of distance from its subject. */
 const COST = { coveredPixel: 0.4, line: 14, shortenedWord: 80 };
+
+/** The nearest first, so that the search can end at the first place that covers nothing. */
+const OFFSETS = stepsWithin(REACH.y)
+  .flatMap((dy) => stepsWithin(REACH.x).map((dx) => ({ dx, dy, distance: Math.hypot(dx, 1.5 * dy) })))
+  .sort((a, b) => a.distance - b.distance);
+
+function stepsWithin(reach: number): number[] {
+  return Array.from({ length: (2 * reach) / STEP + 1 }, (_, index) => index * STEP - reach);
+}
 
 export function placeTags(sheet: Sheet): void {
   for (const { near, lines, tiedTo, ...tag } of sheet.tags) {
@@ -42,9 +51,10 @@ export function placeTags(sheet: Sheet): void {
     const { box, texts, cost } = choices.reduce((best, choice) => (choice.cost < best.cost ? choice : best));
     // A full map drops its notes. The list has room for all.
     if (cost === Infinity) continue;
-    if (tiedTo) sheet.link({ id: `tie/${tag.id}`, points: [center(box), tiedTo], state: 'idle', hue: tag.hue });
+    if (tiedTo) tie(tag, box, tiedTo, sheet);
     sheet.add({
       ...tag,
+      name: lines[0]!.text,
       shape: 'tag',
       box,
       texts,
@@ -54,6 +64,14 @@ export function placeTags(sheet: Sheet): void {
         .join(': '),
     });
   }
+}
+
+function tie({ id, hue }: Pick<Tag, 'id' | 'hue'>, box: Box, to: string, sheet: Sheet): void {
+  const { box: other, texts = [] } = sheet.items.get(to)!;
+  const { x } = center(other);
+  const y = box.y < other.y ? other.y : other.y + Math.max(0, ...texts.map(bottom)) + 1;
+  const points = [center(box), { x, y: center(box).y }, { x, y }];
+  sheet.link({ id: `tie/${id}`, from: id, verb: 'applies to', to, points, state: 'used', hue });
 }
 
 function solidsOn({ items }: Sheet): Box[] {
@@ -77,20 +95,13 @@ function segmentsOf({ points }: Link): Box[] {
 
 function bestPlace(size: Size, near: Point, { solids, lines }: Obstacles, map: Size): { box: Box; cost: number } {
   let best = { box: { x: 0, y: 0, ...size }, cost: Infinity };
-  for (let dy = -REACH.y; dy <= REACH.y; dy += STEP) {
-    for (let dx = -REACH.x; dx <= REACH.x; dx += STEP) {
-      const box = {
-        x: Math.round(near.x - size.width / 2 + dx),
-        y: Math.round(near.y - size.height / 2 + dy),
-        ...size,
-      };
-      const distance = Math.hypot(center(box).x - near.x, 1.5 * (center(box).y - near.y));
-      const isOnMap = box.x >= 0 && box.y >= 0 && right(box) <= map.width && bottom(box) <= map.height;
-      if (!isOnMap || distance >= best.cost) continue;
-      if (solids.some((solid) => sharedArea(box, solid) > 0)) continue;
-      const cost = distance + COST.coveredPixel * sum(lines.map((line) => sharedArea(box, line)));
-      if (cost < best.cost) best = { box, cost };
-    }
+  for (const { dx, dy, distance } of OFFSETS) {
+    if (distance >= best.cost) break;
+    const box = { x: Math.round(near.x - size.width / 2 + dx), y: Math.round(near.y - size.height / 2 + dy), ...size };
+    const isOnMap = box.x >= 0 && box.y >= 0 && right(box) <= map.width && bottom(box) <= map.height;
+    if (!isOnMap || solids.some((solid) => sharedArea(box, solid) > 0)) continue;
+    const cost = distance + COST.coveredPixel * sum(lines.map((line) => sharedArea(box, line)));
+    if (cost < best.cost) best = { box, cost };
   }
   return best;
 }

@@ -10,6 +10,8 @@ export type Words = Pick<TextRun, 'text' | 'style' | 'tone'>;
 export interface Caption {
   readonly wordings: readonly string[];
   readonly tone: Tone;
+  /** It takes a shorter wording before a second line. */
+  readonly isBrief?: boolean;
 }
 
 interface Span {
@@ -21,11 +23,23 @@ interface Span {
 type Alignment = 'start' | 'middle' | 'end';
 const SHARE_BEFORE: Readonly<Record<Alignment, number>> = { start: 0, middle: 0.5, end: 1 };
 
+export const heading = (text: string, tone: Tone = 'ink'): Words => ({ text, style: 'heading', tone });
+export const label = (text: string, tone: Tone = 'hue'): Words => ({ text, style: 'label', tone });
 export const strong = (text: string, tone: Tone = 'ink'): Words => ({ text, style: 'title', tone });
 export const quiet = (text: string, tone: Tone = 'muted'): Words => ({ text, style: 'caption', tone });
 
+const LETTER_WIDTH: Readonly<Record<TextStyle, number>> = {
+  heading: 7.2,
+  title: 6.6,
+  name: 6.6,
+  label: 5.9,
+  caption: 5.6,
+};
+/** After a hyphen or a colon, in the middle of an address, and between the parts of `CrashLoopBackOff`. */
+const BREAK_IN_WORD = /(?<=[-:/=])|(?<=[a-z])(?=[A-Z](?!ff))|(?<=^\d+\.\d+\.)/;
+
 /** About as wide as Inter, for where there is no window to measure in. */
-export const estimateText: MeasureText = (text, style) => Math.ceil(text.length * (style === 'caption' ? 5.6 : 6.8));
+export const estimateText: MeasureText = (text, style) => Math.ceil(text.length * LETTER_WIDTH[style]);
 
 /** Sets text so that it fits. Text never shrinks: it takes a shorter wording, or is left out. */
 export class Typesetter {
@@ -81,9 +95,12 @@ export class Typesetter {
   #wrap(words: Words, width: number): Words[] {
     const lines: string[] = [];
     for (const word of words.text.split(' ').filter(Boolean)) {
-      const joined = `${lines.at(-1)} ${word}`;
-      if (lines.length > 0 && this.#measure(joined, words.style) <= width) lines[lines.length - 1] = joined;
-      else lines.push(this.shortened(word, width, words.style));
+      const parts = this.#measure(word, words.style) <= width ? [word] : word.split(BREAK_IN_WORD);
+      for (const [index, part] of parts.entries()) {
+        const joined = `${lines.at(-1)}${index === 0 ? ' ' : ''}${part}`;
+        if (lines.length > 0 && this.#measure(joined, words.style) <= width) lines[lines.length - 1] = joined;
+        else lines.push(this.shortened(part, width, words.style));
+      }
     }
     return lines.map((text) => ({ ...words, text }));
   }

@@ -39,7 +39,7 @@
 
 <div class:map-moves={moves} style:width="{scene.width}px" style:height="{scene.height}px">
   <MapLinks links={scene.links} />
-  <Trips trips={scene.trips} />
+  <Trips trips={scene.trips} {colors} />
   {#each items as item (item.id)}
     <MapItem
       {item}
@@ -55,5 +55,6 @@
   div {
     position: relative;
     isolation: isolate;
+    background: var(--map-ground);
   }
 </style>

@@ -31,7 +31,16 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (only a button gets one) -->
 <div
-  class={['map-item', { 'view-item': isButton, highlighted: isHighlighted, 'stand-in': item.isStandIn }]}
+  class={[
+    'map-item',
+    {
+      'view-item': isButton,
+      highlighted: isHighlighted,
+      'stand-in': item.isStandIn,
+      'has-figure': item.figure,
+      off: item.isOff,
+    },
+  ]}
   style={boxStyle(item.box)}
   data-item={item.id}
   data-shape={item.shape}
@@ -47,7 +56,11 @@
   aria-current={item.emphasis === 'acting' ? 'step' : undefined}
   bind:this={element}
 >
-  {#each item.glyphs ?? [] as glyph, index (index)}<MapGlyph {glyph} color={colors.get(glyph.version ?? '')} />{/each}
+  {#each item.glyphs ?? [] as glyph, index (index)}<MapGlyph
+      {glyph}
+      hue={item.hue}
+      color={colors.get(glyph.version ?? '')}
+    />{/each}
   {#each item.texts ?? [] as run, index (index)}
     {#if run.isUpright}
       <svg style={boxStyle(run)} data-tone={run.tone}>

@@ -4,8 +4,12 @@
 
   const { links }: { links: readonly Link[] } = $props();
 
-  const ends = $derived(
-    links.filter(({ end }) => end).sort((a, b) => Number(a.end !== 'arrow') - Number(b.end !== 'arrow')),
+  const arrows = $derived(links.filter(({ end }) => end === 'arrow'));
+  const signs = $derived(
+    links.flatMap(({ id, points, start, end, cutAt }) => {
+      const at = cutAt ?? (start && points[0]) ?? (end && end !== 'arrow' && points.at(-1));
+      return at ? { id, ...at, isBar: (start ?? end) === 'bar' } : [];
+    }),
   );
 
   function headingOf(points: readonly Point[]): number {
@@ -15,23 +19,39 @@
   }
 </script>
 
-<svg class="view-layer" aria-hidden="true">
-  {#each links as { id, points, state, hue } (id)}
+<svg class="view-layer" role="group" aria-label="Lines">
+  <defs>
+    <radialGradient id="map-shine" cx="0.32" cy="0.24" r="0.85">
+      <stop offset="0" stop-color="#fff" stop-opacity="0.5" />
+      <stop offset="0.6" stop-color="#fff" stop-opacity="0" />
+      <stop offset="1" stop-color="#000" stop-opacity="0.16" />
+    </radialGradient>
+  </defs>
+  {#each links as { id, points, state, hue, label } (id)}
     <path
       class="line {state}"
+      role="img"
+      aria-label={label}
       data-part={hue}
-      d={roundedPath(points, 9)}
+      d={roundedPath(points, state === 'told' ? 20 : 12)}
       pathLength={state === 'told' ? 1 : undefined}
     />
   {/each}
 </svg>
 <!-- Lines pass under the items, and their ends lie on top. -->
 <svg class="view-layer ends" aria-hidden="true">
-  {#each ends as { id, points, state, hue, end } (id)}
+  {#each arrows as { id, points, state, hue } (id)}
     {@const { x, y } = points.at(-1)!}
-    <g class={state} data-part={hue} transform="translate({x} {y})">
-      {#if end === 'arrow'}<path class="head" d="M1 0l-8 -4.5v9z" transform="rotate({headingOf(points)})" />
-      {:else}<circle r="7" /><path class="sign" d={end === 'bar' ? 'M-3.5 0h7' : 'M-2.5 -2.5l5 5m0 -5l-5 5'} />{/if}
+    <path
+      class="head {state}"
+      data-part={hue}
+      d={state === 'told' ? 'M1 0l-9 -5v10z' : 'M1 0l-6 -3.5v7z'}
+      transform="translate({x} {y}) rotate({headingOf(points)})"
+    />
+  {/each}
+  {#each signs as { id, x, y, isBar } (id)}
+    <g class="failed" transform="translate({x} {y})">
+      <circle r="8" /><path class="sign" d={isBar ? 'M-3.5 0h7' : 'M-2.5 -2.5l5 5m0 -5l-5 5'} />
     </g>
   {/each}
 </svg>
@@ -51,6 +71,12 @@
     color: var(--edge);
     stroke-width: 1.25;
   }
+  .wire[data-part] {
+    color: color-mix(in srgb, var(--part-apiserver) 50%, var(--raised));
+  }
+  .wire[data-part='kube-proxy'] {
+    color: color-mix(in srgb, var(--part-apiserver) 22%, var(--raised));
+  }
   .cut {
     stroke-dasharray: 2 4;
   }
@@ -63,6 +89,10 @@
   .ghost {
     color: var(--hue);
     stroke-width: 1.75;
+  }
+  .used {
+    color: color-mix(in srgb, var(--hue) 78%, var(--raised));
+    stroke-width: 1.5;
   }
   .told {
     stroke-width: 2.5;

@@ -1,12 +1,12 @@
 <script lang="ts">
   import { groupBy } from '../../../app/shared/diagram/group-by.ts';
-  import type { Item } from '../../../app/shared/map/item.ts';
+  import type { Item, Link } from '../../../app/shared/map/item.ts';
   import { useSession } from '../../workspace/session.svelte.ts';
   import ActionsButton from '../actions/ActionsButton.svelte';
   import { activate, idOfSelection, selectionOf } from './activate.ts';
 
-  /** The map's items as text. */
-  const { items }: { items: readonly Item[] } = $props();
+  /** The map's items and lines as text. */
+  const { items, links }: { items: readonly Item[]; links: readonly Link[] } = $props();
   const { stage } = $derived.by(useSession());
 
   const places = $derived.by(() => {
@@ -39,6 +39,12 @@
       </ul>
     </section>
   {/each}
+  <section aria-label="Lines">
+    <h2>Lines</h2>
+    <ul>
+      {#each links as { id, label } (id)}<li>{label}</li>{/each}
+    </ul>
+  </section>
 </div>
 
 <style>

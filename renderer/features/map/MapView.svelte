@@ -42,7 +42,7 @@
   const highlighted = $derived([...stage.focus, ...namedInOutput(stage.pointedName, scene.items)]);
 </script>
 
-{#if viewOptions.asList}<MapList items={scene.items} />{:else}
+{#if viewOptions.asList}<MapList items={scene.items} links={scene.links} />{:else}
   <div class:stale={map.cluster.state === 'starting'}>
     <Viewport
       label="Cluster diagram"
@@ -65,6 +65,9 @@
 {#if isLive && !stage.pointing}<OpenedItem {scene} {scale} {size} />{/if}
 
 <style>
+  div {
+    --view-ground: var(--map-ground);
+  }
   .stale {
     opacity: 0.45;
   }

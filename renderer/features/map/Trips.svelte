@@ -3,9 +3,10 @@
   import { prefersReducedMotion } from 'svelte/motion';
   import { pointAlong } from '../../../app/shared/diagram/geometry.ts';
   import type { Trip } from '../../../app/shared/map/item.ts';
+  import type { OwnerColors } from '../../../app/shared/diagram/workloads.ts';
 
-  /** Each new request travels its path as a disc. */
-  const { trips }: { trips: readonly Trip[] } = $props();
+  /** Each new request travels its path as a disc, in the colour of the version that answers it. */
+  const { trips, colors }: { trips: readonly Trip[]; colors: OwnerColors } = $props();
 
   const TRAVEL_MS = 900;
   const KEYFRAMES = 40;
@@ -33,7 +34,12 @@
 </script>
 
 {#each underWay as trip (trip)}
-  <i class:fails={trip.fails} data-not-in-picture {@attach (disc) => travel(disc, trip)}></i>
+  <i
+    class:fails={trip.fails}
+    data-owner={colors.get(trip.version ?? '')}
+    data-not-in-picture
+    {@attach (disc) => travel(disc, trip)}
+  ></i>
 {/each}
 
 <style>
@@ -46,9 +52,9 @@
     height: 10px;
     border: 1.5px solid var(--paper);
     border-radius: 50%;
-    background: var(--part-proxy);
+    background: var(--owner);
   }
-  /* A ring, because red and the lines' orange are close. */
+  /* A ring, so that failure does not depend on colour. */
   .fails {
     border: 3px solid var(--bad);
     background: var(--paper);

@@ -1,9 +1,9 @@
-// A thing comes from what caused it, and shrinks away where it stood.
+// A thing comes from what caused it, and fades away where it stood.
 import { center } from '../../../app/shared/diagram/geometry.ts';
 import type { Item } from '../../../app/shared/map/item.ts';
 
 const TRAVEL_MS = 450;
-const LEAVE_MS = 250;
+const LEAVE_MS = 900;
 
 export function arrive(element: HTMLElement, { origin, box }: Item): void {
   if (!origin) return;
@@ -17,9 +17,14 @@ export function leave(element: HTMLElement, map: HTMLElement): void {
   const { shape, owner = '' } = element.dataset;
   if (shape !== 'pod' || !map.isConnected || document.hidden) return;
   const outline = document.createElement('div');
-  outline.className = 'map-item';
+  outline.className = 'map-item has-figure';
   outline.style.cssText = element.style.cssText;
+  outline.inert = true;
   Object.assign(outline.dataset, { shape, owner, state: 'terminating', notInPicture: '' });
+  const heptagon = element.querySelector('svg')!.cloneNode(true) as SVGElement;
+  heptagon.dataset['look'] = 'terminating';
+  outline.append(heptagon);
   map.append(outline);
-  outline.animate({ scale: 0 }, { duration: LEAVE_MS, fill: 'forwards' }).onfinish = () => outline.remove();
+  outline.animate({ opacity: 0 }, { duration: LEAVE_MS, easing: 'ease-in', fill: 'forwards' }).onfinish = () =>
+    outline.remove();
 }

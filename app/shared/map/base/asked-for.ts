@@ -3,7 +3,7 @@
 import type { SlotRow, WantedView } from '../../../contracts/explain/wanted.ts';
 import { objectKey } from '../../diagram/object-key.ts';
 import { podRef } from '../../diagram/subject.ts';
-import type { DrawnPod } from '../../diagram/workloads.ts';
+import { drawnPods, type DrawnPod } from '../../diagram/workloads.ts';
 import { isInScope } from '../../namespaces.ts';
 import { showsDetail } from '../details.ts';
 import { isNamedBy } from '../identity.ts';
@@ -18,7 +18,9 @@ const STATES: Readonly<Record<WantedView['state'], Card['state']>> = { met: 'rea
 
 /** An overlay's card takes the place of the plain one for the same object. */
 export function askedFor(sheet: Sheet): Card[] {
-  const cards = new Map([...wantedCards(sheet), ...podCards(sheet), ...sheet.cards].map((card) => [card.id, card]));
+  const cards = new Map(
+    [...wantedCards(sheet), ...nodeCards(sheet), ...podCards(sheet), ...sheet.cards].map((card) => [card.id, card]),
+  );
   for (const record of recordCards(sheet).filter(({ id }) => !sheet.items.has(id))) {
     const drawn = cards.get(record.id);
     cards.set(record.id, drawn ? { notes: record.notes ?? [], ...drawn } : record);
@@ -37,8 +39,9 @@ function withNamespace(card: Card): Card {
 }
 
 function wantedCards({ contents, input, captions }: Sheet): Card[] {
-  const { wanted, allPods, featured, waits } = contents;
-  const pods = new Map(allPods.map((pod) => [pod.uid, pod]));
+  const { wanted, featured, waits } = contents;
+  // etcd knows nothing of power or cuts, only what was last reported.
+  const pods = new Map(drawnPods({ pods: input.cluster.pods, parts: [] }).map((pod) => [pod.uid, pod]));
   const addresses = new Map(input.cluster.services.map(({ uid, clusterIP }) => [uid, clusterIP]));
 
   // Otherwise a status is stale for a moment only.
@@ -90,29 +93,46 @@ function slotsOf({ podUids, missing, version }: SlotRow, pods: ReadonlyMap<strin
   return [...filled, ...empty].sort((a, b) => SLOT_ORDER.indexOf(a.state) - SLOT_ORDER.indexOf(b.state));
 }
 
+/** What Kubernetes believes about a machine that is off or cut off. */
+function nodeCards({ contents, input: { cluster } }: Sheet): Card[] {
+  const cut = (cluster.cuts ?? []).flatMap(({ nodes }) => nodes);
+  const affected = cluster.nodes.filter(({ name }) => contents.off.has(name) || cut.includes(name));
+  return affected.map(({ name, ready }) => ({
+    id: objectKey({ kind: 'Node', name }),
+    ref: { kind: 'Node', name },
+    state: ready ? undefined : 'failed',
+    status: ready ? { wordings: ['Ready'], tone: 'ink' } : { wordings: ['NotReady'], tone: 'bad' },
+    isFeatured: true,
+  }));
+}
+
 /** A Pod that nothing owns was asked for directly. */
-function podCards({ contents, input }: Sheet): Card[] {
+function podCards({ contents, input, layout }: Sheet): Card[] {
   const bare = contents.allPods.filter(
-    ({ owner, isStatic, namespace }) => (!owner || isStatic) && isInScope(namespace, input.scope),
+    ({ owner, isStatic, namespace, isUnlisted }) =>
+      (!owner || isStatic) && !isUnlisted && isInScope(namespace, input.scope),
   );
   return bare.map((pod) => ({
     id: objectKey(podRef(pod)),
     ref: podRef(pod),
+    isRepeat: !pod.isStatic && layout.pods.has(pod.id),
     notes: pod.isStatic ? ['only a mirror of a file on its node'] : [],
     status: { wordings: pod.node ? [`node: ${pod.node}`, pod.node] : ['no node yet', 'no node'], tone: 'muted' },
   }));
 }
 
-function recordCards({ input }: Sheet): Card[] {
+function recordCards({ input, captions }: Sheet): Card[] {
   const { records = [], subject = [], happened = [] } = input;
   const written = new Set(happened.flatMap(({ act, objects }) => (act === 'store' ? objects.map(objectKey) : [])));
   const showsVersion = showsDetail(input, 'versions');
   return records.map(({ ref, resourceVersion, detail }): Card => {
     const isFeatured = written.has(objectKey(ref)) || isNamedBy(subject, { target: ref });
+    const said = captions.get(objectKey(ref));
     return {
       id: objectKey(ref),
       ref,
-      status: { wordings: showsVersion ? [`resourceVersion ${resourceVersion}`] : [], tone: 'muted' },
+      state: said?.tone === 'bad' ? 'failed' : undefined,
+      status: said ?? { wordings: showsVersion ? [`resourceVersion ${resourceVersion}`] : [], tone: 'muted' },
       notes: detail && (isFeatured || showsVersion) ? [detail] : [],
       isFeatured,
     };

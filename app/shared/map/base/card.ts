@@ -15,6 +15,8 @@ export interface Card extends Pick<Item, 'id' | 'state' | 'aliases' | 'emphasis'
   readonly notes?: readonly string[];
   /** Of the step's subject, or of an overlay. It gets room before the others. */
   readonly isFeatured?: boolean;
+  /** It says no more than the Pod's own figure. */
+  readonly isRepeat?: boolean;
 }
 
 export interface CardFace {
@@ -27,8 +29,9 @@ export const FOLDED_HEIGHT = 22;
 const PADDING = { x: 7, y: 4 };
 /** The kind goes before a name is shortened below this. */
 const LEAST_NAME_WIDTH = 100;
-const ROW_HEIGHT = 17;
-const SLOT = { size: 13, gap: 3, least: 7 };
+const SLOT = { size: 15, large: 24, gap: 2, least: 9 };
+/** Above and below the text of a large card. */
+const AIR = 4;
 const SHORT_KINDS: Readonly<Record<string, string>> = {
   CertificateSigningRequest: 'CSR',
   ValidatingAdmissionPolicy: 'Policy',
@@ -60,10 +63,26 @@ function firstLine(
 
 export function foldedFace(card: Card, width: number, type: Typesetter): CardFace {
   const { title, aside } = firstLine(card, card.status, width, type);
-  return { height: FOLDED_HEIGHT, texts: [...title, ...aside], glyphs: [] };
+  const { wordings, tone } = card.status;
+  if (aside.length > 0 || (tone !== 'bad' && tone !== 'warn'))
+    return { height: FOLDED_HEIGHT, texts: [...title, ...aside], glyphs: [] };
+  // Trouble matters more than the kind.
+  const span = { ...PADDING, width: width - 2 * PADDING.x };
+  const name = strong(type.shortened(card.ref.name, span.width / 2));
+  const taken = type.width(name) + 4;
+  const trouble = { wordings: [...wordings, tone === 'bad' ? 'fails' : 'waits'], tone };
+  const status = type.caption(trouble, { ...span, x: span.x + taken, width: span.width - taken }, 'end');
+  return { height: FOLDED_HEIGHT, texts: [...type.line([[name]], span), ...status], glyphs: [] };
 }
 
-export function fullFace(card: Card, width: number, type: Typesetter): CardFace {
+/** For when there are few cards. */
+export function largeFace(card: Card, width: number, type: Typesetter): CardFace {
+  const { height, texts, glyphs } = fullFace(card, width - AIR, type, SLOT.large);
+  const inset = <T extends Glyph | TextRun>(part: T): T => ({ ...part, x: part.x + AIR / 2, y: part.y + AIR });
+  return { height: height + 2 * AIR, texts: texts.map(inset), glyphs: glyphs.map(inset) };
+}
+
+export function fullFace(card: Card, width: number, type: Typesetter, slotSize = SLOT.size): CardFace {
   const { status, rows = [], notes = [] } = card;
   const { title, aside } = firstLine(card, { ...status, wordings: status.wordings.slice(0, 1) }, width, type);
   const span = { x: PADDING.x, width: width - 2 * PADDING.x };
@@ -71,14 +90,16 @@ export function fullFace(card: Card, width: number, type: Typesetter): CardFace 
   const glyphs: Glyph[] = [];
   let y = PADDING.y + LINE;
   for (const { label, slots, isKept } of rows) {
+    const size = slots.length > 0 ? slotSize : LINE;
+    const middle = y + 3 + (size - LINE) / 2;
     const words = quiet(type.shortened(label, span.width * 0.6, 'caption'));
-    texts.push(...type.line([[words]], { ...span, y: y + 2 }, 'end'));
+    texts.push(...type.line([[words]], { ...span, y: middle }, 'end'));
     const room = span.width - type.width(words) - 6;
     const wordings = isKept ? ['old ReplicaSet, 0 Pods', 'old, 0 Pods', 'old'] : ['0 Pods'];
     if (slots.length === 0)
-      texts.push(...type.caption({ wordings, tone: 'muted' }, { ...span, y: y + 2, width: room }));
-    glyphs.push(...slotGlyphs(slots, y + 3, room));
-    y += ROW_HEIGHT;
+      texts.push(...type.caption({ wordings, tone: 'muted' }, { ...span, y: middle, width: room }));
+    glyphs.push(...slotGlyphs(slots, y + 3, room, size));
+    y += size + 3;
   }
   const statusLine = quiet(aside.length > 0 ? '' : (status.wordings[0] ?? ''), status.tone);
   const lines = type.paragraph([statusLine, ...notes.map((note) => quiet(note))], { ...span, y: y + 1 });
@@ -86,18 +107,18 @@ export function fullFace(card: Card, width: number, type: Typesetter): CardFace 
 }
 
 /** Too many slots become one bar, with a part for each state. */
-function slotGlyphs(slots: readonly Slot[], y: number, room: number): Glyph[] {
-  const pitch = Math.min(SLOT.size + SLOT.gap, room / slots.length);
+function slotGlyphs(slots: readonly Slot[], y: number, room: number, size: number): Glyph[] {
+  const pitch = Math.min(size + SLOT.gap, room / slots.length);
   const runs = pitch >= SLOT.least ? slots.map((slot) => [slot]) : [...groupBy(slots, ({ state }) => state).values()];
   let x = PADDING.x;
   return runs.map((run) => {
     const glyph: Glyph = {
-      kind: 'slot',
+      kind: pitch >= SLOT.least ? 'slot' : 'share',
       ...run[0],
       x,
       y,
       width: Math.max(2, run.length * pitch - SLOT.gap),
-      height: SLOT.size,
+      height: size,
     };
     x += run.length * pitch;
     return glyph;

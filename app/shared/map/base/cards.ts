@@ -1,20 +1,32 @@
-import { bottom, sum } from '../../diagram/geometry.ts';
-import { isNamedBy } from '../identity.ts';
+import { bottom, sum, type Box } from '../../diagram/geometry.ts';
+import { isNamedBy, itemIdOf } from '../identity.ts';
 import { PLACES } from '../item.ts';
 import type { Sheet } from '../sheet.ts';
 import { LINE, quiet } from '../typesetter.ts';
 import { askedFor } from './asked-for.ts';
-import { FOLDED_HEIGHT, foldedFace, fullFace, type Card, type CardFace } from './card.ts';
+import { FOLDED_HEIGHT, foldedFace, fullFace, largeFace, type Card, type CardFace } from './card.ts';
+import { cardAreaIn, drawStore } from './store.ts';
 
-const GAP = 3;
+const GAP = 4;
+/** Up to so many cards, those that only repeat a Pod are drawn too. */
+const FEW = 3;
 const RANK_OF_NAMED = 1;
 
 /** Cards keep their order. Room goes to the most important; the others fold to one line, or are counted. */
 export function drawCards(sheet: Sheet): void {
-  const { cardArea: area, type } = sheet;
+  const { type, contents } = sheet;
   const cards = askedFor(sheet);
-  if (cards.length === 0) return drawHint(sheet);
-  const faces = facesOf(cards, sheet);
+  const worthy = cards.filter((card) => !card.isRepeat || contents.told.has(itemIdOf(card.ref)));
+  const repeats = cards.filter((card) => !worthy.includes(card)).slice(0, Math.max(0, FEW - worthy.length));
+  const drawn = [...worthy, ...repeats];
+  const { width, height: room } = cardAreaIn(sheet.store);
+  const canBeLarge = drawn.length * FOLDED_HEIGHT <= room;
+  const large = new Map(canBeLarge ? drawn.map((card) => [card, largeFace(card, width, type)]) : []);
+  const forCount = drawn.length < cards.length ? LINE + GAP : 0;
+  const needed = canBeLarge ? sum([...large.values()].map(({ height }) => height + GAP)) - GAP + forCount : Infinity;
+  const area = drawStore(needed, sheet);
+  if (cards.length === 0) return drawHint(area, sheet);
+  const faces = needed <= area.height ? large : facesOf(drawn, area, forCount > 0, sheet);
   let { y } = area;
   for (const card of cards) {
     const face = faces.get(card);
@@ -37,8 +49,11 @@ export function drawCards(sheet: Sheet): void {
     y += height + GAP;
   }
   if (faces.size === cards.length || y + LINE > bottom(area)) return;
-  const label = `${cards.length - faces.size} more in Objects`;
-  const texts = type.line([[quiet(label)]], { x: 7, y: 0, width: area.width - 7 });
+  const hidden = cards.filter((card) => !faces.has(card));
+  const failing = hidden.filter(({ state }) => state === 'failed').length;
+  const label = `${hidden.length} more in Objects${failing > 0 ? `, ${failing} failing` : ''}`;
+  const wordings = [label, failing > 0 ? `${failing} more failing` : `${hidden.length} more`];
+  const texts = type.caption({ wordings, tone: failing > 0 ? 'bad' : 'muted' }, { x: 7, y: 0, width: area.width - 7 });
   sheet.add({
     id: 'more-cards',
     shape: 'label',
@@ -51,20 +66,34 @@ export function drawCards(sheet: Sheet): void {
 }
 
 function labelOf({ ref, status, notes = [] }: Card): string {
-  const title = `${ref.kind === 'Pod' ? 'Stored Pod' : ref.kind} ${ref.name}`;
+  const title = `${['Pod', 'Node'].includes(ref.kind) ? `Stored ${ref.kind}` : ref.kind} ${ref.name}`;
   return [title, ref.namespace && `namespace ${ref.namespace}`, status.wordings[0], ...notes]
     .filter(Boolean)
     .join(', ');
 }
 
-function facesOf(cards: readonly Card[], { cardArea, type, contents, input }: Sheet): Map<Card, CardFace> {
+function facesOf(
+  cards: readonly Card[],
+  cardArea: Box,
+  hasMore: boolean,
+  { type, contents, input }: Sheet,
+): Map<Card, CardFace> {
   const named = [...(input.subject ?? []), ...(input.pinned ?? [])];
   const rankOf = ({ id, ref, state, isFeatured, rows, emphasis }: Card): number => {
     const isNamed = ref.kind !== 'Pod' && isNamedBy(named, { target: ref });
     const isInTrouble = state === 'waiting' || state === 'failed';
     // An overlay's cards must not crowd out the app itself.
     const isWorkload = Boolean(rows?.length) && emphasis !== 'receded';
-    return [contents.told.has(id), isNamed, isInTrouble, isWorkload, isFeatured, true].indexOf(true);
+    return [
+      contents.told.has(id),
+      isNamed,
+      isInTrouble,
+      isWorkload,
+      isFeatured,
+      ref.kind === 'Service',
+      ref.kind !== 'Namespace',
+      true,
+    ].indexOf(true);
   };
   const ranks = new Map(cards.map((card) => [card, rankOf(card)]));
   const ranked = cards.toSorted((a, b) => ranks.get(a)! - ranks.get(b)!);
@@ -74,7 +103,7 @@ function facesOf(cards: readonly Card[], { cardArea, type, contents, input }: Sh
   const leading = ranked.slice(0, ranked[1] && ranks.get(ranked[1])! <= RANK_OF_NAMED ? 2 : 1);
   const extras = leading.map((card) => fullFace(card, cardArea.width, type).height - FOLDED_HEIGHT);
   const reserved = [sum(extras), extras[0]!].find((extra) => extra + 3 * pitch <= room) ?? 0;
-  const forCount = ranked.length * pitch + reserved <= room || room < 2 * pitch ? 0 : LINE + GAP;
+  const forCount = (!hasMore && ranked.length * pitch + reserved <= room) || room < 2 * pitch ? 0 : LINE + GAP;
   const shown = ranked.slice(0, Math.max(0, Math.floor((room - reserved - forCount) / pitch)));
   let free = room - forCount - shown.length * pitch;
   return new Map(
@@ -87,8 +116,8 @@ function facesOf(cards: readonly Card[], { cardArea, type, contents, input }: Sh
   );
 }
 
-function drawHint(sheet: Sheet): void {
-  const { cardArea: area, type, input } = sheet;
+function drawHint(area: Box, sheet: Sheet): void {
+  const { type, input } = sheet;
   if (area.height < 3 * LINE || input.cluster.nodes.length === 0 || input.story || !input.records) return;
   const hint = quiet('What you ask for will be kept here');
   const texts = type.paragraph([hint], { x: 8, y: 0, width: area.width - 16 }, 'middle');

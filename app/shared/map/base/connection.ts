@@ -1,35 +1,51 @@
-import { right, sharedArea } from '../../diagram/geometry.ts';
+import { center, right, sharedArea } from '../../diagram/geometry.ts';
 import { heartbeatAge, isLate, silentNodes } from '../../diagram/waits.ts';
+import { isCut } from '../../network-cuts.ts';
 import { showsDetail } from '../details.ts';
 import { API_SERVER } from '../identity.ts';
-import { PLACES } from '../item.ts';
+import { PLACES, type Link } from '../item.ts';
 import type { PlacedNode } from '../layout/nodes.ts';
+import { toApiServer } from '../routes.ts';
 import type { Sheet } from '../sheet.ts';
 import { LINE, quiet } from '../typesetter.ts';
 
 /** The line from a node to the control plane, with its heartbeat where that matters. */
-export function drawConnection({ node, wireY: y, form }: PlacedNode, isOff: boolean, sheet: Sheet): void {
-  if (node.isMissing || node.isUnlisted) return;
+export function drawConnection(placed: PlacedNode, sheet: Sheet): void {
+  const { node, wireY: y, form } = placed;
+  const { layout, input, contents } = sheet;
+  const { lane, host = '' } = layout;
+  if (node.isMissing || node.isUnlisted || node.name === host) return;
+  const id = `kubelet/${node.name} ${API_SERVER}`;
+  const drawn: Link = sheet.links.get(id) ?? {
+    id,
+    from: `node/${node.name}`,
+    verb: 'connects to',
+    to: sheet.apiServerId,
+    state: 'wire',
+    points: sheet.upToPlane(toApiServer(layout, { x: form === 'plane' ? lane.x : right(lane), y })),
+  };
+  const isDown =
+    silentNodes(input.timers).includes(node.name) || [node.name, host].some((name) => contents.off.has(name));
+  if (isCut(input.cluster.cuts ?? [], node.name, host)) {
+    const verb = 'is cut off from';
+    const ofProxy = sheet.links.get(`kube-proxy/${node.name} ${API_SERVER}`);
+    const cutAt = drawn.points.length > 2 ? drawn.points[1] : { x: center(lane).x, y };
+    sheet.link({ ...drawn, verb, state: 'failed', cutAt });
+    if (ofProxy) sheet.link({ ...ofProxy, verb, state: 'cut' });
+  } else sheet.link(isDown ? { ...drawn, verb: 'does not report to', state: 'cut' } : drawn);
+  if (form === 'row' && layout.isWide) drawHeartbeat(placed, sheet);
+}
+
+function drawHeartbeat({ node, wireY }: PlacedNode, sheet: Sheet): void {
   const { type, layout, input } = sheet;
   const { lane, tray } = layout;
   const { timers } = input;
   const heartbeat = timers?.heartbeats.find((one) => one.node === node.name);
-  const isSilent = timers !== undefined && heartbeat !== undefined && isLate(heartbeat, timers.now);
-  const id = `kubelet/${node.name} ${API_SERVER}`;
-  const drawn = sheet.links.get(id) ?? {
-    id,
-    state: 'wire',
-    points: [
-      { x: right(lane), y },
-      { x: lane.x, y },
-    ],
-  };
-  sheet.link(isSilent || isOff ? { ...drawn, state: 'cut' } : drawn);
-
-  if (!timers || !heartbeat || form !== 'row' || !layout.isWide) return;
+  if (!timers || !heartbeat) return;
   if (!showsDetail(input, 'heartbeats') && silentNodes(timers).length === 0) return;
-  const box = { x: lane.x + 2, y: y - 2 * LINE - 8, width: lane.width - 4, height: 2 * LINE + 15 };
-  if (tray.count > 0 && sharedArea(box, tray) > 0) return;
+  const isSilent = isLate(heartbeat, timers.now);
+  const box = { x: lane.x + 1, y: wireY - 8, width: lane.width - 6, height: 2 * LINE + 20 };
+  if (box.y + box.height > layout.height || (tray.count > 0 && sharedArea(box, tray) > 0)) return;
   const age = heartbeatAge(heartbeat, timers.now);
   const lines = isSilent
     ? [quiet('silent for', 'warn'), quiet(age, 'warn')]
@@ -40,9 +56,38 @@ export function drawConnection({ node, wireY: y, form }: PlacedNode, isOff: bool
     box,
     label: `Heartbeat of ${node.name}: ${isSilent ? `silent for ${age}` : `${age} ago`}`,
     place: PLACES.node(node.name),
-    texts: type.paragraph(lines, { x: 0, y: 0, width: box.width }, 'middle'),
-    glyphs: isSilent
-      ? []
-      : [{ kind: 'pulse', state: 'ready', x: box.width / 2 - 7, y: 2 * LINE + 1, width: 14, height: 14 }],
+    texts: lines.flatMap((words, row) =>
+      type.line([[words]], { x: 0, y: 20 + row * LINE, width: box.width }, 'middle'),
+    ),
+    glyphs: isSilent ? [] : [{ kind: 'pulse', state: 'ready', x: box.width / 2 - 8, y: 0, width: 16, height: 16 }],
   });
+}
+
+/** Workers have no line between them until it is cut. One that is cut off from everything shows that in the lane. */
+export function drawCutsBetweenWorkers(sheet: Sheet): void {
+  const cuts = (sheet.input.cluster.cuts ?? []).filter(({ from }) => from);
+  const rows = [...sheet.layout.nodes.values()].filter(({ form }) => form === 'row');
+  for (const [index, upper] of rows.entries()) {
+    for (const lower of rows.slice(index + 1).filter(({ node }) => isCut(cuts, upper.node.name, node.name))) {
+      const { x } = upper.box;
+      const [start, end] = [upper.box.y + upper.box.height - 22, lower.box.y + 22];
+      const turn = x - 16;
+      const [from, to] = [`node/${upper.node.name}`, `node/${lower.node.name}`];
+      const points = [
+        { x, y: start },
+        { x: turn, y: start },
+        { x: turn, y: end },
+        { x, y: end },
+      ];
+      sheet.link({
+        id: `${from} ${to}`,
+        from,
+        verb: 'is cut off from',
+        to,
+        points,
+        state: 'failed',
+        cutAt: { x: turn, y: start + 27 },
+      });
+    }
+  }
 }

@@ -1,32 +1,17 @@
-import { stoppedInControlPlane } from '../../diagram/parts.ts';
+import { isCut, OUTSIDE } from '../../network-cuts.ts';
 import { API_SERVER } from '../identity.ts';
 import { PLACES } from '../item.ts';
 import type { Sheet } from '../sheet.ts';
-import { quiet, strong } from '../typesetter.ts';
+import { heading, label } from '../typesetter.ts';
 
-/** kubectl, and the control plane as one box. */
+/** kubectl, and a frame for a control plane that has no machine of its own on the map. */
 export function drawControlPlane(sheet: Sheet): void {
   const { type, layout, input } = sheet;
-  const { client, controlPlane, apiServer } = layout;
-  const { parts, program } = input.cluster;
-  // A component that is drawn says so itself.
-  const undrawn = parts.filter(({ id }) => !sheet.items.has(id) && !(program?.running && id === program.replaces));
-  const stopped = stoppedInControlPlane(undrawn);
-  const trouble = stopped.length > 0 ? `stopped: ${stopped.join(', ')}` : undefined;
-  const title = strong('Control plane');
-  const usual = [[title, quiet(sheet.items.has('etcd') ? '' : 'what you asked for')], [title]];
-  const headings = trouble
-    ? [[title, quiet(trouble, 'bad')], [quiet(trouble, 'bad')], [quiet(`${stopped.length} components stopped`, 'bad')]]
-    : usual;
-  sheet.add({
-    id: 'frame/control-plane',
-    shape: 'frame',
-    box: controlPlane,
-    label: trouble && `Control plane, ${trouble}`,
-    place: PLACES.controlPlane,
-    state: trouble ? 'waiting' : undefined,
-    texts: type.line(headings, { x: 9, y: 4, width: apiServer.x - controlPlane.x - 11 }),
-  });
+  const { client, controlPlane, host } = layout;
+  if (host === undefined) {
+    const texts = type.line([[heading('Control plane')]], { x: 12, y: 7, width: controlPlane.width - 24 });
+    sheet.add({ id: 'frame/control-plane', name: 'the control plane', shape: 'frame', box: controlPlane, texts });
+  }
   sheet.add({
     id: 'you',
     shape: 'component',
@@ -35,7 +20,15 @@ export function drawControlPlane(sheet: Sheet): void {
     place: PLACES.outside,
     target: 'you',
     hue: 'you',
-    texts: type.line([[strong('kubectl', 'hue')]], { x: 0, y: 3, width: client.width }, 'middle'),
+    texts: type.line([[label('kubectl')]], { x: 0, y: 3, width: client.width }, 'middle'),
   });
-  sheet.link({ id: `you ${API_SERVER}`, points: layout.clientWire, state: 'wire' });
+  const wire = {
+    id: `you ${API_SERVER}`,
+    from: 'you',
+    to: sheet.apiServerId,
+    points: sheet.upToPlane(layout.clientWire),
+  };
+  if (host !== undefined && isCut(input.cluster.cuts ?? [], host, OUTSIDE))
+    sheet.link({ ...wire, verb: 'is cut off from', state: 'failed', cutAt: wire.points[1] });
+  else sheet.link({ ...wire, verb: 'connects to', state: 'wire' });
 }

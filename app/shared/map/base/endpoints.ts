@@ -24,9 +24,18 @@ export function drawEndpoints(sheet: Sheet): void {
     const card = sheet.items.get(objectKey({ kind: 'Service', namespace, name }));
     if (!card || !isNamedBy(named, card) || podUids.length > MAX_LINES) continue;
     for (const { id } of contents.pods.filter(({ uid }) => podUids.includes(uid))) {
-      const box = layout.pods.get(id);
+      const box = sheet.boxOf(id);
       const points = box && routeVia(sheet, card.box, right(layout.lane) - 6, box);
-      if (points) sheet.link({ id: `${card.id} ${id}`, points, state: 'idle', hue: 'kube-apiserver' });
+      if (points)
+        sheet.link({
+          id: `${card.id} ${id}`,
+          from: card.id,
+          verb: 'lists',
+          to: id,
+          points,
+          state: 'idle',
+          hue: 'kube-apiserver',
+        });
     }
   }
 }

@@ -1,14 +1,41 @@
-// A Pod: a cube for each container, its app's name, and the generated part quietly.
+// A Pod: a heptagon with a cube for each container, its app's name, and the generated part quietly.
 import type { Health } from '../../../contracts/explain/health.ts';
 import type { ContainerView } from '../../../contracts/ipc/map.ts';
-import type { Size } from '../../diagram/geometry.ts';
+import { grown, type Box, type Size } from '../../diagram/geometry.ts';
 import type { DrawnPod } from '../../diagram/workloads.ts';
-import type { Glyph, Item } from '../item.ts';
-import { POD_HEIGHT } from '../layout/grid.ts';
-import { LINE, quiet, strong, type Caption, type Typesetter } from '../typesetter.ts';
+import { badgeOn, TextBlock, type Face } from '../figure.ts';
+import type { Glyph } from '../item.ts';
+import { arrangeSeat } from '../layout/grid.ts';
+import { heading, label, quiet, strong, type Caption, type Typesetter } from '../typesetter.ts';
 
-const CUBE = 16;
-const MARK = 12;
+/** By the number of containers: their size, and their centres, as shares of the heptagon. */
+const CUBES = [
+  { size: 0.5, at: [[0.5, 0.52]] },
+  {
+    size: 0.36,
+    at: [
+      [0.33, 0.53],
+      [0.67, 0.53],
+    ],
+  },
+  {
+    size: 0.32,
+    at: [
+      [0.5, 0.35],
+      [0.35, 0.62],
+      [0.65, 0.62],
+    ],
+  },
+  {
+    size: 0.28,
+    at: [
+      [0.36, 0.38],
+      [0.64, 0.38],
+      [0.36, 0.67],
+      [0.64, 0.67],
+    ],
+  },
+] as const;
 /** Kubernetes generates names without vowels. An adopted Pod keeps the name that a person gave it. */
 const GENERATED_END = /[^aeiou-]{5}$/;
 /** A CronJob adds it to the name of each Job. */
@@ -27,52 +54,58 @@ export function splitName({ name, workload, isStatic, node }: DrawnPod): { app: 
     : { app: name, suffix: '' };
 }
 
-/** @param hasNamesake a Pod in another namespace has its name */
+interface PodLook {
+  /** The most important first. */
+  readonly captions: readonly Caption[];
+  /** A Pod in another namespace has its name. */
+  readonly hasNamesake: boolean;
+  readonly isWalled: boolean;
+}
+
 export function podFace(
   pod: DrawnPod,
-  caption: Caption,
+  { captions, hasNamesake, isWalled }: PodLook,
   size: Size,
   type: Typesetter,
-  hasNamesake: boolean,
-): Pick<Item, 'texts' | 'glyphs'> {
+): Face {
+  const arrangement = arrangeSeat(size);
+  const { figure, lines } = arrangement;
+  const { width } = arrangement.text;
   const { app, suffix: generated } = splitName(pod);
-  const suffix = hasNamesake ? type.shortened(`in ${pod.namespace}`, size.width - CUBE - 8, 'caption') : generated;
-  const span = { x: 2, width: size.width - 4 };
-  const status = type.caption(caption, { ...span, y: size.height - LINE - 2 }, 'middle');
-  if (size.height < POD_HEIGHT.full) {
-    const state = pod.health;
-    const mark: Glyph = {
-      kind: state === 'ready' ? 'container' : 'health',
-      state,
-      x: 4,
-      y: 3,
-      width: MARK,
-      height: MARK,
-    };
-    // The name says more than the mark of a healthy Pod.
-    const hasMark = state !== 'ready' || type.width(strong(app)) <= size.width - MARK - 9;
-    const start = hasMark ? MARK + 7 : 5;
-    const line = { x: start, y: 1 + Number(size.height < POD_HEIGHT.brief), width: size.width - start - 2 };
-    const name = type.line([[strong(app), quiet(suffix)], [strong(type.shortened(app, line.width))]], line);
-    return { glyphs: hasMark ? [mark] : [], texts: size.height < POD_HEIGHT.brief ? name : [...name, ...status] };
+  const suffix = quiet(hasNamesake ? type.shortened(`in ${pod.namespace}`, width, 'caption') : generated);
+  const names = [...(figure.width >= 60 ? [heading(app)] : []), strong(app), label(app, 'ink')];
+  const inOneLine = names.find((name) => type.width(name, hasNamesake ? suffix : WIDE_SUFFIX) <= width);
+  const forTrouble = captions.filter(({ tone }) => tone !== 'muted').length;
+  const block = new TextBlock(arrangement, type);
+  if (inOneLine && suffix.text) block.line([[inOneLine, suffix], [inOneLine]]);
+  else {
+    block.wrap(names, 1);
+    if (block.freeLines === lines) block.wrap(names.slice(-1), Math.min(2, lines - 1 - Number(suffix.text !== '')));
+    if (block.freeLines === lines) block.line([[label(type.shortened(app, width, 'label'), 'ink')]]);
+    if (block.freeLines > forTrouble) block.line([[suffix]]);
   }
-  const inOneLine = type.width(strong(app), WIDE_SUFFIX) <= span.width ? [[strong(app), quiet(suffix)]] : [];
-  const name = type.line([...inOneLine, [strong(type.shortened(app, span.width))]], { ...span, y: 20 }, 'middle');
-  // Beside the cubes stands what it is, or a suffix that does not fit behind the name.
-  const aside = quiet(name.length > 1 || !suffix ? 'Pod' : suffix);
-  const asideWidth = type.width(aside);
-  const states = containerStates(pod).slice(0, Math.floor((span.width - asideWidth) / (CUBE + 2)));
-  const x = (size.width - states.length * (CUBE + 2) - asideWidth) / 2 + 1;
-  const glyphs = states.map((state, index): Glyph => ({
+  for (const [index, caption] of captions.entries())
+    block.caption(caption, Math.max(1, block.freeLines - Math.max(0, forTrouble - index - 1)));
+  const shape = isWalled ? grown(figure, -Math.round(figure.width * 0.15)) : figure;
+  return { ...block.face({ kind: 'pod' }), glyphs: podGlyphs(shape, pod.health, containerStates(pod)) };
+}
+
+export function podGlyphs(shape: Box, state: Health, containers: readonly Health[] = [state]): Glyph[] {
+  const { size, at } = CUBES[Math.min(containers.length, CUBES.length) - 1]!;
+  const side = 2 * Math.round((size * shape.width) / 2);
+  const cubes = at.map(([x, y], index): Glyph => ({
     kind: 'container',
-    state,
-    x: x + index * (CUBE + 2),
-    y: 3,
-    width: CUBE,
-    height: CUBE,
+    state: containers[index],
+    x: shape.x + x * shape.width - side / 2,
+    y: shape.y + y * shape.height - side / 2,
+    width: side,
+    height: side,
   }));
-  const beside = type.line([[aside]], { x: x + states.length * (CUBE + 2), y: 4, width: asideWidth });
-  return { glyphs, texts: [...name, ...beside, ...status] };
+  return [
+    { kind: 'pod', state, ...shape },
+    ...cubes,
+    ...(state === 'failed' || state === 'done' ? [badgeOn(shape, state)] : []),
+  ];
 }
 
 function containerStates({ containers, helpers = [], health }: DrawnPod): Health[] {

@@ -6,17 +6,33 @@ import type { DrawnPod } from '../../diagram/workloads.ts';
 /** `registry.k8s.io/pause:3.10@sha256:…` as `pause:3.10`. */
 export const shortImage = (image: string): string => image.split('@')[0]!.split('/').at(-1)!;
 
-/** By Pod id, what tells Pods apart beside their names: restarts, the namespace where there are several, or the image. */
-export function podNotes(pods: readonly DrawnPod[]): Map<string, string> {
+export interface PodNotes {
+  /** What tells it from its siblings. It comes before what an overlay says. */
+  readonly first: readonly string[];
+  readonly namespace: readonly string[];
+  /** Shown when there is nothing else to say. */
+  readonly usual: readonly string[];
+}
+
+/** By Pod id, what tells Pods apart beside their names. Each note is a list of wordings. */
+export function podNotes(pods: readonly DrawnPod[]): Map<string, PodNotes> {
   const namespaces = new Set(pods.map(({ namespace }) => namespace).filter((name) => !isSystemNamespace(name)));
   const byName = groupBy(pods, ({ name }) => name);
-  const noteOf = ({ namespace, image = '', containers, isStatic, name }: DrawnPod): string => {
-    if (isSystemNamespace(namespace)) return '';
+  const images = new Map(
+    [...groupBy(pods, ({ workload }) => workload)].map(([key, own]) => [key, new Set(own.map(({ image }) => image))]),
+  );
+  const notesOf = ({ namespace, image = '', containers, isStatic, name, workload }: DrawnPod): PodNotes => {
+    if (isSystemNamespace(namespace)) return { first: [], namespace: [], usual: [] };
     const restarts = sum(containers.map((container) => container.restarts));
-    if (restarts > 0) return `${restarts} ${restarts === 1 ? 'restart' : 'restarts'}`;
-    if (isStatic) return 'static Pod';
-    // A namesake has its namespace beside its name already.
-    return namespaces.size > 1 && byName.get(name)!.length === 1 ? `in ${namespace}` : shortImage(image);
+    const ofImage = image ? [shortImage(image), shortImage(image).split(':').at(-1)!] : [];
+    const isMixed = images.get(workload)!.size > 1;
+    const plain = isStatic ? ['static Pod'] : isMixed || namespaces.size > 1 ? [] : ofImage.slice(0, 1);
+    return {
+      first: isMixed ? ofImage : [],
+      // A namesake has its namespace beside its name already.
+      namespace: namespaces.size > 1 && byName.get(name)!.length === 1 ? [`in ${namespace}`] : [],
+      usual: restarts > 0 ? [`${restarts} ${restarts === 1 ? 'restart' : 'restarts'}`] : plain,
+    };
   };
-  return new Map(pods.map((pod) => [pod.id, noteOf(pod)]));
+  return new Map(pods.map((pod) => [pod.id, notesOf(pod)]));
 }

@@ -2,13 +2,13 @@ import { center } from '../../diagram/geometry.ts';
 import { groupBy } from '../../diagram/group-by.ts';
 import { objectKey } from '../../diagram/object-key.ts';
 import { podRef } from '../../diagram/subject.ts';
-import type { DrawnPod } from '../../diagram/workloads.ts';
 import { PLACES } from '../item.ts';
 import { isNamed } from '../layout/grid.ts';
 import type { Sheet } from '../sheet.ts';
 import { quiet, type Caption } from '../typesetter.ts';
 import { podFace } from './pod-face.ts';
-import { podNotes } from './pod-notes.ts';
+import { podNotes, type PodNotes } from './pod-notes.ts';
+import type { TruePod } from '../true-pods.ts';
 
 /** For a Pod that has no room for kubectl's word. */
 const SHORT_STATUS: readonly (readonly [RegExp, string])[] = [
@@ -17,6 +17,7 @@ const SHORT_STATUS: readonly (readonly [RegExp, string])[] = [
   [/Config/, 'config error'],
   [/CreateContainer|RunContainer/, 'cannot start'],
   [/Creating|Initializing/, 'starting'],
+  [/Terminating/, 'stopping'],
   [/not ready/, 'not ready'],
   [/powered off/, 'no power'],
 ];
@@ -33,55 +34,77 @@ export function drawPods(sheet: Sheet): void {
     const [, kind = '', name = ''] = pod.workload.split('/');
     const card = sheet.items.get(objectKey({ kind, namespace: pod.namespace, name }));
     const isStandIn = standIns.has(`${pod.namespace}/${pod.name}`);
-    const wait = contents.waits.get(objectKey(podRef(pod)));
-    const caption = captionOf(pod, wait, isStandIn ? 'stand-in' : notes.get(pod.id)!, sheet);
+    const wait = pod.isUnlisted ? undefined : contents.waits.get(objectKey(podRef(pod)));
+    const own = notes.get(pod.id)!;
+    const captions = captionsOf(pod, wait, isStandIn ? { ...own, usual: ['stand-in'] } : own, sheet);
+    const hasNamesake = byName.get(pod.name)!.some(({ namespace }) => namespace !== pod.namespace);
+    const spoken = captions.filter(({ wordings }) => wordings !== own.namespace).map(({ wordings }) => wordings[0]);
     const status = `${isStandIn ? 'Stand-in · ' : ''}${pod.status}`;
     const isAside = contents.featured.size > 0 && !contents.featured.has(pod.uid) && !sheet.captions.has(pod.id);
     sheet.add({
       id: pod.id,
       shape: isNamed(box) ? 'pod' : 'cell',
       box,
-      label: [...new Set([`Pod ${pod.name}`, `namespace ${pod.namespace}`, status, caption.wordings[0], wait])]
+      label: [...new Set([`Pod ${pod.name}`, `namespace ${pod.namespace}`, status, ...spoken, wait])]
         .filter(Boolean)
         .join(', '),
       place: pod.node ? PLACES.node(pod.node) : PLACES.waiting,
-      target: { apiVersion: 'v1', ...podRef(pod) },
+      name: `Pod ${pod.name}`,
+      // Its name would lead to another Pod, or to none.
+      target: pod.isUnlisted ? undefined : { apiVersion: 'v1', ...podRef(pod) },
       aliases: [`${kind}/${name}`, pod.owner ?? []].flat(),
       state: wait && pod.health === 'ready' ? 'waiting' : pod.health,
       version: pod.version,
       isStandIn,
-      emphasis: isAside && ['ready', 'done'].includes(pod.health) && !wait ? 'receded' : undefined,
+      emphasis: isAside && ['ready', 'done'].includes(pod.health) && !wait && !pod.kubectlSays ? 'receded' : undefined,
       origin: card && center(card.box),
-      ...(isNamed(box) && podFace(pod, caption, box, type, byName.get(pod.name)!.length > 1)),
+      ...(isNamed(box) && podFace(pod, { captions, hasNamesake, isWalled: sheet.walled.has(pod.id) }, box, type)),
     });
   }
 }
 
 /** Trouble comes before what an overlay says. */
-function captionOf(pod: DrawnPod, wait: string | undefined, note: string, { captions }: Sheet): Caption {
+function captionsOf(pod: TruePod, wait: string | undefined, notes: PodNotes, { captions }: Sheet): Caption[] {
   const said = captions.get(pod.id);
-  const status = [pod.status, SHORT_STATUS.find(([pattern]) => pattern.test(pod.status))?.[1] ?? pod.health];
-
-  const waits = wait
-    ? [
-        wait,
-        wait.replace(/ min (\d+) s$/, (_, seconds: string) => `:${seconds.padStart(2, '0')}`).replace(' failures', ''),
-      ]
-    : [];
-  // A Pod on a lost node fails only because of the node, so its countdown says more.
-  if (pod.health === 'failed')
-    return { wordings: pod.containers.every(({ ready }) => ready) ? [...waits, ...status] : status, tone: 'bad' };
-  if (said?.tone === 'bad') return { ...said, wordings: [...said.wordings, 'request fails'] };
-  if (pod.health === 'terminating' || pod.health === 'done') return { wordings: status, tone: 'muted' };
-  if (wait || pod.health !== 'ready') return { wordings: [...waits, ...status], tone: 'warn' };
-  return { wordings: [...(said?.wordings ?? []), note, pod.status].filter(Boolean), tone: said?.tone ?? 'muted' };
+  const muted = (wordings: readonly string[]): Caption => ({ wordings, tone: 'muted', isBrief: true });
+  const troubles = troublesOf(pod, wait, said);
+  const overlaid = said?.wordings.length
+    ? [said, muted(notes.namespace)]
+    : [muted(notes.usual), muted(notes.namespace)];
+  const healthy = said && said.tone !== 'muted' ? overlaid : [muted(notes.first), ...overlaid];
+  const all = troubles.length > 0 ? [...troubles, muted(notes.first), muted(notes.namespace)] : healthy;
+  return all.filter(({ wordings }) => wordings.length > 0);
 }
+
+function troublesOf(pod: TruePod, wait: string | undefined, said: Caption | undefined): Caption[] {
+  const { health, kubectlSays } = pod;
+  const short = SHORT_STATUS.find(([pattern]) => pattern.test(pod.status))?.[1];
+  const status = [pod.status, short ?? health, ...(health === 'failed' ? ['fails'] : [])];
+  const countdown: Caption[] = wait ? [{ wordings: shorterWaits(wait), tone: 'warn', isBrief: true }] : [];
+  if (kubectlSays) {
+    const stored: Caption = { wordings: [`kubectl says ${kubectlSays}`, `“${kubectlSays}”`], tone: 'warn' };
+    const truth: Caption =
+      health === 'failed' ? { wordings: status, tone: 'bad' } : { wordings: [pod.status], tone: 'good' };
+    return [truth, (!pod.deleting && countdown[0]) || stored];
+  }
+  if (health === 'failed')
+    return [{ wordings: status, tone: 'bad' }, ...countdown.map((one): Caption => ({ ...one, tone: 'muted' }))];
+  if (said?.tone === 'bad') return [{ ...said, wordings: [...said.wordings, 'request fails', 'fails'] }];
+  if (health === 'terminating' || health === 'done') return [{ wordings: status, tone: 'muted' }];
+  if (!wait && health === 'ready') return [];
+  return wait ? countdown : [{ wordings: status, tone: 'warn' }];
+}
+
+const shorterWaits = (wait: string): string[] => [
+  wait,
+  wait.replace(/ min (\d+) s$/, (_, seconds: string) => `:${seconds.padStart(2, '0')}`).replace(' failures', ''),
+];
 
 function drawTray(sheet: Sheet): void {
   const { count, ...box } = sheet.layout.tray;
   const { story, cluster } = sheet.input;
   const isBound = story?.frames[story.index]?.act === 'bind';
-  const waiting = count > 3 ? [`${count} have no node`, `${count} wait`] : ['No node yet'];
+  const waiting = count > 3 ? [`${count} have no node`, `${count} wait`] : ['No node yet', 'No node'];
   // A user who may not list nodes sees no Pod's node.
   const titles = cluster.nodes.length === 0 ? ['Pods'] : isBound ? ['Assigned'] : waiting;
   const texts = sheet.type.line(

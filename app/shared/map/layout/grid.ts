@@ -1,33 +1,54 @@
 // The seats of one node, at the most detail that fits.
 import type { Box, Point, Size } from '../../diagram/geometry.ts';
+import { textBelow, textBeside, type Arrangement } from '../figure.ts';
 
 export interface Grid extends Size {
   readonly columns: number;
   readonly rows: number;
-  readonly gap: number;
+  readonly gap: Point;
 }
 
-/** A Pod with its containers, name and status; with two lines; with its name alone. */
-export const POD_HEIGHT = { full: 50, brief: 31, name: 19 } as const;
-const NAMED_WIDTH = { least: 70, usual: 100, most: 124 };
-const USUAL_COLUMNS = 3;
+/** The least height of a Pod with its text under it, and with three, two or one line beside it. */
+export const POD_HEIGHT = { upright: 68, full: 42, brief: 29, name: 17 } as const;
+/** Under upright Pods, for gauges, claims and notes. */
+const FLOOR_HEIGHT = 28;
+const UPRIGHT_HEIGHT = { roomy: 100, most: 140 };
+const WIDTH = { slim: 56, wide: 82, widest: 112, beside: 104, leastNamed: 76 };
 const CELL_SIZES = [16, 11, 8, 6, 4];
 
 export const isNamed = ({ height }: Size): boolean => height >= POD_HEIGHT.name;
+export const isUpright = ({ height }: Size): boolean => height >= POD_HEIGHT.upright;
 
-/** From the most detail to the least. Height goes before a column is added, which would change Pods' neighbours. */
+/** It depends on the seat alone, so a Pod's figure does not change with what the Pod says. */
+export function arrangeSeat(seat: Size): Arrangement {
+  if (!isUpright(seat)) return textBeside(seat, Math.min(38, Math.floor(seat.width / 3.2)));
+  const lines = 2 + Number(seat.height >= UPRIGHT_HEIGHT.roomy) + Number(seat.width < WIDTH.wide);
+  return textBelow(seat, lines, Math.floor(seat.width * 0.84));
+}
+
+const fitting = (room: number, size: number, gap: number): number =>
+  Math.max(0, Math.floor((room + gap) / (size + gap)));
+
+/** From the most detail to the least. */
 function gridsIn(area: Size): Grid[] {
-  const fitting = (room: number, size: number, gap: number): number =>
-    Math.max(0, Math.floor((room + gap) / (size + gap)));
   const named = (columns: number, height: number, gap: number): Grid => ({
     columns,
     rows: fitting(area.height, height, gap),
-    width: Math.min(NAMED_WIDTH.most, Math.floor((area.width + gap) / columns - gap)),
+    width: Math.floor((area.width + 1) / columns - 1),
     height,
-    gap,
+    gap: { x: 1, y: gap },
   });
-  const most = fitting(area.width, NAMED_WIDTH.least, 7);
-  const usual = Math.min(most, Math.max(USUAL_COLUMNS, fitting(area.width, NAMED_WIDTH.usual, 7)));
+  const columnsOf = (width: number): number => fitting(area.width, width, 1);
+  const hasFloor = area.height - FLOOR_HEIGHT >= UPRIGHT_HEIGHT.roomy;
+  const tall = Math.min(UPRIGHT_HEIGHT.most, area.height - (hasFloor ? FLOOR_HEIGHT : 0));
+  const few = Math.max(columnsOf(WIDTH.widest), Math.min(4, columnsOf(WIDTH.wide)));
+  const several = Math.max(columnsOf(WIDTH.wide - 16), Math.min(6, columnsOf(WIDTH.slim)));
+  const upright = [
+    named(few, tall, 10),
+    ...(tall >= POD_HEIGHT.upright + 10 ? [named(several, tall, 10)] : []),
+    named(columnsOf(WIDTH.wide + 8), Math.floor((area.height - 8) / 2), 8),
+  ];
+  const beside = Math.max(1, columnsOf(WIDTH.beside));
   const cells = CELL_SIZES.map((size): Grid => {
     const gap = Math.ceil(size / 6);
     return {
@@ -35,26 +56,34 @@ function gridsIn(area: Size): Grid[] {
       rows: fitting(area.height, size, gap),
       width: size,
       height: size,
-      gap,
+      gap: { x: gap, y: gap },
     };
   });
   return [
-    named(usual, POD_HEIGHT.full, 7),
-    named(usual, POD_HEIGHT.brief, 6),
-    named(most, POD_HEIGHT.full, 7),
-    named(usual, POD_HEIGHT.name, 5),
-    named(most, POD_HEIGHT.name, 5),
+    ...upright.filter(isUpright),
+    named(beside, POD_HEIGHT.full, 8),
+    named(beside, POD_HEIGHT.brief, 7),
+    named(columnsOf(WIDTH.wide), POD_HEIGHT.brief, 7),
+    named(beside, POD_HEIGHT.name, 3),
+    named(columnsOf(WIDTH.leastNamed), POD_HEIGHT.name, 3),
     ...cells,
   ].filter(({ columns }) => columns > 0);
 }
 
-/** If none has enough seats, the finest one with as many rows as it takes. */
-export function gridFor(area: Size, seats: number, keepsNames = false): Grid {
+/**
+ * If none has enough seats, the finest one with as many rows as it takes.
+ * @param spare further seats, which are kept unless Pods would lose a line of text for them
+ */
+export function gridFor(area: Size, seats: number, { keepsNames = false, spare = 0 } = {}): Grid {
   const all = gridsIn(area);
   const grids = keepsNames && all.some(isNamed) ? all.filter(isNamed) : all;
   const wanted = Math.max(1, seats);
   const finest = grids.at(-1)!;
+  const roomy = (more: number): Grid | undefined =>
+    grids.find(({ columns, rows, height }) => columns * rows >= wanted + more && height >= POD_HEIGHT.full);
   return (
+    roomy(spare) ??
+    roomy(Math.min(1, spare)) ??
     grids.find(({ columns, rows }) => columns * rows >= wanted) ?? {
       ...finest,
       rows: Math.ceil(wanted / finest.columns),
@@ -62,10 +91,12 @@ export function gridFor(area: Size, seats: number, keepsNames = false): Grid {
   );
 }
 
+export const heightOf = ({ rows, height, gap }: Grid): number => rows * (height + gap.y) - gap.y;
+
 export function seatBox({ columns, width, height, gap }: Grid, origin: Point, seat: number): Box {
   return {
-    x: origin.x + (seat % columns) * (width + gap),
-    y: origin.y + Math.floor(seat / columns) * (height + gap),
+    x: origin.x + (seat % columns) * (width + gap.x),
+    y: origin.y + Math.floor(seat / columns) * (height + gap.y),
     width,
     height,
   };

@@ -1,27 +1,29 @@
 import { bottom, center, clamp, right, type Box, type Point, type Size } from '../../diagram/geometry.ts';
+import type { DrawnNode } from '../../diagram/nodes.ts';
 import type { DrawnPod } from '../../diagram/workloads.ts';
 import type { Contents } from '../contents.ts';
 import type { SceneInput } from '../input.ts';
 import { gridFor, seatBox, type Grid } from './grid.ts';
-import { placeNodes, type PlacedNode } from './nodes.ts';
+import { headerOf } from './node-places.ts';
+import { placeWorkers, type PlacedNode } from './nodes.ts';
+import { placePlane, type Plane } from './plane.ts';
 
-/** The view on a 1366×768 laptop. A larger one enlarges the map, and a smaller one never shrinks it. */
-export const LAPTOP_VIEW: Size = { width: 955, height: 331 };
-const MAX_SCALE = 1.6;
-const MIN_SIZE: Size = { width: 470, height: 176 };
-const MARGIN = { x: 6, y: 3 };
-const WIDE_FROM = 850;
-const TRAY_TITLE = 19;
+/** The view on a 1366×768 laptop. A smaller one never shrinks the map. */
+export const LAPTOP_VIEW: Size = { width: 955, height: 408 };
+const MAX_SCALE = 1.5;
+const MIN_SIZE: Size = { width: 470, height: 170 };
+const MARGIN = 8;
+const WIDE_FROM = 780;
+export const TRAY_TITLE = 19;
+export const WAITING_HEIGHT = 92;
 
-export interface Layout extends Size {
+export interface Layout extends Size, Omit<Plane, 'machines'> {
   readonly isWide: boolean;
   readonly client: Box;
   /** From kubectl to the API server. */
   readonly clientWire: readonly Point[];
-  readonly controlPlane: Box;
-  readonly apiServer: Box;
-  /** Inside the control plane, for etcd and the other components. */
-  readonly planeBody: Box;
+  /** The node that is drawn around the control plane. A managed cluster lists none. */
+  readonly host: string | undefined;
   /** Between the control plane and the nodes. */
   readonly lane: Box;
   /** To the right of the nodes. */
@@ -34,83 +36,98 @@ export interface Layout extends Size {
   readonly tray: Box & { readonly count: number };
 }
 
+/** A large view spends a part of its room on larger things, and most on more of them. */
 export function scaleFor({ width, height }: Size): number {
-  return clamp(Math.min(width / LAPTOP_VIEW.width, height / LAPTOP_VIEW.height), 1, MAX_SCALE);
+  return clamp(Math.min(width / LAPTOP_VIEW.width, height / LAPTOP_VIEW.height) ** 0.4, 1, MAX_SCALE);
 }
 
 /**
  * ```
- *   kubectl ───────┐
- *   etcd: cards    API │ lane │ kubelet  Pods  rules │ visitors
- *   components     bar │      │ kubelet  Pods  rules │
+ *   control-plane      │ kubectl │ worker
+ *   etcd: cards    API │ lane    │ kubelet  Pods  rules │ visitors
+ *   components     bar │         │ kubelet  Pods  rules │
  * ```
  * It is not told which overlays are on, so none can move a node or a Pod.
  */
 export function layOut(contents: Contents, input: Pick<SceneInput, 'size' | 'seats' | 'nameAllPods'>): Layout {
   const width = Math.max(MIN_SIZE.width, Math.floor(input.size.width));
-  const viewHeight = Math.max(MIN_SIZE.height, Math.floor(input.size.height));
   const isWide = width >= WIDE_FROM;
-  const planeWidth = Math.round(clamp(width * (isWide ? 0.262 : 0.33), 176, 300));
-  const laneWidth = isWide ? 84 : 14;
-  const outsideWidth = isWide ? 102 : 62;
-  const x = MARGIN.x + planeWidth + laneWidth;
-  const area = { x, y: MARGIN.y, width: width - outsideWidth - x, height: viewHeight - 2 * MARGIN.y };
+  const rows = { y: MARGIN, height: Math.max(MIN_SIZE.height, Math.floor(input.size.height)) - 2 * MARGIN };
+  const left = { ...rows, x: MARGIN, width: Math.round(clamp(width * 0.275, 170, 340)) };
+  const lane = { ...rows, x: right(left), width: isWide ? Math.round(clamp(width * 0.084, 76, 110)) : 60 };
+  const outsideWidth = isWide ? Math.round(clamp(width * 0.086, 80, 110)) : 56;
+  const area = { ...rows, x: right(lane), width: width - outsideWidth - right(lane) };
 
+  const { host, onLeft, onRight } = sidesOf(contents.nodes);
   const names = new Set<string | undefined>(contents.nodes.map(({ name }) => name));
   const bound = contents.pods.filter(({ node }) => names.has(node));
-  const { seatOf, capacity } = input.seats.assign(bound);
+  const seating = input.seats.assign(
+    bound,
+    onLeft.map(({ name }) => name),
+  );
   const seatsOn = (name: string): number =>
-    Math.max(0, ...bound.filter(({ node }) => node === name).map(({ id }) => seatOf.get(id)! + 1));
-  const placed = placeNodes({ nodes: contents.nodes, seatsOn, capacity, keepsNames: input.nameAllPods === true }, area);
-  const nodes = new Map(placed.nodes.map((one) => [one.node.name, one]));
+    Math.max(0, ...bound.filter(({ node }) => node === name).map(({ id }) => seating.seatOf.get(id)! + 1));
+  const { machines, ...plane } = placePlane(onLeft, seatsOn, left);
+  const { workers, grid } = placeWorkers(onRight, area, seating, input.nameAllPods === true);
+  const isAlone = host !== undefined && onLeft.length === 0;
+  const placed = isAlone ? workers.map((only) => aroundPlane(only, left)) : [...workers, ...machines];
+  const nodes = new Map(placed.map((one) => [one.node.name, one]));
   const seated = bound.map(({ id, node }): [string, Box] => {
     const { seats, podArea } = nodes.get(node!)!;
-    const seat = seatOf.get(id)!;
-    return [id, seats?.[seat] ?? seatBox(placed.grid, podArea, seat)];
+    const seat = seating.seatOf.get(id)!;
+    return [id, seats?.[seat] ?? seatBox(grid, podArea, seat)];
   });
 
-  const end = Math.max(bottom(area), ...placed.nodes.map(({ box }) => bottom(box)));
-  const client = { ...MARGIN, width: 64, height: 21 };
-  const controlPlane = { x: MARGIN.x, y: bottom(client) + 4, width: planeWidth, height: end - bottom(client) - 4 };
-  const apiServer = { x: right(controlPlane) - 27, y: controlPlane.y + 4, width: 23, height: controlPlane.height - 7 };
-  const bodyTop = controlPlane.y + 21;
-  const body = { x: controlPlane.x + 5, y: bodyTop, width: planeWidth - 44, height: bottom(area) - 5 - bodyTop };
-  const lane = { x: right(controlPlane), y: MARGIN.y, width: laneWidth, height: end - MARGIN.y };
-
-  // A narrow map has no lane to wait in. There the Pods wait under the scheduler.
+  const client = { x: Math.round(center(lane).x) - 27, y: isAlone ? 0 : MARGIN + 2, width: 54, height: 21 };
+  const entry = plane.apiServer.y + 10;
   const waiting = contents.pods.filter(({ node }) => !names.has(node));
-  const inLane = { x: lane.x + 3, y: 54, width: laneWidth - 6, height: Math.min(200, area.height - 60) };
-  const trayHeight = body.height >= 200 ? 54 : 42;
-  const inPlane = { ...body, y: bottom(body) - trayHeight, height: trayHeight };
-  const { tray, queued } = placeWaiting(waiting, isWide ? inLane : inPlane);
+  const { tray, queued } = placeWaiting(waiting, lane);
   return {
     width,
-    height: end + MARGIN.y,
+    height: Math.max(bottom(area), ...placed.map(({ box }) => bottom(box))) + MARGIN,
     isWide,
     client,
     clientWire: [
-      { x: right(client), y: center(client).y },
-      { x: center(apiServer).x, y: center(client).y },
-      { x: center(apiServer).x, y: apiServer.y },
+      { x: center(client).x, y: bottom(client) },
+      { x: center(client).x, y: entry },
+      { x: right(plane.apiServer), y: entry },
     ],
-    controlPlane,
-    apiServer,
-    planeBody: isWide || waiting.length === 0 ? body : { ...body, height: body.height - trayHeight - 3 },
+    ...plane,
+    host,
     lane,
-    outside: { ...area, x: right(area), width: outsideWidth - 2 },
+    outside: { ...area, x: right(area), width: outsideWidth - 1 },
     nodes,
-    grid: placed.grid,
+    grid,
     pods: new Map([...seated, ...queued]),
     tray,
   };
 }
 
-function placeWaiting(pods: readonly DrawnPod[], room: Box): { tray: Layout['tray']; queued: [string, Box][] } {
-  const area = { x: room.x + 3, y: room.y + TRAY_TITLE, width: room.width - 6, height: room.height - TRAY_TITLE - 3 };
-  const grid = gridFor(area, pods.length);
+/** Without workers, the machines of the control plane run the Pods, and need the room on the right for them. */
+function sidesOf(nodes: readonly DrawnNode[]): { host?: string; onLeft: DrawnNode[]; onRight: DrawnNode[] } {
+  const first = nodes.find(({ role }) => role === 'control-plane');
+  const workers = nodes.filter(({ role }) => role === 'worker');
+  if (first && nodes.length === 1) return { host: first.name, onLeft: [], onRight: [first] };
+  if (!first || workers.length === 0) return { onLeft: [], onRight: [...nodes] };
+  const others = nodes.filter((node) => node !== first && node.role !== 'worker');
+  return { host: first.name, onLeft: [first, ...others], onRight: workers };
+}
+
+/** A cluster's only machine holds both halves. */
+function aroundPlane(row: PlacedNode, plane: Box): PlacedNode {
+  return { ...row, box: { ...row.box, x: plane.x, width: right(row.box) - plane.x }, header: headerOf(plane).header };
+}
+
+function placeWaiting(pods: readonly DrawnPod[], lane: Box): { tray: Layout['tray']; queued: [string, Box][] } {
+  const y = lane.y + (lane.height >= 280 ? 104 : 62);
+  const room = { x: lane.x + 2, y, width: lane.width - 4, height: bottom(lane) - y };
+  const area = { x: room.x + 1, y: y + TRAY_TITLE, width: room.width - 2, height: room.height - TRAY_TITLE - 3 };
+  const height = Math.min(WAITING_HEIGHT, Math.floor(area.height / Math.max(1, pods.length)));
+  const upright: Grid = { columns: 1, rows: pods.length, width: area.width, height, gap: { x: 0, y: 0 } };
+  const grid = height >= 76 ? upright : gridFor(area, pods.length);
   const queued = pods
     .map(({ id }, index): [string, Box] => [id, seatBox(grid, area, index)])
     .filter(([, box]) => bottom(box) <= bottom(area));
-  const height = bottom(queued.at(-1)?.[1] ?? seatBox(grid, area, 0)) + 3 - room.y;
-  return { tray: { ...room, height, count: pods.length }, queued };
+  const end = bottom(queued.at(-1)?.[1] ?? seatBox(grid, area, 0)) + 3;
+  return { tray: { ...room, height: end - y, count: pods.length }, queued };
 }

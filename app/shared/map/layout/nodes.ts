@@ -1,17 +1,10 @@
 import type { Box } from '../../diagram/geometry.ts';
 import type { DrawnNode } from '../../diagram/nodes.ts';
-import { gridFor, type Grid } from './grid.ts';
-import {
-  MIN_ROW_HEIGHT,
-  rowPlaces,
-  STRIP_HEIGHT,
-  STRIP_SEATS,
-  stripPlaces,
-  tilePlaces,
-  type NodePlaces,
-} from './node-places.ts';
+import { gridFor, heightOf, type Grid } from './grid.ts';
+import { MIN_ROW_HEIGHT, rowPlaces, tilePlaces, type NodePlaces } from './node-places.ts';
+import type { Seating } from './seats.ts';
 
-const GAP = 5;
+const GAP = { rows: 10, tiles: 5 };
 const MIN_TILE = { width: 112, height: 44 };
 /** So few nodes stay rows even if the map then outgrows the view. */
 const ALWAYS_ROWS = 2;
@@ -20,45 +13,33 @@ export interface PlacedNode extends NodePlaces {
   readonly node: DrawnNode;
 }
 
-interface NodesInput {
-  readonly nodes: readonly DrawnNode[];
-  /** How many seats a node needs, up to its last Pod. */
-  readonly seatsOn: (node: string) => number;
-  readonly capacity: number;
-  readonly keepsNames: boolean;
-}
-
-/** Workers come first, all of one size. They reach below the area if their smallest Pods do not fit. */
-export function placeNodes(input: NodesInput, area: Box): { nodes: PlacedNode[]; grid: Grid } {
-  const workers = input.nodes.filter(({ role }) => role === 'worker');
-  const others = input.nodes.filter(({ role }) => role !== 'worker');
-  const strips = others.filter(({ name }) => workers.length > 0 && input.seatsOn(name) <= STRIP_SEATS);
-  const full = [...workers, ...others.filter((node) => !strips.includes(node))];
-
-  const room = area.height + GAP - strips.length * (STRIP_HEIGHT + GAP);
-  const rowsWith = (columns: number): number => Math.max(1, Math.ceil(full.length / columns));
-  const heightWith = (columns: number): number => Math.floor(room / rowsWith(columns)) - GAP;
-  const areRows = full.length <= ALWAYS_ROWS || heightWith(1) >= MIN_ROW_HEIGHT;
-  const mostColumns = Math.floor((area.width + GAP) / (MIN_TILE.width + GAP));
+/** All have one size. They reach below the area if their smallest Pods do not fit. */
+export function placeWorkers(
+  nodes: readonly DrawnNode[],
+  area: Box,
+  { capacity, spare }: Seating,
+  keepsNames: boolean,
+): { workers: PlacedNode[]; grid: Grid } {
+  const areRows = nodes.length <= Math.max(ALWAYS_ROWS, (area.height + GAP.rows) / (MIN_ROW_HEIGHT + GAP.rows));
+  const gap = areRows ? GAP.rows : GAP.tiles;
+  const heightWith = (columns: number): number =>
+    Math.floor((area.height + gap) / Math.max(1, Math.ceil(nodes.length / columns))) - gap;
+  const mostColumns = Math.floor((area.width + gap) / (MIN_TILE.width + gap));
   let columns = 1;
-  while (!areRows && columns < mostColumns && heightWith(columns) < MIN_TILE.height + 6) columns++;
+  while (!areRows && columns < mostColumns && heightWith(columns) < MIN_TILE.height + 8) columns++;
 
   const placesIn = areRows ? rowPlaces : tilePlaces;
-  const width = Math.floor((area.width + GAP) / columns) - GAP;
-  const leastHeight = Math.max(heightWith(columns), areRows ? MIN_ROW_HEIGHT : MIN_TILE.height);
-  const { podArea } = placesIn({ ...area, width, height: leastHeight });
-  const grid = gridFor(podArea, input.capacity, input.keepsNames);
-  const height = leastHeight + Math.max(0, grid.rows * (grid.height + grid.gap) - grid.gap - podArea.height);
+  const width = Math.floor((area.width + gap) / columns) - gap;
+  let height = Math.max(heightWith(columns), areRows ? MIN_ROW_HEIGHT : MIN_TILE.height);
+  const podArea = (): Box => placesIn({ ...area, width, height }).podArea;
+  const grid = gridFor(podArea(), capacity, { keepsNames, spare });
+  // A taller row also has a taller header.
+  while (podArea().height < heightOf(grid)) height += heightOf(grid) - podArea().height;
 
-  const placed = full.map((node, index): PlacedNode => {
-    const x = area.x + (index % columns) * (width + GAP);
-    const y = area.y + Math.floor(index / columns) * (height + GAP);
+  const workers = nodes.map((node, index): PlacedNode => {
+    const x = area.x + (index % columns) * (width + gap);
+    const y = area.y + Math.floor(index / columns) * (height + gap);
     return { node, ...placesIn({ x, y, width, height }) };
   });
-  const stripsTop = area.y + rowsWith(columns) * (height + GAP);
-  const placedStrips = strips.map((node, index): PlacedNode => {
-    const box = { ...area, y: stripsTop + index * (STRIP_HEIGHT + GAP), height: STRIP_HEIGHT };
-    return { node, ...stripPlaces(box, input.seatsOn(node.name)) };
-  });
-  return { nodes: [...placed, ...placedStrips], grid };
+  return { workers, grid };
 }

@@ -6,7 +6,11 @@ import { isSameObject } from '../../diagram/subject.ts';
 import { itemIdOf } from '../identity.ts';
 import type { MapState } from '../input.ts';
 import { PLACES } from '../item.ts';
-import { POD_HEIGHT } from '../layout/grid.ts';
+import { podGlyphs } from '../base/pod-face.ts';
+import { CONTROLLER } from '../base/store.ts';
+import { TextBlock } from '../figure.ts';
+import { arrangeSeat } from '../layout/grid.ts';
+import { TRAY_TITLE, WAITING_HEIGHT } from '../layout/layout.ts';
 import { routeVia } from '../routes.ts';
 import type { Sheet } from '../sheet.ts';
 import { quiet, strong } from '../typesetter.ts';
@@ -25,24 +29,48 @@ export function drawBeat(sheet: Sheet): void {
   const hue = typeof cause === 'string' ? kindOf(cause) : 'kube-controller-manager';
   if (typeof cause === 'string') sheet.emphasis.set(itemIdOf(cause), 'acting');
   // kubectl reaches nothing but the API server.
-  if (cause === 'you') return sheet.link({ id: 'told/you', points: sheet.layout.clientWire, state, hue, end: 'arrow' });
-  const from = boxOfCause(cause, sheet);
+  if (cause === 'you')
+    return sheet.link({
+      id: 'told/you',
+      from: cause,
+      verb: 'sends a request to',
+      to: sheet.apiServerId,
+      points: sheet.upToPlane(sheet.layout.clientWire),
+      state,
+      hue,
+      end: 'arrow',
+    });
+  const actor = actorOf(cause, sheet);
+  const from =
+    actor === sheet.apiServerId
+      ? { ...sheet.layout.controlPlane, y: sheet.layout.tray.y - 16, height: 2 }
+      : sheet.boxOf(actor);
   const effects = [...drawNewPods(beat, sheet), ...pointedAt(beat, sheet).map(itemIdOf)];
   if (!from) return;
   const isInPlane = ({ x }: Box): boolean => x < lane.x;
   for (const id of effects.slice(0, MAX_ARROWS)) {
     const to = sheet.boxOf(id);
     if (!to || isInPlane(from) === isInPlane(to)) continue;
-    const x = Math.max(from.x, to.x) < right(lane) ? lane.x - 8 : right(lane) - 6;
-    sheet.link({ id: `told/${itemIdOf(cause)} ${id}`, points: routeVia(sheet, from, x, to), state, hue, end: 'arrow' });
+    const x = Math.max(from.x, to.x) < right(lane) ? lane.x - 3 : right(lane) - 6;
+    sheet.link({
+      id: `told/${itemIdOf(cause)} ${id}`,
+      from: actor,
+      verb: 'acts on',
+      to: id,
+      points: routeVia(sheet, from, x, to),
+      state,
+      hue,
+      end: 'arrow',
+    });
   }
 }
 
 /** The control plane stands in for a component of its own that is not drawn. */
-function boxOfCause(cause: ObjectRef | string, sheet: Sheet): Box | undefined {
-  const own = sheet.boxOf(itemIdOf(cause));
-  if (own || typeof cause !== 'string' || nodeOfAgent(cause)) return own;
-  return { ...sheet.layout.controlPlane, width: sheet.layout.controlPlane.width - 12, height: 22 };
+function actorOf(cause: ObjectRef | string, sheet: Sheet): string {
+  const id = itemIdOf(cause);
+  const isWorkload = sheet.contents.wanted.some(({ ref, replicas }) => replicas !== undefined && itemIdOf(ref) === id);
+  if (sheet.items.has(CONTROLLER) && (isWorkload || id === 'kube-controller-manager')) return CONTROLLER;
+  return sheet.items.has(id) || typeof cause !== 'string' || nodeOfAgent(cause) ? id : sheet.apiServerId;
 }
 
 /** An arrow from a Service reads as traffic, so it goes only to Pods that get some. */
@@ -60,19 +88,24 @@ function drawNewPods({ cause, effects }: ToldBeat, sheet: Sheet): string[] {
   const absent = effects.filter((effect) => effect.kind === 'Pod' && !layout.pods.has(itemIdOf(effect)));
   const count = Math.min(absent.length, sum(card?.rows.map(({ missing }) => missing) ?? []));
   const { x, y, width } = layout.tray;
-  const box = { x: x + 3, y: y + 19, width: width - 6, height: POD_HEIGHT.full };
-  if (count === 0 || !layout.isWide || !sheet.isFree(box)) return [];
+  const box = { x: x + 1, y: y + TRAY_TITLE, width: width - 2, height: WAITING_HEIGHT };
+  if (count === 0 || box.y + box.height > layout.height || !sheet.isFree(box)) return [];
   const title = count === 1 ? 'new Pod' : 'new Pods';
+  const block = new TextBlock(arrangeSeat(box), type);
+  block.line([[strong(title)]]);
+  block.wrap([quiet('no node yet')]);
+  const face = block.face({ kind: 'pod' });
   sheet.add({
     id: 'new-pods',
+    name: `the ${title}`,
     shape: 'pod',
     box,
     label: `${title}, no node yet`,
     place: PLACES.waiting,
     state: 'waiting',
     version: card?.rows.at(-1)?.version,
-    glyphs: [{ kind: 'container', state: 'waiting', x: box.width / 2 - 8, y: 3, width: 16, height: 16 }],
-    texts: type.paragraph([strong(title), quiet('no node yet')], { x: 0, y: 20, width: box.width }, 'middle'),
+    ...face,
+    glyphs: podGlyphs(face.figure, 'waiting'),
   });
   return ['new-pods'];
 }

@@ -7,6 +7,7 @@ import { API_SERVER, itemIdOf } from '../identity.ts';
 import { routeVia, wireBetween } from '../routes.ts';
 import type { Sheet } from '../sheet.ts';
 import { quiet, strong } from '../typesetter.ts';
+import { PLACES } from '../item.ts';
 
 /** More lines than this to Pods say less than none. */
 const MAX_LINES = 6;
@@ -21,7 +22,16 @@ export function drawHop(sheet: Sheet): void {
     for (const id of [from, to]) sheet.emphasis.set(itemIdOf(id), 'involved');
     const points = wireBetween(sheet.wires, from, to);
     if (points)
-      sheet.link({ id: `told/${from} ${to}`, points, hue, state: frame.ghost ? 'ghost' : 'told', end: 'arrow' });
+      sheet.link({
+        id: `told/${from} ${to}`,
+        from: itemIdOf(from),
+        verb: frame.ghost ? 'has not reached' : 'sends a message to',
+        to: itemIdOf(to),
+        points,
+        hue,
+        state: frame.ghost ? 'ghost' : 'told',
+        end: 'arrow',
+      });
     return points ? [points] : [];
   });
   for (const id of onEachNode(actor, frame)) sheet.emphasis.set(itemIdOf(id), frame.ghost ? 'involved' : 'acting');
@@ -31,7 +41,11 @@ export function drawHop(sheet: Sheet): void {
 
   const atPod = frame.act === 'run' && pods[0] && sheet.boxOf(pods[0].id);
   const atActor = sheet.boxOf(itemIdOf(actor)) ?? sheet.layout.apiServer;
-  const near = atPod ? center(atPod) : ways[0] ? pointAlong(ways[0], 0.5) : center(atActor);
+  const near = atPod
+    ? { x: center(atPod).x, y: center(atPod).y - 12 }
+    : ways[0]
+      ? pointAlong(ways[0], 0.5)
+      : center(atActor);
   tagObjects(frame, hue, near, ways[0]?.[0], sheet);
 }
 
@@ -70,10 +84,13 @@ function drawToPods(
       const node = sheet.layout.nodes.get(name);
       const to = sheet.boxOf(pod.id);
       if (node?.form !== 'row' || !to || !sheet.items.has(`${agent}/${name}`)) continue;
-      const from = node.agents[agent];
-      const points = routeVia(sheet, from, isProxy ? from.x - 10 : right(from) + 3, to);
+      const from = sheet.boxOf(`${agent}/${name}`)!;
+      const points = routeVia(sheet, from, isProxy ? from.x - 7 : right(from) + 1, to);
       sheet.link({
         id: `told/${agent}/${name} ${pod.id}`,
+        from: `${agent}/${name}`,
+        verb: isProxy ? 'writes a rule for' : 'runs',
+        to: pod.id,
         points,
         hue: agent,
         state: isProxy ? 'ghost' : 'told',
@@ -94,6 +111,7 @@ function tagObjects(frame: StoryFrame, hue: string, near: Point, origin: Point |
   sheet.tags.push({
     id: `carried/${sheet.input.story?.index}`,
     near,
+    place: PLACES.message,
     origin,
     hue,
     state: isProblem ? 'failed' : ghost && 'missing',

@@ -24,6 +24,9 @@ const REFUSALS: Readonly<Record<string, string>> = {
   NodeVolumeLimits: 'Too many volumes',
 };
 
+/** For the narrow header of a control plane machine. */
+const SHORTER: Readonly<Record<string, string>> = { [REFUSALS['TaintToleration']!]: 'Has a taint' };
+
 const LOWER_SCORE = 'Fits, lower score';
 
 /** By the plug-in that decided. Each holds whatever the scheduler's profile says. */
@@ -86,7 +89,7 @@ function drawChip(node: string, text: string, state: keyof typeof OUTCOMES, shee
   const { word, tone } = OUTCOMES[state];
   const y = (sheet.headerOf(node).height - 2 - LINE) / 2;
   const texts = sheet.type.caption(
-    { wordings: [text, word], tone },
+    { wordings: [text, SHORTER[text] ?? word, word], tone },
     { x: 20, y, width: sheet.roomInHeader(node) - CHROME },
   );
   const box = sheet.takeFromHeader(node, CHROME + (texts[0]?.width ?? -6));
@@ -94,7 +97,7 @@ function drawChip(node: string, text: string, state: keyof typeof OUTCOMES, shee
   if (box)
     sheet.add({
       id: `verdict/${node}`,
-      shape: 'gauge',
+      shape: 'tag',
       box,
       label: `${node}: ${text}`,
       place: PLACES.node(node),

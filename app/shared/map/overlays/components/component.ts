@@ -1,35 +1,80 @@
 import type { Box } from '../../../diagram/geometry.ts';
-import { kindOf, partInfo, shortTitle, spokenName } from '../../../diagram/parts.ts';
-import { itemIdOf, SCHEDULER } from '../../identity.ts';
-import type { Item, TextRun, Tone } from '../../item.ts';
+import { kindOf, nodeOfAgent, partInfo, shortTitle, spokenName } from '../../../diagram/parts.ts';
+import { API_SERVER, itemIdOf, SCHEDULER } from '../../identity.ts';
+import { PLACES, type Item } from '../../item.ts';
 import type { Sheet } from '../../sheet.ts';
-import { LINE, quiet, strong } from '../../typesetter.ts';
+import { label, LINE, quiet, strong, type Caption, type Words } from '../../typesetter.ts';
 import { componentState, type ComponentState } from './captions.ts';
 import { PROGRAM, programOf, programState } from './program.ts';
+import { storeTitle } from '../../base/store.ts';
+import { badgeOn, TextBlock, type Arrangement } from '../../figure.ts';
 
 const STATES = { running: undefined, unknown: undefined, stopped: 'stopped', absent: 'missing' } as const;
 
-/** A component's box: its name, and one current line where there is room. */
-export function componentItem(id: string, box: Box, place: string, sheet: Sheet): Item {
-  const state = stateOf(id, sheet);
+function identityOf(id: string, state: ComponentState, place: string): Omit<Item, 'box'> {
   return {
     id,
     shape: 'component',
-    box,
     label: [spokenName(id), state.spoken].filter(Boolean).join(', '),
     place,
     target: id,
     hue: kindOf(id),
     state: state.isOpen ? 'waiting' : STATES[state.presence],
-    texts: box.height < LINE ? [] : textsOf(id, state, box, sheet),
   };
 }
 
-export function stateOf(id: string, { input, layout }: Sheet): ComponentState {
+/** A sphere with its name, and one current line where there is room. */
+export function componentItem(id: string, box: Box, arrangement: Arrangement, place: string, sheet: Sheet): Item {
+  const state = stateOf(id, sheet);
+  const item = identityOf(id, state, place);
+  const block = new TextBlock(arrangement, sheet.type);
+  // An agent's name is all that its place is wide enough for.
+  const isAgent = nodeOfAgent(id) !== undefined;
+  block.line(titlesOf(id, isAgent || arrangement.lines > 1 ? { ...state, captions: [] } : state, label));
+  if (!isAgent) block.caption(captionOf(state));
+  const face = block.face({ kind: kindOf(id) === 'etcd' ? 'disk' : 'sphere', state: item.state });
+  const isMarked = (item.state === 'stopped' || state.isOpen) && face.figure.width >= 20;
+  const badges = isMarked ? [badgeOn(face.figure, state.isOpen ? 'waiting' : 'failed')] : [];
+  return { ...item, box, ...face, glyphs: [...face.glyphs, ...badges] };
+}
+
+/** The title of the store. */
+export function etcdItem(sheet: Sheet): Item {
+  const state = stateOf('etcd', sheet);
+  const item = identityOf('etcd', state, PLACES.controlPlane);
+  const hasNews = item.state ?? sheet.input.cluster.parts.find(({ id }) => id === 'etcd')?.protection;
+  const captions = hasNews ? state.captions : ['keeps what you asked for', 'what you asked for'];
+  return {
+    ...item,
+    shape: 'label',
+    ...storeTitle(titlesOf('etcd', { ...state, captions }, strong), item.state, sheet),
+  };
+}
+
+/** An upright bar. */
+export function apiServerItem(sheet: Sheet): Item {
+  const state = stateOf(API_SERVER, sheet);
+  const box = sheet.layout.apiServer;
+  const span = { x: 6, y: (box.width - LINE) / 2, width: box.height - 12 };
+  const texts = sheet.type.line(titlesOf(API_SERVER, state, strong), span, 'middle').map((run) => ({
+    ...run,
+    isUpright: true,
+    x: run.y,
+    y: box.height - run.x - run.width,
+    width: LINE,
+    height: run.width,
+  }));
+  return { ...identityOf(API_SERVER, state, PLACES.controlPlane), box, texts };
+}
+
+export function stateOf(id: string, { input, layout, contents }: Sheet): ComponentState {
   const { cluster, story } = input;
   const program = id === PROGRAM && programOf(cluster, story);
   if (program) return programState(program);
   const state = componentState(id, new Map(cluster.parts.map((part) => [part.id, part])), cluster.provider);
+  // kind cannot ask the components of a machine without power.
+  if (!STATES[state.presence] && nodeOfAgent(id) && contents.off.has(nodeOfAgent(id)))
+    return { presence: 'stopped', spoken: 'stopped', captions: ['stopped'] };
   if (STATES[state.presence] || state.isOpen) return state;
   // Captions tell what a component does now, which need not be what it did at this hop.
   const frame = story?.frames[story.index];
@@ -40,28 +85,15 @@ export function stateOf(id: string, { input, layout }: Sheet): ComponentState {
   return id === SCHEDULER && layout.tray.count > 0 ? { ...state, captions: [`${layout.tray.count} waiting`] } : state;
 }
 
-function textsOf(id: string, state: ComponentState, box: Box, { type }: Sheet): TextRun[] {
-  const isDown = STATES[state.presence] !== undefined;
-  const tone: Tone = state.presence === 'stopped' ? 'bad' : state.isOpen ? 'warn' : 'muted';
-  const full = strong(state.title ?? partInfo(id).title, isDown ? 'muted' : 'hue');
+function captionOf({ presence, isOpen, captions }: ComponentState): Caption {
+  return { wordings: captions, tone: presence === 'stopped' ? 'bad' : isOpen ? 'warn' : 'muted' };
+}
+
+/** Its name and caption in one line. Only trouble is worth a shorter name. */
+function titlesOf(id: string, state: ComponentState, styled: typeof strong): Words[][] {
+  const { wordings, tone } = captionOf(state);
+  const full = styled(state.title ?? partInfo(id).title, STATES[state.presence] ? 'muted' : 'hue');
   const short = { ...full, text: shortTitle(id) };
-  const captioned = (state.presence !== 'running' || state.isOpen ? [full, short] : [full]).flatMap((title) =>
-    state.captions.map((text) => [title, quiet(text, tone)]),
-  );
-  const isUpright = box.height > box.width;
-  const [length, thickness] = isUpright ? [box.height, box.width] : [box.width, box.height];
-  const runs = type.line(
-    [...captioned, [full], [short]],
-    { x: 2, y: (thickness - LINE) / 2, width: length - 4 },
-    'middle',
-  );
-  if (!isUpright) return runs;
-  return runs.map((run) => ({
-    ...run,
-    isUpright,
-    x: run.y,
-    y: length - run.x - run.width,
-    width: LINE,
-    height: run.width,
-  }));
+  const titles = state.presence !== 'running' || state.isOpen ? [full, short] : [full];
+  return [...titles.flatMap((title) => wordings.map((text) => [title, quiet(text, tone)])), [full], [short]];
 }

@@ -1,27 +1,35 @@
 // Who does the work. Every component has one wire, to the API server.
-import { bottom, center, right, type Box, type Point } from '../../../diagram/geometry.ts';
+import { bottom, center, right, type Point } from '../../../diagram/geometry.ts';
 import { kindOf } from '../../../diagram/parts.ts';
+import { STORE_TITLE } from '../../base/store.ts';
+import { textBeside } from '../../figure.ts';
 import { API_SERVER } from '../../identity.ts';
 import { PLACES } from '../../item.ts';
-import { AGENTS } from '../../layout/node-places.ts';
+import { AGENTS, arrangeAgent } from '../../layout/node-places.ts';
 import type { PlacedNode } from '../../layout/nodes.ts';
+import { toApiServer } from '../../routes.ts';
 import type { Sheet } from '../../sheet.ts';
-import { quiet, strong } from '../../typesetter.ts';
+import { quiet } from '../../typesetter.ts';
 import type { Overlay } from '../overlay.ts';
-import { componentItem, stateOf } from './component.ts';
+import { apiServerItem, componentItem, etcdItem, stateOf } from './component.ts';
 import { managersWith, PROGRAM, programOf } from './program.ts';
 
-const ETCD_TITLE = 19;
-const MEMBER_WIDTH = 92;
+const MEMBER_WIDTHS = [98, 50, 18];
 
 export const components: Overlay = {
   id: 'components',
   label: 'Components',
   draw(sheet) {
-    const { apiServer, nodes } = sheet.layout;
-    if (isTaught(API_SERVER, sheet)) sheet.add(componentItem(API_SERVER, apiServer, PLACES.controlPlane, sheet));
-    drawEtcd(drawManagers(sheet), sheet);
-    for (const node of nodes.values()) if (!node.node.isMissing) drawAgents(node, sheet);
+    if (isTaught(API_SERVER, sheet)) sheet.add(apiServerItem(sheet));
+    drawManagers(sheet);
+    if (isTaught('etcd', sheet)) sheet.add(etcdItem(sheet));
+    connectInPlane('etcd', { x: right(sheet.store), y: Math.round(center(sheet.store).y) }, sheet);
+    for (const placed of sheet.layout.nodes.values()) {
+      if (placed.node.isMissing) continue;
+      drawAgents(placed, sheet);
+      drawMember(placed.node.name, sheet);
+      connectAgents(placed, sheet);
+    }
   },
 };
 
@@ -31,114 +39,99 @@ const isTaught = (id: string, { input: { taught } }: Sheet): boolean =>
 function connect(from: string, to: string, points: readonly Point[], sheet: Sheet): void {
   const ends = [from, to].map((id) => sheet.items.get(id));
   if (ends.includes(undefined)) return;
-  const isCut = ends.some((end) => end?.state === 'stopped' || end?.state === 'missing');
-  sheet.wires.set(`${from} ${to}`, points);
-  sheet.link({ id: `${from} ${to}`, points, state: isCut ? 'cut' : 'wire' });
+  const link = { id: `${from} ${to}`, from, to, points };
+  sheet.wires.set(link.id, points);
+  if (ends.some((end) => end?.state === 'stopped' || end?.state === 'missing'))
+    sheet.link({ ...link, verb: 'has no connection to', state: 'cut' });
+  else sheet.link({ ...link, verb: 'is connected to', state: 'wire', hue: kindOf(from) });
 }
 
-function connectInPlane(id: string, box: Box, sheet: Sheet): void {
-  const { y } = center(box);
-  connect(
-    id,
-    API_SERVER,
-    [
-      { x: right(box), y },
-      { x: sheet.layout.apiServer.x, y },
-    ],
-    sheet,
-  );
+function connectInPlane(id: string, from: Point, sheet: Sheet): void {
+  connect(id, API_SERVER, [from, { x: sheet.layout.apiServer.x, y: from.y }], sheet);
 }
 
-/** The scheduler and the controller managers, from the bottom up. Returns the room above them. */
-function drawManagers(sheet: Sheet): Box {
+/** The scheduler and the controller managers stand at the bottom, and etcd gets the room above them. */
+function drawManagers(sheet: Sheet): void {
   const { planeBody: body } = sheet.layout;
   const { cluster, story } = sheet.input;
-  const ids = managersWith(programOf(cluster, story), cluster);
-  const pitch = Math.min(body.height >= 200 ? 23 : 19, Math.floor((body.height - ETCD_TITLE) / ids.length));
+  const ids = managersWith(programOf(cluster, story), cluster).filter((id) => isTaught(id, sheet));
+  const usual = body.height >= 290 ? 31 : body.height >= 200 ? 23 : 19;
+  const pitch = Math.min(usual, Math.floor((body.height - STORE_TITLE - 3) / ids.length));
   const top = bottom(body) - ids.length * pitch;
   for (const [index, id] of ids.entries()) {
-    if (!isTaught(id, sheet)) continue;
-    const box = { ...body, y: top + index * pitch + 3, height: pitch - 3 };
-    sheet.add(componentItem(id, box, PLACES.controlPlane, sheet));
-    connectInPlane(id, box, sheet);
+    const box = { ...body, y: top + index * pitch + 1, height: pitch - 1 };
+    sheet.add(componentItem(id, box, textBeside(box, 26, 'end'), PLACES.controlPlane, sheet));
+    connectInPlane(id, { x: right(box) - 1, y: center(box).y }, sheet);
   }
-  return { ...body, height: top - body.y };
+  sheet.store = { ...body, height: top - body.y - 3 };
 }
 
-/** It lies around the cards. */
-function drawEtcd(box: Box, sheet: Sheet): void {
-  sheet.cardArea = box;
-  if (!isTaught('etcd', sheet)) return;
-  const item = componentItem('etcd', { ...box, height: ETCD_TITLE }, PLACES.controlPlane, sheet);
-  const title = strong('etcd', 'hue');
-  const hasNews =
-    item.state !== undefined || sheet.input.cluster.parts.some(({ id, protection }) => id === 'etcd' && protection);
-  const usual = sheet.type.line([[title, quiet('keeps what you asked for')], [title]], {
-    x: 8,
-    y: 3,
-    width: box.width - 10,
-  });
-  sheet.add({
-    id: 'frame/etcd',
-    shape: 'frame',
-    box,
-    hue: 'etcd',
-    state: item.state === 'stopped' ? 'failed' : item.state,
-  });
-  sheet.add({ ...item, shape: 'label', ...(!hasNews && { texts: usual }) });
-  sheet.cardArea = {
-    x: box.x + 3,
-    y: box.y + ETCD_TITLE + 1,
-    width: box.width - 6,
-    height: box.height - ETCD_TITLE - 4,
-  };
-  connectInPlane('etcd', box, sheet);
-}
-
-function drawAgents({ node: { name }, agents, form, box, wireY }: PlacedNode, sheet: Sheet): void {
+function drawAgents({ node: { name }, agents, form }: PlacedNode, sheet: Sheet): void {
   const place = PLACES.node(name);
   for (const agent of AGENTS) {
     const id = `${agent}/${name}`;
-    if (!isTaught(id, sheet) || (form !== 'tile' && !sheet.isFree(agents[agent]))) continue;
-    sheet.add(componentItem(id, agents[agent], place, sheet));
+    const box = agents[agent];
+    if (!isTaught(id, sheet)) continue;
+    const arrangement = form === 'plane' && box.width > box.height ? textBeside(box, 16, 'end') : arrangeAgent(box);
+    sheet.add(componentItem(id, box, arrangement, place, sheet));
     const { isOpen, captions } = stateOf(id, sheet);
     if (isOpen && form !== 'tile')
       sheet.tags.push({
         id: `open/${id}`,
-        near: center(agents[agent]),
+        near: center(box),
+        place,
         state: 'waiting',
         lines: [quiet(captions[0]!, 'warn')],
       });
   }
-  const member = `etcd/${name}`;
-  const hasMember = isTaught(member, sheet) && sheet.input.cluster.parts.some(({ id }) => id === member);
-  const memberBox = hasMember && (sheet.takeFromHeader(name, MEMBER_WIDTH) ?? sheet.takeFromHeader(name, 36));
-  if (memberBox) sheet.add(componentItem(member, memberBox, place, sheet));
+}
 
-  const { kubelet, 'container-runtime': runtime, 'kube-proxy': proxy } = agents;
-  const apiX = right(sheet.layout.apiServer);
-  const fromKubelet = [
-    { x: form === 'row' ? kubelet.x : right(sheet.layout.lane), y: wireY },
-    { x: apiX, y: wireY },
-  ];
+function drawMember(node: string, sheet: Sheet): void {
+  const id = `etcd/${node}`;
+  if (!isTaught(id, sheet) || !sheet.input.cluster.parts.some((part) => part.id === id)) return;
+  const width = MEMBER_WIDTHS.find((one) => one <= sheet.roomInHeader(node));
+  const box = width && sheet.takeFromHeader(node, width);
+  if (box) sheet.add(componentItem(id, box, arrangeAgent(box), PLACES.node(node), sheet));
+}
+
+function connectAgents({ node: { name }, agents, form, box, wireY }: PlacedNode, sheet: Sheet): void {
+  const { layout } = sheet;
+  const [kubelet, runtime, proxy] = [`kubelet/${name}`, `container-runtime/${name}`, `kube-proxy/${name}`];
+  const figureOf = (agent: (typeof AGENTS)[number]) => sheet.boxOf(`${agent}/${name}`)?.figure ?? agents[agent];
   const floor = bottom(box) - 3;
-  const alongFloor = [
-    { x: center(proxy).x, y: bottom(proxy) },
-    { x: center(proxy).x, y: floor },
-    { x: apiX, y: floor },
+  if (form === 'row') {
+    const { x } = center(figureOf('kubelet'));
+    const start = { x: figureOf('kube-proxy').x, y: center(figureOf('kube-proxy')).y };
+    const turn = agents['kube-proxy'].x - 2;
+    const alongFloor = toApiServer(layout, { x: turn, y: floor }, wireY + 9);
+    connect(kubelet, API_SERVER, toApiServer(layout, { x: figureOf('kubelet').x, y: wireY }), sheet);
+    connect(proxy, API_SERVER, [start, { x: turn, y: start.y }, ...alongFloor], sheet);
+    connect(
+      kubelet,
+      runtime,
+      [bottom(agents.kubelet), figureOf('container-runtime').y].map((y) => ({ x, y })),
+      sheet,
+    );
+    return;
+  }
+  const start = { x: form === 'tile' ? right(layout.lane) : right(agents.kubelet) - 1, y: wireY };
+  const wire = name === layout.host ? [start, { x: layout.apiServer.x, y: wireY }] : toApiServer(layout, start);
+  const { x, y } = center(figureOf('kube-proxy'));
+  const underOthers = [
+    { x, y },
+    { x, y: floor },
+    { x: start.x + 5, y: floor },
+    { x: start.x + 5, y: wireY },
   ];
-  const { x, y } = center(kubelet);
-  const toRuntime =
-    runtime.y > kubelet.y
-      ? [
-          { x, y: bottom(kubelet) },
-          { x, y: runtime.y },
-        ]
-      : [
-          { x: right(kubelet), y },
-          { x: runtime.x, y },
-        ];
-  connect(`kubelet/${name}`, API_SERVER, fromKubelet, sheet);
-  connect(`kube-proxy/${name}`, API_SERVER, form === 'row' ? alongFloor : fromKubelet, sheet);
-  connect(`kubelet/${name}`, `container-runtime/${name}`, toRuntime, sheet);
+  connect(kubelet, API_SERVER, wire, sheet);
+  connect(proxy, API_SERVER, form === 'tile' ? wire : [...underOthers, ...wire.slice(1)], sheet);
+  connect(
+    kubelet,
+    runtime,
+    [
+      { x: agents.kubelet.x + 2, y },
+      { x: right(figureOf('container-runtime')), y },
+    ],
+    sheet,
+  );
 }

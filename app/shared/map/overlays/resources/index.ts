@@ -8,9 +8,10 @@ import type { Sheet } from '../../sheet.ts';
 import { LINE, quiet } from '../../typesetter.ts';
 import type { Overlay } from '../overlay.ts';
 import { amountText, buildResourcesScene, requestOf, RESOURCES, type Bar, type Resource } from './use.ts';
+import { statusOf } from '../../base/node-status.ts';
 
 const TITLES: Readonly<Record<Resource, string>> = { cpu: 'CPU', memory: 'Memory' };
-const GAUGE = { height: 19, gap: 3, widthInHeader: 128, leastWidth: 36, thinHeight: 4 };
+const GAUGE = { height: 24, gap: 3, widthInHeader: 132, leastWidth: 36, thinHeight: 4 };
 
 export const resources: Overlay = {
   id: 'resources',
@@ -20,7 +21,7 @@ export const resources: Overlay = {
     const { input, contents, layout } = sheet;
     const { nodes, waiting } = buildResourcesScene(input.cluster.nodes, contents.allPods, input.scope);
     // Gauges are compared from node to node, so all have one size.
-    const areLarge = [...layout.nodes.values()].every((node) => node.form === 'strip' || hasRoomUnderPods(node, sheet));
+    const areLarge = [...layout.nodes.values()].every((node) => node.form === 'plane' || hasRoomUnderPods(node, sheet));
     for (const { node, bars } of nodes) {
       const placed = layout.nodes.get(node.name)!;
       const boxes = boxesOf(placed, areLarge, sheet);
@@ -54,7 +55,7 @@ function requestsOf(pod: DrawnPod): string[] {
 }
 
 function boxesOf(node: PlacedNode, areLarge: boolean, sheet: Sheet): Box[] {
-  if (areLarge && node.form !== 'strip') return boxesUnderPods(node);
+  if (areLarge && node.form !== 'plane') return boxesUnderPods(node);
   const inHeader = boxesInHeader(node, sheet);
   return inHeader.length === 0 && node.form === 'tile' ? boxesAlongEdge(node) : inHeader;
 }
@@ -70,8 +71,9 @@ function boxesAlongEdge({ podArea }: PlacedNode): Box[] {
 }
 
 function boxesUnderPods({ podArea }: PlacedNode): Box[] {
-  const pitch = GAUGE.height + GAUGE.gap;
-  return [2, 1].map((row) => ({ ...podArea, y: bottom(podArea) - row * pitch + 1, height: GAUGE.height }));
+  const width = Math.floor(podArea.width / 2) - 8;
+  const y = bottom(podArea) - GAUGE.height - 3;
+  return RESOURCES.map((_, index) => ({ x: podArea.x + index * (width + 12), y, width, height: GAUGE.height }));
 }
 
 function hasRoomUnderPods(node: PlacedNode, sheet: Sheet): boolean {
@@ -79,22 +81,20 @@ function hasRoomUnderPods(node: PlacedNode, sheet: Sheet): boolean {
 }
 
 function boxesInHeader({ node }: PlacedNode, sheet: Sheet): Box[] {
-  const width = Math.min(GAUGE.widthInHeader, Math.floor(sheet.roomInHeader(node.name) / 2) - GAUGE.gap);
+  const { wordings, tone } = statusOf(node, sheet);
+  const forTrouble = tone === 'bad' ? sheet.type.width(quiet(wordings.at(-1)!)) + 4 : 0;
+  const width = Math.min(GAUGE.widthInHeader, Math.floor((sheet.roomInHeader(node.name) - forTrouble) / 2) - GAUGE.gap);
   return width < GAUGE.leastWidth ? [] : RESOURCES.map(() => sheet.takeFromHeader(node.name, width)!).reverse();
 }
 
 function drawGauge(node: string, { resource, allocatable, requested, shares }: Bar, box: Box, sheet: Sheet): void {
-  const perUnit = (box.width - 2) / (Math.max(allocatable, requested) || 1);
-  let x = 1;
-  const glyphs = shares.map(({ pod, amount }) => {
-    const glyph: Glyph = {
-      kind: 'share',
-      version: pod?.version,
-      x,
-      y: 1,
-      width: amount * perUnit,
-      height: box.height - 2,
-    };
+  const perUnit = (box.width - 4) / (Math.max(allocatable, requested) || 1);
+  // The figures stand above the bar. A thin gauge has room for the total only.
+  const y = box.height > LINE ? LINE : 0;
+  const track: Glyph = { kind: 'track', x: 0, y, width: box.width - 4, height: box.height - y };
+  let x = 0;
+  const glyphs = (y > 0 ? shares : [{ pod: undefined, amount: requested }]).map(({ pod, amount }) => {
+    const glyph: Glyph = { ...track, kind: 'share', version: pod?.version, x, width: amount * perUnit };
     x += glyph.width;
     return glyph;
   });
@@ -102,20 +102,15 @@ function drawGauge(node: string, { resource, allocatable, requested, shares }: B
   const brief = `${title} ${amountText(resource, requested)} of ${amountText(resource, allocatable)}`;
   const whole = `${brief} requested · ${amountText(resource, Math.max(0, allocatable - requested))} free`;
   const percent = `${title} ${Math.round((100 * requested) / (allocatable || 1))}%`;
-  const span = { x: 4, y: (box.height - LINE) / 2, width: box.width - 8 };
-  const texts = sheet.type.caption(
-    { wordings: [whole, brief, percent, title, title.slice(0, 3)], tone: 'ink' },
-    span,
-    'end',
-  );
-  // A thin gauge has room for the total only.
-  const level: Glyph = { kind: 'level', x: 1, y: 0, width: requested * perUnit, height: box.height };
+  const wordings = [whole, `${brief} requested`, brief, percent, title, title.slice(0, 3)];
+  const texts = y > 0 ? sheet.type.caption({ wordings, tone: 'ink' }, { x: 0, y: 0, width: box.width }) : [];
   sheet.add({
     id: `${resource}/${node}`,
     shape: 'gauge',
     box,
     label: `${node}: ${whole}`,
     place: PLACES.node(node),
-    ...(box.height >= LINE ? { glyphs, texts } : { glyphs: [level] }),
+    glyphs: [track, ...glyphs],
+    texts,
   });
 }

@@ -1,16 +1,17 @@
 // A claim and its class are records in etcd. A volume is a disk, on a node or outside them.
 import type { Health } from '../../../../contracts/explain/health.ts';
 import type { StorageChain, VolumeView } from '../../../../contracts/explain/storage.ts';
-import { bottom, center, right, type Box } from '../../../diagram/geometry.ts';
+import { bottom, right, type Box } from '../../../diagram/geometry.ts';
 import { objectKey } from '../../../diagram/object-key.ts';
 import type { Card } from '../../base/card.ts';
 import { showsDetail } from '../../details.ts';
 import { isNamedBy } from '../../identity.ts';
 import { PLACES, type Tone } from '../../item.ts';
-import { isNamed, POD_HEIGHT, seatBox } from '../../layout/grid.ts';
-import { routeVia } from '../../routes.ts';
+import { arrangeSeat, isNamed, seatBox } from '../../layout/grid.ts';
+import { TextBlock } from '../../figure.ts';
+import { drawMount, HUE } from './mount.ts';
 import type { Sheet } from '../../sheet.ts';
-import { LINE, strong } from '../../typesetter.ts';
+import { strong } from '../../typesetter.ts';
 import type { Overlay } from '../overlay.ts';
 import { storageSentence } from './sentence.ts';
 
@@ -21,7 +22,7 @@ const HEALTH: Readonly<Record<string, Health>> = {
   Released: 'done',
   Terminating: 'terminating',
 };
-const HUE = 'kube-controller-manager';
+const OUTSIDE_HEIGHT = 80;
 
 const healthOf = (status: string): Health => HEALTH[status] ?? 'failed';
 const toneOf = (state: Health): Tone => (state === 'failed' ? 'bad' : state === 'waiting' ? 'warn' : 'ink');
@@ -50,20 +51,8 @@ export const storage: Overlay = {
   connect(sheet) {
     for (const chain of sheet.input.storage ?? []) {
       const disk = chain.volume && sheet.items.get(volumeId(chain.volume));
-      if (disk?.shape !== 'station') continue;
-      for (const id of podIds(chain)) {
-        const pod = sheet.items.get(id);
-        if (!pod) continue;
-        const { x } = center(pod.box);
-        const isBelow = disk.box.x === pod.box.x && disk.box.y === bottom(pod.box) + sheet.layout.grid.gap;
-        const points = isBelow
-          ? [
-              { x, y: bottom(pod.box) },
-              { x, y: disk.box.y },
-            ]
-          : routeVia(sheet, pod.box, disk.box.x - 3, disk.box);
-        sheet.link({ id: `${id} ${disk.id}`, points, hue: HUE, state: pod.state === 'ready' ? 'used' : 'ghost' });
-      }
+      for (const id of podIds(chain))
+        if (chain.claim) drawMount(id, chain.claim, disk?.shape === 'station' ? disk.id : undefined, sheet);
     }
   },
 };
@@ -120,16 +109,14 @@ function drawVolume(chain: StorageChain, volume: VolumeView, sheet: Sheet): void
       notes: [`${size} · ${place}`],
       isFeatured: true,
     });
-  const { type } = sheet;
-  const icon = box.height >= POD_HEIGHT.full && box.width >= 84 ? 26 : 13;
-  const beside = { x: icon + 6, y: box.height >= POD_HEIGHT.full ? 4 : 1, width: box.width - icon - 8 };
+  const block = new TextBlock(arrangeSeat(box), sheet.type);
   // A provisioner's name for a volume is too long to show, and its claim says more.
-  const texts = type.line([[strong(name)], [strong('Volume')]], beside);
-  const owner = texts[0]?.text !== name && chain.claim ? [`of ${chain.claim.name}`, chain.claim.name] : [];
-  if (box.height >= POD_HEIGHT.full)
-    texts.push(...type.caption({ wordings: [...owner, size], tone: 'muted' }, { ...beside, y: beside.y + LINE }));
-  if (box.height >= POD_HEIGHT.brief)
-    texts.push(...type.caption(caption, { x: 2, y: box.height - LINE - 2, width: box.width - 4 }, 'middle'));
+  block.line([[strong(name)], [strong('Volume')]]);
+  const owner = {
+    wordings: chain.claim ? [`of ${chain.claim.name}`, chain.claim.name, size] : [size],
+    tone: 'muted',
+  } as const;
+  for (const line of state === 'ready' ? [owner, caption] : [caption, owner]) block.caption(line, 1);
   sheet.add({
     id,
     shape: 'station',
@@ -141,8 +128,7 @@ function drawVolume(chain: StorageChain, volume: VolumeView, sheet: Sheet): void
     target,
     hue: HUE,
     state,
-    texts,
-    glyphs: [{ kind: 'disk', x: 3, y: beside.y + 1, width: icon, height: icon }],
+    ...block.face({ kind: 'disk', state }),
   });
 }
 
@@ -150,7 +136,7 @@ function drawVolume(chain: StorageChain, volume: VolumeView, sheet: Sheet): void
 function freeSeat(name: string | undefined, pod: Box | undefined, sheet: Sheet): Box | undefined {
   const { grid, nodes } = sheet.layout;
   const node = nodes.get(name ?? '');
-  if (!node || node.form === 'strip' || !isNamed(grid)) return undefined;
+  if (!node || node.form === 'plane' || !isNamed(grid)) return undefined;
   const near = pod ?? { x: node.podArea.x, y: bottom(node.podArea) };
   const distance = ({ x, y }: Box): number => Math.hypot(x - near.x, y - near.y);
   const seats = Array.from({ length: grid.columns * grid.rows }, (_, seat) => seatBox(grid, node.podArea, seat));
@@ -159,7 +145,7 @@ function freeSeat(name: string | undefined, pod: Box | undefined, sheet: Sheet):
 
 function freePlaceOutside(sheet: Sheet): Box | undefined {
   const { outside, isWide } = sheet.layout;
-  const size = { width: outside.width - 8, height: POD_HEIGHT.full };
+  const size = { width: outside.width - 8, height: OUTSIDE_HEIGHT };
   for (let y = bottom(outside) - size.height; isWide && y >= outside.y; y -= size.height + 4) {
     const box = { x: right(outside) - size.width, y, ...size };
     if (sheet.isFree(box)) return box;

@@ -26,6 +26,7 @@ export const traffic: Overlay = {
   draw(sheet) {
     const flow = flowOf(sheet.input);
     if (!flow) return;
+    sheet.hasTrunk = true;
     drawStations(flow, sheet);
     drawWalls(flow, sheet);
     drawRuleNotes(flow, sheet);
@@ -35,8 +36,8 @@ export const traffic: Overlay = {
     for (const { id, uid, ip } of sheet.contents.pods)
       if (ip && sheet.contents.featured.has(uid) && !sheet.captions.get(id)?.wordings.length)
         sheet.captions.set(id, { wordings: [ip], tone: 'muted' });
-    for (const { ref, note } of flow.map.services)
-      sheet.say(objectKey(ref), { wordings: note ? [note] : [], tone: 'ink' });
+    for (const { ref, note, isBroken } of flow.map.services)
+      sheet.say(objectKey(ref), { wordings: note ? [note] : [], tone: isBroken ? 'bad' : 'ink' });
   },
   connect(sheet) {
     const flow = flowOf(sheet.input);

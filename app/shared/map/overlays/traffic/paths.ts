@@ -1,17 +1,23 @@
 // The lines of requests. Each sender has an upright line of its own, so one can see where its rules lead.
 import type { Station } from '../../../../contracts/explain/traffic.ts';
-import { bottom, center, grown, right, type Box, type Point } from '../../../diagram/geometry.ts';
+import { bottom, center, right, type Point } from '../../../diagram/geometry.ts';
 import type { Link } from '../../item.ts';
 import { TRUNK_WIDTH } from '../../layout/node-places.ts';
-import { approach, routeVia } from '../../routes.ts';
+import { approach, channelAbove, fromAbove, type Anchor } from '../../routes.ts';
 import type { Sheet } from '../../sheet.ts';
-import { itemOfStation, OUTER_GAP } from './stations.ts';
+import { itemOfStation, OUTER_GAP, TRAFFIC_HUE } from './stations.ts';
 import { linkId, linksAlong, type Flow } from './travels.ts';
+import { isUpright } from '../../layout/grid.ts';
 
 const TRUNKS = 3;
 const RECENT_TRIPS = 3;
 /** With more links than this, only those in use are drawn. */
 const MAX_IDLE_LINKS = 40;
+
+interface Sender {
+  readonly trunk: number;
+  readonly isKeptIn: boolean;
+}
 
 export function drawPaths(flow: Flow, sheet: Sheet): void {
   const stations = new Map(flow.map.stations.map((station) => [station.id, station]));
@@ -26,68 +32,76 @@ export function drawPaths(flow: Flow, sheet: Sheet): void {
     const id = linkId(link);
     const [from, to] = [link.from, link.to].map((end) => boxOf(stations.get(end), sheet));
     if (!from || !to || (isCrowded && !recent.has(id))) continue;
-    const points = pathBetween(from, to, Math.max(0, inner.indexOf(link.from)), sheet);
+    const ends = { from: idOf(stations.get(link.from)!, sheet), to: idOf(stations.get(link.to)!, sheet) };
     const failure = flow.latest.get(id);
     const blocked = link.blocked ?? failure?.blocked;
+    const sender = { trunk: Math.max(0, inner.indexOf(link.from)) % TRUNKS, isKeptIn: blocked === 'egress' };
+    const line = { id, ...ends, points: pathBetween(from, to, sender, sheet) };
     const isUsed = flow.latest.has(id);
     // One request stops at one place. Other paths that a policy blocks stay faint.
-    if (blocked && flow.isSingle && !isUsed) drawn.push({ id, points, state: 'cut' });
-    else if (blocked === 'egress')
-      drawn.push(
-        { id: `${id} unsent`, points, state: 'failed' },
-        { id, points: [points[0]!, points[0]!], state: 'failed', end: 'bar' },
-      );
-    else if (blocked || failure) drawn.push({ id, points, state: 'failed', end: blocked ? 'bar' : 'cross' });
-    else drawn.push({ id, points, state: isUsed ? 'used' : 'idle', hue: 'kube-proxy', end: 'arrow' });
+    if (blocked && flow.isSingle && !isUsed) drawn.push({ ...line, verb: 'may not reach', state: 'cut' });
+    else if (blocked === 'egress') drawn.push({ ...line, verb: 'may not send to', state: 'failed', start: 'bar' });
+    else if (blocked) drawn.push({ ...line, verb: 'is kept out of', state: 'failed', end: 'bar' });
+    else if (failure) drawn.push({ ...line, verb: 'gets no good answer from', state: 'failed', end: 'cross' });
+    else
+      drawn.push({
+        ...line,
+        verb: isUsed ? 'sends requests to' : 'can send requests to',
+        state: isUsed ? 'used' : 'idle',
+        hue: TRAFFIC_HUE,
+        end: 'arrow',
+      });
   }
   // Where lines share a stretch, one that works shows.
   const order = ['cut', 'idle', 'failed', 'used'];
   for (const link of drawn.sort((a, b) => order.indexOf(a.state) - order.indexOf(b.state))) sheet.link(link);
-  for (const { seq, path, failure } of flow.isSingle ? [] : flow.view.visits.slice(-RECENT_TRIPS))
-    sheet.trips.push({ seq, points: trackOf(path, sheet), fails: failure !== undefined });
+  for (const { seq, path, failure, version } of flow.isSingle ? [] : flow.view.visits.slice(-RECENT_TRIPS))
+    sheet.trips.push({ seq, version, points: trackOf(path, sheet), fails: failure !== undefined });
+}
+
+function idOf(station: Station, sheet: Sheet): string {
+  const id = itemOfStation(station, sheet);
+  return sheet.items.has(id) ? id : `node/${station.node}`;
 }
 
 /** A node that is too small for its rules stands for them with its right edge. */
-function boxOf(station: Station | undefined, sheet: Sheet): Box | undefined {
+function boxOf(station: Station | undefined, sheet: Sheet): Anchor | undefined {
   if (!station) return undefined;
   const own = sheet.boxOf(itemOfStation(station, sheet));
   const node = sheet.layout.nodes.get(station.node ?? '')?.box;
   return own ?? (node && { x: right(node) - 2, y: node.y, width: 2, height: node.height });
 }
 
-function pathBetween(from: Box, to: Box, sender: number, sheet: Sheet): Point[] {
-  const { outside, nodes, isWide } = sheet.layout;
+function pathBetween(from: Anchor, to: Anchor, { trunk, isKeptIn }: Sender, sheet: Sheet): Point[] {
+  const { outside, nodes } = sheet.layout;
   const gap = to.y - bottom(from);
-  if (from.x === to.x && gap >= 0 && gap <= 20 && from.width > 2)
+  if (from.x === to.x && gap >= 6 && gap <= 24 && from.width > 2)
     return [bottom(from), to.y].map((y) => ({ x: center(from).x, y }));
-  const outerX = outside.x + OUTER_GAP / 2;
   const column = [...nodes.values()][0]?.stations;
-  if (from.x >= outside.x || !column) return routeVia(sheet, from, outerX, to);
-  // A line keeps clear of the rules that it only passes.
-  const step = TRUNK_WIDTH / (isWide ? 6 : 10);
-  const x = column.x - Math.round(step * (2 + (sender % TRUNKS)));
-  // What goes towards the rules keeps below what comes from them.
-  const lower = (box: Box): Box => ({ ...box, y: center(box).y, height: box.height / 2 });
-  // A lookup leaves its Pod apart from the request, since a policy can block either.
-  const start = from.x < column.x && to.x < outside.x ? leave(from, x, sheet) : approach(sheet, x, from).toReversed();
-  if (to.x >= outside.x) return [...start, { x, y: column.y - 4 }, { x: to.x, y: column.y - 4 }];
-  return [...start, ...approach(sheet, x, to.x >= column.x ? lower(to) : to)];
+  const isPod = ({ x }: Anchor): boolean => column !== undefined && x < column.x;
+  const outerX = outside.x + (isPod(to) || to.x >= outside.x ? OUTER_GAP - 2 : 4);
+  const isOuter = !column || from.x >= outside.x || to.x >= outside.x;
+  const x = isOuter ? outerX : column.x - TRUNK_WIDTH + 2 + 4 * trunk;
+  const start = isPod(from) ? leave(from, x, isKeptIn) : approach(sheet, x, from).toReversed();
+  if (isPod(to)) return [...start, ...fromAbove(sheet, x, to)];
+  // What a Pod sends to the station beside it comes from above, apart from what leaves there.
+  const { figure = to } = to;
+  const { y } = start.at(-1)!;
+  if (isPod(from) && !isOuter && y < to.y && to.y - y < 20)
+    return [...start.slice(0, -1), { x: center(figure).x, y }, { x: center(figure).x, y: figure.y }];
+  return [...start, ...approach(sheet, x, to)];
 }
 
-/** A Pod's own requests leave at its lower edge. */
-function leave(pod: Box, x: number, sheet: Sheet): Point[] {
-  const y = bottom(pod) - pod.height / 4;
-  if (sheet.isFree(grown({ x: right(pod) + 2, y, width: x - right(pod) - 4, height: 0 }, 1)))
-    return [
-      { x: right(pod), y },
-      { x, y },
-    ];
-  const exitX = right(pod) - Math.min(7, pod.width / 2);
-  return [
-    { x: exitX, y: bottom(pod) },
-    { x: exitX, y: bottom(pod) + 5 },
-    { x, y: bottom(pod) + 5 },
-  ];
+/** A Pod's own requests leave at its right side, and keep above those that arrive. */
+function leave(pod: Anchor, x: number, isKeptIn: boolean): Point[] {
+  const { figure = pod } = pod;
+  const exit = { x: right(figure), y: center(figure).y };
+  const turn = exit.x + (isUpright(pod) ? 6 : 2);
+  const y = channelAbove(pod) - (isUpright(pod) ? 4 : 2);
+  // What a wall keeps in stops at its bricks, beside any opening.
+  const atBricks = { x: figure.x + 0.84 * figure.width, y: figure.y + 0.16 * figure.height };
+  if (isKeptIn) return [atBricks, { x: atBricks.x, y: y - 4 }, { x, y: y - 4 }];
+  return [exit, { x: turn, y: exit.y }, { x: turn, y }, { x, y }];
 }
 
 /** Along a request's lines, as far as they are drawn and open. */
@@ -95,6 +109,7 @@ function trackOf(path: readonly string[], { links }: Sheet): Point[] {
   const points: Point[] = [];
   for (const step of linksAlong(path)) {
     const link = links.get(linkId(step));
+    if (link?.start) break;
     points.push(...(link?.points ?? []));
     if (!link || link.state === 'failed') break;
   }

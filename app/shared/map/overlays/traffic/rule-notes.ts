@@ -9,7 +9,7 @@ import type { Flow } from './travels.ts';
 
 const MAX_ADDRESSES = 3;
 /** From the rules' lower left corner to the free seats beside them. */
-const OFFSET = { x: -120, y: 28 };
+const OFFSET = { x: -120, y: 56 };
 
 export function besideRules(rules: Box, node: string): Pick<Tag, 'near' | 'place' | 'hue'> {
   return { near: { x: rules.x + OFFSET.x, y: bottom(rules) + OFFSET.y }, place: PLACES.node(node), hue: 'kube-proxy' };

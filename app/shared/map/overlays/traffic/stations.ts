@@ -2,23 +2,26 @@
 import type { Station } from '../../../../contracts/explain/traffic.ts';
 import { bottom, center, clamp, type Box } from '../../../diagram/geometry.ts';
 import { itemIdOf } from '../../identity.ts';
-import { PLACES, type Glyph, type Item } from '../../item.ts';
+import { PLACES, type Glyph } from '../../item.ts';
 import type { Sheet } from '../../sheet.ts';
-import { LINE, strong, type Caption, type Typesetter } from '../../typesetter.ts';
+import { arrange, badgeOn, TextBlock, type Face } from '../../figure.ts';
+import { label, type Caption, type Typesetter } from '../../typesetter.ts';
 import { counted } from './caption.ts';
 import { failureAt, type Flow } from './travels.ts';
 
 const LEAST_HEIGHT = 8;
-const HEIGHT = { withIcon: 50, twoLines: 32 };
+const HEIGHT = { inNode: 78, visitors: 64, outside: 90 };
 /** Between the nodes and what stands outside them. */
 export const OUTER_GAP = 11;
-const LOOKS: Readonly<Record<Station['role'], { hue: string; short: string; icon?: Glyph['kind'] }>> = {
-  visitors: { hue: 'kube-proxy', short: 'Client', icon: 'people' },
-  dns: { hue: 'kube-apiserver', short: 'DNS' },
-  balancer: { hue: 'cloud-controller-manager', short: 'LB', icon: 'fork' },
-  rules: { hue: 'kube-proxy', short: 'rules', icon: 'rules' },
-  proxy: { hue: 'kube-scheduler', short: 'route', icon: 'fork' },
-  pod: { hue: 'container-runtime', short: 'Pod', icon: 'container' },
+/** Healthy requests are neutral, so that only failure is warm. */
+export const TRAFFIC_HUE = 'container-runtime';
+const LOOKS: Readonly<Record<Station['role'], { hue: string; short: string; icon: Glyph['kind'] }>> = {
+  visitors: { hue: TRAFFIC_HUE, short: 'Client', icon: 'people' },
+  dns: { hue: TRAFFIC_HUE, short: 'DNS', icon: 'names' },
+  balancer: { hue: 'cloud-controller-manager', short: 'LB', icon: 'sphere' },
+  rules: { hue: TRAFFIC_HUE, short: 'rules', icon: 'rules' },
+  proxy: { hue: TRAFFIC_HUE, short: 'route', icon: 'fork' },
+  pod: { hue: TRAFFIC_HUE, short: 'Pod', icon: 'pod' },
 };
 
 /** A Pod that sends or receives is the map's own Pod. */
@@ -37,20 +40,26 @@ export function drawStations(flow: Flow, sheet: Sheet): void {
     }
     const box = boxOf(station, flow, sheet);
     if (!box) continue;
-    const { title, node, role, subject } = station;
+    const { title, node, role, subject, serves } = station;
+    const name = node ? `${title} on ${node}` : title;
+    const isAway = node && role !== 'visitors' && box.x > sheet.layout.outside.x && caption.tone === 'muted';
+    const shown = isAway
+      ? { ...caption, wordings: [`Pod on ${node}`, `on ${node}`].slice(Number(role === 'rules')) }
+      : caption;
     const isPassed = flow.travels.some(({ path }) => path.includes(id));
     sheet.add({
       id,
       shape: role === 'visitors' ? 'label' : 'station',
       box,
-      label: [node ? `${title} on ${node}` : title, caption.wordings[0]].filter(Boolean).join(', '),
+      name,
+      label: [name, caption.wordings[0]].filter(Boolean).join(', '),
       place: node ? PLACES.node(node) : PLACES.outside,
       target: subject,
-      aliases: role === 'proxy' ? [title.replace(' ', '/')] : undefined,
+      aliases: serves && [`${serves.kind}/${serves.name}`],
       hue: LOOKS[role].hue,
       state: caption.tone === 'bad' ? 'failed' : station.health,
       emphasis: flow.isSingle && !isPassed ? 'receded' : undefined,
-      ...faceOf(station, caption, box, sheet.type),
+      ...faceOf(station, shown, box, sheet.type),
     });
   }
 }
@@ -64,8 +73,7 @@ function captionOf(station: Station, flow: Flow): Caption {
   if (role === 'pod' && !detail)
     return { wordings: sent > 0 && byPod[title] ? [counted(byPod[title], 'request')] : [], tone: 'muted' };
   const tone = health === 'failed' ? 'bad' : health === 'waiting' || station.isLeftOut ? 'warn' : 'muted';
-
-  return { wordings: [detail, detail.replace(/^set /, ''), detail.replace(/^kube-/, '')], tone };
+  return { wordings: role === 'rules' && health === 'none' ? ['by kube-proxy'] : [detail], tone };
 }
 
 function boxOf(station: Station, { map }: Flow, sheet: Sheet): Box | undefined {
@@ -73,53 +81,43 @@ function boxOf(station: Station, { map }: Flow, sheet: Sheet): Box | undefined {
   const { role } = station;
   const node = nodes.get(station.node ?? '');
   const isInColumn = (one: Station): boolean =>
-    one.node === station.node && ['rules', 'proxy', 'pod'].includes(one.role) && !pods.has(one.id);
+    one.node === station.node && one.role !== 'visitors' && !pods.has(one.id);
 
-  if (isInColumn(station)) {
+  // What runs on a control plane machine stands at the right edge, so that no request seems to pass its components.
+  if (station.node !== undefined && node?.form !== 'plane' && isInColumn(station)) {
     if (!node?.stations) return undefined;
     const stacked = map.stations
       .filter(isInColumn)
-      .sort((a, b) => Number(b.role === 'rules') - Number(a.role === 'rules'));
-    const gap = node.stations.height >= 70 ? 10 : 2;
-    const height = Math.min(HEIGHT.withIcon, Math.floor((node.stations.height + gap) / stacked.length) - gap);
-    return height >= LEAST_HEIGHT
-      ? { ...node.stations, y: node.stations.y + stacked.indexOf(station) * (height + gap), height }
-      : undefined;
+      .sort((a, b) => Number(a.role === 'rules') - Number(b.role === 'rules'));
+    const height = Math.min(HEIGHT.inNode, Math.floor(node.stations.height / stacked.length));
+    const y = node.stations.y + stacked.indexOf(station) * height;
+    return height >= LEAST_HEIGHT ? { ...node.stations, y, height } : undefined;
   }
-  const height = role === 'dns' ? HEIGHT.twoLines : HEIGHT.withIcon;
+  const height = Math.min(role === 'visitors' ? HEIGHT.visitors : HEIGHT.outside, Math.floor(outside.height / 3) - 8);
   const column = { x: outside.x + OUTER_GAP, width: outside.width - OUTER_GAP, height };
-  const middle = center(outside).y - height / 2 - 12;
+  const middle = center(outside).y - height / 2;
   const hasBalancer = map.stations.some((one) => one.role === 'balancer');
-  const beside = node?.stations ?? node?.box;
-  const ofVisitors = beside
-    ? beside.y + Math.min(0, beside.height - height) / 2
-    : middle - (hasBalancer ? height + 18 : 0);
-  const wanted = role === 'dns' ? outside.y + 8 : role === 'balancer' ? middle : ofVisitors;
-  for (let y = Math.round(clamp(wanted, outside.y, bottom(outside) - height)); y + height <= bottom(outside); y += 4)
-    if (sheet.isFree({ ...column, y })) return { ...column, y };
+  const beside = node?.form === 'plane' ? undefined : (node?.stations ?? node?.box);
+  const ofVisitors = beside?.y ?? middle - (hasBalancer ? height + 32 : 0);
+  const wanted = role === 'visitors' ? ofVisitors : role === 'balancer' ? middle : bottom(outside);
+  const best = Math.round(clamp(wanted, outside.y, bottom(outside) - height));
+  for (let distance = 0; distance < outside.height; distance += 4) {
+    const onMap = [best + distance, best - distance].filter((y) => y >= outside.y && y + height <= bottom(outside));
+    const box = onMap.map((y) => ({ ...column, y })).find((place) => sheet.isFree(place));
+    if (box) return box;
+  }
   return undefined;
 }
 
-function faceOf(
-  { role, title }: Station,
-  caption: Caption,
-  { width, height }: Box,
-  type: Typesetter,
-): Pick<Item, 'texts' | 'glyphs'> {
-  if (height < LINE) return {};
+function faceOf({ role, title, serves }: Station, caption: Caption, box: Box, type: Typesetter): Face {
   const { short, icon } = LOOKS[role];
-  const span = { x: 1, width: width - 2 };
-  const hasIcon = icon !== undefined && height >= HEIGHT.withIcon;
-  const hasCaption = height >= 2 * LINE && type.caption(caption, { ...span, y: 0 }).length > 0;
-  const y = (height - LINE * (hasCaption ? 2 : 1) + (hasIcon ? 18 : 0)) / 2;
-  const titles = [title, role === 'proxy' || role === 'pod' ? title.split(/[ -]/)[0]! : short, short].map((text) => [
-    strong(text, 'hue'),
-  ]);
-  return {
-    glyphs: hasIcon ? [{ kind: icon, x: width / 2 - 9, y: y - 18, width: 18, height: 18 }] : [],
-    texts: [
-      ...type.line(titles, { ...span, y }, 'middle'),
-      ...(hasCaption ? type.caption(caption, { ...span, y: y + LINE }, 'middle') : []),
-    ],
-  };
+  const fails = caption.tone === 'bad';
+  const block = new TextBlock(arrange(box, 2, 30), type);
+  block.wrap(
+    [title, serves?.kind ?? short, short].map((text) => label(text)),
+    Math.max(1, block.freeLines - 2),
+  );
+  block.caption(fails ? { ...caption, wordings: [...caption.wordings, 'fails'] } : caption, 3);
+  const face = block.face({ kind: icon });
+  return fails ? { ...face, glyphs: [...face.glyphs, badgeOn(face.figure, 'failed')] } : face;
 }

@@ -3,24 +3,27 @@ import type { Station } from '../../../../contracts/explain/traffic.ts';
 import { bottom, center, grown } from '../../../diagram/geometry.ts';
 import { groupBy } from '../../../diagram/group-by.ts';
 import { splitName } from '../../base/pod-face.ts';
-import { PLACES } from '../../item.ts';
+import { PLACES, type Glyph } from '../../item.ts';
 import type { Sheet } from '../../sheet.ts';
-import { quiet, strong } from '../../typesetter.ts';
+import { label, quiet } from '../../typesetter.ts';
 import { itemOfStation } from './stations.ts';
 import type { Flow } from './travels.ts';
 
 const MAX_LABELS = 3;
 
 export function drawWalls(flow: Flow, sheet: Sheet): void {
-  for (const id of flow.map.isolated ?? []) drawWall(id, sheet);
+  for (const id of flow.map.isolated ?? []) drawWall(id, [], sheet);
   const walled = flow.map.stations.flatMap((station) => {
     const id = itemOfStation(station, sheet);
     const box = station.boundary && sheet.boxOf(id);
-    if (box) drawWall(id, sheet);
+    if (box)
+      drawWall(id, station.boundary.openings.length === 0 ? [] : [station.role === 'visitors' ? 'out' : 'in'], sheet);
     return box ? [{ station, box }] : [];
   });
   const groups = groupBy(walled, ({ station }) => JSON.stringify([station.role === 'visitors', station.boundary]));
-  for (const [index, group] of [...groups.values()].slice(0, MAX_LABELS).entries()) {
+  // A Pod that is alone in its group has no choice of place, so it goes first.
+  const smallestFirst = [...groups.values()].sort((a, b) => a.length - b.length);
+  for (const [index, group] of smallestFirst.slice(0, MAX_LABELS).entries()) {
     const { station, box } = group.find((one) => !isNearATag(one.box.y, sheet)) ?? group[0]!;
     const { policies } = station.boundary!;
     const names = policies.map(({ name }) => name);
@@ -30,23 +33,26 @@ export function drawWalls(flow: Flow, sheet: Sheet): void {
     const title = `${policy} on ${pod ? splitName(pod).app : station.title}`;
     sheet.tags.push({
       id: `policies/${index}`,
-      near: { x: center(box).x, y: bottom(box) + 20 },
-      tiedTo: center(box),
+      near: { x: center(box).x, y: bottom(box) + 17 },
+      tiedTo: itemOfStation(station, sheet),
       place: PLACES.asked,
       target: policies.at(-1),
       aliases: names.map((name) => `NetworkPolicy/${name}`),
       hue: 'container-runtime',
-      lines: [strong(title), quiet(openingsOf(station, flow))],
+      lines: [label(title, 'ink'), quiet(openingsOf(station, flow))],
     });
   }
 }
 
-function drawWall(id: string, sheet: Sheet): void {
-  const box = sheet.boxOf(id);
-  if (box) sheet.add({ id: `wall/${id}`, shape: 'wall', box: grown(box, box.height < 19 ? 1 : 3) });
+function drawWall(id: string, openings: NonNullable<Glyph['openings']>, sheet: Sheet): void {
+  const anchor = sheet.boxOf(id);
+  if (!anchor) return;
+  const box = grown(anchor.figure ?? anchor, 1);
+  sheet.walled.add(id);
+  sheet.add({ id: `wall/${id}`, shape: 'wall', box, glyphs: [{ kind: 'wall', openings, ...box, x: 0, y: 0 }] });
 }
 
-const isNearATag = (y: number, { tags }: Sheet): boolean => tags.some(({ near }) => near.y > y && near.y - y < 80);
+const isNearATag = (y: number, { tags }: Sheet): boolean => tags.some(({ near }) => near.y > y && near.y - y < 160);
 
 function openingsOf({ id, role, boundary }: Station, { links }: Flow): string {
   const openings = boundary!.openings.join('; ');

@@ -1,0 +1,51 @@
+// What a node's header says after its name.
+import type { DrawnNode } from '../../diagram/nodes.ts';
+import { objectKey } from '../../diagram/object-key.ts';
+import { partInfo, shortTitle, stoppedInControlPlane } from '../../diagram/parts.ts';
+import { showsDetail } from '../details.ts';
+import type { Sheet } from '../sheet.ts';
+import type { Caption } from '../typesetter.ts';
+
+const ROLES = {
+  worker: ['Node that runs Pods', 'Node'],
+  'control-plane': ['Node that decides', 'Node'],
+  etcd: ['Node'],
+} as const;
+
+export function statusOf(node: DrawnNode, sheet: Sheet): Caption {
+  const { input, contents } = sheet;
+  const { name, status, marks = [] } = node;
+  const fault = faultOf(name, sheet);
+  const [cause, ...shorterCauses] = fault ?? stoppedOn(name, sheet);
+  const conditions = status.split(',').filter((condition) => condition !== 'Ready');
+  const reported = conditions.map((condition) => (condition === 'SchedulingDisabled' ? 'cordoned' : condition));
+  const known = contents.waits.get(objectKey({ kind: 'Node', name })) ?? reported.join(', ');
+  const troubles = (fault ? [cause, known] : [known, cause]).flatMap((text) => text || []);
+  const addresses = showsDetail(input, 'routes') ? [node.address, node.podRange && `Pods ${node.podRange}`] : [];
+  const saysReady = node.ready && troubles.length === 0 && showsDetail(input, 'readiness');
+  const all = [...(saysReady ? ['Ready'] : troubles), ...marks, ...addresses.flatMap((text) => text ?? [])];
+  if (all.length === 0) return { wordings: ROLES[node.role], tone: 'muted' };
+  const joined = all.map((_, dropped) => all.slice(0, all.length - dropped).join(' · '));
+  const wordings = [...joined, ...shorterCauses, ...reported];
+  if (fault || (!node.ready && !node.isUnlisted)) return { wordings, tone: 'bad' };
+  return { wordings, tone: troubles.length > 0 ? 'warn' : 'ink' };
+}
+
+/** What is wrong with the machine itself, whether or not Kubernetes has noticed. */
+function faultOf(name: string, { contents, input }: Sheet): string[] | undefined {
+  if (contents.off.has(name)) return ['powered off', 'off'];
+  const cuts = (input.cluster.cuts ?? []).filter(({ nodes }) => nodes.includes(name));
+  if (cuts.length === 0) return undefined;
+  if (cuts.some(({ from }) => !from)) return ['cut off'];
+  return [`cut off from ${cuts.flatMap(({ from = [] }) => from).join(', ')}`, 'partly cut off'];
+}
+
+function stoppedOn(name: string, { input, items, layout }: Sheet): string[] {
+  const { parts, program } = input.cluster;
+  const agent = parts.find(({ id, running, absence }) => id.endsWith(`/${name}`) && !running && !absence);
+  if (agent) return [`${partInfo(agent.id).title} is stopped`, `${shortTitle(agent.id)} stopped`];
+  // A component that is drawn says so itself.
+  const undrawn = parts.filter(({ id }) => !items.has(id) && !(program?.running && id === program.replaces));
+  const stopped = name === layout.host ? stoppedInControlPlane(undrawn) : [];
+  return stopped.length > 0 ? [`stopped: ${stopped.join(', ')}`, `${stopped.length} stopped`] : [];
+}
