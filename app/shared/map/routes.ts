@@ -23,8 +23,11 @@ export function approach(sheet: Sheet, x: number, anchor: Anchor): Point[] {
   const side = sideOf(anchor);
   const y = Math.round(center(figure).y);
   const between = { x: Math.min(x, side) + 1, y: y - 1, width: Math.abs(side - x) - 2, height: 2 };
+  const crossesTile = [...sheet.layout.nodes.values()].some(
+    ({ form, box }) => form === 'tile' && sharedArea(box, between) > 0 && sharedArea(box, anchor) === 0,
+  );
   // A line from a card passes under the API server, as every change does.
-  if (anchor.x >= sheet.layout.lane.x && !sheet.isFree(between)) return fromAbove(sheet, x, anchor);
+  if (anchor.x >= sheet.layout.lane.x && (crossesTile || !sheet.isFree(between))) return fromAbove(sheet, x, anchor);
   const isTextInTheWay = Math.abs(sideOf(figure) - side) > anchor.width / 2;
   return [
     { x, y },
