@@ -1,6 +1,8 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { grown, type Size } from '../../../app/shared/diagram/geometry.ts';
   import type { OwnerColors } from '../../../app/shared/diagram/workloads.ts';
+  import { foldToBand } from '../../../app/shared/map/band.ts';
   import type { MapState } from '../../../app/shared/map/input.ts';
   import { LAPTOP_VIEW, scaleFor } from '../../../app/shared/map/layout/layout.ts';
   import { namedInOutput } from '../../../app/shared/map/named-in-output.ts';
@@ -20,29 +22,44 @@
     map: MapState;
     /** It shows the present, so messages and the inside of things belong to it. */
     isLive: boolean;
+    /** Another pane leads, so the map is folded into one row. */
+    isBand?: boolean;
     colors: OwnerColors;
     dark: boolean;
     size: Size;
     zoom: ZoomControl | undefined;
   }
-  let { map, isLive, colors, dark, size, zoom = $bindable() }: Props = $props();
+  let { map, isLive, isBand = false, colors, dark, size, zoom = $bindable() }: Props = $props();
   const { stage, trace } = $derived.by(useSession());
 
   /** The list is of a map that is tall enough to leave nothing out. */
   const LIST_ROOM: Size = { ...LAPTOP_VIEW, height: 20_000 };
 
-  const scale = $derived(scaleFor(size));
+  /** The size follows a frame after `isBand`. In between, the map must not be laid out in the band's height. */
+  const BAND_BELOW = 64;
+
+  const isFolded = $derived(isBand || size.height < BAND_BELOW);
+  const isList = $derived(viewOptions.asList && !isFolded);
+  const scale = $derived(isFolded ? 1 : scaleFor(size));
+  /** The band is folded from the map as it last stood, so that the Pods return to their seats. */
+  let unfolded: Size = LAPTOP_VIEW;
   const scene = $derived.by(() => {
-    const room = viewOptions.asList ? LIST_ROOM : { width: size.width / scale, height: size.height / scale };
+    if (!isFolded) unfolded = { width: size.width / scale, height: size.height / scale };
+    const room = isList ? LIST_ROOM : unfolded;
     const { nameAllPods } = viewOptions;
     const built = buildScene({ ...map, size: room, measure: textMeasurer(), seats: stage.seats, nameAllPods });
+    if (isFolded)
+      return foldToBand(built, map, { width: size.width, height: Math.min(size.height, BAND_BELOW) }, textMeasurer());
     return stage.offersActions ? built : { ...built, items: built.items.filter(({ does }) => does !== 'open-actions') };
   });
   const subject = $derived(scene.items.find(({ emphasis }) => emphasis === 'subject')?.box);
   const highlighted = $derived([...stage.focus, ...namedInOutput(stage.pointedName, scene.items)]);
+  $effect(() => {
+    if (isFolded) untrack(() => zoom?.fit());
+  });
 </script>
 
-{#if viewOptions.asList}<MapList items={scene.items} links={scene.links} />{:else}
+{#if isList}<MapList items={scene.items} links={scene.links} />{:else}
   <div class:stale={map.cluster.state === 'starting'}>
     <Viewport
       label="Cluster diagram"
@@ -56,13 +73,13 @@
       <MapControls items={scene.items}>
         <MapDrawing {scene} {colors} selectedId={idOfSelection(stage.selection)} {highlighted} />
       </MapControls>
-      {#if map.overlays.includes('components')}
+      {#if map.overlays.includes('components') && !isFolded}
         <MessageLayer {trace} {scene} {dark} isMuted={!isLive || map.story !== undefined} />
       {/if}
     </Viewport>
   </div>
 {/if}
-{#if isLive && !stage.pointing}<OpenedItem {scene} {scale} {size} />{/if}
+{#if isLive && !isFolded && !stage.pointing}<OpenedItem {scene} {scale} {size} />{/if}
 
 <style>
   div {

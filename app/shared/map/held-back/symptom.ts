@@ -7,9 +7,14 @@ import { maskOf } from './mask.ts';
 export function symptomSentence(state: MapState): string | undefined {
   const topics = state.heldBack?.topics ?? [];
   if (!topics.includes('explanations') && !topics.includes('paths')) return undefined;
-  const symptom = failedRequests(state) ?? unreadyNodes(state) ?? unreadyPods(state);
+  const symptom = symptomOf(state);
   const promise = `The map ${topics.includes('paths') ? 'shows where requests go' : 'says more'} once you have answered.`;
   return symptom ? `${maskOf(state.heldBack)(symptom)} ${promise}` : promise;
+}
+
+/** What is wrong, without a word on why. */
+export function symptomOf(state: MapState): string | undefined {
+  return failedRequests(state) ?? unreadyNodes(state) ?? unreadyPods(state);
 }
 
 function failedRequests({ traffic, request = traffic?.request }: MapState): string | undefined {
