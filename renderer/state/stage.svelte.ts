@@ -122,7 +122,7 @@ export class StageState {
 
   /** Does nothing if the learner or the current step has been quicker. */
   restoreView(saved: string): void {
-    if (this.#leader || this.tab !== 'architecture') return;
+    if (this.#leader || this.suggested || this.tab !== 'architecture') return;
     if (saved === 'editor' || saved === 'terminal') this.lead(saved);
     else if (saved === 'objects' || saved === 'preview') this.tab = saved;
   }

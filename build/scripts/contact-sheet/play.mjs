@@ -135,6 +135,12 @@ export async function playChapter(page, written, { data, steps, selector }) {
   /** @param {number} afterMs */
   async function capture(afterMs) {
     await page.waitForTimeout(afterMs);
+    // The whole window is shown as the step arranged it. Of the map alone, the band would say little.
+    const wayBack = page.getByRole('button', { name: selector === 'body' ? /^Show live$/ : /^Show (live|map)$/ });
+    if ((await wayBack.count()) > 0) {
+      await wayBack.evaluateAll((buttons) => buttons.forEach((button) => button.click()));
+      await page.waitForTimeout(TRANSITION_MS);
+    }
     const clip = await page.locator(selector).boundingBox();
     return page.screenshot(clip ? { clip } : {});
   }

@@ -125,7 +125,8 @@
       if (signal.aborted) return;
       showOnMap(stage, step);
       if (!isUsingAView()) showOwnView(signal);
-      else if (wantedLeader !== 'map') showOwnViewLater(signal);
+      else if (wantedLeader === 'map') stage.suggest('map');
+      else showOwnViewLater(signal);
     });
   });
 

@@ -1,8 +1,10 @@
 <script lang="ts">
   import type { ClusterSnapshot, HostState } from '../../../app/contracts/ipc/index.ts';
+  import { maskOf } from '../../../app/shared/map/held-back/mask.ts';
   import type { Bridge } from '../../bridge/bridge.ts';
   import Problems from '../../features/inspector/Problems.svelte';
   import { clusterWarnings, hostWarnings } from '../../state/status.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
 
   /** Says what is broken, and takes no room while nothing is. */
   interface Props {
@@ -15,13 +17,14 @@
     discreetText: string | undefined;
   }
   const { bridge, cluster, hosts, paused, isLive, discreetText }: Props = $props();
+  const { stage } = $derived.by(useSession());
 
   const hung = $derived(hosts.find(({ state }) => state === 'unresponsive'));
   const isKnown = $derived(isLive && cluster.state !== 'starting' && hung?.name !== 'cluster');
   const isTold = $derived(isKnown && discreetText === undefined);
   const warnings = $derived([
     ...hostWarnings(hosts),
-    ...(isTold ? clusterWarnings(cluster) : []),
+    ...(isTold ? clusterWarnings(cluster).map(maskOf(stage.heldBack)) : []),
     ...(paused ? ['Time is paused'] : []),
   ]);
 </script>
