@@ -33,7 +33,7 @@ test('the pane that leads has its room, and nothing but the learner resizes the 
   const { mapHeight, rows, editor } = measure(window);
   const showMap = page.getByRole('button', { name: 'Show map' });
   await page.setViewportSize(LAPTOP);
-  await terminal.type('kubectl run web --image=nginx:1.27 --port=80 --expose -o yaml > web.yaml');
+  await terminal.type('kubectl run web --image=nginx:1.27 --port=80 --expose; kubectl get pod web -o yaml > web.yaml');
   const pod = window.part('Pod web,.*Running');
   await expect(pod).toBeVisible();
   const leadingHeight = await mapHeight();

@@ -5,7 +5,7 @@ import type { TerminalsState } from './terminals.svelte.ts';
 
 export const READ_SHORTCUT = 'F3';
 
-function setFontSize(size: number): void {
+export function setFontSize(size: number): void {
   void notices.attempt(() => bridge.request('settings:set', { terminalFontSize: Math.min(32, Math.max(8, size)) }));
 }
 
