@@ -34,6 +34,8 @@ export interface Progress {
 export interface ClusterShape {
   /** Members of etcd: the first beside the control plane, each other one on a machine of its own. */
   readonly etcdMembers: number;
+  /** The machines are dealt out to so many zones in turn. */
+  readonly zones?: number | undefined;
 }
 
 /** A small core; what only one provider can do is a capability, never a method that throws. */
@@ -93,7 +95,7 @@ export type MachineState = 'running' | 'stopped' | 'deleted';
 /** The console of the provider. What is done here, Kubernetes is not told: it has to find out. */
 export interface CloudCapability {
   view(): CloudDetail;
-  /** @throws `unknown-machine`; `machine-protected` for one that is no worker */
+  /** @throws `unknown-machine`; `machine-protected` for deleting one that is no worker */
   setMachine(name: string, state: MachineState): void;
   /** @param change.quota of load balancers; those that are up stay @param change.hasOutage every order of the cluster fails */
   setTerms(change: { readonly quota?: number; readonly hasOutage?: boolean }): void;

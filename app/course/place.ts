@@ -20,7 +20,10 @@ export function namesOfNodes(cluster: Cluster): Readonly<Record<string, string>>
 const CLUSTERS = { sim: 'the simulated cluster', kind: 'kind clusters', context: 'other clusters' } as const;
 
 /** The machines that a chapter asks for. */
-export const shapeFor = ({ cluster }: Chapter): ClusterShape => ({ etcdMembers: cluster.etcdMembers ?? 1 });
+export const shapeFor = ({ cluster }: Chapter): ClusterShape => ({
+  etcdMembers: cluster.etcdMembers ?? 1,
+  ...(cluster.zones && { zones: cluster.zones }),
+});
 
 /** Why this chapter cannot be done on this cluster; undefined: it can. */
 export function whyElsewhere(chapter: Chapter, cluster: Cluster): string | undefined {

@@ -126,7 +126,7 @@ export class Grader {
       this.#onProgress?.();
     };
     const outcome = await this.#run(key, check, { ...context, memory, reportProgress });
-    const outage = outcome.passed || check.answer || check.component ? undefined : outageOf(context);
+    const outage = outcome.passed || check.answer || check.component || check.machine ? undefined : outageOf(context);
     const result = outage ? { ...outcome, outage } : outcome;
     const hint = result.passed ? undefined : await nearMiss(check, { ...context, memory });
     if (context.signal.aborted) return { ...result, hint };

@@ -22,6 +22,7 @@ describe('flags of npm run cluster', () => {
   it('explains itself', () => expect(readSettings(['--help'])).toBe('help'));
   it.each([
     [['--nodes', 'two'], '--nodes must be a whole number from 0 to 1000, not two.'],
+    [['--zones', '0'], '--zones must be a whole number from 1 to 6, not 0.'],
     [['--port', '70000'], '--port must be a whole number from 0 to 65535, not 70000.'],
     [['--addons', 'coffee'], '--addons does not know coffee.'],
     [['--data-dir', ''], '--data-dir needs a folder.'],

@@ -14,12 +14,14 @@ import { openDataFolder, type DataFolder } from '../sim/durability/data-folder.t
 import type { SimCluster } from '../sim/assembly/sim-cluster.ts';
 import { SimProvider } from '../sim/provider/sim-provider.ts';
 import { parseLimits, setLimits, type LimitOverrides } from '../base/limits/index.ts';
+import { MAX_ZONES } from '../contracts/ipc/workspaces.ts';
 
 const USAGE = `${process.env['ORRERY_CLUSTER_COMMAND'] ?? 'npm run cluster --'} [options]
 
   --kubeconfig FILE   where to write the kubeconfig (default: the data folder, or a new private one)
   --nodes N           workers beside the one control-plane node (default 2)
   --etcd-members N    members of etcd, each beyond the first on a machine of its own (default 1; 3 outlive the loss of one)
+  --zones N           deal the machines out to N zones in turn: orrery-1a, orrery-1b and so on
   --speed X           how many times faster than real time the cluster lives (default 1)
   --port P            port of the API server on 127.0.0.1 (default: any free one)
   --seed S            the same seed gives the same names and choices (default 1)
@@ -36,6 +38,7 @@ interface Settings {
   readonly dataDir: string | undefined;
   readonly nodes: number;
   readonly etcdMembers: number;
+  readonly zones?: number;
   readonly speed: number;
   readonly port: number;
   readonly seed: number;
@@ -51,6 +54,7 @@ export function readSettings(argv: readonly string[]): Settings | 'help' {
       kubeconfig: { type: 'string' },
       nodes: { type: 'string', default: '2' },
       'etcd-members': { type: 'string', default: '1' },
+      zones: { type: 'string' },
       speed: { type: 'string', default: '1' },
       port: { type: 'string', default: '0' },
       seed: { type: 'string', default: '1' },
@@ -62,7 +66,7 @@ export function readSettings(argv: readonly string[]): Settings | 'help' {
   });
   if (values.help) return 'help';
   const number = (
-    name: 'nodes' | 'etcd-members' | 'speed' | 'port' | 'seed',
+    name: 'nodes' | 'etcd-members' | 'zones' | 'speed' | 'port' | 'seed',
     least: number,
     most: number,
     whole = true,
@@ -95,6 +99,7 @@ export function readSettings(argv: readonly string[]): Settings | 'help' {
     kubeconfig: values.kubeconfig,
     nodes: number('nodes', 0, 1_000),
     etcdMembers: number('etcd-members', 1, 7),
+    ...(values.zones !== undefined && { zones: number('zones', 1, MAX_ZONES) }),
     speed: number('speed', 0.001, 10_000, false),
     port: number('port', 0, 65_535),
     seed: number('seed', 0, 2 ** 31 - 1),
@@ -123,6 +128,7 @@ async function main(): Promise<void> {
     speed: settings.speed,
     setup: {
       etcdMembers: settings.etcdMembers,
+      zones: settings.zones,
       addons: settings.addons,
       cloud: settings.addons.includes('all'),
       storage: settings.addons.some((name) => name === 'all' || name === 'storage'),

@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { MAX_WORKERS, PLAYGROUND_ADDONS, RECOVERIES, type WorkspaceRequests } from './workspaces.ts';
+import { MAX_WORKERS, MAX_ZONES, PLAYGROUND_ADDONS, RECOVERIES, type WorkspaceRequests } from './workspaces.ts';
 
 export const WORKSPACE_ID = /^[a-z0-9][a-z0-9-]{0,62}$/;
 
@@ -12,6 +12,7 @@ const file = z.strictObject({ file: path });
 export const playgroundSpec = z.object({
   name,
   workers: z.number().int().min(1).max(MAX_WORKERS),
+  zones: z.number().int().min(1).max(MAX_ZONES).optional(),
   addons: z.array(z.enum(PLAYGROUND_ADDONS)).readonly(),
   sample: id.optional(),
   folder: path.optional(),

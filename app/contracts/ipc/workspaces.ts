@@ -6,12 +6,14 @@ export type WorkspaceKindName = 'chapter' | 'challenge' | 'playground' | 'task' 
 /** `lab open playground` opens the playground that was used last, or creates one. */
 export const DEFAULT_PLAYGROUND = 'playground';
 export const MAX_WORKERS = 20;
+export const MAX_ZONES = 6;
 export const PLAYGROUND_ADDONS = ['dns', 'metrics', 'storage', 'gateway', 'cloud'] as const;
 export type PlaygroundAddon = (typeof PLAYGROUND_ADDONS)[number];
 
 export interface PlaygroundSpec {
   readonly name: string;
   readonly workers: number;
+  readonly zones?: number | undefined;
   readonly addons: readonly PlaygroundAddon[];
   /** The id of the sample app that the cluster starts with. */
   readonly sample?: string | undefined;

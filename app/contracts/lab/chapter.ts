@@ -15,6 +15,7 @@ import {
   STEP_VIEWS,
   TRACKS,
 } from './view.ts';
+import { MAX_ZONES } from '../ipc/workspaces.ts';
 
 /** The front matter of a chapter, version `lab/v1alpha1` (see docs/writing-chapters.md). */
 export const id = z.string().regex(/^[a-z0-9][a-z0-9-]{0,62}$/, 'lower-case letters, digits and dashes');
@@ -90,6 +91,10 @@ export const checkSpecs = {
   }),
   /** A part with a power switch runs or does not: for what the API cannot show, above all its own absence. */
   component: z.strictObject({ id: z.string(), running: z.boolean() }),
+  /** What is true of a node's machine, or of all in `zone/NAME`. `cutOff`: from the control plane. */
+  machine: z
+    .strictObject({ name: z.string(), power: z.enum(['on', 'off']).optional(), cutOff: z.boolean().optional() })
+    .refine(({ power, cutOff }) => power !== undefined || cutOff !== undefined, 'needs power or cutOff'),
   /** A scenario of `lab rehearse` ends with this verdict. */
   rehearsal: z.strictObject({
     target: z.string(),
@@ -221,7 +226,12 @@ export const action = z
   .strictObject({
     'component.stop': z.string().optional(),
     'network.fault': linkFault.optional(),
-    'network.heal': z.literal(true).optional(),
+    /** A node or `zone/NAME`, and what it is cut off from; by default everything else. */
+    'network.cut': z.array(z.string()).min(1).max(2).optional(),
+    /** The cuts of a node or zone, or all cuts and faults. */
+    'network.heal': z.union([z.literal(true), z.string()]).optional(),
+    'node.stop': z.string().optional(),
+    'node.start': z.string().optional(),
     'component.start': z.string().optional(),
     'clock.pause': z.literal(true).optional(),
     'clock.resume': z.literal(true).optional(),
@@ -254,6 +264,7 @@ const fault = z.strictObject({
       assert: partialObject.optional(),
       cel: z.string().optional(),
       component: checkSpecs.component.optional(),
+      machine: checkSpecs.machine.optional(),
       http: checkSpecs.http.optional(),
       onNode: nodeCommand.optional(),
     })
@@ -407,6 +418,7 @@ export const chapterSchema = z.strictObject({
   cluster: z
     .strictObject({
       workers: z.number().int().optional(),
+      zones: z.number().int().min(1).max(MAX_ZONES).optional(),
       etcdMembers: z.number().int().min(1).max(5).optional(),
       images: z.array(z.string()).default([]),
     })

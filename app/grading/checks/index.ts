@@ -15,6 +15,7 @@ import { http } from './http.ts';
 import { inPod } from './in-pod.ts';
 import { intact } from './intact.ts';
 import { logs } from './logs.ts';
+import { machine } from './machine.ts';
 import { networkPolicy } from './network-policy.ts';
 import { onNode } from './on-node.ts';
 import { permissions } from './permissions.ts';
@@ -44,6 +45,7 @@ export const checkTypes: { readonly [K in CheckKind]: CheckType<K> } = {
   inPod,
   intact,
   logs,
+  machine,
   networkPolicy,
   onNode,
   over,

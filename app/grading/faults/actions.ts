@@ -11,6 +11,7 @@ import { runOnNode } from '../checks/on-node.ts';
 import { readInside } from '../files.ts';
 import { fill } from '../fill.ts';
 import type { PartialObject } from '../checks/contains.ts';
+import { cutNetwork, healNetwork, machinesOf, nodesNamed } from '../../cluster/machines.ts';
 
 export interface ActionContext {
   readonly cluster: Cluster;
@@ -53,8 +54,10 @@ async function actOne(action: Action, context: ActionContext): Promise<void> {
   if (action['component.stop'] ?? action['component.start']) await cluster.capability('components')!.settled?.();
   if (action['network.fault'])
     need(cluster.capability('wires'), 'network links can be made slow or lossy').add(action['network.fault']);
-  if (action['network.heal']) need(cluster.capability('wires'), 'network links can be made slow or lossy').heal();
-  if (action['network.fault'] ?? action['network.heal']) await cluster.capability('wires')!.settled?.();
+  if (action['network.heal'] === true)
+    need(cluster.capability('wires'), 'network links can be made slow or lossy').heal();
+  if (action['network.fault'] ?? action['network.heal']) await cluster.capability('wires')?.settled?.();
+  await actOnMachines(action, cluster);
   if (action['clock.pause']) need(cluster.capability('time'), 'time can be stopped').pause();
   if (action['clock.resume']) need(cluster.capability('time'), 'time can be stopped').resume();
   if (action['clock.speed']) cluster.capability('time')?.setSpeed(action['clock.speed']);
@@ -73,6 +76,16 @@ async function actOne(action: Action, context: ActionContext): Promise<void> {
     else if (action.patch) await patch(target, context);
     else await patiently(signal, () => cluster.client.apply(target.ref, target.name, object, signal));
   }
+}
+
+async function actOnMachines(action: Action, cluster: Cluster): Promise<void> {
+  const { 'node.stop': stop, 'node.start': start, 'network.cut': cut, 'network.heal': heal } = action;
+  if (!(stop ?? start ?? cut ?? heal)) return;
+  const machines = machinesOf(cluster);
+  if (stop) await machines.setPower(nodesNamed(machines, stop), false);
+  if (start) await machines.setPower(nodesNamed(machines, start), true);
+  if (cut) await cutNetwork(machines, cut[0]!, cut[1]);
+  if (heal) await healNetwork(machines, heal === true ? undefined : heal);
 }
 
 /** The learner has this file too. Without the annotation, `kubectl apply` would warn and would not remove fields. */

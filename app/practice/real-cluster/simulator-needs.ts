@@ -18,6 +18,7 @@ const mentions =
 
 const NEEDS: readonly Need[] = [
   { why: 'It needs three etcd members.', isUsed: ({ cluster }) => (cluster.etcdMembers ?? 1) > 1 },
+  { why: 'It needs zones.', isUsed: ({ cluster }) => cluster.zones !== undefined },
   {
     why: 'It needs an Ingress or Gateway controller.',
     isUsed: mentions(/orrery-gateway|gateway\.networking\.k8s\.io|ingressClassName/),

@@ -22,7 +22,7 @@ export interface DrawnTask {
   readonly values: Values;
   /** The task merged with its variant. */
   readonly task: Task;
-  readonly shape: { readonly workers: number; readonly etcdMembers: number };
+  readonly shape: { readonly workers: number; readonly etcdMembers: number; readonly zones?: number };
   readonly markdown: string;
   readonly statement: TaskStatement;
   readonly solution: TaskSolution;
@@ -86,7 +86,11 @@ export function drawTask({ file, summary, matter, choices }: TaskFile, seed: num
     task,
     markdown,
     variant: chosen?.id,
-    shape: { workers: task.cluster.workers ?? DEFAULT_WORKERS, etcdMembers: task.cluster.etcdMembers ?? 1 },
+    shape: {
+      workers: task.cluster.workers ?? DEFAULT_WORKERS,
+      etcdMembers: task.cluster.etcdMembers ?? 1,
+      ...(task.cluster.zones && { zones: task.cluster.zones }),
+    },
     statement: {
       html: htmlOfText(markdown),
       links: docLinksOf(matter.data as object, matter.text),

@@ -26,6 +26,7 @@ export interface Addon {
 export interface AddonDoors {
   readonly transport: TransportFactory;
   readonly kubelets: KubeletConnections;
+  readonly reaches: (from: string, to: string) => boolean;
   readonly extend: (api: ExtensionApi) => Disposable;
   kubeProxy(node: string): KubeProxy | undefined;
   /** What the node lets in and out of its Pods. */

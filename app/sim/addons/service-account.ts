@@ -17,6 +17,11 @@ export function serviceAccountClient(
   userAgent: string,
 ): ApiClient {
   return new ApiClient(
-    transport({ part: `pod/${pod.namespace}/${pod.name}`, user: serviceAccountUser(pod, account), userAgent }),
+    transport({
+      part: `pod/${pod.namespace}/${pod.name}`,
+      machine: pod.node,
+      user: serviceAccountUser(pod, account),
+      userAgent,
+    }),
   );
 }

@@ -7,13 +7,17 @@ import type { Transport, UserInfo } from '../machinery/transport.ts';
 import type { ResourceDefinition } from '../resources/definition.ts';
 import type { AdmissionSettings } from './admission/settings.ts';
 import type { OutboundGate } from './outbound/outbound-gate.ts';
+import type { ServerNetwork } from './outbound/server-network.ts';
 
-/** If a stand-in image is behind the Service, reports that `what` is not simulated and returns the message. */
+/**
+ * If a stand-in image is behind the Service, reports that `what` is not simulated and returns the message.
+ * `isExcused`: it cannot start because of another stand-in, so calls to it count as arrived.
+ */
 export type StandInCheck = (
   service: { readonly namespace?: string; readonly name?: string } | undefined,
   what: string,
   effect: string,
-) => string | undefined;
+) => { readonly message: string; readonly isExcused: boolean } | undefined;
 
 /** What a request asks for, read from its method, path and query. models apiserver/pkg/endpoints/request: RequestInfo */
 export interface RequestInfo {
@@ -107,6 +111,7 @@ export interface AdmissionContext {
   readonly observeWebhook?: WebhookObserver;
   readonly settings?: AdmissionSettings | undefined;
   readonly outbound: OutboundGate;
+  readonly network?: ServerNetwork | undefined;
   readonly standIn?: StandInCheck | undefined;
   readonly reader: ObjectReader;
   /** The server's own way to itself, for what plug-ins write (usage of quotas). */

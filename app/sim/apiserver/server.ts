@@ -60,6 +60,8 @@ import { OutboundGate } from './outbound/outbound-gate.ts';
 import { StorageLimits } from './registry/storage-limits.ts';
 import type { TlsLimits } from '../settings/tls-settings.ts';
 import { INITIAL_RELEASE } from '../machinery/nodes/releases.ts';
+import type { ServerNetwork } from './outbound/server-network.ts';
+import type { Route } from './transport/route.ts';
 
 export interface ApiServerOptions {
   readonly store: Store;
@@ -77,6 +79,7 @@ export interface ApiServerOptions {
   readonly nodeAddress: (node: string) => string | undefined;
   /** From this server's machine into the cluster's network; absent: there is none. */
   readonly dial?: (host: string, port: number) => Promise<Connection>;
+  readonly network?: ServerNetwork;
   readonly standIn?: StandInCheck;
   readonly isEtcdReady: () => boolean;
   readonly etcdElection: () => Promise<void>;
@@ -206,6 +209,7 @@ export class ApiServer implements Component {
     const escalation = new EscalationCheck(rbac, authorizer);
     const allocation = new ServiceAllocation(this.cache, options.random, () => this.#nodePorts);
     const loopback: Pick<Transport, 'send'> = { send: (request) => this.transport(APISERVER).send(request) };
+    const calls = { reader: this.cache, outbound: this.outbound, network: options.network, standIn: options.standIn };
     const services = {
       store,
       cache: this.cache,
@@ -216,15 +220,13 @@ export class ApiServer implements Component {
       leases: new LeaseManager(store, clock),
       limits: this.#disposables.add(new StorageLimits(store, this.cache, this.notices)),
       admission: (this.#admission = new AdmissionChain(options.admission, {
-        reader: this.cache,
+        ...calls,
         clock,
         ids,
         schemas,
         authorizer,
         loopback,
-        outbound: this.outbound,
         observeWebhook: (url, attributes) => this.webhookObserver?.(url, attributes),
-        standIn: options.standIn,
         findKind: (apiVersion, kind): ResourceDefinition | undefined => this.#resources.findKind(apiVersion, kind),
       })),
       allocate: allocation.allocate.bind(allocation),
@@ -233,10 +235,10 @@ export class ApiServer implements Component {
     const served = (this.#resources = new ServedResources(resources, services));
     this.#disposables.add(
       new CustomResources(store, served, this.cache, (crd, object, apiVersion) =>
-        convertOverWebhook(crd, object, apiVersion, ids, this.cache, this.outbound, options.standIn),
+        convertOverWebhook(crd, object, apiVersion, ids, calls),
       ),
     );
-    this.#aggregator = new Aggregator(this.cache, schemas, this.outbound, options.standIn);
+    this.#aggregator = new Aggregator(schemas, calls);
     const openapi = new OpenApiV3(served, schemas);
     const metrics = new RequestMetrics(() => options.clock.now());
     const router = new Router({
@@ -257,6 +259,7 @@ export class ApiServer implements Component {
       metrics,
       flowControl,
       kubelets: options.kubelets,
+      network: options.network,
       nodeAddress: options.nodeAddress,
       dial: options.dial ?? (() => Promise.reject(new Error('network is unreachable'))),
       startedAt: () => this.#startedAt,
@@ -311,9 +314,15 @@ export class ApiServer implements Component {
     return this.#aggregator.extend(api);
   }
 
-  /** The door for a component in this process. */
-  transport(caller: Caller): Transport {
-    return new InProcessTransport(caller, (request) => this.#handle(request), this.#options.trace, this.#options.clock);
+  /** The door for a component in this process. @param route absent for Orrery and the server itself */
+  transport(caller: Caller, route?: Route): Transport {
+    return new InProcessTransport(
+      caller,
+      (request) => this.#handle(request),
+      this.#options.trace,
+      this.#options.clock,
+      route,
+    );
   }
 
   /** Who shows this, for a component in this process that has to prove it. Anonymous when it convinces nobody. */
@@ -381,8 +390,9 @@ export class ApiServer implements Component {
   }
 
   /** Answers by HTTPS who comes to this entrance. @throws EADDRINUSE if it was shut and its port is taken */
-  listen(entrance: Entrance, certificates: ClusterCertificates): Promise<void> {
-    return this.#frontDoor.listen(entrance, certificates);
+  async listen(entrance: Entrance, certificates: ClusterCertificates): Promise<void> {
+    await this.#frontDoor.listen(entrance, certificates);
+    if (!this.#running) this.#frontDoor.suspend();
   }
 
   /** Undefined unless it listens. */

@@ -34,12 +34,11 @@ interface NodeParts extends ClusterKeys {
 
 /** Each machine with the files and images that an installer leaves on it. */
 export function buildNodes(
-  sim: Pick<SimCluster, 'apiServer' | 'clock' | 'trace' | 'network' | 'presentNodes'>,
+  sim: Pick<SimCluster, 'machines' | 'clock' | 'trace' | 'network' | 'presentNodes'>,
   parts: NodeParts,
 ): readonly SimNode[] {
   const { machines, etcdMachines, chosen, ids, random, hosted, records, sharedVolumes, certificates, tokenKey } = parts;
   const { clock, trace } = sim;
-  const transport = sim.apiServer.transport.bind(sim.apiServer);
   return machines.map((config, subnet) => {
     const files = installedFiles({ config, controlPlane: machines[0]!.address, certificates, tokenKey });
     const images = config.role === 'control-plane' ? CONTROL_PLANE_IMAGES : config.role === 'etcd' ? [ETCD_IMAGE] : [];
@@ -55,7 +54,7 @@ export function buildNodes(
       random,
       trace,
       network: sim.network,
-      transport,
+      transport: (caller) => sim.machines.transport({ ...caller, machine: config.name }),
       hosted,
       controls: parts.controls,
       records: new NodeRecords(records, config.name),

@@ -14,8 +14,8 @@ export function partHealth(sim: SimCluster): readonly PartHealth[] {
   return [
     of('controller-manager', sim.controllerManager, 10_257),
     of('scheduler', sim.scheduler, 10_259),
-    ...sim.etcd.members.list.map(({ running }, index): PartHealth =>
-      running && sim.etcd.running
+    ...sim.etcd.members.list.map(({ name }, index): PartHealth =>
+      sim.etcd.members.hasLeader(name)
         ? { name: `etcd-${index}`, healthy: true, message: 'ok' }
         : { name: `etcd-${index}`, healthy: false, error: 'context deadline exceeded' },
     ),

@@ -6,22 +6,26 @@ export const CONTROL_PLANE = 'control-plane';
 const GIGABYTE = 1024 ** 3;
 
 /** How many machines, and what was installed: decided once, when the cluster is made. */
-type Shape = Pick<SimClusterOptions, 'workers' | 'etcdMembers' | 'addons' | 'cloud' | 'storage'>;
+type Shape = Pick<SimClusterOptions, 'workers' | 'etcdMembers' | 'zones' | 'addons' | 'cloud' | 'storage'>;
 const SHAPE = '/sim/shape';
 
 export function shapeOf(
   timeline: Timeline,
-  { workers, etcdMembers = 1, addons = [], cloud = false, storage = false }: Shape,
+  { workers, etcdMembers = 1, zones, addons = [], cloud = false, storage = false }: Shape,
 ): Shape {
   const known = timeline.get<Shape>(SHAPE);
   if (known) return known;
-  const shape = { workers, etcdMembers, addons, cloud, storage };
+  const shape = { workers, etcdMembers, addons, cloud, storage, ...(zones && { zones }) };
   timeline.put(SHAPE, shape);
   return shape;
 }
 
+function zoneName(index: number): string {
+  return `orrery-1${String.fromCharCode('a'.charCodeAt(0) + index)}`;
+}
+
 /** The control plane, the workers, and the machines that have nothing but a member of etcd, so that the others keep their places. */
-export function machinesOf({ workers, etcdMembers = 1 }: Shape): readonly NodeConfig[] {
+export function machinesOf({ workers, etcdMembers = 1, zones }: Shape): readonly NodeConfig[] {
   const names: readonly (readonly [string, NodeRole])[] = [
     [CONTROL_PLANE, 'control-plane'],
     ...Array.from({ length: workers }, (_, index) => [`worker-${index + 1}`, 'worker'] as const),
@@ -30,6 +34,8 @@ export function machinesOf({ workers, etcdMembers = 1 }: Shape): readonly NodeCo
   return names.map(([name, role], index) => ({
     name,
     role,
+    // etcd's members follow the control plane in a round of their own, so that they share no zone needlessly.
+    ...(zones && { zone: zoneName((role === 'etcd' ? index - workers : index) % zones) }),
     address: `172.18.${(index + 2) >> 8}.${(index + 2) & 255}`,
     podCIDR: `10.${244 + (index >> 8)}.${index & 255}.0/24`,
     cpus: 4,

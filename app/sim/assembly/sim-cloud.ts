@@ -50,7 +50,12 @@ export class SimCloud implements CloudCapability, Disposable {
     const { machines, network, records, contents, clock, trace, learnerAddress } = (this.#options = options);
     const account = (this.account = new CloudAccount(
       records,
-      machines.map(({ name, cpus, address }) => ({ id: name, type: `standard-${cpus}`, zone: zoneOf(name), address })),
+      machines.map(({ name, cpus, address, zone }) => ({
+        id: name,
+        type: `standard-${cpus}`,
+        zone: zone ?? zoneOf(name),
+        address,
+      })),
     ));
     this.disks = new CloudDisks({ account, records, contents, now: () => clock.now() });
     this.controller = this.#life.add(new CloudControllerManager({ ...options, account, view: () => this.view() }));
@@ -84,10 +89,9 @@ export class SimCloud implements CloudCapability, Disposable {
   }
 
   /** Machines that were off stay off. */
-  start(): void {
+  restorePower(): void {
     for (const { name } of this.#options.machines)
       this.#options.setPower(name, this.account.instances.get(name)?.state === 'running');
-    this.controller.start();
   }
 
   view(): CloudDetail {
@@ -111,13 +115,13 @@ export class SimCloud implements CloudCapability, Disposable {
       throw new OrreryError('unknown-machine', `There is no cloud instance named ${name}.`, {
         remedy: `Instances: ${[...this.account.instances.keys()].join(', ')}. To restore a deleted one, rewind with: lab back`,
       });
-    if (state === instance.state) return;
-    if (this.#options.machines.some((machine) => machine.name === name && machine.role !== 'worker'))
-      throw new OrreryError(
-        'machine-protected',
-        `${name} is a control plane node. Only workers can be stopped, started or deleted.`,
-        { remedy: 'You can stop its components instead: lab component list' },
-      );
+    if (
+      state === 'deleted' &&
+      this.#options.machines.some((machine) => machine.name === name && machine.role !== 'worker')
+    )
+      throw new OrreryError('machine-protected', `${name} is a control plane node. Only workers can be deleted.`, {
+        remedy: `You can power it off instead: lab node stop ${name}`,
+      });
     this.account.setInstance(instance, state);
     this.#options.setPower(name, state === 'running');
     if (state === 'deleted') this.disks.freeAllOf(name);

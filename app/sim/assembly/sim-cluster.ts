@@ -58,12 +58,17 @@ import { buildNodes } from './build-nodes.ts';
 import { partHealth } from './part-health.ts';
 import { CONTROL_PLANE, machinesOf, shapeOf } from './shape.ts';
 import { storedContent, storedValue, writtenValue } from './stored-values.ts';
+import { clientStore } from '../etcd/client-store.ts';
+import { ApiServerNetwork } from './api-server-network.ts';
+import { SimMachines } from './sim-machines.ts';
 
 export interface SimClusterOptions {
   /** Workers beside the one control-plane node. */
   readonly workers: number;
   /** So many members of etcd: the first beside the control plane, each other one on a machine of its own. Absent: one. */
   readonly etcdMembers?: number;
+  /** The machines are dealt out to so many zones in turn. Absent: the cloud provider, if any, decides. */
+  readonly zones?: number | undefined;
   readonly seed: number;
   /** Holds containers and collects "not simulated" notices. */
   readonly controls?: ProgramControls;
@@ -110,6 +115,8 @@ export class SimCluster {
   readonly nodes: readonly SimNode[];
   /** What the cluster's owner has at the provider, and the part that orders it; only with `cloud`. */
   readonly cloud: SimCloud | undefined;
+  readonly machines: SimMachines;
+  readonly zones: number | undefined;
   readonly network: SimulatedNetwork;
   readonly certificates: ClusterCertificates;
   readonly timeline: Timeline;
@@ -136,6 +143,7 @@ export class SimCluster {
   ) {
     this.certificates = certificates;
     this.timeline = timeline;
+    this.zones = options.zones;
     const { seq, revision } = timeline.last;
     this.#isResumed = revision > 1;
     // Names and uids that were given must not come again.
@@ -152,23 +160,26 @@ export class SimCluster {
     const trace = (this.trace = new Trace(clock, { after: traceAfter }));
     const machines = machinesOf(options);
     const etcdMachines = machines.filter(({ role }) => role !== 'worker');
+    this.network = new SimulatedNetwork(clock, random);
+    const reaches = (from: string, to: string): boolean => this.network.links.reaches(from, to);
     this.etcd = this.#life.add(
       new Etcd({
         members: etcdMachines.map(({ name }) => name),
         clock,
         random,
+        reaches,
         observer: (batch) => this.#recordStore(batch),
         isFull: () => timeline.recorder?.trouble !== undefined,
         ...(this.#isResumed ? { content: storedContent(timeline.imageAt()) } : {}),
       }),
     );
-    this.network = new SimulatedNetwork(clock, random);
     const kubelets: KubeletConnections = (name) => {
       const kubelet = this.nodes.find((node) => node.config.name === name)?.kubelet;
       return kubelet?.running ? kubelet.server : undefined;
     };
     this.apiServer = new ApiServer({
-      store: this.etcd,
+      store: clientStore(this.etcd, CONTROL_PLANE),
+      network: new ApiServerNetwork(this, CONTROL_PLANE),
       clock,
       ids,
       random,
@@ -180,7 +191,7 @@ export class SimCluster {
       nodeAddress: (name) => this.nodes.find((node) => node.config.name === name)?.config.address,
       dial: (host, port) => this.network.nodeNamespace(CONTROL_PLANE).dial(host, port),
       standIn: standInCheck(() => this.apiServer.cache, options.controls),
-      isEtcdReady: () => this.etcd.running,
+      isEtcdReady: () => this.etcd.members.serves(CONTROL_PLANE),
       etcdElection: () => this.etcd.members.election(),
       partHealth: () => partHealth(this),
       tokenKey,
@@ -189,7 +200,6 @@ export class SimCluster {
       whenSafe: () => this.#whenSafe(),
       aheadMs: () => outside?.aheadMs ?? 0,
     });
-    const transport = this.apiServer.transport.bind(this.apiServer);
     const chosen = chosenAddons(options.addons ?? []);
     const records: HardwareRecords = {
       put: (key, record) => this.#isOff || timeline.put(key, record),
@@ -197,9 +207,13 @@ export class SimCluster {
       get: (key) => timeline.get(key),
       list: (prefix) => timeline.list(prefix),
     };
+    this.machines = this.#life.add(
+      new SimMachines(this, { server: machines[0]!, records, ended: this.#ended, provider: () => cloud }),
+    );
+    const { transport } = this.machines;
     const sharedVolumes = (this.#sharedVolumes = new SharedVolumes(new NodeRecords(records, 'shared'), clock));
     const nodeOf = (name: string): SimNode | undefined => this.nodes.find(({ config }) => config.name === name);
-    const cloud = this.#life.add(
+    const cloud: SimCloud = this.#life.add(
       new SimCloud({
         transport,
         clock,
@@ -220,6 +234,7 @@ export class SimCluster {
     const doors: AddonDoors = {
       transport,
       kubelets,
+      reaches,
       extend: (api) => this.apiServer.extend(api),
       kubeProxy: (name) => nodeOf(name)?.kubeProxy,
       setFilter: (name, filter) => this.network.setFilter(name, filter),
@@ -295,6 +310,7 @@ export class SimCluster {
       .addMachine('package-mirror', MIRROR_ADDRESS)
       .listen({ port: 80, process: 'mirror' }, (connection) => connection.close());
     this.#life.add(cloud.onDidChangeMachines(() => this.#onDidChangeComponents.fire()));
+    this.#life.add(this.network.links.onDidChange(() => this.#onDidChangeComponents.fire()));
     this.#watchSwitches(records);
   }
 
@@ -328,7 +344,7 @@ export class SimCluster {
     traceAfter = 0,
   ): Promise<SimCluster> {
     const timeline = wanted.timeline ?? new Timeline({ startAt: wanted.startAt });
-    const options = { ...wanted, ...shapeOf(timeline, wanted) };
+    const options = { ...wanted, zones: undefined, ...shapeOf(timeline, wanted) };
     const begunAt = options.outsideClock?.now() ?? 0;
     const cluster = new SimCluster(
       options,
@@ -358,12 +374,14 @@ export class SimCluster {
     this.#runApiServerLoops();
     this.controllerManager.start();
     this.scheduler.start();
-    this.cloud?.start();
+    this.cloud?.controller.start();
+    this.machines.restore();
+    for (const fault of timeline.get<Wires>(WIRES)?.faults ?? []) this.network.faults.add(fault);
     if (options.storage)
       this.#life.add(
         await startLocalPath(
           this.#isResumed ? undefined : this.adminTransport(),
-          this.apiServer.transport.bind(this.apiServer),
+          this.machines.transport,
           this.clock,
           (name, path, mode) =>
             this.nodes.find(({ config }) => config.name === name)?.volumes.makeDirectory(path, mode),
@@ -372,8 +390,9 @@ export class SimCluster {
     for (const { config } of this.nodes) restoreRules(timeline, config.name, this.network.rulesOf(config.name));
     for (const node of this.nodes) node.start();
     if (options.diskClock) this.#saveEverySecond(options.diskClock);
-    for (const fault of timeline.get<Wires>(WIRES)?.faults ?? []) this.network.faults.add(fault);
     for (const id of stopped?.parts ?? []) this.component(id)?.stop();
+    // Restoring the power must not turn a switch that was off into a process that ended.
+    for (const id of stopped?.parts ?? []) if (!stopped?.ended.includes(id)) this.#ended.delete(id);
     this.#isUp = true;
     const addons = chosenAddons(options.addons ?? []);
     // The learner is at work already: nothing of it may look like theirs.
@@ -392,9 +411,14 @@ export class SimCluster {
   save(all = true): void {
     for (const { engine } of this.nodes) engine.save(all);
     this.#sharedVolumes.save(all);
-    const isApiUp = this.apiServer.running && this.etcd.running;
+    this.machines.lastKnown.save();
     for (const { config, kubeProxy } of this.nodes)
-      saveRules(this.timeline, config.name, this.network.rulesOf(config.name), isApiUp && kubeProxy.synced);
+      saveRules(
+        this.timeline,
+        config.name,
+        this.network.rulesOf(config.name),
+        this.machines.reachesApi(config.name) && kubeProxy.synced,
+      );
     const wires = { faults: this.network.faults.list };
     const known = this.timeline.get<Wires>(WIRES) ?? { faults: [] };
     if (JSON.stringify(known) !== JSON.stringify(wires)) this.timeline.put(WIRES, wires);
@@ -481,6 +505,7 @@ export class SimCluster {
 
   /** Where another cluster was reached before this one, see `leaveEntrance`. */
   async listenAt(entrance: Entrance): Promise<{ server: string; kubeconfig: string }> {
+    this.machines.guard(entrance);
     await this.apiServer.listen(entrance, this.certificates);
     const server = `https://${entrance.host}:${entrance.port}`;
     return { server, kubeconfig: kubeconfigText(server, this.certificates) };

@@ -50,6 +50,7 @@ export class Informer<T> implements Disposable {
   readonly #indices = new Map<string, Map<string, Map<string, Stored<T>>>>();
   readonly #abort = new AbortController();
   readonly #life: Disposable;
+  #kept: Disposable | undefined;
   #synced = false;
   #onSynced: (() => void)[] = [];
 
@@ -130,11 +131,18 @@ export class Informer<T> implements Disposable {
   }
 
   dispose(): void {
+    this.#kept?.dispose();
     this.#life.dispose();
   }
 
   async #run(): Promise<void> {
     const signal = this.#abort.signal;
+    const recalled = signal.aborted ? undefined : this.#recall();
+    if (recalled) {
+      // As with a list, no handler runs before its owner has finished starting.
+      await Promise.resolve();
+      if (!signal.aborted) this.#replace(recalled);
+    }
     let backoff = BACKOFF_FIRST_MS;
     while (!signal.aborted) {
       try {
@@ -149,6 +157,14 @@ export class Informer<T> implements Disposable {
     }
   }
 
+  #recall(): readonly Stored<T>[] | undefined {
+    const { lastKnown } = this.#client.transport;
+    if (!lastKnown) return undefined;
+    const key = [pathOf(this.type, this.#options.namespace), ...Object.values(this.#query())].join(' ');
+    this.#kept = lastKnown.keep(key, () => (this.#synced ? this.list() : undefined));
+    return lastKnown.recall(key) as readonly Stored<T>[] | undefined;
+  }
+
   #query(): Record<string, string> {
     const { fieldSelector, labelSelector } = this.#options;
     return { ...(fieldSelector ? { fieldSelector } : {}), ...(labelSelector ? { labelSelector } : {}) };
@@ -157,6 +173,11 @@ export class Informer<T> implements Disposable {
   async #relist(): Promise<string> {
     const { items, metadata } = await this.#client.list(this.type, this.#options.namespace, this.#query());
     if (this.#abort.signal.aborted) throw new Error('stopped');
+    this.#replace(items);
+    return metadata.resourceVersion;
+  }
+
+  #replace(items: readonly Stored<T>[]): void {
     const seen = new Set<string>();
     for (const item of items) {
       seen.add(keyOf(item));
@@ -167,7 +188,6 @@ export class Informer<T> implements Disposable {
       this.#synced = true;
       for (const callback of this.#onSynced.splice(0)) callback();
     }
-    return metadata.resourceVersion;
   }
 
   /** Ends when the server ends the watch; throws when it breaks or the revision is too old. */

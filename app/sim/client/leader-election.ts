@@ -13,6 +13,8 @@ export interface Election {
   readonly leaseMs: number;
   readonly renewDeadlineMs: number;
   readonly retryMs: number;
+  /** Its successor has to wait until the Lease expires. */
+  readonly keepsLeaseOnExit?: boolean;
 }
 
 /** models component-base/config/v1alpha1: RecommendedDefaultLeaderElectionConfiguration */
@@ -46,7 +48,7 @@ export interface LeaderCallbacks {
  *   free, or not renewed for 15 s ──▶ take it ──▶ lead, renew every 2 s ──▶ 10 s without success: step down, begin again
  *   held by another ──▶ look again after 2 s and some
  * ```
- * Whoever stops in good order gives the Lease back.
+ * Whoever stops in good order gives the Lease back, unless `keepsLeaseOnExit` is set.
  *
  * models client-go/tools/leaderelection
  */
@@ -75,7 +77,7 @@ export class LeaderElector implements Disposable {
   dispose(): void {
     if (this.#abort.signal.aborted) return;
     this.#abort.abort();
-    if (this.#leading) void this.#release();
+    if (this.#leading && !this.#options.keepsLeaseOnExit) void this.#release();
     this.#leading = false;
   }
 
@@ -95,11 +97,20 @@ export class LeaderElector implements Disposable {
     if (signal.aborted) return;
     this.#leading = true;
     this.#callbacks.onStartedLeading();
-    for (let renewedAt = clock.now(); !signal.aborted;) {
+    let renewedAt = clock.now();
+    let renewal = 'succeeded' as 'succeeded' | 'failed' | 'pending';
+    while (!signal.aborted) {
       await clock.sleep(this.#options.retryMs, signal).catch(() => {});
       if (signal.aborted) return;
-      if (await this.#try()) renewedAt = clock.now();
-      else if (clock.now() - renewedAt >= this.#options.renewDeadlineMs) break;
+      const now = clock.now();
+      if (renewal !== 'succeeded' && now - renewedAt >= this.#options.renewDeadlineMs) break;
+      if (renewal === 'pending') continue;
+      renewal = 'pending';
+      // Not awaited: a request that hangs must not keep a leader at work past its deadline.
+      void this.#try().then((isRenewed) => {
+        renewal = isRenewed ? 'succeeded' : 'failed';
+        if (isRenewed) renewedAt = now;
+      });
     }
     if (!this.#leading) return;
     this.#leading = false;

@@ -17,6 +17,7 @@ export class Leadership<Work> {
   readonly #candidate: Candidate | undefined;
   readonly #begin: (life: DisposableStore) => Work;
   #election: Election | undefined;
+  #identity: string | undefined;
   #elector: LeaderElector | undefined;
   #term: { readonly life: DisposableStore; readonly work: Work } | undefined;
 
@@ -27,6 +28,7 @@ export class Leadership<Work> {
     begin: (life: DisposableStore) => Work,
   ) {
     this.#candidate = candidate;
+    this.#identity = candidate?.identity;
     this.#election = election;
     this.#begin = begin;
   }
@@ -43,9 +45,15 @@ export class Leadership<Work> {
   start(): void {
     if (!this.#candidate || !this.#election) return this.#lead();
     this.#elector = new LeaderElector(
-      { ...this.#candidate, ...this.#election },
+      { ...this.#candidate, ...this.#election, identity: this.#identity },
       { onStartedLeading: () => this.#lead(), onStoppedLeading: () => this.#stepDown() },
     );
+    // Its switch only suspends the process, which then still holds the Lease.
+    if (this.#election.keepsLeaseOnExit) this.#identity = this.#elector.identity;
+  }
+
+  forgetIdentity(): void {
+    this.#identity = undefined;
   }
 
   stop(): void {

@@ -92,6 +92,10 @@ export abstract class LoopManager<Loop extends { readonly name: string }> implem
     this.#onDidChange.fire(true);
   }
 
+  forgetIdentity(): void {
+    this.leadership.forgetIdentity();
+  }
+
   stop(): void {
     if (!this.running) return;
     this.leadership.stop();

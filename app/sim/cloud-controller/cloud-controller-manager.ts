@@ -56,7 +56,7 @@ export class CloudControllerManager extends LoopManager<CloudLoop> {
       MANAGER,
       cloudLoops,
       { client, clock, ids, random, host, identity, component: MANAGER },
-      usualElection(MANAGER),
+      { ...usualElection(MANAGER), keepsLeaseOnExit: true },
     );
     this.#options = options;
   }

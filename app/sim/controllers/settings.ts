@@ -30,7 +30,7 @@ export interface ControllerSettings {
 export const USUAL_SETTINGS: ControllerSettings = {
   controllers: ['*', 'bootstrapsigner', 'tokencleaner'],
   featureGates: [],
-  election: usualElection('kube-controller-manager'),
+  election: { ...usualElection('kube-controller-manager'), keepsLeaseOnExit: true },
   nodeMonitorPeriodMs: 5_000,
   nodeMonitorGracePeriodMs: 50_000,
   nodeStartupGracePeriodMs: 60_000,

@@ -65,6 +65,7 @@ export class Etcd implements Store, Component {
     observer?: StoreObserver;
     content?: StoreContent;
     isFull?: () => boolean;
+    reaches?: Members['reaches'];
   }) {
     this.#isFull = options.isFull ?? (() => false);
     this.disk = new MemoryStore(options.observer, options.content);
@@ -74,6 +75,7 @@ export class Etcd implements Store, Component {
       new Members(options.members, options.clock, options.random, {
         cluster: this.#cluster,
         revision: () => this.disk.revision,
+        reaches: options.reaches,
       }),
     );
     let was = this.running;
@@ -220,7 +222,7 @@ export class Etcd implements Store, Component {
     return {
       now: this.running
         ? `revision ${this.revision}${list.length > 1 ? ` · ${up} of ${list.length} members up` : ''}`
-        : `${2 * up > list.length ? 'electing a leader' : 'no quorum'}: ${up} of ${list.length} members up`,
+        : `${this.members.hasQuorum ? 'electing a leader' : 'no quorum'}: ${up} of ${list.length} members up`,
       facts: [
         { name: 'Revision', value: this.revision },
         { name: 'Keys', value: this.disk.size },

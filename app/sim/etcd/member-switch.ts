@@ -34,14 +34,17 @@ export class MemberSwitch implements Component {
   }
 
   inspect(): Inspection {
-    const { list, leader, term, quorum } = this.#members;
+    const { list, term, quorum, reaches } = this.#members;
+    const leader = this.running && !this.#members.hasLeader(this.name) ? undefined : this.#members.leader;
     const { running, revision } = list.find(({ name }) => name === this.name)!;
     const up = list.filter((member) => member.running).length;
+    const reached = list.filter((member) => member.running && reaches(this.name, member.name)).length;
+    const present = reached < up ? `reaches ${reached} of ${list.length}` : `${up} of ${list.length} run`;
     const follows =
       leader === this.name
         ? 'leader'
         : leader === undefined
-          ? `no leader: ${up} of ${list.length} run, ${quorum} are needed`
+          ? `no leader: ${present}, ${quorum} are needed`
           : `follows ${leader}`;
     return {
       now: running ? follows : 'down',

@@ -38,7 +38,7 @@ const HEARTBEAT_MS = 100;
  *
  * Invariants
  * 1. Whoever is elected has everything that was ever acknowledged: of a majority at least one has.
- * 2. Only members whose data directories are of one cluster vote together.
+ * 2. Only members whose data directories are of one cluster, and who reach each other, vote together.
  */
 export class Members implements Disposable {
   readonly #onDidChange = new Emitter<void>();
@@ -46,6 +46,7 @@ export class Members implements Disposable {
   readonly #clock: Clock;
   readonly #random: Random;
   readonly #revision: () => Revision;
+  readonly reaches: (from: string, to: string) => boolean;
   readonly #states: Map<string, State>;
   #leader: string | undefined;
   #term = 1;
@@ -60,8 +61,9 @@ export class Members implements Disposable {
     names: readonly string[],
     clock: Clock,
     random: Random,
-    options: { cluster: string; revision: () => Revision },
+    options: { cluster: string; revision: () => Revision; reaches?: Members['reaches'] | undefined },
   ) {
+    this.reaches = options.reaches ?? (() => true);
     this.#clock = clock;
     this.#random = random;
     this.#revision = options.revision;
@@ -98,7 +100,23 @@ export class Members implements Disposable {
   }
 
   get hasQuorum(): boolean {
-    return this.#voters().length > 0;
+    return this.#candidates().length > 0;
+  }
+
+  /** Whether a client on this machine reaches a member of a majority, which may still be electing its leader. */
+  hasQuorumFor(machine: string): boolean {
+    const leaders = this.#leader === undefined ? this.#candidates() : [this.#leader];
+    return leaders.some((leader) => this.#partyOf(leader).some((member) => this.reaches(machine, member)));
+  }
+
+  /** Reads and writes work for a client on this machine. */
+  serves(machine: string): boolean {
+    return this.#leader !== undefined && (this.reaches(machine, this.#leader) || this.hasQuorumFor(machine));
+  }
+
+  /** It leads, or receives the leader's heartbeats. */
+  hasLeader(member: string): boolean {
+    return this.#voters().includes(member);
   }
 
   /** Reads and writes work. */
@@ -127,8 +145,14 @@ export class Members implements Disposable {
     if (this.#isOver || state.running === running || (running && state.removed)) return;
     state.running = running;
     if (!running) state.behind ??= this.#revision();
-    if (!running && this.#leader === name) this.#leader = undefined;
-    if (!this.hasQuorum) this.#leader = undefined;
+    this.checkQuorum();
+  }
+
+  /** After a member or a link came or went. A leader that has lost its majority steps down. */
+  checkQuorum(): void {
+    if (this.#isOver) return;
+    if (this.#voters().length < this.quorum) this.#leader = undefined;
+    this.#markUnreached();
     this.#electIfNeeded();
     this.#catchUpSoon();
     this.#changed();
@@ -179,8 +203,8 @@ export class Members implements Disposable {
     const timeout = ELECTION_TIMEOUT_MS * (1 + this.#random.next());
     this.#election = this.#clock.schedule(timeout, () => {
       this.#election = undefined;
-      const voters = this.#voters();
-      if (voters.length === 0) return;
+      const voters = this.#candidates();
+      if (voters.length === 0) return this.#wake();
       const most = Math.max(...voters.map((name) => this.#of(name).behind ?? Infinity));
       const candidates = voters.filter((name) => (this.#of(name).behind ?? Infinity) === most);
       this.#term++;
@@ -191,8 +215,15 @@ export class Members implements Disposable {
   #lead(name: string): void {
     this.#leader = name;
     this.#of(name).behind = undefined;
+    this.#markUnreached();
     this.#catchUpSoon();
     this.#changed();
+  }
+
+  #markUnreached(): void {
+    if (this.#leader === undefined) return;
+    for (const [name, state] of this.#members())
+      if (!this.reaches(this.#leader, name)) state.behind ??= this.#revision();
   }
 
   /** Followers that were away get what they missed from the leader. */
@@ -223,13 +254,24 @@ export class Members implements Disposable {
     for (const resolve of this.#waiting.splice(0)) resolve();
   }
 
-  /** Those who run and are a majority together; none: there is no majority. */
+  /** The leader and its followers. */
   #voters(): string[] {
-    const running = this.#members().filter(([, { running: runs, cluster }]) => runs && cluster !== NOWHERE);
-    for (const [, { cluster }] of running) {
-      const party = running.filter(([, state]) => state.cluster === cluster);
-      if (party.length >= this.quorum) return party.map(([name]) => name);
-    }
-    return [];
+    return this.#leader === undefined ? [] : this.#partyOf(this.#leader);
+  }
+
+  /** Those who could get a majority of the votes. */
+  #candidates(): string[] {
+    return this.#members()
+      .map(([name]) => name)
+      .filter((name) => this.#partyOf(name).length >= this.quorum);
+  }
+
+  /** Who could vote for a member, including itself. */
+  #partyOf(name: string): string[] {
+    const { running, removed, cluster } = this.#of(name);
+    if (!running || removed || cluster === NOWHERE) return [];
+    return this.#members()
+      .filter(([other, state]) => state.running && state.cluster === cluster && this.reaches(name, other))
+      .map(([other]) => other);
   }
 }

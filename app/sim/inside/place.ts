@@ -4,14 +4,20 @@ import type { NetworkNamespace } from '../network/network.ts';
 import { INTERNET, WATCHER, type SimCluster } from '../assembly/sim-cluster.ts';
 import { CLUSTER_DNS } from './request.ts';
 
+/** The last node that is neither off nor cut off, as far as there is one. */
+function defaultNode({ nodes, network: { links } }: SimCluster): string {
+  const names = nodes.map(({ config }) => config.name);
+  return (
+    names.findLast((name) => links.reaches(name, INTERNET)) ??
+    names.findLast((name) => links.hasPower(name)) ??
+    names[0]!
+  );
+}
+
 /** Where a request starts, and who tells it addresses there. @throws OrreryError for a place that is not */
 export async function placeOf(
   sim: SimCluster,
-  {
-    node = sim.nodes.findLast(({ hasPower }) => hasPower)!.config.name,
-    pod,
-    silent,
-  }: { node?: string; pod?: string; silent?: boolean },
+  { node = defaultNode(sim), pod, silent }: { node?: string; pod?: string; silent?: boolean },
 ): Promise<{ namespace: NetworkNamespace; resolver: ResolverConfig | undefined }> {
   if (pod === undefined) {
     const names = [...sim.presentNodes.map(({ config }) => config.name), INTERNET];

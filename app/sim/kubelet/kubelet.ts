@@ -34,6 +34,8 @@ import { StaticPods } from './static-pods/static-pods.ts';
 import { TokenManager } from './token/token-manager.ts';
 import { AttachableVolumes } from './volumes/attachable-volumes.ts';
 import { StoragePlugins } from './volumes/storage-plugins.ts';
+import { isMarkedNotReady } from './pod-workers/news.ts';
+import { ReferencedObjects } from './pod-workers/referenced-objects.ts';
 
 /** models kubelet configuration: nodeLeaseDurationSeconds / 4, nodeStatusUpdateFrequency, nodeStatusReportFrequency */
 const LEASE_PERIOD_MS = 10_000;
@@ -95,6 +97,9 @@ export class Kubelet implements Component {
   readonly #onDidChange = new Emitter<boolean>();
   readonly onDidChange = this.#onDidChange.event;
   readonly #client: ApiClient;
+  readonly #heartbeatClient: ApiClient;
+  /** Never waits for the network: a real pod worker reads caches, and its status is sent in the background. */
+  readonly #workerClient: ApiClient;
   readonly #events: EventRecorder;
   readonly #tokens: TokenManager;
   readonly #attachables: AttachableVolumes;
@@ -111,8 +116,11 @@ export class Kubelet implements Component {
     const { name } = options.node;
     this.id = `kubelet/${name}`;
     const user = { name: `system:node:${name}`, groups: ['system:nodes', 'system:authenticated'] };
-    this.#client = new ApiClient(options.transport({ part: this.id, user, userAgent: 'kubelet/v1.36.2' }));
-    this.#tokens = new TokenManager(this.#client, options.clock);
+    const caller = { part: this.id, user, userAgent: 'kubelet/v1.36.2' };
+    this.#client = new ApiClient(options.transport(caller));
+    this.#heartbeatClient = new ApiClient(options.transport({ ...caller, timeoutMs: STATUS_PERIOD_MS }));
+    this.#workerClient = new ApiClient(options.transport({ ...caller, timeoutMs: 0 }));
+    this.#tokens = new TokenManager(this.#workerClient, options.clock);
     this.#events = new EventRecorder(this.#client, options.clock, 'kubelet', name);
     this.plugins = new StoragePlugins({
       client: this.#client,
@@ -121,7 +129,7 @@ export class Kubelet implements Component {
       log: (level, text) => this.#log(level, text),
     });
     this.#attachables = new AttachableVolumes({
-      client: this.#client,
+      client: this.#workerClient,
       events: this.#events,
       node: name,
       plugins: this.plugins,
@@ -217,6 +225,7 @@ export class Kubelet implements Component {
       }),
     };
     this.#run = run;
+    life.add(this.#context.referenced.start());
     run.pods.handle({
       onAdd: (pod, cause) => this.#seen(pod, cause),
       onUpdate: (pod, _, cause) => this.#seen(pod, cause),
@@ -347,7 +356,8 @@ export class Kubelet implements Component {
       network,
       settings: () => this.#launch.settings,
       attachables: this.#attachables,
-      client: this.#client,
+      client: this.#workerClient,
+      referenced: new ReferencedObjects(this.#workerClient),
       events: this.#events,
       pulls: this.#pulls,
       tokens: this.#tokens,
@@ -437,7 +447,7 @@ export class Kubelet implements Component {
     if (staticUid) {
       const worker = run.workers.get(staticUid);
       if (!worker) return void (run.statics.has(staticUid) || this.#renewMirrors(run, pod));
-      if (worker.mirrorUid !== pod.metadata.uid) worker.poke(cause);
+      if (worker.mirrorUid !== pod.metadata.uid || isMarkedNotReady(worker.pod, pod)) worker.poke(cause);
       worker.mirrorUid = pod.metadata.uid;
       worker.pod = { ...worker.pod, status: pod.status! };
       if (pod.metadata.deletionTimestamp)
@@ -481,6 +491,7 @@ export class Kubelet implements Component {
     worker?.update(undefined, cause);
     run.workers.delete(pod.metadata.uid);
     this.#tokens.forget(pod.metadata.uid);
+    this.#context.referenced.forget(pod.metadata.uid);
   }
 
   /** models kubelet: nodeRef, whose uid is the node's name */
@@ -586,7 +597,7 @@ export class Kubelet implements Component {
   /** Every ten seconds if something changed, every five minutes anyway. */
   async #updateStatus(force = false): Promise<void> {
     const { node, clock } = this.#options;
-    const current = await this.#client.get(nodes, undefined, node.name).catch((error: unknown) => {
+    const current = await this.#heartbeatClient.get(nodes, undefined, node.name).catch((error: unknown) => {
       if (isNotFound(error)) return undefined;
       throw error;
     });
@@ -620,7 +631,7 @@ export class Kubelet implements Component {
 
   async #renewLease(): Promise<void> {
     const { node, clock } = this.#options;
-    const existing = await this.#client.get(leases, 'kube-node-lease', node.name).catch((error: unknown) => {
+    const existing = await this.#heartbeatClient.get(leases, 'kube-node-lease', node.name).catch((error: unknown) => {
       if (isNotFound(error)) return undefined;
       throw error;
     });

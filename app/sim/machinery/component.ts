@@ -28,6 +28,8 @@ export interface Component {
   readonly onDidChange: Event<boolean>;
   start(): void;
   stop(): void;
+  /** Its next start is that of a new process, which holds no Lease. */
+  forgetIdentity?(): void;
   inspect(): Inspection;
   /** What it is waiting for, for the diagram. */
   timers?(): ComponentTimers;

@@ -1,4 +1,8 @@
 /** Features that are off in 1.36, and that `--feature-gates` switches on here. models pkg/features */
-export const FEATURE_GATES = ['MaxUnavailableStatefulSet', 'StorageVersionAPI'] as const;
+export const FEATURE_GATES = [
+  'ControllerManagerReleaseLeaderElectionLockOnExit',
+  'MaxUnavailableStatefulSet',
+  'StorageVersionAPI',
+] as const;
 
 export type FeatureGate = (typeof FEATURE_GATES)[number];

@@ -1,5 +1,6 @@
 import type { Cause, PartId, TraceEntry } from '../../contracts/trace/index.ts';
 import type { KubeObject } from '../../contracts/k8s/index.ts';
+import type { Disposable } from '../../base/lifecycle/index.ts';
 
 /** Who asks: what authentication found, or what a component in this process is known as. */
 export interface UserInfo {
@@ -17,6 +18,10 @@ export interface Caller {
   readonly userAgent: string;
   /** The loop inside kube-controller-manager, for the trace. */
   readonly loop?: string;
+  /** Where it runs. Absent: beside the API server. */
+  readonly machine?: string;
+  /** How long a request waits for a link that is down. Absent: as long as a dial does. */
+  readonly timeoutMs?: number;
 }
 
 export type Verb = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
@@ -67,8 +72,10 @@ export interface WatchEvent<T = KubeObject> {
  *
  * Everything it does settles in promise callbacks only (no timers, no I/O of the real world), so that the virtual clock
  * is deterministic. While the API server is stopped, both methods reject with {@link ConnectionRefusedError}.
+ * While its machine cannot be reached, watches fall silent and requests wait, then reject with {@link UnreachableError}.
  */
 export interface Transport {
+  readonly lastKnown?: LastKnown | undefined;
   /** Traces a decision of the caller and returns it as the cause of what follows. */
   decide?(decision: Pick<TraceEntry, 'label' | 'cause' | 'object' | 'detail'>): Cause;
   /** For the trace only, never for behaviour: the event that stopped a component. */
@@ -77,6 +84,18 @@ export interface Transport {
   /** Ends when the signal aborts; ends too when the server closes the watch (timeout, stop), as in life. */
   watch<T = KubeObject>(request: TransportRequest, signal: AbortSignal): AsyncIterable<WatchEvent<T>>;
 }
+
+/** Carries a caller's cache across a reopening or a rewind, for when it cannot list the objects again. */
+export interface LastKnown {
+  /** No working API server can be reached. */
+  isOffline(): boolean;
+  recall(key: string): readonly object[] | undefined;
+  /** @param read undefined while the cache is not filled */
+  keep(key: string, read: () => readonly object[] | undefined): Disposable;
+}
+
+/** No packet came back from the other machine. The message is Go's. */
+export class UnreachableError extends Error {}
 
 /** Gives each component its own door. */
 export type TransportFactory = (caller: Caller) => Transport;

@@ -18,6 +18,7 @@ import { Namespace, type Listener, type NetworkObserver, type Wires } from './pa
 import { NodeRules } from './path/node-rules.ts';
 import { PortMaps } from './path/port-maps.ts';
 import type { Packet, PacketFilter } from './policy/packet-filter.ts';
+import { Links } from './path/links.ts';
 
 /** A SYN without an answer is sent again after one second, then after twice as long each time. models tcp_syn_retries */
 const SYN_TRIES = 7;
@@ -29,7 +30,6 @@ interface NodeWires {
   readonly portMaps: PortMaps;
   readonly subnet: number;
   next: number;
-  up: boolean;
   filter: PacketFilter | undefined;
 }
 
@@ -41,6 +41,8 @@ type Arrival =
       readonly port: number;
       readonly source: string;
       readonly listener: Listener;
+      /** The node whose rules forwarded it. */
+      readonly via: string;
     }
   | 'refused'
   | 'lost';
@@ -55,6 +57,7 @@ type Arrival =
  */
 export class SimulatedNetwork implements ClusterNetwork, Wires {
   readonly faults: NetworkFaults;
+  readonly links: Links;
   observer: NetworkObserver | undefined;
   readonly #clock: Clock;
   readonly #random: Random;
@@ -69,13 +72,14 @@ export class SimulatedNetwork implements ClusterNetwork, Wires {
   constructor(clock: Clock, random: Random) {
     this.#clock = clock;
     this.#random = random;
-    this.faults = new NetworkFaults(random);
+    this.faults = new NetworkFaults(random, () => this.links.changed());
+    this.links = new Links(clock, this.faults);
   }
 
   addNode(name: string, address: string, subnet: number): NodeRules {
     const namespace = new Namespace(this, name, [address]);
     const rules = new NodeRules(this.#clock, this.#random);
-    this.#nodes.set(name, { namespace, rules, portMaps: new PortMaps(), subnet, next: 2, up: true, filter: undefined });
+    this.#nodes.set(name, { namespace, rules, portMaps: new PortMaps(), subnet, next: 2, filter: undefined });
     this.#byAddress.set(address, namespace);
     // Its Pods know it by the first address of their network.
     this.#byAddress.set(`10.${244 + (subnet >> 8)}.${subnet & 255}.1`, namespace);
@@ -93,7 +97,6 @@ export class SimulatedNetwork implements ClusterNetwork, Wires {
       portMaps: new PortMaps(),
       subnet: 0,
       next: 2,
-      up: true,
       filter: undefined,
     });
     this.#byAddress.set(address, namespace);
@@ -119,7 +122,7 @@ export class SimulatedNetwork implements ClusterNetwork, Wires {
   }
 
   setPower(node: string, up: boolean): void {
-    this.#nodes.get(node)!.up = up;
+    this.links.setPower(node, up);
   }
 
   attach(
@@ -267,25 +270,26 @@ export class SimulatedNetwork implements ClusterNetwork, Wires {
       capture?.record({ dialled: address, ...(ruleNode ? { ruleNode } : {}), ...destination, outcome });
       return arrival;
     };
-    // A node without power applies no rules, and answers nothing.
-    if (owner && owner !== from.node && !this.#nodes.get(owner)!.up) return ends('lost', 'lost');
+    const via = owner ?? ruleNode ?? from.node;
+    // A node that the packet does not reach applies no rules, and answers nothing.
+    if (!this.links.reaches(from.node, via)) return ends('lost', 'lost');
     if (typeof to === 'string') return ends(ruleNode ? 'no-endpoints' : 'no-host', to);
     if (this.#gateways.has(to.address)) return ends('refused', 'refused');
     const target = from.owns(to.address) ? from : this.#byAddress.get(to.address);
     if (!target) return ends('no-host', 'lost');
     const packet = { source, target: to.address, port: to.port, protocol };
-    const obstacle = this.#obstacle(from, target, packet, owner && owner !== from.node ? { address, port } : to);
+    const obstacle = this.#obstacle(from, target, packet, owner && owner !== from.node ? { address, port } : to, via);
     if (obstacle) return ends(obstacle, 'lost');
     if (this.faults.loses(from.node, target.node) || this.faults.loses(target.node, from.node))
       return ends('lost', 'lost');
     const listener = target.listenerAt(to.address, to.port, protocol);
     if (!listener) return ends('refused', 'refused');
     const ownSource = from.addresses[0] === to.address ? to.address : LOOPBACK;
-    return ends('connected', { target, ...to, source: target === from ? ownSource : source, listener });
+    return ends('connected', { target, ...to, source: target === from ? ownSource : source, listener, via });
   }
 
-  /** The way that the first packet of a connection would take now, step by step. Nothing is sent, and nobody's turn is used up. */
-  explain(source: NetworkNamespace, address: string, port: number, protocol: Protocol): PacketStep[] {
+  /** The way that the first packet of a connection would take now, step by step. Nothing is sent, and nobody's turn is used up. @param turn picks the endpoint */
+  explain(source: NetworkNamespace, address: string, port: number, protocol: Protocol, turn = 0): PacketStep[] {
     const from = source as Namespace;
     const own = from.addresses[0] ?? LOOPBACK;
     const owner = this.#nodeOf(from, address);
@@ -293,6 +297,8 @@ export class SimulatedNetwork implements ClusterNetwork, Wires {
     const rules = this.#nodes.get(table)!.rules;
     const rule = rules.find(address, port, protocol, owner !== undefined);
     const steps: PacketStep[] = [{ kind: 'sent', node: from.node, source: own, target: `${address}:${port}` }];
+    if (rule && !this.links.reaches(from.node, table))
+      return [...steps, { kind: 'lost', node: table, reason: this.#whyUnreachable(from.node, table) }];
     if (rule)
       steps.push({
         kind: 'rule',
@@ -312,7 +318,7 @@ export class SimulatedNetwork implements ClusterNetwork, Wires {
       ];
     if (rule && rule.endpoints.length === 0)
       return [...steps, { kind: 'refused', node: table, reason: 'the Service has no ready endpoint' }];
-    const chosen = rule && (rules.remembered(rule, own) ?? rule.endpoints[0]!);
+    const chosen = rule && (rules.remembered(rule, own) ?? rule.endpoints[turn % rule.endpoints.length]!);
     const mapped = rule || !owner ? undefined : this.#nodes.get(owner)!.portMaps.find(address, port, protocol);
     const to = chosen ?? mapped ?? { address, port };
     if (mapped)
@@ -358,7 +364,7 @@ export class SimulatedNetwork implements ClusterNetwork, Wires {
       from: from.node,
       latencyMs: this.faults.latency(from.node, target.node),
       lossPercent: this.faults.lossPercent(from.node, target.node),
-      up: this.#nodes.get(from.node)!.up && this.#nodes.get(target.node)!.up,
+      up: this.links.between(from.node, target.node, table).isUp,
     });
     if (from !== target && !isLocalHost)
       steps.push({
@@ -378,7 +384,9 @@ export class SimulatedNetwork implements ClusterNetwork, Wires {
           kind: 'lost',
           node: stop.node,
           reason:
-            stop.kind === 'policy' ? `a NetworkPolicy does not allow it (${stop.direction})` : 'a node is powered off',
+            stop.kind === 'policy'
+              ? `a NetworkPolicy does not allow it (${stop.direction})`
+              : this.#whyUnreachable(rule ? table : from.node, target.node),
         },
       ];
     const listener = target.listenerAt(to.address, to.port, protocol);
@@ -388,6 +396,11 @@ export class SimulatedNetwork implements ClusterNetwork, Wires {
         ? { kind: 'arrived', node: target.node, target: textOf(to), process: listener.process, source: seenAs }
         : { kind: 'refused', node: target.node, reason: `no process listens on ${textOf(to)}` },
     ];
+  }
+
+  #whyUnreachable(a: string, b: string): string {
+    const havePower = this.links.hasPower(a) && this.links.hasPower(b);
+    return havePower ? `the network between ${a} and ${b} is cut` : 'a node is powered off';
   }
 
   /** kube-proxy's work: an address that stands for a Service becomes that of an endpoint. Then the port maps': a node's port becomes a Pod's. */
@@ -431,16 +444,16 @@ export class SimulatedNetwork implements ClusterNetwork, Wires {
     return this.#nodes.get(namespace.node)?.namespace === namespace;
   }
 
-  /** Power and policies, of both ends. `outward` is where the packet goes as seen at its start: a node port is translated elsewhere. */
+  /** The link, and the policies of both ends. `outward` is where the packet goes as seen at its start: a node port is translated elsewhere. */
   #obstacle(
     from: Namespace,
     target: Namespace,
     packet: Packet,
     outward: { address: string; port: number },
+    via = from.node,
   ): ConnectionOutcome | undefined {
     if (from === target) return undefined;
     const [here, there] = [this.#nodes.get(from.node)!, this.#nodes.get(target.node)!];
-    if (!here.up || !there.up) return 'lost';
     const outgoing = {
       source: from.addresses[0]!,
       target: outward.address,
@@ -448,6 +461,7 @@ export class SimulatedNetwork implements ClusterNetwork, Wires {
       protocol: packet.protocol,
     };
     if (!this.#isHost(from) && here.filter?.allows('egress', outgoing) === false) return 'egress-denied';
+    if (!this.links.reaches(via, target.node)) return 'lost';
     // A node always reaches its own Pods: the kubelet probes them, and a node port of its own comes from it.
     if (packet.source === there.namespace.addresses[0] || this.#isHost(target)) return undefined;
     return there.filter?.allows('ingress', packet) === false ? 'ingress-denied' : undefined;
@@ -455,7 +469,7 @@ export class SimulatedNetwork implements ClusterNetwork, Wires {
 
   async #join(
     from: Namespace,
-    { target, address, port, source, listener }: Exclude<Arrival, string>,
+    { target, address, port, source, listener, via }: Exclude<Arrival, string>,
     dialled: string,
     protocol: Protocol,
     capture?: Capture,
@@ -472,6 +486,8 @@ export class SimulatedNetwork implements ClusterNetwork, Wires {
       serverAddress: dialled,
       endpointIp: address,
       capture,
+      link: from.node === via && via === target.node ? undefined : this.links.between(from.node, target.node, via),
+      isDatagram: protocol === 'udp',
       upDelayMs,
       downDelayMs,
       onClosed: () => {

@@ -8,7 +8,8 @@ const SSH_FAILED = 255;
 const ONLY_ROOT = 'On a simulated node you are always root.';
 
 export interface SshTarget {
-  readonly hasPower: boolean;
+  /** Why a connection from that machine fails, in ssh's words. */
+  connectionError(from: string): string | undefined;
   readonly machine: { readonly files: FileSystem; login(from: Process, command: string | undefined): Promise<number> };
 }
 
@@ -18,9 +19,10 @@ export function ssh(findNode: (nameOrAddress: string) => SshTarget | undefined):
     const { host, command, unsupported } = parseSshArguments(process.argv.slice(1));
     if (unsupported) throw new NotSimulatedError('flag', `ssh ${unsupported}`, 'Use: ssh NODE [COMMAND]');
     const target = findNode(host === 'localhost' ? process.world.hostname : host);
-    if (target?.hasPower) return target.machine.login(process, command);
+    const error = target?.connectionError(process.world.network.node);
+    if (target && !error) return target.machine.login(process, command);
     if (host === '') process.error('usage: ssh destination [command]\n');
-    else if (target) process.error(`ssh: connect to host ${host} port 22: No route to host\n`);
+    else if (target) process.error(`ssh: connect to host ${host} port 22: ${error}\n`);
     else
       process.error(
         `ssh: Could not resolve hostname ${host}: Name or service not known\nA simulated node reaches only the nodes of its cluster.\n`,

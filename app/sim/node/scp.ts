@@ -36,10 +36,11 @@ export function scp(findNode: (nameOrAddress: string) => SshTarget | undefined):
     await scpCopy(parseScpArguments(process.argv.slice(1)), (host) => {
       if (host === undefined) return machineOf(process, process.world.files, process.cwd);
       const target = findNode(host);
-      if (target?.hasPower) return machineOf(process, target.machine.files, '/root');
+      const error = target?.connectionError(process.world.network.node);
+      if (target && !error) return machineOf(process, target.machine.files, '/root');
       throw new Error(
         target
-          ? `connect to host ${host} port 22: No route to host`
+          ? `connect to host ${host} port 22: ${error}`
           : `Could not resolve hostname ${host}: Name or service not known`,
       );
     });

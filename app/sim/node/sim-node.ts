@@ -2,7 +2,7 @@ import { stringify } from 'yaml';
 import { remembered } from '../../base/collections/index.ts';
 import type { Clock, Ids, Random } from '../../base/clock/index.ts';
 import { OrreryError } from '../../base/errors/index.ts';
-import { DisposableStore } from '../../base/lifecycle/index.ts';
+import { DisposableStore, type Disposable } from '../../base/lifecycle/index.ts';
 import { kubeadm } from '../addons/control-plane/kubeadm/kubeadm.ts';
 import type { HostedPrograms } from '../linux/processes/hosted.ts';
 import { Engine } from '../container-runtime/engine/engine.ts';
@@ -84,6 +84,8 @@ const KUBEADM_YAML = { indentSeq: false, sortMapEntries: true, lineWidth: 0 };
 /** Every cluster writes the same few manifests. */
 const manifestYaml = remembered(32, (json) => stringify(JSON.parse(json), KUBEADM_YAML));
 const REBOOT_MS = 5_000;
+/** A cluster that is saved in the middle of a reboot finishes it when it opens. */
+const REBOOTING = 'rebooting';
 
 /** Where the node's own files say that the API server is. */
 function serverOf(files: SimNodeOptions['files']): string | undefined {
@@ -135,8 +137,9 @@ export class SimNode {
   /** It was on before: its disk is as it was left. */
   readonly #wasOn: boolean;
   readonly #network: SimulatedNetwork;
-  readonly #options: Pick<SimNodeOptions, 'controls' | 'clock'>;
-  #hasPower = true;
+  readonly #options: Pick<SimNodeOptions, 'controls' | 'clock' | 'records'>;
+  readonly #hardware: { bootedAt: number };
+  #bootTimer: Disposable | undefined;
 
   constructor(options: SimNodeOptions) {
     const { config, clock, ids, random, trace, network, transport, hosted, records } = options;
@@ -164,6 +167,7 @@ export class SimNode {
       controls: options.controls,
       systemImages: options.preload,
     };
+    this.#hardware = machine;
     const pids = new PidNamespace();
     this.engine = new Engine({
       node: config.name,
@@ -181,6 +185,7 @@ export class SimNode {
     const findPeer = (host: string): SimNode | undefined =>
       options.peers().find((peer) => peer.config.name === host || peer.config.address === host);
     const endpoints = apiEndpoints(config, options.etcdMachines[0]!);
+    const reachesServer = (): boolean => network.links.reaches(config.name, options.etcdMachines[0]!.name);
     this.machine = new HostMachine({
       hostname: config.name,
       clock,
@@ -197,15 +202,15 @@ export class SimNode {
       programs: {
         kubeadm: kubeadm(this.#kubeadmNode(options, volumes)),
         reboot: onlyOptions(/^(-f|--force)$/, () => {
-          this.#reboot(clock, () => (machine.bootedAt = clock.now()));
+          this.#reboot();
           return 0;
         }),
         podman,
         ssh: ssh(findPeer),
         scp: scp(findPeer),
-        kubectl: realProgram('kubectl', endpoints),
-        k: realProgram('kubectl', endpoints),
-        helm: realProgram('helm', endpoints),
+        kubectl: realProgram('kubectl', endpoints, reachesServer),
+        k: realProgram('kubectl', endpoints, reachesServer),
+        helm: realProgram('helm', endpoints, reachesServer),
         ...iptablesTools(() => rules.rules),
         ...(config.role === 'worker' ? {} : databaseTools(hosted, config.name)),
       },
@@ -287,15 +292,11 @@ export class SimNode {
     return files.exists(path) && !files.isDirectory(path) ? decodeText(files.read(path)) : undefined;
   };
 
-  #reboot(clock: Clock, onBoot: () => void): void {
+  #reboot(): void {
+    const { clock, records } = this.#options;
     this.setPower(false);
-    const timer = this.#life.add(
-      clock.schedule(REBOOT_MS, () => {
-        this.#life.release(timer);
-        onBoot();
-        this.setPower(true);
-      }),
-    );
+    records.put(REBOOTING, {});
+    this.#bootTimer = this.#life.add(clock.schedule(REBOOT_MS, () => this.setPower(true)));
   }
 
   #launchKubelet(): KubeletLaunch | undefined {
@@ -401,23 +402,34 @@ export class SimNode {
   }
 
   start(): void {
+    if (this.#options.records.get(REBOOTING)) this.#reboot();
     this.#configureRuntime();
     if (this.#wasOn) this.engine.resume();
-    if (!this.#hasPower) return;
+    if (!this.hasPower) return;
     for (const component of this.components) component.start();
     if (this.#wasOn) this.machine.resume();
   }
 
   get hasPower(): boolean {
-    return this.#hasPower;
+    return this.#network.links.hasPower(this.config.name);
+  }
+
+  connectionError(from: string): string | undefined {
+    if (!this.hasPower) return 'No route to host';
+    return this.#network.links.reaches(from, this.config.name) ? undefined : 'Connection timed out';
   }
 
   /** Pulls the plug, or boots. Nobody is told; the disk stays as it is. */
   setPower(on: boolean): void {
-    if (on === this.#hasPower) return;
-    this.#hasPower = on;
+    if (this.#bootTimer) {
+      this.#life.release(this.#bootTimer);
+      this.#bootTimer = undefined;
+      this.#options.records.delete(REBOOTING);
+    }
+    if (on === this.hasPower) return;
     this.#network.setPower(this.config.name, on);
     if (on) {
+      this.#hardware.bootedAt = this.#options.clock.now();
       this.machine.boot();
       this.kubeProxy.start();
       return;
@@ -430,9 +442,9 @@ export class SimNode {
 
   /** @throws OrreryError `machine-off` */
   expectPower(): void {
-    if (!this.#hasPower)
+    if (!this.hasPower)
       throw new OrreryError('machine-off', `Node ${this.config.name} is powered off.`, {
-        remedy: `Start it with: lab cloud start ${this.config.name}`,
+        remedy: `Start it with: lab node start ${this.config.name}`,
       });
   }
 

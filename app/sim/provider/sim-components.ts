@@ -22,8 +22,7 @@ export function simComponents(
         .join(', ')}.`,
     });
   };
-  const machineOf = (part: Component): SimNode | undefined =>
-    ifStarted()?.nodes.find(({ components }) => components.includes(part));
+  const machineOf = (part: Component): SimNode | undefined => ifStarted()?.machines.nodeOf(part);
   // A part that is stopped says what goes on without it; without power nothing does.
   const inspect = (part: Component): Inspection =>
     !part.running && machineOf(part)?.hasPower === false ? { now: 'node is off', facts: [] } : part.inspect();
@@ -56,7 +55,9 @@ export function simComponents(
       const part = component(id);
       machineOf(part)?.expectPower();
       expectContainer(current(), part);
-      part.start();
+      // Of an etcd with several members, only those with power can start.
+      const members = part === current().etcd ? current().etcd.switches : [part];
+      for (const member of members) if (machineOf(member)?.hasPower) member.start();
     },
     stop: (id) => component(id).stop(),
     inspect: (id) => {

@@ -27,7 +27,9 @@ export function simNodeShells(
       const session = (name === BASE_HOST ? sim().baseHost : node?.machine)?.shell({
         tty: true,
         login: programs && {
-          server: server(),
+          get server() {
+            return sim().apiServer.entrance?.insideUrl ?? server();
+          },
           hosts: sim().presentNodes.map(({ config }) => config.name),
           histories,
           run: (request) => programs.run(request),

@@ -40,6 +40,8 @@ import { simInside } from './sim-inside.ts';
 import { simNetwork } from './sim-network.ts';
 import { simTime } from './sim-time.ts';
 import { simTrace } from './sim-trace.ts';
+import { simMachineAccess } from './sim-machine-access.ts';
+import { describeCut } from '../../shared/network-cuts.ts';
 
 export interface SimProviderOptions {
   /** Where the private kubeconfig goes (mode 0600). */
@@ -63,7 +65,7 @@ export interface SimProviderOptions {
   /** The state of a copy for a rehearsal, which starts paused and writes no kubeconfig. */
   readonly copy?: Timeline;
   /** Replaces the app's defaults. */
-  readonly setup?: Pick<SimClusterOptions, 'etcdMembers' | 'addons' | 'cloud' | 'storage'>;
+  readonly setup?: Pick<SimClusterOptions, 'etcdMembers' | 'zones' | 'addons' | 'cloud' | 'storage'>;
   /** The speed of the clock at the start. Default: 1. */
   readonly speed?: number;
   /** Opens the API server's port at the start. Default: any free port. */
@@ -103,7 +105,7 @@ export class SimProvider implements Cluster {
   readonly #onDidAppend = new Emitter<TraceEvent>();
   readonly #onDidChangeTime = new Emitter<TimeState>();
   readonly #onDidChangeParts = new Emitter<readonly PartView[]>();
-  readonly #capabilities: Omit<Capabilities, 'images' | 'ownership' | 'machines'>;
+  readonly #capabilities: Omit<Capabilities, 'images' | 'ownership'>;
   readonly #snapshots: SimSnapshots;
   readonly #programs = new SimPrograms(
     () => this.sim,
@@ -191,6 +193,11 @@ export class SimProvider implements Cluster {
       visitors: simVisitors(() => this.sim, this.controls.requests.event),
       network,
       wires: network,
+      machines: simMachineAccess(
+        () => this.sim,
+        () => this.#sim,
+        (listener) => this.#onDidChangeParts.event(() => listener()),
+      ),
       diagnostics: simDiagnostics(() => this.sim),
       outbound: {
         list: () => this.sim.apiServer.outbound.list(),
@@ -250,7 +257,7 @@ export class SimProvider implements Cluster {
 
   async reset(
     signal: AbortSignal,
-    shape: ClusterShape = { etcdMembers: this.#sim?.etcd.switches.length ?? 1 },
+    shape: ClusterShape = { etcdMembers: this.#sim?.etcd.switches.length ?? 1, zones: this.#sim?.zones },
   ): Promise<void> {
     await this.#make(
       async () => {
@@ -418,10 +425,11 @@ export class SimProvider implements Cluster {
   #partsChanged(): void {
     const parts = this.#capabilities.components.list();
     const stopped = parts.filter(({ running, absence }) => !running && !absence).map(({ id }) => id);
-    const message = stopped.length > 0 ? `Stopped: ${stopped.join(', ')}` : 'Not every machine is set up';
+    const cuts = this.#capabilities.machines.cuts().map(describeCut).join('; ');
+    const message = stopped.length > 0 ? `Stopped: ${stopped.join(', ')}` : cuts || 'Not every machine is set up';
     if (this.#status.state === 'running' || this.#status.state === 'degraded') {
       this.#setStatus(
-        parts.every(({ running }) => running)
+        !cuts && parts.every(({ running }) => running)
           ? { state: 'running', message: 'All components are running' }
           : { state: 'degraded', message },
       );

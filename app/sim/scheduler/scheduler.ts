@@ -112,6 +112,10 @@ export class Scheduler implements Component {
     this.#onDidChange.fire(true);
   }
 
+  forgetIdentity(): void {
+    this.#leadership.forgetIdentity();
+  }
+
   #open(settings: ProfileSettings): RunningProfile {
     const { schedulerName } = settings;
     const events = new NewEventRecorder(

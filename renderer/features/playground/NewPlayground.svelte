@@ -2,6 +2,7 @@
   import { onMount } from 'svelte';
   import {
     MAX_WORKERS,
+    MAX_ZONES,
     PLAYGROUND_ADDONS,
     type PlaygroundAddon,
     type SampleApp,
@@ -19,6 +20,7 @@
   let samples = $state.raw<readonly SampleApp[]>([]);
   let name = $state('');
   let workers = $state(2);
+  let zones = $state<number | null>(null);
   let start = $state('empty');
   let addons = $state.raw<readonly PlaygroundAddon[]>(PLAYGROUND_ADDONS);
   let problem = $state<string>();
@@ -53,6 +55,7 @@
       await playgrounds.create({
         name: name.trim() || folderName || defaultName,
         workers,
+        ...(zones && { zones }),
         addons,
         sample: sample?.id,
         folder,
@@ -85,6 +88,16 @@
           max={MAX_WORKERS}
           required
           bind:value={workers}
+        />
+      </label>
+      <label>
+        <b>Zones</b><input
+          class="ui-input"
+          type="number"
+          min="1"
+          max={MAX_ZONES}
+          placeholder="Default"
+          bind:value={zones}
         />
       </label>
     </div>
@@ -139,7 +152,7 @@
   }
   .fields {
     display: grid;
-    grid-template-columns: 1fr 120px;
+    grid-template-columns: 1fr 120px 120px;
     gap: 12px;
   }
   .fields input {

@@ -76,9 +76,9 @@
     <p>You are using a real cluster, with its own nodes and add-ons. The playground’s simulated cluster is kept.</p>
   {:else if spec}
     <p>
-      One control plane node and {count(spec.workers, 'worker node')}. Add-ons: {spec.addons
-        .map((addon) => ADDON_LABELS[addon].name)
-        .join(', ') || 'none'}.
+      One control plane node and {count(spec.workers, 'worker node')}{spec.zones
+        ? `, in ${count(Math.min(spec.zones, spec.workers + 1), 'zone')}`
+        : ''}. Add-ons: {spec.addons.map((addon) => ADDON_LABELS[addon].name).join(', ') || 'none'}.
     </p>
   {/if}
   <div class="actions">

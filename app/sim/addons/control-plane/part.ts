@@ -20,7 +20,10 @@ export function partProgram(
 ): HostedProgram {
   return async (process) => {
     const part = component();
-    if (ended.delete(part.id)) part.start();
+    if (ended.delete(part.id)) {
+      part.forgetIdentity?.();
+      part.start();
+    }
     process.onSignal('SIGTERM', () => process.end(0));
     const open = openHealthPorts(process, process.argv[0]!.split('/').pop()!, ports);
     await process.exited;

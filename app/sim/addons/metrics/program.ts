@@ -1,5 +1,4 @@
 import { STATUS_CODES } from 'node:http';
-import { ApiClient } from '../../client/api-client.ts';
 import { Informer } from '../../client/informer.ts';
 import { nodes, pods } from '../../client/resource-types.ts';
 import type { Node, Pod } from '../../../contracts/k8s/index.ts';
@@ -10,6 +9,7 @@ import { klog } from '../../machinery/klog.ts';
 import type { AddonDoors } from '../addon.ts';
 import { metricsApi } from './api.ts';
 import { readScrape, Samples, type Scrape } from './samples.ts';
+import { serviceAccountClient } from '../service-account.ts';
 
 const DEFAULT_RESOLUTION_MS = 15_000;
 
@@ -27,16 +27,10 @@ function flag(argv: readonly string[], name: string): string | undefined {
  * metrics-server in its container: asks every kubelet again and again what its containers have used, and answers for
  * metrics.k8s.io while it runs. models sigs.k8s.io/metrics-server
  */
-export function metricsServerProgram({ transport, kubelets, extend }: AddonDoors): HostedProgram {
+export function metricsServerProgram({ transport, kubelets, reaches, extend }: AddonDoors): HostedProgram {
   return async (process, pod) => {
     const { clock } = process.world;
-    const user = {
-      name: `system:serviceaccount:${pod.namespace}:metrics-server`,
-      groups: ['system:serviceaccounts', `system:serviceaccounts:${pod.namespace}`, 'system:authenticated'],
-    };
-    const client = new ApiClient(
-      transport({ part: `pod/${pod.namespace}/${pod.name}`, user, userAgent: 'metrics-server/v0.8.0' }),
-    );
+    const client = serviceAccountClient(transport, pod, 'metrics-server', 'metrics-server/v0.8.0');
     const knownNodes = new Informer<Node>(client, clock, nodes);
     const knownPods = new Informer<Pod>(client, clock, pods);
     const samples = new Samples();
@@ -55,7 +49,7 @@ export function metricsServerProgram({ transport, kubelets, extend }: AddonDoors
           await scrapeAll(
             process,
             knownNodes.list().map(({ metadata }) => metadata.name),
-            kubelets,
+            { kubelets, reaches },
           ),
           resolutionMs,
         );
@@ -74,11 +68,14 @@ export function metricsServerProgram({ transport, kubelets, extend }: AddonDoors
 async function scrapeAll(
   process: Process,
   names: readonly string[],
-  kubelets: AddonDoors['kubelets'],
+  { kubelets, reaches }: Pick<AddonDoors, 'kubelets' | 'reaches'>,
 ): Promise<Map<string, Scrape>> {
   const found = new Map<string, Scrape>();
   for (const name of names) {
     try {
+      // The real one scrapes in parallel, so a silent node delays no other.
+      if (!reaches(process.world.network.node, name))
+        throw new Error(`Get "https://${name}:10250/metrics/resource": context deadline exceeded`);
       const kubelet = kubelets(name);
       if (!kubelet)
         throw new Error(`Get "https://${name}:10250/metrics/resource": dial tcp: connect: connection refused`);

@@ -5,7 +5,12 @@ import type { ProgramControls } from '../../linux/processes/controls.ts';
 import { notSimulatedMessage } from '../../../shared/not-simulated-message.ts';
 import { selects } from './ports.ts';
 
-/** Pods count before they run: they may wait for a certificate that another stand-in will never issue. */
+/** Such as a certificate that another stand-in will never issue. */
+function waitsForSecret({ metadata, spec, status }: Pod, reader: ObjectReader): boolean {
+  const names = (spec?.volumes ?? []).flatMap(({ secret }) => (secret?.optional ? [] : (secret?.secretName ?? [])));
+  return status?.phase === 'Pending' && names.some((name) => !reader.get('secrets', metadata?.namespace, name));
+}
+
 export function standInCheck(reader: () => ObjectReader, controls: ProgramControls | undefined): StandInCheck {
   const isStandIn = (image = ''): boolean =>
     (controls?.images?.find(image) ?? findImage(image))?.image.missingProgram !== undefined;
@@ -18,6 +23,6 @@ export function standInCheck(reader: () => ObjectReader, controls: ProgramContro
     if (!pods.some(({ spec }) => spec?.containers.some(({ image }) => isStandIn(image)))) return undefined;
     const notice = { kind: 'image', what, remedy: `Its server is a stand-in, so ${effect}.` } as const;
     controls?.notSimulated.report(notice);
-    return notSimulatedMessage(notice);
+    return { message: notSimulatedMessage(notice), isExcused: pods.every((pod) => waitsForSecret(pod, reader())) };
   };
 }

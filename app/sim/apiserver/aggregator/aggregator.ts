@@ -6,14 +6,17 @@ import type { HandledRequest } from '../filters/handled-request.ts';
 import type { Answer } from '../handlers/answer.ts';
 import { readBody } from '../handlers/body.ts';
 import { PageNotFound } from '../handlers/page-not-found.ts';
-import type { ObjectReader, RequestInfo, StandInCheck } from '../interfaces.ts';
+import type { ObjectReader, RequestInfo } from '../interfaces.ts';
 import type { ExtensionApi, ExtensionResource } from './extension-api.ts';
-import { proxyTo } from './proxy.ts';
-import type { OutboundGate } from '../outbound/outbound-gate.ts';
+import { failed, proxyTo } from './proxy.ts';
+import { DIAL_TIMEOUT_MS } from '../../machinery/network/link.ts';
+import { callInCluster, type WebhookContext } from '../webhooks/call.ts';
 
 const STORAGE = 'apiregistration.k8s.io/apiservices';
 /** The loop that finds out who is available asks as the server itself, and is never told that nobody is. */
 const SELF = 'system:apiserver';
+/** models the availability controller's discovery client */
+const DISCOVERY_TIMEOUT_MS = 5_000;
 
 /** The group and version that an APIService with a Service behind it serves. */
 export interface ExtensionGroup {
@@ -32,16 +35,14 @@ export interface ExtensionGroup {
 export class Aggregator {
   readonly #reader: ObjectReader;
   readonly #schemas: Schemas;
-  readonly #outbound: OutboundGate;
-  readonly #standIn: StandInCheck | undefined;
+  readonly #context: WebhookContext;
   readonly #apis = new Map<string, ExtensionApi>();
   /** What servers outside said that they serve, when they were last asked whether they are there. */
   readonly #told = new Map<string, readonly ExtensionResource[]>();
 
-  constructor(reader: ObjectReader, schemas: Schemas, outbound: OutboundGate, standIn?: StandInCheck) {
-    this.#standIn = standIn;
-    this.#outbound = outbound;
-    this.#reader = reader;
+  constructor(schemas: Schemas, context: WebhookContext) {
+    this.#context = context;
+    this.#reader = context.reader;
     this.#schemas = schemas;
   }
 
@@ -78,7 +79,16 @@ export class Aggregator {
   async #proxy(request: HandledRequest, info: RequestInfo, service: Stored<APIService>): Promise<Answer> {
     if (request.user.name !== SELF && !isAvailable(service)) throw unavailable();
     const api = this.#apis.get(service.metadata.name);
-    if (!api && this.#standIn?.(service.spec?.service, `the API ${service.metadata.name}`, 'it has no resources')) {
+    const target = service.spec!.service!;
+    const standIn = api
+      ? undefined
+      : this.#context.standIn?.(target, `the API ${service.metadata.name}`, 'it has no resources');
+    if (this.#target(service)?.spec?.clusterIP) {
+      const timeoutMs = request.user.name === SELF ? DISCOVERY_TIMEOUT_MS : DIAL_TIMEOUT_MS;
+      const problem = await callInCluster(target, timeoutMs, this.#context, api ? { isExcused: false } : standIn);
+      if (problem) throw failed(problem);
+    }
+    if (standIn) {
       if (info.isResource) throw new PageNotFound();
       this.#told.set(service.metadata.name, []);
       return {
@@ -88,7 +98,7 @@ export class Aggregator {
       };
     }
     if (!api) {
-      const answer = await proxyTo(this.#target(service), service, request, this.#outbound);
+      const answer = await proxyTo(this.#target(service), service, request, this.#context.outbound);
       if (request.user.name === SELF && answer.type === 'text' && answer.code === 200)
         this.#told.set(service.metadata.name, resourcesIn(answer.text.toString()));
       return answer;

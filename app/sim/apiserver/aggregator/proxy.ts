@@ -39,7 +39,7 @@ export async function proxyTo(
   return { type: 'text', code, text, contentType };
 }
 
-function failed(problem: string): StatusError {
+export function failed(problem: string): StatusError {
   return new StatusError({
     message: `error trying to reach service: ${problem}`,
     reason: 'ServiceUnavailable',

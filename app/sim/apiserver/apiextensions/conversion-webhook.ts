@@ -2,9 +2,7 @@ import type { Ids } from '../../../base/clock/index.ts';
 import { newInternalError } from '../../machinery/errors.ts';
 import { isRecord } from '../../machinery/objects.ts';
 import type { CustomResourceDefinition } from '../../resources/apiextensions/customresourcedefinition/types.ts';
-import type { ObjectReader, StandInCheck } from '../interfaces.ts';
-import { callWebhook } from '../webhooks/call.ts';
-import type { OutboundGate } from '../outbound/outbound-gate.ts';
+import { callWebhook, type WebhookContext } from '../webhooks/call.ts';
 
 type Json = Record<string, any>;
 
@@ -20,14 +18,15 @@ export async function convertOverWebhook(
   object: Readonly<Json>,
   apiVersion: string,
   ids: Ids,
-  reader: ObjectReader,
-  outbound: OutboundGate,
-  standIn?: StandInCheck,
+  context: WebhookContext,
 ): Promise<Json> {
   const { clientConfig, conversionReviewVersions = ['v1'] } = crd.spec.conversion?.webhook ?? {};
   const { group, names } = crd.spec;
-  if (standIn?.(clientConfig?.service, `the conversion of ${names.kind}`, 'only apiVersion changes'))
-    return { ...object, apiVersion };
+  const standIn = context.standIn?.(
+    clientConfig?.service,
+    `the conversion of ${names.kind}`,
+    'only apiVersion changes',
+  );
   const [from] = [String(object['apiVersion'])];
   const failed = (problem: string): Error =>
     newInternalError(`conversion webhook for ${from}, Kind=${names.kind} failed: ${problem}`);
@@ -40,10 +39,11 @@ export async function convertOverWebhook(
   };
   let answer: unknown;
   try {
-    answer = await callWebhook(clientConfig ?? {}, review, TIMEOUT_MS, reader, outbound);
+    answer = await callWebhook(clientConfig ?? {}, review, TIMEOUT_MS, context, standIn);
   } catch (error) {
     throw failed(error instanceof Error ? error.message : String(error));
   }
+  if (standIn) return { ...object, apiVersion };
   const response = isRecord(answer) ? (answer['response'] as Json | undefined) : undefined;
   if (!response) throw failed(`expected ConversionReview object with a response from webhook ${group}`);
   if (response['uid'] !== uid) throw failed(`expected response.uid="${uid}", got "${String(response['uid'] ?? '')}"`);

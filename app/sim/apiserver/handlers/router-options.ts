@@ -17,6 +17,7 @@ import type { Encryption } from '../registry/encryption.ts';
 import type { ServedResources } from '../registry/served-resources.ts';
 import type { WatchCache } from '../watch-cache/watch-cache.ts';
 import type { PartHealth } from './component-status.ts';
+import type { ServerNetwork } from '../outbound/server-network.ts';
 
 /** What the handlers reach of the server. */
 export interface RouterOptions {
@@ -38,6 +39,7 @@ export interface RouterOptions {
   readonly flowControl: FlowControl;
   readonly encryption: Encryption;
   readonly kubelets: KubeletConnections;
+  readonly network: ServerNetwork | undefined;
   readonly nodeAddress: (node: string) => string | undefined;
   /** From the API server's own machine into the cluster's network. */
   readonly dial: (host: string, port: number) => Promise<Connection>;

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { createServer, type Socket } from 'node:net';
+import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
 
 /**
  * Any free port is one of these: below those that systems lend to outgoing connections (Linux from 32768, others from 49152).
@@ -8,6 +8,7 @@ import { createServer, type Socket } from 'node:net';
  */
 const OWN_PORTS = { first: 20_000, count: 12_000 };
 const ATTEMPTS = 20;
+const SOCKET_OPTIONS = { pauseOnConnect: true, noDelay: true };
 
 /** Answers a caller in this process, who needs no socket. */
 export type DirectServer = (request: IncomingMessage, response: ServerResponse) => void;
@@ -32,9 +33,10 @@ export class Entrance {
   /** Set from `hold` until it is decided who answers. */
   #wakeCallers: (() => void)[] | undefined;
   // Paused, so that what they say is still to be heard by whoever lets them in.
-  readonly #server = createServer({ pauseOnConnect: true, noDelay: true }, (socket) =>
-    this.#callee ? this.#callee(socket) : this.#keepWaiting(socket),
-  );
+  readonly #server = createServer(SOCKET_OPTIONS, (socket) => this.#arrive(socket));
+  readonly #admitted = new Set<Socket>();
+  /** Only while the server's machine is cut off from outside: the port for kubectl on the nodes that still reach it. */
+  #insideServer: Server | undefined;
 
   private constructor(host: string, port: number) {
     this.host = host;
@@ -67,9 +69,41 @@ export class Entrance {
   async letIn(callee: (socket: Socket) => void, direct?: DirectServer): Promise<void> {
     if (!this.#server.listening) await this.#bind(this.#port);
     this.#callee = callee;
-    for (const socket of this.#waiting) callee(socket);
-    this.#waiting.clear();
+    this.#admitWaiting();
     this.#setDirect(direct);
+  }
+
+  /** Where kubectl in a node's shell connects instead, while callers from outside are cut off. */
+  get insideUrl(): string | undefined {
+    const address = this.#insideServer?.address() as AddressInfo | null | undefined;
+    return address ? `https://${this.host}:${address.port}` : undefined;
+  }
+
+  /** While it is cut off, callers of the port get no answer. Those in this process are on no network, and still do. */
+  setCutOff(isCutOff: boolean): void {
+    if (!this.#hasPort || isCutOff === (this.#insideServer !== undefined)) return;
+    this.#insideServer?.close();
+    this.#insideServer = undefined;
+    if (!isCutOff) return this.#admitWaiting();
+    for (const socket of this.#admitted) socket.destroy();
+    this.#insideServer = createServer(SOCKET_OPTIONS, (socket) =>
+      this.#callee ? this.#callee(socket) : socket.destroy(),
+    );
+    // Without that port, kubectl on a node times out like any other.
+    this.#insideServer.on('error', () => {}).listen(0, this.host);
+  }
+
+  #arrive(socket: Socket): void {
+    if (!this.#callee || this.#insideServer) return this.#keepWaiting(socket);
+    this.#admitted.add(socket);
+    socket.on('close', () => this.#admitted.delete(socket));
+    this.#callee(socket);
+  }
+
+  #admitWaiting(): void {
+    if (!this.#callee || this.#insideServer) return;
+    for (const socket of this.#waiting) this.#arrive(socket);
+    this.#waiting.clear();
   }
 
   /** For a caller in this process, who waits and is refused like the others. @throws ECONNREFUSED */

@@ -27,7 +27,7 @@ export async function connectPod(registry: Registry, context: RequestContext, op
       type: 'connect',
       code: 101,
       connect: async (upgrade) => {
-        const kubelet = streamingKubeletOf(pod, options);
+        const kubelet = await streamingKubeletOf(pod, options);
         return servePortForward(upgrade, ports, (port) => kubelet.portForward(target, port), options.clock);
       },
     };
@@ -52,7 +52,7 @@ export async function connectPod(registry: Registry, context: RequestContext, op
     type: 'connect',
     code: 101,
     connect: async (upgrade) => {
-      const kubelet = streamingKubeletOf(pod, options);
+      const kubelet = await streamingKubeletOf(pod, options);
       if (!wanted.stdin && !wanted.stdout && !wanted.stderr)
         throw newPlainRefusal(400, 'you must specify at least 1 of stdin, stdout, stderr');
       const asked = { ...wanted, cause: context.cause };

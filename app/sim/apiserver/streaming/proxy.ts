@@ -44,7 +44,7 @@ export async function proxyRequest(
   const { name, port } = splitName(info.name);
   if (info.resource === 'nodes') {
     registry.get(undefined, name);
-    const kubelet = kubeletOf({ spec: { nodeName: name, containers: [] } }, options);
+    const kubelet = await kubeletOf({ spec: { nodeName: name, containers: [] } }, options);
     const { code, contentType, body } = kubelet.refusal?.(rest) ?? (await kubelet.http(rest, request.query));
     return { type: 'text', code, text: body, contentType };
   }

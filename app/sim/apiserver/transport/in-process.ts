@@ -1,12 +1,20 @@
 import type { Clock } from '../../../base/clock/index.ts';
 import type { Cause, PartId, TraceEntry } from '../../../contracts/trace/index.ts';
 import type { TraceRecorder } from '../../machinery/recorder.ts';
-import type { Caller, Transport, TransportRequest, TransportResponse, WatchEvent } from '../../machinery/transport.ts';
+import type {
+  Caller,
+  LastKnown,
+  Transport,
+  TransportRequest,
+  TransportResponse,
+  WatchEvent,
+} from '../../machinery/transport.ts';
 import type { Handled, HandledRequest } from '../filters/handled-request.ts';
 import { shownObject, type Answer, type EventSource } from '../handlers/answer.ts';
 import { listObject } from '../http/encode.ts';
 import { targetInfo } from '../filters/request-info.ts';
 import type { CacheEvent } from '../watch-cache/watcher.ts';
+import { awaitConnection, awaitDelivery, type Route } from './route.ts';
 
 /** So many events heard in a row are as much work as one request. */
 const EVENTS_A_BREATH = 16;
@@ -21,6 +29,8 @@ const NO_QUERY = {};
  * heard in order of the revisions: a claim before the Pod that was made after it.
  */
 export class InProcessTransport implements Transport {
+  readonly lastKnown: LastKnown | undefined;
+  readonly #route: Route | undefined;
   readonly #caller: Caller;
   readonly #handle: (request: HandledRequest) => Promise<Handled>;
   readonly #trace: TraceRecorder;
@@ -33,7 +43,10 @@ export class InProcessTransport implements Transport {
     handle: (request: HandledRequest) => Promise<Handled>,
     trace: TraceRecorder,
     clock: Clock,
+    route?: Route,
   ) {
+    this.#route = route;
+    this.lastKnown = route?.lastKnown;
     this.#clock = clock;
     this.#caller = caller;
     this.#handle = handle;
@@ -42,6 +55,7 @@ export class InProcessTransport implements Transport {
 
   async send<T>(request: TransportRequest): Promise<TransportResponse<T>> {
     await this.#clock.breathe();
+    if (this.#route?.link.isUp === false) await awaitConnection(this.#route, request, this.#caller.timeoutMs);
     const { answer, warnings, cause } = await this.#handle(this.#toHandled(request));
     return { code: 'code' in answer ? answer.code : 200, body: bodyOf(answer) as T, warnings, cause };
   }
@@ -56,6 +70,7 @@ export class InProcessTransport implements Transport {
   }
 
   async *watch<T>(request: TransportRequest, signal: AbortSignal): AsyncGenerator<WatchEvent<T>> {
+    if (this.#route?.link.isUp === false) await awaitConnection(this.#route, request, undefined, signal);
     const { answer } = await this.#handle(this.#toHandled({ ...request, query: { ...request.query, watch: 'true' } }));
     if (answer.type !== 'watch') throw new Error(`${request.path} cannot be watched`);
     let isOpen = true;
@@ -76,6 +91,7 @@ export class InProcessTransport implements Transport {
         }
         const pause = ++heard % EVENTS_A_BREATH === 0 ? this.#clock.breathe() : undefined;
         if (pause) await pause;
+        if (this.#route?.link.isUp === false) await awaitDelivery(this.#route, signal);
         if (signal.aborted) return;
         yield {
           type: event.type,

@@ -165,8 +165,7 @@ async function ask(
   const { name, clientConfig, sideEffects, timeoutSeconds = 10, admissionReviewVersions } = webhook;
   if (attributes.dryRun && sideEffects !== 'None' && sideEffects !== 'NoneOnDryRun')
     throw newBadRequest(`admission webhook ${JSON.stringify(name)} does not support dry run`);
-  const limit = context.standIn?.(clientConfig.service, `the webhook ${name}`, 'requests are admitted unchanged');
-  if (limit) return void attributes.warn(limit);
+  const standIn = context.standIn?.(clientConfig.service, `the webhook ${name}`, 'requests are admitted unchanged');
   const version = admissionReviewVersions.find((candidate) => candidate === 'v1' || candidate === 'v1beta1') ?? 'v1';
   const uid = context.ids.uuid();
   const review = {
@@ -182,12 +181,9 @@ async function ask(
   const report = context.observeWebhook?.(clientConfig.url, attributes);
   let response: Json;
   try {
-    response = responseOf(
-      await callWebhook(clientConfig as ClientConfig, review, timeoutSeconds * 1000, context.reader, context.outbound),
-      uid,
-      version,
-      mutates,
-    );
+    const answer = await callWebhook(clientConfig as ClientConfig, review, timeoutSeconds * 1000, context, standIn);
+    if (standIn) return void attributes.warn(standIn.message);
+    response = responseOf(answer, uid, version, mutates);
   } catch (error) {
     report?.(isRefusedConnection(error) ? 'down' : 'failed');
     if (webhook.failurePolicy === 'Ignore') return void attributes.annotate(`failed-open.${note}`, name);

@@ -1,8 +1,9 @@
 import { request } from 'node:https';
 import type { Service } from '../../../contracts/k8s/index.ts';
-import type { ObjectReader } from '../interfaces.ts';
+import type { AdmissionContext, StandInCheck } from '../interfaces.ts';
 import { goNetworkError } from './network-errors.ts';
-import type { OutboundGate } from '../outbound/outbound-gate.ts';
+
+export type WebhookContext = Pick<AdmissionContext, 'reader' | 'outbound' | 'network' | 'standIn'>;
 
 /** Where to ask. */
 export interface ClientConfig {
@@ -24,6 +25,7 @@ export const isRefusedConnection = (error: unknown): boolean =>
 
 /**
  * POSTs a review to a webhook over HTTPS and reads its JSON answer. Real sockets, real time.
+ * A stand-in gives no answer, but the call still has to reach it.
  *
  * models apiserver/pkg/util/webhook: ClientManager
  */
@@ -31,14 +33,19 @@ export async function callWebhook(
   config: ClientConfig,
   review: unknown,
   timeoutMs: number,
-  reader: ObjectReader,
-  outbound: OutboundGate,
+  context: WebhookContext,
+  standIn: ReturnType<StandInCheck>,
 ): Promise<unknown> {
   const text = `${config.url ?? serviceUrl(config)}${config.url?.includes('?') ? '&' : '?'}timeout=${Math.round(timeoutMs / 1000)}s`;
   const url = new URL(text);
   const shown = `Post ${JSON.stringify(text)}`;
-  const host = config.url ? undefined : serviceHost(config, reader, shown);
-  const refusal = outbound.refusal(url, host);
+  const host = config.url ? undefined : serviceHost(config, context, shown);
+  if (!config.url && host === undefined) {
+    const problem = await callInCluster(config.service ?? {}, timeoutMs, context, standIn);
+    if (problem) throw new WebhookCallError(`${shown}: ${problem}`);
+    return undefined;
+  }
+  const refusal = context.outbound.refusal(url, host);
   if (refusal) throw new WebhookCallError(`${shown}: ${refusal}`);
   const { status, body } = await post(url, host, JSON.stringify(review), config.caBundle, timeoutMs).catch(
     (error: unknown) => {
@@ -55,18 +62,28 @@ export async function callWebhook(
   }
 }
 
-/**
- * Where a Service leads: to a host of the real network when it is of type ExternalName. Nothing in the simulated network
- * speaks TLS, so behind a cluster address nobody answers.
- */
-function serviceHost({ service }: ClientConfig, reader: ObjectReader, shown: string): string {
+/** The host of the real network that an ExternalName Service leads to. Undefined for a cluster IP. */
+function serviceHost({ service }: ClientConfig, { reader }: WebhookContext, shown: string): string | undefined {
   const { namespace, name = '', port = 443 } = service ?? {};
   const found = reader.get<Service>('services/specs', namespace, name);
   if (!found) throw new WebhookCallError(`${shown}: service ${JSON.stringify(name)} not found`);
   if (found.spec?.type === 'ExternalName') return found.spec.externalName ?? '';
   if (!found.spec?.ports?.some((candidate) => candidate.port === port))
     throw new WebhookCallError(`${shown}: no service port ${port} found for service ${JSON.stringify(name)}`);
-  throw new WebhookCallError(`${shown}: dial tcp ${found.spec.clusterIP}:${port}: connect: connection refused`);
+  return undefined;
+}
+
+/** What keeps a call from the Pods behind a cluster IP. @param server absent if the simulator cannot answer for them */
+export async function callInCluster(
+  target: NonNullable<ClientConfig['service']>,
+  timeoutMs: number,
+  { reader, network }: WebhookContext,
+  server: { readonly isExcused: boolean } | undefined,
+): Promise<string | undefined> {
+  if (server && (server.isExcused || !network)) return undefined;
+  if (network) return network.callService(target, timeoutMs, server !== undefined);
+  const address = reader.get<Service>('services/specs', target.namespace, target.name ?? '')?.spec?.clusterIP;
+  return `dial tcp ${address ?? target.name}:${target.port ?? 443}: connect: connection refused`;
 }
 
 function serviceUrl({ service }: ClientConfig): string {

@@ -167,6 +167,14 @@ export class Engine implements ContainerRuntime, Component {
     };
   }
 
+  /** The sandboxes with a running container, whether or not containerd itself runs. */
+  runningSandboxes(): PodSandboxStatus[] {
+    return [...this.#sandboxes.values()].filter(
+      ({ state, config }) =>
+        state === 'ready' && this.#containers.of(config.podUid).some((one) => one.state === 'running'),
+    );
+  }
+
   runningContainers(podUid: string): RunningContainer[] {
     return [...this.#containers.values()]
       .filter(({ sandbox, state }) => sandbox.podUid === podUid && state === 'running')
@@ -292,6 +300,8 @@ export class Engine implements ContainerRuntime, Component {
     const isGvisor = this.runtimes.isGvisor(runtimeHandler, id);
     if (isGvisor) this.#options.machine.controls?.notSimulated.report(GVISOR_NOTICE);
     await this.#options.clock.sleep(SANDBOX_MS);
+    // The power may have gone meanwhile.
+    this.#check();
     const namespace = this.#options.network.attach(this.#options.node, id, {
       hostNetwork: config.hostNetwork,
       portMappings: config.portMappings ?? [],

@@ -11,6 +11,8 @@ export interface NodeConfig {
   /** `etcd`: nothing but a member of etcd runs there. */
   readonly role: NodeRole;
   readonly address: string;
+  /** Only where the cluster was made with zones. Otherwise the cloud provider, if any, decides. */
+  readonly zone?: string;
   readonly podCIDR: string;
   readonly cpus: number;
   /** Bytes. */
@@ -28,6 +30,7 @@ export function initialNode(config: NodeConfig, labels: Readonly<Record<string, 
         'kubernetes.io/arch': 'amd64',
         'kubernetes.io/hostname': config.name,
         'kubernetes.io/os': 'linux',
+        ...(config.zone && { 'topology.kubernetes.io/zone': config.zone }),
         ...labels,
       },
       annotations: { 'volumes.kubernetes.io/controller-managed-attach-detach': 'true' },

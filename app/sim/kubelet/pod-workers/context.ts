@@ -1,19 +1,11 @@
 import type { LogLevel } from '../../machinery/klog.ts';
 import type { Clock, Ids } from '../../../base/clock/index.ts';
-import type {
-  ConfigMap,
-  PersistentVolume,
-  PersistentVolumeClaim,
-  Pod,
-  Secret,
-  Stored,
-} from '../../../contracts/k8s/index.ts';
+import type { Pod, Stored } from '../../../contracts/k8s/index.ts';
 import type { Cause } from '../../../contracts/trace/index.ts';
 import type { ApiClient } from '../../client/api-client.ts';
 import type { EventRecorder } from '../../client/event-recorder.ts';
 import { configMaps, persistentVolumeClaims, persistentVolumes, secrets } from '../../client/resource-types.ts';
 import type { ContainerRuntime, VolumeStore } from '../../container-runtime/cri.ts';
-import { isNotFound } from '../../machinery/status.ts';
 import type { NetworkNamespace } from '../../network/network.ts';
 import type { PullQueue } from '../images/image-manager.ts';
 import { EPHEMERAL_STORAGE, type NodeConfig } from '../node-status/node-status.ts';
@@ -22,6 +14,7 @@ import type { TokenManager } from '../token/token-manager.ts';
 import type { AttachableVolumes } from '../volumes/attachable-volumes.ts';
 import type { VolumeSources } from '../volumes/volumes.ts';
 import type { KubeletSettings } from '../configuration/settings.ts';
+import type { ReferencedObjects } from './referenced-objects.ts';
 
 /** What every pod worker of a kubelet shares. */
 export interface WorkerContext {
@@ -38,6 +31,7 @@ export interface WorkerContext {
   readonly attachables: AttachableVolumes;
   readonly network: NetworkNamespace;
   readonly pulls: PullQueue;
+  readonly referenced: ReferencedObjects;
   readonly tokens: TokenManager;
   readonly serviceLinks: ServiceLinks;
   /** Why the node cannot take the Pod; undefined: it can. */
@@ -55,18 +49,15 @@ export interface WorkerContext {
 /** Reads what variables and volumes need, as the kubelet's managers do: on demand, with the node's rights. */
 export function volumeSources(
   context: WorkerContext,
-  { podIP, seenAt }: { readonly podIP: string; readonly seenAt: number },
+  {
+    uid,
+    podIP,
+    seenAt,
+    hasContainers = false,
+  }: { uid: string; podIP: string; seenAt: number; hasContainers?: boolean },
   cause: Cause,
 ): VolumeSources {
-  const { client, node } = context;
-  const orAbsent = async <T>(reading: Promise<T>): Promise<T | undefined> => {
-    try {
-      return await reading;
-    } catch (error) {
-      if (isNotFound(error)) return undefined;
-      throw error;
-    }
-  };
+  const { client, node, referenced } = context;
   return {
     store: context.volumes,
     podIP,
@@ -74,11 +65,11 @@ export function volumeSources(
     hostIP: node.address,
     allocatable: { cpu: String(node.cpus), memory: String(node.memory), 'ephemeral-storage': EPHEMERAL_STORAGE },
     serviceLinks: (pod) => context.serviceLinks.of(pod),
-    configMap: (namespace, name) => orAbsent<Stored<ConfigMap>>(client.get(configMaps, namespace, name, cause)),
-    secret: (namespace, name) => orAbsent<Stored<Secret>>(client.get(secrets, namespace, name, cause)),
-    claim: (namespace, name) =>
-      orAbsent<Stored<PersistentVolumeClaim>>(client.get(persistentVolumeClaims, namespace, name, cause)),
-    volume: (name) => orAbsent<Stored<PersistentVolume>>(client.get(persistentVolumes, undefined, name, cause)),
+    keepsFiles: () => hasContainers && client.transport.lastKnown?.isOffline() === true,
+    configMap: (namespace, name) => referenced.get(uid, configMaps, namespace, name, cause),
+    secret: (namespace, name) => referenced.get(uid, secrets, namespace, name, cause),
+    claim: (namespace, name) => referenced.get(uid, persistentVolumeClaims, namespace, name, cause),
+    volume: (name) => referenced.get(uid, persistentVolumes, undefined, name, cause),
     token: (pod, audience, expirationSeconds) => context.tokens.get(pod, audience, expirationSeconds, cause),
     attached: (pod, volume) => context.attachables.ready(pod, volume, cause),
   };

@@ -9,6 +9,15 @@ export function isEcho(before: Stored<Pod>, now: Stored<Pod>): boolean {
   return before.metadata.resourceVersion !== '' && deepEqual(newsOf(before), newsOf(now));
 }
 
+/** The node controller does this to the Pods of a silent node. Their kubelet corrects it. models status manager: needsReconcile */
+export function isMarkedNotReady(before: Stored<Pod>, now: Stored<Pod>): boolean {
+  return holds(before, 'Ready') && !holds(now, 'Ready') && holds(now, 'ContainersReady') && !now.spec?.readinessGates;
+}
+
+function holds({ status }: Stored<Pod>, condition: string): boolean {
+  return status?.conditions?.some(({ type, status: value }) => type === condition && value === 'True') ?? false;
+}
+
 function newsOf({ metadata, spec, status }: Stored<Pod>): unknown {
   const gates = (spec?.readinessGates ?? []).map(
     ({ conditionType }) => status?.conditions?.find(({ type }) => type === conditionType)?.status,

@@ -17,7 +17,7 @@ import { hasChangingVolumes, setUpVolumes } from '../volumes/volumes.ts';
 import { latestOf, podActions, type PodActions } from './actions.ts';
 import { volumeSources, type WorkerContext } from './context.ts';
 import { containersOf, describeMemory, newMemory, type ContainerMemory, type KnownContainer } from './memory.ts';
-import { isEcho } from './news.ts';
+import { isEcho, isMarkedNotReady } from './news.ts';
 import { patchStatus, rejection, writeStatus } from './reporter.ts';
 import { startSandbox } from './sandbox.ts';
 import { startContainer, StartFailed } from './start.ts';
@@ -89,6 +89,7 @@ export class PodWorker implements Disposable {
     const before = this.pod;
     if (pod) this.pod = pod;
     else this.#removed = true;
+    if (pod && isMarkedNotReady(before, pod)) this.#after(REPORT_RETRY_MS);
     // The echo of our own status is no news. models kubelet config: checkAndUpdatePod
     if (pod && (before === pod || isEcho(before, pod))) return;
     this.#refreshVolumes = true;
@@ -270,7 +271,7 @@ export class PodWorker implements Disposable {
       restartForResize,
     });
     if (actions.killPod) return this.#finish(sandboxes, containers, {}, cause);
-    if (!(await this.#mount(cause))) return;
+    if (!(await this.#mount(containers.length > 0, cause))) return;
     this.#probedSince ??= this.#context.clock.now();
     if (!sandbox) {
       if (
@@ -301,7 +302,7 @@ export class PodWorker implements Disposable {
   }
 
   /** All volumes in place, or a FailedMount and another try. */
-  async #mount(cause: Cause): Promise<boolean> {
+  async #mount(hasContainers: boolean, cause: Cause): Promise<boolean> {
     const { clock, attachables } = this.#context;
     if (
       this.volumes &&
@@ -318,7 +319,11 @@ export class PodWorker implements Disposable {
     this.#refreshVolumes = false;
     const { volumes, troubles, isComplete } = await setUpVolumes(
       this.pod,
-      volumeSources(this.#context, { podIP: this.#podIP ?? '', seenAt: this.#startedAt }, cause),
+      volumeSources(
+        this.#context,
+        { uid: this.pod.metadata.uid, podIP: this.#podIP ?? '', seenAt: this.#startedAt, hasContainers },
+        cause,
+      ),
     );
     for (const { reason, message } of troubles) this.#event(undefined, 'Warning', reason, message, cause);
     if (isComplete) {
@@ -357,7 +362,11 @@ export class PodWorker implements Disposable {
     }
     const isFirst = memory.waiting === undefined;
     try {
-      const sources = volumeSources(this.#context, { podIP: sandbox.ips[0] ?? '', seenAt: this.#startedAt }, cause);
+      const sources = volumeSources(
+        this.#context,
+        { uid: this.pod.metadata.uid, podIP: sandbox.ips[0] ?? '', seenAt: this.#startedAt },
+        cause,
+      );
       await startContainer({
         context: this.#context,
         pod: this.pod,

@@ -39,6 +39,8 @@ export class MountError extends Error {
 
 export interface VolumeSources extends EnvironmentSources {
   readonly store: VolumeStore;
+  /** The Pod's volumes have their files already, and no API server could give newer ones. */
+  keepsFiles?(): boolean;
   claim(namespace: string, name: string): Promise<Stored<PersistentVolumeClaim> | undefined>;
   volume(name: string): Promise<Stored<PersistentVolume> | undefined>;
   /** Resolves when a driver's volume may be mounted here. Throws {@link NotAttachedError}, or what the driver lacks. */
@@ -144,7 +146,7 @@ async function setUp(pod: Stored<Pod>, volume: Volume, sources: VolumeSources): 
   const directory = volume.configMap
     ? store.create(id, 'disk')
     : store.create(id, 'memory', { limitBytes: memoryLimit(pod, undefined, sources) });
-  directory.replaceAll(await files(pod, volume, sources));
+  if (!sources.keepsFiles?.()) directory.replaceAll(await files(pod, volume, sources));
   return directory;
 }
 

@@ -1,27 +1,58 @@
 import type { Clock } from '../../../base/clock/index.ts';
 import type { Capture } from '../../machinery/capture.ts';
 import { BytePipe, type Connection } from '../../machinery/streams.ts';
+import type { Link } from '../../machinery/network/link.ts';
+import { SendQueue } from '../../machinery/network/send-queue.ts';
+
+/** A writer waits once this much is unacknowledged. */
+const SEND_BUFFER_BYTES = 1 << 18;
 
 /** One direction between two sockets: says when it is over, and takes its time where the wire is slow. */
 class Wire extends BytePipe {
   readonly #clock: Clock;
   readonly #delayMs: number;
   readonly #onClosed: () => void;
+  readonly #queue: SendQueue | undefined;
+  readonly #isDatagram: boolean;
+  #heldBytes = 0;
 
-  constructor(clock: Clock, delayMs: number, onClosed: () => void) {
+  constructor(clock: Clock, delayMs: number, onClosed: () => void, queue: SendQueue | undefined, isDatagram: boolean) {
     super();
     this.#clock = clock;
     this.#delayMs = delayMs;
     this.#onClosed = onClosed;
+    this.#queue = queue;
+    this.#isDatagram = isDatagram;
   }
 
   override write(chunk: Uint8Array): boolean {
+    if (!this.#queue?.isBlocked) return this.#deliver(chunk);
+    if (this.#isDatagram) return true;
+    this.#heldBytes += chunk.length;
+    this.#queue.send(() => {
+      this.#heldBytes -= chunk.length;
+      this.#deliver(chunk);
+    });
+    return true;
+  }
+
+  override drained(): Promise<void> | undefined {
+    return this.#heldBytes > SEND_BUFFER_BYTES ? this.#queue?.emptied : super.drained();
+  }
+
+  override end(): void {
+    if (this.#queue) this.#queue.send(() => this.endAtReader());
+    else this.endAtReader();
+  }
+
+  #deliver(chunk: Uint8Array): boolean {
     if (this.#delayMs === 0 || this.closed) return super.write(chunk);
     this.#clock.schedule(this.#delayMs, () => super.write(chunk));
     return true;
   }
 
-  override end(): void {
+  /** A reader that closes its own socket needs no link for that. */
+  endAtReader(): void {
     if (this.#delayMs === 0) this.#close();
     else this.#clock.schedule(this.#delayMs, () => this.#close());
   }
@@ -46,6 +77,9 @@ export interface PairOptions {
   readonly capture?: Capture | undefined;
   readonly upDelayMs: number;
   readonly downDelayMs: number;
+  /** Absent within one machine. */
+  readonly link?: Link | undefined;
+  readonly isDatagram?: boolean;
   /** Both directions are over. */
   onClosed(): void;
 }
@@ -59,6 +93,8 @@ export function connect({
   capture,
   upDelayMs,
   downDelayMs,
+  link,
+  isDatagram = false,
   onClosed,
 }: PairOptions): {
   client: Connection;
@@ -67,14 +103,22 @@ export function connect({
   const check = (): void => {
     if (up.closed && down.closed) onClosed();
   };
-  const up = new Wire(clock, upDelayMs, check);
-  const down = new Wire(clock, downDelayMs, check);
-  const close = (): void => {
+  const timeOut = (): void => {
+    up.endAtReader();
+    down.endAtReader();
+  };
+  const up = new Wire(clock, upDelayMs, check, link && new SendQueue(link, timeOut), isDatagram);
+  const down = new Wire(clock, downDelayMs, check, link && new SendQueue(link, timeOut), isDatagram);
+  const closeClient = (): void => {
     up.end();
+    down.endAtReader();
+  };
+  const closeServer = (): void => {
+    up.endAtReader();
     down.end();
   };
   return {
-    client: { input: down, output: up, remoteAddress: serverAddress, endpointIp, close },
-    server: { input: up, output: down, remoteAddress: clientAddress, capture, close },
+    client: { input: down, output: up, remoteAddress: serverAddress, endpointIp, close: closeClient },
+    server: { input: up, output: down, remoteAddress: clientAddress, capture, close: closeServer },
   };
 }

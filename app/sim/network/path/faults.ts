@@ -15,8 +15,10 @@ export interface NetworkFault {
 export class NetworkFaults {
   readonly #faults = new Set<NetworkFault>();
   readonly #random: Random;
+  readonly #onChange: () => void;
 
-  constructor(random: Random) {
+  constructor(random: Random, onChange: () => void) {
+    this.#onChange = onChange;
     this.#random = random;
   }
 
@@ -27,7 +29,17 @@ export class NetworkFaults {
   /** Disposing heals it. */
   add(fault: NetworkFault): Disposable {
     this.#faults.add(fault);
-    return { dispose: () => void this.#faults.delete(fault) };
+    this.#onChange();
+    return {
+      dispose: () => {
+        if (this.#faults.delete(fault)) this.#onChange();
+      },
+    };
+  }
+
+  /** Total loss in one direction stops a connection in both. */
+  dropsAll(a: string, b: string): boolean {
+    return this.#faults.size > 0 && (this.lossPercent(a, b) === 100 || this.lossPercent(b, a) === 100);
   }
 
   latency(from: string, to: string): number {
@@ -46,6 +58,7 @@ export class NetworkFaults {
   /** All wires are good again. */
   clear(): void {
     this.#faults.clear();
+    this.#onChange();
   }
 
   /** Whether a packet on this way is lost, this time. */

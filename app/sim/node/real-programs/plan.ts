@@ -17,7 +17,7 @@ export interface Place {
   /** Each `host:port` at which this node finds the API server. */
   readonly endpoints: readonly string[];
   /** The API server on the learner's computer. */
-  readonly cluster: string;
+  readonly cluster: string | undefined;
   /** The only URL that `helm repo add` accepts. */
   readonly chartRepository?: string | undefined;
   /** Input and output are both the login's terminal. */

@@ -13,7 +13,11 @@ const CONNECTION_LOST = 255;
  * kubectl or helm on a node. The terminal's side of the login runs the bundled program; this process stands for it.
  * @param endpoints each `host:port` at which this node finds the API server
  */
-export function realProgram(program: RealProgramName, endpoints: readonly string[]): Program {
+export function realProgram(
+  program: RealProgramName,
+  endpoints: readonly string[],
+  reachesServer: () => boolean,
+): Program {
   return async (process) => {
     const { login, terminal, world, cwd, env } = process;
     if (!login) throw outsideLogin(program);
@@ -27,7 +31,7 @@ export function realProgram(program: RealProgramName, endpoints: readonly string
       cwd,
       env,
       endpoints,
-      cluster: login.server,
+      cluster: reachesServer() ? login.server : undefined,
       isOnTerminal,
     };
     try {

@@ -15,23 +15,29 @@ export interface ServerRoute {
  * The real program reaches this cluster or nothing.
  * @param wanted the server that the node's kubeconfig or a flag names
  * @param endpoints each `host:port` at which this node finds the API server
- * @param cluster the API server on the learner's computer
+ * @param cluster the API server on the learner's computer; undefined while this node cannot reach its machine
  */
-export function routeTo(wanted: string | undefined, endpoints: readonly string[], cluster: string): ServerRoute {
+export function routeTo(
+  wanted: string | undefined,
+  endpoints: readonly string[],
+  cluster: string | undefined,
+): ServerRoute {
   const text = wanted ?? DEFAULT_SERVER;
   const full = text.includes('://') ? text : `https://${text}`;
   const { protocol, hostname, host, port } = new URL(URL.canParse(full) ? full : 'https://invalid');
   const endpoint = `${hostname}:${port || (protocol === 'https:' ? 443 : 80)}`;
-  if (protocol === 'https:' && endpoints.includes(endpoint))
+  const isCluster = protocol === 'https:' && endpoints.includes(endpoint);
+  if (isCluster && cluster !== undefined)
     return { url: cluster, reword: (message) => message.replaceAll(new URL(cluster).host, host) };
   const isKnownHost =
     isAddress(hostname) || hostname === 'localhost' || endpoints.some((known) => known.startsWith(`${hostname}:`));
   const cause = isKnownHost
-    ? `dial tcp ${endpoint.replace('localhost', '127.0.0.1')}: connect: connection refused`
+    ? `dial tcp ${endpoint.replace('localhost', '127.0.0.1')}: ${isCluster ? 'i/o timeout' : 'connect: connection refused'}`
     : `dial tcp: lookup ${hostname}: no such host`;
-  const summary = isKnownHost
-    ? `The connection to the server ${host} was refused - did you specify the right host or port?`
-    : `Unable to connect to the server: ${cause}`;
+  const summary =
+    isKnownHost && !isCluster
+      ? `The connection to the server ${host} was refused - did you specify the right host or port?`
+      : `Unable to connect to the server: ${cause}`;
   const unsupported = `unsupported protocol scheme "${NO_CONNECTION}"`;
   return {
     url: `${NO_CONNECTION}://server`,

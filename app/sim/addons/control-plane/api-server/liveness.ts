@@ -10,12 +10,12 @@ const KILLED = 137;
 export function endWithoutEtcd(process: Process, { etcd }: EtcdPlaces): Disposable {
   let countdown: Disposable | undefined;
   const follow = (): void => {
-    countdown?.dispose();
-    countdown = etcd.running
-      ? undefined
-      : process.world.clock.schedule(SURVIVES_WITHOUT_ETCD_MS, () => process.end(KILLED));
+    if (etcd.members.serves(process.world.network.node)) {
+      countdown?.dispose();
+      countdown = undefined;
+    } else countdown ??= process.world.clock.schedule(SURVIVES_WITHOUT_ETCD_MS, () => process.end(KILLED));
   };
-  const listener = etcd.onDidChange(follow);
+  const listener = etcd.members.onDidChange(follow);
   follow();
   return {
     dispose() {

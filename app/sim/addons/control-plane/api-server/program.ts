@@ -56,7 +56,7 @@ export function apiServerProgram(places: ApiServerPlaces): HostedProgram {
     const ending = missEtcd(process, pod, flags, database, stop);
     if (ending) return ending;
     const wasServing = process.world.isResumed && apiServer.running;
-    if (!database.etcd.members.hasQuorum && !wasServing) {
+    if (!database.etcd.members.hasQuorumFor(pod.node) && !wasServing) {
       stop();
       const exitCode = await awaitEtcd(process, flags, database);
       if (exitCode !== undefined) return exitCode;

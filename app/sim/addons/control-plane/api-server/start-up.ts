@@ -54,8 +54,9 @@ export async function awaitEtcd(
     server,
     problem: `transport: Error while dialing: dial tcp ${server.replace(/^\w+:\/\//, '')}: connect: connection refused`,
   }));
-  await search(process, servers, () => etcd.members.hasQuorum);
-  return etcd.members.hasQuorum ? undefined : giveUp(process);
+  const hasQuorum = (): boolean => etcd.members.hasQuorumFor(process.world.network.node);
+  await search(process, servers, hasQuorum);
+  return hasQuorum() ? undefined : giveUp(process);
 }
 
 const giveUp = (process: Process): number => end(process, 'context deadline exceeded');

@@ -4,6 +4,7 @@ import type { CommandFlags } from '../../../settings/command-flags.ts';
 /** The flags have the last word over a file. Undefined: there is none. models component-base/config/options: BindLeaderElectionFlags */
 export function electionOf(flags: CommandFlags, before: Election, isHeld = true): Election | undefined {
   const election = {
+    ...before,
     lease: flags.text('leader-elect-resource-name') ?? before.lease,
     namespace: flags.text('leader-elect-resource-namespace') ?? before.namespace,
     leaseMs: flags.duration('leader-elect-lease-duration', before.leaseMs),

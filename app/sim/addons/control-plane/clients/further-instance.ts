@@ -44,6 +44,7 @@ export function doorOf(
   return (caller) => {
     const door = transport({
       part,
+      machine: process.world.network.node,
       userAgent: caller.userAgent,
       user: caller.user.name === usual ? user : caller.user,
     });

@@ -21,9 +21,11 @@ const SHORTEST_PERIOD_MS = 100;
 
 /** models cmd/kube-controller-manager/app/options: Flags, Validate @throws FlagError, StartUpError */
 export function readControllerManager(flags: CommandFlags, process: Process): Reading<ControllerSettings> {
+  const featureGates = featureGatesOf(flags, passingOver(process));
+  const keepsLeaseOnExit = !featureGates.includes('ControllerManagerReleaseLeaderElectionLockOnExit');
   const settings: ControllerSettings = {
     controllers: flags.list('controllers') ?? ['*'],
-    election: electionOf(flags, usual.election!),
+    election: electionOf(flags, { ...usual.election!, keepsLeaseOnExit }),
     nodeMonitorPeriodMs: Math.max(SHORTEST_PERIOD_MS, flags.duration('node-monitor-period', usual.nodeMonitorPeriodMs)),
     nodeMonitorGracePeriodMs: flags.duration('node-monitor-grace-period', usual.nodeMonitorGracePeriodMs),
     nodeStartupGracePeriodMs: flags.duration('node-startup-grace-period', usual.nodeStartupGracePeriodMs),
@@ -43,7 +45,7 @@ export function readControllerManager(flags: CommandFlags, process: Process): Re
     terminatedPodThreshold: flags.number('terminated-pod-gc-threshold', usual.terminatedPodThreshold),
     maxEndpointsPerSlice: flags.number('max-endpoints-per-slice', usual.maxEndpointsPerSlice),
     clusterSigningDurationMs: flags.duration('cluster-signing-duration', usual.clusterSigningDurationMs),
-    featureGates: featureGatesOf(flags, passingOver(process)),
+    featureGates,
   };
   const known = new Set(['*', ...ABSENT, ...controllers.flatMap(({ name, flagNames = [name] }) => flagNames)]);
   const problems = settings.controllers

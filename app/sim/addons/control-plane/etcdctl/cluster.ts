@@ -111,7 +111,7 @@ function moveLeader(call: Call): number {
   if (leader === undefined)
     throw new CommandError(`no leader endpoint given at [${endpoints.join(' ')}]`, BAD_ARGUMENTS);
   const target = memberOf(call);
-  if (!members.list.some(({ name, running }) => name === target && running))
+  if (!members.hasLeader(target))
     throw new CommandError('etcdserver: request timed out, possibly due to previous leader failure');
   members.moveLeader(target);
   return (process.print(`Leadership transferred from ${memberId(leader)} to ${memberId(target)}\n`), 0);
@@ -125,9 +125,12 @@ async function endpointHealth(call: Call): Promise<number> {
   const { process, etcd } = call;
   const ill: string[] = [];
   for (const endpoint of asked(call)) {
+    const reached = call.reach(endpoint);
     const problem =
-      call.reach(endpoint).problem ??
-      (etcd.running ? undefined : 'rpc error: code = DeadlineExceeded desc = context deadline exceeded');
+      reached.problem ??
+      (etcd.members.hasLeader(reached.member ?? '')
+        ? undefined
+        : 'rpc error: code = DeadlineExceeded desc = context deadline exceeded');
     if (problem === undefined)
       process.print(`${endpoint} is healthy: successfully committed proposal: took = ${tookText(process)}\n`);
     else
@@ -157,7 +160,7 @@ async function endpointStatus(call: Call): Promise<number> {
     }
     const revision = String(list.find(({ name }) => name === member)!.revision);
     const trouble = [
-      ...(leader === undefined ? ['etcdserver: no leader'] : []),
+      ...(etcd.members.hasLeader(member) ? [] : ['etcdserver: no leader']),
       ...(etcd.alarm ? [`memberID:${numberOf(member)} alarm:${etcd.alarm} `] : []),
     ].join(', ');
     rows.push([

@@ -132,6 +132,8 @@ function reach(
   const names = ['cacert', 'cert', 'key'].map((flag) => flags.get(flag));
   const missing = names.find((name) => name && !files.isFile(resolvePath(process, name)));
   if (missing) return failure(`open ${missing}: no such file or directory`);
+  if (member && !etcd.members.reaches(node, member.name))
+    return failure(`transport: Error while dialing: dial tcp ${host}:${port || '443'}: i/o timeout`);
   if (!member || !listener)
     return failure(`transport: Error while dialing: dial tcp ${host}:${port || '443'}: connect: connection refused`);
   // Without a scheme, the client uses TLS if it was given a certificate.
@@ -154,7 +156,8 @@ async function waitForAnswer({ endpoints, reach: reachOne, etcd, flags }: Call):
   if (reached.every(({ member }) => member === undefined)) return reached[0]!.problem;
   if (flags.get('consistency') === 's') return undefined;
   await etcd.members.election();
-  return etcd.running ? undefined : 'rpc error: code = DeadlineExceeded desc = context deadline exceeded';
+  const hasLeader = reached.some(({ member }) => member !== undefined && etcd.members.hasLeader(member));
+  return hasLeader ? undefined : 'rpc error: code = DeadlineExceeded desc = context deadline exceeded';
 }
 
 async function giveUp({ process, endpoints }: Call, problem: string): Promise<number> {

@@ -4,7 +4,7 @@ import { configMaps } from '../../../client/resource-types.ts';
 import { NotSimulatedError } from '../../../linux/processes/not-simulated.ts';
 import type { Process, Program } from '../../../linux/processes/process.ts';
 import { StatusError } from '../../../machinery/status.ts';
-import { ConnectionRefusedError } from '../../../machinery/transport.ts';
+import { ConnectionRefusedError, UnreachableError } from '../../../machinery/transport.ts';
 import { ADMIN_CONF, KubeadmError, type Call, type KubeadmNode } from './call.ts';
 import { checkExpiration } from './certificates.ts';
 import { parseCommandLine } from './command-line.ts';
@@ -60,7 +60,12 @@ export function kubeadm(node: KubeadmNode): Program {
       await dispatch(process, node);
       return 0;
     } catch (error) {
-      if (!(error instanceof KubeadmError || error instanceof StatusError || error instanceof ConnectionRefusedError))
+      if (!(
+        error instanceof KubeadmError ||
+        error instanceof StatusError ||
+        error instanceof ConnectionRefusedError ||
+        error instanceof UnreachableError
+      ))
         throw error;
       process.error(`error: ${error.message}\nTo see the stack trace of this error execute with --v=5 or higher\n`);
       return 1;

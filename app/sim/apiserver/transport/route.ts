@@ -1,0 +1,35 @@
+import { DIAL_TIMEOUT_MS, type Link } from '../../machinery/network/link.ts';
+import { UnreachableError, type LastKnown, type TransportRequest } from '../../machinery/transport.ts';
+
+/** models apimachinery/pkg/util/net: HTTP/2's ReadIdleTimeout plus PingTimeout */
+const CONNECTION_LOST_MS = 45_000;
+
+/** How one caller reaches one API server. */
+export interface Route {
+  readonly link: Link;
+  /** `172.18.0.2:6443` */
+  readonly server: string;
+  readonly lastKnown?: LastKnown | undefined;
+}
+
+/** Holds a request while the link is down. @throws UnreachableError */
+export async function awaitConnection(
+  { link, server }: Route,
+  { method, path }: TransportRequest,
+  timeoutMs: number | undefined,
+  signal?: AbortSignal,
+): Promise<void> {
+  if (await link.whenUp(timeoutMs ?? DIAL_TIMEOUT_MS, signal)) return;
+  const call = `${method[0]}${method.slice(1).toLowerCase()} "https://${server}${path}`;
+  throw new UnreachableError(
+    timeoutMs
+      ? `${call}?timeout=${timeoutMs / 1000}s": net/http: request canceled (Client.Timeout exceeded while awaiting headers)`
+      : `${call}": dial tcp ${server}: i/o timeout`,
+  );
+}
+
+/** Holds a watch event while the link is down. @throws UnreachableError */
+export async function awaitDelivery({ link }: Route, signal: AbortSignal): Promise<void> {
+  if ((await link.whenUp(CONNECTION_LOST_MS, signal)) || signal.aborted) return;
+  throw new UnreachableError('http2: client connection lost');
+}
