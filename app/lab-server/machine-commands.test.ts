@@ -19,7 +19,7 @@ it('cuts and heals nodes and zones, and rewinds the faults with the cluster', as
   await lab.run('network cut worker-3');
   await lab.run('network cut zone/orrery-1b');
   expect(await lab.run('network heal worker-2')).toBe(
-    'worker-1 is cut off from control-plane.\nworker-3 is cut off from everything else.',
+    'worker-1 is cut off from control-plane.\nworker-3 is cut off from everything else.\n',
   );
   await lab.run('node stop control-plane');
   expect(await lab.run('component start kube-apiserver')).toContain('lab node start control-plane');
