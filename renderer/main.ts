@@ -12,7 +12,12 @@ import { createApp } from './shell/create-app.ts';
 if (window.orrery) {
   // A fresh window may find the page half alive after a reload: everything is read again.
   const app = createApp(bridge);
-  void app.start();
+  void app.start().then(async () => {
+    const run = app.info?.selfTest;
+    if (!run) return;
+    const { playSelfTest } = await import('./shell/self-test/stages.ts');
+    await playSelfTest(app, run);
+  });
   mount(App, { target: document.body, props: { app } });
 } else {
   document.body.textContent = 'This page belongs to the Orrery app and does nothing by itself.';

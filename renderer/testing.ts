@@ -149,7 +149,14 @@ export class FakeHosts {
     this.bridge.handle({
       'settings:get': () => this.#settings,
       'settings:set': (change) => (this.#settings = { ...this.#settings, ...change }),
-      'app:info': () => ({ version: '', platform: 'linux', electron: '', kubernetes: '', screenReader: false }),
+      'app:info': () => ({
+        version: '',
+        platform: 'linux',
+        system: '',
+        electron: '',
+        kubernetes: '',
+        screenReader: false,
+      }),
       'hosts:state': () => [{ name: 'cluster', state: 'running', restarts: 0 }],
       'app:notices': () => [],
       'app:take-open-request': () => undefined,

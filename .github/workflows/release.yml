@@ -1,5 +1,5 @@
-# A version tag builds the installers on each system, signs them if the secrets exist, smoke-tests them and attaches
-# them to a draft release, with the update feed.
+# A version tag builds the installers on each system, signs them if the secrets exist, self-tests the app and attaches
+# the installers to a draft release, with the update feed.
 name: Release
 on:
   push:
@@ -55,7 +55,8 @@ jobs:
           # macOS installs an update only into a signed app.
           if [ "$RUNNER_OS" = macOS ] && [ -z "${CSC_LINK-}" ]; then unset ORRERY_UPDATES; fi
           npm run dist
-      - run: npm test -- --only installer-smoke
+      - name: orrery doctor --self-test
+        run: npm test -- --only installer-smoke
       - uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.runner }}

@@ -17,10 +17,12 @@ import { Supervisor, type HostProcess } from '../hosts/supervisor/supervisor.ts'
 import { forkHost } from './hosts/fork.ts';
 import { hostConfigs } from './hosts/configs.ts';
 import { pushTo, serveWindow } from './ipc/ipc.ts';
-import { appLog, copyDiagnostics } from './log/app-log.ts';
+import { appLog, copyDiagnostics, systemName } from './log/app-log.ts';
 import { confirmQuit } from './quit/confirm-quit.ts';
 import { QuitGuard } from './quit/quit-guard.ts';
 import { UnsavedWork } from './quit/unsaved-work.ts';
+import { runSelfTest } from './self-test/from-help.ts';
+import { reportSelfTest, selfTestRunOf } from './self-test/tested-app.ts';
 import { SettingsFile } from './settings/settings.ts';
 import { FALLBACK_ELECTRON_NOTICE } from './start/runtime-notice.ts';
 import { updatesOf } from './updates/wiring.ts';
@@ -55,6 +57,7 @@ export class Application {
   readonly #cluster: Supervisor;
   readonly #terminal: Supervisor;
   readonly #own: Own;
+  readonly #selfTest = selfTestRunOf(app.getPath('userData'));
   readonly #unsaved = new UnsavedWork((channel, payload) => this.#terminal.request(channel, payload));
   readonly quitGuard = new QuitGuard(this.#unsaved, (losses) => confirmQuit(this.#window, losses));
   #window: BrowserWindow | undefined;
@@ -179,6 +182,8 @@ export class Application {
       'app:info': () => ({
         version: app.getVersion(),
         platform: process.platform,
+        system: systemName(),
+        selfTest: this.#selfTest,
         electron: process.versions['electron'] ?? '',
         kubernetes: 'v1.36',
         screenReader: app.isAccessibilitySupportEnabled(),
@@ -191,6 +196,16 @@ export class Application {
         return id;
       },
       'app:copy-diagnostics': copyDiagnostics,
+      'app:self-test': () => {
+        // A second development app would want the same debugging ports.
+        if (this.#development) throw new Error('The self-test needs the built app. Run it from npm start.');
+        return runSelfTest(this.#root);
+      },
+      'app:self-test-event': async (event) => {
+        if (!this.#selfTest || !this.#window) return;
+        await reportSelfTest(event, this.#window);
+        if (event.type !== 'stage') void this.stop().finally(() => app.quit());
+      },
       'app:choose-path': (choice) => this.#window && choosePath(this.#window, choice),
       'hosts:restart': ({ name }) => (name === 'cluster' ? this.#cluster : this.#terminal).restart(),
       'settings:get': () => this.#settings.value,

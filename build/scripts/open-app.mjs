@@ -9,7 +9,18 @@ import { allowSandboxToRead } from './setup/windows-access.mjs';
 /** Opens the built app, and exits when it does. @param {string[]} args */
 export async function openApp(args) {
   const { executable, switches, env } = await electronCommand(args, { retryOfficial: true });
-  const app = spawn(executable, [root, ...switches], { stdio: 'inherit', env });
+  handOver(executable, [root, ...switches], env);
+}
+
+/** Runs the self-test of the built app, and exits with its result. @param {string[]} args */
+export async function selfTestApp(args) {
+  const { executable, switches, env } = await electronCommand(args);
+  handOver(process.execPath, [path.join(root, 'out/hosts/self-test.mjs'), executable, root, ...switches], env);
+}
+
+/** @param {string} command @param {string[]} args @param {NodeJS.ProcessEnv} env */
+function handOver(command, args, env) {
+  const app = spawn(command, args, { stdio: 'inherit', env });
   app.on('exit', (code) => process.exit(code ?? 1));
   for (const signal of /** @type {const} */ (['SIGINT', 'SIGTERM'])) process.on(signal, () => app.kill(signal));
 }

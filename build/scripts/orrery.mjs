@@ -5,14 +5,15 @@
 //   orrery cluster …     run the simulated cluster without a window (see orrery cluster --help)
 //   orrery lab …         run `lab` against the Orrery cluster that KUBECONFIG names
 //   orrery challenge …   check your own controller against a challenge (see orrery challenge --help)
-//   orrery doctor        check this machine
+//   orrery doctor        check this machine; with --self-test, try the app itself on temporary data
 //   orrery --version
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { helpOf } from './arguments.mjs';
-import { bootstrap, ensureProcesses } from './bootstrap.mjs';
+import { bootstrap, ensureApp, ensureProcesses } from './bootstrap.mjs';
 import { fail } from './fail.mjs';
 import { manifest } from './manifest.mjs';
+import { selfTestApp } from './open-app.mjs';
 import { cache, isCheckout, root } from './paths.mjs';
 import { ensureProgram } from './setup/programs.mjs';
 
@@ -52,6 +53,15 @@ async function main(command) {
       process.env['ORRERY_LABS'] = path.join(root, 'labs');
       return become('out/hosts/challenge.cjs');
     case 'doctor': {
+      const flags = process.argv.slice(3);
+      if (flags.includes('--help')) return console.log(helpOf(import.meta.url));
+      const unknown = flags.find((flag) => flag !== '--self-test' && flag !== '--no-sandbox');
+      if (unknown) throw new Error(`unknown argument "${unknown}". Use: orrery doctor [--self-test]`);
+      if (flags.includes('--self-test')) {
+        await bootstrap({ withTools: true });
+        await ensureApp();
+        return selfTestApp(flags.filter((flag) => flag !== '--self-test'));
+      }
       await bootstrap({ withTools: false });
       const { doctor } = await import('./doctor.mjs');
       process.exitCode = (await doctor()) ? 0 : 1;

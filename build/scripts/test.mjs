@@ -19,7 +19,7 @@ import { labProofs } from './suites/chapters.mjs';
 import { chromiumSmoke, installChromium } from './suites/chromium.mjs';
 import { kindSuite } from './suites/kind.mjs';
 import { npmInstalls } from './suites/npm-installs.mjs';
-import { packagedApp, SMOKE_TEST } from './suites/packaged-app.mjs';
+import { packagedApp } from './suites/packaged-app.mjs';
 import { runSuites } from './suites/report.mjs';
 import { limitSecondTries } from './suites/second-tries.mjs';
 import { installerSmoke } from './suites/smoke.mjs';
@@ -64,7 +64,7 @@ const SAMPLE = [
 const CHEAP = [...staticChecks(() => cache), { name: 'audit', run: audit, lane: 'real time' }];
 const TRANSCRIPTS = inRealTime('conformance-sample', () => transcripts(SAMPLE, cache));
 const UNIT = { name: 'unit', run: unitTests };
-const WINDOW = inRealTime('window', () => runEndToEnd(SMOKE_TEST));
+const WINDOW = inRealTime('window', () => runEndToEnd(['first-light', '-g', 'a learner applies a Pod']));
 const LONG = [
   inRealTime('api-conformance', () => transcripts(['api/'], cache)),
   inRealTime('conformance', () => transcripts(['workloads/', 'runtime/'], cache)),

@@ -1,6 +1,8 @@
 <script lang="ts">
   import { fileCommands, openFileCommand } from '../features/editor/file-commands.ts';
   import HelpDialog from '../features/help/HelpDialog.svelte';
+  import ReportDialog from '../features/help/ReportDialog.svelte';
+  import SelfTestDialog from '../features/help/SelfTestDialog.svelte';
   import Palette from '../features/palette/Palette.svelte';
   import NewPlayground from '../features/playground/NewPlayground.svelte';
   import RenamePlayground from '../features/playground/RenamePlayground.svelte';
@@ -32,6 +34,20 @@
   {:else if dialog.name === 'open-file'}
     <Palette placeholder="Search files" entries={[]} {loadFiles} {onclose} />
   {:else if dialog.name === 'help'}<HelpDialog {bridge} info={app.info} tab={dialog.tab} {onclose} />
+  {:else if dialog.name === 'self-test'}<SelfTestDialog {bridge} info={app.info} {onclose} />
+  {:else if dialog.name === 'report'}
+    <ReportDialog
+      {bridge}
+      source={{
+        info: app.info,
+        workspace: workspaces.current,
+        session: app.session,
+        shell: app.terminals.active?.shell,
+        rep: app.today.rep,
+        step: dialog.step,
+      }}
+      {onclose}
+    />
   {:else if dialog.name === 'new-playground'}<NewPlayground {playgrounds} {onclose} />
   {:else if dialog.name === 'rename-playground'}
     <RenamePlayground

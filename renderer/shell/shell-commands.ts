@@ -86,6 +86,18 @@ export function shellCommands(app: AppState): Command[] {
       { id: 'help.legend', title: 'Map legend', run: help('legend') },
       { id: 'help.glossary', title: 'Glossary', run: help('glossary') },
       { id: 'help.about', title: 'About Orrery', keywords: 'version', run: help('about') },
+      {
+        id: 'help.report',
+        title: 'Report a problem…',
+        keywords: 'step bug issue feedback',
+        run: () => dialogs.open({ name: 'report' }),
+      },
+      {
+        id: 'help.self-test',
+        title: 'Run the self-test',
+        keywords: 'doctor',
+        run: () => dialogs.open({ name: 'self-test' }),
+      },
       { id: 'help.diagnostics', title: 'Copy diagnostics', run: () => notices.attempt(copyDiagnostics) },
     ]),
   ];

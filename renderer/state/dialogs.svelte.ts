@@ -3,7 +3,8 @@ import type { WorkspaceSummary } from '../../app/contracts/ipc/index.ts';
 export type HelpTab = 'shortcuts' | 'legend' | 'glossary' | 'about';
 
 type OpenDialog =
-  | { readonly name: 'palette' | 'open-file' | 'settings' | 'new-playground' }
+  | { readonly name: 'palette' | 'open-file' | 'settings' | 'new-playground' | 'self-test' }
+  | { readonly name: 'report'; readonly step?: string }
   | { readonly name: 'help'; readonly tab: HelpTab }
   | { readonly name: 'rename-playground'; readonly playground: WorkspaceSummary };
 

@@ -1,5 +1,6 @@
 import { createContext } from 'svelte';
 import { SvelteMap } from 'svelte/reactivity';
+import type { FinishedCommand } from '../../app/contracts/explain/command-help.ts';
 import type { ChallengeView } from '../../app/contracts/ipc/challenges.ts';
 import type { ClusterSnapshot, OpenWorkspace, TimeView } from '../../app/contracts/ipc/index.ts';
 import type { ChapterView } from '../../app/contracts/lab/index.ts';
@@ -21,6 +22,7 @@ const STARTING: ClusterSnapshot = {
   parts: [],
 };
 const STOPPED: ClusterSnapshot = { ...STARTING, state: 'stopped' };
+const REMEMBERED_COMMANDS = 15;
 const UNKNOWN_TIME: TimeView = { now: 0, paused: false, speed: 1 };
 
 /**
@@ -44,6 +46,8 @@ export class WorkspaceSession {
   chapter = $state.raw<ChapterView>();
   task = $state.raw<TaskView>();
   challenge = $state.raw<ChallengeView>();
+  /** For a report of a problem. */
+  lastCommands: readonly Pick<FinishedCommand, 'commandLine' | 'exitCode' | 'node'>[] = [];
   readonly #bridge: Bridge;
   readonly #unsubscribe: readonly (() => void)[];
 
@@ -101,6 +105,11 @@ export class WorkspaceSession {
     if (view?.id === this.id) this.task = view;
   }
 
+  #rememberCommand({ commandLine, exitCode, node, isRunning }: FinishedCommand): void {
+    if (isRunning) return;
+    this.lastCommands = [...this.lastCommands, { commandLine, exitCode, node }].slice(-REMEMBERED_COMMANDS);
+  }
+
   #subscribe(): (() => void)[] {
     const bridge = this.#bridge;
     return [
@@ -111,6 +120,7 @@ export class WorkspaceSession {
       bridge.on('rehearsal:changed', (view) => this.rehearsal.receive(view)),
       bridge.on('trace:events', (events) => this.rehearsal.noteEvents(events)),
       bridge.on('traffic:started', () => this.stage.showVisitors()),
+      bridge.on('terminal:result', ({ result }) => this.#rememberCommand(result)),
       bridge.on('time:changed', (time) => this.setTime(time)),
       bridge.on('challenge:changed', (view) => this.#setChallenge(view)),
       bridge.on('lab:changed', (view) => this.setChapter(view)),

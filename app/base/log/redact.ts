@@ -1,4 +1,4 @@
-const REDACTED = '[redacted]';
+export const REDACTED = '[redacted]';
 
 /** Every repetition before a required part is bounded, so that no log line takes more than linear time. */
 const SECRETS: readonly (readonly [pattern: RegExp, replacement: string])[] = [

@@ -1,3 +1,4 @@
+import type { SelfTestRun } from './self-test.ts';
 import type { Timers } from '../explain/timers.ts';
 import type { JourneyRequests } from './journey.ts';
 import type { GraphRequests } from '../explain/graph.ts';
@@ -48,6 +49,10 @@ export interface Settings extends TerminalSettings {
 export interface AppInfo {
   readonly version: string;
   readonly platform: string;
+  /** With its release and processor. */
+  readonly system: string;
+  /** Set in an app that the self-test has started. */
+  readonly selfTest?: SelfTestRun | undefined;
   readonly electron: string;
   readonly kubernetes: string;
   /** A screen reader listens: the terminal speaks too. */

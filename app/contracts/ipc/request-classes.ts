@@ -8,6 +8,9 @@ type ClassOf<C extends RequestChannel> = C extends `terminal:${string}` ? 'tool'
 export const REQUEST_CLASSES: { readonly [C in RequestChannel]: ClassOf<C> } = {
   'app:choose-path': 'tool',
   'app:copy-diagnostics': 'tool',
+  'app:self-test': 'tool',
+  'app:self-test-event': 'tool',
+  'report:redact': 'tool',
   'app:info': 'tool',
   'app:notices': 'tool',
   'app:take-open-request': 'tool',

@@ -3,6 +3,7 @@ import { MAX_WORKERS, MAX_ZONES, PLAYGROUND_ADDONS, RECOVERIES, type WorkspaceRe
 
 export const WORKSPACE_ID = /^[a-z0-9][a-z0-9-]{0,62}$/;
 
+const reportLines = z.array(z.string().max(100_000)).max(200);
 const nothing = z.undefined();
 const id = z.string().regex(WORKSPACE_ID);
 const name = z.string().trim().min(1).max(60);
@@ -43,6 +44,13 @@ export const workspaceValidators: Readonly<Record<keyof WorkspaceRequests, z.Zod
   'progress:import': file,
   'app:take-open-request': nothing,
   'app:copy-diagnostics': nothing,
+  'app:self-test': nothing,
+  'app:self-test-event': z.discriminatedUnion('type', [
+    z.strictObject({ type: z.literal('stage'), name: z.string().max(100) }),
+    z.strictObject({ type: z.literal('failed'), reason: z.string().max(4_000) }),
+    z.strictObject({ type: z.literal('passed') }),
+  ]),
+  'report:redact': z.strictObject({ checks: reportLines, commands: reportLines }),
   'app:choose-path': z.strictObject({
     mode: z.enum(['open', 'save', 'folder']),
     title: z.string().max(200),

@@ -1,3 +1,4 @@
+import type { SelfTestEvent } from './self-test.ts';
 import type { ClusterId } from './clusters.ts';
 import type { ErrorData } from './errors.ts';
 
@@ -125,6 +126,11 @@ export interface WorkspaceRequests {
   /** The id given with `--open`. It is answered once, so that a reload does not open it again. */
   'app:take-open-request': [void, string | undefined];
   'app:copy-diagnostics': [void, void];
+  'app:self-test': [void, { readonly hasPassed: boolean; readonly output: string }];
+  /** From the window of an app that the self-test has started. */
+  'app:self-test-event': [SelfTestEvent, void];
+  /** The same lines without secrets. */
+  'report:redact': [ReportDetails, ReportDetails];
   /** Shows the system's file dialog. Undefined: it was cancelled. */
   'app:choose-path': [PathChoice, string | undefined];
   'hosts:restart': [{ readonly name: 'cluster' | 'terminal' }, void];
@@ -148,3 +154,9 @@ export interface WorkspacePushes {
 
 /** A running cluster of the shape that most chapters have, or templates for all chapters. */
 export type WarmUpScope = 'usual' | 'all';
+
+/** The parts of a learner's report that may hold secrets. */
+export interface ReportDetails {
+  readonly checks: readonly string[];
+  readonly commands: readonly string[];
+}

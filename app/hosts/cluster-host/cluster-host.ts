@@ -24,6 +24,7 @@ import { WorkspaceSimulator } from '../../providers/simulator.ts';
 import { FEATURES } from '../../workspaces/features/features.ts';
 import { playgroundHandlers, workspaceHandlers } from '../../workspaces/handlers.ts';
 import { PlaygroundKind } from '../../workspaces/playground/playground-kind.ts';
+import { redactReport } from '../../workspaces/report-redaction.ts';
 import { answerRequest } from '../../workspaces/requests.ts';
 import { WorkspaceStore } from '../../workspaces/store.ts';
 import { Workspaces } from '../../workspaces/workspaces.ts';
@@ -132,6 +133,7 @@ export async function startClusterHost(config: ClusterHostConfig, push: Push): P
     ...transferHandlers(workspaces, stores),
     ...workspaceHandlers(workspaces, store, exams, (id) => clusters.resumeFor(id)),
     ...playgroundHandlers(workspaces, store),
+    'report:redact': (details) => redactReport(details, workspaces.cluster),
     'workspace:warm-up': ({ scope }) =>
       scope === 'all'
         ? simulator.warmUp(course.chapters.map(({ chapter }) => shapeFor(chapter)))

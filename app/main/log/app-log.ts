@@ -40,7 +40,8 @@ export const diagnosticsMenuItems: readonly MenuItemConstructorOptions[] = [
   { label: 'Show log file', click: () => shell.showItemInFolder(appLog().file) },
 ];
 
+export const systemName = (): string => `${process.platform} ${release()} ${process.arch}`;
+
 function versions(): string {
-  const system = `${process.platform} ${release()} ${process.arch}`;
-  return `Orrery ${app.getVersion()}, Electron ${process.versions['electron']}, ${system}`;
+  return `Orrery ${app.getVersion()}, Electron ${process.versions['electron']}, ${systemName()}`;
 }

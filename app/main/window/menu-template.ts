@@ -106,6 +106,8 @@ export function menuTemplate(platform: string, actions: MenuActions): MenuItem[]
         command('Map legend', 'help.legend'),
         command('Glossary', 'help.glossary'),
         SEPARATOR,
+        command('Report a problem…', 'help.report'),
+        command('Run the self-test', 'help.self-test'),
         ...diagnostics,
         ...elsewhere(SEPARATOR, ...updates, about),
       ],

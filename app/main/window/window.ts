@@ -30,7 +30,6 @@ export function createWindow(preload: string, theme: Theme): BrowserWindow {
     if (saved?.maximized) window.maximize();
     window.show();
   });
-  // The smoke test of installers looks for this line.
   window.once('show', () => appLog().info('The window is visible'));
   window.on('close', () => savePlacement(window, placementFile));
   void window.loadURL(`${ORIGIN}/index.html`);

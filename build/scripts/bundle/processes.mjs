@@ -65,6 +65,7 @@ export function processBuilds(out, main = 'app/main/main.ts') {
     'program-runtime': script('app/cli/program-runtime/main.ts', 'hosts/program-runtime.mjs'),
     'pty-host': script('app/hosts/pty-host/pty-host.ts', 'hosts/pty-host.mjs'),
     'labs-tool': script(LABS_TOOL, 'hosts/labs-tool.mjs'),
+    'self-test': script('app/cli/self-test/main.ts', 'hosts/self-test.mjs'),
     lab: script('app/cli/lab/main.ts', 'hosts/lab.mjs'),
   };
 }

@@ -76,7 +76,14 @@ export async function connectHosts(page, node, data) {
   const settings = { theme: 'light', terminalFontSize: 12, layout: {} };
   /** @type {Record<string, unknown>} */
   const own = {
-    'app:info': { version: '', platform: process.platform, electron: '', kubernetes: '', screenReader: false },
+    'app:info': {
+      version: '',
+      platform: process.platform,
+      system: '',
+      electron: '',
+      kubernetes: '',
+      screenReader: false,
+    },
     'app:notices': [],
     'app:take-open-request': undefined,
     'hosts:state': ['cluster', 'terminal'].map((name) => ({ name, state: 'running', restarts: 0 })),

@@ -7,7 +7,7 @@ import { npmCommand } from '../setup/npm.mjs';
 import { root } from '../paths.mjs';
 import { run } from '../run.mjs';
 import { checksChallenges } from './challenge-command.mjs';
-import { opensAndServesKubectl } from './smoke.mjs';
+import { selfTest } from './smoke.mjs';
 
 /** Installs the package from `npm pack` and from the last commit, and uses each outside the checkout.
  * @returns {Promise<import('./report.mjs').Result>} */
@@ -22,7 +22,8 @@ export async function npmInstalls() {
         cwd: prefix,
       });
       const orrery = path.join(prefix, 'node_modules/.bin/orrery');
-      await opensAndServesKubectl(orrery, []);
+      const tested = await selfTest(orrery);
+      if (tested.failed > 0) return tested;
       for (const args of [['doctor'], ['lab', '--help'], ['cluster', '--help']])
         await run(orrery, args, { cwd: prefix });
       checksChallenges(orrery);

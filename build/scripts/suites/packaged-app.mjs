@@ -1,11 +1,8 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { runEndToEnd } from '../e2e.mjs';
 import { packedExecutable } from '../installers/packed-layout.mjs';
 import { capture } from '../run.mjs';
-
-/** One pass through chapter, terminal and diagram in the real window. */
-export const SMOKE_TEST = ['first-light', '-g', 'a learner applies a Pod'];
+import { selfTest } from './smoke.mjs';
 
 /** Of the development mode's main process, Vite's client and source maps. */
 const DEVELOPMENT_MARKS = ['ORRERY_DEV_PORTS', '--inspect=127.0.0.1', '/@vite/client', 'js.map":{"size"'];
@@ -23,8 +20,5 @@ export async function packagedApp() {
   if (code !== 0) return { passed: 0, failed: 1, output };
   const found = developmentCodeIn(packedExecutable(process.platform, process.arch));
   if (found.length > 0) return { passed: 0, failed: 1, output: `The package contains ${found.join(', ')}.` };
-  // Playwright empties its output folder, which holds the screenshots of the other window tests.
-  return runEndToEnd([...SMOKE_TEST, '--output=test-results/packaged'], {
-    ORRERY_PACKAGED: packedExecutable(process.platform, process.arch),
-  });
+  return selfTest(packedExecutable(process.platform, process.arch));
 }

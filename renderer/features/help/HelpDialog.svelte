@@ -39,7 +39,11 @@
           <h3>Orrery {info?.version}</h3>
           <p>A working model of Kubernetes. It runs on your computer, with no account and no telemetry.</p>
           <p>Simulates Kubernetes {info?.kubernetes} · Electron {info?.electron} · Apache License 2.0</p>
-          <Button onclick={() => commands.run('help.diagnostics')}>Copy diagnostics</Button>
+          <div class="actions">
+            <Button onclick={() => commands.run('help.report')}>Report a problem</Button>
+            <Button onclick={() => commands.run('help.self-test')}>Run the self-test</Button>
+            <Button onclick={() => commands.run('help.diagnostics')}>Copy diagnostics</Button>
+          </div>
         </div>
       {/if}
     {/snippet}
@@ -58,6 +62,12 @@
     margin: auto;
     padding: 16px 0;
     text-align: center;
+  }
+  .actions {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: center;
+    gap: 8px;
   }
   h3 {
     margin: 0;

@@ -4,6 +4,7 @@
   import { tick } from 'svelte';
   import type { StepView } from '../../../app/contracts/lab/index.ts';
   import { useControls } from '../../state/calm-start.ts';
+  import { dialogs } from '../../state/dialogs.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import CheckRow from './CheckRow.svelte';
   import Html from './Html.svelte';
@@ -93,7 +94,8 @@
     {#if isCurrent && step.hints.length < step.hintsTotal}
       <Button kind="quiet" onclick={() => reveal('lab:hint')}>Hint {step.hints.length + 1} of {step.hintsTotal}</Button>
     {/if}
-    {#if !step.solution}<Button kind="quiet" onclick={() => reveal('lab:solution')}>Solution</Button>{/if}
+    {#if !step.solution}<Button kind="quiet" onclick={() => reveal('lab:solution')}>Solution</Button>
+    {:else}<Button kind="quiet" onclick={() => dialogs.open({ name: 'report', step: step.id })}>Report</Button>{/if}
     <span class="end">
       {#if isCurrent}<Button kind="quiet" onclick={() => lab.send('lab:skip', { step: step.id })}>Skip</Button>{/if}
       {#if offersReset || shows('steps')}<Button

@@ -1,0 +1,13 @@
+// `orrery doctor --self-test`. The arguments are the command that starts the app.
+import { selfTest } from './self-test.ts';
+
+const interruption = new AbortController();
+for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => interruption.abort());
+// The app that started this from its Help menu may quit meanwhile.
+process.stdout.on('error', () => interruption.abort());
+const hasPassed = await selfTest({
+  command: process.argv.slice(2),
+  print: (line) => process.stdout.write(`${line}\n`),
+  signal: interruption.signal,
+});
+process.exitCode = hasPassed ? 0 : 1;
