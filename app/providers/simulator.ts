@@ -6,14 +6,15 @@ import type { Cluster } from '../cluster/cluster.ts';
 import type { Notice } from '../contracts/ipc/index.ts';
 import { HEAD_START_MS } from '../grading/settle.ts';
 import { ClusterTemplates, type Shape } from '../sim/assembly/cluster-templates.ts';
-import { openDataFolder } from '../sim/durability/data-folder.ts';
+import { PreparedCluster } from '../sim/assembly/prepared-cluster.ts';
+import { openDataFolder, type DataFolder } from '../sim/durability/data-folder.ts';
 import { SnapshotShelf } from '../sim/durability/snapshot-shelf.ts';
 import type { Timeline } from '../sim/durability/timeline.ts';
 import { SimProvider } from '../sim/provider/sim-provider.ts';
 import { SpareCluster } from '../sim/assembly/spare-cluster.ts';
 import { migrateSingleCluster } from '../workspaces/migrate.ts';
 import type { WorkspaceStore } from '../workspaces/store.ts';
-import type { Simulator } from '../workspaces/saved-cluster.ts';
+import { WAKE_UP_MS, type Simulator } from '../workspaces/saved-cluster.ts';
 import type { SimulatedShape } from '../workspaces/workspace-kind.ts';
 import type { ShellHistories } from '../base/real-programs/protocol.ts';
 
@@ -38,6 +39,8 @@ export class WorkspaceSimulator implements Simulator {
   readonly #options: SimulatorOptions;
   readonly #templates: ClusterTemplates;
   #spare: SpareCluster | undefined;
+  #prepared: PreparedCluster | undefined;
+  readonly #awake = new WeakSet<Cluster>();
   /** By scope. Workspaces without one share what was typed on nodes of the same name. */
   readonly #shellHistories = new Map<string, ShellHistories>();
 
@@ -73,12 +76,39 @@ export class WorkspaceSimulator implements Simulator {
     await spare?.close();
   }
 
+  async prepare(dataFolder: string, shape: SimulatedShape): Promise<void> {
+    void this.dropPrepared();
+    const { workers, clock } = this.#options;
+    const options = { shape: { workers, ...shape }, seed: clock.now() % 2 ** 31, wakeUpMs: WAKE_UP_MS, clock };
+    const prepared = (this.#prepared = PreparedCluster.start(path.join(dataFolder, 'log'), options));
+    try {
+      await prepared?.ready;
+    } catch (error) {
+      if (this.#prepared === prepared) this.#prepared = undefined;
+      throw error;
+    }
+  }
+
+  async dropPrepared(): Promise<void> {
+    const prepared = this.#prepared;
+    this.#prepared = undefined;
+    await prepared?.close();
+  }
+
+  isAwake(cluster: Cluster): boolean {
+    return this.#awake.has(cluster);
+  }
+
   create(dataFolder: string, shape: SimulatedShape, holdContainers: boolean, historyScope?: string): SimProvider {
     const { kubeconfigPath, clock, notify } = this.#options;
     const { workers = this.#options.workers, ...setup } = shape;
     const spare = holdContainers ? undefined : this.#spareFor(dataFolder, { workers, ...setup });
+    const prepared = holdContainers ? undefined : this.#takePrepared(dataFolder, { workers, ...setup });
+    void this.dropPrepared();
+    spare?.forgetPast();
     const provider = new SimProvider({
       spare,
+      ...prepared,
       shellHistories: this.#historiesOf(historyScope),
       kubeconfigPath,
       dataFolder,
@@ -90,10 +120,22 @@ export class WorkspaceSimulator implements Simulator {
       headStartMs: HEAD_START_MS,
       seed: clock.now() % 2 ** 31,
       onNotice: notify,
-      onTrouble: (trouble) => notify(troubleNotice(trouble)),
+      onTrouble: this.#reportTrouble,
     });
     if (spare) this.#spare = undefined;
+    if (prepared) this.#awake.add(provider);
     return provider;
+  }
+
+  readonly #reportTrouble = (trouble: Error | undefined): void => this.#options.notify(troubleNotice(trouble));
+
+  #takePrepared(dataFolder: string, shape: Shape): { spare: PreparedCluster; data: DataFolder } | undefined {
+    const prepared = this.#prepared;
+    if (!prepared?.fits(path.join(dataFolder, 'log'), shape)) return undefined;
+    const data = prepared.log.open({ clock: this.#options.clock, onTrouble: this.#reportTrouble });
+    if (!data) return undefined;
+    this.#prepared = undefined;
+    return { spare: prepared, data };
   }
 
   #historiesOf(scope = ''): ShellHistories {

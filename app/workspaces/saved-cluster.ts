@@ -10,10 +10,14 @@ import { restoreKubeconfig, saveKubeconfig } from './kubeconfig.ts';
 import type { WorkspaceStore } from './store.ts';
 import type { OwnCluster, SimulatedShape, WorkspaceDefinition } from './workspace-kind.ts';
 
-/** What workspaces need from the simulator. Only `create` runs a cluster; the rest works on stored data. */
+/** What workspaces need from the simulator. */
 export interface Simulator {
   /** The cluster saved in the folder, or a new one of this shape. It is not started yet. */
   create(folder: string, shape: SimulatedShape, holdContainers: boolean, historyScope?: string): Cluster;
+  /** Starts the saved cluster in memory and pauses it, for the next `create`. The folder stays as it is. */
+  prepare(folder: string, shape: SimulatedShape): Promise<void>;
+  /** It was prepared, and has had its `WAKE_UP_MS` then. */
+  isAwake(cluster: Cluster): boolean;
   undoLastChange(folder: string): Promise<void>;
 }
 
@@ -29,7 +33,7 @@ interface SavedClusterOptions {
 /** After running for this long, a cluster's earlier failures no longer count. */
 const STABLE_MS = 5 * 60_000;
 /** Within this time components have listed their objects again, and kube-proxy has written its rules. */
-const WAKE_UP_MS = 500;
+export const WAKE_UP_MS = 500;
 
 /** Accounts for a run that did not stop. Call it while the cluster is not running. @returns the failures in a row */
 export function countFailures(store: WorkspaceStore, id: string, launch: string): number {
@@ -50,6 +54,7 @@ export class SavedCluster implements OwnCluster {
   readonly #store: WorkspaceStore;
   readonly #savedKubeconfig: string;
   readonly #stableTimer: Disposable;
+  readonly #isAwake: boolean;
   #hasStarted = false;
   /** As the cluster wrote it, before the learner's contexts were added. */
   #plainKubeconfig: Uint8Array = new Uint8Array();
@@ -66,6 +71,7 @@ export class SavedCluster implements OwnCluster {
       throw error;
     }
     this.containersHeld = holdContainers;
+    this.#isAwake = simulator.isAwake(this.cluster);
     this.#id = id;
     this.#store = store;
     this.#savedKubeconfig = path.join(folder, 'kubeconfig');
@@ -74,7 +80,7 @@ export class SavedCluster implements OwnCluster {
 
   async start(): Promise<void> {
     await this.cluster.start({ report() {} }, new AbortController().signal);
-    await this.cluster.capability('time')?.advance(WAKE_UP_MS);
+    if (!this.#isAwake) await this.cluster.capability('time')?.advance(WAKE_UP_MS);
     this.#plainKubeconfig = readFileSync(this.cluster.kubeconfigPath);
     restoreKubeconfig(this.#savedKubeconfig, this.cluster.kubeconfigPath);
     this.#hasStarted = true;

@@ -93,6 +93,16 @@ export class Workspaces {
     return playgroundNamed(store, typed) ?? listed.find(({ plainName }) => plainName === typed)?.id ?? typed;
   }
 
+  /** After a start, gets the cluster of the chapter or playground ready that Home offers to continue. */
+  async prepareLast(): Promise<void> {
+    const { store, simulator } = this.#options;
+    const last = store.list().find(({ kind }) => kind !== 'rep');
+    if (this.#wantedId !== undefined || (last?.kind !== 'chapter' && last?.kind !== 'playground')) return;
+    // A cluster that may have ended the process starts only where recovery is offered.
+    if (store.read(last.id).uncleanRuns > 0) return;
+    await simulator.prepare(store.folders(last.id).cluster, this.find(last.id).shape);
+  }
+
   /** Of several waiting opens, only the last happens. */
   async open(id: string): Promise<void> {
     const { store, clock, warn } = this.#options;

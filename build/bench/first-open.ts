@@ -7,7 +7,7 @@ import { launch } from '../../e2e/fixtures/app.ts';
 import { now } from './measure.ts';
 import { isLive } from './window.ts';
 
-const READING_HOME_MS = 2_500;
+export const READING_HOME_MS = 2_500;
 
 async function timeMainButton(data: string): Promise<number> {
   const app = await launch(data, {}, false);

@@ -1,11 +1,12 @@
 #!/usr/bin/env node
-// npm run bench [-- --only NAME] [--json]
+// npm run bench [-- --only NAME] [--json] [--app FOLDER]
 //
 // The benchmarks of build/bench, one process each: a table with each figure's budget and the part of it that was used. Never
 // judges: the figures are for people.
 //
-//   --only NAME   one of start, api, pods, scheduler, clock, store, saved, journey, why, rehearsal, runaway, diagram, app, workspaces, reading, today
+//   --only NAME   one of start, api, pods, scheduler, clock, store, saved, journey, why, rehearsal, runaway, diagram, app, workspaces, continue, reading, today
 //   --json        one JSON object as the last line instead of the table
+//   --app FOLDER  with --only continue: measures the built app of another checkout, to compare two versions
 import path from 'node:path';
 import { spawn } from 'node:child_process';
 import { readArguments } from './arguments.mjs';
@@ -36,17 +37,22 @@ const BENCHES = {
   diagram: 'app',
   app: 'app',
   workspaces: 'app',
+  continue: 'app',
   reading: 'app',
   today: 'app',
 };
 
 const { values } = readArguments(import.meta.url, {
-  options: { only: { type: 'string' }, json: { type: 'boolean', default: false } },
+  options: { only: { type: 'string' }, app: { type: 'string' }, json: { type: 'boolean', default: false } },
 });
 if (values.only !== undefined && !(values.only in BENCHES)) {
   process.stderr.write(
     `error: there is no benchmark ${values.only}.\nUse one of: ${Object.keys(BENCHES).join(', ')}.\n`,
   );
+  process.exit(1);
+}
+if (values.app !== undefined && values.only !== 'continue') {
+  process.stderr.write('error: --app needs --only continue.\n');
   process.exit(1);
 }
 await bootstrap({ withTools: true });
@@ -92,7 +98,12 @@ async function inItsPlace(name) {
   const { executable, environment } = await ensureRuntime({ display: true });
   await ensureApp();
   return withDisplay((env) =>
-    measure(name, { ...env, ...environment, ORRERY_ELECTRON: executable, ORRERY_ROOT: root }),
+    measure(name, {
+      ...env,
+      ...environment,
+      ORRERY_ELECTRON: executable,
+      ORRERY_ROOT: path.resolve(values.app ?? root),
+    }),
   );
 }
 

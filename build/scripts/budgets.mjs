@@ -32,6 +32,7 @@ export const BUDGETS = {
     largeLongestFrameMs: { most: 50 },
     largeFrameCostMs: { most: 16 },
   },
+  continue: { continueMs: { most: 1_000 }, returnMs: { most: 1_000 } },
   workspaces: {
     beginMs: { most: 1_000 },
     continueMs: { most: 1_000 },

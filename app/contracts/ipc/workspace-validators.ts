@@ -24,7 +24,7 @@ export const workspaceValidators: Readonly<Record<keyof WorkspaceRequests, z.Zod
   'workspace:current': nothing,
   // Typed by people after `--open`: the answer to an unknown id is more helpful than a pattern.
   'workspace:open': z.strictObject({ id: z.string().max(1_000) }),
-  'workspace:warm-up': z.strictObject({ scope: z.enum(['usual', 'all']) }),
+  'workspace:warm-up': z.strictObject({ scope: z.enum(['last', 'usual', 'all']) }),
   'workspace:close': nothing,
   'workspace:recover': z.strictObject({ how: z.enum(RECOVERIES) }),
   'workspace:reset-preview': z.strictObject({ step: z.string().max(200).optional() }),

@@ -152,8 +152,8 @@ export interface WorkspacePushes {
   'app:command': string;
 }
 
-/** A running cluster of the shape that most chapters have, or templates for all chapters. */
-export type WarmUpScope = 'usual' | 'all';
+/** The last workspace's cluster, a running cluster of the shape that most chapters have, or templates for all chapters. */
+export type WarmUpScope = 'last' | 'usual' | 'all';
 
 /** The parts of a learner's report that may hold secrets. */
 export interface ReportDetails {

@@ -122,6 +122,11 @@ export async function startClusterHost(config: ClusterHostConfig, push: Push): P
   exams.resume();
   const chapterFolder = serveChapterFolder(course, folders.data, push);
 
+  const warmUps = {
+    last: () => workspaces.prepareLast(),
+    usual: () => simulator.keepSpare(),
+    all: () => simulator.warmUp(course.chapters.map(({ chapter }) => shapeFor(chapter))),
+  };
   const handlers: Handlers = {
     ...clusters.handlers,
     ...courseRequests.handlers,
@@ -134,10 +139,7 @@ export async function startClusterHost(config: ClusterHostConfig, push: Push): P
     ...workspaceHandlers(workspaces, store, exams, (id) => clusters.resumeFor(id)),
     ...playgroundHandlers(workspaces, store),
     'report:redact': (details) => redactReport(details, workspaces.cluster),
-    'workspace:warm-up': ({ scope }) =>
-      scope === 'all'
-        ? simulator.warmUp(course.chapters.map(({ chapter }) => shapeFor(chapter)))
-        : simulator.keepSpare(),
+    'workspace:warm-up': ({ scope }) => warmUps[scope](),
   };
   return {
     answer: (channel, payload) => answerRequest(workspaces, handlers, channel, payload),
@@ -146,7 +148,7 @@ export async function startClusterHost(config: ClusterHostConfig, push: Push): P
       course.dispose();
       await Promise.all([exams.dispose(), workspaces[Symbol.asyncDispose]()]);
       await today.dispose();
-      await Promise.all([clusters.dispose(), simulator.dropSpare()]);
+      await Promise.all([clusters.dispose(), simulator.dropSpare(), simulator.dropPrepared()]);
     },
   };
 }

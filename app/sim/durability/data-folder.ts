@@ -1,6 +1,5 @@
-import type { Clock } from '../../base/clock/index.ts';
 import { lockFolder } from './folder-lock.ts';
-import { readLog } from './log-folder.ts';
+import { readLog, type ReadLog } from './log-folder.ts';
 import { LogWriter, type LogWriterOptions } from './log-writer.ts';
 import { Timeline } from './timeline.ts';
 import { RECOVERED } from './image.ts';
@@ -14,6 +13,9 @@ export interface DataFolder {
   close(): Promise<void>;
 }
 
+export type WriteOptions = Pick<LogWriterOptions, 'clock' | 'onTrouble' | 'segmentBytes' | 'open'>;
+type LockedLog = ReadLog & { readonly release: () => void };
+
 /**
  * Opens the folder of a cluster, or makes it.
  * @param options.clock the machine's own
@@ -23,14 +25,21 @@ export interface DataFolder {
  */
 export function openDataFolder(
   folder: string,
-  options: { readonly clock: Clock; readonly startAt: number; readonly timeline?: Timeline | undefined } & Pick<
-    LogWriterOptions,
-    'onTrouble' | 'segmentBytes' | 'open'
-  >,
+  options: WriteOptions & { readonly startAt: number; readonly timeline?: Timeline | undefined },
 ): DataFolder {
   const { past, segments, notes, release } = readLocked(folder);
   const timeline = options.timeline ?? new Timeline({ startAt: options.startAt, ...(past ? { past } : {}) });
   if (past && notes.length > 0) timeline.put(RECOVERED, {});
+  return writingTo(folder, timeline, { segments, notes, release }, options);
+}
+
+/** From now on, the timeline's entries are appended to the log. */
+export function writingTo(
+  folder: string,
+  timeline: Timeline,
+  { segments, notes, release }: Omit<LockedLog, 'past'>,
+  options: WriteOptions,
+): DataFolder {
   const writer = new LogWriter({ ...options, folder, segments, now: () => timeline.imageAt() });
   timeline.recorder = writer;
   // Nothing is appended to a damaged file.
@@ -46,7 +55,7 @@ export function openDataFolder(
   };
 }
 
-function readLocked(folder: string): ReturnType<typeof readLog> & { release(): void } {
+function readLocked(folder: string): LockedLog {
   const lock = lockFolder(folder);
   try {
     return { ...readLog(folder), release: () => lock.release() };

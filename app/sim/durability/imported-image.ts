@@ -5,10 +5,15 @@ import { HardwareRecord, type Image } from './image.ts';
 
 /** The image with all connections from the host denied, whatever the file says was allowed. */
 export function markImported(image: Image): Image {
-  const imported = [...image.items]
-    .filter(([key]) => key.startsWith('/registry/') && CONNECTING_KINDS.test(key))
-    .flatMap(([, { value }]) => targetsIn(JSON.parse(openBytes(value.encode()).plain.toString())));
+  const imported = outboundTargets(image);
   const value = new HardwareRecord({ imported, allowed: [] } satisfies OutboundRecord);
   const items = new Map(image.items).set(OUTBOUND_KEY, { value, createRevision: 0, modRevision: 0, version: 0 });
   return { ...image, items };
+}
+
+/** The addresses outside the cluster to which its API server could connect. */
+export function outboundTargets(image: Image): string[] {
+  return [...image.items]
+    .filter(([key]) => key.startsWith('/registry/') && CONNECTING_KINDS.test(key))
+    .flatMap(([, { value }]) => targetsIn(JSON.parse(openBytes(value.encode()).plain.toString())));
 }

@@ -1,4 +1,4 @@
-import { copyFileSync, mkdirSync, readdirSync, rmSync, truncateSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readdirSync, rmSync, statSync, truncateSync } from 'node:fs';
 import path from 'node:path';
 import { plainReason } from '../../base/errors/index.ts';
 import type { Image } from './image.ts';
@@ -33,15 +33,43 @@ type LoadedSegment = Segment & SegmentContent;
  * are its history. Throws `data-format`, before anything is changed, if a newer version wrote any of them.
  */
 export function readLog(folder: string): ReadLog {
-  const segments = readdirSync(folder)
-    .filter((name) => NAME.test(name))
-    .sort()
-    .map((name): LoadedSegment => {
-      const file = path.join(folder, name);
-      return { number: parseInt(name, 10), path: file, ...readSegment(file) };
-    });
+  const segments = loadSegments(folder);
   const saved = readPosition(folder);
   if (saved) dropInterruptedWrite(segments, saved);
+  return interpret(folder, segments, saved);
+}
+
+/** Changes no file. Undefined if {@link readLog} would have something to repair or report. */
+export function readIntactLog(folder: string): ReadLog | undefined {
+  const segments = loadSegments(folder);
+  const saved = readPosition(folder);
+  const isIntact = saved && reaches(segments.at(-1), saved) && !segments.some(isDamaged);
+  return isIntact ? interpret(folder, segments, saved) : undefined;
+}
+
+/** Changes with every write to the log. */
+export function logVersion(folder: string): string {
+  const versions = segmentNames(folder).map((name) => {
+    const { size, ctimeMs } = statSync(path.join(folder, name));
+    return `${name} ${size} ${ctimeMs}`;
+  });
+  return versions.join('\n');
+}
+
+function segmentNames(folder: string): string[] {
+  return readdirSync(folder)
+    .filter((name) => NAME.test(name))
+    .sort();
+}
+
+function loadSegments(folder: string): LoadedSegment[] {
+  return segmentNames(folder).map((name) => {
+    const file = path.join(folder, name);
+    return { number: parseInt(name, 10), path: file, ...readSegment(file) };
+  });
+}
+
+function interpret(folder: string, segments: readonly LoadedSegment[], saved: SavedPosition | undefined): ReadLog {
   // A reset or an earlier recovery makes everything before it irrelevant.
   const start = segments.findLastIndex((segment) => hasWholeBase(segment) && !segment.begin?.joins);
   const relevant = segments.slice(Math.max(0, start));

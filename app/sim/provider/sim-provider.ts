@@ -32,7 +32,7 @@ import { simImages } from './sim-images.ts';
 import { simNodeShells } from './sim-node-shells.ts';
 import { SimPrograms } from './sim-programs.ts';
 import { simTimers } from './sim-timers.ts';
-import type { SpareCluster } from '../assembly/spare-cluster.ts';
+import type { StartedCluster } from '../assembly/started-cluster.ts';
 import type { ShellHistories } from '../../base/real-programs/protocol.ts';
 import { simCloudAccess } from './sim-cloud-access.ts';
 import { simComponents } from './sim-components.ts';
@@ -52,8 +52,8 @@ export interface SimProviderOptions {
   readonly headStartMs?: number;
   /** A new cluster starts from a settled template instead of being installed. */
   readonly templates?: ClusterTemplates;
-  /** Becomes the first cluster. `dataFolder` must be new. */
-  readonly spare?: SpareCluster | undefined;
+  /** Becomes the first cluster. `dataFolder` must be new, unless `data` has its timeline. */
+  readonly spare?: StartedCluster | undefined;
   /** The learner's containers run no command until `controls.release()`. */
   readonly holdContainers?: boolean;
   /** Lets what was typed on the nodes outlast this run of the cluster. */
@@ -117,7 +117,7 @@ export class SimProvider implements Cluster {
   #life: DisposableStore | undefined;
   #sim: SimCluster | undefined;
   /** Until the start takes it over. */
-  #spare: SpareCluster | undefined;
+  #spare: StartedCluster | undefined;
   #client: HttpsKubeClient | undefined;
   #certificates: ClusterCertificates | undefined;
   /** While one cluster takes the place of another: here callers wait. */
@@ -142,7 +142,6 @@ export class SimProvider implements Cluster {
     const ownImages = spare?.ownImages ?? new OwnImages(() => this.#timeline);
     this.controls = spare?.controls ?? new ProgramControls(options.holdContainers, ownImages);
     this.controls.isRehearsal = options.copy !== undefined;
-    spare?.forgetPast();
     this.kubeconfigPath = options.kubeconfigPath;
     const { dataFolder, clock, onTrouble } = options;
     const startAt = this.#birthTime();
@@ -371,7 +370,7 @@ export class SimProvider implements Cluster {
     const { clock } = this.#options;
     const spare = this.#spare;
     this.#spare = undefined;
-    const sim = await (spare?.ready ?? this.#create(startAt, time));
+    const sim = await (spare?.take() ?? this.#create(startAt, time));
     this.#sim = sim;
     sim.apiServer.portFilter = this.#programs.filter;
     sim.apiServer.webhookObserver = this.#programs.webhooks.observe;

@@ -4,27 +4,27 @@ import { WarmUp } from './warm-up.ts';
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-function requestsAfter(act: (warmUp: WarmUp) => void) {
+async function requestsAfter(act: (warmUp: WarmUp) => void) {
   const scopes: string[] = [];
   act(new WarmUp((scope) => Promise.resolve(void scopes.push(scope))));
-  vi.runAllTimers();
+  await vi.runAllTimersAsync();
   return scopes;
 }
 
-test('on Home, the usual cluster comes before the others', () => {
-  expect(requestsAfter((warmUp) => warmUp.schedule({ isUrgent: false }))).toEqual(['usual', 'all']);
+test('on Home, the last workspace comes first, and then the usual cluster', async () => {
+  expect(await requestsAfter((warmUp) => warmUp.schedule({ isUrgent: false }))).toEqual(['last', 'usual', 'all']);
 });
 
-test('a learner who never stays on Home gets the same', () => {
-  const scopes = requestsAfter((warmUp) => {
+test('a learner who never stays on Home gets the same', async () => {
+  const scopes = await requestsAfter((warmUp) => {
     warmUp.schedule({ isUrgent: false });
     warmUp.schedule({ isUrgent: true });
   });
-  expect(scopes).toEqual(['usual', 'all']);
+  expect(scopes).toEqual(['last', 'usual', 'all']);
 });
 
-test('nothing is asked for after a workspace has begun to open', () => {
-  const scopes = requestsAfter((warmUp) => {
+test('nothing is asked for after a workspace has begun to open', async () => {
+  const scopes = await requestsAfter((warmUp) => {
     warmUp.schedule({ isUrgent: false });
     warmUp.cancel();
   });

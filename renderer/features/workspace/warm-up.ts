@@ -5,13 +5,16 @@ const USUAL_AFTER_MS = 300;
 /** By then the learner is reading. */
 const ALL_AFTER_MS = 3_000;
 
-/** Has a spare cluster and templates built while the learner reads, so that opening a chapter does not wait for them. */
+/** Has clusters and templates built while the learner reads, so that opening a chapter does not wait for them. */
 export class WarmUp {
   readonly #request: (scope: WarmUpScope) => Promise<void>;
   #timers: ReturnType<typeof setTimeout>[] = [];
+  /** Asked for only once: a cluster that ends its process must not do so again and again. */
+  #lastPrepared: Promise<void> | undefined;
 
   constructor(request: (scope: WarmUpScope) => Promise<void>) {
-    this.#request = request;
+    // The workspace that needs a failed cluster or template builds it again, and reports the failure.
+    this.#request = (scope) => request(scope).catch(() => {});
   }
 
   schedule({ isUrgent }: { isUrgent: boolean }): void {
@@ -25,7 +28,12 @@ export class WarmUp {
   }
 
   #after(delayMs: number, scope: WarmUpScope): void {
-    // The workspace that needs a failed template builds it again, and reports the failure.
-    this.#timers.push(setTimeout(() => void this.#request(scope).catch(() => {}), delayMs));
+    const ask = async (): Promise<void> => {
+      // They share one thread, and continuing is the most likely.
+      await (this.#lastPrepared ??= this.#request('last'));
+      if (this.#timers.includes(timer)) await this.#request(scope);
+    };
+    const timer = setTimeout(() => void ask(), delayMs);
+    this.#timers.push(timer);
   }
 }
