@@ -17,7 +17,7 @@ import { currentConfirmation } from './ui/confirm.svelte.ts';
 const measuring = { measureText: (text: string) => ({ width: text.length * 7 }) };
 Object.assign(HTMLCanvasElement.prototype, { getContext: () => measuring });
 Object.defineProperty(document, 'fonts', {
-  value: Object.assign(new EventTarget(), { ready: Promise.resolve() }),
+  value: Object.assign(new EventTarget(), { load: () => Promise.resolve([]), ready: Promise.resolve() }),
   configurable: true,
 });
 

@@ -65,9 +65,12 @@
     min-height: anchor-size(height);
     /* The title bar and the band stay in sight. */
     max-height: calc(100vh - 92px);
-    border: 1px solid var(--accent);
+    border: 2px solid var(--control-edge);
     border-radius: var(--radius-m) var(--radius-m) 0 0;
     background: var(--raised);
+  }
+  .reader:has(pre:focus) {
+    border-color: var(--accent);
   }
   .wraps {
     width: anchor-size(width);
@@ -92,7 +95,7 @@
     margin: 0;
     padding: 6px 12px 8px 18px;
     overflow: auto;
-    outline-offset: -2px;
+    outline: none;
     font-family: var(--mono);
     font-variant-ligatures: none;
     line-height: 1.45;

@@ -36,6 +36,8 @@
 
   /** A row's height, as a multiple of the text's size. */
   const ROW_HEIGHT = 1.55;
+  /** Longer output is mostly something else than the error. */
+  const LONGEST_ERROR_ROWS = 30;
   const active = $derived(terminals.active && connections.get(terminals.active));
   const fit = $derived(active?.outputFit ?? NO_OUTPUT);
   let height = $state(0);
@@ -104,7 +106,7 @@
         {editor}
         isOn={app.settings.explainErrors !== false}
         openSteps={app.chapter?.steps.filter(({ isActive }) => isActive) ?? []}
-        spareHeight={height - fit.rows * ROW_HEIGHT * app.settings.terminalFontSize}
+        spareHeight={height - Math.min(fit.rows, LONGEST_ERROR_ROWS) * ROW_HEIGHT * app.settings.terminalFontSize}
       />{/key}
   {/if}
 </div>

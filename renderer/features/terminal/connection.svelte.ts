@@ -72,7 +72,7 @@ export class TerminalConnection {
     const turn = ++this.#joinCount;
     this.problem = model.exitCode = model.unreachedNode = this.#replayed = undefined;
     this.#early = [];
-    await document.fonts.ready;
+    await this.view.loadFont();
     if (turn !== this.#joinCount) return;
     this.view.fit();
     const { shell, skipStartupFiles } = this.#settings();

@@ -12,12 +12,15 @@ export interface OpenTerminal {
   readonly terminal: Terminal;
   readonly search: SearchAddon;
   readonly gutter: CommandGutter;
+  /** xterm.js measures a font when it is set, so it must have loaded by then. */
+  loadFont(): Promise<void>;
   fit(): void;
   /** Its shell is there: what can come later may come now. */
   joined(): void;
   dispose(): void;
 }
 
+const FONT = '"JetBrains Mono Variable", monospace';
 const GPU_AFTER_MS = 5_000;
 
 /** The theme from the page's own colours, so that light and dark have one source. */
@@ -52,7 +55,7 @@ export function themeOf(element: Element): ITheme {
 /** One xterm.js with all that a learner expects, not yet joined to a shell. */
 export function openTerminal(element: HTMLElement, fontSize: number, bridge: Bridge): OpenTerminal {
   const terminal = new Terminal({
-    fontFamily: '"JetBrains Mono Variable", monospace',
+    fontFamily: 'monospace',
     fontSize,
     lineHeight: 1.13,
     scrollback: TERMINAL_SCROLLBACK,
@@ -78,6 +81,10 @@ export function openTerminal(element: HTMLElement, fontSize: number, bridge: Bri
     terminal,
     search,
     gutter,
+    async loadFont() {
+      await document.fonts.load(`${fontSize}px ${FONT}`);
+      if (element.isConnected) terminal.options.fontFamily = FONT;
+    },
     fit() {
       // A collapsed pane must not squeeze its shell into one row.
       if (element.clientHeight >= 20 && element.clientWidth >= 40) fit.fit();
