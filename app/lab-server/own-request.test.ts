@@ -113,6 +113,7 @@ test('a policy stops the request at DNS, and after an opening for DNS, at the Se
   expect(await request()).toBe(false);
   const { request: second, map } = await view();
   expect(second?.summary).toMatch(/looked up web.shop, but .* A NetworkPolicy keeps the client from connecting/);
+  expect(map?.stations.find(({ id }) => id === 'dns')?.node).toMatch(/^worker-/);
   expect(map?.links.find(({ to }) => to === 'dns')?.blocked).toBeUndefined();
 }, 60_000);
 

@@ -120,6 +120,16 @@ test('a request to an Ingress passes the load balancer, a node and the controlle
   expect((await visit('service/site/web')).status.byPod).toEqual({});
 }, 60_000);
 
+test('a route to a port that its Service lacks is at fault, and not the Service', async () => {
+  const backend = { service: { name: 'web', port: { number: 8081 } } };
+  const rules = [{ host: 'astray.example', http: { paths: [{ path: '/', pathType: 'Prefix', backend }] } }];
+  await lab.apply('astray', deployment(), service(), ingress(8081, { rules }));
+  await settle();
+  expect((await visit('ingress/web -n astray')).map!.services).toMatchObject([
+    { ref: { kind: 'Ingress' }, isBroken: true },
+  ]);
+}, 60_000);
+
 test('a failure names where it happened, and Why finds its cause', async () => {
   await lab.apply('port', deployment(), service({ ports: [{ port: 80, targetPort: 8080 }] }));
   await settle();

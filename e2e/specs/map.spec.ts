@@ -28,6 +28,15 @@ test('overlays combine on one map, things open, and an action is a command', asy
     expect(await violations()).toEqual([]);
   });
 
+  await test.step('a click moves nothing, and lines have words', async () => {
+    const before = await places();
+    await window.part('Pod web-').click();
+    await expect(page.getByRole('complementary', { name: /^Inspector/ })).toBeVisible();
+    expect(await places()).toEqual(before);
+    await window.part('Pod web-').click();
+    await expect(page.getByRole('img', { name: 'kubelet on worker-1 is connected to kube-apiserver' })).toBeAttached();
+  });
+
   await test.step('a Pod opens by keyboard, and Escape returns to it', async () => {
     await window.part('Pod web-').press('a');
     await page.getByRole('menuitem', { name: 'Look inside' }).press('Enter');

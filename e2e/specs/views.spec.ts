@@ -42,7 +42,7 @@ test('both views show where an app is and what is wrong with it', async ({ orrer
     const diagram = page.getByRole('group', { name: /^Cluster diagram/ });
 
     await expect(window.part('Pod web-.*(ErrImagePull|ImagePullBackOff)')).toBeVisible();
-    await window.part('kubectl').focus();
+    await window.part('Node control-plane').focus();
     for (const key of ['ArrowDown', 'Enter']) await page.keyboard.press(key);
     await expect(window.part('etcd')).toHaveAttribute('aria-pressed', 'true');
     const texts = diagram.locator('.view-title, .view-name, .view-caption');

@@ -24,9 +24,9 @@
     ['plain', 'Connection'],
     ['dashed', 'One end is stopped'],
     ['message', 'Message'],
-    ['traffic dashed', 'A Service lists this Pod'],
+    ['lists', 'A Service lists this Pod'],
     ['traffic', 'Visitors’ requests'],
-    ['broken', 'Failed or blocked requests'],
+    ['broken', 'Failed, blocked or cut'],
   ];
 </script>
 
@@ -46,9 +46,9 @@
   {@render lines(OBJECT_LINES)}
 {:else}{@render lines(isObjects ? OBJECT_LINES : ARCHITECTURE_LINES)}{/if}
 <p>
-  A cube is a container, and a thick outline a NetworkPolicy. Pods of one version of a workload share a colour. A card
-  has a slot for each Pod that it wants; a dashed one is missing. When space is short, each Pod is a square. A striped
-  Pod runs a stand-in, not the real image.
+  A heptagon is a Pod, a cube a container and a sphere a component. A ring of bricks is a NetworkPolicy. Pods of one
+  version of a workload share a colour. A card has a slot for each Pod that it wants; a dashed one is missing. When
+  space is short, each Pod is a square. A dotted cube runs a stand-in, not the real image.
 </p>
 <p>
   Arrow keys move, Enter inspects, and A or a right click opens the actions on the map. Drag to pan. Zoom with + and −,
@@ -80,7 +80,10 @@
     border-top: 2px solid var(--muted);
   }
   .traffic {
-    border-color: var(--part-proxy);
+    border-color: var(--part-runtime);
+  }
+  .lists {
+    border-color: var(--part-apiserver);
   }
   .serving {
     border-color: var(--good);

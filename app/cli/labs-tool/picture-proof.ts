@@ -1,4 +1,4 @@
-// Proves that a step's picture draws its subject, and keeps the answer to its question.
+// Proves that a step's picture is legible, draws its subject, and keeps the answer to its question.
 import type { Step } from '../../contracts/lab/index.ts';
 import { heldBackBy } from '../../course/run/held-answers.ts';
 import { buildGraph } from '../../explain/graph/graph.ts';
@@ -22,9 +22,12 @@ export async function* solveWithPictures(step: Step, bench: Bench, playing: Play
   // Other authors' chapters promise to keep their answers once they use these fields.
   const keepsAnswers = playing.isInCourse || bench.run.chapter.steps.some((one) => one.holdsBack ?? one.whyAnswerShows);
   const shownAnswers = async (): Promise<string[]> => (looks && keepsAnswers ? await answersIn(step, bench) : []);
+  const illegible = new Set<string>();
   const missingOf = async (entries: readonly string[] = [], shown = step): Promise<string[]> => {
-    if (!looks || entries.length === 0) return [];
-    const { items } = await pictureAt(shown, bench);
+    if (!looks || (entries.length === 0 && !playing.isInCourse)) return [];
+    const { items, faults = [] } = await pictureAt(shown, bench);
+    // Another author could not repair the map.
+    if (playing.isInCourse) for (const fault of faults) illegible.add(fault);
     return entries.filter((entry) => !items.some((item) => isNamedBy([entry], item)));
   };
 
@@ -35,9 +38,12 @@ export async function* solveWithPictures(step: Step, bench: Bench, playing: Play
   for (const text of new Set([...shownBefore, ...(await shownAnswers())]))
     yield `the picture answers the question of step ${step.id} with "${text}"; set holdsBack, or whyAnswerShows`;
   if (!(await bench.completes(step))) throw new Error(`step ${step.id} is not done: ${bench.explain(step)}`);
-  const missingAfterwards = await missingOf(step.afterwards?.subject, { ...step, ...step.afterwards });
+  const missingAfterwards = step.afterwards
+    ? await missingOf(step.afterwards.subject, { ...step, ...step.afterwards })
+    : [];
   for (const entry of [...(await missingOf(missingBefore)), ...missingAfterwards])
     yield `the subject ${entry} of step ${step.id} is not in the picture, before or after the solution`;
+  for (const fault of illegible) yield `in the picture of step ${step.id}, ${fault}`;
 }
 
 async function answersIn(step: Step, bench: Bench): Promise<string[]> {

@@ -12,10 +12,13 @@ import { OVERLAYS } from '../../shared/map/overlays/index.ts';
 import { buildScene } from '../../shared/map/scene.ts';
 import { overlaysOf } from '../../shared/map/step-picture.ts';
 import { estimateText } from '../../shared/map/typesetter.ts';
+import { legibilityProblems } from '../../shared/map/legibility.ts';
 
 export interface Picture {
   /** Also the links, which have words too. */
   readonly items: readonly Pick<Item, 'id' | 'target' | 'aliases' | 'label' | 'texts' | 'emphasis'>[];
+  /** What overlaps, is cut off or hides a failure. */
+  readonly faults?: readonly string[];
   readonly sentence?: string | undefined;
 }
 
@@ -34,6 +37,7 @@ export function pictureOfMap(state: MapState): Picture {
   const sentences = OVERLAYS.filter(({ id }) => state.overlays.includes(id)).map(({ sentence }) => sentence?.(state));
   return {
     items: [...scene.items, ...scene.links],
+    faults: legibilityProblems(scene),
     sentence: symptomSentence(state) ?? maskOf(state.heldBack)(sentences.find(Boolean) ?? ''),
   };
 }

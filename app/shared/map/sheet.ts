@@ -37,8 +37,6 @@ export class Sheet {
   readonly walled = new Set<string>();
   /** The room of etcd and its cards. */
   store: Box;
-  /** Lines cross the workers' headers. */
-  hasTrunk = false;
   readonly #headers = new Map<string, Box>();
 
   constructor(input: SceneInput, contents: Contents, layout: Layout) {

@@ -53,6 +53,6 @@ function unlistedPod(pod: RunningPod, node: string, stored: readonly DrawnPod[])
     isStatic: false,
     deleting: false,
     isUnlisted: true,
-    kubectlSays: 'it is gone',
+    kubectlSays: 'nothing',
   };
 }

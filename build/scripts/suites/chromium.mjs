@@ -6,6 +6,7 @@ import path from 'node:path';
 import { cache, root } from '../paths.mjs';
 import { ensurePackages } from '../setup/system.mjs';
 import { connectHosts } from './chromium-bridge.mjs';
+import { findTextProblems } from './gallery-text.mjs';
 
 /** @import { Page } from '@playwright/test' */
 
@@ -45,7 +46,7 @@ const savePicture = (page, name) => page.screenshot({ path: path.join(cache, `ch
 
 /** @type {Record<string, (page: Page, node: string) => Promise<void>>} */
 const TESTS = {
-  async 'the gallery draws every scene, in both themes and three sizes'(page) {
+  async 'the gallery draws every scene legibly, in four sizes and with every overlay'(page) {
     const { build } = await import('vite');
     const outDir = path.join(cache, 'gallery');
     await build({
@@ -54,12 +55,13 @@ const TESTS = {
       build: { outDir, sourcemap: false, rolldownOptions: { input: path.join(root, 'renderer/gallery/index.html') } },
     });
     await servePages(page, outDir);
-    for (const theme of ['light', 'dark']) {
-      for (const size of ['narrow', 'laptop', 'desktop']) {
-        await page.goto(`${ORIGIN}/gallery/index.html?theme=${theme}&size=${size}`);
-        await page.locator(`[data-theme="${theme}"] figure`).first().waitFor();
-        for (const scene of await page.locator('main > figure').allInnerTexts()) assert.match(scene, /worker/);
-      }
+    // A theme changes only colours, so each size is measured in one.
+    for (const [size, theme] of Object.entries({ narrow: 'light', small: 'dark', laptop: 'light', desktop: 'dark' })) {
+      await page.goto(`${ORIGIN}/gallery/index.html?theme=${theme}&size=${size}`);
+      await page.locator(`[data-theme="${theme}"] figure`).first().waitFor();
+      assert.deepEqual(await page.evaluate(findTextProblems), []);
+      for (const overlay of await page.getByRole('checkbox').all()) await overlay.check();
+      assert.deepEqual(await page.evaluate(findTextProblems), []);
     }
     await savePicture(page, 'gallery');
     await page.close();

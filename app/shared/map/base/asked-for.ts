@@ -48,32 +48,36 @@ function wantedCards({ contents, input, captions }: Sheet): Card[] {
   const areControllersStopped = input.cluster.parts.some(
     ({ id, running }) => id === 'kube-controller-manager' && !running,
   );
-  return wanted.map(({ uid, ref, state, rows, note, wanted: wants, actual, details = [], staleStatus }): Card => {
-    const id = objectKey(ref);
-    const address = addresses.get(uid);
-    const said = captions.get(id);
-    const own = address
-      ? [actual, actual.replace('leads to ', '')]
-      : [[wants, actual].filter(Boolean).join(', '), actual];
-    const ofService = address && [address === 'None' ? 'headless' : address, wants.replaceAll(',', ', ')].join(' · ');
-    const isFeatured = featured.has(uid) || said !== undefined;
-    return {
-      id,
-      ref,
-      state: STATES[state],
-      status: said?.wordings.length ? said : { wordings: own, tone: TONES[state] },
-      rows: cardRows(rows, pods),
-      notes: [
-        ofService,
-        waits.get(id) ?? note,
-        featured.has(uid) && details,
-        areControllersStopped && staleStatus,
-      ].flatMap((text) => text || []),
-      aliases: ref.kind === 'Deployment' ? ['ReplicaSet'] : undefined,
-      isFeatured,
-      emphasis: featured.size > 0 && !isFeatured && state === 'met' ? 'receded' : undefined,
-    };
-  });
+  return wanted.map(
+    ({ uid, ref, state, rows, note, wanted: wants, actual, details = [], staleStatus, replicas }): Card => {
+      const id = objectKey(ref);
+      const address = addresses.get(uid);
+      const said = captions.get(id);
+      const ready = rows.flatMap(({ podUids }) => podUids).filter((one) => pods.get(one)?.health === 'ready').length;
+      const counts = replicas !== undefined && rows.length > 0 && state !== 'met' ? [`${ready}/${replicas} ready`] : [];
+      const own = address
+        ? [actual, actual.replace('leads to ', '')]
+        : [[wants, actual].filter(Boolean).join(', '), actual, ...counts];
+      const ofService = address && [address === 'None' ? 'headless' : address, wants.replaceAll(',', ', ')].join(' · ');
+      const isFeatured = featured.has(uid) || said !== undefined;
+      return {
+        id,
+        ref,
+        state: STATES[state],
+        status: said?.wordings.length ? said : { wordings: own, tone: TONES[state] },
+        rows: cardRows(rows, pods),
+        notes: [
+          ofService,
+          waits.get(id) ?? note,
+          featured.has(uid) && details,
+          areControllersStopped && staleStatus,
+        ].flatMap((text) => text || []),
+        aliases: ref.kind === 'Deployment' ? ['ReplicaSet'] : undefined,
+        isFeatured,
+        emphasis: featured.size > 0 && !isFeatured && state === 'met' ? 'receded' : undefined,
+      };
+    },
+  );
 }
 
 /** The newest version comes first. A long history takes one row. */
@@ -115,7 +119,7 @@ function podCards({ contents, input, layout }: Sheet): Card[] {
   return bare.map((pod) => ({
     id: objectKey(podRef(pod)),
     ref: podRef(pod),
-    isRepeat: !pod.isStatic && layout.pods.has(pod.id),
+    isRepeat: !pod.isStatic && layout.pods.has(pod.id) && !contents.told.has(pod.id),
     notes: pod.isStatic ? ['only a mirror of a file on its node'] : [],
     status: { wordings: pod.node ? [`node: ${pod.node}`, pod.node] : ['no node yet', 'no node'], tone: 'muted' },
   }));

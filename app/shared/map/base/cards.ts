@@ -1,5 +1,5 @@
 import { bottom, sum, type Box } from '../../diagram/geometry.ts';
-import { isNamedBy, itemIdOf } from '../identity.ts';
+import { isNamedBy } from '../identity.ts';
 import { PLACES } from '../item.ts';
 import type { Sheet } from '../sheet.ts';
 import { LINE, quiet } from '../typesetter.ts';
@@ -14,19 +14,17 @@ const RANK_OF_NAMED = 1;
 
 /** Cards keep their order. Room goes to the most important; the others fold to one line, or are counted. */
 export function drawCards(sheet: Sheet): void {
-  const { type, contents } = sheet;
-  const cards = askedFor(sheet);
-  const worthy = cards.filter((card) => !card.isRepeat || contents.told.has(itemIdOf(card.ref)));
-  const repeats = cards.filter((card) => !worthy.includes(card)).slice(0, Math.max(0, FEW - worthy.length));
-  const drawn = [...worthy, ...repeats];
+  const { type } = sheet;
+  const all = askedFor(sheet);
+  const hasOthers = all.length > FEW && all.some(({ isRepeat }) => !isRepeat);
+  const cards = all.filter(({ isRepeat }) => !isRepeat || !hasOthers);
   const { width, height: room } = cardAreaIn(sheet.store);
-  const canBeLarge = drawn.length * FOLDED_HEIGHT <= room;
-  const large = new Map(canBeLarge ? drawn.map((card) => [card, largeFace(card, width, type)]) : []);
-  const forCount = drawn.length < cards.length ? LINE + GAP : 0;
-  const needed = canBeLarge ? sum([...large.values()].map(({ height }) => height + GAP)) - GAP + forCount : Infinity;
+  const canBeLarge = cards.length * FOLDED_HEIGHT <= room;
+  const large = new Map(canBeLarge ? cards.map((card) => [card, largeFace(card, width, type)]) : []);
+  const needed = canBeLarge ? sum([...large.values()].map(({ height }) => height + GAP)) - GAP : Infinity;
   const area = drawStore(needed, sheet);
   if (cards.length === 0) return drawHint(area, sheet);
-  const faces = needed <= area.height ? large : facesOf(drawn, area, forCount > 0, sheet);
+  const faces = needed <= area.height ? large : facesOf(cards, area, sheet);
   let { y } = area;
   for (const card of cards) {
     const face = faces.get(card);
@@ -75,7 +73,7 @@ function labelOf({ ref, status, notes = [] }: Card): string {
 function facesOf(
   cards: readonly Card[],
   cardArea: Box,
-  hasMore: boolean,
+
   { type, contents, input }: Sheet,
 ): Map<Card, CardFace> {
   const named = [...(input.subject ?? []), ...(input.pinned ?? [])];
@@ -103,7 +101,7 @@ function facesOf(
   const leading = ranked.slice(0, ranked[1] && ranks.get(ranked[1])! <= RANK_OF_NAMED ? 2 : 1);
   const extras = leading.map((card) => fullFace(card, cardArea.width, type).height - FOLDED_HEIGHT);
   const reserved = [sum(extras), extras[0]!].find((extra) => extra + 3 * pitch <= room) ?? 0;
-  const forCount = (!hasMore && ranked.length * pitch + reserved <= room) || room < 2 * pitch ? 0 : LINE + GAP;
+  const forCount = ranked.length * pitch + reserved <= room || room < 2 * pitch ? 0 : LINE + GAP;
   const shown = ranked.slice(0, Math.max(0, Math.floor((room - reserved - forCount) / pitch)));
   let free = room - forCount - shown.length * pitch;
   return new Map(

@@ -11,8 +11,6 @@ import { heading, LINE, quiet, strong, type Caption } from '../typesetter.ts';
 import { drawConnection, drawCutsBetweenWorkers } from './connection.ts';
 import { statusOf } from './node-status.ts';
 
-const BESIDE_TRUNK = 50;
-
 export function drawNodes(sheet: Sheet): void {
   const { off, allPods } = sheet.contents;
   const system = allPods.filter(({ namespace }) => isSystemNamespace(namespace));
@@ -99,9 +97,7 @@ function drawSystemPods(node: string, pods: readonly DrawnPod[], status: Caption
       ? { wordings: [label, `${failing} failing`], tone: 'bad' }
       : { wordings: [label, `${pods.length} system`], tone: 'muted' };
   const y = (sheet.headerOf(node).height - 2 - LINE) / 2;
-  // Requests cross from node to node just to the left of it.
-  const widest = !sheet.hasTrunk || node === sheet.layout.host ? Infinity : BESIDE_TRUNK;
-  const [text] = type.caption(caption, { x: 4, y, width: Math.min(widest, sheet.roomInHeader(node) - forStatus - 8) });
+  const [text] = type.caption(caption, { x: 4, y, width: sheet.roomInHeader(node) - forStatus - 8 });
   const box = text && sheet.takeFromHeader(node, text.width + 8);
   if (box)
     sheet.add({

@@ -1,12 +1,12 @@
-import { center } from '../../diagram/geometry.ts';
+import { center, right } from '../../diagram/geometry.ts';
 import { groupBy } from '../../diagram/group-by.ts';
 import { objectKey } from '../../diagram/object-key.ts';
 import { podRef } from '../../diagram/subject.ts';
 import { PLACES } from '../item.ts';
 import { isNamed } from '../layout/grid.ts';
 import type { Sheet } from '../sheet.ts';
-import { quiet, type Caption } from '../typesetter.ts';
-import { podFace } from './pod-face.ts';
+import { label, quiet, type Caption } from '../typesetter.ts';
+import { podFace, splitName } from './pod-face.ts';
 import { podNotes, type PodNotes } from './pod-notes.ts';
 import type { TruePod } from '../true-pods.ts';
 
@@ -28,6 +28,7 @@ export function drawPods(sheet: Sheet): void {
   const byName = groupBy(contents.pods, ({ name }) => name);
   const standIns = new Set(input.standIns);
   if (layout.tray.count > 0) drawTray(sheet);
+  noteWhatKubectlSays(sheet);
   for (const pod of contents.pods) {
     const box = layout.pods.get(pod.id);
     if (!box) continue;
@@ -45,7 +46,16 @@ export function drawPods(sheet: Sheet): void {
       id: pod.id,
       shape: isNamed(box) ? 'pod' : 'cell',
       box,
-      label: [...new Set([`Pod ${pod.name}`, `namespace ${pod.namespace}`, status, ...spoken, wait])]
+      label: [
+        ...new Set([
+          `Pod ${pod.name}`,
+          `namespace ${pod.namespace}`,
+          status,
+          pod.kubectlSays && `kubectl says ${pod.kubectlSays}`,
+          ...spoken,
+          wait,
+        ]),
+      ]
         .filter(Boolean)
         .join(', '),
       place: pod.node ? PLACES.node(pod.node) : PLACES.waiting,
@@ -82,10 +92,9 @@ function troublesOf(pod: TruePod, wait: string | undefined, said: Caption | unde
   const status = [pod.status, short ?? health, ...(health === 'failed' ? ['fails'] : [])];
   const countdown: Caption[] = wait ? [{ wordings: shorterWaits(wait), tone: 'warn', isBrief: true }] : [];
   if (kubectlSays) {
-    const stored: Caption = { wordings: [`kubectl says ${kubectlSays}`, `“${kubectlSays}”`], tone: 'warn' };
     const truth: Caption =
       health === 'failed' ? { wordings: status, tone: 'bad' } : { wordings: [pod.status], tone: 'good' };
-    return [truth, (!pod.deleting && countdown[0]) || stored];
+    return [truth, ...(pod.deleting ? [] : countdown)];
   }
   if (health === 'failed')
     return [{ wordings: status, tone: 'bad' }, ...countdown.map((one): Caption => ({ ...one, tone: 'muted' }))];
@@ -113,4 +122,24 @@ function drawTray(sheet: Sheet): void {
     'middle',
   );
   sheet.add({ id: 'tray', shape: 'wall', box, hue: 'kube-scheduler', state: 'waiting', texts });
+}
+
+/** One note for the Pods of a node about which kubectl is wrong in the same way. */
+function noteWhatKubectlSays({ contents, layout, tags }: Sheet): void {
+  const differing = contents.pods.filter(
+    ({ kubectlSays, node = '' }) => kubectlSays && layout.nodes.get(node)?.form === 'row',
+  );
+  for (const [key, pods] of groupBy(differing, ({ node, kubectlSays }) => `${node} ${kubectlSays}`)) {
+    const pod = pods.at(-1)!;
+    const box = layout.pods.get(pod.id)!;
+    const apps = new Set(pods.map((one) => splitName(one).app));
+    const whom = apps.size > 2 ? `${pods.length} Pods` : [...apps].join(' and ');
+    tags.push({
+      id: `stored/${key}`,
+      near: { x: right(box) + 70, y: box.y + box.height / 3 },
+      place: PLACES.node(pod.node!),
+      hue: 'etcd',
+      lines: [label(`kubectl says ${pod.kubectlSays}`), quiet(`about ${whom}`)],
+    });
+  }
 }

@@ -12,7 +12,7 @@ export interface Grid extends Size {
 export const POD_HEIGHT = { upright: 68, full: 42, brief: 29, name: 17 } as const;
 /** Under upright Pods, for gauges, claims and notes. */
 const FLOOR_HEIGHT = 28;
-const UPRIGHT_HEIGHT = { roomy: 100, most: 140 };
+const UPRIGHT_HEIGHT = { withThirdLine: 90, roomy: 100, most: 140 };
 const WIDTH = { slim: 56, wide: 82, widest: 112, beside: 104, leastNamed: 76 };
 const CELL_SIZES = [16, 11, 8, 6, 4];
 
@@ -22,7 +22,7 @@ export const isUpright = ({ height }: Size): boolean => height >= POD_HEIGHT.upr
 /** It depends on the seat alone, so a Pod's figure does not change with what the Pod says. */
 export function arrangeSeat(seat: Size): Arrangement {
   if (!isUpright(seat)) return textBeside(seat, Math.min(38, Math.floor(seat.width / 3.2)));
-  const lines = 2 + Number(seat.height >= UPRIGHT_HEIGHT.roomy) + Number(seat.width < WIDTH.wide);
+  const lines = 2 + Number(seat.height >= UPRIGHT_HEIGHT.withThirdLine) + Number(seat.width < WIDTH.wide);
   return textBelow(seat, lines, Math.floor(seat.width * 0.84));
 }
 

@@ -15,7 +15,7 @@ const MIN_SIZE: Size = { width: 470, height: 170 };
 const MARGIN = 8;
 const WIDE_FROM = 780;
 export const TRAY_TITLE = 19;
-export const WAITING_HEIGHT = 92;
+export const WAITING_HEIGHT = 88;
 
 export interface Layout extends Size, Omit<Plane, 'machines'> {
   readonly isWide: boolean;

@@ -53,7 +53,7 @@ function gridOf(seats: number, width: number, mostHeight: number): Grid {
 
 function placeMachine(node: DrawnNode, box: Box, width: number, grid: Grid): PlacedNode {
   const x = box.x + PADDING;
-  const agentWidth = width >= 200 ? Math.floor(width / 3) - 2 : AGENTS_HEIGHT - 2;
+  const agentWidth = width >= 196 ? Math.floor(width / 3) - 2 : AGENTS_HEIGHT - 2;
   const y = bottom(box) - AGENTS_HEIGHT - 4;
   const first = { x: x + width - 3 * agentWidth - 4, y, width: agentWidth, height: AGENTS_HEIGHT - 2 };
   const height = Math.max(0, heightOf(grid));

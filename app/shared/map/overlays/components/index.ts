@@ -72,7 +72,7 @@ function drawAgents({ node: { name }, agents, form }: PlacedNode, sheet: Sheet):
     const id = `${agent}/${name}`;
     const box = agents[agent];
     if (!isTaught(id, sheet)) continue;
-    const arrangement = form === 'plane' && box.width > box.height ? textBeside(box, 16, 'end') : arrangeAgent(box);
+    const arrangement = form === 'plane' && box.width > box.height ? textBeside(box, 14, 'end') : arrangeAgent(box);
     sheet.add(componentItem(id, box, arrangement, place, sheet));
     const { isOpen, captions } = stateOf(id, sheet);
     if (isOpen && form !== 'tile')

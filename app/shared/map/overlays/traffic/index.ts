@@ -3,7 +3,7 @@ import { objectKey } from '../../../diagram/object-key.ts';
 import type { Overlay } from '../overlay.ts';
 import { drawAffinityNotes } from './affinity-notes.ts';
 import { captionOf, captionOfRequest } from './caption.ts';
-import { drawPaths } from './paths.ts';
+import { clearTrunks, drawPaths } from './paths.ts';
 import { drawRouteNotes } from './route-notes.ts';
 import { drawRuleNotes } from './rule-notes.ts';
 import { drawStations } from './stations.ts';
@@ -26,7 +26,7 @@ export const traffic: Overlay = {
   draw(sheet) {
     const flow = flowOf(sheet.input);
     if (!flow) return;
-    sheet.hasTrunk = true;
+    clearTrunks(sheet);
     drawStations(flow, sheet);
     drawWalls(flow, sheet);
     drawRuleNotes(flow, sheet);

@@ -19,6 +19,14 @@ interface Sender {
   readonly isKeptIn: boolean;
 }
 
+/** Requests cross the workers' headers, so nothing is written there. */
+export function clearTrunks(sheet: Sheet): void {
+  for (const { node, stations } of sheet.layout.nodes.values()) {
+    const width = stations ? right(sheet.headerOf(node.name)) - stations.x + TRUNK_WIDTH : 0;
+    if (width > 0) sheet.takeFromHeader(node.name, width);
+  }
+}
+
 export function drawPaths(flow: Flow, sheet: Sheet): void {
   const stations = new Map(flow.map.stations.map((station) => [station.id, station]));
   const senders = [

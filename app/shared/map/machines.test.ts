@@ -1,0 +1,65 @@
+import { expect, it } from 'vitest';
+import type { ClusterSnapshot, PodView } from '../../contracts/ipc/map.ts';
+import { isInside } from '../diagram/testing.ts';
+import { legibilityProblems } from './legibility.ts';
+import { clusterOf, itemIn, replica, sceneOf, wordsOf } from './testing.ts';
+
+const web = replica('web', 1, 2);
+const WEB = `pod/default/${web.name}`;
+
+/** `web` runs on worker-2, whatever is stored. */
+function cutOff(stored: readonly PodView[]): ClusterSnapshot {
+  const machines = [{ name: 'worker-2', role: 'worker', hasPower: true, running: [web] }] as const;
+  return { ...clusterOf(2, stored), machines, cuts: [{ nodes: ['worker-2'] }] };
+}
+
+const cutLines = (cluster: ClusterSnapshot) =>
+  sceneOf(cluster).links.flatMap(({ cutAt, label }) => (cutAt ? label : []));
+
+it('says that a Pod still runs while kubectl says Terminating', () => {
+  const scene = sceneOf(cutOff([{ ...web, deleting: true, ready: false, status: 'Terminating' }]));
+  expect(wordsOf(itemIn(scene, WEB))).toContain('still runs');
+  expect(wordsOf(itemIn(scene, 'stored/worker-2 Terminating'))).toBe('kubectl says Terminating about web');
+  expect(itemIn(scene, WEB)!.label).toContain('still runs, kubectl says Terminating');
+  expect(wordsOf(itemIn(scene, 'node/worker-2'))).toBe('worker-2 cut off');
+});
+
+it('draws a Pod that was deleted by force beside its namesake, and offers only the stored one', () => {
+  const scene = sceneOf(cutOff([{ ...web, uid: 'new', node: 'worker-1' }]));
+  const pods = scene.items.filter(({ shape }) => shape === 'pod');
+  expect(pods.map(({ place, target }) => [place, target !== undefined])).toEqual([
+    ['Node worker-1', true],
+    ['Node worker-2', false],
+  ]);
+  expect(legibilityProblems(scene)).toEqual([]);
+});
+
+it('marks each line that is cut, and no other', () => {
+  expect(cutLines(cutOff([]))).toEqual(['Node worker-2 is cut off from Node control-plane']);
+  expect(cutLines({ ...cutOff([]), cuts: [{ nodes: ['worker-2'], from: ['worker-1'] }] })).toEqual([
+    'Node worker-1 is cut off from Node worker-2',
+  ]);
+  expect(cutLines({ ...cutOff([]), cuts: [{ nodes: ['control-plane'] }] })).toContain(
+    'kubectl is cut off from Node control-plane',
+  );
+});
+
+it('keeps a power failure off the cards until Kubernetes has noticed', () => {
+  const cluster = clusterOf(2, [web]);
+  const parts = [...cluster.parts, { id: 'node/worker-2', running: false, now: '' }];
+  const scene = sceneOf({ ...cluster, parts }, { overlays: ['components'] });
+  expect(itemIn(scene, WEB)!.label).toContain('Node is powered off, kubectl says Running');
+  expect(itemIn(scene, 'container-runtime/worker-2')!.state).toBe('stopped');
+  expect(itemIn(scene, 'Deployment/default/web')!.glyphs).toMatchObject([{ state: 'ready' }]);
+  expect(itemIn(scene, 'Node//worker-2')!.label).toBe('Stored Node worker-2, Ready');
+});
+
+it('puts the workers of a zone together, and marks a zone once all of it is lost', () => {
+  const cluster = clusterOf(3, []);
+  const nodes = cluster.nodes.map((node, index) => ({ ...node, zone: index % 2 ? 'b' : 'a' }));
+  const without = (...cut: string[]) => sceneOf({ ...cluster, nodes, cuts: [{ nodes: cut }] });
+  const scene = without('worker-1');
+  expect(isInside(itemIn(scene, 'frame/node/worker-3')!.box, itemIn(scene, 'frame/zone/worker-1')!.box)).toBe(true);
+  expect(itemIn(scene, 'zone/worker-1')!.label).toBe('Zone b: worker-1, worker-3');
+  expect(itemIn(without('worker-1', 'worker-3'), 'zone/worker-1')!.state).toBe('failed');
+});
