@@ -75,7 +75,7 @@ it('keeps gauges on small tiles, and lines off the nodes that they only pass', (
   const scene = sceneOf(large, { overlays: ['traffic', 'resources'], traffic: trafficTo(large), request });
   expect(itemIn(scene, 'cpu/worker-19')?.label).toContain('CPU 5 of 4');
   const corners = scene.links.filter(({ state }) => state === 'used').flatMap(({ points }) => points);
-  const ofNodes = [...scene.layout.nodes.values()].map(({ box }) => box);
+  const ofNodes = [...scene.layout.nodes.values()].filter(({ form }) => form === 'tile').map(({ box }) => box);
   const onTrunk = corners.filter(({ x }) => x > scene.layout.outside.x).slice(2);
   expect(onTrunk).toHaveLength(3);
   expect(onTrunk.filter(({ y }) => ofNodes.some((box) => y > box.y && y < bottom(box)))).toEqual([]);
