@@ -129,6 +129,16 @@ test.each([
   expect(screen.getByRole('heading').textContent).toBe(title);
 });
 
+test('straight after a chapter, the next one comes first and the round is a link', async () => {
+  const app = await new FakeHosts().startApp();
+  const { today, exams } = app;
+  today.overview = overviewOf({ isRoundTooSoon: true, daily: { done: 0, left: 4, minutes: 5 } });
+  const course = [{ ...chapters[0]!, stepsDone: 4 }, chapters[1]!];
+  renderInApp(Hero, { chapters: course, last: undefined, exams, today, onopen() {}, onpractice() {} }, app);
+  expect(screen.getByRole('heading').textContent).toBe('Unknown');
+  expect(screen.getByRole('button', { name: 'Start today’s round' }).className).toContain('link');
+});
+
 test('one choice of exam filters Home’s card and the map, and is kept', async () => {
   const hosts = new FakeHosts();
   const skills = ['cka', 'cks'].map((exam) => ({ id: exam, state: 'new', exams: [exam] }) as unknown as SkillView);

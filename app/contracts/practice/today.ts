@@ -36,6 +36,8 @@ export interface TodayOverview {
   readonly week: readonly { readonly isPracticed: boolean; readonly isToday: boolean }[];
   /** The round that would begin or go on now. `left` is 0 while there is nothing to recall. */
   readonly daily: { readonly done: number; readonly left: number; readonly minutes: number };
+  /** That round would only repeat what the learner did today. */
+  readonly isRoundTooSoon?: boolean;
   readonly hasFinishedRound: boolean;
   readonly placement: 'untried' | 'begun' | 'finished';
   /** When the last placement was finished, if that was today. */

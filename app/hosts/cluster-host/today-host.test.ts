@@ -124,6 +124,25 @@ test('a skill that was done unaided starts with its goal, and wrong attempts are
   expect((await repOf(host)).outcome?.mistakes.join()).toContain('port is not 80');
 });
 
+test('a remark that names the answer counts as help, and the skill returns sooner', async () => {
+  const host = newHost();
+  const chapters = { 'first-app': { steps: { deploy: { state: 'done' } } } };
+  writeFileSync(host.path('progress.json'), JSON.stringify({ version: 1, chapters }));
+  await host.ask('today:start', { mode: 'skill', skill: 'create-deployment' });
+  await host.ask('workspace:open', { id: 'today' });
+  const [name, image] = [...(await repOf(host)).statement.matchAll(/<code[^>]*>(.*?)</g)].map((match) => match[1]!);
+  const remarks = async (): Promise<string> => (await repOf(host)).remarks.join();
+  // What the first round of checks finds is no mistake, so that round has to be over.
+  await host.kubectl('create', 'configmap', 'unrelated');
+  await expect.poll(remarks, { timeout: 60_000 }).toContain('Not true yet');
+  await host.kubectl('run', name!, `--image=${image}`);
+  await expect.poll(remarks, { timeout: 60_000 }).toContain('a Deployment');
+  await host.kubectl('create', 'deployment', name!, `--image=${image}`);
+  await host.ask('time:set', { speed: 20 });
+  await expect.poll(async () => (await repOf(host)).outcome, { timeout: 60_000 }).toBeDefined();
+  expect((await repOf(host)).outcome).toMatchObject({ result: 'helped', skill: { dueInDays: 1 } });
+});
+
 test.each(['7a645c2', 'c92cd49'])(
   'the progress of %s seeds the skills once, from its folder or its export',
   async (release) => {

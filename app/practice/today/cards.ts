@@ -19,6 +19,8 @@ export interface Card {
   readonly support: Support;
   /** Its last test was passed with nothing but the goal. */
   readonly isRecalled: boolean;
+  /** It has only credit from skills that build on it. */
+  readonly isImplied?: true;
 }
 
 export type Cards = ReadonlyMap<string, Card>;
@@ -117,7 +119,7 @@ function credited(card: Card | undefined, day: number): Card {
   const memory = nextMemory(card, day, Rating.Hard);
   if (!card) {
     const untested = { repDay: undefined, missDay: undefined, misses: 0, isRecalled: false };
-    return { ...untested, memory, day, ownDay: day, support: 'blanks' };
+    return { ...untested, memory, day, ownDay: day, support: 'blanks', isImplied: true };
   }
   const stability = Math.max(card.memory.stability, memory.stability);
   return { ...card, day: Math.max(day, card.day), memory: { ...card.memory, stability } };

@@ -16,15 +16,23 @@ interface Situation {
 
 const returnsFirst = ({ misses }: Card): boolean => misses > 0 && misses <= MISSES_WITH_PRIORITY;
 
+/** Credit from a later skill does not show that the learner has ever seen a chapter. */
+export function metChapters(skills: readonly CourseSkill[], cards: Cards): Set<string> {
+  return new Set(skills.filter(({ id }) => cards.has(id) && !cards.get(id)?.isImplied).map(({ chapter }) => chapter));
+}
+
 /** Misses, then by the day on which they came due. A skill that waits only moves forward, so none starves. */
 function queueOf({ skills, cards, today }: Situation): CourseSkill[] {
   const rank = (card: Card): number => (returnsFirst(card) ? 0 : 1);
+  const met = metChapters(skills, cards);
   return skills
     .flatMap((skill, index) => {
       // Of skills that are equally due, every chapter's first comes before any chapter's second.
       const turn = countIn(skills.slice(0, index), skill.chapter);
       const card = cards.get(skill.id);
-      return card && card.repDay !== today ? [{ skill, card, turn, due: dueDay(card, today) }] : [];
+      return card && met.has(skill.chapter) && card.repDay !== today
+        ? [{ skill, card, turn, due: dueDay(card, today) }]
+        : [];
     })
     .sort((a, b) => rank(a.card) - rank(b.card) || a.due - b.due || a.card.ownDay - b.card.ownDay || a.turn - b.turn)
     .map(({ skill }) => skill);

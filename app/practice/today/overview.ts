@@ -1,5 +1,6 @@
 import type { SkillView, TodayOverview } from '../../contracts/practice/index.ts';
 import { cardsOf, dueDay, isProbeMiss, stateOf } from './cards.ts';
+import { metChapters } from './daily.ts';
 import { weekOf } from './days.ts';
 import type { Evidence } from './evidence.ts';
 import {
@@ -24,11 +25,12 @@ function unpracticed(own: readonly Evidence[], hasCard: boolean): Pick<SkillView
 
 export function skillViews({ skills, evidence, today }: Learner): SkillView[] {
   const cards = cardsOf(evidence, skills);
+  const met = metChapters(skills, cards);
   const bySkill = new Map(skills.map(({ id }) => [id, [] as Evidence[]]));
   for (const one of evidence) bySkill.get(one.skill)?.push(one);
   return skills.map(({ id, name, chapter, section, steps, needs, exams, rep, tasks }) => {
     const card = cards.get(id);
-    const dueInDays = card && Math.max(0, dueDay(card, today) - today);
+    const dueInDays = card && met.has(chapter) ? Math.max(0, dueDay(card, today) - today) : undefined;
     const own = bySkill.get(id)!;
     const isPracticed = own.some((one) => one.source !== 'assumed' && !isProbeMiss(one));
     const standing = isPracticed ? { state: stateOf(card, today) } : unpracticed(own, card !== undefined);
@@ -42,6 +44,7 @@ export function todayOverview(learner: Learner): TodayOverview {
   const practiced = evidence.filter(({ round, source }) => round ?? (source === 'task' || source === 'exam'));
   const daily = roundFor({ mode: 'daily' }, learner, '');
   const rest = restOf(daily, learner);
+  const cards = cardsOf(evidence, learner.skills);
   const seconds = rest.reduce((total, { sort }) => total + USUAL_SECONDS[sort], 0);
   const placements = roundsOf('placement', learner);
   const placed = placements.find(isFinished);
@@ -54,6 +57,7 @@ export function todayOverview(learner: Learner): TodayOverview {
       isToday: day === today,
     })),
     daily: { done: resultsOf(daily, evidence).length, left: rest.length, minutes: Math.ceil(seconds / 60) },
+    isRoundTooSoon: rest.every(({ id }) => cards.get(id)?.ownDay === today),
     hasFinishedRound: roundsOf('daily', learner).some(isFinished),
     placement: placements.length === 0 ? 'untried' : lastPlacement,
     placedTodayAt: lastProbe?.day === today ? lastProbe.at : undefined,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { CheckView } from '../../contracts/lab/index.ts';
-import { remarksOn } from './remarks.ts';
+import { namesTheAnswer, remarksOn } from './remarks.ts';
 
 const CHECKS = [
   { id: 'file', role: 'goal', name: 'The file is right' },
@@ -34,4 +34,13 @@ test('a wrong attempt is told what it changed, and nothing that would give the f
     'Not true yet: It runs. Found: &#60;b&#62;',
   ]);
   expect(remarksOn([{ ...start, hint: 'That is a Pod.', isHintNew: true }], [start])).toEqual(['That is a Pod.']);
+});
+
+test.each([
+  ['This step needs a Deployment.', 'Run <code>web</code>.', true],
+  ['This step needs a Deployment.', 'Run a Deployment <code>web</code>.', false],
+  ['There is no <code>web</code>. Check the name.', 'Run <code>web</code>.', false],
+])('whether %j names the answer to %j', (hint, task, isHelp) => {
+  const check: CheckView = { ...CHECKS[1], state: 'failing', hint, isHintNew: true };
+  expect(namesTheAnswer([check], 'kubectl create deployment web', task)).toBe(isHelp);
 });

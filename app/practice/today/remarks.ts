@@ -32,3 +32,22 @@ function quoted(text: string): string {
   const short = text.length > MAX_FOUND_LENGTH ? `${text.slice(0, MAX_FOUND_LENGTH)}…` : text;
   return short.replaceAll(/[&<>]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 }
+
+/** Shorter words are grammar, or a flag's letter. */
+const wordsOf = (html: string): string[] =>
+  html
+    .replaceAll(/<[^>]*>/g, ' ')
+    .toLowerCase()
+    .match(/[a-z]{3,}/g) ?? [];
+
+/**
+ * Whether a hint about the learner's mistake has a word of the solution that they were meant to recall.
+ * @param shown HTML: the task, and as much of the solution as the rep shows anyway
+ */
+export function namesTheAnswer(checks: readonly CheckView[], solution: string, shown: string): boolean {
+  const given = new Set(['kubectl', ...wordsOf(shown)]);
+  const withheld = new Set(wordsOf(solution).filter((word) => !given.has(word)));
+  return checks
+    .filter(({ role, state, isHintNew }) => role === 'goal' && state === 'failing' && isHintNew)
+    .some(({ hint = '' }) => wordsOf(hint).some((word) => withheld.has(word)));
+}

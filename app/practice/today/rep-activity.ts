@@ -110,7 +110,8 @@ export class RepActivity implements Activity {
       const checks = await run.gradeNow(answer, { isHurried: false });
       if (signal.aborted || answer !== attempt.answer) return;
       this.#firstResult ??= checks;
-      attempt.remark(remarksOn(checks.checks, this.#firstResult.checks, isSettled && changedAt === this.#changedAt));
+      const hasTried = isSettled && changedAt === this.#changedAt;
+      attempt.remark(remarksOn(checks.checks, this.#firstResult.checks, hasTried), checks.checks);
       attempt.judge(checks, run.results, reason);
     });
   }

@@ -8,12 +8,14 @@ import {
   type Support,
   type TaskResult,
 } from '../../contracts/practice/index.ts';
+import type { CheckView, SolutionPart } from '../../contracts/lab/index.ts';
 import { emptyStep } from '../../course/progress/progress.ts';
 import { solutionOf } from '../../course/run/solution.ts';
 import { questionView } from '../../course/run/views.ts';
 import type { Results } from '../../grading/grader.ts';
 import type { DrawnRep } from '../reps/draw-rep.ts';
 import type { Evidence } from './evidence.ts';
+import { namesTheAnswer } from './remarks.ts';
 
 interface RepAttemptOptions {
   readonly drawn: DrawnRep;
@@ -108,9 +110,13 @@ export class RepAttempt {
     this.#options.onChange();
   }
 
-  remark(remarks: readonly string[]): void {
+  /** @param checks what the remarks are about */
+  remark(remarks: readonly string[], checks: readonly CheckView[]): void {
     if (!this.isWatched || String(remarks) === String(this.#remarks)) return;
     this.#remarks = remarks;
+    const { help, statement } = this.drawn;
+    const textOf = (parts: readonly SolutionPart[]): string => parts.map(({ text }) => text).join(' ');
+    if (namesTheAnswer(checks, textOf(help.whole), `${statement.html} ${textOf(this.#supportParts)}`)) this.countHelp();
     this.#options.onChange();
   }
 
@@ -138,7 +144,7 @@ export class RepAttempt {
       files: Object.keys(task.files),
       question: asked && questionView(asked, answered, true, grade),
       support: this.#support,
-      supportParts: { command: help.whole, blanks: help.blanks, goal: [] }[this.#support],
+      supportParts: this.#supportParts,
       hint: help.whole.length === 0 && this.#support !== 'goal' ? this.drawn.hints[0] : undefined,
       canAskForHelp: this.#canAskForHelp,
       remarks: this.isWatched ? this.#remarks : [],
@@ -154,6 +160,11 @@ export class RepAttempt {
       replay: this.#replay,
       isSolvedLate: this.#isSolvedLate,
     };
+  }
+
+  get #supportParts(): readonly SolutionPart[] {
+    const { whole, blanks } = this.drawn.help;
+    return { command: whole, blanks, goal: [] }[this.#support];
   }
 
   get #canAskForHelp(): boolean {

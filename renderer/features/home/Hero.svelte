@@ -121,7 +121,8 @@
       note: isStarted(chapter) ? progressText(chapter) : `${chapter.minutes} min`,
     };
   });
-  const invitation = $derived((!exams.running && roundInvitation) || workInvitation);
+  const roundCanWait = $derived(overview?.isRoundTooSoon === true && overview.daily.done === 0);
+  const invitation = $derived((!exams.running && !roundCanWait && roundInvitation) || workInvitation);
 </script>
 
 <div class="hero" class:first={isFirstStart}>
@@ -138,6 +139,9 @@
       {:else}<span>{invitation.note}</span>{/if}
     </div>
     <div class="links">
+      {#if roundInvitation && roundCanWait && !exams.running}
+        <button type="button" class="link" onclick={roundInvitation.open}>{roundInvitation.action}</button>
+      {/if}
       {#if hasRounds}<button type="button" class="link" onclick={() => today.openMap()}>Your skills</button>{/if}
       {#if offersPlacement}
         <button type="button" class="link" onclick={() => today.start({ mode: 'placement' })}>

@@ -24,7 +24,7 @@ const BASIS_WORDS: Readonly<Record<NonNullable<SkillView['basis']>, string>> = {
   'missed-in-placement': 'Placement asked for it, and you did not know it yet.',
   'missed-in-exam': 'A mock exam asked for it, and you did not solve that task yet.',
   skipped: 'Placement did not ask for it, but assumes that you know its chapter. A round will test it.',
-  implied: 'You passed a skill that builds on it. A round will test it.',
+  implied: 'You passed a skill that builds on it. Rounds test it once you have begun or skipped its chapter.',
 };
 
 export const meaningOf = ({ state, basis }: SkillView): string =>
