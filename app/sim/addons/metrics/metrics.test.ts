@@ -1,7 +1,8 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { ApiClient } from '../../client/api-client.ts';
-import { pods } from '../../client/resource-types.ts';
+import { events, pods } from '../../client/resource-types.ts';
 import { SimCluster } from '../../assembly/sim-cluster.ts';
+import { Timeline } from '../../durability/timeline.ts';
 import { readScrape, Samples, type Scrape } from './samples.ts';
 
 type Json = Record<string, any>;
@@ -51,6 +52,20 @@ describe('samples', () => {
 describe('metrics-server', () => {
   let cluster: SimCluster;
   afterEach(() => cluster.close());
+
+  it('fails no probe when a saved cluster is opened', async () => {
+    const options = { workers: 1, seed: 3, speed: 1, paused: true, addons: ['metrics'] };
+    const saved = await SimCluster.create({ ...options, startAt: Date.UTC(2026, 0, 1) });
+    await saved.clock.advance(40_000);
+    await saved.close();
+    const base = saved.timeline.imageAt();
+    const timeline = new Timeline({ startAt: base.at, past: { base, entries: [] } });
+    cluster = await SimCluster.create({ ...options, startAt: base.at, timeline });
+    await cluster.clock.advance(45_000);
+    const { items } = await new ApiClient(cluster.adminTransport()).list(events, 'kube-system');
+    expect(JSON.stringify(items)).toContain('metrics-server');
+    expect(JSON.stringify(items)).not.toContain('statuscode: 500');
+  }, 60_000);
 
   it('shows what simulated processes use, and an autoscaler follows it from one to three', async () => {
     cluster = await SimCluster.create({

@@ -39,7 +39,9 @@ export function metricsServerProgram({ transport, kubelets, reaches, extend }: A
     const seconds = Number.parseInt(flag(process.argv, 'metric-resolution') ?? '', 10);
     const resolutionMs = seconds > 0 ? seconds * 1000 : DEFAULT_RESOLUTION_MS;
     const served = extend(metricsApi({ clock, samples, nodes: () => knownNodes.list(), pods: () => knownPods.list() }));
-    const server = listen(process, samples);
+    // Samples are not saved, but opening a saved cluster is no restart and must not fail the probe.
+    const excusedUntil = process.world.isResumed ? clock.now() + 2 * resolutionMs : 0;
+    const server = listen(process, () => samples.ready || clock.now() < excusedUntil);
     process.onSignal('SIGTERM', () => process.end(0));
     log(process, 'I', 'secure_serving.go:211] Serving securely on [::]:10250');
     await Promise.race([new Promise<void>((resolve) => knownNodes.whenSynced(() => resolve())), process.exited]);
@@ -94,7 +96,7 @@ async function scrapeAll(
 }
 
 /** /livez and /readyz, which the kubelet's probes ask. */
-function listen(process: Process, samples: Samples): { close(): void } {
+function listen(process: Process, isReady: () => boolean): { close(): void } {
   const port = Number(flag(process.argv, 'secure-port') ?? 443);
   const text = (status: number, body: string): HttpResponse => ({
     status,
@@ -108,7 +110,7 @@ function listen(process: Process, samples: Samples): { close(): void } {
         connection,
         ({ path }) => {
           if (path.startsWith('/readyz'))
-            return samples.ready
+            return isReady()
               ? text(200, 'ok')
               : text(500, '[-]metric-storage-ready failed: reason withheld\nreadyz check failed\n');
           return path.startsWith('/livez') || path.startsWith('/healthz')
