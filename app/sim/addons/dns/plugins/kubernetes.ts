@@ -6,6 +6,8 @@ import { CorefileError, type Directive } from '../corefile.ts';
 import { failure, zoneFor, type DnsPlugin, type DnsQuestion, type DnsReply, type PluginContext } from '../plugin.ts';
 import { ClusterRecords, type PodMode } from './cluster-records.ts';
 
+const STARTUP_TIMEOUT_MS = 5_000;
+
 interface Options {
   readonly zones: readonly string[];
   readonly ttl: number;
@@ -37,9 +39,13 @@ export function kubernetes(context: PluginContext): DnsPlugin {
   const all = [informers.services, informers.slices, informers.namespaces, ...(informers.pods ? [informers.pods] : [])];
   const records = new ClusterRecords(informers, options.pods, options.ttl);
   for (const informer of all) informer.start();
+  const startup = clock.schedule(STARTUP_TIMEOUT_MS, () => {
+    if (!all.every((informer) => informer.synced))
+      context.log('[WARNING] plugin/kubernetes: starting server with unsynced Kubernetes API');
+  });
   return {
     isReady: () => all.every((informer) => informer.synced),
-    dispose: () => all.forEach((informer) => informer.dispose()),
+    dispose: () => [startup, ...all].forEach((one) => one.dispose()),
     async resolve(question, next) {
       const zone = zoneFor(question.name, options.zones);
       if (zone === undefined) return next(question);
