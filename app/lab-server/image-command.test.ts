@@ -26,7 +26,7 @@ async function run(namespace: string, ...manifests: Manifest[]): Promise<void> {
   await lab.advance(15);
 }
 
-async function build(flags: string, files: Record<string, string>): Promise<string> {
+async function build(flags: string, files: Record<string, string | Buffer>): Promise<string> {
   const folder = mkdtempSync(path.join(lab.folder, 'context-'));
   for (const [name, text] of Object.entries(files)) {
     mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
@@ -74,6 +74,23 @@ CMD cat made; echo $A $(whoami) site/*; which curl`.replaceAll('\n', '\r\n');
   ])('refuses %j and stores nothing', async (Dockerfile, message) => {
     expect(await build('-t bad:v1', { Dockerfile })).toContain(message);
     expect(await lab.run('image list')).not.toContain('bad');
+  });
+
+  it('warns of scripts that Linux cannot run, and httpd refuses them', async () => {
+    const script = '#!/bin/sh\necho; echo ran\n';
+    const output = await build('-t cgi:v1', {
+      Dockerfile: '\uFEFFFROM busybox\nCOPY . /www/\nRUN chmod 755 /www/cgi-bin/*\nCMD httpd -f -h /www',
+      'cgi-bin/marked': `\uFEFF${script}`,
+      'cgi-bin/plain': script,
+      'start.sh': Buffer.from('\uFEFFhttpd', 'utf16le'),
+    });
+    expect(output.match(/^Warning: [^,]*/gm)).toEqual([
+      'Warning: "cgi-bin/marked" begins with a byte order mark (BOM)',
+      'Warning: "start.sh" is saved as UTF-16',
+    ]);
+    await run('cgi', deployment({ image: 'cgi:v1' }), service());
+    expect(await get('http://web.cgi/cgi-bin/plain')).toBe('ran\n');
+    expect(await get('http://web.cgi/cgi-bin/marked')).toContain('404');
   });
 
   it('makes a stand-in of what it cannot compile', async () => {

@@ -5,6 +5,7 @@ import type { OwnImagesCapability, OwnImageView, ReadBuildContext } from '../clu
 import { readBuildContext } from './build-context.ts';
 import type { LabCommand } from './command.ts';
 import { parseFlags } from './flags.ts';
+import { encodingWarnings } from './script-encodings.ts';
 
 const USAGE = 'usage: lab image build -t NAME FOLDER, list, tag SOURCE TARGET, remove NAME or add NAME';
 const BUILD_USAGE = 'usage: lab image build -t NAME[:TAG] [-f FILE] [--build-arg KEY=VALUE] [--target STAGE] FOLDER';
@@ -99,6 +100,7 @@ async function build(
   const { cwd = '', file, target } = values;
   const context = await (readOnNode ?? localReader(cwd))(positionals[0]!, file);
   const buildArgs = Object.fromEntries((values['build-arg'] ?? []).map(keyAndValue));
+  const warnings = (await encodingWarnings(context.files)).map((line) => `${line}\n`).join('');
   let log = '';
   try {
     await images.build(
@@ -109,11 +111,14 @@ async function build(
     const { message, remedy: known } = toErrorData(error);
     const hasMetLimit = `${log}${message}`.includes('is not simulated');
     const remedy = known ?? (hasMetLimit ? `To run a stand-in without a build: lab image add ${tag}` : undefined);
-    throw new OrreryError('build-failed', `the build failed\n${log}ERROR: ${message}`, { remedy, cause: error });
+    throw new OrreryError('build-failed', `the build failed\n${log}${warnings}ERROR: ${message}`, {
+      remedy,
+      cause: error,
+    });
   }
   for (const other of otherTags) await images.tag(tag, other);
   const isOnlyLatest = tags.every((name) => !/:(?!latest$)[^/]+$/.test(name));
-  return `${log}Built ${tags.join(', ')} and loaded it on every node.${isOnlyLatest ? `\n${LATEST_NOTE}` : ''}`;
+  return `${log}${warnings}Built ${tags.join(', ')} and loaded it on every node.${isOnlyLatest ? `\n${LATEST_NOTE}` : ''}`;
 }
 
 function localReader(cwd: string): ReadBuildContext {

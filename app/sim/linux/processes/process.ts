@@ -124,6 +124,8 @@ export interface SpawnOptions {
   readonly background?: boolean;
   /** Started by the container runtime, which, unlike a shell, runs no script that lacks a `#!` line. */
   readonly byRuntime?: boolean;
+  /** Started with execv(3), which runs no such script either. */
+  readonly byExecv?: boolean;
 }
 
 /** A program cannot be run. */

@@ -8,6 +8,7 @@ interface Place {
   readonly env: Readonly<Record<string, string>>;
   readonly cwd: string;
   readonly byRuntime?: boolean;
+  readonly byExecv?: boolean;
 }
 
 const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
@@ -51,7 +52,7 @@ const realBinary: Program = (process) => {
 function findInFiles(
   world: ContainerWorld,
   argv: readonly string[],
-  { env, cwd, byRuntime }: Place,
+  { env, cwd, byRuntime, byExecv }: Place,
   depth = 0,
 ): { program: Program; argv: readonly string[] } {
   const [command = '', ...args] = argv;
@@ -77,7 +78,7 @@ function findInFiles(
       { env, cwd },
       depth + 1,
     );
-  if (depth > 0 || byRuntime || text.includes('\0')) throw new CommandNotFound(command, 'format');
+  if (depth > 0 || byRuntime || byExecv || text.includes('\0')) throw new CommandNotFound(command, 'format');
   return findInFiles(world, ['/bin/sh', command.includes('/') ? command : path, ...args], { env, cwd }, depth + 1);
 }
 

@@ -50,6 +50,7 @@ export async function runScript(
     stdout,
     stderr: server.stderr,
     parent: server,
+    byExecv: true,
     capture: connection.capture,
   });
   void child.exited.then(() => stdout.end());

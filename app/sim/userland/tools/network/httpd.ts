@@ -66,7 +66,8 @@ export const httpd = tool(
             if (script) return await runScript(process, script, request, connection);
           } catch (error) {
             if (!(error instanceof CommandNotFound)) throw error;
-            const reason = error.isDenied ? 'Permission denied' : 'No such file or directory';
+            const unrunnable = error.reason === 'format' ? 'Exec format error' : 'No such file or directory';
+            const reason = error.isDenied ? 'Permission denied' : unrunnable;
             if (talks > 0) tell(`can't execute '${error.command.split('/').pop()}': ${reason}`);
           }
           const response = answer(process, home, request);
