@@ -14,6 +14,8 @@ interface ChapterActivityOptions {
   /** Makes a shell that replays solutions. */
   readonly solutionShell: () => RunLine;
   readonly push: Push;
+  /** Further requests that only this chapter answers. */
+  readonly handlers?: Handlers | undefined;
 }
 
 /** A chapter in the open workspace. */
@@ -25,12 +27,13 @@ export class ChapterActivity implements Activity {
   readonly #solutionShell: () => RunLine;
   readonly #subscription: Disposable;
 
-  constructor({ loaded, run, solutionShell, push }: ChapterActivityOptions) {
+  constructor({ loaded, run, solutionShell, push, handlers }: ChapterActivityOptions) {
     this.loaded = loaded;
     this.#run = run;
     this.#solutionShell = solutionShell;
     this.rules = chapterRules(run);
     this.handlers = {
+      ...handlers,
       ...chapterHandlers((id) => this.runOf(id), solutionShell),
       'workspace:reset-preview': ({ step }) => run.resetPreview(step),
     };

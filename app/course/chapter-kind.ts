@@ -10,11 +10,13 @@ import type {
   WorkspaceDefinition,
   WorkspaceKind,
 } from '../workspaces/workspace-kind.ts';
+import { carryOn } from './carry-on.ts';
 import { ChapterActivity } from './chapter-activity.ts';
 import type { Course } from './course.ts';
 import type { LoadedChapter } from './loader/loader.ts';
 import { shapeFor } from './place.ts';
 import { emptyChapter, progressKey, type ChapterProgress, type Progress } from './progress/progress.ts';
+import { keptFolders } from './project-files.ts';
 import { ChapterRun } from './run/chapter-run.ts';
 import type { RunLine } from './run/solution.ts';
 import type { ShellTools } from './solution-shell/script-shell.ts';
@@ -56,6 +58,7 @@ export class ChapterKind implements WorkspaceKind {
       title: loaded.chapter.title,
       filesFolder: store.folders(id).files,
       shippedFiles: path.join(loaded.folder, 'files'),
+      keptFolders: keptFolders(id, course.chapters),
       shape: shapeFor(loaded.chapter),
       progress(provider) {
         const slot = progress.slot(progressKey(id, provider));
@@ -69,25 +72,17 @@ export class ChapterKind implements WorkspaceKind {
     };
   }
 
-  /** The learner's folder in a chapter whose last step they have done, on any cluster. */
-  #finishedFiles(id: string | undefined): string | undefined {
-    const { course, progress, store } = this.#options;
-    if (id === undefined || !course.has(id)) return undefined;
-    const { backends, steps } = course.find(id).chapter;
-    const isDoneOn = (provider: string): boolean =>
-      progress.slot(progressKey(id, provider)).get().steps[steps.at(-1)!.id]?.state === 'done';
-    return backends.some(isDoneOn) ? store.folders(id).files : undefined;
-  }
-
   #begin(loaded: LoadedChapter, { cluster, id: clusterId }: ShownCluster, freshFiles: boolean): ChapterActivity {
-    const { progress, store, shellTools, clock, push } = this.#options;
-    const { id } = loaded.chapter;
+    const { course, progress, store, shellTools, clock, push } = this.#options;
+    const { id, continues } = loaded.chapter;
+    const earlier = course.chapters.find(({ chapter }) => chapter.id === continues);
+    const handlers = earlier && carryOn({ loaded, earlier, isReset: freshFiles, progress, store, push });
     const run = new ChapterRun({
       loaded,
       cluster,
       clock,
       freshFiles,
-      earlierFiles: this.#finishedFiles(loaded.chapter.continues),
+      keptFolders: keptFolders(id, course.chapters),
       waitsForReader: true,
       files: store.folders(id).files,
       progress: progress.slot(progressKey(id, cluster.provider)),
@@ -97,6 +92,6 @@ export class ChapterKind implements WorkspaceKind {
     const { kubeconfig, socket } = accessTo(store.dataFolder, process.platform, clusterId);
     const solutionShell = (): RunLine =>
       solutionRunner({ folders: shellTools, kubeconfig, socket, cwd: store.folders(id).files });
-    return new ChapterActivity({ loaded, run, solutionShell, push });
+    return new ChapterActivity({ loaded, run, solutionShell, push, handlers });
   }
 }

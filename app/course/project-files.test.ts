@@ -6,44 +6,17 @@ import { listFiles } from '../workspaces/files.ts';
 import { loadChapters } from './loader/loader.ts';
 import { layOutProject, projectFolders } from './project-files.ts';
 import { playLine } from './run/solution.ts';
-import { layOutFiles, layOutTexts } from './workspace.ts';
+import { layOutFiles } from './workspace.ts';
 
 let root: string;
 const at = (name: string): string => path.join(root, name);
 const read = (folder: string): Record<string, string> =>
   Object.fromEntries(listFiles(folder).map((name) => [name, readFileSync(path.join(folder, name), 'utf8')]));
 
-function open(earlier?: string): Record<string, string> {
-  layOutProject({ folder: at('chapter'), chapter: { continues: 'first' } }, at('now'), earlier && at(earlier));
-  return read(at('now/deploy'));
-}
-
 beforeEach(() => {
   root = mkdtempSync(path.join(tmpdir(), 'orrery-project-'));
-  const texts = {
-    'chapter/files/example/deploy/app.yaml': 'example',
-    'before/deploy/mine.yaml': 'own',
-    'now/note': '',
-  };
-  layOutTexts(texts, root, true);
 });
 afterEach(() => rmSync(root, { recursive: true }));
-
-it("begins with the example, and exchanges it for the learner's files while it is untouched", () => {
-  expect(open()).toEqual({ 'app.yaml': 'example' });
-  expect(open('before')).toEqual({ 'mine.yaml': 'own' });
-  expect(open()).toEqual({ 'mine.yaml': 'own' });
-});
-
-it.each(['app.yaml', 'more.yaml'])('keeps a folder in which the learner wrote %s', (name) => {
-  open();
-  layOutTexts({ [name]: 'changed' }, at('now/deploy'), true);
-  expect(open('before')).toEqual({ 'app.yaml': 'example', [name]: 'changed' });
-});
-
-it('takes the example when the earlier folder is gone', () => {
-  expect(open('nowhere')).toEqual({ 'app.yaml': 'example' });
-});
 
 const chapters = loadChapters(path.join(import.meta.dirname, '../../labs'));
 

@@ -7,13 +7,14 @@ import { folderWithin } from '../base/files/within.ts';
  * Lays a chapter's files out in the folder where the learner works. What the learner changed stays, unless `fresh`. Each file
  * is written whole: after a disk was full, none stands there half and is then taken for the learner's own.
  * A link in the place of a folder is refused: nothing is written outside. Shipped links are not followed.
+ * @param kept folders at the top in which the learner's changes stay even so
  */
-export function layOutFiles(shipped: string, workspace: string, fresh: boolean): void {
+export function layOutFiles(shipped: string, workspace: string, fresh: boolean, kept: readonly string[] = []): void {
   folderWithin(path.dirname(workspace), path.basename(workspace));
   if (!lstatSync(shipped, { throwIfNoEntry: false })?.isDirectory()) return;
   for (const entry of readdirSync(shipped, { withFileTypes: true })) {
     const [from, to] = [path.join(shipped, entry.name), path.join(workspace, entry.name)];
-    if (entry.isDirectory()) layOutFiles(from, to, fresh);
+    if (entry.isDirectory()) layOutFiles(from, to, fresh && !kept.includes(entry.name));
     else if (entry.isFile() && (fresh || !existsSync(to))) writeWhole(to, readFileSync(from), { mode: 0o644 });
   }
 }

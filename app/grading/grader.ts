@@ -2,7 +2,7 @@ import type { Check, CheckSpecs } from '../contracts/lab/index.ts';
 import { adviseOn } from './advice/advise.ts';
 import { remarkOnAnswer } from './advice/wrong-answer.ts';
 import { rightAnswers } from './checks/answer.ts';
-import { evaluateOver } from './checks/expression.ts';
+import { evaluateOver, fillExpressions } from './checks/expression.ts';
 import { runCheck, type CheckContext, type CheckResult } from './checks/index.ts';
 import { listObjects } from './checks/objects.ts';
 import type { Goal, Scene } from './scene.ts';
@@ -170,7 +170,9 @@ async function nearMiss(check: Check, context: CheckContext): Promise<string | u
   if (check.answer?.kind === 'text' && typeof context.given === 'string')
     return answerRemark(check.answer, context.given, context);
   for (const { cel, say } of check.hints_when) {
-    if ((await evaluateOver(cel, context).catch(() => false)) === true) return say;
+    if ((await evaluateOver(cel, context).catch(() => false)) !== true) continue;
+    // Double braces that hold no CEL are text, such as a Helm template.
+    return fillExpressions(say, context).catch(() => say);
   }
   return undefined;
 }

@@ -8,6 +8,7 @@ import type { Pod, Stored } from '../contracts/k8s/index.ts';
 import { loadChapter } from '../course/loader/loader.ts';
 import { layOutProject } from '../course/project-files.ts';
 import { playLine } from '../course/run/solution.ts';
+import { runCheck } from '../grading/checks/index.ts';
 import { runImageCommand } from '../lab-server/image-command.ts';
 import { manifest, TestLab, type Manifest } from '../lab-server/testing.ts';
 
@@ -16,18 +17,18 @@ const PODS = { group: '', version: 'v1', resource: 'pods', namespace: 'default' 
 let lab: TestLab;
 let manifests: Manifest[];
 
-/** @param without a kind or a field to leave out */
-async function deploy(without?: string): Promise<void> {
+/** @param without a kind or a field to leave out, or the field to replace */
+async function deploy(without?: string, replacement?: object): Promise<void> {
   const { client } = lab.cluster;
-  const text = JSON.stringify(manifests, (key, value: unknown) => (key === without ? undefined : value));
+  const text = JSON.stringify(manifests, (key, value: unknown) => (key === without ? replacement : value));
   await lab.apply('default', ...(JSON.parse(text) as Manifest[]));
   await lab.advance(45);
   for (const { kind, metadata } of manifests.filter((one) => one.kind === without))
     await client.delete({ ...(await client.resolveKind(undefined, kind)), namespace: 'default' }, metadata.name);
 }
 
-/** The scheduler spreads new Pods by itself. A constraint shows its worth after a node has been away. */
-async function maintainNode(): Promise<void> {
+/** @returns the nodes of the shop's Pods while `worker-2` was away */
+async function maintainNode(): Promise<(string | undefined)[]> {
   const { client } = lab.cluster;
   const cordon = (unschedulable: boolean): Promise<void> =>
     lab.apply('default', manifest('Node', 'worker-2', { spec: { unschedulable } }));
@@ -36,8 +37,10 @@ async function maintainNode(): Promise<void> {
   const { items } = await client.list<Stored<Pod>>(PODS, { fieldSelector: 'spec.nodeName=worker-2' });
   for (const { metadata } of items) await client.delete(PODS, metadata.name);
   await lab.advance(10);
+  const shop = await client.list<Stored<Pod>>(PODS, { labelSelector: 'app=shop' });
   await cordon(false);
   await lab.advance(30);
+  return shop.items.map(({ spec }) => spec?.nodeName);
 }
 
 async function rehearse(scenario: string, target = 'service/shop'): Promise<string> {
@@ -60,7 +63,7 @@ beforeAll(async () => {
   await runImageCommand(['build', '-t', 'shop:v1', path.join(files, 'shop')], lab.cluster);
   lab.cluster.capability('time').pause();
   await deploy();
-  await maintainNode();
+  await lab.advance(30);
 }, TIMEOUT_MS);
 // The tests share a running cluster.
 beforeEach(() => void setDisposableTracker(undefined));
@@ -75,16 +78,38 @@ describe('the finished shop', { timeout: TIMEOUT_MS }, () => {
     expect(await rehearse('drain', 'http://shop.default/cgi-bin/orders')).toMatch(/^failed.*\bdb\b/);
   });
 
+  it("answers the internet under its route's host", async () => {
+    expect(await lab.run('http shop.example/cgi-bin/orders internet')).toContain('No orders yet');
+    expect(await lab.run('http other.example internet')).toContain('not known');
+  });
+
+  it('keeps both Pods while a worker is away, and is not spread afterwards', async () => {
+    expect(await maintainNode()).toEqual(['worker-1', 'worker-1']);
+    expect(await rehearse('node-loss')).toMatch(/^failed/);
+  });
+
+  it.each([
+    [{ exec: { command: ['wget', '-qO-', 'http://127.0.0.1:8080/healthz'] } }, true, ''],
+    [{ exec: { command: ['pidof', 'httpd'] } }, false, 'was not restarted'],
+    [{ tcpSocket: { port: 8080 } }, false, 'was not restarted'],
+    [{ exec: { command: ['false'] }, periodSeconds: 40 }, false, 'although nothing in it hung'],
+  ])('is frozen to judge the liveness probe %j', async (probe, passed, observed) => {
+    await deploy('livenessProbe', probe);
+    const { signal } = new AbortController();
+    const context = { cluster: lab.cluster, signal, traceFrom: 0, given: undefined, now: 0, memory: new Map() };
+    const result = await runCheck({ hang: { namespace: 'default', deployment: 'shop', process: 'httpd' } }, context);
+    expect(result).toMatchObject({ passed, observed: expect.stringContaining(observed) as string });
+  });
+
   it.each([
     ['readinessProbe', 'bad-release'],
     ['readinessProbe', 'rollout'],
     ['lifecycle', 'rollout'],
     ['PodDisruptionBudget', 'upgrade'],
-    ['topologySpreadConstraints', 'node-loss'],
     ['HorizontalPodAutoscaler', 'load'],
   ])('without its %s fails %s', async (protection, scenario) => {
     await deploy(protection);
-    await maintainNode();
+    await lab.advance(30);
     expect(await rehearse(scenario)).toMatch(/^failed/);
   });
 });

@@ -1,8 +1,11 @@
+import { isIPv4 } from 'node:net';
 import type { LabCommand, LabContext } from './command.ts';
 import { parseFlags } from './flags.ts';
 import { formatCauses } from './why-command.ts';
 import type { RequestPath } from '../contracts/explain/request-path.ts';
 import { followRequest } from '../explain/request/follow.ts';
+import { addressOfHost, httpRules } from '../explain/request/http-rules.ts';
+import { INTERNET } from '../explain/request/source.ts';
 
 const USAGE = 'usage: lab http URL [FROM] [--trace [--json]]';
 const OPTIONS = { trace: { type: 'boolean' }, json: { type: 'boolean' } } as const;
@@ -25,11 +28,29 @@ async function sendRequest(args: readonly string[], { cluster, explanations, gat
   }
   const inside = cluster.capability('inside');
   if (!inside) throw new Error('requests cannot be sent into this cluster');
-  const answer = await inside.get(/^https?:/.test(url) ? url : `http://${url}`, {
+  const typed = /^https?:/.test(url) ? url : `http://${url}`;
+  const routed = from === INTERNET ? await throughRoute(typed, explanations) : undefined;
+  const answer = await inside.get(routed?.url ?? typed, {
+    ...(routed && { headers: { Host: routed.host } }),
     ...(from?.includes('/') ? { pod: from } : { node: from }),
     isLabHttp: true,
   });
   return `HTTP ${answer.code}\n${answer.body.trimEnd()}`;
+}
+
+/** As for visitors, the host of an Ingress or HTTPRoute has the public DNS record that its owner would add. */
+async function throughRoute(
+  typed: string,
+  { why }: LabContext['explanations'],
+): Promise<{ url: string; host: string } | undefined> {
+  if (!URL.canParse(typed)) return undefined;
+  const url = new URL(typed);
+  const { host, hostname } = url;
+  if (isIPv4(hostname)) return undefined;
+  const address = addressOfHost(hostname, httpRules((await why.investigation()).objects));
+  if (!address) return undefined;
+  url.hostname = address;
+  return { url: url.href, host };
 }
 
 function formatPath({ url, from, hops, causes, lacksRootCause, note, response }: RequestPath): string {

@@ -53,6 +53,8 @@ export interface WorkspaceDefinition {
   readonly filesFolder: string;
   /** The folder whose files a reset writes over the learner's copies. */
   readonly shippedFiles?: string;
+  /** The learner's folders that a reset leaves as they are. */
+  readonly keptFolders?: readonly string[] | undefined;
   readonly shape: SimulatedShape;
   /** Its nodes share their shell history only with workspaces of the same scope. */
   readonly historyScope?: string;

@@ -51,6 +51,7 @@ export class Workspaces {
     return {
       ...session.view(),
       renewals: this.#renewals,
+      keptFolders: session.definition.keptFolders,
       examConditions,
       ...(examConditions && { isSimulatorOnly: true }),
     };

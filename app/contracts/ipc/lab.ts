@@ -13,6 +13,8 @@ export interface OriginalFile {
 export interface LabRequests {
   /** `replay`: run the solutions of the ticked steps. Otherwise the cluster is taken as it is. */
   'lab:catch-up': [{ readonly chapter: string; readonly replay: boolean }, ChapterView];
+  /** Takes or declines the changes that the learner made in the chapter that this one continues. */
+  'lab:earlier-files': [{ readonly chapter: string; readonly take: boolean }, void];
   'lab:position': [{ readonly chapter: string; readonly position: number }, void];
   /** The reader has arrived at a step whose set-up waits for that. */
   'lab:reach': [{ readonly chapter: string; readonly step: string }, ChapterView];
@@ -31,6 +33,7 @@ const chapter = z.string().regex(/^[a-z0-9][a-z0-9-]{0,62}$/);
 
 export const labValidators: Readonly<Record<keyof LabRequests, z.ZodType>> = {
   'lab:catch-up': z.strictObject({ chapter, replay: z.boolean() }),
+  'lab:earlier-files': z.strictObject({ chapter, take: z.boolean() }),
   'lab:position': z.strictObject({ chapter, position: z.number().min(0) }),
   'lab:reach': z.strictObject({ chapter, step: z.string().max(100) }),
   'lab:glossary': z.undefined(),

@@ -57,6 +57,7 @@ export const REQUEST_CLASSES: { readonly [C in RequestChannel]: ClassOf<C> } = {
   'journey:step': 'power',
   'journey:view': 'insight',
   'lab:answer': 'tool',
+  'lab:earlier-files': 'tool',
   'lab:catch-up': 'tool',
   'lab:chapters': 'tool',
   'lab:check': 'tool',

@@ -51,6 +51,8 @@ export interface OpenWorkspace extends WorkspaceSummary {
   readonly filesFolder: string;
   /** Changes when it gets another cluster without closing, as between two reps. */
   readonly renewals?: number;
+  /** The learner's folders that a reset leaves as they are. */
+  readonly keptFolders?: readonly string[] | undefined;
   readonly canUndoReset: boolean;
   readonly containersHeld: boolean;
   readonly isSimulatorOnly?: boolean | undefined;

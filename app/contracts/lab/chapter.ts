@@ -107,6 +107,8 @@ export const checkSpecs = {
     /** Nothing is played: the learner's own latest result for the target's path counts, whatever its host. */
     byLearner: z.boolean().optional(),
   }),
+  /** On a copy of the cluster, a container is restarted when this process in it hangs, and only then. */
+  hang: z.strictObject({ namespace: z.string(), deployment: z.string(), process: z.string() }),
   /** Somebody may do something, or may not, whatever rules say so. */
   access: z.strictObject({
     user: z.string(),

@@ -39,8 +39,8 @@ export interface ChapterRunOptions {
   readonly cluster: Cluster;
   /** The folder in which the learner works. */
   readonly files: string;
-  /** Their folder in the chapter that this one continues, if they have finished it. */
-  readonly earlierFiles?: string | undefined;
+  /** Folders in it that `freshFiles` leaves alone. */
+  readonly keptFolders?: readonly string[];
   /** Overwrites the learner's changes to the chapter's files. */
   readonly freshFiles?: boolean;
   readonly progress: ProgressSlot;
@@ -98,10 +98,9 @@ export class ChapterRun implements Disposable {
     const { cluster, progress, random, clock } = options;
     const loaded = chapterOn(cluster.provider, options.loaded);
     this.#options = { ...options, loaded };
-    layOutFiles(path.join(loaded.folder, 'files'), options.files, options.freshFiles ?? false);
+    layOutFiles(path.join(loaded.folder, 'files'), options.files, options.freshFiles ?? false, options.keptFolders);
     const known = withAddedSteps(loaded.chapter, progress.get());
-    const hasBegun = Object.values(known.steps).some(({ state }) => state === 'done');
-    layOutProject(loaded, options.files, hasBegun ? undefined : options.earlierFiles);
+    layOutProject(loaded, options.files);
     const vars = { ...namesOfNodes(cluster) };
     for (const [name, { pick }] of Object.entries(loaded.chapter.vars)) {
       // Progress can be imported, and values end up in commands: only the chapter's own are taken.

@@ -130,7 +130,7 @@ function failure(
   const reason =
     isUnderway && check.over && !check.requires
       ? `Nothing is wrong so far. It has to stay that way for ${milliseconds(check.over.duration) / 1_000} seconds.`
-      : (check.failure_message ?? (check.rehearsal && observed));
+      : (check.failure_message ?? ((check.rehearsal ?? check.hang) && observed));
   // The author's words assume a cluster that answers.
   const afterOutage = (text: string | undefined): string => [outage && OUTAGES[outage], text].filter(Boolean).join(' ');
   const message = afterOutage(reason);

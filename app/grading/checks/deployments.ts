@@ -1,10 +1,10 @@
 import { contains } from './contains.ts';
 
 interface Deployment {
-  readonly metadata?: { generation?: bigint };
-  readonly spec?: { replicas?: bigint };
+  readonly metadata?: { generation?: bigint | number };
+  readonly spec?: { replicas?: bigint | number };
   readonly status?: Partial<
-    Record<'observedGeneration' | 'replicas' | 'updatedReplicas' | 'availableReplicas', bigint>
+    Record<'observedGeneration' | 'replicas' | 'updatedReplicas' | 'availableReplicas', bigint | number>
   >;
 }
 

@@ -10,6 +10,7 @@ import { helmRelease } from './helm-release.ts';
 import { mapFields } from './map-fields.ts';
 import { listCustomResources, listObjects } from './objects.ts';
 import { compilePattern } from './pattern.ts';
+import { reveals } from './reveals.ts';
 
 /** Plural names that an expression may use, and their kinds. Kinds that the cluster does not serve fail by name. */
 const PLURALS: Readonly<Record<string, string>> = {
@@ -53,6 +54,7 @@ const PLURALS: Readonly<Record<string, string>> = {
   controllerrevisions: 'ControllerRevision',
   validatingadmissionpolicies: 'ValidatingAdmissionPolicy',
   validatingadmissionpolicybindings: 'ValidatingAdmissionPolicyBinding',
+  validatingwebhookconfigurations: 'ValidatingWebhookConfiguration',
 };
 
 export const kindOfPlural = (name: string): string | undefined =>
@@ -70,6 +72,7 @@ const environment = new Environment({ unlistedVariablesAreDyn: true, enableOptio
   .registerFunction('quantity(dyn): double', (value: unknown) => amountOf(String(value)))
   .registerFunction('helmRelease(dyn): dyn', (secret: object) => withIntegers(helmRelease(secret)))
   .registerFunction('keyPair(dyn): bool', (secret: object) => servableCertificate(secret) !== undefined)
+  .registerFunction('reveals(dyn, string): bool', reveals)
   .registerFunction('ready(dyn): bool', isReady)
   .registerFunction('unsafe(dyn): bool', (object: Fields) => unsafeSettings(object).length > 0)
   .registerFunction('rolledOut(dyn): bool', isRolledOut)
@@ -93,6 +96,15 @@ export async function evaluateOver(
   own: Readonly<Record<string, unknown>> = {},
 ): Promise<unknown> {
   return parseExpression(expression)(await variablesOf(expression, context, own));
+}
+
+/** Replaces each `{{CEL}}` in a text with its value. @throws when one has none */
+export async function fillExpressions(text: string, context: Parameters<typeof evaluateOver>[1]): Promise<string> {
+  const parts = text.split(/\{\{(.+?)\}\}/);
+  const values = await Promise.all(
+    parts.map((part, index) => (index % 2 === 0 ? part : evaluateOver(part, context).then(String))),
+  );
+  return values.join('');
 }
 
 /** The objects that an expression names, beside the given variables. */

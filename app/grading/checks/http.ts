@@ -1,12 +1,12 @@
-import type { CheckContext, CheckType } from './check.ts';
-import { evaluateOver } from './expression.ts';
+import type { CheckType } from './check.ts';
+import { fillExpressions } from './expression.ts';
 
 /** A request from inside the cluster, and what must come back. */
 export const http: CheckType<'http'> = {
   kind: 'http',
   async run({ url: written, host, node, pod, code, body, changes, fails, error: expectedError = '' }, context) {
     const { cluster } = context;
-    const url = await filledIn(written, context).catch(() => undefined);
+    const url = await fillExpressions(written, context).catch(() => undefined);
     if (url === undefined)
       return { passed: false, expected: 'an HTTP response', observed: 'there is no such address yet' };
     const target = host ? `${url} (host ${host})` : url;
@@ -41,12 +41,3 @@ export const http: CheckType<'http'> = {
     }
   },
 };
-
-/** `http://{{services[0].spec.clusterIP}}`: what stands in double braces is an expression over listed objects. @throws when it has no value */
-async function filledIn(url: string, context: CheckContext): Promise<string> {
-  const parts = url.split(/\{\{(.+?)\}\}/);
-  const values = await Promise.all(
-    parts.map((part, index) => (index % 2 === 0 ? part : evaluateOver(part, context).then(String))),
-  );
-  return values.join('');
-}

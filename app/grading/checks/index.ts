@@ -11,6 +11,7 @@ import { component } from './component.ts';
 import { judgeCondition } from './condition.ts';
 import { count } from './count.ts';
 import { file } from './file.ts';
+import { hang } from './hang.ts';
 import { http } from './http.ts';
 import { inPod } from './in-pod.ts';
 import { intact } from './intact.ts';
@@ -41,6 +42,7 @@ export const checkTypes: { readonly [K in CheckKind]: CheckType<K> } = {
   component,
   count,
   file,
+  hang,
   http,
   inPod,
   intact,

@@ -6,7 +6,7 @@ export type ResetPurpose = Pick<Confirmation, 'title' | 'message' | 'action'>;
 
 /** @param preview of a real cluster */
 export function resetConfirmation(
-  { kind, clusterId }: OpenWorkspace,
+  { kind, clusterId, keptFolders = [] }: OpenWorkspace,
   isStep: boolean,
   preview?: ResetPreview,
   purpose?: ResetPurpose,
@@ -23,9 +23,12 @@ export function resetConfirmation(
   const rewind = isSimulated
     ? 'What you changed in the cluster since it began is undone. Your files and kubeconfig stay.'
     : startOver;
+  const kept = new Intl.ListFormat('en').format(keptFolders.map((name) => `“${name}”`));
   const effects = {
     step: `This step and the ones after it open again. ${rewind}`,
-    chapter: `${cluster}, your progress in this chapter is cleared, and its files return to their original content. Files that you added stay.`,
+    chapter: kept
+      ? `${cluster}, and your progress in this chapter is cleared. Your work in ${kept} stays, and so do files that you added. The chapter’s other files return to their original content.`
+      : `${cluster}, your progress in this chapter is cleared, and its files return to their original content. Files that you added stay.`,
     challenge:
       'The cluster and the stages start over, and your program returns to the first starter. A copy of it is kept in the folder earlier.',
     exam: 'Only this task starts over, on a new cluster. The other tasks and the countdown are not affected.',
