@@ -1,7 +1,8 @@
 // The samples were written in the window of a released version. Private keys were removed. Never regenerate them.
 import { spawn } from '@lydell/node-pty';
 import { execFileSync } from 'node:child_process';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
@@ -455,6 +456,102 @@ describe('the data folder of 0c1f1e7', () => {
 test('a progress export of 0c1f1e7 imports whole', async () => {
   await host.ask('progress:import', { file: sample('0c1f1e7-progress.json') });
   await expectProgressOf0c1f1e7();
+});
+
+describe('the data folder of c8609df', () => {
+  const MANIFESTS = ['00-auth.json', '10-front.yml', '20-redis.yaml', '30-edge.yaml', 'kustomization.yaml'];
+  beforeEach(() => extract('c8609df'));
+
+  function expectOwnFiles(chapter: string, more: readonly string[] = []) {
+    const manifests = readdirSync(host.path(`workspaces/${chapter}/deploy`)).filter((name) => name !== 'README.md');
+    expect(manifests.sort()).toEqual([...MANIFESTS, ...more].sort());
+    expect(read(`workspaces/${chapter}/shop/page.sh`)).toContain('My Obstladen');
+    const hasLaterEdit = read(`workspaces/${chapter}/deploy/30-edge.yaml`).includes('# later edit in 39');
+    expect(hasLaterEdit).toBe(chapter === 'run-the-shop');
+  }
+
+  async function openShop(chapter: string, more?: readonly string[]) {
+    const { setup, steps } = await host.ask('lab:open', { chapter });
+    expect(setup.state).toBe('ready');
+    expect(steps.filter(({ state, isNew }) => state !== 'done' && !isNew)).toEqual([]);
+    expect(await find('Deployment', 'shop')).toMatchObject({ status: { readyReplicas: 2 } });
+    expect(await find('StatefulSet', 'redis')).toMatchObject({ status: { readyReplicas: 1 } });
+    expectOwnFiles(chapter, more);
+  }
+
+  async function expectResetKeepsFiles(chapter: string) {
+    expect(await host.ask('workspace:current')).toMatchObject({ keptFolders: ['deploy', 'shop'] });
+    expect(await host.ask('lab:reset', { chapter })).toMatchObject({ stepsDone: 0 });
+    expectOwnFiles(chapter);
+  }
+
+  test('opens the first shop with its notes, and a reset keeps the edited source', async () => {
+    await openShop('run-the-shop');
+    expect(read('workspaces/run-the-shop/NOTES.md')).toContain('my notes: grüße 世界');
+    await host.lab('clock', 'skip', '60');
+    await expect.poll(() => host.ask('why:problems'), { timeout: 30_000 }).toEqual([]);
+    await expectResetKeepsFiles('run-the-shop');
+  });
+
+  test('opens the second shop with its draft, and a reset keeps its folders', async () => {
+    await openShop('change-the-shop');
+    const editor = new SavedState(host.data, 'state').read('change-the-shop', 'editor', editorSession);
+    const draft = editor?.files.find((file) => file.path === 'deploy/20-redis.yaml')?.draft;
+    expect(draft?.text.trimEnd()).toMatch(/# unsaved draft$/);
+    expect(await find('ConfigMap', 'words-dgd2g5892d')).toMatchObject({ data: { BANNER: 'Pears at half price' } });
+    await expectResetKeepsFiles('change-the-shop');
+  });
+
+  test('opens the finished shop, and from now on offers it corrections', async () => {
+    const chapter = 'keep-the-shop-up';
+    await openShop(chapter, ['40-budget.yaml', '50-grow.yaml']);
+    expect(JSON.stringify(await find('PodDisruptionBudget', 'half'))).toContain('"50%"');
+    expect(await find('HorizontalPodAutoscaler', 'grow')).toMatchObject({ spec: { minReplicas: 2, maxReplicas: 10 } });
+    expect(await find('Gateway', 'edge')).toMatchObject({ status: { addresses: [{ value: '172.18.255.200' }] } });
+    expect(await host.lab('http', 'shop.default/cgi-bin/orders')).toContain('No orders yet');
+
+    await host.ask('workspace:close');
+    writeFileSync(host.path('workspaces/change-the-shop/deploy/60-more.yaml'), '# later');
+    await open(chapter);
+    expect(host.notices.splice(0)).toMatchObject([{ id: 'earlier-files' }]);
+    await host.ask('lab:earlier-files', { chapter, take: true });
+    expect(host.notices.splice(0)).toMatchObject([{ id: 'earlier-files-taken' }]);
+    expectOwnFiles(chapter, ['40-budget.yaml', '50-grow.yaml', '60-more.yaml']);
+  });
+
+  test('keeps its settings and skills, and opens its challenge without touching the program', async () => {
+    const settings = JSON.parse(read('settings.json')) as object;
+    expect(validators['settings:set'].parse(settings)).toMatchObject({ chapter: 'playground-1' });
+    const { evidence } = JSON.parse(read('skills.json')) as { evidence: object[] };
+    await host.ask('progress:export', { file: host.path('export.json') });
+    const exported = JSON.parse(read('export.json')) as { skills: { evidence: object[] } };
+    expect(exported.skills.evidence).toEqual(expect.arrayContaining(evidence));
+
+    await open('build-replicas');
+    const challenges = await host.ask('challenge:list');
+    expect(challenges.find(({ id }) => id === 'build-replicas')).toMatchObject({ stagesDone: 2, stagesTotal: 7 });
+    const program = readFileSync(host.path('workspaces/build-replicas/replicas.js'));
+    expect(createHash('md5').update(program).digest('hex')).toBe('64b41067226b920632193a8f97137970');
+  });
+
+  test('opens its playground with overlay, visitors and stand-in', async () => {
+    expect(new SavedState(host.data).read('playground-1', 'layout', terminalLayout)?.overlays).toContain('storage');
+    await open('playground-1');
+    expect(await find('Deployment', 'api')).toMatchObject({ status: { readyReplicas: 2 } });
+    expect(await find('Deployment', 'db')).toMatchObject({ status: { readyReplicas: 1 } });
+    expect(await host.ask('traffic:view', {})).toMatchObject({
+      state: 'on',
+      target: { to: 'service/default/api', rate: 1 },
+    });
+    expect((await host.lab('stand-in')).replaceAll(/\s+/g, ' ')).toContain(
+      'starts in 7 s, finishes its requests on SIGTERM, uses 20 ms of CPU for a request, responds after 30 ms and needs db:6379',
+    );
+    const answered = async () => {
+      const { sent, failed } = JSON.parse(await host.lab('traffic', 'status', '--json')) as Record<string, number>;
+      return sent! - failed!;
+    };
+    await expect.poll(answered, { timeout: 60_000 }).toBeGreaterThan(0);
+  });
 });
 
 test.each(['skills.json', 'practice.json', 'progress.json'])(
