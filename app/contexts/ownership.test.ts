@@ -3,8 +3,10 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, vi } from 'vitest';
 import { RealClock } from '../base/clock/index.ts';
+import { itOpensAfterOutages } from '../cluster/ownership/outages/testing.ts';
 import { itKeepsOwnership } from '../cluster/ownership/testing.ts';
 import { itLosesNothingInAnySequence } from '../cluster/ownership/sequences/testing.ts';
+import { CONTROL_PLANE, FakeSwitches } from '../cluster/ownership/switches/testing.ts';
 import { REFERENCES } from '../explain/graph/references.ts';
 import { SimProvider } from '../sim/provider/sim-provider.ts';
 import { ContextCluster } from './context-cluster.ts';
@@ -46,9 +48,13 @@ itKeepsOwnership({
   },
 });
 
+const switches = new FakeSwitches();
 itLosesNothingInAnySequence({
+  power: () => ({ switches, ids: [CONTROL_PLANE] }),
   outsideKubeconfig: () => server.kubeconfigPath,
   folder,
   references: REFERENCES,
   sequences: 3,
 });
+
+itOpensAfterOutages({ outsideKubeconfig: () => server.kubeconfigPath, folder, references: REFERENCES });

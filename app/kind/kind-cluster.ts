@@ -1,7 +1,7 @@
 import type { Clock } from '../base/clock/index.ts';
 import { OrreryError } from '../base/errors/index.ts';
 import { writeWhole } from '../base/files/index.ts';
-import { Emitter, unlessAborted } from '../base/lifecycle/index.ts';
+import { DisposableStore, Emitter, unlessAborted } from '../base/lifecycle/index.ts';
 import type { Capabilities, Cluster, ClusterStatus, NodeShellCapability, Progress } from '../cluster/cluster.ts';
 import { Connection, readCredentials } from '../cluster/kube-client/connection.ts';
 import { HttpsKubeClient } from '../cluster/kube-client/kube-client.ts';
@@ -9,17 +9,21 @@ import type { Prompter } from '../cluster/ownership/capability.ts';
 import { Ownership } from '../cluster/ownership/ownership.ts';
 import type { Node } from '../contracts/k8s/index.ts';
 import { REFERENCES } from '../explain/graph/references.ts';
+import { describeCut } from '../shared/network-cuts.ts';
 import { offerAuditLog } from './audit/offer.ts';
 import { KindRequests } from './inside.ts';
+import { KindMachines } from './machines.ts';
 import { openNodeShell } from './node-shell.ts';
 import { NodeParts } from './parts.ts';
 import type { KindNode, KindProvider } from './provider.ts';
-import { refusingWhile } from './stopped-api.ts';
+import { isSilent, refusingWhile } from './stopped-api.ts';
+import { KindSwitches } from './switches.ts';
 import { KindTrace } from './trace.ts';
 import { NodeWires, type NodeAddresses } from './wires.ts';
 
 /** Until the API server of a cluster that was just switched on answers. */
 const PATIENCE_MS = 120_000;
+const NODES = { group: '', version: 'v1', resource: 'nodes' };
 const RETRY_MS = 500;
 const LONGEST_ANSWER_MS = 5_000;
 
@@ -48,6 +52,9 @@ export class KindCluster implements Cluster {
   readonly #onDidChangeStatus = new Emitter<ClusterStatus>();
   readonly onDidChangeStatus = this.#onDidChangeStatus.event;
   readonly #parts: NodeParts;
+  readonly #machines: KindMachines;
+  readonly #switches: KindSwitches;
+  readonly #subscriptions = new DisposableStore();
   readonly #wires: NodeWires;
   readonly #prompter: Prompter | undefined;
   readonly #life = new AbortController();
@@ -58,6 +65,7 @@ export class KindCluster implements Cluster {
   #inside: KindRequests | undefined;
   #trace: KindTrace | undefined;
   #nodes: readonly string[] = [];
+  #containers: readonly KindNode[] = [];
   #status: ClusterStatus;
 
   constructor({ name, kind, clock, prompter }: KindClusterOptions) {
@@ -77,8 +85,20 @@ export class KindCluster implements Cluster {
       name,
       clock,
       onTrouble: (message) => this.#setStatus({ state: 'degraded', message }),
-      onLook: (nodes) => this.#looked(nodes),
+      onLook: (nodes) => {
+        this.#containers = nodes;
+        this.#machines.sawContainers(nodes);
+        this.#looked(nodes);
+      },
     });
+    this.#machines = new KindMachines({
+      kind,
+      name,
+      parts: this.#parts,
+      onTrouble: (message) => this.#setStatus({ state: 'degraded', message }),
+    });
+    this.#subscriptions.add(this.#machines.onDidChange(() => this.#looked(this.#containers)));
+    this.#switches = new KindSwitches(this.#parts, this.#machines);
   }
 
   get status(): ClusterStatus {
@@ -93,6 +113,7 @@ export class KindCluster implements Cluster {
   capability<K extends keyof Capabilities>(name: K): Capabilities[K] | undefined {
     const own: Partial<Capabilities> = {
       components: this.#parts,
+      machines: this.#machines,
       wires: this.#wires,
       ownership: this.#ownership,
       nodeShell: this.#nodeShell(),
@@ -109,10 +130,7 @@ export class KindCluster implements Cluster {
 
   /** Each node's own address and that of its Pods. */
   async #addresses(): Promise<readonly NodeAddresses[]> {
-    const { items } = await this.client.list<Node>(
-      { group: '', version: 'v1', resource: 'nodes' },
-      { signal: AbortSignal.timeout(LONGEST_ANSWER_MS) },
-    );
+    const { items } = await this.client.list<Node>(NODES, { signal: AbortSignal.timeout(LONGEST_ANSWER_MS) });
     return items.map(({ metadata, spec, status }) => ({
       node: metadata!.name!,
       addresses: [
@@ -146,12 +164,15 @@ export class KindCluster implements Cluster {
       signal.throwIfAborted();
       // With its components known, the user can repair it: there are switches and node shells.
       if (silence && !this.#parts.inspect('kube-apiserver')) throw silence;
-      await this.#parts.refresh();
+      await this.#switches.refresh();
     } catch (error) {
       this.#setStatus({ state: 'failed', message: error instanceof Error ? error.message : String(error) });
       throw error;
     }
     this.#showComponents();
+    this.#subscriptions.add(
+      this.#client.watchAll<Node>(NODES, (nodes) => this.#machines.sawNodeObjects([...nodes.values()])),
+    );
     this.#trace = new KindTrace(this.#kind.container(this.#nodes[0]!), this.#client, this.#clock);
     await this.#trace.start();
     this.#parts.watch();
@@ -165,7 +186,7 @@ export class KindCluster implements Cluster {
 
   /** Restarts the API server. */
   async enableAuditLog(): Promise<void> {
-    if (this.#parts.isApiStopped) throw new OrreryError('no-audit', 'Start kube-apiserver and etcd first.');
+    if (this.#switches.isApiStopped) throw new OrreryError('no-audit', 'Start kube-apiserver and etcd first.');
     await this.#trace?.enableAuditLog();
   }
 
@@ -181,12 +202,13 @@ export class KindCluster implements Cluster {
       // The port may change when the engine restarts; the authority is new only in a new cluster.
       identity: credentials.authority ?? '',
       connection: new Connection(credentials, 'orrery/0.1'),
-      components: this.#parts,
+      isServerSilent: () => isSilent(credentials),
+      components: this.#switches,
       prompter: this.#prompter,
       clock: this.#clock,
     });
     await this.#ownership.start(kubeconfig);
-    const channel = refusingWhile(() => this.#parts.isApiStopped, this.#ownership.channel);
+    const channel = refusingWhile(() => this.#switches.isApiStopped, this.#ownership.channel);
     return new HttpsKubeClient(channel, this.#clock, undefined, {});
   }
 
@@ -199,6 +221,7 @@ export class KindCluster implements Cluster {
 
   async [Symbol.asyncDispose](): Promise<void> {
     this.#life.abort();
+    this.#subscriptions.dispose();
     this.#trace?.dispose();
     this.#parts.dispose();
     this.#client?.dispose();
@@ -207,6 +230,9 @@ export class KindCluster implements Cluster {
     if (this.#directKubeconfig) writeWhole(this.kubeconfigPath, this.#directKubeconfig);
     this.#directKubeconfig = undefined;
     this.#onDidChangeStatus.dispose();
+    // Nothing outside Orrery would show a cut. If this fails, the next start removes it.
+    if (this.#machines.cuts().length > 0) await this.#machines.setCuts([]).catch(() => {});
+    this.#machines.dispose();
   }
 
   /** @returns why the API server does not answer; undefined if it does, or is stopped */
@@ -214,10 +240,10 @@ export class KindCluster implements Cluster {
     for (const end = this.#clock.now() + PATIENCE_MS; ; await this.#clock.sleep(RETRY_MS, signal)) {
       // A node that is still booting cannot be surveyed yet.
       await unlessAborted(
-        this.#parts.refresh().catch(() => {}),
+        this.#switches.refresh().catch(() => {}),
         signal,
       );
-      if (this.#parts.isApiStopped) return undefined;
+      if (this.#switches.isApiStopped) return undefined;
       // Docker takes connections to a machine on which nobody listens yet: without a limit of its own such a request waits for ever.
       const enough = new AbortController();
       const timer = this.#clock.schedule(LONGEST_ANSWER_MS, () => enough.abort());
@@ -253,7 +279,7 @@ export class KindCluster implements Cluster {
     const away = nodes.filter(({ state }) => state !== 'running');
     if (away.length === 0) return this.#showComponents();
     const words = away.map(({ name, state }) => `${name} is ${state === 'paused' ? 'frozen' : 'switched off'}`);
-    const message = `${words.join(', ')}. ${away.some(({ state }) => state === 'stopped') ? 'Start it in the cluster menu.' : `Start it in the cluster menu, or run: lab component start node/${away[0]!.name}`}`;
+    const message = `${words.join(', ')}. Start it in the cluster menu, or run: lab node start ${away[0]!.name}`;
     this.#setStatus({ state: 'degraded', message });
   }
 
@@ -261,6 +287,10 @@ export class KindCluster implements Cluster {
     const [stopped] = this.#parts.switchedOff().filter((id) => id === 'etcd' || id === 'kube-apiserver');
     if (stopped) {
       const message = `${stopped} is stopped. To start it, run: lab component start ${stopped}`;
+      return this.#setStatus({ state: 'degraded', message });
+    }
+    if (this.#switches.isApiStopped && this.#machines.cuts().length > 0) {
+      const message = `${this.#machines.cuts().map(describeCut).join('. ')}. To undo it, run: lab network heal`;
       return this.#setStatus({ state: 'degraded', message });
     }
     this.#setStatus({

@@ -209,6 +209,8 @@ describe.skipIf(reason)('kind on a real Docker Engine', () => {
           .map(({ id }) => id)
           .sort();
       const all = [
+        'container-runtime/four-control-plane',
+        'container-runtime/four-worker',
         'etcd',
         'kube-apiserver',
         'kube-controller-manager',
@@ -245,7 +247,7 @@ describe.skipIf(reason)('kind on a real Docker Engine', () => {
       });
       expect(cluster.status).toMatchObject({
         state: 'degraded',
-        message: 'four-worker is frozen. Start it in the cluster menu, or run: lab component start node/four-worker',
+        message: 'four-worker is frozen. Start it in the cluster menu, or run: lab node start four-worker',
       });
       parts.stop('kubelet/four-worker');
       await expect(parts.settled()).rejects.toThrow('kubelet/four-worker cannot be switched: four-worker is frozen.');

@@ -1,17 +1,21 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { RealClock } from '../base/clock/index.ts';
 import { setDisposableTracker } from '../base/lifecycle/index.ts';
 import { NOBODY, type Prompter } from '../cluster/ownership/capability.ts';
 import { itLosesNothingInAnySequence } from '../cluster/ownership/sequences/testing.ts';
+import { LIMIT_MS, ONE, useTerminals } from '../cluster/ownership/terminals/testing.ts';
 import { itKeepsOwnership } from '../cluster/ownership/testing.ts';
 import { REFERENCES } from '../explain/graph/references.ts';
 import { findKind } from './command.ts';
 import { environmentFor, execute, findEngine } from './engine.ts';
 import { KindCluster } from './kind-cluster.ts';
+import type { KindMachines } from './machines.ts';
+import type { NodeParts } from './parts.ts';
 import { KindProvider } from './provider.ts';
+import { KindSwitches } from './switches.ts';
 
 // Part of the `kind` suite. By hand: `ORRERY_KIND_CLUSTER=NAME npx vitest run app/kind/ownership.cluster.test.ts`.
 const name = process.env['ORRERY_KIND_CLUSTER'] ?? '';
@@ -20,6 +24,7 @@ describe.skipIf(!name)('workspaces on a kind cluster', () => {
   const folder = path.join(tmpdir(), `orrery-kind-ownership-${process.pid}`);
   const operation = { signal: new AbortController().signal };
   const quiet = { report() {} };
+  const [controlPlane, worker] = [`${name}-control-plane`, `${name}-worker`];
   let kind: KindProvider;
   let outside: KindProvider;
 
@@ -53,11 +58,89 @@ describe.skipIf(!name)('workspaces on a kind cluster', () => {
     });
   });
 
-  itLosesNothingInAnySequence({
-    outsideKubeconfig: () => outside.kubeconfigOf(name),
-    folder,
-    references: REFERENCES,
-    sequences: 30,
+  describe('with power and cuts', () => {
+    let cluster: KindCluster;
+    let switches: KindSwitches;
+    // The short pass plays the first three. A control plane node takes long to boot.
+    const ids = [
+      `node/${controlPlane}`,
+      `power/${worker}`,
+      `cut/${controlPlane}`,
+      `power/${controlPlane}`,
+      `cut/${worker}/${controlPlane}`,
+    ];
+    beforeAll(async () => {
+      cluster = await connect();
+      switches = new KindSwitches(
+        cluster.capability('components') as NodeParts,
+        cluster.capability('machines') as KindMachines,
+      );
+    }, 150_000);
+    afterAll(() => cluster[Symbol.asyncDispose]());
+
+    itLosesNothingInAnySequence({
+      power: () => ({ switches, ids }),
+      outsideKubeconfig: () => outside.kubeconfigOf(name),
+      folder,
+      references: REFERENCES,
+      sequences: 30,
+    });
+  });
+
+  describe('machines', () => {
+    const lab = useTerminals({
+      connect,
+      cacheFolder: path.join(folder, 'cache'),
+      outsideKubeconfig: () => outside.kubeconfigOf(name),
+    });
+    const machines = () => lab.cluster.capability('machines')!;
+    const reaches = async (from: string, url: string): Promise<boolean> =>
+      (await execute(kind.container(from), ['curl', '-skm', '2', url])).code === 0;
+    const reachesApi = (from: string): Promise<boolean> => reaches(from, `https://${controlPlane}:6443/livez`);
+
+    it('lets kubectl give up on a frozen control plane, and drops its write', { timeout: LIMIT_MS }, async () => {
+      await lab.inside('create configmap early');
+      await kind.freeze(name, controlPlane, true);
+      await expect(lab.inside('create configmap late')).rejects.toThrow('TLS handshake timeout');
+      await kind.start(name);
+      await lab.inside('create configmap next');
+      expect(await lab.existing('configmap late')).toEqual([]);
+    });
+
+    it('cuts one link with its Pods, over a restart and until a reset', { timeout: LIMIT_MS }, async () => {
+      await lab.inside(`run web --image=nginx:1.27 --overrides={"spec":{"nodeName":"${worker}"}}`);
+      await lab.inside('wait pod/web --for=condition=Ready --timeout=90s');
+      const pod = await lab.inside('get pod web -o jsonpath={.status.podIP}');
+      await machines().setCuts([{ nodes: [worker], from: [controlPlane] }]);
+      expect(await Promise.all([reachesApi(worker), reaches(controlPlane, pod)])).toEqual([false, false]);
+      expect(await Promise.all([reachesApi(`${worker}2`), reaches(`${worker}2`, pod)])).toEqual([true, true]);
+
+      await machines().setPower([worker], false);
+      const parts = lab.cluster.capability('components')!.list();
+      expect(parts.find(({ id }) => id === `container-runtime/${worker}`)).toMatchObject({
+        running: false,
+        isNodeOff: true,
+      });
+      await machines().setPower([worker], true);
+      expect(await reachesApi(worker)).toBe(false);
+      await lab.ownership.clear(operation);
+      expect(await reachesApi(worker)).toBe(true);
+      expect((await execute(kind.container(worker), ['iptables-save'])).output).not.toContain('ORRERY');
+    });
+
+    it('undoes a cut and a power failure at the next start after a crash', { timeout: LIMIT_MS }, async () => {
+      await machines().setCuts([{ nodes: [controlPlane] }]);
+      await machines().setPower([worker], false);
+      const crashed = lab.cluster;
+      // It stops looking, and heals nothing until the end of the test.
+      (crashed.capability('components') as NodeParts).dispose();
+      onTestFinished(async () => crashed[Symbol.asyncDispose]());
+      lab.cluster = await connect();
+      lab.ownership = lab.cluster.capability('ownership')!;
+      await lab.ownership.enter(ONE, operation);
+      expect(lab.cluster.status.state).toBe('running');
+      expect(await reachesApi(worker)).toBe(true);
+    });
   });
 
   it('connects while a manifest is moved away, and the next workspace gets the component back', async () => {

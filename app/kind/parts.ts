@@ -10,6 +10,12 @@ import { CONTROL_PLANE_PODS, MANIFESTS, startStaticPod, stopStaticPod, SURVEY_ST
 
 const LOOK_MS = 5_000;
 const PROXY = 'kube-proxy';
+const RUNTIME = 'container-runtime';
+/** The systemd unit of each component that has one. */
+const SYSTEMD_UNITS = new Map([
+  [RUNTIME, 'containerd'],
+  ['kubelet', 'kubelet'],
+]);
 /** Its process on a machine, as $p. */
 function findProxy(): string {
   return `p=$(grep -lx ${PROXY} /proc/[0-9]*/comm 2>/dev/null | head -n 1 | cut -d/ -f3)`;
@@ -19,7 +25,9 @@ function findProxy(): string {
  * the first word says where its manifest is, and `alive` that its process runs.
  */
 const SURVEY = `${SURVEY_STATIC_PODS}
-if [ "$(systemctl is-active kubelet)" = active ]; then echo "on kubelet"; else echo "off kubelet"; fi
+active() { [ "$(systemctl is-active "$1" 2>/dev/null)" = active ]; }
+if active multi-user.target; then inactive=off; else inactive=booting; fi
+${[...SYSTEMD_UNITS].map(([id, unit]) => `if active ${unit}; then echo "on ${id}"; else echo "$inactive ${id}"; fi`).join('\n')}
 ${findProxy()}
 [ -z "$p" ] || case "$(cut -d' ' -f3 "/proc/$p/stat")" in T) echo "off ${PROXY}";; *) echo "on ${PROXY}";; esac`;
 /** A static Pod may take half a minute to end. */
@@ -60,6 +68,8 @@ export class NodeParts implements ComponentsCapability, Switches, Disposable {
   #parts: readonly PartView[] = [];
   #timer: Disposable | undefined;
   #working: Promise<void> = Promise.resolve();
+  #looksBegun = 0;
+  #lookShown = 0;
   #isDisposed = false;
 
   constructor(options: NodePartsOptions) {
@@ -74,9 +84,9 @@ export class NodeParts implements ComponentsCapability, Switches, Disposable {
     return this.#parts.map(({ id }) => id).filter((id) => this.#isWanted.get(id) === false);
   }
 
-  get isApiStopped(): boolean {
+  stopsApi(id: string): boolean {
     const controlPlane = `${MACHINE}/${this.#places.get('kube-apiserver')?.node}`;
-    return this.switchedOff().some((id) => ['etcd', 'kube-apiserver', controlPlane].includes(id));
+    return ['etcd', 'kube-apiserver', controlPlane].includes(id);
   }
 
   start(id: string): void {
@@ -91,8 +101,9 @@ export class NodeParts implements ComponentsCapability, Switches, Disposable {
     const part = this.#parts.find((one) => one.id === id);
     const place = this.#places.get(id);
     const by =
-      { kubelet: 'systemctl', [MACHINE]: 'docker pause', [PROXY]: 'kill -STOP' }[place?.unit ?? ''] ??
-      `${MANIFESTS}/${place?.unit}.yaml`;
+      { kubelet: 'systemctl', [RUNTIME]: 'systemctl', [MACHINE]: 'docker pause', [PROXY]: 'kill -STOP' }[
+        place?.unit ?? ''
+      ] ?? `${MANIFESTS}/${place?.unit}.yaml`;
     return (
       part && {
         now: part.now,
@@ -117,9 +128,13 @@ export class NodeParts implements ComponentsCapability, Switches, Disposable {
   }
 
   async refresh(): Promise<void> {
+    const look = ++this.#looksBegun;
     // A machine may go off between the list and the question, and so may the engine: another list says so in plain words.
     const { nodes, parts } = await this.#survey().catch(() => this.#survey());
-    if (this.#isDisposed) return;
+    // A slow look that began before a switch would undo what a later one has seen.
+    if (this.#isDisposed || look < this.#lookShown) return;
+    this.#lookShown = look;
+    for (const node of nodes) this.#isWanted.set(`${MACHINE}/${node.name}`, node.state === 'running');
     for (const node of nodes) this.#places.set(`${MACHINE}/${node.name}`, { node: node.name, unit: MACHINE });
     this.#show(parts);
     this.#options.onLook(nodes);
@@ -129,7 +144,6 @@ export class NodeParts implements ComponentsCapability, Switches, Disposable {
     const { kind, name } = this.#options;
     const { nodes } = await kind.get(name);
     const parts: PartView[] = [];
-    for (const node of nodes) this.#isWanted.set(`${MACHINE}/${node.name}`, node.state === 'running');
     for (const node of nodes)
       parts.push(
         { id: `${MACHINE}/${node.name}`, running: node.state === 'running', now: NOW[node.state] },
@@ -172,17 +186,19 @@ export class NodeParts implements ComponentsCapability, Switches, Disposable {
   async #partsOn({ name: node, role, state }: KindNode): Promise<PartView[]> {
     if (state !== 'running') {
       const known = [...this.#places].filter(([, place]) => place.node === node && place.unit !== MACHINE);
-      return known.map(([id]) => ({ id, running: false, now: `${node} is ${NOW[state]}` }));
+      return known.map(([id]) => ({ id, running: false, isNodeOff: true, now: `${node} is ${NOW[state]}` }));
     }
     const { output } = await execute(this.#options.kind.container(node), ['sh', '-c', SURVEY]);
     return output.split('\n').flatMap((line): PartView[] => {
-      const [, power, unit, alive] = /^(on|off|missing) (\S+)( alive)?$/.exec(line.trim()) ?? [];
-      if (!unit || (role !== 'control-plane' && unit !== 'kubelet' && unit !== PROXY)) return [];
-      const id = unit === 'kubelet' || unit === PROXY ? `${unit}/${node}` : unit;
+      const [, power, unit, alive] = /^(on|off|booting|missing) (\S+)( alive)?$/.exec(line.trim()) ?? [];
+      if (!unit) return [];
+      const isOnEveryNode = SYSTEMD_UNITS.has(unit) || unit === PROXY;
+      if (role !== 'control-plane' && !isOnEveryNode) return [];
+      const id = isOnEveryNode ? `${unit}/${node}` : unit;
       if (!this.#places.has(id)) this.#places.set(id, { node, unit });
-      const isWanted = power === 'on';
+      const isWanted = power === 'on' || power === 'booting';
       this.#isWanted.set(id, isWanted);
-      const running = CONTROL_PLANE_PODS.includes(unit) ? alive !== undefined : isWanted;
+      const running = CONTROL_PLANE_PODS.includes(unit) ? alive !== undefined : power === 'on';
       if (running) return [{ id, running, now: isWanted ? 'running' : 'stopping' }];
       if (power === 'missing') return [{ id, running, now: `stopped: ${MANIFESTS}/${unit}.yaml is missing` }];
       return [{ id, running, now: isWanted ? 'starting' : 'switched off' }];
@@ -201,16 +217,27 @@ export class NodeParts implements ComponentsCapability, Switches, Disposable {
         if (place.unit === MACHINE) await this.#options.kind.freeze(this.#options.name, place.node, !on);
         else await this.#switchUnit(id, place, on);
         await this.refresh();
-        const { clock } = this.#options;
-        for (
-          const end = clock.now() + LONGEST_SWITCH_MS;
-          !this.#isDisposed && clock.now() < end && this.#parts.some((part) => part.id === id && part.running !== on);
-          await this.refresh()
-        )
-          await clock.sleep(SWITCH_LOOK_MS);
+        await this.#lookWhileAny((part) => part.id === id && part.running !== on);
       });
     // Whoever waits is told; so is whoever looks at the cluster's status.
     this.#working.catch((error: Error) => this.#options.onTrouble(error.message));
+  }
+
+  /** Resolves when systemd has started the kubelets of nodes that were just powered on. */
+  booted(nodes: readonly string[]): Promise<void> {
+    const kubelets = nodes.map((node) => `kubelet/${node}`);
+    return this.#lookWhileAny(
+      ({ id, running }) => kubelets.includes(id) && !running && this.#isWanted.get(id) === true,
+    );
+  }
+
+  async #lookWhileAny(isPending: (part: PartView) => boolean): Promise<void> {
+    const { clock } = this.#options;
+    const end = clock.now() + LONGEST_SWITCH_MS;
+    while (!this.#isDisposed && clock.now() < end && this.#parts.some(isPending)) {
+      await clock.sleep(SWITCH_LOOK_MS);
+      await this.refresh();
+    }
   }
 
   async #switchUnit(id: string, { node, unit }: Place, on: boolean): Promise<void> {
@@ -225,7 +252,7 @@ export class NodeParts implements ComponentsCapability, Switches, Disposable {
 }
 
 function switchCommand(unit: string, on: boolean): string {
-  if (unit === 'kubelet') return `systemctl ${on ? 'start' : 'stop'} kubelet`;
+  if (SYSTEMD_UNITS.has(unit)) return `systemctl ${on ? 'start' : 'stop'} ${SYSTEMD_UNITS.get(unit)}`;
   if (unit === PROXY) return `${findProxy()}; kill -${on ? 'CONT' : 'STOP'} "$p"`;
   return on ? startStaticPod(unit) : stopStaticPod(unit);
 }

@@ -297,6 +297,21 @@ export class KindProvider {
     await this.#power(await this.#node(name, node), on);
   }
 
+  /**
+   * Ends a node at once, with no shutdown. Where there are several control plane nodes, it is frozen instead: it may
+   * come back with another address, and etcd's members would not find each other again.
+   */
+  async cutPower(name: string, node: string): Promise<void> {
+    const controlPlanes = (await this.get(name)).nodes.filter(({ role }) => role === 'control-plane');
+    if (controlPlanes.length > 1) return this.freeze(name, node, true);
+    const { state } = await this.#node(name, node);
+    if (state === 'stopped') return;
+    const container = this.container(node);
+    if (state === 'paused') await container.unpause();
+    await container.kill();
+    await container.wait();
+  }
+
   /** A fault by real means: one machine stands still with all that is in its memory, and goes on. One that is off is switched on. */
   async freeze(name: string, node: string, still: boolean): Promise<void> {
     const found = await this.#node(name, node);

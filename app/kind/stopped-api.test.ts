@@ -1,6 +1,8 @@
+import { once } from 'node:events';
 import type { IncomingMessage } from 'node:http';
+import { createServer, type AddressInfo } from 'node:net';
 import { expect, it } from 'vitest';
-import { refusingWhile } from './stopped-api.ts';
+import { isSilent, refusingWhile } from './stopped-api.ts';
 
 it('sends only watches to an API server that is known to be stopped', async () => {
   const sent: string[] = [];
@@ -14,4 +16,13 @@ it('sends only watches to an API server that is known to be stopped', async () =
   isStopped = false;
   await channel.open({ method: 'GET', path: '/api/v1/nodes' });
   expect(sent).toEqual(['/api/v1/pods?watch=true', '/api/v1/nodes']);
+});
+
+it('tells a server that never replies from one that refuses', async () => {
+  const frozen = createServer((socket) => socket.resume().on('error', () => {})).listen(0, '127.0.0.1');
+  await once(frozen, 'listening');
+  const server = `https://127.0.0.1:${(frozen.address() as AddressInfo).port}`;
+  expect(await isSilent({ server }, 50)).toBe(true);
+  await once(frozen.close(), 'close');
+  expect(await isSilent({ server })).toBe(false);
 });

@@ -1,4 +1,26 @@
-import type { Channel } from '../cluster/kube-client/connection.ts';
+import { connect } from 'node:tls';
+import type { Channel, Credentials } from '../cluster/kube-client/connection.ts';
+
+/** Longer than kubectl waits, so that it reports its own timeout. */
+const HANDSHAKE_LIMIT_MS = 15_000;
+
+/** Whether a TLS handshake gets no reply at all, as from a node that is frozen or cut off. A refusal is a reply. */
+export function isSilent({ server, authority }: Credentials, limitMs = HANDSHAKE_LIMIT_MS): Promise<boolean> {
+  const { hostname, port } = new URL(server);
+  const host = hostname.replace(/^\[|\]$/g, '');
+  return new Promise((resolve) => {
+    const socket = connect({ host, port: Number(port || 443), ca: authority, timeout: limitMs });
+    socket.on('error', () => resolve(false));
+    socket.once('secureConnect', () => {
+      socket.resume().end();
+      resolve(false);
+    });
+    socket.once('timeout', () => {
+      socket.destroy();
+      resolve(true);
+    });
+  });
+}
 
 /**
  * Refuses requests at once while the API server is known to be out of service. Without etcd, or on a frozen node, each

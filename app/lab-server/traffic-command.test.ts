@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { setDisposableTracker } from '../base/lifecycle/index.ts';
 import { followRequest } from '../explain/request/follow.ts';
 import { trafficView } from '../explain/traffic/traffic-view.ts';
@@ -195,3 +195,22 @@ test('the Request tool follows a request from a node through the load balancer',
   expect(hops.filter(({ isDropped }) => isDropped)).toEqual([]);
   expect(route.path.map((id) => id.split('/')[0])).toEqual(['visitors', 'balancer', 'rules', 'pod']);
 }, 60_000);
+
+test('where rules cannot be read, none is drawn for a stopped kube-proxy', async () => {
+  await lab.apply('unread', deployment(), service());
+  await settle();
+  const capability = lab.cluster.capability.bind(lab.cluster);
+  const asOnKind = vi.spyOn(lab.cluster, 'capability');
+  asOnKind.mockImplementation((name) => (name === 'network' ? undefined : capability(name)) as never);
+  onTestFinished(async () => {
+    asOnKind.mockRestore();
+    await lab.run('component start kube-proxy/worker-1');
+  });
+  await lab.run('component stop kube-proxy/worker-1');
+  const { stations, links } = (await trafficView(lab.context.explanations, { to: 'http://web.unread' })).map!;
+  const rules = stations.filter(({ role }) => role === 'rules');
+  expect(rules.map(({ id, detail }) => [detail, links.filter(({ from }) => from === id).length])).toEqual([
+    ['old rules, not known', 0],
+    ['set by kube-proxy', 1],
+  ]);
+});

@@ -44,6 +44,10 @@ class Notices {
     this.#set(this.#latest.filter(({ actions }) => !actions?.some((action) => 'channel' in action)));
   }
 
+  dismissAboutObjects(): void {
+    this.#set(this.#latest.filter(({ isAboutObjects }) => !isAboutObjects));
+  }
+
   /** Runs an action and shows its failure as a notice. */
   async attempt(action: () => unknown, title = 'That did not work'): Promise<void> {
     try {

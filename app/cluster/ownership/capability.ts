@@ -5,9 +5,10 @@ export type NoteName = 'note' | 'startingState';
 
 /** The switches of a cluster's components. A component that is only restarting does not count as switched off. */
 export interface Switches {
-  /** Each node comes before the components on it. */
+  /** Components' ids, `power/NODE` and `cut/NODE,…[/NODE,…]`. Each node comes before the components on it. */
   switchedOff(): readonly string[];
-  readonly isApiStopped: boolean;
+  /** Whether the API server is out of reach while this is off. Nothing can be saved or restored then. */
+  stopsApi(id: string): boolean;
   refresh(): Promise<void>;
   start(id: string): void;
   stop(id: string): void;

@@ -1,5 +1,5 @@
 // What ownership asks and tells the user.
-import type { ClusterQuestion, Notice } from '../../contracts/ipc/index.ts';
+import type { ClusterQuestion, Notice, ResetPreview } from '../../contracts/ipc/index.ts';
 import type { SavedObject, WorkspaceRecord } from './ledger.ts';
 import { labelOf, type Located } from './object-api.ts';
 import type { Unrestored } from './workspace-state.ts';
@@ -15,17 +15,20 @@ export const mayDelete = ({ object }: Located): Question => ({
   refusal: 'Keep it',
 });
 
-export const maySetAside = ({ title }: WorkspaceRecord, objects: readonly Located[]): Question => ({
+export const maySetAside = ({ title }: WorkspaceRecord, { deleted, kept }: ResetPreview): Question => ({
   title: `Set aside the objects of “${title}”?`,
-  message:
+  message: [
     'They may get in the way here. Orrery saves and deletes them, and creates them again when you return to that playground. Persistent volumes stay. Files and logs inside containers are lost.',
-  objects: objects.filter(({ object }) => !object.metadata.ownerReferences).map(({ object }) => labelOf(object)),
+    ...(kept.length > 0 ? [`These stay too. ${kept.join('. ')}.`] : []),
+  ].join(' '),
+  objects: deleted,
   action: 'Set aside',
   refusal: 'Leave them running',
 });
 
 export const nameTaken = ({ object }: Located): Notice => ({
   id: 'name-taken',
+  isAboutObjects: true,
   severity: 'warning',
   title: `${labelOf(object)} is in the way`,
   message: 'This workspace did not create it, so no reset deletes it.',
@@ -34,6 +37,7 @@ export const nameTaken = ({ object }: Located): Notice => ({
 
 export const staysTheirs = ({ object }: Located, reason: string): Notice => ({
   id: 'stays-theirs',
+  isAboutObjects: true,
   severity: 'info',
   title: `${labelOf(object)} does not belong to this workspace`,
   message: `${reason} It stays in the cluster when you reset this workspace or open another.`,
@@ -55,6 +59,7 @@ export const COMMAND_WAITS: Notice = {
 
 export const kept = (reasons: readonly string[]): Notice => ({
   id: 'objects-kept',
+  isAboutObjects: true,
   severity: 'info',
   title: 'Some objects stay in the cluster',
   message: `${reasons.join('. ')}.`,
@@ -62,9 +67,18 @@ export const kept = (reasons: readonly string[]): Notice => ({
 
 export const notRestored = (objects: readonly Unrestored[]): Notice => ({
   id: 'objects-not-restored',
+  isAboutObjects: true,
   severity: 'warning',
   title: 'Some objects could not be brought back',
   message: `${objects.map(({ saved, reason }) => `${labelOf(saved.manifest)}: ${reason}`).join('. ')}.`,
+});
+
+export const notStopped = (id: string, error: Error): Notice => ({
+  id: 'not-stopped',
+  isAboutObjects: true,
+  severity: 'warning',
+  title: `${id} could not be stopped again`,
+  message: `It was stopped when you left this workspace. ${error.message}`,
 });
 
 export function restored({ keepsData }: WorkspaceRecord, objects: readonly SavedObject[]): Notice {
@@ -77,6 +91,7 @@ export function restored({ keepsData }: WorkspaceRecord, objects: readonly Saved
   ];
   return {
     id: 'objects-restored',
+    isAboutObjects: true,
     severity: 'info',
     title: 'Your objects are back',
     message: losses.filter(Boolean).join(' '),

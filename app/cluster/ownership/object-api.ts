@@ -69,11 +69,19 @@ export class ObjectApi {
 
   /** @throws `http-CODE` */
   async send<T = ApiObject>(method: string, path: string, body?: unknown, accept = 'application/json'): Promise<T> {
-    const signal = AbortSignal.any([AbortSignal.timeout(REQUEST_LIMIT_MS), ...(this.#signal ? [this.#signal] : [])]);
-    const answer = await this.#client.raw(method, path, { body, headers: { accept }, signal });
+    const answer = await this.#client.raw(method, path, { body, headers: { accept }, signal: this.#deadline() });
     if (answer.code < 300) return JSON.parse(answer.body) as T;
     const { message = answer.body } = (answer.body.startsWith('{') ? JSON.parse(answer.body) : {}) as Partial<Error>;
     throw new OrreryError(`http-${answer.code}`, message);
+  }
+
+  /** Resolves when the API server answers, whatever it says. */
+  async ping(): Promise<void> {
+    await this.#client.raw('GET', '/version', { signal: this.#deadline() });
+  }
+
+  #deadline(): AbortSignal {
+    return AbortSignal.any([AbortSignal.timeout(REQUEST_LIMIT_MS), ...(this.#signal ? [this.#signal] : [])]);
   }
 
   get<T = ApiObject>(path: string): Promise<T | undefined> {

@@ -23,7 +23,7 @@ import { inCreationOrder } from './manifests.ts';
 import * as messages from './messages.ts';
 import { ObjectApi, type ApiObject, type Located } from './object-api.ts';
 import { Recorder, type Guard } from './recorder.ts';
-import { Relay } from './relay.ts';
+import { Relay, type RelayOptions } from './relay.ts';
 import { TerminalKubeconfig } from './terminal-kubeconfig.ts';
 import { stoppedAmong, WorkspaceState } from './workspace-state.ts';
 
@@ -44,6 +44,7 @@ export interface OwnershipOptions {
   readonly connection: Channel;
   /** The same server without the user's credentials, if `credentials` do not say enough to reach it. */
   readonly anonymous?: Channel;
+  readonly isServerSilent?: RelayOptions['isServerSilent'];
   readonly references: References;
   readonly components?: Switches;
   readonly prompter?: Prompter | undefined;
@@ -81,6 +82,8 @@ export class Ownership implements OwnershipCapability, Disposable {
   readonly #declined = new Set<string>();
   #kubeconfig: TerminalKubeconfig | undefined;
   #entered: { readonly id: string; readonly record: WorkspaceRecord } | undefined;
+  /** Gets what is created. It is also set while a workspace that failed to enter has the terminal. */
+  #recording: WorkspaceRecord | undefined;
   #terminalGuard: Guard = 'allow';
 
   constructor(options: OwnershipOptions) {
@@ -106,6 +109,7 @@ export class Ownership implements OwnershipCapability, Disposable {
       anonymous: this.#anonymous,
       userCertificate: certificate,
       clientAuthority: options.clientAuthority,
+      isServerSilent: options.isServerSilent,
       write: async (channel, exchange) => {
         await this.#terminalMayWrite();
         return this.#send(channel, exchange, this.#terminalGuard);
@@ -132,11 +136,13 @@ export class Ownership implements OwnershipCapability, Disposable {
       // If its objects cannot be brought back, nothing else is touched either.
       this.#ledger.readCheckpoint(id, SET_ASIDE);
       await this.#finishClearing(operation);
-      for (const [other, record] of records) if (other !== id) await this.#setAside(other, record, operation, true);
+      for (const [other, record] of this.#lastEnteredFirst())
+        if (other !== id) await this.#setAside(other, record, operation, true);
       const record = records.get(id) ?? { title, keepsData, isPresent: true, created: {}, settings: {} };
       record.stoppedBefore ??= stoppedAmong(this.#options.components);
       records.set(id, Object.assign(record, { title, isPresent: true }));
       this.#ledger.save();
+      this.#recording = record;
       const isRestored = await this.#bringBack(id, record, operation);
       operation.signal.throwIfAborted();
       this.#kubeconfig?.write(record.kubeconfig);
@@ -146,6 +152,7 @@ export class Ownership implements OwnershipCapability, Disposable {
   }
 
   leave(): void {
+    this.#recording = undefined;
     if (!this.#entered) return;
     this.#entered.record.kubeconfig = this.#kubeconfig?.additions();
     for (const key of this.#declined) if (!this.#ledger.records.has(key)) this.#declined.delete(key);
@@ -162,7 +169,7 @@ export class Ownership implements OwnershipCapability, Disposable {
       this.leave();
       await this.#options.components?.refresh();
       await this.#finishClearing(operation);
-      for (const [id, record] of this.#ledger.records) await this.#setAside(id, record, operation, false);
+      for (const [id, record] of this.#lastEnteredFirst()) await this.#setAside(id, record, operation, false);
     });
   }
 
@@ -226,8 +233,13 @@ export class Ownership implements OwnershipCapability, Disposable {
   }
 
   #send(channel: Channel, exchange: Exchange, guard: Guard): Promise<IncomingMessage> {
-    const record = this.#entered?.record;
+    const record = this.#recording;
     return record ? this.#recorder.send(channel, exchange, record, guard) : channel.open(exchange);
+  }
+
+  /** Setting any workspace aside starts the API server, so the one that stopped it has to note that first. */
+  #lastEnteredFirst(): [string, WorkspaceRecord][] {
+    return [...this.#ledger.records].sort(([, a], [, b]) => Number(!a.stoppedBefore) - Number(!b.stoppedBefore));
   }
 
   async #setAside(id: string, record: WorkspaceRecord, operation: Operation, mayAsk: boolean): Promise<void> {
@@ -246,13 +258,11 @@ export class Ownership implements OwnershipCapability, Disposable {
     await state.moveSettingsTo({});
     const movable = (live: Located[]): Located[] =>
       live.filter(({ object }) => !(record.keepsData && object.kind.startsWith('PersistentVolume')));
-    if (record.keepsData) {
-      const objects = movable(await state.live());
-      if (
-        objects.length > 0 &&
-        !(mayAsk && (await this.#consent(id, messages.maySetAside(record, objects), operation)))
-      )
-        return;
+    if (record.keepsData && movable(await state.live()).length > 0) {
+      if (!mayAsk || this.#declined.has(id)) return;
+      const preview = await state.preview(movable);
+      if (preview.deleted.length === 0) return;
+      if (!(await this.#consent(id, messages.maySetAside(record, preview), operation))) return;
     }
     operation.report?.(`Setting aside the objects of “${record.title}”`);
     const objects = await state.save();
@@ -271,7 +281,7 @@ export class Ownership implements OwnershipCapability, Disposable {
     const state = this.#stateOf(record, operation);
     this.#reportKept(await state.finishRemoval());
     if (objects.length > 0) operation.report?.('Bringing your objects back');
-    if (objects.length + Object.keys(settings).length > 0) await state.startComponents([]);
+    await state.startComponents([]);
     const unrestored = await state.restore({ ...aside, settings: { ...settings, ...record.settings }, stopped });
     if (unrestored.length > 0) {
       // The next return tries them again.
@@ -292,7 +302,7 @@ export class Ownership implements OwnershipCapability, Disposable {
     const state = this.#stateOf(record, operation);
     // A file that cannot be read is not deleted either.
     this.#ledger.readCheckpoint(id, SET_ASIDE);
-    if (this.#entered?.id === id) this.leave();
+    if (this.#recording === record) this.leave();
     record.isClearing = true;
     this.#ledger.save();
     operation.report?.(`Deleting the objects of “${record.title}”`);
@@ -350,6 +360,7 @@ export class Ownership implements OwnershipCapability, Disposable {
       record,
       components: this.#options.components,
       makeWay: (obstacle) => this.#makeWay(obstacle, operation.signal),
+      onNotStopped: (id, error) => this.#prompter.notify(messages.notStopped(id, error)),
     });
   }
 

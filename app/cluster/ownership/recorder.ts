@@ -78,6 +78,9 @@ export class Recorder {
     if (isDeletion && !target.name) this.#noteReplaced(record, await this.#foreignPathsIn(record, target));
     const mayAdopt = (!existing || isForeign) && !isDeletion && isWorkloadResource(target.resource);
     const others = mayAdopt && target.namespace ? await adoptable(api, target.namespace, record) : [];
+    // A write to a silent server would wait on its connection, and arrive long after its client has given up.
+    // One that names its object has just read it.
+    if (!target.name) await api.ping();
 
     // Not aborted with its client: the API server may carry it out all the same.
     const headers = { ...exchange.headers, accept: 'application/json', 'accept-encoding': 'identity' };

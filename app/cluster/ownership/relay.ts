@@ -1,8 +1,8 @@
 import { createHash, randomBytes, timingSafeEqual, X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { STATUS_CODES, type IncomingMessage, type ServerResponse } from 'node:http';
-import { createServer, type Server } from 'node:https';
-import type { AddressInfo } from 'node:net';
+import { createServer } from 'node:https';
+import { createServer as createListener, type AddressInfo, type Server, type Socket } from 'node:net';
 import { pipeline, type Duplex } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import type { TLSSocket } from 'node:tls';
@@ -31,6 +31,8 @@ export interface RelayOptions {
   readonly userCertificate?: string | undefined;
   /** PEM. The authority that the API server is known to trust for clients. Without it, no other certificate is accepted. */
   readonly clientAuthority?: string | undefined;
+  /** Asked for each new connection, whose TLS handshake waits for the answer. */
+  readonly isServerSilent?: (() => Promise<boolean>) | undefined;
   /** Gets only the writes of callers who are authenticated, because it also acts with the user's own rights. */
   readonly write: (channel: Channel, exchange: Exchange) => Promise<IncomingMessage>;
 }
@@ -63,15 +65,16 @@ export class Relay implements Disposable {
     const { key, cert } = await loopbackCertificate(now);
     if (this.#isDisposed) throw new OrreryError('cancelled', 'The connection was closed.');
     const ca = this.#options.clientAuthority ?? [];
-    const server = (this.#server = createServer({ key, cert, ca, requestCert: true, rejectUnauthorized: false }));
-    server.on('secureConnection', (socket) => {
-      this.#sockets.add(socket.once('close', () => this.#sockets.delete(socket)));
-    });
+    const server = createServer({ key, cert, ca, requestCert: true, rejectUnauthorized: false });
     server.on('request', (request, response) => void this.#answer(request, response));
     server.on('upgrade', (request, socket, head) => void this.#tunnel(request, socket, head));
-    await once(server.listen(0, '127.0.0.1'), 'listening');
+    this.#server = createListener(
+      { pauseOnConnect: true, noDelay: true },
+      (socket) => void this.#accept(socket, server),
+    );
+    await once(this.#server.listen(0, '127.0.0.1'), 'listening');
     return {
-      server: `https://127.0.0.1:${(server.address() as AddressInfo).port}`,
+      server: `https://127.0.0.1:${(this.#server.address() as AddressInfo).port}`,
       authority: cert,
       token: this.#token,
     };
@@ -81,6 +84,14 @@ export class Relay implements Disposable {
     this.#isDisposed = true;
     this.#server?.close();
     for (const socket of this.#sockets) socket.destroy();
+  }
+
+  /** kubectl gives a handshake ten seconds, but waits for a response without any limit. */
+  async #accept(socket: Socket, server: Server): Promise<void> {
+    this.#sockets.add(socket.once('close', () => this.#sockets.delete(socket)));
+    socket.on('error', () => socket.destroy());
+    if (await this.#options.isServerSilent?.()) socket.destroy();
+    if (!socket.destroyed) server.emit('connection', socket);
   }
 
   async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {

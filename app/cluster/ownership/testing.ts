@@ -6,6 +6,7 @@ import { build } from 'esbuild';
 import { describe, expect, it, vi } from 'vitest';
 import { itSparesForeignObjects } from './foreign-objects/testing.ts';
 import { digestOf, ledgerFolderOf, SET_ASIDE } from './ledger.ts';
+import { consumer } from './samples/testing.ts';
 import {
   LIMIT_MS,
   ONE,
@@ -188,6 +189,18 @@ function itTakesTurns(lab: Terminals, subject: OwnershipSubject): void {
     await run('return');
     expect(await own()).toBe('');
     expect(await foreign()).toBe(before);
+  });
+
+  it('asks to set aside only what it then deletes', { timeout: LIMIT_MS }, async () => {
+    await lab.ownership.enter({ id: 'playground', title: 'Mine', keepsData: true }, operation);
+    await inside('create configmap lent');
+    await inside('create configmap unused');
+    await outside('create -f -', consumer('borrower', 0, 'lent'));
+    lab.agrees = true;
+    await lab.ownership.enter(ONE, operation);
+    await outside('delete deployment borrower');
+    expect(lab.asked).toEqual([['ConfigMap unused']]);
+    expect(await existing('configmap lent unused')).toEqual(['configmap/lent']);
   });
 
   if (subject.isShortPass) return;

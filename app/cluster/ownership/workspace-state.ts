@@ -24,8 +24,6 @@ import { labelOf, unless, type ApiObject, type Located, type ObjectApi } from '.
 import { planRemoval, removeObjects } from './removal.ts';
 import { isCordoned, moveSettings, nodePath, withoutCordons } from './settings.ts';
 
-/** Nothing can be saved or restored without these. */
-const API_COMPONENTS = ['etcd', 'kube-apiserver'];
 const API_START_LIMIT_MS = 120_000;
 const DEPENDENCY_LIMIT_MS = 5_000;
 const PODS_START_LIMIT_MS = 45_000;
@@ -38,6 +36,7 @@ export interface WorkspaceStateOptions extends Operation {
   readonly record: WorkspaceRecord;
   readonly components: Switches | undefined;
   readonly makeWay: (obstacle: Located) => Promise<boolean>;
+  readonly onNotStopped: (id: string, error: Error) => void;
 }
 
 export interface Unrestored {
@@ -56,7 +55,11 @@ export class WorkspaceState {
   }
 
   get isApiStopped(): boolean {
-    return this.#options.components?.isApiStopped ?? false;
+    return stoppedAmong(this.#options.components).some((id) => this.#stopsApi(id));
+  }
+
+  #stopsApi(id: string): boolean {
+    return this.#options.components?.stopsApi(id) ?? false;
   }
 
   /** The components that were stopped since the workspace entered. */
@@ -90,11 +93,11 @@ export class WorkspaceState {
     return saveObjects(api, record, await this.live());
   }
 
-  async preview(): Promise<ResetPreview> {
+  async preview(choose = (live: Located[]): Located[] => live): Promise<ResetPreview> {
     const { record } = this.#options;
     if (this.isApiStopped)
       return { deleted: [...new Set(Object.values(record.created).map(({ label }) => label))], kept: [] };
-    const { deleted, kept } = await planRemoval(await this.live(), this.#options);
+    const { deleted, kept } = await planRemoval(choose(await this.live()), this.#options);
     const listed = deleted.filter(({ object: { kind, metadata } }) => {
       return !metadata.deletionTimestamp && (!metadata.ownerReferences || isHolder({ object: { kind } }));
     });
@@ -104,10 +107,12 @@ export class WorkspaceState {
   /** @param ids by default, those that the workspace stopped */
   async startComponents(ids: readonly string[] = this.stopped): Promise<void> {
     const { api, components, report, signal } = this.#options;
-    const isWanted = (id: string): boolean => ids.includes(id) || API_COMPONENTS.includes(id);
+    const isWanted = (id: string): boolean => ids.includes(id) || this.#stopsApi(id);
     const wasApiStopped = this.isApiStopped;
     for (const id of stoppedAmong(components).filter(isWanted)) {
-      report?.(`Starting ${id}`);
+      // A node that boots starts its components.
+      if (!stoppedAmong(components).includes(id)) continue;
+      report?.(id.startsWith('cut/') ? 'Healing the network' : `Starting ${nameOf(id)}`);
       components!.start(id);
       await unlessAborted(components!.settled(), signal);
     }
@@ -154,9 +159,9 @@ export class WorkspaceState {
     const unrestored = await this.#create(objects.filter((saved) => !isWaiting(saved, checkpoint)));
     await this.#podsStarted(objects);
     if (reopened.length > 0) await this.moveSettingsTo(checkpoint.settings);
-    await this.#stop(stopped.filter((id) => !API_COMPONENTS.includes(id)));
+    await this.#stop(stopped.filter((id) => !this.#stopsApi(id)));
     unrestored.push(...(await this.#create(objects.filter((saved) => isWaiting(saved, checkpoint)))));
-    await this.#stop(stopped.filter((id) => API_COMPONENTS.includes(id)));
+    await this.#stop(stopped.filter((id) => this.#stopsApi(id)));
     return unrestored;
   }
 
@@ -285,18 +290,26 @@ export class WorkspaceState {
   }
 
   async #stop(ids: readonly string[]): Promise<void> {
-    const { components, report, signal } = this.#options;
+    const { components, report, signal, onNotStopped } = this.#options;
     // In reverse: nothing on a frozen node can be stopped.
     for (const id of ids.filter((one) => !stoppedAmong(components).includes(one)).reverse()) {
-      report?.(`Stopping ${id}`);
-      components!.stop(id);
-      await unlessAborted(components!.settled(), signal);
+      report?.(id.startsWith('cut/') ? 'Cutting the network' : `Stopping ${nameOf(id)}`);
+      try {
+        components!.stop(id);
+        await unlessAborted(components!.settled(), signal);
+      } catch (error) {
+        signal.throwIfAborted();
+        // Such as a node that was removed. It would keep the workspace from ever opening again.
+        onNotStopped(id, error as Error);
+      }
     }
   }
 }
 
+const nameOf = (id: string): string => id.replace(/^power\//, '');
+
 const isDown = (stopped: readonly string[], node: string): boolean =>
-  stopped.includes(`kubelet/${node}`) || stopped.includes(`node/${node}`);
+  stopped.some((id) => !id.startsWith('kube-proxy/') && id.split(/[/,]/).includes(node, 1));
 
 /** Pods that leave such a node do not come back by themselves. */
 const takesNoPods = ({ settings, stopped }: Checkpoint, node: string): boolean =>

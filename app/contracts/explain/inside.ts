@@ -42,6 +42,8 @@ export interface VolumeInside {
 
 export interface PodInside {
   readonly at: number;
+  /** Nothing runs, whatever the Pod's status still says. */
+  readonly isNodeOff?: boolean;
   readonly usesHostNetwork: boolean;
   readonly listeningPorts: readonly number[];
   readonly graceSeconds: number;

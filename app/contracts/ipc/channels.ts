@@ -68,6 +68,8 @@ export interface Notice {
   /** What to do. */
   readonly remedy?: string;
   readonly actions?: readonly NoticeAction[];
+  /** It describes the open workspace's objects, so a reset or another workspace outdates it. */
+  readonly isAboutObjects?: boolean;
 }
 
 /** A button of a notice. It sends this request and dismisses the notice. */

@@ -4,14 +4,15 @@ import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import type { KubeletDetail } from '../../contracts/inspection/index.ts';
 import type { Container, Pod, Volume } from '../../contracts/k8s/index.ts';
 import type { Explanations } from '../explanations.ts';
+import { poweredOffNodes } from '../traffic/entry.ts';
 import { clusterTime } from '../why/why.ts';
 
 const MAX_FILES = 6;
 
 /** A Pod's spec and status, joined with what its node knows. Nothing is run in the Pod. */
 export async function podInside({ cluster, why }: Explanations, ref: ObjectRef): Promise<PodInside | undefined> {
-  const { objects } = await why.investigation();
-  const pod = objects.get<Pod>({ ...ref, kind: 'Pod' });
+  const context = await why.investigation();
+  const pod = context.objects.get<Pod>({ ...ref, kind: 'Pod' });
   if (!pod?.spec) return undefined;
   const { spec, status, metadata } = pod;
   const diagnostics = cluster.capability('diagnostics');
@@ -52,6 +53,7 @@ export async function podInside({ cluster, why }: Explanations, ref: ObjectRef):
   const sockets = running.length > 0 && status?.podIP && !spec.hostNetwork ? diagnostics?.listeners(status.podIP) : [];
   return {
     at: clusterTime(cluster),
+    isNodeOff: spec.nodeName !== undefined && poweredOffNodes(context).has(spec.nodeName),
     usesHostNetwork: spec.hostNetwork ?? false,
     listeningPorts: [...new Set(sockets?.map(({ port }) => port))],
     graceSeconds: metadata.deletionGracePeriodSeconds ?? spec.terminationGracePeriodSeconds ?? 30,

@@ -9,6 +9,7 @@ import type { Investigation } from '../why/investigation.ts';
 import { counted, named } from '../why/words.ts';
 import { deliveryHops } from './delivery.ts';
 import { destinationOf, nodeAddress, nodeAt, type Destination, type Hop } from './hops.ts';
+import { areRulesUnknown } from './unknown-rules.ts';
 import { INTERNET, sourceNodes, type RequestSource } from './source.ts';
 
 /** Picks, of the paths through a Service's endpoints, the one to show. */
@@ -110,6 +111,10 @@ function proxyHops(
   const dropped = (summary: string): Hop[] => [
     { stage: 'kube-proxy', place, station, summary, isDropped: true, explain },
   ];
+  if (areRulesUnknown(node, context)) {
+    const summary = `kube-proxy on ${node} no longer updates its rules, so where they lead is not known.`;
+    return [{ stage: 'kube-proxy', place, station, summary }];
+  }
   const steps = context.cluster.capability('network')?.explain(source.node ? source.name : node, to);
   const rule = steps?.find((step) => step.kind === 'rule');
   if (steps && !rule) return dropped(`Node ${node} has no rule for ${to.address}:${to.port}.`);

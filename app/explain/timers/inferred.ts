@@ -13,18 +13,35 @@ const LONGEST_BACK_OFF_S = 300;
 
 type Objects = Pick<ObjectSource, 'list'>;
 
-export function inferCountdowns(objects: Objects, heartbeats: readonly Heartbeat[], now: number): Countdown[] {
+/** @param stopped the ids of the components that are known not to run */
+export function inferCountdowns(
+  objects: Objects,
+  heartbeats: readonly Heartbeat[],
+  now: number,
+  stopped: ReadonlySet<string> = new Set(),
+): Countdown[] {
+  // No controller can act, and the objects no longer show what the kubelets do.
+  if (stopped.has('kube-apiserver') || stopped.has('etcd')) return [];
   const nodes = new Map(objects.list<Node>('Node').map((node) => [node.metadata.name, node]));
-  const ofPod = (pod: Stored<Pod>): Countdown[] =>
-    pod.metadata.deletionTimestamp
-      ? gracePeriod(pod)
-      : [...eviction(pod, nodes.get(pod.spec?.nodeName ?? '')), ...backOffs(pod)];
-  return [
+  const pods = objects.list<Pod>('Pod');
+  const isServed = (node = ''): boolean =>
+    !stopped.has(`kubelet/${node}`) &&
+    !stopped.has(`container-runtime/${node}`) &&
+    readinessOf(nodes.get(node)) !== 'Unknown';
+  const ofKubelets = pods
+    .filter(({ spec }) => isServed(spec?.nodeName))
+    .flatMap((pod) => (pod.metadata.deletionTimestamp ? gracePeriod(pod) : backOffs(pod)));
+  const ofControllers = [
     ...heartbeats.flatMap((heartbeat) => silence(heartbeat, nodes.get(heartbeat.node))),
-    ...objects.list<Pod>('Pod').flatMap(ofPod),
+    ...pods.flatMap((pod) => eviction(pod, nodes.get(pod.spec?.nodeName ?? ''))),
     ...objects.list<CronJob>('CronJob').flatMap((cronJob) => nextJob(cronJob, now)),
-  ].filter(({ dueAt }) => dueAt > now);
+  ];
+  const counted = stopped.has('kube-controller-manager') ? ofKubelets : [...ofControllers, ...ofKubelets];
+  return counted.filter(({ dueAt }) => dueAt > now);
 }
+
+const readinessOf = (node: Stored<Node> | undefined): string | undefined =>
+  node?.status?.conditions?.find(({ type }) => type === 'Ready')?.status;
 
 const refTo = (kind: string, { metadata }: Stored<Pod | CronJob>): ObjectRef => ({
   kind,
@@ -33,12 +50,12 @@ const refTo = (kind: string, { metadata }: Stored<Pod | CronJob>): ObjectRef => 
 });
 
 function silence({ node: name, lastAt }: Heartbeat, node: Stored<Node> | undefined): Countdown[] {
-  const isReady = node?.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True');
-  if (!isReady) return [];
+  if (readinessOf(node) !== 'True') return [];
   return [{ end: 'not-ready', object: { kind: 'Node', name }, since: lastAt, dueAt: lastAt + NODE_GRACE_MS }];
 }
 
 function eviction(pod: Stored<Pod>, node: Stored<Node> | undefined): Countdown[] {
+  if (pod.metadata.deletionTimestamp) return [];
   const countdowns = (node?.spec?.taints ?? []).flatMap((taint): Countdown[] => {
     const seconds = pod.spec?.tolerations?.find((one) => toleratesTaint([one], taint))?.tolerationSeconds;
     if (taint.effect !== 'NoExecute' || !taint.timeAdded || seconds === undefined) return [];

@@ -6,6 +6,7 @@ import type { Pod, Stored } from '../../contracts/k8s/index.ts';
 import { refOf } from '../objects/object-source.ts';
 import { isReady } from '../objects/pods.ts';
 import { placeOfPod } from '../request/hops.ts';
+import { areRulesUnknown } from '../request/unknown-rules.ts';
 import type { Investigation } from '../why/investigation.ts';
 import { named } from '../why/words.ts';
 import { boundaryOf } from './boundaries.ts';
@@ -57,6 +58,7 @@ export function stationOfBalancer({ address, service }: Entry): Station {
 export function stationOfRules(node: string, hasRule: boolean, context: Investigation): Station {
   const subject = `kube-proxy/${node}`;
   const station = { id: rulesStation(node), role: 'rules', node, title: 'Service rules', subject } as const;
+  if (areRulesUnknown(node, context)) return { ...station, detail: 'old rules, not known', health: 'waiting' };
   if (context.stoppedComponents.has(subject)) return { ...station, detail: 'kube-proxy stopped', health: 'waiting' };
   return { ...station, detail: hasRule ? 'set by kube-proxy' : 'no rule yet', health: hasRule ? 'none' : 'waiting' };
 }

@@ -12,6 +12,7 @@ import { isFinished, isReady } from '../objects/pods.ts';
 import { hasLabels } from '../objects/selectors.ts';
 import { destinationOf, nodeAddress, nodeAt, placeOfPod } from '../request/hops.ts';
 import { backendEndpoints } from '../request/ingress-hops.ts';
+import { areRulesUnknown } from '../request/unknown-rules.ts';
 import { cloudAccount } from '../why/causes/components.ts';
 import { policyBlocksDns } from '../why/causes/dns.ts';
 import { policiesFor, policyDenial, type Flow } from '../why/causes/network-policies.ts';
@@ -166,9 +167,8 @@ class TrafficMapper {
     const isOn = node !== undefined && !this.#offNodes.has(name);
     const steps = isOn ? this.#context.cluster.capability('network')?.explain(name, to) : undefined;
     const rule = steps?.find((step) => step.kind === 'rule');
-    // Where rules cannot be read, those that a stopped kube-proxy left behind are unknown.
-    const inferred = this.#context.stoppedComponents.has(`kube-proxy/${name}`) ? [] : this.#endpoints();
-    const endpoints = steps ? (rule?.endpoints ?? []) : inferred;
+    const inferred = steps || areRulesUnknown(name, this.#context) ? [] : this.#endpoints();
+    const endpoints = rule?.endpoints ?? inferred;
     this.#stations.set(rulesStation(name), stationOfRules(name, !steps || rule !== undefined, this.#context));
     const keepsSource = service?.spec?.externalTrafficPolicy === 'Local';
     const source = client ?? (keepsSource ? (this.#entry.address ?? '') : to.address);

@@ -57,6 +57,18 @@ test.each(['kube-apiserver', 'etcd'])('without %s, only the kubelets count down'
   expect(ends()).toEqual(new Set(['restart']));
 });
 
+test('no countdown is inferred for a component that is stopped', async () => {
+  await bench.run(podWith('crash', { image: 'busybox:1.36', command: ['sh', '-c', 'sleep 3; exit 3'] }), 'advance 55s');
+  const { heartbeats, now } = timers();
+  const endsWithout = (...stopped: string[]) => [
+    ...new Set(inferCountdowns(bench.objects(), heartbeats, now, new Set(stopped)).map(({ end }) => end)),
+  ];
+  expect(endsWithout()).toEqual(['not-ready', 'restart']);
+  expect(endsWithout('kube-controller-manager')).toEqual(['restart']);
+  expect(endsWithout(`kubelet/${get('Pod', 'crash').spec!.nodeName}`)).toEqual(['not-ready']);
+  expect(endsWithout('kube-apiserver')).toEqual([]);
+});
+
 test('a crashed container starts again when its back-off ends', async () => {
   await bench.run(podWith('crash', { image: 'busybox:1.36', command: ['sh', '-c', 'sleep 3; exit 3'] }));
   const status = () => get('Pod', 'crash').status!.containerStatuses![0]!;

@@ -1,9 +1,11 @@
 import { OrreryError } from '../../base/errors/index.ts';
 import type { Disposable } from '../../base/lifecycle/index.ts';
+import { isCutFromControlPlane } from '../../cluster/control-plane-cut.ts';
 import { heartbeatsOf, NODE_LEASES } from '../../cluster/map/heartbeats.ts';
 import type { Timers } from '../../contracts/explain/timers.ts';
 import type { Lease } from '../../contracts/k8s/index.ts';
 import { inferCountdowns } from '../../explain/timers/inferred.ts';
+import { OUTSIDE } from '../../shared/network-cuts.ts';
 import type { FeatureFactory } from './feature.ts';
 
 const LEASES = { group: 'coordination.k8s.io', version: 'v1', resource: 'leases', namespace: NODE_LEASES };
@@ -28,8 +30,13 @@ export const timersFeature: FeatureFactory = ({ cluster, explanations, clock }) 
       },
     );
     const now = clock.now();
+    // Behind a cut, the watches fall silent while the cluster goes on.
+    if (isCutFromControlPlane(cluster, OUTSIDE))
+      return { now, heartbeats: [], countdowns: [], probes: [], isInferred: true };
     const heartbeats = heartbeatsOf(leases);
-    const countdowns = inferCountdowns(explanations.objects, heartbeats, now);
+    const components = cluster.capability('components')?.list() ?? [];
+    const stopped = new Set(components.filter(({ running }) => !running).map(({ id }) => id));
+    const countdowns = inferCountdowns(explanations.objects, heartbeats, now, stopped);
     return { now, heartbeats, countdowns, probes: [], isInferred: true };
   }
 

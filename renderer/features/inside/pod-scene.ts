@@ -11,6 +11,7 @@ export interface DrawnContainer extends ContainerView, ContainerInside {
 }
 
 const STARTING = new Set([undefined, 'ContainerCreating', 'PodInitializing']);
+const POWERED_OFF = { state: 'terminated', health: 'failed', status: 'node is powered off' } as const;
 const ordinal = (turn: number): string => ['1st', '2nd', '3rd'][turn - 1] ?? `${turn}th`;
 
 /** In the order of their start. App containers stop first and together, then the sidecars in reverse. */
@@ -28,7 +29,9 @@ export function drawnContainers(pod: Pick<PodView, 'containers' | 'helpers'>, in
 
   return inside.containers.flatMap((container) => {
     const view = views.find(({ name }) => name === container.name);
-    return view ? [{ ...view, ...container, ...stateOf(view, container, inside.at), order: orderOf(view) }] : [];
+    if (!view) return [];
+    const state = inside.isNodeOff && view.state !== 'terminated' ? POWERED_OFF : stateOf(view, container, inside.at);
+    return [{ ...view, ...container, ...state, order: orderOf(view) }];
   });
 }
 
@@ -60,11 +63,12 @@ function stateOf(
 
 export function podSentence(
   pod: PodView,
-  { graceSeconds }: PodInside,
+  { graceSeconds, isNodeOff }: PodInside,
   containers: readonly DrawnContainer[],
   isNodeReady: boolean,
 ): string {
   if (!pod.node) return 'The Pod has no node yet, so it has no address and no processes.';
+  if (isNodeOff) return `${pod.node} is powered off, so nothing runs. The Pod's stored status is ${pod.status}.`;
   if (!isNodeReady) return `${pod.node} does not report, so the containers' states are the last that it sent.`;
   const hook = containers.some(({ hasPreStop }) => hasPreStop) ? 'the preStop hook, then ' : '';
   const shutdown = `${hook}SIGTERM, and SIGKILL after ${graceSeconds} s.`;

@@ -75,3 +75,11 @@ test('a real cluster is drawn from its Pods', () => {
     decisions: [{ message: 'Insufficient cpu', verdicts: [] }],
   });
 });
+
+test('no container runs on a node without power, whatever its status says', () => {
+  const app: ContainerView = { name: 'app', state: 'running', ready: true, restarts: 0 };
+  const inside = { isNodeOff: true, containers: [{ name: 'app' }] } as unknown as PodInside;
+  expect(drawnContainers({ containers: [app] }, inside)).toMatchObject([
+    { state: 'terminated', health: 'failed', status: 'node is powered off' },
+  ]);
+});

@@ -29,3 +29,12 @@ test('the subject of the step comes first, and hidden namespaces are left out', 
   expect(told(5_000, countdowns, ['Pod/web'])).toContain('may try again in 1 min 35 s');
   expect(told(5_000, [ofPod('restart', 'coredns', 'kube-system')])).toBeUndefined();
 });
+
+test('on a real cluster, only a CronJob that the step is about is counted down', () => {
+  const object = { kind: 'CronJob', namespace: 'default', name: 'nightly' };
+  const countdowns: Countdown[] = [{ end: 'next-job', object, since: 0, dueAt: 100_000 }];
+  const timers = { now: 0, countdowns, heartbeats: [], probes: [], isInferred: true };
+  const about = (...subject: string[]) => mainWait(timers, cluster, subject, { showSystem: false })?.sentence;
+  expect([about(), about('Pod/web')]).toEqual([undefined, undefined]);
+  expect(about('CronJob/nightly')).toContain('creates its next Job');
+});

@@ -60,6 +60,8 @@ export function mainWait(
 
   const countdowns = runningCountdowns(timers)
     .filter(isNotable)
+    // On a real cluster, a CronJob may be somebody else's, and no wait can be skipped.
+    .filter(({ end, object }) => end !== 'next-job' || !timers.isInferred || isInFocus(subject, object))
     .map((one) => ({ type: one.end, object: one.object, wait: countdownWait(one, timers, podOf(one.object)) }));
   const probes = timers.probes.filter(isCounting).flatMap((probe) => {
     const pod = podsById.get(probe.podUid);

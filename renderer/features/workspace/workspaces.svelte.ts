@@ -101,6 +101,7 @@ export class WorkspacesState {
     const workspace = this.current;
     if (!workspace || !(await this.#confirmReset(workspace, step, purpose))) return;
     if (step === undefined && !(await this.#terminals.confirmLeaving())) return;
+    notices.dismissAboutObjects();
     await notices.attempt(async () => {
       if (step === undefined) await this.transition(() => this.#resetCluster(workspace.id, workspace.kind));
       else await this.#bridge.request('lab:reset', { chapter: workspace.id, step });
@@ -144,6 +145,7 @@ export class WorkspacesState {
   /** Takes the views and terminals down, so that nothing meant for this cluster reaches the next one. */
   async transition(request: () => Promise<unknown>): Promise<void> {
     for (const id of [UNDO_NOTICE, INTERRUPTED_NOTICE, FAILED_NOTICE]) notices.dismiss(id);
+    notices.dismissAboutObjects();
     this.#warmUp.cancel();
     this.#opening = undefined;
     this.#transitions++;

@@ -6,7 +6,7 @@ import { RealClock, SeededRandom } from '../../../base/clock/index.ts';
 import { setDisposableTracker } from '../../../base/lifecycle/index.ts';
 import { Connection, readCredentials, type Channel } from '../../kube-client/connection.ts';
 import { HttpsKubeClient } from '../../kube-client/kube-client.ts';
-import type { Owner } from '../capability.ts';
+import type { Owner, Switches } from '../capability.ts';
 import type { References } from '../dependents.ts';
 import { ObjectApi, unless, type ApiObject } from '../object-api.ts';
 import { Ownership } from '../ownership.ts';
@@ -35,10 +35,17 @@ const operation = { signal: new AbortController().signal };
 /** The name is taken, or the namespace is gone. */
 const unlessRefused = unless('http-403', 'http-404', 'http-409');
 
+interface Power {
+  readonly switches: Switches;
+  readonly ids: readonly string[];
+}
+
 interface Subject {
   outsideKubeconfig(): string;
   readonly folder: string;
   readonly references: References;
+  /** The cluster's switches, and those of them that a workspace may leave off. */
+  readonly power: () => Power;
   /** `ORRERY_SEQUENCES` overrides it. */
   readonly sequences: number;
 }
@@ -48,12 +55,7 @@ export function itLosesNothingInAnySequence(subject: Subject): void {
   it.each(seeds)('loses nothing in sequence %i', { timeout: LIMIT_MS }, async (seed) => {
     setDisposableTracker(undefined);
     const kubeconfig = readFileSync(subject.outsideKubeconfig(), 'utf8');
-    await new Sequence(
-      seed,
-      kubeconfig,
-      subject.references,
-      mkdtempSync(path.join(subject.folder, 'sequence-')),
-    ).play();
+    await new Sequence(seed, kubeconfig, subject, mkdtempSync(path.join(subject.folder, 'sequence-'))).play();
   });
 }
 
@@ -72,7 +74,7 @@ class Run {
   terminal!: ObjectApi;
   #client: HttpsKubeClient | undefined;
 
-  constructor(kubeconfig: string, kubeconfigPath: string, references: References, agrees: () => boolean) {
+  constructor(kubeconfig: string, kubeconfigPath: string, { references, power }: Subject, agrees: () => boolean) {
     const credentials = readCredentials(kubeconfig);
     const direct = new Connection(credentials, 'orrery/0.1');
     const tick = async (isWrite: boolean): Promise<void> => {
@@ -104,6 +106,7 @@ class Run {
       clock,
       prompter,
       references,
+      components: power().switches,
     });
   }
 
@@ -124,9 +127,10 @@ const clientOf = (kubeconfig: string): HttpsKubeClient =>
   new HttpsKubeClient(new Connection(readCredentials(kubeconfig), 'test'), clock);
 
 class Sequence {
+  readonly #seed: number;
   readonly #random: SeededRandom;
   readonly #kubeconfig: string;
-  readonly #references: References;
+  readonly #subject: Subject;
   readonly #terminalKubeconfig: string;
   readonly #client: HttpsKubeClient;
   readonly #user: ObjectApi;
@@ -140,11 +144,12 @@ class Sequence {
   #run!: Run;
   #open: Owner;
 
-  constructor(seed: number, kubeconfig: string, references: References, folder: string) {
+  constructor(seed: number, kubeconfig: string, subject: Subject, folder: string) {
     const name = path.basename(folder).toLowerCase();
+    this.#seed = seed;
     this.#random = new SeededRandom(seed);
     this.#kubeconfig = kubeconfig;
-    this.#references = references;
+    this.#subject = subject;
     this.#terminalKubeconfig = path.join(folder, 'terminal');
     this.#client = clientOf(kubeconfig);
     this.#user = new ObjectApi(this.#client, clock);
@@ -160,8 +165,10 @@ class Sequence {
         30_000,
       );
       await this.#restart();
+      const outageAt = (7 * this.#seed) % MOVES;
       for (let move = 0; move < MOVES; move++) {
         await this.#move(move);
+        if (move === outageAt) await this.#leaveSwitchedOff();
         await this.#expectNothingLost();
       }
       for (const owner of WORKSPACES) await this.#switchTo(owner);
@@ -191,6 +198,26 @@ class Sequence {
     for (const paths of this.#own.values()) paths.delete(this.#run.unrecorded ?? '');
     this.#open = this.#pick(WORKSPACES);
     await this.#restart();
+  }
+
+  /** Each seed takes the next switch. The workspace is left with it off, and must open again as it was. */
+  async #leaveSwitchedOff(): Promise<void> {
+    const { switches, ids } = this.#subject.power();
+    const id = ids[(this.#seed - 1) % ids.length]!;
+    const owner = this.#open;
+    const own = plain('ConfigMap', 'before-outage');
+    await this.#workspaceCreates(own, this.#namespaces[0]);
+    this.#own.get(owner)!.add(pathOf(own, this.#namespaces[0]));
+    this.#moves.push(`${owner.id} stops ${id}`);
+    switches.stop(id);
+    await switches.settled();
+    this.#open = WORKSPACES.find((other) => other !== owner)!;
+    await (this.#seed % 2 === 0 ? this.#restart() : this.#switchTo(this.#open));
+    expect(switches.switchedOff(), this.#story('it stayed off')).toEqual([]);
+    await this.#run.ownership.enter(owner, operation);
+    expect(switches.switchedOff(), this.#story('it was not stopped again')).toEqual([id]);
+    await this.#run.ownership.startComponents(operation);
+    await this.#switchTo(owner);
   }
 
   async #userWrites(): Promise<void> {
@@ -309,7 +336,7 @@ class Sequence {
 
   async #restart(): Promise<void> {
     this.#run?.dispose();
-    this.#run = new Run(this.#kubeconfig, this.#terminalKubeconfig, this.#references, () => this.#random.int(4) > 0);
+    this.#run = new Run(this.#kubeconfig, this.#terminalKubeconfig, this.#subject, () => this.#random.int(4) > 0);
     await this.#run.start(this.#kubeconfig, this.#terminalKubeconfig);
     await this.#switchTo(this.#open);
   }
@@ -335,6 +362,11 @@ class Sequence {
 
   async #cleanUp(): Promise<void> {
     this.#run?.dispose();
+    const { switches } = this.#subject.power();
+    for (const id of switches.switchedOff()) {
+      switches.start(id);
+      await switches.settled();
+    }
     const volumes = [...this.#theirs.keys()].filter((at) => at.includes('/persistentvolumes/'));
     for (const at of [...this.#namespaces.map((name) => `/api/v1/namespaces/${name}`), ...volumes])
       await this.#user.send('DELETE', at).catch(unlessRefused);
