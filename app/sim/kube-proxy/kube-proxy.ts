@@ -12,9 +12,7 @@ import type { TransportFactory } from '../machinery/transport.ts';
 import type { RuleTable } from '../network/service-rules.ts';
 import { RuleTrace } from './rule-trace.ts';
 import { healthCheckOf, rulesOf, type ServiceHealth } from './service-rules.ts';
-
-/** Changes are gathered this long before the rules are written again. models kube-proxy: --iptables-min-sync-period */
-const SYNC_PERIOD_MS = 100;
+import { SyncRunner } from './sync-runner.ts';
 
 export interface KubeProxyOptions {
   readonly node: string;
@@ -32,7 +30,7 @@ interface Run {
   /** This node alone: its zone matters. */
   readonly node: Informer<Node>;
   readonly trace: RuleTrace;
-  timer: Disposable | undefined;
+  readonly runner: SyncRunner;
 }
 
 /**
@@ -123,7 +121,7 @@ export class KubeProxy implements Component {
     const run: Run = {
       life,
       trace: new RuleTrace(client.transport),
-      timer: undefined,
+      runner: life.add(new SyncRunner(clock, () => this.#write(run))),
       node: life.add(
         new Informer<Node>(client, clock, nodes, { fieldSelector: `metadata.name=${this.#options.node}` }),
       ),
@@ -133,9 +131,14 @@ export class KubeProxy implements Component {
       ),
     };
     this.#run = run;
-    const changed = (): void => this.#schedule();
+    const changed = (): void => run.runner.request();
     run.services.handle(this.#handler<Service>(run, keyOf));
-    run.slices.handle(this.#handler<EndpointSlice>(run, serviceOf));
+    const ofSlices = this.#handler<EndpointSlice>(run, serviceOf);
+    run.slices.handle({
+      ...ofSlices,
+      onUpdate: (slice, before, cause) =>
+        run.runner.sliceUpdated(slice, before, () => ofSlices.onUpdate?.(slice, before, cause)),
+    });
     run.node.handle({
       onAdd: changed,
       onUpdate: (node, before) =>
@@ -150,13 +153,12 @@ export class KubeProxy implements Component {
   #handler<T>(run: Run, serviceKey: (object: Stored<T>) => string): InformerHandler<T> {
     const changed = (object: Stored<T>, cause: Cause): void => {
       run.trace.changed(serviceKey(object), cause);
-      this.#schedule();
+      run.runner.request();
     };
     return { onAdd: changed, onUpdate: (object, _, cause) => changed(object, cause), onDelete: changed };
   }
 
   #halt(): void {
-    this.#run?.timer?.dispose();
     this.#run?.life.dispose();
     this.#run = undefined;
   }
@@ -190,30 +192,22 @@ export class KubeProxy implements Component {
     this.#onDidWrite.dispose();
   }
 
-  #schedule(): void {
-    const run = this.#run;
-    if (!run || run.timer) return;
-    run.timer = this.#options.clock.schedule(SYNC_PERIOD_MS, () => {
-      run.timer = undefined;
-      if (run.services.synced && run.slices.synced && run.node.synced) this.#write(run);
-      else this.#schedule();
-    });
-  }
-
-  #write({ services: all, slices, node, trace }: Run): void {
+  #write({ services: all, slices, node, trace, runner }: Run): boolean {
+    if (!all.synced || !slices.synced || !node.synced) return false;
+    const slicesOf = (service: Stored<Service>): Stored<EndpointSlice>[] =>
+      slices.by('service', keyOf(service)).map((slice) => runner.asSeenByWrite(slice));
     const before = this.#options.rules.rules;
     const view = { node: this.#options.node, zone: node.list()[0]?.metadata.labels?.['topology.kubernetes.io/zone'] };
-    this.#options.rules.replace(
-      all.list().flatMap((service) => rulesOf(service, slices.by('service', keyOf(service)), view)),
-    );
+    this.#options.rules.replace(all.list().flatMap((service) => rulesOf(service, slicesOf(service), view)));
     trace.written(before, this.#options.rules.rules);
     this.#onDidWrite.fire(
       all
         .list()
         .flatMap((service) =>
-          service.spec?.healthCheckNodePort ? [healthCheckOf(service, slices.by('service', keyOf(service)), view)] : [],
+          service.spec?.healthCheckNodePort ? [healthCheckOf(service, slicesOf(service), view)] : [],
         ),
     );
+    return true;
   }
 }
 
