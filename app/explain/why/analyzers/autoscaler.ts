@@ -1,3 +1,4 @@
+import { hasPodLevelRequests, measuredContainers } from '../../../base/k8s/utilization-requests.ts';
 import type { KubeObject, Stored, V2HorizontalPodAutoscaler } from '../../../contracts/k8s/index.ts';
 import { conditionsOf, formatCondition, type StatusCondition } from '../../objects/conditions.ts';
 import { podTemplateOf } from '../../objects/pods.ts';
@@ -50,7 +51,9 @@ function missingRequest(
 ): Finding | undefined {
   // The Pods count, not the template: admission may have added requests.
   const pods = context.activePods(metadata.namespace, { matchLabels: podTemplateOf(target)?.metadata?.labels });
-  const containers = podTemplateOf(target) ? pods.flatMap((pod) => pod.spec?.containers ?? []) : [];
+  const containers = podTemplateOf(target)
+    ? pods.flatMap((pod) => (hasPodLevelRequests(pod.spec) ? [] : measuredContainers(pod.spec)))
+    : [];
   return firstFinding(spec?.metrics, ({ resource }) => {
     if (resource?.target.type !== 'Utilization') return undefined;
     const container = containers.find(({ resources }) => !resources?.requests?.[resource.name]);

@@ -50,6 +50,19 @@ describe('what a metric proposes', () => {
     expect(proposeReplicas(current, pods, used(usage), target, NOW).replicas).toBe(expected),
   );
 
+  it('counts the requests of sidecars, and prefers that of the whole Pod', () => {
+    const utilization = (spec: object, container?: string): number | undefined => {
+      const pods = [{ ...pod('a'), spec: { ...pod('a').spec!, ...spec } }];
+      return proposeReplicas(1, pods, used({ a: 1000 }), { ...target, container }, NOW).utilization;
+    };
+    const resources = { requests: { cpu: '4' } };
+    const sidecar = { name: 'side', restartPolicy: 'Always' };
+    expect(utilization({ initContainers: [{ name: 'init' }, { ...sidecar, resources }] })).toBe(20);
+    expect(() => utilization({ initContainers: [sidecar] })).toThrow('missing request for cpu in container side');
+    expect(utilization({ initContainers: [sidecar], resources })).toBe(25);
+    expect(utilization({ initContainers: [sidecar], resources }, 'c')).toBe(100);
+  });
+
   it('says what is missing', () => {
     expect(() => proposeReplicas(1, [], used({}), target, NOW)).toThrow(
       'no pods returned by selector while calculating replica count',

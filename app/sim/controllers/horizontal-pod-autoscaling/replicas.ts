@@ -1,4 +1,5 @@
 import { parseTime } from '../../../base/clock/index.ts';
+import { hasPodLevelRequests, measuredContainers } from '../../../base/k8s/utilization-requests.ts';
 import type { Pod, Stored } from '../../../contracts/k8s/index.ts';
 import { parseQuantity } from '../../machinery/quantity.ts';
 
@@ -47,7 +48,10 @@ export function proposeReplicas(
     [...usage].filter(([name]) => groups.ready.has(name)).map(([name, { value }]) => [name, value]),
   );
   if (metrics.size === 0) throw new Error('did not receive metrics for targeted pods (pods might be unready)');
-  const goals = target.utilization === undefined ? undefined : podRequests(pods, target);
+  const goals =
+    target.utilization === undefined
+      ? undefined
+      : new Map(pods.map((pod) => [pod.metadata.name, requestOf(pod, target)]));
   const measure = (): { ratio: number; utilization: number; averageMillis: number } =>
     measureUse(metrics, goals, target);
   const first = measure();
@@ -90,21 +94,18 @@ function measureUse(
   return { ratio: utilization / target.utilization!, utilization, averageMillis };
 }
 
-/** models calculatePodRequests */
-function podRequests(pods: readonly Stored<Pod>[], { resource, container }: Target): Map<string, number> {
-  const requests = new Map<string, number>();
-  for (const { metadata, spec } of pods) {
-    let sum = 0;
-    for (const { name, resources } of spec?.containers ?? []) {
-      if (container !== undefined && container !== name) continue;
-      const request = resources?.requests?.[resource];
-      if (request === undefined)
-        throw new Error(`missing request for ${resource} in container ${name} of Pod ${metadata.name}`);
-      sum += Number(parseQuantity(request).nano / 1_000_000n);
-    }
-    requests.set(metadata.name, sum);
-  }
-  return requests;
+/** In thousandths. models calculateRequests */
+function requestOf({ metadata, spec }: Stored<Pod>, { resource, container }: Target): number {
+  const containers = measuredContainers(spec, container);
+  if (containers.length === 0) throw new Error(`container ${container} not found in Pod ${metadata.name}`);
+  const isPodLevel = container === undefined && hasPodLevelRequests(spec);
+  const lacking = containers.find(({ resources }) => resources?.requests?.[resource] === undefined);
+  if (lacking && !isPodLevel)
+    throw new Error(`missing request for ${resource} in container ${lacking.name} of Pod ${metadata.name}`);
+  const holders = isPodLevel && spec?.resources?.requests?.[resource] !== undefined ? [spec] : containers;
+  const requests = holders.flatMap(({ resources }) => resources?.requests?.[resource] ?? []);
+  if (requests.length === 0) throw new Error(`missing pod-level request for ${resource} in Pod ${metadata.name}`);
+  return requests.reduce<number>((sum, request) => sum + Number(parseQuantity(request).nano / 1_000_000n), 0);
 }
 
 /** models groupPods */
