@@ -3,6 +3,7 @@ import { DialError } from '../../network/network.ts';
 import type { Process } from '../../linux/processes/process.ts';
 import { readAll, readLine } from '../../userland/tools/input.ts';
 import { encode, fromUtf8, isError, RespReader, toBytes, type Reply } from './protocol.ts';
+import { splitWords } from './split-words.ts';
 
 interface Settings {
   host: string;
@@ -143,13 +144,9 @@ async function converse(process: Process, settings: Settings, client: Client): P
     await process.pace(0.02);
     const line = await readLine(process.stdin);
     if (line === undefined) break;
-    const words = (line.match(/"(?:[^"\\]|\\.)*"|'[^']*'|\S+/g) ?? []).map((word) =>
-      word
-        .replace(/^(["'])([\s\S]*)\1$/, '$2')
-        .replace(/\\n/g, '\n')
-        .replace(/\\(["\\])/g, '$1'),
-    );
-    if (words.length === 0) continue;
+    const words = splitWords(line);
+    if (!words) process.print('Invalid argument(s)\n');
+    if (!words?.length) continue;
     if (['exit', 'quit'].includes(words[0]!.toLowerCase())) break;
     const went = await ask(process, settings, client, words);
     if (went && words[0]!.toLowerCase() === 'select') database = words[1]!;

@@ -1,6 +1,9 @@
 import type { BytePipe } from '../../machinery/streams.ts';
 import { NotSimulatedError } from '../../linux/processes/not-simulated.ts';
 import { billSteps } from '../../linux/processes/step-budget.ts';
+import { splitWords } from './split-words.ts';
+
+const MAX_INLINE_BYTES = 64 * 1024;
 
 /**
  * RESP, what Redis and its clients speak. Strings are sequences of bytes here: each character is one (latin-1), so that any
@@ -31,6 +34,8 @@ export function encode(reply: Reply): string {
 export class RespReader {
   readonly #input: BytePipe;
   #buffered = '';
+  /** Why `command` ended before the connection did. */
+  protocolError: string | undefined;
 
   constructor(input: BytePipe) {
     this.#input = input;
@@ -40,7 +45,12 @@ export class RespReader {
   async command(): Promise<string[] | undefined> {
     const line = await this.#line();
     if (line === undefined) return undefined;
-    if (!line.startsWith('*')) return line.split(/\s+/).filter(Boolean);
+    if (!line.startsWith('*')) {
+      const isTooBig = line.length > MAX_INLINE_BYTES;
+      const inline = isTooBig ? undefined : splitWords(line);
+      if (!inline) this.protocolError = isTooBig ? 'too big inline request' : 'unbalanced quotes in request';
+      return inline;
+    }
     const words: string[] = [];
     for (let left = Number(line.slice(1)); left > 0; left--) words.push((await this.reply()) as string);
     return words;

@@ -79,3 +79,12 @@ it('copies a leader: what is there, and what comes', async () => {
     ),
   ).toBe("1\nx\nREADONLY You can't write against a read only replica.\n\n1\nslave\nOK\nOK\n");
 });
+
+it('keeps quoted words of an inline command together, and closes at an unbalanced quote', async () => {
+  const box = new TestContainer('redis:7-alpine', { command: [] });
+  await box.clock.advance(3_000);
+  const input = [String.raw`SET 'it\'s a' "b \x41\""`, `GET "it's a"`, 'ECHO "a"b', 'PING', ''].join('\r\n');
+  const { out } = await box.sh('nc -w 1 127.0.0.1 6379', { input, advanceMs: 3_000 });
+  box.dispose();
+  expect(out).toBe('+OK\r\n$4\r\nb A"\r\n-ERR Protocol error: unbalanced quotes in request\r\n');
+});

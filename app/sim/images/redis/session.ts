@@ -40,6 +40,7 @@ export class Session {
       if (reply !== undefined) this.tell(reply);
       if (words[0]!.toLowerCase() === 'quit') break;
     }
+    if (reader.protocolError) this.tell({ error: `ERR Protocol error: ${reader.protocolError}` });
     this.#server.sessions.delete(this);
     this.#server.replication.followers.delete(this);
     for (const listeners of this.#server.channels.values()) listeners.delete(this);

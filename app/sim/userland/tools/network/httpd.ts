@@ -23,6 +23,14 @@ const TYPES: Readonly<Record<string, string>> = {
 };
 const encoder = new TextEncoder();
 const REQUEST_MS = 0.3;
+/** The simulated network has no IPv6. */
+const KNOWN_HOSTS = new Map([
+  ['', '0.0.0.0'],
+  ['[::]', '0.0.0.0'],
+  ['[::1]', '127.0.0.1'],
+  ['localhost', '127.0.0.1'],
+]);
+const withPort = (place: string): string => (/(^|:)\d+$/.test(place) ? place : `${place}:80`);
 
 /** `httpd [-f] [-v] [-p [IP:]PORT] [-h HOME]`: files and CGI scripts of a folder. models busybox networking/httpd.c, without passwords */
 export const httpd = tool(
@@ -31,7 +39,14 @@ export const httpd = tool(
     const home = resolvePath(process, given.value('h') ?? '.');
     if (!process.world.files.isDirectory(home))
       return (process.error(`httpd: can't change directory to '${given.value('h')}': No such file or directory\n`), 1);
-    const port = Number((given.value('p') ?? '80').split(':').pop());
+    const [, host = '', digits] = /^(?:(.*):)?(\d+)$/.exec(withPort(given.value('p') ?? '80')) ?? [];
+    const port = Number(digits);
+    const address =
+      KNOWN_HOSTS.get(host) ??
+      (/^[\d.]+$/.test(host) ? host : (await process.world.network.resolve(host).catch(() => []))[0]);
+    if (address === undefined) return (process.error(`httpd: bad address '${given.value('p')}'\n`), 1);
+    if (!/^(0\.0\.0\.0$|127\.)/.test(address) && !process.world.network.addresses.includes(address))
+      return (process.error('httpd: bind: Cannot assign requested address\n'), 1);
     if (!given.flags.has('f')) {
       // Without -f a child goes on alone.
       const { world, env, cwd, stdin, stdout, stderr } = process;
@@ -54,7 +69,7 @@ export const httpd = tool(
           .split('v').length - 1;
     let server: { close(): void };
     try {
-      server = process.world.network.listen({ port, process: 'httpd' }, (connection) => {
+      server = process.world.network.listen({ port, address, process: 'httpd' }, (connection) => {
         const tell = (words: string): void =>
           process.error(`[::ffff:${connection.remoteAddress.replace(':', ']:')}: ${words}\n`);
         const reply = async (request: HttpRequest): Promise<HttpResponse> => {
@@ -113,9 +128,8 @@ function answer({ world: { files, clock } }: Process, home: string, { method, pa
   if (files.isDirectory(home + asked) && !asked.endsWith('/'))
     return refuse(302, 'Found', '', { Location: `${asked}/` });
   const file = `${home}${asked}${asked.endsWith('/') ? 'index.html' : ''}`;
-  if (asked.startsWith(CGI_FOLDER) || !files.isFile(file))
+  if (asked.startsWith(CGI_FOLDER) || !files.isFile(file) || !files.may(file, 4))
     return refuse(404, 'Not Found', 'The requested URL was not found');
-  if (!files.may(file, 4)) return refuse(403, 'Forbidden', '');
   const type = TYPES[file.split('.').pop()!];
   return {
     status: 200,
