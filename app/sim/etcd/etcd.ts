@@ -20,8 +20,6 @@ import {
 } from './store.ts';
 
 const DEFAULT_QUOTA_BYTES = 2 * 1024 ** 3;
-/** What one state of a key takes on average, by the size of the database of a real small cluster. */
-const BYTES_A_VERSION = 2_400;
 const EMPTY_BYTES = 65_536;
 
 /** What lies in a member's data directory. */
@@ -198,7 +196,7 @@ export class Etcd implements Store, Component {
 
   /** What its keys take, past states too. */
   get usedBytes(): number {
-    return EMPTY_BYTES + this.disk.versions * BYTES_A_VERSION;
+    return EMPTY_BYTES + this.disk.bytes;
   }
 
   /** The file never shrinks by itself: what a compaction frees is used again, and given back by {@link defragment}. */

@@ -4,6 +4,7 @@ import type { Cause } from '../../contracts/trace/index.ts';
 import {
   CompactedError,
   FutureRevisionError,
+  valueSize,
   type Change,
   type Compare,
   type KeyValue,
@@ -17,6 +18,10 @@ import {
   type TxnResult,
   type WatchBatch,
 } from './store.ts';
+
+/** What one state of a key takes on average, by the size of the database of a real small cluster. */
+const BYTES_A_VERSION = 2_400;
+const bytesOf = (item: KeyValue | undefined): number => Math.max(BYTES_A_VERSION, valueSize(item?.value));
 
 /** A key's state at one revision; no `item` is a tombstone: deleted here. */
 interface HistoryEntry {
@@ -55,7 +60,7 @@ export class MemoryStore implements Store {
   #revision: Revision = 1;
   #compacted: Revision = 0;
   #liveKeys = 0;
-  #versions = 0;
+  #bytes = 0;
 
   /**
    * @param observer told of every transaction; what it returns is the cause that watchers get (the trace's events).
@@ -79,9 +84,9 @@ export class MemoryStore implements Store {
     return this.#liveKeys;
   }
 
-  /** How many states of keys are kept, past ones and deletions too. */
-  get versions(): number {
-    return this.#versions;
+  /** What the states of keys take in the database, past ones and deletions too. */
+  get bytes(): number {
+    return this.#bytes;
   }
 
   range(key: string, options: RangeOptions = {}): RangeResult {
@@ -130,7 +135,7 @@ export class MemoryStore implements Store {
       const visible = lastAtOrBefore(history, revision);
       const keepFrom = visible < 0 ? 0 : history[visible]!.item ? visible : visible + 1;
       if (keepFrom === 0) continue;
-      this.#versions -= history.splice(0, keepFrom).length;
+      for (const { item } of history.splice(0, keepFrom)) this.#bytes -= bytesOf(item);
       if (history.length > 0) continue;
       this.#histories.delete(key);
       this.#keys.remove(key);
@@ -172,7 +177,8 @@ export class MemoryStore implements Store {
     this.#log = [];
     this.#revision = revision;
     this.#compacted = revision > 1 ? revision : 0;
-    this.#liveKeys = this.#versions = items.length;
+    this.#liveKeys = items.length;
+    this.#bytes = items.reduce((sum, item) => sum + bytesOf(item), 0);
     for (const item of items) {
       this.#histories.set(item.key, [{ revision: item.modRevision, item }]);
       this.#keys.add(item.key);
@@ -242,7 +248,7 @@ export class MemoryStore implements Store {
       this.#keys.add(change.key);
     } else if (last?.revision === revision) history[history.length - 1] = entry;
     else history.push(entry);
-    if (last?.revision !== revision) this.#versions++;
+    this.#bytes += bytesOf(entry.item) - (last?.revision === revision ? bytesOf(last.item) : 0);
     if (existed !== (change.current !== undefined)) this.#liveKeys += change.current ? 1 : -1;
   }
 

@@ -81,6 +81,28 @@ describe('etcd and its data directory', () => {
     expect(await names()).toEqual(['after', 'before']);
   });
 
+  it('reports its revision and size as JSON, and grows and shrinks with its values', async () => {
+    const status = async (): Promise<{ header: { revision: number }; dbSize: number; dbSizeInUse: number }> =>
+      JSON.parse((await node(`etcdctl ${TRUSTED} endpoint status --write-out=json`)).text)[0].Status;
+    const before = await status();
+    await client.create(configMaps, 'default', { metadata: { name: 'big' }, data: { a: 'x'.repeat(900_000) } }, []);
+    await client.delete(configMaps, 'default', 'big', undefined, []);
+    const grown = await status();
+    expect(grown.dbSize - before.dbSize).toBeGreaterThan(900_000);
+    await node(`etcdctl ${TRUSTED} compact ${grown.header.revision}`);
+    const compacted = await status();
+    expect(compacted.dbSize - compacted.dbSizeInUse).toBeGreaterThan(900_000);
+  });
+
+  it.each([
+    ['endpoint health -w json', /^\[\{"endpoint":"[^"]+","health":true,"took":"[\d.]+ms"\}\]/],
+    ['put a b -w json', /^\{"header":\{"cluster_id":14841639068965178418,"member_id":\d+,"revision":\d+,/],
+    ['member list -w yaml', /^Error: unsupported output format/],
+    ['lease list -w json', /not simulated/],
+  ])('never ignores the format of %s', async (command, expected) => {
+    expect((await node(`etcdctl ${TRUSTED} ${command}`)).text).toMatch(expected);
+  });
+
   it('takes nothing more when its quota is exceeded, until it is compacted, defragmented and disarmed', async () => {
     const status = async (): Promise<string> => (await node(`etcdctl ${TRUSTED} alarm list`)).text;
     cluster.etcd.quotaBytes = cluster.etcd.databaseBytes + 10_000;

@@ -14,12 +14,8 @@ import {
   type Call,
   type Command,
 } from './call.ts';
+import { CLUSTER_ID, headerOf, memberNumber, printJson, wantsJson } from './json.ts';
 import { sizeOf, table } from './print.ts';
-
-const CLUSTER_ID = 'cdf818194e3a8c32';
-
-/** As a number, by which alarms name a member. */
-const numberOf = (name: string): string => BigInt(`0x${memberId(name)}`).toString();
 
 function memberList(call: Call): number {
   const {
@@ -38,10 +34,16 @@ function memberList(call: Call): number {
   ]);
   if (flags.get('write-out') === 'table')
     table(process, [['ID', 'STATUS', 'NAME', 'PEER ADDRS', 'CLIENT ADDRS', 'IS LEARNER'], ...rows]);
-  else if (flags.get('write-out') === 'json')
-    process.print(
-      `${JSON.stringify({ header: { member_id: memberId(members.leader ?? ''), raft_term: members.term }, members: rows.map(([id, , name, peers, clients]) => ({ ID: id, name, peerURLs: [peers], clientURLs: [clients] })) })}\n`,
-    );
+  else if (wantsJson(call))
+    printJson(call, {
+      header: headerOf(call, undefined),
+      members: rows.map(([id, , name, peers, clients]) => ({
+        ID: BigInt(`0x${id}`),
+        name,
+        peerURLs: [peers],
+        clientURLs: [clients],
+      })),
+    });
   else for (const row of rows) process.print(`${row.join(', ')}\n`);
   return 0;
 }
@@ -122,31 +124,34 @@ const asked = (call: Call): readonly string[] =>
   call.flags.has('cluster') ? call.etcd.members.list.map(({ name }) => clientUrl(call, name)) : call.endpoints;
 
 async function endpointHealth(call: Call): Promise<number> {
-  const { process, etcd } = call;
-  const ill: string[] = [];
-  for (const endpoint of asked(call)) {
+  const { process, etcd, flags } = call;
+  const noQuorum = 'rpc error: code = DeadlineExceeded desc = context deadline exceeded';
+  const warnings: string[] = [];
+  const results = asked(call).map((endpoint) => {
     const reached = call.reach(endpoint);
-    const problem =
-      reached.problem ??
-      (etcd.members.hasLeader(reached.member ?? '')
-        ? undefined
-        : 'rpc error: code = DeadlineExceeded desc = context deadline exceeded');
-    if (problem === undefined)
-      process.print(`${endpoint} is healthy: successfully committed proposal: took = ${tookText(process)}\n`);
-    else
-      ill.push(
-        `${retrying(process, endpoint, problem)}${endpoint} is unhealthy: failed to commit proposal: context deadline exceeded\n`,
-      );
-  }
-  if (ill.length === 0) return 0;
-  await process.sleep(5_000);
-  return (process.error(`${ill.join('')}Error: unhealthy cluster\n`), 1);
+    const problem = reached.problem ?? (etcd.members.hasLeader(reached.member ?? '') ? undefined : noQuorum);
+    if (problem) warnings.push(retrying(process, endpoint, problem));
+    const error = problem ? 'context deadline exceeded' : etcd.alarm && `Active Alarm(s): ${etcd.alarm} `;
+    return { endpoint, health: !error, took: problem ? '5.000s' : tookText(process), error };
+  });
+  if (warnings.length > 0) await process.sleep(5_000);
+  for (const warning of warnings) process.error(warning);
+  const rows = results.map(({ endpoint, health, took, error = '' }) => [endpoint, String(health), took, error]);
+  if (wantsJson(call)) printJson(call, results);
+  else if (flags.get('write-out') === 'table') table(process, [['ENDPOINT', 'HEALTH', 'TOOK', 'ERROR'], ...rows]);
+  else
+    for (const { endpoint, took, error } of results) {
+      if (error) process.error(`${endpoint} is unhealthy: failed to commit proposal: ${error}\n`);
+      else process.print(`${endpoint} is healthy: successfully committed proposal: took = ${took}\n`);
+    }
+  return results.every(({ health }) => health) ? 0 : (process.error('Error: unhealthy cluster\n'), 1);
 }
 
 async function endpointStatus(call: Call): Promise<number> {
   const { process, etcd, flags } = call;
   const { leader, term, list } = etcd.members;
   const rows: string[][] = [];
+  const statuses: object[] = [];
   let code = 0;
   for (const endpoint of asked(call)) {
     const { member, problem } = call.reach(endpoint);
@@ -161,8 +166,9 @@ async function endpointStatus(call: Call): Promise<number> {
     const revision = String(list.find(({ name }) => name === member)!.revision);
     const trouble = [
       ...(etcd.members.hasLeader(member) ? [] : ['etcdserver: no leader']),
-      ...(etcd.alarm ? [`memberID:${numberOf(member)} alarm:${etcd.alarm} `] : []),
-    ].join(', ');
+      ...(etcd.alarm ? [`memberID:${memberNumber(member)} alarm:${etcd.alarm} `] : []),
+    ];
+    statuses.push({ Endpoint: endpoint, Status: statusJson(call, member, Number(revision), trouble) });
     rows.push([
       endpoint,
       memberId(member),
@@ -177,12 +183,13 @@ async function endpointStatus(call: Call): Promise<number> {
       String(term),
       revision,
       revision,
-      trouble,
+      trouble.join(', '),
       '',
       'false',
     ]);
   }
-  if (flags.get('write-out') === 'table')
+  if (wantsJson(call)) printJson(call, statuses);
+  else if (flags.get('write-out') === 'table')
     table(process, [
       [
         'ENDPOINT',
@@ -208,8 +215,32 @@ async function endpointStatus(call: Call): Promise<number> {
   return code;
 }
 
+function statusJson(call: Call, member: string, revision: number, errors: readonly string[]): object {
+  const { members, databaseBytes, usedBytes, quotaBytes } = call.etcd;
+  return {
+    header: headerOf(call, revision, member),
+    version: VERSION,
+    dbSize: databaseBytes,
+    leader: members.leader && members.hasLeader(member) ? memberNumber(members.leader) : undefined,
+    raftIndex: revision,
+    raftTerm: members.term,
+    raftAppliedIndex: revision,
+    errors: errors.length > 0 ? errors : undefined,
+    dbSizeInUse: usedBytes,
+    storageVersion: '3.6.0',
+    dbSizeQuota: quotaBytes,
+  };
+}
+
+function printAlarms(call: Call): void {
+  const { process, etcd } = call;
+  if (!wantsJson(call)) return process.print(alarmLines(etcd));
+  const alarms = etcd.alarm && etcd.members.list.map(({ name }) => ({ memberID: memberNumber(name), alarm: 1 }));
+  printJson(call, { header: headerOf(call, etcd.revision), alarms });
+}
+
 function alarmLines({ members, alarm }: Etcd): string {
-  return alarm ? members.list.map(({ name }) => `memberID:${numberOf(name)} alarm:${alarm} \n`).join('') : '';
+  return alarm ? members.list.map(({ name }) => `memberID:${memberNumber(name)} alarm:${alarm} \n`).join('') : '';
 }
 
 function compact({ process, etcd, args: [text] }: Call): number {
@@ -263,18 +294,19 @@ function snapshotSave({ process, etcd, endpoints, args: [file] }: Call): number 
 }
 
 export const clusterCommands: Readonly<Record<string, Command>> = {
-  'member list': { needs: 'quorum', run: memberList },
+  'member list': { needs: 'quorum', hasJson: true, run: memberList },
   'member remove': { needs: 'quorum', run: memberRemove },
   'member add': { needs: 'quorum', run: memberAdd },
   'move-leader': { needs: 'quorum', run: moveLeader },
-  'endpoint status': { needs: 'each', run: endpointStatus },
-  'endpoint health': { needs: 'each', run: endpointHealth },
-  'alarm list': { needs: 'quorum', run: ({ process, etcd }) => (process.print(alarmLines(etcd)), 0) },
+  'endpoint status': { needs: 'each', hasJson: true, run: endpointStatus },
+  'endpoint health': { needs: 'each', hasJson: true, run: endpointHealth },
+  'alarm list': { needs: 'quorum', hasJson: true, run: (call) => (printAlarms(call), 0) },
   'alarm disarm': {
     needs: 'quorum',
-    run({ process, etcd }) {
-      process.print(alarmLines(etcd));
-      etcd.alarm = undefined;
+    hasJson: true,
+    run(call) {
+      printAlarms(call);
+      call.etcd.alarm = undefined;
       return 0;
     },
   },
@@ -282,8 +314,8 @@ export const clusterCommands: Readonly<Record<string, Command>> = {
     needs: 'quorum',
     run: ({ process }) => (process.print('Authentication Status: false\nAuthRevision: 1\n'), 0),
   },
-  compact: { needs: 'quorum', run: compact },
-  compaction: { needs: 'quorum', run: compact },
-  defrag: { needs: 'each', run: defrag },
-  'snapshot save': { needs: 'quorum', run: snapshotSave },
+  compact: { needs: 'quorum', hasJson: true, run: compact },
+  compaction: { needs: 'quorum', hasJson: true, run: compact },
+  defrag: { needs: 'each', hasJson: true, run: defrag },
+  'snapshot save': { needs: 'quorum', hasJson: true, run: snapshotSave },
 };

@@ -2,7 +2,16 @@ import { handshakeProblem } from '../etcd-listeners.ts';
 import type { HostedProgram, HostPod } from '../../../linux/processes/hosted.ts';
 import type { Process } from '../../../linux/processes/process.ts';
 import { CompactedError, FutureRevisionError, NoSpaceError } from '../../../etcd/store.ts';
-import { CommandError, retrying, VERSION, type Call, type Command, type EtcdPlaces, type Reached } from './call.ts';
+import {
+  CommandError,
+  INVALID_INPUT,
+  retrying,
+  VERSION,
+  type Call,
+  type Command,
+  type EtcdPlaces,
+  type Reached,
+} from './call.ts';
 import { clusterCommands } from './cluster.ts';
 import { keyCommands } from './keys.ts';
 import { leaseCommands } from './leases.ts';
@@ -11,6 +20,7 @@ import { NotSimulatedError } from '../../../linux/processes/not-simulated.ts';
 import { tool, type Options } from '../../../userland/tools/options.ts';
 
 const DEFAULT_ENDPOINT = '127.0.0.1:2379';
+const FORMATS = ['simple', 'table', 'json', 'fields', 'protobuf'];
 const DEADLINE_MS = 5_000;
 const WITH_VALUE = 'endpoints cacert cert key write-out limit rev consistency lease peer-urls'.split(' ');
 const SWITCHES =
@@ -72,6 +82,10 @@ export function etcdctlProgram(places: () => EtcdPlaces): HostedProgram {
         0
       );
     }
+    const format = flags.get('write-out') ?? 'simple';
+    if (!FORMATS.includes(format)) return (process.error('Error: unsupported output format\n'), INVALID_INPUT);
+    if (format === 'fields' || format === 'protobuf' || (format === 'json' && !command.hasJson))
+      throw new NotSimulatedError('flag', `etcdctl ${name} --write-out=${format}`);
     const endpoints = (flags.get('endpoints') ?? DEFAULT_ENDPOINT).split(',');
     const call: Call = {
       process,

@@ -10,6 +10,7 @@ import {
   type Txn,
 } from '../../../etcd/store.ts';
 import { BAD_ARGUMENTS, CommandError, INVALID_INPUT, type Call, type Command } from './call.ts';
+import { headerOf, printJson, wantsJson } from './json.ts';
 
 const LAST = '\u{10ffff}';
 
@@ -47,20 +48,25 @@ function get(call: Call): number {
       : undefined;
   const { items, count, revision } =
     member === undefined ? etcd.range(key, options) : etcd.rangeAt(member, key, options);
-  if (flags.has('count-only'))
-    return (
-      process.print(flags.get('write-out') === 'json' ? `${JSON.stringify({ header: { revision }, count })}\n` : '\n'),
-      0
-    );
-  if (flags.get('write-out') === 'json') {
-    const base64 = (text: string): string => Buffer.from(text).toString('base64');
-    process.print(
-      `${JSON.stringify({ header: { revision }, kvs: items.map((item) => ({ key: base64(item.key), create_revision: item.createRevision, mod_revision: item.modRevision, version: item.version, ...(flags.has('keys-only') ? {} : { value: base64(textOf(item)) }), ...(item.lease === undefined ? {} : { lease: item.lease }) })), count })}\n`,
-    );
-    return 0;
+  if (wantsJson(call)) {
+    const kvs = flags.has('count-only') ? undefined : items.map((item) => itemJson(call, item));
+    return (printJson(call, { header: headerOf(call, revision), kvs, count }), 0);
   }
+  if (flags.has('count-only')) return (process.print('\n'), 0);
   for (const item of items) printItem(call, item);
   return 0;
+}
+
+function itemJson({ flags }: Call, item: KeyValue): object {
+  const base64 = (text: string): string => Buffer.from(text).toString('base64');
+  return {
+    key: base64(item.key),
+    create_revision: item.createRevision,
+    mod_revision: item.modRevision,
+    version: item.version,
+    value: flags.has('keys-only') ? undefined : base64(textOf(item)),
+    lease: item.lease,
+  };
 }
 
 /** A transaction as somebody's own deed: nothing led to it. */
@@ -94,8 +100,12 @@ async function put(call: Call): Promise<number> {
   if (words.length > 1)
     throw new CommandError('put command needs 1 argument and input from stdin or 2 arguments', BAD_ARGUMENTS);
   const { changes } = commit(call, { compare: [], success: [putOf(call, key, words[0] ?? (await readAll(process)))] });
-  process.print('OK\n');
   const before = changes[0]?.previous;
+  if (wantsJson(call)) {
+    const previous = flags.has('prev-kv') && before ? itemJson(call, before) : undefined;
+    return (printJson(call, { header: headerOf(call, call.etcd.revision), prev_kv: previous }), 0);
+  }
+  process.print('OK\n');
   if (flags.has('prev-kv') && before) printItem(call, before);
   return 0;
 }
@@ -117,6 +127,11 @@ function del(call: Call): number {
       BAD_ARGUMENTS,
     );
   const { changes } = commit(call, { compare: [], success: [{ type: 'delete', ...rangeOf(call) }] });
+  if (wantsJson(call)) {
+    const previous = flags.has('prev-kv') ? changes.map((change) => itemJson(call, change.previous!)) : undefined;
+    const deleted = changes.length > 0 && { deleted: changes.length, prev_kvs: previous };
+    return (printJson(call, { header: headerOf(call, call.etcd.revision), ...deleted }), 0);
+  }
   process.print(`${changes.length}\n`);
   if (flags.has('prev-kv')) for (const { previous } of changes) if (previous) printItem(call, previous);
   return 0;
@@ -210,9 +225,9 @@ async function txn(call: Call): Promise<number> {
 }
 
 export const keyCommands: Readonly<Record<string, Command>> = {
-  get: { needs: 'quorum', run: get },
-  put: { needs: 'quorum', run: put },
-  del: { needs: 'quorum', run: del },
+  get: { needs: 'quorum', hasJson: true, run: get },
+  put: { needs: 'quorum', hasJson: true, run: put },
+  del: { needs: 'quorum', hasJson: true, run: del },
   watch: { needs: 'quorum', run: watch },
   txn: { needs: 'quorum', run: txn },
 };
