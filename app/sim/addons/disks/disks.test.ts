@@ -9,6 +9,7 @@ import {
   persistentVolumeClaims,
   persistentVolumes,
   pods,
+  storageClasses,
   volumeAttachments,
 } from '../../client/resource-types.ts';
 import { SimCluster } from '../../assembly/sim-cluster.ts';
@@ -399,4 +400,17 @@ it('gives a disk as a device, which keeps what is written on it', async () => {
   await pod('wrong', 'raw');
   await advance(30);
   expect((await told('wrong')).join()).toContain('volume data has volumeMode Block, but is specified in volumeMounts');
+});
+
+it('spreads the disks of a class with Immediate binding over the zones, by the names of their claims', async () => {
+  await client.create(storageClasses, undefined, { metadata: { name: 'now' }, provisioner: DRIVER }, []);
+  const names = ['data-db-0', 'logs-db-0', 'data-db-1'];
+  for (const name of names) await claim(name, '1Gi', { storageClassName: 'now' });
+  await advance(20);
+  const { items } = await client.list(persistentVolumes);
+  const [data, logs, next] = names.map(
+    (name) => items.find(({ spec }) => spec?.claimRef?.name === name)!.spec!.nodeAffinity,
+  );
+  expect(logs).toEqual(data);
+  expect(next).not.toEqual(data);
 });

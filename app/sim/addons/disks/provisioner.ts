@@ -6,9 +6,10 @@ import {
   type StorageBackend,
 } from '../../client/provisioner/provisioner.ts';
 import type { ApiClient } from '../../client/api-client.ts';
-import { persistentVolumeClaims, persistentVolumes, volumeAttachments } from '../../client/resource-types.ts';
+import { nodes, persistentVolumeClaims, persistentVolumes, volumeAttachments } from '../../client/resource-types.ts';
 import { RpcError, type Topology, type VolumeCapability, type VolumeRequest } from '../../machinery/storage/csi.ts';
 import { requestOf } from '../../machinery/storage/persistent-volumes.ts';
+import { Fnv32 } from '../../machinery/go/dump/hash.ts';
 import { Quantity } from '../../machinery/quantity.ts';
 import { DRIVER, SNAPSHOT_GROUP, ZONE_LABEL } from './names.ts';
 import type { SidecarContext } from './sidecar.ts';
@@ -30,7 +31,7 @@ export function runProvisioner({ driver: { controller }, client, clock, pod, lif
         name: request.name,
         bytes: requestOf(request.claim).value(),
         capabilities: capabilitiesOf(request.claim),
-        ...topologyOf(request),
+        ...(await topologyOf(request, client)),
         ...(source ? { source } : {}),
       });
       return {
@@ -88,8 +89,11 @@ function capabilitiesOf({ spec }: PersistentVolumeClaim): VolumeCapability[] {
   }));
 }
 
-/** Where the first Pod will run; a class may allow some zones only. */
-function topologyOf({ node, storageClass }: ProvisionRequest): { topology?: Topology } {
+/** Where the first Pod will run. Without a Pod, any zone that the class allows, or else any that has a node. */
+async function topologyOf(
+  { node, storageClass, claim }: ProvisionRequest,
+  client: ApiClient,
+): Promise<{ topology?: Topology }> {
   if (node) {
     const zone = node.metadata.labels?.[ZONE_LABEL];
     if (zone === undefined)
@@ -98,10 +102,24 @@ function topologyOf({ node, storageClass }: ProvisionRequest): { topology?: Topo
       );
     return { topology: { [ZONE_LABEL]: zone } };
   }
-  const allowed = storageClass.allowedTopologies
-    ?.flatMap(({ matchLabelExpressions = [] }) => matchLabelExpressions)
-    .find(({ key }) => key === ZONE_LABEL)?.values[0];
-  return allowed === undefined ? {} : { topology: { [ZONE_LABEL]: allowed } };
+  const allowed = (storageClass.allowedTopologies ?? [])
+    .flatMap(({ matchLabelExpressions = [] }) => matchLabelExpressions)
+    .flatMap(({ key, values }) => (key === ZONE_LABEL ? values : []));
+  // The driver puts a clone beside its original.
+  if (claim.spec?.dataSource?.kind === 'PersistentVolumeClaim' && allowed.length !== 1) return {};
+  const candidates =
+    allowed.length > 0
+      ? allowed
+      : (await client.list(nodes)).items.flatMap(({ metadata }) => metadata.labels?.[ZONE_LABEL] ?? []);
+  const zones = [...new Set(candidates)].sort();
+  const zone = zones[turnOf(claim.metadata.name) % zones.length];
+  return zone === undefined ? {} : { topology: { [ZONE_LABEL]: zone } };
+}
+
+/** A StatefulSet's Pods get the zones in turn, and all claims of one Pod the same. models getPVCNameHashAndIndexOffset */
+function turnOf(claim: string): number {
+  const [, name = claim, ordinal = '0'] = /([^-]*)-(\d{1,9})$/.exec(claim) ?? [];
+  return (new Fnv32('1').write(name).sum + Number(ordinal)) >>> 0;
 }
 
 /** A claim may begin as a copy: of a snapshot, or of another claim's volume. models getSnapshotSource, getPVCSource */
