@@ -8,7 +8,7 @@ import { buffer } from 'node:stream/consumers';
 import { gunzipSync } from 'node:zlib';
 import Docker from 'dockerode';
 import { expect, it, onTestFinished } from 'vitest';
-import { dockerImages } from './own-images.ts';
+import { apiBuilder, commandBuilder, dockerImages } from './own-images.ts';
 
 it('sends the context to Docker, loads only what was built, and removes no foreign image', async () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'orrery-build-'));
@@ -27,7 +27,7 @@ it('sends the context to Docker, loads only what was built, and removes no forei
   await once(engine, 'listening');
   const loaded: string[] = [];
   const docker = new Docker({ host: '127.0.0.1', port: (engine.address() as AddressInfo).port });
-  const images = dockerImages(docker, (name) => Promise.resolve(void loaded.push(name)));
+  const images = dockerImages(docker, apiBuilder(docker), (name) => Promise.resolve(void loaded.push(name)));
   const request = { folder, files: [], dockerfile: { path: 'Dockerfile', text: '' }, args: {} };
   let log = '';
   await images.build({ ...request, tag: 'shop:v1' }, (text) => (log += text));
@@ -35,4 +35,26 @@ it('sends the context to Docker, loads only what was built, and removes no forei
   await expect(images.build({ ...request, tag: 'bad' }, () => {})).rejects.toThrow('exit code 3');
   expect(loaded).toEqual(['shop:v1']);
   await expect(images.remove('postgres')).rejects.toThrow('Orrery did not build postgres');
+});
+
+it('builds with the docker command, shows its output and fails with it', async () => {
+  const calls: (readonly string[])[] = [];
+  const build = commandBuilder({}, (file, args, { onLine }) => {
+    calls.push([file, ...args]);
+    onLine?.('ERROR: failed to solve');
+    return Promise.resolve({ code: 1, output: '' });
+  });
+  const request = {
+    folder: 'app',
+    files: [],
+    dockerfile: { path: 'Dockerfile', text: '' },
+    tag: 'shop:v1',
+    args: { A: 'b c' },
+  };
+  let log = '';
+  await expect(build(request, (text) => (log += text))).rejects.toThrow('exit code 1');
+  expect(log).toBe('ERROR: failed to solve\n');
+  expect(calls[0]).toEqual(
+    expect.arrayContaining(['docker', 'build', '--tag=shop:v1', '--build-arg=A=b c', '--label=dev.orrery.built=true']),
+  );
 });

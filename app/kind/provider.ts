@@ -16,7 +16,7 @@ import { saveImage } from './image-archive.ts';
 import { lastWords, nodeImageIn, stepOf, whyFailed } from './create-progress.ts';
 import { bundledNodeImage, ensureImage } from './images.ts';
 import type { OwnImagesCapability } from '../cluster/own-images.ts';
-import { dockerImages } from './own-images.ts';
+import { apiBuilder, commandBuilder, dockerImages } from './own-images.ts';
 
 const CLUSTER_LABEL = 'io.x-k8s.kind.cluster';
 const ROLE_LABEL = 'io.x-k8s.kind.role';
@@ -257,7 +257,9 @@ export class KindProvider {
   }
 
   ownImages(name: string): OwnImagesCapability {
-    return dockerImages(this.#options.docker, (image) =>
+    const { docker, environment } = this.#options;
+    const isDocker = (environment['KIND_EXPERIMENTAL_PROVIDER'] ?? 'docker') === 'docker';
+    return dockerImages(docker, isDocker ? commandBuilder(environment) : apiBuilder(docker), (image) =>
       this.load(name, [image], { report() {} }, new AbortController().signal),
     );
   }
