@@ -13,7 +13,7 @@ import {
   volumeAttachments,
 } from '../../client/resource-types.ts';
 import { SimCluster } from '../../assembly/sim-cluster.ts';
-import { DRIVER } from './names.ts';
+import { DRIVER, ZONE_LABEL } from './names.ts';
 import { volumeSnapshotContents, volumeSnapshots } from './snapshot-types.ts';
 
 vi.setConfig({ testTimeout: 120_000, hookTimeout: 120_000 });
@@ -403,6 +403,9 @@ it('gives a disk as a device, which keeps what is written on it', async () => {
 });
 
 it('spreads the disks of a class with Immediate binding over the zones, by the names of their claims', async () => {
+  const node = await client.get(nodes, undefined, 'worker-2');
+  const labels = { ...node.metadata.labels, [ZONE_LABEL]: 'orrery-1b' };
+  await client.update(nodes, { ...node, metadata: { ...node.metadata, labels } }, []);
   await client.create(storageClasses, undefined, { metadata: { name: 'now' }, provisioner: DRIVER }, []);
   const names = ['data-db-0', 'logs-db-0', 'data-db-1'];
   for (const name of names) await claim(name, '1Gi', { storageClassName: 'now' });
