@@ -10,7 +10,7 @@ import { root } from './paths.mjs';
 import { run } from './run.mjs';
 
 const FRAMES_A_SECOND = 15;
-const [WIDTH, HEIGHT] = [1440, 860];
+const [WIDTH, HEIGHT] = [1366, 768];
 const BEAT_MS = 2_600;
 const target = path.join(root, 'build/resources/readme');
 
@@ -58,8 +58,11 @@ await withDisplay(async (env) => {
     await page.keyboard.type(`${command}\n`, { delay: 35 });
     await page.waitForTimeout(waitMs);
     const replay = page.getByRole('region', { name: 'Replay' });
-    const beats = Number(await replay.getByRole('slider').getAttribute('aria-valuemax'));
-    for (let beat = 0; beat < beats; beat++) {
+    await replay.getByRole('button', { name: 'Replay' }).click();
+    await replay.getByRole('button', { name: 'Pause' }).click();
+    const beats = Number(await page.getByRole('slider', { name: 'Beat' }).getAttribute('aria-valuemax'));
+    await page.waitForTimeout(BEAT_MS);
+    for (let beat = 1; beat < beats; beat++) {
       await replay.getByRole('button', { name: 'Next' }).click();
       await page.waitForTimeout(BEAT_MS);
     }

@@ -45,18 +45,19 @@ async function takePictures(page) {
   await type('kubectl create deployment web --image=nginx:1.27 --replicas=2');
   await page.getByRole('button', { name: /wants 2, has 2$/ }).waitFor();
   await type('kubectl expose deployment web --port=80');
-  await sentence.getByText(/^Replay kubectl expose/).waitFor();
+  await sentence.getByText(/^kubectl expose/).waitFor();
   await type('kubectl scale deployment web --replicas=3');
-  await sentence.getByText(/^Replay kubectl scale/).waitFor();
+  await sentence.getByText(/^kubectl scale/).waitFor();
   await page.getByRole('button', { name: /wants 3, has 3$/ }).waitFor();
   await save('tour');
+  await press('Replay');
+  await press('Pause');
   await press('Details');
 
   await replayUntil(/^kube-proxy on/);
   await save('journey', '#stage-view');
 
   await press('Show live');
-  await press('Traffic');
   await type(`kubectl patch deployment web -p '{"spec":{"minReadySeconds":20}}'; lab traffic start service/web`);
   await sentence.getByText(/last 60 requests/).waitFor();
   await type('clear; kubectl set image deployment/web nginx=nginx:1.28');

@@ -29,6 +29,7 @@ test('another cluster of the kubeconfig is looked at by name, changed only when 
   await dialog.getByRole('button', { name: 'Use production' }).click();
   const banner = page.getByRole('region', { name: 'Cluster in use' });
   await expect(banner).toContainText('production is read-only. Nothing here can change it.');
+  await window.lead('Map');
   await expect(window.part('Node worker-2')).toBeVisible();
   await page.getByRole('tab', { name: 'Objects' }).click();
   await expect(page.getByText('No objects yet')).toBeVisible();
@@ -51,6 +52,7 @@ test('another cluster of the kubeconfig is looked at by name, changed only when 
     'kubectl create configmap halves --from-literal=decides=control-plane --from-literal=runs=worker',
   );
   await expect(window.step(4)).toContainText('Done');
+  await window.lead('Map');
   await window.terminal.type('kubectl run web --image=nginx:1.27');
   await expect(window.part('Pod web, namespace default, Running')).toBeVisible();
   await page.getByRole('button', { name: 'Dark theme' }).click();

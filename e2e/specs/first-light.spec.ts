@@ -8,8 +8,11 @@ test('a learner applies a Pod, sees it run in the diagram, and the step ticks it
   await expect(window.step(1)).toContainText('Your turn');
   await window.terminal.type('kubectl apply -f pod.yaml');
   await window.terminal.shows('pod/web created');
-  await expect(window.part('Pod web, namespace default, Running')).toBeVisible();
   await expect(window.step(1)).toContainText('Done');
+  await window.lead('Map');
+  // This step's chain of causes plays slowly, until the next command.
+  await window.terminal.type('true');
+  await expect(window.part('Pod web, namespace default, Running')).toBeVisible();
   await page.screenshot({ path: testInfo.outputPath('applied-light.png') });
 
   await window.part('kube-scheduler').click();

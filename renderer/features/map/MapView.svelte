@@ -10,6 +10,7 @@
   import { textMeasurer } from '../../diagram/measure-text.ts';
   import { viewOptions } from '../../diagram/view-options.svelte.ts';
   import Viewport, { type ZoomControl } from '../../diagram/Viewport.svelte';
+  import { useControls } from '../../state/calm-start.ts';
   import { useSession } from '../../workspace/session.svelte.ts';
   import { idOfSelection } from './activate.ts';
   import MapControls from './MapControls.svelte';
@@ -31,6 +32,7 @@
   }
   let { map, isLive, isBand = false, colors, dark, size, zoom = $bindable() }: Props = $props();
   const { stage, trace } = $derived.by(useSession());
+  const shows = useControls();
 
   /** The list is of a map that is tall enough to leave nothing out. */
   const LIST_ROOM: Size = { ...LAPTOP_VIEW, height: 20_000 };
@@ -50,7 +52,9 @@
     const built = buildScene({ ...map, size: room, measure: textMeasurer(), seats: stage.seats, nameAllPods });
     if (isFolded)
       return foldToBand(built, map, { width: size.width, height: Math.min(size.height, BAND_BELOW) }, textMeasurer());
-    return stage.offersActions ? built : { ...built, items: built.items.filter(({ does }) => does !== 'open-actions') };
+    return stage.offersActions && shows('tools')
+      ? built
+      : { ...built, items: built.items.filter(({ does }) => does !== 'open-actions') };
   });
   const subject = $derived(scene.items.find(({ emphasis }) => emphasis === 'subject')?.box);
   const highlighted = $derived([...stage.focus, ...namedInOutput(stage.pointedName, scene.items)]);

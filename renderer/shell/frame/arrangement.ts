@@ -4,10 +4,10 @@ import { LEAD_PANES, type LeadPane } from '../../../app/contracts/lab/view.ts';
 
 export const BAND_HEIGHT = 52;
 /** 32 rows of terminal, or 22 lines of editor above the terminal's few rows. */
-const LEADER_HEIGHT = 624;
+const LEADER_HEIGHT = { map: 0, terminal: 590, editor: 630 };
 /** With its toolbar and its sentence. A lower map is folded into the band. */
-const LEAST_MAP_HEIGHT = 360;
-const TERMINAL_UNDER_EDITOR_HEIGHT = 156;
+const LEAST_MAP_HEIGHT = 350;
+const TERMINAL_UNDER_EDITOR_HEIGHT = 162;
 const LEADING_MAP_PERCENT = 66;
 const FOLLOWING_MAP_SHARE = 0.42;
 /** The settings keep one dragged size for each leader. */
@@ -23,7 +23,7 @@ export interface Arrangement {
 }
 
 export function arrange(leader: LeadPane, height: number, dragged: Settings['layout']): Arrangement {
-  const roomForMap = Math.min(height - LEADER_HEIGHT, Math.round(height * FOLLOWING_MAP_SHARE));
+  const roomForMap = Math.min(height - LEADER_HEIGHT[leader], Math.round(height * FOLLOWING_MAP_SHARE));
   const isFolded = leader !== 'map' && roomForMap < LEAST_MAP_HEIGHT;
   const mapHeight = isFolded ? BAND_HEIGHT : roomForMap;
   const usualPercent = {

@@ -1,3 +1,4 @@
+// @vitest-environment happy-dom
 import { expect, onTestFinished, test } from 'vitest';
 import { StageState } from '../../state/stage.svelte.ts';
 import { arrange, leaderAmong, offeredPanes } from './arrangement.ts';
@@ -6,7 +7,7 @@ import { watchTyping } from './typing.ts';
 test('the map folds only where another pane leads in a low window', () => {
   expect(arrange('map', 600, {}).isFolded).toBe(false);
   expect(arrange('terminal', 728, {})).toMatchObject({ isFolded: true, mapHeight: 52 });
-  expect(arrange('editor', 1040, {})).toMatchObject({ isFolded: false, mapHeight: 416 });
+  expect(arrange('editor', 1040, {})).toMatchObject({ isFolded: false, mapHeight: 410 });
 });
 
 test('a size that was dragged in an earlier release is the map’s, and takes nothing from the editor', () => {

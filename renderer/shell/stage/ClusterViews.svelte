@@ -138,7 +138,7 @@
   />
 {/snippet}
 
-<div class="views" bind:clientWidth={width}>
+<div class="views" class:on-ground={view.id === 'architecture'} bind:clientWidth={width}>
   {#if !isBand}
     <div class="toolbar">
       {#if !view.page}{@render controls()}{/if}
@@ -205,6 +205,9 @@
     gap: 4px;
     height: 32px;
     padding: 0 6px 0 8px;
+  }
+  .on-ground {
+    background: var(--panel);
   }
   .unfold {
     flex: none;
