@@ -74,6 +74,8 @@ export class Editor implements TerminalEditor {
   async offer(names: readonly string[]): Promise<{ isEmpty: boolean }> {
     if (!this.#terminals.where) return { isEmpty: false };
     const workspace = await this.workspace();
+    // An earlier wish that found no file to go to would take the keyboard from the terminal now.
+    if (!workspace.active || this.#stage().leader !== 'editor') workspace.wantsFocus = false;
     const path = names.find((name) => workspace.listing.paths.includes(name));
     if (path && !workspace.active?.isDirty) await workspace.open(path);
     return { isEmpty: path === undefined };

@@ -113,7 +113,7 @@
 
   function showResult(): void {
     stage.forgetChoice();
-    if (phase === 'done' && (step.question || stage.leader === 'editor')) stage.suggest('map');
+    if (phase === 'done' && (step.question || step.afterwards || stage.leader === 'editor')) stage.suggest('map');
   }
 
   // A replay of the last step runs to its end first.

@@ -207,7 +207,7 @@
     padding: 0 6px 0 8px;
   }
   .on-ground {
-    background: var(--panel);
+    background: var(--map-ground);
   }
   .unfold {
     flex: none;

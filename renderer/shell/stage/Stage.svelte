@@ -82,7 +82,9 @@
 
   // The band is always live.
   $effect(() => {
-    if (stage.isFolded) untrack(() => journeys.goTo(undefined));
+    if (!stage.isFolded) return;
+    untrack(() => journeys.goTo(undefined));
+    session.rehearsal.stopWatching();
   });
 
   // A replay that Step began would go on hiding the cluster that runs again.
