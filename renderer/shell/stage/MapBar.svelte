@@ -13,6 +13,7 @@
   import WhyFailed from '../../features/traffic/WhyFailed.svelte';
   import { useControls } from '../../state/calm-start.ts';
   import { notices } from '../../state/notices.svelte.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
   import type { DiagramContext } from './diagram-context.ts';
 
   /** One sentence and one strip under the picture. Its height never changes, so nothing above it moves. */
@@ -26,6 +27,7 @@
   }
   const { context, picture, map, problem, colors, width }: Props = $props();
   const shows = useControls();
+  const { stage } = $derived.by(useSession());
 
   const ROOM_FOR_GATES = 880;
   const { app, journeys, pictures } = $derived(context);
@@ -72,7 +74,7 @@
   {wait}
   {symptom}
   {mask}
-  offersReads={app.session.stage.replay === 'request'}
+  offersReads={stage.replay === 'request'}
   oncatchup={() => pictures.catchUp()}
   onskip={timers?.isInferred ? undefined : skipAhead}
   remark={isLive && (isUrgent || (!wait && !isRefused && !isHeldUp)) ? (ofOverlay ?? gates?.sentence) : undefined}
