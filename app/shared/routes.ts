@@ -44,8 +44,9 @@ export const ROUTES: readonly Route[] = [
       ...['path-of-apply', 'the-only-door', 'the-only-memory', 'scheduler', 'controllers', 'heartbeats'],
       ...['kubelet-and-runtime', 'packet-rules', 'the-cloud', 'pods-and-debugging', 'init-and-sidecars'],
       ...['who-may', 'users-and-kubeconfig', 'broken-node', 'build-a-cluster', 'kubeadm'],
-      // The incidents of the last chapter break applications too.
+      // The incidents of on-call break applications too.
       ...['roll-out', 'a-service-is-a-query', 'probes', 'storage', 'placement', 'on-call'],
+      ...['names', 'jobs-and-identity', 'when-machines-fail'],
     ],
   },
   {

@@ -40,3 +40,4 @@ harden-the-cluster: { Kubelet authentication: reference/access-authn-authz/kubel
 run-the-shop: { Port forwarding: tasks/access-application-cluster/port-forward-access-application-cluster, A stateful application: tasks/run-application/run-single-instance-stateful-application }
 change-the-shop: { Pod lifecycle: concepts/workloads/pods/pod-lifecycle, Lifecycle hooks: concepts/containers/container-lifecycle-hooks }
 keep-the-shop-up: { Disruptions: concepts/workloads/pods/disruptions, Topology spread: concepts/scheduling-eviction/topology-spread-constraints }
+when-machines-fail: { Deleting a StatefulSet's Pod by force: tasks/run-application/force-delete-stateful-set-pod, Running in several zones: setup/best-practices/multiple-zones }
