@@ -24,7 +24,7 @@ it('cuts and heals nodes and zones, and rewinds the faults with the cluster', as
   await lab.run('node stop control-plane');
   expect(await lab.run('component start kube-apiserver')).toContain('lab node start control-plane');
   await lab.run('back fresh');
-  expect(await lab.run('network --json')).toBe('{"cuts":[]}');
+  expect(JSON.parse(await lab.run('network --json'))).toEqual({ cuts: [] });
   await lab.run('back undo');
   expect(await lab.run('node')).toMatch(/control-plane +off/);
   const check = { machine: { name: 'zone/orrery-1a', power: 'on', cutOff: false } } as const;

@@ -41,7 +41,7 @@ describe('a cut-off worker', () => {
     expect(bench.runningOn('worker-1')).toEqual([]);
   });
 
-  it('holds the bytes of an open connection until the repair', async () => {
+  it('holds the bytes of an open connection until the repair, or until its client gives up', async () => {
     const { network, machines } = bench.cluster;
     const received: number[] = [];
     network
@@ -56,6 +56,12 @@ describe('a cut-off worker', () => {
     machines.setCuts([]);
     await bench.pass(2);
     expect(received).toEqual([7]);
+
+    const { status } = await bench.deployWeb();
+    const toPod = await network.nodeNamespace('worker-2').dial(status!.podIP!, 80);
+    toPod.giveUpAfter!(20_000);
+    machines.setPower('worker-1', false);
+    expect(await bench.secondsUntil(() => toPod.input.closed)).toBe(20);
   });
 });
 

@@ -4,6 +4,9 @@ import { commands } from './commands/index.ts';
 import { encode, RespReader, toBytes } from './protocol.ts';
 import type { Peer, RedisServer } from './server.ts';
 
+/** models redis.conf: repl-timeout */
+const REPL_TIMEOUT_MS = 60_000;
+
 const RETRY_MS = 1_000;
 
 /** Whose data a server copies. */
@@ -70,6 +73,7 @@ export class Replication {
       this.#server.log(`Connecting to MASTER ${leader.host}:${leader.port}`, '*', 'S');
       try {
         const connection = (this.#link = await process.world.network.dial(leader.host, leader.port));
+        connection.giveUpAfter?.(REPL_TIMEOUT_MS);
         this.#server.log('MASTER <-> REPLICA sync started', '*', 'S');
         if (configuration.get('masterauth') !== '')
           connection.output.write(toBytes(encode(['AUTH', configuration.get('masterauth')])));

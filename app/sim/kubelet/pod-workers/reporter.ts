@@ -166,6 +166,10 @@ export function statusPatch(next: PodStatus, previous: PodStatus | undefined): u
   for (const [field, value] of Object.entries(next))
     if (field !== 'conditions' && !deepEqual(value, (previous as Record<string, unknown> | undefined)?.[field]))
       changed[field] = value;
+  // Addresses are merged too, and a new sandbox has another one.
+  const formerIPs = previous?.podIPs?.filter(({ ip }) => !next.podIPs?.some((own) => own.ip === ip)) ?? [];
+  if (next.podIPs && formerIPs.length > 0)
+    changed['podIPs'] = [...next.podIPs, ...formerIPs.map(({ ip }) => ({ ip, $patch: 'delete' }))];
   const merged = [
     ...told.map((condition) => ({ ...condition, ...gone(before.get(condition.type), condition) })),
     ...ended.map((type) => ({ type, $patch: 'delete' })),

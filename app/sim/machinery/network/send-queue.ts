@@ -2,6 +2,7 @@ import { RETRANSMIT_TIMEOUT_MS, type Link } from './link.ts';
 
 /** One direction of a TCP connection. What is sent while the link is down arrives in order after the repair. */
 export class SendQueue {
+  timeoutMs = RETRANSMIT_TIMEOUT_MS;
   readonly #link: Link;
   readonly #onTimeout: () => void;
   #held: (() => void)[] = [];
@@ -28,7 +29,7 @@ export class SendQueue {
   }
 
   async #retransmit(): Promise<void> {
-    const isUp = await this.#link.whenUp(RETRANSMIT_TIMEOUT_MS);
+    const isUp = await this.#link.whenUp(this.timeoutMs);
     const held = this.#held;
     this.#held = [];
     this.#emptied = undefined;

@@ -108,7 +108,11 @@ export function connect({
     down.endAtReader();
   };
   const up = new Wire(clock, upDelayMs, check, link && new SendQueue(link, timeOut), isDatagram);
-  const down = new Wire(clock, downDelayMs, check, link && new SendQueue(link, timeOut), isDatagram);
+  const toClient = link && new SendQueue(link, timeOut);
+  const down = new Wire(clock, downDelayMs, check, toClient, isDatagram);
+  const giveUpAfter = (timeoutMs: number): void => {
+    if (toClient) toClient.timeoutMs = timeoutMs;
+  };
   const closeClient = (): void => {
     up.end();
     down.endAtReader();
@@ -118,7 +122,7 @@ export function connect({
     down.end();
   };
   return {
-    client: { input: down, output: up, remoteAddress: serverAddress, endpointIp, close: closeClient },
+    client: { input: down, output: up, remoteAddress: serverAddress, endpointIp, giveUpAfter, close: closeClient },
     server: { input: up, output: down, remoteAddress: clientAddress, capture, close: closeServer },
   };
 }
