@@ -14,6 +14,8 @@ export interface ContainerActivity {
   readonly longestCpuWaitMs: number;
   /** `address:port` of the destinations that it did not reach at its latest try. */
   readonly failedConnections: readonly string[];
+  /** The names that it did not resolve at its latest try. */
+  readonly failedLookups: readonly string[];
 }
 
 export interface ObjectVersion {

@@ -2,6 +2,7 @@ import { OrreryError } from '../base/errors/index.ts';
 import type { Disposable } from '../base/lifecycle/index.ts';
 import type { NotSimulated } from '../contracts/explain/not-simulated.ts';
 import type { Handlers, Push } from '../contracts/ipc/host.ts';
+import type { Explanations } from '../explain/explanations.ts';
 import type { AssistanceRules } from '../workspaces/gate.ts';
 import type { Activity } from '../workspaces/workspace-kind.ts';
 import type { LoadedChapter } from './loader/loader.ts';
@@ -58,6 +59,10 @@ export class ChapterActivity implements Activity {
 
   cleanUp(): Promise<void> {
     return this.#run.cleanUp();
+  }
+
+  onConnect({ rehearsals }: Explanations): void {
+    this.#run.rehearsals = rehearsals;
   }
 
   onClusterChange(): void {

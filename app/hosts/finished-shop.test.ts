@@ -85,7 +85,7 @@ describe('the finished shop', { timeout: TIMEOUT_MS }, () => {
 
   it('keeps both Pods while a worker is away, and is not spread afterwards', async () => {
     expect(await maintainNode()).toEqual(['worker-1', 'worker-1']);
-    expect(await rehearse('node-loss')).toMatch(/^failed/);
+    expect(await rehearse('node-loss')).toMatch(/^failed.*ran only on worker-1/);
   });
 
   it.each([
@@ -102,14 +102,14 @@ describe('the finished shop', { timeout: TIMEOUT_MS }, () => {
   });
 
   it.each([
-    ['readinessProbe', 'bad-release'],
-    ['readinessProbe', 'rollout'],
-    ['lifecycle', 'rollout'],
-    ['PodDisruptionBudget', 'upgrade'],
-    ['HorizontalPodAutoscaler', 'load'],
-  ])('without its %s fails %s', async (protection, scenario) => {
+    ['readinessProbe', 'bad-release', 'no readiness probe'],
+    ['readinessProbe', 'rollout', 'no readiness probe'],
+    ['lifecycle', 'rollout', 'no preStop hook'],
+    ['PodDisruptionBudget', 'upgrade', 'No PodDisruptionBudget'],
+    ['HorizontalPodAutoscaler', 'load', 'no autoscaler'],
+  ])('without its %s fails %s', async (protection, scenario, cause) => {
     await deploy(protection);
     await lab.advance(30);
-    expect(await rehearse(scenario)).toMatch(/^failed/);
+    expect(await rehearse(scenario)).toMatch(new RegExp(`^failed.*${cause}`));
   });
 });

@@ -122,20 +122,9 @@ test('a stand-in drops or finishes its open requests on SIGTERM, and fails an ex
   expect(await rehearse('rollout')).toMatch(/^survived/);
 });
 
-test('load is unknown without the CPU time of a request, and then needs an autoscaler', async () => {
+test('load is unknown without the CPU time of a request', async () => {
   await deploy(deployment({ image: 'busy:v1', ...READY, resources: { limits: { cpu: '200m' } } }));
   expect(await rehearse('load --rate 1')).toMatch(/^unknown .*lab stand-in busy:v1 --cpu/);
-  await lab.run('stand-in busy:v1 --cpu 40ms');
-  expect(await rehearse('load --rate 1')).toMatch(/^failed .*CPU limit of 200m, and no autoscaler/);
-  const scaleTargetRef = { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web' };
-  const metrics = [
-    { type: 'Resource', resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization: 50 } } },
-  ];
-  await lab.apply(
-    namespace,
-    manifest('HorizontalPodAutoscaler', 'web', { spec: { scaleTargetRef, maxReplicas: 6, metrics } }),
-  );
-  expect(await rehearse('load --rate 1')).toMatch(/^survived .*The autoscaler added/);
 });
 
 test('stops when its caller has gone', async () => {

@@ -5,6 +5,7 @@ import {
   type RehearsalView,
   type ScenarioId,
 } from '../contracts/explain/rehearsal.ts';
+import { evidenceTime } from '../shared/rehearsal.ts';
 import type { LabCommand, LabContext } from './command.ts';
 import { parseFlags } from './flags.ts';
 import { parseTarget, TARGET_FLAGS } from './traffic-target.ts';
@@ -17,6 +18,7 @@ export const rehearseCommand: LabCommand = {
   usage: [
     'lab rehearse URL [-n NS] [--json]  Try five failures on copies of the cluster',
     '  --only ID                        rollout, bad-release, drain, node-loss, load',
+    '                                   Only on request: upgrade, zone-loss',
     '  --rate N                         Send N requests a second instead of 4',
   ],
   // Its results name causes, as Why does.
@@ -53,7 +55,7 @@ function scenarioId(typed: string): ScenarioId {
 
 function formatJson({ assumptions, rows }: RehearsalView): string {
   const results = rows.flatMap(({ result }) => result ?? []);
-  const scenarios = results.map(({ id, verdict, sent, failed, summary }) => ({ id, verdict, sent, failed, summary }));
+  const scenarios = results.map(({ id, verdict, sent, failed, summary, advice, evidence }) => ({ id, verdict, sent, failed, summary, advice, evidence }));
   return JSON.stringify({ assumptions, scenarios });
 }
 
@@ -71,12 +73,14 @@ function formatReport({ label, rows, assumptions }: RehearsalView): string {
 
 function formatRow({ id, result, previous }: RehearsalRow): string[] {
   if (!result) return [];
-  const { verdict, headline, sent, failed, summary, chapter } = result;
+  const { verdict, headline, sent, failed, summary, advice, evidence, chapter } = result;
   const counts = `${sent - failed} of ${sent} answered`;
   const outcome = verdict === 'unknown' ? counts : `${headline}, ${counts}`;
   return [
     `${id.padEnd(13)}${verdict.toUpperCase().padEnd(10)}${outcome}${previous ? ` (before: ${previous.headline})` : ''}`,
     `  ${summary}`,
+    ...evidence.map(({ afterMs, text }) => `${evidenceTime(afterMs).padStart(13)}  ${text}`),
+    ...(advice ? [`  ${advice}`] : []),
     ...(chapter ? [`  To learn more: lab open ${chapter}`] : []),
   ];
 }

@@ -113,6 +113,7 @@ export class Bench {
       autoCheck: false,
       waitsForReader,
     });
+    this.run.rehearsals = this.#labContext.explanations.rehearsals;
     const { setup } = await this.run.start();
     if (setup.state === 'failed' || setup.state === 'elsewhere') throw new Error(`set-up failed: ${setup.message}`);
     return this.run;
@@ -130,6 +131,7 @@ export class Bench {
       now: () => this.#ground.time?.state.now ?? this.clock.now(),
       notify: ({ title, message }) => console.error(`       ${drawn.summary.id}: ${title}: ${message}`),
     });
+    this.task.rehearsals = this.#labContext.explanations.rehearsals;
     await this.task.start();
   }
 

@@ -3,7 +3,7 @@ import type { RequestChartData } from './request-chart.ts';
 import type { Timers } from './timers.ts';
 import type { TrafficTarget, TrafficView } from './traffic.ts';
 
-export const SCENARIO_IDS = ['rollout', 'bad-release', 'drain', 'node-loss', 'load', 'upgrade'] as const;
+export const SCENARIO_IDS = ['rollout', 'bad-release', 'drain', 'node-loss', 'load', 'upgrade', 'zone-loss'] as const;
 export type ScenarioId = (typeof SCENARIO_IDS)[number];
 
 export interface ScenarioResult {
@@ -16,6 +16,10 @@ export interface ScenarioResult {
   readonly headline: string;
   /** The cause. */
   readonly summary: string;
+  /** What removes that cause. */
+  readonly advice?: string | undefined;
+  /** The recorded times behind the cause, counted from the scenario's first action. */
+  readonly evidence: readonly { readonly afterMs: number; readonly text: string }[];
   /** The id of the chapter that teaches the cure. */
   readonly chapter?: string | undefined;
   readonly chart?: RequestChartData | undefined;

@@ -68,6 +68,7 @@ export interface ChapterRunOptions {
  * 6. A step that waits for its reader is neither set up nor checked. Every start of the run ends that wait.
  */
 export class ChapterRun implements Disposable {
+  rehearsals: CheckContext['rehearsals'];
   /** With its variables filled in and its incidents drawn. */
   readonly chapter: Chapter;
   readonly grader: Grader;
@@ -314,6 +315,7 @@ export class ChapterRun implements Disposable {
       folder: loaded.folder,
       vars: this.#vars,
       signal: this.#abort.signal,
+      rehearsals: this.rehearsals,
       traceFrom: this.#traceFrom,
       captured: step && this.#scene.note.captured[step.id],
       given: undefined,

@@ -2,11 +2,13 @@ import type { ClusterCopy } from '../../cluster/copies.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import type { KubeObject, Node, Pod, Service, Stored } from '../../contracts/k8s/index.ts';
 import { isSystemNamespace } from '../../shared/namespaces.ts';
-import { refOf } from '../objects/object-source.ts';
-import { isActive, isFinished, isReady } from '../objects/pods.ts';
+import { isActive } from '../objects/pods.ts';
+import { isSame, isServing, podsOf, workloadOf } from '../objects/workloads.ts';
 import type { Entry } from '../traffic/entry.ts';
+import { DNS_SERVICE } from '../why/causes/dns.ts';
 import { isWorker } from '../why/causes/placement.ts';
 import type { Investigation } from '../why/investigation.ts';
+import { servicesBehind } from './pages.ts';
 
 /** What answers a target's requests. A Pod without an owner is its own workload. */
 export interface App {
@@ -16,28 +18,9 @@ export interface App {
   /** Also those that they connect to, and so on. */
   readonly workloads: readonly ObjectRef[];
   readonly pods: readonly Stored<Pod>[];
-  /** The workers that run those Pods. */
+  /** The workers that run those Pods, or the DNS server or proxy that the app needs. */
   readonly nodes: readonly string[];
 }
-
-export const nameOf = ({ kind, name }: ObjectRef): string => `${kind} ${name}`;
-
-export const isSame = (a: ObjectRef, b: ObjectRef): boolean =>
-  a.kind === b.kind && a.namespace === b.namespace && a.name === b.name;
-
-export function workloadOf(pod: Stored<Pod>, context: Investigation): ObjectRef {
-  const owners = context.owners(pod);
-  return refOf(owners.findLast(({ apiVersion }) => apiVersion === 'apps/v1') ?? owners[0] ?? pod);
-}
-
-/** Terminating Pods too. */
-export function podsOf(workload: ObjectRef, context: Investigation): Stored<Pod>[] {
-  return context.objects
-    .list<Pod>('Pod', workload.namespace)
-    .filter((pod) => !isFinished(pod) && isSame(workloadOf(pod, context), workload));
-}
-
-export const isServing = (pod: Stored<Pod>): boolean => isActive(pod) && isReady(pod);
 
 /** It has the Pods that it wants, all ready, and no others. */
 export function isSettled(workload: ObjectRef, context: Investigation): boolean {
@@ -46,17 +29,22 @@ export function isSettled(workload: ObjectRef, context: Investigation): boolean 
   return pods.every(isServing) && pods.length === (object?.spec?.replicas ?? pods.length);
 }
 
-export function findApp(entry: Entry, copy: ClusterCopy, context: Investigation): App {
+/** @param answering the Pods that have answered visitors, whichever rule led there */
+export function findApp(
+  entries: readonly Entry[],
+  answering: readonly Stored<Pod>[],
+  copy: ClusterCopy,
+  context: Investigation,
+): App {
   const { objects } = context;
-  const backends = (entry.rule?.backends ?? []).filter(({ weight }) => weight > 0);
-  const named = entry.hasProxy ? backends.map(({ service }) => objects.get<Service>(service)) : [entry.service];
-  const services = named.filter((service) => service !== undefined);
+  const services = [...new Set(entries.flatMap((entry) => servicesBehind(entry, context)))];
   const workloads: ObjectRef[] = [];
   const add = (pod: Stored<Pod>): void => {
     const workload = workloadOf(pod, context);
     if (!workloads.some((known) => isSame(known, workload))) workloads.push(workload);
   };
   services.flatMap((service) => context.podsBehind(service)).forEach(add);
+  answering.forEach(add);
   const front = [...workloads];
 
   const candidates = objects
@@ -73,6 +61,12 @@ export function findApp(entry: Entry, copy: ClusterCopy, context: Investigation)
     .list<Node>('Node')
     .filter(isWorker)
     .map(({ metadata }) => metadata.name);
-  const nodes = workers.filter((name) => pods.some((pod) => isServing(pod) && pod.spec?.nodeName === name));
+  const usesDns = workloads.length > front.length || entries.some(({ address }) => address === undefined);
+  const proxies = entries.filter(({ hasProxy }) => hasProxy).map(({ service }) => service);
+  const shared = [...proxies, usesDns ? objects.get<Service>(DNS_SERVICE) : undefined]
+    .map((service) => (service ? context.podsBehind(service).filter(isServing) : []))
+    .filter((group) => group.every(({ spec }) => workers.includes(spec?.nodeName ?? '')));
+  const needed = [...pods.filter(isServing), ...shared.flat()];
+  const nodes = workers.filter((name) => needed.some(({ spec }) => spec?.nodeName === name));
   return { services, front, workloads, pods, nodes: nodes.sort() };
 }

@@ -1,105 +1,71 @@
-import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
-import type { Pod, Stored } from '../../contracts/k8s/index.ts';
-import { isSystemNamespace } from '../../shared/namespaces.ts';
+// A rehearsal has no diagnosis of its own. It chooses among Why's findings, and shortens them.
 import { groupBy } from '../objects/object-index.ts';
-import { claimsOf } from '../objects/pods.ts';
-import { rootOf } from '../why/finding.ts';
-import { isSame, isServing, nameOf, podsOf, workloadOf } from './app.ts';
+import { chainOf, firstFinding, rootOf, type Finding } from '../why/finding.ts';
+import { plainText } from '../why/why.ts';
+import { isSettled } from './app.ts';
 import type { Cause } from './cures.ts';
 import type { Sample } from './requests.ts';
-import type { Ending } from './scenarios/scenario.ts';
 import type { Trial } from './trial.ts';
 
-/** Of a long outage, this many requests are examined. */
-const EXAMINED = 100;
+const NOT_KNOWN = 'The cause is not known.';
 
-/** The cause of most of these failed requests. */
-export function mainCause(failures: readonly Sample[], ending: Ending, trial: Trial): Cause {
-  const stride = Math.ceil(failures.length / EXAMINED);
-  const causes = failures.filter((_, index) => index % stride === 0).map((sample) => causeOf(sample, ending, trial));
-  const groups = [...groupBy(causes, ({ summary }) => [summary]).values()];
-  return groups.sort((a, b) => b.length - a.length)[0]![0]!;
+/** The cause of most of these failed requests. Without one, their symptom. */
+export function mainCause(failures: readonly Sample[], trial: Trial): Cause {
+  const chains = failures
+    .map(({ finding }) => chainUpToScenario(finding?.because, trial))
+    .filter(([first]) => first && (first.because ?? !first.state));
+  if (chains.length === 0) {
+    const [sample] = largestGroup(failures, ({ failure }) => failure!.label);
+    const { summary } = sample!.failure!;
+    return { summary: `${summary} ${NOT_KNOWN}`, moments: [{ at: sample!.at, text: 'The first such request was sent.' }] };
+  }
+  const alike = largestGroup(chains, ([first]) => first!.summary);
+  // An outage may show only late why it does not end.
+  const deepest = Math.max(...new Set(alike.map((chain) => headlines(chain).length)));
+  const complete = alike.filter((chain) => headlines(chain).length === deepest);
+  const [chain] = largestGroup(complete, (one) => one.at(-1)!.summary);
+  const cause = causeOfChain(chain!);
+  if (alike.length * 2 >= failures.length) return cause;
+  return { ...cause, summary: `${cause.summary} This explains ${alike.length} of ${failures.length} failed requests.` };
 }
 
-function causeOf(sample: Sample, ending: Ending, trial: Trial): Cause {
-  const ofScenario = ending.whyFailed ?? (sample.unavailable && ending.whyUnavailable?.(sample.unavailable));
-  if (ofScenario) return ofScenario;
-  const observed = { summary: sample.failure!.summary };
-  const last = sample.connections.at(-1);
-  const original = trial.app.pods.find(({ status }) => status?.podIP === last?.address);
-  const pod = last?.pod ?? original;
-  const hasReachedProxy = sample.connections.some((one) => one.pod && one.outcome === 'connected');
-  if (sample.entry.hasProxy && !hasReachedProxy)
-    return {
-      summary: "Requests did not get through the cluster's own proxy, which runs in namespace orrery-gateway.",
-    };
-  if (!last || !pod || isSystemNamespace(pod.metadata.namespace ?? '')) return observed;
-
-  const workload = workloadOf(pod, trial.state.context);
-  if (!last.pod || pod.metadata.deletionTimestamp) return shutdownCause(pod, workload, last.outcome === 'connected');
-  if (last.outcome === 'refused')
-    return livenessCause(trial, workload) ?? (original ? observed : startCause(pod, workload));
-  return last.outcome === 'connected' && sample.code === undefined ? overloadCause(trial, workload) : observed;
+/** A finding and its root cause. */
+export function explained(finding: Finding | undefined, trial: Trial): string {
+  const chain = chainUpToScenario(finding, trial);
+  return chain.length > 0 ? causeOfChain(chain).summary : NOT_KNOWN;
 }
 
-function shutdownCause({ spec }: Stored<Pod>, workload: ObjectRef, wasConnected: boolean): Cause {
-  const hasHook = spec?.containers.some(({ lifecycle }) => lifecycle?.preStop);
-  const when = wasConnected ? 'in the middle of requests' : 'while requests were still sent to them';
-  const lack = hasHook ? 'their preStop hook or grace period is too short' : 'they have no preStop hook';
-  return { summary: `Old Pods of ${nameOf(workload)} stopped ${when}: ${lack}.`, cure: 'shutdown' };
+/** The root cause that keeps the app's Pods from becoming ready. */
+export function whyUnsettled(trial: Trial): string {
+  const context = trial.investigate();
+  const { front, workloads } = trial.app;
+  const finding = firstFinding([...workloads.filter((one) => !isSettled(one, context)), ...front], context.follow);
+  return explained(finding && rootOf(finding), trial);
 }
 
-function startCause({ spec }: Stored<Pod>, workload: ObjectRef): Cause {
-  const hasProbe = spec?.containers.some(({ readinessProbe }) => readinessProbe);
-  const lack = hasProbe ? 'their readiness probe passes too early' : 'they have no readiness probe';
-  return { summary: `New Pods of ${nameOf(workload)} got requests before they listened: ${lack}.`, cure: 'readiness' };
+/** That a node was drained or switched off is the scenario itself, and no news. */
+function chainUpToScenario(finding: Finding | undefined, { victims }: Trial): Finding[] {
+  const chain = chainOf(finding);
+  const end = chain.findIndex(({ object }) => object?.kind === 'Node' && victims.has(object.name));
+  return end < 0 ? chain : chain.slice(0, end);
 }
 
-function livenessCause({ app, state: { context } }: Trial, workload: ObjectRef): Cause | undefined {
-  const restarts = (pod?: Stored<Pod>): number =>
-    (pod?.status?.containerStatuses ?? []).reduce((sum, { restartCount }) => sum + restartCount, 0);
-  const wasKilled = podsOf(workload, context)
-    .filter((pod) => restarts(pod) > restarts(app.pods.find(({ metadata }) => metadata.uid === pod.metadata.uid)))
-    .some((pod) => context.warning(pod, /Unhealthy/, /^Liveness/));
-  const summary = `The liveness probe of ${nameOf(workload)} failed, so the kubelet restarted containers that were needed.`;
-  return wasKilled ? { summary, cure: 'liveness' } : undefined;
-}
+/** Both ends of a chain, and the links at which the learner can break it. */
+const headlines = (chain: readonly Finding[]): Finding[] =>
+  chain.filter(({ remedy }, index) => remedy ?? (index === 0 || index === chain.length - 1));
 
-export function overloadCause(trial: Trial, workload: ObjectRef): Cause {
-  const { context } = trial.state;
-  const { namespace } = workload;
-  const containers = podsOf(workload, context)[0]?.spec?.containers ?? [];
-  const limit = containers.map(({ resources }) => resources?.limits?.['cpu']).find(Boolean);
-  const hasAutoscaler = context.objects
-    .list<{ spec: { scaleTargetRef: ObjectRef } }>('HorizontalPodAutoscaler', namespace)
-    .some(({ spec }) => isSame({ ...spec.scaleTargetRef, namespace }, workload));
-  const slowness = `${nameOf(workload)} answered too slowly${limit ? ` under its CPU limit of ${limit}` : ''}`;
-  const relief = hasAutoscaler ? 'its autoscaler did not add enough Pods in time' : 'no autoscaler added Pods';
-  return livenessCause(trial, workload) ?? { summary: `${slowness}, and ${relief}.`, cure: 'capacity' };
-}
-
-/** Why a workload has no ready Pod even now that the scenario is over. */
-export function strandedCause(trial: Trial, workload: ObjectRef, node: string): Cause | undefined {
-  const { context } = trial.state;
-  const pods = podsOf(workload, context);
-  const name = nameOf(workload);
-  if (pods.some(isServing)) return undefined;
-  if (workload.kind === 'Pod')
-    return { summary: `${name} was on ${node}, and no controller replaces it.`, cure: 'spreading' };
-  if (workload.kind === 'StatefulSet' && pods.some(({ metadata }) => metadata.deletionTimestamp))
-    return { summary: `${name} does not replace its Pod, because ${node} may still be running it.`, cure: 'state' };
-  const waitsForVolume = (pod: Stored<Pod>): boolean =>
-    claimsOf(pod).length > 0 && context.warning(pod, /FailedScheduling|FailedAttachVolume/, /volume/i) !== undefined;
-  if (pods.some(waitsForVolume))
-    return { summary: `${name} cannot move, because its volume is tied to ${node}.`, cure: 'state' };
+function causeOfChain(chain: readonly Finding[]): Cause {
+  const last = chain.at(-1)!;
+  const sentences = headlines(chain).map(({ summary }) => plainText(summary));
+  const isOpen = last.state !== undefined && !last.because;
   return {
-    summary: `${name} ran only on ${node}, and no replacement became ready. ${whyUnsettled(trial, [workload])}`,
-    cure: 'spreading',
+    summary: [...sentences, ...(isOpen ? ['No further cause is known.'] : [])].join(' '),
+    cure: chain.find(({ remedy }) => remedy)?.remedy?.topic,
+    advice: last.remedy?.advice,
+    moments: chain.flatMap(({ moments }) => moments?.() ?? []),
   };
 }
 
-/** The root cause that Why finds in the copy. */
-export function whyUnsettled({ app, state: { context } }: Trial, workloads = app.workloads): string {
-  const finding = workloads.map(context.follow).find(Boolean);
-  return finding ? rootOf(finding).summary : 'Orrery does not know the cause.';
+function largestGroup<T>(items: readonly T[], keyOf: (item: T) => string): T[] {
+  return [...groupBy(items, (item) => [keyOf(item)]).values()].sort((a, b) => b.length - a.length)[0]!;
 }

@@ -1,5 +1,7 @@
+import type { Moment, Remedy } from '../why/finding.ts';
+
 /** The ids of the chapters that teach each cure. */
-export const CURES = {
+export const CURES: Readonly<Record<Remedy['topic'], string>> = {
   readiness: 'change-the-shop',
   liveness: 'keep-the-shop-up',
   shutdown: 'change-the-shop',
@@ -8,10 +10,12 @@ export const CURES = {
   budget: 'keep-the-shop-up',
   state: 'keep-the-shop-up',
   capacity: 'keep-the-shop-up',
-} as const;
+};
 
 /** Why a scenario ended as it did. */
 export interface Cause {
   readonly summary: string;
-  readonly cure?: keyof typeof CURES;
+  readonly cure?: Remedy['topic'];
+  readonly advice?: string | undefined;
+  readonly moments?: readonly Moment[];
 }

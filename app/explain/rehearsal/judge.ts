@@ -1,5 +1,7 @@
 import type { ScenarioResult } from '../../contracts/explain/rehearsal.ts';
 import { waited } from '../../shared/elapsed.ts';
+import { groupBy } from '../objects/object-index.ts';
+import type { Moment } from '../why/finding.ts';
 import { listed } from '../why/words.ts';
 import { mainCause } from './causes.ts';
 import { CURES, type Cause } from './cures.ts';
@@ -9,18 +11,21 @@ import type { Trial } from './trial.ts';
 
 /** A shorter time without an answer is reported as a count. */
 const LEAST_OUTAGE_MS = 2_000;
+const SHOWN_MOMENTS = 12;
 
 type Judgement = Omit<ScenarioResult, 'id' | 'assumptions' | 'hasStandIn' | 'chart'>;
 
 export function judge(ending: Ending, trial: Trial): Judgement {
   const samples = trial.requests.samples.toSorted((a, b) => a.at - b.at);
   const failures = samples.filter(({ failure }) => failure);
-  const judged = (verdict: Judgement['verdict'], headline: string, { summary, cure }: Cause): Judgement => ({
+  const judged = (verdict: Judgement['verdict'], headline: string, { summary, cure, advice, moments = [] }: Cause): Judgement => ({
     verdict,
     sent: samples.length,
     failed: failures.length,
     headline,
     summary,
+    advice,
+    evidence: evidenceOf(moments, trial),
     chapter: cure && CURES[cure],
   });
   const blocked = trial.copy.blockedCalls();
@@ -30,15 +35,28 @@ export function judge(ending: Ending, trial: Trial): Judgement {
     });
   const unforgiven = failures.filter(({ at }) => at >= (ending.forgivenUntil ?? 0));
   if (unforgiven.length > 0) {
-    const cause = mainCause(unforgiven, ending, trial);
-    const also = ending.verdict === 'failed' && !ending.whyFailed ? ` ${ending.summary}` : '';
-    return judged('failed', outageOf(samples) ?? `${failures.length} failed`, {
-      ...cause,
-      summary: cause.summary + also,
-    });
+    const byPage = groupBy(unforgiven, ({ page }) => [page]);
+    const [page, worst] = [...byPage].sort(([, a], [, b]) => b.length - a.length)[0]!;
+    const cause = mainCause(worst, trial);
+    const where = trial.pages.length > 1 && `Requests for ${page} failed.`;
+    const also = ending.verdict === 'failed' && ending.summary;
+    const summary = [ending.occasion, where, cause.summary, also].filter(Boolean).join(' ');
+    const outage = outageOf(samples.filter((sample) => sample.page === page));
+    return judged('failed', outage ?? `${failures.length} failed`, { ...cause, summary });
   }
   if (ending.verdict !== 'survived') return judged(ending.verdict, ending.headline ?? ending.verdict, ending);
   return judged('survived', failures.length > 0 ? `${failures.length} failed at first` : 'none failed', ending);
+}
+
+/** Times count from the scenario's first action. */
+function evidenceOf(moments: readonly Moment[], { firstAction }: Trial): ScenarioResult['evidence'] {
+  if (!firstAction || moments.length === 0) return [];
+  const distinct = new Map([firstAction, ...moments].map((moment) => [`${moment.at} ${moment.text}`, moment]));
+  return [...distinct.values()]
+    .map(({ at, text }) => ({ afterMs: Math.round(at - firstAction.at), text }))
+    .filter(({ afterMs }) => afterMs >= 0)
+    .sort((a, b) => a.afterMs - b.afterMs)
+    .slice(0, SHOWN_MOMENTS);
 }
 
 /** Words for the longest time in which every request failed. */

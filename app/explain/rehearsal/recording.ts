@@ -109,11 +109,14 @@ export class Recording implements Disposable {
   }
 
   #scene(): RecordedScene {
-    const { target, state, requests, copy } = this.#trial;
+    const { target, state, requests, copy, pages } = this.#trial;
     const { samples } = requests;
-    const recent = samples.slice(-SHOWN_VISITS);
+    const latest = samples.slice(-SHOWN_VISITS * pages.length);
+    // The map draws the path of one page, preferably of one that fails.
+    const shown = pages.length > 1 ? latest.findLast(({ failure }) => failure) : undefined;
+    const recent = latest.filter(({ page }) => page === (shown?.page ?? pages[0]));
     const firstSeq = samples.length - recent.length + 1;
-    const { map, pods } = mapTraffic(state.entry, state.context, recent);
+    const { map, pods } = mapTraffic(shown?.entry ?? state.entry, state.context, recent);
     const snapshot = this.#map.snapshot();
     return {
       // The components' captions are getters that read the copy.

@@ -13,20 +13,11 @@ import {
 import { VISITOR_RATE, type TrafficTarget } from '../../contracts/explain/traffic.ts';
 import { choiceOf, findEntry } from '../traffic/entry.ts';
 import type { Why } from '../why/why.ts';
-import { captureCluster, playScenario } from './play.ts';
+import { pageKeysOf } from './pages.ts';
+import { captureCluster, playScenario, type Played } from './play.ts';
 import { SCENARIOS } from './scenarios/index.ts';
 
 const USUAL_SCENARIOS = SCENARIO_IDS.filter((id) => !SCENARIOS[id].isOptional);
-
-/** Checks know a cluster, and not its explanations. */
-const latestResults = new WeakMap<Cluster, Map<string, ScenarioResult>>();
-
-/** A page is the same one through its Service and through its Ingress. */
-const pageKey = (id: ScenarioId, to: string): string => `${id} ${/^\w+:\/\/[^/]+(\/[^?#]*)/.exec(to)?.[1] ?? '/'}`;
-
-/** Of the learner's own rehearsals since the cluster was opened, reset or rewound. */
-export const latestResult = (cluster: Cluster, id: ScenarioId, to: string): ScenarioResult | undefined =>
-  latestResults.get(cluster)?.get(pageKey(id, to));
 
 interface Sources {
   readonly cluster: Cluster;
@@ -42,6 +33,8 @@ export class Rehearsals implements Disposable {
   /** By target and scenario. */
   readonly #previous = new Map<string, RehearsalRow['previous']>();
   readonly #frames = new Map<ScenarioId, readonly RehearsalFrame[]>();
+  /** By scenario and page, since the cluster was opened, reset or rewound. */
+  readonly #latest = new Map<string, ScenarioResult>();
   #running: AbortController | undefined;
   #runs = 0;
 
@@ -49,13 +42,24 @@ export class Rehearsals implements Disposable {
     this.#sources = sources;
     this.#statusListener = sources.cluster.onDidChangeStatus(({ state }) => {
       if (state !== 'starting') return;
-      this.cancel();
-      latestResults.delete(sources.cluster);
+      this.cancel('the cluster was reset or rewound');
+      this.#latest.clear();
     });
   }
 
   framesOf(id: ScenarioId): readonly RehearsalFrame[] {
     return this.#frames.get(id) ?? [];
+  }
+
+  /** The latest result that covers this target's path on every Service behind it. */
+  async latestResult(id: ScenarioId, to: string): Promise<ScenarioResult | undefined> {
+    if (this.#latest.size === 0) return undefined;
+    const context = await this.#sources.why.investigation();
+    const entry = findEntry({ to }, context);
+    const keys = typeof entry === 'string' ? [] : pageKeysOf(entry, context);
+    const results = keys.map((key) => this.#latest.get(`${id} ${key}`));
+    if (results.includes(undefined)) return undefined;
+    return results.find((result) => result?.verdict !== 'survived') ?? results[0];
   }
 
   /** @returns `finished`, which rejects with `cancelled` @throws what is wrong with the cluster or the target */
@@ -79,7 +83,7 @@ export class Rehearsals implements Disposable {
           remedy: 'Name one, as in: lab rehearse service/web -n default',
         },
       );
-    this.cancel();
+    this.cancel('another one was started, and only one runs at a time');
     this.#running = new AbortController();
     this.#frames.clear();
     const rows = ids.map((id) => ({ id, title: SCENARIOS[id].title, previous: this.#previous.get(keyOf(target, id)) }));
@@ -89,13 +93,12 @@ export class Rehearsals implements Disposable {
     };
   }
 
-  cancel(): void {
-    this.#running?.abort(new OrreryError('cancelled', 'The rehearsal was cancelled.'));
+  cancel(reason = 'you pressed Cancel in the window'): void {
+    this.#running?.abort(new OrreryError('cancelled', `The rehearsal was cancelled, because ${reason}.`));
   }
 
   dispose(): void {
-    this.cancel();
-    latestResults.delete(this.#sources.cluster);
+    this.cancel('its cluster was closed');
     this.#statusListener.dispose();
     this.#onDidChange.dispose();
   }
@@ -114,9 +117,10 @@ export class Rehearsals implements Disposable {
           if (view.progress?.id !== id || view.progress.text !== text) update({ progress: { id, text } });
         };
         onProgress(0);
-        const { result, frames } = await playScenario(id, { openCopy, target, signal, onProgress });
+        const played = await playScenario(id, { openCopy, target, signal, onProgress });
+        const { result } = played;
         signal.throwIfAborted();
-        this.#keep(target, result, frames);
+        this.#keep(target, played);
         update({
           rows: view.rows.map((row) => (row.id === id ? { ...row, result } : row)),
           assumptions: [...new Set([...view.assumptions, ...result.assumptions])],
@@ -128,12 +132,11 @@ export class Rehearsals implements Disposable {
     return view;
   }
 
-  #keep(target: TrafficTarget, result: ScenarioResult, frames: readonly RehearsalFrame[]): void {
-    const { cluster } = this.#sources;
+  #keep(target: TrafficTarget, { result, frames, pageKeys }: Played): void {
     const { id, verdict, headline } = result;
     this.#frames.set(id, frames);
     this.#previous.set(keyOf(target, id), { verdict, headline });
-    latestResults.set(cluster, new Map(latestResults.get(cluster)).set(pageKey(id, target.to), result));
+    for (const key of pageKeys) this.#latest.set(`${id} ${key}`, result);
   }
 }
 

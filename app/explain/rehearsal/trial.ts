@@ -3,12 +3,17 @@ import { pathOf } from '../../cluster/kube-client/kube-client.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import type { TrafficTarget } from '../../contracts/explain/traffic.ts';
 import { ObjectCache } from '../objects/object-cache.ts';
+import { isServing, podsOf } from '../objects/workloads.ts';
 import { findEntry, type Entry } from '../traffic/entry.ts';
 import { ANALYZERS } from '../why/analyzers/index.ts';
+import { DNS_SERVICE } from '../why/causes/dns.ts';
+import type { Moment } from '../why/finding.ts';
 import { Investigation } from '../why/investigation.ts';
-import { clusterTime } from '../why/why.ts';
-import { findApp, isServing, isSettled, podsOf, type App } from './app.ts';
+import { History } from '../why/recorded/history.ts';
+import { clusterTime, logLinesOf } from '../why/why.ts';
+import { findApp, isSettled, type App } from './app.ts';
 import { longestSettingMs, slowestStartMs } from './own-delays.ts';
+import { pagesOf } from './pages.ts';
 import { Recording } from './recording.ts';
 import { Requests } from './requests.ts';
 
@@ -24,8 +29,11 @@ const LONGEST_WAIT_MS = 20 * 60_000;
 interface State {
   readonly version: number;
   readonly context: Investigation;
+  /** Of the first page. */
   readonly entry: Entry | string;
-  readonly unavailable: ObjectRef | undefined;
+  /** Of each page. Visitors keep using one that the objects no longer show. */
+  readonly entries: readonly Entry[];
+  readonly hasDns: boolean;
   /** This many requests in a row reach every endpoint of the app's Services. */
   readonly sweepSize: number;
   /** Changes when a Pod of the app comes, goes or changes its readiness. */
@@ -41,11 +49,20 @@ export class Trial implements AsyncDisposable {
   readonly target: TrafficTarget;
   readonly requests: Requests;
   readonly recording: Recording;
+  readonly history: History;
+  /** The targets that visitors request. */
+  pages: readonly string[];
+  /** Those left out, with how they failed before the scenario. */
+  brokenPages: ReadonlyMap<string, string> = new Map();
+  /** The nodes that the scenario has drained or switched off. */
+  readonly victims = new Set<string>();
+  firstAction: Moment | undefined;
   /** As it was before the scenario. */
   app: App = { services: [], front: [], workloads: [], pods: [], nodes: [] };
   slowestStartMs = 0;
   readonly #objects: ObjectCache;
   readonly #onStep: (stepMs: number) => void;
+  readonly #lastEntries = new Map<string, Entry>();
   #state: State | undefined;
 
   /** @param onStep throws to end the trial */
@@ -54,6 +71,8 @@ export class Trial implements AsyncDisposable {
     this.target = target;
     this.#onStep = onStep;
     this.#objects = new ObjectCache(copy.cluster);
+    this.pages = [target.to];
+    this.history = new History(this.#objects, copy.history, () => this.now);
     this.requests = new Requests(this);
     this.recording = new Recording(this);
   }
@@ -71,6 +90,15 @@ export class Trial implements AsyncDisposable {
     return this.app.workloads.every((workload) => isSettled(workload, this.state.context));
   }
 
+  /** What Why sees of the copy at this moment. */
+  investigate(): Investigation {
+    const objects = this.#objects;
+    const { copy, now } = this;
+    const log: Investigation['log'] = ({ pod, container, previous }) =>
+      logLinesOf(copy.logOf(objects.get(pod)?.metadata.uid ?? '', container, previous));
+    return new Investigation({ cluster: copy.cluster, objects, analyzers: ANALYZERS, now, log });
+  }
+
   /** Waits until the app answers, and starts the visitors. @returns why nothing can be judged */
   async begin(): Promise<string | undefined> {
     const warmAt = this.now + WARM_UP_MS;
@@ -81,11 +109,14 @@ export class Trial implements AsyncDisposable {
     const { entry } = this.state;
     if (typeof entry === 'string') return entry;
     if (entry.obstacle) return entry.obstacle;
-    this.#findApp(entry);
+    this.history.findOwners();
+    this.#findApp(pagesOf(this.target, entry, this.state.context));
     await this.until(() => this.isSettled);
-    const failure = await this.#baselineFailure();
-    this.#findApp(entry);
-    if (failure) return `Requests fail before anything has happened. ${failure}`;
+    const failures = await this.#baselineFailures();
+    const working = this.pages.filter((page) => !failures.has(page));
+    this.#findApp(working.length > 0 ? working : this.pages);
+    if (working.length === 0) return `Requests fail before anything has happened. ${[...failures.values()][0]}`;
+    this.brokenPages = failures;
     if (this.app.front.length === 0) return 'No Service with Pods is behind this address.';
     this.requests.start();
     recording.start();
@@ -130,6 +161,7 @@ export class Trial implements AsyncDisposable {
   /** Marks what the scenario has just done. @param label two or three words for the chart */
   announce(label: string, caption: string): void {
     this.#state = undefined;
+    this.firstAction ??= { at: this.now, text: caption };
     this.recording.noteAction(label, caption);
   }
 
@@ -147,34 +179,39 @@ export class Trial implements AsyncDisposable {
   async [Symbol.asyncDispose](): Promise<void> {
     this.requests.dispose();
     this.recording.dispose();
+    this.history.dispose();
     this.#objects.dispose();
     await this.copy[Symbol.asyncDispose]();
   }
 
-  #findApp(entry: Entry): void {
-    this.app = findApp(entry, this.copy, this.state.context);
+  #findApp(pages: readonly string[]): void {
+    this.pages = pages;
+    const { entries, context } = this.#derive();
+    const answering = this.requests.samples.filter(({ page }) => pages.includes(page)).flatMap(({ pod }) => pod ?? []);
+    this.app = findApp(entries, answering, this.copy, context);
     this.slowestStartMs = slowestStartMs(this);
     this.#state = undefined;
   }
 
   /** A program that the copy has started again may need a while, although its Pod counts as ready. */
-  async #baselineFailure(): Promise<string | undefined> {
+  async #baselineFailures(): Promise<Map<string, string>> {
     for (let tries = 1; ; tries++) {
       this.requests.start();
       await this.wait(BASELINE_MS);
       await this.endRequests();
-      const failure = this.requests.samples.find((sample) => sample.failure)?.failure;
-      if (!failure || tries === BASELINE_TRIES) return failure?.summary;
+      const failed = this.requests.samples.filter(({ failure }) => failure);
+      if (failed.length === 0 || tries === BASELINE_TRIES)
+        return new Map(failed.map(({ page, failure }) => [page, failure!.summary]));
     }
   }
 
   #derive(): State {
     const objects = this.#objects;
-    const { cluster } = this.copy;
-    const context = new Investigation({ cluster, objects, analyzers: ANALYZERS, now: this.now, log: () => [] });
+    const context = this.investigate();
     const { workloads, front } = this.app;
     const pods = workloads.map((workload) => podsOf(workload, context));
-    const entry = findEntry(this.target, context);
+    const found = this.pages.map((page) => this.#entryOf(page, context));
+    const entry = found[0]!;
     const mostPods = Math.max(pods.slice(0, front.length).flat().length, ...pods.map(({ length }) => length));
     // Each Pod of a proxy takes the endpoints in its own turn.
     const proxies =
@@ -183,14 +220,20 @@ export class Trial implements AsyncDisposable {
       version: objects.version,
       context,
       entry,
-      // The last, because an app's readiness may follow that of its database.
-      unavailable: workloads.findLast((_, index) => !pods[index]!.some(isServing)),
+      entries: found.filter((one) => typeof one !== 'string'),
+      hasDns: objects.get(DNS_SERVICE) !== undefined,
       sweepSize: mostPods * Math.max(1, proxies.length),
       podStates: pods
         .flat()
         .map((pod) => `${pod.metadata.uid} ${pod.status?.phase} ${isServing(pod)}`)
         .join(),
     };
+  }
+
+  #entryOf(page: string, context: Investigation): Entry | string {
+    const entry = findEntry({ ...this.target, to: page }, context);
+    if (typeof entry !== 'string') this.#lastEntries.set(page, entry);
+    return this.#lastEntries.get(page) ?? entry;
   }
 
   #pathOf(ref: ObjectRef): string {

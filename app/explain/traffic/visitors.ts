@@ -12,7 +12,7 @@ import type { ObjectCache } from '../objects/object-cache.ts';
 import { ANALYZERS } from '../why/analyzers/index.ts';
 import { Investigation } from '../why/investigation.ts';
 import { clusterTime } from '../why/why.ts';
-import { choiceOf, findEntry } from './entry.ts';
+import { choiceOf, findEntry, objectOfTarget, type Entry } from './entry.ts';
 import { outcomeOf, type Outcome } from './outcome.ts';
 import { RequestHistory } from './request-history.ts';
 import { versionKey } from './versions.ts';
@@ -186,8 +186,8 @@ export class Visitors implements Disposable {
   async #visit(): Promise<void> {
     const results = this.#results;
     const context = this.#investigation();
-    const entry = findEntry(this.#target!, context);
-    if (typeof entry === 'string' || entry.obstacle) return;
+    const entry = this.#entry(context);
+    if (!entry) return;
     const turn = this.#turn++;
     const client = entry.clients[turn % entry.clients.length]!;
     const request = { url: entry.url.href, address: entry.address, origin: client.origin };
@@ -204,6 +204,16 @@ export class Visitors implements Disposable {
     if (outcome.failure) results.failed++;
     else if (name) results.byPod.set(name, (results.byPod.get(name) ?? 0) + 1);
     results.recent = [...results.recent, { ...outcome, seq: ++this.#seq, turn, tookMs }].slice(-KEPT_VISITS);
+  }
+
+  /** Visitors do not learn that their target was deleted or has lost its address. They keep using the old one. */
+  #entry(context: Investigation): Entry | undefined {
+    const target = this.#target!;
+    const results = this.#results;
+    const entry = findEntry(target, context);
+    if (typeof entry !== 'string' && !entry.obstacle) results.entry = entry;
+    else if (!objectOfTarget(target.to)) return undefined;
+    return results.entry;
   }
 
   #caveatOf({ connections }: Outcome): string | undefined {
@@ -229,6 +239,8 @@ function newResults(): {
   recent: NumberedOutcome[];
   history: RequestHistory;
   caveat?: string | undefined;
+  /** The latest through which requests could be sent. */
+  entry?: Entry;
 } {
   return { sent: 0, failed: 0, byPod: new Map(), recent: [], history: new RequestHistory() };
 }

@@ -1,13 +1,17 @@
-import type { Pod, Service } from '../../contracts/k8s/index.ts';
+import type { ObservedConnection } from '../../cluster/visitors.ts';
+import type { Pod, Service, Stored } from '../../contracts/k8s/index.ts';
 import { refOf } from '../objects/object-source.ts';
 import { endpointsProblem } from '../why/causes/backends.ts';
-import { componentDown } from '../why/causes/components.ts';
 import { nameUnresolved } from '../why/causes/dns.ts';
+import { misrouted } from '../why/causes/misrouted.ts';
 import { policyDenial } from '../why/causes/network-policies.ts';
 import { lossyLink, nodeDown } from '../why/causes/node-down.ts';
 import { listeningOn } from '../why/causes/ports.ts';
-import { about, faultOnly, type Finding } from '../why/finding.ts';
+import { about, faultOnly, firstFinding, type Finding } from '../why/finding.ts';
 import type { Investigation } from '../why/investigation.ts';
+import { recordedCause } from '../why/recorded/connection.ts';
+import { selects, type Inquiry } from '../why/recorded/history.ts';
+import { lookupFailed } from '../why/recorded/outage.ts';
 import { named } from '../why/words.ts';
 import { dialledService, type Outcome } from './outcome.ts';
 
@@ -16,47 +20,87 @@ const NO_FAULT_NOW: Finding = {
   state: 'unknown',
 };
 
-/** From what a visitor observed to its root cause, as far as the cluster's present state tells it. */
-export function whyFailed(outcome: Outcome, context: Investigation): Finding | undefined {
+/**
+ * From what a visitor observed to its root cause.
+ * @param recorded the history of a copy. Without it, only faults that still last are found.
+ */
+export function whyFailed(
+  outcome: Outcome,
+  context: Investigation,
+  recorded?: Omit<Inquiry, 'context'>,
+): Finding | undefined {
   const { failure, pod } = outcome;
   if (!failure) return undefined;
-  return { summary: failure.summary, object: pod && refOf(pod), because: causeOf(outcome, context) ?? NO_FAULT_NOW };
+  const because = causeOf(outcome, context, recorded && { ...recorded, context });
+  return { summary: failure.summary, object: pod && refOf(pod), because: because ?? NO_FAULT_NOW };
 }
 
-function causeOf(outcome: Outcome, context: Investigation): Finding | undefined {
-  const { entry, client, connections, ruleNode } = outcome;
+function causeOf(outcome: Outcome, context: Investigation, inquiry: Inquiry | undefined): Finding | undefined {
+  const { entry, client, connections, ruleNode, code } = outcome;
+  const { hostname } = entry.url;
   const last = connections.at(-1);
-  if (!last) return nameUnresolved(entry.url.hostname, client.pod, context);
+  const deleted = entry.service && context.missing(refOf(entry.service));
+  if (deleted) return deleted;
+  if (!last)
+    return (inquiry && lookupFailed(hostname, undefined, inquiry)) ?? nameUnresolved(hostname, client.pod, context);
   const pod = last.pod && context.objects.get<Pod>({ kind: 'Pod', ...last.pod.metadata });
+  if (last.outcome === 'ingress-denied' || last.outcome === 'egress-denied') {
+    const from = connections.at(-2)?.pod ?? client.pod ?? (client.isMachine ? 'this machine' : 'these visitors');
+    const flow = { from, to: pod ?? last.address, port: last.port, protocol: 'TCP' };
+    return policyDenial(last.outcome === 'ingress-denied' ? 'ingress' : 'egress', flow, context);
+  }
+
+  const services = servicesOf(outcome, last, context);
+  // A proxy sends straight to a Pod, past the rules that the request met earlier.
+  const node = last.ruleNode ?? (connections.length === 1 ? ruleNode : undefined);
+  const cause =
+    firstFinding(services, (service) => misrouted(service, last, node, context)) ??
+    (inquiry && recordedCause(last, code, services, inquiry));
+  if (cause) return cause;
+  if (last.outcome === 'lost') {
+    const destination = pod?.spec?.nodeName ?? ruleNode;
+    return nodeDown(destination, context) ?? nodeDown(client.node, context) ?? lossyLink(destination, context);
+  }
+  // The path of a rehearsal worked before, so a fault that its history does not show is not the cause.
+  return inquiry ? undefined : lastingFault(outcome, last, pod, context);
+}
+
+/** The Services through which the last connection went, or to which a proxy should have passed it on. */
+function servicesOf(outcome: Outcome, last: ObservedConnection, context: Investigation): Stored<Service>[] {
+  const { entry, connections } = outcome;
+  const { objects } = context;
+  const { pod } = last;
+  const dialled = dialledService(last, context);
+  if (dialled) return [dialled];
+  if (outcome.pod && outcome.pod !== pod)
+    return objects.list<Service>('Service').filter((service) => pod && selects(service, pod));
+  const hasReachedProxy = entry.hasProxy && connections.some((one) => one.pod && one.outcome === 'connected');
+  if (!hasReachedProxy) return entry.service ? [entry.service] : [];
+  return (entry.rule?.backends ?? [])
+    .filter(({ weight }) => weight > 0)
+    .flatMap(({ service }) => objects.get<Service>(service) ?? [])
+    .filter((service) => !outcome.pod || selects(service, outcome.pod));
+}
+
+function lastingFault(
+  outcome: Outcome,
+  last: ObservedConnection,
+  pod: Stored<Pod> | undefined,
+  context: Investigation,
+): Finding | undefined {
+  const { entry } = outcome;
   const needed = outcome.pod && outcome.pod !== last.pod ? dialledService(last, context) : undefined;
   const service = needed ?? (entry.service && context.objects.get<Service>(refOf(entry.service)));
   const route = entry.rule && !needed ? context.follow(refOf(entry.rule.owner)) : undefined;
-  const ofService = route ?? (service && endpointsProblem(service, context));
-  const ofProxy = ruleNode ? componentDown(`kube-proxy/${ruleNode}`, context) : undefined;
-
-  switch (last.outcome) {
-    case 'ingress-denied':
-    case 'egress-denied': {
-      const from = connections.at(-2)?.pod ?? client.pod ?? (client.isMachine ? 'this machine' : 'these visitors');
-      const flow = { from, to: pod ?? last.address, port: last.port, protocol: 'TCP' };
-      return policyDenial(last.outcome === 'ingress-denied' ? 'ingress' : 'egress', flow, context);
-    }
-    case 'lost': {
-      const node = pod?.spec?.nodeName ?? ruleNode;
-      return nodeDown(node, context) ?? nodeDown(client.node, context) ?? lossyLink(node, context);
-    }
-    case 'no-endpoints':
-    case 'no-host':
-      return ofProxy ?? ofService ?? (service && context.diagnose(service));
-    case 'refused': {
-      if (!pod) return ofProxy ?? ofService;
-      const ports = listeningOn(pod, context);
-      return faultOnly(context.diagnose(pod)) ?? ofService ?? (ports ? about(pod, ports) : undefined);
-    }
-    case 'connected':
-      if (!outcome.pod && entry.hasProxy) return entry.rule ? route : noRule(outcome);
-      return pod && (faultOnly(context.diagnose(pod)) ?? appError(pod));
+  if (last.outcome === 'connected') {
+    if (!outcome.pod && entry.hasProxy) return entry.rule ? route : noRule(outcome);
+    return pod && (faultOnly(context.diagnose(pod)) ?? appError(pod));
   }
+  const ofService = route ?? (service && endpointsProblem(service, context));
+  if (last.outcome !== 'refused') return ofService ?? (service && context.diagnose(service));
+  if (!pod) return ofService;
+  const ports = listeningOn(pod, context);
+  return faultOnly(context.diagnose(pod)) ?? ofService ?? (ports ? about(pod, ports) : undefined);
 }
 
 function noRule({ entry: { url } }: Outcome): Finding {
@@ -68,7 +112,8 @@ function noRule({ entry: { url } }: Outcome): Finding {
 
 function appError(pod: Parameters<typeof about>[0]): Finding {
   const { namespace, name } = pod.metadata;
-  return about(pod, `The request reached ${named(pod)}, so the fault is in its app. Its log may say more.`, {
+  return about(pod, `The request reached ${named(pod)}, and Orrery does not know why it failed there. Read its log.`, {
+    state: 'unknown',
     commands: [`kubectl logs ${name}${namespace === 'default' ? '' : ` -n ${namespace}`}`],
   });
 }

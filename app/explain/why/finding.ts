@@ -4,6 +4,18 @@ import type { KubeObject, Stored } from '../../contracts/k8s/index.ts';
 import { refOf } from '../objects/object-source.ts';
 import type { Investigation } from './investigation.ts';
 
+/** Something that was recorded, on the cluster's clock. */
+export interface Moment {
+  readonly at: number;
+  readonly text: string;
+}
+
+export interface Remedy {
+  readonly topic: 'readiness' | 'liveness' | 'shutdown' | 'strategy' | 'spreading' | 'budget' | 'state' | 'capacity';
+  /** What removes this failure. `app/hosts/cause-tests` follows it. */
+  readonly advice?: string | undefined;
+}
+
 /** One thing that is wrong, and what it follows from. A finding without `because` and `state` is a root cause. */
 export interface Finding {
   readonly summary: string;
@@ -16,6 +28,9 @@ export interface Finding {
   readonly state?: 'waiting' | 'unknown';
   /** A limit of the simulator, for which no command of the learner is to blame. */
   readonly isLimit?: boolean;
+  readonly remedy?: Remedy;
+  /** The recorded times behind it. Read later, they also show how it ended. */
+  readonly moments?: () => readonly Moment[];
 }
 
 export interface Analyzer<T = KubeObject> {

@@ -128,7 +128,7 @@ export class Why {
   async #logLines(query: LogQuery): Promise<string[]> {
     // A log that cannot be read only makes the diagnosis less specific.
     const text = await readLog(this.#cluster.client, query, LOG_LINES).catch(() => '');
-    return text.split('\n').map(plainText).filter(Boolean);
+    return logLinesOf(text);
   }
 
   #report(finding: Finding, context: Investigation): Diagnosis {
@@ -178,8 +178,10 @@ export function causeOf({ summary, object, component, evidence = [] }: Finding):
   return { summary: plainText(summary), object, component, evidence: lines.length > 0 ? lines : undefined };
 }
 
+export const logLinesOf = (text: string): string[] => text.split('\n').map(plainText).filter(Boolean).slice(-LOG_LINES);
+
 /** Logs and events can hold escape sequences, and this text is printed in a terminal. */
-function plainText(text: string): string {
+export function plainText(text: string): string {
   const shortened = text.length > MAX_TEXT_LENGTH ? `${text.slice(0, MAX_TEXT_LENGTH)}…` : text;
   return shortened.replace(/\p{Cc}(\[[\d;]*m)?/gu, ' ').trim();
 }

@@ -1,6 +1,7 @@
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { KubeObject } from '../../contracts/k8s/index.ts';
 import type { CheckKind, CheckSpecs } from '../../contracts/lab/index.ts';
+import type { Rehearsals } from '../../explain/rehearsal/rehearsals.ts';
 
 /** What a check sees. */
 export interface CheckContext {
@@ -12,6 +13,8 @@ export interface CheckContext {
   readonly host?: string | undefined;
   /** The folder with the bundled kubectl. By default, that of a checkout. */
   readonly tools?: string | undefined;
+  /** The learner's own, once the cluster is connected to `lab`. */
+  readonly rehearsals?: Pick<Rehearsals, 'latestResult'> | undefined;
   /** Trace events after this one belong to the attempt. */
   readonly traceFrom: number;
   /** What the learner answered in this step. */

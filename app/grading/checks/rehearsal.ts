@@ -3,7 +3,6 @@ import type { KubeObject, Pod, Stored } from '../../contracts/k8s/index.ts';
 import type { CheckSpecs } from '../../contracts/lab/index.ts';
 import { isFinished, isReady } from '../../explain/objects/pods.ts';
 import { captureCluster, playScenario } from '../../explain/rehearsal/play.ts';
-import { latestResult } from '../../explain/rehearsal/rehearsals.ts';
 import { isSystemNamespace } from '../../shared/namespaces.ts';
 import type { CheckContext, CheckResult, CheckType } from './check.ts';
 import { evaluateOver } from './expression.ts';
@@ -48,7 +47,7 @@ async function resultOf(
   const { cluster, memory, signal, reportProgress } = context;
   if (when !== undefined && (await evaluateOver(when, context)) !== true)
     return { observed: 'This is rehearsed once you have made your change.' };
-  if (byLearner) return latestResult(cluster, scenario, target) ?? { observed: 'You have not rehearsed this yet.' };
+  if (byLearner) return (await context.rehearsals?.latestResult(scenario, target)) ?? { observed: 'You have not rehearsed this yet.' };
   // A cluster without the gateway add-on serves no HTTPRoute.
   const lists = await Promise.all(INPUT_KINDS.map((kind) => listObjects({ kind }, context).catch(() => [])));
   const objects = lists.flat().filter(({ metadata }) => !isSystemNamespace(metadata.namespace ?? ''));

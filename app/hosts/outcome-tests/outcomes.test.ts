@@ -22,7 +22,7 @@ const CAUSES: Readonly<Record<string, RegExp>> = {
   'no-prestop': /^failed: .*no preStop hook/,
   recreate: /^failed: The strategy Recreate/,
   'slow-start': /^failed: .*no readiness probe/,
-  'no-probe': /^failed: Without a readiness probe/,
+  'no-probe': /^failed: .*no readiness probe\. Broken Pods counted as ready/,
   single: /^failed: .*has one Pod/,
   'lost-single': /^failed: .*ran only on worker-1/,
 };

@@ -156,6 +156,7 @@ export class TaskKind implements WorkspaceKind {
       rules: practiceRules(session, notify),
       handlers: taskHandlers(session),
       start: () => run.start(),
+      onConnect: ({ rehearsals }) => void (run.rehearsals = rehearsals),
       cleanUp: () => run.cleanUp(),
       leave: () => run.leave(),
     };

@@ -69,6 +69,7 @@ export interface TaskRunOptions {
  * 2. Set-up and grading take turns. Starting again or leaving aborts the turn in progress.
  */
 export class TaskRun {
+  rehearsals: CheckContext['rehearsals'];
   readonly drawn: DrawnTask;
   readonly #options: TaskRunOptions;
   readonly #goal: Goal & Pick<Task, 'checks' | 'constraints'>;
@@ -155,6 +156,7 @@ export class TaskRun {
       tools: this.#options.tools,
       vars: namesOfNodes(cluster),
       signal: this.#abort.signal,
+      rehearsals: this.rehearsals,
       traceFrom: 0,
       captured: this.#scene.note.captured[GOAL_ID],
       given: undefined,

@@ -5,6 +5,7 @@ import type { Notice } from '../../contracts/ipc/index.ts';
 import type { Answer, RepOutcome, TaskResult } from '../../contracts/practice/index.ts';
 import { CheckLoop } from '../../course/run/check-loop.ts';
 import type { ScriptShellOptions } from '../../course/solution-shell/script-shell.ts';
+import type { Explanations } from '../../explain/explanations.ts';
 import { Turns, type Disposable } from '../../base/lifecycle/index.ts';
 import type { AppCommands } from '../../lab-server/lab-command.ts';
 import type { AssistanceRules } from '../../workspaces/gate.ts';
@@ -57,6 +58,10 @@ export class RepActivity implements Activity {
     this.#changes ??= onLearnersChange(cluster, () => (this.#changedAt = clock.now()));
     await this.#run.start();
     this.#loop.poke();
+  }
+
+  onConnect({ rehearsals }: Explanations): void {
+    this.#run.rehearsals = rehearsals;
   }
 
   onClusterChange(): void {

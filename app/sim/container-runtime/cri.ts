@@ -1,3 +1,4 @@
+import type { ContainerStep } from '../../cluster/node-history.ts';
 import type { SharedVariables } from '../machinery/shared-variables.ts';
 import type { Cause } from '../../contracts/trace/index.ts';
 import type { Event } from '../../base/lifecycle/index.ts';
@@ -30,6 +31,8 @@ export interface ContainerRuntime {
   startContainer(containerId: string, cause: Cause): Promise<void>;
   /** Sends the stop signal, then SIGKILL after `timeoutSeconds`; resolves when the container has exited. */
   stopContainer(containerId: string, timeoutSeconds: number, cause: Cause): Promise<void>;
+  /** Not part of CRI: adds what only the kubelet sees to the container's history. */
+  recordStep(containerId: string, step: ContainerStep): void;
   removeContainer(containerId: string, cause: Cause): Promise<void>;
   containerStatus(containerId: string): Promise<ContainerStatus>;
   listContainers(filter?: { podSandboxId?: string; podUid?: string }): Promise<readonly ContainerStatus[]>;

@@ -2,6 +2,7 @@ import { VirtualClock } from '../../base/clock/index.ts';
 import { OrreryError } from '../../base/errors/index.ts';
 import { DisposableStore, Emitter } from '../../base/lifecycle/index.ts';
 import type { ClusterCopy, CopiesCapability } from '../../cluster/copies.ts';
+import type { NodeHistory, RuleEvent } from '../../cluster/node-history.ts';
 import { Entrance } from '../apiserver/http/entrance.ts';
 import { OUTBOUND_KEY, type OutboundRecord } from '../apiserver/outbound/outbound-gate.ts';
 import type { SimCluster } from '../assembly/sim-cluster.ts';
@@ -60,6 +61,12 @@ async function openCopy(image: Image, create: CreateProvider): Promise<ClusterCo
     cluster,
     ...observeNetwork(sim, life),
     powerOff: (node) => sim.nodes.find(({ config }) => config.name === node)?.setPower(false),
+    history: {
+      containerEvents: (podUid) => cluster.controls.containerEvents.get(podUid) ?? [],
+      ruleEvents: recordRules(sim, life),
+    },
+    logOf: (podUid, container, previous) =>
+      sim.nodes.flatMap(({ engine }) => engine.logTailsOf(podUid, container)).at(previous ? -2 : -1) ?? '',
     blockedCalls: () => sim.apiServer.outbound.list().map(({ address }) => address),
     [Symbol.asyncDispose]: close,
   };
@@ -84,4 +91,24 @@ function observeNetwork(sim: SimCluster, life: DisposableStore): Pick<ClusterCop
   };
   for (const { kubeProxy } of sim.nodes) life.add(kubeProxy.onDidWrite(() => changes.fire()));
   return { onDidChangePaths: changes.event, serversOf: (address) => [...(servers.get(address) ?? [])] };
+}
+
+function recordRules({ nodes, network, clock }: SimCluster, life: DisposableStore): NodeHistory['ruleEvents'] {
+  const events = new Map<string, readonly RuleEvent[]>();
+  const eventsOf = (address: string): readonly RuleEvent[] => events.get(address) ?? [];
+  for (const { kubeProxy, config } of nodes) {
+    const node = config.name;
+    const routed = (): Set<string> =>
+      new Set(network.rulesOf(node).rules.flatMap(({ endpoints }) => endpoints.map(({ address }) => address)));
+    let before = routed();
+    const compare = (): void => {
+      const after = routed();
+      const changed = [...before, ...after].filter((address) => before.has(address) !== after.has(address));
+      for (const address of changed)
+        events.set(address, [...eventsOf(address), { at: clock.now(), node, isRouted: after.has(address) }]);
+      before = after;
+    };
+    life.add(kubeProxy.onDidWrite(compare));
+  }
+  return eventsOf;
 }

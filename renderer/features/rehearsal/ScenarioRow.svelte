@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { RehearsalRow } from '../../../app/contracts/explain/rehearsal.ts';
+  import { evidenceTime } from '../../../app/shared/rehearsal.ts';
   import RequestChart from '../../diagram/RequestChart.svelte';
   import Button from '../../ui/Button.svelte';
   import { useSession } from '../../workspace/session.svelte.ts';
@@ -26,7 +27,18 @@
         Learn the fix
       </button>
     {/if}
-    {#if result}<p>{result.summary}</p>{/if}
+    {#if result}<p>{result.summary} {result.advice}</p>{/if}
+    {#if result && result.evidence.length > 0}
+      <details>
+        <summary>Recorded times</summary>
+        <dl>
+          {#each result.evidence as moment (moment)}
+            <dt>{evidenceTime(moment.afterMs)}</dt>
+            <dd>{moment.text}</dd>
+          {/each}
+        </dl>
+      </details>
+    {/if}
   </div>
   <div>
     {#if result?.chart}
@@ -71,6 +83,26 @@
   p {
     margin: 0;
     color: var(--muted);
+    overflow-wrap: anywhere;
+  }
+  summary {
+    width: fit-content;
+    color: var(--accent);
+    cursor: pointer;
+  }
+  dl {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr);
+    gap: 1px 10px;
+    margin: 2px 0 4px;
+  }
+  dt {
+    color: var(--muted);
+    font-variant-numeric: tabular-nums;
+    text-align: right;
+  }
+  dd {
+    margin: 0;
     overflow-wrap: anywhere;
   }
   button {

@@ -1,12 +1,9 @@
-import type { ObjectRef } from '../../../contracts/explain/object-ref.ts';
 import type { Pod, PodDisruptionBudget, Stored } from '../../../contracts/k8s/index.ts';
 import { refOf } from '../../objects/object-source.ts';
 import { matchesSelector } from '../../objects/selectors.ts';
 import { runningWorkers } from '../../traffic/entry.ts';
-import { listed } from '../../why/words.ts';
-import { nameOf, workloadOf } from '../app.ts';
-import { strandedCause } from '../causes.ts';
-import type { Cause } from '../cures.ts';
+import { listed, named } from '../../why/words.ts';
+import { explained } from '../causes.ts';
 import { Refused, type Trial } from '../trial.ts';
 import type { Ending, Scenario } from './scenario.ts';
 
@@ -15,15 +12,14 @@ const RETRY_MS = 5_000;
 
 export const drain: Scenario = {
   title: 'A node is drained',
-  isPerNode: true,
+  places: ({ app }) => app.nodes,
   async play(trial, node) {
     const blocked = await drainNode(trial, node);
-    const whyUnavailable = (workload: ObjectRef): Cause => evictionCause(trial, workload, node);
-    if (blocked) return { ...blocked, whyUnavailable };
+    if (blocked) return blocked;
     const summary = (await trial.until(() => trial.isSettled))
       ? `Pods moved off ${node} while others kept serving.`
       : `Other Pods kept serving, although not every Pod of ${node} found a new place.`;
-    return { verdict: 'survived', summary, whyUnavailable };
+    return { verdict: 'survived', summary };
   },
 };
 
@@ -32,14 +28,13 @@ export const upgrade: Scenario = {
   isOptional: true,
   async play(trial) {
     const workers = runningWorkers(trial.state.context).filter(({ spec }) => !spec?.unschedulable);
-    const whyUnavailable = (workload: ObjectRef): Cause => evictionCause(trial, workload, 'its node');
     for (const worker of workers) {
       const blocked = await drainNode(trial, worker.metadata.name);
-      if (blocked) return { ...blocked, whyUnavailable };
+      if (blocked) return blocked;
       await trial.patch(refOf(worker), { spec: { unschedulable: false } });
     }
     await trial.until(() => trial.isSettled);
-    return { verdict: 'survived', summary: 'A ready Pod remained while each worker was drained.', whyUnavailable };
+    return { verdict: 'survived', summary: 'A ready Pod remained while each worker was drained.' };
   },
 };
 
@@ -47,6 +42,7 @@ export const upgrade: Scenario = {
 async function drainNode(trial: Trial, node: string): Promise<Ending | undefined> {
   const { objects } = trial.state.context;
   await trial.patch({ kind: 'Node', name: node }, { spec: { unschedulable: true } });
+  trial.victims.add(node);
   trial.announce(`drain ${node}`, `Node ${node} is cordoned, and its Pods are evicted.`);
   const evictable = objects
     .list<Pod>('Pod')
@@ -54,12 +50,13 @@ async function drainNode(trial: Trial, node: string): Promise<Ending | undefined
     .filter(({ metadata }) => !metadata.ownerReferences?.some(({ kind }) => kind === 'DaemonSet' || kind === 'Node'));
   const uids = new Set(evictable.map(({ metadata }) => metadata.uid));
   const remaining = (): Stored<Pod>[] => objects.list<Pod>('Pod').filter(({ metadata }) => uids.has(metadata.uid));
+  const refusals = new Map<string, string | undefined>();
   let retryAt = trial.now;
   const isDrained = await trial.until(async () => {
     if (trial.now >= retryAt) {
       retryAt += RETRY_MS;
       for (const pod of remaining())
-        if (!pod.metadata.deletionTimestamp) await trial.evict(refOf(pod)).catch(ignoreRefusal);
+        if (!pod.metadata.deletionTimestamp) refusals.set(pod.metadata.uid, await refusalToEvict(trial, pod));
     }
     return remaining().length === 0;
   });
@@ -68,38 +65,30 @@ async function drainNode(trial: Trial, node: string): Promise<Ending | undefined
   return {
     verdict: 'failed',
     headline: 'blocked',
-    summary: `The drain of ${node} did not finish: ${whyKept(trial, pod)}.`,
+    summary: `The drain of ${node} did not finish. ${whyKept(trial, pod, refusals.get(pod.metadata.uid))}`,
     cure: 'budget',
   };
 }
 
-function ignoreRefusal(error: unknown): void {
-  if (!(error instanceof Refused)) throw error;
+async function refusalToEvict(trial: Trial, pod: Stored<Pod>): Promise<string | undefined> {
+  try {
+    await trial.evict(refOf(pod));
+    return undefined;
+  } catch (error) {
+    if (error instanceof Refused) return error.message;
+    throw error;
+  }
 }
 
-function whyKept({ state: { context } }: Trial, pod: Stored<Pod>): string {
-  const { name, namespace, labels, deletionTimestamp } = pod.metadata;
-  if (deletionTimestamp) return `Pod ${name} is still terminating`;
+/** @param refusal the API server's last answer to its eviction */
+function whyKept(trial: Trial, pod: Stored<Pod>, refusal: string | undefined): string {
+  const context = trial.investigate();
+  if (!refusal) return explained(context.diagnose(pod), trial);
   const budgets = context.objects
-    .list<PodDisruptionBudget>('PodDisruptionBudget', namespace)
-    .filter(({ spec }) => matchesSelector(labels, spec?.selector))
-    .map(({ metadata }) => metadata.name);
-  if (budgets.length === 0) return `the API server refuses to evict Pod ${name}`;
-  return `PodDisruptionBudget ${listed(budgets)} allows no eviction from ${nameOf(workloadOf(pod, context))}`;
-}
-
-function evictionCause(trial: Trial, workload: ObjectRef, node: string): Cause {
-  const stranded = strandedCause(trial, workload, node);
-  if (stranded) return stranded;
-  const name = nameOf(workload);
-  const replicas = trial.state.context.objects.get<{ spec?: { replicas?: number } }>(workload)?.spec?.replicas;
-  return replicas === 1
-    ? {
-        summary: `${name} has one Pod, which was evicted from ${node} before its replacement was ready.`,
-        cure: 'spreading',
-      }
-    : {
-        summary: `No PodDisruptionBudget kept the last ready Pod of ${name} from being evicted from ${node}.`,
-        cure: 'budget',
-      };
+    .list<PodDisruptionBudget>('PodDisruptionBudget', pod.metadata.namespace)
+    .filter(({ spec }) => spec?.selector && matchesSelector(pod.metadata.labels, spec.selector));
+  const exhausted = refusal.includes('would violate') && budgets[0] && context.diagnose(budgets[0]);
+  if (exhausted) return explained(exhausted, trial);
+  const names = budgets.length > 1 ? `, which the budgets ${listed(budgets.map(({ metadata }) => metadata.name))} select` : '';
+  return `The API server refused to evict ${named(pod)}${names}: ${refusal}`;
 }

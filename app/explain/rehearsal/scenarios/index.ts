@@ -1,7 +1,7 @@
 import type { ScenarioId } from '../../../contracts/explain/rehearsal.ts';
 import { drain, upgrade } from './drain.ts';
 import { load } from './load.ts';
-import { nodeLoss } from './node-loss.ts';
+import { nodeLoss, zoneLoss } from './node-loss.ts';
 import { badRelease, rollout } from './release.ts';
 import type { Scenario } from './scenario.ts';
 
@@ -12,4 +12,5 @@ export const SCENARIOS: Readonly<Record<ScenarioId, Scenario>> = {
   'node-loss': nodeLoss,
   load,
   upgrade,
+  'zone-loss': zoneLoss,
 };

@@ -1,8 +1,7 @@
 import type { Pod, Stored } from '../../../contracts/k8s/index.ts';
 import { counted } from '../../why/words.ts';
-import { isServing, podsOf } from '../app.ts';
+import { isServing, podsOf } from '../../objects/workloads.ts';
 import { standInsOf } from '../assumptions.ts';
-import { overloadCause } from '../causes.ts';
 import type { Scenario } from './scenario.ts';
 
 const FACTOR = 10;
@@ -27,16 +26,15 @@ export const load: Scenario = {
     trial.announce(`${usual * FACTOR} a second`, `The visitors now send ${peak}.`);
     await trial.wait(PEAK_MS);
 
-    const whyUnavailable = overloadCause.bind(undefined, trial);
     if (unmeasured) {
       const summary = `The CPU time of a request is not known. Set it, as in: lab stand-in ${unmeasured.image} --cpu 20ms`;
-      return { verdict: 'unknown', summary, whyUnavailable };
+      return { verdict: 'unknown', summary };
     }
     const added = serving().length - before;
     const summary =
       added > 0
         ? `The autoscaler added ${counted(added, 'Pod')} in time for ${peak}.`
         : `${counted(serving().length, 'Pod')} answered ${peak}.`;
-    return { verdict: 'survived', summary, whyUnavailable };
+    return { verdict: 'survived', summary };
   },
 };

@@ -1,10 +1,9 @@
 import type { ObjectRef } from '../../../contracts/explain/object-ref.ts';
-import type { Container, Deployment, Pod, StatefulSet, Stored } from '../../../contracts/k8s/index.ts';
+import type { Deployment, Pod, StatefulSet, Stored } from '../../../contracts/k8s/index.ts';
 import { BROKEN_CONTAINER } from '../../../shared/rehearsal.ts';
 import { listed } from '../../why/words.ts';
-import { isServing, nameOf, podsOf } from '../app.ts';
+import { isServing, nameOf, podsOf } from '../../objects/workloads.ts';
 import { whyUnsettled } from '../causes.ts';
-import type { Cause } from '../cures.ts';
 import type { Trial } from '../trial.ts';
 import type { Ending, Scenario } from './scenario.ts';
 
@@ -22,15 +21,13 @@ export const rollout: Scenario = {
     for (const workload of trial.app.front) await release(trial, workload);
     const names = listed(trial.app.front.map(nameOf));
     trial.announce('new version', `A new version of ${names} rolls out.`);
-    const whyUnavailable = (workload: ObjectRef): Cause => strategyCause(trial, workload);
     if (await trial.until(() => isRolledOut(trial)))
       return {
         verdict: 'survived',
         summary: `Every Pod of ${names} was replaced without losing a request.`,
-        whyUnavailable,
       };
     const summary = `The rollout did not finish. ${whyUnsettled(trial)}`;
-    return { verdict: 'failed', headline: 'stuck', summary, cure: 'strategy', whyUnavailable };
+    return { verdict: 'failed', headline: 'stuck', summary, cure: 'strategy' };
   },
 };
 
@@ -44,27 +41,22 @@ export const badRelease: Scenario = {
     const doubt = isUnready && `Pods of the current version do not become ready either. ${whyUnsettled(trial)}`;
     const containers = trial.app.front.map((workload) => servingContainer(trial, workload));
     for (const [index, workload] of trial.app.front.entries())
-      await release(trial, workload, { [BROKEN_CONTAINER]: containers[index]!.name });
+      await release(trial, workload, { [BROKEN_CONTAINER]: containers[index]! });
     trial.announce('broken version', 'A version rolls out whose Pods start but never serve.');
     await trial.until(() => isRolledOut(trial));
     const broken = frontPods(trial).filter(isNew);
     if (broken.some(isServing)) {
-      const summary = containers.every(({ readinessProbe }) => readinessProbe)
-        ? 'The readiness probe passes although the app does not serve, so broken Pods replaced working ones.'
-        : 'Without a readiness probe, broken Pods counted as ready and replaced working ones.';
-      const cause = { summary, cure: 'readiness' } as const;
-      return { verdict: 'failed', headline: 'rolled out', ...cause, whyFailed: cause };
+      const summary = 'Broken Pods counted as ready and replaced working ones.';
+      return { verdict: 'failed', headline: 'rolled out', summary, cure: 'readiness' };
     }
-    const whyUnavailable = (workload: ObjectRef): Cause => strategyCause(trial, workload);
-    if (doubt) return { verdict: 'unknown', summary: doubt, whyUnavailable };
+    if (doubt) return { verdict: 'unknown', summary: doubt };
     if (!broken.some(({ status }) => status?.phase === 'Running'))
       return {
         verdict: 'unknown',
         summary: `No Pod of the new version started. ${whyUnsettled(trial)}`,
-        whyUnavailable,
       };
     const summary = 'The broken Pods never became ready, so the rollout stopped and the old Pods kept serving.';
-    return { verdict: 'survived', summary, whyUnavailable };
+    return { verdict: 'survived', summary };
   },
 };
 
@@ -92,21 +84,14 @@ function obstacleToRollout({ app, state }: Trial): Ending | undefined {
   return undefined;
 }
 
-/** The container that declares a port of the app's Services, or else the first. */
-function servingContainer({ app, state }: Trial, workload: ObjectRef): Container {
-  const { containers } = state.context.objects.get<Deployment>(workload)!.spec!.template.spec!;
-  const targets = app.services.flatMap(({ spec }) => spec?.ports ?? []).map(({ targetPort }) => targetPort);
-  const declaring = targets.flatMap((target) =>
-    containers.filter(({ ports }) => ports?.some(({ name, containerPort }) => [name, containerPort].includes(target))),
-  );
-  return declaring[0] ?? containers[0]!;
-}
-
-function strategyCause({ state }: Trial, workload: ObjectRef): Cause {
-  const type = state.context.objects.get<Deployment>(workload)?.spec?.strategy?.type;
-  const setting = type === 'Recreate' ? 'The strategy Recreate' : type ? 'Its maxUnavailable' : 'Its update strategy';
-  return {
-    summary: `${setting} let ${nameOf(workload)} stop its last ready Pod before a new one was ready.`,
-    cure: 'strategy',
-  };
+/** The name of the container that has answered the visitors, or else of the first. */
+function servingContainer({ requests, history, state }: Trial, workload: ObjectRef): string {
+  const records = history.podsOf(workload);
+  const connections = requests.samples.flatMap((sample) => sample.connections);
+  for (const { address, port } of connections) {
+    const record = records.find((one) => one.address === address);
+    const container = record && history.serverOf(record, port);
+    if (container) return container.name;
+  }
+  return state.context.objects.get<Deployment>(workload)!.spec!.template.spec!.containers[0]!.name;
 }

@@ -1,4 +1,3 @@
-import type { ObjectRef } from '../../../contracts/explain/object-ref.ts';
 import type { ScenarioResult } from '../../../contracts/explain/rehearsal.ts';
 import type { Cause } from '../cures.ts';
 import type { Trial } from '../trial.ts';
@@ -8,20 +7,20 @@ export interface Ending extends Cause {
   readonly verdict: ScenarioResult['verdict'];
   /** For an operation that failed: `blocked`. */
   readonly headline?: string;
+  /** Stands before the cause of failed requests, which may not say what was played. */
+  readonly occasion?: string;
   /** Requests that were sent before this time are counted, and may fail. */
   readonly forgivenUntil?: number;
-  /** Why a workload was left without a ready Pod. */
-  readonly whyUnavailable?: (workload: ObjectRef) => Cause | undefined;
-  /** Replaces the general causes of failed requests. */
-  readonly whyFailed?: Cause;
 }
 
 /** To add one, list it in `index.ts`. */
 export interface Scenario {
   readonly title: string;
-  /** It is played once for each worker that the app uses, and the worst result counts. */
-  readonly isPerNode?: boolean;
+  /** It is played once for each of these nodes or zones, and the worst result counts. */
+  readonly places?: (trial: Trial) => readonly string[];
+  /** What it leaves out. */
+  readonly assumptions?: readonly string[];
   /** It is played only when it is asked for by its id. */
   readonly isOptional?: boolean;
-  play(trial: Trial, node: string): Promise<Ending>;
+  play(trial: Trial, place: string): Promise<Ending>;
 }

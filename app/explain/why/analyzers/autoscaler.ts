@@ -20,12 +20,9 @@ export const autoscalerAnalyzer: Analyzer<V2HorizontalPodAutoscaler> = {
     const ref = { kind, name, namespace: autoscaler.metadata.namespace };
     const target = context.objects.get(ref);
     const failed = conditionsOf(autoscaler).find(({ type, status }) => type !== 'ScalingLimited' && status === 'False');
-    const usesMetricsServer = autoscaler.spec.metrics?.some(({ type }) => type.endsWith('Resource'));
     const because =
       context.missing(ref) ??
-      controllerDown('horizontal-pod-autoscaling', context) ??
-      (target && (scaledToZero(target) ?? missingRequest(autoscaler, target, context))) ??
-      (usesMetricsServer ? context.follow(METRICS_API) : undefined) ??
+      cannotMeasure(autoscaler, target, context) ??
       (target && faultOnly(context.diagnose(target))) ??
       (failed && reportedFailure(autoscaler, failed, context));
     return (
@@ -37,6 +34,20 @@ export const autoscalerAnalyzer: Analyzer<V2HorizontalPodAutoscaler> = {
     );
   },
 };
+
+/** What keeps an autoscaler from working, however healthy its target is. */
+export function cannotMeasure(
+  autoscaler: Autoscaler,
+  target: Stored<KubeObject> | undefined,
+  context: Investigation,
+): Finding | undefined {
+  const usesMetricsServer = autoscaler.spec?.metrics?.some(({ type }) => type.endsWith('Resource'));
+  return (
+    controllerDown('horizontal-pod-autoscaling', context) ??
+    (target && (scaledToZero(target) ?? missingRequest(autoscaler, target, context))) ??
+    (usesMetricsServer ? context.follow(METRICS_API) : undefined)
+  );
+}
 
 function reportedFailure(autoscaler: Autoscaler, failed: StatusCondition, context: Investigation): Finding {
   if (failed.reason === 'FailedGetResourceMetric')

@@ -53,6 +53,17 @@ function requiredAffinity(spec: PodSpec | undefined): NodeSelector | undefined {
   return spec?.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
 }
 
+/** `nodeSelector disk=ssd`. Empty if the Pod may run on any node. */
+export function placementRule(spec: PodSpec | undefined): string {
+  const terms = requiredAffinity(spec)?.nodeSelectorTerms.map(formatSelector).join(' or ');
+  const selector = spec?.nodeSelector && `nodeSelector ${formatSelector({ matchLabels: spec.nodeSelector })}`;
+  return [selector, terms && `required node affinity ${terms}`].filter(Boolean).join(' and ');
+}
+
+/** The control plane's taint is normal. It is a cause only for a Pod that has no worker to choose from. */
+export const preferringWorkers = (nodes: readonly Stored<Node>[]): readonly Stored<Node>[] =>
+  nodes.some(isWorker) ? nodes.filter(isWorker) : nodes;
+
 export function matchesNode(spec: PodSpec | undefined, node: Stored<Node>): boolean {
   const affinity = requiredAffinity(spec);
   return hasLabels(node.metadata.labels, spec?.nodeSelector) && (!affinity || matchesNodeSelector(affinity, node));

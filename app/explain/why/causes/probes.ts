@@ -76,7 +76,7 @@ export function allowanceSeconds({ initialDelaySeconds = 0, periodSeconds = 10, 
   return initialDelaySeconds + periodSeconds * failureThreshold;
 }
 
-function actionOf({ httpGet, tcpSocket, grpc, exec }: Probe): string {
+export function actionOf({ httpGet, tcpSocket, grpc, exec }: Probe): string {
   if (httpGet) return `GET ${httpGet.path ?? '/'} on port ${httpGet.port}`;
   if (tcpSocket) return `TCP port ${tcpSocket.port}`;
   return grpc ? `gRPC port ${grpc.port}` : (exec?.command?.join(' ') ?? '');

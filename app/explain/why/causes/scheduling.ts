@@ -1,11 +1,8 @@
-import { matchesNodeSelector } from '../../../base/k8s/node-selector.ts';
 import { kubectl } from '../../../shared/kubectl.ts';
 import type {
   Container,
   LabelSelector,
   Node,
-  PersistentVolume,
-  PersistentVolumeClaim,
   Pod,
   Stored,
 } from '../../../contracts/k8s/index.ts';
@@ -18,8 +15,9 @@ import type { Investigation } from '../investigation.ts';
 import { amountOf, formatAmount } from '../quantity.ts';
 import { listed, named } from '../words.ts';
 import { componentDown } from './components.ts';
-import { closedNode, isWorker, matchesNode, noMatchingNode, nodesOf, untoleratedTaint } from './placement.ts';
+import { closedNode, isWorker, matchesNode, noMatchingNode, nodesOf, placementRule, preferringWorkers, untoleratedTaint } from './placement.ts';
 import { preemptedBefore } from './preemption.ts';
+import { canUse, describeAffinity, pinnedVolumes, volumeConflict } from './volume-placement.ts';
 
 /** Why a Pod has no node. */
 export function notScheduled(pod: Stored<Pod>, context: Investigation): Finding {
@@ -45,17 +43,29 @@ export function notScheduled(pod: Stored<Pod>, context: Investigation): Finding 
   return noMatchingNode(pod, pod.spec, context) ?? noFittingNode(pod, verdict, context);
 }
 
+/** Narrows the nodes down rule by rule, so that a node is blamed only if the Pod could otherwise use it. */
 function noFittingNode(pod: Stored<Pod>, verdict: string, context: Investigation): Finding {
+  const volumes = context.objects.knows('Node') ? pinnedVolumes(pod, context) : [];
   const matching = nodesOf(context).filter((node) => matchesNode(pod.spec, node));
-  const open = matching.filter((node) => !untoleratedTaint(pod.spec, node));
-  // The control plane's taint is normal. It is the cause only when the Pod insists on that node.
-  const closed = closedNode(pod.spec, matching.some(isWorker) ? matching.filter(isWorker) : matching, context);
-  if (closed && open.length === 0) return closed;
+  const suitable = matching.filter((node) => canUse(node, volumes));
+  if (volumes.length > 0 && suitable.length === 0) return volumeConflict(pod, volumes, context);
+  const isOpen = (node: Stored<Node>): boolean => !untoleratedTaint(pod.spec, node);
+  const open = suitable.filter(isOpen);
+  const closed = closedNode(pod.spec, preferringWorkers(suitable), context);
+  if (closed && open.length === 0) {
+    const only = `so the Pod can run only on ${listed(suitable.map(({ metadata }) => metadata.name))}`;
+    const volume = volumes.find((one) => matching.some((node) => isOpen(node) && !canUse(node, [one])));
+    if (volume) return about(volume, `${describeAffinity(volume)}, ${only}.`, { because: closed });
+    const isChoosy = nodesOf(context).filter(isWorker).some(isOpen) && !isDaemon(pod);
+    return isChoosy ? about(pod, `${named(pod)} has the ${placementRule(pod.spec)}, ${only}.`, { because: closed }) : closed;
+  }
   const [reasons = ''] = verdict.split(/ (?:no new claims|preemption:)/);
   const resource = /Insufficient ([\w./-]*\w)/.exec(reasons)?.[1];
   if (resource && open.length > 0) return insufficient(pod, resource, open, closed, context);
-  return volumeElsewhere(pod, open, context) ?? about(pod, violatedRule(pod, reasons), { because: closed });
+  return about(pod, violatedRule(pod, reasons), { because: closed });
 }
+
+const isDaemon = ({ metadata }: Stored<Pod>): boolean => metadata.ownerReferences?.[0]?.kind === 'DaemonSet';
 
 function requestOf({ spec }: Stored<Pod>, resource: string): number {
   const request = ({ resources }: Container): number => amountOf(resources?.requests?.[resource]);
@@ -89,20 +99,6 @@ function insufficient(
   return about(pod, `${request}, and the requests of other Pods leave at most ${most} on a node.`, {
     commands,
     because: closed ?? preemptedBefore(pod, context),
-  });
-}
-
-function volumeElsewhere(pod: Stored<Pod>, open: readonly Stored<Node>[], context: Investigation): Finding | undefined {
-  return firstFinding(claimsOf(pod), (claim) => {
-    const name = context.objects.get<PersistentVolumeClaim>(claim)?.spec?.volumeName ?? '';
-    const volume = context.objects.get<PersistentVolume>({ kind: 'PersistentVolume', name });
-    const affinity = volume?.spec?.nodeAffinity?.required;
-    if (!volume || !affinity || open.some((node) => matchesNodeSelector(affinity, node))) return undefined;
-    const homes = nodesOf(context).filter((node) => matchesNodeSelector(affinity, node));
-    const where = affinity.nodeSelectorTerms.map(formatSelector).join(' or ');
-    return about(volume, `${named(volume)} has the node affinity ${where}, and the Pod cannot run on such a node.`, {
-      because: closedNode(pod.spec, homes, context),
-    });
   });
 }
 

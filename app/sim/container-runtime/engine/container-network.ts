@@ -1,4 +1,5 @@
 import type { Clock } from '../../../base/clock/index.ts';
+import type { ContainerStep } from '../../../cluster/node-history.ts';
 import type { Capture } from '../../machinery/capture.ts';
 import type { Connection } from '../../machinery/streams.ts';
 import { resolveName } from '../../network/dns/resolver.ts';
@@ -21,12 +22,15 @@ const REMEMBERED_FAILURES = 8;
 export class ContainerNetwork implements NetworkNamespace {
   /** Its programs believe that they listen, and no port opens. */
   neverListens = false;
+  onPortChange: ((step: ContainerStep) => void) | undefined;
   readonly #namespace: NetworkNamespace;
   readonly #files: FileSystem;
   readonly #clock: Clock;
   #open: Set<{ close(): void }> | undefined;
   /** `address:port` of the destinations whose latest connection was not made, newest first. */
   failedConnections: readonly string[] = [];
+  /** Likewise, the names whose latest lookup gave no address. */
+  failedLookups: readonly string[] = [];
 
   constructor(namespace: NetworkNamespace, files: FileSystem, clock: Clock) {
     this.#namespace = namespace;
@@ -53,8 +57,17 @@ export class ContainerNetwork implements NetworkNamespace {
       onConnection(connection);
     });
     const open = (this.#open ??= new Set());
-    open.add(server);
-    return { port: server.port, close: () => (open.delete(server), server.close()) };
+    const { port } = server;
+    const socket = {
+      port,
+      close: (): void => {
+        if (open.delete(socket)) this.onPortChange?.({ type: 'port-closed', port });
+        server.close();
+      },
+    };
+    open.add(socket);
+    this.onPortChange?.({ type: 'port-opened', port });
+    return socket;
   }
 
   async dial(
@@ -104,7 +117,12 @@ export class ContainerNetwork implements NetworkNamespace {
   }
 
   async #address(host: string): Promise<string> {
-    return isAddress(host) ? host : (await this.resolve(host))[0]!;
+    if (isAddress(host)) return host;
+    const others = (): string[] => this.failedLookups.filter((one) => one !== host);
+    this.failedLookups = [host, ...others()].slice(0, REMEMBERED_FAILURES);
+    const [address] = await this.resolve(host);
+    this.failedLookups = others();
+    return address!;
   }
 
   /** Until it is over. */

@@ -43,6 +43,7 @@ import { confinementOf } from './profiles.ts';
 import { openSession } from './session.ts';
 import { imageUser, userOf, type ContainerUser } from './user.ts';
 import { findProgram, spawn } from '../../linux/processes/world.ts';
+import type { ContainerStep } from '../../../cluster/node-history.ts';
 import { HELD_MESSAGE, type ProgramControls } from '../../linux/processes/controls.ts';
 import { announceStandIn } from '../../images/stand-in/program.ts';
 import type { ContainerActivity } from '../../../cluster/diagnostics.ts';
@@ -150,6 +151,7 @@ export class Container {
     this.#network = new ContainerNetwork(options.network, this.files, options.clock);
     this.#network.neverListens =
       options.machine.controls?.isBroken(options.sandbox.annotations, options.config.name) ?? false;
+    this.#network.onPortChange = (step) => this.record(step);
     this.cgroup = new Cgroup({
       clock: options.clock,
       resources: options.config.resources,
@@ -220,6 +222,7 @@ export class Container {
     if (image.missingProgram && /\s/.test(program) && !this.files.exists(program)) throw new CommandNotFound(program);
     const environment = this.#environment();
     const streams = this.#openStreams();
+    this.record({ type: 'started' });
     const main = spawn(
       this.#world,
       argv,
@@ -289,7 +292,13 @@ export class Container {
     this.#markExited?.();
   }
 
+  record(step: ContainerStep): void {
+    const { machine, clock } = this.#options;
+    machine.controls?.record(this.sandbox.podUid, { ...step, at: clock.now(), container: this.config.name });
+  }
+
   signal(signal: Signal): void {
+    this.record({ type: 'signalled', signal });
     this.#main?.kill(signal);
   }
 
@@ -454,7 +463,8 @@ export class Container {
   }
 
   get activity(): ContainerActivity {
-    return { longestCpuWaitMs: this.cgroup.longestCpuWaitMs, failedConnections: this.#network.failedConnections };
+    const { failedConnections, failedLookups } = this.#network;
+    return { longestCpuWaitMs: this.cgroup.longestCpuWaitMs, failedConnections, failedLookups };
   }
 
   #outOfMemory(): void {
@@ -469,6 +479,7 @@ export class Container {
     if (this.#reason === '') this.#reason = code === 0 ? 'Completed' : 'Error';
     this.state = 'exited';
     this.#network.dispose();
+    this.record({ type: 'exited', exitCode: this.#exitCode, reason: this.#reason });
     this.logs.close();
     this.#markExited?.();
     this.#options.onExit();

@@ -43,6 +43,7 @@ import { GVISOR_NOTICE, Runtimes } from './runtimes.ts';
 import { MountFailed, SandboxFiles, writableLayer } from './root-filesystem.ts';
 import { beginCheck } from '../../images/stand-in/checks.ts';
 import { standInVolume } from '../../images/stand-in/image.ts';
+import type { ContainerStep } from '../../../cluster/node-history.ts';
 import type { ContainerActivity } from '../../../cluster/diagnostics.ts';
 
 /** Time that the runtime's steps take. Sources: recorded pod timelines, 0.6 s from bind to running with the image present. */
@@ -514,6 +515,16 @@ export class Engine implements ContainerRuntime, Component {
   activityOf(podUid: string, name: string): ContainerActivity[] {
     const runs = [...this.#containers.of(podUid)].filter((container) => container.status().config.name === name);
     return runs.map(({ activity }) => activity);
+  }
+
+  /** One for each run of a Pod's container, oldest first. */
+  logTailsOf(podUid: string, name: string): string[] {
+    const runs = [...this.#containers.of(podUid)].filter(({ config }) => config.name === name);
+    return runs.map(({ id }) => this.logTail(id));
+  }
+
+  recordStep(containerId: string, step: ContainerStep): void {
+    this.#containers.get(containerId)?.record(step);
   }
 
   async containerStats(containerId: string): Promise<ContainerStats> {

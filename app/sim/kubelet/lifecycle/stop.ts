@@ -25,13 +25,15 @@ export async function stopContainer(options: StopOptions): Promise<void> {
   const { pod, container, status, graceSeconds, cause, clock, runtime, event, message, after } = options;
   const startedAt = clock.now();
   event(container, 'Normal', 'Killing', message);
+  runtime.recordStep(status.id, { type: 'stopping', message, graceSeconds });
   const handler = container.lifecycle?.preStop;
   if (handler && graceSeconds > 0) {
+    runtime.recordStep(status.id, { type: 'hook-started' });
     const running = runHook(options, pod, container, status.id, pod.status?.podIP ?? '', handler).then(
-      () => true,
-      () => {
+      () => runtime.recordStep(status.id, { type: 'hook-ended' }),
+      (error: Error) => {
         event(container, 'Warning', 'FailedPreStopHook', 'PreStopHook failed');
-        return false;
+        runtime.recordStep(status.id, { type: 'hook-failed', error: error.message });
       },
     );
     await atMost(clock, graceSeconds * 1000, running);

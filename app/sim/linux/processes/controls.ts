@@ -1,4 +1,5 @@
 import { Emitter } from '../../../base/lifecycle/index.ts';
+import type { ContainerEvent } from '../../../cluster/node-history.ts';
 import { BROKEN_CONTAINER } from '../../../shared/rehearsal.ts';
 import type { PodRequest } from '../../machinery/pods/pod-request.ts';
 import { NotSimulatedLog } from '../../machinery/not-simulated.ts';
@@ -7,6 +8,9 @@ import type { OwnImages } from '../../images/own/own-images.ts';
 import { StandInPods } from '../../machinery/pods/stand-in-pods.ts';
 
 export const HELD_MESSAGE = 'Orrery is holding this container: it runs no command until you release the containers.';
+
+/** Of one Pod. A program can open and close ports without end. */
+const KEPT_EVENTS = 300;
 
 /** What the owner of a cluster shares with the programs on all of its nodes. */
 export class ProgramControls {
@@ -17,6 +21,8 @@ export class ProgramControls {
   readonly images: OwnImages | undefined;
   /** The cluster is a copy for a rehearsal. */
   isRehearsal = false;
+  /** By the Pod's UID. Only a copy keeps them. */
+  readonly containerEvents = new Map<string, readonly ContainerEvent[]>();
   readonly #waiting = new Set<() => void>();
   #isHolding: boolean;
 
@@ -32,6 +38,12 @@ export class ProgramControls {
   /** Whether a rehearsal has made this container of a Pod one that starts and never serves. */
   isBroken(podAnnotations: Readonly<Record<string, string>> | undefined, container: string): boolean {
     return this.isRehearsal && podAnnotations?.[BROKEN_CONTAINER] === container;
+  }
+
+  record(podUid: string, event: ContainerEvent): void {
+    if (!this.isRehearsal) return;
+    const earlier = this.containerEvents.get(podUid) ?? [];
+    this.containerEvents.set(podUid, [...earlier.slice(-KEPT_EVENTS), event]);
   }
 
   /** Starts the commands of all held containers. */
