@@ -33,6 +33,10 @@ export interface DiagnosticsCapability {
   resolve(name: string, from: { node?: string; pod?: string }): Promise<string | undefined>;
   /** One for each run of a Pod's container that its node still has. */
   containerActivity(podUid: string, container: string): readonly ContainerActivity[];
+  /** The CoreDNS of this Pod has not listed the Services since it started. @param pod `namespace/name` */
+  isDnsUnsynced(pod: string): boolean;
+  /** Present while etcd's alarm NOSPACE is on. */
+  etcdAlarm(): { readonly databaseBytes: number; readonly quotaBytes: number } | undefined;
   /** A stopped component that ended with its container, and was not switched off. */
   endedWithContainer(component: string): boolean;
   /** The error with which the API server, etcd, or a node's kubelet or container runtime fails to start. */

@@ -7,6 +7,8 @@ import { kindWord, namespaceFlag } from '../shared/kubectl.ts';
 import type { ObjectRef } from '../contracts/explain/object-ref.ts';
 import type { Explanations } from '../explain/explanations.ts';
 import { findKind } from '../explain/objects/kinds.ts';
+import { apiDown } from '../explain/why/causes/components.ts';
+import { rootOf } from '../explain/why/finding.ts';
 import type { LabCommand, LabContext } from './command.ts';
 import { parseFlags } from './flags.ts';
 
@@ -32,8 +34,12 @@ async function explain(args: readonly string[], { explanations, gate }: LabConte
   const hint = gate.verdict('diagnosis') === 'counts-as-help' ? '\n\nThis counts as a hint.' : '';
   if (positionals.length === 0) {
     const problems = await why.problemsWithLogs(namespace || undefined);
-    if (explanations.objects.isStale)
-      throw new OrreryError('no-api', 'The API server does not answer.', { remedy: 'Try: lab component list' });
+    if (explanations.objects.isStale) {
+      // An error counts as no hint, so it may give none.
+      const down = hint ? undefined : apiDown(why.lastKnown());
+      const cause = down ? ` ${rootOf(down).summary}` : '';
+      throw new OrreryError('no-api', `The API server does not answer.${cause}`, { remedy: 'Try: lab component list' });
+    }
     return values.json ? JSON.stringify({ problems }) : formatProblems(problems) + hint;
   }
   const diagnosis = await why.diagnose(await parseTarget(positionals.join('/'), namespace, explanations));

@@ -11,6 +11,7 @@ import type { ServedKind } from '../objects/kinds.ts';
 import type { Explanations } from '../explanations.ts';
 import type { ObjectSource } from '../objects/object-source.ts';
 import { ClusterSchemas } from '../schemas/cluster-schemas.ts';
+import type { Investigation } from '../why/investigation.ts';
 import { shellOf } from './command/shells.ts';
 
 /** What is known about the place where a command ran. */
@@ -35,6 +36,8 @@ export interface Surroundings {
   readonly stepNames: readonly string[];
   /** `hasEnded`: it stopped with its container, so `lab component start` cannot help. */
   readonly components: readonly (PartView & { readonly hasEnded: boolean })[];
+  /** What Why sees. Undefined where it may not diagnose, or the command used another cluster. */
+  investigate(): Investigation | undefined;
   /** On a real cluster, the objects that the open workspace created. Undefined where all objects are its own. */
   ownedUids(): Promise<ReadonlySet<string> | undefined>;
 }
@@ -170,6 +173,7 @@ export async function surroundingsOf(
     mayDiagnose,
     stepNames: command.stepNames ?? [],
     components: mayDiagnose ? components.map((one) => ({ ...one, hasEnded: !one.running && hasEnded(one.id) })) : [],
+    investigate: () => (mayDiagnose && usesThisCluster ? explanations.why.lastKnown() : undefined),
     ownedUids: () => ownedUids(cluster),
   };
 }

@@ -1,6 +1,7 @@
 import type { PacketStep } from '../../contracts/inspection/packet-step.ts';
 import type { Node, Pod, Stored } from '../../contracts/k8s/index.ts';
 import { refOf } from '../objects/object-source.ts';
+import { cutBetween } from '../why/causes/machines.ts';
 import { policiesFor, policyAllows, policyDenial, type Direction, type Flow } from '../why/causes/network-policies.ts';
 import { nodeDown } from '../why/causes/node-down.ts';
 import { listeningOn } from '../why/causes/ports.ts';
@@ -75,7 +76,7 @@ function linkHop(steps: readonly PacketStep[] | undefined): Hop | undefined {
       ...hop,
       summary: `Node ${link.node} cannot be reached.`,
       isDropped: true,
-      explain: (context) => nodeDown(link.node, context),
+      explain: (context) => cutBetween(link.from, link.node, context) ?? nodeDown(link.node, context),
     };
   const summary = `The link from ${link.from} to ${link.node} adds ${link.latencyMs} ms and loses ${link.lossPercent}% of packets.`;
   return { ...hop, summary, isDropped: link.lossPercent >= 100 };

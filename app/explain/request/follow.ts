@@ -119,7 +119,7 @@ async function lookUp(
     };
   if (!source.node)
     return { hops: [{ stage: 'DNS', summary: `${host} does not resolve outside the cluster.`, isDropped: true }] };
-  const explain = (fresh: Investigation): Finding | undefined => nameUnresolved(host, source.pod, fresh);
+  const explain = (fresh: Investigation): Finding | undefined => nameUnresolved(host, source.pod, fresh, source.node);
   return { hops: [{ stage: 'DNS', summary: `${host} does not resolve.`, isDropped: true, explain }] };
 }
 

@@ -1,8 +1,11 @@
 import type { ObservedConnection } from '../../cluster/visitors.ts';
 import type { Pod, Service, Stored } from '../../contracts/k8s/index.ts';
+import { OUTSIDE } from '../../shared/network-cuts.ts';
 import { refOf } from '../objects/object-source.ts';
 import { endpointsProblem } from '../why/causes/backends.ts';
+import { instanceDown } from '../why/causes/components.ts';
 import { nameUnresolved } from '../why/causes/dns.ts';
+import { cutBetween } from '../why/causes/machines.ts';
 import { misrouted } from '../why/causes/misrouted.ts';
 import { policyDenial } from '../why/causes/network-policies.ts';
 import { lossyLink, nodeDown } from '../why/causes/node-down.ts';
@@ -42,7 +45,7 @@ function causeOf(outcome: Outcome, context: Investigation, inquiry: Inquiry | un
   const deleted = entry.service && context.missing(refOf(entry.service));
   if (deleted) return deleted;
   if (!last)
-    return (inquiry && lookupFailed(hostname, undefined, inquiry)) ?? nameUnresolved(hostname, client.pod, context);
+    return (inquiry && lookupFailed(hostname, undefined, inquiry)) ?? nameUnresolved(hostname, client.pod, context, client.node);
   const pod = last.pod && context.objects.get<Pod>({ kind: 'Pod', ...last.pod.metadata });
   if (last.outcome === 'ingress-denied' || last.outcome === 'egress-denied') {
     const from = connections.at(-2)?.pod ?? client.pod ?? (client.isMachine ? 'this machine' : 'these visitors');
@@ -59,7 +62,15 @@ function causeOf(outcome: Outcome, context: Investigation, inquiry: Inquiry | un
   if (cause) return cause;
   if (last.outcome === 'lost') {
     const destination = pod?.spec?.nodeName ?? ruleNode;
-    return nodeDown(destination, context) ?? nodeDown(client.node, context) ?? lossyLink(destination, context);
+    const source = connections.at(-2)?.pod?.spec?.nodeName ?? client.node ?? OUTSIDE;
+    const through = last.ruleNode ?? source;
+    return (
+      cutBetween(source, through, context) ??
+      cutBetween(through, destination, context) ??
+      // A stopped kubelet drops no packets.
+      firstFinding([through, destination], (name) => instanceDown(name, context) && nodeDown(name, context)) ??
+      lossyLink(destination, context)
+    );
   }
   // The path of a rehearsal worked before, so a fault that its history does not show is not the cause.
   return inquiry ? undefined : lastingFault(outcome, last, pod, context);

@@ -2,6 +2,7 @@ import type { Cluster } from '../../cluster/cluster.ts';
 import { kindWord, namespaceFlag } from '../../shared/kubectl.ts';
 import type { LogQuery } from '../../contracts/explain/object-details.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
+import type { MachineView, NetworkCut } from '../../contracts/ipc/map.ts';
 import type { KubeObject, Stored } from '../../contracts/k8s/index.ts';
 import { ObjectIndex } from '../objects/object-index.ts';
 import type { ObjectSource } from '../objects/object-source.ts';
@@ -29,6 +30,8 @@ export class Investigation extends ObjectIndex {
   readonly stoppedComponents: ReadonlySet<string>;
   /** The Pods in which a stand-in runs, as `namespace/name`. */
   readonly standIns: ReadonlySet<string>;
+  readonly cuts: readonly NetworkCut[];
+  #machines: readonly MachineView[] | undefined;
   readonly #analyzers: readonly Analyzer[];
   readonly #findings = new Map<string, Finding | undefined>();
   /** The objects whose diagnoses are under way, the first asked first. */
@@ -41,8 +44,13 @@ export class Investigation extends ObjectIndex {
     this.now = now;
     this.#analyzers = analyzers;
     this.standIns = new Set(cluster.capability('standIns')?.list());
+    this.cuts = cluster.capability('machines')?.cuts() ?? [];
     const components = cluster.capability('components')?.list() ?? [];
     this.stoppedComponents = new Set(components.filter(({ running }) => !running).map(({ id }) => id));
+  }
+
+  get machines(): readonly MachineView[] {
+    return (this.#machines ??= this.cluster.capability('machines')?.list() ?? []);
   }
 
   /** Computes a finding once. A question that leads back to itself gets no answer, which ends the cycle. */

@@ -10,6 +10,8 @@ import { refOf } from '../objects/object-source.ts';
 import type { JourneyStore } from '../store/journey-store.ts';
 import { ANALYZERS } from './analyzers/index.ts';
 import { apiDown } from './causes/components.ts';
+import { etcdFull } from './causes/etcd.ts';
+import { showStrayReturns } from './causes/line-ends.ts';
 import { chainOf, rootOf, type Finding } from './finding.ts';
 import { healthySummary } from './healthy.ts';
 import { Investigation } from './investigation.ts';
@@ -47,18 +49,9 @@ export class Why {
     const cache = this.#sources.objects;
     const first = await this.investigation();
     const unreachable = apiDown(first) ?? (cache.isStale ? UNREACHABLE : undefined);
-    if (unreachable) {
-      const summary = `The current state of ${ref.kind} ${ref.name} cannot be read.`;
-      const known = cache.get(ref);
-      const lastState = known && (first.diagnose(known)?.summary ?? healthySummary(known, first));
-      return {
-        ...this.#report(
-          { summary, object: ref, evidence: [lastState && `Last known: ${lastState}`], because: unreachable },
-          first,
-        ),
-        isStale: true,
-      };
-    }
+    if (unreachable) return { ...this.#report(outdated(ref, 'read', unreachable, first), first), isStale: true };
+    const full = etcdFull(first);
+    if (full) return this.#report(outdated(ref, 'stored', full, first), first);
     const object = await cache.read(ref);
     if (!object) {
       const missing = first.missing(ref);
@@ -96,10 +89,15 @@ export class Why {
     return listProblems(await this.investigation((query) => logs.get(keyOf(query)) ?? []), namespace).map(problemOf);
   }
 
-  async investigation(log: Investigation['log'] = () => []): Promise<Investigation> {
+  async investigation(log?: Investigation['log']): Promise<Investigation> {
+    await this.#sources.objects.sync();
+    return this.lastKnown(log);
+  }
+
+  /** Without waiting for the API server. */
+  lastKnown(log: Investigation['log'] = () => []): Investigation {
     const cluster = this.#cluster;
     const { objects } = this.#sources;
-    await objects.sync();
     return new Investigation({ cluster, objects, analyzers: ANALYZERS, now: clusterTime(cluster), log });
   }
 
@@ -157,6 +155,17 @@ export class Why {
   }
 }
 
+/** What can be said of an object while the control plane keeps its status from being current. */
+function outdated(ref: ObjectRef, verb: 'read' | 'stored', because: Finding, context: Investigation): Finding {
+  const known = context.objects.get(ref);
+  const own = known && context.diagnose(known);
+  // The outage has spread to this object.
+  if (own && rootOf(own) === rootOf(because)) return own;
+  const lastState = known && (own?.summary ?? healthySummary(known, context));
+  const summary = `The current state of ${ref.kind} ${ref.name} cannot be ${verb}.`;
+  return { summary, object: ref, evidence: [lastState && `Last known: ${lastState}`], because };
+}
+
 const keyOf = ({ pod, container, previous }: LogQuery): string =>
   `${pod.namespace}/${pod.name}/${container}/${previous}`;
 
@@ -178,7 +187,7 @@ export function causeOf({ summary, object, component, evidence = [] }: Finding):
   return { summary: plainText(summary), object, component, evidence: lines.length > 0 ? lines : undefined };
 }
 
-export const logLinesOf = (text: string): string[] => text.split('\n').map(plainText).filter(Boolean).slice(-LOG_LINES);
+export const logLinesOf = (text: string): string[] => showStrayReturns(text).split('\n').map(plainText).filter(Boolean).slice(-LOG_LINES);
 
 /** Logs and events can hold escape sequences, and this text is printed in a terminal. */
 export function plainText(text: string): string {

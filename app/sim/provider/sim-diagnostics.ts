@@ -4,6 +4,7 @@ import { policyDifference } from '../apiserver/audit/policy-difference.ts';
 import { StoredObject } from '../apiserver/registry/stored-object.ts';
 import { placeOf } from '../inside/place.ts';
 import type { FileSystem } from '../linux/filesystem/filesystem.ts';
+import type { ProgramControls } from '../linux/processes/controls.ts';
 import { openBytes } from '../machinery/credentials/sealed-bytes.ts';
 import { resolveBy } from '../network/dns/resolver.ts';
 import { DialError } from '../network/network.ts';
@@ -12,7 +13,7 @@ import { componentSettings } from './component-settings.ts';
 import { staticPodError } from './static-pod-error.ts';
 
 /** @param sim the current simulator: a reset replaces it */
-export function simDiagnostics(sim: () => SimCluster): DiagnosticsCapability {
+export function simDiagnostics(sim: () => SimCluster, controls: ProgramControls): DiagnosticsCapability {
   return {
     listeners(address) {
       const sockets = sim().network.namespaceAt(address)?.sockets;
@@ -28,6 +29,11 @@ export function simDiagnostics(sim: () => SimCluster): DiagnosticsCapability {
       }
     },
     containerActivity: (podUid, name) => sim().nodes.flatMap(({ engine }) => engine.activityOf(podUid, name)),
+    isDnsUnsynced: (pod) => controls.dnsServers.get(pod)?.isReady === false,
+    etcdAlarm() {
+      const { etcd } = sim();
+      return etcd.alarm && { databaseBytes: etcd.databaseBytes, quotaBytes: etcd.quotaBytes };
+    },
     endedWithContainer: (id) => sim().endedWithContainer(id),
     startError(id) {
       const [name = '', nodeName] = id.split('/');

@@ -197,7 +197,7 @@ export class SimProvider implements Cluster {
         () => this.#sim,
         (listener) => this.#onDidChangeParts.event(() => listener()),
       ),
-      diagnostics: simDiagnostics(() => this.sim),
+      diagnostics: simDiagnostics(() => this.sim, this.controls),
       outbound: {
         list: () => this.sim.apiServer.outbound.list(),
         allow: (address) => this.sim.apiServer.outbound.allow(address),

@@ -4,6 +4,7 @@ import { helpAtLine } from '../command/manifest-sources.ts';
 import { mention, workloadOf } from '../command/targets.ts';
 import { about } from './kubectl.ts';
 import { group, type Advice, type Rules } from './rule.ts';
+import { controlPlaneLost } from './unreachable.ts';
 
 function stoppedComponent({ around }: Command, ids: RegExp): Advice {
   const stopped = around.components.find(({ id, running }) => !running && ids.test(id));
@@ -36,6 +37,7 @@ function noConnection(command: Command): Advice {
       fix: 'kubectl config view --minify',
     };
   return (
+    controlPlaneLost(command) ??
     stoppedComponent(command, /^(kube-apiserver|etcd)$/) ??
     'The API server does not answer. It may be restarting, or its node or static Pod may be broken.'
   );
@@ -150,14 +152,15 @@ export const API_SERVER: Rules = group(
       fix: 'kubectl config view --minify',
     },
     'no-connection': {
-      when: /connection to the server .* was refused|Unable to connect to the server|cluster unreachable|couldn't get current server API group list|failed to download openapi.*(?:refused|EOF)/i,
+      when: /connection to the server .* was refused|Unable to connect to the server|cluster unreachable|couldn't get current server API group list|failed to download openapi.*(?:refused|EOF|timeout)/i,
       topic: 'connection-refused',
       say: noConnection,
     },
     'etcd-down': {
       when: /etcdserver: |Error from server \((?:Timeout|InternalError|ServiceUnavailable)\)|context deadline exceeded/,
       say: (command) =>
-        stoppedComponent(command, /^etcd/) ??
+        controlPlaneLost(command) ??
+        stoppedComponent(command, /^etcd$/) ??
         (command.output.includes('etcdserver') && 'The API server answers, but etcd behind it does not.'),
     },
     'no-metrics': {

@@ -14,6 +14,7 @@ import { NODE, RUNNING_ON_NODE } from './node.ts';
 import { PROGRAMS } from './programs.ts';
 import type { Rules } from './rule.ts';
 import { SHELL } from './shell.ts';
+import { UNREACHABLE } from './unreachable.ts';
 
 /** By who refused, in the order in which a command meets them. The validator comes after these. */
 export const REFUSALS: Rules = {
@@ -26,6 +27,7 @@ export const REFUSALS: Rules = {
   ...HELM,
   ...KUBECTL,
   ...MANIFEST_FILES,
+  ...UNREACHABLE,
   ...API_SERVER,
   ...INVALID_OBJECT,
   ...CONTAINER,

@@ -6146,6 +6146,18 @@ commands:
   - command: "kubectl get pods"
     output: "Error from server: etcdserver: request timed out"
     exitCode: 1
+  - command: "kubectl create configmap note"
+    output: "error: failed to create configmap: etcdserver: mvcc: database space exceeded"
+    exitCode: 1
+  - command: "kubectl create configmap note"
+    output: "error: failed to create configmap: Internal error occurred: failed calling webhook \"guard.example.test\": failed to call webhook: Post \"https://guard.default.svc:443/?timeout=2s\": context deadline exceeded"
+    exitCode: 1
+  - command: "kubectl logs web"
+    output: "Error from server: Get \"https://172.18.0.4:10250/containerLogs/default/web/web\": dial tcp 172.18.0.4:10250: i/o timeout"
+    exitCode: 1
+  - command: "kubectl get pods"
+    output: "Unable to connect to the server: tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time 2026-03-02T10:00:00Z is after 2026-03-01T09:00:00Z"
+    exitCode: 1
   - command: "kubectl top pods"
     output: "error: Metrics API not available"
     exitCode: 1

@@ -1,6 +1,6 @@
 import type { APIService } from '../../../contracts/k8s/index.ts';
 import { conditionOf, formatCondition } from '../../objects/conditions.ts';
-import { backendProblem } from '../causes/backends.ts';
+import { callFails } from '../causes/api-server-calls.ts';
 import { about, resultOf, type Analyzer } from '../finding.ts';
 
 export const apiServiceAnalyzer: Analyzer<APIService> = {
@@ -11,7 +11,7 @@ export const apiServiceAnalyzer: Analyzer<APIService> = {
     const available = conditionOf(api, 'Available');
     const reported = available?.status === 'False' ? about(api, formatCondition(available)) : undefined;
     return resultOf(
-      backendProblem(namespace, name, port, context) ?? reported,
+      callFails({ namespace, name, port }, context) ?? reported,
       api,
       `The API ${api.metadata.name} is unavailable.`,
     );

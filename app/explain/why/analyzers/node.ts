@@ -1,6 +1,8 @@
-import type { Node, PodDisruptionBudget } from '../../../contracts/k8s/index.ts';
+import type { Node, PodDisruptionBudget, Stored } from '../../../contracts/k8s/index.ts';
 import { conditionsOf, formatCondition } from '../../objects/conditions.ts';
 import { componentDown } from '../causes/components.ts';
+import { etcdFull, quorumLost } from '../causes/etcd.ts';
+import { apiServerNode, ownCut } from '../causes/machines.ts';
 import { lossyLink, nodeDown } from '../causes/node-down.ts';
 import { about, firstFinding, resultOf, type Analyzer, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
@@ -16,13 +18,14 @@ export const nodeAnalyzer: Analyzer<Node> = {
     const cordoned = node.spec?.unschedulable ? about(node, `${named(node)} is cordoned (unschedulable).`) : undefined;
     return (
       nodeDown(name, context) ??
+      (name === apiServerNode(context) ? storeProblem(node, context) : undefined) ??
       resultOf(
         pressure && about(node, `It reports ${formatCondition(pressure)}`),
         node,
         `${named(node)} is unhealthy.`,
       ) ??
       resultOf(
-        componentDown(`kube-proxy/${name}`, context) ?? lossyLink(name, context),
+        componentDown(`kube-proxy/${name}`, context) ?? lossyLink(name, context) ?? ownCut(name, context),
         node,
         `${named(node)} has a network problem.`,
       ) ??
@@ -32,6 +35,14 @@ export const nodeAnalyzer: Analyzer<Node> = {
     );
   },
 };
+
+function storeProblem(node: Stored<Node>, context: Investigation): Finding | undefined {
+  const symptom = `The API server on ${node.metadata.name} cannot store changes`;
+  return (
+    resultOf(quorumLost(context), node, `${symptom}: it finds no quorum in etcd.`) ??
+    resultOf(etcdFull(context), node, `${symptom}: etcd has run out of space.`)
+  );
+}
 
 function drainBlocked(node: string, context: Investigation): Finding | undefined {
   const budgets = context.objects

@@ -1,6 +1,8 @@
 import type { Service } from '../../../contracts/k8s/index.ts';
+import { isReady } from '../../objects/pods.ts';
 import { endpointsProblem } from '../causes/backends.ts';
 import { serviceRefOf } from '../causes/dns.ts';
+import { ownCut } from '../causes/machines.ts';
 import { policyBlocksEveryone } from '../causes/network-policies.ts';
 import { lossyLink } from '../causes/node-down.ts';
 import { firstFinding, resultOf, type Analyzer } from '../finding.ts';
@@ -21,7 +23,7 @@ export const serviceAnalyzer: Analyzer<Service> = {
       endpointsProblem(service, context) ??
       resultOf(policyBlocksEveryone(service, context), service, `No Pod can connect to ${named(service)}.`) ??
       resultOf(
-        firstFinding(context.podsBehind(service), (pod) => lossyLink(pod.spec?.nodeName, context)),
+        firstFinding(context.podsBehind(service), (pod) => lossyLink(pod.spec?.nodeName, context) ?? (isReady(pod) ? ownCut(pod.spec?.nodeName, context) : undefined)),
         service,
         `Some connections to ${named(service)} fail.`,
       )

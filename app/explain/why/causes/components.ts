@@ -4,6 +4,8 @@ import { nameOf } from '../../journey/words.ts';
 import { isReady } from '../../objects/pods.ts';
 import { faultOnly, firstFinding, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
+import { quorumLost } from './etcd.ts';
+import { apiServerNode, poweredOff } from './machines.ts';
 
 const CONSEQUENCES: Readonly<Record<string, string>> = {
   etcd: 'the API server cannot read or store objects',
@@ -29,6 +31,8 @@ export function componentDown(id: string, context: Investigation): Finding | und
     const isUnit = name === 'kubelet' || name === 'container-runtime';
     const unit = name === 'kubelet' ? name : 'containerd';
     const title = `${name === 'container-runtime' ? 'The container runtime' : name}${node ? ` on ${node}` : ''}`;
+    const machine = instanceDown(node ?? apiServerNode(context), context);
+    if (machine) return { summary: `${title} is down with its machine.`, component: id, because: machine };
     const hasQuorum = name === 'etcd' && node !== undefined && !context.stoppedComponents.has('etcd');
     const consequence = hasQuorum ? 'the other members carry on without it' : CONSEQUENCES[name];
     return {
@@ -37,7 +41,7 @@ export function componentDown(id: string, context: Investigation): Finding | und
       commands: isUnit
         ? [`lab shell ${node}`, `systemctl status ${unit}`, `journalctl -u ${unit} -n 20`]
         : ['kubectl get pods -n kube-system -o wide', ...(hasSwitches ? ['lab component list'] : [])],
-      because: instanceDown(node, context) ?? startFailure(id, title, pods, context),
+      because: startFailure(id, title, pods, context),
     };
   });
 }
@@ -87,13 +91,15 @@ function startFailure(
   return faultOnly(firstFinding(pods, context.diagnose)) ?? (diagnostics && staticPod);
 }
 
-function instanceDown(node: string | undefined, context: Investigation): Finding | undefined {
-  if (context.stoppedComponents.has(`node/${node}`))
+export function instanceDown(node: string | undefined, context: Investigation): Finding | undefined {
+  const off = poweredOff(node, context);
+  if (!off && context.stoppedComponents.has(`node/${node}`))
     return { summary: `The container of node ${node} is stopped or paused.`, component: `node/${node}` };
+  if (!context.stoppedComponents.has(`kubelet/${node}`)) return off;
   const instance = cloudAccount(context)?.instances.find(({ id }) => id === node);
-  if (!instance || instance.state === 'running') return undefined;
+  if (!instance || instance.state === 'running') return off;
   return {
-    summary: `The cloud instance of node ${node} is ${instance.state}.`,
+    summary: `The cloud instance of node ${node} is ${instance.state}, so the machine has no power.`,
     object: { apiVersion: 'v1', kind: 'Node', name: instance.id },
     commands: ['lab cloud'],
   };
@@ -105,7 +111,11 @@ export function cloudAccount({ cluster }: Investigation): CloudDetail | undefine
 }
 
 export function apiDown(context: Investigation): Finding | undefined {
-  return componentDown('etcd', context) ?? componentDown('kube-apiserver', context);
+  return context.once('api down', () => {
+    const because = instanceDown(apiServerNode(context), context);
+    if (because) return { summary: 'kube-apiserver is down with its machine.', component: 'kube-apiserver', because };
+    return quorumLost(context) ?? componentDown('etcd', context) ?? componentDown('kube-apiserver', context);
+  });
 }
 
 /** Why one controller does not run: its manager is stopped, or the controller alone is. */

@@ -2,10 +2,12 @@ import { isOnInternet } from '../../../base/k8s/internet.ts';
 import type { ObjectRef } from '../../../contracts/explain/object-ref.ts';
 import type { ConfigMap, Pod, Service, Stored } from '../../../contracts/k8s/index.ts';
 import { isReady } from '../../objects/pods.ts';
-import { about, faultOnly, type Finding } from '../finding.ts';
+import { about, faultOnly, firstFinding, resultOf, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { listed, named } from '../words.ts';
 import { endpointsProblem } from './backends.ts';
+import { apiDown } from './components.ts';
+import { cutBetween, cutFromApiServer } from './machines.ts';
 import { policiesFor, policyDenial } from './network-policies.ts';
 import { noInternet } from './simulator-limits.ts';
 
@@ -26,8 +28,30 @@ export function clusterDnsProblem(context: Investigation): Finding | undefined {
     // Other clusters may call their DNS Service something else, or use another domain.
     const isStandard = config !== undefined && context.cluster.provider !== 'context';
     if (!service) return isStandard ? context.missing(DNS_SERVICE) : undefined;
-    return faultOnly(endpointsProblem(service, context)) ?? (isStandard ? wrongZone(config) : undefined);
+    return startedWithoutApi(service, context) ?? faultOnly(endpointsProblem(service, context)) ?? (isStandard ? wrongZone(config) : undefined);
   });
+}
+
+/** CoreDNS answers from its memory, so it outlasts an outage of the API server only until it restarts. */
+function startedWithoutApi(service: Stored<Service>, context: Investigation): Finding | undefined {
+  const diagnostics = context.cluster.capability('diagnostics');
+  const unsynced = context
+    .podsBehind(service)
+    .filter((pod) => isReady(pod) && diagnostics?.isDnsUnsynced(`${pod.metadata.namespace}/${pod.metadata.name}`));
+  return firstFinding(unsynced, (pod) =>
+    resultOf(
+      apiDown(context) ?? cutFromApiServer(pod.spec?.nodeName, context),
+      pod,
+      `CoreDNS in ${named(pod)} has restarted and lost its records. It cannot list the Services without the API server, so it answers SERVFAIL.`,
+    ),
+  );
+}
+
+function cutFromDns(node: string | undefined, context: Investigation): Finding | undefined {
+  const service = context.objects.get<Service>(DNS_SERVICE);
+  return firstFinding(service && context.podsBehind(service).filter(isReady), (pod) =>
+    resultOf(cutBetween(node, pod.spec?.nodeName, context), pod, `Lookups from ${node} do not reach ${named(pod)}.`),
+  );
 }
 
 function wrongZone(config: Stored<ConfigMap>): Finding | undefined {
@@ -54,12 +78,13 @@ export function nameUnresolved(
   host: string,
   pod: Stored<Pod> | undefined,
   context: Investigation,
+  node = pod?.spec?.nodeName,
 ): Finding | undefined {
   const outside = pod && noInternet([host], pod, context);
   const resolver = pod && ownResolver(pod);
   // Any resolver can answer for the internet, so dnsPolicy is no cause there.
   if (resolver) return isOnInternet(host) ? outside : resolver;
-  const problem = (pod && policyBlocksDns(pod, context)) ?? clusterDnsProblem(context) ?? outside;
+  const problem = (pod && policyBlocksDns(pod, context)) ?? cutFromDns(node, context) ?? clusterDnsProblem(context) ?? outside;
   if (problem) return problem;
   const ref = serviceRefOf(host, pod?.metadata.namespace);
   const service = context.objects.get<Service>(ref);

@@ -11,12 +11,51 @@ export function trailingNewline(pod: Stored<Pod>, container: Container, context:
     const { name: secretName = '', key = '' } = valueFrom?.secretKeyRef ?? {};
     const secret = context.objects.get<Secret>({ kind: 'Secret', namespace: pod.metadata.namespace, name: secretName });
     const value = Buffer.from(secret?.data?.[key] ?? '', 'base64').toString();
-    if (!secret || !/^.+\r?\n$/.test(value)) return undefined;
+    if (!secret || !/^.+(\r?\n|\r)$/.test(value)) return undefined;
     return about(
       secret,
       `The key ${key} of ${named(secret)} ends in a newline, which becomes part of ${name}. Encode it with echo -n.`,
     );
   });
+}
+
+const REFERENCE = /(?<!\$)\$\(([A-Za-z_][\w.-]*)\)/g;
+const CREDENTIAL = /pass|pwd|user|login|auth|:\/\/[^/]*\$\([^/]*@/i;
+
+/** `$(NAME)` stays as it is unless NAME is defined earlier. It is a cause if the error quotes it, or a login used it. */
+export function unexpandedVariable(
+  pod: Stored<Pod>,
+  container: Container,
+  line: string,
+  context: Investigation,
+): Finding | undefined {
+  const { env = [] } = container;
+  const names = env.map(({ name }) => name);
+  const references = env.flatMap(({ name, value = '' }, index) =>
+    [...value.matchAll(REFERENCE)].map(([text, wanted = '']) => ({ name, value, index, text, wanted })),
+  );
+  return firstFinding(references, ({ name, value, index, text, wanted }) => {
+    const isQuoted = line.toLowerCase().includes(text.toLowerCase());
+    const isInLogin = LOGIN_FAILED.test(line) && CREDENTIAL.test(`${name}=${value}`);
+    if (names.slice(0, index).includes(wanted)) return undefined;
+    if (!isQuoted && (!isInLogin || mayBeImported(wanted, pod, container, context))) return undefined;
+    const reason = names.includes(wanted, index + 1)
+      ? `${wanted} comes later in env. Move ${wanted} above ${name}`
+      : `no earlier variable is named ${wanted}`;
+    return about(pod, `${text} in the variable ${name} of container ${container.name} is not expanded, because ${reason}.`, {
+      evidence: [line],
+    });
+  });
+}
+
+/** From envFrom, or from a Service. */
+function mayBeImported(variable: string, pod: Stored<Pod>, { envFrom = [] }: Container, { objects }: Investigation): boolean {
+  const isInSource = envFrom.some(({ prefix = '', configMapRef, secretRef }) => {
+    const ref = { kind: configMapRef ? 'ConfigMap' : 'Secret', name: (configMapRef ?? secretRef)?.name ?? '' };
+    const data = objects.get<Secret>({ ...ref, namespace: pod.metadata.namespace })?.data;
+    return !data || Object.keys(data).some((key) => prefix + key === variable);
+  });
+  return isInSource || /_SERVICE_(HOST|PORT)|_PORT_\d/.test(variable);
 }
 
 /** The kubelet sets NAME_PORT to a URL for each Service, and many programs expect a number there. */

@@ -5,7 +5,8 @@ import type { Investigation } from '../investigation.ts';
 import { accessDenied, parseForbidden } from './access.ts';
 import { cannotConnect } from './container-activity.ts';
 import { nameUnresolved, serviceRefOf } from './dns.ts';
-import { LOGIN_FAILED, trailingNewline } from './environment.ts';
+import { LOGIN_FAILED, trailingNewline, unexpandedVariable } from './environment.ts';
+import { windowsLineEnds } from './line-ends.ts';
 import { fileNotMounted, lostAndFound, missingInterpreter, mountAt, noIndexPage, pathsIn } from './mounts.ts';
 import { permissionDenied } from './permissions.ts';
 import { portTaken, wrongLocalhost } from './ports.ts';
@@ -36,6 +37,9 @@ export function causeInLog(
     if (isNotice(line)) return undefined;
     if (/is not simulated/.test(line))
       return about(pod, `This is a limit of the simulator: ${line}`, { isLimit: true });
+    const isError = [ERROR_LINE, NETWORK_ERROR, LOGIN_FAILED].some((pattern) => pattern.test(line));
+    const garbled = windowsLineEnds(pod, container, line, context) ?? (isError ? unexpandedVariable(pod, container, line, context) : undefined);
+    if (garbled) return garbled;
     if (/address (already )?in use|EADDRINUSE/i.test(line)) return portTaken(pod, container, line);
     if (/permission denied|operation not permitted/i.test(line))
       return deniedByProfile(pod, container, line) ?? permissionDenied(pod, container, line, context);

@@ -5,6 +5,7 @@ import { about, resultOf, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { named } from '../words.ts';
 import { componentDown, controllerDown } from './components.ts';
+import { cutFromApiServer } from './machines.ts';
 
 /**
  * Why a connection went elsewhere although the Service has a ready Pod. Undefined if the rules were only late.
@@ -21,7 +22,7 @@ export function misrouted(
   if (ready.some(({ status }) => status?.podIP === address)) return undefined;
   const name = named(service);
   const { publishNotReadyAddresses, clusterIP } = service.spec ?? {};
-  const proxyDown = node ? componentDown(`kube-proxy/${node}`, context) : undefined;
+  const proxyDown = node ? (componentDown(`kube-proxy/${node}`, context) ?? cutFromApiServer(node, context)) : undefined;
   const outdated =
     resultOf(proxyDown, service, `The rules for ${name} on ${node} are out of date.`) ??
     resultOf(controllerDown('endpointslice', context), service, `The endpoints of ${name} are out of date.`);

@@ -2,7 +2,8 @@ import type { Node } from '../../../contracts/k8s/index.ts';
 import { conditionOf, formatCondition } from '../../objects/conditions.ts';
 import { about, resultOf, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
-import { componentDown } from './components.ts';
+import { componentDown, instanceDown } from './components.ts';
+import { cutFromApiServer } from './machines.ts';
 
 /** Why a node cannot run Pods at all. It knows before the node's Ready condition changes. */
 export function nodeDown(name: string | undefined, context: Investigation): Finding | undefined {
@@ -11,7 +12,7 @@ export function nodeDown(name: string | undefined, context: Investigation): Find
     const ref = { apiVersion: 'v1', kind: 'Node', name };
     const node = context.objects.get<Node>(ref);
     if (!node) return context.missing(ref);
-    const stopped = componentDown(`kubelet/${name}`, context) ?? componentDown(`container-runtime/${name}`, context);
+    const stopped = kubeletUnreachable(name, context);
     const ready = conditionOf(node, 'Ready');
     if (ready?.status === 'True')
       return resultOf(stopped, node, `Node ${name} still shows Ready, but that status is out of date.`);
@@ -22,6 +23,18 @@ export function nodeDown(name: string | undefined, context: Investigation): Find
       because: stopped ?? { summary: reported, component: `kubelet/${name}`, because: lossyLink(name, context) },
     });
   });
+}
+
+/** Tells a dead machine from a stopped kubelet and from a cut. To the API server, all three look alike. */
+export function kubeletUnreachable(name: string, context: Investigation): Finding | undefined {
+  const cut = cutFromApiServer(name, context);
+  const isolated = `The kubelet on ${name} runs, and so do its containers, but it cannot reach the API server.`;
+  return (
+    instanceDown(name, context) ??
+    componentDown(`kubelet/${name}`, context) ??
+    componentDown(`container-runtime/${name}`, context) ??
+    (cut && { summary: isolated, component: `kubelet/${name}`, because: cut })
+  );
 }
 
 export function lossyLink(node: string | undefined, { cluster }: Investigation): Finding | undefined {

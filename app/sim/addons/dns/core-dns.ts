@@ -63,6 +63,10 @@ export class CoreDns implements Disposable {
     for (const { chain } of this.#servers) for (const plugin of chain) plugin.dispose?.();
   }
 
+  get isReady(): boolean {
+    return this.#servers.flatMap(({ chain }) => chain).every((plugin) => plugin.isReady?.() !== false);
+  }
+
   async answer(question: DnsQuestion): Promise<DnsReply> {
     const zones = this.#servers.flatMap(({ block }) => block.zones);
     const zone = zoneFor(question.name, zones);
@@ -144,7 +148,7 @@ export class CoreDns implements Disposable {
     }
     this.#http('health', 8080, '/health', () => ({ status: 200, text: 'OK' }));
     this.#http('ready', 8181, '/ready', () => {
-      const waiting = this.#servers.flatMap(({ chain }) => chain).some((plugin) => plugin.isReady?.() === false);
+      const waiting = !this.isReady;
       return waiting ? { status: 503, text: 'kubernetes' } : { status: 200, text: 'OK' };
     });
     this.#http('prometheus', 9153, '/metrics', () => ({ status: 200, text: this.#metrics() }));

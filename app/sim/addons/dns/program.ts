@@ -38,7 +38,10 @@ export function coreDnsProgram(transport: TransportFactory): HostedProgram {
         () => {},
       );
     });
+    const key = `${pod.namespace}/${pod.name}`;
+    const running = process.world.machine.controls?.dnsServers.set(key, server);
     await process.exited;
+    if (running?.get(key) === server) running.delete(key);
     server.dispose();
     return 0;
   };

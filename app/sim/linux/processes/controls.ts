@@ -18,6 +18,8 @@ export class ProgramControls {
   readonly standIns = new StandInPods();
   /** What the learner sends from Pods. */
   readonly requests = new Emitter<PodRequest>();
+  /** The running instances of CoreDNS, by `namespace/name`. */
+  readonly dnsServers = new Map<string, { readonly isReady: boolean }>();
   readonly images: OwnImages | undefined;
   /** The cluster is a copy for a rehearsal. */
   isRehearsal = false;
