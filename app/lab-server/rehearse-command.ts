@@ -55,7 +55,15 @@ function scenarioId(typed: string): ScenarioId {
 
 function formatJson({ assumptions, rows }: RehearsalView): string {
   const results = rows.flatMap(({ result }) => result ?? []);
-  const scenarios = results.map(({ id, verdict, sent, failed, summary, advice, evidence }) => ({ id, verdict, sent, failed, summary, advice, evidence }));
+  const scenarios = results.map(({ id, verdict, sent, failed, summary, advice, evidence }) => ({
+    id,
+    verdict,
+    sent,
+    failed,
+    summary,
+    advice,
+    evidence,
+  }));
   return JSON.stringify({ assumptions, scenarios });
 }
 

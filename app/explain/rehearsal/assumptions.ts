@@ -32,7 +32,14 @@ export function assumptionsOf(trial: Trial): string[] {
 export function separateData({ app, state }: Trial): string[] {
   return app.workloads.flatMap((workload) => {
     const pods = podsOf(workload, state.context).filter(isServing).filter(keepsData);
-    const stores = new Set(pods.map((pod) => claimsOf(pod).map(({ name }) => name).join() || pod.metadata.uid));
+    const stores = new Set(
+      pods.map(
+        (pod) =>
+          claimsOf(pod)
+            .map(({ name }) => name)
+            .join() || pod.metadata.uid,
+      ),
+    );
     if (stores.size < 2) return [];
     return `The ${pods.length} Pods of ${nameOf(workload)} each keep their own data, and share none unless the program replicates it. That was not tested.`;
   });

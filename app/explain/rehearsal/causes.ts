@@ -17,7 +17,10 @@ export function mainCause(failures: readonly Sample[], trial: Trial): Cause {
   if (chains.length === 0) {
     const [sample] = largestGroup(failures, ({ failure }) => failure!.label);
     const { summary } = sample!.failure!;
-    return { summary: `${summary} ${NOT_KNOWN}`, moments: [{ at: sample!.at, text: 'The first such request was sent.' }] };
+    return {
+      summary: `${summary} ${NOT_KNOWN}`,
+      moments: [{ at: sample!.at, text: 'The first such request was sent.' }],
+    };
   }
   const alike = largestGroup(chains, ([first]) => first!.summary);
   // An outage may show only late why it does not end.

@@ -18,7 +18,11 @@ type Judgement = Omit<ScenarioResult, 'id' | 'assumptions' | 'hasStandIn' | 'cha
 export function judge(ending: Ending, trial: Trial): Judgement {
   const samples = trial.requests.samples.toSorted((a, b) => a.at - b.at);
   const failures = samples.filter(({ failure }) => failure);
-  const judged = (verdict: Judgement['verdict'], headline: string, { summary, cure, advice, moments = [] }: Cause): Judgement => ({
+  const judged = (
+    verdict: Judgement['verdict'],
+    headline: string,
+    { summary, cure, advice, moments = [] }: Cause,
+  ): Judgement => ({
     verdict,
     sent: samples.length,
     failed: failures.length,

@@ -76,7 +76,10 @@ async function playTrial(id: ScenarioId, trial: Trial, index: number): Promise<P
     return { result: { ...premises, ...judgement }, frames: [], pageKeys, places: 0 };
   }
   const places = scenario.places?.(trial) ?? [];
-  const reservations = [...separateData(trial), ...[...trial.brokenPages.keys()].map((url) => `${url} was not played.`)];
+  const reservations = [
+    ...separateData(trial),
+    ...[...trial.brokenPages.keys()].map((url) => `${url} was not played.`),
+  ];
   const ending = await endingOf(scenario, trial, places[index]);
   await watchAftermath(trial);
   const judgement = judge(ending, trial);

@@ -45,7 +45,10 @@ function causeOf(outcome: Outcome, context: Investigation, inquiry: Inquiry | un
   const deleted = entry.service && context.missing(refOf(entry.service));
   if (deleted) return deleted;
   if (!last)
-    return (inquiry && lookupFailed(hostname, undefined, inquiry)) ?? nameUnresolved(hostname, client.pod, context, client.node);
+    return (
+      (inquiry && lookupFailed(hostname, undefined, inquiry)) ??
+      nameUnresolved(hostname, client.pod, context, client.node)
+    );
   const pod = last.pod && context.objects.get<Pod>({ kind: 'Pod', ...last.pod.metadata });
   if (last.outcome === 'ingress-denied' || last.outcome === 'egress-denied') {
     const from = connections.at(-2)?.pod ?? client.pod ?? (client.isMachine ? 'this machine' : 'these visitors');

@@ -187,7 +187,8 @@ export function causeOf({ summary, object, component, evidence = [] }: Finding):
   return { summary: plainText(summary), object, component, evidence: lines.length > 0 ? lines : undefined };
 }
 
-export const logLinesOf = (text: string): string[] => showStrayReturns(text).split('\n').map(plainText).filter(Boolean).slice(-LOG_LINES);
+export const logLinesOf = (text: string): string[] =>
+  showStrayReturns(text).split('\n').map(plainText).filter(Boolean).slice(-LOG_LINES);
 
 /** Logs and events can hold escape sequences, and this text is printed in a terminal. */
 export function plainText(text: string): string {

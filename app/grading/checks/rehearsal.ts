@@ -47,7 +47,10 @@ async function resultOf(
   const { cluster, memory, signal, reportProgress } = context;
   if (when !== undefined && (await evaluateOver(when, context)) !== true)
     return { observed: 'This is rehearsed once you have made your change.' };
-  if (byLearner) return (await context.rehearsals?.latestResult(scenario, target)) ?? { observed: 'You have not rehearsed this yet.' };
+  if (byLearner)
+    return (
+      (await context.rehearsals?.latestResult(scenario, target)) ?? { observed: 'You have not rehearsed this yet.' }
+    );
   // A cluster without the gateway add-on serves no HTTPRoute.
   const lists = await Promise.all(INPUT_KINDS.map((kind) => listObjects({ kind }, context).catch(() => [])));
   const objects = lists.flat().filter(({ metadata }) => !isSystemNamespace(metadata.namespace ?? ''));

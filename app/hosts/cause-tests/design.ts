@@ -23,7 +23,9 @@ export const budget = (name: string, rule: object, app = 'web'): Manifest =>
 
 export function autoscaler(target: string, averageUtilization: number, maxReplicas: number): Manifest {
   const scaleTargetRef = { apiVersion: 'apps/v1', kind: 'Deployment', name: target };
-  const metrics = [{ type: 'Resource', resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization } } }];
+  const metrics = [
+    { type: 'Resource', resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization } } },
+  ];
   return manifest('HorizontalPodAutoscaler', target, { spec: { scaleTargetRef, maxReplicas, metrics } });
 }
 
@@ -39,7 +41,9 @@ const HEALTHY: Change = {
   container: { command: ['sh', '-c', 'sleep 3; exec nginx -g "daemon off;"'], ...READY, ...WAITS },
   // The default of five minutes would only make the tests slow.
   pod: {
-    tolerations: [{ key: 'node.kubernetes.io/unreachable', operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 10 }],
+    tolerations: [
+      { key: 'node.kubernetes.io/unreachable', operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 10 },
+    ],
   },
   workload: { replicas: 2 },
 };
@@ -50,7 +54,14 @@ const LOOK_ALIKES: readonly Change[] = [
   { sidecar: sidecar('decoy-hook', WAITS) },
   { sidecar: sidecar('decoy-failing-hook', preStop({ exec: { command: ['decoy'] } })) },
   { sidecar: sidecar('decoy-log', {}, 'echo "error: decoy: connection refused"; ') },
-  { container: { env: [{ name: 'DECOY_URL', value: 'http://$(DECOY)/' }, { name: 'DECOY', value: 'x' }] } },
+  {
+    container: {
+      env: [
+        { name: 'DECOY_URL', value: 'http://$(DECOY)/' },
+        { name: 'DECOY', value: 'x' },
+      ],
+    },
+  },
   { objects: [manifest('Pod', 'decoy-crash', { spec: podSpec(script('exit 1')) })] },
   { objects: [manifest('Pod', 'decoy-pending', { spec: podSpec({}, onNode('decoy')) })] },
   { objects: [manifest('Service', 'decoy', { spec: { selector: { app: 'decoy' }, ports: [{ port: 80 }] } })] },
@@ -65,7 +76,9 @@ export function manifestsOf(...changes: Change[]): Manifest[] {
   const all = [HEALTHY, ...changes];
   const merged = (part: 'container' | 'pod' | 'workload' | 'service'): object =>
     all.reduce((fields, change) => ({ ...fields, ...change[part] }), {});
-  const byName = new Map(all.flatMap(({ sidecar: one }) => (one ? [[(one as { name: string }).name, one] as const] : [])));
+  const byName = new Map(
+    all.flatMap(({ sidecar: one }) => (one ? [[(one as { name: string }).name, one] as const] : [])),
+  );
   const containers = [...byName.values(), { name: 'app', image: 'nginx:1.27', ...merged('container') }];
   const workload = deployment({}, { ...merged('pod'), containers }, merged('workload'));
   const kind = all.findLast((change) => change.kind)?.kind ?? workload.kind;

@@ -57,7 +57,10 @@ test('every path of an Ingress is played, or listed as not played', async () => 
   const [address] = /http:\/\/[\d.]+/.exec(all)!;
   expect(await rehearse('rollout', address)).toMatch(/SURVIVED[^]*Not played: \S+index.html, \S+missing/);
 
-  await lab.apply('default', ingressOf({ '/api(/|$)(.*)': 'api' }, { 'nginx.ingress.kubernetes.io/rewrite-target': '/$2' }));
+  await lab.apply(
+    'default',
+    ingressOf({ '/api(/|$)(.*)': 'api' }, { 'nginx.ingress.kubernetes.io/rewrite-target': '/$2' }),
+  );
   await lab.advance(3);
   expect(await rehearse('rollout', `${address}/api/`)).toMatch(/FAILED.*\n  Old Pods of Deployment api/);
 });
@@ -66,7 +69,13 @@ test('a second database is no cure for a single one', async () => {
   const database = (replicas: number): Change => ({
     container: { image: 'shop:v1', command: undefined, env: [{ name: 'DB', value: 'db:6379' }] },
     pod: { nodeName: 'control-plane' },
-    objects: otherApp('db', { image: 'redis:7', ...preStop({ sleep: { seconds: 2 } }) }, 6379, { replicas }, 'StatefulSet'),
+    objects: otherApp(
+      'db',
+      { image: 'redis:7', ...preStop({ sleep: { seconds: 2 } }) },
+      6379,
+      { replicas },
+      'StatefulSet',
+    ),
   });
   await lab.run('image add shop:v1');
   await deploy(database(1));

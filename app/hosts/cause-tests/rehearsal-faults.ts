@@ -15,7 +15,9 @@ const SURGE = { workload: { strategy: { type: 'RollingUpdate', rollingUpdate: { 
 const ONE_MAY_GO = budget('web', { maxUnavailable: 1 });
 const FIRST_WORKER = { matchExpressions: [{ key: 'kubernetes.io/hostname', operator: 'In', values: ['worker-1'] }] };
 const HUDDLED = {
-  affinity: { nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, preference: FIRST_WORKER }] } },
+  affinity: {
+    nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, preference: FIRST_WORKER }] },
+  },
 };
 const SPREAD = {
   affinity: undefined,

@@ -43,7 +43,9 @@ function webhookFailed({ around }: Command, name: string): Advice {
 
 function kubeletFailed({ around }: Command, address: string): Advice {
   const context = around.investigate();
-  const node = around.objects.list<Node>('Node').find(({ status }) => status?.addresses?.some((one) => one.address === address));
+  const node = around.objects
+    .list<Node>('Node')
+    .find(({ status }) => status?.addresses?.some((one) => one.address === address));
   return {
     explanation: `The API server passes this request on to the kubelet on ${node?.metadata.name ?? address}, and cannot connect to it.`,
     cause: bothEnds(node && context && kubeletUnreachable(node.metadata.name, context)),

@@ -89,6 +89,7 @@ function whyKept(trial: Trial, pod: Stored<Pod>, refusal: string | undefined): s
     .filter(({ spec }) => spec?.selector && matchesSelector(pod.metadata.labels, spec.selector));
   const exhausted = refusal.includes('would violate') && budgets[0] && context.diagnose(budgets[0]);
   if (exhausted) return explained(exhausted, trial);
-  const names = budgets.length > 1 ? `, which the budgets ${listed(budgets.map(({ metadata }) => metadata.name))} select` : '';
+  const names =
+    budgets.length > 1 ? `, which the budgets ${listed(budgets.map(({ metadata }) => metadata.name))} select` : '';
   return `The API server refused to evict ${named(pod)}${names}: ${refusal}`;
 }

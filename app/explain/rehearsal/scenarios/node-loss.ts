@@ -30,7 +30,8 @@ export const zoneLoss: Scenario = {
   },
   assumptions: [SPARED],
   async play(trial, zone) {
-    if (!zone) return { verdict: 'unknown', summary: `The app's nodes have no label ${ZONE_LABEL}, so they are in no zone.` };
+    if (!zone)
+      return { verdict: 'unknown', summary: `The app's nodes have no label ${ZONE_LABEL}, so they are in no zone.` };
     const nodes = workersOf(trial).flatMap((worker) => (worker.zone === zone ? worker.name : []));
     const ending = await losePower(trial, nodes, `zone ${zone}`, `The workers of zone ${zone} lose power.`);
     return { ...ending, occasion: `Zone ${zone} was lost.` };

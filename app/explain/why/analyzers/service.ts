@@ -23,7 +23,11 @@ export const serviceAnalyzer: Analyzer<Service> = {
       endpointsProblem(service, context) ??
       resultOf(policyBlocksEveryone(service, context), service, `No Pod can connect to ${named(service)}.`) ??
       resultOf(
-        firstFinding(context.podsBehind(service), (pod) => lossyLink(pod.spec?.nodeName, context) ?? (isReady(pod) ? ownCut(pod.spec?.nodeName, context) : undefined)),
+        firstFinding(
+          context.podsBehind(service),
+          (pod) =>
+            lossyLink(pod.spec?.nodeName, context) ?? (isReady(pod) ? ownCut(pod.spec?.nodeName, context) : undefined),
+        ),
         service,
         `Some connections to ${named(service)} fail.`,
       )

@@ -29,14 +29,17 @@ export function webhookProblem(
   const isPartial = chainOf(cause).some(({ object }) => object?.kind === 'Node') && pods.some(isReachable);
   const refusal = isPartial ? 'such a request is refused' : 'every matching request is refused';
   const effect = failurePolicy === 'Ignore' ? 'it is skipped' : refusal;
-  const symptom = isPartial ? `Calls to admission webhook ${name} may fail` : `Admission webhook ${name} cannot be called`;
+  const symptom = isPartial
+    ? `Calls to admission webhook ${name} may fail`
+    : `Admission webhook ${name} cannot be called`;
   return resultOf(cause, configuration, `${symptom}. With failurePolicy: ${failurePolicy}, ${effect}.`);
 }
 
 /** In the simulator, only a stand-in passes for a webhook's server. */
 function noWebhookServer(pods: readonly Stored<Pod>[], context: Investigation): Finding | undefined {
   const [pod] = pods;
-  if (!pod || !context.cluster.capability('standIns') || pods.some((one) => runsStandIn(one, context))) return undefined;
+  if (!pod || !context.cluster.capability('standIns') || pods.some((one) => runsStandIn(one, context)))
+    return undefined;
   const images = listed(pod.spec?.containers.flatMap(({ image }) => image ?? []) ?? []);
   return about(
     pod,

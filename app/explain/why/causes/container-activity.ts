@@ -9,7 +9,11 @@ import { named } from '../words.ts';
 import { missingServicePort } from './backends.ts';
 import { policyBlocksService } from './network-policies.ts';
 
-export function activityOf(pod: Stored<Pod>, { name }: Container, { cluster }: Investigation): readonly ContainerActivity[] {
+export function activityOf(
+  pod: Stored<Pod>,
+  { name }: Container,
+  { cluster }: Investigation,
+): readonly ContainerActivity[] {
   return cluster.capability('diagnostics')?.containerActivity(pod.metadata.uid, name) ?? [];
 }
 

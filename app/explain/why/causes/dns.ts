@@ -28,7 +28,11 @@ export function clusterDnsProblem(context: Investigation): Finding | undefined {
     // Other clusters may call their DNS Service something else, or use another domain.
     const isStandard = config !== undefined && context.cluster.provider !== 'context';
     if (!service) return isStandard ? context.missing(DNS_SERVICE) : undefined;
-    return startedWithoutApi(service, context) ?? faultOnly(endpointsProblem(service, context)) ?? (isStandard ? wrongZone(config) : undefined);
+    return (
+      startedWithoutApi(service, context) ??
+      faultOnly(endpointsProblem(service, context)) ??
+      (isStandard ? wrongZone(config) : undefined)
+    );
   });
 }
 
@@ -84,7 +88,8 @@ export function nameUnresolved(
   const resolver = pod && ownResolver(pod);
   // Any resolver can answer for the internet, so dnsPolicy is no cause there.
   if (resolver) return isOnInternet(host) ? outside : resolver;
-  const problem = (pod && policyBlocksDns(pod, context)) ?? cutFromDns(node, context) ?? clusterDnsProblem(context) ?? outside;
+  const problem =
+    (pod && policyBlocksDns(pod, context)) ?? cutFromDns(node, context) ?? clusterDnsProblem(context) ?? outside;
   if (problem) return problem;
   const ref = serviceRefOf(host, pod?.metadata.namespace);
   const service = context.objects.get<Service>(ref);

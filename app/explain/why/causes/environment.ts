@@ -42,14 +42,23 @@ export function unexpandedVariable(
     const reason = names.includes(wanted, index + 1)
       ? `${wanted} comes later in env. Move ${wanted} above ${name}`
       : `no earlier variable is named ${wanted}`;
-    return about(pod, `${text} in the variable ${name} of container ${container.name} is not expanded, because ${reason}.`, {
-      evidence: [line],
-    });
+    return about(
+      pod,
+      `${text} in the variable ${name} of container ${container.name} is not expanded, because ${reason}.`,
+      {
+        evidence: [line],
+      },
+    );
   });
 }
 
 /** From envFrom, or from a Service. */
-function mayBeImported(variable: string, pod: Stored<Pod>, { envFrom = [] }: Container, { objects }: Investigation): boolean {
+function mayBeImported(
+  variable: string,
+  pod: Stored<Pod>,
+  { envFrom = [] }: Container,
+  { objects }: Investigation,
+): boolean {
   const isInSource = envFrom.some(({ prefix = '', configMapRef, secretRef }) => {
     const ref = { kind: configMapRef ? 'ConfigMap' : 'Secret', name: (configMapRef ?? secretRef)?.name ?? '' };
     const data = objects.get<Secret>({ ...ref, namespace: pod.metadata.namespace })?.data;

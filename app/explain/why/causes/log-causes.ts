@@ -38,7 +38,9 @@ export function causeInLog(
     if (/is not simulated/.test(line))
       return about(pod, `This is a limit of the simulator: ${line}`, { isLimit: true });
     const isError = [ERROR_LINE, NETWORK_ERROR, LOGIN_FAILED].some((pattern) => pattern.test(line));
-    const garbled = windowsLineEnds(pod, container, line, context) ?? (isError ? unexpandedVariable(pod, container, line, context) : undefined);
+    const garbled =
+      windowsLineEnds(pod, container, line, context) ??
+      (isError ? unexpandedVariable(pod, container, line, context) : undefined);
     if (garbled) return garbled;
     if (/address (already )?in use|EADDRINUSE/i.test(line)) return portTaken(pod, container, line);
     if (/permission denied|operation not permitted/i.test(line))

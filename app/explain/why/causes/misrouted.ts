@@ -22,7 +22,9 @@ export function misrouted(
   if (ready.some(({ status }) => status?.podIP === address)) return undefined;
   const name = named(service);
   const { publishNotReadyAddresses, clusterIP } = service.spec ?? {};
-  const proxyDown = node ? (componentDown(`kube-proxy/${node}`, context) ?? cutFromApiServer(node, context)) : undefined;
+  const proxyDown = node
+    ? (componentDown(`kube-proxy/${node}`, context) ?? cutFromApiServer(node, context))
+    : undefined;
   const outdated =
     resultOf(proxyDown, service, `The rules for ${name} on ${node} are out of date.`) ??
     resultOf(controllerDown('endpointslice', context), service, `The endpoints of ${name} are out of date.`);
@@ -32,7 +34,8 @@ export function misrouted(
       remedy: { topic: 'readiness', advice: 'Remove publishNotReadyAddresses.' },
     });
   const policy = dialled === clusterIP ? 'internalTrafficPolicy' : 'externalTrafficPolicy';
-  if (!node || service.spec?.[policy] !== 'Local' || ready.some(({ spec }) => spec?.nodeName === node)) return undefined;
+  if (!node || service.spec?.[policy] !== 'Local' || ready.some(({ spec }) => spec?.nodeName === node))
+    return undefined;
   return about(service, `${name} has ${policy}: Local, and requests reach a node without a ready Pod.`, {
     evidence: [`The rules on ${node} use no Pod of another node.`],
     remedy: { topic: 'spreading', advice: `Set ${policy}: Cluster.` },

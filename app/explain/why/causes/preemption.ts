@@ -31,7 +31,11 @@ export function preemptedBefore({ metadata }: Stored<Pod>, context: Investigatio
 }
 
 /** A default class ranks every new Pod above those that were created before it. */
-function newDefault(preemptor: Stored<Pod>, victim: Stored<Pod> | undefined, context: Investigation): Finding | undefined {
+function newDefault(
+  preemptor: Stored<Pod>,
+  victim: Stored<Pod> | undefined,
+  context: Investigation,
+): Finding | undefined {
   const name = preemptor.spec?.priorityClassName ?? '';
   const priorityClass = context.objects.get<PriorityClass>({ kind: 'PriorityClass', name });
   const wasAskedFor = context.owners(preemptor).some((owner) => podTemplateOf(owner)?.spec?.priorityClassName);

@@ -1,11 +1,5 @@
 import { kubectl } from '../../../shared/kubectl.ts';
-import type {
-  Container,
-  LabelSelector,
-  Node,
-  Pod,
-  Stored,
-} from '../../../contracts/k8s/index.ts';
+import type { Container, LabelSelector, Node, Pod, Stored } from '../../../contracts/k8s/index.ts';
 import { conditionOf } from '../../objects/conditions.ts';
 import { refOf } from '../../objects/object-source.ts';
 import { claimsOf, containersOf, isFinished } from '../../objects/pods.ts';
@@ -15,7 +9,16 @@ import type { Investigation } from '../investigation.ts';
 import { amountOf, formatAmount } from '../quantity.ts';
 import { listed, named } from '../words.ts';
 import { componentDown } from './components.ts';
-import { closedNode, isWorker, matchesNode, noMatchingNode, nodesOf, placementRule, preferringWorkers, untoleratedTaint } from './placement.ts';
+import {
+  closedNode,
+  isWorker,
+  matchesNode,
+  noMatchingNode,
+  nodesOf,
+  placementRule,
+  preferringWorkers,
+  untoleratedTaint,
+} from './placement.ts';
 import { preemptedBefore } from './preemption.ts';
 import { canUse, describeAffinity, pinnedVolumes, volumeConflict } from './volume-placement.ts';
 
@@ -57,7 +60,9 @@ function noFittingNode(pod: Stored<Pod>, verdict: string, context: Investigation
     const volume = volumes.find((one) => matching.some((node) => isOpen(node) && !canUse(node, [one])));
     if (volume) return about(volume, `${describeAffinity(volume)}, ${only}.`, { because: closed });
     const isChoosy = nodesOf(context).filter(isWorker).some(isOpen) && !isDaemon(pod);
-    return isChoosy ? about(pod, `${named(pod)} has the ${placementRule(pod.spec)}, ${only}.`, { because: closed }) : closed;
+    return isChoosy
+      ? about(pod, `${named(pod)} has the ${placementRule(pod.spec)}, ${only}.`, { because: closed })
+      : closed;
   }
   const [reasons = ''] = verdict.split(/ (?:no new claims|preemption:)/);
   const resource = /Insufficient ([\w./-]*\w)/.exec(reasons)?.[1];

@@ -1,5 +1,12 @@
 import { matchesNodeSelector } from '../../../base/k8s/node-selector.ts';
-import type { Node, PersistentVolume, PersistentVolumeClaim, Pod, StorageClass, Stored } from '../../../contracts/k8s/index.ts';
+import type {
+  Node,
+  PersistentVolume,
+  PersistentVolumeClaim,
+  Pod,
+  StorageClass,
+  Stored,
+} from '../../../contracts/k8s/index.ts';
 import { claimsOf } from '../../objects/pods.ts';
 import { formatSelector } from '../../objects/selectors.ts';
 import { about, type Finding } from '../finding.ts';

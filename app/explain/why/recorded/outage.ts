@@ -63,7 +63,9 @@ export function dependencyDown({ pod }: PodRecord, container: Container, inquiry
   const pods = addresses.flatMap((address) => history.podAt(address)?.pod ?? []);
   const called = context.objects
     .list<Service>('Service')
-    .filter((service) => addresses.includes(service.spec?.clusterIP ?? '') || pods.some((one) => selects(service, one)));
+    .filter(
+      (service) => addresses.includes(service.spec?.clusterIP ?? '') || pods.some((one) => selects(service, one)),
+    );
   const names = runs.flatMap(({ failedLookups }) => failedLookups);
   return (
     firstFinding(names, (name) => lookupFailed(name, pod.metadata.namespace, inquiry)) ??

@@ -15,7 +15,11 @@ import { newPodsBlocked } from './replacements.ts';
 const TIMEOUT_MS = 1_000;
 
 /** The container's CPU limit held it back, and why no more Pods shared the load. */
-export function overloaded(record: PodRecord, container: Container, { context, history }: Inquiry): Finding | undefined {
+export function overloaded(
+  record: PodRecord,
+  container: Container,
+  { context, history }: Inquiry,
+): Finding | undefined {
   const { pod, workload } = record;
   const throttling = throttled(pod, container, TIMEOUT_MS, context);
   if (!throttling) return undefined;
