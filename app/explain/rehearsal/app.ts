@@ -18,7 +18,9 @@ export interface App {
   /** Also those that they connect to, and so on. */
   readonly workloads: readonly ObjectRef[];
   readonly pods: readonly Stored<Pod>[];
-  /** The workers that run those Pods, or the DNS server or proxy that the app needs. */
+  /** The DNS server and the proxy that it needs, if they run on workers. */
+  readonly addOns: readonly ObjectRef[];
+  /** The workers that run the Pods of all these. */
   readonly nodes: readonly string[];
 }
 
@@ -68,5 +70,6 @@ export function findApp(
     .filter((group) => group.every(({ spec }) => workers.includes(spec?.nodeName ?? '')));
   const needed = [...pods.filter(isServing), ...shared.flat()];
   const nodes = workers.filter((name) => needed.some(({ spec }) => spec?.nodeName === name));
-  return { services, front, workloads, pods, nodes: nodes.sort() };
+  const addOns = shared.flatMap(([pod]) => (pod ? workloadOf(pod, context) : []));
+  return { services, front, workloads, pods, addOns, nodes: nodes.sort() };
 }

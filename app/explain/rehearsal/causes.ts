@@ -1,6 +1,6 @@
 // A rehearsal has no diagnosis of its own. It chooses among Why's findings, and shortens them.
 import { groupBy } from '../objects/object-index.ts';
-import { chainOf, firstFinding, rootOf, type Finding } from '../why/finding.ts';
+import { chainOf, firstFinding, rootOf, type Finding, type Moment } from '../why/finding.ts';
 import { plainText } from '../why/why.ts';
 import { isSettled } from './app.ts';
 import type { Cause } from './cures.ts';
@@ -15,21 +15,26 @@ export function mainCause(failures: readonly Sample[], trial: Trial): Cause {
     .map(({ finding }) => chainUpToScenario(finding?.because, trial))
     .filter(([first]) => first && (first.because ?? !first.state));
   if (chains.length === 0) {
-    const [sample] = largestGroup(failures, ({ failure }) => failure!.label);
-    const { summary } = sample!.failure!;
-    return {
-      summary: `${summary} ${NOT_KNOWN}`,
-      moments: [{ at: sample!.at, text: 'The first such request was sent.' }],
-    };
+    const samples = largestGroup(failures, ({ failure }) => failure!.label);
+    return { summary: `${samples[0]!.failure!.summary} ${NOT_KNOWN}`, moments: requestMoments(samples) };
   }
   const alike = largestGroup(chains, ([first]) => first!.summary);
   // An outage may show only late why it does not end.
   const deepest = Math.max(...new Set(alike.map((chain) => headlines(chain).length)));
   const complete = alike.filter((chain) => headlines(chain).length === deepest);
   const [chain] = largestGroup(complete, (one) => one.at(-1)!.summary);
-  const cause = causeOfChain(chain!);
+  const found = causeOfChain(chain!);
+  const { object, summary } = chain![0]!;
+  const same = failures.filter(({ finding }) => finding?.because?.summary === summary && finding.because.object?.name === object?.name);
+  const cause = { ...found, moments: [...(found.moments ?? []), ...requestMoments(same)] };
   if (alike.length * 2 >= failures.length) return cause;
   return { ...cause, summary: `${cause.summary} This explains ${alike.length} of ${failures.length} failed requests.` };
+}
+
+function requestMoments(failures: readonly Sample[]): Moment[] {
+  const [first, last] = [failures[0]!.at, failures.at(-1)!.at];
+  const start = { at: first, text: 'A request was sent, and failed.' };
+  return last > first ? [start, { at: last, text: 'The last such request was sent.' }] : [start];
 }
 
 /** A finding and its root cause. */

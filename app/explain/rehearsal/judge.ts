@@ -12,6 +12,8 @@ import type { Trial } from './trial.ts';
 /** A shorter time without an answer is reported as a count. */
 const LEAST_OUTAGE_MS = 2_000;
 const SHOWN_MOMENTS = 12;
+/** An action is announced once the API server has answered, by when a controller may have acted on it. */
+const ANNOUNCEMENT_MS = 50;
 
 type Judgement = Omit<ScenarioResult, 'id' | 'assumptions' | 'hasStandIn' | 'chart'>;
 
@@ -58,7 +60,8 @@ function evidenceOf(moments: readonly Moment[], { firstAction }: Trial): Scenari
   const distinct = new Map([firstAction, ...moments].map((moment) => [`${moment.at} ${moment.text}`, moment]));
   return [...distinct.values()]
     .map(({ at, text }) => ({ afterMs: Math.round(at - firstAction.at), text }))
-    .filter(({ afterMs }) => afterMs >= 0)
+    .filter(({ afterMs }) => afterMs >= -ANNOUNCEMENT_MS)
+    .map(({ afterMs, text }) => ({ afterMs: Math.max(0, afterMs), text }))
     .sort((a, b) => a.afterMs - b.afterMs)
     .slice(0, SHOWN_MOMENTS);
 }

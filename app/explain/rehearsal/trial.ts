@@ -58,7 +58,7 @@ export class Trial implements AsyncDisposable {
   readonly victims = new Set<string>();
   firstAction: Moment | undefined;
   /** As it was before the scenario. */
-  app: App = { services: [], front: [], workloads: [], pods: [], nodes: [] };
+  app: App = { services: [], front: [], workloads: [], pods: [], addOns: [], nodes: [] };
   slowestStartMs = 0;
   readonly #objects: ObjectCache;
   readonly #onStep: (stepMs: number) => void;

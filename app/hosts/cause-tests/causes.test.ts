@@ -28,6 +28,7 @@ beforeAll(async () => {
   lab = await TestLab.start();
   await lab.run('clock pause');
   await lab.run('image add busy:v1');
+  await lab.run('image add slow:v1');
 });
 // The tests share a running cluster.
 beforeEach(() => void setDisposableTracker(undefined));
@@ -80,7 +81,6 @@ describe.each(SEEDS)('with the look-alikes of seed %i', (seed) => {
   test.each(cases)('$name is named, and the advice cures it', async ({ fault, lookAlikes }) => {
     const broken = await experiment(fault, [...lookAlikes, fault.inject]);
     const cured = await experiment(fault, [...lookAlikes, fault.inject, fault.cure]);
-    console.info(broken.everythingSaid); // DEBUG
     found.push(broken.cause !== undefined && fault.says.test(broken.cause));
     expect(broken.works).toBe(false);
     expect(broken.everythingSaid).not.toMatch(/decoy/i);

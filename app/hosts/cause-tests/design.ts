@@ -36,22 +36,24 @@ export const sidecar = (name: string, fields: object = {}, first = ''): object =
   ...fields,
 });
 
-/** Two nginx Pods that take three seconds to start, and survive a rollout. */
-const HEALTHY: Change = {
-  container: { command: ['sh', '-c', 'sleep 3; exec nginx -g "daemon off;"'], ...READY, ...WAITS },
-  // The default of five minutes would only make the tests slow.
-  pod: {
+/** The default of five minutes on a lost node would only make the tests slow. */
+export const LEAVES_SOON = {
     tolerations: [
       { key: 'node.kubernetes.io/unreachable', operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 10 },
     ],
-  },
+  };
+
+/** Two nginx Pods that take three seconds to start, and survive a rollout. */
+const HEALTHY: Change = {
+  container: { command: ['sh', '-c', 'sleep 3; exec nginx -g "daemon off;"'], ...READY, ...WAITS },
+  pod: LEAVES_SOON,
   workload: { replicas: 2 },
 };
 
 /** Each resembles a fault, and does the app no harm. All their names contain `decoy`. */
 const LOOK_ALIKES: readonly Change[] = [
   { sidecar: sidecar('decoy-probe', { readinessProbe: { exec: { command: ['true'] }, periodSeconds: 5 } }) },
-  { sidecar: sidecar('decoy-hook', WAITS) },
+  { sidecar: sidecar('decoy-hook', preStop({ exec: { command: ['sleep', '5'] } })) },
   { sidecar: sidecar('decoy-failing-hook', preStop({ exec: { command: ['decoy'] } })) },
   { sidecar: sidecar('decoy-log', {}, 'echo "error: decoy: connection refused"; ') },
   {

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { ScenarioId } from '../../contracts/explain/rehearsal.ts';
 import { whyFailed } from '../../explain/traffic/why-failed.ts';
 import { deployment, manifest, podSpec, service, TestLab, type Manifest } from '../../lab-server/testing.ts';
-import { manifestsOf, onNode, preStop, READY, type Change } from './design.ts';
+import { LEAVES_SOON, manifestsOf, onNode, preStop, READY, type Change } from './design.ts';
 
 let lab: TestLab;
 beforeEach(async () => {
@@ -18,7 +18,7 @@ async function deploy(...changes: Change[]): Promise<void> {
 }
 
 const rehearse = (id: ScenarioId, target = 'service/web'): Promise<string> =>
-  lab.run(`rehearse ${target} --only ${id} --rate 1`).then((text) => (console.info(text), text)); // DEBUG
+  lab.run(`rehearse ${target} --only ${id} --rate 1`);
 
 /** A second app, which has no preStop hook. */
 function otherApp(name: string, container: object, port = 80, more: object = {}, kind = 'Deployment'): Manifest[] {
@@ -41,18 +41,18 @@ function ingressOf(backends: Record<string, string>, annotations = {}): Manifest
 }
 
 test('the node of cluster DNS is tried, although the app has no Pod there', async () => {
-  const pinned = { spec: { template: { spec: onNode('worker-2') } } };
+  const pinned = { spec: { template: { spec: { ...onNode('worker-2'), ...LEAVES_SOON } } } };
   await lab.apply('kube-system', manifest('Deployment', 'coredns', pinned));
   await deploy({ pod: { nodeName: 'control-plane' } });
-  expect(await rehearse('node-loss')).toMatch(/FAILED.*\n  Cluster DNS was down.*coredns ran only on worker-2/);
-  expect(await rehearse('drain')).toMatch(/FAILED.*\n  Cluster DNS was down.*nodeSelector/);
+  expect(await rehearse('node-loss')).toMatch(/FAILED.*\n +Cluster DNS was down.*coredns ran only on worker-2/);
+  expect(await rehearse('drain')).toMatch(/FAILED.*\n +Cluster DNS was down.*nodeSelector/);
 });
 
 test('every path of an Ingress is played, or listed as not played', async () => {
   const ingress = ingressOf({ '/': 'web', '/index.html': 'api', '/missing': 'web' });
   await deploy({ objects: [...otherApp('api', READY), ingress] });
   const all = await rehearse('rollout', 'ingress/web');
-  expect(all).toMatch(/FAILED.*\n  Requests for \S+\/index.html failed. Old Pods of Deployment api .*no preStop hook/);
+  expect(all).toMatch(/FAILED.*\n +Requests for \S+\/index.html failed. Old Pods of Deployment api .*no preStop hook/);
   expect(all).toMatch(/missing was not played, because it fails already.*404/);
   const [address] = /http:\/\/[\d.]+/.exec(all)!;
   expect(await rehearse('rollout', address)).toMatch(/SURVIVED[^]*Not played: \S+index.html, \S+missing/);
@@ -62,7 +62,7 @@ test('every path of an Ingress is played, or listed as not played', async () => 
     ingressOf({ '/api(/|$)(.*)': 'api' }, { 'nginx.ingress.kubernetes.io/rewrite-target': '/$2' }),
   );
   await lab.advance(3);
-  expect(await rehearse('rollout', `${address}/api/`)).toMatch(/FAILED.*\n  Old Pods of Deployment api/);
+  expect(await rehearse('rollout', `${address}/api/`)).toMatch(/FAILED.*\n +Old Pods of Deployment api/);
 });
 
 test('a second database is no cure for a single one', async () => {
@@ -107,15 +107,16 @@ function moveToZone(zone: string, ...nodes: string[]): Promise<void> {
 test('Pods on two nodes survive the loss of a zone only if the nodes are in two', async () => {
   await moveToZone('east', 'worker-1', 'worker-2');
   await deploy();
-  expect(await rehearse('zone-loss')).toMatch(/FAILED.*\n  Zone east was lost.*ran only on worker-1, worker-2/);
+  expect(await rehearse('zone-loss')).toMatch(/FAILED.*\n +Zone east was lost.*ran only on worker-1, worker-2/);
   await moveToZone('west', 'worker-2');
   expect(await rehearse('zone-loss')).toMatch(/SURVIVED[^]*Only workers lose power/);
 });
 
 test('without evidence, only the symptom is reported', async () => {
-  // The page is gone while the Pod stops, which nothing records.
-  await deploy({ container: preStop({ exec: { command: ['sh', '-c', 'rm /usr/share/nginx/html/*; sleep 5'] } }) });
-  expect(await rehearse('rollout')).toMatch(/FAILED.*\n  Pod \S+ answers with HTTP 403. The cause is not known.\n/);
+  // The page appears late, which nothing records.
+  const line = 'cd /usr/share/nginx/html; rm index.html; (sleep 6; echo hi >index.html) & exec nginx -g "daemon off;"';
+  await deploy({ container: { command: ['sh', '-c', line], readinessProbe: { tcpSocket: { port: 80 }, periodSeconds: 1 } } });
+  expect(await rehearse('rollout')).toMatch(/FAILED.*\n +Pod \S+ answers with HTTP 403. The cause is not known.\n/);
 });
 
 test('a result counts only for the Services that were rehearsed, and shows its times', async () => {
@@ -124,7 +125,7 @@ test('a result counts only for the Services that were rehearsed, and shows its t
   const first = await rehearsals.start({ to: 'service/web' }, ['load']);
   const cancelled = expect(first.finished).rejects.toThrow('because another one was started');
   expect(await rehearse('rollout', 'ingress/web')).toMatch(
-    /\d s +The deletion of Pod api-[^]*\d s +Port 80 closed[^]*\d s +The rules on .* dropped the Pod/,
+    /\d s +The deletion of Pod api-[^]*\d s +Port 80 closed[^]*\d s +The rules on .* dropped Pod api-/,
   );
   await cancelled;
   expect(await rehearsals.latestResult('rollout', 'service/default/api')).toMatchObject({ verdict: 'failed' });

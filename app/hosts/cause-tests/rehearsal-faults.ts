@@ -43,6 +43,10 @@ const BUSY: Change = {
 };
 const SCALES = { objects: [autoscaler('web', 40, 6)] };
 
+const servesThen = (line: string): object => ({
+  command: ['sh', '-c', `trap exit TERM QUIT; nginx -g "daemon off;" & ${line}`],
+});
+
 const hookFault = (container: object, says: RegExp): Fault => ({
   scenario: 'rollout',
   inject: { container },
@@ -56,10 +60,19 @@ export const REHEARSAL_FAULTS: Readonly<Record<string, Fault>> = {
     preStop({ exec: { command: ['sleep 15'] } }),
     /hook of container app failed .*"sleep 15".*not found.*use the action sleep/,
   ),
-  'a hook that does not wait': hookFault(preStop({ exec: { command: ['true'] } }), /app ended after only .*waits 5 s/),
-  'no grace period for the hook': {
+  'a hook that does not wait': hookFault(preStop({ exec: { command: ['true'] } }), /app was too short.*waits 5 s/),
+  'too short a grace period': {
     scenario: 'rollout',
-    inject: { container: preStop({ exec: { command: ['sleep', '5'] } }), pod: { terminationGracePeriodSeconds: 0 } },
+    inject: {
+      container: {
+        image: 'slow:v1',
+        command: undefined,
+        readinessProbe: { tcpSocket: { port: 80 }, periodSeconds: 1 },
+        ...preStop({ exec: { command: ['sleep', '5'] } }),
+      },
+      pod: { terminationGracePeriodSeconds: 1 },
+      commands: ['stand-in slow:v1 --response 2.5s'],
+    },
     says: /grace period of \d s ran out.*to 30/,
     cure: { pod: { terminationGracePeriodSeconds: 30 } },
   },
@@ -172,6 +185,23 @@ export const REHEARSAL_FAULTS: Readonly<Record<string, Fault>> = {
     inject: { ...BUSY, objects: [autoscaler('web', 150, 6)] },
     says: /had added no Pod.*lower target/,
     cure: SCALES,
+  },
+  'a crash during the rush': {
+    scenario: 'load',
+    inject: { container: servesThen('sleep 60; echo "fatal: too many open files"; exit 3') },
+    says: /Container app of Deployment web ended .*too many open files/,
+    cure: { container: servesThen('wait') },
+  },
+  'a liveness probe that kills': {
+    scenario: 'bad-release',
+    inject: {
+      container: {
+        ...servesThen('touch /tmp/alive; sleep 40; rm /tmp/alive; wait'),
+        livenessProbe: { exec: { command: ['cat', '/tmp/alive'] }, periodSeconds: 3 },
+      },
+    },
+    says: /liveness probe of Deployment web \(cat .tmp.alive\) failed/,
+    cure: { container: { livenessProbe: undefined } },
   },
   'no quota for a further Pod': {
     scenario: 'rollout',

@@ -13,7 +13,7 @@ import { componentSettings } from './component-settings.ts';
 import { staticPodError } from './static-pod-error.ts';
 
 /** @param sim the current simulator: a reset replaces it */
-export function simDiagnostics(sim: () => SimCluster, controls: ProgramControls): DiagnosticsCapability {
+export function simDiagnostics(sim: () => SimCluster, controls?: ProgramControls): DiagnosticsCapability {
   return {
     listeners(address) {
       const sockets = sim().network.namespaceAt(address)?.sockets;
@@ -29,7 +29,7 @@ export function simDiagnostics(sim: () => SimCluster, controls: ProgramControls)
       }
     },
     containerActivity: (podUid, name) => sim().nodes.flatMap(({ engine }) => engine.activityOf(podUid, name)),
-    isDnsUnsynced: (pod) => controls.dnsServers.get(pod)?.isReady === false,
+    isDnsUnsynced: (pod) => controls?.dnsServers.get(pod)?.isReady === false,
     etcdAlarm() {
       const { etcd } = sim();
       return etcd.alarm && { databaseBytes: etcd.databaseBytes, quotaBytes: etcd.quotaBytes };

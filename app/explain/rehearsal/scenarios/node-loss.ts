@@ -60,9 +60,11 @@ async function losePower(trial: Trial, nodes: readonly string[], place: string, 
   const noticedAt = trial.now;
 
   // The replacements matter too: without a readiness probe they get requests while they start.
-  const replaceable = trial.app.workloads.filter(({ kind }) => kind !== 'DaemonSet');
+  const isLost = ({ spec }: Stored<Pod>): boolean => nodes.includes(spec?.nodeName ?? '');
+  const lostAddOns = trial.app.addOns.filter((ref) => podsOf(ref, trial.state.context).every(isLost));
+  const replaceable = [...trial.app.workloads, ...lostAddOns].filter(({ kind }) => kind !== 'DaemonSet');
   const pods = (): Stored<Pod>[] => replaceable.flatMap((ref) => podsOf(ref, trial.state.context)).filter(isActive);
-  await trial.until(() => pods().every(({ spec }) => !nodes.includes(spec?.nodeName ?? '')), TOLERATION_MS);
+  await trial.until(() => !pods().some(isLost), TOLERATION_MS);
   await trial.wait(PROPAGATION_MS);
   await trial.until(() => pods().every(isServing));
   return {

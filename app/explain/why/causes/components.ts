@@ -97,7 +97,7 @@ export function instanceDown(node: string | undefined, context: Investigation): 
     return { summary: `The container of node ${node} is stopped or paused.`, component: `node/${node}` };
   if (!context.stoppedComponents.has(`kubelet/${node}`)) return off;
   const instance = cloudAccount(context)?.instances.find(({ id }) => id === node);
-  if (!instance || instance.state === 'running') return off;
+  if (!instance || instance.state === 'running' || (off && instance.state === 'stopped')) return off;
   return {
     summary: `The cloud instance of node ${node} is ${instance.state}, so the machine has no power.`,
     object: { apiVersion: 'v1', kind: 'Node', name: instance.id },

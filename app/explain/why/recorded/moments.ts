@@ -22,12 +22,12 @@ export function readinessMoments({ pod, serving, deletedAt = Infinity }: PodReco
   ].filter(({ at }) => at !== Infinity);
 }
 
-function ruleMoments({ nodes }: History, { address = '' }: PodRecord): Moment[] {
+function ruleMoments({ nodes }: History, { pod, address = '' }: PodRecord): Moment[] {
   const together = groupBy(nodes.ruleEvents(address), ({ at, isRouted }) => [`${at} ${isRouted}`]);
   return [...together.values()].map((events) => {
     const { at, isRouted } = events[0]!;
     const names = listed(events.map(({ node }) => node).sort());
-    return { at, text: `The rules on ${names} ${isRouted ? 'added' : 'dropped'} the Pod.` };
+    return { at, text: `The rules on ${names} ${isRouted ? 'added' : 'dropped'} ${named(pod)}.` };
   });
 }
 

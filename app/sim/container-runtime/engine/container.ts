@@ -298,7 +298,7 @@ export class Container {
   }
 
   signal(signal: Signal): void {
-    this.record({ type: 'signalled', signal });
+    if (this.#main?.ended === false) this.record({ type: 'signalled', signal });
     this.#main?.kill(signal);
   }
 
