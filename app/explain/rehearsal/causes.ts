@@ -25,7 +25,9 @@ export function mainCause(failures: readonly Sample[], trial: Trial): Cause {
   const [chain] = largestGroup(complete, (one) => one.at(-1)!.summary);
   const found = causeOfChain(chain!);
   const { object, summary } = chain![0]!;
-  const same = failures.filter(({ finding }) => finding?.because?.summary === summary && finding.because.object?.name === object?.name);
+  const same = failures.filter(
+    ({ finding }) => finding?.because?.summary === summary && finding.because.object?.name === object?.name,
+  );
   const cause = { ...found, moments: [...(found.moments ?? []), ...requestMoments(same)] };
   if (alike.length * 2 >= failures.length) return cause;
   return { ...cause, summary: `${cause.summary} This explains ${alike.length} of ${failures.length} failed requests.` };

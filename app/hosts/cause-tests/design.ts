@@ -38,10 +38,10 @@ export const sidecar = (name: string, fields: object = {}, first = ''): object =
 
 /** The default of five minutes on a lost node would only make the tests slow. */
 export const LEAVES_SOON = {
-    tolerations: [
-      { key: 'node.kubernetes.io/unreachable', operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 10 },
-    ],
-  };
+  tolerations: [
+    { key: 'node.kubernetes.io/unreachable', operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 10 },
+  ],
+};
 
 /** Two nginx Pods that take three seconds to start, and survive a rollout. */
 const HEALTHY: Change = {

@@ -115,7 +115,9 @@ test('Pods on two nodes survive the loss of a zone only if the nodes are in two'
 test('without evidence, only the symptom is reported', async () => {
   // The page appears late, which nothing records.
   const line = 'cd /usr/share/nginx/html; rm index.html; (sleep 6; echo hi >index.html) & exec nginx -g "daemon off;"';
-  await deploy({ container: { command: ['sh', '-c', line], readinessProbe: { tcpSocket: { port: 80 }, periodSeconds: 1 } } });
+  await deploy({
+    container: { command: ['sh', '-c', line], readinessProbe: { tcpSocket: { port: 80 }, periodSeconds: 1 } },
+  });
   expect(await rehearse('rollout')).toMatch(/FAILED.*\n +Pod \S+ answers with HTTP 403. The cause is not known.\n/);
 });
 

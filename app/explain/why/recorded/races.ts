@@ -77,7 +77,8 @@ function whyNoWait(
   const next = events.find(({ type }) => type === 'hook-ended' || type === 'hook-failed' || type === 'signalled');
   if (!next) return { reason: `port ${server.port} closed while ${hook} was still running`, advice };
   if (next.type === 'signalled') return grace;
-  if (next.type !== 'hook-failed') return { reason: `${hook} was too short, and ended after ${seconds(next.at - at)}`, advice };
+  if (next.type !== 'hook-failed')
+    return { reason: `${hook} was too short, and ended after ${seconds(next.at - at)}`, advice };
   return {
     reason: `${hook} failed (FailedPreStopHook): ${innermost(next.error)}`,
     advice: `Correct the hook, or use the action sleep, which needs no program in the image.${andGrace}`,
