@@ -165,6 +165,7 @@ export class FakeHosts {
       'exam:list': () => [],
       'workspace:list': () => [],
       'today:overview': () => overviewOf(),
+      'workspace:prepare': () => {},
       'workspace:warm-up': () => {},
       'workspace:current': () => this.current,
       'workspace:open': ({ id }) => this.open(id),

@@ -170,8 +170,8 @@ export class Application {
 
   async #handle(channel: RequestChannel, payload: unknown): Promise<Answer<unknown>> {
     if (channel.startsWith('terminal:')) return this.#unsaved.request(channel, payload);
-    if (channel === 'workspace:warm-up' && process.env['ORRERY_WARM_UP'] === 'off')
-      return { ok: true, value: undefined };
+    const isWarmUp = channel === 'workspace:warm-up' || channel === 'workspace:prepare';
+    if (isWarmUp && process.env['ORRERY_WARM_UP'] === 'off') return { ok: true, value: undefined };
     if (!Object.hasOwn(this.#own, channel)) return this.#cluster.request(channel, payload);
     const handler = this.#own[channel as keyof Own] as (payload: unknown) => unknown;
     return { ok: true, value: await handler(payload) };

@@ -77,10 +77,12 @@ export class WorkspaceSimulator implements Simulator {
   }
 
   async prepare(dataFolder: string, shape: SimulatedShape): Promise<void> {
-    void this.dropPrepared();
     const { workers, clock } = this.#options;
     const options = { shape: { workers, ...shape }, seed: clock.now() % 2 ** 31, wakeUpMs: WAKE_UP_MS, clock };
-    const prepared = (this.#prepared = PreparedCluster.start(path.join(dataFolder, 'log'), options));
+    const logFolder = path.join(dataFolder, 'log');
+    if (this.#prepared?.fits(logFolder, options.shape)) return;
+    void this.dropPrepared();
+    const prepared = (this.#prepared = PreparedCluster.start(logFolder, options));
     try {
       await prepared?.ready;
     } catch (error) {

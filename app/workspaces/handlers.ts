@@ -29,6 +29,7 @@ export function workspaceHandlers(
       await chooseCluster(id);
       return workspaces.open(id);
     },
+    'workspace:prepare': ({ id }) => workspaces.prepare(id),
     'workspace:close': () => workspaces.close(),
     'workspace:recover': ({ how }) => workspaces.withSession((session) => session.recover(how)),
     'workspace:undo-reset': () => workspaces.withSession((session) => session.undoReset()),

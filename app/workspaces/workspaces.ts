@@ -86,22 +86,30 @@ export class Workspaces {
   resolveId(typed: string): string {
     const { store } = this.#options;
     if (typed === DEFAULT_PLAYGROUND) return defaultPlayground(store);
+    // One kind at a time: listing the tasks reads every task's file, which a chapter must not wait for.
+    if (this.#kinds.some((kind) => kind.list?.().some(({ id }) => id === typed))) return typed;
     const listed = this.list();
-    const found = listed.find(({ id }) => id === typed) ?? listed.find(({ number }) => number?.toString() === typed);
+    const found = listed.find(({ number }) => number?.toString() === typed);
     if (found) return found.id;
     const isId = store.list().some(({ id }) => id === typed) || parseExamWorkspaceId(typed);
     if (isId) return typed;
     return playgroundNamed(store, typed) ?? listed.find(({ plainName }) => plainName === typed)?.id ?? typed;
   }
 
-  /** After a start, gets the cluster of the chapter or playground ready that Home offers to continue. */
+  /** After a start, prepares the workspace that Home offers to continue. */
   async prepareLast(): Promise<void> {
+    const last = this.#options.store.list().find(({ kind }) => kind !== 'rep');
+    if (last && this.#wantedId === undefined) await this.prepare(last.id);
+  }
+
+  /** Gets the saved cluster of a chapter or playground ready to open, and changes none of its data. */
+  async prepare(id: string): Promise<void> {
     const { store, simulator } = this.#options;
-    const last = store.list().find(({ kind }) => kind !== 'rep');
-    if (this.#wantedId !== undefined || (last?.kind !== 'chapter' && last?.kind !== 'playground')) return;
-    // A cluster that may have ended the process starts only where recovery is offered.
-    if (store.read(last.id).uncleanRuns > 0) return;
-    await simulator.prepare(store.folders(last.id).cluster, this.find(last.id).shape);
+    const { kind, uncleanRuns } = store.read(id);
+    if (kind !== 'chapter' && kind !== 'playground') return;
+    // Its cluster runs now, or may have ended the process. That one starts only where recovery is offered.
+    if (uncleanRuns > 0 || this.#chosenCluster) return;
+    await simulator.prepare(store.folders(id).cluster, this.find(id).shape);
   }
 
   /** Of several waiting opens, only the last happens. */

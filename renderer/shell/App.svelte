@@ -99,6 +99,7 @@
         <Home
           chapters={app.chapters}
           saved={workspaces.saved}
+          onrest={(id) => workspaces.prepare(id)}
           {playgrounds}
           {exams}
           {today}

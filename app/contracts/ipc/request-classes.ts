@@ -182,5 +182,6 @@ export const REQUEST_CLASSES: { readonly [C in RequestChannel]: ClassOf<C> } = {
   'workspace:recover': 'tool',
   'workspace:reset-preview': 'tool',
   'workspace:undo-reset': 'tool',
+  'workspace:prepare': 'tool',
   'workspace:warm-up': 'tool',
 };

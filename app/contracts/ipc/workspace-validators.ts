@@ -33,6 +33,7 @@ export const workspaceValidators: Readonly<Record<keyof WorkspaceRequests, z.Zod
   'workspace:undo-reset': nothing,
   'workspace:disk-use': nothing,
   'workspace:free': z.strictObject({ id }),
+  'workspace:prepare': z.strictObject({ id }),
   'playground:samples': nothing,
   'playground:create': playgroundSpec.strict(),
   'playground:rename': z.strictObject({ id, name }),

@@ -103,6 +103,8 @@ export interface WorkspaceRequests {
   'workspace:open': [WorkspaceId, void];
   /** Sent while the learner reads: prepares what opening a new workspace needs. */
   'workspace:warm-up': [{ readonly scope: WarmUpScope }, void];
+  /** The learner is about to open it. */
+  'workspace:prepare': [WorkspaceId, void];
   'workspace:close': [void, void];
   'workspace:recover': [{ readonly how: Recovery }, void];
   /** Of a step, or of the whole workspace. Undefined on a simulated cluster. */

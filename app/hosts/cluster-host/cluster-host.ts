@@ -123,7 +123,8 @@ export async function startClusterHost(config: ClusterHostConfig, push: Push): P
   const chapterFolder = serveChapterFolder(course, folders.data, push);
 
   const warmUps = {
-    last: () => workspaces.prepareLast(),
+    // Every chapter asks for the glossary as it opens.
+    last: () => workspaces.prepareLast().then(() => void course.glossary),
     usual: () => simulator.keepSpare(),
     all: () => simulator.warmUp(course.chapters.map(({ chapter }) => shapeFor(chapter))),
   };

@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Pod, Service } from '../../contracts/k8s/index.ts';
+import { SimCluster } from '../../sim/assembly/sim-cluster.ts';
 import { SAMPLES } from '../../workspaces/playground/samples.ts';
 import { WorkspaceStore } from '../../workspaces/store.ts';
 import { TestHost } from './testing.ts';
@@ -246,4 +247,23 @@ test('after two failures the cluster is not started until the learner chooses ho
   await failTwice();
   await host.ask('cluster:reset');
   expect(await configMaps()).toEqual([]);
+});
+
+test('the last workspace is prepared without a change to its data, unless it did not stop cleanly', async () => {
+  const id = await openSmallPlayground();
+  await createConfigMap('kept');
+  await host.quit();
+  const savedState = () => [read(`state/${id}/workspace.json`), read(`state/${id}/cluster/log/position`)];
+  const before = savedState();
+  using builds = vi.spyOn(SimCluster, 'create');
+  await host.ask('workspace:warm-up', { scope: 'last' });
+  expect(savedState()).toEqual(before);
+  expect(builds).toHaveBeenCalledOnce();
+  await open(id);
+  expect(await configMaps()).toEqual(['kept']);
+  await host.ask('workspace:prepare', { id });
+  await host.quit();
+  new WorkspaceStore(host.data).update(id, { uncleanRuns: 1 });
+  await host.ask('workspace:warm-up', { scope: 'last' });
+  expect(builds).toHaveBeenCalledOnce();
 });

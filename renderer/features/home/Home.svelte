@@ -17,6 +17,7 @@
   import Hero from './Hero.svelte';
   import PlaygroundSection from './PlaygroundSection.svelte';
   import PracticeSection from './PracticeSection.svelte';
+  import { whenRestingOnWorkspace } from './resting.ts';
   import RouteChoice from './RouteChoice.svelte';
 
   interface Props {
@@ -27,10 +28,11 @@
     exams: ExamsState;
     today: TodayState;
     onopen: (id: string) => void;
+    onrest?: (id: string) => void;
     /** Shown below the side column. */
     children?: Snippet;
   }
-  let { chapters, saved, playgrounds, exams, today, onopen, children }: Props = $props();
+  let { chapters, saved, playgrounds, exams, today, onopen, onrest, children }: Props = $props();
   const last = $derived(saved.find(({ kind }) => kind !== 'rep'));
   let challenges = $state.raw<readonly ChallengeSummary[]>([]);
   let query = $state('');
@@ -53,6 +55,7 @@
     practice?.querySelector('button')?.focus({ preventScroll: true });
   }
 
+  onMount(() => whenRestingOnWorkspace((id) => onrest?.(id)));
   onMount(() => void today.refresh());
   // The title bar says so when the cluster host does not answer.
   const loadChallenges = async () => (challenges = await bridge.request('challenge:list').catch(() => []));

@@ -65,6 +65,12 @@ export class WorkspacesState {
     this.#warmUp.schedule({ isUrgent: true });
   }
 
+  /** The pointer or the focus rests on this workspace. After a start, the last one keeps its place. */
+  prepare(id: string): void {
+    // If it fails, the opening starts the cluster itself and reports why.
+    if (this.isLive) this.#bridge.request('workspace:prepare', { id }).catch(() => {});
+  }
+
   async open(id: string): Promise<void> {
     if (this.current?.id === id && this.isLive) return void (this.atHome = false);
     if (this.current && !(await this.#terminals.confirmLeaving())) return;
