@@ -1,3 +1,4 @@
+import type { ShellName } from '../../../app/contracts/ipc/terminals.ts';
 import type { AppState } from '../../state/app.svelte.ts';
 
 const WAIT_LIMIT_MS = 90_000;
@@ -34,6 +35,16 @@ export class Driver {
     }
   }
 
+  /** Replaces the terminal with one that runs this shell. */
+  async startShell(shell: ShellName): Promise<void> {
+    const { terminals } = this.#app;
+    await this.#app.change({ shell });
+    await terminals.closeActive();
+    this.#output = '';
+    await this.waitFor(shell, () => terminals.active?.shell === shell);
+    await this.waitForPrompt();
+  }
+
   waitForOutput(text: string): Promise<void> {
     return this.waitFor(`"${text}" in the terminal`, () => this.#output.includes(text));
   }
@@ -56,6 +67,12 @@ export class Driver {
     await this.waitFor('the terminal to take the focus', () => !terminals.active?.focusRequest && hasFocus());
     this.#output = '';
     typeLine(document.activeElement!, line);
+    // sh reports no exit codes, so there only the next prompt shows that a command has failed.
+    if (terminals.active?.shell === 'sh') {
+      await this.waitForPrompt();
+      if (!this.#output.includes(expected))
+        throw new Error(`The command did not print "${expected}":\n${this.#output}`);
+    }
     await this.waitForOutput(expected);
     await this.waitForPrompt();
   }

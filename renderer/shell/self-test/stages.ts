@@ -63,10 +63,7 @@ async function* tryShells(app: AppState, driver: Driver): Stages {
   // The preferred shell comes last, and its terminal stays for the other stages.
   for (const shell of shells.toReversed()) {
     yield `start ${shell}`;
-    await app.change({ shell });
-    await app.terminals.closeActive();
-    await driver.waitFor(shell, () => app.terminals.active?.shell === shell);
-    await driver.waitForPrompt();
+    await driver.startShell(shell);
 
     yield `run kubectl in ${shell}`;
     await driver.run('kubectl get nodes -o name', 'node/control-plane');
