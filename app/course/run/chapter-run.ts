@@ -418,6 +418,9 @@ export class ChapterRun implements Disposable {
       await this.#heldAnswers.read(step, this.context(step));
       const isWorkDone = await this.grader.gradeWork(step, this.context());
       const isAnswered = await this.#isAnswered(step);
+      // This step's result would otherwise show the next answer for a moment.
+      const next = isWorkDone && isAnswered ? this.chapter.steps.filter(({ needs }) => needs.includes(step.id)) : [];
+      for (const one of next) await this.#heldAnswers.read(one, this.context(one));
       signal.throwIfAborted();
       if (isWorkDone && isAnswered) await this.#close(step, 'done');
     }

@@ -29,8 +29,9 @@ export function heldBackBy(
 ): HeldBack | undefined {
   if (holdsBack.length === 0) return undefined;
   const topics = holdsBack.filter((topic) => topic !== 'answer');
+  const closesInside = !inside && checks.some(({ answer }) => answer);
   return {
     words: holdsBack.includes('answer') ? (answers ?? checks.flatMap(({ answer }) => answer?.correct ?? [])) : [],
-    topics: inside ? topics : [...topics, 'inside'],
+    topics: closesInside ? [...topics, 'inside'] : topics,
   };
 }
