@@ -35,6 +35,14 @@ it('leaves counts open, and moves no Pod', () => {
   expect(held.layout.pods).toEqual(sceneOf(cluster).layout.pods);
 });
 
+it('does not say what follows from a stopped component', () => {
+  const stopped = { id: 'kube-scheduler', running: false, now: 'stopped: Pods wait' };
+  const broken = { ...cluster, parts: cluster.parts.map((part) => (part.id === stopped.id ? stopped : part)) };
+  const overlays = ['components'] as const;
+  expect(textOf(sceneOf(broken, { overlays }))).toContain('Pods wait');
+  expect(textOf(sceneOf(broken, { overlays, heldBack: holding('explanations') }))).not.toContain('Pods wait');
+});
+
 it('says that a request failed, but neither where nor why', () => {
   const request = { path: ['rules/worker-1'], failure: { label: 'no rule', summary: 'There is no rule.' } };
   const shown = { overlays: ['traffic'] as const, scope: { showSystem: false }, traffic: trafficTo(cluster), request };

@@ -2,7 +2,7 @@
 import type { Block, ChapterView, HeldBack, HeldTopic, StepView } from '../../../contracts/lab/view.ts';
 
 type Reading = Pick<ChapterView, 'blocks' | 'predictions'> & {
-  readonly steps: readonly Pick<StepView, 'id' | 'state' | 'isActive' | 'heldBack'>[];
+  readonly steps: readonly Pick<StepView, 'id' | 'state' | 'isActive' | 'waitsForReader' | 'heldBack'>[];
 };
 
 /** These show the last step's result, so they stay until the reader has gone on. */
@@ -24,6 +24,8 @@ export function heldBackIn(chapter: Reading, hasArrived: boolean): HeldBack | un
 /** Those before the current step's card that have neither a guess nor a result. */
 function openPredictions({ blocks, steps, predictions }: Reading): Extract<Block, { type: 'predict' }>[] {
   const current = steps.find(({ isActive }) => isActive);
+  // Before its set-up, the picture is still the last step's result.
+  if (current?.waitsForReader) return [];
   const card = blocks.findIndex((block) => block.type === 'task' && block.step === current?.id);
   const isOpen = (step: string): boolean => steps.some(({ id, state }) => id === step && state === 'open');
   return blocks

@@ -27,7 +27,7 @@ export function withoutTopics(state: MapState): MapState {
 
 function withoutActivity(part: PartView): PartView {
   // The role of an etcd member is its state.
-  return part.running && !part.id.startsWith('etcd') ? { ...part, now: 'running' } : part;
+  return part.id.startsWith('etcd') ? part : { ...part, now: part.running ? 'running' : 'not running' };
 }
 
 function withoutCounts(card: WantedView): WantedView {
