@@ -4,6 +4,7 @@ import type { CheckContext, CheckResult, CheckType } from './check.ts';
 import { listObjects } from './objects.ts';
 
 const SERVER_ERRORS_FROM = 500;
+const FAILED_WEBHOOK = 'failed calling webhook';
 
 async function tryPod(
   { namespace, spec, deployment, allowed, error = '' }: CheckSpecs['admission'],
@@ -26,7 +27,9 @@ async function tryPod(
   const answer = await context.cluster.client.raw('POST', path, { body, signal: context.signal });
   if (answer.code < 300) return { passed: allowed, expected, observed: 'it is admitted' };
   const { message = '' } = JSON.parse(answer.body) as { message?: string };
-  const isRefusal = answer.code < SERVER_ERRORS_FROM && message.includes(error);
+  // A webhook that does not answer refuses with a server error. That counts only where the check asks for it.
+  const isVerdict = answer.code < SERVER_ERRORS_FROM || error.includes(FAILED_WEBHOOK);
+  const isRefusal = isVerdict && message.includes(error);
   return { passed: !allowed && isRefusal, expected, observed: message };
 }
 

@@ -1,0 +1,18 @@
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: report
+  namespace: default
+spec:
+  replicas: 1
+  selector:
+    matchLabels: { app: report }
+  template:
+    metadata:
+      labels: { app: report }
+    spec:
+      containers:
+        - name: report
+          image: nginx:1.27
+          resources:
+            requests: { cpu: 1500m }
