@@ -1,7 +1,8 @@
 <script lang="ts">
   import { useSession } from '../../workspace/session.svelte.ts';
-  import { commandOf, powerAction } from './actions.ts';
+  import { commandOf } from './actions.ts';
   import { useTypeAction } from './type-action.ts';
+  import { powerAction } from '../../../app/shared/map/actions.ts';
 
   /** For a controller, which has no item of its own on the map. */
   const { id, name, isRunning }: { id: string; name: string; isRunning: boolean } = $props();

@@ -4,7 +4,7 @@ import type { ClusterSnapshot } from '../../../app/contracts/ipc/map.ts';
 import { clusterOf, replica } from '../../../app/shared/map/testing.ts';
 import { actionsFor, commandOf } from './actions.ts';
 
-const pod = replica('web', 1, 1);
+const pod = replica('web', 1, 1, { containers: [{ name: 'web', state: 'running', ready: true, restarts: 0 }] });
 const cluster = clusterOf(2, [pod]);
 const NODE = { kind: 'Node', name: 'worker-1' };
 const POD = { kind: 'Pod', namespace: 'default', name: pod.name };
@@ -20,11 +20,22 @@ it('names the one object and its namespace', () => {
   );
 });
 
-it('switches power as each provider can', () => {
-  expect(offered(NODE)['Power off']).toBe('lab cloud stop worker-1');
-  const parts = [{ id: 'node/worker-1', running: false, now: '' }];
-  expect(offered(NODE, { provider: 'kind', parts })['Power on']).toBe('lab component start node/worker-1');
+it('switches machines and zones, but not those of a context', () => {
+  const machines = cluster.nodes.map(({ name, role }) => ({
+    name,
+    role,
+    zone: role === 'worker' ? 'b' : 'a',
+    hasPower: true,
+  }));
+  expect(offered(NODE, { machines })).toMatchObject({
+    'Power off': 'lab node stop worker-1',
+    'Cut off its zone': 'lab network cut zone/b',
+  });
   expect(Object.keys(offered(NODE, { provider: 'context' }))).toEqual(['Cordon', 'Drain', 'Describe']);
+});
+
+it('offers no drain that kubectl would refuse', () => {
+  expect(offered(NODE, { pods: [{ ...pod, owner: undefined }] })).not.toHaveProperty('Drain');
 });
 
 it('offers no change on a read-only context', () => {

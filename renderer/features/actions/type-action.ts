@@ -1,6 +1,7 @@
 import { commands } from '../../state/commands.svelte.ts';
 import { useTerminals } from '../terminal/terminals.svelte.ts';
-import { commandOf, type Action } from './actions.ts';
+import { commandOf } from './actions.ts';
+import type { Action } from '../../../app/shared/map/actions.ts';
 
 /** Call it while a component is created. The result types an action's command, and leaves Enter to the learner. */
 export function useTypeAction(): (action: Action) => void {
