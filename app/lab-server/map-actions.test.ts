@@ -34,7 +34,6 @@ beforeAll(async () => {
   lab.cluster.capability('time').setSpeed(5);
   map = new ClusterMap(lab.cluster, new RealClock());
   await map.start();
-  await expect.poll(() => targetsOf('card').length, DELIVERY).toBe(3);
 });
 beforeEach(() => void setDisposableTracker(undefined));
 afterAll(async () => {

@@ -83,6 +83,8 @@ test('a result stays in view until the reader goes on, and then the next subject
 
   await learner.step('write-a-service').scrollIntoViewIfNeeded();
   await expect(page.getByRole('button', { name: 'Start this step' })).toBeHidden();
+  await window.isLedBy('Editor');
+  await window.lead('Map');
   await expect(card('reviews-stable')).toBeInViewport({ ratio: 0.99 });
   await expect(card('reviews-beta')).toBeInViewport({ ratio: 0.99 });
   await expect(page.getByRole('tab', { name: 'Objects' })).toHaveAttribute('aria-selected', 'true');

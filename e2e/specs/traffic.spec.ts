@@ -31,12 +31,6 @@ test('visitors show a rollout, a request and a NetworkPolicy, and Objects agrees
 
   await terminal.type(`${holdFor(0)}; k rollout status deploy/web; k create ingress web --rule='/*=web:80'`);
   await terminal.shows('web created', SLOW.timeout);
-  // While its question is open, the map explains nothing.
-  const learner = new Learner(window);
-  await learner.isAt('history');
-  await learner.answer('history', '2');
-  await learner.isAt('bad-image');
-  await window.lead('Map');
   await press(/^Options: Visitors/);
   await page.getByRole('combobox', { name: /^Target/ }).click();
   await page.getByRole('option', { name: 'Ingress web' }).click(SLOW);

@@ -56,6 +56,8 @@ export function contentsOf(state: MapState): Contents {
   const hasSubject = subjectUids(subject, cluster, pods).size > 0;
   const named = hasSubject ? [...subject, ...written.map(({ kind, name }) => `${kind}/${name}`)] : [];
   const ofSubject = subjectUids(named, cluster, allPods);
+  // These need no warning that they are only as last reported.
+  const knownToRun = new Set(cluster.machines?.flatMap(({ running = [] }) => running.map(({ uid }) => uid)));
 
   return {
     nodes: [...machines, ...missingNodes(machines, pods)],
@@ -66,7 +68,10 @@ export function contentsOf(state: MapState): Contents {
     wanted,
     told,
     featured: new Set([...wanted, ...pods].map(({ uid }) => uid).filter((uid) => ofSubject.has(uid))),
-    waits: waitCaptions(state.timers, pods),
+    waits: waitCaptions(
+      state.timers,
+      pods.filter(({ uid }) => !knownToRun.has(uid)),
+    ),
   };
 }
 

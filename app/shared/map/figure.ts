@@ -56,6 +56,8 @@ export function arrange(size: Size, lines: number, largest: number): Arrangement
   return below > 0 ? textBelow(size, below, largest) : textBeside(size, 16);
 }
 
+const lettersOf = (words: readonly Words[]): string => words.map(({ text }) => text.replaceAll(' ', '')).join('');
+
 /** The lines of one item, filled from the top. */
 export class TextBlock {
   readonly #arrangement: Arrangement;
@@ -81,7 +83,7 @@ export class TextBlock {
   wrap(choices: readonly Words[], mostLines = 2): void {
     for (const words of choices) {
       const runs = this.#type.paragraph([words], this.#span(), this.#arrangement.alignment);
-      const isWhole = runs.length > 0 && runs.every(({ text }) => !text.includes('…'));
+      const isWhole = runs.length > 0 && lettersOf(runs) === lettersOf([words]);
       if (isWhole && runs.length <= Math.min(mostLines, this.freeLines)) return this.#add(runs, runs.length);
     }
   }

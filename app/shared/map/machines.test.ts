@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { ClusterSnapshot, PodView } from '../../contracts/ipc/map.ts';
 import { isInside } from '../diagram/testing.ts';
 import { legibilityProblems } from './legibility.ts';
-import { clusterOf, itemIn, replica, sceneOf, wordsOf } from './testing.ts';
+import { clusterOf, itemIn, replica, sceneOf, trafficTo, wordsOf } from './testing.ts';
 
 const web = replica('web', 1, 2);
 const WEB = `pod/default/${web.name}`;
@@ -62,4 +62,16 @@ it('puts the workers of a zone together, and marks a zone once all of it is lost
   expect(isInside(itemIn(scene, 'frame/node/worker-3')!.box, itemIn(scene, 'frame/zone/worker-1')!.box)).toBe(true);
   expect(itemIn(scene, 'zone/worker-1')!.label).toBe('Zone b: worker-1, worker-3');
   expect(itemIn(without('worker-1', 'worker-3'), 'zone/worker-1')!.state).toBe('failed');
+});
+
+it('does not blame a healthy Pod for a request that could not leave a cut-off node', () => {
+  const healthy = replica('web', 2, 1);
+  const id = `pod/default/${healthy.name}`;
+  const cluster = cutOff([web, healthy]);
+  const request = { path: ['visitors/worker-2', 'rules/worker-2', id], failure: { label: 'no answer', summary: '' } };
+  const scene = sceneOf(cluster, { overlays: ['traffic'], traffic: trafficTo(cluster), request });
+  expect(scene.items.filter(({ label }) => label?.includes('no answer')).map((item) => item.id)).toEqual([
+    'rules/worker-2',
+  ]);
+  expect(scene.links.find(({ from, to }) => from === 'rules/worker-2' && to === id)!.state).toBe('cut');
 });

@@ -3,7 +3,7 @@ import { groupBy } from '../../diagram/group-by.ts';
 import { objectKey } from '../../diagram/object-key.ts';
 import { podRef } from '../../diagram/subject.ts';
 import { PLACES } from '../item.ts';
-import { isNamed } from '../layout/grid.ts';
+import { arrangeSeat, isNamed } from '../layout/grid.ts';
 import type { Sheet } from '../sheet.ts';
 import { label, quiet, type Caption } from '../typesetter.ts';
 import { podFace, splitName } from './pod-face.ts';
@@ -133,13 +133,18 @@ function noteWhatKubectlSays({ contents, layout, tags }: Sheet): void {
     const pod = pods.at(-1)!;
     const box = layout.pods.get(pod.id)!;
     const apps = new Set(pods.map((one) => splitName(one).app));
+    // A low seat has no line left for its countdown.
+    const wait =
+      arrangeSeat(box).lines < 3 && !pod.isUnlisted && !pod.deleting
+        ? contents.waits.get(objectKey(podRef(pod)))
+        : undefined;
     const whom = apps.size > 2 ? `${pods.length} Pods` : [...apps].join(' and ');
     tags.push({
       id: `stored/${key}`,
       near: { x: right(box) + 70, y: box.y + box.height / 3 },
       place: PLACES.node(pod.node!),
       hue: 'etcd',
-      lines: [label(`kubectl says ${pod.kubectlSays}`), quiet(`about ${whom}`)],
+      lines: [label(`kubectl says ${pod.kubectlSays}`), quiet(`about ${whom}`), quiet(wait ?? '', 'warn')],
     });
   }
 }

@@ -50,6 +50,7 @@ export function drawPaths(flow: Flow, sheet: Sheet): void {
     if (blocked && flow.isSingle && !isUsed) drawn.push({ ...line, verb: 'may not reach', state: 'cut' });
     else if (blocked === 'egress') drawn.push({ ...line, verb: 'may not send to', state: 'failed', start: 'bar' });
     else if (blocked) drawn.push({ ...line, verb: 'is kept out of', state: 'failed', end: 'bar' });
+    else if (flow.crossesCut(link) && !failure) drawn.push({ ...line, verb: 'is cut off from', state: 'cut' });
     else if (failure) drawn.push({ ...line, verb: 'gets no good answer from', state: 'failed', end: 'cross' });
     else
       drawn.push({

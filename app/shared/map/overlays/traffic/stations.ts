@@ -10,7 +10,7 @@ import { counted } from './caption.ts';
 import { failureAt, type Flow } from './travels.ts';
 
 const LEAST_HEIGHT = 8;
-const HEIGHT = { inNode: 78, visitors: 64, outside: 90 };
+const HEIGHT = { inNode: 78, visitors: 78, outside: 90 };
 /** Between the nodes and what stands outside them. */
 export const OUTER_GAP = 11;
 /** Healthy requests are neutral, so that only failure is warm. */
@@ -67,7 +67,7 @@ export function drawStations(flow: Flow, sheet: Sheet): void {
 function captionOf(station: Station, flow: Flow): Caption {
   const { role, detail, health, title, node, subject } = station;
   const failure = failureAt(station, flow);
-  if (failure) return { wordings: [failure.label, 'fails'], tone: 'bad' };
+  if (failure) return { wordings: [failure.label, 'failing'], tone: 'bad' };
   if (role === 'visitors' && node && !subject) return { wordings: [`on ${node}`, detail], tone: 'muted' };
   const { sent, byPod } = flow.view.status;
   if (role === 'pod' && !detail)
@@ -98,7 +98,7 @@ function boxOf(station: Station, { map }: Flow, sheet: Sheet): Box | undefined {
   const middle = center(outside).y - height / 2;
   const hasBalancer = map.stations.some((one) => one.role === 'balancer');
   const beside = node?.form === 'plane' ? undefined : (node?.stations ?? node?.box);
-  const ofVisitors = beside?.y ?? middle - (hasBalancer ? height + 32 : 0);
+  const ofVisitors = beside?.y ?? middle - (hasBalancer ? height + 22 : 0);
   const wanted = role === 'visitors' ? ofVisitors : role === 'balancer' ? middle : bottom(outside);
   const best = Math.round(clamp(wanted, outside.y, bottom(outside) - height));
   for (let distance = 0; distance < outside.height; distance += 4) {

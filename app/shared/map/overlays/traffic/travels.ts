@@ -8,6 +8,7 @@ import {
   type Visit,
 } from '../../../../contracts/explain/traffic.ts';
 import type { MapState } from '../../input.ts';
+import { isCut, OUTSIDE } from '../../../network-cuts.ts';
 
 /** A failure marks a station other than a Pod for this many requests, so that the mark does not flicker. */
 const MARKED_FOR_VISITS = 8;
@@ -21,6 +22,7 @@ export interface Flow {
   readonly isSingle: boolean;
   readonly travels: readonly Travel[];
   readonly links: readonly TrafficLink[];
+  readonly crossesCut: (link: TrafficLink) => boolean;
   /** By link id, for those that were used: why the latest request failed there. */
   readonly latest: ReadonlyMap<string, Travel['failure']>;
 }
@@ -32,13 +34,26 @@ export const linksAlong = (path: readonly string[]): TrafficLink[] =>
 export const inOrderSent = (travels: readonly Travel[]): Travel[] =>
   travels.toSorted((a, b) => (a.turn ?? 0) - (b.turn ?? 0));
 
-export function flowOf({ traffic: view, request = view?.request }: MapState): Flow | undefined {
+export function flowOf({ cluster: { cuts = [] }, traffic: view, request = view?.request }: MapState): Flow | undefined {
   const map = view?.map;
   if (!view || !map) return undefined;
   // Results from before visitors were switched off say nothing about the present.
   const visits = view.state === 'off' ? [] : view.visits;
   const hasDns = map.stations.some(({ id }) => id === DNS_STATION);
-  const travels = (request ? [request] : visits).map(asFarAsSent).flatMap((one) => (hasDns ? withLookup(one) : [one]));
+  const nodes = new Map(map.stations.map(({ id, node = OUTSIDE }) => [id, node]));
+  const crossesCut = ({ from, to }: TrafficLink): boolean =>
+    nodes.has(from) && nodes.has(to) && isCut(cuts, nodes.get(from)!, nodes.get(to)!);
+  // A request that cannot leave a cut-off node says nothing about the Pod that it was meant for.
+  const upToCut = (travel: Travel): Travel => {
+    const last = linksAlong(travel.path).at(-1);
+    const isKeptIn =
+      travel.failure && last && crossesCut(last) && cuts.some((cut) => cut.nodes.includes(nodes.get(last.from)!));
+    return isKeptIn ? { ...travel, path: travel.path.slice(0, -1) } : travel;
+  };
+  const travels = (request ? [request] : visits)
+    .map(asFarAsSent)
+    .map(upToCut)
+    .flatMap((one) => (hasDns ? withLookup(one) : [one]));
   const pods = new Set(map.stations.filter(({ role }) => role === 'pod').map(({ id }) => id));
   const latest = new Map<string, Travel['failure']>();
   for (const { path, failure } of inOrderSent(travels)) {
@@ -50,7 +65,7 @@ export function flowOf({ traffic: view, request = view?.request }: MapState): Fl
   // What one request did overrides what the objects predict for those links.
   const taken = request ? travels.flatMap(({ path }) => linksAlong(path)) : [];
   const links = [...new Map([...map.links, ...taken].map((link) => [linkId(link), link])).values()];
-  return { view, map, isSingle: request !== undefined, travels, links, latest };
+  return { view, map, isSingle: request !== undefined, travels, links, latest, crossesCut };
 }
 
 /** A request that its client may not send reaches no Pod, so it says nothing about that Pod's wall. */
