@@ -34,7 +34,10 @@
 <div class="pane-content text" tabindex="-1" hidden={hasDetails && !keepsText} bind:this={textPane}>
   {@render text()}
 </div>
-{#if details}<div class="pane-content details" class:under-text={keepsText} tabindex="-1">{@render details()}</div>{/if}
+{#if details}<div class="pane-content details" class:under-text={keepsText} tabindex="-1">
+    {#if !keepsText}<h1 class="visually-hidden">Details</h1>{/if}
+    {@render details()}
+  </div>{/if}
 
 <style>
   .text {
