@@ -6,7 +6,8 @@ import { selfTest } from './self-test.ts';
 async function testApp(script: string, stageLimitMs?: number) {
   const lines: string[] = [];
   const say = `const say = (event) => fs.writeSync(1, '${SELF_TEST_PREFIX}' + JSON.stringify(event) + '\\n');`;
-  const command = [process.execPath, '-e', say + script];
+  // The tests may run on Electron, which the self-test would start as an app.
+  const command = ['node', '-e', say + script];
   const hasPassed = await selfTest({ command, print: (line) => lines.push(line), stageLimitMs });
   return { hasPassed, lines };
 }

@@ -9,11 +9,14 @@ test('sends a caption that changed without a watch event, and nothing while idle
   const cluster = {
     status: { state: 'running' },
     onDidChangeStatus: silent,
-    capability: () => ({
-      onDidChange: silent,
-      onDidAppend: silent,
-      list: () => [{ id: 'kube-proxy/a', running: true, now: caption }],
-    }),
+    capability: (name: string) =>
+      name === 'machines'
+        ? undefined
+        : {
+            onDidChange: silent,
+            onDidAppend: silent,
+            list: () => [{ id: 'kube-proxy/a', running: true, now: caption }],
+          },
     client: { watchRows: silent, raw: () => Promise.resolve({ body: '{}' }) },
   } as unknown as Cluster;
   const clock = new VirtualClock({ start: 0, paused: true });
@@ -38,7 +41,7 @@ test('reads captions rarely while only Leases change, and soon after any other w
   const cluster = {
     status: { state: 'running' },
     onDidChangeStatus: silent,
-    capability: () => ({ onDidChange: silent, onDidAppend, list }),
+    capability: (name: string) => (name === 'machines' ? undefined : { onDidChange: silent, onDidAppend, list }),
     client: { watchRows: silent, raw: () => Promise.resolve({ body: '{}' }) },
   } as unknown as Cluster;
   const clock = new VirtualClock({ start: 0, paused: true });

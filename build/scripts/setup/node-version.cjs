@@ -21,7 +21,8 @@ function nodeProblem(version, platform, folders) {
 
 const usedFolders = [__dirname, process.env['TEMP'] || '', process.env['LOCALAPPDATA'] || ''];
 const problem = nodeProblem(process.versions.node, process.platform, usedFolders);
-if (problem) {
+// Electron brings its own Node.js, which installs nothing and which the user cannot change.
+if (problem && !process.versions.electron) {
   console.error(`error: ${problem}`);
   process.exit(1);
 }
