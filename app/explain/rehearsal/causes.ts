@@ -8,6 +8,8 @@ import type { Sample } from './requests.ts';
 import type { Trial } from './trial.ts';
 
 const NOT_KNOWN = 'The cause is not known.';
+/** A second cause is named if it explains this share of the failed requests. */
+const LEAST_SECOND_SHARE = 0.1;
 
 /** The cause of most of these failed requests. Without one, their symptom. */
 export function mainCause(failures: readonly Sample[], trial: Trial): Cause {
@@ -29,8 +31,24 @@ export function mainCause(failures: readonly Sample[], trial: Trial): Cause {
     ({ finding }) => finding?.because?.summary === summary && finding.because.object?.name === object?.name,
   );
   const cause = { ...found, moments: [...(found.moments ?? []), ...requestMoments(same)] };
-  if (alike.length * 2 >= failures.length) return cause;
-  return { ...cause, summary: `${cause.summary} This explains ${alike.length} of ${failures.length} failed requests.` };
+  const second = secondCause(chains, chain!, failures.length);
+  if (!second && alike.length * 2 >= failures.length) return cause;
+  const share = `This explains ${alike.length} of ${failures.length} failed requests.`;
+  if (!second) return { ...cause, summary: `${cause.summary} ${share}` };
+  return {
+    ...cause,
+    summary: `${cause.summary} ${share} There is a second cause. ${second.summary}`,
+    advice: [cause.advice, second.advice].filter(Boolean).join(' ') || undefined,
+  };
+}
+
+/** What needs another cure, and so would remain once the main cause is removed. */
+function secondCause(chains: readonly Finding[][], main: readonly Finding[], failed: number): Cause | undefined {
+  const cured = new Set(main.map(({ remedy }) => remedy?.topic));
+  const others = chains.filter(([first]) => first?.remedy && !cured.has(first.remedy.topic));
+  if (others.length === 0) return undefined;
+  const alike = largestGroup(others, ([first]) => first!.summary);
+  return alike.length >= failed * LEAST_SECOND_SHARE ? causeOfChain(alike[0]!) : undefined;
 }
 
 function requestMoments(failures: readonly Sample[]): Moment[] {
