@@ -42,6 +42,17 @@ function harmlessArguments(fix: Command, effect: CommandHelp['effect']): string[
   return hasDryRun ? typed.toSpliced(typed.length - rest.length, 0, '--dry-run=server') : undefined;
 }
 
+it.each([
+  ['hello default/web', undefined],
+  ['hello.default worker-1', undefined],
+  ['hello.default.svc.cluster.local/about', undefined],
+  ['hello shop/client', 'lab http hello.default shop/client'],
+  ['helo default/web', 'lab http hello.default default/web'],
+])('corrects only a wrong address, and keeps the sender: lab http %s', async (typed, fix) => {
+  const help = await explain(`lab http ${typed}`, 'lab: Name or service not known', { exitCode: 1 });
+  expect(help?.fix).toBe(fix);
+});
+
 describe('the sample mistakes', () => {
   const answers: ((typeof commands)[number] & { help: CommandHelp | undefined })[] = [];
   beforeAll(async () => {

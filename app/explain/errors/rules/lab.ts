@@ -46,11 +46,14 @@ function refusedRequest(command: Command, name: string, ...more: string[]): Advi
 }
 
 /** Looks for a Service among all parts of the address, however they are joined. */
-function wrongAddress(command: Command, typed: string): Advice {
+function wrongAddress(command: Command, words: string): Advice {
+  // A second word is the sender, unless lab has refused it as one.
+  const typed = command.output.includes('no node') ? words : words.split(' ')[0]!;
+  const senderNamespace = /^lab http \S+ ([\w-]+)\//.exec(command.line)?.[1];
   const parts = typed.replace(/^http:\/\//, '').split(/[./ ]/);
   const [first = ''] = parts;
   const services = objectsOf(command, 'Service');
-  const scope = namesOf(objectsOf(command, 'Namespace')).find((one) => parts.includes(one));
+  const scope = namesOf(objectsOf(command, 'Namespace')).find((one) => parts.includes(one)) ?? senderNamespace;
   const isInScope = ({ metadata }: (typeof services)[number]): boolean =>
     metadata.namespace === (scope ?? command.namespace);
   const isNamed = (name: string | undefined) => (one: (typeof services)[number]) => one.metadata.name === name;
@@ -70,11 +73,15 @@ function wrongAddress(command: Command, typed: string): Advice {
   // This may be any host, such as example.com.
   if (!name)
     return (
-      (scope ?? parts.length === 1) && {
+      (parts.length === 1 || parts.some((part) => part === scope)) && {
         explanation: `There is no Service ${first}. ${form}`,
         fix: `kubectl get services${command.namespaceFlag(scope)}`,
       }
     );
+  const rightHosts = ['', '.svc', '.svc.cluster.local'].map((suffix) => `${name}.${namespace}${suffix}`);
+  if (namespace === (senderNamespace ?? 'default')) rightHosts.push(name);
+  // When a right name does not resolve, the fault is in the cluster.
+  if (rightHosts.includes(typed.replace(/^http:\/\//, '').split('/')[0]!)) return undefined;
   const fix = command.line.replace(` http ${typed}`, ` http ${name}.${namespace}`);
   return fix !== command.line && { explanation: `${form} Did you mean ${name}.${namespace}?`, fix };
 }

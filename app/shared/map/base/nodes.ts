@@ -15,12 +15,16 @@ export function drawNodes(sheet: Sheet): void {
   const { off, allPods } = sheet.contents;
   const system = allPods.filter(({ namespace }) => isSystemNamespace(namespace));
   const systemPods = groupBy(system, ({ node }) => node);
+  // A seat on only some of the workers would say where the next Pod goes.
+  const areSeatsFree = [...sheet.layout.nodes.values()].every(
+    ({ form, podArea }) => form !== 'row' || sheet.isFree(seatBox(sheet.layout.grid, podArea, 0)),
+  );
   for (const placed of sheet.layout.nodes.values()) {
     const { name } = placed.node;
     const status = statusOf(placed.node, sheet);
     if (!off.has(name)) drawSystemPods(name, systemPods.get(name) ?? [], status, sheet);
     drawNode(placed, status, off.has(name), sheet);
-    if (status.tone === 'muted') drawEmptySeat(placed, sheet);
+    if (areSeatsFree && status.tone === 'muted') drawEmptySeat(placed, sheet);
     drawConnection(placed, sheet);
   }
   drawCutsBetweenWorkers(sheet);

@@ -17,7 +17,7 @@ const SHORT_STATUS: readonly (readonly [RegExp, string])[] = [
   [/Config/, 'config error'],
   [/CreateContainer|RunContainer/, 'cannot start'],
   [/Creating|Initializing/, 'starting'],
-  [/Terminating/, 'stopping'],
+  [/Terminating/, 'deleting'],
   [/not ready/, 'not ready'],
   [/powered off/, 'no power'],
 ];

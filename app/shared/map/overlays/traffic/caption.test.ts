@@ -61,6 +61,7 @@ it('tells the results in one sentence', () => {
     /Requests succeed again\.$/,
   );
   expect(say([visit(0, REFUSED), ...Array<Visit>(20).fill(visit(1))])).toMatch(/Requests succeed again\.$/);
+  expect(say([...Array<Visit>(20).fill(visit(0, REFUSED)), visit(1)])).toMatch(/The latest one was answered\.$/);
   const links = shop(2).links.map((link) => (link.to === podId(0) ? { ...link, blocked: 'ingress' as const } : link));
   expect(captionOf(viewOf({ ...shop(2), links }, [visit(0, REFUSED), ...Array<Visit>(20).fill(visit(1))]))).toBe(
     '1 of the last 21 requests failed. A NetworkPolicy blocks the dashed paths.',

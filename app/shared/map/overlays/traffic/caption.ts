@@ -29,7 +29,9 @@ function results({ visits, versions, responseMs }: TrafficView, stillBlocked: st
     const share = failures.length < visits.length ? `${failures.length} of the last ${visits.length} requests` : last;
     // While only some paths are blocked, a run of successes is luck.
     const recovery = stillBlocked || 'Requests succeed again.';
-    return `${share} failed. ${hasRecovered(visits) ? recovery : exampleOf(visits.slice(-RECOVERED_AFTER))}`;
+    if (hasRecovered(visits)) return `${share} failed. ${recovery}`;
+    if (isOutageEnding(visits)) return `${share} failed. The latest one was answered.`;
+    return `${share} failed. ${exampleOf(visits.slice(-RECOVERED_AFTER))}`;
   }
   const answered = `${last} ${visits.length === 1 ? 'was' : 'were'} answered`;
   const shares = versions.flatMap(({ key, label }) => {
@@ -54,6 +56,16 @@ function hasRecovered(ended: readonly Visit[]): boolean {
   const before = visits.slice(0, end).slice(-RECOVERED_FROM_OUTAGE_AFTER);
   const wasOutage = before.filter(({ failure }) => failure).length >= before.length / 2;
   return visits.length - end >= (wasOutage ? RECOVERED_FROM_OUTAGE_AFTER : RECOVERED_AFTER);
+}
+
+/** The first answers after nothing but failures prove no recovery, but the old cause may no longer hold. */
+function isOutageEnding(ended: readonly Visit[]): boolean {
+  const visits = inOrderSent(ended);
+  const end = visits.findLastIndex(({ failure }) => failure) + 1;
+  const answered = visits.length - end;
+  const before = visits.slice(0, end).slice(-RECOVERED_AFTER);
+  const wasTotal = before.filter(({ failure }) => failure).length === RECOVERED_AFTER;
+  return wasTotal && answered > 0 && answered < RECOVERED_FROM_OUTAGE_AFTER;
 }
 
 /** Of failures that differ only in their Pod or node, always the same one, so that the sentence stands still. */
