@@ -24,6 +24,11 @@ it('says that a Pod still runs while kubectl says Terminating', () => {
   expect(wordsOf(itemIn(scene, 'node/worker-2'))).toBe('worker-2 cut off');
 });
 
+it('quotes Running for an unready Pod whose containers were last reported as ready', () => {
+  const scene = sceneOf(cutOff([{ ...web, ready: false }]));
+  expect(itemIn(scene, WEB)!.label).toContain('still runs, kubectl says Running');
+});
+
 it('draws a Pod that was deleted by force beside its namesake, and offers only the stored one', () => {
   const scene = sceneOf(cutOff([{ ...web, uid: 'new', node: 'worker-1' }]));
   const pods = scene.items.filter(({ shape }) => shape === 'pod');

@@ -18,7 +18,9 @@ export function truePods(cluster: ClusterSnapshot): TruePod[] {
   const running = new Map(machines.map((machine) => [machine.name, machine.hasPower ? machine.running : undefined]));
   const stored = drawnPods(cluster).map((pod, index): TruePod => {
     const reported = podStatus(cluster.pods[index]!);
-    const kubectlSays = reported.health === 'waiting' && pod.phase === 'Running' ? 'not ready' : reported.status;
+    // kubectl's column READY counts containers, and ignores the Pod's own condition.
+    const whileUnready = pod.containers.every(({ ready }) => ready) ? 'Running' : 'not ready';
+    const kubectlSays = reported.health === 'waiting' && pod.phase === 'Running' ? whileUnready : reported.status;
     if (reported.health !== pod.health) return { ...pod, kubectlSays };
     const runs = pod.isStatic ? undefined : running.get(pod.node ?? '')?.some(({ uid }) => uid === pod.uid);
     const isWrittenOff = pod.deleting || (!pod.ready && pod.containers.every(({ ready }) => ready));

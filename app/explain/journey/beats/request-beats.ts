@@ -81,7 +81,7 @@ export const power: Teller = (fact) => {
   const { component, variant } = fact;
   const [program = '', instance] = component.split('/');
   const who = actorOf(component);
-  if (variant === 'started') return { title: 'Started', summary: `${who} runs again, so it catches up on its work.` };
+  if (variant === 'started') return { title: 'Started', summary: `${who} runs again.` };
   if (program === 'kubelet') {
     const node = { kind: 'Node', name: nodeOf(component) };
     const isOff = fact.stopped.some(({ id, isNodeOff }) => id === component && isNodeOff);
