@@ -55,6 +55,16 @@ test('finds the race of a rollout, the same each time, and leaves the cluster al
   );
 });
 
+test('two faults are both named with their shares, the longer outage first', async () => {
+  await deploy(deployment({ image: 'shop:v1' }, {}, { replicas: 2 }), ingress());
+  const output = await lab.run(`rehearse ingress/web -n ${namespace} --json --only rollout`);
+  const [{ summary, advice, failed, evidence }] = (JSON.parse(output) as { scenarios: [ScenarioResult] }).scenarios;
+  const shares = /no readiness probe.*explains (\d+) of.*second cause explains (\d+).*no preStop hook/.exec(summary);
+  expect(Number(shares?.[1]) + Number(shares?.[2]), summary).toBe(failed);
+  expect(advice).toMatch(/readiness probe.*preStop hook/);
+  expect(evidence.map(({ text }) => text).join(' ')).toMatch(/Second cause: Port 80 closed.*Port 80 opened/);
+});
+
 test('neither a load balancer nor an Ingress hides that race', async () => {
   await deploy(deployment(READY), service({ type: 'LoadBalancer' }), ingress(80, { ingressClassName: 'nginx' }));
   expect(await rehearse('rollout')).toMatch(/^failed .*no preStop hook/);

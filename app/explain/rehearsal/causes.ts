@@ -8,47 +8,48 @@ import type { Sample } from './requests.ts';
 import type { Trial } from './trial.ts';
 
 const NOT_KNOWN = 'The cause is not known.';
-/** A second cause is named if it explains this share of the failed requests. */
-const LEAST_SECOND_SHARE = 0.1;
 
-/** The cause of most of these failed requests. Without one, their symptom. */
-export function mainCause(failures: readonly Sample[], trial: Trial): Cause {
-  const chains = failures
-    .map(({ finding }) => chainUpToScenario(finding?.because, trial))
-    .filter(([first]) => first && (first.because ?? !first.state));
-  if (chains.length === 0) {
+/** The two causes that lasted longest, with their shares unless one explains all. Without any, the symptom. */
+export function causeOfFailures(failures: readonly Sample[], trial: Trial): Cause {
+  const byCause = groupBy(failures, ({ finding }) => {
+    const [first] = chainUpToScenario(finding?.because, trial);
+    return first && (first.because ?? !first.state) ? [first.summary] : [];
+  });
+  // Extra requests are sent during a race, so a count alone would put it before a long outage.
+  const [longest, next] = [...byCause.values()].sort((a, b) => secondsWith(b) - secondsWith(a) || b.length - a.length);
+  if (!longest) {
     const samples = largestGroup(failures, ({ failure }) => failure!.label);
     return { summary: `${samples[0]!.failure!.summary} ${NOT_KNOWN}`, moments: requestMoments(samples) };
   }
-  const alike = largestGroup(chains, ([first]) => first!.summary);
+  const main = sharedCause(longest, trial);
+  if (longest.length === failures.length) return main;
+  const summary = `${main.summary} This explains ${longest.length} of ${failures.length} failed requests.`;
+  if (!next) return { ...main, summary };
+  const second = sharedCause(next, trial);
+  const advice = new Set([main, second].flatMap((cause) => cause.advice ?? []));
+  return {
+    summary: `${summary} A second cause explains ${next.length}: ${second.summary}`,
+    cure: main.cure ?? second.cure,
+    advice: advice.size > 0 ? [...advice].join(' ') : undefined,
+    moments: [...main.moments, ...second.moments.map(({ at, text }) => ({ at, text: `Second cause: ${text}` }))],
+  };
+}
+
+/** In how many different seconds these requests were sent. */
+const secondsWith = (samples: readonly Sample[]): number =>
+  new Set(samples.map(({ at }) => Math.floor((at - samples[0]!.at) / 1_000))).size;
+
+/** @param failures whose chains of findings begin alike */
+function sharedCause(failures: readonly Sample[], trial: Trial): Cause & { moments: readonly Moment[] } {
+  const alike = failures.map(({ finding }) => chainUpToScenario(finding?.because, trial));
   // An outage may show only late why it does not end.
   const deepest = Math.max(...new Set(alike.map((chain) => headlines(chain).length)));
   const complete = alike.filter((chain) => headlines(chain).length === deepest);
   const [chain] = largestGroup(complete, (one) => one.at(-1)!.summary);
   const found = causeOfChain(chain!);
-  const { object, summary } = chain![0]!;
-  const same = failures.filter(
-    ({ finding }) => finding?.because?.summary === summary && finding.because.object?.name === object?.name,
-  );
-  const cause = { ...found, moments: [...(found.moments ?? []), ...requestMoments(same)] };
-  const second = secondCause(chains, chain!, failures.length);
-  if (!second && alike.length * 2 >= failures.length) return cause;
-  const share = `This explains ${alike.length} of ${failures.length} failed requests.`;
-  if (!second) return { ...cause, summary: `${cause.summary} ${share}` };
-  return {
-    ...cause,
-    summary: `${cause.summary} ${share} There is a second cause. ${second.summary}`,
-    advice: [cause.advice, second.advice].filter(Boolean).join(' ') || undefined,
-  };
-}
-
-/** What needs another cure, and so would remain once the main cause is removed. */
-function secondCause(chains: readonly Finding[][], main: readonly Finding[], failed: number): Cause | undefined {
-  const cured = new Set(main.map(({ remedy }) => remedy?.topic));
-  const others = chains.filter(([first]) => first?.remedy && !cured.has(first.remedy.topic));
-  if (others.length === 0) return undefined;
-  const alike = largestGroup(others, ([first]) => first!.summary);
-  return alike.length >= failed * LEAST_SECOND_SHARE ? causeOfChain(alike[0]!) : undefined;
+  const { object } = chain![0]!;
+  const same = failures.filter(({ finding }) => finding?.because?.object?.name === object?.name);
+  return { ...found, moments: [...(found.moments ?? []), ...requestMoments(same)] };
 }
 
 function requestMoments(failures: readonly Sample[]): Moment[] {

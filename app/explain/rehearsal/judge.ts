@@ -3,7 +3,7 @@ import { waited } from '../../shared/elapsed.ts';
 import { groupBy } from '../objects/object-index.ts';
 import type { Moment } from '../why/finding.ts';
 import { listed } from '../why/words.ts';
-import { mainCause } from './causes.ts';
+import { causeOfFailures } from './causes.ts';
 import { CURES, type Cause } from './cures.ts';
 import type { Sample } from './requests.ts';
 import type { Ending } from './scenarios/scenario.ts';
@@ -11,7 +11,7 @@ import type { Trial } from './trial.ts';
 
 /** A shorter time without an answer is reported as a count. */
 const LEAST_OUTAGE_MS = 2_000;
-const SHOWN_MOMENTS = 12;
+const SHOWN_MOMENTS = 20;
 /** An action is announced once the API server has answered, by when a controller may have acted on it. */
 const ANNOUNCEMENT_MS = 50;
 
@@ -43,10 +43,11 @@ export function judge(ending: Ending, trial: Trial): Judgement {
   if (unforgiven.length > 0) {
     const byPage = groupBy(unforgiven, ({ page }) => [page]);
     const [page, worst] = [...byPage].sort(([, a], [, b]) => b.length - a.length)[0]!;
-    const cause = mainCause(worst, trial);
+    const cause = causeOfFailures(worst, trial);
     const where = trial.pages.length > 1 && `Requests for ${page} failed.`;
+    const elsewhere = byPage.size > 1 && 'Requests for other pages failed too.';
     const also = ending.verdict === 'failed' && ending.summary;
-    const summary = [ending.occasion, where, cause.summary, also].filter(Boolean).join(' ');
+    const summary = [ending.occasion, where, cause.summary, elsewhere, also].filter(Boolean).join(' ');
     const outage = outageOf(samples.filter((sample) => sample.page === page));
     return judged('failed', outage ?? `${failures.length} failed`, { ...cause, summary });
   }

@@ -53,7 +53,9 @@
 </script>
 
 {#if frame && chart}
-  {@const time = elapsed(frame.at - chart.from)}
+  <!-- Like the recorded times, this counts from the scenario's first action. -->
+  {@const afterMs = frame.at - (chart.marks.find(({ kind }) => kind === 'command')?.at ?? chart.from)}
+  {@const time = `${afterMs < 0 ? '−' : ''}${elapsed(Math.abs(afterMs))}`}
   <section aria-label="Replay of the rehearsal">
     <p role="status" class:failure={frame.hasFailure} title={frame.caption}>{frame.caption}</p>
     <Button kind="quiet" title={isPlaying ? 'Pause the replay' : 'Play the replay'} onclick={toggle}>
