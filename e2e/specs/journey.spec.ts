@@ -30,6 +30,8 @@ test('replays kubectl apply with the cluster as it was at each hop, saves it, an
   await terminal.shows('pod/web created');
   await terminal.type('kubectl wait pod/web --for=condition=Ready');
   await terminal.shows('condition met');
+  await expect(window.step(1)).toContainText('Done');
+  await window.lead('Map');
   await expect(sentence).toContainText(/^\s*kubectl apply -f pod.yaml/, { timeout: 30_000 });
   await expect(pod).toHaveAccessibleName(/Running/);
 
@@ -108,6 +110,12 @@ test('replays self-healing in beats, opens one into hops, and saves what is show
   const sentence = bar.getByRole('status');
   const press = (name: string): Promise<void> => bar.getByRole('button', { name, exact: true }).click();
   const gap = 'Deployment hello wants 3 Pods and has 2, so Kubernetes creates one.';
+  /** The kubelet stops the old Pod while the controller replaces it, so their hops come in either order. */
+  async function passHopsOfOldPod(): Promise<void> {
+    await expect(sentence).toContainText(/stop a container|created Pod/);
+    if (!(await sentence.innerText()).includes('stop a container')) return;
+    await press('Next hop');
+  }
 
   await terminal.type('kubectl create deployment hello --image=nginx:1.27 --replicas=3');
   await expect(sentence).toContainText(/kubectl create deployment.*3 Pods/, { timeout: 60_000 });
@@ -129,6 +137,7 @@ test('replays self-healing in beats, opens one into hops, and saves what is show
 
   await test.step('Details opens the beat into hops, and closes it again', async () => {
     await press('Details');
+    await passHopsOfOldPod();
     await expect(sentence).toContainText('created Pod hello-');
     await press('Next hop');
     await expect(sentence).toContainText('The scheduler saw');

@@ -52,6 +52,8 @@ test('the pane that leads has its room, and nothing but the learner resizes the 
     await expect(window.notice('Unknown image')).toBeVisible();
     await expect.poll(mapHeight).toBe(leadingHeight);
     await window.notice('Unknown image').getByRole('button', { name: 'Dismiss' }).click();
+    // This also ends the advice about the typo, which takes two rows.
+    await terminal.type('kubectl delete pod typo');
   });
 
   await test.step('the terminal has 32 rows under the band', async () => {
