@@ -20,7 +20,7 @@ export function drawAffinityNotes({ map, travels }: Flow, sheet: Sheet): void {
     sheet.tags.push({
       id: `affinity/${node}`,
       ...besideRules(box, node),
-      lines: [strong('Session affinity', 'hue'), quiet(`this client stays with ${app} ${suffix}`.trim())],
+      lines: [strong('Session affinity', 'hue'), quiet(`the sender stays with ${app} ${suffix}`.trim())],
     });
   }
 }
