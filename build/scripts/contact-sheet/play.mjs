@@ -138,7 +138,7 @@ export async function playChapter(page, written, { data, steps, selector }) {
     // The whole window is shown as the step arranged it. Of the map alone, the band would say little.
     const wayBack = page.getByRole('button', { name: selector === 'body' ? /^Show live$/ : /^Show (live|map)$/ });
     if ((await wayBack.count()) > 0) {
-      await wayBack.evaluateAll((buttons) => buttons.forEach((button) => button.click()));
+      await wayBack.evaluateAll((buttons) => buttons.forEach((button) => /** @type {HTMLElement} */ (button).click()));
       await page.waitForTimeout(TRANSITION_MS);
     }
     const clip = await page.locator(selector).boundingBox();
@@ -153,7 +153,7 @@ export async function playChapter(page, written, { data, steps, selector }) {
     await page.waitForTimeout(TRANSITION_MS);
     await page
       .locator(`#step-${step.id}`)
-      .evaluate((card) => (card.closest('.scroller').scrollTop = card.offsetTop - 16));
+      .evaluate((/** @type {HTMLElement} */ card) => card.closest('.scroller')?.scrollTo(0, card.offsetTop - 16));
     /** @type {Row} */
     const row = {
       title: `${index + 1}. ${step.title ?? step.id}`,
