@@ -70,7 +70,7 @@
           ></i>
         {/each}
       </div>
-      {#if labelsFit || segment === current}<span class:floating={!labelsFit} class:late={position > count / 2}>
+      {#if labelsFit || segment === current}<span class:lone={!labelsFit} class:late={position > count / 2}>
           {segment.label}
         </span>{/if}
     </div>
@@ -140,10 +140,10 @@
   .current:has(.problem.here) span {
     color: var(--bad);
   }
-  .floating {
+  .lone {
     position: absolute;
   }
-  .floating.late {
+  .lone.late {
     right: 0;
   }
 </style>
