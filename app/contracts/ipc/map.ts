@@ -18,7 +18,25 @@ export interface PartView {
   /** One line: what it is doing now. */
   readonly now: string;
   readonly protection?: Protection | undefined;
+  /**
+   * Of a running instance, such as `kube-scheduler/NODE`, if the provider can tell. Otherwise the map reads the
+   * instance's mirror Pod and Lease.
+   */
+  readonly role?: InstanceRole | undefined;
 }
+
+/** What one of several instances of a control plane component is to the others. */
+export type InstanceRole =
+  /** An etcd member that leads, or a scheduler or controller manager that holds its Lease. */
+  | 'leader'
+  | 'follower'
+  /** An etcd member that has no leader. */
+  | 'alone'
+  /** A scheduler or controller manager that waits for the Lease. */
+  | 'standby'
+  /** An API server, by its health check. */
+  | 'ready'
+  | 'not ready';
 
 /** How a component's security differs from that of a new cluster. */
 export interface Protection {
@@ -180,7 +198,14 @@ export interface ClusterSnapshot {
   readonly wanted?: readonly WantedView[];
   /** Of an earlier moment only, and without countdowns. The present's are asked for with `timers:view`. */
   readonly timers?: Timers | undefined;
+  /**
+   * With several control plane machines, it also lists `etcd/NODE`, `kube-apiserver/NODE`, `kube-scheduler/NODE`,
+   * `kube-controller-manager/NODE` and `api-load-balancer`. A bare name then means the group, which runs while it can
+   * do its work.
+   */
   readonly parts: readonly PartView[];
+  /** With several control plane nodes: the node that each component's Lease names, by component. */
+  readonly leaseHolders?: Readonly<Record<string, string>> | undefined;
   /** These two do not come from the API server, so they stay current without it. */
   readonly machines?: readonly MachineView[];
   readonly cuts?: readonly NetworkCut[];

@@ -29,12 +29,18 @@ export type PartId =
   | 'you'
   /** The learner's own program. Its name is the event's `loop`. */
   | 'program'
+  /** In front of several API servers. */
+  | 'api-load-balancer'
   | 'kube-apiserver'
+  /** One instance of several, by its node. Messages name the group, and the instance in `instances`. */
+  | `kube-apiserver/${string}`
+  | `kube-scheduler/${string}`
   | 'etcd'
   /** One member of several, by its node. */
   | `etcd/${string}`
   | 'kube-scheduler'
   | 'kube-controller-manager'
+  /** One controller by its name, or one instance by its node. */
   | `kube-controller-manager/${string}`
   | 'cloud-controller-manager'
   | `cloud-controller-manager/${string}`
@@ -67,6 +73,16 @@ export type TraceKind =
 /** `failed`: the answer was late or not a valid one. `down`: nothing listened. */
 export type WebhookOutcome = 'allowed' | 'patched' | 'denied' | 'failed' | 'down';
 
+/** The nodes of the instances that took part in a message. What the provider cannot tell is left out. */
+export interface TraceInstances {
+  /** The API server that took the request, stored the object or sent the watch event. */
+  readonly server?: string | undefined;
+  /** The scheduler or controller manager that sent, received or decided it. */
+  readonly client?: string | undefined;
+  /** Of a `store` event: the etcd members that stored it, the leader first. */
+  readonly members?: readonly string[] | undefined;
+}
+
 export interface TraceEvent {
   /** 1, 2, 3 … without gaps. */
   readonly seq: number;
@@ -82,6 +98,8 @@ export interface TraceEvent {
   readonly change?: ObjectChange;
   readonly from: PartId;
   readonly to: PartId;
+  /** Only with several control plane nodes. */
+  readonly instances?: TraceInstances | undefined;
   readonly kind: TraceKind;
   /** Short, as a person reads it: `POST pods web`, `put /registry/pods/default/web`, `bind web → worker-2`, `RunPodSandbox`. */
   readonly label: string;
