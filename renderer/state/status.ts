@@ -1,4 +1,5 @@
 import type { ClusterSnapshot, HostState } from '../../app/contracts/ipc/index.ts';
+import { lacksQuorum as etcdLacksQuorum } from '../../app/shared/diagram/parts.ts';
 
 const HOST_NAMES = { cluster: 'The simulator', terminal: 'The terminal process' } as const;
 const HOST_TROUBLES: Partial<Record<HostState['state'], string>> = {
@@ -27,8 +28,7 @@ export function clusterWarnings({
   const components = stopped.filter((id) => !stopped.includes(`node/${id.split('/').at(-1)}`));
   const notReady = nodes.filter(({ ready }) => !ready).map(({ name }) => name);
   const warnings = new Set<string>();
-  const hasRunningMember = parts.some(({ id, running }) => running && id.startsWith('etcd/member-'));
-  const lacksQuorum = stopped.includes('etcd') && hasRunningMember;
+  const lacksQuorum = etcdLacksQuorum(parts);
   const replaced = program?.running ? stopped.find((id) => id === program.replaces) : undefined;
   const listed = components.filter((id) => id !== replaced && (id !== 'etcd' || !lacksQuorum));
   if (lacksQuorum) warnings.add('etcd has no quorum');

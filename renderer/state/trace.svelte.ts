@@ -1,4 +1,5 @@
 import type { TraceEvent } from '../../app/contracts/trace/index.ts';
+import { isEndOf } from '../../app/shared/diagram/parts.ts';
 import { isQuiet } from './quiet.ts';
 
 const KEPT = 5_000;
@@ -64,8 +65,9 @@ export class TraceState {
       index--
     ) {
       const event = this.events[index]!;
-      if ((event.from !== part && event.to !== part) || isQuiet(event)) continue;
-      if (event.from === part) sent.push(event);
+      const isSent = isEndOf(event, 'from', part);
+      if (!(isSent || isEndOf(event, 'to', part)) || isQuiet(event)) continue;
+      if (isSent) sent.push(event);
       else if (heard.length < count) heard.push(event);
     }
     const own = sent.slice(0, Math.max(half, count - heard.length));

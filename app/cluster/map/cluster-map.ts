@@ -3,6 +3,7 @@ import { DisposableStore, Emitter, type Disposable } from '../../base/lifecycle/
 import type { ClusterSnapshot } from '../../contracts/ipc/map.ts';
 import type { EndpointSlice, KubeObject, Node, Pod, Service, Stored } from '../../contracts/k8s/index.ts';
 import type { Cluster, ResourceRef, TableRow } from '../cluster.ts';
+import { Leaders } from './leaders.ts';
 import { nodeViews, podViews, serviceViews } from './views.ts';
 import { WANTED_KINDS, wantedViews } from './wanted/index.ts';
 
@@ -34,6 +35,7 @@ export class ClusterMap implements Disposable {
   readonly #cluster: Cluster;
   readonly #clock: Clock;
   readonly #name: string | undefined;
+  readonly #leaders: Leaders;
   #nodes: Rows<Node> = new Map();
   #pods: Rows<Pod> = new Map();
   #services: Rows<Service> = new Map();
@@ -57,6 +59,7 @@ export class ClusterMap implements Disposable {
     this.#name = name;
     this.#cluster = cluster;
     this.#clock = clock;
+    this.#leaders = this.#life.add(new Leaders(cluster, () => this.#changed()));
     this.#life.add(cluster.onDidChangeStatus(() => this.#changed()));
     const components = cluster.capability('components');
     if (components) this.#life.add(components.onDidChange(() => this.#changed()));
@@ -158,6 +161,7 @@ export class ClusterMap implements Disposable {
     const machines = this.#cluster.capability('machines');
     // What was last reported belongs to a cluster that has been taken apart.
     const isGone = parts.some(({ id, absence }) => id === 'kube-apiserver' && absence);
+    const objects = isGone ? { pods: [], nodes: [], services: [] } : this.#objects();
     return {
       provider: this.#cluster.provider,
       ...(this.#name ? { name: this.#name } : {}),
@@ -169,7 +173,8 @@ export class ClusterMap implements Disposable {
       parts,
       ...(machines && { machines: machines.list(), cuts: machines.cuts() }),
       ...(program && { program }),
-      ...(isGone ? { pods: [], nodes: [], services: [] } : this.#objects()),
+      ...objects,
+      ...this.#leaders.read(objects.nodes, parts, this.#revision),
     };
   }
 

@@ -1,3 +1,4 @@
+import type { TraceInstances } from '../trace/index.ts';
 import type { ObjectRef } from './object-ref.ts';
 import type { Refusal } from './refusal.ts';
 
@@ -55,6 +56,7 @@ export interface Frame {
   readonly actor: string;
   readonly from: string;
   readonly to: string;
+  readonly instances?: TraceInstances | undefined;
   readonly summary: string;
   /** A few words on the object that the arrow carries: `replicas: 3`, `Pulling nginx:1.27`. */
   readonly badge: string;

@@ -39,7 +39,7 @@ export const DETAIL_NAMES = ['addresses', 'versions', 'readiness', 'heartbeats',
 export type DetailName = (typeof DETAIL_NAMES)[number];
 
 /** What an open question or prediction can keep off the map, besides the words of its answer. */
-export const HELD_TOPICS = ['explanations', 'paths', 'inside', 'counts', 'unreported'] as const;
+export const HELD_TOPICS = ['explanations', 'paths', 'inside', 'counts', 'unreported', 'leaders'] as const;
 export type HeldTopic = (typeof HELD_TOPICS)[number];
 
 export interface HeldBack {

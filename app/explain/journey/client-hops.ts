@@ -60,6 +60,7 @@ export function requestHop(request: TraceEvent, object: ObjectRef | undefined, i
     message: request.label,
     object,
     say: ({ objects }) => `${program} ${phrase(object ? objects : unnamed)}.`,
+    reason: request.instances?.server && `The API server on ${request.instances.server} took the request.`,
     note: `This is an HTTPS request. ${program} talks only to the API server, never to a node.`,
   };
 }
@@ -71,6 +72,9 @@ export function storedHops(request: TraceEvent, store: TraceEvent, object: Objec
   if (action === 'updated' && parseRequest(request).subresource === 'eviction') return [];
   const isDeletion = action === 'deleted' || action === 'terminating';
   const scaled = store.change?.scaled;
+  const { server, members } = { ...request.instances, ...store.instances };
+  const apiServer = server ? `The API server on ${server}` : 'The API server';
+  const etcd = members?.length ? `etcd on ${new Intl.ListFormat('en-GB').format(members)}` : 'etcd';
   const checked: HopDraft = {
     key: `checked ${isDeletion || action}`,
     stage: 'store',
@@ -83,8 +87,8 @@ export function storedHops(request: TraceEvent, store: TraceEvent, object: Objec
     object,
     say: ({ objects }) =>
       isDeletion
-        ? `The API server authorized the deletion of ${objects}.`
-        : `The API server authorized the request and validated ${objects}.`,
+        ? `${apiServer} authorized the deletion of ${objects}.`
+        : `${apiServer} authorized the request and validated ${objects}.`,
     note: 'Authentication, authorization, admission and validation can each refuse a request before anything is stored.',
   };
   const stored: HopDraft = {
@@ -98,9 +102,9 @@ export function storedHops(request: TraceEvent, store: TraceEvent, object: Objec
     message: store.label,
     object,
     say({ objects }) {
-      if (action === 'created') return `etcd stored ${objects}.`;
-      if (action === 'deleted') return `etcd removed ${objects}.`;
-      return `etcd stored ${action === 'terminating' ? 'a deletion timestamp on' : 'the new version of'} ${objects}.`;
+      if (action === 'created') return `${etcd} stored ${objects}.`;
+      if (action === 'deleted') return `${etcd} removed ${objects}.`;
+      return `${etcd} stored ${action === 'terminating' ? 'a deletion timestamp on' : 'the new version of'} ${objects}.`;
     },
     reason: scaled && `Replicas of ${object.name}: ${scaled.from} → ${scaled.to}.`,
     note: 'The request ends here. Only a record has changed so far; the components that watch the API server do the rest.',

@@ -15,6 +15,7 @@ export interface Occurrence {
   readonly revision: number;
   readonly stopped: readonly StoppedComponent[];
   readonly inferred?: boolean;
+  readonly instances?: Frame['instances'];
 }
 
 interface OpenFrame {
@@ -76,7 +77,7 @@ export class FrameList {
     return undefined;
   }
 
-  #begin(draft: HopDraft, hop: number, atMs: number, { revision, stopped }: Occurrence): number | undefined {
+  #begin(draft: HopDraft, hop: number, atMs: number, { revision, stopped, instances }: Occurrence): number | undefined {
     if (this.#open.length >= MAX_FRAMES) {
       this.isTruncated = true;
       return undefined;
@@ -86,6 +87,7 @@ export class FrameList {
       ...{ hop, stage, act, component, from, to, revision, atMs, stopped },
       actor: nameOf(component).replace(/^the /, ''),
       ...{ summary: '', badge: '', objects: [], count: 0, nodes: [] },
+      ...(instances && { instances }),
       ...(verdicts && { verdicts }),
       ...(refusal && { refusal }),
       ...(isProblem && { isProblem }),
@@ -94,7 +96,10 @@ export class FrameList {
   }
 }
 
-function fold(open: OpenFrame, draft: HopDraft, atMs: number, { inferred }: Occurrence): void {
+function fold(open: OpenFrame, draft: HopDraft, atMs: number, { inferred, instances }: Occurrence): void {
+  // The kubelets of one wave can each use another API server.
+  if (open.frame.instances && open.frame.instances.server !== instances?.server)
+    open.frame = { ...open.frame, instances: undefined };
   const { object, node } = draft;
   let { objects, count, nodes } = open.frame;
   if (object && !open.objects.has(keyOf(object))) {

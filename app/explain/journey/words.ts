@@ -1,3 +1,4 @@
+import { nodeOfInstance } from '../../shared/diagram/parts.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import type { TraceEvent } from '../../contracts/trace/index.ts';
 
@@ -66,7 +67,7 @@ export function nameOf(component: string): string {
   if (program === 'pod') return `Pod ${pod}`;
   if (program === 'kubelet') return `the kubelet on ${instance}`;
   if (program === 'container-runtime') return `the container runtime on ${instance}`;
-  if (!program.endsWith('-manager')) return `${program} on ${instance}`;
+  if (!program.endsWith('-manager') || nodeOfInstance(component)) return `${program} on ${instance}`;
   return `the ${CONTROLLERS.get(instance) ?? `${instance.replace(/-controller$/, '')} controller`}`;
 }
 

@@ -46,6 +46,7 @@ const savedFrame = savedHop
     revision: z.number().int().min(0),
     atMs: z.number(),
     stopped: stoppedComponents,
+    instances: z.object({ server: z.string(), client: z.string(), members: strings }).partial().optional(),
     verdicts: z
       .array(
         z.object({

@@ -78,6 +78,8 @@ export class History {
   readonly #onDidChange: (journey: Journey) => void;
   readonly #cluster: ClusterFacts;
   #tracedRevision = 0;
+  /** Of the event that is being taken, and of its request. */
+  #instances: TraceEvent['instances'];
 
   constructor(onDidChange: (journey: Journey) => void, cluster: ClusterFacts) {
     this.#onDidChange = onDidChange;
@@ -90,6 +92,8 @@ export class History {
   take(event: TraceEvent, realTime: (event: TraceEvent) => number): void {
     if (event.kind === 'store' && event.revision) this.#tracedRevision = event.revision;
     if (event.detail?.['lease'] && event.from !== 'you' && !this.#requestOf(event)) return;
+    const ofRequest = this.#requestOf(event)?.event.instances;
+    this.#instances = ofRequest ? { ...ofRequest, ...event.instances } : event.instances;
     let journeys = this.#inherited(event);
     if (event.kind === 'response') return this.#response(event, journeys);
     if (event.kind === 'webhook') return this.#webhook(event, journeys);
@@ -316,7 +320,7 @@ export class History {
     revision = this.#revision,
   ): void {
     if (drafts.length === 0) return;
-    const occurrence = { at, inferred, revision, stopped: this.#cluster.stopped() };
+    const occurrence = { at, inferred, revision, stopped: this.#cluster.stopped(), instances: this.#instances };
     for (const journey of journeys) {
       if (journey.isDropped) continue;
       for (const draft of drafts) journey.add(draft, occurrence);

@@ -11,7 +11,7 @@ export const STATUS_UNKNOWN = 'Status unknown';
 
 /** The stopped component that keeps objects from being listed. */
 export function unavailableComponent(parts: ClusterSnapshot['parts']): string | undefined {
-  return parts.find(({ id, running }) => !running && (id === 'kube-apiserver' || id === 'etcd'))?.id;
+  return parts.find(({ id, running }) => !running && ['kube-apiserver', 'etcd', 'api-load-balancer'].includes(id))?.id;
 }
 
 const ROLES: readonly NodeView['role'][] = ['control-plane', 'etcd', 'worker'];

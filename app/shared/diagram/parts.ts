@@ -1,4 +1,5 @@
 import type { PartView } from '../../contracts/ipc/index.ts';
+import type { TraceEvent } from '../../contracts/trace/index.ts';
 
 /** What the diagram knows of parts by name: their hue's key, their title, and what they are for, in two sentences. */
 export interface PartInfo {
@@ -16,6 +17,10 @@ const INFO: Readonly<Record<string, Omit<PartInfo, 'hue'>>> = {
   program: {
     title: 'your program',
     what: 'The program that you started with lab run. Like every component, it knows only the API server.',
+  },
+  'api-load-balancer': {
+    title: 'load balancer',
+    what: 'The one address of several API servers. It checks their health and passes each new connection to one that is ready. It is not part of Kubernetes.',
   },
   'kube-apiserver': {
     title: 'kube-apiserver',
@@ -102,10 +107,38 @@ export function spokenName(id: string): string {
   const [kind = '', a = '', b = ''] = id.split('/');
   if (kind === 'pod') return `Pod ${b} in ${a}`;
   if (kind === 'program' && a) return a;
-  if (kind === 'node') return `node ${a}`;
+  if (kind === 'node' || kind === 'zone') return `${kind} ${a}`;
   return a ? `${partInfo(id).title} on ${a}` : partInfo(id).title;
 }
 
 /** The node that a kubelet, kube-proxy or container runtime runs on. */
 export const nodeOfAgent = (id: string): string | undefined =>
   /^(?:kubelet|kube-proxy|container-runtime)\/(.+)/.exec(id)?.[1];
+
+/** Each control plane node runs one instance of these. */
+export const REPLICATED = ['etcd', 'kube-scheduler', 'kube-controller-manager', 'kube-apiserver'] as const;
+
+/** The node of an instance, such as `kube-scheduler/control-plane-2`. */
+export function nodeOfInstance(id: string): string | undefined {
+  const [kind, name] = id.split('/');
+  // Its controllers are named in the same way. The simulator and kind name a control plane node after its role.
+  if (kind === 'kube-controller-manager' && !name?.includes('control-plane')) return undefined;
+  return REPLICATED.some((one) => one === kind) ? name : undefined;
+}
+
+/** etcd does not serve, although some of its members run. */
+export function lacksQuorum(parts: readonly PartView[]): boolean {
+  const members = parts.filter(({ id }) => id.startsWith('etcd/'));
+  const isDown = parts.some(({ id, running, absence }) => id === 'etcd' && !running && !absence);
+  return isDown && members.length > 1 && members.some(({ running }) => running);
+}
+
+/** Whether one end of a message is this component or instance. */
+export function isEndOf(event: TraceEvent, end: 'from' | 'to', id: string): boolean {
+  if (event[end] === id) return true;
+  const node = nodeOfInstance(id);
+  if (!node || event[end] !== kindOf(id)) return false;
+  const { server, client = server, members = [] } = event.instances ?? {};
+  if (event[end] === 'etcd') return members.includes(node);
+  return node === (event[end] === 'kube-apiserver' ? server : client);
+}

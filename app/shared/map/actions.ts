@@ -2,6 +2,7 @@
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import type { ClusterSnapshot, MachineView } from '../../contracts/ipc/map.ts';
 import { unavailableComponent } from '../diagram/nodes.ts';
+import { kindOf, nodeOfInstance } from '../diagram/parts.ts';
 import { isSameObject } from '../diagram/subject.ts';
 import { poweredOffNodes } from '../diagram/workloads.ts';
 import { isSystemNamespace } from '../namespaces.ts';
@@ -36,10 +37,17 @@ function doesKubeletAnswer(node: string, cluster: ClusterSnapshot): boolean {
   return !isStopped && !poweredOffNodes(cluster.parts).has(node) && reachesControlPlane(node, cluster);
 }
 
-function componentActions(id: string, { parts }: ClusterSnapshot): Action[] {
+function componentActions(id: string, cluster: ClusterSnapshot): Action[] {
+  const { parts, machines = [] } = cluster;
+  const inZone = machines.filter(({ zone }) => id === `zone/${zone}`);
+  if (inZone.length > 0) return faultActions(id, '', inZone, cluster);
   const part = parts.find((one) => one.id === id);
   if (!part || part.absence || part.isNodeOff) return [];
-  return [powerAction(id, part.running)];
+  const node = nodeOfInstance(id);
+  const mirror = { kind: 'Pod', namespace: 'kube-system', name: `${kindOf(id)}-${node}` };
+  const ofMirror =
+    node && part.running ? podActions(mirror, [`pod/${mirror.name}`, '-n', mirror.namespace], cluster) : [];
+  return [powerAction(id, part.running), ...ofMirror.filter(({ onlyReads }) => onlyReads)];
 }
 
 export function powerAction(id: string, isRunning: boolean): Action {
@@ -103,22 +111,31 @@ function nodeActions(name: string, cluster: ClusterSnapshot): Action[] {
 }
 
 /** A context has no machines that Orrery may switch. */
-function machineActions(name: string, { machines = [], cuts = [] }: ClusterSnapshot): Action[] {
+function machineActions(name: string, cluster: ClusterSnapshot): Action[] {
+  const { machines = [] } = cluster;
   const machine = machines.find((one) => one.name === name);
   if (!machine) return [];
-  const faults = (target: string, suffix: string, members: readonly MachineView[]): Action[] => [
+  const inZone = machines.filter(({ zone }) => zone !== undefined && zone === machine.zone);
+  const sharesOneOfSeveral = inZone.length > 1 && inZone.length < machines.length;
+  return [
+    ...faultActions(name, '', [machine], cluster),
+    ...(sharesOneOfSeveral ? faultActions(`zone/${machine.zone}`, ' its zone', inZone, cluster) : []),
+    ...(machine.hasPower ? [{ title: 'Open a shell', words: ['lab', 'shell', name] }] : []),
+  ];
+}
+
+function faultActions(
+  target: string,
+  suffix: string,
+  members: readonly MachineView[],
+  { cuts = [] }: ClusterSnapshot,
+): Action[] {
+  return [
     members.some(({ hasPower }) => hasPower)
       ? { title: `Power off${suffix}`, words: ['lab', 'node', 'stop', target] }
       : { title: `Power on${suffix}`, words: ['lab', 'node', 'start', target] },
     members.every((one) => cuts.some(({ nodes, from = [] }) => [...nodes, ...from].includes(one.name)))
       ? { title: `Reconnect${suffix}`, words: ['lab', 'network', 'heal', target] }
       : { title: `Cut off${suffix}`, words: ['lab', 'network', 'cut', target] },
-  ];
-  const inZone = machines.filter(({ zone }) => zone !== undefined && zone === machine.zone);
-  const sharesOneOfSeveral = inZone.length > 1 && inZone.length < machines.length;
-  return [
-    ...faults(name, '', [machine]),
-    ...(sharesOneOfSeveral ? faults(`zone/${machine.zone}`, ' its zone', inZone) : []),
-    ...(machine.hasPower ? [{ title: 'Open a shell', words: ['lab', 'shell', name] }] : []),
   ];
 }

@@ -3,6 +3,7 @@ import { right, sum, type Box, type MeasureText, type Size } from '../diagram/ge
 import { groupBy } from '../diagram/group-by.ts';
 import { unavailableComponent } from '../diagram/nodes.ts';
 import { podGlyphs } from './base/pod-face.ts';
+import { badgeOn } from './figure.ts';
 import { maskOf } from './held-back/mask.ts';
 import { symptomOf } from './held-back/symptom.ts';
 import type { MapState } from './input.ts';
@@ -21,7 +22,10 @@ const KEPT_SEATS = 3;
 const COUNT_WIDTH = 36;
 const SLOT = { size: 11, pitch: 13, most: 6 };
 
-/** A node with its Pods, or the Pods that have none. */
+/** With several control plane nodes, these stand for them. */
+const INSTANCE_CHIPS = { etcd: 'etcd', 'kube-apiserver': 'API' };
+
+/** A node with its Pods, the Pods that have none, or a component's instances. */
 interface Chip {
   readonly id: string;
   readonly title: Words;
@@ -47,7 +51,7 @@ export function foldToBand(scene: MapScene, state: MapState, size: Size, measure
   const items = foldCards(scene, forCards, nameOf, type);
   let x = Math.max(row.x, ...items.map(({ box }) => right(box) + GAP));
   for (const [index, chip] of chips.entries()) {
-    items.push(...drawChip(chip, { ...row, x, width: widths[index]! }, seats, type));
+    items.push(...drawChip(chip, { ...row, x, width: widths[index]! }, seatsFor(chip.pods, seats), type));
     x += widths[index]! + GAP;
   }
   items.push(...drawSymptom(mask(troubleOf(scene, state)), { ...row, x, width: size.width - x }, type));
@@ -62,28 +66,42 @@ function chipsOf({ items, layout }: MapScene, nameOf: (name: string) => string):
   const byId = new Map(items.map((item) => [item.id, item]));
   const podsAt = groupBy(items.filter(isPod), ({ place }) => place);
   const waiting = podsAt.get(PLACES.waiting);
+  const groups = Object.entries(layout.isReplicated ? INSTANCE_CHIPS : {}).map(([kind, title]): Chip => ({
+    id: `frame/instances/${kind}`,
+    title: quiet(title),
+    pods: items.filter(({ id }) => id.startsWith(`${kind}/`)),
+  }));
   const nodes = [...layout.nodes.values()].flatMap(({ node: { name, role } }): Chip[] => {
     const id = `frame/node/${name}`;
     const frame = byId.get(id);
     const pods = podsAt.get(PLACES.node(name)) ?? [];
-    if (role !== 'worker' && pods.length === 0 && !frame?.state) return [];
+    if (role !== 'worker' && pods.length === 0 && (layout.isReplicated || !frame?.state)) return [];
     const title = strong(nameOf(name), frame?.state === 'failed' ? 'bad' : 'ink');
     return [{ id, title, node: byId.get(`node/${name}`), frame, pods }];
   });
   const title = quiet(layout.nodes.size === 0 ? 'Pods' : 'No node yet');
-  return waiting ? [{ id: 'tray', title, frame: byId.get('tray'), pods: waiting }, ...nodes] : nodes;
+  const tray = waiting ? [{ id: 'tray', title, frame: byId.get('tray'), pods: waiting }] : [];
+  return [...groups.filter(({ pods }) => pods.length > 0), ...tray, ...nodes];
 }
 
 /** Chips give up seats until they fit. With too many nodes, one chip stands for all. */
 function fitChips(each: readonly Chip[], width: number, type: Typesetter): { chips: readonly Chip[]; seats: number } {
-  const together: Chip = { id: 'frame/nodes', title: strong('All Pods'), pods: each.flatMap(({ pods }) => pods) };
+  const together: Chip = {
+    id: 'frame/nodes',
+    title: strong('All Pods'),
+    pods: each.flatMap(({ pods }) => pods.filter(isPod)),
+  };
   for (const chips of [each, [together]])
     for (let seats = Math.floor(width / POD_SIZE); seats > 0; seats--)
       if (sum(chips.map((chip) => chipWidth(chip, seats, type) + GAP)) <= width) return { chips, seats };
   return { chips: [], seats: 0 };
 }
 
-function chipWidth({ title, pods, node }: Chip, seats: number, type: Typesetter): number {
+/** Instances are never counted away. */
+const seatsFor = (pods: readonly Item[], seats: number): number => (pods.every(isPod) ? seats : pods.length);
+
+function chipWidth({ title, pods, node }: Chip, most: number, type: Typesetter): number {
+  const seats = seatsFor(pods, most);
   const taken = Math.min(seats, Math.max(pods.length, node ? KEPT_SEATS : 0));
   return type.width(title) + 3 * GAP + taken * POD_SIZE + (pods.length > seats ? COUNT_WIDTH : 0);
 }
@@ -110,10 +128,14 @@ function drawChip({ id, title, node, frame, pods }: Chip, box: Box, seats: numbe
 function foldPod(pod: Item, x: number, y: number): Item {
   const { state = 'ready' } = pod;
   const figure = { x: 1, y: 1, width: POD_SIZE - 2, height: POD_SIZE - 2 };
-  const glyphs = podGlyphs(figure, state === 'stopped' || state === 'missing' ? 'terminating' : state);
+  const glyphs = isPod(pod)
+    ? podGlyphs(figure, state === 'stopped' || state === 'missing' ? 'terminating' : state)
+    : (pod.glyphs ?? []).map((glyph) =>
+        glyph.kind === 'health' ? badgeOn(figure, glyph.state) : { ...glyph, ...figure },
+      );
   return {
     ...pod,
-    shape: 'pod',
+    shape: isPod(pod) ? 'pod' : pod.shape,
     box: { x, y, width: POD_SIZE, height: POD_SIZE },
     figure,
     glyphs,

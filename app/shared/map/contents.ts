@@ -9,10 +9,12 @@ import { byPlaceOnNode, poweredOffNodes, type DrawnPod } from '../diagram/worklo
 import { isInScope } from '../namespaces.ts';
 import { itemIdOf } from './identity.ts';
 import type { MapState } from './input.ts';
+import { instancesOf, type Instance } from './replicated/instances.ts';
 import { truePods, type TruePod } from './true-pods.ts';
 
 export interface Contents {
   readonly nodes: readonly DrawnNode[];
+  readonly instances: readonly Instance[];
   readonly pods: readonly TruePod[];
   /** Also those outside the scope. */
   readonly allPods: readonly TruePod[];
@@ -61,6 +63,7 @@ export function contentsOf(state: MapState): Contents {
 
   return {
     nodes: [...machines, ...missingNodes(machines, pods)],
+    instances: instancesOf(cluster, machines),
     pods,
     allPods,
     off: poweredOffNodes(cluster.parts),

@@ -1,7 +1,7 @@
 // How chapters, journeys and the selection find an item.
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import { objectKey } from '../diagram/object-key.ts';
-import { kindOf } from '../diagram/parts.ts';
+import { kindOf, nodeOfInstance } from '../diagram/parts.ts';
 import type { Item } from './item.ts';
 
 export const API_SERVER = 'kube-apiserver';
@@ -9,6 +9,7 @@ export const SCHEDULER = 'kube-scheduler';
 
 /** The item that stands for an object or a component. A controller's is that of its manager. */
 export function itemIdOf(target: ObjectRef | string): string {
+  if (typeof target === 'string' && nodeOfInstance(target)) return target;
   if (typeof target === 'string') return /controller-manager$|^program$/.test(kindOf(target)) ? kindOf(target) : target;
   if (target.kind === 'Pod') return `pod/${target.namespace}/${target.name}`;
   return target.kind === 'Node' ? `node/${target.name}` : objectKey(target);

@@ -59,7 +59,7 @@ export interface Item {
   /** What selecting it inspects: an object, or a component's id. */
   readonly target?: ObjectRef | string | undefined;
   /** What a click does, if not that. */
-  readonly does?: 'toggle-system' | 'open-actions' | 'show-objects';
+  readonly does?: 'toggle-system' | 'open-actions' | 'show-objects' | undefined;
   /** What a chapter may call it, besides its target: `Deployment/web` for one of its Pods. */
   readonly aliases?: readonly string[] | undefined;
   readonly texts?: readonly TextRun[];

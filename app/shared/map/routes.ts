@@ -1,7 +1,8 @@
 // Lines run between the rows of Pods, never through one.
+import type { TraceInstances } from '../../contracts/trace/index.ts';
 import { bottom, center, clamp, right, sharedArea, type Box, type Point } from '../diagram/geometry.ts';
 import { kindOf } from '../diagram/parts.ts';
-import { itemIdOf } from './identity.ts';
+import { API_SERVER, itemIdOf } from './identity.ts';
 import { isUpright } from './layout/grid.ts';
 import type { Layout } from './layout/layout.ts';
 import type { Sheet } from './sheet.ts';
@@ -18,6 +19,9 @@ export const channelAbove = (box: Box): number => box.y - (box.height >= 112 ? 1
 
 /** From an upright line at `x` to a box: straight if nothing is in the way, else over the top of its row. */
 export function approach(sheet: Sheet, x: number, anchor: Anchor): Point[] {
+  const { isReplicated, planeBody, apiServer } = sheet.layout;
+  if (isReplicated && right(anchor) < apiServer.x)
+    return anchor.x < right(planeBody) ? betweenMachines(sheet.layout, x, anchor) : fromAbove(sheet, x, anchor);
   const { figure = anchor } = anchor;
   const sideOf = (box: Box): number => (x < anchor.x ? box.x : right(box));
   const side = sideOf(anchor);
@@ -32,6 +36,20 @@ export function approach(sheet: Sheet, x: number, anchor: Anchor): Point[] {
   return [
     { x, y },
     { x: isTextInTheWay ? side : sideOf(figure), y },
+  ];
+}
+
+/** To a card, through the nearest gap between the control plane's nodes. */
+function betweenMachines({ nodes, planeBody }: Layout, x: number, card: Box): Point[] {
+  const { y } = center(card);
+  const gaps = [...nodes.values()].filter(({ instances }) => instances).map(({ box }) => bottom(box) + 5);
+  const gap = gaps.reduce((best, one) => (Math.abs(one - y) < Math.abs(best - y) ? one : best));
+  const turn = right(planeBody) + 2;
+  return [
+    { x, y: gap },
+    { x: turn, y: gap },
+    { x: turn, y },
+    { x: right(card), y },
   ];
 }
 
@@ -83,7 +101,26 @@ export function wireBetween(
   wires: ReadonlyMap<string, readonly Point[]>,
   from: string,
   to: string,
+  { server, client = server }: TraceInstances = {},
 ): readonly Point[] | undefined {
   const [start, end] = [from, to].map((id) => (kindOf(id) === 'etcd' ? 'etcd' : itemIdOf(id)));
-  return wires.get(`${start} ${end}`) ?? wires.get(`${end} ${start}`)?.toReversed();
+  if (start === API_SERVER && end !== API_SERVER) return wireBetween(wires, to, from, { server, client })?.toReversed();
+  if (end !== API_SERVER) return wireOf(wires, start!, end!);
+  const node = start === 'etcd' ? server : client;
+  const local = wires.get(`${start}/${node} ${end}/${node}`) ?? wires.get(`${start} ${end}/${server}`);
+  const toBar = wires.get(`${start} ${end}`);
+  const toServer = wireOf(wires, end, `${end}/${server}`);
+  if (local || !toBar || !toServer) return local ?? toBar;
+  // Beside the load balancer, whose bar would hide the line.
+  const x = toServer[0]!.x - CHANNEL;
+  return [...toBar, { x, y: toBar.at(-1)!.y }, { x, y: toServer[0]!.y }, ...toServer.slice(1)];
+}
+
+/** The wire between two items, in this direction. */
+export function wireOf(
+  wires: ReadonlyMap<string, readonly Point[]>,
+  from: string,
+  to: string,
+): readonly Point[] | undefined {
+  return wires.get(`${from} ${to}`) ?? wires.get(`${to} ${from}`)?.toReversed();
 }

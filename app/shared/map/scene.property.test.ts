@@ -4,7 +4,7 @@ import { LAYER_NAMES } from '../../contracts/lab/view.ts';
 import { isInside } from '../diagram/testing.ts';
 import { Seats } from './layout/seats.ts';
 import { legibilityProblems } from './legibility.ts';
-import { clusterOf, diskOf, itemIn, replica, sceneOf, trafficTo } from './testing.ts';
+import { clusterOf, diskOf, itemIn, replica, sceneOf, trafficTo, withControlPlanes } from './testing.ts';
 
 const RUNS = { seed: 54, numRuns: 100 };
 const pod = fc.record({
@@ -30,13 +30,10 @@ const situations = fc
         replica(app, index, place % (workers + 1), { status, ...(place > 92 && { node: 'control-plane' }) }),
       ),
     );
-    const further = [2, 3]
-      .slice(0, planes - 1)
-      .map((number) => ({ ...plain.nodes[0]!, name: `control-plane-${number}` }));
+    const grown = withControlPlanes(planes, plain);
     const cluster = {
-      ...plain,
-      nodes: [...plain.nodes, ...further].map((node, index) => ({ ...node, zone: `zone-${index % zones}` })),
-      parts: [...plain.parts, ...further.map(({ name }) => ({ id: `etcd/${name}`, running: true, now: 'follows' }))],
+      ...grown,
+      nodes: grown.nodes.map((node, index) => ({ ...node, zone: `zone-${index % zones}` })),
       cuts: isCut ? [{ nodes: ['worker-1'] }] : [],
     };
     const storage = cluster.pods.slice(0, 4).map((one, index) => diskOf(one, index % 2 === 0));

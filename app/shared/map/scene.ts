@@ -14,6 +14,7 @@ import { OVERLAYS } from './overlays/index.ts';
 import { drawBeat } from './replay/beat.ts';
 import { drawHop } from './replay/hop.ts';
 import { drawVerdicts } from './replay/verdicts.ts';
+import { drawReplicatedPlane } from './replicated/draw.ts';
 import { Sheet } from './sheet.ts';
 import { placeTags } from './tags.ts';
 import { spokenName } from '../diagram/parts.ts';
@@ -38,6 +39,7 @@ function drawScene(input: SceneInput): MapScene {
   const sheet = new Sheet(input, contents, layout);
   const overlays = OVERLAYS.filter(({ id }) => input.overlays.includes(id));
   drawVerdicts(sheet);
+  drawReplicatedPlane(sheet);
   for (const overlay of overlays) overlay.draw(sheet);
   sayEndpointAddresses(sheet);
   drawHop(sheet);

@@ -1,7 +1,8 @@
 import { bottom, right, sharedArea, type Box, type Point } from '../diagram/geometry.ts';
+import type { TraceInstances } from '../../contracts/trace/index.ts';
 import type { Card } from './base/card.ts';
 import type { Contents } from './contents.ts';
-import { API_SERVER } from './identity.ts';
+import { API_SERVER, itemIdOf } from './identity.ts';
 import type { SceneInput } from './input.ts';
 import type { Emphasis, Item, Link, Trip } from './item.ts';
 import type { Layout } from './layout/layout.ts';
@@ -47,7 +48,7 @@ export class Sheet {
     const { planeBody, controlPlane, nodes, host = '' } = layout;
     const padding = planeBody.x - controlPlane.x;
     const height = nodes.get(host)?.seats?.length ? planeBody.height : bottom(controlPlane) - padding - planeBody.y;
-    this.store = { ...planeBody, width: controlPlane.width - 2 * padding, height };
+    this.store = layout.isReplicated ? planeBody : { ...planeBody, width: controlPlane.width - 2 * padding, height };
     this.wires.set(`you ${API_SERVER}`, layout.clientWire);
   }
 
@@ -70,6 +71,16 @@ export class Sheet {
     const box = seat ?? item?.box;
     const figure = seat && isNamed(seat) ? arrangeSeat(seat).figure : item?.figure;
     return box && figure ? { ...box, figure: { ...figure, x: box.x + figure.x, y: box.y + figure.y } } : box;
+  }
+
+  /** The item that acts for a component. Of several instances, it is the one that took part, or else the leader. */
+  actorId(component: string, { server, client }: TraceInstances = {}): string {
+    const id = itemIdOf(component);
+    const group = this.contents.instances.filter(({ kind }) => kind === id);
+    if (group.length === 0) return id;
+    if (id === API_SERVER || id === 'etcd') return group.find(({ node }) => node === server)?.id ?? id;
+    const host = client ?? server;
+    return group.find(({ node, status }) => (host ? node === host : status === 'leader'))?.id ?? id;
   }
 
   /** Until the API server is drawn, its machine stands for it. */

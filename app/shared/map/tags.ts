@@ -8,6 +8,7 @@ export interface Tag extends Pick<Item, 'id' | 'target' | 'hue' | 'state' | 'ori
   readonly near: Point;
   /** The id of an item, to which a line leads from wherever the note finds room. */
   readonly tiedTo?: string;
+  readonly keepsOff?: Box | undefined;
   readonly lines: readonly Words[];
 }
 
@@ -22,7 +23,7 @@ const TEXT_WIDTHS = [400, 250, 170, 120, 66];
 const STEP = 4;
 const REACH = { x: 240, y: 140 };
 /** In pixels of distance from its subject. */
-const COST = { coveredPixel: 0.4, line: 14, shortenedWord: 80 };
+const COST = { coveredPixel: 0.4, line: 14, shortenedWord: 160 };
 
 /** The nearest first, so that the search can end at the first place that covers nothing. */
 const OFFSETS = stepsWithin(REACH.y)
@@ -34,10 +35,15 @@ function stepsWithin(reach: number): number[] {
 }
 
 export function placeTags(sheet: Sheet): void {
-  for (const { near, lines, tiedTo, ...tag } of sheet.tags) {
+  for (const { near, lines, tiedTo, keepsOff, ...tag } of sheet.tags) {
     const surroundings = grown({ ...near, width: 0, height: 0 }, 2 * REACH.x);
     const isNear = (box: Box): boolean => sharedArea(box, surroundings) > 0;
-    const obstacles = { solids: solidsOn(sheet).filter(isNear), lines: linesOn(sheet).filter(isNear) };
+    const obstacles = {
+      solids: solidsOn(sheet)
+        .concat(keepsOff ?? [])
+        .filter(isNear),
+      lines: linesOn(sheet).filter(isNear),
+    };
     const choices = TEXT_WIDTHS.map((width) => {
       const texts = sheet.type.paragraph(lines, { ...PADDING, width });
       const size = {

@@ -1,8 +1,9 @@
 import type { StorageChain } from '../../contracts/explain/storage.ts';
 import type { Station, TrafficView } from '../../contracts/explain/traffic.ts';
 import type { WantedView } from '../../contracts/explain/wanted.ts';
-import type { ClusterSnapshot, NodeView, PodView } from '../../contracts/ipc/map.ts';
+import type { ClusterSnapshot, NodeView, PartView, PodView } from '../../contracts/ipc/map.ts';
 import { groupBy } from '../diagram/group-by.ts';
+import { REPLICATED } from '../diagram/parts.ts';
 import { podView } from '../diagram/testing.ts';
 import type { SceneInput } from './input.ts';
 import type { Item } from './item.ts';
@@ -68,9 +69,32 @@ export function clusterOf(workers: number, pods: readonly PodView[]): ClusterSna
   };
 }
 
+/** The same cluster with more control plane nodes. The first of them leads. */
+export function withControlPlanes(count: number, cluster: ClusterSnapshot): ClusterSnapshot {
+  if (count === 1) return cluster;
+  const [first, ...workers] = cluster.nodes;
+  const further = Array.from({ length: count - 1 }, (_, index) => ({ ...first!, name: `control-plane-${index + 2}` }));
+  const nodes = [first!, ...further, ...workers];
+  const instances = [first!, ...further].flatMap(({ name }, index) =>
+    REPLICATED.map((kind): PartView => {
+      const elected = index === 0 ? 'leader' : kind === 'etcd' ? 'follower' : 'standby';
+      return { id: `${kind}/${name}`, running: true, now: '', role: kind === 'kube-apiserver' ? 'ready' : elected };
+    }),
+  );
+  const others = ['api-load-balancer', ...further.flatMap(({ name }) => AGENTS.map((agent) => `${agent}/${name}`))];
+  return {
+    ...cluster,
+    nodes,
+    parts: [...cluster.parts, ...instances, ...others.map((id) => ({ id, running: true, now: '' }))],
+  };
+}
+
 /** Visitors on each of the first workers, whose rules lead to every Pod. */
 export function trafficTo({ nodes, pods }: ClusterSnapshot): TrafficView {
-  const workers = nodes.slice(1, 4).map(({ name }) => name);
+  const workers = nodes
+    .filter(({ role }) => role === 'worker')
+    .slice(0, 3)
+    .map(({ name }) => name);
   const station = (id: string, role: Station['role'], title: string, node = ''): Station => ({
     id,
     role,

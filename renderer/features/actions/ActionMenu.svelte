@@ -49,9 +49,11 @@
           Look inside
         </DropdownMenu.Item>
       {/if}
-      <DropdownMenu.Item class="ui-option" onSelect={() => (chosen = () => (stage.selection = target))}>
-        Inspect
-      </DropdownMenu.Item>
+      {#if target.type === 'object' || !target.id.startsWith('zone/')}
+        <DropdownMenu.Item class="ui-option" onSelect={() => (chosen = () => (stage.selection = target))}>
+          Inspect
+        </DropdownMenu.Item>
+      {/if}
       {#if actions.length > 0}
         <DropdownMenu.Separator class="ui-separator" />
         <p aria-hidden="true">Types the command. You press Enter.</p>

@@ -22,7 +22,7 @@
   const time = (at: number): string => new Date(at).toISOString().slice(11, 23);
   function otherEnd({ from, to }: TraceEvent): string {
     if (from === to) return '';
-    return from === id ? `→ ${spokenName(to)}` : `← ${spokenName(from)}`;
+    return kindOf(from) === kindOf(id) ? `→ ${spokenName(to)}` : `← ${spokenName(from)}`;
   }
 </script>
 

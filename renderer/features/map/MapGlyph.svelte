@@ -1,5 +1,6 @@
 <script lang="ts" module>
   import Activity from '@lucide/svelte/icons/activity';
+  import ArrowLeftRight from '@lucide/svelte/icons/arrow-left-right';
   import BookA from '@lucide/svelte/icons/book-a';
   import Box from '@lucide/svelte/icons/box';
   import Cloud from '@lucide/svelte/icons/cloud';
@@ -21,6 +22,7 @@
     names: BookA,
     rules: Split,
     program: Code,
+    'kube-apiserver': ArrowLeftRight,
     'kube-scheduler': Crosshair,
     'kube-controller-manager': RefreshCw,
     'cloud-controller-manager': Cloud,

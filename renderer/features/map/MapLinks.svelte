@@ -77,6 +77,9 @@
   .wire[data-part='kube-proxy'] {
     color: color-mix(in srgb, var(--part-apiserver) 22%, var(--raised));
   }
+  .wire[data-part='etcd'] {
+    color: color-mix(in srgb, var(--part-etcd) 60%, var(--raised));
+  }
   .cut {
     stroke-dasharray: 2 4;
   }

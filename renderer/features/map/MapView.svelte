@@ -12,7 +12,7 @@
   import Viewport, { type ZoomControl } from '../../diagram/Viewport.svelte';
   import { useControls } from '../../state/calm-start.ts';
   import { useSession } from '../../workspace/session.svelte.ts';
-  import { idOfSelection } from './activate.ts';
+  import { idOfSelection, withoutMenu } from './activate.ts';
   import MapControls from './MapControls.svelte';
   import MapDrawing from './MapDrawing.svelte';
   import MapList from './MapList.svelte';
@@ -52,9 +52,7 @@
     const built = buildScene({ ...map, size: room, measure: textMeasurer(), seats: stage.seats, nameAllPods });
     if (isFolded)
       return foldToBand(built, map, { width: size.width, height: Math.min(size.height, BAND_BELOW) }, textMeasurer());
-    return stage.offersActions && shows('tools')
-      ? built
-      : { ...built, items: built.items.filter(({ does }) => does !== 'open-actions') };
+    return stage.offersActions && shows('tools') ? built : { ...built, items: built.items.flatMap(withoutMenu) };
   });
   const subject = $derived(scene.items.find(({ emphasis }) => emphasis === 'subject')?.box);
   const highlighted = $derived([...stage.focus, ...namedInOutput(stage.pointedName, scene.items)]);

@@ -9,9 +9,16 @@ export const selectionOf = (target: NonNullable<Item['target']>): Selection =>
   typeof target === 'string' ? { type: 'component', id: target } : { type: 'object', ref: target };
 
 /** What a click or Enter does, on the map and in the list. */
-export function activate({ does, target }: Item, anchor: HTMLElement, stage: StageState): void {
+export function activate({ does, target, shape }: Item, anchor: HTMLElement, stage: StageState): void {
   if (does === 'toggle-system') stage.showSystem = !stage.showSystem;
   else if (does === 'show-objects') stage.tab = 'objects';
   else if (target && does === 'open-actions' && !stage.pointing) stage.menu = { target: selectionOf(target), anchor };
-  else if (target) stage.select(itemIdOf(target) === idOfSelection(stage.selection) ? undefined : target);
+  else if (target && shape !== 'zone')
+    stage.select(itemIdOf(target) === idOfSelection(stage.selection) ? undefined : target);
+}
+
+/** Where no action is offered, a button that only opens their menu goes, and a label stays a label. */
+export function withoutMenu(item: Item): Item[] {
+  if (item.does !== 'open-actions') return [item];
+  return item.texts ? [{ ...item, does: undefined, target: undefined }] : [];
 }

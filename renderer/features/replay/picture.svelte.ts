@@ -41,7 +41,16 @@ async function clusterAt(bridge: Bridge, present: ClusterSnapshot, moment: Momen
     const then = stopped ? stopped.find((part) => part.id === id) : wasStopped ? { isNodeOff } : undefined;
     return { id, running: !then, isNodeOff: then?.isNodeOff, absence: then && absence, now: then ? 'stopped' : '' };
   });
-  return { ...present, ...objects, revision, parts };
+  const hadSameRoles =
+    revision >= (present.rolesSince ?? Infinity) &&
+    parts.every(({ running }, index) => running === present.parts[index]!.running);
+  if (!hadSameRoles) return { ...present, ...objects, revision, parts, leaseHolders: undefined };
+  return {
+    ...present,
+    ...objects,
+    revision,
+    parts: parts.map((part, index) => ({ ...part, role: present.parts[index]!.role })),
+  };
 }
 
 /** Decides which state of the cluster the views draw: the present, a beat or hop of a journey, or a moment to go back to. */

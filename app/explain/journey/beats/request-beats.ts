@@ -1,4 +1,5 @@
 // What the learner did, and what the API server answered.
+import { nodeOfInstance } from '../../../shared/diagram/parts.ts';
 import { refusalSentence } from '../refusal.ts';
 import { actorOf, counted, nodeOf } from '../words.ts';
 import type { FoldedFact } from './fact.ts';
@@ -69,6 +70,7 @@ function plainRefusal({ code, variant, count }: FoldedFact): string | undefined 
 /** What does not happen while a program is stopped. */
 const OUTAGES: Readonly<Record<string, string>> = {
   'kube-apiserver': 'nothing can be read or changed',
+  'api-load-balancer': 'kubectl and the workers reach no API server',
   etcd: 'the API server cannot read or store anything',
   'kube-scheduler': 'new Pods get no node',
   'kube-controller-manager': 'nothing compares what is wanted with what is there',
@@ -88,7 +90,9 @@ export const power: Teller = (fact) => {
     const summary = `${isOff ? `The machine of ${node.name} is off` : `${who} stopped`}, so its heartbeats stop.`;
     return { title: 'Heartbeats stop', summary, cause: node, failed: true };
   }
-  const isOneOfSeveral = instance !== undefined && (program.endsWith('-manager') || program === 'etcd');
+  // Whether the others carry on depends on a majority or a Lease, which this event does not tell.
+  if (nodeOfInstance(component)) return { title: 'Stopped', summary: `${who} stopped.`, failed: true };
+  const isOneOfSeveral = instance !== undefined && program.endsWith('-manager');
   const outage = (!isOneOfSeveral && OUTAGES[program]) || 'its work is left undone';
   return { title: 'Stopped', summary: `${who} stopped, so ${outage}.`, failed: true };
 };

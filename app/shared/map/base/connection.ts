@@ -1,6 +1,6 @@
 import { center, right, sharedArea } from '../../diagram/geometry.ts';
 import { heartbeatAge, isLate, silentNodes } from '../../diagram/waits.ts';
-import { isCut } from '../../network-cuts.ts';
+import { isCut, OUTSIDE } from '../../network-cuts.ts';
 import { showsDetail } from '../details.ts';
 import { API_SERVER } from '../identity.ts';
 import { PLACES, type Link } from '../item.ts';
@@ -13,8 +13,8 @@ import { LINE, quiet } from '../typesetter.ts';
 export function drawConnection(placed: PlacedNode, sheet: Sheet): void {
   const { node, wireY: y, form } = placed;
   const { layout, input, contents } = sheet;
-  const { lane, host = '' } = layout;
-  if (node.isMissing || node.isUnlisted || node.name === host) return;
+  const { lane, host = OUTSIDE } = layout;
+  if (node.isMissing || node.isUnlisted || node.name === host || placed.instances) return;
   const id = `kubelet/${node.name} ${API_SERVER}`;
   const drawn: Link = sheet.links.get(id) ?? {
     id,

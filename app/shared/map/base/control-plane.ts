@@ -8,7 +8,7 @@ import { heading, label } from '../typesetter.ts';
 export function drawControlPlane(sheet: Sheet): void {
   const { type, layout, input } = sheet;
   const { client, controlPlane, host } = layout;
-  if (host === undefined) {
+  if (host === undefined && !layout.isReplicated) {
     const texts = type.line([[heading('Control plane')]], { x: 12, y: 7, width: controlPlane.width - 24 });
     sheet.add({ id: 'frame/control-plane', name: 'the control plane', shape: 'frame', box: controlPlane, texts });
   }

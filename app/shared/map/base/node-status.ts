@@ -24,7 +24,9 @@ export function statusOf(node: DrawnNode, sheet: Sheet): Caption {
   const addresses = showsDetail(input, 'routes') ? [node.address, node.podRange && `Pods ${node.podRange}`] : [];
   const saysReady = node.ready && troubles.length === 0 && showsDetail(input, 'readiness');
   const all = [...(saysReady ? ['Ready'] : troubles), ...marks, ...addresses.flatMap((text) => text ?? [])];
-  if (all.length === 0) return { wordings: ROLES[node.role], tone: 'muted' };
+  // No one of several control plane nodes is the one that decides.
+  const role = sheet.layout.nodes.get(name)?.instances ? ['Node'] : ROLES[node.role];
+  if (all.length === 0) return { wordings: role, tone: 'muted' };
   const joined = all.map((_, dropped) => all.slice(0, all.length - dropped).join(' · '));
   const wordings = [...joined, ...shorterCauses, ...reported];
   if (fault || (!node.ready && !node.isUnlisted)) return { wordings, tone: 'bad' };
@@ -40,9 +42,12 @@ function faultOf(name: string, { contents, input }: Sheet): string[] | undefined
   return [`cut off from ${cuts.flatMap(({ from = [] }) => from).join(', ')}`, 'partly cut off'];
 }
 
-function stoppedOn(name: string, { input, items, layout }: Sheet): string[] {
+function stoppedOn(name: string, { input, items, layout, contents }: Sheet): string[] {
   const { parts, program } = input.cluster;
-  const agent = parts.find(({ id, running, absence }) => id.endsWith(`/${name}`) && !running && !absence);
+  const isInstance = (id: string): boolean => contents.instances.some((one) => one.id === id);
+  const agent = parts.find(
+    ({ id, running, absence }) => id.endsWith(`/${name}`) && !running && !absence && !isInstance(id),
+  );
   if (agent) return [`${partInfo(agent.id).title} is stopped`, `${shortTitle(agent.id)} stopped`];
   // A component that is drawn says so itself.
   const undrawn = parts.filter(({ id }) => !items.has(id) && !(program?.running && id === program.replaces));

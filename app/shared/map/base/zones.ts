@@ -32,6 +32,10 @@ export function drawZones(sheet: Sheet): void {
       box: { x: right(box) - width - 30, y: box.y - 8, width, height: LINE },
       label: `Zone ${zone}${isLost ? ', lost' : ''}: ${group.map((one) => one.node.name).join(', ')}`,
       place: PLACES.node(node.name),
+      ...(sheet.input.cluster.machines?.some((one) => one.zone === zone) && {
+        target: `zone/${zone}`,
+        does: 'open-actions',
+      }),
       state,
       texts: sheet.type.line([[words]], { x: 5, y: 0, width }),
     });

@@ -1,6 +1,7 @@
 import type { WantedView } from '../../../contracts/explain/wanted.ts';
 import type { PartView } from '../../../contracts/ipc/index.ts';
 import type { HeldTopic } from '../../../contracts/lab/view.ts';
+import { kindOf, nodeOfInstance } from '../../diagram/parts.ts';
 import type { MapState } from '../input.ts';
 import { withoutCount } from './mask.ts';
 
@@ -16,6 +17,10 @@ const OMISSIONS: Readonly<Record<HeldTopic, (state: MapState) => Partial<MapStat
   // Look inside is no part of the scene.
   inside: () => ({}),
   counts: ({ cluster }) => ({ cluster: { ...cluster, wanted: (cluster.wanted ?? []).map(withoutCounts) } }),
+  leaders: ({ cluster }) => ({
+    story: undefined,
+    cluster: { ...cluster, leaseHolders: undefined, parts: cluster.parts.map(withoutLeadership) },
+  }),
   unreported: ({ cluster }) => ({
     cluster: { ...cluster, machines: (cluster.machines ?? []).map((machine) => ({ ...machine, running: undefined })) },
   }),
@@ -28,6 +33,11 @@ export function withoutTopics(state: MapState): MapState {
 function withoutActivity(part: PartView): PartView {
   // The role of an etcd member is its state.
   return part.id.startsWith('etcd') ? part : { ...part, now: part.running ? 'running' : 'not running' };
+}
+
+function withoutLeadership(part: PartView): PartView {
+  const isElected = nodeOfInstance(part.id) !== undefined && kindOf(part.id) !== 'kube-apiserver';
+  return isElected && part.running && part.role !== 'alone' ? { ...part, role: undefined, now: 'running' } : part;
 }
 
 function withoutCounts(card: WantedView): WantedView {

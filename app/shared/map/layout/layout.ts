@@ -7,6 +7,7 @@ import { gridFor, seatBox, type Grid } from './grid.ts';
 import { headerOf } from './node-places.ts';
 import { placeWorkers, type PlacedNode } from './nodes.ts';
 import { placePlane, type Plane } from './plane.ts';
+import { placeReplicatedPlane } from './replicated-plane.ts';
 
 /** The view on a 1366×768 laptop. A smaller one never shrinks the map. */
 export const LAPTOP_VIEW: Size = { width: 955, height: 408 };
@@ -19,6 +20,8 @@ export const WAITING_HEIGHT = 88;
 
 export interface Layout extends Size, Omit<Plane, 'machines'> {
   readonly isWide: boolean;
+  /** Several nodes run the control plane, and the bar is their load balancer. */
+  readonly isReplicated: boolean;
   readonly client: Box;
   /** From kubectl to the API server. */
   readonly clientWire: readonly Point[];
@@ -50,10 +53,12 @@ export function scaleFor({ width, height }: Size): number {
  * It is not told which overlays are on, so none can move a node or a Pod.
  */
 export function layOut(contents: Contents, input: Pick<SceneInput, 'size' | 'seats' | 'nameAllPods'>): Layout {
-  const width = Math.max(MIN_SIZE.width, Math.floor(input.size.width));
+  const isReplicated = contents.instances.length > 0;
+  const width = Math.max(isReplicated ? WIDE_FROM : MIN_SIZE.width, Math.floor(input.size.width));
   const isWide = width >= WIDE_FROM;
   const rows = { y: MARGIN, height: Math.max(MIN_SIZE.height, Math.floor(input.size.height)) - 2 * MARGIN };
-  const left = { ...rows, x: MARGIN, width: Math.round(clamp(width * 0.275, 170, 340)) };
+  const leftWidth = isReplicated ? clamp(width * 0.475, 430, 600) : clamp(width * 0.275, 170, 340);
+  const left = { ...rows, x: MARGIN, width: Math.round(leftWidth) };
   const lane = { ...rows, x: right(left), width: isWide ? Math.round(clamp(width * 0.084, 76, 110)) : 60 };
   const outsideWidth = isWide ? Math.round(clamp(width * 0.086, 80, 110)) : 56;
   const area = { ...rows, x: right(lane), width: width - outsideWidth - right(lane) };
@@ -67,8 +72,11 @@ export function layOut(contents: Contents, input: Pick<SceneInput, 'size' | 'sea
   );
   const seatsOn = (name: string): number =>
     Math.max(0, ...bound.filter(({ node }) => node === name).map(({ id }) => seating.seatOf.get(id)! + 1));
-  const { machines, ...plane } = placePlane(onLeft, seatsOn, left);
-  const { workers, grid } = placeWorkers(onRight, area, seating, input.nameAllPods === true);
+  const keepsNames = input.nameAllPods === true;
+  const { machines, ...plane } = isReplicated
+    ? placeReplicatedPlane(onLeft, seatsOn, left, keepsNames)
+    : placePlane(onLeft, seatsOn, left);
+  const { workers, grid } = placeWorkers(onRight, area, seating, keepsNames);
   const isAlone = host !== undefined && onLeft.length === 0;
   const placed = isAlone ? workers.map((only) => aroundPlane(only, left)) : [...workers, ...machines];
   const nodes = new Map(placed.map((one) => [one.node.name, one]));
@@ -79,13 +87,14 @@ export function layOut(contents: Contents, input: Pick<SceneInput, 'size' | 'sea
   });
 
   const client = { x: Math.round(center(lane).x) - 27, y: isAlone ? 0 : MARGIN + 2, width: 54, height: 21 };
-  const entry = plane.apiServer.y + 10;
+  const entry = isReplicated ? bottom(client) + 11 : plane.apiServer.y + 10;
   const waiting = contents.pods.filter(({ node }) => !names.has(node));
   const { tray, queued } = placeWaiting(waiting, lane);
   return {
     width,
     height: Math.max(bottom(area), ...placed.map(({ box }) => bottom(box))) + MARGIN,
     isWide,
+    isReplicated,
     client,
     clientWire: [
       { x: center(client).x, y: bottom(client) },
@@ -93,7 +102,7 @@ export function layOut(contents: Contents, input: Pick<SceneInput, 'size' | 'sea
       { x: right(plane.apiServer), y: entry },
     ],
     ...plane,
-    host,
+    host: isReplicated ? undefined : host,
     lane,
     outside: { ...area, x: right(area), width: outsideWidth - 1 },
     nodes,

@@ -12,6 +12,8 @@ export interface NodePlaces {
   readonly header: Box;
   readonly power?: Box;
   readonly agents: Agents;
+  /** On one of several control plane nodes: the place of each component's instance. */
+  readonly instances?: ReadonlyMap<string, Box>;
   readonly podArea: Box;
   /** The Pods of a control plane machine stand here, and not on the workers' grid. */
   readonly seats?: readonly Box[];
@@ -26,6 +28,7 @@ export const MIN_ROW_HEIGHT = 68;
 export const TRUNK_WIDTH = 14;
 const HEADER = 20;
 const WIDE_NODE = 440;
+const NAMES_AGENTS_FROM = 330;
 const DOT = 7;
 
 export const arrangeAgent = (box: Box): Arrangement => arrange(box, 1, 30);
@@ -50,7 +53,7 @@ export function rowPlaces(box: Box): NodePlaces {
   const y = box.y + (box.height >= 180 ? 42 : box.height >= 110 ? 36 : 29);
   const body = { y, height: bottom(box) - 5 - y };
   const height = Math.min(48, Math.floor(body.height / 2) - 1);
-  const kubelet = { x: box.x + 3, y, width: isWide ? 66 : 22, height };
+  const kubelet = { x: box.x + 3, y, width: isWide ? 66 : box.width >= NAMES_AGENTS_FROM ? 48 : 22, height };
   const runtime = { ...kubelet, y: bottom(kubelet) + Math.min(14, body.height - 2 * height) };
   const width = isWide ? 78 : 46;
   const column = { x: right(box) - 3 - width, width };

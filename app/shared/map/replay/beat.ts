@@ -27,7 +27,7 @@ export function drawBeat(sheet: Sheet): void {
   const { lane } = sheet.layout;
   const state = failed ? 'failed' : 'told';
   const hue = typeof cause === 'string' ? kindOf(cause) : 'kube-controller-manager';
-  if (typeof cause === 'string') sheet.emphasis.set(itemIdOf(cause), 'acting');
+  if (typeof cause === 'string') sheet.emphasis.set(sheet.actorId(cause), 'acting');
   // kubectl reaches nothing but the API server.
   if (cause === 'you')
     return sheet.link({
@@ -67,7 +67,7 @@ export function drawBeat(sheet: Sheet): void {
 
 /** The control plane stands in for a component of its own that is not drawn. */
 function actorOf(cause: ObjectRef | string, sheet: Sheet): string {
-  const id = itemIdOf(cause);
+  const id = sheet.actorId(itemIdOf(cause));
   const isWorkload = sheet.contents.wanted.some(({ ref, replicas }) => replicas !== undefined && itemIdOf(ref) === id);
   if (sheet.items.has(CONTROLLER) && (isWorkload || id === 'kube-controller-manager')) return CONTROLLER;
   return sheet.items.has(id) || typeof cause !== 'string' || nodeOfAgent(cause) ? id : sheet.apiServerId;

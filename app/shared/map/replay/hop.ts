@@ -3,8 +3,8 @@ import { center, pointAlong, right, type Point } from '../../diagram/geometry.ts
 import { kindOf, nodeOfAgent } from '../../diagram/parts.ts';
 import { isAbout, type StoryFrame } from '../../diagram/story.ts';
 import type { DrawnPod } from '../../diagram/workloads.ts';
-import { API_SERVER, itemIdOf } from '../identity.ts';
-import { routeVia, wireBetween } from '../routes.ts';
+import { API_SERVER } from '../identity.ts';
+import { routeVia, wireBetween, wireOf } from '../routes.ts';
 import type { Sheet } from '../sheet.ts';
 import { quiet, strong } from '../typesetter.ts';
 import { PLACES } from '../item.ts';
@@ -18,15 +18,16 @@ export function drawHop(sheet: Sheet): void {
   if (!frame) return;
   const actor = frame.act === 'request' ? 'you' : frame.component;
   const hue = kindOf(actor);
+  const idOf = (component: string): string => sheet.actorId(component, frame.instances);
   const ways = messagesOf(frame).flatMap(({ from, to }) => {
-    for (const id of [from, to]) sheet.emphasis.set(itemIdOf(id), 'involved');
-    const points = wireBetween(sheet.wires, from, to);
+    for (const id of [from, to]) sheet.emphasis.set(idOf(id), 'involved');
+    const points = wireBetween(sheet.wires, from, to, frame.instances);
     if (points)
       sheet.link({
         id: `told/${from} ${to}`,
-        from: itemIdOf(from),
+        from: idOf(from),
         verb: frame.ghost ? 'has not reached' : 'sends a message to',
-        to: itemIdOf(to),
+        to: idOf(to),
         points,
         hue,
         state: frame.ghost ? 'ghost' : 'told',
@@ -34,19 +35,41 @@ export function drawHop(sheet: Sheet): void {
       });
     return points ? [points] : [];
   });
-  for (const id of onEachNode(actor, frame)) sheet.emphasis.set(itemIdOf(id), frame.ghost ? 'involved' : 'acting');
+  for (const id of onEachNode(actor, frame)) sheet.emphasis.set(idOf(id), frame.ghost ? 'involved' : 'acting');
+  if (frame.to === 'etcd') drawReplication(frame, sheet);
   const pods = sheet.contents.pods.filter((pod) => isAbout(frame, pod));
   if (frame.act === 'run' && !frame.ghost) drawToPods('container-runtime', pods, frame, sheet);
   if (frame.act === 'route' && !frame.ghost) drawToPods('kube-proxy', endpointsOf(frame, sheet), frame, sheet);
 
   const atPod = frame.act === 'run' && pods[0] && sheet.boxOf(pods[0].id);
-  const atActor = sheet.boxOf(itemIdOf(actor)) ?? sheet.layout.apiServer;
+  const atActor = sheet.boxOf(idOf(actor)) ?? sheet.layout.apiServer;
   const near = atPod
     ? { x: center(atPod).x, y: center(atPod).y - 12 }
     : ways[0]
       ? pointAlong(ways[0], 0.5)
       : center(atActor);
   tagObjects(frame, hue, near, ways[0]?.[0], sheet);
+}
+
+/** The leader sends each change to the other members. */
+function drawReplication({ instances }: StoryFrame, sheet: Sheet): void {
+  const members = (instances?.members ?? []).map((node) => `etcd/${node}`);
+  const [from = '', ...followers] = members;
+  for (const id of members) sheet.emphasis.set(id, 'acting');
+  for (const to of followers) {
+    const points = wireOf(sheet.wires, from, to);
+    if (points)
+      sheet.link({
+        id: `told/${from} ${to}`,
+        from,
+        verb: 'replicates the change to',
+        to,
+        points,
+        hue: 'etcd',
+        state: 'told',
+        end: 'arrow',
+      });
+  }
 }
 
 /** A frame names the first node's component and lists the nodes. */
@@ -113,6 +136,8 @@ function tagObjects(frame: StoryFrame, hue: string, near: Point, origin: Point |
     near,
     place: PLACES.message,
     origin,
+    // Among the cards, it would look stored.
+    keepsOff: frame.to === 'etcd' && !ghost ? undefined : sheet.store,
     hue,
     state: isProblem ? 'failed' : ghost && 'missing',
     lines: [strong(title), quiet(badgeOf(frame), isProblem ? 'bad' : 'hue'), quiet(lag)],

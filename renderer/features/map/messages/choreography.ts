@@ -12,6 +12,7 @@ export interface Flight {
 export interface Flow {
   readonly from: string;
   readonly to: string;
+  instances?: TraceEvent['instances'];
   count: number;
   until: number;
 }
@@ -85,8 +86,9 @@ export class Choreography {
     }
     if (this.#isCrowded(event, earliest)) {
       const key = `${event.from} ${event.to}`;
-      const flow = this.flows.get(key) ?? { from: event.from, to: event.to, count: 0, until: 0 };
+      const flow: Flow = this.flows.get(key) ?? { from: event.from, to: event.to, count: 0, until: 0 };
       flow.count++;
+      flow.instances = event.instances;
       flow.until = Math.max(flow.until, earliest + FLOW_MS);
       this.flows.set(key, flow);
       this.#arrivals.set(event.seq, earliest);

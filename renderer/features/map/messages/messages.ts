@@ -22,8 +22,8 @@ export function drawMessages(context: CanvasRenderingContext2D, plan: Choreograp
   context.setLineDash(reducedMotion ? [] : [6, 4]);
   context.lineDashOffset = -(now / 30) % 10;
   // Tiled nodes share one edge, which is drawn once.
-  const flows = [...plan.flows.values()].map(({ from, to, until }) => ({
-    points: wireBetween(wires, from, to),
+  const flows = [...plan.flows.values()].map(({ from, to, instances, until }) => ({
+    points: wireBetween(wires, from, to, instances),
     from,
     until,
   }));
@@ -35,7 +35,7 @@ export function drawMessages(context: CanvasRenderingContext2D, plan: Choreograp
 }
 
 function drawFlight(context: CanvasRenderingContext2D, { event, startAt, endAt }: Flight, frame: Frame): void {
-  const points = wireBetween(frame.wires, event.from, event.to);
+  const points = wireBetween(frame.wires, event.from, event.to, event.instances);
   if (!points) return;
   context.fillStyle = context.strokeStyle = frame.hueOf(event.from);
   const progress = Math.min(1, (frame.now - startAt) / (endAt - startAt));

@@ -1,7 +1,8 @@
 import type { ClusterSnapshot, PartView } from '../../../../contracts/ipc/index.ts';
+import { lacksQuorum } from '../../../diagram/parts.ts';
 
 export interface ComponentState {
-  readonly presence: 'running' | 'stopped' | 'absent' | 'unknown';
+  readonly presence: 'running' | 'stopped' | 'failing' | 'absent' | 'unknown';
   /** For screen readers, after its name. */
   readonly spoken: string;
   /** Longest first. Its box shows the first that fits. */
@@ -24,10 +25,17 @@ export function componentState(
 
   if (part.absence) return { presence: 'absent', spoken: part.absence, captions: [part.absence] };
 
+  if (id === 'etcd' && lacksQuorum([...parts.values()]))
+    return { presence: 'failing', spoken: 'no quorum', captions: ['has no quorum', 'no quorum'] };
+
   const presence = part.running ? 'running' : 'stopped';
   if (id.startsWith('etcd/')) {
     const role = part.running ? part.now : presence;
-    return { presence, spoken: role, captions: [role, role.split(' ')[0]!] };
+    return {
+      presence,
+      spoken: role,
+      captions: [role, role.split(':')[0]!, ...(role.includes(':') ? [] : [role.split(' ')[0]!])],
+    };
   }
   if (part.protection) return { presence, spoken: `${presence}, ${part.protection.captions[0]}`, ...part.protection };
   if (id === 'kube-apiserver' && part.running) return { presence, spoken: presence, captions: [] };

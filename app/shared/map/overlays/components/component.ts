@@ -1,7 +1,7 @@
 import type { Box } from '../../../diagram/geometry.ts';
 import { kindOf, nodeOfAgent, partInfo, shortTitle, spokenName } from '../../../diagram/parts.ts';
 import { API_SERVER, itemIdOf, SCHEDULER } from '../../identity.ts';
-import { PLACES, type Item } from '../../item.ts';
+import { PLACES, type Item, type TextRun } from '../../item.ts';
 import type { Sheet } from '../../sheet.ts';
 import { label, LINE, quiet, strong, type Caption, type Words } from '../../typesetter.ts';
 import { componentState, type ComponentState } from './captions.ts';
@@ -9,7 +9,13 @@ import { PROGRAM, programOf, programState } from './program.ts';
 import { storeTitle } from '../../base/store.ts';
 import { badgeOn, TextBlock, type Arrangement } from '../../figure.ts';
 
-const STATES = { running: undefined, unknown: undefined, stopped: 'stopped', absent: 'missing' } as const;
+const STATES = {
+  running: undefined,
+  unknown: undefined,
+  stopped: 'stopped',
+  failing: 'failed',
+  absent: 'missing',
+} as const;
 
 function identityOf(id: string, state: ComponentState, place: string): Omit<Item, 'box'> {
   return {
@@ -43,7 +49,7 @@ export function etcdItem(sheet: Sheet): Item {
   const state = stateOf('etcd', sheet);
   const item = identityOf('etcd', state, PLACES.controlPlane);
   const hasNews = item.state ?? sheet.input.cluster.parts.find(({ id }) => id === 'etcd')?.protection;
-  const captions = hasNews ? state.captions : ['keeps what you asked for', 'what you asked for'];
+  const captions = hasNews ? state.captions : usualEtcdCaptions(sheet);
   return {
     ...item,
     shape: 'label',
@@ -51,12 +57,25 @@ export function etcdItem(sheet: Sheet): Item {
   };
 }
 
+function usualEtcdCaptions({ contents }: Sheet): string[] {
+  const members = contents.instances.filter(({ kind }) => kind === 'etcd');
+  const copies = members.filter(({ status }) => status === 'leader' || status === 'follower').length;
+  if (copies === 0) return ['keeps what you asked for', 'what you asked for'];
+  const where = copies === 1 ? 'on 1 member' : `on ${copies} members`;
+  return [`stored ${where}`, where];
+}
+
 /** An upright bar. */
 export function apiServerItem(sheet: Sheet): Item {
   const state = stateOf(API_SERVER, sheet);
+  const texts = textsOnBar(titlesOf(API_SERVER, state, strong), sheet);
+  return { ...identityOf(API_SERVER, state, PLACES.controlPlane), box: sheet.layout.apiServer, texts };
+}
+
+export function textsOnBar(choices: readonly Words[][], sheet: Sheet): TextRun[] {
   const box = sheet.layout.apiServer;
   const span = { x: 6, y: (box.width - LINE) / 2, width: box.height - 12 };
-  const texts = sheet.type.line(titlesOf(API_SERVER, state, strong), span, 'middle').map((run) => ({
+  return sheet.type.line(choices, span, 'middle').map((run) => ({
     ...run,
     isUpright: true,
     x: run.y,
@@ -64,7 +83,6 @@ export function apiServerItem(sheet: Sheet): Item {
     width: LINE,
     height: run.width,
   }));
-  return { ...identityOf(API_SERVER, state, PLACES.controlPlane), box, texts };
 }
 
 export function stateOf(id: string, { input, layout, contents }: Sheet): ComponentState {
@@ -86,7 +104,10 @@ export function stateOf(id: string, { input, layout, contents }: Sheet): Compone
 }
 
 function captionOf({ presence, isOpen, captions }: ComponentState): Caption {
-  return { wordings: captions, tone: presence === 'stopped' ? 'bad' : isOpen ? 'warn' : 'muted' };
+  return {
+    wordings: captions,
+    tone: presence === 'stopped' || presence === 'failing' ? 'bad' : isOpen ? 'warn' : 'muted',
+  };
 }
 
 /** Its name and caption in one line. Only trouble is worth a shorter name. */

@@ -7,11 +7,13 @@ import { API_SERVER } from '../../identity.ts';
 import { PLACES } from '../../item.ts';
 import { AGENTS, arrangeAgent } from '../../layout/node-places.ts';
 import type { PlacedNode } from '../../layout/nodes.ts';
+import { connectAgentsBesideInstances } from '../../replicated/wires.ts';
 import { toApiServer } from '../../routes.ts';
 import type { Sheet } from '../../sheet.ts';
 import { quiet } from '../../typesetter.ts';
 import type { Overlay } from '../overlay.ts';
 import { apiServerItem, componentItem, etcdItem, stateOf } from './component.ts';
+import { connect } from './connect.ts';
 import { managersWith, PROGRAM, programOf } from './program.ts';
 
 const MEMBER_WIDTHS = [98, 50, 18];
@@ -20,15 +22,14 @@ export const components: Overlay = {
   id: 'components',
   label: 'Components',
   draw(sheet) {
-    if (isTaught(API_SERVER, sheet)) sheet.add(apiServerItem(sheet));
-    drawManagers(sheet);
-    if (isTaught('etcd', sheet)) sheet.add(etcdItem(sheet));
-    connectInPlane('etcd', { x: right(sheet.store), y: Math.round(center(sheet.store).y) }, sheet);
+    if (sheet.layout.isReplicated) drawManagers(sheet);
+    else drawSinglePlane(sheet);
     for (const placed of sheet.layout.nodes.values()) {
       if (placed.node.isMissing) continue;
       drawAgents(placed, sheet);
       drawMember(placed.node.name, sheet);
-      connectAgents(placed, sheet);
+      if (placed.instances) connectAgentsBesideInstances(placed, sheet);
+      else connectAgents(placed, sheet);
     }
   },
 };
@@ -36,25 +37,35 @@ export const components: Overlay = {
 const isTaught = (id: string, { input: { taught } }: Sheet): boolean =>
   id === PROGRAM || (taught?.includes(kindOf(id)) ?? true);
 
-function connect(from: string, to: string, points: readonly Point[], sheet: Sheet): void {
-  const ends = [from, to].map((id) => sheet.items.get(id));
-  if (ends.includes(undefined)) return;
-  const link = { id: `${from} ${to}`, from, to, points };
-  sheet.wires.set(link.id, points);
-  if (ends.some((end) => end?.state === 'stopped' || end?.state === 'missing'))
-    sheet.link({ ...link, verb: 'has no connection to', state: 'cut' });
-  else sheet.link({ ...link, verb: 'is connected to', state: 'wire', hue: kindOf(from) });
+function drawSinglePlane(sheet: Sheet): void {
+  if (isTaught(API_SERVER, sheet)) sheet.add(apiServerItem(sheet));
+  drawManagers(sheet);
+  if (isTaught('etcd', sheet)) sheet.add(etcdItem(sheet));
+  connectInPlane('etcd', { x: right(sheet.store), y: Math.round(center(sheet.store).y) }, sheet);
 }
 
 function connectInPlane(id: string, from: Point, sheet: Sheet): void {
-  connect(id, API_SERVER, [from, { x: sheet.layout.apiServer.x, y: from.y }], sheet);
+  const { apiServer: bar, isReplicated } = sheet.layout;
+  const floor = bottom(bar) + 6;
+  const underMachines = [
+    { x: from.x + 8, y: from.y },
+    { x: from.x + 8, y: floor },
+    { x: center(bar).x, y: floor },
+    { x: center(bar).x, y: bottom(bar) },
+  ];
+  connect(id, API_SERVER, [from, ...(isReplicated ? underMachines : [{ x: bar.x, y: from.y }])], sheet);
 }
 
 /** The scheduler and the controller managers stand at the bottom, and etcd gets the room above them. */
 function drawManagers(sheet: Sheet): void {
   const { planeBody: body } = sheet.layout;
   const { cluster, story } = sheet.input;
-  const ids = managersWith(programOf(cluster, story), cluster).filter((id) => isTaught(id, sheet));
+  const runsOnce = (id: string): boolean =>
+    !sheet.contents.instances.some(({ kind }) => kind === id) &&
+    ['running', 'stopped'].includes(stateOf(id, sheet).presence);
+  const ids = managersWith(programOf(cluster, story), cluster).filter(
+    (id) => isTaught(id, sheet) && (!sheet.layout.isReplicated || runsOnce(id)),
+  );
   const usual = body.height >= 290 ? 31 : body.height >= 200 ? 23 : 19;
   const pitch = Math.min(usual, Math.floor((body.height - STORE_TITLE - 3) / ids.length));
   const top = bottom(body) - ids.length * pitch;
@@ -88,7 +99,7 @@ function drawAgents({ node: { name }, agents, form }: PlacedNode, sheet: Sheet):
 
 function drawMember(node: string, sheet: Sheet): void {
   const id = `etcd/${node}`;
-  if (!isTaught(id, sheet) || !sheet.input.cluster.parts.some((part) => part.id === id)) return;
+  if (sheet.items.has(id) || !isTaught(id, sheet) || !sheet.input.cluster.parts.some((part) => part.id === id)) return;
   const width = MEMBER_WIDTHS.find((one) => one <= sheet.roomInHeader(node));
   const box = width && sheet.takeFromHeader(node, width);
   if (box) sheet.add(componentItem(id, box, arrangeAgent(box), PLACES.node(node), sheet));

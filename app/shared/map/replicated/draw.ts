@@ -1,0 +1,113 @@
+// The instances are what several control plane nodes are about, so no overlay hides them.
+import { shortTitle, spokenName } from '../../diagram/parts.ts';
+import { isCut, OUTSIDE } from '../../network-cuts.ts';
+import { badgeOn, textBelow, TextBlock } from '../figure.ts';
+import { API_SERVER } from '../identity.ts';
+import { PLACES, type Item, type Tone } from '../item.ts';
+import { etcdItem, textsOnBar } from '../overlays/components/component.ts';
+import type { Sheet } from '../sheet.ts';
+import { label, quiet, strong } from '../typesetter.ts';
+import type { Instance, InstanceStatus } from './instances.ts';
+import { connectInstances } from './wires.ts';
+
+const LOAD_BALANCER = 'api-load-balancer';
+
+interface Look extends Pick<Item, 'state'> {
+  readonly word: string;
+  readonly tone: Tone;
+}
+
+const LOOKS: Readonly<Record<InstanceStatus, Look>> = {
+  leader: { word: 'leader', tone: 'ink' },
+  follower: { word: 'follower', tone: 'muted' },
+  standby: { word: 'standby', tone: 'muted', state: 'idle' },
+  ready: { word: 'ready', tone: 'muted' },
+  running: { word: 'running', tone: 'muted' },
+  alone: { word: 'no leader', tone: 'warn', state: 'waiting' },
+  'not ready': { word: 'not ready', tone: 'warn', state: 'waiting' },
+  stopped: { word: 'stopped', tone: 'bad', state: 'stopped' },
+  absent: { word: 'not set up', tone: 'muted', state: 'missing' },
+  unknown: { word: 'unknown', tone: 'muted', state: 'missing' },
+};
+
+export function drawReplicatedPlane(sheet: Sheet): void {
+  if (!sheet.layout.isReplicated) return;
+  sheet.add(etcdItem(sheet));
+  for (const instance of sheet.contents.instances) sheet.add(instanceItem(instance, sheet));
+  sheet.add(balancerItem(sheet));
+  connectInstances(sheet);
+}
+
+function instanceItem(instance: Instance, sheet: Sheet): Item {
+  const { id, kind, node, target } = instance;
+  const machine = sheet.layout.nodes.get(node)!;
+  const box = machine.instances!.get(kind)!;
+  const { word, tone, state } = lookOf(instance, sheet);
+  const block = new TextBlock(textBelow(box, 2, 40), sheet.type);
+  const titles = kind === API_SERVER ? ['API server', 'API'] : [shortTitle(id), 'manager'];
+  block.line(titles.map((title) => [label(title, state === 'stopped' || state === 'missing' ? 'muted' : 'hue')]));
+  const isSaidInHeader = instance.status === 'absent' && machine.node.isUnlisted;
+  if (!isSaidInHeader) block.line([[tone === 'ink' ? label(word, tone) : quiet(word, tone)]]);
+  const face = block.face({ kind: kind === 'etcd' ? 'disk' : 'sphere', state });
+  const mark = state === 'stopped' ? 'failed' : state === 'waiting' && state;
+  return {
+    id,
+    shape: 'component',
+    box,
+    name: spokenName(id),
+    label: `${spokenName(id)}, ${word}`,
+    place: PLACES.node(node),
+    target,
+    aliases: [id],
+    hue: kind,
+    state,
+    ...face,
+    glyphs: mark ? [...face.glyphs, badgeOn(face.figure, mark)] : face.glyphs,
+  };
+}
+
+/** In the hop that stores an object, each member says whether it has the change. */
+function lookOf({ kind, node, status }: Instance, { input: { story } }: Sheet): Look {
+  const frame = story?.frames[story.index];
+  const members = kind === 'etcd' && frame?.to === 'etcd' ? frame.instances?.members : undefined;
+  if (members?.includes(node)) return { word: 'stored it', tone: 'ink' };
+  if (members && status !== 'stopped' && status !== 'absent') return { ...LOOKS.alone, word: 'missed it' };
+  return LOOKS[status];
+}
+
+/** It keeps the id of the API server, for which it stands to every client. */
+function balancerItem(sheet: Sheet): Item {
+  const { parts, provider } = sheet.input.cluster;
+  const part = parts.find(({ id }) => id === LOAD_BALANCER);
+  // Nothing that is stored says how clients reach the servers of somebody else's cluster.
+  const name = provider === 'context' ? 'API endpoint' : 'load balancer';
+  const { word, tone, state } =
+    part?.running === false ? LOOKS[part.absence ? 'absent' : 'stopped'] : serversLook(sheet);
+  const title = strong(name, state ? 'muted' : 'hue');
+  return {
+    id: API_SERVER,
+    shape: 'component',
+    box: sheet.layout.apiServer,
+    name: `the ${name}`,
+    label: word ? `${name}, ${word}` : name,
+    place: PLACES.controlPlane,
+    target: part?.id,
+    hue: API_SERVER,
+    state,
+    texts: textsOnBar([[title, quiet(word, tone)], [title]], sheet),
+  };
+}
+
+function serversLook({ contents, input }: Sheet): Look {
+  const { cuts = [] } = input.cluster;
+  const servers = contents.instances.filter(({ kind, status }) => kind === API_SERVER && status !== 'absent');
+  const reached = servers.filter(({ node }) => !isCut(cuts, node, OUTSIDE));
+  if (servers.length === 0 || reached.some(({ status }) => status === 'running' || status === 'unknown'))
+    return { word: '', tone: 'muted' };
+  const ready = reached.filter(({ status }) => status === 'ready').length;
+  if (ready === 0) return { word: 'no API server is ready', tone: 'bad' };
+  return {
+    word: servers.length === 1 ? '1 API server ready' : `${ready} of ${servers.length} API servers ready`,
+    tone: 'ink',
+  };
+}

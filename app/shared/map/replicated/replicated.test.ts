@@ -1,0 +1,110 @@
+import { expect, it } from 'vitest';
+import type { Frame } from '../../../contracts/explain/frame.ts';
+import type { ClusterSnapshot, PartView } from '../../../contracts/ipc/map.ts';
+import { podView } from '../../diagram/testing.ts';
+import { actionsOn } from '../actions.ts';
+import { foldToBand } from '../band.ts';
+import { legibilityProblems } from '../legibility.ts';
+import type { MapScene } from '../scene.ts';
+import { clusterOf, itemIn, replica, sceneOf, withControlPlanes, wordsOf } from '../testing.ts';
+import { estimateText } from '../typesetter.ts';
+
+const [FIRST, SECOND, THIRD] = ['control-plane', 'control-plane-2', 'control-plane-3'] as const;
+const three = withControlPlanes(3, clusterOf(2, [replica('web', 1, 1)]));
+const mirrors = [FIRST, SECOND, THIRD].flatMap((node) =>
+  ['kube-apiserver', 'kube-scheduler'].map((kind) =>
+    podView(`${kind}-${node}`, {
+      node,
+      namespace: 'kube-system',
+      isStatic: true,
+      containers: [{ name: kind, state: 'running', ready: true, restarts: 0 }],
+    }),
+  ),
+);
+
+function changed(changes: Record<string, Partial<PartView>>): ClusterSnapshot {
+  return { ...three, parts: three.parts.map((part) => ({ ...part, ...changes[part.id] })) };
+}
+
+const statesOf = ({ items }: MapScene, kind: string) =>
+  items.filter(({ id }) => id.startsWith(`${kind}/`)).map(({ label }) => label!.split(', ')[1]);
+const linesOf = ({ links }: MapScene, wanted: string) =>
+  links.filter(({ state }) => state === wanted).map(({ label }) => label);
+
+function hop(more: Partial<Frame>): MapScene {
+  const frame = { act: 'update', objects: [], nodes: [], ...more } as Frame;
+  return sceneOf(three, { story: { frames: [frame], index: 0 } });
+}
+
+it('cuts a node off from its peers and the load balancer, and leaves the workers connected', () => {
+  const scene = sceneOf({ ...changed({ [`etcd/${THIRD}`]: { role: 'alone' } }), cuts: [{ nodes: [THIRD] }] });
+  expect(statesOf(scene, 'etcd')).toEqual(['leader', 'follower', 'no leader']);
+  expect(wordsOf(itemIn(scene, 'etcd'))).toBe('etcd on 2 members');
+  expect(itemIn(scene, 'kube-apiserver')!.label).toBe('load balancer, 2 of 3 API servers ready');
+  expect(linesOf(scene, 'failed')).toEqual([
+    `kube-apiserver on ${THIRD} is cut off from the load balancer`,
+    `etcd on ${FIRST} is cut off from etcd on ${THIRD}`,
+    `etcd on ${SECOND} is cut off from etcd on ${THIRD}`,
+  ]);
+});
+
+it('does not call etcd stopped while a member runs', () => {
+  const down = { running: false };
+  const scene = sceneOf(changed({ etcd: down, [`etcd/${FIRST}`]: down, [`etcd/${SECOND}`]: down }));
+  expect(itemIn(scene, 'etcd')).toMatchObject({ label: 'etcd, no quorum', state: 'failed' });
+});
+
+it("draws of somebody else's cluster only what its objects tell", () => {
+  const nodes = three.nodes.map((node) => ({ ...node, ready: node.name !== THIRD }));
+  const context = { ...three, provider: 'context', parts: [], nodes } as const;
+  const scene = sceneOf({ ...context, pods: mirrors, leaseHolders: { 'kube-scheduler': SECOND } });
+  expect(statesOf(scene, 'kube-scheduler')).toEqual(['standby', 'leader', 'unknown']);
+  expect(statesOf(scene, 'etcd')).toEqual([]);
+  expect(itemIn(scene, 'kube-apiserver')!.label).toBe('API endpoint');
+  expect(legibilityProblems(scene)).toEqual([]);
+  expect(statesOf(sceneOf(context), 'kube-apiserver')).toEqual([]);
+});
+
+it('holds back who leads, in words and in looks', () => {
+  const heldBack = { words: [], topics: ['leaders'] } as const;
+  const moved = changed({
+    [`etcd/${FIRST}`]: { role: 'follower' },
+    [`etcd/${SECOND}`]: { role: 'leader' },
+    [`kube-scheduler/${FIRST}`]: { role: 'standby' },
+    [`kube-scheduler/${SECOND}`]: { role: 'leader' },
+  });
+  expect(sceneOf(moved).items).not.toEqual(sceneOf(three).items);
+  expect(sceneOf(moved, { heldBack }).items).toEqual(sceneOf(three, { heldBack }).items);
+});
+
+it('shows which server took a request and which members stored it', () => {
+  const instances = { server: SECOND, members: [FIRST, SECOND] };
+  const sent = hop({ act: 'request', from: 'you', to: 'kube-apiserver', instances });
+  expect(linesOf(sent, 'told')).toEqual([`kubectl sends a message to kube-apiserver on ${SECOND}`]);
+  const stored = hop({ component: 'etcd', from: 'kube-apiserver', to: 'etcd', instances });
+  expect(statesOf(stored, 'etcd')).toEqual(['stored it', 'stored it', 'missed it']);
+  expect(linesOf(stored, 'told')).toContain(`etcd on ${FIRST} replicates the change to etcd on ${SECOND}`);
+});
+
+it("draws a controller's hop at the manager that led then", () => {
+  const component = 'kube-controller-manager/replicaset';
+  const scene = hop({ component, from: component, to: 'kube-apiserver', instances: { server: THIRD, client: THIRD } });
+  expect(linesOf(scene, 'told')).toEqual([
+    `kube-controller-manager on ${THIRD} sends a message to kube-apiserver on ${THIRD}`,
+  ]);
+});
+
+it('keeps the members and servers in the band', () => {
+  const cluster = changed({ [`kube-apiserver/${SECOND}`]: { running: false } });
+  const state = { cluster, overlays: [], scope: { showSystem: false } };
+  const band = foldToBand(sceneOf(cluster), state, { width: 800, height: 48 }, estimateText);
+  expect(statesOf(band, 'kube-apiserver')).toEqual(['ready', 'stopped', 'ready']);
+});
+
+it('offers to stop one instance and to read its log', () => {
+  const actions = actionsOn(`kube-scheduler/${SECOND}`, { ...three, pods: mirrors });
+  expect(actions.map(({ words }) => words.join(' '))).toEqual([
+    `lab component stop kube-scheduler/${SECOND}`,
+    `kubectl logs pod/kube-scheduler-${SECOND} -n kube-system`,
+  ]);
+});
