@@ -9,8 +9,7 @@ export function coreDnsProgram(transport: TransportFactory): HostedProgram {
     const { files, network, clock } = process.world;
     const at = process.argv.indexOf('-conf');
     const client = serviceAccountClient(transport, pod, 'coredns', 'coredns/1.13.1');
-    // Queries that were under way finish after the process has ended.
-    const log = (line: string): void => (process.ended ? undefined : process.print(`${line}\n`));
+    const log = (line: string): void => process.log(line);
     let server: CoreDns;
     try {
       server = new CoreDns({

@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { Ingress } from '../../../contracts/k8s/index.ts';
 import { ApiClient } from '../../client/api-client.ts';
-import { ingresses, pods, secrets, services } from '../../client/resource-types.ts';
+import { ingresses, networkPolicies, pods, secrets, services } from '../../client/resource-types.ts';
 import { SimCluster } from '../../assembly/sim-cluster.ts';
 import { gateways, httpRoutes, type Gateway } from './types.ts';
 
@@ -17,7 +17,7 @@ beforeEach(async () => {
     speed: 1,
     startAt: Date.UTC(2026, 0, 1),
     paused: true,
-    addons: ['dns', 'gateway'],
+    addons: ['dns', 'gateway', 'kindnet'],
     cloud: true,
   });
   client = new ApiClient(
@@ -116,6 +116,24 @@ it('serves Ingresses of its class by host and path, and tells them their address
   await client.delete(pods, 'default', 'web', { gracePeriodSeconds: 0 }, []);
   await cluster.clock.advance(1_000);
   expect(await via('shop.test', '/')).toContain('503 Service Unavailable');
+});
+
+it('lets a request time out after its own process has ended', async () => {
+  const defaultBackend = { service: { name: 'web', port: { name: 'http' } } };
+  await client.create(ingresses, 'default', { metadata: { name: 'shop' }, spec: { defaultBackend } }, []);
+  const denyAll = { podSelector: {}, policyTypes: ['Ingress'] };
+  await client.create(networkPolicies, 'default', { metadata: { name: 'deny' }, spec: denyAll }, []);
+  await cluster.clock.advance(2_000);
+  const proxies = (await client.list(pods, 'orrery-gateway')).items;
+  cluster.clock.schedule(500, () => {
+    for (const { metadata } of proxies)
+      void client.delete(pods, 'orrery-gateway', metadata!.name!, { gracePeriodSeconds: 0 }, []);
+  });
+  expect(await via('shop.test', '/', '-m', '4')).not.toContain('HTTP/1.1');
+  await cluster.clock.advance(70_000);
+  await client.delete(networkPolicies, 'default', 'deny', {}, []);
+  await cluster.clock.advance(2_000);
+  expect(await via('shop.test', '/')).toContain('Welcome to nginx!');
 });
 
 it('serves HTTPRoutes on the ports of Gateways, with redirects, rewrites and headers', async () => {

@@ -12,7 +12,7 @@ const HEALTH_PORT = 10_254;
 export function gatewayProgram(transport: TransportFactory): HostedProgram {
   return async (process, pod) => {
     const { network, clock, random, hostname } = process.world;
-    const log = (line: string): void => process.print(`${line}\n`);
+    const log = (line: string): void => process.log(line);
     const controller = new GatewayController({
       client: serviceAccountClient(transport, pod, 'gateway', 'orrery-gateway/1.0'),
       clock,

@@ -296,6 +296,11 @@ export class Process {
     if (!isRead) this.#broken();
   }
 
+  /** A line of a server's log. Requests that were under way finish after the process has ended, and log nothing. */
+  log(line: string): void {
+    if (!this.#ended) this.print(`${line}\n`);
+  }
+
   /** Like {@link print}, and waits for a slow reader. */
   async write(text: string | Uint8Array): Promise<void> {
     this.print(text);
