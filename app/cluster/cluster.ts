@@ -34,6 +34,8 @@ export interface Progress {
 export interface ClusterShape {
   /** Members of etcd: the first beside the control plane, each other one on a machine of its own. */
   readonly etcdMembers: number;
+  /** Absent: one. Several have an etcd member each, and a load balancer. */
+  readonly controlPlanes?: number | undefined;
   /** The machines are dealt out to so many zones in turn. */
   readonly zones?: number | undefined;
 }

@@ -24,5 +24,8 @@ export interface ComponentSettings {
   };
 }
 
-/** By `kube-apiserver`, `etcd` or `kubelet/NODE`. A component that has never read valid settings is missing. */
+/**
+ * By `kube-apiserver`, `etcd` or `kubelet/NODE`. A component that has never read valid settings is missing.
+ * Several API servers are also listed as `kube-apiserver/NODE`, and the bare name has the weakest of their settings.
+ */
 export type SettingsByComponent = Readonly<Record<string, ComponentSettings>>;

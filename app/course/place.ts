@@ -22,6 +22,7 @@ const CLUSTERS = { sim: 'the simulated cluster', kind: 'kind clusters', context:
 /** The machines that a chapter asks for. */
 export const shapeFor = ({ cluster }: Chapter): ClusterShape => ({
   etcdMembers: cluster.etcdMembers ?? 1,
+  ...(cluster.controlPlanes && { controlPlanes: cluster.controlPlanes }),
   ...(cluster.zones && { zones: cluster.zones }),
 });
 

@@ -14,12 +14,13 @@ import { openDataFolder, type DataFolder } from '../sim/durability/data-folder.t
 import type { SimCluster } from '../sim/assembly/sim-cluster.ts';
 import { SimProvider } from '../sim/provider/sim-provider.ts';
 import { parseLimits, setLimits, type LimitOverrides } from '../base/limits/index.ts';
-import { MAX_ZONES } from '../contracts/ipc/workspaces.ts';
+import { MAX_CONTROL_PLANES, MAX_ZONES } from '../contracts/ipc/workspaces.ts';
 
 const USAGE = `${process.env['ORRERY_CLUSTER_COMMAND'] ?? 'npm run cluster --'} [options]
 
   --kubeconfig FILE   where to write the kubeconfig (default: the data folder, or a new private one)
-  --nodes N           workers beside the one control-plane node (default 2)
+  --nodes N           worker nodes (default 2)
+  --control-planes N  control plane nodes: 1, 2 or 3 (default 1); several have an etcd member each, and a load balancer
   --etcd-members N    members of etcd, each beyond the first on a machine of its own (default 1; 3 outlive the loss of one)
   --zones N           deal the machines out to N zones in turn: orrery-1a, orrery-1b and so on
   --speed X           how many times faster than real time the cluster lives (default 1)
@@ -37,6 +38,7 @@ interface Settings {
   readonly kubeconfig: string | undefined;
   readonly dataDir: string | undefined;
   readonly nodes: number;
+  readonly controlPlanes: number;
   readonly etcdMembers: number;
   readonly zones?: number;
   readonly speed: number;
@@ -53,6 +55,7 @@ export function readSettings(argv: readonly string[]): Settings | 'help' {
     options: {
       kubeconfig: { type: 'string' },
       nodes: { type: 'string', default: '2' },
+      'control-planes': { type: 'string', default: '1' },
       'etcd-members': { type: 'string', default: '1' },
       zones: { type: 'string' },
       speed: { type: 'string', default: '1' },
@@ -66,7 +69,7 @@ export function readSettings(argv: readonly string[]): Settings | 'help' {
   });
   if (values.help) return 'help';
   const number = (
-    name: 'nodes' | 'etcd-members' | 'zones' | 'speed' | 'port' | 'seed',
+    name: 'nodes' | 'control-planes' | 'etcd-members' | 'zones' | 'speed' | 'port' | 'seed',
     least: number,
     most: number,
     whole = true,
@@ -94,11 +97,18 @@ export function readSettings(argv: readonly string[]): Settings | 'help' {
   const missing = addons.filter((name) => name !== 'all' && name !== 'storage' && chosenAddons([name]).length === 0);
   if (missing.length > 0)
     process.stderr.write(`warning: not built yet, the cluster runs without: ${missing.join(', ')}\n`);
+  const controlPlanes = number('control-planes', 1, MAX_CONTROL_PLANES);
+  const etcdMembers = number('etcd-members', 1, 7);
+  if (controlPlanes > 1 && etcdMembers > 1)
+    throw new OrreryError('bad-flag', '--control-planes and --etcd-members cannot be combined.', {
+      remedy: 'Each control plane node has its own etcd member, so leave out --etcd-members.',
+    });
   return {
     dataDir: values['data-dir'],
     kubeconfig: values.kubeconfig,
     nodes: number('nodes', 0, 1_000),
-    etcdMembers: number('etcd-members', 1, 7),
+    controlPlanes,
+    etcdMembers,
     ...(values.zones !== undefined && { zones: number('zones', 1, MAX_ZONES) }),
     speed: number('speed', 0.001, 10_000, false),
     port: number('port', 0, 65_535),
@@ -127,6 +137,7 @@ async function main(): Promise<void> {
     seed: settings.seed,
     speed: settings.speed,
     setup: {
+      controlPlanes: settings.controlPlanes,
       etcdMembers: settings.etcdMembers,
       zones: settings.zones,
       addons: settings.addons,

@@ -1,5 +1,12 @@
 import * as z from 'zod';
-import { MAX_WORKERS, MAX_ZONES, PLAYGROUND_ADDONS, RECOVERIES, type WorkspaceRequests } from './workspaces.ts';
+import {
+  MAX_CONTROL_PLANES,
+  MAX_WORKERS,
+  MAX_ZONES,
+  PLAYGROUND_ADDONS,
+  RECOVERIES,
+  type WorkspaceRequests,
+} from './workspaces.ts';
 
 export const WORKSPACE_ID = /^[a-z0-9][a-z0-9-]{0,62}$/;
 
@@ -13,6 +20,7 @@ const file = z.strictObject({ file: path });
 export const playgroundSpec = z.object({
   name,
   workers: z.number().int().min(1).max(MAX_WORKERS),
+  controlPlanes: z.number().int().min(1).max(MAX_CONTROL_PLANES).optional(),
   zones: z.number().int().min(1).max(MAX_ZONES).optional(),
   addons: z.array(z.enum(PLAYGROUND_ADDONS)).readonly(),
   sample: id.optional(),

@@ -7,6 +7,7 @@ export type WorkspaceKindName = 'chapter' | 'challenge' | 'playground' | 'task' 
 /** `lab open playground` opens the playground that was used last, or creates one. */
 export const DEFAULT_PLAYGROUND = 'playground';
 export const MAX_WORKERS = 20;
+export const MAX_CONTROL_PLANES = 3;
 export const MAX_ZONES = 6;
 export const PLAYGROUND_ADDONS = ['dns', 'metrics', 'storage', 'gateway', 'cloud'] as const;
 export type PlaygroundAddon = (typeof PLAYGROUND_ADDONS)[number];
@@ -14,6 +15,7 @@ export type PlaygroundAddon = (typeof PLAYGROUND_ADDONS)[number];
 export interface PlaygroundSpec {
   readonly name: string;
   readonly workers: number;
+  readonly controlPlanes?: number | undefined;
   readonly zones?: number | undefined;
   readonly addons: readonly PlaygroundAddon[];
   /** The id of the sample app that the cluster starts with. */

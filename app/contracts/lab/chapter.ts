@@ -15,7 +15,7 @@ import {
   STEP_VIEWS,
   TRACKS,
 } from './view.ts';
-import { MAX_ZONES } from '../ipc/workspaces.ts';
+import { MAX_CONTROL_PLANES, MAX_ZONES } from '../ipc/workspaces.ts';
 
 /** The front matter of a chapter, version `lab/v1alpha1` (see docs/writing-chapters.md). */
 export const id = z.string().regex(/^[a-z0-9][a-z0-9-]{0,62}$/, 'lower-case letters, digits and dashes');
@@ -420,10 +420,15 @@ export const chapterSchema = z.strictObject({
   cluster: z
     .strictObject({
       workers: z.number().int().optional(),
+      controlPlanes: z.number().int().min(1).max(MAX_CONTROL_PLANES).optional(),
       zones: z.number().int().min(1).max(MAX_ZONES).optional(),
       etcdMembers: z.number().int().min(1).max(5).optional(),
       images: z.array(z.string()).default([]),
     })
+    .refine(
+      ({ controlPlanes = 1, etcdMembers = 1 }) => controlPlanes === 1 || etcdMembers === 1,
+      'Set controlPlanes or etcdMembers, not both: each control plane node has its own etcd member.',
+    )
     .default({ images: [] }),
   vars: z
     .record(z.string().regex(/^[A-Z][A-Z0-9_]*$/), z.strictObject({ pick: z.array(z.string()).min(1) }))

@@ -18,6 +18,7 @@ const mentions =
 
 const NEEDS: readonly Need[] = [
   { why: 'It needs three etcd members.', isUsed: ({ cluster }) => (cluster.etcdMembers ?? 1) > 1 },
+  { why: 'It needs several control plane nodes.', isUsed: ({ cluster }) => (cluster.controlPlanes ?? 1) > 1 },
   { why: 'It needs zones.', isUsed: ({ cluster }) => cluster.zones !== undefined },
   {
     why: 'It needs an Ingress or Gateway controller.',

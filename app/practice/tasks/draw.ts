@@ -22,7 +22,12 @@ export interface DrawnTask {
   readonly values: Values;
   /** The task merged with its variant. */
   readonly task: Task;
-  readonly shape: { readonly workers: number; readonly etcdMembers: number; readonly zones?: number };
+  readonly shape: {
+    readonly workers: number;
+    readonly etcdMembers: number;
+    readonly controlPlanes?: number;
+    readonly zones?: number;
+  };
   readonly markdown: string;
   readonly statement: TaskStatement;
   readonly solution: TaskSolution;
@@ -89,6 +94,7 @@ export function drawTask({ file, summary, matter, choices }: TaskFile, seed: num
     shape: {
       workers: task.cluster.workers ?? DEFAULT_WORKERS,
       etcdMembers: task.cluster.etcdMembers ?? 1,
+      ...(task.cluster.controlPlanes && { controlPlanes: task.cluster.controlPlanes }),
       ...(task.cluster.zones && { zones: task.cluster.zones }),
     },
     statement: {

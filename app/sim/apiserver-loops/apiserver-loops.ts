@@ -1,7 +1,7 @@
 import { DisposableStore, type Disposable } from '../../base/lifecycle/index.ts';
 import { ApiClient } from '../client/api-client.ts';
 import type { Transport } from '../machinery/transport.ts';
-import type { LoopContext } from './context.ts';
+import type { ApiServerLoop, LoopContext } from './context.ts';
 import { apiServerLoops } from './index.ts';
 
 type Server = Omit<LoopContext, 'client' | 'life'>;
@@ -10,7 +10,7 @@ type Server = Omit<LoopContext, 'client' | 'life'>;
 export class ApiServerLoops implements Disposable {
   readonly #transport: Transport;
   readonly #server: Server;
-  #life: DisposableStore | undefined;
+  readonly #running = new Map<ApiServerLoop, DisposableStore>();
 
   /** @param transport as system:apiserver, the server's loopback client. */
   constructor(transport: Transport, server: Server) {
@@ -18,23 +18,33 @@ export class ApiServerLoops implements Disposable {
     this.#server = server;
   }
 
-  start(): void {
-    if (this.#life) return;
-    const life = (this.#life = new DisposableStore());
-    for (const loop of apiServerLoops)
-      life.add(loop.start({ ...this.#server, client: new ApiClient(this.#transport), life }));
+  /** @param runsAll false: another server runs the loops that are not per server */
+  start(runsAll = true): void {
+    this.#run(apiServerLoops.filter(({ isPerServer }) => runsAll || isPerServer));
   }
 
   /** Those that run begin anew. */
   restart(): void {
-    if (!this.#life) return;
+    const loops = [...this.#running.keys()];
     this.stop();
-    this.start();
+    this.#run(loops);
   }
 
   stop(): void {
-    this.#life?.dispose();
-    this.#life = undefined;
+    this.#run([]);
+  }
+
+  #run(wanted: readonly ApiServerLoop[]): void {
+    for (const [loop, life] of this.#running) {
+      if (wanted.includes(loop)) continue;
+      life.dispose();
+      this.#running.delete(loop);
+    }
+    for (const loop of wanted.filter((one) => !this.#running.has(one))) {
+      const life = new DisposableStore();
+      this.#running.set(loop, life);
+      life.add(loop.start({ ...this.#server, client: new ApiClient(this.#transport), life }));
+    }
   }
 
   dispose(): void {

@@ -5,6 +5,7 @@ import type { ControlLoop } from '../client/control-loop.ts';
 import { Informer } from '../client/informer.ts';
 import type { ServerAddress } from '../machinery/network/kubernetes-service.ts';
 import type { ResourceDefinition } from '../resources/definition.ts';
+import type { EndpointLease } from './endpoint-leases.ts';
 
 /** What a loop inside the API server works with. It talks to the server through the same door as everybody, as system:apiserver. */
 export interface LoopContext {
@@ -12,6 +13,8 @@ export interface LoopContext {
   readonly client: ApiClient;
   /** Where the server is reached from Pods. */
   readonly address: ServerAddress;
+  /** Only where there are several servers. */
+  readonly endpointLease?: EndpointLease | undefined;
   readonly ids: Ids;
   /** Name of its machine. */
   readonly host: string;
@@ -24,6 +27,8 @@ export interface LoopContext {
 /** One loop that a real kube-apiserver runs in its own process. */
 export interface ApiServerLoop {
   readonly name: string;
+  /** It reports on its own server. The others would all write the same, so one server runs them. */
+  readonly isPerServer?: boolean;
   start(context: LoopContext): ControlLoop;
 }
 

@@ -23,6 +23,7 @@ export function apiServerId(host: string): string {
 /** Says by a Lease that this server is there. Each start is a new holder. models pkg/controlplane/apiserver: start-kube-apiserver-identity-lease-controller */
 export const identityLease: ApiServerLoop = {
   name: 'identity-lease',
+  isPerServer: true,
   start({ client, clock, ids, host, address }) {
     const name = apiServerId(host);
     const holderIdentity = `${name}_${ids.uuid()}`;

@@ -26,6 +26,7 @@ const COLLECTOR = 'storage-version-garbage-collector';
  */
 export const storageVersionUpdater: ApiServerLoop = {
   name: 'storage-version-updater',
+  isPerServer: true,
   start({ client, clock, host, builtIn }) {
     const kinds = builtIn().filter(({ transient }) => !transient);
     const loop = new ControlLoop('storage-version-updater', clock, {

@@ -1,3 +1,4 @@
+import type { Socket } from 'node:net';
 import { DisposableStore, Emitter, type Disposable } from '../../base/lifecycle/index.ts';
 import type { Clock, Ids, Random } from '../../base/clock/index.ts';
 import type { PartId } from '../../contracts/trace/index.ts';
@@ -34,7 +35,7 @@ import { FLOW_SCHEMAS, FlowControl, PRIORITY_LEVELS } from './flow-control/flow-
 import { PageNotFound } from './handlers/page-not-found.ts';
 import type { PartHealth } from './handlers/component-status.ts';
 import { Router } from './handlers/router.ts';
-import type { Entrance } from './http/entrance.ts';
+import type { DirectServer, Entrance } from './http/entrance.ts';
 import { ANONYMOUS, FrontDoor } from './http/front-door.ts';
 import type {
   AdmissionPlugin,
@@ -61,9 +62,13 @@ import { StorageLimits } from './registry/storage-limits.ts';
 import type { TlsLimits } from '../settings/tls-settings.ts';
 import { INITIAL_RELEASE } from '../machinery/nodes/releases.ts';
 import type { ServerNetwork } from './outbound/server-network.ts';
-import type { Route } from './transport/route.ts';
+import type { Upstream } from './transport/route.ts';
 
 export interface ApiServerOptions {
+  /** Its node, where there are several. */
+  readonly instance?: string | undefined;
+  /** Another server of the cluster, whose notices and outbound gate it shares. */
+  readonly peer?: ApiServer | undefined;
   readonly store: Store;
   readonly clock: Clock;
   /** By how many milliseconds that clock is ahead of the one outside, by which people live. Absent: there is one clock. */
@@ -82,7 +87,7 @@ export interface ApiServerOptions {
   readonly network?: ServerNetwork;
   readonly standIn?: StandInCheck;
   readonly isEtcdReady: () => boolean;
-  readonly etcdElection: () => Promise<void>;
+  readonly awaitEtcd: (request: HandledRequest) => Promise<void>;
   /** Asked by `kubectl get componentstatuses`; absent: there are no parts. */
   readonly partHealth?: () => readonly PartHealth[];
   readonly tokenKey?: string;
@@ -139,7 +144,8 @@ export class ApiServer implements Component {
   readonly #options: ApiServerOptions;
   readonly #handler: RequestHandler;
   readonly #disposables = new DisposableStore();
-  readonly notices = this.#disposables.add(new Notices());
+  readonly notices: Notices;
+  readonly upstream: Upstream;
   readonly outbound: OutboundGate;
   /** Sees the authenticated requests of the HTTPS port first. */
   portFilter = (request: HandledRequest, handle: (request: HandledRequest) => Promise<Handled>): Promise<Handled> =>
@@ -177,7 +183,9 @@ export class ApiServer implements Component {
         clock,
       ),
     );
-    this.outbound = new OutboundGate(options.records, this.notices);
+    this.upstream = { instance: options.instance, handle: (request) => this.#handle(request) };
+    this.notices = options.peer?.notices ?? this.#disposables.add(new Notices());
+    this.outbound = options.peer?.outbound ?? new OutboundGate(options.records, this.notices);
     const rbac = new RbacAuthorizer(this.cache);
     const node = new NodeAuthorizer(this.cache);
     this.#authorizers = { Node: node, RBAC: rbac, AlwaysAllow: ALWAYS_ALLOW, AlwaysDeny: ALWAYS_DENY };
@@ -266,7 +274,7 @@ export class ApiServer implements Component {
       release: () => this.#release,
       flags: () => this.#settings?.flags ?? new Map(),
       isEtcdReady: options.isEtcdReady,
-      etcdElection: options.etcdElection,
+      awaitEtcd: options.awaitEtcd,
       partHealth: options.partHealth ?? (() => []),
     });
     this.audit = new AuditLog({ now: () => clock.now(), addressOf: options.nodeAddress });
@@ -277,6 +285,7 @@ export class ApiServer implements Component {
       schemas,
       metrics,
       audit: this.audit,
+      instance: options.instance,
       flowControl,
     });
     this.#frontDoor = new FrontDoor({
@@ -314,15 +323,9 @@ export class ApiServer implements Component {
     return this.#aggregator.extend(api);
   }
 
-  /** The door for a component in this process. @param route absent for Orrery and the server itself */
-  transport(caller: Caller, route?: Route): Transport {
-    return new InProcessTransport(
-      caller,
-      (request) => this.#handle(request),
-      this.#options.trace,
-      this.#options.clock,
-      route,
-    );
+  /** For a caller that needs no network to reach it, such as the server itself. */
+  transport(caller: Caller): Transport {
+    return new InProcessTransport(caller, () => this.upstream, this.#options.trace, this.#options.clock);
   }
 
   /** Who shows this, for a component in this process that has to prove it. Anonymous when it convinces nobody. */
@@ -395,10 +398,12 @@ export class ApiServer implements Component {
     if (!this.#running) this.#frontDoor.suspend();
   }
 
-  /** Undefined unless it listens. */
-  get entrance(): Entrance | undefined {
-    return this.#frontDoor.entrance;
+  /** Serves a connection that its load balancer passes on. It must be listening. */
+  acceptSocket(socket: Socket): void {
+    this.#frontDoor.acceptSocket(socket);
   }
+
+  readonly serveDirectly: DirectServer = (request, response) => this.#frontDoor.serveDirectly(request, response);
 
   /** Gives the entrance away for the server that comes after this one; new callers wait there. */
   leaveEntrance(): Entrance | undefined {

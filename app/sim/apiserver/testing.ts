@@ -54,7 +54,7 @@ export async function createTestApiServer(
     kubelets: () => undefined,
     nodeAddress: () => undefined,
     isEtcdReady: () => true,
-    etcdElection: async () => {},
+    awaitEtcd: async () => {},
     partHealth: () =>
       ['etcd-0', 'controller-manager', 'scheduler'].map((name) => ({ name, healthy: true, message: 'ok' })),
   });

@@ -34,17 +34,19 @@ interface NodeParts extends ClusterKeys {
 
 /** Each machine with the files and images that an installer leaves on it. */
 export function buildNodes(
-  sim: Pick<SimCluster, 'machines' | 'clock' | 'trace' | 'network' | 'presentNodes'>,
+  sim: Pick<SimCluster, 'machines' | 'controlPlane' | 'clock' | 'trace' | 'network' | 'presentNodes'>,
   parts: NodeParts,
 ): readonly SimNode[] {
   const { machines, etcdMachines, chosen, ids, random, hosted, records, sharedVolumes, certificates, tokenKey } = parts;
   const { clock, trace } = sim;
   return machines.map((config, subnet) => {
-    const files = installedFiles({ config, controlPlane: machines[0]!.address, certificates, tokenKey });
+    const api = sim.controlPlane.routes.accessFrom(config.name);
+    const files = installedFiles({ config, endpoint: api.endpoint, certificates, tokenKey });
     const images = config.role === 'control-plane' ? CONTROL_PLANE_IMAGES : config.role === 'etcd' ? [ETCD_IMAGE] : [];
     return new SimNode({
       config,
       files,
+      api,
       etcdMachines,
       authority: certificates.authority,
       peers: () => sim.presentNodes,

@@ -1,8 +1,7 @@
 import type { Clock } from '../../base/clock/index.ts';
 import type { Image } from '../durability/image.ts';
-import { SimCluster, type SimClusterOptions } from './sim-cluster.ts';
-
-export type Shape = Pick<SimClusterOptions, 'workers' | 'etcdMembers' | 'zones' | 'addons' | 'cloud' | 'storage'>;
+import type { Shape } from './shape.ts';
+import { SimCluster } from './sim-cluster.ts';
 
 /** metrics-server is the last to get ready: its readiness probe begins after 20 seconds and repeats every 10. */
 const SETTLE_MS = 40_000;
@@ -13,12 +12,21 @@ const MAX_KEPT = 3;
 export function fullShape({
   workers,
   etcdMembers = 1,
+  controlPlanes = 1,
   zones,
   addons = ['all'],
   cloud = true,
   storage = true,
 }: Shape): Shape {
-  return { workers, etcdMembers, addons, cloud, storage, ...(zones && { zones }) };
+  return {
+    workers,
+    etcdMembers,
+    addons,
+    cloud,
+    storage,
+    ...(zones && { zones }),
+    ...(controlPlanes > 1 && { controlPlanes }),
+  };
 }
 
 /** The state of a settled, empty cluster of each shape. Starting from one takes a fraction of the time of an install. */

@@ -13,7 +13,7 @@ export function bootstrap(sim: SimCluster): Promise<void> {
   return ensureBootstrapObjects(sim.apiServer.transport(APISERVER), serverAddress(sim));
 }
 
-export function serverAddress(sim: SimCluster): ServerAddress {
+function serverAddress(sim: SimCluster): ServerAddress {
   return { ip: sim.nodes[0]!.config.address, port: 6443 };
 }
 

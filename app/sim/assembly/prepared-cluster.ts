@@ -6,7 +6,8 @@ import { LogPreview } from '../durability/log-preview.ts';
 import type { Timeline } from '../durability/timeline.ts';
 import { OwnImages } from '../images/own/own-images.ts';
 import { ProgramControls } from '../linux/processes/controls.ts';
-import { fullShape, type Shape } from './cluster-templates.ts';
+import { fullShape } from './cluster-templates.ts';
+import type { Shape } from './shape.ts';
 import { SimCluster } from './sim-cluster.ts';
 import type { StartedCluster } from './started-cluster.ts';
 

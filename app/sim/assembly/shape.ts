@@ -6,16 +6,27 @@ export const CONTROL_PLANE = 'control-plane';
 const GIGABYTE = 1024 ** 3;
 
 /** How many machines, and what was installed: decided once, when the cluster is made. */
-type Shape = Pick<SimClusterOptions, 'workers' | 'etcdMembers' | 'zones' | 'addons' | 'cloud' | 'storage'>;
+export type Shape = Pick<
+  SimClusterOptions,
+  'workers' | 'controlPlanes' | 'etcdMembers' | 'zones' | 'addons' | 'cloud' | 'storage'
+>;
 const SHAPE = '/sim/shape';
 
 export function shapeOf(
   timeline: Timeline,
-  { workers, etcdMembers = 1, zones, addons = [], cloud = false, storage = false }: Shape,
+  { workers, controlPlanes = 1, etcdMembers = 1, zones, addons = [], cloud = false, storage = false }: Shape,
 ): Shape {
   const known = timeline.get<Shape>(SHAPE);
   if (known) return known;
-  const shape = { workers, etcdMembers, addons, cloud, storage, ...(zones && { zones }) };
+  const shape = {
+    workers,
+    etcdMembers,
+    addons,
+    cloud,
+    storage,
+    ...(zones && { zones }),
+    ...(controlPlanes > 1 && { controlPlanes }),
+  };
   timeline.put(SHAPE, shape);
   return shape;
 }
@@ -24,18 +35,22 @@ function zoneName(index: number): string {
   return `orrery-1${String.fromCharCode('a'.charCodeAt(0) + index)}`;
 }
 
-/** The control plane, the workers, and the machines that have nothing but a member of etcd, so that the others keep their places. */
-export function machinesOf({ workers, etcdMembers = 1, zones }: Shape): readonly NodeConfig[] {
+/** Further control plane nodes and etcd machines come after the workers, so that those keep their addresses. */
+export function machinesOf({ workers, controlPlanes = 1, etcdMembers = 1, zones }: Shape): readonly NodeConfig[] {
   const names: readonly (readonly [string, NodeRole])[] = [
     [CONTROL_PLANE, 'control-plane'],
     ...Array.from({ length: workers }, (_, index) => [`worker-${index + 1}`, 'worker'] as const),
+    ...Array.from(
+      { length: controlPlanes - 1 },
+      (_, index) => [`${CONTROL_PLANE}-${index + 2}`, 'control-plane'] as const,
+    ),
     ...Array.from({ length: etcdMembers - 1 }, (_, index) => [`member-${index + 2}`, 'etcd'] as const),
   ];
   return names.map(([name, role], index) => ({
     name,
     role,
     // etcd's members follow the control plane in a round of their own, so that they share no zone needlessly.
-    ...(zones && { zone: zoneName((role === 'etcd' ? index - workers : index) % zones) }),
+    ...(zones && { zone: zoneName((index > workers ? index - workers : index) % zones) }),
     address: `172.18.${(index + 2) >> 8}.${(index + 2) & 255}`,
     podCIDR: `10.${244 + (index >> 8)}.${index & 255}.0/24`,
     cpus: 4,

@@ -1,20 +1,14 @@
-import { SeededIds, SeededRandom, VirtualClock, type Clock, type Ids } from '../../base/clock/index.ts';
+import { SeededIds, SeededRandom, VirtualClock, type Clock } from '../../base/clock/index.ts';
 import { DisposableStore, Emitter } from '../../base/lifecycle/index.ts';
-import type { Cause, TraceEvent } from '../../contracts/trace/index.ts';
-import type { Lease } from '../../contracts/k8s/index.ts';
+import type { Cause, TraceEvent, TraceInstances } from '../../contracts/trace/index.ts';
 import type { AddonDoors } from '../addons/addon.ts';
 import { chosenAddons, installLater } from '../addons/index.ts';
 import { controlPlanePrograms } from '../addons/control-plane/programs.ts';
-import { admissionPlugins } from '../apiserver/admission/index.ts';
-import { APISERVER } from '../apiserver/bootstrap.ts';
 import { Entrance } from '../apiserver/http/entrance.ts';
 import { kubeconfigText } from '../apiserver/pki/kubeconfig.ts';
 import type { ClusterCertificates } from '../apiserver/pki/pki.ts';
-import { ApiServer } from '../apiserver/server.ts';
-import { ApiServerLoops } from '../apiserver-loops/apiserver-loops.ts';
 import { MIRROR_ADDRESS } from '../userland/tools/package-mirror.ts';
 import type { HostedPrograms } from '../linux/processes/hosted.ts';
-import { ControllerManager } from '../controllers/controller-manager.ts';
 import { NodeRecords } from '../container-runtime/records/node-records.ts';
 import { SharedVolumes } from '../container-runtime/records/shared-volumes.ts';
 import { clusterKeys, type ClusterKeys } from '../durability/cluster-keys.ts';
@@ -33,9 +27,6 @@ import type { NetworkFault } from '../network/path/faults.ts';
 import { restoreRules, saveRules } from '../network/saved-rules.ts';
 import { SimulatedNetwork } from '../network/simulated-network.ts';
 import { startLocalPath } from '../provisioners/local-path.ts';
-import { resourceDefinitions } from '../resources/index.ts';
-import { schemas } from '../resources/schemas/index.ts';
-import { Scheduler } from '../scheduler/scheduler.ts';
 import { OutsideClock } from './outside-clock.ts';
 import { SimCloud } from './sim-cloud.ts';
 import type { SimNode } from '../node/sim-node.ts';
@@ -46,25 +37,17 @@ import type { ProgramControls } from '../linux/processes/controls.ts';
 import { standInCheck } from '../addons/stand-in/backends.ts';
 import { standInPrograms } from '../addons/stand-in/programs.ts';
 import { BaseHost } from '../node/base-host.ts';
-import {
-  bootstrap,
-  installManifests,
-  restoreSystemObjects,
-  serverAddress,
-  whenNodesAreReady,
-  markRoles,
-} from './installation.ts';
+import { bootstrap, installManifests, restoreSystemObjects, whenNodesAreReady, markRoles } from './installation.ts';
 import { buildNodes } from './build-nodes.ts';
-import { partHealth } from './part-health.ts';
-import { CONTROL_PLANE, machinesOf, shapeOf } from './shape.ts';
+import { CONTROL_PLANE, machinesOf, shapeOf, type Shape } from './shape.ts';
 import { storedContent, storedValue, writtenValue } from './stored-values.ts';
-import { clientStore } from '../etcd/client-store.ts';
-import { ApiServerNetwork } from './api-server-network.ts';
+import { SimControlPlane } from './control-plane/control-plane.ts';
 import { SimMachines } from './sim-machines.ts';
 
 export interface SimClusterOptions {
-  /** Workers beside the one control-plane node. */
   readonly workers: number;
+  /** Each has a member of etcd, so it excludes `etcdMembers`. Absent: one. */
+  readonly controlPlanes?: number | undefined;
   /** So many members of etcd: the first beside the control plane, each other one on a machine of its own. Absent: one. */
   readonly etcdMembers?: number;
   /** The machines are dealt out to so many zones in turn. Absent: the cloud provider, if any, decides. */
@@ -101,7 +84,7 @@ const DISK_SYNC_MS = 1_000;
 const COMPACTION_MS = 300_000;
 
 /**
- * The composition root: the only file that knows every part. Builds a cluster of one control-plane node and some workers,
+ * The composition root: the only file that knows every part. Builds a cluster of control plane nodes and workers,
  * and gives each part its own door to the API server, the clock, the trace and nothing else.
  */
 export class SimCluster {
@@ -109,20 +92,20 @@ export class SimCluster {
   readonly trace: Trace;
   readonly etcd: Etcd;
   readonly etcdListeners = new EtcdListeners();
-  readonly apiServer: ApiServer;
-  readonly scheduler: Scheduler;
-  readonly controllerManager: ControllerManager;
+  readonly controlPlane: SimControlPlane;
+  readonly apiServer: SimControlPlane['apiServers'];
+  readonly scheduler: SimControlPlane['schedulers'];
+  readonly controllerManager: SimControlPlane['controllerManagers'];
   readonly nodes: readonly SimNode[];
   /** What the cluster's owner has at the provider, and the part that orders it; only with `cloud`. */
   readonly cloud: SimCloud | undefined;
   readonly machines: SimMachines;
-  readonly zones: number | undefined;
+  readonly shape: Shape;
   readonly network: SimulatedNetwork;
   readonly certificates: ClusterCertificates;
   readonly timeline: Timeline;
   /** It was there before this process was. */
   readonly #isResumed: boolean;
-  readonly #ids: Ids;
   readonly #sharedVolumes: SharedVolumes;
   /** Parts whose containers ended. */
   readonly #ended = new Set<string>();
@@ -143,7 +126,7 @@ export class SimCluster {
   ) {
     this.certificates = certificates;
     this.timeline = timeline;
-    this.zones = options.zones;
+    this.shape = shapeOf(timeline, options);
     const { seq, revision } = timeline.last;
     this.#isResumed = revision > 1;
     // Names and uids that were given must not come again.
@@ -156,7 +139,7 @@ export class SimCluster {
     const outside = options.outsideClock && this.#life.add(new OutsideClock(clock, options.outsideClock));
     const random = new SeededRandom(seed);
     // A stream of its own: more objects at the start must not change where Pods go.
-    const ids = (this.#ids = new SeededIds(new SeededRandom(seed + 1)));
+    const ids = new SeededIds(new SeededRandom(seed + 1));
     const trace = (this.trace = new Trace(clock, { after: traceAfter }));
     const machines = machinesOf(options);
     const etcdMachines = machines.filter(({ role }) => role !== 'worker');
@@ -177,29 +160,20 @@ export class SimCluster {
       const kubelet = this.nodes.find((node) => node.config.name === name)?.kubelet;
       return kubelet?.running ? kubelet.server : undefined;
     };
-    this.apiServer = new ApiServer({
-      store: clientStore(this.etcd, CONTROL_PLANE),
-      network: new ApiServerNetwork(this, CONTROL_PLANE),
-      clock,
+    const servers = machines.filter(({ role }) => role === 'control-plane');
+    const controlPlane = (this.controlPlane = new SimControlPlane(this, servers, {
       ids,
       random,
-      trace,
-      resources: resourceDefinitions,
-      schemas,
-      admission: admissionPlugins,
       kubelets,
-      nodeAddress: (name) => this.nodes.find((node) => node.config.name === name)?.config.address,
-      dial: (host, port) => this.network.nodeNamespace(CONTROL_PLANE).dial(host, port),
       standIn: standInCheck(() => this.apiServer.cache, options.controls),
-      isEtcdReady: () => this.etcd.members.serves(CONTROL_PLANE),
-      etcdElection: () => this.etcd.members.election(),
-      partHealth: () => partHealth(this),
       tokenKey,
-      clientCa: certificates.authority.certificate,
       records: timeline,
       whenSafe: () => this.#whenSafe(),
       aheadMs: () => outside?.aheadMs ?? 0,
-    });
+    }));
+    this.apiServer = controlPlane.apiServers;
+    this.scheduler = controlPlane.schedulers;
+    this.controllerManager = controlPlane.controllerManagers;
     const chosen = chosenAddons(options.addons ?? []);
     const records: HardwareRecords = {
       put: (key, record) => this.#isOff || timeline.put(key, record),
@@ -207,9 +181,7 @@ export class SimCluster {
       get: (key) => timeline.get(key),
       list: (prefix) => timeline.list(prefix),
     };
-    this.machines = this.#life.add(
-      new SimMachines(this, { server: machines[0]!, records, ended: this.#ended, provider: () => cloud }),
-    );
+    this.machines = this.#life.add(new SimMachines(this, { records, ended: this.#ended, provider: () => cloud }));
     const { transport } = this.machines;
     const sharedVolumes = (this.#sharedVolumes = new SharedVolumes(new NodeRecords(records, 'shared'), clock));
     const nodeOf = (name: string): SimNode | undefined => this.nodes.find(({ config }) => config.name === name);
@@ -224,10 +196,10 @@ export class SimCluster {
         machines,
         network: this.network,
         contents: sharedVolumes,
-        host: CONTROL_PLANE,
+        host: controlPlane.balancer ? 'cloud-provider' : CONTROL_PLANE,
         learnerAddress: INTERNET_ADDRESS,
         setPower: (name, on) => nodeOf(name)!.setPower(on),
-        ...this.#identityOf('cloud-controller-manager'),
+        ...controlPlane.identityOf('cloud-controller-manager'),
       }),
     );
     this.cloud = options.cloud ? cloud : undefined;
@@ -245,26 +217,6 @@ export class SimCluster {
       },
       registerStorage: (name, plugin) => nodeOf(name)?.kubelet.plugins.open(plugin),
     };
-    const means = {
-      transport,
-      clock,
-      ids,
-      random,
-      trace,
-      rootCertificate: certificates.authority.certificate,
-      signer: certificates.authority,
-      signToken: this.apiServer.tokens.issueLasting.bind(this.apiServer.tokens),
-    };
-    const scheduler = (this.scheduler = new Scheduler({
-      ...means,
-      node: CONTROL_PLANE,
-      ...this.#identityOf('kube-scheduler'),
-    }));
-    const controllerManager = (this.controllerManager = new ControllerManager({
-      ...means,
-      electionHost: CONTROL_PLANE,
-      ...this.#identityOf('kube-controller-manager'),
-    }));
     const database = {
       etcd: this.etcd,
       listeners: this.etcdListeners,
@@ -273,18 +225,17 @@ export class SimCluster {
     };
     const hosted = Object.assign(
       controlPlanePrograms({
-        machine: machines[0]!,
+        nodes: controlPlane.nodes,
         certificates,
-        apiServer: this.apiServer,
-        scheduler,
-        controllerManager,
-        means,
+        apiFrom: (node) => controlPlane.routes.accessFrom(node),
+        identify: (credentials) => this.apiServer.active.identify(credentials),
+        means: { ...controlPlane.means, transport },
         database,
         records,
         storedValue,
         ended: this.#ended,
       }),
-      standInPrograms(this.apiServer.cache, transport, this.adminTransport()),
+      standInPrograms(this.apiServer.reader, transport, this.adminTransport()),
       ...chosen.map((addon) => addon.programs(doors)),
     ) as HostedPrograms;
     this.nodes = buildNodes(this, {
@@ -311,6 +262,7 @@ export class SimCluster {
       .listen({ port: 80, process: 'mirror' }, (connection) => connection.close());
     this.#life.add(cloud.onDidChangeMachines(() => this.#onDidChangeComponents.fire()));
     this.#life.add(this.network.links.onDidChange(() => this.#onDidChangeComponents.fire()));
+    if (controlPlane.balancer) this.#life.add(this.etcd.members.onDidChange(() => this.#onDidChangeComponents.fire()));
     this.#watchSwitches(records);
   }
 
@@ -322,7 +274,7 @@ export class SimCluster {
           if (this.#isUp)
             records.put(STOPPED, {
               parts: this.components
-                .filter((part) => !(part.isSwitchedOn ?? part.running) && !(part === this.etcd && this.#hasMembers))
+                .filter((part) => !(part.isSwitchedOn ?? part.running) && (part.instances?.length ?? 1) === 1)
                 .map(({ id }) => id)
                 .concat(this.#managers.flatMap(({ switchedOff }) => switchedOff)),
               ended: [...this.#ended],
@@ -344,7 +296,7 @@ export class SimCluster {
     traceAfter = 0,
   ): Promise<SimCluster> {
     const timeline = wanted.timeline ?? new Timeline({ startAt: wanted.startAt });
-    const options = { ...wanted, zones: undefined, ...shapeOf(timeline, wanted) };
+    const options = { ...wanted, zones: undefined, controlPlanes: undefined, ...shapeOf(timeline, wanted) };
     const begunAt = options.outsideClock?.now() ?? 0;
     const cluster = new SimCluster(
       options,
@@ -366,16 +318,17 @@ export class SimCluster {
     const stopped = timeline.get<Stopped>(STOPPED);
     if (!this.#isResumed) await bootstrap(this);
     else if (timeline.get(RECOVERED)) await restoreSystemObjects(this, options);
-    this.apiServer.cache.startHistory();
+    for (const { component } of this.apiServer.instances) component.cache.startHistory();
     const installed = this.cloud?.install(this.adminTransport());
     // A cluster that goes on may have webhooks, which answer only when its Pods run.
     if (this.#isResumed) installed?.catch(() => {});
     else await installed;
-    this.#runApiServerLoops();
-    this.controllerManager.start();
-    this.scheduler.start();
+    this.#bootstrapEmptyDatabases();
+    this.controlPlane.start();
     this.cloud?.controller.start();
     this.machines.restore();
+    // A stopped instance must not take a Lease while the rest starts.
+    for (const part of this.controlPlane.furtherComponents) if (stopped?.parts.includes(part.id)) part.stop();
     for (const fault of timeline.get<Wires>(WIRES)?.faults ?? []) this.network.faults.add(fault);
     if (options.storage)
       this.#life.add(
@@ -417,7 +370,7 @@ export class SimCluster {
         this.timeline,
         config.name,
         this.network.rulesOf(config.name),
-        this.machines.reachesApi(config.name) && kubeProxy.synced,
+        this.controlPlane.routes.works(config.name, kubeProxy.id) && kubeProxy.synced,
       );
     const wires = { faults: this.network.faults.list };
     const known = this.timeline.get<Wires>(WIRES) ?? { faults: [] };
@@ -434,14 +387,6 @@ export class SimCluster {
     );
   }
 
-  /** Who leads goes on leading. */
-  #identityOf(lease: string): { identity?: string } {
-    const identity = this.#isResumed
-      ? this.apiServer.cache.get<Lease>('leases', 'kube-system', lease)?.spec?.holderIdentity
-      : undefined;
-    return identity ? { identity } : {};
-  }
-
   /** Members of etcd have switches of their own; one alone is etcd. */
   get #hasMembers(): boolean {
     return this.etcd.switches.length > 1;
@@ -455,6 +400,7 @@ export class SimCluster {
       ...(this.#hasMembers ? this.etcd.switches : []),
       this.scheduler,
       ...this.#managers,
+      ...this.controlPlane.furtherComponents,
       ...this.presentNodes.flatMap((node) => node.components),
     ];
   }
@@ -469,15 +415,14 @@ export class SimCluster {
     return this.nodes.filter(({ config }) => this.cloud?.account.instances.has(config.name) ?? true);
   }
 
-  get #managers(): readonly (ControllerManager | SimCloud['controller'])[] {
+  get #managers(): readonly (SimCluster['controllerManager'] | SimCloud['controller'])[] {
     return [this.controllerManager, ...(this.cloud ? [this.cloud.controller] : [])];
   }
 
   component(id: string): Component | undefined {
     // Loops have switches, but are no parts of the diagram.
     const manager = this.#managers.find((one) => id.startsWith(`${one.id}/`));
-    if (manager) return manager.loop(id.slice(manager.id.length + 1));
-    return this.components.find((candidate) => candidate.id === id);
+    return manager?.loop(id.slice(manager.id.length + 1)) ?? this.components.find((candidate) => candidate.id === id);
   }
 
   inspect(id: string): Inspection | undefined {
@@ -486,7 +431,9 @@ export class SimCluster {
 
   /** For a stopped component: its container ended, as opposed to its switch being off. */
   endedWithContainer(id: string): boolean {
-    return this.component(id)?.isSwitchedOn ?? this.#ended.has(id);
+    const { isSwitchedOn, instances = [] } = this.component(id) ?? {};
+    if (instances.length > 1) return instances.every((instance) => this.#ended.has(instance.id));
+    return isSwitchedOn ?? this.#ended.has(id);
   }
 
   /** A door for Orrery itself; it leaves no trace. */
@@ -503,10 +450,10 @@ export class SimCluster {
     return this.listenAt(await Entrance.open(host, port, this.certificates.server.certificate));
   }
 
-  /** Where another cluster was reached before this one, see `leaveEntrance`. */
+  /** Where another cluster was reached before this one, see `HostPort.leave`. */
   async listenAt(entrance: Entrance): Promise<{ server: string; kubeconfig: string }> {
     this.machines.guard(entrance);
-    await this.apiServer.listen(entrance, this.certificates);
+    await this.controlPlane.hostPort.listen(entrance, this.certificates);
     const server = `https://${entrance.host}:${entrance.port}`;
     return { server, kubeconfig: kubeconfigText(server, this.certificates) };
   }
@@ -528,21 +475,8 @@ export class SimCluster {
     );
   }
 
-  /** What a real kube-apiserver does in its own process beside answering. */
-  #runApiServerLoops(): void {
-    const loops = this.#life.add(
-      new ApiServerLoops(this.apiServer.transport(APISERVER), {
-        clock: this.clock,
-        ids: this.#ids,
-        address: serverAddress(this),
-        host: CONTROL_PLANE,
-        builtIn: () => this.apiServer.builtIn,
-      }),
-    );
-    loops.start();
-    this.#life.add(this.apiServer.onDidChangeBuiltIn(() => loops.restart()));
-    this.#life.add(this.apiServer.onDidChange((running) => (running ? loops.start() : loops.stop())));
-    // One that finds an empty database makes what every cluster has.
+  /** An API server that finds an empty database makes what every cluster has. */
+  #bootstrapEmptyDatabases(): void {
     this.#life.add(
       this.etcd.onDidChange((running) => {
         if (running && !this.apiServer.cache.get('namespaces', undefined, 'default'))
@@ -560,7 +494,7 @@ export class SimCluster {
     this.controllerManager.dispose();
     this.cloud?.dispose();
     for (const node of this.nodes) node.dispose();
-    this.apiServer.close();
+    this.controlPlane.dispose();
     this.#life.dispose();
     this.#onDidChangeComponents.dispose();
   }
@@ -578,18 +512,25 @@ export class SimCluster {
     return event?.kind === 'request' && event.from === 'you' ? event : undefined;
   }
 
+  #instancesOf([seq]: Cause): TraceInstances | undefined {
+    if (!this.controlPlane.balancer) return undefined;
+    const request = seq === undefined ? undefined : this.trace.get(seq);
+    return { server: request?.instances?.server, members: this.etcd.members.replicas };
+  }
+
   #recordStore(batch: WatchBatch): readonly number[] {
     // Nobody wrote these: etcd woke up with them.
     if (batch.isRestore) return (this.timeline.record(batch), []);
     const request = this.#isOff ? undefined : this.#requestOf(batch.cause);
     if (!this.#isOff) this.timeline.record(batch, request?.label);
+    const instances = this.#instancesOf(batch.cause);
     return batch.changes.map((change) => {
       const entry = storeEntry(change, batch.cause, batch.revision);
       if (request) {
         const objects = { object: objectOf(change.current?.value), oldObject: objectOf(change.previous?.value) };
         logWrite(this.timeline, request, entry.object, objects);
       }
-      return this.trace.record(entry);
+      return this.trace.record(instances ? { ...entry, instances } : entry);
     });
   }
 }

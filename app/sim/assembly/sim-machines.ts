@@ -1,8 +1,10 @@
-import type { Disposable } from '../../base/lifecycle/index.ts';
+import { isDeepStrictEqual } from 'node:util';
+import { DisposableStore, type Disposable } from '../../base/lifecycle/index.ts';
 import type { MachineView, NetworkCut, RunningPod } from '../../contracts/ipc/map.ts';
 import { isCut, OUTSIDE } from '../../shared/network-cuts.ts';
 import type { Entrance } from '../apiserver/http/entrance.ts';
 import { LastKnownCaches } from '../durability/last-known.ts';
+import type { Membership } from '../etcd/members.ts';
 import type { Component } from '../machinery/component.ts';
 import type { HardwareRecords } from '../machinery/nodes/hardware-records.ts';
 import type { TransportFactory } from '../machinery/transport.ts';
@@ -11,10 +13,9 @@ import type { SimCloud } from './sim-cloud.ts';
 import type { SimCluster } from './sim-cluster.ts';
 
 const CUTS = '/sim/cuts';
+const MEMBERSHIP = '/sim/etcd-members';
 
 interface SimMachinesOptions {
-  /** The machine of the API server. */
-  readonly server: { readonly name: string; readonly address: string };
   readonly records: HardwareRecords;
   /** Ids of the components that stopped because their process ended, and not by their switch. */
   readonly ended: Set<string>;
@@ -27,41 +28,32 @@ export class SimMachines implements Disposable {
   readonly lastKnown: LastKnownCaches;
   readonly #sim: SimCluster;
   readonly #options: SimMachinesOptions;
-  readonly #subscription: Disposable;
+  readonly #life = new DisposableStore();
   #entrance: Entrance | undefined;
 
   constructor(sim: SimCluster, options: SimMachinesOptions) {
     this.#sim = sim;
     this.#options = options;
     this.lastKnown = new LastKnownCaches(options.records);
-    this.#subscription = sim.network.links.onDidChange(() => this.#follow());
+    this.#life.add(sim.network.links.onDidChange(() => this.#follow()));
   }
 
   /** The API server as a caller reaches it from its machine. */
   readonly transport: TransportFactory = (caller) => {
-    const { server } = this.#options;
     const { machine, part, userAgent } = caller;
     const program = userAgent.split('/')[0]!;
-    return this.#sim.apiServer.transport(caller, {
-      link: this.#sim.network.links.ofClient(machine ?? server.name, server.name),
-      server: `${server.address}:6443`,
-      lastKnown: machine
-        ? this.lastKnown.of(`${machine} ${part} ${program}`, () => !this.reachesApi(machine))
-        : undefined,
-    });
+    const { routes } = this.#sim.controlPlane;
+    const lastKnown = machine
+      ? this.lastKnown.of(`${machine} ${part} ${program}`, () => !routes.works(machine, part))
+      : undefined;
+    return routes.transport(caller, lastKnown);
   };
-
-  reachesApi(machine: string): boolean {
-    const { apiServer, etcd, network } = this.#sim;
-    const { name } = this.#options.server;
-    return apiServer.running && etcd.members.serves(name) && network.links.reaches(machine, name);
-  }
 
   list(): MachineView[] {
     return this.#sim.presentNodes.map((node) => {
       const { name, role } = node.config;
       const zone = node.config.zone ?? this.#sim.cloud?.account.instances.get(name)?.zone;
-      const canReport = node.kubelet.running && this.reachesApi(name);
+      const canReport = node.kubelet.running && this.#sim.controlPlane.routes.works(name, node.kubelet.id);
       return {
         name,
         role,
@@ -72,12 +64,12 @@ export class SimMachines implements Disposable {
     });
   }
 
-  /** Undefined for an etcd of several members. */
-  nodeOf({ id }: Component): SimNode | undefined {
-    const { nodes, etcd } = this.#sim;
-    if (id === etcd.id && etcd.switches.length > 1) return undefined;
+  /** Undefined for a group of several instances, and for what runs beside the load balancer. */
+  nodeOf({ id, instances = [] }: Component): SimNode | undefined {
+    const { nodes, controlPlane } = this.#sim;
+    if (instances.length > 1) return undefined;
     const named = (name: string | undefined): SimNode | undefined => nodes.find(({ config }) => config.name === name);
-    return named(id.split('/')[1]) ?? named(this.#options.server.name);
+    return named(id.split('/')[1]) ?? named(controlPlane.routes.endpoint.name);
   }
 
   setPower(name: string, on: boolean): void {
@@ -92,6 +84,7 @@ export class SimMachines implements Disposable {
 
   /** Before the first request of any component, so that none slips through a saved fault. */
   restore(): void {
+    if (this.#sim.etcd.switches.length > 1) this.#keepMembership();
     this.#options.provider().restorePower();
     const saved = this.#options.records.get<{ cuts: readonly NetworkCut[] }>(CUTS);
     if (saved) this.#sim.network.links.setCuts(saved.cuts);
@@ -100,19 +93,33 @@ export class SimMachines implements Disposable {
   /** The learner's kubectl is outside the cluster, and comes in here. */
   guard(entrance: Entrance | undefined): void {
     this.#entrance = entrance;
-    entrance?.setCutOff(isCut(this.#sim.network.links.cuts, OUTSIDE, this.#options.server.name));
+    entrance?.setCutOff(isCut(this.#sim.network.links.cuts, OUTSIDE, this.#sim.controlPlane.routes.endpoint.name));
   }
 
   dispose(): void {
-    this.#subscription.dispose();
+    this.#life.dispose();
     this.#entrance?.setCutOff(false);
+  }
+
+  #keepMembership(): void {
+    const { members } = this.#sim.etcd;
+    const { records } = this.#options;
+    const saved = records.get<Membership>(MEMBERSHIP);
+    if (saved) members.restore(saved);
+    this.#life.add(
+      members.onDidChange(() => {
+        const { membership } = members;
+        if (!isDeepStrictEqual(membership, records.get(MEMBERSHIP))) records.put(MEMBERSHIP, membership);
+      }),
+    );
   }
 
   #follow(): void {
     const { apiServer, etcd, scheduler, controllerManager, cloud } = this.#sim;
     const { ended } = this.#options;
-    const withoutContainer = cloud ? [cloud.controller] : [];
-    for (const component of [apiServer, ...etcd.switches, scheduler, controllerManager, ...withoutContainer]) {
+    const withoutContainer = cloud && this.nodeOf(cloud.controller) ? [cloud.controller] : [];
+    const groups: Component[] = [apiServer, etcd, scheduler, controllerManager];
+    for (const component of [...groups.flatMap(({ instances = [] }) => instances), ...withoutContainer]) {
       if (!component.running || this.nodeOf(component)?.hasPower) continue;
       ended.add(component.id);
       component.stop();

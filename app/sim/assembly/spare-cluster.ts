@@ -1,7 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Clock } from '../../base/clock/index.ts';
 import type { Disposable } from '../../base/lifecycle/index.ts';
-import { fullShape, type ClusterTemplates, type Shape } from './cluster-templates.ts';
+import { fullShape, type ClusterTemplates } from './cluster-templates.ts';
+import type { Shape } from './shape.ts';
 import { Timeline } from '../durability/timeline.ts';
 import { OwnImages } from '../images/own/own-images.ts';
 import { ProgramControls } from '../linux/processes/controls.ts';

@@ -52,6 +52,10 @@ export abstract class LoopManager<Loop extends { readonly name: string }> implem
     return this.leadership.running;
   }
 
+  get isLeading(): boolean {
+    return this.leadership.work !== undefined;
+  }
+
   get loopNames(): readonly string[] {
     return this.#loops.map(({ name }) => name);
   }

@@ -86,6 +86,10 @@ export class Etcd implements Store, Component {
     this.switches = options.members.map((name) => this.#disposables.add(new MemberSwitch(name, this.members)));
   }
 
+  get instances(): readonly MemberSwitch[] {
+    return this.switches;
+  }
+
   /** Whose keys are served now. */
   get cluster(): string {
     return this.#cluster.split('#')[0]!;
@@ -173,6 +177,11 @@ export class Etcd implements Store, Component {
     this.#found.set(next, content);
     this.members.setCluster(member, next);
     return true;
+  }
+
+  /** A member that was added starts empty, and gets its data from the others. */
+  join(member: string): void {
+    this.members.setCluster(member, this.#cluster);
   }
 
   /** What a member has written down, which may be older than what is served. */

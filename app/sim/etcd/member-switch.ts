@@ -1,4 +1,5 @@
 import { Emitter, type Disposable } from '../../base/lifecycle/index.ts';
+import type { InstanceRole } from '../../contracts/ipc/map.ts';
 import type { Component, Inspection } from '../machinery/component.ts';
 import type { Members } from './members.ts';
 
@@ -25,6 +26,12 @@ export class MemberSwitch implements Component {
     return this.#members.list.some(({ name, running }) => name === this.name && running);
   }
 
+  get role(): InstanceRole | undefined {
+    if (!this.running) return undefined;
+    if (this.#members.leader === this.name) return 'leader';
+    return this.#members.hasLeader(this.name) ? 'follower' : 'alone';
+  }
+
   start(): void {
     this.#members.setRunning(this.name, true);
   }
@@ -34,6 +41,7 @@ export class MemberSwitch implements Component {
   }
 
   inspect(): Inspection {
+    if (this.#members.isRemoved(this.name)) return { now: 'not a member', facts: [] };
     const { list, term, quorum, reaches } = this.#members;
     const leader = this.running && !this.#members.hasLeader(this.name) ? undefined : this.#members.leader;
     const { running, revision } = list.find(({ name }) => name === this.name)!;

@@ -8,6 +8,17 @@ export interface Member {
   readonly leader: boolean;
   /** Up to where it has written down what happened. */
   readonly revision: Revision;
+  /** It does not count towards the quorum yet. */
+  readonly isLearner: boolean;
+  /** False from when it is added until its first start. */
+  readonly isStarted: boolean;
+}
+
+/** What outlasts the reopening of a cluster. */
+export interface Membership {
+  readonly term: number;
+  readonly leader?: string | undefined;
+  readonly members: readonly Pick<Member, 'name' | 'isLearner' | 'isStarted'>[];
 }
 
 interface State {
@@ -18,6 +29,7 @@ interface State {
   behind: Revision | undefined;
   /** Taken off the list of members: it must not come back as who it was. */
   removed: boolean;
+  isLearner?: boolean;
 }
 
 /** The cluster of a member that was added and has not started. */
@@ -49,6 +61,8 @@ export class Members implements Disposable {
   readonly reaches: (from: string, to: string) => boolean;
   readonly #states: Map<string, State>;
   #leader: string | undefined;
+  /** `#voters()` as of the last change, since every request asks. */
+  #led: readonly string[];
   #term = 1;
   #election: Disposable | undefined;
   #heartbeat: Disposable | undefined;
@@ -71,15 +85,40 @@ export class Members implements Disposable {
       names.map((name) => [name, { running: true, cluster: options.cluster, behind: undefined, removed: false }]),
     );
     this.#leader = names[0];
+    this.#led = names;
   }
 
   get list(): readonly Member[] {
-    return this.#members().map(([name, { running, behind }]) => ({
+    return this.#members().map(([name, { running, behind, cluster, isLearner = false }]) => ({
       name,
       running,
       leader: name === this.#leader,
       revision: behind ?? this.#revision(),
+      isLearner,
+      isStarted: cluster !== NOWHERE,
     }));
+  }
+
+  get membership(): Membership {
+    const members = this.list.map(({ name, isLearner, isStarted }) => ({ name, isLearner, isStarted }));
+    return { term: this.#term, ...(this.#leader && { leader: this.#leader }), members };
+  }
+
+  restore({ term, leader, members }: Membership): void {
+    for (const [name, state] of this.#states) {
+      const saved = members.find((member) => member.name === name);
+      if (saved?.isStarted) continue;
+      const absent = { running: false, removed: !saved, cluster: NOWHERE, behind: 0, isLearner: saved?.isLearner };
+      Object.assign(state, absent satisfies State);
+    }
+    this.#term = term;
+    this.#leader = leader;
+    this.checkQuorum();
+  }
+
+  /** The members that store a write now, the leader first. */
+  get replicas(): readonly string[] {
+    return this.#led;
   }
 
   get term(): number {
@@ -96,27 +135,22 @@ export class Members implements Disposable {
   }
 
   get quorum(): number {
-    return Math.floor(this.#members().length / 2) + 1;
+    return Math.floor(this.#members().filter(([, { isLearner }]) => !isLearner).length / 2) + 1;
   }
 
   get hasQuorum(): boolean {
     return this.#candidates().length > 0;
   }
 
-  /** Whether a client on this machine reaches a member of a majority, which may still be electing its leader. */
-  hasQuorumFor(machine: string): boolean {
-    const leaders = this.#leader === undefined ? this.#candidates() : [this.#leader];
-    return leaders.some((leader) => this.#partyOf(leader).some((member) => this.reaches(machine, member)));
-  }
-
-  /** Reads and writes work for a client on this machine. */
-  serves(machine: string): boolean {
-    return this.#leader !== undefined && (this.reaches(machine, this.#leader) || this.hasQuorumFor(machine));
+  /** Whether it belongs to a majority, which may still be electing its leader. */
+  isInMajority(member: string): boolean {
+    if (this.#leader !== undefined) return this.hasLeader(member);
+    return this.#candidates().some((candidate) => this.#partyOf(candidate).includes(member));
   }
 
   /** It leads, or receives the leader's heartbeats. */
   hasLeader(member: string): boolean {
-    return this.#voters().includes(member);
+    return this.#led.includes(member);
   }
 
   /** Reads and writes work. */
@@ -142,9 +176,10 @@ export class Members implements Disposable {
 
   setRunning(name: string, running: boolean): void {
     const state = this.#of(name);
-    if (this.#isOver || state.running === running || (running && state.removed)) return;
+    if (this.#isOver || state.running === running || (running && (state.removed || state.cluster === NOWHERE))) return;
     state.running = running;
-    if (!running) state.behind ??= this.#revision();
+    if (running) state.isLearner = false;
+    else state.behind ??= this.#revision();
     this.checkQuorum();
   }
 
@@ -166,15 +201,23 @@ export class Members implements Disposable {
   remove(name: string): void {
     this.#of(name).removed = true;
     this.setRunning(name, false);
-    this.#electIfNeeded();
-    this.#changed();
+    this.checkQuorum();
   }
 
-  /** Puts a member on the list again. It counts from now on, and votes once it has started with an empty data directory. */
-  add(name: string): void {
-    Object.assign(this.#of(name), { removed: false, cluster: NOWHERE, behind: 0 } satisfies Partial<State>);
-    if (!this.hasQuorum) this.#leader = undefined;
-    this.#changed();
+  /** Makes a member the only one, as the first start of a new cluster and `--force-new-cluster` do. */
+  keepOnly(name: string): void {
+    for (const [other, state] of this.#states) {
+      state.removed = other !== name;
+      if (state.removed) state.running = false;
+    }
+    this.checkQuorum();
+  }
+
+  /** Puts a member on the list again. It votes once it has started with an empty data directory. A learner counts only then. */
+  add(name: string, { learner = false } = {}): void {
+    const added = { removed: false, cluster: NOWHERE, behind: 0, isLearner: learner };
+    Object.assign(this.#of(name), added satisfies Partial<State>);
+    this.checkQuorum();
   }
 
   /** Who leads hands over to another that runs. models MoveLeader */
@@ -246,6 +289,7 @@ export class Members implements Disposable {
   }
 
   #changed(): void {
+    this.#led = this.#voters().sort((a, b) => Number(b === this.#leader) - Number(a === this.#leader));
     this.#wake();
     this.#onDidChange.fire();
   }

@@ -1,4 +1,5 @@
 import type { ComponentTimers } from '../../contracts/explain/timers.ts';
+import type { InstanceRole } from '../../contracts/ipc/map.ts';
 import type { PartId } from '../../contracts/trace/index.ts';
 import type { Event } from '../../base/lifecycle/index.ts';
 
@@ -25,6 +26,10 @@ export interface Component {
   readonly running: boolean;
   /** Of a part that needs more than its switch to run. Absent: as `running`. */
   readonly isSwitchedOn?: boolean;
+  /** Of a group, such as `kube-scheduler`: its instance on each node. */
+  readonly instances?: readonly Component[];
+  /** Of a running instance. */
+  readonly role?: InstanceRole | undefined;
   readonly onDidChange: Event<boolean>;
   start(): void;
   stop(): void;

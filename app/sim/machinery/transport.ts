@@ -18,8 +18,10 @@ export interface Caller {
   readonly userAgent: string;
   /** The loop inside kube-controller-manager, for the trace. */
   readonly loop?: string;
-  /** Where it runs. Absent: beside the API server. */
+  /** Where it runs. Absent: beside the API server or its load balancer. */
   readonly machine?: string;
+  /** The node of one among several schedulers or controller managers. */
+  readonly instance?: string | undefined;
   /** How long a request waits for a link that is down. Absent: as long as a dial does. */
   readonly timeoutMs?: number;
 }

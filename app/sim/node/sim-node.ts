@@ -30,6 +30,7 @@ import { configuredAccess, startUp, unreachable } from '../kubelet/configuration
 import { MANIFESTS } from '../kubelet/static-pods/static-pods.ts';
 import { controlPlaneManifests, etcdManifest, type EtcdMachine } from '../kubelet/static-pods/control-plane.ts';
 import type { Component } from '../machinery/component.ts';
+import { API_LOAD_BALANCER, API_PORT, type ApiAccess } from '../machinery/network/api-endpoint.ts';
 import { klog } from '../machinery/klog.ts';
 import type { TraceRecorder } from '../machinery/recorder.ts';
 import type { TransportFactory } from '../machinery/transport.ts';
@@ -64,6 +65,7 @@ export interface SimNodeOptions {
   readonly trace: TraceRecorder;
   readonly network: SimulatedNetwork;
   readonly transport: TransportFactory;
+  readonly api: ApiAccess;
   readonly hosted: HostedPrograms;
   readonly controls?: ProgramControls | undefined;
   /** kube-proxy is a DaemonSet's Pod here, not a program of the node. */
@@ -86,17 +88,6 @@ const manifestYaml = remembered(32, (json) => stringify(JSON.parse(json), KUBEAD
 const REBOOT_MS = 5_000;
 /** A cluster that is saved in the middle of a reboot finishes it when it opens. */
 const REBOOTING = 'rebooting';
-
-/** Where the node's own files say that the API server is. */
-function serverOf(files: SimNodeOptions['files']): string | undefined {
-  return /server:\s*(\S+)/.exec(files?.['/etc/kubernetes/kubelet.conf'] ?? '')?.[1];
-}
-
-/** Each `host:port` at which a node finds the API server. */
-function apiEndpoints(node: NodeConfig, controlPlane: EtcdMachine): string[] {
-  const local = node.role === 'control-plane' ? ['127.0.0.1', 'localhost'] : [];
-  return [...[controlPlane.address, controlPlane.name, ...local].map((host) => `${host}:6443`), '10.96.0.1:443'];
-}
 
 /** What an administrator installs beside kubeadm, to save and restore the database. */
 function databaseTools(hosted: HostedPrograms, node: string): Record<string, Program> {
@@ -184,8 +175,7 @@ export class SimNode {
     });
     const findPeer = (host: string): SimNode | undefined =>
       options.peers().find((peer) => peer.config.name === host || peer.config.address === host);
-    const endpoints = apiEndpoints(config, options.etcdMachines[0]!);
-    const reachesServer = (): boolean => network.links.reaches(config.name, options.etcdMachines[0]!.name);
+    const balancers = options.api.endpoint === API_LOAD_BALANCER.name ? [API_LOAD_BALANCER] : [];
     this.machine = new HostMachine({
       hostname: config.name,
       clock,
@@ -198,7 +188,8 @@ export class SimNode {
       runtime: this.engine,
       journal,
       security,
-      addressOf: (name) => options.peers().find((peer) => peer.config.name === name)?.config.address,
+      addressOf: (name) =>
+        [...options.peers().map((peer) => peer.config), ...balancers].find((host) => host.name === name)?.address,
       programs: {
         kubeadm: kubeadm(this.#kubeadmNode(options, volumes)),
         reboot: onlyOptions(/^(-f|--force)$/, () => {
@@ -208,9 +199,9 @@ export class SimNode {
         podman,
         ssh: ssh(findPeer),
         scp: scp(findPeer),
-        kubectl: realProgram('kubectl', endpoints, reachesServer),
-        k: realProgram('kubectl', endpoints, reachesServer),
-        helm: realProgram('helm', endpoints, reachesServer),
+        kubectl: realProgram('kubectl', options.api),
+        k: realProgram('kubectl', options.api),
+        helm: realProgram('helm', options.api),
         ...iptablesTools(() => rules.rules),
         ...(config.role === 'worker' ? {} : databaseTools(hosted, config.name)),
       },
@@ -270,7 +261,7 @@ export class SimNode {
           const { access, server } = this.kubelet;
           return access && openKubeletPorts(process, { node: config.name, access, server, transport: asKubelet });
         },
-        prepare: (argv) => this.#findingOf(argv, options.files),
+        prepare: (argv) => this.#findingOf(argv, options.api),
       },
     );
     this.kubeProxy = new KubeProxy({ node: config.name, transport, clock, rules, hosted: options.kubeProxyInPod });
@@ -325,14 +316,14 @@ export class SimNode {
   }
 
   #kubeadmNode(
-    { config, transport, files, authority, clock, etcdMachines }: SimNodeOptions,
+    { config, transport, files, authority, clock, etcdMachines, api }: SimNodeOptions,
     volumes: MemoryVolumeStore,
   ): KubeadmNode {
     const user = { name: 'kubernetes-admin', groups: ['system:masters', 'system:authenticated'] };
     return {
       isWorker: config.role === 'worker',
       transport: transport({ part: 'you', user, userAgent: 'kubeadm/v1.36.2' }),
-      server: serverOf(files) ?? '',
+      server: `https://${api.endpoint}:${API_PORT}`,
       etcdMembers: etcdMachines.length,
       manifests: () => manifestTexts(config, etcdMachines),
       release: () => installedPackage(this.machine.files, 'kubeadm').release,
@@ -390,11 +381,10 @@ export class SimNode {
   }
 
   /** What the kubelet's files keep it from: running at all, or reaching the API server. */
-  #findingOf(argv: readonly string[], files: SimNodeOptions['files']): Finding | undefined {
+  #findingOf(argv: readonly string[], api: ApiAccess): Finding | undefined {
     const { problem, server } = startUp(argv, this.#readFile);
     if (problem !== undefined) return { lastWords: problem };
-    const own = serverOf(files);
-    return own === undefined || server === own ? undefined : { complaints: unreachable(server!, this.config.name) };
+    return api.connect(this.kubelet.id, server!) ? undefined : { complaints: unreachable(server!, this.config.name) };
   }
 
   get components(): readonly Component[] {

@@ -2,9 +2,12 @@
 import type { ComponentSettings, SettingsByComponent } from '../../cluster/component-settings.ts';
 import type { EtcdListener } from '../addons/control-plane/etcd-listeners.ts';
 import { KUBEADM_ACCESS_SETTINGS } from '../apiserver/access.ts';
-import type { ApiServerSettings } from '../apiserver/server.ts';
+import type { ApiServer, ApiServerSettings } from '../apiserver/server.ts';
 import type { SimCluster } from '../assembly/sim-cluster.ts';
 import type { KubeletAccess } from '../kubelet/server/access.ts';
+import type { Instance } from '../machinery/instances.ts';
+import { absenceOf } from '../node/absence.ts';
+import { weakestSettings } from './weakest-settings.ts';
 import { DEFAULT_PLUGINS } from '../settings/admission-plugins.ts';
 import { tlsLimits } from '../settings/tls-settings.ts';
 
@@ -58,10 +61,18 @@ function ofKubelet(access: KubeletAccess): ComponentSettings {
   };
 }
 
+/** Without the servers of machines that belong to no cluster, unless there are no others. */
+export function joinedServers({ apiServer, machines }: SimCluster): readonly Instance<ApiServer>[] {
+  const joined = apiServer.instances.filter((one) => one.running || !absenceOf(one.id, machines.nodeOf(one)!));
+  return joined.length > 0 ? joined : apiServer.instances;
+}
+
 export function componentSettings(sim: SimCluster, when: 'now' | 'after-restart'): SettingsByComponent {
-  const { apiServer, etcdListeners, presentNodes } = sim;
+  const { etcdListeners, presentNodes } = sim;
   const all: Record<string, ComponentSettings> = {};
-  if (apiServer.settings) all['kube-apiserver'] = ofApiServer(apiServer.settings);
+  for (const { id, component } of joinedServers(sim)) if (component.settings) all[id] = ofApiServer(component.settings);
+  const servers = Object.values(all);
+  if (servers.length > 0) all['kube-apiserver'] = servers.reduce(weakestSettings);
   if (etcdListeners.all.length > 0) all['etcd'] = ofEtcd(etcdListeners.all);
   for (const node of presentNodes) {
     const access = when === 'now' ? node.kubelet.access : node.kubeletAccessOnDisk();

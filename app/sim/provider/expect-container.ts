@@ -6,7 +6,7 @@ import type { SimCluster } from '../assembly/sim-cluster.ts';
 export function expectContainer(sim: SimCluster, component: Component): void {
   // A component with a switch state of its own already waits for its container.
   if (component.running || component.isSwitchedOn !== undefined) return;
-  const members = component === sim.etcd ? sim.etcd.switches : [component];
+  const members = component.instances ?? [component];
   if (!members.every(({ id }) => sim.endedWithContainer(id))) return;
   throw new OrreryError('no-container', `${component.id} cannot start because its container is not running.`, {
     remedy: 'On its node, check its manifest in /etc/kubernetes/manifests and run `crictl ps -a`.',

@@ -14,7 +14,12 @@ const open = (...captions: string[]): Protection => ({ isOpen: true, captions: [
 
 /** From the settings that the component runs with, not from its files. */
 export function protectionOf(id: string, sim: SimCluster): Protection | undefined {
-  if (id === 'kube-apiserver') return apiServerProtection(sim.apiServer.access);
+  if (id.startsWith(sim.apiServer.id)) {
+    const servers = sim.apiServer.instances.filter((one) => one.running && (id === one.id || id === sim.apiServer.id));
+    const all = servers.map(({ component }) => apiServerProtection(component.access));
+    // A group is as open as its weakest server.
+    return all.find((one) => one?.isOpen) ?? (all.includes(undefined) ? undefined : all[0]);
+  }
   if (id === 'etcd') return etcdOpening(sim.etcdListeners.all) ?? encryptionOf(sim);
   if (!id.startsWith('kubelet/')) return undefined;
   const access = sim.nodes.find(({ kubelet }) => kubelet.id === id)?.kubelet.access;

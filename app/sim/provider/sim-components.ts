@@ -43,6 +43,9 @@ export function simComponents(
         get absence() {
           return absence(one);
         },
+        get role() {
+          return one.role;
+        },
         get now() {
           return inspect(one).now;
         },
@@ -55,9 +58,9 @@ export function simComponents(
       const part = component(id);
       machineOf(part)?.expectPower();
       expectContainer(current(), part);
-      // Of an etcd with several members, only those with power can start.
-      const members = part === current().etcd ? current().etcd.switches : [part];
-      for (const member of members) if (machineOf(member)?.hasPower) member.start();
+      if (!part.instances) return part.start();
+      for (const instance of part.instances)
+        if (machineOf(instance)?.hasPower && !current().endedWithContainer(instance.id)) instance.start();
     },
     stop: (id) => component(id).stop(),
     inspect: (id) => {

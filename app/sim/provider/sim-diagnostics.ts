@@ -9,7 +9,7 @@ import { openBytes } from '../machinery/credentials/sealed-bytes.ts';
 import { resolveBy } from '../network/dns/resolver.ts';
 import { DialError } from '../network/network.ts';
 import type { SimCluster } from '../assembly/sim-cluster.ts';
-import { componentSettings } from './component-settings.ts';
+import { componentSettings, joinedServers } from './component-settings.ts';
 import { staticPodError } from './static-pod-error.ts';
 
 /** @param sim the current simulator: a reset replaces it */
@@ -55,7 +55,10 @@ export function simDiagnostics(sim: () => SimCluster, controls?: ProgramControls
       return node?.engine.runningContainers(podUid) ?? [];
     },
     componentSettings: (when) => componentSettings(sim(), when),
-    auditDifference: (policy) => policyDifference(policy, sim().apiServer.settings?.audit?.policy ?? { rules: [] }),
+    auditDifference: (policy) =>
+      joinedServers(sim())
+        .map(({ component }) => policyDifference(policy, component.settings?.audit?.policy ?? { rules: [] }))
+        .find(Boolean),
     versions: (object) => storedVersions(sim(), object),
   };
 }

@@ -28,7 +28,7 @@ export function simNodeShells(
         tty: true,
         login: programs && {
           get server() {
-            return sim().apiServer.entrance?.insideUrl ?? server();
+            return sim().controlPlane.hostPort.entrance?.insideUrl ?? server();
           },
           hosts: sim().presentNodes.map(({ config }) => config.name),
           histories,

@@ -65,7 +65,7 @@ export interface SimProviderOptions {
   /** The state of a copy for a rehearsal, which starts paused and writes no kubeconfig. */
   readonly copy?: Timeline;
   /** Replaces the app's defaults. */
-  readonly setup?: Pick<SimClusterOptions, 'etcdMembers' | 'zones' | 'addons' | 'cloud' | 'storage'>;
+  readonly setup?: Pick<SimClusterOptions, 'controlPlanes' | 'etcdMembers' | 'zones' | 'addons' | 'cloud' | 'storage'>;
   /** The speed of the clock at the start. Default: 1. */
   readonly speed?: number;
   /** Opens the API server's port at the start. Default: any free port. */
@@ -254,10 +254,7 @@ export class SimProvider implements Cluster {
     );
   }
 
-  async reset(
-    signal: AbortSignal,
-    shape: ClusterShape = { etcdMembers: this.#sim?.etcd.switches.length ?? 1, zones: this.#sim?.zones },
-  ): Promise<void> {
+  async reset(signal: AbortSignal, shape: ClusterShape = this.#currentShape()): Promise<void> {
     await this.#make(
       async () => {
         this.#shape = shape;
@@ -372,8 +369,10 @@ export class SimProvider implements Cluster {
     this.#spare = undefined;
     const sim = await (spare?.take() ?? this.#create(startAt, time));
     this.#sim = sim;
-    sim.apiServer.portFilter = this.#programs.filter;
-    sim.apiServer.webhookObserver = this.#programs.webhooks.observe;
+    for (const { component } of sim.apiServer.instances) {
+      component.portFilter = this.#programs.filter;
+      component.webhookObserver = this.#programs.webhooks.observe;
+    }
     this.#certificates = sim.certificates;
     const life = (this.#life = new DisposableStore());
     const gone = new Promise<void>((resolve) => life.add({ dispose: resolve }));
@@ -387,7 +386,7 @@ export class SimProvider implements Cluster {
     this.#entrance = undefined;
     if (!this.#options.copy) await this.#writeKubeconfig(kubeconfig);
     this.#client ??= new HttpsKubeClient(
-      new DirectChannel(sim.apiServer.entrance!, sim.certificates.admin.certificate),
+      new DirectChannel(sim.controlPlane.hostPort.entrance!, sim.certificates.admin.certificate),
       clock,
     );
     return { sim, gone };
@@ -408,8 +407,13 @@ export class SimProvider implements Cluster {
     this.#traceBase = sim.trace.last;
     this.#sim = undefined;
     this.#life?.dispose();
-    if (isReplaced) this.#entrance = sim.apiServer.leaveEntrance();
+    if (isReplaced) this.#entrance = sim.controlPlane.hostPort.leave();
     await sim.close();
+  }
+
+  #currentShape(): ClusterShape {
+    const { etcdMembers = 1, controlPlanes, zones } = this.#sim?.shape ?? {};
+    return { etcdMembers, controlPlanes, zones };
   }
 
   #birthTime(): number {

@@ -95,6 +95,10 @@ export class Scheduler implements Component {
     return this.#leadership.running;
   }
 
+  get isLeading(): boolean {
+    return this.#run !== undefined;
+  }
+
   get #run(): Run | undefined {
     return this.#leadership.work;
   }

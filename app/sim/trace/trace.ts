@@ -110,7 +110,7 @@ type NewEvent = { -readonly [field in keyof TraceEvent]: TraceEvent[field] };
 function eventOf(
   seq: number,
   at: number,
-  { cause, from, to, kind, label, loop, object, revision, code, detail, client, change }: TraceEntry,
+  { cause, from, to, kind, label, loop, object, revision, code, detail, client, change, instances }: TraceEntry,
 ): NewEvent {
   const event: NewEvent = { seq, at, cause, from, to, kind, label };
   if (loop !== undefined) event.loop = loop;
@@ -120,5 +120,6 @@ function eventOf(
   if (detail !== undefined) event.detail = detail;
   if (client !== undefined) event.client = client;
   if (change !== undefined) event.change = change;
+  if (instances !== undefined) event.instances = instances;
   return event;
 }

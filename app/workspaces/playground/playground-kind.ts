@@ -98,12 +98,12 @@ export class PlaygroundKind implements WorkspaceKind {
   }
 }
 
-function shapeOf({ workers, zones, addons }: PlaygroundSpec): SimulatedShape {
-  if (addons.length === PLAYGROUND_ADDONS.length) return { workers, zones };
+function shapeOf({ workers, controlPlanes, zones, addons }: PlaygroundSpec): SimulatedShape {
+  if (addons.length === PLAYGROUND_ADDONS.length) return { workers, controlPlanes, zones };
   const cloud = addons.includes('cloud');
   const storage = addons.includes('storage');
   const chosen = addons.map((addon) => (addon === 'cloud' ? 'disks' : addon));
-  return { workers, zones, cloud, storage, addons: ['kube-proxy', 'kindnet', ...chosen] };
+  return { workers, controlPlanes, zones, cloud, storage, addons: ['kube-proxy', 'kindnet', ...chosen] };
 }
 
 /** Creates objects as `kubectl apply` would, so that applying the edited file works. Existing ones are left alone. */

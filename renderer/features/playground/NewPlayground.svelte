@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import {
+    MAX_CONTROL_PLANES,
     MAX_WORKERS,
     MAX_ZONES,
     PLAYGROUND_ADDONS,
@@ -19,6 +20,7 @@
   let form = $state<HTMLFormElement>();
   let samples = $state.raw<readonly SampleApp[]>([]);
   let name = $state('');
+  let controlPlanes = $state(1);
   let workers = $state(2);
   let zones = $state<number | null>(null);
   let start = $state('empty');
@@ -55,6 +57,7 @@
       await playgrounds.create({
         name: name.trim() || folderName || defaultName,
         workers,
+        ...(controlPlanes > 1 && { controlPlanes }),
         ...(zones && { zones }),
         addons,
         sample: sample?.id,
@@ -78,6 +81,16 @@
           bind:value={name}
           maxlength={MAX_NAME_LENGTH}
           placeholder={start === 'folder' ? 'The name of the folder' : defaultName}
+        />
+      </label>
+      <label>
+        <b>Control plane nodes</b><input
+          class="ui-input"
+          type="number"
+          min="1"
+          max={MAX_CONTROL_PLANES}
+          required
+          bind:value={controlPlanes}
         />
       </label>
       <label>
@@ -152,8 +165,11 @@
   }
   .fields {
     display: grid;
-    grid-template-columns: 1fr 120px 120px;
+    grid-template-columns: repeat(3, 1fr);
     gap: 12px;
+  }
+  .fields label:first-child {
+    grid-column: 1 / -1;
   }
   .fields input {
     width: 100%;

@@ -75,9 +75,10 @@
   {#if !isSimulated}
     <p>You are using a real cluster, with its own nodes and add-ons. The playground’s simulated cluster is kept.</p>
   {:else if spec}
+    {@const controlPlanes = spec.controlPlanes ?? 1}
     <p>
-      One control plane node and {count(spec.workers, 'worker node')}{spec.zones
-        ? `, in ${count(Math.min(spec.zones, spec.workers + 1), 'zone')}`
+      {count(controlPlanes, 'control plane node')} and {count(spec.workers, 'worker node')}{spec.zones
+        ? `, in ${count(Math.min(spec.zones, Math.max(spec.workers + 1, controlPlanes)), 'zone')}`
         : ''}. Add-ons: {spec.addons.map((addon) => ADDON_LABELS[addon].name).join(', ') || 'none'}.
     </p>
   {/if}

@@ -10,7 +10,7 @@ import { readEtcdSettings, type EtcdSettings } from './etcd-settings.ts';
 import type { EtcdPlaces } from './etcdctl/call.ts';
 import { jsonLog } from './json-log.ts';
 import { memberId } from './member-id.ts';
-import { partProgram } from './part.ts';
+import { partProgram, passingOver } from './part.ts';
 import { readSnapshot, snapshotBytes, sumIn } from './snapshot-file.ts';
 
 const DATABASE = 'member/snap/db';
@@ -55,14 +55,13 @@ export function etcdProgram(
     const directory = found && readSnapshot(found, valueOf);
     const isOurs = marks.has(pod.node)
       ? found !== undefined && sumIn(found) === marks.get(pod.node)
-      : !directory || (directory.cluster !== sumIn(found) && directory.content.revision === etcd.revision);
+      : wasLeftBy(etcd, pod.node, found, directory);
     const { members } = etcd;
-    const wasRemoved = members.isRemoved(pod.node) || (isOurs && members.clusterOf(pod.node) === NOWHERE);
-    const code = wasRemoved
-      ? removed(process)
-      : isOurs
-        ? undefined
-        : mount(process, settings, etcd, pod.node, found ? directory : NOTHING);
+    // A new member has no switch position to keep.
+    if (!isMember(etcd, pod.node)) ended.add(member.id);
+    const code = isOurs
+      ? resume(process, settings, etcd, pod.node)
+      : mount(process, settings, etcd, pod.node, found ? directory : NOTHING);
     if (code !== undefined) return code;
     const inUse = JSON.stringify({ inUse: ids.hex(16) });
     marks.set(pod.node, inUse);
@@ -83,6 +82,33 @@ export function etcdProgram(
     marks.set(pod.node, sumIn(written));
     return ending;
   };
+}
+
+function isMember({ members }: Etcd, node: string): boolean {
+  return !members.isRemoved(node) && members.clusterOf(node) !== NOWHERE;
+}
+
+/** After a reopening: whether the database file is the one that this member left. */
+function wasLeftBy(
+  etcd: Etcd,
+  node: string,
+  found: Uint8Array | undefined,
+  directory: DataDirectory | undefined,
+): boolean {
+  if (!found) return isMember(etcd, node);
+  if (!directory) return true;
+  const isBackup = directory.cluster === sumIn(found);
+  // The others went on while one of several was down.
+  return !isBackup && (etcd.switches.length > 1 || directory.content.revision === etcd.revision);
+}
+
+/** Starts on the directory that the member left. Undefined: it goes on; otherwise how it ends. */
+function resume(process: Process, settings: EtcdSettings, etcd: Etcd, node: string): number | undefined {
+  if (!isMember(etcd, node)) return removed(process);
+  if (!settings.forcesNewCluster || etcd.members.list.length === 1) return undefined;
+  if (etcd.running) passingOver(process)('--force-new-cluster while the other members have a leader');
+  else etcd.members.keepOnly(node);
+  return undefined;
 }
 
 function removed(process: Process): number {
@@ -109,6 +135,9 @@ function mount(
     });
     return 2;
   }
+  if (settings.isAlone && !settings.isJoining && !members.available) members.keepOnly(node);
+  if (members.isRemoved(node)) return removed(process);
+  if (directory === NOTHING && settings.isJoining && members.clusterOf(node) === NOWHERE) return void etcd.join(node);
   if (etcd.mount(node, directory)) return undefined;
   if (directory !== NOTHING) {
     // Ids come from names and addresses: the others take it for the member that it was, and it lacks what that one had.
@@ -126,6 +155,6 @@ function mount(
     });
     return 1;
   }
-  members.setCluster(node, members.cluster!);
+  etcd.join(node);
   return undefined;
 }

@@ -19,6 +19,9 @@ export interface EtcdSettings {
   readonly quotaBytes: number;
   /** It joins members that run already. */
   readonly isJoining: boolean;
+  /** `--initial-cluster` names no other member. */
+  readonly isAlone: boolean;
+  readonly forcesNewCluster: boolean;
   readonly listeners: readonly EtcdListener[];
 }
 
@@ -54,6 +57,8 @@ function settingsOf(process: Process, node: string): EtcdSettings {
     dataDirectory: resolvePath(process, flags.text('data-dir') ?? 'default.etcd'),
     quotaBytes: flags.number('quota-backend-bytes', 0) || 2 * 1024 ** 3,
     isJoining: state === 'existing',
+    isAlone: !flags.text('initial-cluster')?.includes(','),
+    forcesNewCluster: flags.isOn('force-new-cluster'),
     listeners,
   };
 }

@@ -7,9 +7,9 @@ import { etcdCertificateFiles } from './etcd-certificates.ts';
 const PKI = '/etc/kubernetes/pki';
 
 export interface InstalledFilesOptions {
-  readonly config: { readonly name: string; readonly role: NodeRole };
-  /** Address of the control-plane node. */
-  readonly controlPlane: string;
+  readonly config: { readonly name: string; readonly role: NodeRole; readonly address: string };
+  /** The host of the load balancer, or of the only API server. */
+  readonly endpoint: string;
   readonly certificates: ClusterCertificates;
   /** PEM: signs tokens of service accounts. */
   readonly tokenKey: string;
@@ -18,15 +18,17 @@ export interface InstalledFilesOptions {
 /** What kubeadm leaves in /etc/kubernetes beside the manifests. models cmd/kubeadm: phases certs, kubeconfig */
 export function installedFiles({
   config,
-  controlPlane,
+  endpoint,
   certificates,
   tokenKey,
 }: InstalledFilesOptions): Record<string, string> {
   const { authority, server, admin } = certificates;
-  const url = `https://${controlPlane}:6443`;
+  const url = `https://${endpoint}:6443`;
+  // A control plane node's components use its own server, which is never older than they are during an upgrade.
+  const nearest = config.role === 'control-plane' ? `https://${config.address}:6443` : url;
   const files: Record<string, string> = {
     [`${PKI}/ca.crt`]: authority.certificate,
-    '/etc/kubernetes/kubelet.conf': kubeletKubeconfig(url, authority.certificate),
+    '/etc/kubernetes/kubelet.conf': kubeletKubeconfig(nearest, authority.certificate),
   };
   if (config.role === 'worker') return files;
   const etcd = etcdCertificateFiles(authority);
@@ -40,11 +42,11 @@ export function installedFiles({
       name: 'kubernetes-super-admin',
       keys: certificates.superAdmin ?? admin,
     }),
-    '/etc/kubernetes/scheduler.conf': kubeconfigText(url, certificates, 'kubernetes', {
+    '/etc/kubernetes/scheduler.conf': kubeconfigText(nearest, certificates, 'kubernetes', {
       name: 'system:kube-scheduler',
       keys: certificates.scheduler ?? admin,
     }),
-    '/etc/kubernetes/controller-manager.conf': kubeconfigText(url, certificates, 'kubernetes', {
+    '/etc/kubernetes/controller-manager.conf': kubeconfigText(nearest, certificates, 'kubernetes', {
       name: 'system:kube-controller-manager',
       keys: certificates.controllerManager ?? admin,
     }),

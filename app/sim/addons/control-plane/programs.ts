@@ -3,6 +3,8 @@ import type { ClusterCertificates } from '../../apiserver/pki/pki.ts';
 import type { ApiServer } from '../../apiserver/server.ts';
 import type { HostedProgram, HostedPrograms } from '../../linux/processes/hosted.ts';
 import { ControllerManager, type ControllerManagerOptions } from '../../controllers/controller-manager.ts';
+import type { EtcdClient } from '../../etcd/etcd-client.ts';
+import type { Instance } from '../../machinery/instances.ts';
 import type { Value } from '../../etcd/store.ts';
 import type { TraceRecorder } from '../../machinery/recorder.ts';
 import { Scheduler } from '../../scheduler/scheduler.ts';
@@ -21,12 +23,24 @@ import { reportOtherAuthority } from './other-authority.ts';
 import { onlyAsStaticPod } from './part.ts';
 import { readScheduler } from './scheduler/settings.ts';
 
+/** A control plane machine's API server, with its view of etcd. */
+export interface ControlPlaneServer {
+  readonly name: string;
+  readonly address: string;
+  readonly apiServer: Instance<ApiServer>;
+  readonly etcd: EtcdClient;
+}
+
+export interface ControlPlaneNode extends ControlPlaneServer {
+  readonly scheduler: Instance<Scheduler>;
+  readonly controllerManager: Instance<ControllerManager>;
+}
+
 export interface ControlPlane {
-  readonly machine: { readonly name: string; readonly address: string };
+  readonly nodes: readonly ControlPlaneNode[];
   readonly certificates: ClusterCertificates;
-  readonly apiServer: ApiServer;
-  readonly scheduler: Scheduler;
-  readonly controllerManager: ControllerManager;
+  readonly apiFrom: ClientPlaces['apiFrom'];
+  readonly identify: ApiServer['identify'];
   /** What further schedulers and managers are made with. */
   readonly means: ControllerManagerOptions & { readonly trace: TraceRecorder };
   readonly database: EtcdPlaces;
@@ -39,11 +53,10 @@ export interface ControlPlane {
 
 /** What runs in containers of the control plane's images. */
 export function controlPlanePrograms({
-  machine,
+  nodes,
   certificates,
-  apiServer,
-  scheduler,
-  controllerManager,
+  apiFrom,
+  identify,
   means,
   database,
   records,
@@ -51,15 +64,15 @@ export function controlPlanePrograms({
   ended,
 }: ControlPlane): HostedPrograms {
   const { etcd } = database;
+  const nodeOf = (node: string): ControlPlaneNode | undefined => nodes.find(({ name }) => name === node);
   const places: ClientPlaces = {
-    controlPlane: machine.name,
-    server: `https://${machine.address}:6443`,
+    apiFrom,
     transport: means.transport,
     ended,
     identify({ certificate: text, token }) {
       const certificate =
         text && new ClientCertificates(certificates.authority.certificate).ofText(text, means.clock.now());
-      return apiServer.identify({
+      return identify({
         ...(certificate ? { certificate } : {}),
         ...(token ? { authorization: `Bearer ${token}` } : {}),
       });
@@ -77,10 +90,13 @@ export function controlPlanePrograms({
       etcdProgram(database, ended, storedValue),
     ),
     'kube-apiserver': onlyAsStaticPod(
-      [machine.name],
-      checkingAuthority(
-        apiServerProgram({ apiServer, ended, certificate: certificates.server.certificate, database, records }),
-      ),
+      nodes.map(({ name }) => name),
+      checkingAuthority((process, pod) => {
+        const { apiServer: instance, etcd: client } = nodeOf(pod.node)!;
+        const server = { apiServer: instance.component, instance, etcd: client };
+        const { certificate } = certificates.server;
+        return apiServerProgram({ ...server, ended, certificate, database, records })(process, pod);
+      }),
     ),
     'kube-controller-manager': checkingAuthority(
       clientProgram(
@@ -88,7 +104,7 @@ export function controlPlanePrograms({
           known: CONTROLLER_MANAGER_FLAGS,
           port: 10_257,
           read: readControllerManager,
-          own: controllerManager,
+          ownOn: (node) => nodeOf(node)?.controllerManager,
           another: ({ transport, host }) => new ControllerManager({ ...means, transport, electionHost: host }),
         },
         places,
@@ -99,7 +115,7 @@ export function controlPlanePrograms({
         known: SCHEDULER_FLAGS,
         port: 10_259,
         read: readScheduler,
-        own: scheduler,
+        ownOn: (node) => nodeOf(node)?.scheduler,
         another: ({ transport, host, part }) => new Scheduler({ ...means, transport, node: host, part }),
       },
       places,

@@ -22,6 +22,8 @@ export interface HandledRequest {
   readonly kubectl?: { readonly session?: string; readonly command?: string };
   readonly part: PartId;
   readonly loop?: string;
+  /** The node of one among several schedulers or controller managers. */
+  readonly instance?: string | undefined;
   readonly cause: Cause;
   /** From outside this process. */
   readonly external: boolean;

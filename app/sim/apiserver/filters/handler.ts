@@ -39,6 +39,7 @@ export class RequestHandler {
 
   readonly #audit: AuditLog;
   readonly #flowControl: FlowControl;
+  readonly #instance: string | undefined;
 
   constructor(options: {
     router: Router;
@@ -48,7 +49,9 @@ export class RequestHandler {
     metrics: RequestMetrics;
     audit: AuditLog;
     flowControl: FlowControl;
+    instance: string | undefined;
   }) {
+    this.#instance = options.instance;
     this.#audit = options.audit;
     this.#flowControl = options.flowControl;
     this.#metrics = options.metrics;
@@ -179,10 +182,15 @@ export class RequestHandler {
       cause: request.cause,
       label: `${info.verb === 'watch' ? 'WATCH' : request.method} ${what}${info.name === '' && shown ? ` ${shown}` : ''}`,
       loop: request.loop,
+      instances: this.#instancesOf(request),
       object: info.isResource && name ? objectOf(info.resource, info.namespace, name) : undefined,
       detail,
       client: request.part === 'you' ? clientOf(request.userAgent, request.kubectl) : undefined,
     });
+  }
+
+  #instancesOf({ instance: client }: HandledRequest): TraceEntry['instances'] {
+    return this.#instance ? { server: this.#instance, client } : undefined;
   }
 
   #recordResponse(
@@ -209,6 +217,7 @@ export class RequestHandler {
       code,
       label: `${code}`,
       loop: request.loop,
+      instances: this.#instancesOf(request),
       detail,
     });
   }

@@ -1,5 +1,6 @@
 import type { Clock } from '../../../base/clock/index.ts';
 import type { Store } from '../../etcd/store.ts';
+import type { HandledRequest } from '../filters/handled-request.ts';
 import type { KubeletConnections } from '../../machinery/nodes/kubelet-server.ts';
 import type { Connection } from '../../machinery/streams.ts';
 import type { Transport } from '../../machinery/transport.ts';
@@ -52,5 +53,5 @@ export interface RouterOptions {
   /** The parts that `kubectl get componentstatuses` asks. */
   readonly partHealth: () => readonly PartHealth[];
   /** Resolves when no election is under way: like any client of etcd, the API server waits for a leader that is to come. */
-  readonly etcdElection: () => Promise<void>;
+  readonly awaitEtcd: (request: HandledRequest) => Promise<void>;
 }

@@ -24,6 +24,8 @@ import { requestToken } from './token.ts';
 import { watchObjects } from './watch.ts';
 import { createObject, deleteCollection, deleteObject, updateObject, type WriteRequest } from './write.ts';
 
+const STORED_SUBRESOURCES = new Set(['scale', 'binding', 'eviction', 'finalize']);
+
 /** Finds who answers: a registry, one of its subresources, or one of the paths beside the API. */
 export class Router {
   readonly options: RouterOptions;
@@ -90,10 +92,7 @@ export class Router {
     const { cache, store, clock } = this.options;
     const { definition } = registry;
     const write = this.#write(request, context, registry);
-    if (!this.options.isEtcdReady() && !isCached(info.verb, context.query)) {
-      await this.options.etcdElection();
-      store.range('/');
-    }
+    if (!this.options.isEtcdReady() && !isCached(info.verb, context.query)) await this.#requireEtcd(request);
     // Orrery's own views show what is stored, even where the API server has lost the key.
     const encryption = context.user.name === 'orrery' && !request.external ? undefined : this.options.encryption;
     if (info.name !== '' && info.verb !== 'watch')
@@ -136,6 +135,7 @@ export class Router {
     const { info } = context;
     const { definition } = registry;
     const write = this.#write(request, context, registry);
+    if (!this.options.isEtcdReady() && STORED_SUBRESOURCES.has(info.subresource)) await this.#requireEtcd(request);
     const scale = definition.subresources?.scale;
     if (info.subresource === 'scale' && scale) {
       if (info.verb === 'get')
@@ -173,6 +173,11 @@ export class Router {
       default:
         throw newMethodNotAllowed();
     }
+  }
+
+  async #requireEtcd(request: HandledRequest): Promise<void> {
+    await this.options.awaitEtcd(request);
+    this.options.store.range('/');
   }
 
   #write(request: HandledRequest, context: RequestContext, registry: Registry): WriteRequest {

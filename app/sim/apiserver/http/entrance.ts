@@ -70,7 +70,7 @@ export class Entrance {
     if (!this.#server.listening) await this.#bind(this.#port);
     this.#callee = callee;
     this.#admitWaiting();
-    this.#setDirect(direct);
+    this.setDirect(direct);
   }
 
   /** Where kubectl in a node's shell connects instead, while callers from outside are cut off. */
@@ -124,10 +124,10 @@ export class Entrance {
     this.#callee = undefined;
     this.#server.close();
     for (const socket of this.#waiting) socket.destroy();
-    this.#setDirect(undefined);
+    this.setDirect(undefined);
   }
 
-  #setDirect(direct: DirectServer | undefined): void {
+  setDirect(direct: DirectServer | undefined): void {
     this.#direct = direct;
     for (const wake of this.#wakeCallers ?? []) wake();
     this.#wakeCallers = undefined;

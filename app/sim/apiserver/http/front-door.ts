@@ -62,8 +62,8 @@ export class FrontDoor {
   /** For who comes through the simulated network: the same answers, without a port of this machine. */
   #inner: Server | undefined;
   readonly #sockets = new Set<Writable>();
-  readonly #toServer = (socket: Socket): void => void this.#server!.emit('connection', socket);
-  readonly #serveDirectly: DirectServer = (request, response) => {
+  readonly acceptSocket = (socket: Socket): void => void this.#server!.emit('connection', socket);
+  readonly serveDirectly: DirectServer = (request, response) => {
     this.#keep(response);
     void this.#serve(request, response);
   };
@@ -76,10 +76,6 @@ export class FrontDoor {
     this.#certificates = options.clientCa ? new ClientCertificates(options.clientCa) : undefined;
     this.#outsideClock = new CallerClock(options);
     this.#insideClock = new CallerClock({ ...options, aheadMs: () => 0 });
-  }
-
-  get entrance(): Entrance | undefined {
-    return this.#entrance;
   }
 
   /** `127.0.0.1:6443` */
@@ -113,7 +109,7 @@ export class FrontDoor {
     // A peer that vanishes is no error of ours.
     this.#server.on('tlsClientError', () => {});
     this.#server.on('sessionError', () => {});
-    await entrance.letIn(this.#toServer, this.#serveDirectly);
+    await entrance.letIn(this.acceptSocket, this.serveDirectly);
     this.#entrance = entrance;
   }
 
@@ -161,7 +157,7 @@ export class FrontDoor {
 
   /** Listens again where it did. If another program took the port meanwhile, callers go on being refused. */
   reopen(): void {
-    void this.#entrance?.letIn(this.#toServer, this.#serveDirectly).catch(() => {});
+    void this.#entrance?.letIn(this.acceptSocket, this.serveDirectly).catch(() => {});
   }
 
   /** Cuts all connections and gives the entrance away, where new callers wait. Undefined if there was none. */

@@ -9,12 +9,12 @@ import type {
   TransportResponse,
   WatchEvent,
 } from '../../machinery/transport.ts';
-import type { Handled, HandledRequest } from '../filters/handled-request.ts';
+import type { HandledRequest } from '../filters/handled-request.ts';
 import { shownObject, type Answer, type EventSource } from '../handlers/answer.ts';
 import { listObject } from '../http/encode.ts';
 import { targetInfo } from '../filters/request-info.ts';
 import type { CacheEvent } from '../watch-cache/watcher.ts';
-import { awaitConnection, awaitDelivery, type Route } from './route.ts';
+import { awaitConnection, awaitDelivery, type Route, type Upstream } from './route.ts';
 
 /** So many events heard in a row are as much work as one request. */
 const EVENTS_A_BREATH = 16;
@@ -32,37 +32,34 @@ export class InProcessTransport implements Transport {
   readonly lastKnown: LastKnown | undefined;
   readonly #route: Route | undefined;
   readonly #caller: Caller;
-  readonly #handle: (request: HandledRequest) => Promise<Handled>;
+  readonly #connect: () => Upstream;
   readonly #trace: TraceRecorder;
   readonly #clock: Clock;
   /** What this caller's watches have at hand and wait to tell: revisions. */
   readonly #waiting = new Map<EventSource, number>();
 
-  constructor(
-    caller: Caller,
-    handle: (request: HandledRequest) => Promise<Handled>,
-    trace: TraceRecorder,
-    clock: Clock,
-    route?: Route,
-  ) {
+  constructor(caller: Caller, connect: () => Upstream, trace: TraceRecorder, clock: Clock, route?: Route) {
     this.#route = route;
     this.lastKnown = route?.lastKnown;
     this.#clock = clock;
     this.#caller = caller;
-    this.#handle = handle;
+    this.#connect = connect;
     this.#trace = trace;
   }
 
   async send<T>(request: TransportRequest): Promise<TransportResponse<T>> {
     await this.#clock.breathe();
     if (this.#route?.link.isUp === false) await awaitConnection(this.#route, request, this.#caller.timeoutMs);
-    const { answer, warnings, cause } = await this.#handle(this.#toHandled(request));
+    const { answer, warnings, cause } = await this.#connect().handle(this.#toHandled(request));
     return { code: 'code' in answer ? answer.code : 200, body: bodyOf(answer) as T, warnings, cause };
   }
 
   decide({ label, cause, object, detail }: Pick<TraceEntry, 'label' | 'cause' | 'object' | 'detail'>): Cause {
-    const { part, loop } = this.#caller;
-    return [this.#trace.record({ kind: 'decision', from: part, to: part, loop, label, cause, object, detail })];
+    const { part, loop, instance } = this.#caller;
+    const instances = instance ? { client: instance } : undefined;
+    return [
+      this.#trace.record({ kind: 'decision', from: part, to: part, loop, label, cause, object, detail, instances }),
+    ];
   }
 
   stopOf(part: PartId): Cause {
@@ -71,14 +68,19 @@ export class InProcessTransport implements Transport {
 
   async *watch<T>(request: TransportRequest, signal: AbortSignal): AsyncGenerator<WatchEvent<T>> {
     if (this.#route?.link.isUp === false) await awaitConnection(this.#route, request, undefined, signal);
-    const { answer } = await this.#handle(this.#toHandled({ ...request, query: { ...request.query, watch: 'true' } }));
+    const upstream = this.#connect();
+    const { answer } = await upstream.handle(
+      this.#toHandled({ ...request, query: { ...request.query, watch: 'true' } }),
+    );
     if (answer.type !== 'watch') throw new Error(`${request.path} cannot be watched`);
     let isOpen = true;
     const close = (): void => {
       if (isOpen) answer.close();
       isOpen = false;
+      session?.dispose();
     };
     signal.addEventListener('abort', close, { once: true });
+    const session = upstream.onDidDrop?.(close);
     try {
       if (signal.aborted) return;
       let inThisTurn = 0;
@@ -96,7 +98,7 @@ export class InProcessTransport implements Transport {
         yield {
           type: event.type,
           object: shownObject(event.value, answer.definition) as T,
-          cause: this.#recordDelivery(event, request.path),
+          cause: this.#recordDelivery(event, request.path, upstream),
         };
       }
     } finally {
@@ -121,7 +123,7 @@ export class InProcessTransport implements Transport {
   }
 
   #toHandled(request: TransportRequest): HandledRequest {
-    const { part, user, userAgent, loop } = this.#caller;
+    const { part, user, userAgent, loop, instance } = this.#caller;
     const { method, path, target, query = NO_QUERY } = request;
     return {
       method,
@@ -134,13 +136,14 @@ export class InProcessTransport implements Transport {
       userAgent,
       part,
       loop,
+      instance,
       cause: request.cause,
       external: false,
     };
   }
 
   /** A change that reaches a part is a message of its own; the initial state and bookmarks are not. */
-  #recordDelivery(event: CacheEvent, path: string): readonly number[] {
+  #recordDelivery(event: CacheEvent, path: string, { instance: server }: Upstream): readonly number[] {
     if (event.type === 'BOOKMARK' || event.cause.length === 0) return event.cause;
     const {
       kind,
@@ -155,6 +158,7 @@ export class InProcessTransport implements Transport {
       revision: event.revision,
       label: `${event.type} ${(kind ?? '').toLowerCase()} ${name}`,
       loop: this.#caller.loop,
+      instances: server ? { server, client: this.#caller.instance } : undefined,
       object: namespace ? { resource, kind, namespace, name, uid } : { resource, kind, name, uid },
       detail: kind === 'Lease' || kind === 'Event' ? { lease: kind === 'Lease', event: kind === 'Event' } : undefined,
     });

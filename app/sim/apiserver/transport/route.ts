@@ -1,14 +1,25 @@
+import type { Event } from '../../../base/lifecycle/index.ts';
+import type { Handled, HandledRequest } from '../filters/handled-request.ts';
 import { DIAL_TIMEOUT_MS, type Link } from '../../machinery/network/link.ts';
 import { UnreachableError, type LastKnown, type TransportRequest } from '../../machinery/transport.ts';
 
 /** models apimachinery/pkg/util/net: HTTP/2's ReadIdleTimeout plus PingTimeout */
 const CONNECTION_LOST_MS = 45_000;
 
-/** How one caller reaches one API server. */
+/** The API server at the other end of a connection. */
+export interface Upstream {
+  /** Its node, where there are several. */
+  readonly instance: string | undefined;
+  readonly handle: (request: HandledRequest) => Promise<Handled>;
+  /** Something between the two ends has closed the connection. */
+  readonly onDidDrop?: Event<void>;
+}
+
+/** How one caller reaches an API server or its load balancer. */
 export interface Route {
   readonly link: Link;
   /** `172.18.0.2:6443` */
-  readonly server: string;
+  readonly server: () => string;
   readonly lastKnown?: LastKnown | undefined;
 }
 
@@ -20,11 +31,11 @@ export async function awaitConnection(
   signal?: AbortSignal,
 ): Promise<void> {
   if (await link.whenUp(timeoutMs ?? DIAL_TIMEOUT_MS, signal)) return;
-  const call = `${method[0]}${method.slice(1).toLowerCase()} "https://${server}${path}`;
+  const call = `${method[0]}${method.slice(1).toLowerCase()} "https://${server()}${path}`;
   throw new UnreachableError(
     timeoutMs
       ? `${call}?timeout=${timeoutMs / 1000}s": net/http: request canceled (Client.Timeout exceeded while awaiting headers)`
-      : `${call}": dial tcp ${server}: i/o timeout`,
+      : `${call}": dial tcp ${server()}: i/o timeout`,
   );
 }
 

@@ -4,6 +4,7 @@ import type { Pod } from '../../../contracts/k8s/index.ts';
 export interface EtcdMachine {
   readonly name: string;
   readonly address: string;
+  readonly role?: string;
 }
 
 function pod(
@@ -98,7 +99,8 @@ export function controlPlaneManifests(
   members: readonly EtcdMachine[],
 ): Readonly<Record<string, object>> {
   const { address } = machine;
-  const etcdServers = members.length > 1 ? members.map(clientUrl).join(',') : 'https://127.0.0.1:2379';
+  const isExternal = members.some(({ role }) => role === 'etcd');
+  const etcdServers = isExternal ? members.map(clientUrl).join(',') : 'https://127.0.0.1:2379';
   return {
     etcd: etcdManifest(machine, members),
     'kube-apiserver': pod(

@@ -7,7 +7,10 @@ export interface ServerAddress {
 }
 
 /** What leads Pods to the API server; all three are called `kubernetes`, in the namespace default. models pkg/controlplane: kubernetesservice, reconcilers */
-export function kubernetesService({ ip, port }: ServerAddress): {
+export function kubernetesService(
+  { ip, port }: ServerAddress,
+  servers: readonly string[] = [ip],
+): {
   readonly service: Service;
   readonly endpoints: Endpoints;
   readonly slice: EndpointSlice;
@@ -26,12 +29,12 @@ export function kubernetesService({ ip, port }: ServerAddress): {
     },
     endpoints: {
       metadata: { name, labels: { 'endpointslice.kubernetes.io/skip-mirror': 'true' } },
-      subsets: [{ addresses: [{ ip }], ports }],
+      subsets: [{ addresses: servers.map((server) => ({ ip: server })), ports }],
     },
     slice: {
       metadata: { name, labels: { 'kubernetes.io/service-name': name } },
       addressType: 'IPv4',
-      endpoints: [{ addresses: [ip], conditions: { ready: true } }],
+      endpoints: servers.map((server) => ({ addresses: [server], conditions: { ready: true } })),
       ports,
     },
   };

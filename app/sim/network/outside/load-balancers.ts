@@ -181,7 +181,7 @@ function checkKey({ address, healthCheckPort }: Balancer, instance: string): str
   return `${address} ${instance} ${healthCheckPort}`;
 }
 
-async function pump(from: Connection, to: Connection): Promise<void> {
+export async function pump(from: Connection, to: Connection): Promise<void> {
   for (let chunk = await from.input.read(); chunk; chunk = await from.input.read()) {
     if (!to.output.write(chunk)) break;
     await to.output.drained();

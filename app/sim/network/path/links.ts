@@ -59,9 +59,9 @@ export class Links {
   }
 
   /** For a client whose requests are lost with its machine's power, and so never arrive after a restart. */
-  ofClient(client: string, server: string): Link {
+  ofClient(client: string, server: () => string): Link {
     return this.#link(
-      () => this.hasPower(client) && this.reaches(client, server),
+      () => this.hasPower(client) && this.reaches(client, server()),
       () => !this.hasPower(client),
     );
   }

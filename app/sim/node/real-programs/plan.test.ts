@@ -18,7 +18,7 @@ function place(written: Written = {}) {
     files.makeDirectories(parentOf(path));
     files.write(path, text);
   }
-  return { files, cwd: '/root', env: {}, endpoints: ['172.18.0.2:6443'], cluster: CLUSTER, isOnTerminal: false };
+  return { files, cwd: '/root', env: {}, endpoints: ['172.18.0.2:6443'], cluster: () => CLUSTER, isOnTerminal: false };
 }
 
 function plan(line: string, written?: Written, env = {}) {

@@ -16,8 +16,8 @@ export interface Place {
   readonly env: Readonly<Record<string, string>>;
   /** Each `host:port` at which this node finds the API server. */
   readonly endpoints: readonly string[];
-  /** The API server on the learner's computer. */
-  readonly cluster: string | undefined;
+  /** Where one of them is on the learner's computer. */
+  readonly cluster: (endpoint: string) => string | undefined;
   /** The only URL that `helm repo add` accepts. */
   readonly chartRepository?: string | undefined;
   /** Input and output are both the login's terminal. */

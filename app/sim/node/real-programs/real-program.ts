@@ -1,5 +1,6 @@
 import type { FileCopy, Login, RealProgramName, RunningProgram } from '../../../base/real-programs/protocol.ts';
 import { CommandNotFound, type Process, type Program } from '../../linux/processes/process.ts';
+import type { ApiAccess } from '../../machinery/network/api-endpoint.ts';
 import { copyBack } from './file-copies.ts';
 import { parseCommandLine } from './command-line.ts';
 import { kubectlDiff } from './kubectl-diff.ts';
@@ -9,15 +10,8 @@ import { CommandError, outsideLogin } from './refusal.ts';
 const ERROR_PREFIX = { kubectl: 'error', helm: 'Error' };
 const CONNECTION_LOST = 255;
 
-/**
- * kubectl or helm on a node. The terminal's side of the login runs the bundled program; this process stands for it.
- * @param endpoints each `host:port` at which this node finds the API server
- */
-export function realProgram(
-  program: RealProgramName,
-  endpoints: readonly string[],
-  reachesServer: () => boolean,
-): Program {
+/** kubectl or helm on a node. The terminal's side of the login runs the bundled program; this process stands for it. */
+export function realProgram(program: RealProgramName, api: ApiAccess): Program {
   return async (process) => {
     const { login, terminal, world, cwd, env } = process;
     if (!login) throw outsideLogin(program);
@@ -30,8 +24,8 @@ export function realProgram(
       files: world.files,
       cwd,
       env,
-      endpoints,
-      cluster: reachesServer() ? login.server : undefined,
+      endpoints: api.addresses,
+      cluster: (endpoint) => api.realUrl(endpoint, login.server),
       isOnTerminal,
     };
     try {

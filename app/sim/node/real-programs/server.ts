@@ -15,19 +15,20 @@ export interface ServerRoute {
  * The real program reaches this cluster or nothing.
  * @param wanted the server that the node's kubeconfig or a flag names
  * @param endpoints each `host:port` at which this node finds the API server
- * @param cluster the API server on the learner's computer; undefined while this node cannot reach its machine
+ * @param realUrl where an endpoint is on the learner's computer; undefined while this node cannot reach its machine
  */
 export function routeTo(
   wanted: string | undefined,
   endpoints: readonly string[],
-  cluster: string | undefined,
+  realUrl: (endpoint: string) => string | undefined,
 ): ServerRoute {
   const text = wanted ?? DEFAULT_SERVER;
   const full = text.includes('://') ? text : `https://${text}`;
   const { protocol, hostname, host, port } = new URL(URL.canParse(full) ? full : 'https://invalid');
   const endpoint = `${hostname}:${port || (protocol === 'https:' ? 443 : 80)}`;
   const isCluster = protocol === 'https:' && endpoints.includes(endpoint);
-  if (isCluster && cluster !== undefined)
+  const cluster = isCluster ? realUrl(endpoint) : undefined;
+  if (cluster !== undefined)
     return { url: cluster, reword: (message) => message.replaceAll(new URL(cluster).host, host) };
   const isKnownHost =
     isAddress(hostname) || hostname === 'localhost' || endpoints.some((known) => known.startsWith(`${hostname}:`));

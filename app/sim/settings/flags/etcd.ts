@@ -10,6 +10,7 @@ export const ETCD_FLAGS = flagTable({
     'cipher-suites:list': 'The cipher suites for TLS 1.2.',
     'client-cert-auth:bool': 'Require a client certificate.',
     'data-dir': 'The directory of its data.',
+    'force-new-cluster:bool': 'Go on as the only member.',
     'initial-cluster': 'The members of a new cluster.',
     'initial-cluster-state': 'new, or existing for a member that joins.',
     'key-file': 'The key of that certificate.',
@@ -45,7 +46,7 @@ export const ETCD_FLAGS = flagTable({
     experimental-distributed-tracing-service-name=etcd experimental-enable-distributed-tracing:bool=false
     experimental-enable-lease-checkpoint:bool=false experimental-enable-lease-checkpoint-persist:bool=false
     experimental-peer-skip-client-san-verification:bool=false experimental-stop-grpc-service-on-defrag:bool
-    feature-gates force-new-cluster:bool=false heartbeat-interval:int=100 host-whitelist initial-advertise-peer-urls
+    feature-gates heartbeat-interval:int=100 host-whitelist initial-advertise-peer-urls
     listen-client-http-urls listen-metrics-urls=http://127.0.0.1:2381 listen-peer-urls max-learners:int
     max-request-bytes:int=1572864 max-txn-ops:int=128 name peer-auto-tls:bool=false peer-cert-allowed-cn
     peer-cert-allowed-hostname peer-cert-file=/etc/kubernetes/pki/etcd/peer.crt peer-client-cert-auth:bool=true

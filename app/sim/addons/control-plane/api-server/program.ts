@@ -1,5 +1,7 @@
 import { AuditPolicyError } from '../../../apiserver/audit/policy.ts';
 import type { ApiServer, ApiServerSettings } from '../../../apiserver/server.ts';
+import type { EtcdClient } from '../../../etcd/etcd-client.ts';
+import type { Component } from '../../../machinery/component.ts';
 import { defaultCommand } from '../../../kubelet/static-pods/control-plane.ts';
 import type { HostedProgram } from '../../../linux/processes/hosted.ts';
 import { isSecondInstance } from '../../../linux/processes/instances.ts';
@@ -16,7 +18,7 @@ import { partProgram, passingOver } from '../part.ts';
 import { readEncryption } from './encryption-file.ts';
 import { endWithoutEtcd } from './liveness.ts';
 import { settingsOf } from './settings.ts';
-import { awaitEtcd, missEtcd } from './start-up.ts';
+import { awaitEtcd, memberAt, missEtcd } from './start-up.ts';
 
 const SECURE_PORT = 6443;
 /** models encryptionconfig/controller: EncryptionConfigFileChangePollDuration */
@@ -26,6 +28,9 @@ const HAS_ENCRYPTED = '/sim/encryption';
 
 export interface ApiServerPlaces {
   readonly apiServer: ApiServer;
+  /** The same server, under its name among several. */
+  readonly instance: Component;
+  readonly etcd: EtcdClient;
   /** Names of the components that ended with their containers. */
   readonly ended: Set<string>;
   readonly certificate: string;
@@ -38,10 +43,10 @@ export interface ApiServerPlaces {
  * it by the Service `kubernetes`. A command line or a file that is wrong keeps it from starting.
  */
 export function apiServerProgram(places: ApiServerPlaces): HostedProgram {
-  const { apiServer, ended, certificate, database } = places;
-  const part = partProgram(() => apiServer, ended);
+  const { apiServer, instance, etcd, ended, certificate, database } = places;
+  const part = partProgram(() => instance, ended);
   const stop = (): void => {
-    if (apiServer.running) ended.add(apiServer.id);
+    if (apiServer.running) ended.add(instance.id);
     apiServer.stop();
   };
   return async (process, pod) => {
@@ -55,10 +60,11 @@ export function apiServerProgram(places: ApiServerPlaces): HostedProgram {
     logAdmissionPlugins(process, apiServer);
     const ending = missEtcd(process, pod, flags, database, stop);
     if (ending) return ending;
+    etcd.useEndpoints(flags.list('etcd-servers')!.flatMap((url) => memberAt(url, pod.node, database)?.name ?? []));
     const wasServing = process.world.isResumed && apiServer.running;
-    if (!database.etcd.members.hasQuorumFor(pod.node) && !wasServing) {
+    if (!etcd.hasQuorum && !wasServing) {
       stop();
-      const exitCode = await awaitEtcd(process, flags, database);
+      const exitCode = await awaitEtcd(process, flags, database, etcd);
       if (exitCode !== undefined) return exitCode;
     }
     reportIgnoredFlags(process, flags, { name: pod.node, address: database.addressOf(pod.node)! });
@@ -69,7 +75,7 @@ export function apiServerProgram(places: ApiServerPlaces): HostedProgram {
       const lost = apiServer.running && missEtcd(process, pod, flags, database, stop);
       if (lost) process.contain(lost.then((code) => process.end(code)));
     });
-    const liveness = endWithoutEtcd(process, database);
+    const liveness = endWithoutEtcd(process, etcd);
     try {
       return await part(process, pod);
     } finally {

@@ -1,3 +1,5 @@
+import type { EtcdClient } from '../../../etcd/etcd-client.ts';
+import type { MemberSwitch } from '../../../etcd/member-switch.ts';
 import type { HostPod } from '../../../linux/processes/hosted.ts';
 import type { Process } from '../../../linux/processes/process.ts';
 import { klog } from '../../klog.ts';
@@ -44,19 +46,25 @@ export function missEtcd(
 export async function awaitEtcd(
   process: Process,
   flags: CommandFlags,
-  { etcd, addressOf }: EtcdPlaces,
+  places: EtcdPlaces,
+  client: EtcdClient,
 ): Promise<number | undefined> {
-  const listening = etcd.members.list.filter(({ running }) => running).map(({ name }) => addressOf(name));
-  const refusing = flags
-    .list('etcd-servers')!
-    .filter((server) => !listening.some((address) => server.includes(`//${address}:`)));
+  const { node } = process.world.network;
+  const refusing = flags.list('etcd-servers')!.filter((server) => !memberAt(server, node, places)?.running);
   const servers = refusing.map((server) => ({
     server,
     problem: `transport: Error while dialing: dial tcp ${server.replace(/^\w+:\/\//, '')}: connect: connection refused`,
   }));
-  const hasQuorum = (): boolean => etcd.members.hasQuorumFor(process.world.network.node);
+  const hasQuorum = (): boolean => client.hasQuorum;
   await search(process, servers, hasQuorum);
   return hasQuorum() ? undefined : giveUp(process);
+}
+
+/** The member that one of `--etcd-servers` means on this node. */
+export function memberAt(server: string, node: string, { etcd, addressOf }: EtcdPlaces): MemberSwitch | undefined {
+  const host = /\/\/([^:/]+)/.exec(server)?.[1];
+  const isHere = host === '127.0.0.1' || host === 'localhost';
+  return etcd.switches.find(({ name }) => (isHere ? name === node : addressOf(name) === host));
 }
 
 const giveUp = (process: Process): number => end(process, 'context deadline exceeded');
@@ -95,20 +103,20 @@ function problemWith(
   server: string,
   { process, flags }: { process: Process; flags: CommandFlags },
   { node }: HostPod,
-  { etcd, listeners, addressOf }: EtcdPlaces,
+  places: EtcdPlaces,
 ): string | undefined {
   const dialing = 'transport: Error while dialing: dial tcp';
   const [, scheme, host = '', port = ''] = /^(\w+):\/\/([^:/]+):?(\d*)$/.exec(server) ?? [];
   if (scheme !== 'https' && scheme !== 'http')
     return `${dialing}: address ${server}: ${(server.match(/:/g) ?? []).length > 1 ? 'too many colons in address' : 'missing port in address'}`;
   const isHere = host === '127.0.0.1' || host === 'localhost';
-  const member = etcd.members.list.find(({ name }) => (isHere ? name === node : addressOf(name) === host));
+  const member = memberAt(server, node, places);
   if (!member && !isHere)
     return /^[\d.]+$/.test(host)
       ? `${dialing} ${host}:${port}: i/o timeout`
       : `${dialing}: lookup ${host}: no such host`;
   const { files } = process.world;
-  const listener = member && listeners.at(member.name, host, Number(port), files);
+  const listener = member && places.listeners.at(member.name, host, Number(port), files);
   if (!listener) return `${dialing} ${host}:${port}: connect: connection refused`;
   if (scheme === 'http')
     return (

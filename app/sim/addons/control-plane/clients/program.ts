@@ -5,6 +5,8 @@ import { defaultCommand } from '../../../kubelet/static-pods/control-plane.ts';
 import type { HostedProgram } from '../../../linux/processes/hosted.ts';
 import type { Process } from '../../../linux/processes/process.ts';
 import type { Component } from '../../../machinery/component.ts';
+import type { Instance } from '../../../machinery/instances.ts';
+import type { ApiAccess } from '../../../machinery/network/api-endpoint.ts';
 import type { TransportFactory, UserInfo } from '../../../machinery/transport.ts';
 import { klog } from '../../klog.ts';
 import { isSecondInstance } from '../../../linux/processes/instances.ts';
@@ -35,8 +37,8 @@ export interface Client<Settings> {
   readonly port: number;
   /** @throws FlagError, StartUpError */
   read(flags: CommandFlags, process: Process): Reading<Settings>;
-  /** The control plane's own. */
-  readonly own: Configurable<Settings>;
+  /** The control plane's own on a node. */
+  ownOn(node: string): Instance<Configurable<Settings>> | undefined;
   /** One more, not yet started. */
   another(place: {
     readonly transport: TransportFactory;
@@ -47,10 +49,7 @@ export interface Client<Settings> {
 
 /** The cluster as its clients meet it. */
 export interface ClientPlaces {
-  /** Name of the machine. */
-  readonly controlPlane: string;
-  /** Where the API server is: `https://172.18.0.2:6443`. */
-  readonly server: string;
+  apiFrom(node: string): ApiAccess;
   readonly transport: TransportFactory;
   /** Names of the parts that ended with their containers. */
   readonly ended: Set<string>;
@@ -66,12 +65,13 @@ export function clientProgram<Settings extends { readonly election: Election | u
   client: Client<Settings>,
   places: ClientPlaces,
 ): HostedProgram {
-  const { known, own } = client;
+  const { known } = client;
   return async (process, pod) => {
-    const isOwnPod = pod.namespace === 'kube-system' && pod.name === `${known.program}-${places.controlPlane}`;
-    const isOwn = isOwnPod && !isSecondInstance(process);
+    const isOwnPod = pod.namespace === 'kube-system' && pod.name === `${known.program}-${pod.node}`;
+    const own = isOwnPod && !isSecondInstance(process) ? client.ownOn(pod.node) : undefined;
+    const part: PartId = own?.component.id ?? `pod/${pod.namespace}/${pod.name}`;
     const stop = (): void => {
-      if (!isOwn) return;
+      if (!own) return;
       if (own.running) places.ended.add(own.id);
       own.stop();
     };
@@ -81,20 +81,19 @@ export function clientProgram<Settings extends { readonly election: Election | u
       const ports = portsOf(flags, client.port);
       // The manifests of clusters that earlier versions made mount nothing.
       const wanted =
-        isOwn && !process.world.files.exists('/etc/kubernetes') ? undefined : startUp(process, flags, kubeconfig);
+        own && !process.world.files.exists('/etc/kubernetes') ? undefined : startUp(process, flags, kubeconfig);
       const problem = settings.election && electionProblem(settings.election);
       if (problem) throw new StartUpError(`couldn't create leader elector: ${problem}`);
-      const installed = isOwn ? defaultCommand(known.program, { name: pod.node, address: '' }) : [];
+      const installed = own ? defaultCommand(known.program, { name: pod.node, address: '' }) : [];
       for (const setting of flags.notSimulated(installed)) passingOver(process)(setting);
-      if (wanted !== undefined && !leadsTo(wanted, places.server)) {
+      if (wanted !== undefined && !places.apiFrom(pod.node).connect(part, wanted)) {
         stop();
         return await knock(process, settings.election?.lease ?? known.program, wanted);
       }
-      if (isOwn) {
-        own.configure(settings);
+      if (own) {
+        own.component.configure(settings);
         return await partProgram(() => own, places.ended, ports)(process, pod);
       }
-      const part: PartId = `pod/${pod.namespace}/${pod.name}`;
       const transport = doorOf(
         process,
         places.transport,
@@ -202,13 +201,6 @@ function startUp(
       `failed to init kubernetes.io/kubelet-serving certificate controller: error reading CA cert file "${flags.text('cluster-signing-cert-file')}": ${signing}`,
     );
   return address;
-}
-
-/** On its own machine it is reached by the loopback, too. */
-function leadsTo(wanted: string, server: string): boolean {
-  return (
-    wanted.replace(/\/$/, '').replace(/\/\/(127\.0\.0\.1|localhost):/, `//${new URL(server).hostname}:`) === server
-  );
 }
 
 /** Nobody answers there: it never leads, and goes on trying. models client-go/tools/leaderelection: tryAcquireOrRenew */

@@ -157,5 +157,5 @@ it('knows each loop by the name that a real manager lists', async () => {
   );
   const manager = bench.cluster.controllerManager;
   expect(await bench.logOf(MANAGER)).not.toContain('known controllers');
-  expect([manager.running, manager.loopNames.filter((name) => manager.report(name))]).toEqual([true, []]);
+  expect([manager.running, manager.active.loopNames.filter((name) => manager.report(name))]).toEqual([true, []]);
 });
