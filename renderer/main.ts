@@ -8,7 +8,7 @@ import { mount } from 'svelte';
 import { bridge } from './bridge/bridge.ts';
 import App from './shell/App.svelte';
 import { createApp } from './shell/create-app.ts';
-import { warmFonts } from './shell/warm-fonts.ts';
+import { warmWindow } from './shell/warm-window.ts';
 
 if (window.orrery) {
   // A fresh window may find the page half alive after a reload: everything is read again.
@@ -20,7 +20,7 @@ if (window.orrery) {
     await playSelfTest(app, run);
   });
   mount(App, { target: document.body, props: { app } });
-  warmFonts();
+  warmWindow();
 } else {
   document.body.textContent = 'This page belongs to the Orrery app and does nothing by itself.';
 }

@@ -17,7 +17,11 @@ import { currentConfirmation } from './ui/confirm.svelte.ts';
 const measuring = { measureText: (text: string) => ({ width: text.length * 7 }) };
 Object.assign(HTMLCanvasElement.prototype, { getContext: () => measuring });
 Object.defineProperty(document, 'fonts', {
-  value: Object.assign(new EventTarget(), { load: () => Promise.resolve([]), ready: Promise.resolve() }),
+  value: Object.assign(new EventTarget(), {
+    check: () => true,
+    load: () => Promise.resolve([]),
+    ready: Promise.resolve(),
+  }),
   configurable: true,
 });
 

@@ -55,7 +55,8 @@ export function themeOf(element: Element): ITheme {
 /** One xterm.js with all that a learner expects, not yet joined to a shell. */
 export function openTerminal(element: HTMLElement, fontSize: number, bridge: Bridge): OpenTerminal {
   const terminal = new Terminal({
-    fontFamily: 'monospace',
+    // xterm.js measures a font when it is named, so one that has not loaded yet is named later.
+    fontFamily: document.fonts.check(`${fontSize}px ${FONT}`) ? FONT : 'monospace',
     fontSize,
     lineHeight: 1.13,
     scrollback: TERMINAL_SCROLLBACK,
