@@ -19,6 +19,8 @@ export interface VolumeView {
   /** Its data is a folder on a node: on `node`, or else wherever its Pod runs. */
   readonly isOnNode?: boolean;
   readonly node?: string | undefined;
+  /** The only zone in which it can be attached. */
+  readonly zone?: string | undefined;
 }
 
 /** One way from Pods to the data that outlives them. Any link of it can be missing. */

@@ -58,8 +58,8 @@ export interface TrafficMap {
   readonly url?: string | undefined;
   /** Why no request can be sent. */
   readonly obstacle?: string | undefined;
-  /** The station ids of all Pods that a NetworkPolicy isolates, also of those that take no part. */
-  readonly isolated?: readonly string[];
+  /** All Pods that a NetworkPolicy isolates, by station id, with the directions in which a rule allows something. */
+  readonly isolated?: Readonly<Record<string, readonly ('ingress' | 'egress')[]>>;
   /** How many nodes take part and are left out. */
   readonly hiddenNodes: number;
   readonly stations: readonly Station[];
@@ -100,6 +100,8 @@ export interface Visit {
   /** Of the Pod that it was sent to. */
   readonly version?: string | undefined;
   readonly failure?: VisitFailure | undefined;
+  /** It was sent before a machine got its power or its network back, so it says nothing about the present. */
+  readonly isBeforeRepair?: boolean;
 }
 
 /** As `lab traffic status --json` prints it. */

@@ -25,6 +25,8 @@ export interface WantedView {
   readonly wanted: string;
   /** `has 2` */
   readonly actual: string;
+  /** For where that does not fit. */
+  readonly briefActual?: string | undefined;
   /** `failed`: its controller has given up. */
   readonly state: 'met' | 'gap' | 'failed';
   readonly rows: readonly SlotRow[];

@@ -79,12 +79,14 @@ function claimView({ metadata, spec, status }: Stored<PersistentVolumeClaim>): C
 }
 
 function volumeView({ metadata, spec, status }: Stored<PersistentVolume>): VolumeView {
+  const zones = requiredValues(spec, '/zone');
   return {
     name: metadata.name,
     status: metadata.deletionTimestamp ? 'Terminating' : (status?.phase ?? 'Pending'),
     size: String(spec?.capacity?.['storage'] ?? ''),
     reclaimPolicy: spec?.persistentVolumeReclaimPolicy ?? 'Retain',
     place: placeOf(spec),
+    ...(zones?.length === 1 && { zone: zones[0] }),
     ...((spec?.hostPath ?? spec?.local) && {
       isOnNode: true,
       node: nodesOf(spec)?.length === 1 ? nodesOf(spec)![0] : undefined,
@@ -93,9 +95,14 @@ function volumeView({ metadata, spec, status }: Stored<PersistentVolume>): Volum
 }
 
 function nodesOf(spec: PersistentVolume['spec']): readonly string[] | undefined {
+  return requiredValues(spec, 'kubernetes.io/hostname');
+}
+
+/** @param keyEnd each CSI driver has a label of its own for the zone */
+function requiredValues(spec: PersistentVolume['spec'], keyEnd: string): readonly string[] | undefined {
   return spec?.nodeAffinity?.required?.nodeSelectorTerms
     .flatMap(({ matchExpressions = [] }) => matchExpressions)
-    .find(({ key, operator }) => key === 'kubernetes.io/hostname' && operator === 'In')?.values;
+    .find(({ key, operator }) => key.endsWith(keyEnd) && operator === 'In')?.values;
 }
 
 function placeOf(spec: PersistentVolume['spec']): string {

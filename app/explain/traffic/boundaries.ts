@@ -3,6 +3,7 @@ import type { NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort, Pod, Stored }
 import type { ObjectIndex } from '../objects/object-index.ts';
 import { refOf } from '../objects/object-source.ts';
 import { formatSelector } from '../objects/selectors.ts';
+import { placeOfPod } from '../request/hops.ts';
 import { policiesFor, type Direction } from '../why/causes/network-policies.ts';
 
 const NAMESPACE_NAME = 'kubernetes.io/metadata.name';
@@ -13,6 +14,16 @@ export function boundaryOf(pod: Stored<Pod>, direction: Direction, context: Obje
   if (policies.length === 0) return undefined;
   const openings = policies.flatMap((policy) => openingsOf(policy, direction));
   return { policies: policies.map(refOf), openings: [...new Set(openings)] };
+}
+
+export function isolatedPods(pods: readonly Stored<Pod>[], context: ObjectIndex): Record<string, Direction[]> {
+  const directions = ['ingress', 'egress'] as const;
+  const entries = pods.flatMap((pod): [string, Direction[]][] => {
+    const boundaries = directions.map((direction) => boundaryOf(pod, direction, context));
+    const opened = directions.filter((_, index) => boundaries[index]?.openings.length);
+    return boundaries.some(Boolean) ? [[placeOfPod(pod), opened]] : [];
+  });
+  return Object.fromEntries(entries);
 }
 
 /** What a policy's rules allow, in a few words each: `app=client on port 80`. */

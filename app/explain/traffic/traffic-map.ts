@@ -15,8 +15,9 @@ import { backendEndpoints } from '../request/ingress-hops.ts';
 import { areRulesUnknown } from '../request/unknown-rules.ts';
 import { cloudAccount } from '../why/causes/components.ts';
 import { policyBlocksDns } from '../why/causes/dns.ts';
-import { policiesFor, policyDenial, type Flow } from '../why/causes/network-policies.ts';
+import { policyDenial, type Flow } from '../why/causes/network-policies.ts';
 import type { Investigation } from '../why/investigation.ts';
+import { isolatedPods } from './boundaries.ts';
 import { poweredOffNodes, runningWorkers, type Client, type Entry } from './entry.ts';
 import { clientStation, dialledService, type Outcome } from './outcome.ts';
 import {
@@ -87,7 +88,7 @@ class TrafficMapper {
       map: {
         url: obstacle ? undefined : url.href,
         obstacle,
-        isolated: [...this.#podsByAddress.values()].filter((pod) => this.#isIsolated(pod)).map(placeOfPod),
+        isolated: isolatedPods([...this.#podsByAddress.values()], this.#context),
         hiddenNodes: names.length - shown.length,
         stations,
         links: linksBetween(stations, this.#links),
@@ -263,10 +264,6 @@ class TrafficMapper {
   /** As `VisitorOrigin` describes it: in the node's Pod network, and no Pod's. */
   #visitorAddress(node: string | undefined): string {
     return this.#node(node)?.spec?.podCIDR?.replace(/\d+\/\d+$/, '255') ?? '';
-  }
-
-  #isIsolated(pod: Stored<Pod>): boolean {
-    return (['ingress', 'egress'] as const).some((direction) => policiesFor(pod, direction, this.#context).length > 0);
   }
 }
 

@@ -29,6 +29,7 @@ export async function trafficView(
       path,
       version: pod && versionKey(pod),
       failure,
+      ...(turn < visitors.repairTurn && { isBeforeRepair: true }),
     })),
     status: showsVisits ? visitors.status : { sent: 0, failed: 0, byPod: {} },
     responseMs: showsVisits ? visitors.responseMs : undefined,

@@ -53,6 +53,9 @@ export class Visitors implements Disposable {
   #skippedTicks = 0;
   #turn = 0;
   #seq = 0;
+  /** The machines without power, and the cuts. */
+  #faults: readonly string[] = [];
+  #repairTurn = 0;
   #results = newResults();
 
   constructor(sources: VisitorSources) {
@@ -73,6 +76,13 @@ export class Visitors implements Disposable {
       if (this.#isOn) this.history.note(event);
     });
     if (events) this.#life.add(events);
+    const machines = cluster.capability('machines')?.onDidChange(() => this.#noteRepairs());
+    if (machines) this.#life.add(machines);
+  }
+
+  /** The turn of the first request since a machine got its power or its network back. */
+  get repairTurn(): number {
+    return this.#repairTurn;
   }
 
   get target(): TrafficTarget | undefined {
@@ -125,6 +135,7 @@ export class Visitors implements Disposable {
     this.select(target);
     this.#results = newResults();
     this.#isOn = true;
+    this.#noteRepairs();
     this.#schedule();
     this.#onDidSwitch.fire();
   }
@@ -149,6 +160,15 @@ export class Visitors implements Disposable {
 
   get #isClusterUp(): boolean {
     return ['running', 'degraded'].includes(this.#cluster.status.state);
+  }
+
+  #noteRepairs(): void {
+    const machines = this.#cluster.capability('machines');
+    if (!machines || !this.#target || !this.#isClusterUp) return;
+    const off = machines.list().flatMap(({ name, hasPower }) => (hasPower ? [] : name));
+    const faults = [...off, ...machines.cuts().map((cut) => JSON.stringify(cut))];
+    if (this.#faults.some((fault) => !faults.includes(fault))) this.#repairTurn = this.#turn;
+    this.#faults = faults;
   }
 
   #intervalMs(): number {

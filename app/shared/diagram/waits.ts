@@ -17,6 +17,13 @@ export function duration(milliseconds: number): string {
   return hours < 48 ? `${hours} h ${minutes % 60} min` : `${Math.floor(hours / 24)} days`;
 }
 
+/** `4:32` for minutes and seconds. */
+function briefDuration(milliseconds: number): string {
+  const seconds = Math.ceil(milliseconds / 1_000);
+  if (seconds < 60 || seconds >= 3_600) return duration(milliseconds);
+  return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
+}
+
 export const isLate = ({ lastAt, periodMs }: Heartbeat, now: number): boolean =>
   now - lastAt > LATE_AFTER_PERIODS * periodMs;
 
@@ -42,8 +49,10 @@ export const isCounting = ({ last, inARow, failureThreshold }: ProbeState): bool
 export const isWaiting = (timers: Timers): boolean =>
   timers.probes.some(({ last }) => last === false) || runningCountdowns(timers).length > 0;
 
-export const failuresOf = ({ inARow, failureThreshold }: ProbeState): string =>
-  `${Math.min(inARow, failureThreshold)} of ${failureThreshold} failures`;
+const failureCount = ({ inARow, failureThreshold }: ProbeState): string =>
+  `${Math.min(inARow, failureThreshold)} of ${failureThreshold}`;
+
+export const failuresOf = (probe: ProbeState): string => `${failureCount(probe)} failures`;
 
 const CAPTIONS: Readonly<Record<CountdownEnd, string>> = {
   'not-ready': 'NotReady in',
@@ -56,19 +65,26 @@ const CAPTIONS: Readonly<Record<CountdownEnd, string>> = {
   'scale-down': 'scales down in',
 };
 
-/** By object key, a few words for the object's own box. A countdown comes before a probe, and that before silence. */
-export function waitCaptions(timers: Timers | undefined, pods: readonly DrawnPod[]): Map<string, string> {
+/** By object key, a few words for the object's own box, the longest wording first. A countdown comes before a probe, and that before silence. */
+export function waitCaptions(timers: Timers | undefined, pods: readonly DrawnPod[]): Map<string, readonly string[]> {
   if (!timers) return new Map();
   const silent = new Set<string | undefined>(silentNodes(timers));
   const failing = timers.probes.filter(({ kind, last }) => last === false && kind !== 'readiness');
   const probes = new Map(failing.map((probe) => [probe.podUid, probe]));
-  const captions = new Map<string, string>();
+  const captions = new Map<string, readonly string[]>();
   for (const pod of probes.size + silent.size > 0 ? pods : []) {
     const probe = probes.get(pod.uid);
-    if (probe) captions.set(objectKey(podRef(pod)), `${probe.kind}: ${failuresOf(probe)}`);
-    else if (silent.has(pod.node) && pod.health === 'ready') captions.set(objectKey(podRef(pod)), 'as last reported');
+    if (probe)
+      captions.set(
+        objectKey(podRef(pod)),
+        [failuresOf(probe), failureCount(probe)].map((count) => `${probe.kind}: ${count}`),
+      );
+    else if (silent.has(pod.node) && pod.health === 'ready') captions.set(objectKey(podRef(pod)), ['as last reported']);
   }
   for (const { end, object, dueAt } of runningCountdowns(timers))
-    captions.set(objectKey(object), `${CAPTIONS[end]} ${duration(dueAt - timers.now)}`);
+    captions.set(
+      objectKey(object),
+      [duration, briefDuration].map((written) => `${CAPTIONS[end]} ${written(dueAt - timers.now)}`),
+    );
   return captions;
 }

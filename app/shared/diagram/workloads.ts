@@ -37,9 +37,10 @@ export function drawnPods({ pods, parts }: Pick<ClusterSnapshot, 'pods' | 'parts
     const isOff = offNodes.has(pod.node) && (reported.health === 'ready' || reported.health === 'waiting');
     const workload = `${pod.namespace}/${pod.workload ?? `Pod/${pod.name}`}`;
     return {
+      // V8 is much slower to add fields to an object that begins with a spread.
+      id: `pod/${pod.namespace}/${pod.name}`,
       ...pod,
       ...(isOff ? { health: 'failed', status: 'Node is powered off' } : reported),
-      id: `pod/${pod.namespace}/${pod.name}`,
       workload,
       version: pod.version ?? `${workload}#`,
     };

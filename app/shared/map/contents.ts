@@ -6,7 +6,7 @@ import { placeOf } from '../diagram/story.ts';
 import { subjectUids } from '../diagram/subject.ts';
 import { waitCaptions } from '../diagram/waits.ts';
 import { byPlaceOnNode, poweredOffNodes, type DrawnPod } from '../diagram/workloads.ts';
-import { isInScope } from '../namespaces.ts';
+import { isInScope, isSystemNamespace } from '../namespaces.ts';
 import { itemIdOf } from './identity.ts';
 import type { MapState } from './input.ts';
 import { instancesOf, type Instance } from './replicated/instances.ts';
@@ -28,7 +28,7 @@ export interface Contents {
   /** The uids of the Pods and cards that the step is about. Empty if none of them is on the map. */
   readonly featured: ReadonlySet<string>;
   /** Countdowns in words, by object key. */
-  readonly waits: ReadonlyMap<string, string>;
+  readonly waits: ReadonlyMap<string, readonly string[]>;
 }
 
 export function contentsOf(state: MapState): Contents {
@@ -41,10 +41,15 @@ export function contentsOf(state: MapState): Contents {
   // A system Pod that is only mentioned must not take the room of the control plane's components.
   const isToldOfWorker = ({ id, node }: DrawnPod): boolean =>
     told.has(id) && machines.every(({ name, role }) => name !== node || role === 'worker');
+  const isSystemSubject = (namespace: string, name: string): boolean =>
+    isSystemNamespace(namespace) && subject.includes(name);
   const pods = allPods
     .filter(
       (pod) =>
-        isInScope(pod.namespace, scope) || isToldOfWorker(pod) || [...subject, ...pinned].includes(`Pod/${pod.name}`),
+        isInScope(pod.namespace, scope) ||
+        isToldOfWorker(pod) ||
+        isSystemSubject(pod.namespace, pod.workload.slice(pod.namespace.length + 1)) ||
+        [...subject, ...pinned].includes(`Pod/${pod.name}`),
     )
     .flatMap((pod) => {
       const place = story ? placeOf(pod, story) : 'as stored';

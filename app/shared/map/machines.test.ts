@@ -1,8 +1,11 @@
 import { expect, it } from 'vitest';
+import type { Visit } from '../../contracts/explain/traffic.ts';
 import type { ClusterSnapshot, PodView } from '../../contracts/ipc/map.ts';
 import { isInside } from '../diagram/testing.ts';
+import { actionsOn } from './actions.ts';
 import { legibilityProblems } from './legibility.ts';
-import { clusterOf, itemIn, replica, sceneOf, trafficTo, wordsOf } from './testing.ts';
+import { captionOf } from './overlays/traffic/caption.ts';
+import { clusterOf, diskOf, itemIn, replica, sceneOf, trafficTo, wordsOf } from './testing.ts';
 
 const web = replica('web', 1, 2);
 const WEB = `pod/default/${web.name}`;
@@ -79,4 +82,47 @@ it('does not blame a healthy Pod for a request that could not leave a cut-off no
     'rules/worker-2',
   ]);
   expect(scene.links.find(({ from, to }) => from === 'rules/worker-2' && to === id)!.state).toBe('cut');
+});
+
+const served = clusterOf(2, [web]);
+const answered: Visit = { seq: 0, path: ['visitors/worker-1', 'rules/worker-1', WEB] };
+const marksAfter = (visits: readonly Visit[]): string[] =>
+  sceneOf(served, { overlays: ['traffic'], traffic: { ...trafficTo(served), visits } })
+    .items.filter(({ texts }) => texts?.some(({ tone }) => tone === 'bad'))
+    .map(({ id }) => id);
+
+it('neither marks nor blames anything for requests from before a repair', () => {
+  const failed = { ...answered, failure: { label: 'node is off', summary: 'worker-2 has no power.' } };
+  const visits = [answered, { ...failed, isBeforeRepair: true }];
+  expect(marksAfter([failed])).toEqual([WEB]);
+  expect(marksAfter(visits)).toEqual([]);
+  expect(captionOf({ ...trafficTo(served), visits })).toBe('1 of the last 2 requests failed before the repair.');
+});
+
+it('clears a station when its outage ends, and keeps the mark of one that fails now and then', () => {
+  const failed = { seq: 0, path: answered.path.slice(0, 2), failure: { label: 'no rule', summary: '' } };
+  expect(marksAfter([...Array<Visit>(8).fill(failed), answered])).toEqual([]);
+  expect(marksAfter([failed, answered, failed, answered])).toEqual(['rules/worker-1']);
+});
+
+it("draws a zonal disk beside its zone's worker, and offers the zone's actions on its label", () => {
+  const machines = served.nodes.map(({ name, role }) => ({
+    name,
+    role,
+    hasPower: true,
+    zone: name === 'worker-2' ? 'b' : 'a',
+  }));
+  const chain = diskOf(web, false);
+  const storage = [{ ...chain, volume: { ...chain.volume!, name: 'disk', zone: 'a' } }];
+  const scene = sceneOf({ ...served, machines }, { overlays: ['storage'], storage });
+  const row = { ...itemIn(scene, 'frame/node/worker-1')!.box, width: scene.width };
+  expect(isInside(itemIn(scene, 'PersistentVolume//disk')!.box, row)).toBe(true);
+  const actions = actionsOn(itemIn(scene, 'zone/worker-1')!.target!, { ...served, machines });
+  expect(actions.map(({ words }) => words.join(' '))).toEqual(['lab node stop zone/a', 'lab network cut zone/a']);
+});
+
+it("draws the Pods of a system workload that is the step's subject", () => {
+  const cluster = clusterOf(2, [replica('coredns', 1, 1, { namespace: 'kube-system' })]);
+  expect(sceneOf(cluster).layout.pods.size).toBe(0);
+  expect(sceneOf(cluster, { subject: ['Deployment/coredns'] }).layout.pods.size).toBe(1);
 });

@@ -183,7 +183,7 @@ it.each([1, 2, 3, 4])('names each of twelve Pods on %i workers, with every overl
     expect(wordsOf(itemIn(scene, `pod/default/${name}`))).toContain(`frontend ${name.slice(-5)}`);
 });
 
-it.each([2, 4, 6, 8, 12])('resizes none of %i Pods for a rollout, and names the versions', (count) => {
+it.each([2, 4, 6, 8, 12, 16, 18, 24])('resizes none of %i Pods for a rollout, and names the versions', (count) => {
   const seats = new Seats();
   const old = spread(count, 2);
   const surge = [50, 51].map((number) => replica('web', number, 1, { version: 'new', image: 'nginx:1.28' }));

@@ -53,7 +53,10 @@ function drawScene(input: SceneInput): MapScene {
   drawEndpoints(sheet);
   drawBeat(sheet);
   placeTags(sheet);
-  const items = [...sheet.items.values()].map((item) => ({ ...item, emphasis: emphasisOf(item, sheet) }));
+  const items = [...sheet.items.values()].map((item) => {
+    const emphasis = emphasisOf(item, sheet);
+    return emphasis === item.emphasis ? item : { ...item, emphasis };
+  });
   const { width, height } = layout;
   return { width, height, layout, items, links: spokenLinks(sheet), wires: sheet.wires, trips: sheet.trips };
 }

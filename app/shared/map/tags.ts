@@ -1,6 +1,6 @@
 // Short notes that stand beside what they are about, and cover nothing but lines.
 import { bottom, center, grown, right, sharedArea, sum, type Box, type Point, type Size } from '../diagram/geometry.ts';
-import type { Item, Link } from './item.ts';
+import type { Item, Link, TextRun } from './item.ts';
 import { isSolid, type Sheet } from './sheet.ts';
 import type { Words } from './typesetter.ts';
 
@@ -8,7 +8,7 @@ export interface Tag extends Pick<Item, 'id' | 'target' | 'hue' | 'state' | 'ori
   readonly near: Point;
   /** The id of an item, to which a line leads from wherever the note finds room. */
   readonly tiedTo?: string;
-  readonly keepsOff?: Box | undefined;
+  readonly keepsOff?: readonly Box[];
   readonly lines: readonly Words[];
 }
 
@@ -17,21 +17,25 @@ interface Obstacles {
   readonly lines: readonly Box[];
 }
 
+interface Place {
+  readonly box: Box;
+  readonly cost: number;
+}
+
 const PADDING = { x: 5, y: 2 };
-/** The last one fits into the lane. */
-const TEXT_WIDTHS = [400, 250, 170, 120, 66];
+/** The last two fit into the lane. */
+const TEXT_WIDTHS = [400, 250, 170, 120, 72, 66];
 const STEP = 4;
 const REACH = { x: 240, y: 140 };
 /** In pixels of distance from its subject. */
-const COST = { coveredPixel: 0.4, line: 14, shortenedWord: 160 };
+const COST = { coveredPixel: 0.4, line: 14, shortenedWord: 80 };
 
-/** The nearest first, so that the search can end at the first place that covers nothing. */
-const OFFSETS = stepsWithin(REACH.y)
-  .flatMap((dy) => stepsWithin(REACH.x).map((dx) => ({ dx, dy, distance: Math.hypot(dx, 1.5 * dy) })))
-  .sort((a, b) => a.distance - b.distance);
+const OFFSETS = { x: stepsWithin(REACH.x), y: stepsWithin(REACH.y) };
 
+/** The nearest first, so that a search can end once distance alone costs more than its best place. */
 function stepsWithin(reach: number): number[] {
-  return Array.from({ length: (2 * reach) / STEP + 1 }, (_, index) => index * STEP - reach);
+  const steps = Array.from({ length: (2 * reach) / STEP + 1 }, (_, index) => index * STEP - reach);
+  return steps.sort((a, b) => Math.abs(a) - Math.abs(b));
 }
 
 export function placeTags(sheet: Sheet): void {
@@ -44,19 +48,10 @@ export function placeTags(sheet: Sheet): void {
         .filter(isNear),
       lines: linesOn(sheet).filter(isNear),
     };
-    const choices = TEXT_WIDTHS.map((width) => {
-      const texts = sheet.type.paragraph(lines, { ...PADDING, width });
-      const size = {
-        width: Math.max(0, ...texts.map(right)) + PADDING.x,
-        height: Math.max(0, ...texts.map(bottom)) + PADDING.y,
-      };
-      const { box, cost } = bestPlace(size, near, obstacles, sheet.layout);
-      const shortened = texts.filter(({ text }) => text.includes('…')).length;
-      return { box, texts, cost: cost + texts.length * COST.line + shortened * COST.shortenedWord };
-    });
-    const { box, texts, cost } = choices.reduce((best, choice) => (choice.cost < best.cost ? choice : best));
+    const best = bestShape(lines, near, obstacles, sheet);
     // A full map drops its notes. The list has room for all.
-    if (cost === Infinity) continue;
+    if (!best) continue;
+    const { box, texts } = best;
     if (tiedTo) tie(tag, box, tiedTo, sheet);
     sheet.add({
       ...tag,
@@ -81,10 +76,12 @@ function tie({ id, hue }: Pick<Tag, 'id' | 'hue'>, box: Box, to: string, sheet: 
 }
 
 function solidsOn({ items }: Sheet): Box[] {
-  return [...items.values()].flatMap((item): Box[] => {
+  const boxes = [...items.values()].flatMap((item): Box[] => {
     if (isSolid(item)) return [item.box];
     return (item.texts ?? []).map((text) => ({ ...text, x: item.box.x + text.x, y: item.box.y + text.y }));
   });
+  // Objects of one shape are several times faster to search.
+  return boxes.map(({ x, y, width, height }) => ({ x, y, width, height }));
 }
 
 function linesOn({ links }: Sheet): Box[] {
@@ -99,15 +96,53 @@ function segmentsOf({ points }: Link): Box[] {
   });
 }
 
-function bestPlace(size: Size, near: Point, { solids, lines }: Obstacles, map: Size): { box: Box; cost: number } {
-  let best = { box: { x: 0, y: 0, ...size }, cost: Infinity };
-  for (const { dx, dy, distance } of OFFSETS) {
-    if (distance >= best.cost) break;
-    const box = { x: Math.round(near.x - size.width / 2 + dx), y: Math.round(near.y - size.height / 2 + dy), ...size };
-    const isOnMap = box.x >= 0 && box.y >= 0 && right(box) <= map.width && bottom(box) <= map.height;
-    if (!isOnMap || solids.some((solid) => sharedArea(box, solid) > 0)) continue;
-    const cost = distance + COST.coveredPixel * sum(lines.map((line) => sharedArea(box, line)));
-    if (cost < best.cost) best = { box, cost };
+function bestShape(
+  lines: readonly Words[],
+  near: Point,
+  obstacles: Obstacles,
+  { type, layout }: Sheet,
+): (Place & { texts: TextRun[] }) | undefined {
+  let best: ReturnType<typeof bestShape>;
+  let triedWidth = Infinity;
+  for (const width of TEXT_WIDTHS) {
+    // The text would break as it did before.
+    if (width >= triedWidth) continue;
+    const texts = type.paragraph(lines, { ...PADDING, width });
+    const size = {
+      width: Math.max(0, ...texts.map(right)) + PADDING.x,
+      height: Math.max(0, ...texts.map(bottom)) + PADDING.y,
+    };
+    triedWidth = size.width - 2 * PADDING.x;
+    const shortened = texts.filter(({ text }) => text.includes('…')).length;
+    const ofText = texts.length * COST.line + shortened * COST.shortenedWord;
+    const centered = { x: Math.round(near.x - size.width / 2), y: Math.round(near.y - size.height / 2), ...size };
+    const place = bestPlace(centered, obstacles, layout, (best?.cost ?? Infinity) - ofText);
+    if (place) best = { box: place.box, texts, cost: place.cost + ofText };
+  }
+  return best;
+}
+
+/** Row by row, because few obstacles reach into any one. Undefined: no place costs less than `limit`. */
+function bestPlace({ x, y, width, height }: Box, obstacles: Obstacles, map: Size, limit: number): Place | undefined {
+  let best: Place | undefined;
+  for (const dy of OFFSETS.y) {
+    const top = y + dy;
+    const rise = 1.5 * Math.abs(dy);
+    if (rise >= (best?.cost ?? limit)) break;
+    if (top < 0 || top + height > map.height) continue;
+    const isInRow = (box: Box): boolean => box.y < top + height && bottom(box) > top;
+    const solids = obstacles.solids.filter(isInRow);
+    const lines = obstacles.lines.filter(isInRow);
+    for (const dx of OFFSETS.x) {
+      const left = x + dx;
+      const distance = Math.sqrt(dx * dx + rise * rise);
+      if (distance >= (best?.cost ?? limit)) break;
+      if (left < 0 || left + width > map.width) continue;
+      if (solids.some((solid) => solid.x < left + width && right(solid) > left)) continue;
+      const box = { x: left, y: top, width, height };
+      const cost = distance + COST.coveredPixel * sum(lines.map((line) => sharedArea(box, line)));
+      if (cost < (best?.cost ?? limit)) best = { box, cost };
+    }
   }
   return best;
 }

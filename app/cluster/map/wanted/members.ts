@@ -8,7 +8,7 @@ export type ListObjects = <T>(kind: string) => readonly Stored<T>[];
 /** What a kind says of one of its objects. */
 export type Comparison = Pick<
   WantedView,
-  'wanted' | 'actual' | 'state' | 'rows' | 'replicas' | 'note' | 'details' | 'staleStatus'
+  'wanted' | 'actual' | 'briefActual' | 'state' | 'rows' | 'replicas' | 'note' | 'details' | 'staleStatus'
 >;
 
 /** Finds the objects that belong to another, without a pass over all of them for each. */

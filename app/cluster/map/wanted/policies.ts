@@ -23,7 +23,13 @@ export function compareService({ metadata, spec }: Stored<Service>, members: Mem
   const state = targets.size > 0 ? 'met' : 'gap';
   const labels = Object.entries(spec?.selector ?? {});
   if (labels.length === 0)
-    return { wanted: 'has no selector', actual: `leads to ${counted(targets.size, 'endpoint')}`, state, rows: [] };
+    return {
+      wanted: 'has no selector',
+      actual: `leads to ${counted(targets.size, 'endpoint')}`,
+      briefActual: counted(targets.size, 'endpoint'),
+      state,
+      rows: [],
+    };
   const selected = members.selectedPods(namespace, { matchLabels: spec!.selector! });
   // The endpoints follow the Pods a moment later.
   const isBehind = !spec?.publishNotReadyAddresses && targets.size > selected.filter(isReady).length;
@@ -31,6 +37,7 @@ export function compareService({ metadata, spec }: Stored<Service>, members: Mem
   return {
     wanted: `selects ${labels.map((label) => label.join('=')).join(',')}`,
     actual: selected.length + targets.size === 0 ? 'matches no Pod' : leadsTo,
+    briefActual: counted(targets.size, 'Pod'),
     state,
     rows: [],
     note: selected.length > 0 && !selected.some(isReady) ? 'no selected Pod is ready' : undefined,

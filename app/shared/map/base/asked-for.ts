@@ -49,15 +49,25 @@ function wantedCards({ contents, input, captions }: Sheet): Card[] {
     ({ id, running }) => id === 'kube-controller-manager' && !running,
   );
   return wanted.map(
-    ({ uid, ref, state, rows, note, wanted: wants, actual, details = [], staleStatus, replicas }): Card => {
+    ({
+      uid,
+      ref,
+      state,
+      rows,
+      note,
+      wanted: wants,
+      actual,
+      briefActual = actual,
+      details = [],
+      staleStatus,
+      replicas,
+    }): Card => {
       const id = objectKey(ref);
       const address = addresses.get(uid);
       const said = captions.get(id);
       const ready = rows.flatMap(({ podUids }) => podUids).filter((one) => pods.get(one)?.health === 'ready').length;
       const counts = replicas !== undefined && rows.length > 0 && state !== 'met' ? [`${ready}/${replicas} ready`] : [];
-      const own = address
-        ? [actual, actual.replace('leads to ', '')]
-        : [[wants, actual].filter(Boolean).join(', '), actual, ...counts];
+      const own = address ? [actual, briefActual] : [[wants, actual].filter(Boolean).join(', '), actual, ...counts];
       const ofService = address && [address === 'None' ? 'headless' : address, wants.replaceAll(',', ', ')].join(' · ');
       const isFeatured = featured.has(uid) || said !== undefined;
       return {
@@ -68,7 +78,7 @@ function wantedCards({ contents, input, captions }: Sheet): Card[] {
         rows: cardRows(rows, pods),
         notes: [
           ofService,
-          waits.get(id) ?? note,
+          waits.get(id)?.[0] ?? note,
           featured.has(uid) && details,
           areControllersStopped && staleStatus,
         ].flatMap((text) => text || []),

@@ -92,7 +92,10 @@ export function fullFace(card: Card, width: number, type: Typesetter, slotSize =
   for (const { label, slots, isKept } of rows) {
     const size = slots.length > 0 ? slotSize : LINE;
     const middle = y + 3 + (size - LINE) / 2;
-    const words = quiet(type.shortened(label, span.width * 0.6, 'caption'));
+    const named = quiet(type.shortened(label, span.width * 0.6, 'caption'));
+    // On a narrow card, Pods that can be counted say more than the name of their only version.
+    const left = span.width - 6 - slots.length * SLOT.least;
+    const words = rows.length === 1 && left >= 0 && left < type.width(named) ? quiet('') : named;
     texts.push(...type.line([[words]], { ...span, y: middle }, 'end'));
     const room = span.width - type.width(words) - 6;
     const wordings = isKept ? ['old ReplicaSet, 0 Pods', 'old, 0 Pods', 'old'] : ['0 Pods'];

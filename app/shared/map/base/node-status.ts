@@ -19,7 +19,7 @@ export function statusOf(node: DrawnNode, sheet: Sheet): Caption {
   const [cause, ...shorterCauses] = fault ?? stoppedOn(name, sheet);
   const conditions = status.split(',').filter((condition) => condition !== 'Ready');
   const reported = conditions.map((condition) => (condition === 'SchedulingDisabled' ? 'cordoned' : condition));
-  const known = contents.waits.get(objectKey({ kind: 'Node', name })) ?? reported.join(', ');
+  const known = contents.waits.get(objectKey({ kind: 'Node', name }))?.[0] ?? reported.join(', ');
   const troubles = (fault ? [cause, known] : [known, cause]).flatMap((text) => text || []);
   const addresses = showsDetail(input, 'routes') ? [node.address, node.podRange && `Pods ${node.podRange}`] : [];
   const saysReady = node.ready && troubles.length === 0 && showsDetail(input, 'readiness');

@@ -53,7 +53,7 @@ export function drawPods(sheet: Sheet): void {
           status,
           pod.kubectlSays && `kubectl says ${pod.kubectlSays}`,
           ...spoken,
-          wait,
+          wait?.[0],
         ]),
       ]
         .filter(Boolean)
@@ -74,7 +74,12 @@ export function drawPods(sheet: Sheet): void {
 }
 
 /** Trouble comes before what an overlay says. */
-function captionsOf(pod: TruePod, wait: string | undefined, notes: PodNotes, { captions }: Sheet): Caption[] {
+function captionsOf(
+  pod: TruePod,
+  wait: readonly string[] | undefined,
+  notes: PodNotes,
+  { captions }: Sheet,
+): Caption[] {
   const said = captions.get(pod.id);
   const muted = (wordings: readonly string[]): Caption => ({ wordings, tone: 'muted', isBrief: true });
   const troubles = troublesOf(pod, wait, said);
@@ -86,11 +91,11 @@ function captionsOf(pod: TruePod, wait: string | undefined, notes: PodNotes, { c
   return all.filter(({ wordings }) => wordings.length > 0);
 }
 
-function troublesOf(pod: TruePod, wait: string | undefined, said: Caption | undefined): Caption[] {
+function troublesOf(pod: TruePod, wait: readonly string[] | undefined, said: Caption | undefined): Caption[] {
   const { health, kubectlSays } = pod;
   const short = SHORT_STATUS.find(([pattern]) => pattern.test(pod.status))?.[1];
   const status = [pod.status, short ?? health, ...(health === 'failed' ? ['fails'] : [])];
-  const countdown: Caption[] = wait ? [{ wordings: shorterWaits(wait), tone: 'warn', isBrief: true }] : [];
+  const countdown: Caption[] = wait ? [{ wordings: wait, tone: 'warn', isBrief: true }] : [];
   if (kubectlSays) {
     const truth: Caption =
       health === 'failed' ? { wordings: status, tone: 'bad' } : { wordings: [pod.status], tone: 'good' };
@@ -103,11 +108,6 @@ function troublesOf(pod: TruePod, wait: string | undefined, said: Caption | unde
   if (!wait && health === 'ready') return [];
   return wait ? countdown : [{ wordings: status, tone: 'warn' }];
 }
-
-const shorterWaits = (wait: string): string[] => [
-  wait,
-  wait.replace(/ min (\d+) s$/, (_, seconds: string) => `:${seconds.padStart(2, '0')}`).replace(' failures', ''),
-];
 
 function drawTray(sheet: Sheet): void {
   const { count, ...box } = sheet.layout.tray;
@@ -144,7 +144,7 @@ function noteWhatKubectlSays({ contents, layout, tags }: Sheet): void {
       near: { x: right(box) + 70, y: box.y + box.height / 3 },
       place: PLACES.node(pod.node!),
       hue: 'etcd',
-      lines: [label(`kubectl says ${pod.kubectlSays}`), quiet(`about ${whom}`), quiet(wait ?? '', 'warn')],
+      lines: [label(`kubectl says ${pod.kubectlSays}`), quiet(`about ${whom}`), quiet(wait?.[0] ?? '', 'warn')],
     });
   }
 }

@@ -6,8 +6,7 @@ import type { Sheet } from '../sheet.ts';
 import { label, LINE } from '../typesetter.ts';
 
 export function drawZones(sheet: Sheet): void {
-  const { zones, off } = sheet.contents;
-  const isolated = (sheet.input.cluster.cuts ?? []).flatMap(({ nodes, from }) => (from ? [] : nodes));
+  const { zones } = sheet.contents;
   const neighbours: PlacedNode[][] = [];
   for (const placed of sheet.layout.nodes.values()) {
     const zone = zones.get(placed.node.name);
@@ -19,7 +18,7 @@ export function drawZones(sheet: Sheet): void {
   for (const group of neighbours) {
     const { node, box } = group[0]!;
     const zone = zones.get(node.name)!;
-    const isLost = [...zones].every(([name, own]) => own !== zone || off.has(name) || isolated.includes(name));
+    const isLost = isZoneLost(zone, sheet);
     const around = grown({ ...box, height: bottom(group.at(-1)!.box) - box.y }, 3);
     const state = isLost ? 'failed' : undefined;
     sheet.add({ id: `frame/zone/${node.name}`, shape: 'zone', box: around, state });
@@ -40,4 +39,10 @@ export function drawZones(sheet: Sheet): void {
       texts: sheet.type.line([[words]], { x: 5, y: 0, width }),
     });
   }
+}
+
+export function isZoneLost(zone: string, sheet: Sheet): boolean {
+  const { zones, off } = sheet.contents;
+  const isolated = (sheet.input.cluster.cuts ?? []).flatMap(({ nodes, from }) => (from ? [] : nodes));
+  return [...zones].every(([name, own]) => own !== zone || off.has(name) || isolated.includes(name));
 }

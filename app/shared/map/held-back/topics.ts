@@ -17,7 +17,8 @@ const OMISSIONS: Readonly<Record<HeldTopic, (state: MapState) => Partial<MapStat
   // Look inside is no part of the scene.
   inside: () => ({}),
   counts: ({ cluster }) => ({ cluster: { ...cluster, wanted: (cluster.wanted ?? []).map(withoutCounts) } }),
-  leaders: ({ cluster }) => ({
+  leaders: ({ cluster, records }) => ({
+    records: records?.map((record) => (record.ref.kind === 'Lease' ? { ...record, detail: 'held by ?' } : record)),
     story: undefined,
     cluster: { ...cluster, leaseHolders: undefined, parts: cluster.parts.map(withoutLeadership) },
   }),
@@ -41,5 +42,12 @@ function withoutLeadership(part: PartView): PartView {
 }
 
 function withoutCounts(card: WantedView): WantedView {
-  return { ...card, actual: withoutCount(card.actual), rows: [], note: undefined, staleStatus: undefined };
+  return {
+    ...card,
+    actual: withoutCount(card.actual),
+    briefActual: card.briefActual && withoutCount(card.briefActual),
+    rows: [],
+    note: undefined,
+    staleStatus: undefined,
+  };
 }

@@ -72,23 +72,21 @@ function gridsIn(area: Size): Grid[] {
 
 /**
  * If none has enough seats, the finest one with as many rows as it takes.
- * @param spare further seats, which are kept unless Pods would lose a line of text for them
+ * @param spare further seats, which are kept unless Pods would lose their status line or their names for them, or upright ones a line
  */
 export function gridFor(area: Size, seats: number, { keepsNames = false, spare = 0 } = {}): Grid {
   const all = gridsIn(area);
   const grids = keepsNames && all.some(isNamed) ? all.filter(isNamed) : all;
   const wanted = Math.max(1, seats);
   const finest = grids.at(-1)!;
-  const roomy = (more: number): Grid | undefined =>
-    grids.find(({ columns, rows, height }) => columns * rows >= wanted + more && height >= POD_HEIGHT.full);
-  return (
-    roomy(spare) ??
-    roomy(Math.min(1, spare)) ??
-    grids.find(({ columns, rows }) => columns * rows >= wanted) ?? {
-      ...finest,
-      rows: Math.ceil(wanted / finest.columns),
-    }
-  );
+  const holding = (count: number): Grid | undefined => grids.find(({ columns, rows }) => columns * rows >= count);
+  const tight = holding(wanted);
+  if (!tight) return { ...finest, rows: Math.ceil(wanted / finest.columns) };
+  const leastHeight = isUpright(tight)
+    ? POD_HEIGHT.full
+    : ([POD_HEIGHT.brief, POD_HEIGHT.name].find((height) => height <= tight.height) ?? 0);
+  const roomy = [spare, Math.min(1, spare)].map((more) => holding(wanted + more));
+  return roomy.find((grid) => grid && grid.height >= leastHeight) ?? tight;
 }
 
 export const heightOf = ({ rows, height, gap }: Grid): number => rows * (height + gap.y) - gap.y;

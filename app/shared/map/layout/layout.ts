@@ -13,6 +13,7 @@ import { placeReplicatedPlane } from './replicated-plane.ts';
 export const LAPTOP_VIEW: Size = { width: 955, height: 408 };
 const MAX_SCALE = 1.5;
 const MIN_SIZE: Size = { width: 470, height: 170 };
+const MIN_REPLICATED_WIDTH = 820;
 const MARGIN = 8;
 const WIDE_FROM = 780;
 export const TRAY_TITLE = 19;
@@ -54,10 +55,10 @@ export function scaleFor({ width, height }: Size): number {
  */
 export function layOut(contents: Contents, input: Pick<SceneInput, 'size' | 'seats' | 'nameAllPods'>): Layout {
   const isReplicated = contents.instances.length > 0;
-  const width = Math.max(isReplicated ? WIDE_FROM : MIN_SIZE.width, Math.floor(input.size.width));
+  const width = Math.max(isReplicated ? MIN_REPLICATED_WIDTH : MIN_SIZE.width, Math.floor(input.size.width));
   const isWide = width >= WIDE_FROM;
   const rows = { y: MARGIN, height: Math.max(MIN_SIZE.height, Math.floor(input.size.height)) - 2 * MARGIN };
-  const leftWidth = isReplicated ? clamp(width * 0.475, 430, 600) : clamp(width * 0.275, 170, 340);
+  const leftWidth = isReplicated ? clamp(width * 0.475, 452, 600) : clamp(width * 0.275, 170, 340);
   const left = { ...rows, x: MARGIN, width: Math.round(leftWidth) };
   const lane = { ...rows, x: right(left), width: isWide ? Math.round(clamp(width * 0.084, 76, 110)) : 60 };
   const outsideWidth = isWide ? Math.round(clamp(width * 0.086, 80, 110)) : 56;

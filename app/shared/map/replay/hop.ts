@@ -1,5 +1,5 @@
 // A hop: who acts, the message on its wire, and the object that it carries.
-import { center, pointAlong, right, type Point } from '../../diagram/geometry.ts';
+import { center, pointAlong, right, type Box, type Point } from '../../diagram/geometry.ts';
 import { kindOf, nodeOfAgent } from '../../diagram/parts.ts';
 import { isAbout, type StoryFrame } from '../../diagram/story.ts';
 import type { DrawnPod } from '../../diagram/workloads.ts';
@@ -136,12 +136,18 @@ function tagObjects(frame: StoryFrame, hue: string, near: Point, origin: Point |
     near,
     place: PLACES.message,
     origin,
-    // Among the cards, it would look stored.
-    keepsOff: frame.to === 'etcd' && !ghost ? undefined : sheet.store,
+    keepsOff: placesUntouchedBy(frame, sheet),
     hue,
     state: isProblem ? 'failed' : ghost && 'missing',
     lines: [strong(title), quiet(badgeOf(frame), isProblem ? 'bad' : 'hue'), quiet(lag)],
   });
+}
+
+/** Among the cards, an object would look stored, and on another control plane node, handled there. */
+function placesUntouchedBy({ to, ghost, instances }: StoryFrame, { store, layout }: Sheet): Box[] {
+  const involved = [instances?.server, instances?.client];
+  const others = [...layout.nodes.values()].filter((one) => one.instances && !involved.includes(one.node.name));
+  return [...others.map(({ box }) => box), ...(to === 'etcd' && !ghost ? [] : [store])];
 }
 
 /** A frame's badge is that of its last Pod, and the others can have gone to other nodes. */

@@ -26,7 +26,7 @@ export function componentState(
   if (part.absence) return { presence: 'absent', spoken: part.absence, captions: [part.absence] };
 
   if (id === 'etcd' && lacksQuorum([...parts.values()]))
-    return { presence: 'failing', spoken: 'no quorum', captions: ['has no quorum', 'no quorum'] };
+    return { presence: 'failing', spoken: 'no quorum', captions: ['has no quorum', 'no quorum', 'fails'] };
 
   const presence = part.running ? 'running' : 'stopped';
   if (id.startsWith('etcd/')) {

@@ -16,7 +16,7 @@ import { apiServerItem, componentItem, etcdItem, stateOf } from './component.ts'
 import { connect } from './connect.ts';
 import { managersWith, PROGRAM, programOf } from './program.ts';
 
-const MEMBER_WIDTHS = [98, 50, 18];
+const MEMBER_WIDTHS = [104, 98, 50, 18];
 
 export const components: Overlay = {
   id: 'components',

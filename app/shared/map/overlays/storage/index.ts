@@ -4,6 +4,7 @@ import type { StorageChain, VolumeView } from '../../../../contracts/explain/sto
 import { bottom, right, type Box } from '../../../diagram/geometry.ts';
 import { objectKey } from '../../../diagram/object-key.ts';
 import type { Card } from '../../base/card.ts';
+import { isZoneLost } from '../../base/zones.ts';
 import { showsDetail } from '../../details.ts';
 import { isNamedBy } from '../../identity.ts';
 import { PLACES, type Tone } from '../../item.ts';
@@ -97,7 +98,9 @@ function drawVolume(chain: StorageChain, volume: VolumeView, sheet: Sheet): void
   const state = healthOf(status);
   const user = sheet.contents.pods.find((pod) => podIds(chain).includes(pod.id));
   const node = volume.isOnNode ? (volume.node ?? user?.node) : undefined;
-  const box = volume.isOnNode ? freeSeat(node, user && sheet.boxOf(user.id), sheet) : freePlaceOutside(sheet);
+  const box = volume.isOnNode
+    ? freeSeat(node, user && sheet.boxOf(user.id), sheet)
+    : freePlaceOutside(volume.zone, sheet);
   const caption = { wordings: [`${status} · ${reclaimPolicy}`, status], tone: toneOf(state) };
   // Without a place, it is still a stored object.
   if (!box)
@@ -106,9 +109,10 @@ function drawVolume(chain: StorageChain, volume: VolumeView, sheet: Sheet): void
       ref: target,
       state,
       status: caption,
-      notes: [`${size} · ${place}`],
+      notes: [`${size} · ${place}`, ...(volume.zone ? [`in zone ${volume.zone}`] : [])],
       isFeatured: true,
     });
+  extendZone(volume, box, sheet);
   const block = new TextBlock(arrangeSeat(box), sheet.type);
   // A provisioner's name for a volume is too long to show, and its claim says more.
   block.line([[strong(name)], [strong('Volume')]]);
@@ -121,7 +125,15 @@ function drawVolume(chain: StorageChain, volume: VolumeView, sheet: Sheet): void
     id,
     shape: 'station',
     box,
-    label: [`PersistentVolume ${name}`, status, chain.claim && `claim ${chain.claim.name}`, size, reclaimPolicy, place]
+    label: [
+      `PersistentVolume ${name}`,
+      status,
+      chain.claim && `claim ${chain.claim.name}`,
+      size,
+      reclaimPolicy,
+      place,
+      volume.zone && `zone ${volume.zone}`,
+    ]
       .filter(Boolean)
       .join(', '),
     place: node ? PLACES.node(node) : PLACES.outside,
@@ -143,10 +155,32 @@ function freeSeat(name: string | undefined, pod: Box | undefined, sheet: Sheet):
   return seats.sort((a, b) => distance(a) - distance(b)).find((box) => sheet.isFree(box));
 }
 
-function freePlaceOutside(sheet: Sheet): Box | undefined {
+function rowsIn(zone: string | undefined, { layout, contents }: Sheet): Box[] {
+  const rows = [...layout.nodes.values()].filter(({ form }) => form === 'row');
+  return rows.filter(({ node }) => zone && contents.zones.get(node.name) === zone).map(({ box }) => box);
+}
+
+/** The zone's frame reaches out from under its nodes and around the disk. */
+function extendZone(volume: VolumeView, disk: Box, sheet: Sheet): void {
+  const [row] = rowsIn(volume.zone, sheet);
+  if (!row || volume.isOnNode) return;
+  const x = right(row) - 24;
+  const box = { x, y: disk.y - 3, width: right(disk) - x, height: disk.height + 6 };
+  sheet.add({
+    id: `frame/zone/${volumeId(volume)}`,
+    shape: 'zone',
+    box,
+    state: isZoneLost(volume.zone!, sheet) ? 'failed' : undefined,
+  });
+}
+
+/** A zonal disk stands beside the workers of its zone. */
+function freePlaceOutside(zone: string | undefined, sheet: Sheet): Box | undefined {
   const { outside, isWide } = sheet.layout;
+  const rows = rowsIn(zone, sheet);
+  const top = (rows[0] ?? outside).y;
   const size = { width: outside.width - 8, height: OUTSIDE_HEIGHT };
-  for (let y = bottom(outside) - size.height; isWide && y >= outside.y; y -= size.height + 4) {
+  for (let y = bottom(rows.at(-1) ?? outside) - size.height; isWide && y >= top; y -= 4) {
     const box = { x: right(outside) - size.width, y, ...size };
     if (sheet.isFree(box)) return box;
   }

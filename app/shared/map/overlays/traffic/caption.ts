@@ -31,7 +31,10 @@ function results({ visits, versions, responseMs }: TrafficView, stillBlocked: st
     const recovery = stillBlocked || 'Requests succeed again.';
     if (hasRecovered(visits)) return `${share} failed. ${recovery}`;
     if (isOutageEnding(visits)) return `${share} failed. The latest one was answered.`;
-    return `${share} failed. ${exampleOf(visits.slice(-RECOVERED_AFTER))}`;
+    const current = visits.filter(({ failure, isBeforeRepair }) => failure && !isBeforeRepair);
+    if (current.length === 0) return `${share} failed before the repair.`;
+    const recent = visits.slice(-RECOVERED_AFTER).filter((visit) => current.includes(visit));
+    return `${share} failed. ${exampleOf(recent.length > 0 ? recent : current)}`;
   }
   const answered = `${last} ${visits.length === 1 ? 'was' : 'were'} answered`;
   const shares = versions.flatMap(({ key, label }) => {

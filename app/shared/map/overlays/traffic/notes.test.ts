@@ -17,7 +17,7 @@ const cluster = {
 const view = trafficTo(cluster);
 const shown = {
   overlays: ['traffic'] as const,
-  traffic: { ...view, map: { ...view.map!, services: [{ ref }], isolated: [ids[1]!] } },
+  traffic: { ...view, map: { ...view.map!, services: [{ ref }], isolated: { [ids[1]!]: [] } } },
 };
 
 it('spells out the rules only on request', () => {

@@ -12,6 +12,8 @@ import { isCut, OUTSIDE } from '../../../network-cuts.ts';
 
 /** A failure marks a station other than a Pod for this many requests, so that the mark does not flicker. */
 const MARKED_FOR_VISITS = 8;
+/** So many failures in a row at one station are an outage, which the first success there ends. */
+const OUTAGE_VISITS = 6;
 
 type Travel = Pick<Visit, 'path' | 'failure' | 'turn'>;
 
@@ -38,7 +40,7 @@ export function flowOf({ cluster: { cuts = [] }, traffic: view, request = view?.
   const map = view?.map;
   if (!view || !map) return undefined;
   // Results from before visitors were switched off say nothing about the present.
-  const visits = view.state === 'off' ? [] : view.visits;
+  const visits = view.state === 'off' ? [] : view.visits.filter(({ isBeforeRepair }) => !isBeforeRepair);
   const hasDns = map.stations.some(({ id }) => id === DNS_STATION);
   const nodes = new Map(map.stations.map(({ id, node = OUTSIDE }) => [id, node]));
   const crossesCut = ({ from, to }: TrafficLink): boolean =>
@@ -81,11 +83,16 @@ function withLookup(travel: Travel): Travel[] {
 
 /** A blocked request is the wall's doing, and does not mark the station behind it. */
 export function failureAt({ id, role }: Station, { travels, links }: Flow): Travel['failure'] {
-  const endedHere = ({ path }: Travel): boolean => path.at(-1) === id;
   if (role === 'pod' && !links.some(({ to }) => to === id)) return undefined;
-  const travel =
-    role === 'pod'
-      ? travels.findLast(({ path }) => path.includes(id))
-      : travels.slice(-MARKED_FOR_VISITS).findLast((one) => endedHere(one) && one.failure);
-  return travel && endedHere(travel) && !travel.failure?.blocked ? travel.failure : undefined;
+  const failureHere = ({ path, failure }: Travel): Travel['failure'] =>
+    path.at(-1) === id && !failure?.blocked ? failure : undefined;
+  const passing = inOrderSent(travels.filter(({ path }) => path.includes(id)));
+  const end = passing.findLastIndex(failureHere) + 1;
+  const failed = passing[end - 1];
+  if (!failed) return undefined;
+  const isLatest = end === passing.length;
+  if (role === 'pod') return isLatest ? failed.failure : undefined;
+  const wasOutage = end >= OUTAGE_VISITS && passing.slice(end - OUTAGE_VISITS, end).every(failureHere);
+  const isRecent = travels.slice(-MARKED_FOR_VISITS).includes(failed);
+  return isRecent && (isLatest || !wasOutage) ? failed.failure : undefined;
 }

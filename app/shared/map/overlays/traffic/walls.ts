@@ -10,12 +10,19 @@ import { itemOfStation } from './stations.ts';
 import type { Flow } from './travels.ts';
 
 const MAX_LABELS = 3;
+const GATES = { ingress: 'in', egress: 'out' } as const;
 
 export function drawWalls(flow: Flow, sheet: Sheet): void {
-  for (const id of flow.map.isolated ?? []) drawWall(id, [], sheet);
+  for (const [id, opened] of Object.entries(flow.map.isolated ?? {}))
+    drawWall(
+      id,
+      opened.map((direction) => GATES[direction]),
+      sheet,
+    );
   const walled = flow.map.stations.flatMap((station) => {
     const id = itemOfStation(station, sheet);
     const box = station.boundary && sheet.boxOf(id);
+    // Of a Pod that takes part, only the direction of these requests is drawn.
     if (box)
       drawWall(id, station.boundary.openings.length === 0 ? [] : [station.role === 'visitors' ? 'out' : 'in'], sheet);
     return box ? [{ station, box }] : [];

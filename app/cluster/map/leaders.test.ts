@@ -1,0 +1,27 @@
+import { expect, it, vi } from 'vitest';
+import type { NodeView } from '../../contracts/ipc/map.ts';
+import type { KubeClient } from '../cluster.ts';
+import { Leaders } from './leaders.ts';
+
+const nodes = ['a.internal', 'b'].map((name) => ({ name, role: 'control-plane' }) as NodeView);
+
+it('follows a Lease from node to node, and reports no mere renewal', () => {
+  const watchRows = vi.fn<KubeClient['watchRows']>(() => ({ dispose() {} }));
+  const onDidChange = vi.fn();
+  const leaders = new Leaders({ client: { watchRows } as unknown as KubeClient }, onDidChange);
+  const after = (holderIdentity: string, resourceVersion: string) => {
+    const object = { metadata: { name: 'kube-scheduler', resourceVersion }, spec: { holderIdentity } };
+    watchRows.mock.calls[0]![1](new Map([['uid', { object, cells: {} }]]));
+    return leaders.read(nodes, [], 1);
+  };
+  leaders.read(nodes.slice(1), [], 1);
+  expect(watchRows).not.toHaveBeenCalled();
+
+  leaders.read(nodes, [], 1);
+  after('a_1', '5');
+  expect(after('a_1', '6')).toEqual({ leaseHolders: { 'kube-scheduler': 'a.internal' }, rolesSince: 5 });
+  expect(onDidChange).toHaveBeenCalledOnce();
+  expect(after('b_2', '7')).toEqual({ leaseHolders: { 'kube-scheduler': 'b' }, rolesSince: 7 });
+  expect(after('some-pod_3', '8').leaseHolders).toEqual({});
+  leaders.dispose();
+});
