@@ -41,6 +41,10 @@ export interface DiagnosticsCapability {
   endedWithContainer(component: string): boolean;
   /** The error with which the API server, etcd, or a node's kubelet or container runtime fails to start. */
   startError(component: string): string | undefined;
+  /** When the certificate of this node's running API server expires, and when the one in its file does. */
+  servingCertificate?(
+    node: string,
+  ): { readonly notAfter: number; readonly fileNotAfter?: number | undefined } | undefined;
   /** The text of a node's file, or of every file below a directory, by path. Links to files are followed. */
   nodeFiles(node: string, path: string): ReadonlyMap<string, string>;
   /** The permission bits of a node's file. Undefined: there is no such file. */

@@ -48,7 +48,7 @@ import type {
 import { RequestMetrics } from './filters/request-metrics.ts';
 import { OpenApiV2 } from './openapi/openapi-v2.ts';
 import { OpenApiV3 } from './openapi/openapi-v3.ts';
-import type { ClusterCertificates } from './pki/pki.ts';
+import type { ClusterCertificates, ServingCertificate } from './pki/pki.ts';
 import { Encryption, type EncryptionRule } from './registry/encryption.ts';
 import { LeaseManager } from './registry/lease-manager.ts';
 import { ServedResources } from './registry/served-resources.ts';
@@ -106,6 +106,7 @@ export interface ApiServerSettings {
   readonly access?: AccessSettings;
   readonly encryption?: readonly EncryptionRule[];
   readonly tls?: TlsLimits;
+  readonly serving?: ServingCertificate | undefined;
   readonly audit: AuditBackend | undefined;
   /** The built-in kinds, as its feature gates have them. Absent: as before. */
   readonly resources?: readonly ResourceDefinition[];
@@ -289,6 +290,7 @@ export class ApiServer implements Component {
       flowControl,
     });
     this.#frontDoor = new FrontDoor({
+      serving: () => this.#settings?.serving,
       handle: (request) => this.portFilter(request, (filtered) => this.#handle(filtered)),
       turnedAway: (request, error) => this.#handler.turnedAway(request, error),
       authenticators: this.#authenticators(),

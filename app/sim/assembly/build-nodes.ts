@@ -34,7 +34,7 @@ interface NodeParts extends ClusterKeys {
 
 /** Each machine with the files and images that an installer leaves on it. */
 export function buildNodes(
-  sim: Pick<SimCluster, 'machines' | 'controlPlane' | 'clock' | 'trace' | 'network' | 'presentNodes'>,
+  sim: Pick<SimCluster, 'machines' | 'etcd' | 'controlPlane' | 'clock' | 'trace' | 'network' | 'presentNodes'>,
   parts: NodeParts,
 ): readonly SimNode[] {
   const { machines, etcdMachines, chosen, ids, random, hosted, records, sharedVolumes, certificates, tokenKey } = parts;
@@ -48,6 +48,7 @@ export function buildNodes(
       files,
       api,
       etcdMachines,
+      etcdMembers: sim.etcd.members,
       authority: certificates.authority,
       peers: () => sim.presentNodes,
       subnet,

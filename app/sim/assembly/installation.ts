@@ -6,7 +6,8 @@ import { RECOVERED } from '../durability/image.ts';
 import type { ServerAddress } from '../machinery/network/kubernetes-service.ts';
 import { isNotFound } from '../machinery/status.ts';
 import { KUBEADM_ACCESS } from '../addons/control-plane/kubeadm/access.ts';
-import { KUBEADM_CONFIGURATION } from '../addons/control-plane/kubeadm/kubeadm.ts';
+import { kubeadmConfiguration } from '../addons/control-plane/kubeadm/configuration.ts';
+import { API_LOAD_BALANCER, API_PORT } from '../machinery/network/api-endpoint.ts';
 import type { SimCluster, SimClusterOptions } from './sim-cluster.ts';
 
 export function bootstrap(sim: SimCluster): Promise<void> {
@@ -17,13 +18,18 @@ function serverAddress(sim: SimCluster): ServerAddress {
   return { ip: sim.nodes[0]!.config.address, port: 6443 };
 }
 
+function kubeadmObjects({ controlPlane }: SimCluster): object[] {
+  const endpoint = controlPlane.nodes.length > 1 ? `${API_LOAD_BALANCER.name}:${API_PORT}` : undefined;
+  return [...KUBEADM_ACCESS, kubeadmConfiguration({ endpoint })];
+}
+
 export async function installManifests(sim: SimCluster, addons: readonly Addon[]): Promise<void> {
   const kubeadm = sim.apiServer.transport({
     part: 'you',
     user: { name: 'kubernetes-admin', groups: ['system:masters', 'system:authenticated'] },
     userAgent: 'orrery/0.1',
   });
-  await applyManifests(kubeadm, [...KUBEADM_ACCESS, KUBEADM_CONFIGURATION]);
+  await applyManifests(kubeadm, kubeadmObjects(sim));
   for (const addon of addons) if (!addon.isLater) await applyManifests(kubeadm, addon.manifests);
 }
 
@@ -105,9 +111,7 @@ export async function restoreSystemObjects(sim: SimCluster, { addons = [] }: Sim
   // The user's webhooks and policies may refuse any of these, which must not stop the start.
   await Promise.allSettled([bootstrap(sim)]);
   await Promise.allSettled(
-    [...KUBEADM_ACCESS, KUBEADM_CONFIGURATION, ...manifests].map((manifest) =>
-      applyManifests(sim.adminTransport(), [manifest]),
-    ),
+    [...kubeadmObjects(sim), ...manifests].map((manifest) => applyManifests(sim.adminTransport(), [manifest])),
   );
   sim.timeline.delete(RECOVERED);
 }

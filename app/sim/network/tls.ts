@@ -1,4 +1,5 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
+import { parseTime } from '../../base/clock/index.ts';
 import type { Connection } from '../machinery/streams.ts';
 import { isAddress } from './network.ts';
 
@@ -42,6 +43,9 @@ export function certificatesIn(text: string): X509Certificate[] {
     }
   });
 }
+
+/** In milliseconds. */
+export const expiryOf = ({ validTo }: X509Certificate): number => parseTime(validTo);
 
 /** Whether one of these authorities signed the first certificate. Both are PEM. */
 export function isSignedBy(certificate: string, authorities: string): boolean {
@@ -123,15 +127,17 @@ export async function acceptTls(
   return client;
 }
 
-/** Is the certificate signed by one of these authorities, and for that host? @param authorities PEM, one after the other */
+/** Is the certificate signed by one of these authorities, still valid, and for that host? @param authorities PEM, one after the other */
 export function verifyServer(
   { certificate, alternatives = [] }: ServerIdentity,
   host: string,
   authorities: string,
-): 'trusted' | 'unknown-issuer' | 'other-name' {
+  now: number,
+): 'trusted' | 'expired' | 'unknown-issuer' | 'other-name' {
   if (certificate === '') return 'unknown-issuer';
   const offered = [certificate, ...alternatives].map((pem) => new X509Certificate(pem));
   const shown = offered.find((one) => one.checkHost(host)) ?? offered[0]!;
   if (!isSignedBy(shown.toString(), authorities)) return 'unknown-issuer';
+  if (expiryOf(shown) < now) return 'expired';
   return (isAddress(host) ? shown.checkIP(host) : shown.checkHost(host)) === undefined ? 'other-name' : 'trusted';
 }

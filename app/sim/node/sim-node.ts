@@ -30,7 +30,7 @@ import { configuredAccess, startUp, unreachable } from '../kubelet/configuration
 import { MANIFESTS } from '../kubelet/static-pods/static-pods.ts';
 import { controlPlaneManifests, etcdManifest, type EtcdMachine } from '../kubelet/static-pods/control-plane.ts';
 import type { Component } from '../machinery/component.ts';
-import { API_LOAD_BALANCER, API_PORT, type ApiAccess } from '../machinery/network/api-endpoint.ts';
+import { API_LOAD_BALANCER, type ApiAccess } from '../machinery/network/api-endpoint.ts';
 import { klog } from '../machinery/klog.ts';
 import type { TraceRecorder } from '../machinery/recorder.ts';
 import type { TransportFactory } from '../machinery/transport.ts';
@@ -73,6 +73,7 @@ export interface SimNodeOptions {
   readonly preload: readonly string[];
   /** All machines with a member of etcd. */
   readonly etcdMachines: readonly EtcdMachine[];
+  readonly etcdMembers: KubeadmNode['etcdMembers'];
   /** Files that an installer leaves on the node, by path. */
   readonly files?: Readonly<Record<string, string>>;
   /** Volumes that are no node's own. */
@@ -316,15 +317,18 @@ export class SimNode {
   }
 
   #kubeadmNode(
-    { config, transport, files, authority, clock, etcdMachines, api }: SimNodeOptions,
+    { config, transport, files, authority, clock, etcdMachines, etcdMembers, api }: SimNodeOptions,
     volumes: MemoryVolumeStore,
   ): KubeadmNode {
     const user = { name: 'kubernetes-admin', groups: ['system:masters', 'system:authenticated'] };
     return {
       isWorker: config.role === 'worker',
       transport: transport({ part: 'you', user, userAgent: 'kubeadm/v1.36.2' }),
-      server: `https://${api.endpoint}:${API_PORT}`,
-      etcdMembers: etcdMachines.length,
+      endpoints: api.addresses,
+      loadBalancer: api.endpoint === API_LOAD_BALANCER.name ? Object.values(API_LOAD_BALANCER) : [],
+      hasEtcdMachines: etcdMachines.some(({ role }) => role === 'etcd'),
+      etcdMembers,
+      addressOf: (name) => [config, ...etcdMachines].find((machine) => machine.name === name)?.address,
       manifests: () => manifestTexts(config, etcdMachines),
       release: () => installedPackage(this.machine.files, 'kubeadm').release,
       joinFiles: () => ({ ...files, ...KUBEADM_FLAGS, ...kubeletCertificates(authority, config.name, clock.now()) }),

@@ -8,6 +8,7 @@ import type { ProgramControls } from '../linux/processes/controls.ts';
 import { openBytes } from '../machinery/credentials/sealed-bytes.ts';
 import { resolveBy } from '../network/dns/resolver.ts';
 import { DialError } from '../network/network.ts';
+import { certificatesIn, expiryOf } from '../network/tls.ts';
 import type { SimCluster } from '../assembly/sim-cluster.ts';
 import { componentSettings, joinedServers } from './component-settings.ts';
 import { staticPodError } from './static-pod-error.ts';
@@ -41,6 +42,14 @@ export function simDiagnostics(sim: () => SimCluster, controls?: ProgramControls
         return sim().endedWithContainer(id) || id === 'etcd' ? staticPodError(sim(), name, nodeName) : undefined;
       const node = sim().nodes.find(({ config }) => config.name === nodeName);
       return node?.machine.services.find(name === 'container-runtime' ? 'containerd' : name)?.error;
+    },
+    servingCertificate(name) {
+      const server = sim().controlPlane.nodes.find((node) => node.name === name)?.apiServer.component;
+      const serving = server?.running ? server.settings?.serving : undefined;
+      const files = sim().presentNodes.find(({ config }) => config.name === name)?.machine.files;
+      if (!serving || !files) return undefined;
+      const [onDisk] = files.isFile(serving.path) ? certificatesIn(files.readText(serving.path)) : [];
+      return { notAfter: serving.notAfter, fileNotAfter: onDisk && expiryOf(onDisk) };
     },
     nodeFiles(name, path) {
       const node = sim().presentNodes.find(({ config }) => config.name === name);

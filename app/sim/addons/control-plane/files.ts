@@ -2,7 +2,9 @@ import { createPublicKey } from 'node:crypto';
 import { kubeconfigText } from '../../apiserver/pki/kubeconfig.ts';
 import type { ClusterCertificates } from '../../apiserver/pki/pki.ts';
 import type { NodeRole } from '../../kubelet/node-status/node-status.ts';
+import { API_LOAD_BALANCER } from '../../machinery/network/api-endpoint.ts';
 import { etcdCertificateFiles } from './etcd-certificates.ts';
+import { certificateAlsoFor } from './kubeadm/issue.ts';
 
 const PKI = '/etc/kubernetes/pki';
 
@@ -63,7 +65,10 @@ export function installedFiles({
         [`${PKI}/${name}.key`, key],
       ]),
     ),
-    [`${PKI}/apiserver.crt`]: server.certificate,
+    [`${PKI}/apiserver.crt`]:
+      endpoint === API_LOAD_BALANCER.name
+        ? certificateAlsoFor(authority, server.certificate, [config, API_LOAD_BALANCER])
+        : server.certificate,
     [`${PKI}/apiserver.key`]: server.key,
     [`${PKI}/apiserver-kubelet-client.crt`]: admin.certificate,
     [`${PKI}/apiserver-kubelet-client.key`]: admin.key,

@@ -159,10 +159,10 @@ it("answers who comes through the cluster's network, and shows a certificate tha
   const shown = await startTls(client);
   expect(
     [certificates, foreign].map(({ authority }) =>
-      verifyServer(shown, 'kubernetes.default.svc', authority.certificate),
+      verifyServer(shown, 'kubernetes.default.svc', authority.certificate, 0),
     ),
   ).toEqual(['trusted', 'unknown-issuer']);
-  expect(verifyServer(shown, 'elsewhere', certificates.authority.certificate)).toBe('other-name');
+  expect(verifyServer(shown, 'elsewhere', certificates.authority.certificate, 0)).toBe('other-name');
   const answer = await call(client, {
     method: 'GET',
     path: '/api/v1/pods',

@@ -16,7 +16,7 @@ import type { Handled, HandledRequest } from '../filters/handled-request.ts';
 import { requestInfo } from '../filters/request-info.ts';
 import { PageNotFound } from '../handlers/page-not-found.ts';
 import type { Authenticator, Authorizer, RequestInfo } from '../interfaces.ts';
-import type { ClusterCertificates } from '../pki/pki.ts';
+import type { ClusterCertificates, ServingCertificate } from '../pki/pki.ts';
 import { negotiate } from './content-negotiation.ts';
 import { CallerClock } from './caller-clock.ts';
 import { ClientCertificates } from './client-certificates.ts';
@@ -38,6 +38,8 @@ export interface FrontDoorOptions {
   readonly allowsAnonymous: (path: string) => boolean;
   /** PEM: for callers in the cluster's network, who may come before it listens. */
   readonly clientCa?: string | undefined;
+  /** Undefined: the certificate that the cluster was created with. */
+  readonly serving: () => ServingCertificate | undefined;
   /** Who may act as whom. */
   readonly authorizer: Authorizer;
   readonly now: () => number;
@@ -56,13 +58,17 @@ export class FrontDoor {
   readonly #options: FrontDoorOptions;
   #server: Http2SecureServer | undefined;
   #certificates: ClientCertificates | undefined;
+  #clusterCertificates: ClusterCertificates | undefined;
   #keys: SecureContextOptions | undefined;
   #tls: SecureContextOptions = { minVersion: 'TLSv1.2' };
   #entrance: Entrance | undefined;
   /** For who comes through the simulated network: the same answers, without a port of this machine. */
   #inner: Server | undefined;
   readonly #sockets = new Set<Writable>();
-  readonly acceptSocket = (socket: Socket): void => void this.#server!.emit('connection', socket);
+  readonly acceptSocket = (socket: Socket): void => {
+    this.#chooseCertificate();
+    this.#server!.emit('connection', socket);
+  };
   readonly serveDirectly: DirectServer = (request, response) => {
     this.#keep(response);
     void this.#serve(request, response);
@@ -87,6 +93,7 @@ export class FrontDoor {
   async listen(entrance: Entrance, certificates: ClusterCertificates): Promise<void> {
     const { authority, server } = certificates;
     this.#certificates = new ClientCertificates(authority.certificate);
+    this.#clusterCertificates = certificates;
     this.#keys = { key: server.key, cert: server.certificate, ca: authority.certificate };
     this.#server = createSecureServer(
       {
@@ -111,6 +118,16 @@ export class FrontDoor {
     this.#server.on('sessionError', () => {});
     await entrance.letIn(this.acceptSocket, this.serveDirectly);
     this.#entrance = entrance;
+  }
+
+  /** For each connection, because a certificate can expire while the server runs. */
+  #chooseCertificate(): void {
+    const cluster = this.#clusterCertificates!;
+    const { key, certificate } =
+      this.#options.serving()?.forOutside(cluster, this.#options.aheadMs()) ?? cluster.server;
+    if (certificate === this.#keys?.cert) return;
+    this.#keys = { ...this.#keys, key, cert: certificate };
+    this.#server!.setSecureContext({ ...this.#keys, ...this.#tls });
   }
 
   limitTls(limits: TlsLimits | undefined): void {

@@ -25,6 +25,18 @@ export interface ClusterCertificates {
   readonly controllerManager?: KeyAndCertificate;
 }
 
+/** What one API server presents to its clients. */
+export interface ServingCertificate {
+  /** Of the file that it was read from. */
+  readonly path: string;
+  /** PEM */
+  readonly certificate: string;
+  /** On the cluster's clock. */
+  readonly notAfter: number;
+  /** For a client on the learner's computer, whose clock is behind the cluster's by `aheadMs`. */
+  forOutside(cluster: ClusterCertificates, aheadMs: number): KeyAndCertificate;
+}
+
 /** Names by which the API server is reached. */
 const SERVER_NAMES: x509.JsonGeneralNames = [
   { type: 'dns', value: 'localhost' },

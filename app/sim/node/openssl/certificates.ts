@@ -32,7 +32,8 @@ async function signRequest(call: Call): Promise<x509.X509Certificate> {
     throw new OpensslError('CA certificate and CA private key do not match');
   call.process.error(`Certificate request self-signature ok\nsubject=${nameOf(request.subject)}\n`);
   const pem = issueAs(Buffer.from((authority ?? request).subjectName.toArrayBuffer()), key, {
-    ...validityOf(call),
+    // Unlike `req`, it can sign a certificate that has already expired.
+    ...validityOf(call, -1),
     subject: Buffer.from(request.subjectName.toArrayBuffer()),
     publicKey: authority ? Buffer.from(request.publicKey.rawData) : publicKeyOf(key),
     extensions: await extensionsFor(call, request),

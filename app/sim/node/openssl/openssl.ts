@@ -4,6 +4,7 @@ import type { Program } from '../../linux/processes/process.ts';
 import { openInputs, readBytes } from '../../userland/tools/input.ts';
 import { Call, OpensslError, type Command } from './call.ts';
 import { verify, x509Command } from './certificates.ts';
+import { client } from './client.ts';
 import { keyCommands } from './keys.ts';
 import { req } from './requests.ts';
 
@@ -42,6 +43,7 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   req,
   x509: x509Command,
   verify,
+  s_client: client,
   rand,
   dgst: digest('sha256'),
   sha256: digest('sha256'),

@@ -80,10 +80,10 @@ export function extensionOf(line: string): x509.Extension {
 }
 
 /** From now, for `-days`. */
-export function validityOf(call: Call): { notBefore: number; notAfter: number; serialNumber: bigint } {
+export function validityOf(call: Call, leastDays = 1): { notBefore: number; notAfter: number; serialNumber: bigint } {
   const { clock, ids } = call.process.world;
   const days = Number(call.value('days') ?? 30);
-  if (!Number.isInteger(days) || days < 1 || days > MOST_DAYS)
+  if (!Number.isInteger(days) || days < leastDays || days > MOST_DAYS)
     throw new OpensslError(`Can't parse "${call.value('days')}" as a number of days`);
   return { notBefore: clock.now(), notAfter: clock.now() + days * DAY_MS, serialNumber: BigInt(`0x1${ids.hex(39)}`) };
 }

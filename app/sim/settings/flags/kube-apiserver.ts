@@ -32,6 +32,8 @@ export const API_SERVER_FLAGS = flagTable({
     'feature-gates:list': 'NAME=true or NAME=false. The log names gates that are not simulated.',
     'runtime-config:list': 'API versions to serve. The log names those that are not simulated.',
     'service-node-port-range': 'The ports for NodePort Services (default 30000-32767).',
+    'tls-cert-file': 'The serving certificate. It is read when the server starts.',
+    'tls-private-key-file': 'The key of the serving certificate.',
     'tls-cipher-suites:list': `The cipher suites for TLS 1.2: ${CIPHER_SUITES.join(', ')}.`,
     'tls-min-version': `The oldest TLS version: ${TLS_VERSIONS.join(', ')}.`,
     'token-auth-file': 'Static tokens, as lines of token,user,uid,"group,group".',
@@ -85,7 +87,7 @@ export const API_SERVER_FLAGS = flagTable({
     service-account-max-token-expiration:duration service-account-signing-endpoint
     service-account-signing-key-file=/etc/kubernetes/pki/sa.key service-cluster-ip-range=10.96.0.0/16
     storage-backend=etcd3 storage-media-type=application/vnd.kubernetes.protobuf
-    strict-transport-security-directives:list tls-cert-file=/etc/kubernetes/pki/apiserver.crt
-    tls-curve-preferences:list tls-private-key-file=/etc/kubernetes/pki/apiserver.key tls-sni-cert-key
+    strict-transport-security-directives:list
+    tls-curve-preferences:list tls-sni-cert-key
     tracing-config-file`,
 });

@@ -43,7 +43,7 @@ export interface ApiServerPlaces {
  * it by the Service `kubernetes`. A command line or a file that is wrong keeps it from starting.
  */
 export function apiServerProgram(places: ApiServerPlaces): HostedProgram {
-  const { apiServer, instance, etcd, ended, certificate, database } = places;
+  const { apiServer, instance, etcd, ended, database } = places;
   const part = partProgram(() => instance, ended);
   const stop = (): void => {
     if (apiServer.running) ended.add(instance.id);
@@ -69,6 +69,7 @@ export function apiServerProgram(places: ApiServerPlaces): HostedProgram {
     }
     reportIgnoredFlags(process, flags, { name: pod.node, address: database.addressOf(pod.node)! });
     startEncrypting(process, flags, places);
+    const { certificate } = settings.serving ?? places;
     const server = listen(process, apiServer, { certificate, protocol: 'h2', ...settings.tls });
     // A real one would fail its probes without etcd, and be restarted.
     const watching = database.listeners.onDidChange(() => {

@@ -11,6 +11,7 @@ import { accessOf } from './access.ts';
 import { admissionOf } from './admission-file.ts';
 import { auditOf } from './audit.ts';
 import { readEncryption } from './encryption-file.ts';
+import { readServingCertificate } from './serving-certificate.ts';
 import { checkFiles, tlsOf, validateFlags } from './validation.ts';
 
 const STORAGE_VERSIONS = 'internal.apiserver.k8s.io/v1alpha1';
@@ -30,6 +31,7 @@ export function settingsOf(process: Process, flags: CommandFlags): ApiServerSett
     nodePorts,
     access,
     tls: tlsOf(flags),
+    serving: readServingCertificate(process, flags),
     encryption: keys ? readEncryption(process, keys) : [],
     ...admissionOf(process, flags),
     release: files.isFile(RELEASE_FILE) ? files.readText(RELEASE_FILE) : undefined,

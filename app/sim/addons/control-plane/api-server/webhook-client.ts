@@ -90,9 +90,11 @@ async function exchange(
   try {
     if (scheme === 'https') {
       const identity = await startTls(connection, clientCertificate ? helloWith(clientCertificate) : undefined);
-      const verdict = authorities === undefined ? 'trusted' : verifyServer(identity, host, authorities);
+      const verdict =
+        authorities === undefined ? 'trusted' : verifyServer(identity, host, authorities, process.world.clock.now());
       const failure = 'tls: failed to verify certificate: x509: certificate';
       if (verdict === 'unknown-issuer') return `${failure} signed by unknown authority`;
+      if (verdict === 'expired') return `${failure} has expired or is not yet valid`;
       if (verdict === 'other-name') return `${failure} is not valid for ${host}`;
     }
     const body = Buffer.from(text);

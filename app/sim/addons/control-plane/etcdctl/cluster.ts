@@ -1,5 +1,4 @@
 import type { Etcd } from '../../../etcd/etcd.ts';
-import { NOWHERE } from '../../../etcd/members.ts';
 import { jsonLog } from '../json-log.ts';
 import { memberId } from '../member-id.ts';
 import { snapshotBytes } from '../snapshot-file.ts';
@@ -16,6 +15,7 @@ import {
 } from './call.ts';
 import { CLUSTER_ID, headerOf, memberNumber, printJson, wantsJson } from './json.ts';
 import { sizeOf, table } from './print.ts';
+import { additionProblem, removalProblem } from './reconfiguration.ts';
 
 function memberList(call: Call): number {
   const {
@@ -23,14 +23,13 @@ function memberList(call: Call): number {
     etcd: { members },
     flags,
   } = call;
-  const hasStarted = (name: string): boolean => members.clusterOf(name) !== NOWHERE;
-  const rows = members.list.map(({ name }) => [
+  const rows = members.list.map(({ name, isStarted, isLearner }) => [
     memberId(name),
-    hasStarted(name) ? 'started' : 'unstarted',
-    hasStarted(name) ? name : '',
+    isStarted ? 'started' : 'unstarted',
+    isStarted ? name : '',
     peerUrl(call, name),
-    hasStarted(name) ? clientUrl(call, name) : '',
-    'false',
+    isStarted ? clientUrl(call, name) : '',
+    String(isLearner),
   ]);
   if (flags.get('write-out') === 'table')
     table(process, [['ID', 'STATUS', 'NAME', 'PEER ADDRS', 'CLIENT ADDRS', 'IS LEARNER'], ...rows]);
@@ -66,9 +65,8 @@ function memberRemove(call: Call): number {
     etcd: { members },
   } = call;
   const name = memberOf(call);
-  const left = members.list.filter((one) => one.name !== name);
-  if (left.length === 0 || left.filter(({ running }) => running).length < Math.floor(left.length / 2) + 1)
-    throw new CommandError('etcdserver: re-configuration failed due to not enough started members');
+  const problem = removalProblem(members, name);
+  if (problem) throw new CommandError(problem);
   members.remove(name);
   return (process.print(`Member ${memberId(name)} removed from cluster ${CLUSTER_ID}\n`), 0);
 }
@@ -84,6 +82,8 @@ function memberAdd(call: Call): number {
   const peers = flags.get('peer-urls');
   if (given === undefined) throw new CommandError('member name not provided', BAD_ARGUMENTS);
   if (!peers) throw new CommandError('member peer urls not provided', BAD_ARGUMENTS);
+  const problem = additionProblem(members);
+  if (problem) throw new CommandError(problem);
   if (members.list.some(({ name }) => peerUrl(call, name) === peers))
     throw new CommandError('etcdserver: Peer URLs already exists');
   const name = switches.find((one) => peerUrl(call, one.name) === peers)?.name;

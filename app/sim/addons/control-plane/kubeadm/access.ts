@@ -19,6 +19,26 @@ function bind(name: string, role: string, subject: Subject): object {
   };
 }
 
+/** A Role for one object in kube-system, and its binding. */
+function letRead(name: string, resource: string, object: string, groups: readonly string[]): object[] {
+  const metadata = { name, namespace: 'kube-system' };
+  return [
+    {
+      apiVersion: `${GROUP}/v1`,
+      kind: 'Role',
+      metadata,
+      rules: [{ verbs: ['get'], apiGroups: [''], resources: [resource], resourceNames: [object] }],
+    },
+    {
+      apiVersion: `${GROUP}/v1`,
+      kind: 'RoleBinding',
+      metadata: { ...metadata },
+      roleRef: { apiGroup: GROUP, kind: 'Role', name },
+      subjects: groups.map((one) => ({ ...group(one), apiGroup: GROUP })),
+    },
+  ];
+}
+
 /**
  * Whom `kubeadm init` lets do what: its administrator, who may be shut out by taking this away (the super-administrator may not),
  * and machines that join. models cmd/kubeadm/app/phases: kubeconfig, bootstraptoken/node, uploadconfig
@@ -39,17 +59,8 @@ export const KUBEADM_ACCESS: readonly object[] = [
     rules: [{ verbs: ['get'], apiGroups: [''], resources: ['nodes'] }],
   },
   bind('kubeadm:get-nodes', 'kubeadm:get-nodes', group(JOINING)),
-  {
-    apiVersion: `${GROUP}/v1`,
-    kind: 'Role',
-    metadata: { name: 'kubeadm:nodes-kubeadm-config', namespace: 'kube-system' },
-    rules: [{ verbs: ['get'], apiGroups: [''], resources: ['configmaps'], resourceNames: ['kubeadm-config'] }],
-  },
-  {
-    apiVersion: `${GROUP}/v1`,
-    kind: 'RoleBinding',
-    metadata: { name: 'kubeadm:nodes-kubeadm-config', namespace: 'kube-system' },
-    roleRef: { apiGroup: GROUP, kind: 'Role', name: 'kubeadm:nodes-kubeadm-config' },
-    subjects: [group(JOINING), group('system:nodes')].map((subject) => ({ ...subject, apiGroup: GROUP })),
-  },
+  ...letRead('kubeadm:nodes-kubeadm-config', 'configmaps', 'kubeadm-config', [JOINING, 'system:nodes']),
 ];
+
+/** Added by `--upload-certs`. */
+export const CERTIFICATES_ACCESS = letRead('kubeadm:kubeadm-certs', 'secrets', 'kubeadm-certs', [JOINING]);

@@ -1,7 +1,10 @@
 import { posix } from 'node:path';
 import type { ApiClient } from '../../../client/api-client.ts';
+import type { Members } from '../../../etcd/members.ts';
 import { ask } from '../../../linux/processes/ask.ts';
+import { NotSimulatedError } from '../../../linux/processes/not-simulated.ts';
 import type { Process } from '../../../linux/processes/process.ts';
+import { isNotFound } from '../../../machinery/status.ts';
 import type { Transport } from '../../../machinery/transport.ts';
 
 export const ADMIN_CONF = '/etc/kubernetes/admin.conf';
@@ -13,9 +16,14 @@ export interface KubeadmNode {
   readonly isWorker: boolean;
   /** With an administrator's rights. Each command first checks for the credential that the real one needs. */
   readonly transport: Transport;
-  /** `https://172.18.0.2:6443` */
-  readonly server: string;
-  readonly etcdMembers: number;
+  /** Each `host:port` at which this node finds an API server. */
+  readonly endpoints: readonly string[];
+  /** The address and names of the API servers' load balancer. Empty if there is none. */
+  readonly loadBalancer: readonly string[];
+  /** Some of etcd's members run on machines that are no control plane nodes. */
+  readonly hasEtcdMachines: boolean;
+  readonly etcdMembers: Members;
+  addressOf(node: string): string | undefined;
   /** The text of each static Pod manifest that this node needs, by component. */
   manifests(): Readonly<Record<string, string>>;
   /** Of the installed kubeadm package. */
@@ -44,6 +52,28 @@ export interface Call {
 export class KubeadmError extends Error {}
 
 export const isOn = ({ flags }: Call, name: string): boolean => flags.get(name) === 'true';
+
+export function ifNotFound(error: unknown): undefined {
+  if (isNotFound(error)) return undefined;
+  throw error;
+}
+
+/** The simulated machines have fixed names and addresses. @param possible values by flag, besides this node's own */
+export function expectSimulatedValues(
+  { flags, node, process }: Call,
+  command: string,
+  possible: Readonly<Record<string, readonly string[]>> = {},
+): void {
+  const { hostname } = process.world;
+  const own = { 'apiserver-advertise-address': [node.addressOf(hostname)], 'node-name': [hostname] };
+  for (const [flag, values] of Object.entries({ ...own, ...possible }))
+    if (flags.has(flag) && !values.includes(flags.get(flag)!))
+      throw new NotSimulatedError(
+        'flag',
+        `kubeadm ${command} --${flag}=${flags.get(flag)}`,
+        `Nothing was changed. Use ${values[0]}.`,
+      );
+}
 
 export function readFile({ process }: Call, path: string, purpose: string): string {
   const { files } = process.world;

@@ -1,5 +1,16 @@
+import semver from 'semver';
+import { configMaps } from '../../../client/resource-types.ts';
+import { KubeadmError, type Call } from './call.ts';
+
+interface Choices {
+  /** The `host:port` that all control plane nodes share. */
+  readonly endpoint?: string | undefined;
+  readonly release?: string;
+  readonly hasPodSubnet?: boolean;
+}
+
 /** What `kubeadm init` notes down for those who come later. models cmd/kubeadm/app/phases/uploadconfig */
-export const KUBEADM_CONFIGURATION = {
+export const kubeadmConfiguration = ({ endpoint, release = 'v1.36.2', hasPodSubnet = true }: Choices): object => ({
   apiVersion: 'v1',
   kind: 'ConfigMap',
   metadata: { name: 'kubeadm-config', namespace: 'kube-system' },
@@ -9,7 +20,7 @@ apiVersion: kubeadm.k8s.io/v1beta4
 caCertificateValidityPeriod: 87600h0m0s
 certificateValidityPeriod: 8760h0m0s
 certificatesDir: /etc/kubernetes/pki
-clusterName: kubernetes
+clusterName: kubernetes${endpoint ? `\ncontrolPlaneEndpoint: ${endpoint}` : ''}
 controllerManager: {}
 dns: {}
 encryptionAlgorithm: RSA-2048
@@ -18,13 +29,24 @@ etcd:
     dataDir: /var/lib/etcd
 imageRepository: registry.k8s.io
 kind: ClusterConfiguration
-kubernetesVersion: v1.36.2
+kubernetesVersion: ${release}
 networking:
-  dnsDomain: cluster.local
-  podSubnet: 10.244.0.0/16
+  dnsDomain: cluster.local${hasPodSubnet ? '\n  podSubnet: 10.244.0.0/16' : ''}
   serviceSubnet: 10.96.0.0/16
 proxy: {}
 scheduler: {}
 `,
   },
-};
+});
+
+export async function readClusterConfiguration(
+  { client, say }: Call,
+  phase = 'upgrade',
+): Promise<{ text: string; release: string }> {
+  say(`[${phase}] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...`);
+  const { data } = await client.get(configMaps, 'kube-system', 'kubeadm-config');
+  const text = data?.['ClusterConfiguration'] ?? '';
+  const version = semver.valid(/^kubernetesVersion: *["']?([\w.-]+)/m.exec(text)?.[1]);
+  if (!version) throw new KubeadmError('the kubeadm-config ConfigMap has no valid kubernetesVersion');
+  return { text, release: `v${version}` };
+}

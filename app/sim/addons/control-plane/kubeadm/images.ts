@@ -1,7 +1,8 @@
 import { PAUSE } from '../../../container-runtime/engine/pause.ts';
 import { dnsManifests } from '../../dns/manifests.ts';
 import { KubeadmError, type Call } from './call.ts';
-import { COMPONENTS, imageOf } from './upgrade-plan.ts';
+import { COMPONENTS } from './control-plane-node.ts';
+import { imageOf } from './upgrade-plan.ts';
 import { NotSimulatedError } from '../../../linux/processes/not-simulated.ts';
 
 function neededImages({ node }: Call): string[] {

@@ -12,17 +12,44 @@ function forOneYear(identity: string, now: number): { notBefore: number; notAfte
   return { notBefore: now - BACKDATE_MS, notAfter: now + YEAR_MS, serialNumber: digest.readBigUInt64BE() >> 1n };
 }
 
-/** The same subject, key and names, valid for a year from now. */
-export function renewedCertificate(authority: Authority, pem: string, now: number): string {
+type Changes = Partial<Parameters<typeof issueCertificate>[1]>;
+
+/** The same certificate, apart from these changes and its signer. */
+export function reissuedCertificate(authority: Authority, pem: string, changes: Changes): string {
   const old = new x509.X509Certificate(pem);
   return issueCertificate(authority, {
-    ...forOneYear(old.serialNumber, now),
-    // The cluster's clock may be ahead of the real one, by which TLS checks a certificate.
+    serialNumber: BigInt(`0x${old.serialNumber}`),
     notBefore: old.notBefore.getTime(),
+    notAfter: old.notAfter.getTime(),
     subject: Buffer.from(old.subjectName.toArrayBuffer()),
     publicKey: Buffer.from(old.publicKey.rawData),
     extensions: old.extensions,
+    ...changes,
   });
+}
+
+/** Valid for a year from now. Its start stays, because TLS checks it by the real clock, which may be behind. */
+export function renewedCertificate(authority: Authority, pem: string, now: number): string {
+  const { serialNumber, notAfter } = forOneYear(new x509.X509Certificate(pem).serialNumber, now);
+  return reissuedCertificate(authority, pem, { serialNumber, notAfter });
+}
+
+/** A serving certificate that is also valid for these machines' names and addresses. */
+export function certificateAlsoFor(
+  authority: Authority,
+  pem: string,
+  machines: readonly { readonly name: string; readonly address: string }[],
+): string {
+  const added = machines.flatMap(({ name, address }): x509.JsonGeneralNames => [
+    { type: 'dns', value: name },
+    { type: 'ip', value: address },
+  ]);
+  const extensions = new x509.X509Certificate(pem).extensions.map((extension) =>
+    extension instanceof x509.SubjectAlternativeNameExtension
+      ? new x509.SubjectAlternativeNameExtension([...extension.names.toJSON(), ...added])
+      : extension,
+  );
+  return reissuedCertificate(authority, pem, { extensions });
 }
 
 const NOT_A_CA = new x509.BasicConstraintsExtension(false, undefined, true);

@@ -11,36 +11,45 @@ import { parseCommandLine } from './command-line.ts';
 import { init, INIT_FLAGS } from './init.ts';
 import { join, reset } from './membership.ts';
 import { renew } from './renew.ts';
+import { generateCertificateKey, uploadCertificates } from './shared-certificates.ts';
 import { createToken, deleteTokens, generateToken, listTokens } from './tokens.ts';
 import { plan } from './upgrade-plan.ts';
 import { apply, upgradeNode } from './upgrade.ts';
 import { listImages, pullImages } from './images.ts';
 
 interface Command {
-  readonly run: (call: Call) => void | Promise<void>;
+  readonly run: (call: Call) => void | Promise<unknown>;
   readonly operands?: string;
   readonly flags?: readonly string[];
 }
 
 const UPGRADE_FLAGS = ['dry-run', 'certificate-renewal', 'etcd-upgrade', 'ignore-preflight-errors'];
-const DISCOVERY_FLAGS = [
+const JOIN_FLAGS = [
+  'apiserver-advertise-address',
+  'certificate-key',
+  'control-plane',
+  'ignore-preflight-errors',
+  'node-name',
   'token',
   'discovery-token',
   'discovery-token-ca-cert-hash',
   'discovery-token-unsafe-skip-ca-verification',
 ];
 const COMMANDS: Readonly<Record<string, Command>> = {
+  'certs certificate-key': { run: (call) => call.say(generateCertificateKey(call)) },
   'certs check-expiration': { run: expiration },
   'certs renew': { run: renew, operands: 'all|NAME' },
   'config images list': { run: listImages },
   'config images pull': { run: pullImages },
+  // Before `init`, because the first command that matches is taken.
+  'init phase upload-certs': { run: uploadCertificates, flags: ['upload-certs', 'certificate-key'] },
   init: { run: init, flags: INIT_FLAGS },
-  join: { run: join, operands: 'HOST:PORT', flags: [...DISCOVERY_FLAGS, 'ignore-preflight-errors'] },
+  join: { run: join, operands: 'HOST:PORT', flags: JOIN_FLAGS },
   reset: { run: reset, flags: ['force', 'ignore-preflight-errors'] },
   'token create': {
     run: createToken,
     operands: '[TOKEN]',
-    flags: ['ttl', 'description', 'groups', 'usages', 'print-join-command'],
+    flags: ['ttl', 'description', 'groups', 'usages', 'print-join-command', 'certificate-key'],
   },
   'token delete': { run: deleteTokens, operands: 'TOKEN' },
   'token generate': { run: (call) => call.say(generateToken(call)) },
@@ -51,7 +60,7 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   version: { run: version, flags: ['output'] },
 };
 const UNMODELLED =
-  /^(config(?! images (list|pull))|kubeconfig|completion|alpha|upgrade diff|certs (certificate-key|generate-csr)|(init|join|reset|upgrade \w+) phase)\b/;
+  /^(config(?! images (list|pull))|kubeconfig|completion|alpha|upgrade diff|certs generate-csr|init phase(?! upload-certs)|(join|reset|upgrade \w+) phase)\b/;
 
 /** See docs/nodes.md. */
 export function kubeadm(node: KubeadmNode): Program {
@@ -131,5 +140,3 @@ async function expiration({ process, client, say }: Call): Promise<void> {
   }
   checkExpiration(process);
 }
-
-export { KUBEADM_CONFIGURATION } from './configuration.ts';

@@ -8,13 +8,24 @@ import {
   TOKEN_NAMESPACE,
   tokenSecretName,
 } from '../../../machinery/credentials/bootstrap-tokens.ts';
-import { isNotFound } from '../../../machinery/status.ts';
-import { CA_FILE, confirm, isOn, KubeadmError, KUBELET_CONF, writeFile, type Call } from './call.ts';
+import {
+  CA_FILE,
+  confirm,
+  expectSimulatedValues,
+  ifNotFound,
+  isOn,
+  KubeadmError,
+  KUBELET_CONF,
+  writeFile,
+  type Call,
+} from './call.ts';
+import { ETCD_DATA } from './control-plane-node.ts';
+import { finishControlPlane, prepareControlPlane } from './join-control-plane.ts';
 import { checkHost } from './preflight.ts';
+import { expectStackedEtcd, leaveEtcd } from './stacked-etcd.ts';
 import { publicKeyPin, TOKEN } from './tokens.ts';
 import { waitForKubelet } from './kubelet-check.ts';
 
-export const ETCD_DATA = '/var/lib/etcd';
 const KUBECONFIGS = ['admin', 'super-admin', 'kubelet', 'controller-manager', 'scheduler'].map(
   (name) => `/etc/kubernetes/${name}.conf`,
 );
@@ -23,22 +34,12 @@ const RESET_FOLDERS = ['/etc/kubernetes/manifests', '/var/lib/kubelet', '/etc/ku
 export const isNodeReady = (node: Node | undefined): boolean =>
   node?.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') ?? false;
 
-function ifNotFound(error: unknown): undefined {
-  if (isNotFound(error)) return undefined;
-  throw error;
-}
-
-export function expectSingleEtcd({ node }: Call, command: string): void {
-  if (!node.isWorker && node.etcdMembers > 1)
-    throw new NotSimulatedError('tool', `kubeadm ${command} with several etcd members`, 'Nothing was changed.');
-}
-
 /** models cmd/kubeadm/app/discovery/token. The real one retries for five minutes before it reports these errors. */
 async function discover(call: Call, token: string, authority: string): Promise<void> {
   const refuse = (reason: string): Error =>
     new KubeadmError(`error execution phase preflight: couldn't validate the identity of the API Server: ${reason}`);
-  const [endpoint] = call.args;
-  if (`https://${endpoint}` !== call.node.server && endpoint !== 'control-plane:6443')
+  const [endpoint = ''] = call.args;
+  if (!call.node.endpoints.includes(endpoint))
     throw refuse(`failed to request the cluster-info ConfigMap: dial tcp ${endpoint}: connect: connection refused`);
   const [id = '', secret] = token.split('.');
   const known = bootstrapTokenOf(
@@ -68,19 +69,29 @@ export async function join(call: Call): Promise<void> {
     throw new KubeadmError(
       'using token-based discovery without caCertHashes can be unsafe. Pass --discovery-token-unsafe-skip-ca-verification flag to continue',
     );
-  if (!node.isWorker) throw new NotSimulatedError('tool', 'kubeadm join on this node', 'Run it on a worker.');
-  checkHost(call, [KUBELET_CONF, CA_FILE]);
+  const isControlPlane = isOn(call, 'control-plane');
+  expectStackedEtcd(call, 'join');
+  expectSimulatedValues(call, 'join');
+  checkHost(call, isControlPlane ? [KUBELET_CONF] : [KUBELET_CONF, CA_FILE]);
+  if (!node.isWorker && !isControlPlane)
+    throw new NotSimulatedError(
+      'tool',
+      `joining ${hostname} as a worker`,
+      'Nothing was changed. A control plane node joins with --control-plane and --certificate-key.',
+    );
   const files = node.joinFiles();
   await discover(call, token, files[CA_FILE]!);
+  if (isControlPlane) await prepareControlPlane(call);
   if (isNodeReady(await client.get(nodes, undefined, hostname).catch(ifNotFound)))
     throw new KubeadmError(
       `error execution phase kubelet-start: a Node with name "${hostname}" and status "Ready" already exists in the cluster. ` +
         'You must delete the existing Node or change the name of this new joining Node',
     );
-  for (const [path, text] of Object.entries(files)) writeFile(call, path, text);
+  for (const path of isControlPlane ? [KUBELET_CONF] : Object.keys(files)) writeFile(call, path, files[path]!);
   writeKubeletConfig(call, NEW_NODE_CONFIG);
   say('[kubelet-start] Starting the kubelet');
   node.restartKubelet();
+  if (isControlPlane) return finishControlPlane(call);
   const isRegistered = async (): Promise<boolean> =>
     node.isKubeletRunning() && Boolean(await client.get(nodes, undefined, hostname));
   await waitForKubelet(call, 'kubelet-wait-bootstrap', isRegistered);
@@ -100,9 +111,10 @@ export function writeKubeletConfig(call: Call, config = KUBELET_CONFIG): void {
 export async function reset(call: Call): Promise<void> {
   const { node, say } = call;
   const { files } = call.process.world;
-  expectSingleEtcd(call, 'reset');
+  expectStackedEtcd(call, 'reset');
   say("[reset] WARNING: Changes made to this host by 'kubeadm init' or 'kubeadm join' will be reverted.");
   await confirm(call, 'reset');
+  await leaveEtcd(call);
   say('[reset] Stopping the kubelet service');
   node.stopKubelet();
   await node.removePods().catch((error: Error) => say(`[reset] Failed to remove containers: ${error.message}`));

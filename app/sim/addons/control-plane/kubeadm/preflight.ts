@@ -8,6 +8,15 @@ const NO_RUNTIME =
   `validate CRI v1 runtime API for endpoint "unix://${SOCKET}": rpc error: code = Unavailable desc = connection error: ` +
   `desc = "transport: Error while dialing: dial unix ${SOCKET}: connect: no such file or directory"`;
 
+export const isListening = ({ process }: Call, port: number): boolean =>
+  process.world.network.sockets.some(({ state, local }) => state === 'LISTEN' && local.port === port);
+
+export function existingFileFailures({ process }: Call, paths: readonly string[]): [check: string, message: string][] {
+  return paths
+    .filter((path) => process.world.files.exists(path))
+    .map((path) => [`FileAvailable-${path.replaceAll('/', '-')}`, `${path} already exists`]);
+}
+
 /** The checks of `init` and `join`. models cmd/kubeadm/app/preflight @param paths files that must not exist yet */
 export function checkHost(call: Call, paths: readonly string[], more: ReadonlyMap<string, string> = new Map()): void {
   const { node, say } = call;
@@ -22,8 +31,7 @@ export function checkHost(call: Call, paths: readonly string[], more: ReadonlyMa
   if (!files.exists('/etc/systemd/system/multi-user.target.wants/kubelet.service'))
     say("\t[WARNING Service-kubelet]: kubelet service is not enabled, please run 'systemctl enable kubelet.service'");
   if (!node.isRuntimeRunning()) for (const check of ['CRI', 'ContainerRuntimeVersion']) failures.set(check, NO_RUNTIME);
-  for (const path of paths.filter((one) => files.exists(one)))
-    failures.set(`FileAvailable-${path.replaceAll('/', '-')}`, `${path} already exists`);
+  for (const [check, message] of existingFileFailures(call, paths)) failures.set(check, message);
   if (files.readText(IP_FORWARD).trim() !== '1')
     failures.set(`FileContent-${IP_FORWARD.replaceAll('/', '-')}`, `${IP_FORWARD} contents are not set to 1`);
   if (!files.exists('/usr/bin/kubelet'))
@@ -31,10 +39,8 @@ export function checkHost(call: Call, paths: readonly string[], more: ReadonlyMa
       'KubeletVersion',
       `couldn't get kubelet version: cannot execute 'kubelet --version': executable file not found in $PATH`,
     );
-  const sockets = node.isWorker ? [] : call.process.world.network.sockets;
-  for (const port of CONTROL_PLANE_PORTS)
-    if (sockets.some(({ state, local }) => state === 'LISTEN' && local.port === port))
-      failures.set(`Port-${port}`, `Port ${port} is in use`);
+  for (const port of node.isWorker ? [] : CONTROL_PLANE_PORTS)
+    if (isListening(call, port)) failures.set(`Port-${port}`, `Port ${port} is in use`);
   if (node.isKubeletRunning()) failures.set('Port-10250', 'Port 10250 is in use');
   preflight(call, failures);
 }

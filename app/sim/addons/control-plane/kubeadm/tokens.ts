@@ -8,7 +8,7 @@ import {
   tokenSecretName,
 } from '../../../machinery/credentials/bootstrap-tokens.ts';
 import { parseGoDuration } from '../../../machinery/go/duration.ts';
-import { CA_FILE, expectAdmin, isOn, KubeadmError, readFile, type Call } from './call.ts';
+import { ADMIN_CONF, CA_FILE, expectAdmin, isOn, KubeadmError, readFile, type Call } from './call.ts';
 import { table } from './certificates.ts';
 
 const SECRETS = `/api/v1/namespaces/${TOKEN_NAMESPACE}/secrets`;
@@ -28,25 +28,28 @@ export function generateToken({ process }: Call): string {
   return `${letters(6)}.${letters(16)}`;
 }
 
+interface TokenSettings {
+  readonly ttl: string;
+  readonly usages: readonly string[];
+  readonly description?: string | undefined;
+  readonly groups?: string;
+}
+
 /** A token is a Secret by which the API server knows a node that joins. models cmd/kubeadm/app/cmd/token.go */
-export async function createToken(call: Call): Promise<void> {
-  expectAdmin(call);
-  const { flags, say } = call;
-  const { transport, server } = call.node;
+export async function storeToken(call: Call, token: string, settings: TokenSettings): Promise<void> {
+  const { description, usages, groups } = settings;
+  const { transport } = call.node;
   const { clock } = call.process.world;
-  const token = call.args[0] ?? generateToken(call);
   const [, id, secret] = TOKEN.exec(token) ?? [];
   if (id === undefined)
     throw new KubeadmError(
       `the bootstrap token ${JSON.stringify(token)} was not of the form "\\\\A([a-z0-9]{6})\\\\.([a-z0-9]{16})\\\\z"`,
     );
-  const nanoseconds = parseGoDuration(flags.get('ttl') ?? '24h');
+  const nanoseconds = parseGoDuration(settings.ttl);
   if (typeof nanoseconds === 'string') throw new KubeadmError(`invalid argument for "--ttl" flag: ${nanoseconds}`);
   const ttl = Number(nanoseconds) / 1e9;
-  const description = flags.get('description');
-  const usages = flags.get('usages')?.split(',') ?? ['authentication', 'signing'];
   const data = {
-    'auth-extra-groups': flags.get('groups') ?? GROUP,
+    ...(groups ? { 'auth-extra-groups': groups } : {}),
     ...(description ? { description } : {}),
     ...(ttl > 0 ? { expiration: rfc3339(clock.now() + ttl * 1000).replace(/\.\d+Z$/, 'Z') } : {}),
     'token-id': id,
@@ -59,9 +62,37 @@ export async function createToken(call: Call): Promise<void> {
     cause: [],
     body: { metadata: { name: tokenSecretName(id) }, type: TOKEN_TYPE, stringData: data },
   });
-  if (!isOn(call, 'print-join-command')) return say(token);
+}
+
+export function storeJoinToken(call: Call, token: string): Promise<void> {
+  const { flags } = call;
+  return storeToken(call, token, {
+    ttl: flags.get('ttl') ?? '24h',
+    usages: flags.get('usages')?.split(',') ?? ['authentication', 'signing'],
+    description: flags.get('description'),
+    groups: flags.get('groups') ?? GROUP,
+  });
+}
+
+/** For a worker. It ends with a blank, as the real one does. */
+export function joinCommand(call: Call, token: string): string {
   const pin = publicKeyPin(readFile(call, CA_FILE, 'failed to load the CA certificate'));
-  say(`kubeadm join ${server.replace('https://', '')} --token ${token} --discovery-token-ca-cert-hash ${pin} `);
+  const [, server] =
+    /server: *"?https:\/\/([^\s"]+)/.exec(readFile(call, ADMIN_CONF, 'failed to load kubeconfig')) ?? [];
+  if (!server) throw new KubeadmError('failed to get join command: failed to get default cluster config');
+  return `kubeadm join ${server} --token ${token} --discovery-token-ca-cert-hash ${pin} `;
+}
+
+/** `kubeadm token create` */
+export async function createToken(call: Call): Promise<void> {
+  expectAdmin(call);
+  const token = call.args[0] ?? generateToken(call);
+  const key = call.flags.get('certificate-key');
+  await storeJoinToken(call, token);
+  if (isOn(call, 'print-join-command'))
+    return call.say(joinCommand(call, token) + (key ? `--control-plane --certificate-key ${key}` : ''));
+  if (key) throw new KubeadmError('cannot use --certificate-key without --print-join-command');
+  call.say(token);
 }
 
 export async function listTokens(call: Call): Promise<void> {

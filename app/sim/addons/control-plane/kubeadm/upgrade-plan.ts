@@ -1,23 +1,15 @@
 import semver from 'semver';
-import { configMaps, daemonSets, nodes, pods } from '../../../client/resource-types.ts';
+import { daemonSets, nodes, pods } from '../../../client/resource-types.ts';
 import { NotSimulatedError } from '../../../linux/processes/not-simulated.ts';
 import { LATEST_RELEASE, RELEASES, RELEASES_REMEDY } from '../../../machinery/nodes/releases.ts';
 import { expectAdmin, isOn, KubeadmError, preflight, type Call } from './call.ts';
 import { table } from './certificates.ts';
+import { readClusterConfiguration } from './configuration.ts';
+import { COMPONENTS } from './control-plane-node.ts';
 import { isNodeReady } from './membership.ts';
 
-export const COMPONENTS: readonly string[] = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
 export const imageOf = (component: string, release: string): string => `registry.k8s.io/${component}:${release}`;
 const tagOf = (image = ''): string => image.split(':').pop()!;
-
-export async function readClusterConfiguration({ client, say }: Call): Promise<{ text: string; release: string }> {
-  say('[upgrade] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...');
-  const { data } = await client.get(configMaps, 'kube-system', 'kubeadm-config');
-  const text = data?.['ClusterConfiguration'] ?? '';
-  const version = semver.valid(/^kubernetesVersion: *["']?([\w.-]+)/m.exec(text)?.[1]);
-  if (!version) throw new KubeadmError('the kubeadm-config ConfigMap has no valid kubernetesVersion');
-  return { text, release: `v${version}` };
-}
 
 export async function checkClusterHealth(call: Call): Promise<void> {
   call.say('[upgrade] Running cluster health checks');

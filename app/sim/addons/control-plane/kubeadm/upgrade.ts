@@ -14,16 +14,16 @@ import {
   type Call,
 } from './call.ts';
 import { CERTIFICATES } from './certificates.ts';
+import { readClusterConfiguration } from './configuration.ts';
+import { COMPONENTS } from './control-plane-node.ts';
 import { writeKubeletConfig } from './membership.ts';
 import { renewFile } from './renew.ts';
 import {
   checkClusterHealth,
-  COMPONENTS,
   enforceVersionPolicy,
   expectSimulatedRelease,
   imageOf,
   parseRelease,
-  readClusterConfiguration,
 } from './upgrade-plan.ts';
 
 const RESTART_WAIT_SECONDS = 300;
@@ -79,7 +79,15 @@ function upgradeKubeletConfig(call: Call): void {
   call.say('[upgrade/kubelet-config] The kubelet configuration for this node was successfully upgraded!');
 }
 
+/** kube-proxy must not be newer than any API server, so the last control plane node upgrades it. */
 async function upgradeKubeProxy({ client, say }: Call, release: string): Promise<void> {
+  const servers = await client.list(pods, 'kube-system', { labelSelector: 'component=kube-apiserver' });
+  const older = servers.items.filter(({ spec }) => spec?.containers[0]?.image !== imageOf('kube-apiserver', release));
+  const names = older.map(({ spec }) => spec?.nodeName).join(' ');
+  if (names)
+    return say(
+      `[upgrade/addon] Skipping upgrade of addons because control plane instances [${names}] have not been upgraded`,
+    );
   const { items } = await client.list(daemonSets, 'kube-system', { fieldSelector: 'metadata.name=kube-proxy' });
   if (items.length === 0) return;
   const containers = [{ name: 'kube-proxy', image: imageOf('kube-proxy', release) }];
@@ -116,7 +124,9 @@ export async function upgradeNode(call: Call): Promise<void> {
   const { release } = await readClusterConfiguration(call);
   expectSimulatedRelease(release);
   if (isOn(call, 'dry-run')) return call.say(`[dryrun] Would write file "${KUBELET_CONFIG_FILE}"`);
-  if (call.process.world.files.isFile(`${MANIFESTS}/kube-apiserver.yaml`)) await upgradeStaticPods(call, release);
+  const isControlPlane = call.process.world.files.isFile(`${MANIFESTS}/kube-apiserver.yaml`);
+  if (isControlPlane) await upgradeStaticPods(call, release);
   else call.say('[upgrade/control-plane] Skipping phase. Not a control plane node.');
   upgradeKubeletConfig(call);
+  if (isControlPlane) await upgradeKubeProxy(call, release);
 }

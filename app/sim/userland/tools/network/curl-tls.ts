@@ -96,12 +96,13 @@ function verify(process: Process, given: Options, host: string, identity: Server
   const chosen = given.value('cacert');
   const authorities = readIfThere(process, chosen ?? BUNDLE);
   if (chosen && authorities === undefined) throw new CurlError(77, `error setting certificate file: ${chosen}`);
-  const found = verifyServer(identity, host, authorities ?? '');
+  const found = verifyServer(identity, host, authorities ?? '', process.world.clock.now());
   if (found === 'trusted') return;
-  const problem =
-    found === 'other-name'
-      ? `SSL: no alternative certificate subject name matches target host name '${host}'`
-      : 'SSL certificate problem: unable to get local issuer certificate';
+  const problem = {
+    'other-name': `SSL: no alternative certificate subject name matches target host name '${host}'`,
+    'unknown-issuer': 'SSL certificate problem: unable to get local issuer certificate',
+    expired: 'SSL certificate problem: certificate has expired',
+  }[found];
   throw new CurlError(
     60,
     `${problem}\nMore details here: https://curl.se/docs/sslcerts.html\n\ncurl failed to verify the legitimacy of the server and therefore could not\nestablish a secure connection to it. To learn more about this situation and\nhow to fix it, please visit the web page mentioned above.`,
