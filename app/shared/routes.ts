@@ -46,7 +46,7 @@ export const ROUTES: readonly Route[] = [
       ...['who-may', 'users-and-kubeconfig', 'broken-node', 'build-a-cluster', 'kubeadm'],
       // The incidents of on-call break applications too.
       ...['roll-out', 'a-service-is-a-query', 'probes', 'storage', 'placement', 'on-call'],
-      ...['names', 'jobs-and-identity', 'when-machines-fail', 'outages-that-spread'],
+      ...['names', 'jobs-and-identity', 'when-machines-fail', 'outages-that-spread', 'a-control-plane-that-survives'],
     ],
   },
   {

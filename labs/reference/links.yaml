@@ -42,3 +42,4 @@ change-the-shop: { Pod lifecycle: concepts/workloads/pods/pod-lifecycle, Lifecyc
 keep-the-shop-up: { Disruptions: concepts/workloads/pods/disruptions, Topology spread: concepts/scheduling-eviction/topology-spread-constraints }
 when-machines-fail: { Deleting a StatefulSet's Pod by force: tasks/run-application/force-delete-stateful-set-pod, Running in several zones: setup/best-practices/multiple-zones }
 outages-that-spread: { Priority and preemption: concepts/scheduling-eviction/pod-priority-preemption, Good practices for webhooks: concepts/cluster-administration/admission-webhooks-good-practices, Debugging DNS: tasks/administer-cluster/dns-debugging-resolution }
+a-control-plane-that-survives: { Highly available clusters with kubeadm: setup/production-environment/tools/kubeadm/high-availability, Operating etcd: tasks/administer-cluster/configure-upgrade-etcd }

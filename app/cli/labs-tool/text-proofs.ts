@@ -139,7 +139,7 @@ function* meetsStandard(loaded: LoadedChapter): Iterable<string> {
   if (longestIsRight > quiz.length / 2) yield 'in most quiz questions the longest option is the right one';
 }
 
-const NODE_NAME = /^(control-plane|(worker|member)-\d+|\$\{\w+\})$/;
+const NODE_NAME = /^(control-plane|(control-plane|worker|member)-\d+|\$\{\w+\})$/;
 
 function* machinesExist(loaded: LoadedChapter): Iterable<string> {
   const named = [
