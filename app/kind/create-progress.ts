@@ -4,11 +4,12 @@ import { OrreryError } from '../base/errors/index.ts';
 const STEPS: readonly (readonly [pattern: RegExp, step: string, fraction: number])[] = [
   [/Ensuring node image/, 'Pulling the node image', 0.05],
   [/Preparing nodes/, 'Preparing nodes', 0.4],
+  [/Configuring the external load balancer/, 'Configuring the load balancer', 0.45],
   [/Writing configuration/, 'Writing the configuration', 0.5],
   [/Starting control-plane/, 'Starting the control plane', 0.55],
   [/Installing CNI/, 'Installing the network', 0.75],
   [/Installing StorageClass/, 'Installing storage', 0.8],
-  [/Joining more control-plane/, 'Joining the other control planes', 0.82],
+  [/Joining more control-plane/, 'Joining the other control plane nodes', 0.82],
   [/Joining worker nodes/, 'Joining workers', 0.85],
   [/Waiting .* for control-plane/, 'Waiting until it is ready', 0.9],
   [/Set kubectl context/, 'Done', 1],

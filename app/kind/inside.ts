@@ -15,7 +15,9 @@ const ADMIN = '/etc/kubernetes/admin.conf';
 
 export interface InsideOptions {
   readonly client: KubeClient;
-  readonly controlPlane: string;
+  readonly controlPlanes: readonly string[];
+  /** The one of them on which kubectl is run. */
+  readonly controlPlane: () => string;
   readonly nodes: () => readonly string[];
   readonly container: (node: string) => Docker.Container;
 }
@@ -54,12 +56,12 @@ export class KindRequests implements InsideCapability {
     const { container, controlPlane } = this.#options;
     const kubectl = ['timeout', EXEC_LIMIT_SECONDS, 'kubectl', `--kubeconfig=${ADMIN}`];
     const where = ['-n', target.namespace, target.pod, '-c', target.container];
-    return execute(container(controlPlane), [...kubectl, 'exec', ...where, '--', 'sh', '-c', script]);
+    return execute(container(controlPlane()), [...kubectl, 'exec', ...where, '--', 'sh', '-c', script]);
   }
 
   async #anyNode(): Promise<string> {
-    const { container, nodes } = this.#options;
-    const [controlPlane = '', ...workers] = nodes();
+    const { container, nodes, controlPlanes, controlPlane } = this.#options;
+    const workers = nodes().filter((node) => !controlPlanes.includes(node));
     for (const node of workers)
       if (
         (
@@ -69,7 +71,7 @@ export class KindRequests implements InsideCapability {
         )?.State.Status === 'running'
       )
         return node;
-    return controlPlane;
+    return controlPlane();
   }
 
   async #fromPod(url: string, pod: string, seconds: string): Promise<{ code: number; body: string }> {
@@ -77,7 +79,7 @@ export class KindRequests implements InsideCapability {
     const [namespace = 'default', name = ''] = pod.split('/');
     const kubectlExec = ['kubectl', `--kubeconfig=${ADMIN}`, 'exec', '-n', namespace, name, '--'];
     const inPod = (...command: string[]): ReturnType<typeof execute> =>
-      execute(container(controlPlane), [...kubectlExec, ...command]);
+      execute(container(controlPlane()), [...kubectlExec, ...command]);
     let { code, output } = await inPod('wget', '-q', '-O-', '-T', seconds, url);
     if (code !== 0 && NO_SUCH_PROGRAM.test(output))
       ({ code, output } = await inPod('curl', '-fsS', '-m', seconds, url));

@@ -11,11 +11,13 @@ import type { Node } from '../contracts/k8s/index.ts';
 import { REFERENCES } from '../explain/graph/references.ts';
 import { describeCut } from '../shared/network-cuts.ts';
 import { offerAuditLog } from './audit/offer.ts';
+import { LOAD_BALANCER } from './control-plane.ts';
+import { Failover, isReadyOnNewConnection } from './failover.ts';
 import { KindRequests } from './inside.ts';
 import { KindMachines } from './machines.ts';
 import { openNodeShell } from './node-shell.ts';
 import { NodeParts } from './parts.ts';
-import type { KindNode, KindProvider } from './provider.ts';
+import { controlPlanesOf, type KindNode, type KindProvider } from './provider.ts';
 import { isSilent, refusingWhile } from './stopped-api.ts';
 import { KindSwitches } from './switches.ts';
 import { KindTrace } from './trace.ts';
@@ -64,7 +66,9 @@ export class KindCluster implements Cluster {
   #client: HttpsKubeClient | undefined;
   #inside: KindRequests | undefined;
   #trace: KindTrace | undefined;
+  #failover: Failover | undefined;
   #nodes: readonly string[] = [];
+  #controlPlanes: readonly string[] = [];
   #containers: readonly KindNode[] = [];
   #status: ClusterStatus;
 
@@ -98,7 +102,7 @@ export class KindCluster implements Cluster {
       onTrouble: (message) => this.#setStatus({ state: 'degraded', message }),
     });
     this.#subscriptions.add(this.#machines.onDidChange(() => this.#looked(this.#containers)));
-    this.#switches = new KindSwitches(this.#parts, this.#machines);
+    this.#switches = new KindSwitches(this.#parts, this.#machines, async () => this.#failover?.settled());
   }
 
   get status(): ClusterStatus {
@@ -148,14 +152,17 @@ export class KindCluster implements Cluster {
       progress.report('Starting its nodes', 0.2);
       await unlessAborted(this.#kind.start(this.#name, signal), signal);
       signal.throwIfAborted();
-      this.#nodes = (await this.#kind.get(this.#name)).nodes.map(({ name }) => name);
+      const cluster = await this.#kind.get(this.#name);
+      this.#nodes = cluster.nodes.map(({ name }) => name);
+      this.#controlPlanes = controlPlanesOf(cluster);
       progress.report('Fetching its kubeconfig', 0.4);
       const kubeconfig = await this.#kind.kubeconfig(this.#name);
       signal.throwIfAborted();
       this.#client = await this.#connect(kubeconfig);
       this.#inside = new KindRequests({
         client: this.#client,
-        controlPlane: this.#nodes[0]!,
+        controlPlanes: this.#controlPlanes,
+        controlPlane: () => this.#servers()[0] ?? this.#nodes[0]!,
         nodes: () => this.#nodes,
         container: (node) => this.#kind.container(node),
       });
@@ -173,7 +180,8 @@ export class KindCluster implements Cluster {
     this.#subscriptions.add(
       this.#client.watchAll<Node>(NODES, (nodes) => this.#machines.sawNodeObjects([...nodes.values()])),
     );
-    this.#trace = new KindTrace(this.#kind.container(this.#nodes[0]!), this.#client, this.#clock);
+    const controlPlanes = new Map(this.#controlPlanes.map((node) => [node, this.#kind.container(node)]));
+    this.#trace = new KindTrace(controlPlanes, this.#client, this.#clock);
     await this.#trace.start();
     this.#parts.watch();
     if (this.#prompter && !this.hasAuditLog)
@@ -186,13 +194,27 @@ export class KindCluster implements Cluster {
 
   /** Restarts the API server. */
   async enableAuditLog(): Promise<void> {
-    if (this.#switches.isApiStopped) throw new OrreryError('no-audit', 'Start kube-apiserver and etcd first.');
+    if (this.#servers().length < this.#controlPlanes.length)
+      throw new OrreryError('no-audit', 'Start kube-apiserver and etcd first, on every control plane node.');
     await this.#trace?.enableAuditLog();
+  }
+
+  #servers(): string[] {
+    return this.#switches.serversWithout(this.#switches.switchedOff());
   }
 
   async #connect(kubeconfig: string): Promise<HttpsKubeClient> {
     const credentials = readCredentials(kubeconfig);
     this.#directKubeconfig = kubeconfig;
+    const connection = new Connection(credentials, 'orrery/0.1');
+    const anonymous = new Connection({ server: credentials.server, authority: credentials.authority }, 'orrery/0.1');
+    if (this.#controlPlanes.length > 1)
+      this.#failover = new Failover({
+        clock: this.#clock,
+        signal: this.#life.signal,
+        probe: () => isReadyOnNewConnection(credentials),
+        closeConnections: () => [connection, anonymous].forEach((one) => one.closeSockets()),
+      });
     this.#ownership = new Ownership({
       references: REFERENCES,
       kubeconfigPath: this.kubeconfigPath,
@@ -201,7 +223,8 @@ export class KindCluster implements Cluster {
       clientAuthority: credentials.authority,
       // The port may change when the engine restarts; the authority is new only in a new cluster.
       identity: credentials.authority ?? '',
-      connection: new Connection(credentials, 'orrery/0.1'),
+      connection,
+      anonymous,
       isServerSilent: () => isSilent(credentials),
       components: this.#switches,
       prompter: this.#prompter,
@@ -275,6 +298,7 @@ export class KindCluster implements Cluster {
 
   /** Whoever froze or stopped a machine (we, a person, a Docker that was restarted): it is told, and that it is back. */
   #looked(nodes: readonly KindNode[]): void {
+    this.#failover?.sawServers(this.#servers());
     if (this.#status.state !== 'running' && this.#status.state !== 'degraded') return;
     const away = nodes.filter(({ state }) => state !== 'running');
     if (away.length === 0) return this.#showComponents();
@@ -284,8 +308,9 @@ export class KindCluster implements Cluster {
   }
 
   #showComponents(): void {
-    const [stopped] = this.#parts.switchedOff().filter((id) => id === 'etcd' || id === 'kube-apiserver');
-    if (stopped) {
+    const needed = ['etcd', 'kube-apiserver', LOAD_BALANCER];
+    const stopped = this.#parts.switchedOff().find((id) => needed.includes(id.split('/')[0]!));
+    if (stopped && this.#switches.isApiStopped) {
       const message = `${stopped} is stopped. To start it, run: lab component start ${stopped}`;
       return this.#setStatus({ state: 'degraded', message });
     }

@@ -84,8 +84,7 @@ export class KindMachines implements MachinesCapability, Disposable {
     await this.#turns.over;
   }
 
-  sawContainers(containers: readonly KindNode[]): void {
-    const nodes = containers.filter(isNode);
+  sawContainers(nodes: readonly KindNode[]): void {
     if (JSON.stringify(nodes) === JSON.stringify(this.#nodes)) return;
     const wereRunning = this.#nodes.filter(isRunning).map(({ name }) => name);
     this.#nodes = nodes;
@@ -110,7 +109,7 @@ export class KindMachines implements MachinesCapability, Disposable {
 
   async #write(cuts: readonly NetworkCut[]): Promise<void> {
     const { kind, name } = this.#options;
-    const nodes = (await kind.get(name)).nodes.filter(isNode);
+    const { nodes } = await kind.get(name);
     const all = cuts.length > 0 ? await Promise.all(nodes.map((node) => this.#addressesOf(node.name))) : [];
     for (const { name: node } of nodes.filter(isRunning)) {
       const own = all.find((one) => one.node === node);
@@ -130,6 +129,4 @@ export class KindMachines implements MachinesCapability, Disposable {
   }
 }
 
-/** Several control plane nodes have a load balancer, which is a container too. */
-const isNode = ({ role }: KindNode): boolean => role === 'control-plane' || role === 'worker';
 const isRunning = ({ state }: KindNode): boolean => state === 'running';

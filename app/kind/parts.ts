@@ -2,10 +2,11 @@ import type { Clock } from '../base/clock/index.ts';
 import { OrreryError } from '../base/errors/index.ts';
 import { Emitter, type Disposable } from '../base/lifecycle/index.ts';
 import type { ComponentsCapability, PartInspection } from '../cluster/cluster.ts';
-import type { Switches } from '../cluster/ownership/capability.ts';
 import type { PartView } from '../contracts/ipc/map.ts';
+import { groupsOf, instancesOf, LOAD_BALANCER } from './control-plane.ts';
 import { execute } from './engine.ts';
-import type { KindNode, KindProvider } from './provider.ts';
+import { roleIn, SURVEY_ROLES } from './instance-roles.ts';
+import { controlPlanesOf, type KindClusterInfo, type KindNode, type KindProvider } from './provider.ts';
 import { CONTROL_PLANE_PODS, MANIFESTS, startStaticPod, stopStaticPod, SURVEY_STATIC_PODS } from './static-pods.ts';
 
 const LOOK_MS = 5_000;
@@ -58,7 +59,7 @@ export interface NodePartsOptions {
  * machine is frozen as it stands (`docker pause`): nothing on it runs and nobody gets an answer, as when it hangs. So is
  * kube-proxy on one machine (SIGSTOP): the rules that it wrote hold, and no new ones come. All of it is undone by the opposite switch, also by another Orrery or by hand.
  */
-export class NodeParts implements ComponentsCapability, Switches, Disposable {
+export class NodeParts implements ComponentsCapability, Disposable {
   readonly #options: NodePartsOptions;
   readonly #onDidChange = new Emitter<readonly PartView[]>();
   readonly onDidChange = this.#onDidChange.event;
@@ -84,11 +85,6 @@ export class NodeParts implements ComponentsCapability, Switches, Disposable {
     return this.#parts.map(({ id }) => id).filter((id) => this.#isWanted.get(id) === false);
   }
 
-  stopsApi(id: string): boolean {
-    const controlPlane = `${MACHINE}/${this.#places.get('kube-apiserver')?.node}`;
-    return ['etcd', 'kube-apiserver', controlPlane].includes(id);
-  }
-
   start(id: string): void {
     this.#switch(id, true);
   }
@@ -109,7 +105,7 @@ export class NodeParts implements ComponentsCapability, Switches, Disposable {
         now: part.now,
         facts: place
           ? [
-              { name: 'Node', value: place.node },
+              { name: id === LOAD_BALANCER ? 'Container' : 'Node', value: place.node },
               { name: 'Switch', value: by },
             ]
           : [],
@@ -130,26 +126,33 @@ export class NodeParts implements ComponentsCapability, Switches, Disposable {
   async refresh(): Promise<void> {
     const look = ++this.#looksBegun;
     // A machine may go off between the list and the question, and so may the engine: another list says so in plain words.
-    const { nodes, parts } = await this.#survey().catch(() => this.#survey());
+    const { nodes, loadBalancer, parts } = await this.#survey().catch(() => this.#survey());
     // A slow look that began before a switch would undo what a later one has seen.
     if (this.#isDisposed || look < this.#lookShown) return;
     this.#lookShown = look;
     for (const node of nodes) this.#isWanted.set(`${MACHINE}/${node.name}`, node.state === 'running');
     for (const node of nodes) this.#places.set(`${MACHINE}/${node.name}`, { node: node.name, unit: MACHINE });
+    if (loadBalancer) {
+      this.#isWanted.set(LOAD_BALANCER, loadBalancer.state === 'running');
+      this.#places.set(LOAD_BALANCER, { node: loadBalancer.name, unit: MACHINE });
+    }
     this.#show(parts);
     this.#options.onLook(nodes);
   }
 
-  async #survey(): Promise<{ readonly nodes: readonly KindNode[]; readonly parts: readonly PartView[] }> {
+  async #survey(): Promise<KindClusterInfo & { readonly parts: readonly PartView[] }> {
     const { kind, name } = this.#options;
-    const { nodes } = await kind.get(name);
-    const parts: PartView[] = [];
-    for (const node of nodes)
-      parts.push(
-        { id: `${MACHINE}/${node.name}`, running: node.state === 'running', now: NOW[node.state] },
-        ...(await this.#partsOn(node)).filter(({ id }) => !parts.some((one) => one.id === id)),
-      );
-    return { nodes, parts };
+    const cluster = await kind.get(name);
+    const hasInstances = controlPlanesOf(cluster).length > 1;
+    const byNode = await Promise.all(
+      cluster.nodes.map(async (node) => [
+        containerPart(`${MACHINE}/${node.name}`, node),
+        ...(await this.#partsOn(node, hasInstances)),
+      ]),
+    );
+    const parts = byNode.flat();
+    if (cluster.loadBalancer) parts.unshift(containerPart(LOAD_BALANCER, cluster.loadBalancer));
+    return { ...cluster, parts: [...groupsOf(parts), ...parts] };
   }
 
   dispose(): void {
@@ -183,41 +186,64 @@ export class NodeParts implements ComponentsCapability, Switches, Disposable {
   }
 
   /** What runs on a machine is asked there; on one that is off or frozen nothing runs of what was seen before. */
-  async #partsOn({ name: node, role, state }: KindNode): Promise<PartView[]> {
+  async #partsOn({ name: node, role, state }: KindNode, hasInstances: boolean): Promise<PartView[]> {
     if (state !== 'running') {
       const known = [...this.#places].filter(([, place]) => place.node === node && place.unit !== MACHINE);
       return known.map(([id]) => ({ id, running: false, isNodeOff: true, now: `${node} is ${NOW[state]}` }));
     }
-    const { output } = await execute(this.#options.kind.container(node), ['sh', '-c', SURVEY]);
+    const script = hasInstances && role === 'control-plane' ? SURVEY + SURVEY_ROLES : SURVEY;
+    const output = await this.#outputOf(script, node);
     return output.split('\n').flatMap((line): PartView[] => {
       const [, power, unit, alive] = /^(on|off|booting|missing) (\S+)( alive)?$/.exec(line.trim()) ?? [];
       if (!unit) return [];
       const isOnEveryNode = SYSTEMD_UNITS.has(unit) || unit === PROXY;
       if (role !== 'control-plane' && !isOnEveryNode) return [];
-      const id = isOnEveryNode ? `${unit}/${node}` : unit;
+      const id = isOnEveryNode || hasInstances ? `${unit}/${node}` : unit;
       if (!this.#places.has(id)) this.#places.set(id, { node, unit });
       const isWanted = power === 'on' || power === 'booting';
       this.#isWanted.set(id, isWanted);
       const running = CONTROL_PLANE_PODS.includes(unit) ? alive !== undefined : power === 'on';
-      if (running) return [{ id, running, now: isWanted ? 'running' : 'stopping' }];
+      const own = roleIn(output, unit);
+      if (running) return [{ id, running, now: isWanted ? (own ?? 'running') : 'stopping', ...(own && { role: own }) }];
       if (power === 'missing') return [{ id, running, now: `stopped: ${MANIFESTS}/${unit}.yaml is missing` }];
       return [{ id, running, now: isWanted ? 'starting' : 'switched off' }];
     });
   }
 
+  /** @throws if the node is paused meanwhile, which freezes the script too */
+  async #outputOf(script: string, node: string): Promise<string> {
+    const { kind, clock } = this.#options;
+    const container = kind.container(node);
+    const done = new AbortController();
+    const paused = async (): Promise<never> => {
+      do await clock.sleep(LOOK_MS, done.signal);
+      while (!(await container.inspect()).State.Paused);
+      throw new Error(`${node} is ${NOW.paused}.`);
+    };
+    const { output } = await Promise.race([execute(container, ['sh', '-c', script]), paused()]).finally(() =>
+      done.abort(),
+    );
+    return output;
+  }
+
   #switch(id: string, on: boolean): void {
-    const place = this.#places.get(id);
-    if (!place)
+    const instances = instancesOf(id, this.#parts);
+    const powered = instances.filter(({ isNodeOff }) => !isNodeOff);
+    const ids = [id, ...(powered.length > 0 ? powered : instances).map((one) => one.id)];
+    const places = new Map([...this.#places].filter(([one]) => ids.includes(one)));
+    if (places.size === 0)
       throw new OrreryError('unknown-part', `There is no component named ${id}.`, {
         remedy: `Components: ${this.#parts.map((one) => one.id).join(', ')}.`,
       });
     this.#working = this.#working
       .catch(() => {})
       .then(async () => {
-        if (place.unit === MACHINE) await this.#options.kind.freeze(this.#options.name, place.node, !on);
-        else await this.#switchUnit(id, place, on);
+        for (const [one, place] of places) {
+          if (place.unit === MACHINE) await this.#options.kind.freeze(this.#options.name, place.node, !on);
+          else await this.#switchUnit(one, place, on);
+        }
         await this.refresh();
-        await this.#lookWhileAny((part) => part.id === id && part.running !== on);
+        await this.#lookWhileAny((part) => places.has(part.id) && part.running !== on);
       });
     // Whoever waits is told; so is whoever looks at the cluster's status.
     this.#working.catch((error: Error) => this.#options.onTrouble(error.message));
@@ -250,6 +276,12 @@ export class NodeParts implements ComponentsCapability, Switches, Disposable {
     if (code !== 0) throw new Error(`${id} could not be switched ${on ? 'on' : 'off'}: ${output.trim()}`);
   }
 }
+
+const containerPart = (id: string, { state }: KindNode): PartView => ({
+  id,
+  running: state === 'running',
+  now: NOW[state],
+});
 
 function switchCommand(unit: string, on: boolean): string {
   if (SYSTEMD_UNITS.has(unit)) return `systemctl ${on ? 'start' : 'stop'} ${SYSTEMD_UNITS.get(unit)}`;

@@ -15,6 +15,7 @@ import { fetchKindIfMissing } from './fetch-kind.ts';
 import { saveImage } from './image-archive.ts';
 import { lastWords, nodeImageIn, stepOf, whyFailed } from './create-progress.ts';
 import { bundledNodeImage, ensureImage } from './images.ts';
+import { startAtMemberAddress } from './member-address.ts';
 import type { OwnImagesCapability } from '../cluster/own-images.ts';
 import { apiBuilder, commandBuilder, dockerImages } from './own-images.ts';
 
@@ -34,6 +35,8 @@ export interface KindClusterInfo {
   /** `partly`: some of its nodes are switched off. */
   readonly state: 'running' | 'partly' | 'stopped';
   readonly nodes: readonly KindNode[];
+  /** The container in front of several API servers. It is no node. */
+  readonly loadBalancer?: KindNode | undefined;
   /** From the tag of the node image: `v1.36.1`; empty when the tag does not tell. */
   readonly version: string;
 }
@@ -41,6 +44,7 @@ export interface KindClusterInfo {
 export interface CreateOptions {
   readonly name: string;
   readonly workers: number;
+  readonly controlPlanes?: number | undefined;
   /** Of the nodes; if left out, that of the offline bundle or kind's own default. */
   readonly image?: string;
   /** The nodes of a failed creation stay, for looking into them. */
@@ -122,6 +126,12 @@ export class KindProvider {
     });
   }
 
+  /** In bytes; undefined if the engine does not answer. */
+  async engineMemory(): Promise<number | undefined> {
+    const info = (await this.#options.docker.info().catch(() => ({}))) as { MemTotal?: number };
+    return info.MemTotal;
+  }
+
   /** Where the log of the last creation is kept. */
   logOf(name: string): string {
     return path.join(this.#options.folder, `${name}.create.log`);
@@ -140,6 +150,7 @@ export class KindProvider {
     {
       name,
       workers,
+      controlPlanes,
       image = bundledNodeImage(this.#options.bundle) ?? this.#options.nodeImage,
       retain = false,
     }: CreateOptions,
@@ -160,7 +171,7 @@ export class KindProvider {
         signal,
       });
     const { CgroupVersion } = (await this.#options.docker.info()) as { CgroupVersion?: string };
-    const config = clusterConfig(name, workers, CgroupVersion === '1');
+    const config = clusterConfig(name, workers, CgroupVersion === '1', controlPlanes);
     const args = [
       'create',
       'cluster',
@@ -194,7 +205,8 @@ export class KindProvider {
       const made = await this.get(name);
       progress.report('Enabling the audit log', 0.98);
       // Without it the diagram draws what watches tell; that is no reason to have no cluster.
-      const audited = switchAuditOn(this.container(made.nodes[0]!.name)).catch((error: Error) =>
+      const servers = controlPlanesOf(made).map((node) => this.container(node));
+      const audited = Promise.all(servers.map(switchAuditOn)).catch((error: Error) =>
         appendFileSync(this.logOf(name), `\n${error.message}\n`),
       );
       await Promise.race([audited, once(signal, 'abort')]);
@@ -277,15 +289,16 @@ export class KindProvider {
 
   /** Nodes go down one after the other, workers first. */
   async stop(name: string, signal?: AbortSignal): Promise<void> {
-    const { nodes } = await this.get(name);
-    for (const node of [...nodes].reverse())
-      if (node.state !== 'stopped' && !signal?.aborted) await this.#power(node, false);
+    const cluster = await this.get(name);
+    for (const node of containersOf(cluster).reverse())
+      if (node.state !== 'stopped' && !signal?.aborted) await this.#power(cluster, node, false);
   }
 
   /** Nodes come up one after the other, the control plane first. */
   async start(name: string, signal?: AbortSignal): Promise<void> {
-    const { nodes } = await this.get(name);
-    for (const node of nodes) if (node.state !== 'running' && !signal?.aborted) await this.#power(node, true);
+    const cluster = await this.get(name);
+    for (const node of containersOf(cluster))
+      if (node.state !== 'running' && !signal?.aborted) await this.#power(cluster, node, true);
   }
 
   async delete(name: string): Promise<void> {
@@ -296,17 +309,18 @@ export class KindProvider {
 
   /** A fault by real means: one machine loses its power, or gets it back. */
   async power(name: string, node: string, on: boolean): Promise<void> {
-    await this.#power(await this.#node(name, node), on);
+    const cluster = await this.get(name);
+    await this.#power(cluster, containerIn(cluster, node), on);
   }
 
   /**
-   * Ends a node at once, with no shutdown. Where there are several control plane nodes, it is frozen instead: it may
-   * come back with another address, and etcd's members would not find each other again.
+   * Ends a node at once, with no shutdown. One of several control plane nodes is frozen instead: another container
+   * could take its address meanwhile, and etcd's members would not find it again.
    */
   async cutPower(name: string, node: string): Promise<void> {
-    const controlPlanes = (await this.get(name)).nodes.filter(({ role }) => role === 'control-plane');
-    if (controlPlanes.length > 1) return this.freeze(name, node, true);
-    const { state } = await this.#node(name, node);
+    const cluster = await this.get(name);
+    if (needsItsAddress(cluster, node)) return this.freeze(name, node, true);
+    const { state } = containerIn(cluster, node);
     if (state === 'stopped') return;
     const container = this.container(node);
     if (state === 'paused') await container.unpause();
@@ -316,15 +330,10 @@ export class KindProvider {
 
   /** A fault by real means: one machine stands still with all that is in its memory, and goes on. One that is off is switched on. */
   async freeze(name: string, node: string, still: boolean): Promise<void> {
-    const found = await this.#node(name, node);
+    const cluster = await this.get(name);
+    const found = containerIn(cluster, node);
     if (still && found.state === 'running') await this.container(node).pause();
-    else if (!still && found.state !== 'running') await this.#power(found, true);
-  }
-
-  async #node(name: string, node: string): Promise<KindNode> {
-    const found = (await this.get(name)).nodes.find((one) => one.name === node);
-    if (found) return found;
-    throw new OrreryError('unknown-node', `${name} has no node called ${node}.`);
+    else if (!still && found.state !== 'running') await this.#power(cluster, found, true);
   }
 
   /** Writes the private kubeconfig (mode 0600) and returns its text. The user's own is never touched. */
@@ -344,11 +353,13 @@ export class KindProvider {
     return this.#options.docker.getContainer(node);
   }
 
-  async #power({ name, state }: KindNode, on: boolean): Promise<void> {
+  async #power(cluster: KindClusterInfo, { name, state }: KindNode, on: boolean): Promise<void> {
     const container = this.container(name);
     if (state === 'paused') await container.unpause();
-    if (on && state === 'stopped') await container.start();
     if (!on) await container.stop({ t: 5 });
+    if (!on || state !== 'stopped') return;
+    if (needsItsAddress(cluster, name)) await startAtMemberAddress(this.#options.docker, name);
+    else await container.start();
   }
 
   async #remove(name: string): Promise<void> {
@@ -399,6 +410,22 @@ export class KindProvider {
   }
 }
 
+export const controlPlanesOf = ({ nodes }: Pick<KindClusterInfo, 'nodes'>): string[] =>
+  nodes.filter(({ role }) => role === 'control-plane').map(({ name }) => name);
+
+const containersOf = ({ nodes, loadBalancer }: KindClusterInfo): KindNode[] => nodes.concat(loadBalancer ?? []);
+
+function containerIn(cluster: KindClusterInfo, name: string): KindNode {
+  const found = containersOf(cluster).find((one) => one.name === name);
+  if (found) return found;
+  throw new OrreryError('unknown-node', `${cluster.name} has no node called ${name}.`);
+}
+
+function needsItsAddress(cluster: KindClusterInfo, node: string): boolean {
+  const members = controlPlanesOf(cluster);
+  return members.length > 1 && members.includes(node);
+}
+
 /** From Kubernetes 1.35 on a kubelet refuses to run on cgroup v1 unless it is told to. */
 const ON_CGROUP_1 = stringify({
   kind: 'KubeletConfiguration',
@@ -407,8 +434,11 @@ const ON_CGROUP_1 = stringify({
 });
 
 /** What kind is asked for. */
-export function clusterConfig(name: string, workers: number, isCgroup1: boolean): object {
-  const nodes = [{ role: 'control-plane' }, ...Array.from({ length: workers }, () => ({ role: 'worker' }))];
+export function clusterConfig(name: string, workers: number, isCgroup1: boolean, controlPlanes = 1): object {
+  const nodes = [
+    ...Array.from({ length: controlPlanes }, () => ({ role: 'control-plane' })),
+    ...Array.from({ length: workers }, () => ({ role: 'worker' })),
+  ];
   return {
     kind: 'Cluster',
     apiVersion: 'kind.x-k8s.io/v1alpha4',
@@ -420,16 +450,20 @@ export function clusterConfig(name: string, workers: number, isCgroup1: boolean)
 
 /** Control plane first, then by name. */
 function describe(name: string, found: readonly KindNode[]): KindClusterInfo {
-  const nodes = [...found].sort(
-    (a, b) =>
-      Number(a.role === 'worker') - Number(b.role === 'worker') ||
-      a.name.localeCompare(b.name, 'en', { numeric: true }),
-  );
-  const running = nodes.filter(({ state }) => state === 'running').length;
+  const loadBalancer = found.find(({ role }) => role === 'external-load-balancer');
+  const nodes = found
+    .filter((one) => one !== loadBalancer)
+    .sort(
+      (a, b) =>
+        Number(a.role === 'worker') - Number(b.role === 'worker') ||
+        a.name.localeCompare(b.name, 'en', { numeric: true }),
+    );
+  const running = found.filter(({ state }) => state === 'running').length;
   return {
     name,
     nodes,
-    state: running === nodes.length ? 'running' : running === 0 ? 'stopped' : 'partly',
+    ...(loadBalancer && { loadBalancer }),
+    state: running === found.length ? 'running' : running === 0 ? 'stopped' : 'partly',
     version: /:(v\d+\.\d+\.\d+)/.exec(nodes[0]?.image ?? '')?.[1] ?? '',
   };
 }

@@ -1,5 +1,6 @@
 import type { Switches } from '../cluster/ownership/capability.ts';
 import type { NetworkCut } from '../contracts/ipc/map.ts';
+import { servingNodes } from './control-plane.ts';
 import type { KindMachines } from './machines.ts';
 import type { NodeParts } from './parts.ts';
 
@@ -7,9 +8,12 @@ import type { NodeParts } from './parts.ts';
 export class KindSwitches implements Switches {
   readonly #parts: NodeParts;
   readonly #machines: KindMachines;
+  readonly #failedOver: () => Promise<void>;
   #last: Promise<void> = Promise.resolve();
 
-  constructor(parts: NodeParts, machines: KindMachines) {
+  /** @param failedOver resolves when no request goes to an API server that was lost */
+  constructor(parts: NodeParts, machines: KindMachines, failedOver = () => Promise.resolve()) {
+    this.#failedOver = failedOver;
     this.#parts = parts;
     this.#machines = machines;
   }
@@ -23,26 +27,33 @@ export class KindSwitches implements Switches {
   }
 
   get isApiStopped(): boolean {
-    return this.switchedOff().some((id) => this.stopsApi(id));
+    return this.stopsApi(this.switchedOff());
   }
 
-  stopsApi(id: string): boolean {
-    const { type, nodes, from } = parse(id);
-    if (type !== 'power' && type !== 'cut') return this.#parts.stopsApi(id);
-    return !from && nodes.some((node) => this.#parts.stopsApi(`node/${node}`));
+  stopsApi(ids: readonly string[]): boolean {
+    return ids.length > 0 && this.serversWithout(ids).length === 0;
+  }
+
+  /** The nodes whose API server answers while these are off. */
+  serversWithout(ids: readonly string[]): string[] {
+    const nodes = this.#machines.list().flatMap(({ name, role }) => (role === 'control-plane' ? name : []));
+    const off = ids.map((id) => id.replace(/^power\//, 'node/'));
+    const cuts = ids.map(parse).filter(({ type }) => type === 'cut');
+    return servingNodes(nodes, off, cuts);
   }
 
   async refresh(): Promise<void> {
     await this.#parts.refresh();
     await this.#machines.settled();
+    await this.#failedOver();
   }
 
   start(id: string): void {
-    this.#last = this.#switch(id, true);
+    this.#last = this.#switch(id, true).then(this.#failedOver);
   }
 
   stop(id: string): void {
-    this.#last = this.#switch(id, false);
+    this.#last = this.#switch(id, false).then(this.#failedOver);
   }
 
   settled(): Promise<void> {

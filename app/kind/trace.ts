@@ -9,19 +9,20 @@ import { TraceLog } from '../cluster/trace-log.ts';
 import { WatchTrace } from '../cluster/watch-trace/watch-trace.ts';
 import { FileFeed } from './audit/feed.ts';
 import { auditLogOf, switchAuditOn } from './audit/switch-on.ts';
+import { TimeOrder } from './audit/time-order.ts';
 
-/** The trace of a kind cluster: from its audit log if it writes one, otherwise from watches. */
+/** The trace of a kind cluster: from the audit logs if each API server writes one, otherwise from watches. */
 export class KindTrace implements Disposable {
   readonly log: TraceLog;
-  readonly #controlPlane: Docker.Container;
+  readonly #controlPlanes: ReadonlyMap<string, Docker.Container>;
   readonly #client: KubeClient;
   readonly #clock: Clock;
   readonly #source = new DisposableStore();
   #hasAuditLog = false;
   #isDisposed = false;
 
-  constructor(controlPlane: Docker.Container, client: KubeClient, clock: Clock) {
-    this.#controlPlane = controlPlane;
+  constructor(controlPlanes: ReadonlyMap<string, Docker.Container>, client: KubeClient, clock: Clock) {
+    this.#controlPlanes = controlPlanes;
     this.#client = client;
     this.#clock = clock;
     this.log = new TraceLog(clock);
@@ -32,21 +33,33 @@ export class KindTrace implements Disposable {
   }
 
   async start(): Promise<void> {
-    const file = await auditLogOf(this.#controlPlane).catch(() => undefined);
+    const found = await Promise.all(
+      [...this.#controlPlanes].map(async ([node, container]) => {
+        const file = await auditLogOf(container).catch(() => undefined);
+        return file === undefined ? [] : [{ node, container, file }];
+      }),
+    );
+    const logs = found.flat();
     if (this.#isDisposed) return;
     this.#source.clear();
-    this.#hasAuditLog = file !== undefined;
-    if (file === undefined) return this.#source.add(new WatchTrace(this.#client, this.#clock, this.log)).start();
+    this.#hasAuditLog = logs.length === found.length;
+    if (!this.#hasAuditLog) return this.#source.add(new WatchTrace(this.#client, this.#clock, this.log)).start();
     const audit = new AuditTrace(this.log, this.#source.add(new Owners(this.#client)).of);
-    const onLine = (line: string): void => {
-      const event = readLine(line);
-      if (event) audit.take(event);
-    };
-    await this.#source.add(new FileFeed({ container: this.#controlPlane, file, clock: this.#clock, onLine })).start();
+    const merged = this.#source.add(new TimeOrder(this.#clock, (event, server) => audit.take(event, server)));
+    const feeds = logs.map(({ node, container, file }) => {
+      const onLine = (line: string): void => {
+        const event = readLine(line);
+        if (!event) return;
+        if (logs.length > 1) merged.take(event, node);
+        else audit.take(event);
+      };
+      return this.#source.add(new FileFeed({ container, file, clock: this.#clock, onLine }));
+    });
+    await Promise.all(feeds.map((feed) => feed.start()));
   }
 
   async enableAuditLog(): Promise<void> {
-    await switchAuditOn(this.#controlPlane);
+    await Promise.all([...this.#controlPlanes.values()].map(switchAuditOn));
     await this.start();
   }
 

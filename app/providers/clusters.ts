@@ -110,6 +110,7 @@ export class Clusters {
       viewed: this.#viewedId,
       entries: [own, ...kind.entries, ...contexts.entries],
       findings: kind.findings,
+      engineMemory: kind.engineMemory,
       ...(contexts.problem ? { problem: contexts.problem } : {}),
     };
   }
@@ -211,10 +212,12 @@ export class Clusters {
   async make({
     name,
     workers,
+    controlPlanes,
     retain,
   }: {
     readonly name: string;
     readonly workers: number;
+    readonly controlPlanes?: number | undefined;
     readonly retain: boolean;
   }): Promise<void> {
     if (this.#making.has(name)) throw new OrreryError('making', `${name} is already being created.`);
@@ -223,7 +226,7 @@ export class Clusters {
     this.#making.set(name, abort);
     kind
       .create(
-        { name, workers, retain },
+        { name, workers, controlPlanes, retain },
         { report: (step, fraction) => this.#progress({ name, step, ...(fraction === undefined ? {} : { fraction }) }) },
         abort.signal,
       )
@@ -327,7 +330,7 @@ export class Clusters {
     }
   }
 
-  async #kindEntries(): Promise<Pick<ClustersView, 'entries' | 'findings'>> {
+  async #kindEntries(): Promise<Pick<ClustersView, 'entries' | 'findings' | 'engineMemory'>> {
     const { preflight } = await import('../kind/preflight.ts');
     const found = await this.#tools();
     const findings = (
@@ -336,6 +339,7 @@ export class Clusters {
     const clusters = found.provider ? await found.provider.list().catch(() => []) : [];
     return {
       findings,
+      engineMemory: await found.provider?.engineMemory(),
       entries: clusters.map(({ name, state, version, nodes }): ClusterEntry => ({
         id: `kind/${name}`,
         provider: 'kind',

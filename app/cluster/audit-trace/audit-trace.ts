@@ -47,7 +47,8 @@ export class AuditTrace {
     this.#ownerOf = ownerOf;
   }
 
-  take(event: AuditEvent): void {
+  /** @param server the node whose log has it, if there are several */
+  take(event: AuditEvent, server?: string): void {
     const { stage, verb, objectRef, responseStatus } = event;
     const asker = askerOf(event);
     // A watch is told when it begins; everything else when it is done.
@@ -59,35 +60,33 @@ export class AuditTrace {
     const at = event.stageTimestamp === undefined ? undefined : Date.parse(event.stageTimestamp);
     const code = responseStatus?.code ?? 200;
     const about = concerned(event, this.#ownerOf);
-    const asked = this.#log.append(
+    const append = (entry: TraceEntry): number =>
+      this.#log.append(server ? { ...entry, instances: { server } } : entry, at);
+    const asked = append(
       requestOf(event, asker, asker.part === 'you' || isRead ? [] : this.#causeOf(about, nameOfAsker(asker))),
-      at,
     );
     if (!isRead && code < 300 && isStored(event)) {
-      const stored = this.#log.append({ ...storeOf(event, asked), change: this.#objectChanges.of(event) }, at);
+      const stored = append({ ...storeOf(event, asked), change: this.#objectChanges.of(event) });
       for (const key of about) this.#remember(key, nameOfAsker(asker), stored);
     }
     const stop = gateStopOf(event);
     const reason = event.annotations?.['authorization.k8s.io/reason'];
     const message = responseStatus?.message;
     if (asker.part === 'you' || code >= 400)
-      this.#log.append(
-        {
-          kind: 'response',
-          from: 'kube-apiserver',
-          to: asker.part,
-          cause: [asked],
-          code,
-          label: String(code),
-          ...(asker.loop ? { loop: asker.loop } : {}),
-          detail: {
-            ...(isRead ? { read: true } : { message }),
-            ...(stop && { stop, message }),
-            ...(reason && { grant: { reason } }),
-          },
+      append({
+        kind: 'response',
+        from: 'kube-apiserver',
+        to: asker.part,
+        cause: [asked],
+        code,
+        label: String(code),
+        ...(asker.loop ? { loop: asker.loop } : {}),
+        detail: {
+          ...(isRead ? { read: true } : { message }),
+          ...(stop && { stop, message }),
+          ...(reason && { grant: { reason } }),
         },
-        at,
-      );
+      });
   }
 
   #causeOf(about: readonly string[], asker: string): Cause {

@@ -117,8 +117,13 @@ export class Connection implements Channel {
     });
   }
 
-  dispose(): void {
+  /** Requests that are under way fail, and later ones connect again. */
+  closeSockets(): void {
     this.#agent.destroy();
+  }
+
+  dispose(): void {
+    this.closeSockets();
   }
 }
 

@@ -7,8 +7,8 @@ export type NoteName = 'note' | 'startingState';
 export interface Switches {
   /** Components' ids, `power/NODE` and `cut/NODE,…[/NODE,…]`. Each node comes before the components on it. */
   switchedOff(): readonly string[];
-  /** Whether the API server is out of reach while this is off. Nothing can be saved or restored then. */
-  stopsApi(id: string): boolean;
+  /** Whether the API server is out of reach while all of these are off. Nothing can be saved or restored then. */
+  stopsApi(ids: readonly string[]): boolean;
   refresh(): Promise<void>;
   start(id: string): void;
   stop(id: string): void;

@@ -4,6 +4,7 @@ import { matchesSelector } from '../../base/k8s/label-selector.ts';
 import type { ResetPreview } from '../../contracts/ipc/index.ts';
 import type { LabelSelector } from '../../contracts/k8s/index.ts';
 import { collectionOf, objectPath, parseApiPath } from './api-path.ts';
+import { neededForApi } from './needed-for-api.ts';
 import type { Operation, Switches } from './capability.ts';
 import type { References } from './dependents.ts';
 import {
@@ -55,11 +56,8 @@ export class WorkspaceState {
   }
 
   get isApiStopped(): boolean {
-    return stoppedAmong(this.#options.components).some((id) => this.#stopsApi(id));
-  }
-
-  #stopsApi(id: string): boolean {
-    return this.#options.components?.stopsApi(id) ?? false;
+    const { components } = this.#options;
+    return components?.stopsApi(stoppedAmong(components)) ?? false;
   }
 
   /** The components that were stopped since the workspace entered. */
@@ -107,7 +105,9 @@ export class WorkspaceState {
   /** @param ids by default, those that the workspace stopped */
   async startComponents(ids: readonly string[] = this.stopped): Promise<void> {
     const { api, components, report, signal } = this.#options;
-    const isWanted = (id: string): boolean => ids.includes(id) || this.#stopsApi(id);
+    const others = stoppedAmong(components).filter((id) => !ids.includes(id));
+    const needed = neededForApi(others, components);
+    const isWanted = (id: string): boolean => ids.includes(id) || needed.includes(id);
     const wasApiStopped = this.isApiStopped;
     for (const id of stoppedAmong(components).filter(isWanted)) {
       // A node that boots starts its components.
@@ -159,9 +159,11 @@ export class WorkspaceState {
     const unrestored = await this.#create(objects.filter((saved) => !isWaiting(saved, checkpoint)));
     await this.#podsStarted(objects);
     if (reopened.length > 0) await this.moveSettingsTo(checkpoint.settings);
-    await this.#stop(stopped.filter((id) => !this.#stopsApi(id)));
+    const { components } = this.#options;
+    const needed = neededForApi([...stopped, ...stoppedAmong(components)], components);
+    await this.#stop(stopped.filter((id) => !needed.includes(id)));
     unrestored.push(...(await this.#create(objects.filter((saved) => isWaiting(saved, checkpoint)))));
-    await this.#stop(stopped.filter((id) => this.#stopsApi(id)));
+    await this.#stop(stopped.filter((id) => needed.includes(id)));
     return unrestored;
   }
 

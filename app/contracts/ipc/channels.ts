@@ -139,7 +139,10 @@ export interface Requests
   /** Goes to another cluster: diagram, terminal and chapter. `mayChange`: for contexts, which are looked at only without it. */
   'clusters:view': [{ readonly id: ClusterId; readonly mayChange?: boolean }, void];
   /** `retain`: its nodes stay when it cannot be made, to be looked into. */
-  'clusters:make': [{ readonly name: string; readonly workers: number; readonly retain: boolean }, void];
+  'clusters:make': [
+    { readonly name: string; readonly workers: number; readonly controlPlanes?: 1 | 3; readonly retain: boolean },
+    void,
+  ];
   'clusters:cancel': [{ readonly name: string }, void];
   'clusters:power': [{ readonly name: string; readonly on: boolean }, void];
   'clusters:delete': [{ readonly name: string }, void];

@@ -31,6 +31,8 @@ export interface ClustersView {
   readonly viewed: ClusterId;
   readonly entries: readonly ClusterEntry[];
   readonly findings: readonly ClusterFinding[];
+  /** The bytes of memory that the container engine has, if it answers. */
+  readonly engineMemory?: number | undefined;
   /** Why contexts are not listed. */
   readonly problem?: string;
 }

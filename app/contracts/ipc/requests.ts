@@ -72,7 +72,12 @@ export const validators: Readonly<Record<RequestChannel, z.ZodType>> = {
   }),
   'clusters:list': nothing,
   'clusters:view': z.strictObject({ id: cluster, mayChange: z.boolean().optional() }),
-  'clusters:make': z.strictObject({ name: kindName, workers: z.number().int().min(0).max(5), retain: z.boolean() }),
+  'clusters:make': z.strictObject({
+    name: kindName,
+    workers: z.number().int().min(0).max(5),
+    controlPlanes: z.literal([1, 3]).optional(),
+    retain: z.boolean(),
+  }),
   'clusters:cancel': z.strictObject({ name: kindName }),
   'clusters:power': z.strictObject({ name: kindName, on: z.boolean() }),
   'clusters:delete': z.strictObject({ name: kindName }),

@@ -4,6 +4,7 @@
   import type { AppState } from '../../state/app.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import Prose from '../../ui/Prose.svelte';
+  import { memoryNote } from './memory.ts';
   import { describe, nameOf, titleOf } from './words.ts';
   import { LimitNotice } from '../not-simulated/not-simulated.ts';
 
@@ -15,6 +16,7 @@
   let progress = $state.raw<Readonly<Record<string, ClusterProgress>>>({});
   let name = $state('orrery');
   let workers = $state(2);
+  let controlPlanes = $state<1 | 3>(1);
   let retain = $state(false);
   /** A deletion is asked for twice. */
   let sure = $state<string>();
@@ -30,6 +32,7 @@
     { provider: 'context', title: 'Contexts in your kubeconfig' },
   ] as const;
   const making = $derived(Object.values(progress).filter(({ done }) => !done));
+  const memory = $derived(memoryNote(controlPlanes, workers, view?.engineMemory));
   const stops = $derived(view?.findings.filter(({ severity }) => severity === 'stop') ?? []);
 
   $effect(() => app.bridge.on('clusters:progress', (one) => void follow(one)));
@@ -98,7 +101,8 @@
     act(entry.id, async () => {
       await app.bridge.request('clusters:delete', { name: entry.name });
     });
-  const make = (): Promise<void> => act('make', () => app.bridge.request('clusters:make', { name, workers, retain }));
+  const make = (): Promise<void> =>
+    act('make', () => app.bridge.request('clusters:make', { name, workers, controlPlanes, retain }));
   /** A double click is not a confirmation. */
   function askToRemove(entry: ClusterEntry, { detail: clickCount }: MouseEvent): void {
     if (sure === entry.id && clickCount < 2) void remove(entry);
@@ -215,7 +219,7 @@
           {/each}
           {#if stops.length === 0 && making.length === 0}
             <form class="make" onsubmit={(event) => (event.preventDefault(), void make())}>
-              <label>
+              <label class="whole-row">
                 Name <input
                   bind:value={name}
                   pattern="[a-z0-9][a-z0-9.\-]*"
@@ -224,11 +228,17 @@
                   spellcheck="false"
                 />
               </label>
+              <label>
+                Control plane nodes <select bind:value={controlPlanes}>
+                  <option value={1}>1</option><option value={3}>3</option>
+                </select>
+              </label>
               <label>Workers <input type="number" min="0" max="5" bind:value={workers} /></label>
               <Button disabled={busy !== undefined} title="Create a kind cluster" onclick={() => void make()}>
                 Create
               </Button>
-              <label class="retain">
+              <p class="whole-row {memory.isShort ? 'finding' : 'quiet'}" aria-live="polite">{memory.text}</p>
+              <label class="retain whole-row">
                 <input type="checkbox" bind:checked={retain} /> If it fails, keep its nodes for debugging
               </label>
             </form>
@@ -390,7 +400,8 @@
     color: var(--muted);
     font-size: var(--size-2);
   }
-  .make .retain {
+  .whole-row {
+    margin: 0;
     flex-basis: 100%;
   }
   .retain input {
@@ -398,7 +409,8 @@
     height: auto;
     margin: 0;
   }
-  input {
+  input,
+  select {
     width: 150px;
     height: 28px;
     padding: 0 8px;
@@ -408,7 +420,8 @@
     color: var(--ink);
     font-size: var(--size-2);
   }
-  input[type='number'] {
+  input[type='number'],
+  select {
     width: 56px;
   }
 </style>

@@ -6,7 +6,7 @@ export const CONTROL_PLANE = 'node/control-plane';
 export class FakeSwitches implements Switches {
   readonly #off = new Set<string>();
   switchedOff = (): string[] => [...this.#off];
-  stopsApi = (id: string): boolean => id === CONTROL_PLANE;
+  stopsApi = (ids: readonly string[]): boolean => ids.includes(CONTROL_PLANE);
   start = (id: string): void => void this.#off.delete(id);
   stop = (id: string): void => void this.#off.add(id);
   refresh = (): Promise<void> => Promise.resolve();
