@@ -7,7 +7,7 @@ import { kindWord, namespaceFlag } from '../shared/kubectl.ts';
 import type { ObjectRef } from '../contracts/explain/object-ref.ts';
 import type { Explanations } from '../explain/explanations.ts';
 import { findKind } from '../explain/objects/kinds.ts';
-import { apiDown } from '../explain/why/causes/components.ts';
+import { apiDown } from '../explain/why/causes/api-servers.ts';
 import { rootOf } from '../explain/why/finding.ts';
 import type { LabCommand, LabContext } from './command.ts';
 import { parseFlags } from './flags.ts';

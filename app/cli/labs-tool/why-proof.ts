@@ -8,7 +8,7 @@ import { conditionOf } from '../../explain/objects/conditions.ts';
 import { isReady } from '../../explain/objects/pods.ts';
 import { chainOf, faultOnly, type Finding } from '../../explain/why/finding.ts';
 import type { Investigation } from '../../explain/why/investigation.ts';
-import { apiDown } from '../../explain/why/causes/components.ts';
+import { apiDown } from '../../explain/why/causes/api-servers.ts';
 
 const SHOW_MS = 45_000;
 const RECOVER_MS = 330_000;

@@ -69,7 +69,7 @@ async function playTrial(id: ScenarioId, trial: Trial, index: number): Promise<P
   const obstacle = await trial.begin();
   const { entries, context } = trial.state;
   const pageKeys = entries.flatMap((entry) => pageKeysOf(entry, context));
-  const assumptions = [...assumptionsOf(trial), ...(scenario.assumptions ?? [])];
+  const assumptions = [...assumptionsOf(trial), ...(scenario.assumptions?.(trial) ?? [])];
   const premises = { id, assumptions, hasStandIn: standInsOf(trial).length > 0 };
   if (obstacle) {
     const judgement = judge({ verdict: 'unknown', summary: obstacle, forgivenUntil: Infinity }, trial);

@@ -2,6 +2,7 @@ import type { Job, KubeObject, Pod, Service, StatefulSet, Stored } from '../../c
 import { refOf } from '../objects/object-source.ts';
 import { isReady } from '../objects/pods.ts';
 import { replicasConflict } from './analyzers/applied-replicas.ts';
+import { electionNote } from './analyzers/control-plane.ts';
 import { ANALYZERS } from './analyzers/index.ts';
 import { bindingsOf, formatPolicyRule, rulesGrantedBy } from './causes/access.ts';
 import { scaledToZero } from './causes/empty-selector.ts';
@@ -16,6 +17,7 @@ import { counted, listed, named } from './words.ts';
 export function healthySummary(object: Stored<KubeObject>, context: Investigation): string {
   return [
     stateOf(object, context),
+    electionNote(object, context),
     standInNote(object, context),
     ignoredSettingsNote(object, context),
     reservationAbout(object, context),

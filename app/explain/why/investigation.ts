@@ -2,7 +2,7 @@ import type { Cluster } from '../../cluster/cluster.ts';
 import { kindWord, namespaceFlag } from '../../shared/kubectl.ts';
 import type { LogQuery } from '../../contracts/explain/object-details.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
-import type { MachineView, NetworkCut } from '../../contracts/ipc/map.ts';
+import type { MachineView, NetworkCut, PartView } from '../../contracts/ipc/map.ts';
 import type { KubeObject, Stored } from '../../contracts/k8s/index.ts';
 import { ObjectIndex } from '../objects/object-index.ts';
 import type { ObjectSource } from '../objects/object-source.ts';
@@ -27,6 +27,7 @@ export class Investigation extends ObjectIndex {
   readonly cluster: InvestigationOptions['cluster'];
   readonly log: InvestigationOptions['log'];
   readonly now: number;
+  readonly components: readonly PartView[];
   readonly stoppedComponents: ReadonlySet<string>;
   /** The Pods in which a stand-in runs, as `namespace/name`. */
   readonly standIns: ReadonlySet<string>;
@@ -45,8 +46,8 @@ export class Investigation extends ObjectIndex {
     this.#analyzers = analyzers;
     this.standIns = new Set(cluster.capability('standIns')?.list());
     this.cuts = cluster.capability('machines')?.cuts() ?? [];
-    const components = cluster.capability('components')?.list() ?? [];
-    this.stoppedComponents = new Set(components.filter(({ running }) => !running).map(({ id }) => id));
+    this.components = cluster.capability('components')?.list() ?? [];
+    this.stoppedComponents = new Set(this.components.filter(({ running }) => !running).map(({ id }) => id));
   }
 
   get machines(): readonly MachineView[] {

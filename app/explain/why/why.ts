@@ -9,7 +9,7 @@ import type { ObjectCache } from '../objects/object-cache.ts';
 import { refOf } from '../objects/object-source.ts';
 import type { JourneyStore } from '../store/journey-store.ts';
 import { ANALYZERS } from './analyzers/index.ts';
-import { apiDown } from './causes/components.ts';
+import { apiDown } from './causes/api-servers.ts';
 import { etcdFull } from './causes/etcd.ts';
 import { showStrayReturns } from './causes/line-ends.ts';
 import { chainOf, rootOf, type Finding } from './finding.ts';

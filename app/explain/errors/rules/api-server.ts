@@ -4,7 +4,7 @@ import { helpAtLine } from '../command/manifest-sources.ts';
 import { mention, workloadOf } from '../command/targets.ts';
 import { about } from './kubectl.ts';
 import { group, type Advice, type Rules } from './rule.ts';
-import { controlPlaneLost } from './unreachable.ts';
+import { chosenServerLost, controlPlaneLost } from './unreachable.ts';
 
 function stoppedComponent({ around }: Command, ids: RegExp): Advice {
   const stopped = around.components.find(({ id, running }) => !running && ids.test(id));
@@ -154,11 +154,12 @@ export const API_SERVER: Rules = group(
     'no-connection': {
       when: /connection to the server .* was refused|Unable to connect to the server|cluster unreachable|couldn't get current server API group list|failed to download openapi.*(?:refused|EOF|timeout)/i,
       topic: 'connection-refused',
-      say: noConnection,
+      say: (command) => chosenServerLost(command) ?? noConnection(command),
     },
     'etcd-down': {
-      when: /etcdserver: |Error from server \((?:Timeout|InternalError|ServiceUnavailable)\)|context deadline exceeded/,
+      when: /etcdserver: |Error from server \((?:Timeout|InternalError|ServiceUnavailable)\)|context deadline exceeded|Client\.Timeout exceeded|"https:\S+": (?:unexpected )?EOF/,
       say: (command) =>
+        chosenServerLost(command) ??
         controlPlaneLost(command) ??
         stoppedComponent(command, /^etcd$/) ??
         (command.output.includes('etcdserver') && 'The API server answers, but etcd behind it does not.'),

@@ -1,13 +1,16 @@
 // A call between machines failed. The message says which one, and Why knows the reason.
-import type { Node, ValidatingWebhookConfiguration } from '../../../contracts/k8s/index.ts';
+import type { Node, Stored, ValidatingWebhookConfiguration } from '../../../contracts/k8s/index.ts';
 import { kindWord } from '../../../shared/kubectl.ts';
 import { OUTSIDE } from '../../../shared/network-cuts.ts';
 import { webhookProblem } from '../../why/analyzers/webhook.ts';
 import { WEBHOOK_KINDS } from '../../why/causes/admission.ts';
+import { apiDown, certificateExpired, outOfService } from '../../why/causes/api-servers.ts';
+import { serverDown } from '../../why/causes/components.ts';
 import { etcdFull, quorumLost } from '../../why/causes/etcd.ts';
-import { apiServerNode, cutBetween, poweredOff } from '../../why/causes/machines.ts';
+import { apiServerNode, balancedServers, cutBetween, poweredOff } from '../../why/causes/machines.ts';
 import { kubeletUnreachable } from '../../why/causes/node-down.ts';
-import { rootOf, type Finding } from '../../why/finding.ts';
+import { firstFinding, rootOf, type Finding } from '../../why/finding.ts';
+import type { Investigation } from '../../why/investigation.ts';
 import type { Command } from '../command/command.ts';
 import { group, type Advice, type Rules } from './rule.ts';
 
@@ -18,6 +21,7 @@ const bothEnds = (finding: Finding | undefined): string | undefined =>
 export function controlPlaneLost({ around }: Command): Advice {
   const context = around.investigate();
   if (!context) return undefined;
+  if (balancedServers(context).length > 0) return behindLoadBalancer(around.node, context);
   const node = apiServerNode(context);
   const off = poweredOff(node, context);
   if (off) return { explanation: `The API server does not answer. ${off.summary}`, fix: `lab node start ${node}` };
@@ -25,6 +29,52 @@ export function controlPlaneLost({ around }: Command): Advice {
   if (cut) return { explanation: `Your request does not reach the API server. ${cut.summary}`, fix: 'lab network' };
   const quorum = quorumLost(context);
   return quorum && { explanation: quorum.summary, fix: quorum.commands?.at(-1) };
+}
+
+function behindLoadBalancer(from: string | undefined, context: Investigation): Advice {
+  const cut = cutBetween(from, OUTSIDE, context);
+  if (cut)
+    return {
+      explanation: `Your request does not reach the API servers' load balancer. ${cut.summary}`,
+      fix: 'lab network',
+    };
+  const fix = context.cuts.length > 0 ? 'lab network' : 'lab component list';
+  const outage = bothEnds(apiDown(context));
+  if (outage) return { explanation: outage, fix };
+  const cause = bothEnds(firstFinding(balancedServers(context), (node) => outOfService(node, context)));
+  // Nothing records which server took a request that got no answer.
+  const explanation =
+    'Not every API server works. The load balancer needs a few seconds to notice that, so your request may have gone to one that does not. Try again.';
+  return cause && { explanation, cause };
+}
+
+/** The command went past the load balancer, to the API server of one node. */
+export function chosenServerLost(command: Command): Advice {
+  const { around, output } = command;
+  const context = around.investigate();
+  const host = /([\w.-]+):6443/.exec(command.flag('server')?.value ?? output)?.[1];
+  if (!context || !host) return undefined;
+  const node = ['127.0.0.1', 'localhost'].includes(host) ? around.node : nodeAt(host, command)?.metadata.name;
+  if (!node || !balancedServers(context).includes(node)) return undefined;
+  return {
+    explanation: `This request went to the API server on ${node} alone, and not through the load balancer. That server gave no answer.`,
+    cause: bothEnds(cutBetween(around.node ?? OUTSIDE, node, context) ?? serverDown(node, context)),
+  };
+}
+
+const nodeAt = (address: string, { around }: Command): Stored<Node> | undefined =>
+  around.objects.list<Node>('Node').find(({ status }) => status?.addresses?.some((one) => one.address === address));
+
+function invalidCertificate({ around }: Command): Advice {
+  const symptom = 'The server answers, but its certificate has expired or is not valid yet.';
+  const context = around.investigate();
+  const servers = context ? balancedServers(context) : [];
+  if (!context || servers.length < 2)
+    return `${symptom} Compare the dates in the message with the machines' clocks. On the control plane node, kubeadm certs check-expiration lists the certificates.`;
+  return {
+    explanation: `${symptom} Each API server has its own, and the load balancer does not check them, so only some requests may fail. Run kubeadm certs check-expiration on each control plane node.`,
+    cause: bothEnds(firstFinding(servers, (node) => certificateExpired(node, context))),
+  };
 }
 
 function webhookFailed({ around }: Command, name: string): Advice {
@@ -41,11 +91,9 @@ function webhookFailed({ around }: Command, name: string): Advice {
   return { explanation, fix: 'kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations' };
 }
 
-function kubeletFailed({ around }: Command, address: string): Advice {
-  const context = around.investigate();
-  const node = around.objects
-    .list<Node>('Node')
-    .find(({ status }) => status?.addresses?.some((one) => one.address === address));
+function kubeletFailed(command: Command, address: string): Advice {
+  const context = command.around.investigate();
+  const node = nodeAt(address, command);
   return {
     explanation: `The API server passes this request on to the kubelet on ${node?.metadata.name ?? address}, and cannot connect to it.`,
     cause: bothEnds(node && context && kubeletUnreachable(node.metadata.name, context)),
@@ -69,7 +117,7 @@ export const UNREACHABLE: Rules = group(
     'etcd-full': { when: /database space exceeded/, say: noSpace },
     'certificate-expired': {
       when: /x509: certificate has expired or is not yet valid/,
-      say: "The server answers, but its certificate has expired or is not valid yet. Compare the dates in the message with the machines' clocks. On the control plane node, kubeadm certs check-expiration lists the certificates.",
+      say: invalidCertificate,
     },
   },
 );

@@ -3,6 +3,8 @@ import { waited } from '../../../shared/elapsed.ts';
 import { conditionOf } from '../../objects/conditions.ts';
 import { isActive } from '../../objects/pods.ts';
 import { isServing, podsOf } from '../../objects/workloads.ts';
+import { apiDown } from '../../why/causes/api-servers.ts';
+import { balancedServers } from '../../why/causes/machines.ts';
 import { isWorker, nodesOf } from '../../why/causes/placement.ts';
 import type { Trial } from '../trial.ts';
 import type { Ending, Scenario } from './scenario.ts';
@@ -12,12 +14,16 @@ const PROPAGATION_MS = 3_000;
 /** How long Pods tolerate an unreachable node by default. */
 const TOLERATION_MS = 300_000;
 const SPARED = 'Only workers lose power. The control plane and the Pods on its nodes keep running.';
+const BALANCER_SPARED =
+  "A zone's control plane nodes lose power with its workers. The load balancers are in no zone, and keep running.";
+/** Long enough to show that the lost Pods stay in their Services. */
+const WITHOUT_QUORUM_MS = 90_000;
 const ZONE_LABEL = 'topology.kubernetes.io/zone';
 
 export const nodeLoss: Scenario = {
   title: 'A node loses power',
   places: ({ app }) => app.nodes,
-  assumptions: [SPARED],
+  assumptions: () => [SPARED],
   play: (trial, node) => losePower(trial, [node], node, `Node ${node} loses power.`),
 };
 
@@ -25,22 +31,34 @@ export const zoneLoss: Scenario = {
   title: 'A zone loses power',
   isOptional: true,
   places(trial) {
-    const used = workersOf(trial).filter(({ name }) => trial.app.nodes.includes(name));
+    const used = nodesAtRisk(trial).filter(({ name }) =>
+      [...trial.app.nodes, ...controlPlanesOf(trial)].includes(name),
+    );
     return [...new Set(used.flatMap(({ zone }) => zone ?? []))].sort();
   },
-  assumptions: [SPARED],
+  assumptions: (trial) => [controlPlanesOf(trial).length > 0 ? BALANCER_SPARED : SPARED],
   async play(trial, zone) {
     if (!zone)
       return { verdict: 'unknown', summary: `The app's nodes have no label ${ZONE_LABEL}, so they are in no zone.` };
-    const nodes = workersOf(trial).flatMap((worker) => (worker.zone === zone ? worker.name : []));
-    const ending = await losePower(trial, nodes, `zone ${zone}`, `The workers of zone ${zone} lose power.`);
+    const nodes = nodesAtRisk(trial).flatMap((node) => (node.zone === zone ? node.name : []));
+    const victims = controlPlanesOf(trial).length > 0 ? 'nodes' : 'workers';
+    const ending = await losePower(trial, nodes, `zone ${zone}`, `The ${victims} of zone ${zone} lose power.`);
     return { ...ending, occasion: `Zone ${zone} was lost.` };
   },
 };
 
-function workersOf({ state }: Trial): { name: string; zone: string | undefined }[] {
-  const workers = nodesOf(state.context).filter(isWorker);
-  return workers.map(({ metadata: { name, labels } }) => ({ name, zone: labels?.[ZONE_LABEL] }));
+/** None if there is only one: its loss would hide what becomes of the app. */
+function controlPlanesOf({ state }: Trial): string[] {
+  const nodes = balancedServers(state.context);
+  return nodes.length > 1 ? nodes : [];
+}
+
+function nodesAtRisk(trial: Trial): { name: string; zone: string | undefined }[] {
+  const controlPlanes = controlPlanesOf(trial);
+  const nodes = nodesOf(trial.state.context).filter(
+    (node) => isWorker(node) || controlPlanes.includes(node.metadata.name),
+  );
+  return nodes.map(({ metadata: { name, labels } }) => ({ name, zone: labels?.[ZONE_LABEL] }));
 }
 
 async function losePower(trial: Trial, nodes: readonly string[], place: string, caption: string): Promise<Ending> {
@@ -51,6 +69,15 @@ async function losePower(trial: Trial, nodes: readonly string[], place: string, 
     trial.copy.powerOff(node);
   }
   trial.announce('power off', `${caption} The cluster does not know yet.`);
+  if (nodes.some((node) => controlPlanesOf(trial).includes(node))) {
+    await trial.wait(PROPAGATION_MS);
+    const outage = apiDown(trial.investigate());
+    if (outage) {
+      await trial.wait(WITHOUT_QUORUM_MS);
+      const summary = `The control plane stopped with ${place}, so nothing notices the loss or replaces a Pod. ${outage.summary}`;
+      return { verdict: 'failed', headline: 'no control plane', summary };
+    }
+  }
   const showsReady = (name: string): boolean => {
     const node = objects.get({ kind: 'Node', name });
     return node !== undefined && conditionOf(node, 'Ready')?.status === 'True';

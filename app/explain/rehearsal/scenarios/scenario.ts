@@ -19,7 +19,7 @@ export interface Scenario {
   /** It is played once for each of these nodes or zones, and the worst result counts. */
   readonly places?: (trial: Trial) => readonly string[];
   /** What it leaves out. */
-  readonly assumptions?: readonly string[];
+  readonly assumptions?: (trial: Trial) => readonly string[];
   /** It is played only when it is asked for by its id. */
   readonly isOptional?: boolean;
   play(trial: Trial, place: string): Promise<Ending>;

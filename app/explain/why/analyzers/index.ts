@@ -4,6 +4,7 @@ import { appliedReplicasAnalyzer } from './applied-replicas.ts';
 import { autoscalerAnalyzer } from './autoscaler.ts';
 import { blamedAnalyzer } from './blamed.ts';
 import { claimAnalyzer } from './claim.ts';
+import { controlPlaneNodeAnalyzer, controlPlanePodAnalyzer } from './control-plane.ts';
 import { cronJobAnalyzer } from './cron-job.ts';
 import { customResourceAnalyzer } from './custom-resource.ts';
 import { daemonSetAnalyzer } from './daemon-set.ts';
@@ -32,6 +33,7 @@ import { webhookAnalyzer } from './webhook.ts';
 /** The first analyzer that finds a cause answers. To add one, write a file in this folder and list it here. */
 export const ANALYZERS: readonly Analyzer[] = [
   deletionAnalyzer,
+  controlPlanePodAnalyzer,
   podAnalyzer,
   runningPodAnalyzer,
   deploymentAnalyzer,
@@ -51,6 +53,7 @@ export const ANALYZERS: readonly Analyzer[] = [
   claimAnalyzer,
   volumeAnalyzer,
   nodeAnalyzer,
+  controlPlaneNodeAnalyzer,
   disruptionBudgetAnalyzer,
   autoscalerAnalyzer,
   appliedReplicasAnalyzer,

@@ -93,6 +93,8 @@ function componentBehind({ metadata, spec }: Stored<Pod>, context: Investigation
 function isFlapping({ state, lastState, restartCount, ready }: ContainerStatus, context: Investigation): boolean {
   const last = lastState?.terminated;
   if (!last || (ready && restartCount < 2 && last.reason !== 'OOMKilled')) return false;
+  // containerd gives this reason to the containers that it finds dead when their node has booted.
+  if (last.reason === 'Unknown') return false;
   const lastRunMs = context.ageMs(last.startedAt) - context.ageMs(last.finishedAt);
   const recoveryMs = Math.min(10 * RECOVERY_MS, Math.max(RECOVERY_MS, 2 * lastRunMs));
   return context.ageMs(state?.running?.startedAt) < recoveryMs;

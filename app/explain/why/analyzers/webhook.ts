@@ -2,7 +2,7 @@ import type { Pod, Stored, ValidatingWebhookConfiguration } from '../../../contr
 import { WEBHOOK_KINDS } from '../causes/admission.ts';
 import { callFails, readyPodsBehind } from '../causes/api-server-calls.ts';
 import { instanceDown } from '../causes/components.ts';
-import { cutFromApiServer } from '../causes/machines.ts';
+import { apiServerNode, cutBetween } from '../causes/machines.ts';
 import { runsStandIn } from '../causes/simulator-limits.ts';
 import { about, chainOf, firstFinding, resultOf, type Analyzer, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
@@ -25,7 +25,7 @@ export function webhookProblem(
   const pods = readyPodsBehind(service, context);
   const cause = callFails(service, context) ?? noWebhookServer(pods, context);
   const isReachable = ({ spec }: Stored<Pod>): boolean =>
-    !(instanceDown(spec?.nodeName, context) ?? cutFromApiServer(spec?.nodeName, context));
+    !(instanceDown(spec?.nodeName, context) ?? cutBetween(spec?.nodeName, apiServerNode(context), context));
   const isPartial = chainOf(cause).some(({ object }) => object?.kind === 'Node') && pods.some(isReachable);
   const refusal = isPartial ? 'such a request is refused' : 'every matching request is refused';
   const effect = failurePolicy === 'Ignore' ? 'it is skipped' : refusal;

@@ -4,8 +4,8 @@ import { nameOf } from '../../journey/words.ts';
 import { isReady } from '../../objects/pods.ts';
 import { faultOnly, firstFinding, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
-import { quorumLost } from './etcd.ts';
-import { apiServerNode, poweredOff } from './machines.ts';
+import { inMinority } from './etcd.ts';
+import { balancedServers, poweredOff } from './machines.ts';
 
 const CONSEQUENCES: Readonly<Record<string, string>> = {
   etcd: 'the API server cannot read or store objects',
@@ -18,8 +18,13 @@ const CONSEQUENCES: Readonly<Record<string, string>> = {
   'container-runtime': 'the kubelet cannot manage containers there',
 };
 
+/** Of their instances, only the holder of a Lease acts. */
+export const ELECTED = ['kube-scheduler', 'kube-controller-manager'];
+const REPLICATED = ['etcd', 'kube-apiserver', ...ELECTED];
+
 /** Why a component such as `kube-scheduler` or `kubelet/worker-1` does not run; undefined if it does. */
 export function componentDown(id: string, context: Investigation): Finding | undefined {
+  if (ELECTED.includes(id) && balancedServers(context).length > 0) return noCandidate(id, context);
   const hasSwitches = context.cluster.capability('components') !== undefined;
   if (hasSwitches && !context.stoppedComponents.has(id)) return undefined;
   return context.once(id, () => {
@@ -31,10 +36,11 @@ export function componentDown(id: string, context: Investigation): Finding | und
     const isUnit = name === 'kubelet' || name === 'container-runtime';
     const unit = name === 'kubelet' ? name : 'containerd';
     const title = `${name === 'container-runtime' ? 'The container runtime' : name}${node ? ` on ${node}` : ''}`;
-    const machine = instanceDown(node ?? apiServerNode(context), context);
+    const machine = instanceDown(node ?? context.machines.find(({ role }) => role === 'control-plane')?.name, context);
     if (machine) return { summary: `${title} is down with its machine.`, component: id, because: machine };
-    const hasQuorum = name === 'etcd' && node !== undefined && !context.stoppedComponents.has('etcd');
-    const consequence = hasQuorum ? 'the other members carry on without it' : CONSEQUENCES[name];
+    const hasOthers = REPLICATED.includes(name) && node !== undefined && !context.stoppedComponents.has(name);
+    const others = name === 'etcd' ? 'the other members carry on without it' : 'its work is left to the other nodes';
+    const consequence = hasOthers ? others : CONSEQUENCES[name];
     return {
       summary: `${title} is stopped, so ${consequence ?? 'it does no work'}.`,
       component: id,
@@ -44,6 +50,36 @@ export function componentDown(id: string, context: Investigation): Finding | und
       because: startFailure(id, title, pods, context),
     };
   });
+}
+
+/** No instance can hold the Lease: each is stopped, or the API server that it uses is down. */
+function noCandidate(name: string, context: Investigation): Finding | undefined {
+  return context.once(name, () => {
+    const nodes = balancedServers(context);
+    const reasons = nodes.map((node) => componentDown(`${name}/${node}`, context) ?? serverDown(node, context));
+    if (reasons.includes(undefined)) return undefined;
+    return (
+      programInstead(name, context) ?? {
+        summary: `No instance of ${name} can work, so ${CONSEQUENCES[name]}.`,
+        component: name,
+        evidence: reasons.map((reason) => reason?.summary),
+        because: reasons[0],
+      }
+    );
+  });
+}
+
+/** Why one of several API servers cannot serve. kubeadm connects each only to the etcd member on its own node. */
+export function serverDown(node: string, context: Investigation): Finding | undefined {
+  const component = `kube-apiserver/${node}`;
+  // Its --etcd-servers may have been changed.
+  if (context.components.some(({ id, role }) => id === component && role === 'ready')) return undefined;
+  const because = instanceDown(node, context)
+    ? undefined
+    : (componentDown(`etcd/${node}`, context) ?? inMinority(node, context));
+  if (!because) return componentDown(component, context);
+  const summary = `The API server on ${node} cannot store changes or read current data: it uses the etcd member on its own node.`;
+  return { summary, component, because };
 }
 
 /** The learner's program, if it does the work of this stopped component. */
@@ -74,7 +110,9 @@ function startFailure(
   const diagnostics = context.cluster.capability('diagnostics');
   const error = diagnostics?.startError(id);
   const isStaticPod = /^(etcd|kube-apiserver)/.test(id);
-  const commands = isStaticPod ? [`lab shell ${id.split('/')[1] ?? 'control-plane'}`, 'crictl ps -a'] : [];
+  const [name, node] = id.split('/');
+  const shell = `lab shell ${node ?? 'control-plane'}`;
+  const commands = isStaticPod ? [shell, 'crictl ps -a'] : [];
   if (error) return { summary: `${title} fails to start: ${error}`, component: id, commands };
   if (diagnostics && !diagnostics.endedWithContainer(id)) return undefined;
   if (id.startsWith('kube-proxy/')) {
@@ -84,11 +122,13 @@ function startFailure(
     return cause ?? (diagnostics && { summary: `The Pod of ${title} is not running.`, component: id });
   }
   const staticPod = {
-    summary: `The static Pod of ${title} is not running. Check /etc/kubernetes/manifests/${id}.yaml and the container's log on the control plane node.`,
+    summary: `The static Pod of ${title} is not running. Check /etc/kubernetes/manifests/${name}.yaml and the container's log on ${node ?? 'the control plane node'}.`,
     component: id,
-    commands: ['lab shell control-plane', 'crictl ps -a'],
+    commands: [shell, 'crictl ps -a'],
   };
-  return faultOnly(firstFinding(pods, context.diagnose)) ?? (diagnostics && staticPod);
+  // A Pod that still shows ready says nothing about why it has ended.
+  const reported = balancedServers(context).length > 0 ? pods.filter((pod) => !isReady(pod)) : pods;
+  return faultOnly(firstFinding(reported, context.diagnose)) ?? (diagnostics && staticPod);
 }
 
 export function instanceDown(node: string | undefined, context: Investigation): Finding | undefined {
@@ -108,14 +148,6 @@ export function instanceDown(node: string | undefined, context: Investigation): 
 export function cloudAccount({ cluster }: Investigation): CloudDetail | undefined {
   const hasCloud = cluster.capability('components')?.inspect('cloud-controller-manager') !== undefined;
   return hasCloud ? cluster.capability('cloud')?.view() : undefined;
-}
-
-export function apiDown(context: Investigation): Finding | undefined {
-  return context.once('api down', () => {
-    const because = instanceDown(apiServerNode(context), context);
-    if (because) return { summary: 'kube-apiserver is down with its machine.', component: 'kube-apiserver', because };
-    return quorumLost(context) ?? componentDown('etcd', context) ?? componentDown('kube-apiserver', context);
-  });
 }
 
 /** Why one controller does not run: its manager is stopped, or the controller alone is. */

@@ -6,7 +6,7 @@ import { about, faultOnly, firstFinding, resultOf, type Finding } from '../findi
 import type { Investigation } from '../investigation.ts';
 import { listed, named } from '../words.ts';
 import { endpointsProblem } from './backends.ts';
-import { apiDown } from './components.ts';
+import { apiDown } from './api-servers.ts';
 import { cutBetween, cutFromApiServer } from './machines.ts';
 import { policiesFor, policyDenial } from './network-policies.ts';
 import { noInternet } from './simulator-limits.ts';

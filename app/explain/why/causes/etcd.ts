@@ -1,29 +1,67 @@
 import type { MembersDetail } from '../../../contracts/inspection/index.ts';
-import type { Finding } from '../finding.ts';
+import { firstFinding, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
-import { apiServerNode, cutFromApiServer, poweredOff } from './machines.ts';
+import { apiServerNode, balancedServers, cutBetween, poweredOff } from './machines.ts';
 
 const PKI = '/etc/kubernetes/pki/etcd';
 const ETCDCTL = `etcdctl --cacert ${PKI}/ca.crt --cert ${PKI}/server.crt --key ${PKI}/server.key`;
 
-/** Some of etcd's members run, but the API server reaches no majority of them. */
-export function quorumLost(context: Investigation): Finding | undefined {
+/** The members that vote. On kind, each control plane node has one. */
+function membersOf(context: Investigation): readonly { name: string; running: boolean }[] {
+  const detail = context.cluster.capability('components')?.inspect('etcd')?.detail as
+    Partial<MembersDetail> | undefined;
+  if (detail?.members) return detail.members;
+  return balancedServers(context).map((name) => ({ name, running: !context.stoppedComponents.has(`etcd/${name}`) }));
+}
+
+/** Undefined if a majority of the members can be reached from this node, or if none runs. */
+function shortfallFrom(node: string | undefined, context: Investigation): string | undefined {
   if (context.stoppedComponents.size === 0 && context.cuts.length === 0) return undefined;
-  const { cluster } = context;
-  const { members = [] } = (cluster.capability('components')?.inspect('etcd')?.detail ?? {}) as Partial<MembersDetail>;
+  const members = membersOf(context);
   const absences = members.flatMap(({ name, running }) => {
     if (poweredOff(name, context)) return `${name} has no power`;
     if (!running) return `etcd on ${name} is stopped`;
-    return cutFromApiServer(name, context) ? `${name} is behind a network cut` : [];
+    return cutBetween(name, node, context) ? `${name} is behind a network cut` : [];
   });
   const reached = members.length - absences.length;
   const majority = Math.floor(members.length / 2) + 1;
   if (reached >= majority || !members.some(({ running }) => running)) return undefined;
+  return `reaches ${reached} of ${members.length} members, and a majority of ${majority} must agree: ${absences.join(', ')}`;
+}
+
+function noQuorum(summary: string, context: Investigation): Finding {
+  const diagnostics = context.cluster.capability('diagnostics');
   return {
-    summary: `The API server finds no quorum in etcd. It reaches ${reached} of ${members.length} members, and a majority of ${majority} must agree: ${absences.join(', ')}.`,
+    summary,
     component: 'etcd',
-    evidence: members.map(({ name }) => cluster.capability('diagnostics')?.startError(`etcd/${name}`)),
+    evidence: membersOf(context).map(({ name }) => diagnostics?.startError(`etcd/${name}`)),
     commands: ['lab component list', ...(context.cuts.length > 0 ? ['lab network'] : [])],
+  };
+}
+
+/** Some of etcd's members run, but no API server reaches a majority of them. */
+export function quorumLost(context: Investigation): Finding | undefined {
+  const servers = balancedServers(context);
+  if (servers.length === 0) {
+    const shortfall = shortfallFrom(apiServerNode(context), context);
+    if (!shortfall) return undefined;
+    return noQuorum(`The API server finds no quorum in etcd. It ${shortfall}.`, context);
+  }
+  const running = membersOf(context).filter((member) => member.running);
+  const [first] = running;
+  if (!first || running.some(({ name }) => !shortfallFrom(name, context))) return undefined;
+  const summary = `etcd has lost its quorum, so no API server can store changes. The member on ${first.name} ${shortfallFrom(first.name, context)}.`;
+  return noQuorum(summary, context);
+}
+
+/** This node's member is on the smaller side of a cut, or is the only one left. */
+export function inMinority(node: string, context: Investigation): Finding | undefined {
+  const shortfall = shortfallFrom(node, context);
+  if (!shortfall) return undefined;
+  return {
+    ...noQuorum(`The etcd member on ${node} is in the minority. It ${shortfall}.`, context),
+    component: `etcd/${node}`,
+    because: firstFinding(membersOf(context), ({ name }) => cutBetween(name, node, context)),
   };
 }
 

@@ -2,8 +2,9 @@ import type { Node } from '../../../contracts/k8s/index.ts';
 import { conditionOf, formatCondition } from '../../objects/conditions.ts';
 import { about, resultOf, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
-import { componentDown, instanceDown } from './components.ts';
-import { cutFromApiServer } from './machines.ts';
+import { certificateExpired } from './api-servers.ts';
+import { componentDown, instanceDown, serverDown } from './components.ts';
+import { balancedServers, cutFromApiServer } from './machines.ts';
 
 /** Why a node cannot run Pods at all. It knows before the node's Ready condition changes. */
 export function nodeDown(name: string | undefined, context: Investigation): Finding | undefined {
@@ -20,9 +21,22 @@ export function nodeDown(name: string | undefined, context: Investigation): Find
     const reported = ready?.status === 'False' ? `The kubelet on ${name} reports: ${ready.message}` : silence;
     return about(node, `Node ${name} is NotReady.`, {
       evidence: [ready && formatCondition(ready)],
-      because: stopped ?? { summary: reported, component: `kubelet/${name}`, because: lossyLink(name, context) },
+      because: stopped ??
+        (ready?.status === 'Unknown' ? ownServerDown(name, context) : undefined) ?? {
+          summary: reported,
+          component: `kubelet/${name}`,
+          because: lossyLink(name, context),
+        },
     });
   });
+}
+
+/** kubeadm points the kubelet of a control plane node at that node's API server, and not at the load balancer. */
+function ownServerDown(name: string, context: Investigation): Finding | undefined {
+  if (!balancedServers(context).includes(name)) return undefined;
+  const because = serverDown(name, context) ?? certificateExpired(name, context);
+  const summary = `The kubelet on ${name} runs, but it reports to the API server on its own node.`;
+  return because && { summary, component: `kubelet/${name}`, because };
 }
 
 /** Tells a dead machine from a stopped kubelet and from a cut. To the API server, all three look alike. */
