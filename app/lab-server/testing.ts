@@ -22,13 +22,13 @@ export class TestLab {
   readonly cluster: SimProvider;
   context!: LabContext;
 
-  private constructor(workers: number) {
+  private constructor(workers: number, setup?: Setup) {
     const kubeconfigPath = path.join(this.folder, 'kubeconfig');
-    this.cluster = new SimProvider({ kubeconfigPath, workers, seed: 1, clock: new RealClock() });
+    this.cluster = new SimProvider({ kubeconfigPath, workers, setup, seed: 1, clock: new RealClock() });
   }
 
-  static async start(workers = 2): Promise<TestLab> {
-    const lab = new TestLab(workers);
+  static async start(workers = 2, setup?: Setup): Promise<TestLab> {
+    const lab = new TestLab(workers, setup);
     await lab.cluster.start({ report() {} }, new AbortController().signal);
     await lab.advance(30);
     lab.context = standaloneContext(lab.cluster);
@@ -75,6 +75,8 @@ export class TestLab {
     rmSync(this.folder, { recursive: true });
   }
 }
+
+type Setup = ConstructorParameters<typeof SimProvider>[0]['setup'];
 
 export function manifest(kind: string, name: string, fields: object = {}): Manifest {
   return { kind, metadata: { name }, ...fields };
