@@ -8,6 +8,7 @@ import type { ObjectRef } from '../contracts/explain/object-ref.ts';
 import type { Explanations } from '../explain/explanations.ts';
 import { findKind } from '../explain/objects/kinds.ts';
 import { apiDown } from '../explain/why/causes/api-servers.ts';
+import { balancedServers } from '../explain/why/causes/machines.ts';
 import { rootOf } from '../explain/why/finding.ts';
 import type { LabCommand, LabContext } from './command.ts';
 import { parseFlags } from './flags.ts';
@@ -34,9 +35,11 @@ async function explain(args: readonly string[], { explanations, gate }: LabConte
   const hint = gate.verdict('diagnosis') === 'counts-as-help' ? '\n\nThis counts as a hint.' : '';
   if (positionals.length === 0) {
     const problems = await why.problemsWithLogs(namespace || undefined);
-    if (explanations.objects.isStale) {
+    const context = why.lastKnown();
+    // Orrery's own watches may outlast the load balancer or the quorum.
+    if (explanations.objects.isStale || (balancedServers(context).length > 0 && apiDown(context))) {
       // An error counts as no hint, so it may give none.
-      const down = hint ? undefined : apiDown(why.lastKnown());
+      const down = hint ? undefined : apiDown(context);
       const cause = down ? ` ${rootOf(down).summary}` : '';
       throw new OrreryError('no-api', `The API server does not answer.${cause}`, { remedy: 'Try: lab component list' });
     }

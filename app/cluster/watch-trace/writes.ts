@@ -79,7 +79,7 @@ function partOf(manager: string, resource: string, { metadata, spec }: Known): P
     const node = resource === 'nodes' ? metadata.name : spec?.nodeName;
     return node ? `kubelet/${node}` : undefined;
   }
-  return /^(kubectl|helm|oc|k9s|terraform|curl|orrery)\b/i.test(manager) ? 'you' : undefined;
+  return /^(kubectl|helm|oc|k9s|terraform|curl)\b/i.test(manager) ? 'you' : undefined;
 }
 
 function writeOf(

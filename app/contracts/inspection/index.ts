@@ -161,6 +161,8 @@ export interface MembersDetail {
     readonly name: string;
     readonly running: boolean;
     readonly leader: boolean;
+    /** It does not vote yet. */
+    readonly isLearner?: boolean;
     readonly revision: number;
   }[];
 }

@@ -4,6 +4,7 @@ import { certificateExpired } from '../causes/api-servers.ts';
 import { componentDown, ELECTED, serverDown } from '../causes/components.ts';
 import { inMinority } from '../causes/etcd.ts';
 import { balancedServers } from '../causes/machines.ts';
+import { nodeDown } from '../causes/node-down.ts';
 import { firstFinding, resultOf, type Analyzer, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { named } from '../words.ts';
@@ -18,7 +19,7 @@ export const controlPlaneNodeAnalyzer: Analyzer = {
   kinds: ['Node'],
   analyze(object, context) {
     const node = object.metadata.name;
-    if (!balancedServers(context).includes(node)) return undefined;
+    if (!balancedServers(context).includes(node) || nodeDown(node, context)) return undefined;
     const because =
       serverDown(node, context) ??
       certificateExpired(node, context) ??

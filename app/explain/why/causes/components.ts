@@ -18,9 +18,15 @@ const CONSEQUENCES: Readonly<Record<string, string>> = {
   'container-runtime': 'the kubelet cannot manage containers there',
 };
 
+const OF_ONE_INSTANCE: Readonly<Record<string, string>> = {
+  etcd: 'the other members carry on without it',
+  'kube-apiserver': "that node's scheduler and controller manager have no server, and other clients use the remaining ones",
+  'kube-scheduler': 'it cannot hold the Lease',
+  'kube-controller-manager': 'it cannot hold the Lease',
+};
+
 /** Of their instances, only the holder of a Lease acts. */
 export const ELECTED = ['kube-scheduler', 'kube-controller-manager'];
-const REPLICATED = ['etcd', 'kube-apiserver', ...ELECTED];
 
 /** Why a component such as `kube-scheduler` or `kubelet/worker-1` does not run; undefined if it does. */
 export function componentDown(id: string, context: Investigation): Finding | undefined {
@@ -38,9 +44,8 @@ export function componentDown(id: string, context: Investigation): Finding | und
     const title = `${name === 'container-runtime' ? 'The container runtime' : name}${node ? ` on ${node}` : ''}`;
     const machine = instanceDown(node ?? context.machines.find(({ role }) => role === 'control-plane')?.name, context);
     if (machine) return { summary: `${title} is down with its machine.`, component: id, because: machine };
-    const hasOthers = REPLICATED.includes(name) && node !== undefined && !context.stoppedComponents.has(name);
-    const others = name === 'etcd' ? 'the other members carry on without it' : 'its work is left to the other nodes';
-    const consequence = hasOthers ? others : CONSEQUENCES[name];
+    const hasOthers = node !== undefined && !context.stoppedComponents.has(name);
+    const consequence = (hasOthers ? OF_ONE_INSTANCE[name] : undefined) ?? CONSEQUENCES[name];
     return {
       summary: `${title} is stopped, so ${consequence ?? 'it does no work'}.`,
       component: id,

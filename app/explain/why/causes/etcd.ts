@@ -1,5 +1,5 @@
 import type { MembersDetail } from '../../../contracts/inspection/index.ts';
-import { firstFinding, type Finding } from '../finding.ts';
+import type { Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { apiServerNode, balancedServers, cutBetween, poweredOff } from './machines.ts';
 
@@ -10,7 +10,7 @@ const ETCDCTL = `etcdctl --cacert ${PKI}/ca.crt --cert ${PKI}/server.crt --key $
 function membersOf(context: Investigation): readonly { name: string; running: boolean }[] {
   const detail = context.cluster.capability('components')?.inspect('etcd')?.detail as
     Partial<MembersDetail> | undefined;
-  if (detail?.members) return detail.members;
+  if (detail?.members) return detail.members.filter(({ isLearner }) => !isLearner);
   return balancedServers(context).map((name) => ({ name, running: !context.stoppedComponents.has(`etcd/${name}`) }));
 }
 
@@ -61,7 +61,6 @@ export function inMinority(node: string, context: Investigation): Finding | unde
   return {
     ...noQuorum(`The etcd member on ${node} is in the minority. It ${shortfall}.`, context),
     component: `etcd/${node}`,
-    because: firstFinding(membersOf(context), ({ name }) => cutBetween(name, node, context)),
   };
 }
 

@@ -42,7 +42,8 @@ function ownServerDown(name: string, context: Investigation): Finding | undefine
 /** Tells a dead machine from a stopped kubelet and from a cut. To the API server, all three look alike. */
 export function kubeletUnreachable(name: string, context: Investigation): Finding | undefined {
   const cut = cutFromApiServer(name, context);
-  const isolated = `The kubelet on ${name} runs, and so do its containers, but it cannot reach the API server.`;
+  const server = balancedServers(context).includes(name) ? 'the rest of the control plane' : 'the API server';
+  const isolated = `The kubelet on ${name} runs, and so do its containers, but it cannot reach ${server}.`;
   return (
     instanceDown(name, context) ??
     componentDown(`kubelet/${name}`, context) ??
