@@ -16,8 +16,6 @@ const TOLERATION_MS = 300_000;
 const SPARED = 'Only workers lose power. The control plane and the Pods on its nodes keep running.';
 const BALANCER_SPARED =
   "A zone's control plane nodes lose power with its workers. The load balancers are in no zone, and keep running.";
-/** Long enough to show that the lost Pods stay in their Services. */
-const WITHOUT_QUORUM_MS = 90_000;
 const ZONE_LABEL = 'topology.kubernetes.io/zone';
 
 export const nodeLoss: Scenario = {
@@ -41,6 +39,13 @@ export const zoneLoss: Scenario = {
     if (!zone)
       return { verdict: 'unknown', summary: `The app's nodes have no label ${ZONE_LABEL}, so they are in no zone.` };
     const nodes = nodesAtRisk(trial).flatMap((node) => (node.zone === zone ? node.name : []));
+    // No node would be left to send a request from, so none would be counted as failed.
+    if (nodes.length === nodesOf(trial.state.context).length)
+      return {
+        verdict: 'failed',
+        headline: 'no node left',
+        summary: `All nodes are in zone ${zone}, so its loss stops the whole cluster.`,
+      };
     const victims = controlPlanesOf(trial).length > 0 ? 'nodes' : 'workers';
     const ending = await losePower(trial, nodes, `zone ${zone}`, `The ${victims} of zone ${zone} lose power.`);
     return { ...ending, occasion: `Zone ${zone} was lost.` };
@@ -73,7 +78,6 @@ async function losePower(trial: Trial, nodes: readonly string[], place: string, 
     await trial.wait(PROPAGATION_MS);
     const outage = apiDown(trial.investigate());
     if (outage) {
-      await trial.wait(WITHOUT_QUORUM_MS);
       const summary = `The control plane stopped with ${place}, so nothing notices the loss or replaces a Pod. ${outage.summary}`;
       return { verdict: 'failed', headline: 'no control plane', summary };
     }

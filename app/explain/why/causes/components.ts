@@ -20,7 +20,8 @@ const CONSEQUENCES: Readonly<Record<string, string>> = {
 
 const OF_ONE_INSTANCE: Readonly<Record<string, string>> = {
   etcd: 'the other members carry on without it',
-  'kube-apiserver': "that node's scheduler and controller manager have no server, and other clients use the remaining ones",
+  'kube-apiserver':
+    "that node's scheduler and controller manager have no server, and other clients use the remaining ones",
   'kube-scheduler': 'it cannot hold the Lease',
   'kube-controller-manager': 'it cannot hold the Lease',
 };
