@@ -1,8 +1,8 @@
 #!/usr/bin/env node
 // npm run contact-sheet -- CHAPTER… [--size 1366x768] [--theme light|dark] [--steps N] [--window] [--out FOLDER]
 //
-// Plays chapters in the real window, and writes one picture for each: the drawn view at every step's start and after its
-// solution. CHAPTER is an id or a number. The single pictures are in a folder beside the sheet.
+// Plays chapters in the real window, and writes sheets of four steps: the drawn view at every step's start and after its
+// solution. CHAPTER is an id or a number. The single pictures are in a folder beside the sheets.
 // --steps N     only the first N steps
 // --window      the whole window, with the chapter and the terminal
 // --out FOLDER  default: .cache/contact-sheets
@@ -11,7 +11,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { readArguments } from './arguments.mjs';
 import { bootstrap, ensureApp, ensureRuntime } from './bootstrap.mjs';
-import { writeSheet } from './contact-sheet/sheet.mjs';
+import { writeSheets } from './contact-sheet/sheet.mjs';
 import { withDisplay } from './display.mjs';
 import { fail } from './fail.mjs';
 import { cache, root } from './paths.mjs';
@@ -23,7 +23,7 @@ const { values, positionals } = readArguments(import.meta.url, {
 });
 
 /** @param {{ size?: string, theme?: string, steps?: string, out?: string, window?: boolean, help?: boolean }} options */
-async function writeSheets({ size = '1366x768', theme = 'light', steps = 'Infinity', out, window }) {
+async function playChapters({ size = '1366x768', theme = 'light', steps = 'Infinity', out, window }) {
   const [, width, height] = /^(\d{3,4})x(\d{3,4})$/.exec(size)?.map(Number) ?? [];
   if (!width || !height) throw new Error('--size takes a width and a height, such as 1366x768.');
   if (theme !== 'light' && theme !== 'dark') throw new Error('--theme takes light or dark.');
@@ -60,7 +60,8 @@ async function writeSheets({ size = '1366x768', theme = 'light', steps = 'Infini
           steps: Number(steps),
           selector: window ? 'body' : '#stage-view',
         });
-        console.log(await writeSheet(page, rows, path.join(folder, `${chapter.id}-${size}-${theme}`)));
+        const sheets = await writeSheets(page, rows, path.join(folder, `${chapter.id}-${size}-${theme}`));
+        console.log(sheets.join('\n'));
         for (const { title, problem } of rows.filter((row) => row.problem)) {
           console.error(`  ${title}: ${problem}`);
           process.exitCode = 1;
@@ -73,4 +74,4 @@ async function writeSheets({ size = '1366x768', theme = 'light', steps = 'Infini
   });
 }
 
-await writeSheets(values).catch(fail);
+await playChapters(values).catch(fail);

@@ -3,6 +3,9 @@ import path from 'node:path';
 
 /** @typedef {{ title: string, pictures: Buffer[], problem?: string }} Row a step: at its start, and after its solution */
 
+/** More would be too small to read on a screen. */
+const STEPS_PER_SHEET = 4;
+
 /** Runs in the page. @param {{ caption: string, sources: string[] }[]} rows @returns {Promise<string>} a PNG in base64 */
 async function drawSheet(rows) {
   const GAP = 12;
@@ -32,8 +35,8 @@ async function drawSheet(rows) {
   return canvas.toDataURL().split(',')[1];
 }
 
-/** @param {import('@playwright/test').Page} page @param {Row[]} rows @param {string} folder @returns {Promise<string>} the file */
-export async function writeSheet(page, rows, folder) {
+/** @param {import('@playwright/test').Page} page @param {Row[]} rows @param {string} folder @returns {Promise<string[]>} the files */
+export async function writeSheets(page, rows, folder) {
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
   for (const [index, { pictures }] of rows.entries()) {
@@ -44,6 +47,12 @@ export async function writeSheet(page, rows, folder) {
     caption: problem ? `${title} (${problem})` : title,
     sources: pictures.map((picture) => `data:image/png;base64,${picture.toString('base64')}`),
   }));
-  writeFileSync(`${folder}.png`, await page.evaluate(drawSheet, drawn), 'base64');
-  return `${folder}.png`;
+  /** @type {string[]} */
+  const files = [];
+  for (let first = 0; first < drawn.length; first += STEPS_PER_SHEET) {
+    const file = first === 0 ? `${folder}.png` : `${folder}-from-${first + 1}.png`;
+    writeFileSync(file, await page.evaluate(drawSheet, drawn.slice(first, first + STEPS_PER_SHEET)), 'base64');
+    files.push(file);
+  }
+  return files;
 }
