@@ -110,12 +110,6 @@ test('replays self-healing in beats, opens one into hops, and saves what is show
   const sentence = bar.getByRole('status');
   const press = (name: string): Promise<void> => bar.getByRole('button', { name, exact: true }).click();
   const gap = 'Deployment hello wants 3 Pods and has 2, so Kubernetes creates one.';
-  /** The kubelet stops the old Pod while the controller replaces it, so their hops come in either order. */
-  async function passHopsOfOldPod(): Promise<void> {
-    await expect(sentence).toContainText(/stop a container|created Pod/);
-    if (!(await sentence.innerText()).includes('stop a container')) return;
-    await press('Next hop');
-  }
 
   await terminal.type('kubectl create deployment hello --image=nginx:1.27 --replicas=3');
   await expect(sentence).toContainText(/kubectl create deployment.*3 Pods/, { timeout: 60_000 });
@@ -137,7 +131,6 @@ test('replays self-healing in beats, opens one into hops, and saves what is show
 
   await test.step('Details opens the beat into hops, and closes it again', async () => {
     await press('Details');
-    await passHopsOfOldPod();
     await expect(sentence).toContainText('created Pod hello-');
     await press('Next hop');
     await expect(sentence).toContainText('The scheduler saw');

@@ -22,7 +22,7 @@ it("builds a journey from a real API server's audit log and marks the inferred l
     ['The scheduler bound Pod web to node-2.', true],
     ['The kubelet on node-2 reported the status of Pod web.', true],
   ]);
-  const beats = beatsOf(history.journeys.all[0]!.facts.all, [], 5);
+  const beats = beatsOf(history.journeys.all[0]!.facts.all, [], history.journeys.all[0]!.frames.all);
   expect(beats.map(({ summary, inferred = false }) => [summary, inferred])).toEqual([
     ['You created Pod web.', false],
     ['Pod web needs a node, so Kubernetes picks node-2.', true],

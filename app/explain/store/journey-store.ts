@@ -71,7 +71,7 @@ export class JourneyStore implements Disposable {
     const certain = this.#cluster.provider === 'sim' ? ghosts : ghosts.filter(({ state }) => state === 'blocked');
     const isTruncated = journey.isTruncated || journey.frames.isTruncated;
     const frames = journey.frames.all;
-    const beats = beatsOf(journey.facts.all, certain, frames.length);
+    const beats = beatsOf(journey.facts.all, certain, frames);
     return { ...journey.summary, hops: journey.hops(), frames, beats, ghosts: certain, isTruncated };
   }
 

@@ -31,7 +31,7 @@ async function play(commands: readonly string[]) {
   };
   for (const line of commands) await cluster.runLine(line, (command) => command.replace('POD', runningPod));
   const { beats, frames, ghosts } = cluster.store.get(cluster.store.list()[0]?.id)!;
-  return { ...cluster, beats, frameCount: frames.length + ghosts.length };
+  return { ...cluster, beats, frames, frameCount: frames.length + ghosts.length };
 }
 
 type Check = (match: string[], stored: readonly KubeObject[], effects: readonly (Pod | undefined)[]) => void;
@@ -110,11 +110,13 @@ function retell({ title, summary, failed, cause }: Beat): string {
 }
 
 it.each(Object.entries(STORIES))('tells %s in beats that agree with the stored objects', async (name, commands) => {
-  const { sim, beats, frameCount } = await play(commands);
+  const { sim, beats, frames, frameCount } = await play(commands);
   await expect(beats.map(retell).join('')).toMatchFileSnapshot(`beats/${name.toLowerCase().replaceAll(' ', '-')}.txt`);
   for (const beat of beats) expectTrue(sim, beat);
   expect(new Set(beats.map(({ id }) => id)).size).toBe(beats.length);
   expect(beats.filter(({ firstFrame }) => firstFrame < 0 || firstFrame >= frameCount)).toEqual([]);
+  for (const { firstFrame } of beats.filter(({ title }) => title === 'One is missing'))
+    expect(frames[firstFrame]!.stage).toBe('reconcile');
   if (name.startsWith('rollout')) expect(beats.length).toBeLessThanOrEqual(8);
 });
 
@@ -130,4 +132,17 @@ it('begins at the cause what no command started', async () => {
   sim.component('kubelet/worker-1')!.stop();
   await run('advance 380s');
   expect(titles().slice(0, 3)).toEqual(['Heartbeats stop', 'NotReady after 50 s', 'Evicted after 5 min']);
+});
+
+it("goes on with a lost node's story after the controllers have restarted, as they do when a step is reset", async () => {
+  const { sim, store, run } = await pausedCluster();
+  await run('create deployment hello nginx:1.27 4', 'advance 10s');
+  sim.component('kubelet/worker-1')!.stop();
+  await run('advance 70s');
+  sim.component('kube-controller-manager')!.stop();
+  sim.component('kube-controller-manager')!.start();
+  await run('advance 340s');
+  const { beats } = store.get(store.list()[0]?.id)!;
+  expect(beats.find(({ title }) => title.startsWith('Evicted'))?.effects).toHaveLength(2);
+  expect(beats.map(({ title }) => title)).toContain('4 of 4 again');
 });

@@ -1,4 +1,5 @@
 import type { Beat } from '../../../contracts/explain/beat.ts';
+import type { Frame } from '../../../contracts/explain/frame.ts';
 import type { Ghost } from '../../../contracts/explain/journey.ts';
 import * as cluster from './cluster-beats.ts';
 import * as controllers from './controller-beats.ts';
@@ -18,21 +19,33 @@ const GHOST_IDS = 200_000;
 type Unplaced = Omit<Beat, 'firstFrame'>;
 
 /** The beats of a journey: what happened, and then what holds it up. */
-export function beatsOf(all: readonly FoldedFact[], ghosts: readonly Ghost[], frameCount: number): Beat[] {
+export function beatsOf(all: readonly FoldedFact[], ghosts: readonly Ghost[], frames: readonly Frame[]): Beat[] {
   // That one request changed nothing is news only if none did.
   const news = all.filter(({ type }) => type !== 'answered');
   const facts = news.length > 0 ? news : all.slice(-1);
   const last = facts.at(-1);
   if (!last) return [];
   const happened = facts.flatMap((fact) => tell(fact, facts));
-  const awaited = ghosts.flatMap((ghost, index) => (ghost.stall ? [stall(ghost, index, frameCount, last)] : []));
+  const awaited = ghosts.flatMap((ghost, index) => (ghost.stall ? [stall(ghost, index, frames.length, last)] : []));
   let next = 0;
   return [...happened, ...awaited].map((beat) => {
     const { frame, revision } = beat;
-    const firstFrame = revision === undefined ? frame! : Math.min(next, frame ?? frameCount - 1);
+    const firstFrame = revision === undefined ? frame! : firstRelated(frames, next, frame ?? frames.length - 1);
     next = Math.max(next, (frame ?? -1) + 1);
     return { ...beat, firstFrame };
   });
+}
+
+/**
+ * Where a beat's hops begin. Components work side by side, so the frames before its telling one may still be about
+ * an earlier beat: a kubelet stops the old Pod while a controller replaces it.
+ */
+function firstRelated(frames: readonly Frame[], from: number, telling: number): number {
+  const own = frames[telling];
+  if (!own || from === 0 || from >= telling) return Math.min(from, telling);
+  const isRelated = ({ stage, objects }: Frame): boolean =>
+    stage === own.stage || objects.some((object) => own.objects.some((other) => isSame(object, other)));
+  return from + frames.slice(from).findIndex(isRelated);
 }
 
 function tell(fact: FoldedFact, facts: readonly FoldedFact[]): Unplaced[] {
