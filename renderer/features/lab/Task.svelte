@@ -135,8 +135,10 @@
     void notices.attempt(() => lab.host.bridge.request('traffic:forget-request'));
   }
 
+  let isSettingUp = $state(false);
   function reach(): void {
-    void lab.send('lab:reach', { step: step.id });
+    isSettingUp = true;
+    void lab.send('lab:reach', { step: step.id }).finally(() => (isSettingUp = false));
   }
 
   // The button goes when the step has started.
@@ -206,8 +208,8 @@
     <div class="body">
       {#if isCurrent && waitsForReader}
         <p class="start">
-          <Button kind="primary" onclick={start}>Start this step</Button>
-          It changes the cluster, so it waits for you.
+          <Button kind="primary" disabled={isSettingUp} onclick={start}>Start this step</Button>
+          {isSettingUp ? 'Preparing the cluster…' : 'It changes the cluster, so it waits for you.'}
         </p>
       {/if}
       <Html {html} />

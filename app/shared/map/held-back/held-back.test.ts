@@ -3,7 +3,7 @@ import type { Block, HeldBack, HeldTopic } from '../../../contracts/lab/view.ts'
 import type { MapScene } from '../scene.ts';
 import { clusterOf, replica, sceneOf, trafficTo } from '../testing.ts';
 import { maskOf } from './mask.ts';
-import { heldBackIn } from './open-questions.ts';
+import { heldBackIn, stepBegunEarly } from './open-questions.ts';
 import { symptomSentence } from './symptom.ts';
 
 const cluster = clusterOf(2, [replica('web', 1, 1), replica('web', 2, 2)]);
@@ -58,6 +58,22 @@ it("holds facts back at once, and explanations when the reader has left the last
   const steps = [{ id: 'ask', state: 'open', isActive: true, heldBack }] as const;
   expect(heldBackIn({ steps, blocks: [], predictions: {} }, false)).toEqual({ words: ['fast'], topics: ['counts'] });
   expect(heldBackIn({ steps, blocks: [], predictions: {} }, true)).toEqual(heldBack);
+});
+
+it('holds the next answer back from a learner who applies its file before their turn', () => {
+  const blocks: Block[] = [
+    { type: 'task', step: 'first', html: 'Apply web.yaml.' },
+    { type: 'task', step: 'second', html: 'Apply big.yaml, and compare it with web.yaml.' },
+  ];
+  const steps = [
+    { id: 'first', state: 'open', isActive: true },
+    { id: 'second', state: 'open', isActive: false, heldBack: holding('explanations') },
+  ] as const;
+  const chapter = { blocks, steps, predictions: {} };
+  const heldAfter = (line: string): HeldBack | undefined => heldBackIn(chapter, true, stepBegunEarly(chapter, line));
+  expect(heldAfter('kubectl apply -f ./big.yaml')).toEqual(holding('explanations'));
+  for (const line of ['kubectl apply -f web.yaml', 'kubectl apply -f own.yaml', 'cat big.yaml'])
+    expect(heldAfter(line)).toBeUndefined();
 });
 
 it('holds back for a prediction from when it is next until it has a guess', () => {

@@ -11,14 +11,26 @@ const HELD_ON_ARRIVAL: readonly HeldTopic[] = ['explanations', 'paths', 'inside'
 /**
  * Undefined: nothing.
  * @param hasArrived the reader is at the current step
+ * @param begun the id of a step whose work the learner has begun, though it may not be their turn
  */
-export function heldBackIn(chapter: Reading, hasArrived: boolean): HeldBack | undefined {
+export function heldBackIn(chapter: Reading, hasArrived: boolean, begun?: string): HeldBack | undefined {
   const ofQuestion = chapter.steps.find(({ isActive }) => isActive)?.heldBack;
   const ofPredictions = openPredictions(chapter).flatMap(({ holdsBack = [] }) => holdsBack);
-  const words = ofQuestion?.words ?? [];
+  const ofBegun = chapter.steps.find(({ id }) => id === begun)?.heldBack;
+  const words = [...(ofQuestion?.words ?? []), ...(ofBegun?.words ?? [])];
   const due = ofQuestion?.topics.filter((topic) => hasArrived || !HELD_ON_ARRIVAL.includes(topic)) ?? [];
-  const topics = [...due, ...ofPredictions];
+  const topics = [...due, ...(ofBegun?.topics ?? []), ...ofPredictions];
   return words.length + topics.length > 0 ? { words, topics } : undefined;
+}
+
+/** The step after the current one, if the command uses a file that this step is the first to mention. */
+export function stepBegunEarly({ blocks, steps }: Reading, commandLine: string): string | undefined {
+  const file = /\s(?:-f|--filename)[ =](?:\.\/)?(\S+\.\w+)/.exec(commandLine)?.[1];
+  if (file === undefined) return undefined;
+  const next = steps[steps.findIndex(({ isActive }) => isActive) + 1];
+  const mention = blocks.findIndex((block) => 'html' in block && block.html.includes(file));
+  const task = mention < 0 ? undefined : blocks.slice(mention).find((block) => block.type === 'task');
+  return task?.step === next?.id ? next?.id : undefined;
 }
 
 /** Those before the current step's card that have neither a guess nor a result. */
