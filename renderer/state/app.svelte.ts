@@ -179,12 +179,6 @@ export class AppState {
     return notices.attempt(action);
   }
 
-  /** Virtual time as it runs on between two messages; 0: not known yet. */
-  nowAt(real: number): number {
-    if (this.time.now === 0) return 0;
-    return this.time.paused ? this.time.now : this.time.now + (real - this.session.timeAt) * this.time.speed;
-  }
-
   async #showFirstScreen(): Promise<void> {
     const { bridge, workspaces, settings } = this;
     const [requested] = await Promise.all([

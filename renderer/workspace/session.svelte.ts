@@ -41,8 +41,6 @@ export class WorkspaceSession {
   /** `namespace/name` of the Pods that run a stand-in. */
   standIns = $state.raw<readonly string[]>([]);
   time = $state.raw(UNKNOWN_TIME);
-  /** When `time` was received, on the window's own clock. */
-  timeAt = $state(0);
   chapter = $state.raw<ChapterView>();
   task = $state.raw<TaskView>();
   challenge = $state.raw<ChallengeView>();
@@ -90,7 +88,6 @@ export class WorkspaceSession {
 
   setTime(time: TimeView): void {
     this.time = time;
-    this.timeAt = performance.now();
   }
 
   dispose(): void {

@@ -1,23 +1,15 @@
 <script lang="ts">
   import type { AppState } from '../../state/app.svelte.ts';
+  import { live } from '../../state/live.svelte.ts';
 
-  const { app }: { app: Pick<AppState, 'time' | 'nowAt'> } = $props();
+  const { app }: { app: Pick<AppState, 'time' | 'bridge'> } = $props();
   const TICK_MS = 250;
-  /** The estimate can run ahead of a busy simulator. Up to this far, the clock waits instead of ticking backwards. */
-  const MAX_DRIFT_MS = 3_000;
-  let now = $state(0);
-
-  $effect(() => {
-    const timer = setInterval(() => {
-      const estimate = app.nowAt(performance.now());
-      const isCorrection = !app.time.paused && now - estimate < MAX_DRIFT_MS * app.time.speed;
-      now = isCorrection ? Math.max(now, estimate) : estimate;
-    }, TICK_MS);
-    return () => clearInterval(timer);
-  });
+  // A busy simulator falls behind its speed, so its time cannot be worked out here.
+  const running = live(() => (app.time.paused ? undefined : app.bridge.request('time:state')), TICK_MS);
+  const { now } = $derived(running.value ?? app.time);
 </script>
 
-<span title="Cluster time (UTC)">{new Date(now || app.time.now).toISOString().slice(11, 19)}</span>
+<span title="Cluster time (UTC)">{new Date(now).toISOString().slice(11, 19)}</span>
 
 <style>
   span {

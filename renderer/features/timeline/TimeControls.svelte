@@ -10,7 +10,7 @@
   import { speedsWith } from './speeds.ts';
 
   interface Props {
-    app: Pick<AppState, 'time' | 'nowAt' | 'setTime'>;
+    app: Pick<AppState, 'time' | 'bridge' | 'setTime'>;
     looksBack: boolean;
     canLookBack: boolean;
   }
