@@ -22,4 +22,13 @@ test('dragging a divider resizes its panes without an error, and the size comes 
   await expect.poll(mapHeight).toBeLessThan(dragged);
   await window.lead('Map');
   await expect.poll(mapHeight).toBeCloseTo(dragged, 0);
+
+  await test.step("a playground's introduction folds away, and comes back at its width", async () => {
+    const mapLeft = async (): Promise<number> => (await page.locator('#stage-view').boundingBox())!.x;
+    const unfolded = await mapLeft();
+    await page.getByRole('button', { name: 'Hide the introduction' }).click();
+    await expect.poll(mapLeft).toBeLessThan(40);
+    await page.keyboard.press('Enter');
+    await expect.poll(mapLeft).toBeCloseTo(unfolded, 0);
+  });
 });

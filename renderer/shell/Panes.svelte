@@ -8,6 +8,7 @@
   import { PANE_KEYS } from '../ui/pane-keys.ts';
   import { useSession } from '../workspace/session.svelte.ts';
   import { leaderAmong } from './frame/arrangement.ts';
+  import FoldSwitch from './frame/FoldSwitch.svelte';
   import SidePane from './frame/SidePane.svelte';
   import WorkArea from './frame/WorkArea.svelte';
 
@@ -115,12 +116,17 @@
     ),
   );
 
-  const isSideHidden = $derived(maximized !== undefined && maximized !== 'chapter');
-  /** Over a map that fills the window, the details lie on top. */
-  const isFloating = $derived(maximized === 'diagram' && details !== undefined);
+  /** A side pane without a task can be folded away. Its size is then saved as 0. */
+  const isFolded = $derived(!hasTask && sizes['introduction']?.[0] === 0);
+  const isSideHidden = $derived(maximized ? maximized !== 'chapter' : isFolded);
+  /** Over a map that has the window's width, the details lie on top. */
+  const isFloating = $derived(isSideHidden && maximized !== 'terminal' && details !== undefined);
 </script>
 
-<div class="panes" bind:this={root}>
+<div class="panes" class:has-rail={isFolded && !maximized} bind:this={root}>
+  {#if !hasTask && !maximized && (isFolded || !details)}
+    <FoldSwitch {isFolded} ontoggle={() => remember('introduction', isFolded ? [] : [0])} />
+  {/if}
   <PaneGroup direction="horizontal" onLayoutChange={(changed) => remember('columns', changed)}>
     <Pane
       class={['stack side-pane', { floating: isFloating }]}
@@ -130,7 +136,7 @@
     >
       <SidePane text={chapter} {details} keepsText={hasTask && !isFloating} />
     </Pane>
-    <PaneResizer class="resizer vertical" aria-label="Width of the side pane" hidden={!!maximized} />
+    <PaneResizer class="resizer vertical" aria-label="Width of the side pane" hidden={!!maximized || isFolded} />
     <Pane defaultSize={100 - left} minSize={30} hidden={maximized === 'chapter'}>
       <WorkArea {map} {editor} {terminal} {offered} {maximized} layout={sizes} ondrag={remember} />
     </Pane>
@@ -142,6 +148,9 @@
     position: relative;
     flex: 1;
     min-height: 0;
+  }
+  .has-rail {
+    padding-left: 36px;
   }
   .panes :global(.side-pane) {
     /* In a wide pane the text keeps its measure and stands in the middle. */

@@ -91,7 +91,10 @@
 <style>
   article {
     flex: 1;
-    padding: 20px var(--gutter) 40px;
+    /* Room for the button that folds this pane. */
+    margin-bottom: 36px;
+    padding: 20px var(--gutter);
+    border-bottom: 1px solid var(--hairline);
     overflow-y: auto;
     overflow-wrap: anywhere;
   }
