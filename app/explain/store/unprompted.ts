@@ -21,6 +21,10 @@ export class UnpromptedJourneys {
       return [begin(`The machine of Node ${object.name} was gone`, at)];
     if (change.scaled && actor.endsWith('/horizontal-pod-autoscaling'))
       return [begin(`An autoscaler scaled ${object.kind} ${object.name}`, at)];
+    // After a reset or a restart, nothing links an eviction to the loss of its node.
+    const isEviction = change.action === 'terminating' && actor.endsWith('/taint-eviction-controller');
+    if (isEviction && !isSystemNamespace(object.namespace ?? ''))
+      return this.#episode(`Node ${change.node}`, `Pods were evicted from ${change.node}`, at);
     const isMirror = object.kind === 'Pod' && change.owner?.kind === 'Node' && actor.startsWith('kubelet/');
     if (!isMirror || isSystemNamespace(object.namespace ?? '')) return [];
     if (change.action === 'created') return [begin(`Static Pod ${object.name} appeared`, at)];
@@ -30,10 +34,13 @@ export class UnpromptedJourneys {
   /** @param owner the name of the Pod's controller, whose Pods share one journey */
   forContainer({ label, at }: TraceEvent, pod: ObjectRef, owner: string | undefined): Journey[] {
     if (!label.endsWith(' stopped') || isSystemNamespace(pod.namespace ?? '')) return [];
-    const key = `${pod.namespace}/${owner ?? pod.name}`;
+    return this.#episode(`${pod.namespace}/${owner ?? pod.name}`, `A container of Pod ${pod.name} ended`, at);
+  }
+
+  #episode(key: string, title: string, at: number): Journey[] {
     const known = this.#episodes.get(key);
     const goesOn = known && !known.journey.isDropped && at - known.lastAt < SAME_EPISODE_MS;
-    const journey = goesOn ? known.journey : begin(`A container of Pod ${pod.name} ended`, at);
+    const journey = goesOn ? known.journey : begin(title, at);
     this.#episodes.set(key, { journey, lastAt: at });
     return [journey];
   }

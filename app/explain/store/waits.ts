@@ -8,7 +8,6 @@ import { isProgram, keyOf, nodeOf } from '../journey/words.ts';
 import { RecentMap } from './recent-map.ts';
 
 const MANAGER = 'kube-controller-manager';
-const EVICTOR = `${MANAGER}/taint-eviction-controller`;
 const WORKLOADS = new Set(['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet', 'Job']);
 const isNoExecute = (taint: string): boolean => /^node\.kubernetes\.io\/.*:NoExecute$/.test(taint);
 
@@ -18,8 +17,6 @@ const isNoExecute = (taint: string): boolean => /^node\.kubernetes\.io\/.*:NoExe
  */
 export class Waits {
   readonly #waits = new RecentMap<string, Wait & { readonly journey: Journey }>(20_000);
-  /** Node name → the journey that tainted it. It outlasts the wait, which ends with the first of several evictions. */
-  readonly #evictions = new RecentMap<string, Journey>(1_000);
   readonly #onDidChange: (journey: Journey) => void;
 
   constructor(onDidChange: (journey: Journey) => void) {
@@ -38,7 +35,6 @@ export class Waits {
     this.#remove(key);
     if (!journey) return;
     this.#waits.set(key, { journey, step, component, object });
-    if (step === 'evict') this.#evictions.set(object.name, journey);
     this.#onDidChange(journey);
   }
 
@@ -53,8 +49,6 @@ export class Waits {
     const isScheduled = own?.step === 'schedule' && change?.bound;
     const isAwaited = isScheduled || own?.component === actor.replace('container-runtime/', 'kubelet/');
     if (own && (isAwaited || (own.step === 'finalize' && change?.action === 'deleted'))) journeys.push(own.journey);
-    const tainting = actor === EVICTOR ? this.#evictions.get(change?.node ?? '') : undefined;
-    if (tainting) journeys.push(tainting);
     if (!change?.owner || !actor.startsWith(MANAGER)) return journeys;
     const { namespace } = object;
     const owner = this.#waits.get(keyOf({ ...change.owner, namespace }));
@@ -78,7 +72,6 @@ export class Waits {
     else if (object.kind === 'Pod') this.#afterPodWrite(object, change, journey);
     else if (change.action === 'terminating') this.add(journey, 'finalize', API_SERVER, object);
     else if (object.kind === 'Node') {
-      if (change.ready === 'True') this.#evictions.delete(object.name);
       if (change.ready || change.removed?.some(isNoExecute)) this.#remove(key);
     } else if (change.hasSelector) this.add(journey, 'reconcile', `${MANAGER}/endpointslice`, object);
     else if (isNewSpec && WORKLOADS.has(object.kind))
@@ -100,7 +93,8 @@ export class Waits {
 
   /** @param hasPods whether the node runs Pods that the taint will evict */
   afterTaint(node: ObjectRef, change: ObjectChange, journey: Journey | undefined, hasPods: () => boolean): void {
-    if (journey && change.added?.some(isNoExecute) && hasPods()) this.add(journey, 'evict', EVICTOR, node);
+    if (journey && change.added?.some(isNoExecute) && hasPods())
+      this.add(journey, 'evict', `${MANAGER}/taint-eviction-controller`, node);
   }
 
   #afterPodWrite(pod: ObjectRef, change: ObjectChange, cause: Journey | undefined): void {

@@ -133,16 +133,3 @@ it('begins at the cause what no command started', async () => {
   await run('advance 380s');
   expect(titles().slice(0, 3)).toEqual(['Heartbeats stop', 'NotReady after 50 s', 'Evicted after 5 min']);
 });
-
-it("goes on with a lost node's story after the controllers have restarted, as they do when a step is reset", async () => {
-  const { sim, store, run } = await pausedCluster();
-  await run('create deployment hello nginx:1.27 4', 'advance 10s');
-  sim.component('kubelet/worker-1')!.stop();
-  await run('advance 70s');
-  sim.component('kube-controller-manager')!.stop();
-  sim.component('kube-controller-manager')!.start();
-  await run('advance 340s');
-  const { beats } = store.get(store.list()[0]?.id)!;
-  expect(beats.find(({ title }) => title.startsWith('Evicted'))?.effects).toHaveLength(2);
-  expect(beats.map(({ title }) => title)).toContain('4 of 4 again');
-});

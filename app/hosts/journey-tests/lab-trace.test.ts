@@ -79,3 +79,12 @@ it('prints a journey that restarts, rewinds and resets with its cluster', async 
   await cluster.reset(signal);
   expect(context.explanations.journeys.list()).toEqual([]);
 });
+
+it('tells the evictions from a lost node after going back, as Reset step does', async () => {
+  for (const name of ['one', 'two']) await createPod(name);
+  const untilTainted = ['clock skip 10', 'component stop kubelet/worker-1', 'clock skip 70'];
+  for (const line of [...untilTainted, 'snapshot save tainted', 'back tainted', 'clock skip 330']) await lab(line);
+  const { journeys } = context.explanations;
+  const { beats } = journeys.get(journeys.list()[0]?.id)!;
+  expect(beats.map(({ summary }) => summary).join('\n')).toMatch(/evicts Pod one.*evicts Pod two/s);
+});
