@@ -224,7 +224,12 @@ export interface QuizView {
 
 /** The chapter's text as blocks, in order; HTML is made from Markdown by the lab engine and holds no scripts. */
 export type Block =
-  | { readonly type: 'html'; readonly html: string }
+  | {
+      readonly type: 'html';
+      readonly html: string;
+      /** The id of a step whose question this text answers. It is folded while that step is open. */
+      readonly spoils?: string;
+    }
   | { readonly type: 'command'; readonly command: string; readonly language: string; readonly machine: Machine }
   | { readonly type: 'task'; readonly step: string; readonly html: string }
   | {

@@ -38,6 +38,7 @@ const DIRECTIVES: Readonly<
     ...(attributes['show'] ? { show: attributes['show'] } : {}),
     html,
   }),
+  spoiler: (attributes, html) => ({ type: 'html', html, spoils: attributes['step'] ?? '' }),
   debrief: (_, html) => ({ type: 'debrief', html }),
   quiz: () => ({ type: 'quiz' }),
   drill: (attributes) => ({ type: 'drill', drill: attributes['id'] ?? '' }),

@@ -17,6 +17,7 @@
   import Quiz from './Quiz.svelte';
   import { holdPosition, readPosition, restorePosition } from './reading-position.ts';
   import SetupBanner from './SetupBanner.svelte';
+  import Spoiler from './Spoiler.svelte';
   import StepBar from './StepBar.svelte';
   import StepPin from './StepPin.svelte';
   import Task from './Task.svelte';
@@ -116,7 +117,9 @@
     </header>
     {#each chapter.blocks as block, index (index)}
       <div class="block">
-        {#if block.type === 'html'}<Html html={block.html} />
+        {#if block.type === 'html' && chapter.steps.some(({ id, state }) => id === block.spoils && state === 'open')}
+          <Spoiler html={block.html} />
+        {:else if block.type === 'html'}<Html html={block.html} />
         {:else if block.type === 'command'}<Command command={block.command} machine={block.machine} />
         {:else if block.type === 'task'}
           {@const step = chapter.steps.find(({ id }) => id === block.step)}

@@ -8,7 +8,7 @@ export function symptomSentence(state: MapState): string | undefined {
   const topics = state.heldBack?.topics ?? [];
   if (!topics.includes('explanations') && !topics.includes('paths')) return undefined;
   const symptom = symptomOf(state);
-  const promise = `The map ${topics.includes('paths') ? 'shows where requests go' : 'says more'} once you have answered.`;
+  const promise = `The map ${topics.includes('paths') ? 'shows where requests go' : 'says more'} after this step.`;
   return symptom ? `${maskOf(state.heldBack)(symptom)} ${promise}` : promise;
 }
 
