@@ -24,3 +24,10 @@ test('etcd with a minority of its members is not called stopped', () => {
     'Stopped: etcd/member-2, etcd/member-3',
   ]);
 });
+
+test('a machine that is off is named instead of its components', () => {
+  const ids = ['kubelet/worker-1', 'kube-proxy/worker-1', 'kube-scheduler'];
+  const parts = ids.map((id) => ({ id, running: false, isNodeOff: id.endsWith('/worker-1'), now: '' }));
+  const warnings = clusterWarnings({ parts, nodes: [], state: 'degraded', message: `Stopped: ${ids.join(', ')}` });
+  expect(warnings).toEqual(['Off: worker-1', 'Stopped: kube-scheduler']);
+});

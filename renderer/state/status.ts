@@ -30,13 +30,20 @@ export function clusterWarnings({
   const warnings = new Set<string>();
   const lacksQuorum = etcdLacksQuorum(parts);
   const replaced = program?.running ? stopped.find((id) => id === program.replaces) : undefined;
-  const listed = components.filter((id) => id !== replaced && (id !== 'etcd' || !lacksQuorum));
+  const unpowered = components.filter((id) => parts.some((part) => part.id === id && part.isNodeOff));
+  const off = unpowered.flatMap((id) => /^kubelet\/(.+)/.exec(id)?.[1] ?? []);
+  const hasOff = off.length > 0;
+  if (hasOff) warnings.add(`Off: ${off.join(', ')}`);
+  const listed = components
+    .filter((id) => !hasOff || !unpowered.includes(id))
+    .filter((id) => id !== replaced && (id !== 'etcd' || !lacksQuorum));
   if (lacksQuorum) warnings.add('etcd has no quorum');
   if (listed.length > 0) warnings.add(`Stopped: ${listed.join(', ')}`);
   if (notReady.length > 0) warnings.add(`NotReady: ${notReady.join(', ')}`);
   // A machine is reset after its components have stopped, so the message can be older than the parts.
   const isBare = parts.some(({ absence }) => absence);
   if (isBare) warnings.add('Not every machine is set up');
-  if (state !== 'running' && !((lacksQuorum || isBare || replaced) && state === 'degraded')) warnings.add(message);
+  if (state !== 'running' && !((lacksQuorum || isBare || hasOff || replaced) && state === 'degraded'))
+    warnings.add(message);
   return [...warnings];
 }

@@ -57,6 +57,8 @@ function* namesExist({ chapter, blocks }: LoadedChapter): Iterable<string> {
   }
   for (const block of blocks) {
     if ('step' in block && !ids.includes(block.step)) yield `there is no step ${block.step}`;
+    if (block.type === 'html' && block.spoils !== undefined && !ids.includes(block.spoils))
+      yield `a spoiler needs a step, and there is no step "${block.spoils}"`;
     if (block.type === 'predict' && block.point && !POINT_TARGET.test(block.point))
       yield `${block.point} is no component, Node/NAME or Pod/NAME to point at`;
     if (block.type !== 'command' || block.machine !== LOCAL) continue;

@@ -47,7 +47,7 @@
     {#if stage.heldBack?.topics.includes('inside') && !looksAnyway}
       <Drawing sentence="">
         <div class="held-back">
-          <p>This could give the answer away, so it appears once you have answered.</p>
+          <p>This could give the answer away, so it appears after this step.</p>
           <Button onclick={lookAnyway}>Show it now</Button>
         </div>
       </Drawing>

@@ -74,7 +74,7 @@ export function podSentence(
   const shutdown = `${hook}SIGTERM, and SIGKILL after ${graceSeconds} s.`;
   if (pod.deleting) return `The Pod is shutting down: ${shutdown}`;
   const init = containers.find(({ role, health }) => role === 'init' && health !== 'done');
-  if (init) return `The containers after ${init.name} wait until it has exited successfully.`;
+  if (init) return `The next container starts once init container ${init.name} has exited successfully.`;
   if (containers.every(({ state }) => state !== 'running'))
     return `No container of this Pod runs now. Its status is ${pod.status}.`;
   return `It runs on ${pod.node}. At shutdown: ${shutdown}`;

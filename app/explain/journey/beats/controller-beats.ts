@@ -78,6 +78,10 @@ export const deleted: Teller = (fact, story) => {
     const summary = `A Pod of higher priority needs the room, so Kubernetes stops ${objectsOf(fact)}.`;
     return { title: 'Preempted', summary, cause: component };
   }
+  if (object?.kind === 'Node' && component.startsWith('cloud-controller-manager')) {
+    const summary = `The machine has been deleted at the cloud provider, so Kubernetes deletes ${objectsOf(fact)}.`;
+    return { title: 'The machine is gone', summary, cause: component };
+  }
   if (!grounds) return { title: 'Deleted', summary: withoutReason(fact, 'deletes') };
   if (grounds.waitedMs === undefined)
     return { title: 'Deleted', summary: `${grounds.plain}, so Kubernetes deletes ${objectsOf(fact)}.` };

@@ -1,6 +1,7 @@
 import { drawnPods } from '../../diagram/workloads.ts';
 import { isInScope } from '../../namespaces.ts';
 import type { MapState } from '../input.ts';
+import { hasRecovered } from '../overlays/traffic/caption.ts';
 import { maskOf } from './mask.ts';
 
 /** What stands under the map in place of every explanation, while an open question holds those back. */
@@ -21,7 +22,7 @@ function failedRequests({ traffic, request = traffic?.request }: MapState): stri
   if (request) return request.failure && 'Your request failed.';
   const visits = traffic?.visits ?? [];
   const failed = visits.filter(({ failure }) => failure).length;
-  if (failed === 0) return undefined;
+  if (failed === 0 || hasRecovered(visits)) return undefined;
   return visits.length === 1
     ? "A visitor's request failed."
     : `${failed} of the last ${visits.length} requests failed.`;

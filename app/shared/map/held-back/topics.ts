@@ -44,7 +44,8 @@ function withoutLeadership(part: PartView): PartView {
 function withoutCounts(card: WantedView): WantedView {
   return {
     ...card,
-    actual: withoutCount(card.actual),
+    // "Still" would tell that the count has not changed.
+    actual: withoutCount(card.actual).replace(/^still /, ''),
     briefActual: card.briefActual && withoutCount(card.briefActual),
     rows: [],
     note: undefined,

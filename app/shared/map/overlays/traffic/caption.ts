@@ -48,7 +48,7 @@ function results({ visits, versions, responseMs }: TrafficView, stillBlocked: st
   return pods.size > 0 ? `${answered}, by ${counted(pods.size, 'Pod')}.${time}` : `${answered}.${time}`;
 }
 
-function hasRecovered(ended: readonly Visit[]): boolean {
+export function hasRecovered(ended: readonly Visit[]): boolean {
   const visits = inOrderSent(ended);
   // A gap in the turns is a request that still hangs, and may yet time out.
   const precedesGap = (turn = 0, next = turn): boolean => next > turn + 1;
