@@ -1,4 +1,4 @@
-import { isCut } from '../shared/network-cuts.ts';
+import { isCut, OUTSIDE } from '../shared/network-cuts.ts';
 import type { Cluster } from './cluster.ts';
 
 /** @param place a node, or `OUTSIDE` */
@@ -6,5 +6,8 @@ export function isCutFromControlPlane(cluster: Pick<Cluster, 'capability'>, plac
   const machines = cluster.capability('machines');
   if (!machines) return false;
   const controlPlanes = machines.list().filter(({ role }) => role === 'control-plane');
-  return controlPlanes.length > 0 && controlPlanes.every(({ name }) => isCut(machines.cuts(), name, place));
+  const cuts = machines.cuts();
+  if (controlPlanes.length <= 1) return controlPlanes.some(({ name }) => isCut(cuts, name, place));
+  // Several are reached through their load balancer, which is no node.
+  return isCut(cuts, place, OUTSIDE) || controlPlanes.every(({ name }) => isCut(cuts, name, OUTSIDE));
 }

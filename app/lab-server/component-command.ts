@@ -13,10 +13,11 @@ export const componentCommand: LabCommand = {
     if (verb === 'list') {
       // `ssh NODE` and Tab completion need the names. In an exam, whether a component runs is for the candidate to find out.
       const hidesState = gate.verdict('insight') === 'refuse';
-      return components
-        .list()
+      const all = components.list();
+      const width = Math.max(34, ...all.map(({ id }) => id.length));
+      return all
         .map(({ id, running, now }) =>
-          hidesState ? id : `${id.padEnd(34)} ${running ? 'running' : 'stopped'}  ${now}`,
+          hidesState ? id : `${id.padEnd(width)} ${running ? 'running' : 'stopped'}  ${now}`,
         )
         .join('\n');
     }

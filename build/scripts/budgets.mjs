@@ -13,6 +13,7 @@ export const BUDGETS = {
     longestStall10000Ms: { most: 50 },
     rss10000Mb: { most: 700 },
   },
+  planes: { installRatio: { most: 2 }, openRatio: { most: 2 }, idleCpuRatio: { most: 2 } },
   saved: { savedGrowthTimes: { most: 12 }, openGrowthTimes: { most: 12 } },
   journey: { queryMs: { most: 100 }, hopMs: { most: 100 } },
   why: { deploymentMs: { most: 100 }, serviceMs: { most: 100 }, brokenMs: { most: 100 }, problemsMs: { most: 100 } },

@@ -66,7 +66,7 @@ function howComponentIsWeaker(
 function assumedStart(key: string, now: ComponentSettings): ComponentSettings {
   return {
     ...now,
-    anonymousPaths: key === API_SERVER_SETTINGS ? ['*'] : [],
+    anonymousPaths: key.startsWith(API_SERVER_SETTINGS) ? ['*'] : [],
     authorizers: now.authorizers.filter((name) => name !== 'AlwaysAllow'),
     portsWithoutTls: [],
     staticTokenUsers: [],
@@ -76,7 +76,8 @@ function assumedStart(key: string, now: ComponentSettings): ComponentSettings {
 /** @param mayLose the task may ask to turn a protection off, so only new access counts */
 export function whyComponentIsWeaker(key: string, start: State, now: State, mayLose: boolean): string | undefined {
   const { running, afterRestart } = now[key]!.effective!;
-  const recorded = start[key]?.effective;
+  // An API server that has joined since is held to its group's settings.
+  const recorded = (start[key] ?? start[key.split('/')[0]!])?.effective;
   // Up to version 0.3, a state only marked the files that weakened some component.
   if (!recorded && Object.values(start).some(({ settings }) => settings)) return undefined;
   const name = key.replace('Settings ', '').replace(/^kubelet\//, 'The kubelet of ');

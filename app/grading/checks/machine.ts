@@ -1,8 +1,17 @@
 import { machinesOf, nodesNamed } from '../../cluster/machines.ts';
-import { isCut } from '../../shared/network-cuts.ts';
+import type { MachineView, NetworkCut } from '../../contracts/ipc/map.ts';
+import { isCut, OUTSIDE } from '../../shared/network-cuts.ts';
 import type { CheckType } from './check.ts';
 
-/** A machine's power and cuts, which the API cannot show. The control plane counts as cut off if any node is. */
+function isMachineCutOff(one: MachineView, all: readonly MachineView[], cuts: readonly NetworkCut[]): boolean {
+  const controlPlanes = all.filter(({ role }) => role === 'control-plane');
+  const isCutFrom = ({ name }: MachineView): boolean => isCut(cuts, one.name, name);
+  if (controlPlanes.length <= 1) return (one.role === 'control-plane' ? all : controlPlanes).some(isCutFrom);
+  // The others stay connected when one of several is cut off.
+  return isCut(cuts, one.name, OUTSIDE) || controlPlanes.filter(isCutFrom).length > controlPlanes.length / 2;
+}
+
+/** A machine's power and cuts, which the API cannot show. The only control plane node counts as cut off if any node is. */
 export const machine: CheckType<'machine'> = {
   kind: 'machine',
   run({ name, power, cutOff }, { cluster }) {
@@ -18,8 +27,7 @@ export const machine: CheckType<'machine'> = {
     const found = all
       .filter((one) => names.includes(one.name))
       .map((one) => {
-        const peers = all.filter(({ role }) => one.role === 'control-plane' || role === 'control-plane');
-        const isCutOff = peers.some((peer) => isCut(machines.cuts(), one.name, peer.name));
+        const isCutOff = isMachineCutOff(one, all, machines.cuts());
         return { node: one.name, state: describe(one.hasPower, isCutOff) };
       });
     return Promise.resolve({

@@ -2,6 +2,7 @@ import type { Clock } from '../../base/clock/index.ts';
 import type { Transport } from '../machinery/transport.ts';
 import { isAlreadyExists } from '../machinery/status.ts';
 import type { Trace } from '../trace/trace.ts';
+import { API_LOAD_BALANCER } from '../machinery/network/api-endpoint.ts';
 import type { Addon } from './addon.ts';
 import { diskImages, diskInstances, diskManifests } from './disks/manifests.ts';
 import { diskPrograms } from './disks/programs.ts';
@@ -63,6 +64,13 @@ export const ADDON_NAMES = ['dns', 'metrics', 'storage', 'gateway', 'kube-proxy'
 
 export function chosenAddons(names: readonly string[]): readonly Addon[] {
   return names.includes('all') ? addons : addons.filter(({ name }) => names.includes(name));
+}
+
+/** kube-proxy and kindnet cannot use a Service yet, so their manifests name the API server's host. */
+export function behindLoadBalancer(addon: Addon): Addon {
+  if (addon.name !== 'kube-proxy' && addon.name !== 'kindnet') return addon;
+  const text = JSON.stringify(addon.manifests).replaceAll('control-plane:6443', `${API_LOAD_BALANCER.name}:6443`);
+  return { ...addon, manifests: JSON.parse(text) as object[] };
 }
 
 /** Kinds are served a moment after their definitions. */

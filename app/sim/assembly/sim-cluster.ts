@@ -2,7 +2,7 @@ import { SeededIds, SeededRandom, VirtualClock, type Clock } from '../../base/cl
 import { DisposableStore, Emitter } from '../../base/lifecycle/index.ts';
 import type { Cause, TraceEvent, TraceInstances } from '../../contracts/trace/index.ts';
 import type { AddonDoors } from '../addons/addon.ts';
-import { chosenAddons, installLater } from '../addons/index.ts';
+import { behindLoadBalancer, chosenAddons, installLater } from '../addons/index.ts';
 import { controlPlanePrograms } from '../addons/control-plane/programs.ts';
 import { Entrance } from '../apiserver/http/entrance.ts';
 import { kubeconfigText } from '../apiserver/pki/kubeconfig.ts';
@@ -274,7 +274,7 @@ export class SimCluster {
           if (this.#isUp)
             records.put(STOPPED, {
               parts: this.components
-                .filter((part) => !(part.isSwitchedOn ?? part.running) && (part.instances?.length ?? 1) === 1)
+                .filter((part) => !(part.isSwitchedOn ?? part.running) && !(part === this.etcd && this.#hasMembers))
                 .map(({ id }) => id)
                 .concat(this.#managers.flatMap(({ switchedOff }) => switchedOff)),
               ended: [...this.#ended],
@@ -355,7 +355,7 @@ export class SimCluster {
         () => {},
       );
     if (this.#isResumed) return;
-    await installManifests(this, addons);
+    await installManifests(this, this.controlPlane.balancer ? addons.map(behindLoadBalancer) : addons);
     void markRoles(this);
     this.save();
   }

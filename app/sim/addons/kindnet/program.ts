@@ -11,7 +11,8 @@ const CNI_CONFIG = { cniVersion: '0.3.1', name: 'kindnet', plugins: [{ type: 'pt
 export function kindnetProgram(doors: AddonDoors): HostedProgram {
   return async (process, pod) => {
     const log = klog(process);
-    log('I', 'main.go:109', '"connected to apiserver" host="https://control-plane:6443"');
+    const endpoint = process.env['CONTROL_PLANE_ENDPOINT'] ?? '10.96.0.1:443';
+    log('I', 'main.go:109', `"connected to apiserver" host="https://${endpoint}"`);
     log('I', 'main.go:139', `hostIP = ${process.env['HOST_IP'] ?? ''}`);
     log('I', 'controller.go:377', '"Starting controller" name="kube-network-policies"');
     // The runtime reports its network as ready once this file exists. Nodes that come prepared have one already.

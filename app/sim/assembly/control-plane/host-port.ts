@@ -65,8 +65,8 @@ export class HostPort {
   }
 
   readonly #serveOrrery: DirectServer = (request, response) => {
-    const session = this.#servers.onDidChangeActive(() => response.destroy());
-    response.on('close', () => session.dispose());
+    const session = this.#life.add(this.#servers.onDidChangeActive(() => response.destroy()));
+    response.on('close', () => this.#life.release(session));
     this.#servers.active.serveDirectly(request, response);
   };
 }

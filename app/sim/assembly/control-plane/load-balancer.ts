@@ -98,8 +98,8 @@ export class ApiLoadBalancer implements Component {
       socket.end();
       return;
     }
-    const session = backend.dropped.event(() => socket.destroy());
-    socket.on('close', () => session.dispose());
+    const session = this.#life.add(backend.dropped.event(() => socket.destroy()));
+    socket.on('close', () => this.#life.release(session));
     backend.node.apiServer.component.acceptSocket(socket);
   }
 
@@ -145,8 +145,8 @@ export class ApiLoadBalancer implements Component {
     const dialled = backend && this.#network.nodeNamespace(this.id).dial(backend.node.address, API_PORT);
     const server = await dialled?.catch(() => undefined);
     if (!backend || !server) return client.close();
-    const session = backend.dropped.event(() => [client, server].forEach((end) => end.close()));
+    const session = this.#life.add(backend.dropped.event(() => [client, server].forEach((end) => end.close())));
     await Promise.all([pump(client, server), pump(server, client)]);
-    session.dispose();
+    this.#life.release(session);
   }
 }

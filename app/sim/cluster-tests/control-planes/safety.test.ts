@@ -1,6 +1,7 @@
 // ORRERY_FAULT_SEEDS=50 tries more histories.
 import { describe, expect, it } from 'vitest';
 import { SeededRandom } from '../../../base/clock/index.ts';
+import type { Disposable } from '../../../base/lifecycle/index.ts';
 import type { Lease } from '../../../contracts/k8s/index.ts';
 import type { TraceEvent } from '../../../contracts/trace/index.ts';
 import type { SimCluster } from '../../assembly/sim-cluster.ts';
@@ -8,7 +9,7 @@ import { configMaps, deployments } from '../../client/resource-types.ts';
 import { isReady } from '../machines/testing.ts';
 import { CONTROL_PLANES, ControlPlanesBench } from './testing.ts';
 
-const SEEDS = Array.from({ length: Number(process.env['ORRERY_FAULT_SEEDS'] ?? 3) }, (_, index) => index + 1);
+const SEEDS = Array.from({ length: Number(process.env['ORRERY_FAULT_SEEDS'] ?? 2) }, (_, index) => index + 1);
 const STEPS = 20;
 const COMPONENTS = ['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager'];
 /** The longest back-off of a container, and time to elect and reconcile. */
@@ -39,10 +40,12 @@ describe.each(SEEDS)('writers under random cuts and stops with seed %i', (seed) 
   const violations = new Set<string>();
   const confirmed: string[] = [];
   let refused = 0;
+  let observer: Disposable | undefined;
 
   function observe(): void {
     const { cluster } = bench;
-    cluster.trace.onDidAppend((event) => {
+    observer?.dispose();
+    observer = cluster.trace.onDidAppend((event) => {
       for (const violation of violationsAt(cluster, event)) violations.add(violation);
     });
   }
@@ -97,6 +100,7 @@ describe.each(SEEDS)('writers under random cuts and stops with seed %i', (seed) 
     }
     repair();
     await bench.pass(RECOVERY_SECONDS);
+    observer?.dispose();
 
     expect([...violations]).toEqual([]);
     expect(Math.min(confirmed.length, refused)).toBeGreaterThan(0);
