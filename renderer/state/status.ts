@@ -1,5 +1,5 @@
 import type { ClusterSnapshot, HostState } from '../../app/contracts/ipc/index.ts';
-import { lacksQuorum as etcdLacksQuorum } from '../../app/shared/diagram/parts.ts';
+import { etcdLacks } from '../../app/shared/diagram/parts.ts';
 
 const HOST_NAMES = { cluster: 'The simulator', terminal: 'The terminal process' } as const;
 const HOST_TROUBLES: Partial<Record<HostState['state'], string>> = {
@@ -28,7 +28,7 @@ export function clusterWarnings({
   const components = stopped.filter((id) => !stopped.includes(`node/${id.split('/').at(-1)}`));
   const notReady = nodes.filter(({ ready }) => !ready).map(({ name }) => name);
   const warnings = new Set<string>();
-  const lacksQuorum = etcdLacksQuorum(parts);
+  const lacked = etcdLacks(parts);
   const replaced = program?.running ? stopped.find((id) => id === program.replaces) : undefined;
   const unpowered = components.filter((id) => parts.some((part) => part.id === id && part.isNodeOff));
   const off = unpowered.flatMap((id) => /^kubelet\/(.+)/.exec(id)?.[1] ?? []);
@@ -36,14 +36,13 @@ export function clusterWarnings({
   if (hasOff) warnings.add(`Off: ${off.join(', ')}`);
   const listed = components
     .filter((id) => !hasOff || !unpowered.includes(id))
-    .filter((id) => id !== replaced && (id !== 'etcd' || !lacksQuorum));
-  if (lacksQuorum) warnings.add('etcd has no quorum');
+    .filter((id) => id !== replaced && (id !== 'etcd' || !lacked));
+  if (lacked) warnings.add(`etcd has no ${lacked}`);
   if (listed.length > 0) warnings.add(`Stopped: ${listed.join(', ')}`);
   if (notReady.length > 0) warnings.add(`NotReady: ${notReady.join(', ')}`);
   // A machine is reset after its components have stopped, so the message can be older than the parts.
   const isBare = parts.some(({ absence }) => absence);
   if (isBare) warnings.add('Not every machine is set up');
-  if (state !== 'running' && !((lacksQuorum || isBare || hasOff || replaced) && state === 'degraded'))
-    warnings.add(message);
+  if (state !== 'running' && !((lacked || isBare || hasOff || replaced) && state === 'degraded')) warnings.add(message);
   return [...warnings];
 }

@@ -30,8 +30,10 @@ export type InstanceRole =
   /** An etcd member that leads, or a scheduler or controller manager that holds its Lease. */
   | 'leader'
   | 'follower'
-  /** An etcd member that has no leader. */
+  /** An etcd member that has no leader, or etcd as a whole without a majority. */
   | 'alone'
+  /** etcd as a whole, while a majority chooses a leader. */
+  | 'electing'
   /** A scheduler or controller manager that waits for the Lease. */
   | 'standby'
   /** An API server, by its health check. */

@@ -42,7 +42,7 @@ function wordingOf(event: TraceEvent, pod: PodFacts): Wording | undefined {
         stage: 'power',
         act: 'power',
         badge: event.label,
-        say: () => `${actorOf(event.to)} ${event.label}.`,
+        say: () => `${actorOf(event.to)} ${event.detail?.['role'] === 'alone' ? 'lost its quorum' : event.label}.`,
       };
     case 'decision':
       if (event.from === 'kube-scheduler') return schedulingDecision(event);

@@ -260,6 +260,8 @@ export class History {
   }
 
   #power(event: TraceEvent): readonly Journey[] {
+    // An election ends by itself within seconds, and is no outage.
+    if (event.detail?.['role'] === 'electing') return NO_JOURNEYS;
     const journey = this.commands.forPower(event);
     if (journey) {
       journey.beginWriting();

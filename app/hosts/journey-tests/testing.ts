@@ -11,7 +11,7 @@ export async function closeClusters(): Promise<void> {
 }
 
 /** A paused simulated cluster without a socket, with the journey store on it. */
-export async function pausedCluster(): Promise<{
+export async function pausedCluster(controlPlanes = 1): Promise<{
   sim: SimCluster;
   store: JourneyStore;
   run: (...lines: string[]) => Promise<void>;
@@ -19,7 +19,7 @@ export async function pausedCluster(): Promise<{
   text: (id: number | undefined) => string;
 }> {
   const startAt = Date.UTC(2026, 0, 1);
-  const sim = await SimCluster.create({ workers: 2, seed: 1, speed: 1, startAt, paused: true });
+  const sim = await SimCluster.create({ workers: 2, controlPlanes, seed: 1, speed: 1, startAt, paused: true });
   await sim.clock.advance(10_000);
   const { trace } = sim;
   const capabilities: Record<string, object> = {

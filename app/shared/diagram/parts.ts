@@ -126,11 +126,13 @@ export function nodeOfInstance(id: string): string | undefined {
   return REPLICATED.some((one) => one === kind) ? name : undefined;
 }
 
-/** etcd does not serve, although some of its members run. */
-export function lacksQuorum(parts: readonly PartView[]): boolean {
-  const members = parts.filter(({ id }) => id.startsWith('etcd/'));
-  const isDown = parts.some(({ id, running, absence }) => id === 'etcd' && !running && !absence);
-  return isDown && members.length > 1 && members.some(({ running }) => running);
+/** What etcd lacks if it does not serve although some of its members run. */
+export function etcdLacks(parts: readonly PartView[]): 'quorum' | 'leader' | undefined {
+  const members = parts.filter(({ id, absence }) => id.startsWith('etcd/') && !absence);
+  const group = parts.find(({ id, running, absence }) => id === 'etcd' && !running && !absence);
+  const up = members.filter(({ running }) => running).length;
+  if (!group || up === 0) return undefined;
+  return group.role === 'alone' || up <= members.length / 2 ? 'quorum' : 'leader';
 }
 
 /** Whether one end of a message is this component or instance. */

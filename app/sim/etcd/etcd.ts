@@ -99,6 +99,12 @@ export class Etcd implements Store, Component {
     return this.members.available;
   }
 
+  /** Why several members do not serve. */
+  get role(): 'electing' | 'alone' | undefined {
+    if (this.running || this.members.list.length < 2) return undefined;
+    return this.members.hasQuorum ? 'electing' : 'alone';
+  }
+
   get revision(): Revision {
     return this.disk.revision;
   }
@@ -112,7 +118,10 @@ export class Etcd implements Store, Component {
   }
 
   stop(): void {
-    for (const member of this.members.list) this.members.setRunning(member.name, false);
+    // The leader goes last, so that no election begins on the way.
+    const { list, leader } = this.members;
+    for (const { name } of list) if (name !== leader) this.members.setRunning(name, false);
+    if (leader !== undefined) this.members.setRunning(leader, false);
   }
 
   range(key: string, options?: RangeOptions): RangeResult {

@@ -15,7 +15,8 @@ export function tracePower(
   const listStopped = (): PartId[] => [...(component.running ? [] : [component.id]), ...(component.switchedOff ?? [])];
   const record = (id: PartId, running: boolean): void => {
     const label = running ? 'started' : 'stopped';
-    trace.record({ kind: 'power', from: id, to: id, cause: [], label, detail: { running } });
+    const role = running ? undefined : component.role;
+    trace.record({ kind: 'power', from: id, to: id, cause: [], label, detail: { running, ...(role && { role }) } });
   };
   let stopped = listStopped();
   return component.onDidChange(() => {

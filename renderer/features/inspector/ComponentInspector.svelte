@@ -16,7 +16,8 @@
   const component = $derived(app.cluster.parts.find((candidate) => candidate.id === id));
   const answer = live(() => app.bridge.request('cluster:inspect', { id }));
   const inspection = $derived(answer.value);
-  const details = $derived(detailViews[kindOf(id)]);
+  // A standby's controllers are not stopped, and cannot be started.
+  const details = $derived(component?.role === 'standby' ? undefined : detailViews[kindOf(id)]);
   const messages = $derived((void app.trace.version, app.trace.of(id, MAX_MESSAGES)));
 
   const time = (at: number): string => new Date(at).toISOString().slice(11, 23);

@@ -23,6 +23,8 @@ export function beatsOf(all: readonly FoldedFact[], ghosts: readonly Ghost[], fr
   // That one request changed nothing is news only if none did.
   const news = all.filter(({ type }) => type !== 'answered');
   const facts = news.length > 0 ? news : all.slice(-1);
+  // The group can report before the member whose stop it follows from.
+  if (facts[0]?.variant === 'no quorum' && facts[1]?.type === 'power') facts.splice(0, 2, facts[1], facts[0]);
   const last = facts.at(-1);
   if (!last) return [];
   const happened = facts.flatMap((fact) => tell(fact, facts));

@@ -180,6 +180,9 @@ export class FactList {
     if (fact.type === 'power') {
       // Of all that stops with a machine, the cluster misses the kubelet.
       if (fact.component.startsWith('kubelet/')) Object.assign(folded, { component: fact.component }, position);
+      // A group stops with its last instance.
+      else if (folded.component.startsWith(`${fact.component}/`) && fact.variant === 'stopped')
+        Object.assign(folded, { component: fact.component });
       folded.stopped = position.stopped;
     }
     if (!fact.object || includes(folded, fact.object)) return;

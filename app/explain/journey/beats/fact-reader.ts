@@ -75,6 +75,7 @@ export class FactReader {
   }
 
   ofPower({ to, detail }: TraceEvent): Fact[] {
+    if (to === 'etcd' && detail?.['role'] === 'alone') return [{ type: 'power', variant: 'no quorum', component: to }];
     return [{ type: 'power', variant: detail?.['running'] ? 'started' : 'stopped', component: to }];
   }
 

@@ -84,6 +84,8 @@ export const power: Teller = (fact) => {
   const [program = '', instance] = component.split('/');
   const who = actorOf(component);
   if (variant === 'started') return { title: 'Started', summary: `${who} runs again.` };
+  if (variant === 'no quorum')
+    return { title: 'No quorum', summary: `etcd has lost its majority, so ${OUTAGES['etcd']}.`, failed: true };
   if (program === 'kubelet') {
     const node = { kind: 'Node', name: nodeOf(component) };
     const isOff = fact.stopped.some(({ id, isNodeOff }) => id === component && isNodeOff);

@@ -20,7 +20,8 @@ export function symptomOf(state: MapState): string | undefined {
 
 function failedRequests({ traffic, request = traffic?.request }: MapState): string | undefined {
   if (request) return request.failure && 'Your request failed.';
-  const visits = traffic?.visits ?? [];
+  const visits =
+    traffic?.state === 'off' ? [] : (traffic?.visits ?? []).filter(({ isBeforeRepair }) => !isBeforeRepair);
   const failed = visits.filter(({ failure }) => failure).length;
   if (failed === 0 || hasRecovered(visits)) return undefined;
   return visits.length === 1

@@ -24,6 +24,7 @@ const LOOKS: Readonly<Record<InstanceStatus, Look>> = {
   ready: { word: 'ready', tone: 'muted' },
   running: { word: 'running', tone: 'muted' },
   alone: { word: 'no leader', tone: 'warn', state: 'waiting' },
+  electing: { word: 'electing', tone: 'warn', state: 'waiting' },
   'not ready': { word: 'not ready', tone: 'warn', state: 'waiting' },
   stopped: { word: 'stopped', tone: 'bad', state: 'stopped' },
   absent: { word: 'not set up', tone: 'muted', state: 'missing' },

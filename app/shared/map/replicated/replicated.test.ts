@@ -52,6 +52,8 @@ it('does not call etcd stopped while a member runs', () => {
   const down = { running: false };
   const scene = sceneOf(changed({ etcd: down, [`etcd/${FIRST}`]: down, [`etcd/${SECOND}`]: down }));
   expect(itemIn(scene, 'etcd')).toMatchObject({ label: 'etcd, no quorum', state: 'failed' });
+  const electing = sceneOf(changed({ etcd: down, [`etcd/${FIRST}`]: down }));
+  expect(itemIn(electing, 'etcd')!.label).toBe('etcd, no leader');
 });
 
 it("draws of somebody else's cluster only what its objects tell", () => {

@@ -1,5 +1,5 @@
 import type { ClusterSnapshot, PartView } from '../../../../contracts/ipc/index.ts';
-import { lacksQuorum } from '../../../diagram/parts.ts';
+import { etcdLacks } from '../../../diagram/parts.ts';
 
 export interface ComponentState {
   readonly presence: 'running' | 'stopped' | 'failing' | 'absent' | 'unknown';
@@ -25,8 +25,9 @@ export function componentState(
 
   if (part.absence) return { presence: 'absent', spoken: part.absence, captions: [part.absence] };
 
-  if (id === 'etcd' && lacksQuorum([...parts.values()]))
-    return { presence: 'failing', spoken: 'no quorum', captions: ['has no quorum', 'no quorum', 'fails'] };
+  const lacked = id === 'etcd' && etcdLacks([...parts.values()]);
+  if (lacked)
+    return { presence: 'failing', spoken: `no ${lacked}`, captions: [`has no ${lacked}`, `no ${lacked}`, 'fails'] };
 
   const presence = part.running ? 'running' : 'stopped';
   if (id.startsWith('etcd/')) {

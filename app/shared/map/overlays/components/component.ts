@@ -100,6 +100,8 @@ export function stateOf(id: string, { input, layout, contents }: Sheet): Compone
     const isActing = id.endsWith('-manager') && itemIdOf(frame.component) === id && !frame.ghost;
     return { ...state, captions: [], ...(isActing && { title: frame.actor }) };
   }
+  // It counts the load balancers of Services, which would be taken for that of the API servers.
+  if (layout.isReplicated && id === 'cloud-controller-manager') return { ...state, captions: [] };
   return id === SCHEDULER && layout.tray.count > 0 ? { ...state, captions: [`${layout.tray.count} waiting`] } : state;
 }
 
