@@ -56,7 +56,7 @@ function failureOf(outcome: Outcome, code: number | undefined, context: Investig
   if (code !== undefined && code < FIRST_ERROR_CODE) return undefined;
   if (!last && client.pod && policyBlocksDns(client.pod, context))
     return { blocked: 'egress', label: 'DNS is blocked', summary: 'A NetworkPolicy blocks the lookup of the name.' };
-  if (!last) return { label: 'name not found', summary: `The name ${entry.url.hostname} does not resolve.` };
+  if (!last) return { label: 'lookup fails', summary: `The name ${entry.url.hostname} does not resolve.` };
 
   const { pod, address, port } = last;
   const server = pod ? `Pod ${pod.metadata.name}` : (nodeAt(address, context) ?? address);

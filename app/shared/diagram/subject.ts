@@ -19,7 +19,9 @@ export function subjectUids(
   const cards = wanted.filter(({ ref }) => names(ref.kind, ref.name));
   const isNamed = ({ name, workload }: DrawnPod): boolean => {
     const [, kind = '', workloadName = ''] = workload.split('/');
-    return names('Pod', name) || names(kind, workloadName);
+    // A CronJob names each Job after itself and the scheduled minute.
+    const cronJob = kind === 'Job' ? /^(.+)-\d{8}$/.exec(workloadName)?.[1] : undefined;
+    return names('Pod', name) || names(kind, workloadName) || (cronJob !== undefined && names('CronJob', cronJob));
   };
   return new Set([
     ...cards.flatMap(({ uid, rows }) => [uid, ...rows.flatMap(({ podUids }) => podUids)]),

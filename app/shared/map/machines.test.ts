@@ -126,3 +126,15 @@ it("draws the Pods of a system workload that is the step's subject", () => {
   expect(sceneOf(cluster).layout.pods.size).toBe(0);
   expect(sceneOf(cluster, { subject: ['Deployment/coredns'] }).layout.pods.size).toBe(1);
 });
+
+it('does not let a Pod run on a machine that was deleted', () => {
+  const machines = [{ name: 'worker-1', role: 'worker', hasPower: true }] as const;
+  expect(itemIn(sceneOf({ ...clusterOf(1, [web]), machines }), WEB)!.label).toContain('machine is gone, kubectl says');
+});
+
+it('gives each claim a disk of its own on a node without a seat for every volume', () => {
+  const pods = [0, 1, 2].map((index) => replica('db', index, 1, { workload: 'StatefulSet/db' }));
+  const scene = sceneOf(clusterOf(2, pods), { overlays: ['storage'], storage: pods.map((pod) => diskOf(pod)) });
+  const disks = scene.items.filter(({ hue, glyphs }) => hue !== 'etcd' && glyphs?.some(({ kind }) => kind === 'disk'));
+  expect(disks.map(({ id }) => id)).toEqual(pods.map(({ name }) => `mount/pod/default/${name}`));
+});

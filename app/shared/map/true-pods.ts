@@ -16,12 +16,16 @@ const STILL_RUNS = { health: 'ready', status: 'still runs' } as const;
 export function truePods(cluster: ClusterSnapshot): TruePod[] {
   const { machines = [], parts, nodes } = cluster;
   const running = new Map(machines.map((machine) => [machine.name, machine.hasPower ? machine.running : undefined]));
+  const isGone = (node = ''): boolean =>
+    machines.length > 0 && !running.has(node) && !nodes.some(({ name }) => name === node);
   const stored = drawnPods(cluster).map((pod, index): TruePod => {
     const reported = podStatus(cluster.pods[index]!);
     // kubectl's column READY counts containers, and ignores the Pod's own condition.
     const whileUnready = pod.containers.every(({ ready }) => ready) ? 'Running' : 'not ready';
     const kubectlSays = reported.health === 'waiting' && pod.phase === 'Running' ? whileUnready : reported.status;
     if (reported.health !== pod.health) return { ...pod, kubectlSays };
+    if (pod.phase === 'Running' && isGone(pod.node))
+      return { ...pod, health: 'failed', status: 'machine is gone', kubectlSays };
     const runs = pod.isStatic ? undefined : running.get(pod.node ?? '')?.some(({ uid }) => uid === pod.uid);
     const isWrittenOff = pod.deleting || (!pod.ready && pod.containers.every(({ ready }) => ready));
     if (runs && isWrittenOff) return { ...pod, ...STILL_RUNS, kubectlSays };

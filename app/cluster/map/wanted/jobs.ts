@@ -42,7 +42,7 @@ export function compareCronJob(cronJob: Stored<CronJob>, members: Members): Comp
   const jobs = members.ownedBy<Job>('Job', cronJob);
   const running = jobs.filter((job) => !endOf(job)).length;
   return {
-    wanted: 'wants Jobs',
+    wanted: 'repeats',
     actual: `has ${counted(jobs.length, 'Job')}`,
     state: 'met',
     rows: [],

@@ -89,6 +89,11 @@ export function fullFace(card: Card, width: number, type: Typesetter, slotSize =
   const texts = [...title, ...aside];
   const glyphs: Glyph[] = [];
   let y = PADDING.y + LINE;
+  // Under the rows, it would seem to be about the last of them.
+  const statusLine = quiet(aside.length > 0 ? '' : (status.wordings[0] ?? ''), status.tone);
+  const statusLines = type.paragraph([statusLine], { ...span, y: y + 1 });
+  texts.push(...statusLines);
+  y += statusLines.length * LINE;
   for (const { label, slots, isKept } of rows) {
     const size = slots.length > 0 ? slotSize : LINE;
     const middle = y + 3 + (size - LINE) / 2;
@@ -104,8 +109,10 @@ export function fullFace(card: Card, width: number, type: Typesetter, slotSize =
     glyphs.push(...slotGlyphs(slots, y + 3, room, size));
     y += size + 3;
   }
-  const statusLine = quiet(aside.length > 0 ? '' : (status.wordings[0] ?? ''), status.tone);
-  const lines = type.paragraph([statusLine, ...notes.map((note) => quiet(note))], { ...span, y: y + 1 });
+  const lines = type.paragraph(
+    notes.map((note) => quiet(note)),
+    { ...span, y: y + 1 },
+  );
   return { height: y + lines.length * LINE + PADDING.y, texts: [...texts, ...lines], glyphs };
 }
 

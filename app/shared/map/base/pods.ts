@@ -143,6 +143,7 @@ function noteWhatKubectlSays({ contents, layout, tags }: Sheet): void {
       id: `stored/${key}`,
       near: { x: right(box) + 70, y: box.y + box.height / 3 },
       place: PLACES.node(pod.node!),
+      keepsOff: [...layout.nodes.values()].filter(({ node }) => node.name !== pod.node).map((other) => other.box),
       hue: 'etcd',
       lines: [label(`kubectl says ${pod.kubectlSays}`), quiet(`about ${whom}`), quiet(wait?.[0] ?? '', 'warn')],
     });

@@ -2,6 +2,7 @@
 import type { Health } from '../../../../contracts/explain/health.ts';
 import type { StorageChain, VolumeView } from '../../../../contracts/explain/storage.ts';
 import { bottom, right, type Box } from '../../../diagram/geometry.ts';
+import { groupBy } from '../../../diagram/group-by.ts';
 import { objectKey } from '../../../diagram/object-key.ts';
 import type { Card } from '../../base/card.ts';
 import { isZoneLost } from '../../base/zones.ts';
@@ -42,21 +43,30 @@ export const storage: Overlay = {
     return chains && storageSentence(inQuestion?.length ? inQuestion : chains);
   },
   draw(sheet) {
+    const crowded = crowdedVolumes(sheet);
     for (const chain of sheet.input.storage ?? []) {
       sheet.cards.push(...claimCard(chain), ...classCard(chain, sheet.input.storage!));
       for (const id of podIds(chain))
         sheet.say(id, { wordings: [`mounts ${chain.claim?.name}`, 'mounts a claim'], tone: 'muted' });
-      if (chain.volume) drawVolume(chain, chain.volume, sheet);
+      if (chain.volume) drawVolume(chain, chain.volume, crowded.has(chain), sheet);
     }
   },
   connect(sheet) {
     for (const chain of sheet.input.storage ?? []) {
       const disk = chain.volume && sheet.items.get(volumeId(chain.volume));
-      for (const id of podIds(chain))
-        if (chain.claim) drawMount(id, chain.claim, disk?.shape === 'station' ? disk.id : undefined, sheet);
+      for (const id of podIds(chain)) drawMount(id, chain, disk?.shape === 'station' ? disk.id : undefined, sheet);
     }
   },
 };
+
+/** If a node has no seat for each volume that its Pods mount, none gets one, so that no disk looks shared. */
+function crowdedVolumes({ input, contents, layout: { grid } }: Sheet): Set<StorageChain> {
+  const local = (input.storage ?? []).filter(({ volume }) => volume?.isOnNode);
+  const byNode = groupBy(local, (chain) => contents.pods.find(({ id }) => podIds(chain).includes(id))?.node);
+  const freeOn = (name: string): number =>
+    grid.columns * grid.rows - contents.pods.filter(({ node }) => node === name).length;
+  return new Set([...byNode].flatMap(([node, chains]) => (node && chains.length > freeOn(node) ? chains : [])));
+}
 
 function claimCard({ claim, storageClass }: StorageChain): Card[] {
   if (!claim) return [];
@@ -91,7 +101,7 @@ function classCard({ storageClass }: StorageChain, chains: readonly StorageChain
   ];
 }
 
-function drawVolume(chain: StorageChain, volume: VolumeView, sheet: Sheet): void {
+function drawVolume(chain: StorageChain, volume: VolumeView, isCrowded: boolean, sheet: Sheet): void {
   const { name, status, size, reclaimPolicy, place } = volume;
   const id = volumeId(volume);
   const target = { kind: 'PersistentVolume', name };
@@ -103,7 +113,7 @@ function drawVolume(chain: StorageChain, volume: VolumeView, sheet: Sheet): void
     : freePlaceOutside(volume.zone, sheet);
   const caption = { wordings: [`${status} · ${reclaimPolicy}`, status], tone: toneOf(state) };
   // Without a place, it is still a stored object.
-  if (!box)
+  if (!box || isCrowded)
     return void sheet.cards.push({
       id,
       ref: target,

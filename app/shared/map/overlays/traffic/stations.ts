@@ -71,7 +71,10 @@ function captionOf(station: Station, flow: Flow): Caption {
   if (role === 'visitors' && node && !subject) return { wordings: [`on ${node}`, detail], tone: 'muted' };
   const { sent, byPod } = flow.view.status;
   if (role === 'pod' && !detail)
-    return { wordings: sent > 0 && byPod[title] ? [counted(byPod[title], 'request')] : [], tone: 'muted' };
+    return {
+      wordings: sent > 0 && byPod[title] ? [counted(byPod[title], 'request'), `${byPod[title]} req.`] : [],
+      tone: 'muted',
+    };
   const tone = health === 'failed' ? 'bad' : health === 'waiting' || station.isLeftOut ? 'warn' : 'muted';
   return { wordings: role === 'rules' && health === 'none' ? ['by kube-proxy'] : [detail], tone };
 }
@@ -109,7 +112,7 @@ function boxOf(station: Station, { map }: Flow, sheet: Sheet): Box | undefined {
   return undefined;
 }
 
-function faceOf({ role, title, serves }: Station, caption: Caption, box: Box, type: Typesetter): Face {
+function faceOf({ role, title, serves, health }: Station, caption: Caption, box: Box, type: Typesetter): Face {
   const { short, icon } = LOOKS[role];
   const fails = caption.tone === 'bad';
   const block = new TextBlock(arrange(box, 2, 30), type);
@@ -118,6 +121,6 @@ function faceOf({ role, title, serves }: Station, caption: Caption, box: Box, ty
     Math.max(1, block.freeLines - 2),
   );
   block.caption(fails ? { ...caption, wordings: [...caption.wordings, 'fails'] } : caption, 3);
-  const face = block.face({ kind: icon });
+  const face = block.face({ kind: icon, state: role === 'balancer' && health === 'waiting' ? 'missing' : undefined });
   return fails ? { ...face, glyphs: [...face.glyphs, badgeOn(face.figure, 'failed')] } : face;
 }
