@@ -119,7 +119,7 @@ function pack(
 
   for (const [namespace, members] of sections) {
     if (sections.length + emptyNamespaces.length > 1 || namespace !== 'default') {
-      headings.push({ text: namespace ? `Namespace ${namespace}` : 'Cluster-scoped', y: nextRow });
+      headings.push({ text: headingOf(namespace, members), y: nextRow });
       nextRow += HEADING_HEIGHT;
     }
     let cursor = { x: MARGIN, y: nextRow };
@@ -140,6 +140,14 @@ function pack(
     width: Math.max(emptyNamespaces.length > 0 ? MIN_HEADING_WIDTH : 0, ...islands.map(right)) + MARGIN,
     height: Math.max(MARGIN, nextRow - rowGap + MARGIN),
   };
+}
+
+function headingOf(namespace: string | undefined, islands: readonly IslandLayout[]): string {
+  if (!namespace) return 'Cluster-scoped';
+  const reachesOut = islands.some(({ blocks }) =>
+    blocks.some(({ members }) => members[0]!.ref.namespace !== namespace),
+  );
+  return reachesOut ? `Namespace ${namespace}, and linked objects outside it` : `Namespace ${namespace}`;
 }
 
 function sectionRank(namespace: string | undefined): number {

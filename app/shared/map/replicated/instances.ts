@@ -55,7 +55,8 @@ function statusOf(evidence: Evidence, cluster: ClusterSnapshot): InstanceStatus 
 }
 
 /** Otherwise its mirror Pods say only what was last reported. */
-function canReport({ name, ready }: DrawnNode, { parts, cuts = [] }: ClusterSnapshot): boolean {
+function canReport({ name, ready }: DrawnNode, { provider, state, parts, cuts = [] }: ClusterSnapshot): boolean {
+  if (provider === 'context' && state !== 'running') return false;
   return ready && !unavailableComponent(parts) && !cuts.some(({ nodes }) => nodes.includes(name));
 }
 

@@ -64,6 +64,8 @@ it("draws of somebody else's cluster only what its objects tell", () => {
   expect(statesOf(scene, 'etcd')).toEqual([]);
   expect(itemIn(scene, 'kube-apiserver')!.label).toBe('API endpoint');
   expect(legibilityProblems(scene)).toEqual([]);
+  const unreachable = sceneOf({ ...context, pods: mirrors, state: 'degraded' });
+  expect(statesOf(unreachable, 'kube-apiserver')).toEqual(['unknown', 'unknown', 'unknown']);
   expect(statesOf(sceneOf(context), 'kube-apiserver')).toEqual([]);
 });
 
