@@ -112,7 +112,7 @@ test('replays self-healing in beats, opens one into hops, and saves what is show
   const gap = 'Deployment hello wants 3 Pods and has 2, so Kubernetes creates one.';
 
   await terminal.type('kubectl create deployment hello --image=nginx:1.27 --replicas=3');
-  await expect(sentence).toContainText(/kubectl create deployment.*3 Pods/, { timeout: 60_000 });
+  await expect(sentence).toContainText(/kubectl create deployment.*started 3 Pods/, { timeout: 60_000 });
   await terminal.type('X="<b>hunter2"; kubectl delete $(kubectl get pods -o name | head -1)');
   await expect(sentence).toContainText(/kubectl delete.*3 Pods/, { timeout: 60_000 });
 

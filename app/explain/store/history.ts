@@ -18,7 +18,7 @@ import { Passages } from './passages.ts';
 import { ProgramLinks } from './program-links.ts';
 import { RecentMap } from './recent-map.ts';
 import { RecentRefusals } from './recent-refusals.ts';
-import { UnpromptedJourneys } from './unprompted.ts';
+import { isAutoscaling, UnpromptedJourneys } from './unprompted.ts';
 import { Waits } from './waits.ts';
 
 /** An event can serve several commands, as one EndpointSlice update does for Pods from two of them. */
@@ -115,6 +115,10 @@ export class History {
     return watch.to === 'program' ? this.#programLinks.isNews(watch) : watch.label.startsWith('ADDED pod ');
   }
 
+  get #lastChange(): Journey | undefined {
+    return this.journeys.all.findLast(({ effect }) => effect === 'changed' || effect === 'unprompted');
+  }
+
   get #revision(): number {
     return this.#tracedRevision || this.#cluster.revision();
   }
@@ -178,7 +182,9 @@ export class History {
     if (object.kind === 'Event' && !change.warning && actor !== 'you') return NO_JOURNEYS;
     const isOfProgram = isProgram(actor);
     const resumed = this.waits.resumedBy(event, object, actor);
-    const known = union(causes, isOfProgram ? this.#programLinks.causeOf(event, object, change) : resumed);
+    const linked = union(causes, isOfProgram ? this.#programLinks.causeOf(event, object, change) : resumed);
+    // An autoscaler goes on deciding long after its command. Once others have followed, a decision is its own story.
+    const known = isAutoscaling(change, actor) ? linked.filter((one) => one === this.#lastChange) : linked;
     const journeys = known.length > 0 ? known : this.#unprompted.forWrite(object, change, actor, event.at);
     // What else follows from the same cause, such as a stopped kubelet, is part of the same story.
     if (journeys.length > known.length) for (const seq of request?.grounds ?? []) this.#owners.set(seq, journeys);
@@ -255,8 +261,9 @@ export class History {
     }
     if (object.kind !== 'EndpointSlice' || !change.owner || !(change.added ?? change.removed)) return;
     const service = { ...change.owner, namespace: object.namespace };
-    for (const { id } of this.#cluster.stopped())
-      if (id.startsWith('kube-proxy/')) this.waits.add(journey, 'route', id, service);
+    // A machine that is off sends no packets, so nobody misses its rules.
+    for (const { id, isNodeOff } of this.#cluster.stopped())
+      if (id.startsWith('kube-proxy/') && !isNodeOff) this.waits.add(journey, 'route', id, service);
   }
 
   #power(event: TraceEvent): readonly Journey[] {

@@ -8,6 +8,9 @@ import { RecentMap } from './recent-map.ts';
 /** The same thing again within this time is a loop, such as crashing and restarting, and stays in one journey. */
 const SAME_EPISODE_MS = 10 * 60_000;
 
+export const isAutoscaling = ({ scaled }: ObjectChange, actor: string): boolean =>
+  Boolean(scaled) && actor.endsWith('/horizontal-pod-autoscaling');
+
 /**
  * Starts journeys for what happens without a command: a node that goes silent, a container that ends, a static Pod,
  * an autoscaler's decision. They begin with the symptom, so a chapter's fault is not given away.
@@ -19,8 +22,7 @@ export class UnpromptedJourneys {
     if (object.kind === 'Node' && change.ready === 'Unknown') return [begin(`Node ${object.name} went silent`, at)];
     if (object.kind === 'Node' && change.action === 'deleted' && actor.startsWith('cloud-controller-manager'))
       return [begin(`The machine of Node ${object.name} was gone`, at)];
-    if (change.scaled && actor.endsWith('/horizontal-pod-autoscaling'))
-      return [begin(`An autoscaler scaled ${object.kind} ${object.name}`, at)];
+    if (isAutoscaling(change, actor)) return [begin(`An autoscaler scaled ${object.kind} ${object.name}`, at)];
     // After a reset or a restart, nothing links an eviction to the loss of its node.
     const isEviction = change.action === 'terminating' && actor.endsWith('/taint-eviction-controller');
     if (isEviction && !isSystemNamespace(object.namespace ?? ''))

@@ -133,3 +133,9 @@ it('begins at the cause what no command started', async () => {
   await run('advance 380s');
   expect(titles().slice(0, 3)).toEqual(['Heartbeats stop', 'NotReady after 50 s', 'Evicted after 5 min']);
 });
+
+it("tells an autoscaler's decision as the latest news, also after other commands", async () => {
+  const scaledDown = 'patch deployment hello {"spec":{"replicas":1}}';
+  const { store } = await play([...STORIES['autoscaler']!, scaledDown, 'advance 20s']);
+  expect(store.list()[0]?.command).toBe('An autoscaler scaled Deployment hello');
+});

@@ -22,9 +22,13 @@
   const hung = $derived(hosts.find(({ state }) => state === 'unresponsive'));
   const isKnown = $derived(isLive && cluster.state !== 'starting' && hung?.name !== 'cluster');
   const isTold = $derived(isKnown && discreetText === undefined);
+  /** Where the learner has to find out what goes on in a node, its stopped component would be the answer. */
+  const told = $derived<ClusterSnapshot>(
+    stage.heldBack?.topics.includes('unreported') ? { ...cluster, parts: [], state: 'running' } : cluster,
+  );
   const warnings = $derived([
     ...hostWarnings(hosts),
-    ...(isTold ? clusterWarnings(cluster).map(maskOf(stage.heldBack)) : []),
+    ...(isTold ? clusterWarnings(told).map(maskOf(stage.heldBack)) : []),
     ...(paused ? ['Time is paused'] : []),
   ]);
 </script>

@@ -54,7 +54,11 @@
   const isUrgent = $derived(
     (map.request ?? traffic?.request) !== undefined || (traffic?.state === 'on' && hasFailures),
   );
-  const isHeldUp = $derived(!traffic && !problem && journeys.beats.at(-1)?.failed === true);
+  /** A failure, or the end of the chain that the step is about, says more than an overlay's general remark. */
+  const keepsConclusion = $derived.by(() => {
+    const last = journeys.beats.at(-1);
+    return !traffic && !problem && last !== undefined && (last.failed || stage.replay === 'chain');
+  });
   const skipAhead = (until: number): Promise<unknown> =>
     notices.attempt(() => app.bridge.request('time:skip', { until }));
 </script>
@@ -77,7 +81,9 @@
   offersReads={stage.replay === 'request'}
   oncatchup={() => pictures.catchUp()}
   onskip={timers?.isInferred ? undefined : skipAhead}
-  remark={isLive && (isUrgent || (!wait && !isRefused && !isHeldUp)) ? (ofOverlay ?? gates?.sentence) : undefined}
+  remark={isLive && (isUrgent || (!wait && !isRefused && !keepsConclusion))
+    ? (ofOverlay ?? gates?.sentence)
+    : undefined}
   strip={traffic?.chart && !isRefused ? chart : gates && gateStrip}
 >
   {#if traffic?.status.caveat}<span

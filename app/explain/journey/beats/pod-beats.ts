@@ -43,7 +43,7 @@ function obstaclesOf(message: string): string {
   const reasons = message.replace(/^\d+\/\d+ nodes are available: /, '').split(/\.(?: |$)/)[0] ?? '';
   return reasons
     .replace(/(\d+) Insufficient ([^,]+)/g, '$1 node(s) had too little $2 free')
-    .replace(/had untolerated taint(\(s\)| \{[^}]*\})/g, 'had a taint that it does not tolerate')
+    .replace(/had untolerated taint(\(s\)| \{[^}]*\})/g, 'had a taint that is not tolerated')
     .replace(/(\d+) node\(s\)/g, (_, count: string) => counted(Number(count), 'node'))
     .replace(/\b1 node were\b/g, '1 node was');
 }
