@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { leases, nodes, pods } from '../../client/resource-types.ts';
+import { Emitter } from '../../../base/lifecycle/index.ts';
+import { deployments, leases, nodes, pods } from '../../client/resource-types.ts';
+import { simVisitors } from '../../inside/visitors.ts';
 import { isReady, MachinesBench, WEB_IP } from './testing.ts';
 
 describe('a cut-off worker', () => {
@@ -138,5 +140,29 @@ describe('with all add-ons', () => {
     expect((await bench.pod('db-0')).status?.conditions?.[0]?.message).toMatch(/volume.* node affinity/i);
     bench.cluster.machines.setPower(node, true);
     expect(await bench.secondsUntil(async () => isReady(await bench.pod('db-0')))).toBeLessThan(60);
+  });
+});
+
+describe('DNS while the only control plane node is off', () => {
+  const bench = new MachinesBench({ addons: ['all'], cloud: true, storage: true });
+
+  async function failedVisits(): Promise<number> {
+    bench.cluster.machines.setPower('control-plane', false);
+    const visitors = simVisitors(() => bench.cluster, new Emitter<never>().event);
+    const request = { url: 'http://web.default', origin: { type: 'node', node: 'worker-1' } } as const;
+    const visits = Promise.all(Array.from({ length: 20 }, () => visitors.send(request)));
+    await bench.pass(5);
+    bench.cluster.machines.setPower('control-plane', true);
+    await bench.pass(60);
+    return (await visits).filter(({ code }) => code !== 200).length;
+  }
+
+  it('fails only if a Pod of CoreDNS ran there', async () => {
+    await bench.deployWeb();
+    expect(await failedVisits()).toBeGreaterThan(0);
+    const onWorkers = { spec: { template: { spec: { tolerations: null } } } };
+    await bench.client.patch(deployments, 'kube-system', 'coredns', onWorkers, []);
+    await bench.pass(60);
+    expect(await failedVisits()).toBe(0);
   });
 });
