@@ -58,6 +58,9 @@ export function withCalls(chapter: Chapter, drawn: Drawn): Chapter {
         id: step,
         needs,
         faults: [step],
+        // The map or the title bar would name the cause that the learner is to find.
+        lead: 'terminal' as const,
+        holdsBack: ['unreported' as const],
         visitors: call.visitors ?? false,
         ...(call.visitors ? { layer: 'traffic' as const } : {}),
         checks: call.checks,

@@ -66,6 +66,8 @@ export class StageState {
   replay = $state<StepReplay>();
   /** Counts the set-ups of steps. After one, an earlier command's result may no longer hold. */
   setUps = $state(0);
+  /** Counts the steps that the reader has arrived at. */
+  arrivals = $state(0);
   /** The question or prediction that the next selection in the diagram answers. */
   pointing = $state.raw<{ readonly id: string; readonly kind: PointKind }>();
 

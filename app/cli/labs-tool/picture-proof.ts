@@ -20,7 +20,10 @@ export async function* solveWithPictures(step: Step, bench: Bench, playing: Play
   // Another cluster has other components, and looking would load it with watches.
   const looks = bench.cluster.provider === 'sim';
   // Other authors' chapters promise to keep their answers once they use these fields.
-  const keepsAnswers = playing.isInCourse || bench.run.chapter.steps.some((one) => one.holdsBack ?? one.whyAnswerShows);
+  // An incident holds back by itself, which is no choice of the author's.
+  const { steps, drills } = bench.run.chapter;
+  const written = steps.filter(({ id }) => !drills.some((drill) => id.startsWith(`${drill.id}-`)));
+  const keepsAnswers = playing.isInCourse || written.some((one) => one.holdsBack ?? one.whyAnswerShows);
   const shownAnswers = async (): Promise<string[]> => (looks && keepsAnswers ? await answersIn(step, bench) : []);
   const illegible = new Set<string>();
   const missingOf = async (entries: readonly string[] = [], shown = step): Promise<string[]> => {

@@ -36,6 +36,9 @@ export class JourneyState {
   readonly beat: Beat | undefined = $derived(this.showsHops ? undefined : this.#beatAtPlace);
   /** The id of a journey whose result a step's set-up may have undone. */
   outdated = $state<number>();
+  /** How a journey stood through a whole step. Its conclusion is too old to tell, until it goes on. */
+  #stale = $state<string>();
+  #atLastArrival: string | undefined;
   isPlaying = $state(false);
   isStepping = $state(false);
   /** Why the last Step found no hop, or why the journey could not be read. */
@@ -112,6 +115,22 @@ export class JourneyState {
   get takesStep(): boolean {
     if (!this.journey || this.frames.length === 0) return false;
     return this.isOpen || this.isReplaying || this.journey.ghosts.some(({ state }) => state === 'waiting');
+  }
+
+  get #standing(): string {
+    return `${this.journey?.id}/${this.journey?.at}/${this.beats.at(-1)?.summary}`;
+  }
+
+  /** Whether the journey's conclusion may no longer be true of the cluster. */
+  get isOutdated(): boolean {
+    return this.journey?.id === this.outdated || this.#standing === this.#stale;
+  }
+
+  /** The reader has gone on to a step. */
+  noteArrival(): void {
+    const isHeldUp = this.journey?.ghosts.some(({ state }) => state !== 'optional');
+    if (this.#standing === this.#atLastArrival && !isHeldUp) this.#stale = this.#standing;
+    this.#atLastArrival = this.#standing;
   }
 
   /** Follows the host until the returned function is called. */

@@ -143,3 +143,13 @@ test('stages have numbers only where they count up from 1 without a gap', () => 
   expect(labels('request', 'store')).toEqual(['1 Request', '2 Store']);
   expect(labels('network', 'schedule')).toEqual(['Route', 'Schedule']);
 });
+
+test('a conclusion stays for the next step, and no longer', async () => {
+  const { journeys } = await replayOf(JOURNEY);
+  journeys.noteArrival();
+  expect(journeys.isOutdated).toBe(false);
+  journeys.noteArrival();
+  expect(journeys.isOutdated).toBe(true);
+  journeys.journey = { ...JOURNEY, beats: [...JOURNEY.beats, beat(9, 3)] };
+  expect(journeys.isOutdated).toBe(false);
+});

@@ -6,7 +6,7 @@ import type { PictureState } from './picture.svelte.ts';
 
 interface Telling {
   readonly bridge: Pick<Bridge, 'on'>;
-  readonly stage: Pick<StageState, 'replay' | 'setUps'>;
+  readonly stage: Pick<StageState, 'replay' | 'setUps' | 'arrivals'>;
   readonly journeys: JourneyState;
   readonly pictures: PictureState;
 }
@@ -19,6 +19,9 @@ export function followStepReplay({ bridge, stage, journeys, pictures }: Telling)
   });
   $effect(() => {
     if (stage.setUps > 0) journeys.outdated = untrack(() => journeys.journey?.id);
+  });
+  $effect(() => {
+    if (stage.arrivals > 0) untrack(() => journeys.noteArrival());
   });
   // The next command's output is about the present, so the map has to be too.
   $effect(() =>

@@ -41,6 +41,8 @@
     showsGates ? gateScene({ picture, journey: journeys.journey, commands: journeys.commands }) : undefined,
   );
   const isRefused = $derived(gates?.gates.some(({ state }) => state === 'stopped'));
+  // Look inside draws all gates already, and the sentence needs the room.
+  const showsAllGates = $derived(isLive && width >= ROOM_FOR_GATES && stage.opened !== 'kube-apiserver');
   const ofOverlay = $derived(
     problem ??
       OVERLAYS.filter(({ id }) => map.overlays.includes(id))
@@ -69,7 +71,7 @@
     </div>{/if}
 {/snippet}
 {#snippet gateStrip()}
-  {#if gates}<GateStrip scene={gates} {mask} showsAll={isLive && width >= ROOM_FOR_GATES} />{/if}
+  {#if gates}<GateStrip scene={gates} {mask} showsAll={showsAllGates} />{/if}
 {/snippet}
 
 <ReplayBar
