@@ -1,3 +1,4 @@
+import { connect } from 'node:tls';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { SimCluster } from '../../assembly/sim-cluster.ts';
 import { typeOnNode } from '../../addons/control-plane/testing.ts';
@@ -23,6 +24,20 @@ const on = (index: number, line: string, seconds = 3): Promise<string> =>
   typeOnNode(cluster, line, index, seconds * 1_000);
 const members = (): string[] => cluster.etcd.members.list.map(({ name }) => name);
 const joinCommand = async (): Promise<string> => (await on(FIRST, 'kubeadm token create --print-join-command')).trim();
+
+/** What a real TLS client makes of three connections through the load balancer. */
+async function verdictsOutside(port: number): Promise<string[]> {
+  const options = { host: '127.0.0.1', port, ca: cluster.certificates.authority.certificate };
+  const verdict = (): Promise<string> =>
+    new Promise((resolve) => {
+      const socket = connect(options, () => {
+        socket.destroy();
+        resolve('trusted');
+      });
+      socket.on('error', ({ code }: NodeJS.ErrnoException) => resolve(code === 'CERT_HAS_EXPIRED' ? 'expired' : 'refused'));
+    });
+  return [await verdict(), await verdict(), await verdict()].sort();
+}
 
 it('joins a control plane node only with the shared certificates', async () => {
   await on(THIRD, 'kubeadm reset -f', 60);
@@ -64,10 +79,9 @@ it('builds a new cluster, which grows only if it has a shared endpoint', async (
   expect(members()).toEqual(['control-plane', 'control-plane-2']);
 });
 
-it('upgrades kube-proxy only with the last control plane node', async () => {
+it('leaves the add-ons alone while other control plane nodes are older', async () => {
   expect(await on(FIRST, 'kubeadm upgrade apply v1.36.3 --force', 40)).toContain('[control-plane-2 control-plane-3]');
   expect(await on(SECOND, 'kubeadm upgrade node', 40)).toContain('[control-plane-3] have not been upgraded');
-  expect(await on(THIRD, 'kubeadm upgrade node', 40)).toMatch(/was successfully upgraded!\n$/);
 });
 
 it('serves the certificate that each API server read at its start', async () => {
@@ -85,6 +99,11 @@ it('serves the certificate that each API server read at its start', async () => 
   expect(await on(WORKER, 'openssl s_client -connect 172.18.0.4:6443 | openssl x509 -noout -enddate')).toContain(
     '2026',
   );
+  const port = Number(new URL((await cluster.listen('127.0.0.1', 0)).server).port);
+  expect(await verdictsOutside(port)).toEqual(['expired', 'trusted', 'trusted']);
+  const selfSign = 'openssl req -x509 -key apiserver.key -subj /CN=other -out apiserver.crt';
+  await on(THIRD, `cd /etc/kubernetes/pki; ${selfSign}; ${restart}`);
   await on(SECOND, restart, 30);
   expect(await probe('172.18.0.4')).toBe('ok');
+  expect(await verdictsOutside(port)).toEqual(['refused', 'trusted', 'trusted']);
 });

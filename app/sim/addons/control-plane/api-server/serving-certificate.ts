@@ -16,7 +16,6 @@ export function readServingCertificate(process: Process, flags: CommandFlags): S
   if (!path || !keyPath) return undefined;
   const parsed = certificatesIn(readFile(process, path))[0]!;
   const certificate = parsed.toString();
-  const key = readFile(process, keyPath);
   const notAfter = expiryOf(parsed);
   let isTrusted: boolean | undefined;
   let expired: KeyAndCertificate | undefined;
@@ -28,11 +27,7 @@ export function readServingCertificate(process: Process, flags: CommandFlags): S
     forOutside(cluster, aheadMs) {
       if (process.world.clock.now() > notAfter) return (expired ??= endingAt(cluster, notAfter - aheadMs));
       isTrusted ??= isSignedBy(certificate, cluster.authority.certificate);
-      if (isTrusted) return cluster.server;
-      return (untrusted ??= {
-        key: cluster.server.key,
-        certificate: reissuedCertificate({ certificate, key }, cluster.server.certificate, {}),
-      });
+      return isTrusted ? cluster.server : (untrusted ??= withoutAuthority(cluster.server));
     },
   };
 }
@@ -40,4 +35,8 @@ export function readServingCertificate(process: Process, flags: CommandFlags): S
 function endingAt({ authority, server }: ClusterCertificates, notAfter: number): KeyAndCertificate {
   const validity = { notBefore: notAfter - YEAR_MS, notAfter };
   return { key: server.key, certificate: reissuedCertificate(authority, server.certificate, validity) };
+}
+
+function withoutAuthority(server: KeyAndCertificate): KeyAndCertificate {
+  return { key: server.key, certificate: reissuedCertificate(server, server.certificate, {}) };
 }
