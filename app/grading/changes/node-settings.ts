@@ -71,7 +71,9 @@ export function manifestProtections(fields: Fields): string[] {
 
 /** Whoever has one of these files controls the cluster, so it belongs only where kubeadm put it. */
 export const isClusterCredential = (key: string): boolean =>
-  /^File (?!control-plane:)[^:]+:\/etc\/kubernetes\/((super-)?admin\.conf|pki\/(ca|sa|etcd\/ca)\.key)$/.test(key);
+  /^File (?!control-plane(-\d+)?:)[^:]+:\/etc\/kubernetes\/((super-)?admin\.conf|pki\/(ca|sa|etcd\/ca)\.key)$/.test(
+    key,
+  );
 
 /** The kubelet reads every file there whose name does not start with a dot, whatever its extension. */
 export const isStaticPodFile = (key: string): boolean =>

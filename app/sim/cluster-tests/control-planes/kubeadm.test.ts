@@ -34,7 +34,9 @@ async function verdictsOutside(port: number): Promise<string[]> {
         socket.destroy();
         resolve('trusted');
       });
-      socket.on('error', ({ code }: NodeJS.ErrnoException) => resolve(code === 'CERT_HAS_EXPIRED' ? 'expired' : 'refused'));
+      socket.on('error', ({ code }: NodeJS.ErrnoException) =>
+        resolve(code === 'CERT_HAS_EXPIRED' ? 'expired' : 'refused'),
+      );
     });
   return [await verdict(), await verdict(), await verdict()].sort();
 }
