@@ -45,8 +45,9 @@ function componentActions(id: string, cluster: ClusterSnapshot): Action[] {
   if (!part || part.absence || part.isNodeOff) return [];
   const node = nodeOfInstance(id);
   const mirror = { kind: 'Pod', namespace: 'kube-system', name: `${kindOf(id)}-${node}` };
-  const ofMirror =
-    node && part.running ? podActions(mirror, [`pod/${mirror.name}`, '-n', mirror.namespace], cluster) : [];
+  // A healthy simulated instance logs nothing.
+  const hasLog = node && part.running && cluster.provider !== 'sim';
+  const ofMirror = hasLog ? podActions(mirror, [`pod/${mirror.name}`, '-n', mirror.namespace], cluster) : [];
   return [powerAction(id, part.running), ...ofMirror.filter(({ onlyReads }) => onlyReads)];
 }
 

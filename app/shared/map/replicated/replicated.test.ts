@@ -106,7 +106,7 @@ it('keeps the members and servers in the band', () => {
 });
 
 it('offers to stop one instance and to read its log', () => {
-  const actions = actionsOn(`kube-scheduler/${SECOND}`, { ...three, pods: mirrors });
+  const actions = actionsOn(`kube-scheduler/${SECOND}`, { ...three, provider: 'kind', pods: mirrors });
   expect(actions.map(({ words }) => words.join(' '))).toEqual([
     `lab component stop kube-scheduler/${SECOND}`,
     `kubectl logs pod/kube-scheduler-${SECOND} -n kube-system`,
