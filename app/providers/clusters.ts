@@ -19,6 +19,12 @@ import type { ShownCluster } from '../workspaces/workspace-kind.ts';
 import { LastChoice } from './last-choice.ts';
 import { Questions } from './questions.ts';
 
+const KIND_ACTIONS = {
+  running: ['view', 'stop', 'delete'],
+  partly: ['start', 'stop', 'delete'],
+  stopped: ['start', 'delete'],
+} as const;
+
 const CONNECT_LIMIT_MS = 150_000;
 /** Home has no Cancel button for this wait. */
 const RESUME_LIMIT_MS = 20_000;
@@ -349,7 +355,7 @@ export class Clusters {
         warning: skewWarning(version),
         nodes: nodes.length,
         where: `${nodes.length === 1 ? 'a container' : 'containers'} on this computer`,
-        can: this.#making.has(name) ? [] : state === 'running' ? ['view', 'stop', 'delete'] : ['start', 'delete'],
+        can: this.#making.has(name) ? [] : KIND_ACTIONS[state],
       })),
     };
   }

@@ -13,12 +13,16 @@ const LONGEST_BACK_OFF_S = 300;
 
 type Objects = Pick<ObjectSource, 'list'>;
 
-/** @param stopped the ids of the components that are known not to run */
+/**
+ * @param stopped the ids of the components that are known not to run
+ * @param leaderSince when the controller manager got its Lease. It keeps its timers in memory, so they began again then.
+ */
 export function inferCountdowns(
   objects: Objects,
   heartbeats: readonly Heartbeat[],
   now: number,
   stopped: ReadonlySet<string> = new Set(),
+  leaderSince = 0,
 ): Countdown[] {
   // No controller can act, and the objects no longer show what the kubelets do.
   if (stopped.has('kube-apiserver') || stopped.has('etcd')) return [];
@@ -31,9 +35,12 @@ export function inferCountdowns(
   const ofKubelets = pods
     .filter(({ spec }) => isServed(spec?.nodeName))
     .flatMap((pod) => (pod.metadata.deletionTimestamp ? gracePeriod(pod) : backOffs(pod)));
-  const ofControllers = [
+  const ofNodeLoss = [
     ...heartbeats.flatMap((heartbeat) => silence(heartbeat, nodes.get(heartbeat.node))),
     ...pods.flatMap((pod) => eviction(pod, nodes.get(pod.spec?.nodeName ?? ''))),
+  ];
+  const ofControllers = [
+    ...ofNodeLoss.map((one) => ({ ...one, dueAt: one.dueAt + Math.max(0, leaderSince - one.since) })),
     ...objects.list<CronJob>('CronJob').flatMap((cronJob) => nextJob(cronJob, now)),
   ];
   const counted = stopped.has('kube-controller-manager') ? ofKubelets : [...ofControllers, ...ofKubelets];

@@ -1,5 +1,7 @@
 import type { KubeObject, Stored } from '../../contracts/k8s/index.ts';
 import { WEBHOOK_KINDS } from './causes/admission.ts';
+import { balancedServers } from './causes/machines.ts';
+import { nodeDown } from './causes/node-down.ts';
 import { faultOnly, type Finding } from './finding.ts';
 import type { Investigation } from './investigation.ts';
 
@@ -32,11 +34,13 @@ const BLAMED_KINDS = ['NetworkPolicy', 'PersistentVolume'];
 
 /** The unhealthy objects, without those that another listed object owns. */
 export function listProblems(context: Investigation, namespace?: string): [Stored<KubeObject>, Finding][] {
+  // A failing node among several control plane nodes stands for its static Pods, if nodes are listed.
+  const failing = balancedServers(context).filter((name) => namespace === undefined && nodeDown(name, context));
+  const isListed = ({ kind, name }: { kind: string; name: string }): boolean =>
+    kind === 'Node' ? failing.includes(name) : LISTED_KINDS.includes(kind);
   return LISTED_KINDS.flatMap((kind) => context.objects.list(kind))
     .filter(({ metadata }) => namespace === undefined || metadata.namespace === namespace)
-    .filter(
-      ({ metadata }) => !metadata.ownerReferences?.some(({ kind }) => kind !== 'Node' && LISTED_KINDS.includes(kind)),
-    )
+    .filter(({ metadata }) => !metadata.ownerReferences?.some(isListed))
     .flatMap((object): [Stored<KubeObject>, Finding][] => {
       const finding = faultOnly(context.diagnose(object));
       // A policy or volume that is only blamed for another object's fault would give that cause away.

@@ -1,6 +1,7 @@
 // With three control plane nodes, Why and the error help name the node that fails, and blame no other.
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { runOnNode } from '../../grading/checks/on-node.ts';
 import { OPEN_GATE } from '../../lab-server/assistance.ts';
 import { helpWith } from '../../lab-server/error-command.ts';
 import { manifest, podSpec, TestLab } from '../../lab-server/testing.ts';
@@ -16,9 +17,9 @@ beforeEach(async () => {
   await lab.run('clock pause');
 });
 afterEach(async () => {
-await lab.close();
-// The streams of its watches close in the next turn.
-await setImmediate();
+  await lab.close();
+  // The streams of its watches close in the next turn.
+  await setImmediate();
 });
 
 async function after(seconds: number, ...faults: string[]): Promise<void> {
@@ -26,9 +27,18 @@ async function after(seconds: number, ...faults: string[]): Promise<void> {
   await lab.advance(seconds);
 }
 
-async function help(output: string, { flags = '', node = undefined as string | undefined, gate = OPEN_GATE } = {}): Promise<string> {
+async function help(
+  output: string,
+  { flags = '', node = undefined as string | undefined, gate = OPEN_GATE } = {},
+): Promise<string> {
   const found = await helpWith({ commandLine: `kubectl get pods ${flags}`, output, node }, { ...lab.context, gate });
   return `${found?.explanation} ${found?.cause}`;
+}
+
+async function onSecondNode(run: string): Promise<void> {
+  const ran = runOnNode({ node: 'control-plane-2', run }, lab);
+  await lab.advance(30);
+  expect(await ran).toMatchObject({ code: 0 });
 }
 
 test('a standby is healthy', async () => {
@@ -63,16 +73,51 @@ test('a node without power is to blame until it has booted, however often', asyn
   expect(await lab.context.explanations.why.problems()).toEqual([]);
 });
 
+test('an expired certificate is to blame until its server has restarted with a new one', async () => {
+  const restart = 'crictl stop $(crictl ps --name kube-apiserver -q)';
+  const request = 'openssl req -new -key apiserver.key -subj /CN=kube-apiserver';
+  const sign = 'openssl x509 -req -CA ca.crt -CAkey ca.key -days 0 -out apiserver.crt';
+  await onSecondNode(`cd /etc/kubernetes/pki; ${request} | ${sign}; ${restart}`);
+  expect(await lab.rootCause('node/control-plane-2')).toMatch(/expired certificate.*Renew it/);
+  expect(await lab.rootCause('node/control-plane')).toBe('healthy');
+  await onSecondNode('kubeadm certs renew apiserver');
+  const refusal =
+    'Unable to connect to the server: tls: failed to verify certificate: x509: certificate has expired or is not yet valid';
+  expect(await help(refusal)).toMatch(/only some requests.*on control-plane-2.*not been restarted/);
+  await onSecondNode(restart);
+  expect(await lab.rootCause('node/control-plane-2')).toBe('healthy');
+});
+
+test('a broken manifest is named with its node and its error', async () => {
+  await onSecondNode('sed -i s/--secure-port/--secure-prot/ /etc/kubernetes/manifests/kube-apiserver.yaml');
+  expect(await lab.rootCause('node/control-plane-2')).toMatch(/on control-plane-2 fails to start.*secure-prot/);
+  await after(60);
+  expect(await lab.rootCause('pod/kube-apiserver-control-plane-2 -n kube-system')).toContain('secure-prot');
+  expect(await lab.rootCause('node/control-plane-2')).toContain('secure-prot');
+});
+
+test('a missing manifest is not blamed on the silence that it causes', async () => {
+  await onSecondNode('rm /etc/kubernetes/manifests/kube-apiserver.yaml');
+  await after(60);
+  expect(await help(CLOSED)).toContain('Check /etc/kubernetes/manifests/kube-apiserver.yaml');
+});
+
 test('a minority fails alone', async () => {
   await after(15, 'network cut control-plane-3 control-plane', 'network cut control-plane-3 control-plane-2');
-  expect(await lab.run('why node/control-plane-3')).toMatch(/minority. It reaches 1 of 3.*control-plane is behind a network cut, control-plane-2 is/);
+  expect(await lab.run('why node/control-plane-3')).toMatch(
+    /minority. It reaches 1 of 3.*control-plane is behind a network cut, control-plane-2 is/,
+  );
   expect(await lab.rootCause('node/worker-1')).toBe('healthy');
   const direct = { flags: '--server https://127.0.0.1:6443', node: 'control-plane-3' };
   expect(await help(TIMEOUT, direct)).toMatch(/on control-plane-3 alone.*minority/);
 });
 
 test('a Pod waits for the scheduler only when no instance can work', async () => {
-  await after(20, ...NODES.slice(1).map((node) => `component stop kube-scheduler/${node}`), 'component stop kube-apiserver/control-plane');
+  await after(
+    20,
+    ...NODES.slice(1).map((node) => `component stop kube-scheduler/${node}`),
+    'component stop kube-apiserver/control-plane',
+  );
   await lab.apply('default', manifest('Pod', 'late', { spec: podSpec() }));
   expect(await lab.run('why pod/late')).toMatch(/No instance of kube-scheduler[^]*kube-apiserver on control-plane/);
 });
@@ -80,7 +125,10 @@ test('a Pod waits for the scheduler only when no instance can work', async () =>
 test('the loss of a zone takes its control plane nodes, and perhaps the majority', async () => {
   const rehearse = (): Promise<string> => lab.run('rehearse service/web --only zone-loss --rate 1');
   const moveToZone = (zone: string, ...nodes: string[]): Promise<void> =>
-    lab.apply('default', ...nodes.map((name) => ({ kind: 'Node', metadata: { name, labels: { 'topology.kubernetes.io/zone': zone } } })));
+    lab.apply(
+      'default',
+      ...nodes.map((name) => ({ kind: 'Node', metadata: { name, labels: { 'topology.kubernetes.io/zone': zone } } })),
+    );
   await lab.apply('default', ...manifestsOf());
   await after(30);
   expect(await rehearse()).toMatch(/SURVIVED[^]*control plane nodes lose power/);
@@ -90,7 +138,10 @@ test('the loss of a zone takes its control plane nodes, and perhaps the majority
 
 test.each([
   [['component stop api-load-balancer'], /load balancer in front of the API servers is stopped/],
-  [['node stop control-plane', 'component stop etcd/control-plane-2'], /lost its quorum.*control-plane has no power, etcd on control-plane-2 is stopped/],
+  [
+    ['node stop control-plane', 'network cut control-plane-2'],
+    /lost its quorum.*control-plane has no power, control-plane-2 is behind a network cut/,
+  ],
 ])('after %j, nothing answers', async (faults, cause) => {
   await after(15, ...faults);
   expect(await lab.rootCause('node/worker-1')).toMatch(cause);

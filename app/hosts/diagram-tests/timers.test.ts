@@ -57,6 +57,12 @@ test.each(['kube-apiserver', 'etcd'])('without %s, only the kubelets count down'
   expect(ends()).toEqual(new Set(['restart']));
 });
 
+test('a controller manager that has just got the Lease gives each node its whole grace period', () => {
+  const { heartbeats, now } = timers();
+  const countdowns = inferCountdowns(bench.objects(), heartbeats, now + 30_000, new Set(), now + 20_000);
+  expect(find(countdowns, 'not-ready', 'worker').dueAt).toBe(now + 70_000);
+});
+
 test('no countdown is inferred for a component that is stopped', async () => {
   await bench.run(podWith('crash', { image: 'busybox:1.36', command: ['sh', '-c', 'sleep 3; exit 3'] }), 'advance 55s');
   const { heartbeats, now } = timers();

@@ -18,6 +18,8 @@ const LONGEST_SKIP_MS = 60 * 60_000;
 export const timersFeature: FeatureFactory = ({ cluster, explanations, clock }) => {
   let leases: readonly Lease[] = [];
   let watch: Disposable | undefined;
+  let leaderSince = 0;
+  let leaderWatch: Disposable | undefined;
 
   function infer(): Timers {
     watch ??= cluster.client.watchAll<Lease>(
@@ -29,14 +31,24 @@ export const timersFeature: FeatureFactory = ({ cluster, explanations, clock }) 
         if (/: 403 /.test(error.message)) watch?.dispose();
       },
     );
+    leaderWatch ??= cluster.client.watchAll<Lease>(
+      { ...LEASES, namespace: 'kube-system' },
+      (items) => {
+        const lease = [...items.values()].find(({ metadata }) => metadata?.name === 'kube-controller-manager');
+        leaderSince = Date.parse(lease?.spec?.acquireTime ?? '') || 0;
+      },
+      (error) => {
+        if (/: 403 /.test(error.message)) leaderWatch?.dispose();
+      },
+    );
     const now = clock.now();
-    // Behind a cut, the watches fall silent while the cluster goes on.
-    if (isCutFromControlPlane(cluster, OUTSIDE))
-      return { now, heartbeats: [], countdowns: [], probes: [], isInferred: true };
-    const heartbeats = heartbeatsOf(leases);
     const components = cluster.capability('components')?.list() ?? [];
     const stopped = new Set(components.filter(({ running }) => !running).map(({ id }) => id));
-    const countdowns = inferCountdowns(explanations.objects, heartbeats, now, stopped);
+    // Behind a cut or a frozen load balancer, the watches fall silent while the cluster goes on.
+    if (isCutFromControlPlane(cluster, OUTSIDE) || stopped.has('api-load-balancer'))
+      return { now, heartbeats: [], countdowns: [], probes: [], isInferred: true };
+    const heartbeats = heartbeatsOf(leases);
+    const countdowns = inferCountdowns(explanations.objects, heartbeats, now, stopped, leaderSince);
     return { now, heartbeats, countdowns, probes: [], isInferred: true };
   }
 
@@ -54,6 +66,9 @@ export const timersFeature: FeatureFactory = ({ cluster, explanations, clock }) 
         return time.state;
       },
     },
-    dispose: () => watch?.dispose(),
+    dispose() {
+      watch?.dispose();
+      leaderWatch?.dispose();
+    },
   };
 };

@@ -416,7 +416,7 @@
     padding: 0 8px;
     border: 1px solid var(--edge);
     border-radius: var(--radius-s);
-    background: var(--paper);
+    background-color: var(--paper);
     color: var(--ink);
     font-size: var(--size-2);
   }

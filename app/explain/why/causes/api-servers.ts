@@ -49,7 +49,7 @@ export function certificateExpired(node: string, { cluster, now }: Investigation
       ? 'Its file has been renewed, but the server has not been restarted since.'
       : 'Renew it on that node, and restart the server.';
   return {
-    summary: `The API server on ${node} presents an expired certificate, so clients refuse it. ${cure}`,
+    summary: `The API server on ${node} presents an expired certificate, so kubectl refuses it. ${cure}`,
     component: `kube-apiserver/${node}`,
     commands: [`lab shell ${node}`, 'kubeadm certs check-expiration'],
   };

@@ -1,6 +1,7 @@
 import type { CloudDetail, LoopsDetail } from '../../../contracts/inspection/index.ts';
 import type { Pod, Stored } from '../../../contracts/k8s/index.ts';
 import { nameOf } from '../../journey/words.ts';
+import { conditionOf } from '../../objects/conditions.ts';
 import { isReady } from '../../objects/pods.ts';
 import { faultOnly, firstFinding, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
@@ -132,8 +133,10 @@ function startFailure(
     component: id,
     commands: [shell, 'crictl ps -a'],
   };
-  // A Pod that still shows ready says nothing about why it has ended.
-  const reported = balancedServers(context).length > 0 ? pods.filter((pod) => !isReady(pod)) : pods;
+  // A silent node is a consequence of its API server's failure, and its Pods' status tells nothing.
+  const host = context.objects.get({ kind: 'Node', name: node ?? '' });
+  const isReporting = host && conditionOf(host, 'Ready')?.status === 'True';
+  const reported = balancedServers(context).length > 0 ? pods.filter((pod) => isReporting && !isReady(pod)) : pods;
   return faultOnly(firstFinding(reported, context.diagnose)) ?? (diagnostics && staticPod);
 }
 

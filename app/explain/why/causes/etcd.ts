@@ -48,7 +48,8 @@ export function quorumLost(context: Investigation): Finding | undefined {
     return noQuorum(`The API server finds no quorum in etcd. It ${shortfall}.`, context);
   }
   const running = membersOf(context).filter((member) => member.running);
-  const [first] = running;
+  // Seen from a node that was cut off, the healthy ones would seem to be at fault.
+  const first = running.find(({ name }) => !context.cuts.some(({ nodes }) => nodes.includes(name))) ?? running[0];
   if (!first || running.some(({ name }) => !shortfallFrom(name, context))) return undefined;
   const summary = `etcd has lost its quorum, so no API server can store changes. The member on ${first.name} ${shortfallFrom(first.name, context)}.`;
   return noQuorum(summary, context);

@@ -2,7 +2,6 @@ import type { Node } from '../../../contracts/k8s/index.ts';
 import { conditionOf, formatCondition } from '../../objects/conditions.ts';
 import { about, resultOf, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
-import { certificateExpired } from './api-servers.ts';
 import { componentDown, instanceDown, serverDown } from './components.ts';
 import { balancedServers, cutFromApiServer } from './machines.ts';
 
@@ -34,7 +33,7 @@ export function nodeDown(name: string | undefined, context: Investigation): Find
 /** kubeadm points the kubelet of a control plane node at that node's API server, and not at the load balancer. */
 function ownServerDown(name: string, context: Investigation): Finding | undefined {
   if (!balancedServers(context).includes(name)) return undefined;
-  const because = serverDown(name, context) ?? certificateExpired(name, context);
+  const because = serverDown(name, context);
   const summary = `The kubelet on ${name} runs, but it reports to the API server on its own node.`;
   return because && { summary, component: `kubelet/${name}`, because };
 }

@@ -1,0 +1,43 @@
+import { expect, it, onTestFinished } from 'vitest';
+import { RealClock } from '../base/clock/index.ts';
+import { KindMachines } from './machines.ts';
+import { NodeParts } from './parts.ts';
+import type { KindProvider } from './provider.ts';
+import { CONTROL_PLANE_PODS, stopStaticPod } from './static-pods.ts';
+import { KindSwitches } from './switches.ts';
+
+/** A control plane node that can stop its static Pods, and answers every script with its survey. */
+function fakeContainer(): object {
+  const off = new Set<string>();
+  return {
+    exec({ Cmd }: { Cmd: string[] }) {
+      for (const name of CONTROL_PLANE_PODS) if (Cmd[2] === stopStaticPod(name)) off.add(name);
+      const lines = CONTROL_PLANE_PODS.map((name) => (off.has(name) ? `off ${name}` : `on ${name} alive`));
+      return { start: () => [Buffer.from(lines.join('\r\n'))], inspect: () => ({ ExitCode: 0 }) };
+    },
+  };
+}
+
+async function afterStopping(id: string, names: string[]): Promise<object> {
+  const containers = new Map(names.map((name) => [name, fakeContainer()]));
+  const nodes = names.map((name) => ({ name, role: 'control-plane', state: 'running' }));
+  const kind = { get: () => ({ nodes }), container: (name: string) => containers.get(name) } as unknown as KindProvider;
+  const options = { kind, name: 'test', onTrouble: (message: string) => expect.fail(message) };
+  const parts = new NodeParts({ ...options, clock: new RealClock(), onLook: (seen) => machines.sawContainers(seen) });
+  const machines: KindMachines = new KindMachines({ ...options, parts });
+  onTestFinished(() => [parts, machines].forEach((one) => one.dispose()));
+  const switches = new KindSwitches(parts, machines);
+  await switches.refresh();
+  switches.stop(id);
+  await switches.settled();
+  return { off: switches.switchedOff(), isApiStopped: switches.isApiStopped };
+}
+
+it.each([
+  ['etcd', ['a'], ['etcd'], true],
+  ['kube-scheduler', ['a'], ['kube-scheduler'], false],
+  ['etcd/b', ['a', 'b', 'c'], ['etcd/b'], false],
+  ['etcd', ['a', 'b', 'c'], ['etcd/a', 'etcd/b', 'etcd/c'], true],
+])('stopping %s on the nodes %j switches %j off', async (id, nodes, off, isApiStopped) => {
+  expect(await afterStopping(id, nodes)).toEqual({ off, isApiStopped });
+});
