@@ -98,7 +98,7 @@ function lacksHost(address: string, context: Investigation): VisitFailure {
   const node = context.objects.list<Pod>('Pod').find(({ status }) => status?.podIP === address)?.spec?.nodeName;
   return node && poweredOffNodes(context).has(node)
     ? { label: 'node is off', summary: `Requests still go to a Pod on ${node}, which has no power.` }
-    : { label: 'old address', summary: `Requests go to ${address}, which no Pod has.` };
+    : { label: 'no such Pod', summary: `Requests go to ${address}, which no Pod has.` };
 }
 
 function lacksBackend(app: Stored<Pod>, call: ObservedConnection, context: Investigation): VisitFailure {
