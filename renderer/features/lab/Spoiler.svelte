@@ -6,7 +6,7 @@
 </script>
 
 <details>
-  <summary>An explanation appears here once you have answered</summary>
+  <summary>An explanation appears here after this step</summary>
   <Html {html} />
 </details>
 

@@ -59,7 +59,9 @@
   /** A failure, or the end of the chain that the step is about, says more than an overlay's general remark. */
   const keepsConclusion = $derived.by(() => {
     const last = journeys.beats.at(-1);
-    return !traffic && !problem && last !== undefined && (last.failed || stage.replay === 'chain');
+    // An overlay with nothing to draw has to say why.
+    const isChain = stage.replay === 'chain' && map.storage?.length !== 0;
+    return !traffic && !problem && last !== undefined && (last.failed || isChain);
   });
   const skipAhead = (until: number): Promise<unknown> =>
     notices.attempt(() => app.bridge.request('time:skip', { until }));
