@@ -10,7 +10,7 @@ export const clockCommand: LabCommand = {
   ],
   assistance: 'power',
   async run([verb, argument], { cluster }) {
-    const amount = Number(argument);
+    const amount = Number(verb === 'skip' ? argument?.replace(/s$/, '') : argument);
     if (verb === 'skip' && !(amount > 0 && amount <= MAX_SKIP_SECONDS))
       throw new Error(`usage: lab clock skip SECONDS, up to ${MAX_SKIP_SECONDS}`);
     const isKnown =

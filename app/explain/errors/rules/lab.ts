@@ -126,7 +126,7 @@ export const LAB: Rules = group(
       say: wrongAddress,
     },
     'lab-unknown-name': {
-      typed: /^lab (component \w+|shell|cloud \w+) (\S+)/,
+      typed: /^lab (component \w+|shell|cloud \w+) ([^\s;&|]+)/,
       say(command, verb, typed) {
         const isNode = !verb.startsWith('component');
         const names = isNode ? namesOf(objectsOf(command, 'Node')) : command.around.components.map(({ id }) => id);
