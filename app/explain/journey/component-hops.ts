@@ -42,7 +42,7 @@ function wordingOf(event: TraceEvent, pod: PodFacts): Wording | undefined {
         stage: 'power',
         act: 'power',
         badge: event.label,
-        say: () => `${actorOf(event.to)} ${event.detail?.['role'] === 'alone' ? 'lost its quorum' : event.label}.`,
+        say: () => `${actorOf(event.to)} ${powerChange(event)}.`,
       };
     case 'decision':
       if (event.from === 'kube-scheduler') return schedulingDecision(event);
@@ -194,4 +194,10 @@ function proxyRules({ object, detail }: TraceEvent): Wording {
     },
     note: "On every node, kube-proxy writes the rules that turn a Service's IP address into the address of a Pod.",
   };
+}
+
+function powerChange({ to, label, detail }: TraceEvent): string {
+  if (detail?.['role'] === 'alone') return 'lost its quorum';
+  // Its members may still run, and be electing a leader.
+  return to === 'etcd' ? `${label} answering requests` : label;
 }
