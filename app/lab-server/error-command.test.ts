@@ -242,6 +242,11 @@ it.each([
   expect((await explainFailure(command, () => Promise.resolve(around)))?.fix).toBe('kubectl get pod web');
 });
 
+it('does not blame a right command for the one after it', async () => {
+  const line = 'lab component start kube-scheduler; lab clock skip soon';
+  expect(await explain(line, 'kube-scheduler started\nlab: usage: lab clock skip SECONDS, up to 600')).toBeUndefined();
+});
+
 it('says nothing about a log that contains errors', async () => {
   expect(
     await explain('kubectl logs web', 'error: unknown flag: --x\npods "a" not found', { exitCode: 0 }),
