@@ -39,14 +39,19 @@ export function kubernetes(context: PluginContext): DnsPlugin {
   const all = [informers.services, informers.slices, informers.namespaces, ...(informers.pods ? [informers.pods] : [])];
   const records = new ClusterRecords(informers, options.pods, options.ttl);
   for (const informer of all) informer.start();
-  const startup = clock.schedule(STARTUP_TIMEOUT_MS, () => {
-    if (!all.every((informer) => informer.synced))
-      context.log('[WARNING] plugin/kubernetes: starting server with unsynced Kubernetes API');
-  });
+  let hasWarned = false;
+  // A real server answers nothing before this warning, so it comes before every error in the log.
+  function warnIfUnsynced(): void {
+    if (hasWarned || all.every((informer) => informer.synced)) return;
+    hasWarned = true;
+    context.log('[WARNING] plugin/kubernetes: starting server with unsynced Kubernetes API');
+  }
+  const startup = clock.schedule(STARTUP_TIMEOUT_MS, warnIfUnsynced);
   return {
     isReady: () => all.every((informer) => informer.synced),
     dispose: () => [startup, ...all].forEach((one) => one.dispose()),
     async resolve(question, next) {
+      warnIfUnsynced();
       const zone = zoneFor(question.name, options.zones);
       if (zone === undefined) return next(question);
       if (!all.every((informer) => informer.synced)) return failure('SERVFAIL');
