@@ -311,6 +311,7 @@ it('names a stopped API server, unless finding it is the task', async () => {
   expect((await explain('kubectl get pods', refused))?.fix).toBe('lab component start kube-apiserver');
   const inTask = await explain('kubectl get pods', refused, {}, { ...OPEN_GATE, verdict: () => 'counts-as-help' });
   expect(inTask).toMatchObject({ explanation: expect.stringContaining('does not answer'), fix: undefined });
+  expect(await explain('kubectl get pods', refused, { isCauseAsked: true })).toEqual(inTask);
 });
 
 it('does not offer to start an API server whose container has ended', async () => {

@@ -22,7 +22,8 @@ export function helpWith(
   command: FinishedCommand,
   { explanations, gate }: LabContext,
 ): Promise<CommandHelp | undefined> {
-  return explainFailure(command, () => surroundingsOf(explanations, command, gate.verdict('diagnosis') === 'allow'));
+  const mayDiagnose = !command.isCauseAsked && gate.verdict('diagnosis') === 'allow';
+  return explainFailure(command, () => surroundingsOf(explanations, command, mayDiagnose));
 }
 
 /** @param lastFailed in the app's terminals */

@@ -20,6 +20,8 @@ export const finishedCommand = z.strictObject({
   kubeconfig: z.string().max(4_096).optional(),
   /** The names that the learner can read in the checks of the open steps. */
   stepNames: z.array(z.string().max(253)).optional(),
+  /** An open step holds explanations back, so the advice must not diagnose the cluster. */
+  isCauseAsked: z.boolean().optional(),
 });
 export type FinishedCommand = Readonly<z.infer<typeof finishedCommand>>;
 

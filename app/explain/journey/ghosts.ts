@@ -77,8 +77,10 @@ function ghostOf(waits: readonly [Wait, ...Wait[]], blocker: string | undefined,
     return { ...ghost, state: 'blocked', summary, stall: summary };
   }
   if (blocker && step !== 'select') {
-    const stall = `${actorOf(blocker)} is stopped, so ${stalled(step, objects)}.`;
-    return { ...ghost, state: 'blocked', summary: `Waiting for ${nameOf(blocker)}, which is stopped.`, stall };
+    // Members that run may still have no quorum.
+    const state = blocker === 'etcd' ? 'unavailable' : 'stopped';
+    const stall = `${actorOf(blocker)} is ${state}, so ${stalled(step, objects)}.`;
+    return { ...ghost, state: 'blocked', summary: `Waiting for ${nameOf(blocker)}, which is ${state}.`, stall };
   }
   if (step === 'select') {
     const condition = blocker ? ` and ${nameOf(blocker)} runs again` : '';

@@ -29,7 +29,10 @@
     bridge,
     statusOf: (id) => terminals.all.find((terminal) => terminal.id === id)?.status,
     isFailureExpected: () => openSteps.some(({ expectsFailure }) => expectsFailure),
-    stepNames: () => openSteps.flatMap(({ checks }) => checks.flatMap(({ name }) => name.match(OBJECT_NAME) ?? [])),
+    aboutSteps: () => ({
+      stepNames: openSteps.flatMap(({ checks }) => checks.flatMap(({ name }) => name.match(OBJECT_NAME) ?? [])),
+      isCauseAsked: openSteps.some(({ heldBack }) => heldBack?.topics.includes('explanations')),
+    }),
     unsavedFileOf: (commandLine, cwd) => editor.unsavedFileOf(commandLine, cwd),
   });
   onDestroy(() => help.dispose());

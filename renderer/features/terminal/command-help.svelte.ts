@@ -51,7 +51,7 @@ export interface HelpSources {
   statusOf(terminal: string): ShellStatus | undefined;
   /** The current step asks for a command that fails. */
   isFailureExpected(): boolean;
-  stepNames(): string[];
+  aboutSteps(): Pick<FinishedCommand, 'stepNames' | 'isCauseAsked'>;
   unsavedFileOf(commandLine: string, cwd: string | undefined): Promise<string | undefined>;
 }
 
@@ -141,8 +141,8 @@ export class CommandHelpState {
     const { cwd, kubeconfig, login } = this.#sources.statusOf(terminal) ?? {};
     const node = command.node ?? login?.node;
     try {
-      const stepNames = this.#sources.stepNames();
-      const help = await this.#sources.bridge.request('help:explain', { ...command, cwd, kubeconfig, stepNames });
+      const steps = this.#sources.aboutSteps();
+      const help = await this.#sources.bridge.request('help:explain', { ...command, cwd, kubeconfig, ...steps });
       const unsavedFile =
         command.isRunning || command.node ? undefined : await this.#sources.unsavedFileOf(command.commandLine, cwd);
       if (turn !== this.#turn) return;

@@ -19,7 +19,7 @@ function start(commandLine = 'kubectl exec -it web -- sh') {
     bridge: { on, request } as unknown as HelpSources['bridge'],
     statusOf: () => undefined,
     isFailureExpected: () => false,
-    stepNames: () => [],
+    aboutSteps: () => ({ stepNames: [] }),
     unsavedFileOf: () => Promise.resolve(undefined),
   });
   listeners.get('terminal:command')!({ terminal: 'one', commandLine });

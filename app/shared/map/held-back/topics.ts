@@ -38,7 +38,7 @@ function withoutActivity(part: PartView): PartView {
 
 function withoutLeadership(part: PartView): PartView {
   const isElected = nodeOfInstance(part.id) !== undefined && kindOf(part.id) !== 'kube-apiserver';
-  return isElected && part.running && part.role !== 'alone' ? { ...part, role: undefined, now: 'running' } : part;
+  return isElected && part.running ? { ...part, role: undefined, now: 'running' } : part;
 }
 
 function withoutCounts(card: WantedView): WantedView {
