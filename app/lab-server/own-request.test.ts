@@ -7,7 +7,7 @@ import { setDisposableTracker } from '../base/lifecycle/index.ts';
 import type { TrafficView } from '../contracts/explain/traffic.ts';
 import type { Pod } from '../contracts/k8s/index.ts';
 import { trafficView } from '../explain/traffic/traffic-view.ts';
-import { DELIVERY, denyAll, deployment, manifest, podSpec, script, service, TestLab } from './testing.ts';
+import { DELIVERY, denyAll, deployment, ingress, manifest, podSpec, script, service, TestLab } from './testing.ts';
 
 const KUBECTL = path.resolve('.cache/tools', process.platform === 'win32' ? 'kubectl.exe' : 'kubectl');
 
@@ -140,3 +140,12 @@ test('a Service that selects no Pods is drawn with those that it misses', async 
     );
   await expect.poll(pods, DELIVERY).toMatchObject([{ isLeftOut: true, detail: 'not selected', health: 'ready' }]);
 });
+
+test('a request for the host of an Ingress is drawn up to its Pod, and forgotten when the route changes', async () => {
+  await lab.apply('public', deployment(), service(), ingress());
+  await lab.advance(90);
+  await lab.run('http web.example internet');
+  await expectDrawn('visitors balancer rules pod pod', /^A client on the internet got HTTP 200 from Pod web-/);
+  expect(await kubectl('delete -n public ingress web')).toBe(true);
+  await expect.poll(async () => (await view()).request, DELIVERY).toBeUndefined();
+}, 60_000);

@@ -27,7 +27,9 @@ export function simInside(current: () => SimCluster, report: (request: PodReques
       if (!options.isLabHttp) return response;
       // The caller gets the error. The capture holds its reason.
       const answer = await response.catch(() => undefined);
-      const { hostname: host, port, pathname: path } = new URL(url);
+      const { hostname, port, pathname: path } = new URL(url);
+      // A route is chosen by the Host header, and not by the address that was dialled.
+      const host = options.headers?.['Host']?.replace(/:\d+$/, '') ?? hostname;
       report({
         ...senderOf(options.pod, namespace.node),
         host,
