@@ -18,6 +18,7 @@ interface HttpRoute {
 
 const GATEWAY_GROUP = 'gateway.networking.k8s.io';
 const SYSTEM_NAMESPACE = /^(kube-|orrery-|local-path-storage$)/;
+const WEB_PORTS = new Set(['80', '3000', '5000', '8000', '8080']);
 
 /** The HTTP entry points of the learner's apps, from the outside in. */
 export async function listPreviewTargets(client: KubeClient): Promise<PreviewTarget[]> {
@@ -37,10 +38,13 @@ export async function listPreviewTargets(client: KubeClient): Promise<PreviewTar
   const targets = [
     ...ingresses.flatMap(ingressTargets),
     ...gateways.flatMap((gateway) => gatewayTargets(gateway, routes)),
-    ...services.flatMap(serviceTargets),
+    // Preview opens the first target, which should not be a database.
+    ...services.flatMap(serviceTargets).sort((a, b) => Number(hasWebPort(b)) - Number(hasWebPort(a))),
   ];
   return [...new Map(targets.map((target) => [target.id, target])).values()];
 }
+
+const hasWebPort = ({ host }: PreviewTarget): boolean => WEB_PORTS.has(host.split(':')[1] ?? '80');
 
 function target(
   kind: string,

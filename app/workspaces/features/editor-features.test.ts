@@ -13,6 +13,8 @@ import { SimProvider } from '../../sim/provider/sim-provider.ts';
 const MANIFESTS = `
 { apiVersion: v1, kind: Pod, metadata: { name: web, labels: { app: web } }, spec: { containers: [{ name: web, image: nginx }] } }
 ---
+{ apiVersion: v1, kind: Service, metadata: { name: db }, spec: { ports: [{ port: 6379 }] } }
+---
 { apiVersion: v1, kind: Service, metadata: { name: web }, spec: { selector: { app: web }, ports: [{ port: 80 }] } }
 ---
 apiVersion: networking.k8s.io/v1
@@ -60,9 +62,9 @@ afterAll(async () => {
   rmSync(folder, { recursive: true });
 });
 
-test('the preview offers the learner’s entry points and no system Service', async () => {
+test('the preview offers the learner’s entry points, web ports first, and no system Service', async () => {
   const hosts = (await listPreviewTargets(cluster.client)).map(({ host }) => host);
-  expect(hosts).toEqual(['shop.example', 'www.shop.example:8080', 'web.default']);
+  expect(hosts).toEqual(['shop.example', 'www.shop.example:8080', 'web.default', 'db.default:6379']);
 });
 
 test.each(['Service', 'Ingress', 'Gateway'])('a page behind a %s names the Pod that answered', async (kind) => {
