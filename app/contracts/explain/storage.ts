@@ -14,6 +14,7 @@ export interface VolumeView {
   readonly status: string;
   readonly size: string;
   readonly reclaimPolicy: string;
+  readonly accessModes?: readonly string[] | undefined;
   /** Where its data lies: `Folder on worker-1`. */
   readonly place: string;
   /** Its data is a folder on a node: on `node`, or else wherever its Pod runs. */

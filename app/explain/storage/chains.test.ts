@@ -17,7 +17,10 @@ test('follows Pods to claims, volumes and classes, and keeps the loose ends', ()
       { spec: { volumeName: 'disk', storageClassName: 'fast' }, status: { phase: 'Bound' } },
       'default',
     ),
-    object('PersistentVolume', 'disk', { spec: { hostPath: { path: '/data' } }, status: { phase: 'Bound' } }),
+    object('PersistentVolume', 'disk', {
+      spec: { accessModes: ['ReadOnlyMany'], hostPath: { path: '/data' } },
+      status: { phase: 'Bound' },
+    }),
     object('PersistentVolume', 'left', { spec: { claimRef: { namespace: 'default' } }, status: { phase: 'Released' } }),
     object('PersistentVolume', 'system', { spec: { claimRef: { namespace: 'kube-system' } } }),
   ]);
@@ -25,7 +28,7 @@ test('follows Pods to claims, volumes and classes, and keeps the loose ends', ()
     {
       pods: ['db'],
       claim: { status: 'Bound' },
-      volume: { name: 'disk', place: "Folder on the Pod's node" },
+      volume: { name: 'disk', accessModes: ['ReadOnlyMany'], place: "Folder on the Pod's node" },
       storageClass: { exists: false },
     },
     { pods: ['typo'], claim: { name: 'dtaa', status: 'Missing' } },

@@ -85,6 +85,7 @@ function volumeView({ metadata, spec, status }: Stored<PersistentVolume>): Volum
     status: metadata.deletionTimestamp ? 'Terminating' : (status?.phase ?? 'Pending'),
     size: String(spec?.capacity?.['storage'] ?? ''),
     reclaimPolicy: spec?.persistentVolumeReclaimPolicy ?? 'Retain',
+    accessModes: spec?.accessModes,
     place: placeOf(spec),
     ...(zones?.length === 1 && { zone: zones[0] }),
     ...((spec?.hostPath ?? spec?.local) && {

@@ -121,7 +121,7 @@ const WARNINGS = new Map<string, readonly [string, string]>([
   ['FailedAttachVolume', ['Attach fails', 'cannot get its volume']],
   ['FailedCreate', ['Cannot create', 'cannot create what it needs']],
   ['FailedCreatePodSandBox', ['No network', 'cannot get a network']],
-  ['ProvisioningFailed', ['No volume', 'gets no volume']],
+  ['ProvisioningFailed', ['No volume', 'fits no existing volume and gets no new one']],
   ['Evicted', ['Evicted', 'was evicted']],
 ]);
 

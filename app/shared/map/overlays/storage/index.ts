@@ -101,6 +101,12 @@ function classCard({ storageClass }: StorageChain, chains: readonly StorageChain
   ];
 }
 
+/** What a claim has to match, while the volume waits for one. */
+function offerOf({ volume, storageClass }: StorageChain): string[] {
+  if (volume?.status !== 'Available') return [];
+  return [[...(volume.accessModes ?? []), storageClass ? `class ${storageClass.name}` : 'no class'].join(', ')];
+}
+
 function drawVolume(chain: StorageChain, volume: VolumeView, isCrowded: boolean, sheet: Sheet): void {
   const { name, status, size, reclaimPolicy, place } = volume;
   const id = volumeId(volume);
@@ -119,7 +125,7 @@ function drawVolume(chain: StorageChain, volume: VolumeView, isCrowded: boolean,
       ref: target,
       state,
       status: caption,
-      notes: [`${size} · ${place}`, ...(volume.zone ? [`in zone ${volume.zone}`] : [])],
+      notes: [...offerOf(chain), `${size} · ${place}`, ...(volume.zone ? [`in zone ${volume.zone}`] : [])],
       isFeatured: true,
     });
   extendZone(volume, box, sheet);
