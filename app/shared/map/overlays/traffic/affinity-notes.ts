@@ -17,10 +17,11 @@ export function drawAffinityNotes({ map, travels }: Flow, sheet: Sheet): void {
     const pod = sheet.contents.pods.find((one) => one.id === ends.at(-1));
     if (!pod || inARow < LEAST_IN_A_ROW) continue;
     const { app, suffix } = splitName(pod);
+    const name = `${app} ${suffix}`.trim();
     sheet.tags.push({
       id: `affinity/${node}`,
       ...besideRules(box, node),
-      lines: [strong('Session affinity', 'hue'), quiet(`the sender stays with ${app} ${suffix}`.trim())],
+      lines: [strong('Session affinity', 'hue'), quiet(`stays with ${name} on ${pod.node}`)],
     });
   }
 }

@@ -38,7 +38,7 @@ it('says which Pod the rules keep choosing, if the Service has session affinity 
     const traffic = { ...view, visits, map: { ...view.map!, keepsClients } };
     return itemIn(sceneOf(cluster, { ...shown, traffic }), 'affinity/worker-1')?.label;
   };
-  expect(noteAfter([0, 1, 1, 1], true)).toContain(`stays with web ${pods[1]!.name.slice(-5)}`);
+  expect(noteAfter([0, 1, 1, 1], true)).toContain(`stays with web ${pods[1]!.name.slice(-5)} on ${pods[1]!.node}`);
   expect(noteAfter([1, 1, 1, 0], true)).toBeUndefined();
   expect(noteAfter([1, 1, 1, 1], false)).toBeUndefined();
 });
