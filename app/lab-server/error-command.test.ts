@@ -244,7 +244,8 @@ it.each([
 
 it('does not blame a right command for the one after it', async () => {
   const line = 'lab component start kube-scheduler; lab clock skip soon';
-  expect(await explain(line, 'kube-scheduler started\nlab: usage: lab clock skip SECONDS, up to 600')).toBeUndefined();
+  const help = await explain(line, 'kube-scheduler started\nlab: usage: lab clock skip SECONDS, up to 600');
+  expect(help).toMatchObject({ reasons: ['lab-usage'], fix: undefined });
 });
 
 it('says nothing about a log that contains errors', async () => {
