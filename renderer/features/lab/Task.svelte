@@ -50,9 +50,11 @@
     card?.scrollIntoView({ block: 'nearest' });
   }
 
+  // The focus moves first: the answer waits for the step's set-up, and by then the learner may type elsewhere.
   async function resume(): Promise<void> {
+    card?.focus({ preventScroll: true });
     await lab.send('lab:resume', { step: step.id });
-    await focusCard();
+    if (document.activeElement === card) await focusCard();
   }
 
   // The step's set-up, view, subject and visitors take over once, when the reader arrives at the step.
