@@ -13,7 +13,13 @@ function nodesAt(minute: number, manager: string, ready: string): Map<string, Ku
   const node = {
     apiVersion: 'v1',
     kind: 'Node',
-    metadata: { name: 'worker', uid: 'a', resourceVersion: String(minute), managedFields },
+    metadata: {
+      name: 'worker',
+      uid: 'a',
+      creationTimestamp: '2026-01-01T10:00:00Z',
+      resourceVersion: String(minute),
+      managedFields,
+    },
     status: { conditions: [{ type: 'Ready', status: ready }] },
   };
   return new Map([['a', node]]);

@@ -41,7 +41,7 @@ test('a node that a Pod names and that does not exist is drawn as missing', () =
   expect(missingNodes([], pods)).toEqual([]);
 });
 
-it('does not know the status of kind’s nodes between the end of an outage and the first list', () => {
+test('does not know the status of kind’s nodes between the end of an outage and the first list', () => {
   const nodes = drawnNodes({ provider: 'kind', nodes: [], parts: partsWithout() });
   expect(nodes.map(({ status }) => status)).toEqual(['Status unknown', 'Status unknown']);
 });
