@@ -8,7 +8,6 @@
   import { notices } from '../../state/notices.svelte.ts';
   import { useSession } from '../../workspace/session.svelte.ts';
   import { useEditor } from '../editor/editor.ts';
-  import { useTerminals } from '../terminal/terminals.svelte.ts';
   import { RESULT_STAYS_MS, whenInView, whenReaderMovesTo, whenResultWasSeen } from './arrival.ts';
   import { prepareView, showOnMap, useLab } from './lab.svelte.ts';
   import OtherWays from './OtherWays.svelte';
@@ -23,7 +22,6 @@
   }
   let { step, html, title }: Props = $props();
   const editor = useEditor();
-  const terminals = useTerminals();
   const { stage } = $derived.by(useSession());
   const lab = useLab();
   const number = $derived(lab.chapter.steps.findIndex(({ id }) => id === step.id) + 1);
@@ -55,7 +53,7 @@
   // The focus moves first: the answer waits for the step's set-up, and by then the learner may type elsewhere.
   async function resume(): Promise<void> {
     card?.focus({ preventScroll: true });
-    await terminals.holdCommands(lab.send('lab:resume', { step: step.id }));
+    await lab.send('lab:resume', { step: step.id });
     if (document.activeElement === card) await focusCard();
   }
 
@@ -142,7 +140,7 @@
   let isSettingUp = $state(false);
   function reach(): void {
     isSettingUp = true;
-    void terminals.holdCommands(lab.send('lab:reach', { step: step.id })).finally(() => (isSettingUp = false));
+    void lab.send('lab:reach', { step: step.id }).finally(() => (isSettingUp = false));
   }
 
   // The button goes when the step has started.

@@ -31,13 +31,7 @@
   let connection = $state.raw<TerminalConnection>();
 
   onMount(() => {
-    const opened = new TerminalConnection(
-      element,
-      model,
-      settings.terminalFontSize,
-      () => settings,
-      () => terminals.holdsCommands,
-    );
+    const opened = new TerminalConnection(element, model, settings.terminalFontSize, () => settings);
     connection = opened;
     onconnection(opened);
     followPointedNames(opened.view.terminal, onpoint);
@@ -67,10 +61,6 @@
     connection.view.terminal.options.fontSize = settings.terminalFontSize;
     connection.view.fit();
   });
-  $effect(() => {
-    if (!terminals.holdsCommands) untrack(() => connection?.runWaitingCommand());
-  });
-
   $effect(() => {
     if (!connection || model.focusRequest !== 'terminal') return;
     model.focusRequest = undefined;
