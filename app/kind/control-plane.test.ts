@@ -54,3 +54,7 @@ it('reads a role only from an answer that tells it', () => {
   expect(roleIn(output, 'etcd')).toBe('follower');
   expect(roleIn(output, 'kube-apiserver')).toBeUndefined();
 });
+
+it('counts an API server that restarted without a quorum as not ready', () => {
+  expect(roleIn('etcd_server_has_leader 0\netcd_server_is_leader 0\nreadyz 403\n', 'kube-apiserver')).toBe('not ready');
+});

@@ -101,8 +101,19 @@ export function lastWords(output: string): string {
   return told.replace(/^ERROR: /, '');
 }
 
+/** kind pulls the node image itself. It leaves the load balancer's, which differs between its versions, to `docker run`. */
+function missingBalancerImage(output: string): string | undefined {
+  if (/Downloaded newer image|no space left on device/.test(output)) return undefined;
+  return /role=external-load-balancer .*\s+Command Output: Unable to find image '(\S+)' locally/.exec(output)?.[1];
+}
+
 /** Why `kind create cluster` failed, from all that it printed. */
 export function whyFailed(output: string, log: string): OrreryError {
+  const image = missingBalancerImage(output);
+  if (image)
+    return new OrreryError('no-image', `The load balancer's image, ${image}, could not be pulled.`, {
+      remedy: `An offline bundle does not hold it. Check your network, load it with \`docker load\`, or choose one control plane node. Full log: ${log}`,
+    });
   const error = errorIn(output);
   const [, code, message, remedy] = REASONS.find(([pattern]) => pattern.test(error)) ?? [
     undefined,

@@ -21,6 +21,8 @@ const ROLES: Readonly<Record<string, readonly (readonly [line: string, role: Ins
   'kube-apiserver': [
     ['readyz 200', 'ready'],
     ['readyz 500', 'not ready'],
+    // A server that restarted without etcd cannot read the RBAC rule that opens /readyz to everyone.
+    ['readyz 403', 'not ready'],
     ['readyz 000', 'not ready'],
   ],
 };

@@ -11,7 +11,6 @@ import type { Node } from '../contracts/k8s/index.ts';
 import { REFERENCES } from '../explain/graph/references.ts';
 import { describeCut } from '../shared/network-cuts.ts';
 import { offerAuditLog } from './audit/offer.ts';
-import { LOAD_BALANCER } from './control-plane.ts';
 import { Failover, isReadyOnNewConnection } from './failover.ts';
 import { KindRequests } from './inside.ts';
 import { KindMachines } from './machines.ts';
@@ -308,9 +307,8 @@ export class KindCluster implements Cluster {
   }
 
   #showComponents(): void {
-    const needed = ['etcd', 'kube-apiserver', LOAD_BALANCER];
-    const stopped = this.#parts.switchedOff().find((id) => needed.includes(id.split('/')[0]!));
-    if (stopped && this.#switches.isApiStopped) {
+    const stopped = this.#switches.blockingComponent;
+    if (stopped) {
       const message = `${stopped} is stopped. To start it, run: lab component start ${stopped}`;
       return this.#setStatus({ state: 'degraded', message });
     }

@@ -178,7 +178,18 @@ it('has kubelets accept cgroup v1 where the engine has nothing newer', () => {
 /** What each failure of `docker run` begins with: words of it must not be taken for the reason. */
 const RUN =
   'ERROR: failed to create cluster: command "docker run --name x-control-plane --label io.x-k8s.kind.role=control-plane --privileged --security-opt seccomp=unconfined --net kind --restart=on-failure:1 --init=false --cgroupns=private --publish=127.0.0.1:18099:6443/TCP kindest/node:v1.36.1" failed with error: exit status 125\n\nCommand Output: 49c1ec66600a\ndocker: Error response from daemon: ';
+const PULL_BALANCER = `ERROR: failed to create cluster: command "docker run --name x-external-load-balancer --label io.x-k8s.kind.role=external-load-balancer --net kind kindest/haproxy:v1" failed with error: exit status 125\n\nCommand Output: Unable to find image 'kindest/haproxy:v1' locally\n`;
 it.each([
+  [
+    `${PULL_BALANCER}docker: Error response from daemon: no such host`,
+    'no-image',
+    /load balancer's image, kindest\/haproxy:v1,/,
+  ],
+  [
+    `${PULL_BALANCER}Status: Downloaded newer image for kindest/haproxy:v1\ndocker: Error response from daemon: port is already allocated`,
+    'port-taken',
+    /port/,
+  ],
   [
     'ERROR: failed to create cluster: node(s) already exist for a cluster with the name "x"',
     'exists',

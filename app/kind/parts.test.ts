@@ -18,7 +18,7 @@ function fakeContainer(): object {
   };
 }
 
-async function afterStopping(id: string, names: string[]): Promise<object> {
+async function afterStopping(ids: string[], names: string[]): Promise<KindSwitches> {
   const containers = new Map(names.map((name) => [name, fakeContainer()]));
   const nodes = names.map((name) => ({ name, role: 'control-plane', state: 'running' }));
   const kind = { get: () => ({ nodes }), container: (name: string) => containers.get(name) } as unknown as KindProvider;
@@ -28,9 +28,9 @@ async function afterStopping(id: string, names: string[]): Promise<object> {
   onTestFinished(() => [parts, machines].forEach((one) => one.dispose()));
   const switches = new KindSwitches(parts, machines);
   await switches.refresh();
-  switches.stop(id);
+  for (const id of ids) switches.stop(id);
   await switches.settled();
-  return { off: switches.switchedOff(), isApiStopped: switches.isApiStopped };
+  return switches;
 }
 
 it.each([
@@ -39,5 +39,15 @@ it.each([
   ['etcd/b', ['a', 'b', 'c'], ['etcd/b'], false],
   ['etcd', ['a', 'b', 'c'], ['etcd/a', 'etcd/b', 'etcd/c'], true],
 ])('stopping %s on the nodes %j switches %j off', async (id, nodes, off, isApiStopped) => {
-  expect(await afterStopping(id, nodes)).toEqual({ off, isApiStopped });
+  const switches = await afterStopping([id], nodes);
+  expect(switches.switchedOff()).toEqual(off);
+  expect(switches.isApiStopped).toBe(isApiStopped);
+});
+
+it.each([
+  [['etcd/a', 'kube-apiserver/b'], undefined],
+  [['kube-apiserver/a', 'etcd/b', 'etcd/c'], 'etcd/b'],
+  [['kube-apiserver', 'etcd/c'], 'kube-apiserver/a'],
+])('with %j stopped, the component to start is %s', async (ids, blocking) => {
+  expect((await afterStopping(ids, ['a', 'b', 'c'])).blockingComponent).toBe(blocking);
 });

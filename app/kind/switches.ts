@@ -1,4 +1,5 @@
 import type { Switches } from '../cluster/ownership/capability.ts';
+import { neededForApi } from '../cluster/ownership/needed-for-api.ts';
 import type { NetworkCut } from '../contracts/ipc/map.ts';
 import { servingNodes } from './control-plane.ts';
 import type { KindMachines } from './machines.ts';
@@ -28,6 +29,11 @@ export class KindSwitches implements Switches {
 
   get isApiStopped(): boolean {
     return this.stopsApi(this.switchedOff());
+  }
+
+  /** A stopped component that must start before any API server can answer. */
+  get blockingComponent(): string | undefined {
+    return neededForApi(this.switchedOff(), this).find((id) => !['cut', 'power', 'node'].includes(parse(id).type));
   }
 
   stopsApi(ids: readonly string[]): boolean {

@@ -41,6 +41,11 @@ describe('lab image build', { timeout: 60_000 }, () => {
       expect(await runImageCommand(args, lab.context.cluster)).toContain('--target STAGE');
   });
 
+  it('prints the steps of a quiet build only if it fails', async () => {
+    expect(await build('-q -t quiet:v1', { Dockerfile: 'FROM busybox' })).toMatch(/^Built quiet:v1/);
+    expect(await build('-q -t quiet:v2', { Dockerfile: 'FROM busybox\nRUN false' })).toContain('Step 2/2');
+  });
+
   it('runs stages, arguments, packages and users from a file with CRLF and a BOM', async () => {
     const Dockerfile = `\uFEFFARG BASE=alpine
 FROM busybox AS make

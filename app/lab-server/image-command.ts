@@ -8,12 +8,14 @@ import { parseFlags } from './flags.ts';
 import { encodingWarnings } from './script-encodings.ts';
 
 const USAGE = 'usage: lab image build -t NAME FOLDER, list, tag SOURCE TARGET, remove NAME or add NAME';
-const BUILD_USAGE = 'usage: lab image build -t NAME[:TAG] [-f FILE] [--build-arg KEY=VALUE] [--target STAGE] FOLDER';
+const BUILD_USAGE =
+  'usage: lab image build -t NAME[:TAG] [-f FILE] [--build-arg KEY=VALUE] [--target STAGE] [-q] FOLDER';
 const BUILD_FLAGS = {
   tag: { type: 'string', short: 't', multiple: true },
   file: { type: 'string', short: 'f' },
   'build-arg': { type: 'string', multiple: true },
   target: { type: 'string' },
+  quiet: { type: 'boolean', short: 'q' },
   /** The caller's folder, added by the `lab` program. */
   cwd: { type: 'string' },
 } as const;
@@ -29,6 +31,7 @@ export const imageCommand: LabCommand = {
     '  -f FILE                          Use another Dockerfile',
     '  --build-arg KEY=VALUE            Set the value of an ARG',
     '  --target STAGE                   Build this stage instead of the last',
+    '  -q                               Print the steps only if the build fails',
     'lab image list                     List your images',
     'lab image tag SOURCE TARGET        Give an image another name',
     'lab image remove NAME              Remove one of your images',
@@ -118,7 +121,7 @@ async function build(
   }
   for (const other of otherTags) await images.tag(tag, other);
   const isOnlyLatest = tags.every((name) => !/:(?!latest$)[^/]+$/.test(name));
-  return `${log}${warnings}Built ${tags.join(', ')} and loaded it on every node.${isOnlyLatest ? `\n${LATEST_NOTE}` : ''}`;
+  return `${values.quiet ? '' : log}${warnings}Built ${tags.join(', ')} and loaded it on every node.${isOnlyLatest ? `\n${LATEST_NOTE}` : ''}`;
 }
 
 function localReader(cwd: string): ReadBuildContext {

@@ -4,6 +4,7 @@ import { followRequest } from '../explain/request/follow.ts';
 import { trafficView } from '../explain/traffic/traffic-view.ts';
 import { whyFailed } from '../explain/traffic/why-failed.ts';
 import { rootOf } from '../explain/why/finding.ts';
+import { captionOf } from '../shared/map/overlays/traffic/caption.ts';
 import { DELIVERY, denyAll, deployment, ingress, manifest, podSpec, service, TestLab } from './testing.ts';
 
 let lab: TestLab;
@@ -214,3 +215,14 @@ test('where rules cannot be read, none is drawn for a stopped kube-proxy', async
     ['set by kube-proxy', 1],
   ]);
 });
+
+test('requests that hang are reported before they time out', async () => {
+  await lab.apply('hang', deployment(), service());
+  await settle();
+  expect(captionOf(await visit('web.hang'))).toMatch(/^Time is paused. All of the last/);
+  await lab.apply('hang', denyAll('Ingress'));
+  await lab.advance(0.9);
+  expect(captionOf(await view())).toMatch(/had no answer yet/);
+  await lab.run('traffic stop');
+  expect((await view()).hanging).toBe(0);
+}, 60_000);

@@ -52,7 +52,7 @@ export class WorkspaceSimulator implements Simulator {
 
   /** Builds templates ahead of time, so that the first cluster of a shape opens as fast as later ones. */
   async warmUp(shapes: readonly SimulatedShape[]): Promise<void> {
-    for (const shape of shapes) await this.#templates.get({ workers: this.#options.workers, ...shape });
+    await this.#templates.keep(shapes.map((shape) => ({ workers: this.#options.workers, ...shape })));
   }
 
   /** Starts the cluster that the next new workspace of the usual shape takes over. */

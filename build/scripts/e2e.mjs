@@ -55,19 +55,23 @@ export async function runEndToEnd(args = [], more = {}) {
       failed: stats.unexpected + errors.length + (tests.length === 0 ? 1 : 0),
       late: namesOf('flaky'),
       skipped: namesOf('skipped'),
-      output: namesOf('unexpected')
-        .map((name) => `failed twice: ${name}`)
-        .join('\n'),
+      // The errors stood far above, where a log that keeps only its end loses them.
+      output: [
+        ...tests.filter(({ firstError }) => firstError).map(({ file, firstError }) => `${file}: ${firstError}`),
+        ...namesOf('unexpected').map((name) => `failed twice: ${name}`),
+      ].join('\n'),
       // After an error outside a test, no result can be trusted.
       tests: errors.length === 0 ? tests : [],
     };
   });
 }
 
-/** @returns {{ file: string, title: string, status: string }[]} */
+/** @returns {{ file: string, title: string, status: string, firstError?: string }[]} */
 const testsOf = (suites = []) =>
   suites.flatMap(({ specs = [], suites: inner }) => [
-    ...specs.flatMap(({ file, title, tests }) => tests.map(({ status }) => ({ file, title, status }))),
+    ...specs.flatMap(({ file, title, tests }) =>
+      tests.map(({ status, results }) => ({ file, title, status, firstError: results[0]?.errors[0]?.message })),
+    ),
     ...testsOf(inner),
   ]);
 

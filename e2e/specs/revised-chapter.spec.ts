@@ -23,7 +23,9 @@ test('a finished chapter stays finished, offers its new steps and links to a pri
   await page.screenshot({ path: info.outputPath('new-step.png') });
   await learner.press('Try this step', learner.step('pod-to-pod'));
   await learner.isAt('pod-to-pod');
-  await learner.run('kubectl wait pod/server --for=create', 'condition met');
+  // The command waits for the step's set-up, whose end leaves the focus in the terminal.
+  await learner.run('kubectl get pod server -o name', 'pod/server');
+  await expect(page.locator('.xterm-helper-textarea')).toBeFocused();
   await learner.answer('pod-to-pod', 'worker-2');
   await expect(learner.chapter.getByRole('button', { name: 'Go to new step 2' })).toBeAttached();
 

@@ -124,6 +124,8 @@ export interface TrafficView {
   readonly versions: readonly AppVersion[];
   /** The latest, oldest first. */
   readonly visits: readonly Visit[];
+  /** How many requests have waited unusually long, and have not timed out yet. */
+  readonly hanging?: number | undefined;
   readonly status: TrafficStatus;
   /** The median of the latest requests that succeeded. */
   readonly responseMs?: number | undefined;

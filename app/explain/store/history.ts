@@ -185,7 +185,8 @@ export class History {
     const linked = union(causes, isOfProgram ? this.#programLinks.causeOf(event, object, change) : resumed);
     // An autoscaler goes on deciding long after its command. Once others have followed, a decision is its own story.
     const known = isAutoscaling(change, actor) ? linked.filter((one) => one === this.#lastChange) : linked;
-    const journeys = known.length > 0 ? known : this.#unprompted.forWrite(object, change, actor, event.at);
+    const journeys =
+      known.length > 0 ? known : this.#unprompted.forWrite(object, change, actor, event.at, request?.event.inferred);
     // What else follows from the same cause, such as a stopped kubelet, is part of the same story.
     if (journeys.length > known.length) for (const seq of request?.grounds ?? []) this.#owners.set(seq, journeys);
     const key = keyOf(object);

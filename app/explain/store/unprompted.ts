@@ -17,9 +17,12 @@ export const isAutoscaling = ({ scaled }: ObjectChange, actor: string): boolean 
  */
 export class UnpromptedJourneys {
   readonly #episodes = new RecentMap<string, { readonly journey: Journey; readonly lastAt: number }>(200);
+  readonly #silentNodes = new RecentMap<string, Journey>(200);
 
-  forWrite(object: ObjectRef, change: ObjectChange, actor: string, at: number): Journey[] {
-    if (object.kind === 'Node' && change.ready === 'Unknown') return [begin(`Node ${object.name} went silent`, at)];
+  /** @param isInferred the write is a real cluster's, where no cause links a node's return to anything */
+  forWrite(object: ObjectRef, change: ObjectChange, actor: string, at: number, isInferred = false): Journey[] {
+    if (object.kind === 'Node' && change.ready === 'Unknown') return this.#nodeWentSilent(object.name, at);
+    if (object.kind === 'Node' && change.ready === 'True' && isInferred) return this.#nodeReturned(object.name);
     if (object.kind === 'Node' && change.action === 'deleted' && actor.startsWith('cloud-controller-manager'))
       return [begin(`The machine of Node ${object.name} was gone`, at)];
     if (isAutoscaling(change, actor)) return [begin(`An autoscaler scaled ${object.kind} ${object.name}`, at)];
@@ -37,6 +40,18 @@ export class UnpromptedJourneys {
   forContainer({ label, at }: TraceEvent, pod: ObjectRef, owner: string | undefined): Journey[] {
     if (!label.endsWith(' stopped') || isSystemNamespace(pod.namespace ?? '')) return [];
     return this.#episode(`${pod.namespace}/${owner ?? pod.name}`, `A container of Pod ${pod.name} ended`, at);
+  }
+
+  #nodeWentSilent(node: string, at: number): Journey[] {
+    const journey = begin(`Node ${node} went silent`, at);
+    this.#silentNodes.set(node, journey);
+    return [journey];
+  }
+
+  #nodeReturned(node: string): Journey[] {
+    const journey = this.#silentNodes.get(node);
+    this.#silentNodes.delete(node);
+    return journey ? [journey] : [];
   }
 
   #episode(key: string, title: string, at: number): Journey[] {

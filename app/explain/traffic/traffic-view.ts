@@ -31,6 +31,7 @@ export async function trafficView(
       failure,
       ...(turn < visitors.repairTurn && { isBeforeRepair: true }),
     })),
+    hanging: showsVisits ? visitors.hanging : undefined,
     status: showsVisits ? visitors.status : { sent: 0, failed: 0, byPod: {} },
     responseMs: showsVisits ? visitors.responseMs : undefined,
     chart: showsVisits ? visitors.history.chart(journeys.list()) : undefined,

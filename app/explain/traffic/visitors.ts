@@ -22,6 +22,8 @@ const MAX_SPEED_UP = 4;
 /** While time is skipped, each wait is this much longer than the last: an hour costs about 140 requests. */
 const SKIP_BACKOFF = 1.05;
 const KEPT_VISITS = 60;
+/** A request hangs once it has waited this much longer than the slowest of the latest answers took. */
+const HANGS_AFTER_MS = 250;
 
 interface VisitorSources {
   readonly cluster: Cluster;
@@ -113,6 +115,14 @@ export class Visitors implements Disposable {
   get responseMs(): number | undefined {
     const times = this.recent.flatMap(({ failure, tookMs }) => (failure ? [] : tookMs));
     return times.sort((a, b) => a - b)[Math.floor(times.length / 2)];
+  }
+
+  /** How many requests are under way and overdue. */
+  get hanging(): number {
+    if (!this.#isOn || !this.#isClusterUp) return 0;
+    const slowestMs = Math.max(0, ...this.recent.flatMap(({ failure, tookMs }) => (failure ? [] : tookMs)));
+    const sentBefore = clusterTime(this.#cluster) - slowestMs - HANGS_AFTER_MS;
+    return [...this.#results.underWay].filter(({ at }) => at < sentBefore).length;
   }
 
   /** Chooses a target without sending requests to it. */
@@ -212,8 +222,10 @@ export class Visitors implements Disposable {
     const client = entry.clients[turn % entry.clients.length]!;
     const request = { url: entry.url.href, address: entry.address, origin: client.origin };
     const sent = { at: clusterTime(this.#cluster), coversMs: Math.ceil(this.#intervalMs()) };
+    results.underWay.add(sent);
     // The client's Pod or node can be gone before the API says so. Then there is nobody to send.
     const result = await this.#cluster.capability('visitors')!.send(request).catch(ignoreMissingClient);
+    results.underWay.delete(sent);
     if (!result || !this.#isOn) return;
     const outcome = outcomeOf(entry, client, result, context);
     const name = outcome.pod?.metadata.name;
@@ -257,12 +269,13 @@ function newResults(): {
   failed: number;
   byPod: Map<string, number>;
   recent: NumberedOutcome[];
+  underWay: Set<{ readonly at: number }>;
   history: RequestHistory;
   caveat?: string | undefined;
   /** The latest through which requests could be sent. */
   entry?: Entry;
 } {
-  return { sent: 0, failed: 0, byPod: new Map(), recent: [], history: new RequestHistory() };
+  return { sent: 0, failed: 0, byPod: new Map(), recent: [], underWay: new Set(), history: new RequestHistory() };
 }
 
 function ignoreMissingClient(error: unknown): undefined {

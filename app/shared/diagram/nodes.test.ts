@@ -40,3 +40,8 @@ test('a node that a Pod names and that does not exist is drawn as missing', () =
   expect(missingNodes(nodes, pods)).toMatchObject([{ name: 'worker2', status: 'No such node' }]);
   expect(missingNodes([], pods)).toEqual([]);
 });
+
+test('does not know the status of kind’s nodes between the end of an outage and the first list', () => {
+  const nodes = drawnNodes({ provider: 'kind', nodes: [], parts: partsWithout() });
+  expect(nodes.map(({ status }) => status)).toEqual(['Status unknown', 'Status unknown']);
+});

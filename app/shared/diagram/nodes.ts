@@ -16,8 +16,10 @@ export function unavailableComponent(parts: ClusterSnapshot['parts']): string | 
 
 const ROLES: readonly NodeView['role'][] = ['control-plane', 'etcd', 'worker'];
 
+type NodeEvidence = Pick<ClusterSnapshot, 'nodes' | 'parts'> & Partial<Pick<ClusterSnapshot, 'provider'>>;
+
 /** Every machine: those with a Node object, and those that only their components name. */
-export function drawnNodes({ nodes, parts }: Pick<ClusterSnapshot, 'nodes' | 'parts'>): readonly DrawnNode[] {
+export function drawnNodes({ nodes, parts, provider }: NodeEvidence): readonly DrawnNode[] {
   const names = new Set(parts.flatMap(({ id }) => /^(?:kubelet|node)\/(.+)/.exec(id)?.[1] ?? []));
   for (const { name } of nodes) names.delete(name);
   if (names.size === 0) return nodes;
@@ -26,11 +28,13 @@ export function drawnNodes({ nodes, parts }: Pick<ClusterSnapshot, 'nodes' | 'pa
     return parts.some(({ id }) => id === `etcd/${name}`) ? 'etcd' : 'worker';
   };
   const isOutage = parts.some(({ id, absence }) => id === unavailableComponent(parts) && !absence);
+  // kind joins all of its nodes, so an empty list has not been read yet.
+  const isUnread = provider === 'kind' && nodes.length === 0;
   const unlisted = [...names].map((name) => ({
     name,
     role: roleOf(name),
     ready: false,
-    status: isOutage ? STATUS_UNKNOWN : 'Not in a cluster',
+    status: isOutage || isUnread ? STATUS_UNKNOWN : 'Not in a cluster',
     cpuRequested: 0,
     memoryRequested: 0,
     isUnlisted: true,

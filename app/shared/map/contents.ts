@@ -1,6 +1,7 @@
 // Which objects are on the map. No overlay has a say in this.
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import type { WantedView } from '../../contracts/explain/wanted.ts';
+import { groupBy } from '../diagram/group-by.ts';
 import { drawnNodes, missingNodes, type DrawnNode } from '../diagram/nodes.ts';
 import { placeOf } from '../diagram/story.ts';
 import { subjectUids } from '../diagram/subject.ts';
@@ -37,7 +38,8 @@ export function contentsOf(state: MapState): Contents {
   const allPods = truePods(story ? { ...cluster, machines: [] } : cluster);
   const zones = zonesOf(state);
   const zoneOf = ({ name, role }: DrawnNode): string => (role === 'worker' && zones.get(name)) || '';
-  const machines = drawnNodes(cluster).toSorted((a, b) => zoneOf(a).localeCompare(zoneOf(b)));
+  // The workers of a zone stand together, at the place of its first one.
+  const machines = [...groupBy(drawnNodes(cluster), zoneOf).values()].flat();
   // A system Pod that is only mentioned must not take the room of the control plane's components.
   const isToldOfWorker = ({ id, node }: DrawnPod): boolean =>
     told.has(id) && machines.every(({ name, role }) => name !== node || role === 'worker');

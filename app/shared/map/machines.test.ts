@@ -4,6 +4,7 @@ import type { ClusterSnapshot, PodView } from '../../contracts/ipc/map.ts';
 import { isInside } from '../diagram/testing.ts';
 import { actionsOn } from './actions.ts';
 import { legibilityProblems } from './legibility.ts';
+import { machineFaultsSentence } from './machine-faults.ts';
 import { captionOf } from './overlays/traffic/caption.ts';
 import { clusterOf, diskOf, itemIn, replica, sceneOf, trafficTo, wordsOf } from './testing.ts';
 
@@ -137,4 +138,18 @@ it('gives each claim a disk of its own on a node without a seat for every volume
   const scene = sceneOf(clusterOf(2, pods), { overlays: ['storage'], storage: pods.map((pod) => diskOf(pod)) });
   const disks = scene.items.filter(({ hue, glyphs }) => hue !== 'etcd' && glyphs?.some(({ kind }) => kind === 'disk'));
   expect(disks.map(({ id }) => id)).toEqual(pods.map(({ name }) => `mount/pod/default/${name}`));
+});
+
+it("keeps the workers in order when the last one shares the control plane's zone", () => {
+  const cluster = clusterOf(3, []);
+  const nodes = cluster.nodes.map((node, index) => ({ ...node, zone: 'abc'[index % 3]! }));
+  const { layout } = sceneOf({ ...cluster, nodes });
+  const tops = [1, 2, 3].map((worker) => layout.nodes.get(`worker-${worker}`)!.box.y);
+  expect(tops).toEqual(tops.toSorted((a, b) => a - b));
+});
+
+it('names cuts and machines without power, unless a question is about them', () => {
+  const cluster = { ...cutOff([]), machines: [{ name: 'worker-1', role: 'worker', hasPower: false }] as const };
+  expect(machineFaultsSentence({ cluster })).toBe('worker-2 is cut off from everything else. worker-1 is powered off.');
+  expect(machineFaultsSentence({ cluster, heldBack: { words: [], topics: ['unreported'] } })).toBe('');
 });

@@ -12,13 +12,10 @@ export type Shape = Pick<
 >;
 const SHAPE = '/sim/shape';
 
-export function shapeOf(
-  timeline: Timeline,
-  { workers, controlPlanes = 1, etcdMembers = 1, zones, addons = [], cloud = false, storage = false }: Shape,
-): Shape {
-  const known = timeline.get<Shape>(SHAPE);
-  if (known) return known;
-  const shape = {
+/** Equal shapes get the same fields in the same order. */
+export function withDefaults(shape: Shape): Shape {
+  const { workers, controlPlanes = 1, etcdMembers = 1, zones, addons = [], cloud = false, storage = false } = shape;
+  return {
     workers,
     etcdMembers,
     addons,
@@ -27,6 +24,12 @@ export function shapeOf(
     ...(zones && { zones }),
     ...(controlPlanes > 1 && { controlPlanes }),
   };
+}
+
+export function shapeOf(timeline: Timeline, wanted: Shape): Shape {
+  const known = timeline.get<Shape>(SHAPE);
+  if (known) return known;
+  const shape = withDefaults(wanted);
   timeline.put(SHAPE, shape);
   return shape;
 }

@@ -34,7 +34,7 @@ export class JourneyState {
   });
   /** The beat being replayed. */
   readonly beat: Beat | undefined = $derived(this.showsHops ? undefined : this.#beatAtPlace);
-  /** The id of a journey whose result a step's set-up may have undone. */
+  /** The id of a journey whose result a step's set-up or a network cut may have undone. */
   outdated = $state<number>();
   /** How a journey stood through a whole step. Its conclusion is too old to tell, until it goes on. */
   #stale = $state<string>();

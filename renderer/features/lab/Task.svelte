@@ -8,6 +8,7 @@
   import { notices } from '../../state/notices.svelte.ts';
   import { useSession } from '../../workspace/session.svelte.ts';
   import { useEditor } from '../editor/editor.ts';
+  import { useTerminals } from '../terminal/terminals.svelte.ts';
   import { RESULT_STAYS_MS, whenInView, whenReaderMovesTo, whenResultWasSeen } from './arrival.ts';
   import { prepareView, showOnMap, useLab } from './lab.svelte.ts';
   import OtherWays from './OtherWays.svelte';
@@ -22,6 +23,7 @@
   }
   let { step, html, title }: Props = $props();
   const editor = useEditor();
+  const terminals = useTerminals();
   const { stage } = $derived.by(useSession());
   const lab = useLab();
   const number = $derived(lab.chapter.steps.findIndex(({ id }) => id === step.id) + 1);
@@ -53,7 +55,7 @@
   // The focus moves first: the answer waits for the step's set-up, and by then the learner may type elsewhere.
   async function resume(): Promise<void> {
     card?.focus({ preventScroll: true });
-    await lab.send('lab:resume', { step: step.id });
+    await terminals.holdCommands(lab.send('lab:resume', { step: step.id }));
     if (document.activeElement === card) await focusCard();
   }
 
@@ -140,7 +142,7 @@
   let isSettingUp = $state(false);
   function reach(): void {
     isSettingUp = true;
-    void lab.send('lab:reach', { step: step.id }).finally(() => (isSettingUp = false));
+    void terminals.holdCommands(lab.send('lab:reach', { step: step.id })).finally(() => (isSettingUp = false));
   }
 
   // The button goes when the step has started.

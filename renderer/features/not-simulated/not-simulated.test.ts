@@ -1,5 +1,6 @@
 // @vitest-environment happy-dom
 import { expect, onTestFinished, test } from 'vitest';
+import type { ChapterView } from '../../../app/contracts/lab/view.ts';
 import { bridge } from '../../bridge/bridge.ts';
 import { notices, type LocalAction } from '../../state/notices.svelte.ts';
 import { snapshotOf, useFakeBridge, workspaceOf } from '../../testing.ts';
@@ -85,4 +86,19 @@ test('the button names its image when the message is about another, and goes onc
   showPod('Running', 'me/shop:1');
   expect(notices.shown[0]?.message).toMatch(/Check the tag\.$/);
   expect(notices.shown[0]?.actions).toEqual([]);
+});
+
+test.each([
+  [STAND_IN, []],
+  [UNKNOWN, ['Unknown image']],
+])('a limit outlasts its step by one, and an unknown image stays: %j', (limit, left) => {
+  const { fake } = listen();
+  const goTo = (id: string) => fake.push('lab:changed', { steps: [{ id, isActive: true }] } as unknown as ChapterView);
+  goTo('first');
+  fake.push('not-simulated', limit);
+  goTo('second');
+  goTo('second');
+  expect(titles()).toHaveLength(1);
+  goTo('third');
+  expect(titles()).toEqual(left);
 });

@@ -15,6 +15,8 @@ export class LimitNotice {
   #limits: readonly NotSimulated[] = [];
   /** Whether a Pod of the last snapshot could not pull its image. */
   #hadFailedPull = false;
+  /** The chapter's current step, and the limits that were shown when it began. */
+  #step: { readonly id?: string | undefined; readonly inherited: readonly NotSimulated[] } = { inherited: [] };
 
   /** @returns what stops listening */
   listen(bridge: Bridge, runOnKind?: () => unknown): () => void {
@@ -24,6 +26,15 @@ export class LimitNotice {
       bridge.on('cluster:changed', ({ pods }) => {
         const open = this.#openLimits();
         const left = this.#withoutFixedPulls(open, pods);
+        if (left.length < open.length) show(left);
+      }),
+      bridge.on('lab:changed', ({ steps }) => {
+        const id = steps.find(({ isActive }) => isActive)?.id;
+        if (id === this.#step.id) return;
+        // A limit outlasts its step by one, because the command that meets it may also end the step.
+        const open = this.#openLimits();
+        const left = open.filter((limit) => limit.unknownImage ?? !this.#step.inherited.includes(limit));
+        this.#step = { id, inherited: left };
         if (left.length < open.length) show(left);
       }),
       bridge.on('workspace:changed', (workspace) => {

@@ -21,6 +21,8 @@
     onskip: ((until: number) => Promise<unknown>) | undefined;
     /** What an overlay has to say. It comes before the wait and the offer of a replay. */
     remark?: string | undefined;
+    /** What is said when there is nothing else. */
+    fallback?: string;
     /** The step is about the request of a command that only reads. */
     offersReads: boolean;
     /** While a question holds explanations back, this is all that the bar says. */
@@ -33,8 +35,20 @@
     /** Buttons behind the sentence. */
     children?: Snippet;
   }
-  const { journeys, picture, wait, onskip, remark, offersReads, symptom, mask, oncatchup, strip, children }: Props =
-    $props();
+  const {
+    journeys,
+    picture,
+    wait,
+    onskip,
+    remark,
+    fallback = '',
+    offersReads,
+    symptom,
+    mask,
+    oncatchup,
+    strip,
+    children,
+  }: Props = $props();
   const shows = useControls();
 
   /** A shorter wait since the command is not worth a mention. */
@@ -57,7 +71,7 @@
     if (news) return mask(news);
     if (journey && frames.length === 0)
       return 'An earlier version of Orrery recorded this command. Journey lists its hops.';
-    return mask(conclusion?.summary ?? '');
+    return mask(conclusion?.summary ?? fallback);
   });
   const origin = $derived(journey && conclusion && !news && !strip ? commandWithoutValues(journey.command) : '');
 

@@ -9,16 +9,23 @@ interface Telling {
   readonly stage: Pick<StageState, 'replay' | 'setUps' | 'arrivals'>;
   readonly journeys: JourneyState;
   readonly pictures: PictureState;
+  /** How many cuts the network has. */
+  readonly cuts: () => number;
 }
 
 /** Tells commands as the step asks, while the calling component is mounted. */
-export function followStepReplay({ bridge, stage, journeys, pictures }: Telling): void {
+export function followStepReplay({ bridge, stage, journeys, pictures, cuts }: Telling): void {
   $effect(() => {
     pictures.wantsReadingPace = stage.replay === 'chain' && pictures.isActedOut;
     if (!pictures.isActedOut) pictures.catchUp();
   });
   $effect(() => {
     if (stage.setUps > 0) journeys.outdated = untrack(() => journeys.journey?.id);
+  });
+  // A cut has no journey of its own that would replace the last one's conclusion.
+  const cutCount = $derived(cuts());
+  $effect(() => {
+    if (cutCount > 0) journeys.outdated = untrack(() => journeys.journey?.id);
   });
   $effect(() => {
     if (stage.arrivals > 0) untrack(() => journeys.noteArrival());

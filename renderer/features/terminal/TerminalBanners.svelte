@@ -19,6 +19,7 @@
     powershell: '$env:KUBECONFIG = $null',
   };
   const STARTUP_LIMIT_MS = 8_000;
+  const UNNOTICED_WAIT_MS = 500;
   const COPY_PREVIEW_LENGTH = 80;
   const readsStartupFiles = $derived(model.isOwnShell && !model.where.examConditions);
   const isStarting = $derived(readsStartupFiles && model.status.phase === 'starting' && (model.shell ?? 'sh') !== 'sh');
@@ -45,6 +46,20 @@
     const timer = setTimeout(() => (isStuck = true), STARTUP_LIMIT_MS);
     return () => clearTimeout(timer);
   });
+
+  let hasWaitedLong = $state(false);
+  const isWaiting = $derived(connection.hasWaitingCommand);
+  $effect(() => {
+    hasWaitedLong = false;
+    if (!isWaiting) return;
+    const timer = setTimeout(() => (hasWaitedLong = true), UNNOTICED_WAIT_MS);
+    return () => clearTimeout(timer);
+  });
+
+  function runNow(): void {
+    connection.runWaitingCommand();
+    terminals.focus(model);
+  }
 
   function useLabCluster(): void {
     const { kubeconfig, otherContext } = model.status;
@@ -129,6 +144,13 @@
       <Button onclick={() => answerCopy(false)}>Ignore</Button>
       <Button onclick={() => answerCopy(true)}>Allow copy</Button>
     {/snippet}
+  </InlineBanner>
+{/if}
+{#if hasWaitedLong}
+  <InlineBanner>
+    {@render whose()}
+    Your command runs when this step has prepared the cluster.
+    {#snippet actions()}<Button kind="quiet" onclick={runNow}>Run it now</Button>{/snippet}
   </InlineBanner>
 {/if}
 {#if model.pending && waitingReason}

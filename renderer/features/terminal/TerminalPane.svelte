@@ -31,7 +31,13 @@
   let connection = $state.raw<TerminalConnection>();
 
   onMount(() => {
-    const opened = new TerminalConnection(element, model, settings.terminalFontSize, () => settings);
+    const opened = new TerminalConnection(
+      element,
+      model,
+      settings.terminalFontSize,
+      () => settings,
+      () => terminals.holdsCommands,
+    );
     connection = opened;
     onconnection(opened);
     followPointedNames(opened.view.terminal, onpoint);
@@ -61,6 +67,10 @@
     connection.view.terminal.options.fontSize = settings.terminalFontSize;
     connection.view.fit();
   });
+  $effect(() => {
+    if (!terminals.holdsCommands) untrack(() => connection?.runWaitingCommand());
+  });
+
   $effect(() => {
     if (!connection || model.focusRequest !== 'terminal') return;
     model.focusRequest = undefined;

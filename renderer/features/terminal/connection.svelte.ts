@@ -6,6 +6,7 @@ import { LastOutput, NO_OUTPUT, type OutputFit } from './last-output.ts';
 import { openTerminal, type OpenTerminal } from './terminal.ts';
 import type { TerminalModel } from './terminals.svelte.ts';
 import { keysFor } from './typing.ts';
+import { WaitingInput } from './waiting-input.svelte.ts';
 
 type Output = TerminalPushes['terminal:data'];
 
@@ -27,6 +28,8 @@ export class TerminalConnection {
   remark = $state<string>();
   /** What a program wants to put on the clipboard, until the learner decides. */
   copyRequest = $state<string>();
+  readonly #input = new WaitingInput((data) => this.#write(data));
+  readonly #holdsCommands: () => boolean;
   readonly #model: TerminalModel;
   readonly #settings: () => TerminalSettings;
   readonly #unsubscribe: readonly (() => void)[];
@@ -36,7 +39,14 @@ export class TerminalConnection {
   #early: Output[] = [];
   #quietTimer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(element: HTMLElement, model: TerminalModel, fontSize: number, settings: () => TerminalSettings) {
+  constructor(
+    element: HTMLElement,
+    model: TerminalModel,
+    fontSize: number,
+    settings: () => TerminalSettings,
+    holdsCommands: () => boolean,
+  ) {
+    this.#holdsCommands = holdsCommands;
     this.#model = model;
     this.#settings = settings;
     this.view = openTerminal(element, fontSize, bridge);
@@ -72,6 +82,7 @@ export class TerminalConnection {
     const turn = ++this.#joinCount;
     this.problem = model.exitCode = model.unreachedNode = this.#replayed = undefined;
     this.#early = [];
+    this.#input.discard();
     await this.view.loadFont();
     if (turn !== this.#joinCount) return;
     this.view.fit();
@@ -104,10 +115,20 @@ export class TerminalConnection {
     }
   }
 
+  get hasWaitingCommand(): boolean {
+    return this.#input.isWaiting;
+  }
+
+  runWaitingCommand(): void {
+    if (!this.hasWaitingCommand) return;
+    this.#input.release();
+    this.#typeWhenQuiet();
+  }
+
   /** Types the model's pending text if a prompt is waiting. */
   typePending(): void {
     const { pending, status } = this.#model;
-    if (!pending || this.#replayed === undefined || this.#quietTimer !== undefined) return;
+    if (!pending || this.#replayed === undefined || this.#quietTimer !== undefined || this.hasWaitingCommand) return;
     const { terminal } = this.view;
     const buffer = terminal.buffer.active;
     let row = buffer.baseY + buffer.cursorY;
@@ -148,6 +169,10 @@ export class TerminalConnection {
   }
 
   #send(data: string): void {
+    this.#input.send(data, this.#holdsCommands());
+  }
+
+  #write(data: string): void {
     if (data.endsWith('\r')) this.lastOutput.noteCommand();
     this.isTyping = !data.endsWith('\r') && data !== '\x03';
     for (const piece of inputPieces(data)) {

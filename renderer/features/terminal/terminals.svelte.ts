@@ -78,6 +78,8 @@ export class TerminalsState {
   readonly all = $derived(this.tabs.flat());
   readonly activeTab = $derived(this.tabs.find((tab) => tab.some((terminal) => terminal === this.active)));
   readonly canSplit = $derived((this.activeTab?.length ?? MAX_SPLITS) < MAX_SPLITS);
+  #setUp = $state.raw<Promise<void>>();
+  readonly holdsCommands = $derived(this.#setUp !== undefined);
   readonly #stage: () => StageState;
 
   /** @param stage its current tab is saved with the layout */
@@ -102,6 +104,16 @@ export class TerminalsState {
     if (layout?.overlays && stage.overlays.length === 0) stage.overlays = layout.overlays;
   }
 
+  /** A command that is entered before `setUp` ends waits for it. Set-ups end in the order in which they began. */
+  async holdCommands(setUp: Promise<void>): Promise<void> {
+    this.#setUp = setUp;
+    try {
+      await setUp;
+    } finally {
+      if (this.#setUp === setUp) this.#setUp = undefined;
+    }
+  }
+
   confirmLeaving(): Promise<boolean> {
     return confirmEnding(this.all);
   }
@@ -109,6 +121,7 @@ export class TerminalsState {
   /** Saves the scrollback and ends the shells. Call it before the workspace's cluster is replaced. */
   async leave(): Promise<void> {
     this.where = undefined;
+    this.#setUp = undefined;
     this.tabs = [];
     this.active = undefined;
     // Refused only while the terminals' process is down, and then no shell runs.

@@ -3,6 +3,7 @@
   import { maskOf } from '../../../app/shared/map/held-back/mask.ts';
   import { symptomSentence } from '../../../app/shared/map/held-back/symptom.ts';
   import type { MapState } from '../../../app/shared/map/input.ts';
+  import { machineFaultsSentence } from '../../../app/shared/map/machine-faults.ts';
   import { OVERLAYS } from '../../../app/shared/map/overlays/index.ts';
   import RequestChart from '../../diagram/RequestChart.svelte';
   import { gateScene } from '../../features/replay/gates.ts';
@@ -82,6 +83,7 @@
   {wait}
   {symptom}
   {mask}
+  fallback={machineFaultsSentence(map)}
   offersReads={stage.replay === 'request'}
   oncatchup={() => pictures.catchUp()}
   onskip={timers?.isInferred ? undefined : skipAhead}

@@ -54,7 +54,7 @@
   const view = $derived(stage.isFolded ? VIEWS[0]! : VIEWS.find(({ id }) => id === stage.tab)!);
 
   $effect(() => journeys.connect());
-  followStepReplay({ bridge, stage, journeys, pictures });
+  followStepReplay({ bridge, stage, journeys, pictures, cuts: () => app.cluster.cuts?.length ?? 0 });
   $effect(() => () => (stage.looksBack = false));
   $effect(() => {
     const moment = stage.wantedMoment;

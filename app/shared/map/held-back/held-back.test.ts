@@ -90,3 +90,12 @@ it('holds back for a prediction from when it is next until it has a guess', () =
   expect(heldAt('second')).toEqual(holding('explanations'));
   expect(heldAt('second', { guess: 'No' })).toBeUndefined();
 });
+
+it('hides the answer of a later question that is open already, and leaves its topics for its turn', () => {
+  const steps = [
+    { id: 'now', state: 'open', isActive: true },
+    { id: 'later', state: 'open', isActive: true, heldBack: { words: ['10.96.0.7'], topics: ['paths'] } },
+    { id: 'locked', state: 'open', isActive: false, heldBack: { words: ['worker-1'], topics: [] } },
+  ] as const;
+  expect(heldBackIn({ steps, blocks: [], predictions: {} }, true)).toEqual({ words: ['10.96.0.7'], topics: [] });
+});

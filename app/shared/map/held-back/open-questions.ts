@@ -17,7 +17,9 @@ export function heldBackIn(chapter: Reading, hasArrived: boolean, begun?: string
   const ofQuestion = chapter.steps.find(({ isActive }) => isActive)?.heldBack;
   const ofPredictions = openPredictions(chapter).flatMap(({ holdsBack = [] }) => holdsBack);
   const ofBegun = chapter.steps.find(({ id }) => id === begun)?.heldBack;
-  const words = [...(ofQuestion?.words ?? []), ...(ofBegun?.words ?? [])];
+  // A later question that waits for no other step is open too.
+  const asking = chapter.steps.filter(({ id, isActive }) => isActive || id === begun);
+  const words = asking.flatMap(({ heldBack }) => heldBack?.words ?? []);
   const due = ofQuestion?.topics.filter((topic) => hasArrived || !HELD_ON_ARRIVAL.includes(topic)) ?? [];
   const topics = [...due, ...(ofBegun?.topics ?? []), ...ofPredictions];
   return words.length + topics.length > 0 ? { words, topics } : undefined;

@@ -7,15 +7,23 @@ import type { Flow } from './travels.ts';
 
 const LEAST_IN_A_ROW = 3;
 
-export function drawAffinityNotes({ map, travels }: Flow, sheet: Sheet): void {
-  if (!map.keepsClients) return;
-  for (const { id, role, node = '' } of map.stations) {
-    const box = sheet.boxOf(id);
-    if (role !== 'rules' || !box) continue;
-    const ends = travels.filter(({ path }) => path.includes(id)).map(({ path }) => path.at(-1));
+/** Where a node's rules keep sending their clients, by station id. */
+export function keptDestinations({ map, travels }: Flow): Map<string, string> {
+  const kept = new Map<string, string>();
+  for (const { id, role } of map.keepsClients ? map.stations : []) {
+    const ends = travels.filter(({ path }) => path.includes(id)).map(({ path }) => path.at(-1)!);
     const inARow = ends.length - 1 - ends.findLastIndex((end) => end !== ends.at(-1));
-    const pod = sheet.contents.pods.find((one) => one.id === ends.at(-1));
-    if (!pod || inARow < LEAST_IN_A_ROW) continue;
+    if (role === 'rules' && inARow >= LEAST_IN_A_ROW) kept.set(id, ends.at(-1)!);
+  }
+  return kept;
+}
+
+export function drawAffinityNotes(flow: Flow, sheet: Sheet): void {
+  const kept = keptDestinations(flow);
+  for (const { id, node = '' } of flow.map.stations) {
+    const box = sheet.boxOf(id);
+    const pod = sheet.contents.pods.find((one) => one.id === kept.get(id));
+    if (!box || !pod) continue;
     const { app, suffix } = splitName(pod);
     const name = `${app} ${suffix}`.trim();
     sheet.tags.push({

@@ -22,20 +22,22 @@ export function captionOf(view: TrafficView): string {
   return state === 'paused' ? 'Time is paused, so no visitors arrive.' : `Visitors are requesting ${map?.url}`;
 }
 
-function results({ visits, versions, responseMs }: TrafficView, stillBlocked: string): string {
+function results({ visits, versions, responseMs, hanging = 0 }: TrafficView, stillBlocked: string): string {
   const failures = visits.flatMap(({ failure }) => failure ?? []);
   const last = visits.length === 1 ? "The first visitor's request" : `All of the last ${visits.length} requests`;
+  const waiting = hanging > 0 && `${counted(hanging, 'request')} ${hanging === 1 ? 'has' : 'have'} had no answer yet.`;
   if (failures.length > 0) {
     const share = failures.length < visits.length ? `${failures.length} of the last ${visits.length} requests` : last;
     // While only some paths are blocked, a run of successes is luck.
-    const recovery = stillBlocked || 'Requests succeed again.';
+    const recovery = stillBlocked || waiting || 'Requests succeed again.';
     if (hasRecovered(visits)) return `${share} failed. ${recovery}`;
     if (isOutageEnding(visits)) return `${share} failed. The latest one was answered.`;
     const current = visits.filter(({ failure, isBeforeRepair }) => failure && !isBeforeRepair);
-    if (current.length === 0) return `${share} failed before the repair.`;
+    if (current.length === 0) return waiting ? `${share} failed. ${waiting}` : `${share} failed before the repair.`;
     const recent = visits.slice(-RECOVERED_AFTER).filter((visit) => current.includes(visit));
     return `${share} failed. ${exampleOf(recent.length > 0 ? recent : current)}`;
   }
+  if (waiting) return `${waiting} A request counts as failed when it times out.`;
   const answered = `${last} ${visits.length === 1 ? 'was' : 'were'} answered`;
   const shares = versions.flatMap(({ key, label }) => {
     const count = visits.filter(({ version }) => version === key).length;

@@ -26,7 +26,7 @@ export const traffic: Overlay = {
   draw(sheet) {
     const flow = flowOf(sheet.input);
     if (!flow) return;
-    clearTrunks(sheet);
+    clearTrunks(flow, sheet);
     drawStations(flow, sheet);
     drawWalls(flow, sheet);
     drawRuleNotes(flow, sheet);

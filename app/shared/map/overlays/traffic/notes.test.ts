@@ -47,3 +47,15 @@ it('walls exactly the isolated Pods', () => {
   const walls = sceneOf(cluster, shown).items.filter(({ shape }) => shape === 'wall');
   expect(walls.map(({ id }) => id)).toEqual([`wall/${ids[1]}`]);
 });
+
+it('draws only the paths that session affinity keeps, and far enough apart to follow', () => {
+  const paths = [
+    ['rules/worker-1', ids[1]!],
+    ['rules/worker-2', ids[0]!],
+  ];
+  const visits = [...paths, ...paths, ...paths].map((path, seq) => ({ seq, path }));
+  const traffic = { ...view, visits, map: { ...view.map!, keepsClients: true } };
+  const links = sceneOf(cluster, { ...shown, traffic }).links.filter(({ to }) => ids.includes(to));
+  expect(links.map(({ from, to }) => [from, to])).toEqual(paths);
+  expect(Math.abs(links[0]!.points[1]!.x - links[1]!.points[1]!.x)).toBeGreaterThan(20);
+});

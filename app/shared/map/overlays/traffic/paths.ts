@@ -1,28 +1,42 @@
 // The lines of requests. Each sender has an upright line of its own, so one can see where its rules lead.
 import type { Station } from '../../../../contracts/explain/traffic.ts';
-import { bottom, center, right, type Point } from '../../../diagram/geometry.ts';
+import { bottom, center, clamp, right, type Point } from '../../../diagram/geometry.ts';
 import type { Link } from '../../item.ts';
 import { TRUNK_WIDTH } from '../../layout/node-places.ts';
 import { approach, channelAbove, fromAbove, type Anchor } from '../../routes.ts';
 import type { Sheet } from '../../sheet.ts';
+import { keptDestinations } from './affinity-notes.ts';
 import { itemOfStation, OUTER_GAP, TRAFFIC_HUE } from './stations.ts';
 import { linkId, linksAlong, type Flow } from './travels.ts';
 import { isUpright } from '../../layout/grid.ts';
 
 const TRUNKS = 3;
+const TRUNK_GAP = { usual: 4, most: 28 };
 const RECENT_TRIPS = 3;
 /** With more links than this, only those in use are drawn. */
 const MAX_IDLE_LINKS = 40;
 
 interface Sender {
-  readonly trunk: number;
+  /** From the left edge of the room that the layout keeps for upright lines. */
+  readonly offset: number;
   readonly isKeptIn: boolean;
 }
 
+/** With session affinity it matters which line leads where, so the lines spread into the room beside the Pods. */
+function trunkOffset(trunk: number, { map }: Flow, { layout }: Sheet): number {
+  const column = [...layout.nodes.values()][0]?.stations;
+  const usual = TRUNK_GAP.usual * trunk;
+  if (!map.keepsClients || !column) return usual;
+  const room = column.x - TRUNK_WIDTH - Math.max(...[...layout.pods.values()].map(right));
+  const extra = clamp(Math.floor(room / (TRUNKS - 1)), 0, TRUNK_GAP.most - TRUNK_GAP.usual);
+  return usual - extra * (TRUNKS - 1 - trunk);
+}
+
 /** Requests cross the workers' headers, so nothing is written there. */
-export function clearTrunks(sheet: Sheet): void {
+export function clearTrunks(flow: Flow, sheet: Sheet): void {
+  const taken = TRUNK_WIDTH - trunkOffset(0, flow, sheet);
   for (const { node, stations } of sheet.layout.nodes.values()) {
-    const width = stations ? right(sheet.headerOf(node.name)) - stations.x + TRUNK_WIDTH : 0;
+    const width = stations ? right(sheet.headerOf(node.name)) - stations.x + taken : 0;
     if (width > 0) sheet.takeFromHeader(node.name, width);
   }
 }
@@ -35,6 +49,7 @@ export function drawPaths(flow: Flow, sheet: Sheet): void {
   const inner = senders.filter((id) => (boxOf(stations.get(id), sheet)?.x ?? Infinity) < sheet.layout.outside.x);
   const isCrowded = flow.links.length > MAX_IDLE_LINKS;
   const recent = new Set(flow.travels.slice(-8).flatMap(({ path }) => linksAlong(path).map(linkId)));
+  const kept = keptDestinations(flow);
   const drawn: Link[] = [];
   for (const link of flow.links) {
     const id = linkId(link);
@@ -43,7 +58,10 @@ export function drawPaths(flow: Flow, sheet: Sheet): void {
     const ends = { from: idOf(stations.get(link.from)!, sheet), to: idOf(stations.get(link.to)!, sheet) };
     const failure = flow.latest.get(id);
     const blocked = link.blocked ?? failure?.blocked;
-    const sender = { trunk: Math.max(0, inner.indexOf(link.from)) % TRUNKS, isKeptIn: blocked === 'egress' };
+    // Rules that keep their clients on one Pod send them to no other.
+    if (kept.has(link.from) && !flow.latest.has(id) && !blocked) continue;
+    const trunk = Math.max(0, inner.indexOf(link.from)) % TRUNKS;
+    const sender = { offset: trunkOffset(trunk, flow, sheet), isKeptIn: blocked === 'egress' };
     const line = { id, ...ends, points: pathBetween(from, to, sender, sheet) };
     const isUsed = flow.latest.has(id);
     // One request stops at one place. Other paths that a policy blocks stay faint.
@@ -81,7 +99,7 @@ function boxOf(station: Station | undefined, sheet: Sheet): Anchor | undefined {
   return own ?? (node && { x: right(node) - 2, y: node.y, width: 2, height: node.height });
 }
 
-function pathBetween(from: Anchor, to: Anchor, { trunk, isKeptIn }: Sender, sheet: Sheet): Point[] {
+function pathBetween(from: Anchor, to: Anchor, { offset, isKeptIn }: Sender, sheet: Sheet): Point[] {
   const { outside, nodes } = sheet.layout;
   const gap = to.y - bottom(from);
   if (from.x === to.x && gap >= 6 && gap <= 24 && from.width > 2)
@@ -90,7 +108,7 @@ function pathBetween(from: Anchor, to: Anchor, { trunk, isKeptIn }: Sender, shee
   const isPod = ({ x }: Anchor): boolean => column !== undefined && x < column.x;
   const outerX = outside.x + (isPod(to) || to.x >= outside.x ? OUTER_GAP - 2 : 4);
   const isOuter = !column || from.x >= outside.x || to.x >= outside.x;
-  const x = isOuter ? outerX : column.x - TRUNK_WIDTH + 2 + 4 * trunk;
+  const x = isOuter ? outerX : column.x - TRUNK_WIDTH + 2 + offset;
   const start = isPod(from) ? leave(from, x, isKeptIn) : approach(sheet, x, from).toReversed();
   if (isPod(to)) return [...start, ...fromAbove(sheet, x, to)];
   // What a Pod sends to the station beside it comes from above, apart from what leaves there.
