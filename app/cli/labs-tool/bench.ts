@@ -61,6 +61,10 @@ export class Bench {
     return this.#ground.cluster;
   }
 
+  get labContext(): ServerContext {
+    return this.#labContext;
+  }
+
   get explanations(): Explanations {
     return this.#labContext.explanations;
   }

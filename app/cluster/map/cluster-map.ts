@@ -4,6 +4,7 @@ import type { ClusterSnapshot } from '../../contracts/ipc/map.ts';
 import type { EndpointSlice, KubeObject, Node, Pod, Service, Stored } from '../../contracts/k8s/index.ts';
 import type { Cluster, ResourceRef, TableRow } from '../cluster.ts';
 import { Leaders } from './leaders.ts';
+import { snapshotOf, type DrawnObjects } from './snapshot.ts';
 import { nodeViews, podViews, serviceViews } from './views.ts';
 import { WANTED_KINDS, wantedViews } from './wanted/index.ts';
 
@@ -155,30 +156,17 @@ export class ClusterMap implements Disposable {
   }
 
   snapshot(): ClusterSnapshot {
-    const { state, message } = this.#cluster.status;
-    const parts = this.#cluster.capability('components')?.list() ?? [];
-    const program = this.#cluster.capability('programs')?.current;
-    const machines = this.#cluster.capability('machines');
-    // What was last reported belongs to a cluster that has been taken apart.
-    const isGone = parts.some(({ id, absence }) => id === 'kube-apiserver' && absence);
-    const objects = isGone ? { pods: [], nodes: [], services: [] } : this.#objects();
+    const snapshot = snapshotOf(this.#cluster, this.#objects());
     return {
-      provider: this.#cluster.provider,
+      ...snapshot,
       ...(this.#name ? { name: this.#name } : {}),
-      ...(this.#cluster.isReadOnly ? { isReadOnly: true } : {}),
-      state,
-      message,
       version: this.#version,
       revision: this.#revision,
-      parts,
-      ...(machines && { machines: machines.list(), cuts: machines.cuts() }),
-      ...(program && { program }),
-      ...objects,
-      ...this.#leaders.read(objects.nodes, parts, this.#revision),
+      ...this.#leaders.read(snapshot.nodes, snapshot.parts, this.#revision),
     };
   }
 
-  #objects(): Pick<ClusterSnapshot, 'pods' | 'namespaces' | 'nodes' | 'services' | 'wanted'> {
+  #objects(): DrawnObjects {
     return {
       pods: podViews(this.#pods),
       namespaces: [...this.#namespaces.values()].map(({ object }) => object.metadata.name),

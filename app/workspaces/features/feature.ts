@@ -30,10 +30,16 @@ export interface Feature {
 }
 
 /** Called again, after `dispose`, whenever the workspace or the shown cluster changes, and after a reset. */
-export type FeatureFactory = (context: FeatureContext) => Feature;
+export type FeatureFactory<Context = FeatureContext> = (context: Context) => Feature;
+
+/** It needs no workspace, so the proofs can create it too. */
+export type MapFeatureFactory = FeatureFactory<LabContext & Pick<FeatureContext, 'clock' | 'push'>>;
 
 /** Creates all features and presents them as one. */
-export function createFeatures(factories: readonly FeatureFactory[], context: FeatureContext): Required<Feature> {
+export function createFeatures<Context>(
+  factories: readonly FeatureFactory<Context>[],
+  context: Context,
+): Required<Feature> {
   const features = factories.map((create) => create(context));
   return {
     handlers: Object.fromEntries(features.flatMap(({ handlers }) => Object.entries(handlers ?? {}))),

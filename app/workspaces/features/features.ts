@@ -8,11 +8,9 @@ import { memoryFeature } from './memory-feature.ts';
 import { outboundFeature } from './outbound-feature.ts';
 import { insideFeature } from './inside-feature.ts';
 import { inspectorFeature } from './inspector-feature.ts';
-import { timersFeature } from './timers-feature.ts';
+import { MAP_FEATURES } from './map-features.ts';
 import { savedVisitorsFeature } from './saved-visitors.ts';
-import { trafficFeature } from './traffic-feature.ts';
 import { rehearsalFeature } from './rehearsal-feature.ts';
-import { replayFeature } from './replay-feature.ts';
 import { whyFeature } from './why-feature.ts';
 import { notSimulatedFeature } from './not-simulated-feature.ts';
 
@@ -24,12 +22,10 @@ export const FEATURES: readonly FeatureFactory[] = [
   inspectorFeature,
   whyFeature,
   commandHelpFeature,
-  trafficFeature,
+  ...MAP_FEATURES,
   rehearsalFeature,
   savedVisitorsFeature,
   journeyFeature,
-  replayFeature,
-  timersFeature,
   notSimulatedFeature,
   outboundFeature,
   previewFeature,

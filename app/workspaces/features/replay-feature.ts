@@ -10,13 +10,13 @@ import { diagnosePast } from '../../explain/replay/past-diagnosis.ts';
 import { PastObjects } from '../../explain/replay/past-objects.ts';
 import { presentRecords, storedRecords } from '../../explain/objects/records.ts';
 import { storageChains } from '../../explain/storage/chains.ts';
-import type { FeatureFactory } from './feature.ts';
+import type { MapFeatureFactory } from './feature.ts';
 
 const forgotten = (): OrreryError =>
   new OrreryError('unknown-moment', 'The history of the cluster no longer reaches back to this hop.');
 
 /** The cluster as it was: for the replay of a journey, and for choosing a moment to go back to. */
-export const replayFeature: FeatureFactory = ({ cluster, explanations, gate }) => {
+export const replayFeature: MapFeatureFactory = ({ cluster, explanations, gate }) => {
   const snapshots = cluster.capability('snapshots');
   const history = new ObjectHistory();
   const recording = snapshots ? undefined : explanations.objects.onDidChange((changes) => history.record(changes));

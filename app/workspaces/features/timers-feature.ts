@@ -6,7 +6,7 @@ import type { Timers } from '../../contracts/explain/timers.ts';
 import type { Lease } from '../../contracts/k8s/index.ts';
 import { inferCountdowns } from '../../explain/timers/inferred.ts';
 import { OUTSIDE } from '../../shared/network-cuts.ts';
-import type { FeatureFactory } from './feature.ts';
+import type { MapFeatureFactory } from './feature.ts';
 
 const LEASES = { group: 'coordination.k8s.io', version: 'v1', resource: 'leases', namespace: NODE_LEASES };
 /** Lets the component act on the timer that has just ended. */
@@ -15,7 +15,7 @@ const SETTLE_MS = 200;
 const LONGEST_SKIP_MS = 60 * 60_000;
 
 /** Heartbeats, probes and countdowns: the components' own on the simulator, inferred on a real cluster. */
-export const timersFeature: FeatureFactory = ({ cluster, explanations, clock }) => {
+export const timersFeature: MapFeatureFactory = ({ cluster, explanations, clock }) => {
   let leases: readonly Lease[] = [];
   let watch: Disposable | undefined;
   let leaderSince = 0;

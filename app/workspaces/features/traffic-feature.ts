@@ -2,10 +2,10 @@ import { trafficView } from '../../explain/traffic/traffic-view.ts';
 import { whyFailed } from '../../explain/traffic/why-failed.ts';
 import { chainOf } from '../../explain/why/finding.ts';
 import { causeOf } from '../../explain/why/why.ts';
-import type { FeatureFactory } from './feature.ts';
+import type { MapFeatureFactory } from './feature.ts';
 
 /** Serves the traffic layer. */
-export const trafficFeature: FeatureFactory = ({ explanations, gate, push }) => {
+export const trafficFeature: MapFeatureFactory = ({ explanations, gate, push }) => {
   const { visitors, latestRequest, why } = explanations;
   const listener = visitors.onDidStartByCommand(() => {
     latestRequest.forget();

@@ -1,13 +1,11 @@
-import { isWaiting } from '../../../app/shared/diagram/waits.ts';
-import { namedRecords, showsDetail } from '../../../app/shared/map/details.ts';
+import { untrack } from 'svelte';
 import type { MapState } from '../../../app/shared/map/input.ts';
+import { MAP_SOURCES, mapStateOf, type MapQuery, type MapSource } from '../../../app/shared/map/sources.ts';
 import type { Picture } from '../../features/replay/picture.svelte.ts';
 import { commands } from '../../state/commands.svelte.ts';
-import { live } from '../../state/live.svelte.ts';
+import { live, type Live } from '../../state/live.svelte.ts';
 import { useSession } from '../../workspace/session.svelte.ts';
 import type { DiagramContext } from './diagram-context.ts';
-
-const REFRESH_MS = { timers: 500, heartbeats: 1_000, idleTimers: 2_000, traffic: 200, storage: 400, records: 3_000 };
 
 interface FollowedMap {
   readonly state: MapState;
@@ -23,55 +21,51 @@ export function followMap(context: () => DiagramContext, shown: () => Picture, i
   const { bridge } = $derived(app);
   const scope = $derived({ namespace: stage.namespace, showSystem: stage.showSystem });
   const isRunning = $derived([app.cluster, cluster].every(({ state }) => state === 'running' || state === 'degraded'));
-  const wantsTraffic = $derived(isDrawn() && overlays.includes('traffic') && mode === 'live' && !isSlowed);
-  const wantsStorage = $derived(isDrawn() && overlays.includes('storage'));
-
-  const timers = live(
-    () => (isRunning ? bridge.request('timers:view') : undefined),
-    (last) => {
-      if (last && isWaiting(last)) return REFRESH_MS.timers;
-      return showsDetail(stage, 'heartbeats') ? REFRESH_MS.heartbeats : REFRESH_MS.idleTimers;
-    },
-  );
-  const traffic = live(() => {
-    const preview = stage.request && { to: stage.request.url, from: stage.request.from };
-    return wantsTraffic ? bridge.request('traffic:view', { preview }) : undefined;
-  }, REFRESH_MS.traffic);
-  const storage = live(
-    () => (wantsStorage ? bridge.request('storage:view', { ...scope, revision }) : undefined),
-    REFRESH_MS.storage,
-  );
-
+  const isLive = $derived(mode === 'live' && !isSlowed);
+  const query: MapQuery = $derived({
+    overlays,
+    scope,
+    subject: stage.subject,
+    details: stage.details,
+    isDrawn: isDrawn(),
+    isRunning,
+    isLive,
+    revision,
+    preview: stage.request && { to: stage.request.url, from: stage.request.from },
+  });
   const command = $derived(`${journeys.journey?.id} ${journeys.journey?.effect}`);
-  const records = live(() => {
-    // A command's first write shows at once.
-    void command;
-    return isDrawn() && isRunning
-      ? bridge.request('records:view', { ...scope, revision, named: namedRecords(stage) })
-      : undefined;
-  }, REFRESH_MS.records);
+
+  function follow(source: MapSource): Live<unknown> {
+    // As text, so that only another request starts it again.
+    const asked = $derived(JSON.stringify([source.request(query), source.followsCommands && command]));
+    return live<unknown>(
+      () => {
+        void asked;
+        const request = untrack(() => source.request(query));
+        return request && bridge.request(request.channel, request.payload);
+      },
+      (last) => source.refreshMs(query, last),
+    );
+  }
+  const answers = MAP_SOURCES.map(follow);
 
   const state = $derived.by((): MapState => {
+    if (stage.scene) return { taught, scope, standIns, ...stage.scene, overlays: [...overlays, 'traffic'] };
     const selected = stage.selectedObject;
-    const view = { overlays, taught, scope, standIns };
-    if (stage.scene) return { ...view, ...stage.scene, overlays: [...overlays, 'traffic'] };
     const upToNow = journeys.frames.filter((frame) => frame.revision <= (revision ?? Infinity));
-    return {
-      ...view,
+    const known = {
       cluster,
+      taught,
+      standIns,
       story,
       beat,
       happened: story ? story.frames.slice(0, story.index + 1) : journeys.isLatest || beat ? upToNow : [],
-      subject: stage.subject,
-      details: stage.details,
       heldBack: stage.heldBack,
       pinned: [...stage.focus, ...(selected ? [`${selected.kind}/${selected.name}`] : [])],
-      timers: (mode === 'live' && !isSlowed) || revision === undefined ? timers.value : cluster.timers,
-      traffic: wantsTraffic ? traffic.value : undefined,
-      request: wantsTraffic ? stage.request?.route : undefined,
-      storage: storage.value,
-      records: records.value,
+      request: stage.request?.route,
     };
+    const latest = answers.map(({ value }) => value);
+    return mapStateOf(query, known, latest);
   });
   if (import.meta.env.DEV) {
     const run = (): Promise<void> => bridge.request('clipboard:write', { text: JSON.stringify(state) });
@@ -84,7 +78,7 @@ export function followMap(context: () => DiagramContext, shown: () => Picture, i
       return state;
     },
     get problem() {
-      return traffic.error ?? storage.error;
+      return answers.find(({ error }, index) => MAP_SOURCES[index]!.isEssential && error)?.error;
     },
   };
 }

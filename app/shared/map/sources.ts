@@ -1,0 +1,92 @@
+// What the map asks the cluster host for. The window repeats these requests, and a proof makes each once.
+import type { TrafficTarget } from '../../contracts/explain/traffic.ts';
+import type { RequestChannel, Requests } from '../../contracts/ipc/index.ts';
+import { isWaiting } from '../diagram/waits.ts';
+import { namedRecords, showsDetail } from './details.ts';
+import type { MapState } from './input.ts';
+
+/** What is to be drawn. */
+export interface MapQuery extends Pick<MapState, 'overlays' | 'scope' | 'subject' | 'details'> {
+  /** Otherwise only the sentence under the map is in sight. */
+  readonly isDrawn: boolean;
+  readonly isRunning: boolean;
+  /** It keeps up with the cluster, unlike a replay or a slowed chain. */
+  readonly isLive: boolean;
+  /** Undefined: the present. */
+  readonly revision?: number | undefined;
+  /** Mapped in place of the visitors' target. */
+  readonly preview?: TrafficTarget | undefined;
+}
+
+/** A request whose answer is an `Answer`. */
+type RequestFor<Answer> = {
+  [C in RequestChannel]: Requests[C][1] extends Answer ? { channel: C; payload: Requests[C][0] } : never;
+}[RequestChannel];
+
+interface Source<Answer> {
+  /** Undefined: the map does not need it now. */
+  request(query: MapQuery): RequestFor<Answer> | undefined;
+  refreshMs(query: MapQuery, last: Answer | undefined): number;
+  /** It is also read again at a command's first write. */
+  readonly followsCommands?: boolean;
+  /** Its overlay has nothing to draw without it, so an error is shown. */
+  readonly isEssential?: boolean;
+}
+
+/** By the field of `MapState` that each fills. */
+const SOURCES = {
+  timers: {
+    request: ({ isRunning }) => (isRunning ? { channel: 'timers:view', payload: undefined } : undefined),
+    refreshMs(query, last) {
+      if (last && isWaiting(last)) return 500;
+      return showsDetail(query, 'heartbeats') ? 1_000 : 2_000;
+    },
+  },
+  traffic: {
+    request: ({ isDrawn, isLive, overlays, preview }) =>
+      isDrawn && isLive && overlays.includes('traffic') ? { channel: 'traffic:view', payload: { preview } } : undefined,
+    refreshMs: () => 200,
+    isEssential: true,
+  },
+  storage: {
+    request: ({ isDrawn, overlays, scope, revision }) =>
+      isDrawn && overlays.includes('storage')
+        ? { channel: 'storage:view', payload: { ...scope, revision } }
+        : undefined,
+    refreshMs: () => 400,
+    isEssential: true,
+  },
+  records: {
+    request({ isDrawn, isRunning, scope, revision, subject, details }) {
+      const payload = { ...scope, revision, named: namedRecords({ subject, details }) };
+      return isDrawn && isRunning ? { channel: 'records:view', payload } : undefined;
+    },
+    refreshMs: () => 3_000,
+    followsCommands: true,
+  },
+} satisfies { [Field in keyof MapState]?: Source<NonNullable<MapState[Field]>> };
+
+export type MapSource = Source<unknown>;
+export const MAP_SOURCES: readonly MapSource[] = Object.values(SOURCES);
+
+type Loaded = Pick<MapState, keyof typeof SOURCES>;
+type Known = Omit<MapState, keyof Loaded | keyof MapQuery>;
+
+/** @param answers the latest of each of `MAP_SOURCES`, in their order */
+export function mapStateOf(query: MapQuery, known: Known, answers: readonly unknown[]): MapState {
+  const { overlays, scope, subject, details, isLive, revision } = query;
+  // An answer can outlast the need for it.
+  const loaded: Loaded = Object.fromEntries(
+    Object.entries(SOURCES).map(([field, source], index) => [field, source.request(query) && answers[index]]),
+  );
+  return {
+    ...known,
+    ...loaded,
+    overlays,
+    scope,
+    subject,
+    details,
+    timers: isLive || revision === undefined ? loaded.timers : known.cluster.timers,
+    request: SOURCES.traffic.request(query) && known.request,
+  };
+}
