@@ -11,7 +11,7 @@ import { isInScope, isSystemNamespace } from '../namespaces.ts';
 import { itemIdOf } from './identity.ts';
 import type { MapState } from './input.ts';
 import { instancesOf, type Instance } from './replicated/instances.ts';
-import { truePods, type TruePod } from './true-pods.ts';
+import { earlierPods, truePods, type TruePod } from './true-pods.ts';
 
 export interface Contents {
   readonly nodes: readonly DrawnNode[];
@@ -24,6 +24,8 @@ export interface Contents {
   /** By node. Empty if all are in one zone. */
   readonly zones: ReadonlyMap<string, string>;
   readonly wanted: readonly WantedView[];
+  /** A hop or a beat is shown. */
+  readonly isReplay: boolean;
   /** The item ids of the objects that the hop or beat is about. */
   readonly told: ReadonlySet<string>;
   /** The uids of the Pods and cards that the step is about. Empty if none of them is on the map. */
@@ -35,7 +37,7 @@ export interface Contents {
 export function contentsOf(state: MapState): Contents {
   const { cluster, story, scope, subject = [], pinned = [] } = state;
   const told = new Set(toldObjects(state).map(itemIdOf));
-  const allPods = truePods(story ? { ...cluster, machines: [] } : cluster);
+  const allPods = story ? earlierPods(cluster) : truePods(cluster);
   const zones = zonesOf(state);
   const zoneOf = ({ name, role }: DrawnNode): string => (role === 'worker' && zones.get(name)) || '';
   // The workers of a zone stand together, at the place of its first one.
@@ -76,6 +78,7 @@ export function contentsOf(state: MapState): Contents {
     off: poweredOffNodes(cluster.parts),
     zones,
     wanted,
+    isReplay: (story ?? state.beat) !== undefined,
     told,
     featured: new Set([...wanted, ...pods].map(({ uid }) => uid).filter((uid) => ofSubject.has(uid))),
     waits: waitCaptions(

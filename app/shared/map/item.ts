@@ -24,6 +24,7 @@ export interface Glyph extends Box {
     | 'disk'
     | 'wall'
     | 'rules'
+    | 'balancer'
     | 'people'
     | 'fork'
     | 'names'

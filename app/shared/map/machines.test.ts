@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import type { Frame } from '../../contracts/explain/frame.ts';
 import type { Visit } from '../../contracts/explain/traffic.ts';
 import type { ClusterSnapshot, PodView } from '../../contracts/ipc/map.ts';
 import { isInside } from '../diagram/testing.ts';
@@ -26,6 +27,15 @@ it('says that a Pod still runs while kubectl says Terminating', () => {
   expect(wordsOf(itemIn(scene, 'stored/worker-2 Terminating'))).toBe('kubectl says Terminating about web');
   expect(itemIn(scene, WEB)!.label).toContain('still runs, kubectl says Terminating');
   expect(wordsOf(itemIn(scene, 'node/worker-2'))).toBe('worker-2 cut off');
+});
+
+it('says so also without an API server, and in a hop', () => {
+  const cluster = cutOff([{ ...web, deleting: true, ready: false, status: 'Terminating' }]);
+  const parts = cluster.parts.map((part) => ({ ...part, running: part.id !== 'etcd' }));
+  expect(wordsOf(itemIn(sceneOf({ ...cluster, parts }), WEB))).toContain('still runs');
+  const frame: Partial<Frame> = { act: 'request', from: 'you', to: 'kube-apiserver', objects: [], nodes: [] };
+  const story = { frames: [frame as Frame], index: 0 };
+  expect(wordsOf(itemIn(sceneOf(cluster, { story }), WEB))).toContain('still runs');
 });
 
 it('quotes Running for an unready Pod whose containers were last reported as ready', () => {

@@ -72,6 +72,27 @@ it('moves no node or Pod for an overlay', () => {
   fc.assert(property, RUNS);
 });
 
+it('stays legible while any Pods come, terminate and go', () => {
+  const moment = fc.array(fc.constantFrom('gone', 'Running', 'Terminating'), { maxLength: 40, size: 'max' });
+  const property = fc.property(
+    fc.array(moment, { maxLength: 5 }),
+    fc.integer({ min: 1, max: 8 }),
+    (moments, workers) => {
+      const seats = new Seats();
+      for (const statuses of moments) {
+        const pods = statuses.map((status, index) =>
+          replica('web', index, 1, { status, deleting: status !== 'Running' }),
+        );
+        const present = pods.filter(({ status }) => status !== 'gone');
+        const scene = sceneOf(clusterOf(workers, present), { seats });
+        expect(scene.layout.pods.size).toBe(present.length);
+        expect(legibilityProblems(scene)).toEqual([]);
+      }
+    },
+  );
+  fc.assert(property, RUNS);
+});
+
 it('keeps a Pod in its place while others come and go', () => {
   const all = [
     ...Array.from({ length: 4 }, (_, index) => replica('web', index, 1 + (index % 2))),

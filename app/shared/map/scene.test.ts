@@ -88,6 +88,14 @@ it('gives Pods their names back after a large app has shrunk', () => {
   expect(sceneOf(clusterOf(2, pods.slice(-3)), { seats }).items.filter(({ shape }) => shape === 'pod')).toHaveLength(3);
 });
 
+it('keeps the size of the Pods while a replay goes back to before most of them', () => {
+  const seats = new Seats();
+  const pods = spread(16, 2);
+  const { grid } = sceneOf(clusterOf(2, pods), { seats }).layout;
+  const beat = { cause: 'you', effects: [], failed: false };
+  expect(sceneOf(clusterOf(2, pods.slice(0, 1)), { seats, beat }).layout.grid).toEqual(grid);
+});
+
 it("draws a folder behind its Pod's claim, and a network disk outside the nodes", () => {
   const scene = sceneOf(cluster, { overlays: ['storage'], storage: [diskOf(web), diskOf(db, false)] });
   expect(
@@ -123,6 +131,15 @@ describe('Traffic', () => {
     expect(wordsOf(itemIn(drawn([{ path, failure }]).scene, DB))).toContain('refuses port 80');
     expect(drawn([{ path, failure }, { path }]).last).toMatchObject({ state: 'used', end: 'arrow' });
     expect(drawn([{ path, failure }], { state: 'off' }).last).toMatchObject({ state: 'idle' });
+  });
+
+  it('draws a healthy load balancer as neutral as the rules, with its address in one line', () => {
+    const detail = '172.18.255.200';
+    const station = { id: 'balancer', role: 'balancer', title: 'Load balancer', detail, health: 'none' } as const;
+    const { scene } = drawn([], { map: { ...idle.map!, stations: [...idle.map!.stations, station] } });
+    const { hue, texts = [] } = itemIn(scene, 'balancer')!;
+    expect(hue).toBe(itemIn(scene, 'rules/worker-1')!.hue);
+    expect(texts.map(({ text }) => text)).toEqual(['Load balancer', detail]);
   });
 
   it('blames the rules for a request that ends there', () => {

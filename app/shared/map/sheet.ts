@@ -36,6 +36,8 @@ export class Sheet {
   readonly trips: Trip[] = [];
   /** The Pods that stand inside a wall, and so are drawn smaller. */
   readonly walled = new Set<string>();
+  /** Further lines to the Pods would be taken for those paths. */
+  hasPathsToPods = false;
   /** The room of etcd and its cards. */
   store: Box;
   readonly #headers = new Map<string, Box>();

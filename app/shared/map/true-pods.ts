@@ -7,11 +7,13 @@ import { podStatus } from '../pod-status.ts';
 export interface TruePod extends DrawnPod {
   /** What is stored, where that is not what is true. */
   readonly kubectlSays?: string | undefined;
+  /** Kubernetes has written it off, and its machine has not. */
+  readonly stillRuns?: boolean;
   /** It has no object any more, and another Pod may have its name. */
   readonly isUnlisted?: boolean;
 }
 
-const STILL_RUNS = { health: 'ready', status: 'still runs' } as const;
+const STILL_RUNS = { health: 'ready', status: 'still runs', stillRuns: true } as const;
 
 export function truePods(cluster: ClusterSnapshot): TruePod[] {
   const { machines = [], parts, nodes } = cluster;
@@ -38,6 +40,12 @@ export function truePods(cluster: ClusterSnapshot): TruePod[] {
   const all = [...stored, ...unlisted];
   const doesKubectlAnswer = nodes.length > 0 && !unavailableComponent(parts);
   return doesKubectlAnswer ? all : all.map((pod) => ({ ...pod, kubectlSays: undefined }));
+}
+
+/** What ran at an earlier moment is not kept. But a Pod that was Terminating then, and runs now, ran then too. */
+export function earlierPods(cluster: ClusterSnapshot): TruePod[] {
+  const survivors = truePods(cluster).filter(({ deleting, stillRuns }) => deleting && stillRuns);
+  return truePods({ ...cluster, machines: [] }).map((pod) => survivors.find(({ uid }) => uid === pod.uid) ?? pod);
 }
 
 /** It takes the colour of a stored Pod that is named like it. */

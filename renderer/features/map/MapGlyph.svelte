@@ -21,6 +21,7 @@
     fork: Signpost,
     names: BookA,
     rules: Split,
+    balancer: Cloud,
     program: Code,
     'kube-apiserver': ArrowLeftRight,
     'kube-scheduler': Crosshair,
@@ -43,7 +44,9 @@
   const { kind, state, openings = [] } = $derived(glyph);
   const isSphere = $derived(kind === 'sphere' || kind === 'planet');
   const Icon = $derived(glyph.width < 12 ? undefined : ICONS[isSphere ? (hue ?? '') : kind]);
-  const iconSize = $derived(['machine', 'power', 'pulse'].includes(kind) ? 100 : kind === 'sphere' ? 56 : 46);
+  const iconSize = $derived(
+    ['machine', 'power', 'pulse'].includes(kind) ? 100 : ['sphere', 'balancer'].includes(kind) ? 56 : 46,
+  );
 </script>
 
 {#if kind === 'track' || kind === 'share'}
@@ -82,6 +85,8 @@
       <ellipse class="body lid" cx="50" cy="22" rx="38" ry="15" />
     {:else if kind === 'rules'}
       <path class="body" d="M50 0L100 50L50 100L0 50z" />
+    {:else if kind === 'balancer'}
+      <circle class="body" cx="50" cy="50" r="49" />
     {:else if kind === 'people'}
       <path class="behind" d="M72 20a14 14 0 1 0 .1 0zM48 82a24 28 0 0 1 48 0z" />
       <path class="body" d="M36 14a17 17 0 1 0 .1 0zM6 88a30 33 0 0 1 60 0z" />

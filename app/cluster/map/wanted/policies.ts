@@ -35,7 +35,7 @@ export function compareService({ metadata, spec }: Stored<Service>, members: Mem
   const isBehind = !spec?.publishNotReadyAddresses && targets.size > selected.filter(isReady).length;
   const leadsTo = `${isBehind ? 'still leads' : 'leads'} to ${counted(targets.size, 'Pod')}`;
   return {
-    wanted: `selects ${labels.map((label) => label.join('=')).join(',')}`,
+    wanted: `selects ${labels.map((label) => label.join('=')).join(', ')}`,
     actual: selected.length + targets.size === 0 ? 'matches no Pod' : leadsTo,
     briefActual: counted(targets.size, 'Pod'),
     state,

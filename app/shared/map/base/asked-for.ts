@@ -68,7 +68,7 @@ function wantedCards({ contents, input, captions }: Sheet): Card[] {
       const ready = rows.flatMap(({ podUids }) => podUids).filter((one) => pods.get(one)?.health === 'ready').length;
       const counts = replicas !== undefined && rows.length > 0 && state !== 'met' ? [`${ready}/${replicas} ready`] : [];
       const own = address ? [actual, briefActual] : [[wants, actual].filter(Boolean).join(', '), actual, ...counts];
-      const ofService = address && [address === 'None' ? 'headless' : address, wants.replaceAll(',', ', ')].join(' · ');
+      const ofService = address && [address === 'None' ? 'headless' : address, wants].join(' · ');
       const isFeatured = featured.has(uid) || said !== undefined;
       return {
         id,

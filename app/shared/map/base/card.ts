@@ -3,7 +3,7 @@ import type { ObjectRef } from '../../../contracts/explain/object-ref.ts';
 import { right } from '../../diagram/geometry.ts';
 import { groupBy } from '../../diagram/group-by.ts';
 import type { Glyph, Item, TextRun } from '../item.ts';
-import { LINE, quiet, strong, type Caption, type Typesetter } from '../typesetter.ts';
+import { LINE, quiet, strong, type Caption, type Typesetter, type Words } from '../typesetter.ts';
 
 export type Slot = Pick<Glyph, 'state' | 'version'>;
 
@@ -43,6 +43,8 @@ const SHORT_KINDS: Readonly<Record<string, string>> = {
   PodDisruptionBudget: 'Budget',
 };
 
+const kindOf = ({ kind }: ObjectRef): Words => quiet(SHORT_KINDS[kind] ?? kind);
+
 /** The kind and the name, and the status behind them if one of these wordings fits. */
 function firstLine(
   { ref }: Card,
@@ -51,7 +53,7 @@ function firstLine(
   type: Typesetter,
 ): { title: TextRun[]; aside: TextRun[] } {
   const span = { ...PADDING, width: width - 2 * PADDING.x };
-  const kind = quiet(SHORT_KINDS[ref.kind] ?? ref.kind);
+  const kind = kindOf(ref);
   const forName = Math.max(LEAST_NAME_WIDTH, span.width - type.width(kind) - 4);
   const title = type.line(
     [[kind, strong(type.shortened(ref.name, forName))], [strong(type.shortened(ref.name, span.width))]],
@@ -91,9 +93,14 @@ export function fullFace(card: Card, width: number, type: Typesetter, slotSize =
   let y = PADDING.y + LINE;
   // Under the rows, it would seem to be about the last of them.
   const statusLine = quiet(aside.length > 0 ? '' : (status.wordings[0] ?? ''), status.tone);
-  const statusLines = type.paragraph([statusLine], { ...span, y: y + 1 });
+  const statusSpan = { ...span, y: y + 1 };
+  // A kind that did not fit before the name stands before the status.
+  const lacksKind = title.length === 1 && aside.length === 0;
+  const said = lacksKind ? [kindOf(card.ref), statusLine] : [statusLine];
+  const inOneLine = type.line([said], statusSpan);
+  const statusLines = inOneLine.length > 0 ? inOneLine : type.paragraph(said, statusSpan);
   texts.push(...statusLines);
-  y += statusLines.length * LINE;
+  y += (inOneLine.length > 0 ? 1 : statusLines.length) * LINE;
   for (const { label, slots, isKept } of rows) {
     const size = slots.length > 0 ? slotSize : LINE;
     const middle = y + 3 + (size - LINE) / 2;

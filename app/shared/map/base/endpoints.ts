@@ -18,7 +18,7 @@ export function sayEndpointAddresses({ input, contents, captions }: Sheet): void
 /** Quiet lines from a Service that is in question to the Pods that it lists. Arrows would suggest that requests take them. */
 export function drawEndpoints(sheet: Sheet): void {
   const { input, contents, layout } = sheet;
-  if (input.story || input.beat || input.overlays.includes('traffic')) return;
+  if (contents.isReplay || sheet.hasPathsToPods) return;
   const named = [...(input.subject ?? []), ...(input.pinned ?? [])];
   for (const { name, namespace, podUids } of input.cluster.services) {
     const card = sheet.items.get(objectKey({ kind: 'Service', namespace, name }));

@@ -12,7 +12,12 @@ const ROLES = {
   etcd: ['Node'],
 } as const;
 
-export function statusOf(node: DrawnNode, sheet: Sheet): Caption {
+export interface NodeStatus extends Caption {
+  /** All that there is to say, whatever fits. */
+  readonly facts: readonly string[];
+}
+
+export function statusOf(node: DrawnNode, sheet: Sheet): NodeStatus {
   const { input, contents } = sheet;
   const { name, status, marks = [] } = node;
   const fault = faultOf(name, sheet);
@@ -26,11 +31,11 @@ export function statusOf(node: DrawnNode, sheet: Sheet): Caption {
   const all = [...(saysReady ? ['Ready'] : troubles), ...marks, ...addresses.flatMap((text) => text ?? [])];
   // No one of several control plane nodes is the one that decides.
   const role = sheet.layout.nodes.get(name)?.instances ? ['Node'] : ROLES[node.role];
-  if (all.length === 0) return { wordings: role, tone: 'muted' };
+  if (all.length === 0) return { wordings: role, tone: 'muted', facts: [] };
   const joined = all.map((_, dropped) => all.slice(0, all.length - dropped).join(' · '));
   const wordings = [...joined, ...shorterCauses, ...reported];
-  if (fault || (!node.ready && !node.isUnlisted)) return { wordings, tone: 'bad' };
-  return { wordings, tone: troubles.length > 0 ? 'warn' : 'ink' };
+  if (fault || (!node.ready && !node.isUnlisted)) return { wordings, tone: 'bad', facts: all };
+  return { wordings, tone: troubles.length > 0 ? 'warn' : 'ink', facts: all };
 }
 
 /** What is wrong with the machine itself, whether or not Kubernetes has noticed. */

@@ -9,7 +9,7 @@ import type { PlacedNode } from '../layout/nodes.ts';
 import type { Sheet } from '../sheet.ts';
 import { heading, LINE, quiet, strong, type Caption } from '../typesetter.ts';
 import { drawConnection, drawCutsBetweenWorkers } from './connection.ts';
-import { statusOf } from './node-status.ts';
+import { statusOf, type NodeStatus } from './node-status.ts';
 
 export function drawNodes(sheet: Sheet): void {
   const { off, allPods } = sheet.contents;
@@ -39,7 +39,7 @@ function drawEmptySeat({ node, form, podArea }: PlacedNode, sheet: Sheet): void 
   sheet.add({ id: `no-pods/${node.name}`, shape: 'label', box, ...block.face({ kind: 'pod', state: 'missing' }) });
 }
 
-function drawNode({ node, box, power, form }: PlacedNode, status: Caption, isOff: boolean, sheet: Sheet): void {
+function drawNode({ node, box, power, form }: PlacedNode, status: NodeStatus, isOff: boolean, sheet: Sheet): void {
   const { type } = sheet;
   const { name } = node;
   const state: Item['state'] = status.tone === 'bad' ? 'failed' : status.tone === 'warn' ? 'waiting' : undefined;
@@ -66,12 +66,11 @@ function drawNode({ node, box, power, form }: PlacedNode, status: Caption, isOff
   const squeezed = state === 'failed' && forName >= 60 ? [[titleIn(forName), briefest]] : [];
   const texts = type.line([...choices, ...squeezed, [title]], { x, y, width: header.width - x });
   const target = { apiVersion: 'v1', kind: 'Node', name };
-  const more = status.tone === 'muted' ? [] : status.wordings[0]!.split(' · ');
   sheet.add({
     id: `node/${name}`,
     shape: 'label',
     box: { ...header, width: Math.min(header.width, Math.max(x, ...texts.map(right)) + 4) },
-    label: [...new Set([`Node ${name}`, node.status, ...more])].join(', '),
+    label: [...new Set([`Node ${name}`, node.status, ...status.facts])].join(', '),
     place: PLACES.node(name),
     target,
     texts,

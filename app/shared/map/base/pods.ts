@@ -96,7 +96,7 @@ function troublesOf(pod: TruePod, wait: readonly string[] | undefined, said: Cap
   const short = SHORT_STATUS.find(([pattern]) => pattern.test(pod.status))?.[1];
   const status = [pod.status, short ?? health, ...(health === 'failed' ? ['fails'] : [])];
   const countdown: Caption[] = wait ? [{ wordings: wait, tone: 'warn', isBrief: true }] : [];
-  if (kubectlSays) {
+  if (kubectlSays || pod.stillRuns) {
     const truth: Caption =
       health === 'failed' ? { wordings: status, tone: 'bad' } : { wordings: [pod.status], tone: 'good' };
     return [truth, ...(pod.deleting ? [] : countdown)];

@@ -44,8 +44,8 @@ function withoutLeadership(part: PartView): PartView {
 function withoutCounts(card: WantedView): WantedView {
   return {
     ...card,
-    // "Still" would tell that the count has not changed.
-    actual: withoutCount(card.actual).replace(/^still /, ''),
+    // The full wording can tell that the count has not changed.
+    actual: withoutCount(card.briefActual ?? card.actual),
     briefActual: card.briefActual && withoutCount(card.briefActual),
     rows: [],
     note: undefined,

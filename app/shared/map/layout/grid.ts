@@ -13,7 +13,7 @@ export const POD_HEIGHT = { upright: 68, full: 42, brief: 29, name: 17 } as cons
 /** Under upright Pods, for gauges, claims and notes. */
 const FLOOR_HEIGHT = 28;
 const UPRIGHT_HEIGHT = { withThirdLine: 90, roomy: 100, most: 140 };
-const WIDTH = { slim: 56, wide: 82, widest: 112, beside: 104, leastNamed: 76 };
+const WIDTH = { slim: 56, wide: 82, widest: 112, beside: 100, leastNamed: 76 };
 const CELL_SIZES = [16, 11, 8, 6, 4];
 
 export const isNamed = ({ height }: Size): boolean => height >= POD_HEIGHT.name;
@@ -85,11 +85,22 @@ export function gridFor(area: Size, seats: number, { keepsNames = false, spare =
   const leastHeight = isUpright(tight)
     ? POD_HEIGHT.full
     : ([POD_HEIGHT.brief, POD_HEIGHT.name].find((height) => height <= tight.height) ?? 0);
-  const roomy = [spare, Math.min(1, spare)].map((more) => holding(wanted + more));
+  const roomy = Array.from({ length: spare }, (_, fewer) => holding(wanted + spare - fewer));
   return roomy.find((grid) => grid && grid.height >= leastHeight) ?? tight;
 }
 
 export const heightOf = ({ rows, height, gap }: Grid): number => rows * (height + gap.y) - gap.y;
+
+/** One Pod's part of a seat that several share: a row while that holds a name, or else a cell. */
+export function shareOfSeat(seat: Box, index: number, count: number): Box {
+  const row = { ...seat, height: Math.floor(seat.height / count) };
+  if (count === 1 || isNamed(row)) return { ...row, y: seat.y + index * row.height };
+  const columns = Math.ceil(Math.sqrt(count));
+  const pitch = Math.min(CELL_SIZES[0]!, seat.width / columns, seat.height / columns);
+  const side = pitch * 0.875;
+  const gap = { x: pitch - side, y: pitch - side };
+  return seatBox({ columns, rows: columns, width: side, height: side, gap }, seat, index);
+}
 
 export function seatBox({ columns, width, height, gap }: Grid, origin: Point, seat: number): Box {
   return {

@@ -1,9 +1,10 @@
-import { bottom, center, clamp, right, type Box, type Point, type Size } from '../../diagram/geometry.ts';
+import { bottom, center, clamp, right, sum, type Box, type Point, type Size } from '../../diagram/geometry.ts';
+import { groupBy } from '../../diagram/group-by.ts';
 import type { DrawnNode } from '../../diagram/nodes.ts';
 import type { DrawnPod } from '../../diagram/workloads.ts';
 import type { Contents } from '../contents.ts';
 import type { SceneInput } from '../input.ts';
-import { gridFor, seatBox, type Grid } from './grid.ts';
+import { gridFor, seatBox, shareOfSeat, type Grid } from './grid.ts';
 import { headerOf } from './node-places.ts';
 import { placeWorkers, type PlacedNode } from './nodes.ts';
 import { placePlane, type Plane } from './plane.ts';
@@ -61,35 +62,45 @@ export function layOut(contents: Contents, input: Pick<SceneInput, 'size' | 'sea
   const leftWidth = isReplicated ? clamp(width * 0.475, 452, 600) : clamp(width * 0.275, 170, 340);
   const left = { ...rows, x: MARGIN, width: Math.round(leftWidth) };
   const lane = { ...rows, x: right(left), width: isWide ? Math.round(clamp(width * 0.084, 76, 110)) : 60 };
-  const outsideWidth = isWide ? Math.round(clamp(width * 0.086, 80, 110)) : 56;
+  // On a laptop it holds a load balancer's address.
+  const outsideWidth = isWide ? Math.round(clamp(width * 0.0985, 80, 110)) : 56;
   const area = { ...rows, x: right(lane), width: width - outsideWidth - right(lane) };
 
   const { host, onLeft, onRight } = sidesOf(contents.nodes);
   const names = new Set<string | undefined>(contents.nodes.map(({ name }) => name));
   const bound = contents.pods.filter(({ node }) => names.has(node));
-  const seating = input.seats.assign(
-    bound,
-    onLeft.map(({ name }) => name),
-  );
+  const waiting = contents.pods.filter(({ node }) => !names.has(node));
+  const keepsNames = input.nameAllPods === true;
+  const seating = input.seats.assign(bound, {
+    apart: onLeft.map(({ name }) => name),
+    expected: waiting.length + sum(contents.wanted.flatMap(({ rows: slots }) => slots.map(({ missing }) => missing))),
+    isReplay: contents.isReplay,
+    mayShare: !keepsNames,
+    seatsBy(plan) {
+      const planned = placeWorkers(onRight, area, plan, keepsNames).grid;
+      return planned.columns * planned.rows;
+    },
+  });
   const seatsOn = (name: string): number =>
     Math.max(0, ...bound.filter(({ node }) => node === name).map(({ id }) => seating.seatOf.get(id)! + 1));
-  const keepsNames = input.nameAllPods === true;
   const { machines, ...plane } = isReplicated
     ? placeReplicatedPlane(onLeft, seatsOn, left, keepsNames)
     : placePlane(onLeft, seatsOn, left);
-  const { workers, grid } = placeWorkers(onRight, area, seating, keepsNames);
+  const { workers, grid } = placeWorkers(onRight, area, seating.plan, keepsNames);
   const isAlone = host !== undefined && onLeft.length === 0;
   const placed = isAlone ? workers.map((only) => aroundPlane(only, left)) : [...workers, ...machines];
   const nodes = new Map(placed.map((one) => [one.node.name, one]));
-  const seated = bound.map(({ id, node }): [string, Box] => {
-    const { seats, podArea } = nodes.get(node!)!;
-    const seat = seating.seatOf.get(id)!;
-    return [id, seats?.[seat] ?? seatBox(grid, podArea, seat)];
-  });
+  const bySeat = groupBy(bound, ({ id, node }) => `${node} ${seating.seatOf.get(id)}`);
+  const seated = [...bySeat.values()].flatMap((together) =>
+    together.map(({ id, node }, index): [string, Box] => {
+      const { seats, podArea } = nodes.get(node!)!;
+      const seat = seating.seatOf.get(id)!;
+      return [id, shareOfSeat(seats?.[seat] ?? seatBox(grid, podArea, seat), index, together.length)];
+    }),
+  );
 
   const client = { x: Math.round(center(lane).x) - 27, y: isAlone ? 0 : MARGIN + 2, width: 54, height: 21 };
   const entry = isReplicated ? bottom(client) + 11 : plane.apiServer.y + 10;
-  const waiting = contents.pods.filter(({ node }) => !names.has(node));
   const { tray, queued } = placeWaiting(waiting, lane);
   return {
     width,

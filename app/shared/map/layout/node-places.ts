@@ -28,7 +28,7 @@ export const MIN_ROW_HEIGHT = 68;
 export const TRUNK_WIDTH = 14;
 const HEADER = 20;
 const WIDE_NODE = 440;
-const NAMES_AGENTS_FROM = 330;
+const NAMES_AGENTS_FROM = 318;
 const DOT = 7;
 
 export const arrangeAgent = (box: Box): Arrangement => arrange(box, 1, 30);

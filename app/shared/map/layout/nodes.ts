@@ -2,7 +2,7 @@ import type { Box } from '../../diagram/geometry.ts';
 import type { DrawnNode } from '../../diagram/nodes.ts';
 import { gridFor, heightOf, type Grid } from './grid.ts';
 import { MIN_ROW_HEIGHT, rowPlaces, tilePlaces, type NodePlaces } from './node-places.ts';
-import type { Seating } from './seats.ts';
+import type { SeatPlan } from './seats.ts';
 
 const GAP = { rows: 10, tiles: 5 };
 const MIN_TILE = { width: 112, height: 44 };
@@ -17,7 +17,7 @@ export interface PlacedNode extends NodePlaces {
 export function placeWorkers(
   nodes: readonly DrawnNode[],
   area: Box,
-  { capacity, spare }: Seating,
+  { capacity, spare }: SeatPlan,
   keepsNames: boolean,
 ): { workers: PlacedNode[]; grid: Grid } {
   const areRows = nodes.length <= Math.max(ALWAYS_ROWS, (area.height + GAP.rows) / (MIN_ROW_HEIGHT + GAP.rows));

@@ -31,21 +31,13 @@ export function componentState(
 
   const presence = part.running ? 'running' : 'stopped';
   if (id.startsWith('etcd/')) {
-    const role = part.running ? part.now : presence;
-    return {
-      presence,
-      spoken: role,
-      captions: [role, role.split(':')[0]!, ...(role.includes(':') ? [] : [role.split(' ')[0]!])],
-    };
+    if (!part.running) return { presence, spoken: presence, captions: [presence] };
+    const role = part.role === 'alone' ? 'no leader' : part.role;
+    return { presence, spoken: part.now, captions: [part.now, role ?? presence] };
   }
   if (part.protection) return { presence, spoken: `${presence}, ${part.protection.captions[0]}`, ...part.protection };
   if (id === 'kube-apiserver' && part.running) return { presence, spoken: presence, captions: [] };
-  const firstClause = part.now.split(/[:,] | · /)[0]!;
-  return {
-    presence,
-    spoken: presence,
-    captions: part.running ? [part.now, firstClause] : [part.now, firstClause, 'stopped'],
-  };
+  return { presence, spoken: presence, captions: part.running ? [part.now] : [part.now, 'stopped'] };
 }
 
 function unlisted(id: string, areOthersListed: boolean, provider: ClusterSnapshot['provider']): ComponentState {

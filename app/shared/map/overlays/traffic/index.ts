@@ -26,6 +26,7 @@ export const traffic: Overlay = {
   draw(sheet) {
     const flow = flowOf(sheet.input);
     if (!flow) return;
+    sheet.hasPathsToPods = true;
     clearTrunks(flow, sheet);
     drawStations(flow, sheet);
     drawWalls(flow, sheet);

@@ -15,13 +15,13 @@ const HEIGHT = { inNode: 78, visitors: 78, outside: 90 };
 export const OUTER_GAP = 11;
 /** Healthy requests are neutral, so that only failure is warm. */
 export const TRAFFIC_HUE = 'container-runtime';
-const LOOKS: Readonly<Record<Station['role'], { hue: string; short: string; icon: Glyph['kind'] }>> = {
-  visitors: { hue: TRAFFIC_HUE, short: 'Client', icon: 'people' },
-  dns: { hue: TRAFFIC_HUE, short: 'DNS', icon: 'names' },
-  balancer: { hue: 'cloud-controller-manager', short: 'LB', icon: 'sphere' },
-  rules: { hue: TRAFFIC_HUE, short: 'rules', icon: 'rules' },
-  proxy: { hue: TRAFFIC_HUE, short: 'route', icon: 'fork' },
-  pod: { hue: TRAFFIC_HUE, short: 'Pod', icon: 'pod' },
+const LOOKS: Readonly<Record<Station['role'], { short: string; icon: Glyph['kind'] }>> = {
+  visitors: { short: 'Client', icon: 'people' },
+  dns: { short: 'DNS', icon: 'names' },
+  balancer: { short: 'LB', icon: 'balancer' },
+  rules: { short: 'rules', icon: 'rules' },
+  proxy: { short: 'route', icon: 'fork' },
+  pod: { short: 'Pod', icon: 'pod' },
 };
 
 /** A Pod that sends or receives is the map's own Pod. */
@@ -56,7 +56,7 @@ export function drawStations(flow: Flow, sheet: Sheet): void {
       place: node ? PLACES.node(node) : PLACES.outside,
       target: subject,
       aliases: serves && [`${serves.kind}/${serves.name}`],
-      hue: LOOKS[role].hue,
+      hue: TRAFFIC_HUE,
       state: caption.tone === 'bad' ? 'failed' : station.health,
       emphasis: flow.isSingle && !isPassed ? 'receded' : undefined,
       ...faceOf(station, shown, box, sheet.type),
