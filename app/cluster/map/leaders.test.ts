@@ -19,9 +19,19 @@ it('follows a Lease from node to node, and reports no mere renewal', () => {
 
   leaders.read(nodes, [], 1);
   after('a_1', '5');
-  expect(after('a_1', '6')).toEqual({ leaseHolders: { 'kube-scheduler': 'a.internal' }, rolesSince: 5 });
+  expect(after('a_1', '6')).toEqual({
+    leaseHolders: { 'kube-scheduler': 'a.internal' },
+    formerHolders: {},
+    rolesSince: 5,
+  });
   expect(onDidChange).toHaveBeenCalledOnce();
-  expect(after('b_2', '7')).toEqual({ leaseHolders: { 'kube-scheduler': 'b' }, rolesSince: 7 });
+  expect(after('b_2', '7')).toEqual({
+    leaseHolders: { 'kube-scheduler': 'b' },
+    formerHolders: { 'kube-scheduler': 'a.internal' },
+    rolesSince: 7,
+  });
   expect(after('some-pod_3', '8').leaseHolders).toEqual({});
+  after('b_2', '9');
+  expect(after('a_1', '6').formerHolders, 'after going back').toEqual({});
   leaders.dispose();
 });

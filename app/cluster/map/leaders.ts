@@ -6,6 +6,15 @@ import type { Cluster, TableRow } from '../cluster.ts';
 const LEASES = { group: 'coordination.k8s.io', version: 'v1', resource: 'leases', namespace: 'kube-system' };
 const ELECTED = ['kube-scheduler', 'kube-controller-manager'];
 
+function nodesOf(hosts: readonly [string, string][], names: readonly string[]): Record<string, string> {
+  const holders = hosts.flatMap(([component, host]) => {
+    // A node's name can be its host name with a domain, or have nothing to do with it.
+    const node = names.find((name) => name === host || name.startsWith(`${host}.`));
+    return node ? [[component, node] as const] : [];
+  });
+  return Object.fromEntries(holders);
+}
+
 /** Who leads, and since when. Leases change every two seconds, so one control plane node is spared the watch. */
 export class Leaders implements Disposable {
   readonly #cluster: Pick<Cluster, 'client'>;
@@ -14,6 +23,8 @@ export class Leaders implements Disposable {
   #isDisposed = false;
   /** Each component with the host name of its Lease's holder. */
   #hosts: [string, string][] = [];
+  /** By component, its last two holders, the later one first. A released Lease has none for a while. */
+  readonly #history = new Map<string, readonly string[]>();
   #leaseRevision = 0;
   #roles = '';
   #rolesSince = 0;
@@ -28,7 +39,7 @@ export class Leaders implements Disposable {
     nodes: readonly NodeView[],
     parts: readonly PartView[],
     revision: number,
-  ): Pick<ClusterSnapshot, 'leaseHolders' | 'rolesSince'> {
+  ): Pick<ClusterSnapshot, 'leaseHolders' | 'formerHolders' | 'rolesSince'> {
     const names = nodes.filter(({ role }) => role === 'control-plane').map(({ name }) => name);
     if (names.length < 2) return {};
     if (!this.#isDisposed)
@@ -36,12 +47,12 @@ export class Leaders implements Disposable {
     const roles = JSON.stringify([this.#hosts, parts.map(({ role }) => role)]);
     if (roles !== this.#roles) this.#rolesSince = Math.max(revision, this.#leaseRevision);
     this.#roles = roles;
-    const holders = this.#hosts.flatMap(([component, host]) => {
-      // A node's name can be its host name with a domain, or have nothing to do with it.
-      const node = names.find((name) => name === host || name.startsWith(`${host}.`));
-      return node ? [[component, node] as const] : [];
-    });
-    return { leaseHolders: Object.fromEntries(holders), rolesSince: this.#rolesSince };
+    const former = [...this.#history].map(([component, [, host = '']]): [string, string] => [component, host]);
+    return {
+      leaseHolders: nodesOf(this.#hosts, names),
+      formerHolders: nodesOf(former, names),
+      rolesSince: this.#rolesSince,
+    };
   }
 
   dispose(): void {
@@ -55,7 +66,14 @@ export class Leaders implements Disposable {
       (name) => [...rows.values()].find(({ object }) => object.metadata?.name === name)?.object,
     );
     this.#hosts = leases.map((lease, index) => [ELECTED[index]!, lease?.spec?.holderIdentity?.split('_')[0] ?? '']);
-    this.#leaseRevision = Math.max(...leases.map((lease) => Number(lease?.metadata?.resourceVersion ?? 0)));
+    const revision = Math.max(...leases.map((lease) => Number(lease?.metadata?.resourceVersion ?? 0)));
+    // A cluster that has gone back has had no election.
+    if (revision < this.#leaseRevision) this.#history.clear();
+    this.#leaseRevision = revision;
+    for (const [component, host] of this.#hosts) {
+      const [last = ''] = this.#history.get(component) ?? [];
+      if (host && host !== last) this.#history.set(component, [host, last]);
+    }
     if (this.#hosts.join() !== before) this.#onDidChange();
   };
 

@@ -208,6 +208,8 @@ export interface ClusterSnapshot {
   readonly parts: readonly PartView[];
   /** With several control plane nodes: the node that each component's Lease names, by component. */
   readonly leaseHolders?: Readonly<Record<string, string>> | undefined;
+  /** The node that it named before, if it was seen to move. */
+  readonly formerHolders?: Readonly<Record<string, string>> | undefined;
   /** Those and the instances' roles have not changed since this revision. Earlier ones are not kept. */
   readonly rolesSince?: number | undefined;
   /** These two do not come from the API server, so they stay current without it. */

@@ -5,6 +5,7 @@
   import type { MapState } from '../../../app/shared/map/input.ts';
   import { machineFaultsSentence } from '../../../app/shared/map/machine-faults.ts';
   import { OVERLAYS } from '../../../app/shared/map/overlays/index.ts';
+  import { takeoverSentence } from '../../../app/shared/map/replicated/takeover.ts';
   import RequestChart from '../../diagram/RequestChart.svelte';
   import { gateScene } from '../../features/replay/gates.ts';
   import GateStrip from '../../features/replay/GateStrip.svelte';
@@ -64,6 +65,7 @@
     const isChain = stage.replay === 'chain' && map.storage?.length !== 0;
     return !traffic && !problem && last !== undefined && (last.failed || isChain);
   });
+  const takeover = $derived(isLive && !isRefused ? takeoverSentence(map) : undefined);
   const skipAhead = (until: number): Promise<unknown> =>
     notices.attempt(() => app.bridge.request('time:skip', { until }));
 </script>
@@ -87,9 +89,8 @@
   offersReads={stage.replay === 'request'}
   oncatchup={() => pictures.catchUp()}
   onskip={timers?.isInferred ? undefined : skipAhead}
-  remark={isLive && (isUrgent || (!wait && !isRefused && !keepsConclusion))
-    ? (ofOverlay ?? gates?.sentence)
-    : undefined}
+  remark={takeover ??
+    (isLive && (isUrgent || (!wait && !isRefused && !keepsConclusion)) ? (ofOverlay ?? gates?.sentence) : undefined)}
   strip={traffic?.chart && !isRefused ? chart : gates && gateStrip}
 >
   {#if traffic?.status.caveat}<span

@@ -54,7 +54,7 @@ it('says that a request failed, but neither where nor why', () => {
 });
 
 it("holds facts back at once, and explanations when the reader has left the last step's result", () => {
-  const heldBack = { words: ['fast'], topics: ['counts', 'paths'] } as const;
+  const heldBack = { words: ['fast'], topics: ['counts', 'paths', 'leaders'] } as const;
   const steps = [{ id: 'ask', state: 'open', isActive: true, heldBack }] as const;
   expect(heldBackIn({ steps, blocks: [], predictions: {} }, false)).toEqual({ words: ['fast'], topics: ['counts'] });
   expect(heldBackIn({ steps, blocks: [], predictions: {} }, true)).toEqual(heldBack);

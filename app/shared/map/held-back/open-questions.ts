@@ -6,7 +6,7 @@ type Reading = Pick<ChapterView, 'blocks' | 'predictions'> & {
 };
 
 /** These show the last step's result, so they stay until the reader has gone on. */
-const HELD_ON_ARRIVAL: readonly HeldTopic[] = ['explanations', 'paths', 'inside'];
+const HELD_ON_ARRIVAL: readonly HeldTopic[] = ['explanations', 'paths', 'inside', 'leaders'];
 
 /**
  * Undefined: nothing.

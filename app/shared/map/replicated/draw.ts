@@ -8,6 +8,7 @@ import { etcdItem, textsOnBar } from '../overlays/components/component.ts';
 import type { Sheet } from '../sheet.ts';
 import { label, quiet, strong } from '../typesetter.ts';
 import type { Instance, InstanceStatus } from './instances.ts';
+import { takeoversIn } from './takeover.ts';
 import { connectInstances } from './wires.ts';
 
 const LOAD_BALANCER = 'api-load-balancer';
@@ -48,7 +49,8 @@ function instanceItem(instance: Instance, sheet: Sheet): Item {
   const titles = kind === API_SERVER ? ['API server', 'API'] : [shortTitle(id), 'manager'];
   block.line(titles.map((title) => [label(title, state === 'stopped' || state === 'missing' ? 'muted' : 'hue')]));
   const isSaidInHeader = instance.status === 'absent' && machine.node.isUnlisted;
-  if (!isSaidInHeader) block.line([[tone === 'ink' ? label(word, tone) : quiet(word, tone)]]);
+  const styled = tone === 'ink' ? label : quiet;
+  if (!isSaidInHeader) block.line([word, LOOKS[instance.status].word].map((text) => [styled(text, tone)]));
   const face = block.face({ kind: kind === 'etcd' ? 'disk' : 'sphere', state });
   const mark = state === 'stopped' ? 'failed' : state === 'waiting' && state;
   return {
@@ -68,12 +70,13 @@ function instanceItem(instance: Instance, sheet: Sheet): Item {
 }
 
 /** In the hop that stores an object, each member says whether it has the change. */
-function lookOf({ kind, node, status }: Instance, { input: { story } }: Sheet): Look {
+function lookOf({ kind, node, status }: Instance, { input: { story, cluster } }: Sheet): Look {
   const frame = story?.frames[story.index];
   const members = kind === 'etcd' && frame?.to === 'etcd' ? frame.instances?.members : undefined;
   if (members?.includes(node)) return { word: 'stored it', tone: 'ink' };
   if (members && status !== 'stopped' && status !== 'absent') return { ...LOOKS.alone, word: 'missed it' };
-  return LOOKS[status];
+  const hasTakenOver = takeoversIn(cluster).some((takeover) => takeover.kind === kind && takeover.to === node);
+  return status === 'leader' && hasTakenOver ? { ...LOOKS.leader, word: 'took over' } : LOOKS[status];
 }
 
 /** It keeps the id of the API server, for which it stands to every client. */

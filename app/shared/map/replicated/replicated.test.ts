@@ -8,6 +8,7 @@ import { legibilityProblems } from '../legibility.ts';
 import type { MapScene } from '../scene.ts';
 import { clusterOf, itemIn, replica, sceneOf, withControlPlanes, wordsOf } from '../testing.ts';
 import { estimateText } from '../typesetter.ts';
+import { takeoverSentence } from './takeover.ts';
 
 const [FIRST, SECOND, THIRD] = ['control-plane', 'control-plane-2', 'control-plane-3'] as const;
 const three = withControlPlanes(3, clusterOf(2, [replica('web', 1, 1)]));
@@ -48,6 +49,11 @@ it('cuts a node off from its peers and the load balancer, and leaves the workers
   ]);
 });
 
+it('names the kind on a card that is too narrow for it beside the name', () => {
+  const scene = sceneOf({ ...three, cuts: [{ nodes: [THIRD] }] });
+  expect(wordsOf(itemIn(scene, `Node//${THIRD}`))).toBe(`${THIRD} Node Ready`);
+});
+
 it('does not call etcd stopped while a member runs', () => {
   const down = { running: false };
   const scene = sceneOf(changed({ etcd: down, [`etcd/${FIRST}`]: down, [`etcd/${SECOND}`]: down }));
@@ -79,6 +85,25 @@ it('holds back who leads, in words and in looks', () => {
   });
   expect(sceneOf(moved).items).not.toEqual(sceneOf(three).items);
   expect(sceneOf(moved, { heldBack }).items).toEqual(sceneOf(three, { heldBack }).items);
+});
+
+it('draws and tells a change of leader until the former one is back, unless a question holds it back', () => {
+  const withFormer = (former: Partial<PartView>): ClusterSnapshot => ({
+    ...changed({ [`kube-scheduler/${FIRST}`]: former, [`kube-scheduler/${SECOND}`]: { role: 'leader' } }),
+    leaseHolders: { 'kube-scheduler': SECOND },
+    formerHolders: { 'kube-scheduler': FIRST },
+  });
+  const cluster = withFormer({ running: false });
+  const state = { cluster, overlays: [], scope: { showSystem: false }, subject: ['kube-scheduler'] };
+  expect(statesOf(sceneOf(cluster), 'kube-scheduler')).toEqual(['stopped', 'took over', 'standby']);
+  expect(takeoverSentence(state)).toMatch(`on ${FIRST} stopped renewing its Lease. The one on ${SECOND} took it`);
+  expect(takeoverSentence({ ...state, heldBack: { words: [], topics: ['leaders'] } })).toBeUndefined();
+  expect(takeoverSentence({ ...state, subject: ['etcd'] })).toBeUndefined();
+  expect(statesOf(sceneOf(withFormer({ role: 'standby' })), 'kube-scheduler')).toEqual([
+    'standby',
+    'leader',
+    'standby',
+  ]);
 });
 
 it('shows which server took a request and which members stored it', () => {
