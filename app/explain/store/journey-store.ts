@@ -148,6 +148,8 @@ export class JourneyStore implements Disposable {
     if (changes) this.#subscriptions.push(changes);
     const programs = this.#cluster.capability('programs')?.onDidChange(() => this.#onDidChange.fire());
     if (programs) this.#subscriptions.push(programs);
+    // Workspaces take turns on a real cluster, so its earlier events are another workspace's, or from before a reset.
+    if (this.#cluster.provider !== 'sim') return;
     if (this.list().length === 0) for (const event of trace.since(0)) this.#take(event);
   }
 
