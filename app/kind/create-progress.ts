@@ -83,7 +83,7 @@ const REASONS: readonly (readonly [pattern: RegExp, code: string, message: strin
 /** What went wrong in its own words: commands that kind quotes and what kubeadm did before name cgroups and ports whatever happened. */
 function errorIn(output: string): string {
   return output
-    .replaceAll(/command ".*" failed with error: exit status \d+/g, 'command failed')
+    .replaceAll(/command "(?:(?!command ").)*?" failed with error: exit status \d+/gs, 'command failed')
     .replaceAll(/^(?:(?:Command Output: )?\{"|[IW]\d{4} ).*$/gm, '');
 }
 
@@ -104,7 +104,7 @@ export function lastWords(output: string): string {
 /** kind pulls the node image itself. It leaves the load balancer's, which differs between its versions, to `docker run`. */
 function missingBalancerImage(output: string): string | undefined {
   if (/Downloaded newer image|no space left on device/.test(output)) return undefined;
-  return /role=external-load-balancer .*\s+Command Output: Unable to find image '(\S+)' locally/.exec(output)?.[1];
+  return /role=external-load-balancer .*\nCommand Output: Unable to find image '(\S+)' locally/s.exec(output)?.[1];
 }
 
 /** Why `kind create cluster` failed, from all that it printed. */

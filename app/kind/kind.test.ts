@@ -178,15 +178,22 @@ it('has kubelets accept cgroup v1 where the engine has nothing newer', () => {
 /** What each failure of `docker run` begins with: words of it must not be taken for the reason. */
 const RUN =
   'ERROR: failed to create cluster: command "docker run --name x-control-plane --label io.x-k8s.kind.role=control-plane --privileged --security-opt seccomp=unconfined --net kind --restart=on-failure:1 --init=false --cgroupns=private --publish=127.0.0.1:18099:6443/TCP kindest/node:v1.36.1" failed with error: exit status 125\n\nCommand Output: 49c1ec66600a\ndocker: Error response from daemon: ';
-const PULL_BALANCER = `ERROR: failed to create cluster: command "docker run --name x-external-load-balancer --label io.x-k8s.kind.role=external-load-balancer --net kind kindest/haproxy:v1" failed with error: exit status 125\n\nCommand Output: Unable to find image 'kindest/haproxy:v1' locally\n`;
+/** As kind 0.32's source prints it, with a shorter script: Envoy's configuration spreads the command over many lines. */
+const RUN_BALANCER = `ERROR: failed to create cluster: command "docker run --name x-external-load-balancer --hostname x-external-load-balancer --label io.x-k8s.kind.role=external-load-balancer --detach --tty --label io.x-k8s.kind.cluster=x --net kind --restart=on-failure:1 --init=false --cgroupns=private --publish=127.0.0.1:18099:6443/TCP docker.io/envoyproxy/envoy:v1.36.2 bash -c 'mkdir -p /home/envoy && echo -en '"'"'\nnode:\n  cluster: x\n\n'"'"' > /home/envoy/envoy.yaml'" failed with error: exit status 125\n\nCommand Output: `;
+const PULL_BALANCER = `${RUN_BALANCER}Unable to find image 'envoyproxy/envoy:v1.36.2' locally\n`;
 it.each([
   [
     `${PULL_BALANCER}docker: Error response from daemon: no such host`,
     'no-image',
-    /load balancer's image, kindest\/haproxy:v1,/,
+    /load balancer's image, envoyproxy\/envoy:v1.36.2,/,
   ],
   [
-    `${PULL_BALANCER}Status: Downloaded newer image for kindest/haproxy:v1\ndocker: Error response from daemon: port is already allocated`,
+    `${RUN_BALANCER}docker: Error response from daemon: network kind not found.`,
+    'kind-failed',
+    /network kind not found/,
+  ],
+  [
+    `${PULL_BALANCER}Status: Downloaded newer image for envoyproxy/envoy:v1.36.2\ndocker: Error response from daemon: port is already allocated`,
     'port-taken',
     /port/,
   ],

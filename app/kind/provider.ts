@@ -11,6 +11,7 @@ import { ledgerFolderOf } from '../cluster/ownership/ledger.ts';
 import { switchAuditOn } from './audit/switch-on.ts';
 import { runCommand } from './command.ts';
 import { execute } from './engine.ts';
+import { keepEnvoyConfiguration } from './envoy-configuration.ts';
 import { fetchKindIfMissing } from './fetch-kind.ts';
 import { saveImage } from './image-archive.ts';
 import { lastWords, nodeImageIn, stepOf, whyFailed } from './create-progress.ts';
@@ -206,8 +207,8 @@ export class KindProvider {
       progress.report('Enabling the audit log', 0.98);
       // Without it the diagram draws what watches tell; that is no reason to have no cluster.
       const servers = controlPlanesOf(made).map((node) => this.container(node));
-      const audited = Promise.all(servers.map(switchAuditOn)).catch((error: Error) =>
-        appendFileSync(this.logOf(name), `\n${error.message}\n`),
+      const audited = Promise.all([...servers.map(switchAuditOn), this.#keepBalancerConfiguration(made)]).catch(
+        (error: Error) => appendFileSync(this.logOf(name), `\n${error.message}\n`),
       );
       await Promise.race([audited, once(signal, 'abort')]);
       if (!signal.aborted) return made;
@@ -290,6 +291,7 @@ export class KindProvider {
   /** Nodes go down one after the other, workers first. */
   async stop(name: string, signal?: AbortSignal): Promise<void> {
     const cluster = await this.get(name);
+    await this.#keepBalancerConfiguration(cluster);
     for (const node of containersOf(cluster).reverse())
       if (node.state !== 'stopped' && !signal?.aborted) await this.#power(cluster, node, false);
   }
@@ -299,6 +301,7 @@ export class KindProvider {
     const cluster = await this.get(name);
     for (const node of containersOf(cluster))
       if (node.state !== 'running' && !signal?.aborted) await this.#power(cluster, node, true);
+    if (cluster.loadBalancer) await this.#keepBalancerConfiguration(await this.get(name));
   }
 
   async delete(name: string): Promise<void> {
@@ -334,6 +337,7 @@ export class KindProvider {
     const found = containerIn(cluster, node);
     if (still && found.state === 'running') await this.container(node).pause();
     else if (!still && found.state !== 'running') await this.#power(cluster, found, true);
+    if (found === cluster.loadBalancer) await this.#keepBalancerConfiguration(await this.get(name));
   }
 
   /** Writes the private kubeconfig (mode 0600) and returns its text. The user's own is never touched. */
@@ -360,6 +364,11 @@ export class KindProvider {
     if (!on || state !== 'stopped') return;
     if (needsItsAddress(cluster, name)) await startAtMemberAddress(this.#options.docker, name);
     else await container.start();
+  }
+
+  async #keepBalancerConfiguration({ loadBalancer }: KindClusterInfo): Promise<void> {
+    if (loadBalancer?.state === 'running' && loadBalancer.image.includes('envoy'))
+      await keepEnvoyConfiguration(this.container(loadBalancer.name));
   }
 
   async #remove(name: string): Promise<void> {
