@@ -59,6 +59,7 @@ export class WorkspaceSession {
   #onTimeTravel: Disposable | undefined;
   #phase: OpenWorkspace['phase'] = 'opening';
   #error: ErrorData | undefined;
+  #setUpStep: string | undefined;
   #stepReset: Promise<void> = Promise.resolve();
   #stepResetCount = 0;
 
@@ -103,6 +104,7 @@ export class WorkspaceSession {
       phase: this.#phase,
       clusterId: this.#clusterId,
       filesFolder: this.#definition.filesFolder,
+      setUpStep: this.#setUpStep,
       canUndoReset: this.#undoCopy().read()?.clusterId === this.#clusterId,
       containersHeld: !this.#external && (this.#simulated?.containersHeld ?? false),
       isSimulatorOnly: this.#definition.isSimulatorOnly,
@@ -130,8 +132,7 @@ export class WorkspaceSession {
       const shown = { id: this.#clusterId, cluster: this.cluster! };
       const activity = (this.#activity = definition.begin(shown, { freshFiles: freshFiles || reset.needsFreshFiles }));
       reset.filesAreFresh();
-      const startInBackground = (): void =>
-        void activity.start().catch((error: unknown) => warn('The cluster could not be set up', error));
+      const startInBackground = (): void => this.#startInBackground(activity);
       if (needsCluster) await this.#simulated?.start();
       // A real cluster takes real time to set up, so it is shown meanwhile.
       if (this.#external) startInBackground();
@@ -217,6 +218,18 @@ export class WorkspaceSession {
     return this.#stop();
   }
 
+  #startInBackground(activity: Activity): void {
+    const report = (step?: string): void => {
+      if (this.#activity !== activity || step === this.#setUpStep) return;
+      this.#setUpStep = step;
+      this.#options.onChange();
+    };
+    void activity
+      .start(report)
+      .catch((error: unknown) => this.#options.warn('The cluster could not be set up', error))
+      .finally(report);
+  }
+
   async #resumeStepReset(): Promise<void> {
     const { stepReset } = this.#options.store.read(this.#definition.id);
     if (stepReset?.clusterId !== this.#clusterId) return;
@@ -273,6 +286,7 @@ export class WorkspaceSession {
       ?.leave()
       .catch((error: unknown) => warn('The chapter’s faults are still in the cluster', error));
     this.#activity = undefined;
+    this.#setUpStep = undefined;
   }
 
   async #stop(): Promise<void> {

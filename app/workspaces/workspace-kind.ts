@@ -97,8 +97,11 @@ export interface Activity {
   onConnect?(explanations: Explanations): void;
   /** Its own answers to `lab` commands. */
   readonly commands?: AppCommands;
-  /** Sets the cluster up, unless that was done before. Called again after going back in time. */
-  start(): Promise<void>;
+  /**
+   * Sets the cluster up, unless that was done before. Called again after going back in time.
+   * @param report shows a step in the window, for an activity whose pane has no place for it
+   */
+  start(report?: (step: string) => void): Promise<void>;
   /** After a kill it is called again, and must then have the same result. */
   resetStep?(step: string): Promise<unknown>;
   /** Removes what was made in a cluster that Orrery cannot replace. Without it, such a cluster cannot be reset. */

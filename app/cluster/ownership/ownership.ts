@@ -262,6 +262,7 @@ export class Ownership implements OwnershipCapability, Disposable {
       if (!mayAsk || this.#declined.has(id)) return;
       const preview = await state.preview(movable);
       if (preview.deleted.length === 0) return;
+      operation.report?.('Waiting for your answer');
       if (!(await this.#consent(id, messages.maySetAside(record, preview), operation))) return;
     }
     operation.report?.(`Setting aside the objects of “${record.title}”`);

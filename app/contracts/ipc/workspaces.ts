@@ -55,6 +55,8 @@ export interface OpenWorkspace extends WorkspaceSummary {
   readonly renewals?: number;
   /** The learner's folders that a reset leaves as they are. */
   readonly keptFolders?: readonly string[] | undefined;
+  /** What is being done to a real cluster, which is shown during its set-up. */
+  readonly setUpStep?: string | undefined;
   readonly canUndoReset: boolean;
   readonly containersHeld: boolean;
   readonly isSimulatorOnly?: boolean | undefined;

@@ -59,8 +59,9 @@ export class PlaygroundKind implements WorkspaceKind {
         let setUp: Promise<void> | undefined;
         return {
           rules: NO_RULES,
-          start: async () => {
-            const entered = ownership?.enter({ id, title: spec.name, keepsData: true }, { signal: abort.signal });
+          start: async (report) => {
+            const owner = { id, title: spec.name, keepsData: true };
+            const entered = ownership?.enter(owner, { signal: abort.signal, report });
             if (entered) await unlessAborted(entered, abort.signal);
             if (abort.signal.aborted) return;
             await (setUp ??= this.#setUp(id, findSample(spec.sample), shown, abort.signal));

@@ -10,6 +10,7 @@
   /** Changes are allowed in two steps. */
   let asking = $state(false);
   const kind = $derived(app.cluster.provider === 'kind' ? 'kind' : app.cluster.isReadOnly ? 'looking' : 'changing');
+  const setUpStep = $derived(app.workspaces.current?.setUpStep);
   const go = (id: string, mayChange = false): void => {
     asking = false;
     void app.attempt(() => app.view(id, mayChange));
@@ -35,6 +36,7 @@
       <span>Terminal and chapters can change <b>{app.cluster.name}</b>.</span>
       <Button kind="quiet" onclick={() => go(app.clusterId)}>Make read-only</Button>
     {/if}
+    <b role="status">{setUpStep ? `${setUpStep}…` : ''}</b>
     {#if !asking}<Button onclick={() => go('sim')}>Back to the simulated cluster</Button>{/if}
   </div>
   <ClusterQuestion bridge={app.bridge} />
