@@ -2,7 +2,7 @@
 import { nodes } from '../../../client/resource-types.ts';
 import { API_PORT } from '../../../machinery/network/api-endpoint.ts';
 import { MANIFESTS } from '../../../kubelet/static-pods/static-pods.ts';
-import { KubeadmError, waitFor, writeFile, type Call } from './call.ts';
+import { ADMIN_CONF, KubeadmError, waitFor, writeFile, type Call } from './call.ts';
 import { isListening } from './preflight.ts';
 
 export const COMPONENTS: readonly string[] = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
@@ -12,6 +12,13 @@ const CONTROL_PLANE_LABELS = {
   'node-role.kubernetes.io/control-plane': '',
   'node.kubernetes.io/exclude-from-external-load-balancers': '',
 };
+
+/** The commands that both print at their end. `init` indents them with spaces, and `join` with a tab. */
+export const kubeconfigCommands = (indent: string): string[] => [
+  `${indent}mkdir -p $HOME/.kube`,
+  `${indent}sudo cp -i ${ADMIN_CONF} $HOME/.kube/config`,
+  `${indent}sudo chown $(id -u):$(id -g) $HOME/.kube/config`,
+];
 
 export const manifestPath = (component: string): string => `${MANIFESTS}/${component}.yaml`;
 

@@ -1,3 +1,4 @@
+import { MANIFESTS } from '../../../kubelet/static-pods/static-pods.ts';
 import { NotSimulatedError } from '../../../linux/processes/not-simulated.ts';
 import { dnsManifests } from '../../dns/manifests.ts';
 import { applyManifests } from '../../index.ts';
@@ -9,6 +10,7 @@ import { kubeadmConfiguration } from './configuration.ts';
 import {
   ETCD_DATA,
   etcdDataFailure,
+  kubeconfigCommands,
   manifestPath,
   markControlPlane,
   waitForControlPlane,
@@ -23,7 +25,6 @@ import { generateToken, joinCommand, storeJoinToken } from './tokens.ts';
 import { waitForKubelet } from './kubelet-check.ts';
 
 const POD_NETWORK = '10.244.0.0/16';
-const MANIFESTS = '/etc/kubernetes/manifests';
 
 export const INIT_FLAGS = [
   'apiserver-advertise-address',
@@ -98,9 +99,7 @@ function printNextSteps({ flags, say }: Call, join: string, certificateKey: stri
     '',
     'To start using your cluster, you need to run the following as a regular user:',
     '',
-    '  mkdir -p $HOME/.kube',
-    `  sudo cp -i ${ADMIN_CONF} $HOME/.kube/config`,
-    '  sudo chown $(id -u):$(id -g) $HOME/.kube/config',
+    ...kubeconfigCommands('  '),
     '',
     'Alternatively, if you are the root user, you can run:',
     '',

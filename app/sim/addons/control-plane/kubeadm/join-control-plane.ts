@@ -1,9 +1,10 @@
 // What `kubeadm join --control-plane` does before and after it starts the kubelet. models cmd/phases/join
 import { NotSimulatedError } from '../../../linux/processes/not-simulated.ts';
-import { ADMIN_CONF, KubeadmError, KUBELET_CONF, preflight, type Call } from './call.ts';
+import { KubeadmError, KUBELET_CONF, preflight, type Call } from './call.ts';
 import { readClusterConfiguration } from './configuration.ts';
 import {
   etcdDataFailure,
+  kubeconfigCommands,
   manifestPath,
   markControlPlane,
   waitForControlPlane,
@@ -67,9 +68,7 @@ export async function finishControlPlane(call: Call): Promise<void> {
     '',
     'To start administering your cluster from this node, you need to run the following as a regular user:',
     '',
-    '\tmkdir -p $HOME/.kube',
-    `\tsudo cp -i ${ADMIN_CONF} $HOME/.kube/config`,
-    '\tsudo chown $(id -u):$(id -g) $HOME/.kube/config',
+    ...kubeconfigCommands('\t'),
     '',
     "Run 'kubectl get nodes' to see this node join the cluster.",
   );
