@@ -86,6 +86,16 @@ it('leaves the add-ons alone while other control plane nodes are older', async (
   expect(await on(SECOND, 'kubeadm upgrade node', 40)).toContain('[control-plane-3] have not been upgraded');
 });
 
+it('claims no success for an upgrade that has not begun, or is half done', async () => {
+  const tooEarly = await on(SECOND, 'kubeadm upgrade node', 10);
+  expect(tooEarly).toContain('manifests of kube-apiserver are equal, skipping upgrade');
+  expect(tooEarly).not.toMatch(/upgraded successfully|Renewing apiserver/);
+  await on(FIRST, 'kubeadm upgrade apply v1.36.4 --force', 40);
+  const plan = await on(SECOND, 'kubeadm upgrade plan');
+  expect(plan).toContain('v1.36.4 on nodes [control-plane], v1.36.2 on nodes [control-plane-2 control-plane-3]');
+  expect(plan).not.toContain('up-to-date');
+});
+
 it('serves the certificate that each API server read at its start', async () => {
   const restart = 'crictl stop $(crictl ps --name kube-apiserver -q)';
   const probe = (host: string): Promise<string> =>

@@ -2,6 +2,7 @@ import semver from 'semver';
 import { daemonSets, nodes, pods } from '../../../client/resource-types.ts';
 import { NotSimulatedError } from '../../../linux/processes/not-simulated.ts';
 import { LATEST_RELEASE, RELEASES, RELEASES_REMEDY } from '../../../machinery/nodes/releases.ts';
+import { klog } from '../../klog.ts';
 import { expectAdmin, isOn, KubeadmError, preflight, type Call } from './call.ts';
 import { table } from './certificates.ts';
 import { readClusterConfiguration } from './configuration.ts';
@@ -80,6 +81,17 @@ async function printVersions({ client, say }: Call, target: string): Promise<voi
   say(`Upgrade to ${target}:`, '', table([heading, ...rows]));
 }
 
+/** Such as `v1.36.2 on nodes [a b]`, for each version that runs. */
+async function apiServerVersions({ client }: Call): Promise<string[]> {
+  const { items } = await client.list(pods, 'kube-system', { labelSelector: 'component=kube-apiserver' });
+  const nodesByVersion = new Map<string, string[]>();
+  for (const { spec } of items) {
+    const version = tagOf(spec?.containers[0]?.image);
+    nodesByVersion.set(version, [...(nodesByVersion.get(version) ?? []), spec?.nodeName ?? '']);
+  }
+  return [...nodesByVersion].map(([version, names]) => `${version} on nodes [${names.join(' ')}]`);
+}
+
 /** `kubeadm upgrade plan` */
 export async function plan(call: Call): Promise<void> {
   const { say, node } = call;
@@ -88,12 +100,20 @@ export async function plan(call: Call): Promise<void> {
   expectSimulatedRelease(target);
   const { release } = await readClusterConfiguration(call);
   await checkClusterHealth(call);
+  const versions = await apiServerVersions(call);
+  const isMixed = versions.length > 1;
+  if (isMixed)
+    klog(call.process)(
+      'W',
+      'compute.go:93',
+      `Different API server versions in the cluster were discovered: ${versions.join(', ')}. Please upgrade your control plane nodes to the same version of Kubernetes`,
+    );
   say(
     `[upgrade/versions] Cluster version: ${release.slice(1)}`,
     `[upgrade/versions] kubeadm version: ${node.release()}`,
   );
   say(`[upgrade/versions] Target version: ${target}`, '');
-  if (!semver.gt(target, release)) return say("Awesome, you're up-to-date! Enjoy!");
+  if (!semver.gt(target, release)) return isMixed ? undefined : say("Awesome, you're up-to-date! Enjoy!");
   await printVersions(call, target);
   say('You can now apply the upgrade by executing the following command:', '', `\tkubeadm upgrade apply ${target}`, '');
   if (semver.gt(target, node.release()))

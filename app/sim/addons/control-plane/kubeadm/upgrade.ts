@@ -44,19 +44,27 @@ async function upgradeStaticPods(call: Call, release: string): Promise<void> {
   const backups = backupFolder(call, 'backup-manifests');
   const manifests = COMPONENTS.map((component) => {
     const path = `${MANIFESTS}/${component}.yaml`;
-    return { component, path, text: readFile(call, path, 'the control plane is not hosted in static Pods') };
+    const text = readFile(call, path, 'the control plane is not hosted in static Pods');
+    const image = imageOf(component, release);
+    return { component, path, text, image, upgraded: text.replace(/^([ -]*image:).*$/m, `$1 ${image}`) };
   });
   say(
     '[simulator] Only the images change. A real kubeadm regenerates the manifests from kubeadm-config, dropping manual edits.',
   );
+  const isUnchanged = manifests.every(({ text, upgraded }) => text === upgraded);
   for (const [name, file] of call.flags.get('certificate-renewal') === 'false' ? [] : CERTIFICATES) {
+    // A component that is skipped keeps its certificates.
+    if (isUnchanged && !name.endsWith('admin.conf')) continue;
     if (renewFile(call, file)) say(`[upgrade/staticpods] Renewing ${name} certificate`);
   }
-  for (const { component, path, text } of manifests) {
-    const image = imageOf(component, release);
+  for (const { component, path, text, image, upgraded } of manifests) {
+    if (text === upgraded) {
+      say(`[upgrade/staticpods] Current and new manifests of ${component} are equal, skipping upgrade`);
+      continue;
+    }
     call.node.pullImage(image);
     writeFile(call, `${backups}/${component}.yaml`, text);
-    writeFile(call, path, text.replace(/^([ -]*image:).*$/m, `$1 ${image}`));
+    writeFile(call, path, upgraded);
     say(
       `[upgrade/staticpods] Moving new manifest to "${path}" and backing up old manifest to "${backups}/${component}.yaml"`,
     );
