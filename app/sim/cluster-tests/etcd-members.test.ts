@@ -153,7 +153,7 @@ describe('three members of etcd', () => {
     const restore = async (node: string): Promise<void> => {
       const told = await on(
         node,
-        `cat > /opt/copy.db <<'END'\n${text}\nEND\nhead -c -1 /opt/copy.db > /opt/backup.db; etcdutl snapshot restore /opt/backup.db --data-dir /var/lib/etcd-restored; sed -i 's#path: /var/lib/etcd$#path: /var/lib/etcd-restored#' /etc/kubernetes/manifests/etcd.yaml`,
+        `cat > /opt/copy.db <<'END'\n${text}\nEND\nhead -c -1 /opt/copy.db > /opt/backup.db; etcdutl snapshot restore /opt/backup.db --data-dir /var/lib/etcd-restored $(grep -oE -- '--(name|initial-cluster|initial-advertise-peer-urls)=.*' /etc/kubernetes/manifests/etcd.yaml); sed -i 's#path: /var/lib/etcd$#path: /var/lib/etcd-restored#' /etc/kubernetes/manifests/etcd.yaml`,
       );
       expect(told).toContain('restored snapshot');
     };

@@ -204,10 +204,10 @@ export class Members implements Disposable {
     this.checkQuorum();
   }
 
-  /** Makes a member the only one, as the first start of a new cluster and `--force-new-cluster` do. */
-  keepOnly(name: string): void {
+  /** Replaces the list of members, as the first start of a new cluster, a restore and `--force-new-cluster` do. */
+  keepOnly(...names: readonly string[]): void {
     for (const [other, state] of this.#states) {
-      state.removed = other !== name;
+      state.removed = !names.includes(other);
       if (state.removed) state.running = false;
     }
     this.checkQuorum();

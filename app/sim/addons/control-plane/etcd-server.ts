@@ -11,6 +11,7 @@ import type { EtcdPlaces } from './etcdctl/call.ts';
 import { jsonLog } from './json-log.ts';
 import { memberId } from './member-id.ts';
 import { partProgram, passingOver } from './part.ts';
+import { adoptRestoredMembers } from './restored-members.ts';
 import { readSnapshot, snapshotBytes, sumIn } from './snapshot-file.ts';
 
 const DATABASE = 'member/snap/db';
@@ -30,10 +31,11 @@ const NOTHING: DataDirectory = { cluster: 'empty', content: { revision: 1, items
  * ```
  */
 export function etcdProgram(
-  { etcd, listeners }: EtcdPlaces,
+  places: EtcdPlaces,
   ended: Set<string>,
   valueOf: (key: string, bytes: Buffer) => Value,
 ): HostedProgram {
+  const { etcd, listeners } = places;
   /** Of the directories that are in use, by node; none before the first start in this process: then what is served is what is there. */
   const marks = new Map<string, string>();
   return async (process, pod) => {
@@ -59,9 +61,12 @@ export function etcdProgram(
     const { members } = etcd;
     // A new member has no switch position to keep.
     if (!isMember(etcd, pod.node)) ended.add(member.id);
+    const isRestored = found !== undefined && directory?.cluster === sumIn(found);
+    const namesMembers = isRestored && adoptRestoredMembers(process, places, pod.node, folder);
+    const isAlone = settings.isAlone && !namesMembers;
     const code = isOurs
       ? resume(process, settings, etcd, pod.node)
-      : mount(process, settings, etcd, pod.node, found ? directory : NOTHING);
+      : mount(process, { ...settings, isAlone }, etcd, pod.node, found ? directory : NOTHING);
     if (code !== undefined) return code;
     const inUse = JSON.stringify({ inUse: ids.hex(16) });
     marks.set(pod.node, inUse);
@@ -139,7 +144,10 @@ function mount(
   if (members.isRemoved(node)) return removed(process);
   if (directory === NOTHING && settings.isJoining && members.clusterOf(node) === NOWHERE) return void etcd.join(node);
   if (etcd.mount(node, directory)) return undefined;
-  if (directory !== NOTHING) {
+  // Without --initial-cluster-state=existing, it derives the id of the member that was removed.
+  if (directory === NOTHING && members.clusterOf(node) === NOWHERE) return removed(process);
+  const hasLostItsData = members.clusterOf(node) === members.cluster;
+  if (directory !== NOTHING || (hasLostItsData && settings.isJoining)) {
     // Ids come from names and addresses: the others take it for the member that it was, and it lacks what that one had.
     jsonLog(
       process,
@@ -149,7 +157,7 @@ function mount(
     );
     return 2;
   }
-  if (!settings.isJoining && members.clusterOf(node) === members.cluster) {
+  if (hasLostItsData) {
     jsonLog(process, 'fatal', 'etcdmain/etcd.go:204', 'discovery failed', {
       error: `member ${memberId(node)} has already been bootstrapped`,
     });

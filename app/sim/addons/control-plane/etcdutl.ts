@@ -5,19 +5,23 @@ import { StoredBytes } from '../../durability/image.ts';
 import type { StoreContent } from '../../etcd/memory-store.ts';
 import { table } from './etcdctl/print.ts';
 import { jsonLog } from './json-log.ts';
+import { memberId } from './member-id.ts';
+import { bootstrapProblem, FIRST_WAL, initialClusterOf, peersIn } from './restored-members.ts';
 import { readSnapshot, snapshotBytes } from './snapshot-file.ts';
 import { tool, type Options } from '../../userland/tools/options.ts';
 
 const VERSION = '3.6.5';
 const OPTIONS = {
   ...Object.fromEntries(
-    ['data-dir', 'initial-advertise-peer-urls', 'name', 'bump-revision'].map((name) => [name, `${name}:`]),
+    ['data-dir', 'initial-advertise-peer-urls', 'initial-cluster', 'name', 'bump-revision'].map((name) => [
+      name,
+      `${name}:`,
+    ]),
   ),
   'write-out': 'w',
   'mark-compacted': 'mark-compacted::',
   help: 'h',
-  // The restored member is always the whole cluster, and a simulated snapshot has its hash.
-  'initial-cluster': ':',
+  // The cluster's id is fixed, and a simulated snapshot has its hash.
   'initial-cluster-token': ':',
   'initial-memory-map-size': ':',
   'skip-hash-check': '::',
@@ -69,6 +73,8 @@ function restore(call: Call): number {
   const bump = Number(flags.get('bump-revision') ?? 0);
   if (bump > 0 !== flags.has('mark-compacted'))
     return (process.error('Error: --mark-compacted required if --revision-bump > 0\n'), 128);
+  const problem = bootstrapProblem(flags);
+  if (problem) return (process.error(`Error: ${problem}\n`), 1);
   const folder = absolute(process, flags.get('data-dir') ?? `${flags.get('name') ?? 'default'}.etcd`);
   if (files.exists(folder) && (!files.isDirectory(folder) || files.list(folder).length > 0))
     return (process.error(`Error: data-dir ${JSON.stringify(folder)} not empty or could not be read\n`), 1);
@@ -84,15 +90,17 @@ function restore(call: Call): number {
   const { revision, items } = found.content;
   files.makeDirectories(`${folder}/member/wal`);
   files.makeDirectories(`${folder}/member/snap`);
+  files.write(`${folder}/${FIRST_WAL}`, initialClusterOf(flags));
   files.write(`${folder}/member/snap/db`, snapshotBytes({ revision: revision + bump, items }));
   jsonLog(process, 'info', 'membership/store.go:138', 'Trimming membership information from the backend...');
-  jsonLog(process, 'info', 'membership/cluster.go:424', 'added member', {
-    'cluster-id': 'cdf818194e3a8c32',
-    'local-member-id': '0',
-    'added-peer-id': '8e9e05c52164694d',
-    'added-peer-peer-urls': (flags.get('initial-advertise-peer-urls') ?? 'http://localhost:2380').split(','),
-    'added-peer-is-learner': false,
-  });
+  for (const [name, urls] of peersIn(initialClusterOf(flags)))
+    jsonLog(process, 'info', 'membership/cluster.go:424', 'added member', {
+      'cluster-id': 'cdf818194e3a8c32',
+      'local-member-id': '0',
+      'added-peer-id': name === 'default' ? '8e9e05c52164694d' : memberId(name),
+      'added-peer-peer-urls': urls,
+      'added-peer-is-learner': false,
+    });
   jsonLog(process, 'info', 'snapshot/v3_snapshot.go:333', 'restored snapshot', places);
   return 0;
 }

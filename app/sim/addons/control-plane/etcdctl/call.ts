@@ -29,8 +29,8 @@ export interface Call {
 }
 
 export interface Command {
-  /** `quorum`: a majority has to agree. `each`: asks the endpoints one by one. `none`: asks nobody. */
-  readonly needs: 'quorum' | 'each' | 'none';
+  /** `quorum`: a majority has to agree. `member`: one member answers alone. `each`: asks the endpoints one by one. `none`: asks nobody. */
+  readonly needs: 'quorum' | 'member' | 'each' | 'none';
   /** It obeys `--write-out=json`, or prints no response that the option would change. */
   readonly hasJson?: boolean;
   run(call: Call): number | Promise<number>;

@@ -267,8 +267,10 @@ function defrag(call: Call): number {
   return code;
 }
 
-/** The file holds all keys and values as they are now. */
-function snapshotSave({ process, etcd, endpoints, args: [file] }: Call): number {
+/** The file holds all keys and values as that member has them, even if it is behind. */
+function snapshotSave(call: Call): number {
+  const { process, etcd, endpoints } = call;
+  const [file] = call.args;
   if (file === undefined) throw new CommandError('snapshot save expects one argument', BAD_ARGUMENTS);
   if (endpoints.length > 1)
     throw new CommandError(
@@ -278,7 +280,7 @@ function snapshotSave({ process, etcd, endpoints, args: [file] }: Call): number 
   const path = file.startsWith('/') ? file : `${process.cwd}/${file}`;
   if (!process.world.files.isDirectory(`${path.slice(0, path.lastIndexOf('/'))}/`))
     throw new CommandError(`could not open ${file}.part (open ${file}.part: no such file or directory)`, 5);
-  const bytes = snapshotBytes(etcd.content);
+  const bytes = snapshotBytes(etcd.contentOf(call.reach(endpoints[0]!).member!));
   jsonLog(process, 'info', 'snapshot/v3_snapshot.go:83', 'created temporary db file', { path: `${file}.part` });
   jsonLog(process, 'info', 'snapshot/v3_snapshot.go:96', 'fetching snapshot', { endpoint: endpoints[0] });
   process.world.files.write(path, bytes);
@@ -317,5 +319,5 @@ export const clusterCommands: Readonly<Record<string, Command>> = {
   compact: { needs: 'quorum', hasJson: true, run: compact },
   compaction: { needs: 'quorum', hasJson: true, run: compact },
   defrag: { needs: 'each', hasJson: true, run: defrag },
-  'snapshot save': { needs: 'quorum', hasJson: true, run: snapshotSave },
+  'snapshot save': { needs: 'member', hasJson: true, run: snapshotSave },
 };

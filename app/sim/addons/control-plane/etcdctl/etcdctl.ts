@@ -39,6 +39,8 @@ const OPTIONS = {
   'dial-timeout': ':',
 };
 
+const UNMODELLED = /^(auth|user|role|lock|elect|make-mirror|check|downgrade|member (update|promote)|endpoint hashkv)\b/;
+
 const COMMANDS: Readonly<Record<string, Command>> = {
   ...keyCommands,
   ...leaseCommands,
@@ -64,8 +66,8 @@ export function etcdctlProgram(places: () => EtcdPlaces): HostedProgram {
     const [first = 'help', second = ''] = args;
     const name = Object.hasOwn(COMMANDS, `${first} ${second}`) ? `${first} ${second}` : first;
     const command = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
-    if (/^(auth|user|role|lock|elect|make-mirror|check|downgrade)$/.test(first) && !command)
-      throw new NotSimulatedError('tool', `etcdctl ${first}`);
+    const unmodelled = UNMODELLED.exec(args.join(' '))?.[0];
+    if (unmodelled && !command) throw new NotSimulatedError('tool', `etcdctl ${unmodelled}`);
     const wantsHelp = first === 'help' || flags.has('help');
     if (!command || wantsHelp) {
       if (!wantsHelp)
@@ -99,7 +101,7 @@ export function etcdctlProgram(places: () => EtcdPlaces): HostedProgram {
     const problem =
       command.needs === 'none' || (command.needs === 'each' && !flags.has('cluster'))
         ? undefined
-        : await waitForAnswer(call);
+        : await waitForAnswer(call, command);
     if (problem) return giveUp(call, problem);
     try {
       return await command.run(call);
@@ -165,10 +167,13 @@ function reach(
 }
 
 /** One member that answers is enough, and an election is waited for. What is wrong when nobody answers in time. */
-async function waitForAnswer({ endpoints, reach: reachOne, etcd, flags }: Call): Promise<string | undefined> {
+async function waitForAnswer(
+  { endpoints, reach: reachOne, etcd, flags }: Call,
+  { needs }: Command,
+): Promise<string | undefined> {
   const reached = endpoints.map(reachOne);
   if (reached.every(({ member }) => member === undefined)) return reached[0]!.problem;
-  if (flags.get('consistency') === 's') return undefined;
+  if (needs === 'member' || flags.get('consistency') === 's') return undefined;
   await etcd.members.election();
   const hasLeader = reached.some(({ member }) => member !== undefined && etcd.members.hasLeader(member));
   return hasLeader ? undefined : 'rpc error: code = DeadlineExceeded desc = context deadline exceeded';
