@@ -45,3 +45,9 @@ test('a colour that an earlier release saved for a workload goes to its first ve
   const colors = new SavedColors(storage(JSON.stringify([[WEB, 5]])));
   expect(colors.of(web('1')).get(`${WEB}#1`)).toBe(5);
 });
+
+test('more workloads than colours share them evenly', () => {
+  const pods = draw(...'abcdefghijkl');
+  const colors = new SavedColors(storage()).of(pods);
+  expect(pods.map(({ version }) => colors.get(version)).sort()).toEqual([0, 0, 1, 1, 2, 2, 3, 3, 4, 4, 5, 5]);
+});

@@ -37,7 +37,7 @@ export class SavedColors {
       if (!shown.has(version) && color !== undefined && ![...shown.values()].includes(color)) shown.set(version, color);
     }
     for (const [version, workload] of workloads)
-      if (!shown.has(version)) shown.set(version, this.#freeColor(version, workload, new Set(shown.values())));
+      if (!shown.has(version)) shown.set(version, this.#freeColor(version, workload, [...shown.values()]));
     this.#shown = shown;
 
     const current = new Map(shown);
@@ -48,13 +48,13 @@ export class SavedColors {
     return this.#saved;
   }
 
-  /** The colour that was saved for the workload, else the next that is free. */
-  #freeColor(version: string, workload: string, taken: ReadonlySet<number>): number {
+  /** The colour that was saved for the workload, else the next that is free, else the least used. */
+  #freeColor(version: string, workload: string, taken: readonly number[]): number {
     const siblings = [...this.#saved].filter(([key]) => key !== version && key.startsWith(`${workload}#`));
     const recent = siblings.slice(0, RECENT_VERSIONS).map(([, color]) => color);
     const candidates = [this.#saved.get(workload) ?? [], recent.length > 0 ? CONTRAST : [], COLORS].flat();
-    const free = candidates.filter((color) => !taken.has(color));
-    return [...free, ...candidates].find((color) => !recent.includes(color))!;
+    const uses = (color: number): number => taken.filter((other) => other === color).length;
+    return candidates.toSorted((a, b) => uses(a) - uses(b)).find((color) => !recent.includes(color))!;
   }
 }
 
