@@ -182,7 +182,7 @@
     font-variant-ligatures: none;
     box-decoration-break: clone;
   }
-  .prose :global(.short-word) {
+  .prose :global(:is(.short-word, .with-punctuation)) {
     white-space: nowrap;
   }
   .prose :global(:not(pre) > code > .word) {
@@ -198,7 +198,8 @@
   /* One shape for one command: it moves to the next line whole, and wraps inside its own box. */
   .prose :global(code[data-command]) {
     display: inline-block;
-    max-width: 100%;
+    max-width: calc(100% - 1ch);
+    white-space: normal;
     line-height: 1.45;
     background: var(--accent-tint);
     color: var(--accent);

@@ -31,7 +31,19 @@ export function markCode(root: HTMLElement, machineFor: (written?: Machine) => M
     code.dataset['command'] = text;
     Object.assign(code, { role: 'button', tabIndex: 0, title: typingTitle(machine) });
     if (machine !== LOCAL) code.dataset['on'] = `on ${machineName(machine)}`;
+    keepPunctuation(code);
   }
+}
+
+/** A command is a box, after which a line may break and leave the full stop alone. */
+function keepPunctuation(command: HTMLElement): void {
+  const next = command.nextSibling;
+  const mark = next instanceof Text && /^[.,:;?]/.exec(next.data)?.[0];
+  if (!mark) return;
+  next.deleteData(0, mark.length);
+  const both = span('with-punctuation', mark);
+  command.replaceWith(both);
+  both.prepend(command);
 }
 
 /** Leaves an empty element in place of each command block, for its component. */
