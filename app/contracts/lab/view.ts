@@ -119,6 +119,8 @@ export interface CheckView {
   readonly role: 'goal' | 'answer' | 'constraint';
   /** It was broken earlier in the step, and only a reset of the step clears that. */
   readonly needsReset?: boolean;
+  /** It may pass before the learner has done anything. Set only while the step is open. */
+  readonly isGiven?: boolean;
   readonly state: CheckState;
   /** What a slow check is doing, as plain text. The other fields are then about its last run. */
   readonly progress?: string;

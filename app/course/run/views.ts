@@ -71,7 +71,11 @@ export function stepView(step: Step, progress: StepProgress, isActive: boolean, 
     const isSettled = progress.state === 'done' || (check.answer && progress.isRight);
     if (isSettled || !isActive) return checkView(check, role, isSettled ? PASSED : undefined);
     const doing = grader.progressOf(check);
-    return { ...checkView(check, role, grader.gradeOf(check)), ...(doing ? { progress: doing } : {}) };
+    return {
+      ...checkView(check, role, grader.gradeOf(check)),
+      ...(doing ? { progress: doing } : {}),
+      ...(check.given ? { isGiven: true } : {}),
+    };
   };
   return {
     id: step.id,

@@ -13,6 +13,7 @@
     open: { icon: Circle, word: 'To do' },
     checking: { icon: LoaderCircle, word: 'Being checked' },
     met: { icon: CircleCheck, word: 'Passed' },
+    holds: { icon: Shield, word: 'True so far' },
     rule: { icon: Shield, word: 'Rule' },
     broken: { icon: ShieldAlert, word: 'Broken rule' },
   };
@@ -29,7 +30,8 @@
   const look = $derived.by(() => {
     if (check.progress) return 'checking';
     if (check.role === 'constraint' || check.needsReset) return isFailing ? 'broken' : 'rule';
-    return check.state === 'passing' ? 'met' : 'open';
+    if (check.state !== 'passing') return 'open';
+    return check.isGiven ? 'holds' : 'met';
   });
   const { icon: Icon, word } = $derived(LOOKS[look]);
   const showsReason = $derived(isFailing && (isExplained || look === 'broken'));
