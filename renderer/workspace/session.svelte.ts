@@ -6,6 +6,7 @@ import type { ClusterSnapshot, OpenWorkspace, TimeView } from '../../app/contrac
 import type { ChapterView } from '../../app/contracts/lab/index.ts';
 import type { TaskView } from '../../app/contracts/practice/index.ts';
 import type { Bridge } from '../bridge/bridge.ts';
+import { onSnapshot } from '../bridge/snapshots.ts';
 import { RehearsalState } from '../state/rehearsal.svelte.ts';
 import { StageState } from '../state/stage.svelte.ts';
 import { TraceState } from '../state/trace.svelte.ts';
@@ -110,7 +111,7 @@ export class WorkspaceSession {
   #subscribe(): (() => void)[] {
     const bridge = this.#bridge;
     return [
-      bridge.on('cluster:changed', (snapshot) => (this.cluster = snapshot)),
+      onSnapshot(bridge, (snapshot) => (this.cluster = snapshot)),
       // The start of a cluster is listed but not animated: it is thousands of events while the machine is busiest.
       bridge.on('trace:events', (events) => this.trace.append(events, this.cluster.state === 'starting')),
       bridge.on('stand-ins:changed', (pods) => (this.standIns = pods)),

@@ -188,7 +188,8 @@ export interface Requests
 /** What the application tells the window unasked. */
 export interface Pushes
   extends WorkspacePushes, PracticePushes, TodayPushes, TerminalPushes, ExamPushes, ChallengePushes, EditorPushes {
-  'cluster:changed': ClusterSnapshot;
+  /** A {@link ClusterSnapshot} as JSON. Electron copies text into the window much faster than objects. */
+  'cluster:changed': string;
   'clusters:progress': ClusterProgress;
   /** In order, batched about every 50 ms. */
   'trace:events': readonly TraceEvent[];

@@ -32,19 +32,30 @@ export function poweredOffNodes(parts: ClusterSnapshot['parts']): Set<string | u
 export function drawnPods({ pods, parts }: Pick<ClusterSnapshot, 'pods' | 'parts'>): DrawnPod[] {
   const offNodes = poweredOffNodes(parts);
   return pods.map((pod) => {
-    const reported = podStatus(pod);
+    const reported = asReported(pod);
     // The API keeps saying Running after a power failure, because no kubelet is left to report it.
     const isOff = offNodes.has(pod.node) && (reported.health === 'ready' || reported.health === 'waiting');
-    const workload = `${pod.namespace}/${pod.workload ?? `Pod/${pod.name}`}`;
-    return {
-      // V8 is much slower to add fields to an object that begins with a spread.
-      id: `pod/${pod.namespace}/${pod.name}`,
-      ...pod,
-      ...(isOff ? { health: 'failed', status: 'Node is powered off' } : reported),
-      workload,
-      version: pod.version ?? `${workload}#`,
-    };
+    return isOff ? { ...reported, health: 'failed', status: 'Node is powered off' } : reported;
   });
+}
+
+/** The map, its cards, its sentence and the colours all ask for the same Pods. */
+const reportedPods = new WeakMap<PodView, DrawnPod>();
+
+function asReported(pod: PodView): DrawnPod {
+  const known = reportedPods.get(pod);
+  if (known) return known;
+  const workload = `${pod.namespace}/${pod.workload ?? `Pod/${pod.name}`}`;
+  const reported = {
+    // V8 is much slower to add fields to an object that begins with a spread.
+    id: `pod/${pod.namespace}/${pod.name}`,
+    ...pod,
+    ...podStatus(pod),
+    workload,
+    version: pod.version ?? `${workload}#`,
+  };
+  reportedPods.set(pod, reported);
+  return reported;
 }
 
 /** One line for each of the learner's workloads and for each Service without endpoints, the worst first. */

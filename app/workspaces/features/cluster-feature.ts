@@ -24,7 +24,7 @@ export const clusterFeature: FeatureFactory = ({ cluster, gate, map, clock, push
   const isHidden = (): boolean => gate.verdict('insight') === 'refuse';
 
   const life = new DisposableStore();
-  life.add(map.onDidChange((snapshot) => push('cluster:changed', snapshot)));
+  life.add(map.onDidChange((snapshot) => push('cluster:changed', JSON.stringify(snapshot))));
   if (trace) life.add(new TraceFeed(trace, clock, (events) => push('trace:events', events)));
   if (time) life.add(time.onDidChange((state) => push('time:changed', state)));
 

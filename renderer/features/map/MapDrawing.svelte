@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { dequal } from 'dequal/lite';
   import { onMount } from 'svelte';
   import { prefersReducedMotion } from 'svelte/motion';
   import type { OwnerColors } from '../../../app/shared/diagram/workloads.ts';
@@ -29,8 +30,8 @@
   let known: ReadonlyMap<string, Item> = new Map();
   const items = $derived.by(() => {
     const entries = scene.items.map((item): [string, Item] => {
-      const key = JSON.stringify(item);
-      return [key, known.get(key) ?? item];
+      const before = known.get(item.id);
+      return [item.id, before && dequal(before, item) ? before : item];
     });
     known = new Map(entries);
     return [...known.values()];

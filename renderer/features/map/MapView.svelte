@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { dequal } from 'dequal/lite';
   import { untrack } from 'svelte';
   import { grown, type Size } from '../../../app/shared/diagram/geometry.ts';
   import type { OwnerColors } from '../../../app/shared/diagram/workloads.ts';
@@ -11,6 +12,7 @@
   import { viewOptions } from '../../diagram/view-options.svelte.ts';
   import Viewport, { type ZoomControl } from '../../diagram/Viewport.svelte';
   import { useControls } from '../../state/calm-start.ts';
+  import { settled } from '../../state/settled.svelte.ts';
   import { useSession } from '../../workspace/session.svelte.ts';
   import { idOfSelection, withoutMenu } from './activate.ts';
   import MapControls from './MapControls.svelte';
@@ -55,7 +57,7 @@
     return stage.offersActions && shows('tools') ? built : { ...built, items: built.items.flatMap(withoutMenu) };
   });
   const subject = $derived(scene.items.find(({ emphasis }) => emphasis === 'subject')?.box);
-  const highlighted = $derived([...stage.focus, ...namedInOutput(stage.pointedName, scene.items)]);
+  const highlighted = settled(() => [...stage.focus, ...namedInOutput(stage.pointedName, scene.items)], dequal);
   $effect(() => {
     if (isFolded) untrack(() => zoom?.fit());
   });
@@ -73,7 +75,7 @@
       bind:this={zoom}
     >
       <MapControls items={scene.items}>
-        <MapDrawing {scene} {colors} selectedId={idOfSelection(stage.selection)} {highlighted} />
+        <MapDrawing {scene} {colors} selectedId={idOfSelection(stage.selection)} highlighted={highlighted.value} />
       </MapControls>
       {#if map.overlays.includes('components') && !isFolded}
         <MessageLayer {trace} {scene} {dark} isMuted={!isLive || map.story !== undefined} />

@@ -26,7 +26,7 @@ function listen() {
   const showPod = (status: string, image = 'nginx') => {
     const ready = status === 'Running';
     const pods = [{ ...POD, image, status, ready, phase: ready ? 'Running' : 'Pending' }];
-    fake.push('cluster:changed', { ...snapshotOf(++revision), pods });
+    fake.push('cluster:changed', JSON.stringify({ ...snapshotOf(++revision), pods }));
   };
   return { fake, showPod, added };
 }

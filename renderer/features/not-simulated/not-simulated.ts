@@ -2,6 +2,7 @@ import type { NotSimulated } from '../../../app/contracts/explain/not-simulated.
 import { notSimulatedMessage } from '../../../app/shared/not-simulated-message.ts';
 import type { PodView } from '../../../app/contracts/ipc/index.ts';
 import type { Bridge } from '../../bridge/bridge.ts';
+import { onSnapshot } from '../../bridge/snapshots.ts';
 import { notices, RECEIPT_MS } from '../../state/notices.svelte.ts';
 
 const NOTICE_ID = 'not-simulated';
@@ -23,7 +24,7 @@ export class LimitNotice {
     const show = (limits: readonly NotSimulated[]): void => this.#show(limits, bridge, runOnKind);
     const stops = [
       bridge.on('not-simulated', (limit) => show([...this.#openLimits(), limit])),
-      bridge.on('cluster:changed', ({ pods }) => {
+      onSnapshot(bridge, ({ pods }) => {
         const open = this.#openLimits();
         const left = this.#withoutFixedPulls(open, pods);
         if (left.length < open.length) show(left);

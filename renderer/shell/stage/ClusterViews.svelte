@@ -1,6 +1,7 @@
 <script lang="ts">
   import { useControls } from '../../state/calm-start.ts';
 
+  import { settled } from '../../state/settled.svelte.ts';
   import { useSession } from '../../workspace/session.svelte.ts';
   import MapView from '../../features/map/MapView.svelte';
   import RehearsalPanel from '../../features/rehearsal/RehearsalPanel.svelte';
@@ -67,10 +68,11 @@
   });
   const drawn = $derived(stage.scene?.cluster ?? cluster);
   const pods = $derived(drawnPods(drawn));
-  const colors = $derived.by(() => {
+  const ownerColors = settled(() => {
     const thenAndNow = drawn === app.cluster ? pods : [...drawnPods(app.cluster), ...pods];
     return context.savedColors.of(thenAndNow);
   });
+  const colors = $derived(ownerColors.value);
   const apps = $derived(summarizeApps(pods, cluster.services, stage.namespace, cluster.wanted));
   const isRunning = $derived(cluster.state === 'running' || cluster.state === 'degraded');
   const unavailable = $derived(unavailableComponent(app.cluster.parts));
