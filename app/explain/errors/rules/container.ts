@@ -135,7 +135,7 @@ export const OPEN_SESSION: Rules = group(
     },
     'session-image': {
       when: /(?:Back-off pulling|[Ff]ailed to pull(?: and unpack)?) image|ErrImagePull/,
-      typed: /--image[= ](\S+)/,
+      typed: /--image[= ]([^\s;&|]+)/,
       topic: 'imagepullbackoff',
       say: (_, image) =>
         `The image ${image} cannot be pulled, so kubectl keeps waiting. Press Ctrl+C, and check its name and tag.${didYouMean(misspelledImage(image))}`,

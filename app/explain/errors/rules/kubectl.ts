@@ -127,7 +127,7 @@ export const KUBECTL: Rules = group(
     },
     'flag-after-dashes': {
       when: /^Error from server \(NotFound/m,
-      typed: / (-- .*?) (-n \S+)/,
+      typed: / (-- .*?) (-n [\w-]+)/,
       say: 'Everything after -- goes to the container, so kubectl did not see the namespace.',
       rewrite: ' $2 $1',
     },

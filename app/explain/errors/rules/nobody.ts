@@ -44,7 +44,7 @@ export const NOBODY_REFUSED: Rules = group(
     },
     'doubtful-image': {
       when: /^(\w+)\S*\/(\S+) created$/m,
-      typed: /--image[= ](\S+)/,
+      typed: /--image[= ]([^\s;&|]+)/,
       say(command, type, name, image) {
         const [kind, meant] = [
           command.kindOf(type)?.kind,
@@ -56,7 +56,7 @@ export const NOBODY_REFUSED: Rules = group(
     },
     'stored-placeholder': {
       when: /^\S+ (?:env updated|labeled|annotated)$/m,
-      typed: / (KEY|VARIABLE|NAME(?==VALUE))=\S*/,
+      typed: / (KEY|VARIABLE|NAME(?==VALUE))=[^\s;&|]*/,
       say: '$1 is a placeholder, and kubectl stored it as typed. Remove it, then use your own name and value.',
       rewrite: ' $1-',
     },
@@ -75,7 +75,7 @@ export const NOBODY_REFUSED: Rules = group(
     },
     'literal-with-comma': {
       when: /^\S+\/\S+ created$/m,
-      typed: /--from-literal[= ]([\w.-]+)=([^\s,'"]*,[\w.-]+=\S*)/,
+      typed: /--from-literal[= ]([\w.-]+)=([^\s,'"]*,[\w.-]+=[^\s;&|]*)/,
       say: 'A comma does not start another key, so $1 got the value "$2". Give each key its own --from-literal, after deleting this object.',
     },
     'healthy-container': {

@@ -5915,6 +5915,9 @@ commands:
   - command: "kubectl create deployment hello --image=ngnix:1.27"
     output: "deployment.apps/hello created"
     exitCode: 0
+  - command: "kubectl create deployment hello --image=nginx; kubectl get deployment hello -o name"
+    output: "deployment.apps/hello created\ndeployment.apps/hello"
+    exitCode: 0
   - command: "kubectl describe pods -l app=hello | grep \"restart count\""
     output: ""
     exitCode: 1
