@@ -1,6 +1,18 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '../fixtures/app.ts';
 
+test('the way to the current step is offered only above it, also after a jump', async ({ orrery }) => {
+  const { page } = (await orrery.start({}, 'outages-that-spread')).window;
+  const pin = page.getByRole('button', { name: 'Read on to step 1' });
+  const text = page.locator('article .scroller');
+  await page.setViewportSize({ width: 1280, height: 640 });
+  await expect(pin).toBeVisible();
+  await text.evaluate((scroller) => (scroller.scrollTop = scroller.scrollHeight));
+  await expect(pin).toBeHidden();
+  await text.evaluate((scroller) => (scroller.scrollTop = 0));
+  await expect(pin).toBeVisible();
+});
+
 test('a chain of causes, long output, a wide table and an error can be read', async ({ orrery }) => {
   const { window } = await orrery.start({}, 'first-app');
   const { page, terminal } = window;

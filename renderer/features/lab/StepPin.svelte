@@ -13,13 +13,11 @@
     isBelow = false;
     const card = scroller.querySelector(`#step-${current}`);
     if (!card) return;
-    const observer = new IntersectionObserver(
-      (entries) => {
-        const { isIntersecting, boundingClientRect, rootBounds } = entries.at(-1)!;
-        isBelow = !isIntersecting && boundingClientRect.top > (rootBounds?.top ?? 0);
-      },
-      { root: scroller, rootMargin: '0px 0px -48px 0px' },
-    );
+    const observer = new IntersectionObserver((entries) => (isBelow = !entries.at(-1)!.isIntersecting), {
+      root: scroller,
+      // All the text above counts as visible, so that a jump past the card is reported too.
+      rootMargin: '1000000px 0px -48px 0px',
+    });
     observer.observe(card);
     return () => observer.disconnect();
   });
