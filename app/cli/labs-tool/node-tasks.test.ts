@@ -5,6 +5,7 @@ import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { RealClock } from '../../base/clock/index.ts';
 import { setDisposableTracker } from '../../base/lifecycle/index.ts';
+import { machinesOf } from '../../cluster/machines.ts';
 import { runOnNode } from '../../grading/checks/on-node.ts';
 import { expectsEarlierFalco } from '../../grading/earlier-falco.ts';
 import { TaskLibrary, TaskRun } from '../../practice/index.ts';
@@ -85,4 +86,13 @@ test('metrics-server gets nothing from a kubelet that checks no tokens', async (
   const statusOf = async (node: string) =>
     (await cluster.client.raw('GET', `/apis/metrics.k8s.io/v1beta1/nodes/${node}`)).code;
   expect([await statusOf('worker-1'), await statusOf('worker-2')]).toEqual([404, 200]);
+});
+
+test('a kind is resolved while the node of metrics-server does not answer', async () => {
+  const { cluster } = await startCluster();
+  // No timeout of the cluster can end the wait.
+  cluster.capability('time')!.pause();
+  await machinesOf(cluster).setPower(['worker-1', 'worker-2'], false);
+  expect(await cluster.client.resolveKind('v1', 'Node')).toMatchObject({ resource: 'nodes', namespaced: false });
+  await expect(cluster.client.resolveKind(undefined, 'Widget')).rejects.toThrow('serves no Widget');
 });

@@ -3,6 +3,8 @@ import { OrreryError } from '../../base/errors/index.ts';
 import type { KubeObject } from '../../contracts/k8s/index.ts';
 import type { KubeClient, ListResult, ResourceRef, TableRow } from '../cluster.ts';
 import { Connection, readCredentials, textOf, type Channel } from './connection.ts';
+import { discoverResources } from './discovery.ts';
+import { readAnswer } from './read-answer.ts';
 import { SharedWatch, type WatchListener } from './shared-watch.ts';
 import { TableWatcher } from './watcher.ts';
 
@@ -74,7 +76,7 @@ export class HttpsKubeClient implements KubeClient {
       headers: { 'content-type': 'application/apply-patch+yaml' },
       signal,
     });
-    return read(answer, 'PATCH', pathOf(ref, name)) as T;
+    return readAnswer(answer, 'PATCH', pathOf(ref, name)) as T;
   }
 
   async delete(
@@ -174,26 +176,11 @@ export class HttpsKubeClient implements KubeClient {
 
   /** Every served kind, by `Kind` (first group wins, core first) and by `group/version/Kind`. */
   async #discover(): Promise<Map<string, Resolved>> {
-    const groups = (await this.#send('GET', '/apis', undefined)) as {
-      groups: readonly { preferredVersion: { groupVersion: string } }[];
-    };
     const kinds = new Map<string, Resolved>();
-    for (const groupVersion of ['v1', ...groups.groups.map(({ preferredVersion }) => preferredVersion.groupVersion)]) {
-      const [group, version] = groupVersion.includes('/')
-        ? (groupVersion.split('/') as [string, string])
-        : (['', groupVersion] as const);
-      const answer = await this.raw('GET', group ? `/apis/${groupVersion}` : `/api/${version}`);
-      // A group behind a Service that is down: the others are served all the same. models client-go/discovery: ErrGroupDiscoveryFailed
-      if (group && (answer.code === 503 || answer.code === 404)) continue;
-      const list = read(answer, 'GET', groupVersion) as {
-        resources: readonly { name: string; kind: string; namespaced: boolean }[];
-      };
-      for (const { name, kind, namespaced } of list.resources) {
-        if (name.includes('/')) continue;
-        const resolved = { group, version, resource: name, namespaced };
-        kinds.set(`${groupVersion}/${kind}`, resolved);
-        if (!kinds.has(kind)) kinds.set(kind, resolved);
-      }
+    for (const { group, version, resource, namespaced, apiVersion, kind } of await discoverResources(this)) {
+      const resolved = { group, version, resource, namespaced };
+      kinds.set(`${apiVersion}/${kind}`, resolved);
+      if (!kinds.has(kind)) kinds.set(kind, resolved);
     }
     return kinds;
   }
@@ -206,17 +193,6 @@ export class HttpsKubeClient implements KubeClient {
     missingIsFine = false,
   ): Promise<unknown> {
     const answer = await this.raw(method, path, { body, ...(signal ? { signal } : {}) });
-    return missingIsFine && answer.code === 404 ? undefined : read(answer, method, path);
+    return missingIsFine && answer.code === 404 ? undefined : readAnswer(answer, method, path);
   }
-}
-
-function read(answer: { code: number; body: string }, method: string, path: string): unknown {
-  if (answer.code < 300) return JSON.parse(answer.body);
-  let message = answer.body.slice(0, 300);
-  try {
-    message = (JSON.parse(answer.body) as { message: string }).message;
-  } catch {
-    // Not a Status object: the text is shown as it is.
-  }
-  throw new OrreryError(`http-${answer.code}`, `${method} ${path}: ${message}`);
 }

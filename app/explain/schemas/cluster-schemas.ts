@@ -1,20 +1,10 @@
 import { OrreryError } from '../../base/errors/index.ts';
 import type { KubeClient } from '../../cluster/cluster.ts';
+import { discoverResources } from '../../cluster/kube-client/discovery.ts';
 import type { ApiSchema, KindName, KindSchema } from '../../contracts/ipc/schemas.ts';
 
 type Definitions = Readonly<Record<string, ApiSchema>>;
 
-interface AggregatedDiscovery {
-  readonly items: readonly {
-    readonly metadata?: { readonly name?: string };
-    readonly versions?: readonly {
-      readonly version: string;
-      readonly resources?: readonly { readonly responseKind?: { readonly kind: string } }[];
-    }[];
-  }[];
-}
-
-const AGGREGATED_DISCOVERY = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
 const TIMEOUT_MS = 15_000;
 const apiVersionOf = (group: string | undefined, version: string): string => (group ? `${group}/${version}` : version);
 
@@ -29,21 +19,7 @@ export class ClusterSchemas {
   }
 
   async kinds(): Promise<KindName[]> {
-    const lists = await Promise.all(
-      ['/api', '/apis'].map((path) => this.#get<AggregatedDiscovery>(path, AGGREGATED_DISCOVERY)),
-    );
-    const kinds: KindName[] = [];
-    for (const { metadata, versions = [] } of lists.flatMap(({ items }) => items)) {
-      for (const { version, resources = [] } of versions) {
-        const apiVersion = apiVersionOf(metadata?.name, version);
-        kinds.push(
-          ...resources.flatMap(({ responseKind }) =>
-            responseKind?.kind ? { apiVersion, kind: responseKind.kind } : [],
-          ),
-        );
-      }
-    }
-    return kinds;
+    return (await discoverResources(this.#client())).map(({ apiVersion, kind }) => ({ apiVersion, kind }));
   }
 
   async schemaOf({ apiVersion, kind }: KindName): Promise<KindSchema | undefined> {
@@ -67,9 +43,9 @@ export class ClusterSchemas {
     return definitions;
   }
 
-  async #get<T>(path: string, accept = 'application/json'): Promise<T> {
+  async #get<T>(path: string): Promise<T> {
     const { code, body } = await this.#client().raw('GET', path, {
-      headers: { accept },
+      headers: { accept: 'application/json' },
       signal: AbortSignal.timeout(TIMEOUT_MS),
     });
     if (code !== 200) throw new OrreryError('no-schema', `The API server answered ${path} with HTTP ${code}.`);
