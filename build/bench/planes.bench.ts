@@ -5,7 +5,8 @@ import { SimCluster } from '../../app/sim/assembly/sim-cluster.ts';
 import { Timeline } from '../../app/sim/durability/timeline.ts';
 import { main, median, now, rounded, type Figures } from './measure.ts';
 
-const RUNS = 3;
+/** An opening is so short that one garbage collection can double it. */
+const RUNS = 7;
 /** What every opening gives the components to start. */
 const OPENING_MS = 500;
 const WARM_UP_MS = 60_000;
