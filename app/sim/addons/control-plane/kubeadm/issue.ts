@@ -1,6 +1,7 @@
 import 'reflect-metadata';
 import { createHash, generateKeyPairSync } from 'node:crypto';
 import * as x509 from '@peculiar/x509';
+import { remembered } from '../../../../base/collections/index.ts';
 import { issueCertificate, type Authority } from '../../../controllers/csr-signing/certificate.ts';
 
 export const KUBELET_PKI = '/var/lib/kubelet/pki';
@@ -14,9 +15,12 @@ function forOneYear(identity: string, now: number): { notBefore: number; notAfte
 
 type Changes = Partial<Parameters<typeof issueCertificate>[1]>;
 
+/** Parsing is slow, and every control plane node starts from the same certificate. */
+const parsed = remembered(4, (pem) => new x509.X509Certificate(pem));
+
 /** The same certificate, apart from these changes and its signer. */
 export function reissuedCertificate(authority: Authority, pem: string, changes: Changes): string {
-  const old = new x509.X509Certificate(pem);
+  const old = parsed(pem);
   return issueCertificate(authority, {
     serialNumber: BigInt(`0x${old.serialNumber}`),
     notBefore: old.notBefore.getTime(),
@@ -30,7 +34,7 @@ export function reissuedCertificate(authority: Authority, pem: string, changes: 
 
 /** Valid for a year from now. Its start stays, because TLS checks it by the real clock, which may be behind. */
 export function renewedCertificate(authority: Authority, pem: string, now: number): string {
-  const { serialNumber, notAfter } = forOneYear(new x509.X509Certificate(pem).serialNumber, now);
+  const { serialNumber, notAfter } = forOneYear(parsed(pem).serialNumber, now);
   return reissuedCertificate(authority, pem, { serialNumber, notAfter });
 }
 
@@ -44,7 +48,7 @@ export function certificateAlsoFor(
     { type: 'dns', value: name },
     { type: 'ip', value: address },
   ]);
-  const extensions = new x509.X509Certificate(pem).extensions.map((extension) =>
+  const extensions = parsed(pem).extensions.map((extension) =>
     extension instanceof x509.SubjectAlternativeNameExtension
       ? new x509.SubjectAlternativeNameExtension([...extension.names.toJSON(), ...added])
       : extension,
