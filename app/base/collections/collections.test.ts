@@ -32,9 +32,9 @@ test('keys are in order, and counted without a look at each', () => {
     expect(keys.countBefore(key)).toBe(wanted.filter((other) => other < key).length);
 });
 
-test('what was looked up stays known, but for nothing, and up to so many', () => {
+test('a full cache drops its oldest result, and undefined is not cached', () => {
   const asked: string[] = [];
   const lengthOf = remembered(2, (key) => (asked.push(key), key === '' ? undefined : key.length));
-  expect(['a', '', 'bb', 'ccc', 'a', '', 'bb', 'ccc'].map(lengthOf)).toEqual([1, undefined, 2, 3, 1, undefined, 2, 3]);
-  expect(asked).toEqual(['a', '', 'bb', 'ccc', '', 'ccc']);
+  expect(['a', '', 'bb', 'ccc', 'ccc', '', 'bb', 'a'].map(lengthOf)).toEqual([1, undefined, 2, 3, 3, undefined, 2, 1]);
+  expect(asked).toEqual(['a', '', 'bb', 'ccc', '', 'a']);
 });
