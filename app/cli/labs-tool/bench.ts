@@ -32,6 +32,9 @@ const REAL_LONGEST_STRIDE_MS = 2_000;
 const WAITING_AFTER_MS = 150;
 const WATCH_PERIOD_MS = 300;
 
+/** A chapter hears of every write to the simulator's store except those of Leases. Metrics are not stored. */
+const isTraced = ({ kind }: { kind: string }): boolean => kind !== 'Lease' && !kind.endsWith('Metrics');
+
 /**
  * A cluster, a chapter and a shell, driven like a learner. On the simulator all waiting is in virtual time and the bench
  * decides when checks run, so limits do not depend on how busy the machine is.
@@ -50,6 +53,8 @@ export class Bench {
   /** How often `lab error` has run. */
   adviceRequests = 0;
   #open: ChapterRun | TaskRun | undefined;
+  /** A line can cut the API server off without a write, so checks list again after each. */
+  #linesPlayed = 0;
   #labContext!: { -readonly [K in keyof ServerContext]: ServerContext[K] };
 
   constructor(tools: ShellTools, makeGround: (options: GroundOptions) => Promise<Ground>) {
@@ -118,6 +123,8 @@ export class Bench {
       waitsForReader,
     });
     this.run.rehearsals = this.#labContext.explanations.rehearsals;
+    if (this.cluster.provider === 'sim')
+      this.run.watches = () => ({ version: this.#linesPlayed, isWatching: isTraced });
     const { setup } = await this.run.start();
     if (setup.state === 'failed' || setup.state === 'elsewhere') throw new Error(`set-up failed: ${setup.message}`);
     return this.run;
@@ -170,7 +177,7 @@ export class Bench {
 
   /** One round of checks. @throws when the chapter itself failed */
   readonly check = async (): Promise<void> => {
-    const { setup } = await this.run.check();
+    const { setup } = await this.run.check({ keepsLists: true });
     if (setup.state !== 'ready') throw new Error(`the chapter is ${setup.state}: ${setup.message ?? ''}`);
   };
 
@@ -185,6 +192,7 @@ export class Bench {
       await this.pass(this.#ground.time ? TYPING_MS : REAL_TYPING_MS);
       await watch();
       const code = await playLine(line, { files: this.files, run, wait });
+      this.#linesPlayed++;
       if (code !== 0)
         throw new Error(
           `${typeof line === 'string' ? line : JSON.stringify(line)} exited with ${code}\n${this.output}`,

@@ -59,15 +59,6 @@ async function* readSlowly(step: Step, bench: Bench): AsyncIterable<string> {
   }
 }
 
-const slowReaderPasses: Proof = async function* (loaded, bench) {
-  const { chapter } = await bench.open(withoutDrills(loaded), { seed: 8 });
-  yield* failsWhenFresh(bench);
-  for (const step of chapter.steps) {
-    yield* readSlowly(step, bench);
-    await solve(step, bench);
-  }
-};
-
 /** A fault shows by itself or in what the learner does next, and its revert removes it. */
 async function tryFault({ symptom = {}, revert }: Fault, step: Step, bench: Bench): Promise<void> {
   const shows = async (): Promise<boolean> => (await runCheck(symptom, bench.run.context(step))).passed;
@@ -139,6 +130,17 @@ export const routesAndSolutionPass: Proof = async function* (loaded, bench) {
   }
 };
 
+/** A reset takes the cluster's time back, so the reading comes after the other routes. */
+const routesAndSlowReaderPass: Proof = async function* (loaded, bench) {
+  const { chapter } = await bench.open(withoutDrills(loaded), { seed: 8 });
+  yield* failsWhenFresh(bench);
+  for (const { id } of chapter.steps) {
+    yield* tryRoutes(bench.run.step(id), bench);
+    yield* readSlowly(bench.run.step(id), bench);
+    await solve(bench.run.step(id), bench);
+  }
+};
+
 const routesAreGraded: Proof = async function* (loaded, bench, only) {
   const { steps } = (await bench.open(loaded)).chapter;
   const tried = steps.filter((step) => (only ?? step.id) === step.id && trialsOf(step, bench).length > 0);
@@ -176,16 +178,17 @@ interface ProofOptions {
 export function proofsOf(loaded: LoadedChapter, { isVirtual, only, isInCourse }: ProofOptions): Record<string, Proof> {
   const { faults, steps, drills } = loaded.chapter;
   const proofs: Record<string, Proof> = {};
+  const isReadSlowly = only === undefined && followsStandard(loaded) && isVirtual;
   if (only === undefined) {
-    const isReadSlowly = followsStandard(loaded) && isVirtual;
     // Proving Why plays the whole solution, so it needs no pass of its own.
     if (isReadSlowly && isInCourse)
       proofs['the solution passes, and Why is right'] = (_, bench) => whyIsRight(loaded, bench, isInCourse);
     else proofs['a fresh cluster fails, the solution passes'] = solutionPasses;
-    if (isReadSlowly) proofs['a fresh cluster fails, a slow reader passes'] = slowReaderPasses;
-    else proofs['the solution passes again'] = solutionPasses;
+    if (!isReadSlowly) proofs['the solution passes again'] = solutionPasses;
   }
-  if (faults.length > 0 || steps.some(({ alternatives, wrong }) => alternatives.length + wrong.length > 0)) {
+  if (isReadSlowly) {
+    proofs['a fresh cluster fails, other routes are graded, a slow reader passes'] = routesAndSlowReaderPass;
+  } else if (faults.length > 0 || steps.some(({ alternatives, wrong }) => alternatives.length + wrong.length > 0)) {
     proofs['faults, alternative and wrong solutions'] = (_, bench) =>
       routesAreGraded(withoutDrills(loaded), bench, only);
   }

@@ -163,8 +163,8 @@ export class ChapterRun implements Disposable {
     if (this.#options.autoCheck !== false) this.#loop.poke();
   }
 
-  async check(): Promise<ChapterView> {
-    await this.#inTurn(() => this.#round());
+  async check({ keepsLists = false } = {}): Promise<ChapterView> {
+    await this.#inTurn(() => this.#round(keepsLists ? this.#keptLists : undefined), { keepsLists });
     return this.view();
   }
 
