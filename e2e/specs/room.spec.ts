@@ -174,10 +174,10 @@ test('panes follow what the learner does and never what they read, and the map f
     await expect(window.part('Node worker-1')).toBeVisible();
   });
 
-  await test.step('the editor does not lead without a file', async () => {
+  await test.step('a step for the editor moves nothing while it has no file', async () => {
     await learner.answer('find', 'ready');
     await learner.reach('write');
-    await window.isLedBy('Terminal');
+    await window.isLedBy('Map');
   });
 
   await test.step('a choice holds for the step', async () => {
@@ -198,4 +198,19 @@ test('panes follow what the learner does and never what they read, and the map f
     await expect(page.getByRole('complementary', { name: /^Inspector/ })).toBeVisible();
     await expect(learner.step('choose')).toBeInViewport({ ratio: 0.99 });
   });
+});
+
+test('the terminal keeps its room until a command changes the cluster', async ({ orrery }) => {
+  const { window } = await orrery.start({}, 'a-service-is-a-query');
+  const learner = new Learner(window);
+  await window.page.setViewportSize(LAPTOP);
+  await learner.answer('read-labels', 'front');
+  await learner.answer('nothing-found', 'unset');
+  await learner.isAt('fix-the-query');
+  await learner.step('fix-the-query').scrollIntoViewIfNeeded();
+  await learner.run('helm list', 'REVISION');
+  await learner.run('kubectl set selector service shop app=shop --dry-run=server', 'dry run');
+  await window.isLedBy('Terminal');
+  await window.terminal.type('kubectl set selector service shop app=shop');
+  await window.isLedBy('Map');
 });

@@ -30,6 +30,8 @@ export class StageState {
   #isLeaderChosen = false;
   /** The pane that leads as soon as the learner is not typing. */
   suggested = $state<LeadPane>();
+  /** The map leads as soon as a command changes the cluster. Until then, the output of reads keeps its room. */
+  awaitsChange = $state(false);
   /** Only the map's band is drawn: there is no room for more, or the step holds the map back. */
   isFolded = $state(false);
   /** The learner is choosing a moment to go back to. */
@@ -160,6 +162,7 @@ export class StageState {
     if (pane === 'map') this.keepsFolded = false;
     this.#leader = pane;
     this.suggested = undefined;
+    this.awaitsChange = false;
     if (pane === 'editor') this.usedControls.add('editor');
     if (pane !== 'map') this.looksBack = false;
   }
@@ -177,6 +180,11 @@ export class StageState {
   /** A step's wish. */
   suggest(pane: LeadPane): void {
     if (!this.#isLeaderChosen && !(pane === 'map' && this.isMapHeld)) this.suggested = pane;
+  }
+
+  /** A command has changed the cluster. */
+  noteChange(): void {
+    if (this.awaitsChange) this.suggest('map');
   }
 
   /** Brings a view to the front and highlights things in it. */

@@ -16,6 +16,15 @@ test('a stopped component is named once', () => {
   expect(clusterWarnings({ parts, nodes: [], state: 'degraded', message: 'Stopped: etcd' })).toEqual(['Stopped: etcd']);
 });
 
+test('an API server that does not serve is not called stopped, because its container may run', () => {
+  const parts = ['kube-apiserver', 'kube-scheduler'].map((id) => ({ id, running: false, now: '' }));
+  const message = 'Stopped: kube-apiserver, kube-scheduler';
+  expect(clusterWarnings({ provider: 'sim', parts, nodes: [], state: 'degraded', message })).toEqual([
+    'kube-apiserver is unavailable',
+    'Stopped: kube-scheduler',
+  ]);
+});
+
 test('etcd with a minority of its members is not called stopped', () => {
   const ids = ['etcd', 'etcd/member-1', 'etcd/member-2', 'etcd/member-3'];
   const parts = ids.map((id) => ({ id, running: id === 'etcd/member-1', now: '' }));

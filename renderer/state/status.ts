@@ -1,5 +1,6 @@
 import type { ClusterSnapshot, HostState } from '../../app/contracts/ipc/index.ts';
 import { etcdLacks } from '../../app/shared/diagram/parts.ts';
+import { API_SERVER } from '../../app/shared/map/identity.ts';
 
 const HOST_NAMES = { cluster: 'The simulator', terminal: 'The terminal process' } as const;
 const HOST_TROUBLES: Partial<Record<HostState['state'], string>> = {
@@ -22,7 +23,9 @@ export function clusterWarnings({
   state,
   message,
   program,
-}: Pick<ClusterSnapshot, 'parts' | 'nodes' | 'state' | 'message' | 'program'>): string[] {
+  provider,
+}: Pick<ClusterSnapshot, 'parts' | 'nodes' | 'state' | 'message' | 'program'> &
+  Partial<Pick<ClusterSnapshot, 'provider'>>): string[] {
   const stopped = parts.filter(({ running, absence }) => !running && !absence).map(({ id }) => id);
   // The cluster's own message names a node that is off, so its components are not listed.
   const components = stopped.filter((id) => !stopped.includes(`node/${id.split('/').at(-1)}`));
@@ -34,15 +37,20 @@ export function clusterWarnings({
   const off = unpowered.flatMap((id) => /^kubelet\/(.+)/.exec(id)?.[1] ?? []);
   const hasOff = off.length > 0;
   if (hasOff) warnings.add(`Off: ${off.join(', ')}`);
+  // An API server that waits for etcd serves nothing, although its container runs.
+  const isApiDown = components.includes(API_SERVER) && !unpowered.includes(API_SERVER);
+  if (isApiDown) warnings.add(`${API_SERVER} is unavailable`);
   const listed = components
     .filter((id) => !hasOff || !unpowered.includes(id))
-    .filter((id) => id !== replaced && (id !== 'etcd' || !lacked));
+    .filter((id) => id !== replaced && id !== API_SERVER && (id !== 'etcd' || !lacked));
   if (lacked) warnings.add(`etcd has no ${lacked}`);
   if (listed.length > 0) warnings.add(`Stopped: ${listed.join(', ')}`);
   if (notReady.length > 0) warnings.add(`NotReady: ${notReady.join(', ')}`);
   // A machine is reset after its components have stopped, so the message can be older than the parts.
   const isBare = parts.some(({ absence }) => absence);
   if (isBare) warnings.add('Not every machine is set up');
-  if (state !== 'running' && !((lacked || isBare || hasOff || replaced) && state === 'degraded')) warnings.add(message);
+  // The simulator's message only lists the same components.
+  const isSaid = lacked || isBare || hasOff || replaced || (isApiDown && provider === 'sim');
+  if (state !== 'running' && !(isSaid && state === 'degraded')) warnings.add(message);
   return [...warnings];
 }

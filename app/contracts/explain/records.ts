@@ -6,6 +6,8 @@ export interface StoredRecord {
   readonly ref: ObjectRef;
   readonly resourceVersion: string;
   readonly detail?: string | undefined;
+  /** What a controller has yet to give it. */
+  readonly lack?: string | undefined;
 }
 
 export interface RecordRequests {

@@ -125,7 +125,7 @@ function service(object: Stored<k8s.Service>, source: ObjectSource): Summary {
   const endpoints = readyEndpoints(object, source).size;
   if (endpoints === 0) return { health: 'failed', status: 'No endpoints', detail };
   const [port] = undeclaredPorts(object, servicePods(object, source));
-  if (port) return { health: 'waiting', status: `Pods declare no port ${port.targetPort ?? port.port}`, detail };
+  if (port) return { health: 'waiting', status: `Pods declare no port ${port.targetPort}`, detail };
   if (type === 'LoadBalancer' && !object.status?.loadBalancer?.ingress?.length)
     return { health: 'waiting', status: 'External IP pending', detail };
   return { health: 'ready', status: count(endpoints, 'endpoint'), detail };

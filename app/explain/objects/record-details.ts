@@ -42,6 +42,11 @@ const DETAILS = new Map<string, (object: never) => string>([
   ['storage.k8s.io/v1 StorageClass', ofStorageClass],
 ]);
 
+export function lackOf(object: KubeObject): string | undefined {
+  const isIngress = object.apiVersion === 'networking.k8s.io/v1' && object.kind === 'Ingress';
+  return isIngress && !(object as Ingress).status?.loadBalancer?.ingress?.length ? 'has no address' : undefined;
+}
+
 export function detailOf(object: KubeObject): string | undefined {
   return DETAILS.get(`${object.apiVersion} ${object.kind}`)?.(object as never);
 }

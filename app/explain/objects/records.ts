@@ -5,7 +5,7 @@ import type { KubeObject, Stored } from '../../contracts/k8s/index.ts';
 import { isInScope } from '../../shared/namespaces.ts';
 import type { ObjectCache } from './object-cache.ts';
 import { refOf } from './object-source.ts';
-import { detailOf } from './record-details.ts';
+import { detailOf, lackOf } from './record-details.ts';
 
 const DRAWN_ELSEWHERE = new Set(['Pod', 'Node', ...WANTED_KINDS.map(({ kind }) => kind)]);
 const MADE_BY_KUBERNETES = new Set([
@@ -39,6 +39,7 @@ export function storedRecords(
       ref: refOf(object),
       resourceVersion: object.metadata.resourceVersion,
       detail: detailOf(object),
+      lack: lackOf(object),
     }));
 }
 

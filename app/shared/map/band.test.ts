@@ -44,6 +44,20 @@ test('a few Pods have their names', () => {
   expect(wordsOf(itemIn(bandOf(2, 2), `pod/default/${failing.name}`))).toContain('zoo');
 });
 
+test('the components that a step is about are shown with their state, unless it holds that back', () => {
+  const plain = clusterOf(2, []);
+  const down = ['kubelet/worker-1', 'kube-apiserver'];
+  const cluster = { ...plain, parts: plain.parts.map((part) => ({ ...part, running: !down.includes(part.id) })) };
+  const step = { cluster, overlays: ['components'], subject: [...down, 'etcd'] } as const;
+  const band = bandOf(2, 0, step);
+  expect(wordsOf(itemIn(band, 'kubelet/worker-1'))).toMatch(/worker-1.*kubelet.*stopped/);
+  // Its container runs while it waits for etcd.
+  expect(wordsOf(itemIn(band, 'kube-apiserver'))).toContain('unavailable');
+  expect(wordsOf(itemIn(band, 'etcd'))).toContain('running');
+  expect(itemIn(band, 'kubelet/worker-2')).toBeUndefined();
+  expect(textOf(bandOf(2, 0, { ...step, heldBack: ['map'] }))).not.toContain('kubelet');
+});
+
 test('visitors are shown without their overlay', () => {
   const traffic = { ...trafficTo(clusterOf(2, [failing])), state: 'on' } as const;
   expect(textOf(bandOf(2, 1, { traffic }))).toContain('Visitors');

@@ -1,25 +1,22 @@
 // The map folded into one row. Its items keep their ids, so they travel to the band and back.
-import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import { right, sum, type Box, type Size } from '../diagram/geometry.ts';
 import { groupBy } from '../diagram/group-by.ts';
 import { unavailableComponent } from '../diagram/nodes.ts';
-import { objectKey } from '../diagram/object-key.ts';
 import { kindOf } from '../diagram/parts.ts';
+import { foldCards, GAP, NAME_WIDTH, objectOf, urgencyOf } from './band-cards.ts';
 import { podGlyphs } from './base/pod-face.ts';
 import { badgeOn } from './figure.ts';
 import { filterMap } from './held-back/filter.ts';
 import { symptomOf } from './held-back/symptom.ts';
 import { isNamedBy } from './identity.ts';
 import type { MapState, SceneInput } from './input.ts';
-import { PLACES, type Glyph, type Item } from './item.ts';
+import { PLACES, type Item } from './item.ts';
 import { buildScene, type MapScene } from './scene.ts';
 import { LINE, quiet, strong, Typesetter, type Words } from './typesetter.ts';
 
 const MARGIN = 8;
-const GAP = 6;
 const CHIP_HEIGHT = 44;
 const SYMPTOM_WIDTH = 130;
-const NAME_WIDTH = 110;
 const POD_NAME_WIDTH = 100;
 const MARKS_WIDTH = 330;
 const POD_SIZE = 24;
@@ -28,7 +25,6 @@ const KEPT_SEATS = 3;
 const COUNT_WIDTH = 36;
 /** The cards of a step's subject leave the rest to the nodes. */
 const CARDS_SHARE = 0.6;
-const SLOT = { size: 11, pitch: 13, most: 6 };
 
 /** With several control plane nodes, these stand for them. */
 const INSTANCE_CHIPS = { etcd: 'etcd', 'kube-apiserver': 'API' };
@@ -49,8 +45,6 @@ interface Seating {
 }
 
 const isPod = ({ shape }: Item): boolean => shape === 'pod' || shape === 'cell';
-const urgencyOf = ({ state }: Item): number => ['waiting', 'failed'].indexOf(state ?? '');
-const objectOf = ({ target }: Item): ObjectRef | undefined => (typeof target === 'object' ? target : undefined);
 
 /** While a step holds the map back, the band shows only what `kubectl get` shows at a glance. */
 export function buildBand(input: SceneInput, size: Size): MapScene {
@@ -87,10 +81,13 @@ function foldItems(scene: MapScene, state: MapState, size: Size, type: Typesette
   const visitors = drawVisitors(state, row, type);
   const width = row.width - sum(visitors.map(({ box }) => box.width + GAP)) - (symptom ? SYMPTOM_WIDTH : 0);
 
-  const items = foldCards(scene, state, { ...row, width: width * CARDS_SHARE }, type, isGlance);
-  let x = Math.max(row.x, ...items.map(({ box }) => right(box) + GAP));
   const marks = new Map(isGlance ? [] : state.cluster.nodes.map(({ name, marks }) => [name, wholeMarks(marks, type)]));
-  const { chips, seating } = fitChips(chipsOf(scene, marks, type), row.x + width - x, state.subject ?? [], type);
+  const all = chipsOf(scene, marks, type);
+  const inChips = new Set(all.flatMap(({ pods }) => pods));
+  const others = scene.items.filter((item) => !inChips.has(item));
+  const items = foldCards(others, state, { ...row, width: width * CARDS_SHARE }, type, isGlance);
+  let x = Math.max(row.x, ...items.map(({ box }) => right(box) + GAP));
+  const { chips, seating } = fitChips(all, row.x + width - x, state.subject ?? [], type);
   for (const chip of chips) {
     const box = { ...row, x, width: chipWidth(chip, seating, type) };
     items.push(...drawChip(chip, box, seating, type));
@@ -218,58 +215,6 @@ function foldPod(pod: Item): Item {
         glyph.kind === 'health' ? badgeOn(figure, glyph.state) : { ...glyph, ...figure },
       );
   return { ...pod, shape: isPod(pod) ? 'pod' : pod.shape, figure, glyphs, origin: undefined };
-}
-
-/** What the step is about, however the map draws it, and then what is in trouble. Without a subject, the workloads. */
-function foldCards({ items }: MapScene, state: MapState, room: Box, type: Typesetter, isGlance: boolean): Item[] {
-  const { subject = [], cluster } = state;
-  const slotsOf = ({ glyphs = [] }: Item): Glyph[] => glyphs.filter(({ kind }) => kind === 'slot');
-  const worthOf = (item: Item): number => {
-    if (isNamedBy(subject, item)) return 4;
-    return item.shape === 'card' ? urgencyOf(item) + 1 + Number(subject.length === 0 && slotsOf(item).length > 0) : 0;
-  };
-  const objects = items
-    .filter((item) => !item.does && !['Pod', 'Node', undefined].includes(objectOf(item)?.kind) && worthOf(item) > 0)
-    .toSorted((a, b) => worthOf(b) - worthOf(a) || Number(b.shape === 'card') - Number(a.shape === 'card'));
-  const statuses = new Map(
-    cluster.wanted?.map(({ ref, actual, briefActual }) => [objectKey(ref), briefActual ?? actual]),
-  );
-  const folded: Item[] = [];
-  let { x } = room;
-  for (const [key, [card]] of groupBy(objects, (item) => objectKey(objectOf(item)!))) {
-    const { kind, name } = objectOf(card!)!;
-    const slots = slotsOf(card!);
-    // A slot that is wider than high stands for several Pods.
-    const isCountable = slots.length <= SLOT.most && slots.every(({ width, height }) => width <= height);
-    const glyphs = (isCountable ? slots : []).map((slot, index): Glyph => {
-      return { ...slot, x: GAP + index * SLOT.pitch, y: 2 * LINE + 2, width: SLOT.size, height: SLOT.size };
-    });
-    // Another object's status may be the next step's answer.
-    const saysStatus = !isGlance && glyphs.length === 0 && isNamedBy(subject, card!);
-    const status = saysStatus ? type.shortened(statuses.get(key) ?? '', NAME_WIDTH, 'caption') : '';
-    const texts = [quiet(kind), strong(type.shortened(name, NAME_WIDTH)), quiet(status, 'ink')].flatMap((words, line) =>
-      type.line([[words]], { x: GAP, y: 1 + line * LINE, width: type.width(words) }),
-    );
-    const box = { ...room, x, width: Math.max(...[...texts, ...glyphs].map(right)) + GAP };
-    if (right(box) > right(room)) break;
-    const { id, label, place, target, aliases, state: health, emphasis, version } = card!;
-    folded.push({
-      id,
-      shape: 'card',
-      box,
-      label,
-      place,
-      target,
-      aliases,
-      state: health,
-      emphasis,
-      version,
-      texts,
-      glyphs,
-    });
-    x = right(box) + GAP;
-  }
-  return folded;
 }
 
 function drawVisitors({ traffic }: MapState, row: Box, type: Typesetter): Item[] {

@@ -28,7 +28,7 @@ export function watchersOf({ cluster, isStopped }: DrawingProps, request: Reques
 }
 
 export function requestSentence({ cluster, isStopped }: DrawingProps, request: RequestInside | undefined): string {
-  if (isStopped) return 'The API server is stopped. No new request reaches a gate, and every watch has ended.';
+  if (isStopped) return 'The API server is unavailable. No new request reaches a gate, and every watch has ended.';
   if (!request)
     return cluster.provider !== 'sim'
       ? 'Every request meets these gates. Yours are shown only on a kind cluster with an audit log.'

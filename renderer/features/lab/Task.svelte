@@ -18,7 +18,6 @@
     whenResultWasSeen,
     type Act,
   } from './arrival.ts';
-  import { changingCommand } from './changing-command.ts';
   import { prepareView, showOnMap, useLab } from './lab.svelte.ts';
   import OtherWays from './OtherWays.svelte';
   import TaskBody from './TaskBody.svelte';
@@ -127,18 +126,16 @@
   let opensHere = wasCurrentAtFirst;
   $effect(() => {
     if (!isCurrent) return;
-    const stay = new AbortController();
     const cancel = whenLearnerActs(
       () => card!,
       (how) => {
         act = how;
-        void notices.attempt(() => takePane(how, stay.signal));
+        void notices.attempt(() => takePane(how));
       },
       NO_WORK,
     );
     return () => {
       cancel();
-      stay.abort();
       act = undefined;
       hasArrived = false;
       stage.forgetChoice();
@@ -151,18 +148,20 @@
     untrack(() => void notices.attempt(() => takePane('click')));
   });
 
-  async function takePane(how: Act, signal?: AbortSignal): Promise<void> {
+  async function takePane(how: Act): Promise<void> {
     const wanted = step.lead ?? (step.view === 'editor' ? 'editor' : 'map');
     const hasFile = (wanted === 'editor' || step.view === 'editor') && (await offerFile());
-    // A question may have to be read from the map, so it does not wait for a change.
-    if (signal && how === 'command' && wanted === 'map' && !holdsMap && !step.question && stage.leader === 'terminal')
-      await changingCommand((listener) => lab.host.bridge.on('terminal:command', listener), signal);
-    if (signal?.aborted) return;
+    if (!isCurrent) return;
+    const pane = holdsMap && wanted === 'map' ? 'terminal' : wanted;
     stage.keepsFolded = holdsMap;
-    if (wanted !== 'editor') stage.suggest(holdsMap ? 'terminal' : wanted);
-    else if (!hasFile) stage.suggest('terminal');
+    // A question may have to be read from the map, so it does not wait for a change.
+    stage.awaitsChange = pane === 'map' && how === 'command' && !step.question && stage.leader === 'terminal';
+    if (stage.awaitsChange) return;
+    if (pane !== 'editor') stage.suggest(pane);
     // The output of a command would have no room under the editor.
-    else if (how === 'click') stage.suggest('editor');
+    else if (hasFile && how === 'click') stage.suggest('editor');
+    // The editor will lead when the learner opens a file, and one change of panes is enough.
+    else if (!hasFile && (holdsMap || stage.leader === 'editor')) stage.suggest('terminal');
   }
 
   function offerFile(): Promise<boolean> {

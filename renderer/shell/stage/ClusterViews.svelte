@@ -8,6 +8,7 @@
   import RehearsalPlayer from '../../features/rehearsal/RehearsalPlayer.svelte';
   import VisitorControls from '../../features/traffic/VisitorControls.svelte';
   import { unavailableComponent } from '../../../app/shared/diagram/nodes.ts';
+  import { overlaysHeldBy } from '../../../app/shared/map/held-back/filter.ts';
   import ObjectsView from '../../features/objects/ObjectsView.svelte';
 
   import type { Picture } from '../../features/replay/picture.svelte.ts';
@@ -51,7 +52,8 @@
   /** The map acts out a running command, except while visitors come: their requests belong to the present. */
   let hasVisitors = $state(false);
   const actsOut = $derived(view.id === 'architecture' && !isBand && !viewOptions.asList && !hasVisitors);
-  $effect(() => void (pictures.isActedOut = actsOut));
+  // The command that unfolds the map is acted out too.
+  $effect(() => void (pictures.isActedOut = actsOut || stage.awaitsChange));
   const picture: Picture = $derived(
     actsOut || (pictures.shown.mode !== 'live' && !isBand) ? pictures.shown : { mode: 'live', cluster: app.cluster },
   );
@@ -105,6 +107,7 @@
   {#if picture.mode === 'live'}
     {#if !isObjects && shows('layers')}<OverlaySwitches
         shown={overlays}
+        withheld={overlaysHeldBy(stage.heldBack)}
         isCompact={width < (map.state.traffic ? 860 : 680)}
         ontoggle={toggleOverlay}
       />{/if}

@@ -8,10 +8,12 @@
 
   interface Props {
     shown: readonly LayerName[];
+    /** The step keeps these off, whatever was chosen. */
+    withheld: readonly LayerName[];
     isCompact: boolean;
     ontoggle: (overlay: LayerName) => void;
   }
-  const { shown, isCompact, ontoggle }: Props = $props();
+  const { shown, withheld, isCompact, ontoggle }: Props = $props();
 
   const ICONS: Partial<Record<LayerName, typeof Cog>> = {
     components: Cog,
@@ -25,11 +27,13 @@
 <div role="group" aria-label="Overlays">
   {#each switches as { id, label } (id)}
     {@const Icon = isCompact ? ICONS[id] : undefined}
+    {@const isWithheld = withheld.includes(id)}
     <button
       type="button"
       aria-label={label}
-      title="Show or hide {label}"
-      aria-pressed={shown.includes(id)}
+      title={isWithheld ? `${label} stays off during this step` : `Show or hide ${label}`}
+      aria-pressed={shown.includes(id) && !isWithheld}
+      disabled={isWithheld}
       onclick={() => ontoggle(id)}
     >
       {#if Icon}<Icon size={13} />{:else}{label}{/if}
@@ -57,7 +61,10 @@
     font-size: var(--size-2);
     font-weight: 500;
   }
-  button:hover {
+  button:disabled {
+    opacity: 0.5;
+  }
+  button:enabled:hover {
     color: var(--ink);
   }
   button[aria-pressed='true'] {

@@ -10,7 +10,7 @@ import type {
 } from '../../../contracts/k8s/index.ts';
 import { counted, isReady, uidsOf, type Comparison, type Members } from './members.ts';
 
-export function compareService({ metadata, spec }: Stored<Service>, members: Members): Comparison | undefined {
+export function compareService({ metadata, spec, status }: Stored<Service>, members: Members): Comparison | undefined {
   const { name, namespace } = metadata;
   if (namespace === 'default' && name === 'kubernetes') return undefined;
   if (spec?.type === 'ExternalName')
@@ -20,7 +20,8 @@ export function compareService({ metadata, spec }: Stored<Service>, members: Mem
     .flatMap((slice) => slice.endpoints ?? [])
     .filter(({ conditions }) => conditions?.ready !== false);
   const targets = new Set(endpoints.map(({ targetRef, addresses }) => targetRef?.uid ?? addresses[0]));
-  const state = targets.size > 0 ? 'met' : 'gap';
+  const lacksAddress = spec?.type === 'LoadBalancer' && !status?.loadBalancer?.ingress?.length;
+  const state = targets.size > 0 && !lacksAddress ? 'met' : 'gap';
   const labels = Object.entries(spec?.selector ?? {});
   if (labels.length === 0)
     return {
@@ -34,13 +35,17 @@ export function compareService({ metadata, spec }: Stored<Service>, members: Mem
   // The endpoints follow the Pods a moment later.
   const isBehind = !spec?.publishNotReadyAddresses && targets.size > selected.filter(isReady).length;
   const leadsTo = `${isBehind ? 'still leads' : 'leads'} to ${counted(targets.size, 'Pod')}`;
+  const notes = [
+    selected.length > 0 && !selected.some(isReady) && 'no selected Pod is ready',
+    lacksAddress && 'has no external address',
+  ];
   return {
     wanted: `selects ${labels.map((label) => label.join('=')).join(', ')}`,
     actual: selected.length + targets.size === 0 ? 'matches no Pod' : leadsTo,
-    briefActual: counted(targets.size, 'Pod'),
+    briefActual: lacksAddress && targets.size > 0 ? 'no external IP' : counted(targets.size, 'Pod'),
     state,
     rows: [],
-    note: selected.length > 0 && !selected.some(isReady) ? 'no selected Pod is ready' : undefined,
+    note: notes.find((note) => note !== false),
     details: [
       ...(spec?.ports ?? []).flatMap(({ nodePort }) => (nodePort ? `node port ${nodePort}` : [])),
       ...(spec?.sessionAffinity === 'ClientIP' ? ['each client stays with one Pod'] : []),

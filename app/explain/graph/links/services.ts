@@ -15,14 +15,11 @@ export function serviceLinks(service: Stored<Service>, source: ObjectSource): Li
     target: refOf(pod),
     isInactive: source.knows('EndpointSlice') && !serving.has(pod.metadata.name),
   }));
-  // A port number works without being declared. A name does not.
-  const portLinks = undeclaredPorts(service, pods)
-    .filter(({ targetPort }) => typeof targetPort === 'string')
-    .map(({ targetPort }): Link => ({
-      relation: 'routes',
-      target: { kind: 'Port', namespace: service.metadata.namespace, name: String(targetPort) },
-      problem: `no selected Pod has a port named ${targetPort}`,
-    }));
+  const portLinks = undeclaredPorts(service, pods).map(({ targetPort }): Link => ({
+    relation: 'routes',
+    target: { kind: 'Port', namespace: service.metadata.namespace, name: String(targetPort) },
+    problem: `no selected Pod has a port named ${targetPort}`,
+  }));
   return [...podLinks, ...portLinks];
 }
 
@@ -44,12 +41,12 @@ export function readyEndpoints({ metadata }: Stored<Service>, source: ObjectSour
   return new Set(endpoints.map(({ targetRef, addresses }) => targetRef?.name ?? addresses.join()));
 }
 
-/** The Service's ports whose target contradicts the ports that its Pods declare. */
+/** The Service's ports that name a target which no Pod declares. A number works without being declared. */
 export function undeclaredPorts(service: Stored<Service>, pods: readonly Stored<Pod>[]): ServicePort[] {
   const containers = pods.flatMap(({ spec }) => [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])]);
   const declared = containers.flatMap(({ ports }) => ports ?? []);
-  return (service.spec?.ports ?? []).filter(({ port, targetPort = port }) => {
-    if (typeof targetPort === 'string') return pods.length > 0 && !declared.some(({ name }) => name === targetPort);
-    return declared.length > 0 && !declared.some(({ containerPort }) => containerPort === targetPort);
-  });
+  return (service.spec?.ports ?? []).filter(
+    ({ targetPort }) =>
+      typeof targetPort === 'string' && pods.length > 0 && !declared.some(({ name }) => name === targetPort),
+  );
 }

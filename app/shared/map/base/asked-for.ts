@@ -139,13 +139,13 @@ function recordCards({ input, captions }: Sheet): Card[] {
   const { records = [], subject = [], happened = [] } = input;
   const written = new Set(happened.flatMap(({ act, objects }) => (act === 'store' ? objects.map(objectKey) : [])));
   const showsVersion = showsDetail(input, 'versions');
-  return records.map(({ ref, resourceVersion, detail }): Card => {
+  return records.map(({ ref, resourceVersion, detail, lack }): Card => {
     const isFeatured = written.has(objectKey(ref)) || isNamedBy(subject, { target: ref });
-    const said = captions.get(objectKey(ref));
+    const said = captions.get(objectKey(ref)) ?? (lack ? { wordings: [lack], tone: 'warn' as const } : undefined);
     return {
       id: objectKey(ref),
       ref,
-      state: said?.tone === 'bad' ? 'failed' : undefined,
+      state: said?.tone === 'bad' ? 'failed' : lack ? 'waiting' : undefined,
       status: said ?? { wordings: showsVersion ? [`resourceVersion ${resourceVersion}`] : [], tone: 'muted' },
       notes: detail && (isFeatured || showsVersion) ? [detail] : [],
       isFeatured,

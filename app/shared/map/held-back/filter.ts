@@ -1,6 +1,6 @@
 // Leaves out what an open step holds back. It works on what goes into the views, so no drawing knows of it.
 import type { ClusterSnapshot, PartView } from '../../../contracts/ipc/index.ts';
-import type { HeldBack } from '../../../contracts/lab/view.ts';
+import type { HeldBack, LayerName } from '../../../contracts/lab/view.ts';
 import type { MapState } from '../input.ts';
 
 /** Facts are omitted and none is replaced, so what remains is true. */
@@ -12,15 +12,18 @@ export function filterCluster(cluster: ClusterSnapshot, heldBack: HeldBack): Clu
   return heldBack.includes('explanations') ? { ...cluster, parts: cluster.parts.map(withoutActivity) } : cluster;
 }
 
+/** Components and Traffic draw what goes on inside the machines. */
+export function overlaysHeldBy(heldBack: HeldBack): readonly LayerName[] {
+  return heldBack.includes('unreported') ? ['components', 'traffic'] : [];
+}
+
 export function filterMap(state: MapState): MapState {
   const { heldBack = [] } = state;
-  const isUnreported = heldBack.includes('unreported');
-  if (!isUnreported && !heldBack.includes('explanations')) return state;
+  if (!heldBack.includes('unreported') && !heldBack.includes('explanations')) return state;
   return {
     ...state,
     cluster: filterCluster(state.cluster, heldBack),
-    // Components and Traffic draw what goes on inside the machines.
-    overlays: state.overlays.filter((overlay) => !isUnreported || !['components', 'traffic'].includes(overlay)),
+    overlays: state.overlays.filter((overlay) => !overlaysHeldBy(heldBack).includes(overlay)),
     story: undefined,
     beat: undefined,
     happened: undefined,

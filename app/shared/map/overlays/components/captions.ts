@@ -36,7 +36,10 @@ export function componentState(
     return { presence, spoken: part.now, captions: [part.now, role ?? presence] };
   }
   if (part.protection) return { presence, spoken: `${presence}, ${part.protection.captions[0]}`, ...part.protection };
-  if (id === 'kube-apiserver' && part.running) return { presence, spoken: presence, captions: [] };
+  // An API server that waits for etcd serves nothing, although its container runs.
+  if (id === 'kube-apiserver' && !part.running)
+    return { presence, spoken: 'unavailable', captions: ['refuses connections', 'unavailable'] };
+  if (id === 'kube-apiserver') return { presence, spoken: presence, captions: [] };
   return { presence, spoken: presence, captions: part.running ? [part.now] : [part.now, 'stopped'] };
 }
 
