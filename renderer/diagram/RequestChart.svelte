@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { RequestChartData } from '../../app/contracts/explain/request-chart.ts';
-  import { elapsed } from '../../app/shared/elapsed.ts';
+  import { elapsed, waited } from '../../app/shared/elapsed.ts';
   import { textMeasurer } from './measure-text.ts';
   import { chartBars, chartMarks } from './request-chart.ts';
   import './views.css';
@@ -17,12 +17,19 @@
   const AXIS = 13;
   const ANSWERED_HEIGHT = 12;
   const FAILED_HEIGHT = 9;
+  const SPAN_GAP = 8;
 
   let width = $state(0);
   const bars = $derived(chartBars(chart, width));
   const marks = $derived.by(() => {
     const measure = textMeasurer();
     return chartMarks(chart, width, (label) => measure(label, 'caption'));
+  });
+  /** The sentence beside the chart counts only the latest requests, so the chart says how far back it goes. */
+  const span = $derived(`spans ${waited(chart.to - chart.from)}`);
+  const hasRoomForSpan = $derived.by(() => {
+    const right = textMeasurer()(span, 'caption') + SPAN_GAP;
+    return marks.every(({ text }) => !text || text.left > right);
   });
   const description = $derived.by(() => {
     const failed = chart.requests.filter((request) => request.failed).length;
@@ -53,6 +60,7 @@
         <rect class="failed" x={bar.x} y={AXIS + 1} width={bar.width} height={bar.failed * FAILED_HEIGHT} />
       {/if}
     {/each}
+    {#if hasRoomForSpan}<text class="span" x="0" y={HEIGHT - 3}>{span}</text>{/if}
     {#each marks as { kind, label, x, text }, index (index)}
       <g class={kind}>
         <title>{label}</title>
@@ -89,6 +97,9 @@
   .event {
     color: var(--muted);
     stroke-dasharray: 2 2;
+  }
+  .span {
+    color: var(--muted);
   }
   g path {
     stroke: currentColor;

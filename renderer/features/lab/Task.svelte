@@ -245,7 +245,7 @@
       {#if isCurrent && waitsForReader}
         <p class="start">
           <Button kind="primary" disabled={isSettingUp} onclick={start}>Start this step</Button>
-          {isSettingUp ? 'Preparing the cluster…' : 'It changes the cluster, so it waits for you.'}
+          {isSettingUp ? 'Preparing the cluster…' : 'It changes the cluster, so it starts only when you reach it.'}
         </p>
       {/if}
       <Html {html} />

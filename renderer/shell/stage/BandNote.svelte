@@ -7,7 +7,8 @@
   const terminals = useTerminals();
 
   const note = $derived.by(() => {
-    if (stage.isMapHeld) return stage.countHint ? 'The map counts as a hint.' : 'The map has the answer.';
+    if (stage.isMapHeld) return stage.countHint ? 'The map counts as a hint.' : 'The map gives the answer away.';
+    if (stage.awaitsChange) return 'Your next change opens the map.';
     return stage.confirmsAnswer ? 'See your answer on the map.' : '';
   });
 

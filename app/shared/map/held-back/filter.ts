@@ -1,4 +1,5 @@
 // Leaves out what an open step holds back. It works on what goes into the views, so no drawing knows of it.
+import type { TrafficView, Visit } from '../../../contracts/explain/traffic.ts';
 import type { ClusterSnapshot, PartView } from '../../../contracts/ipc/index.ts';
 import type { HeldBack, LayerName } from '../../../contracts/lab/view.ts';
 import type { MapState } from '../input.ts';
@@ -24,10 +25,22 @@ export function filterMap(state: MapState): MapState {
     ...state,
     cluster: filterCluster(state.cluster, heldBack),
     overlays: state.overlays.filter((overlay) => !overlaysHeldBy(heldBack).includes(overlay)),
+    traffic: state.traffic && withoutReasons(state.traffic),
+    request: state.request && withoutReason(state.request),
     story: undefined,
     beat: undefined,
     happened: undefined,
   };
+}
+
+/** The map still shows where a request ends. */
+function withoutReason<Request extends Pick<Visit, 'failure'>>(request: Request): Request {
+  return request.failure ? { ...request, failure: { ...request.failure, label: 'request fails' } } : request;
+}
+
+function withoutReasons(traffic: TrafficView): TrafficView {
+  const { visits, request } = traffic;
+  return { ...traffic, visits: visits.map(withoutReason), request: request && withoutReason(request) };
 }
 
 function withoutActivity(part: PartView): PartView {

@@ -45,6 +45,17 @@ it('says that a request of an incident failed, but neither where nor why', () =>
   expect(shown(failing, ['unreported', 'explanations'])).toContain('Your request failed.');
 });
 
+it('draws where a visitor fails, but not why, while explanations are held back', () => {
+  const failure = { label: 'refuses port 8080', summary: 'The Pod refuses connections on port 8080.' };
+  const traffic = trafficTo(cluster);
+  const pod = traffic.map!.stations.find(({ role }) => role === 'pod')!;
+  const visits = [{ seq: 1, path: ['visitors/worker-1', 'rules/worker-1', pod.id], failure }];
+  const failing: MapState = { ...healthy, overlays: ['traffic'], traffic: { ...traffic, visits } };
+  expect(shown(failing, [])).toContain('port 8080');
+  expect(shown(failing, ['explanations'])).not.toContain('8080');
+  expect(shown(failing, ['explanations'])).toContain('request fails');
+});
+
 it('folds the map for the entries of earlier releases', () => {
   expect(heldBackBy(['answer', 'explanations'])).toEqual(['map', 'band', 'explanations']);
   expect(heldBackBy(['paths', 'inside', 'leaders'])).toEqual(['map']);
