@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { ResourceDefinition } from '../../resources/definition.ts';
+import { goJson } from '../../machinery/go/json.ts';
 import { compareVersions } from '../../machinery/versions.ts';
 import type { Aggregator, ExtensionGroup } from '../aggregator/aggregator.ts';
 import type { Json } from '../registry/registry.ts';
@@ -34,13 +35,21 @@ const GROUP_ORDER = [
   'internal.apiserver.k8s.io',
 ];
 
+type Served = Pick<ServedResources, 'definitions' | 'revision'>;
+
+export interface EncodedDocument {
+  readonly text: string;
+  readonly etag: string;
+}
+
 /** What the server says it serves, made from the definitions: it cannot promise what is not there. */
 export class Discovery {
-  readonly #served: ServedResources;
+  readonly #served: Served;
   readonly #aggregator: Pick<Aggregator, 'groups'>;
   readonly #serverAddress: () => string;
+  readonly #encoded = new Map<string, EncodedDocument & { readonly madeFrom: string }>();
 
-  constructor(served: ServedResources, aggregator: Pick<Aggregator, 'groups'>, serverAddress: () => string) {
+  constructor(served: Served, aggregator: Pick<Aggregator, 'groups'>, serverAddress: () => string) {
     this.#served = served;
     this.#aggregator = aggregator;
     this.#serverAddress = serverAddress;
@@ -97,8 +106,18 @@ export class Discovery {
     };
   }
 
-  /** /api and /apis with `as=APIGroupDiscoveryList` */
-  aggregated(which: 'api' | 'apis'): Json {
+  /** /api and /apis with `as=APIGroupDiscoveryList`. Clients ask far more often than the answer changes. */
+  aggregated(which: 'api' | 'apis'): EncodedDocument {
+    const madeFrom = JSON.stringify([this.#served.revision, this.#aggregator.groups()]);
+    const known = this.#encoded.get(which);
+    if (known?.madeFrom === madeFrom) return known;
+    const document = this.#aggregatedDocument(which);
+    const encoded = { madeFrom, text: `${goJson(document)}\n`, etag: etagOf(document) };
+    this.#encoded.set(which, encoded);
+    return encoded;
+  }
+
+  #aggregatedDocument(which: 'api' | 'apis'): Json {
     const groups = which === 'api' ? [''] : this.groups();
     const items = groups.map((group) => ({
       metadata: { ...(group ? { name: group } : {}), creationTimestamp: null },
@@ -173,7 +192,7 @@ export class Discovery {
 }
 
 /** `"…"`: the entity tag of a document, as upstream makes it. */
-export function etagOf(document: Json): string {
+function etagOf(document: Json): string {
   return `"${createHash('sha512').update(JSON.stringify(document)).digest('hex').toUpperCase()}"`;
 }
 

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { goJson } from '../../machinery/go/json.ts';
 import { newMethodNotAllowed, newNotAcceptable, newPathNotFound, newUnservable } from '../../machinery/errors.ts';
-import { etagOf } from '../discovery/discovery.ts';
+import type { EncodedDocument } from '../discovery/discovery.ts';
 import type { HandledRequest } from '../filters/handled-request.ts';
 import type { Json } from '../registry/registry.ts';
 import { PROTOBUF } from '../http/content-negotiation.ts';
@@ -104,13 +104,13 @@ function discovery(
   return { type: 'text', code: 200, text: `${goJson(found)}\n`, contentType: 'application/json' };
 }
 
-function aggregated(object: Json): Answer {
+function aggregated({ text, etag }: EncodedDocument): Answer {
   return {
     type: 'text',
     code: 200,
-    text: `${goJson(object)}\n`,
+    text,
     contentType: AGGREGATED,
-    headers: { etag: etagOf(object), vary: 'Accept', 'cache-control': 'public' },
+    headers: { etag, vary: 'Accept', 'cache-control': 'public' },
   };
 }
 
