@@ -1,10 +1,11 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vitest/config';
+import { plainExports } from './build/checks/plain-exports.mjs';
 import { ByEnvironment } from './build/checks/sequencer.mjs';
 
 export default defineConfig({
-  // For the window's tests, which run in happy-dom. Tests in Node resolve packages by the `ssr` conditions.
-  plugins: [svelte({ configFile: 'renderer/svelte.config.js' })],
+  // Svelte is for the window's tests, which run in happy-dom. Tests in Node resolve packages by the `ssr` conditions.
+  plugins: [svelte({ configFile: 'renderer/svelte.config.js' }), plainExports()],
   resolve: { conditions: ['browser'] },
   ssr: { resolve: { conditions: ['node'] } },
   test: {
