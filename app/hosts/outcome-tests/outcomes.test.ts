@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
+import type { OpenCopy } from '../../cluster/copies.ts';
 import { captureCluster, playScenario } from '../../explain/rehearsal/play.ts';
 import { manifest, TestLab, type Manifest } from '../../lab-server/testing.ts';
 
@@ -29,10 +30,10 @@ const CAUSES: Readonly<Record<string, RegExp>> = {
 
 describe.each(['rollout', 'bad-release', 'drain', 'node-loss'] as const)('%s', (id) => {
   const recorded = RECORDED.filter(({ scenario }) => scenario === id);
-  let lab: TestLab;
+  let openCopy: OpenCopy;
 
-  beforeEach(async () => {
-    lab = await TestLab.start();
+  beforeAll(async () => {
+    const lab = await TestLab.start();
     await lab.run('clock pause');
     await lab.apply('default', { kind: 'Node', metadata: { name: 'worker-1', labels: { victim: 'yes' } } });
     for (const { app } of recorded) {
@@ -40,12 +41,13 @@ describe.each(['rollout', 'bad-release', 'drain', 'node-loss'] as const)('%s', (
       await lab.apply('default', service, ...APPS.filter(({ metadata }) => metadata.name === app));
     }
     await lab.advance(30);
+    openCopy = captureCluster(lab.cluster);
+    await lab.close();
   });
-  afterEach(() => lab.close());
 
   test.each(recorded)('costs $app what it cost on kind', async ({ app, failed, seconds }) => {
     const { result, frames } = await playScenario(id, {
-      openCopy: captureCluster(lab.cluster),
+      openCopy,
       target: { to: `service/${app}` },
       signal: new AbortController().signal,
     });
