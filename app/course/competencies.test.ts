@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { EXAMS } from '../contracts/practice/exams.ts';
-import { loadChapters } from './loader/loader.ts';
+import { builtInChapters } from './loader/testing.ts';
 
 const sections = readFileSync('docs/reference/competencies.md', 'utf8').split('\n## ');
-const steps = loadChapters('labs').flatMap(({ chapter }) => chapter.steps.map(({ id }) => `${chapter.id}/${id}`));
+const steps = builtInChapters().flatMap(({ chapter }) => chapter.steps.map(({ id }) => `${chapter.id}/${id}`));
 
 test.each([EXAMS.cka, EXAMS.ckad])('the manual names an existing step for every $name competency', (exam) => {
   const rows = sections.map((section) => section.split(/\r?\n/)).find(([heading]) => heading === exam.name) ?? [];

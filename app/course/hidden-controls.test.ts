@@ -2,8 +2,9 @@ import path from 'node:path';
 import { expect, it } from 'vitest';
 import type { ControlGroup } from '../contracts/lab/controls.ts';
 import { Course } from './course.ts';
+import { parsedChapters } from './loader/testing.ts';
 
-const course = new Course(path.resolve('labs'));
+const course = new Course(path.resolve('labs'), parsedChapters());
 course.dispose();
 
 /** How the course names the controls of each group. */

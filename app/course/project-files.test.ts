@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { listFiles } from '../workspaces/files.ts';
-import { loadChapters } from './loader/loader.ts';
+import { builtInChapters } from './loader/testing.ts';
 import { layOutProject, projectFolders } from './project-files.ts';
 import { playLine } from './run/solution.ts';
 import { layOutFiles } from './workspace.ts';
@@ -18,7 +18,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(root, { recursive: true }));
 
-const chapters = loadChapters(path.join(import.meta.dirname, '../../labs'));
+const chapters = builtInChapters();
 
 it.each(chapters.filter(({ chapter }) => chapter.continues))(
   'has in $chapter.id the example that the solutions before it write',

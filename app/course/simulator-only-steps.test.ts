@@ -1,9 +1,8 @@
-import path from 'node:path';
 import { expect, test } from 'vitest';
-import { scanChapters } from './loader/loader.ts';
+import { builtInChapters } from './loader/testing.ts';
 import { chapterOn } from './simulator-only-steps.ts';
 
-const { chapters } = scanChapters(path.join(import.meta.dirname, '../../labs'));
+const chapters = builtInChapters();
 const find = (id: string) => chapters.find(({ chapter }) => chapter.id === id)!;
 
 test('on kind, a note replaces a step that needs the simulator, and later steps need what it needed', () => {

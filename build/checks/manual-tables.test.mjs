@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { loadChapters } from '../../app/course/loader/loader.ts';
+import { builtInChapters } from '../../app/course/loader/testing.ts';
 import { SECTIONS } from '../../app/lab-server/command.ts';
 import { COMMANDS } from '../../app/lab-server/commands.ts';
 import { whySimulatorOnly } from '../../app/practice/real-cluster/simulator-needs.ts';
@@ -42,7 +42,7 @@ function labCommands() {
 
 /** @returns {string} */
 function chaptersOnKind() {
-  const chapters = loadChapters(LABS).map(({ chapter }) => chapter);
+  const chapters = builtInChapters().map(({ chapter }) => chapter);
   const onKind = chapters.filter(({ backends }) => backends.includes('kind'));
   const rows = chapters.flatMap((chapter) => {
     if (!onKind.includes(chapter)) return [[chapter.title, 'all', chapter.whySimulatorOnly ?? '']];

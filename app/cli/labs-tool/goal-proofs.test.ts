@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { loadGlossary } from '../../course/loader/glossary.ts';
-import { scanChapters } from '../../course/loader/loader.ts';
+import { builtInChapters } from '../../course/loader/testing.ts';
 import { TaskLibrary } from '../../practice/index.ts';
 import { chapterIdsOf, stage, task, type Goal, type GoalItem } from '../../shared/goals/goal.ts';
 import { GOALS } from '../../shared/goals/goals.ts';
@@ -9,7 +9,7 @@ import { blankRecords } from './blank-records.ts';
 import { goalProblems } from './goal-proofs.ts';
 
 const labs = path.resolve('labs');
-const { chapters } = scanChapters(labs);
+const chapters = builtInChapters();
 const records = blankRecords(labs, chapters, new TaskLibrary(labs).summaries);
 const course = { chapters, glossary: loadGlossary(labs).entries, records, skills: [] };
 const BASICS = ['first-app', 'manifests', 'two-halves'];

@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { loadChapters } from '../../course/loader/loader.ts';
+import { builtInChapters } from '../../course/loader/testing.ts';
 import { blocksOf } from '../../course/loader/text.ts';
 import { RepLibrary } from '../../practice/reps/rep-library.ts';
 import { TaskLibrary } from '../../practice/tasks/library.ts';
@@ -22,7 +22,7 @@ function variantsOf(library: TaskLibrary | RepLibrary, id: string) {
 }
 
 const drawn = libraries.flatMap((library) => library.summaries.flatMap(({ id }) => variantsOf(library, id)));
-const course = [...loadChapters(LABS), ...drawn];
+const course = [...builtInChapters(), ...drawn];
 /** Each command, and a chapter, task or rep that shows it. */
 const sources = new Map(course.flatMap((one) => shownCommands(one).map((line) => [line, one.chapter.id] as const)));
 const located = (line: string): string => `${sources.get(line)}: ${line}`;

@@ -55,11 +55,6 @@ export function scanChapters(
   return { chapters, broken };
 }
 
-/** The readable chapters below `folder`. */
-export function loadChapters(folder: string, read: ReadChapters = {}): LoadedChapter[] {
-  return scanChapters(folder, read).chapters;
-}
-
 /** @throws ChapterError */
 export function loadChapter(folder: string, read: ReadChapters = {}): LoadedChapter {
   const source = readInside(folder, 'chapter.md');

@@ -1,11 +1,10 @@
-import path from 'node:path';
 import { expect, test } from 'vitest';
-import { scanChapters } from '../loader/loader.ts';
+import { builtInChapters } from '../loader/testing.ts';
 import { quizView, summaryOf } from '../run/views.ts';
 import { emptyChapter, emptyStep, type ChapterProgress } from './progress.ts';
 import { currentWording, withAddedSteps } from './revised-chapter.ts';
 
-const { chapters } = scanChapters(path.resolve('labs'));
+const chapters = builtInChapters();
 const find = (id: string) => chapters.find(({ chapter }) => chapter.id === id)!;
 const revised = chapters.map(({ chapter }) => chapter).filter(({ steps }) => steps.some(({ added }) => added));
 const etcd = find('the-only-memory');

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { scanChapters } from '../loader/loader.ts';
+import { builtInChapters } from '../loader/testing.ts';
 import { emptyChapter, emptyStep, Progress } from './progress.ts';
 import { splitsOf } from './split-progress.ts';
 
@@ -80,7 +80,7 @@ test('undoing a reset from before the split restores both halves', () => {
 });
 
 test('what the course declares as moved is in the new chapter, and only there', () => {
-  const { chapters } = scanChapters(path.join(import.meta.dirname, '../../../labs'));
+  const chapters = builtInChapters();
   const find = (id: string) => chapters.find(({ chapter }) => chapter.id === id)!.chapter;
   const stepsOf = (id: string): string[] => find(id).steps.map((step) => step.id);
   const splits = splitsOf(chapters);

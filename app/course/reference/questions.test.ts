@@ -3,8 +3,9 @@ import path from 'node:path';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { Course } from '../course.ts';
+import { parsedChapters } from '../loader/testing.ts';
 
-const course = new Course(path.resolve('labs'));
+const course = new Course(path.resolve('labs'), parsedChapters());
 course.dispose();
 
 const FIRST_HITS = 3;

@@ -2,10 +2,11 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { Course } from '../course.ts';
+import { parsedChapters } from '../loader/testing.ts';
 import { docsLinks, writtenEntries } from './documents.ts';
 
 const root = path.resolve('labs');
-const course = new Course(root);
+const course = new Course(root, parsedChapters());
 course.dispose();
 const { reference } = course;
 const chapterIds = course.chapters.map(({ chapter }) => chapter.id);

@@ -2,12 +2,13 @@ import path from 'node:path';
 import { expect, test } from 'vitest';
 import { passageId, type Sections } from '../../contracts/lab/reference.ts';
 import { Course } from '../../course/index.ts';
+import { parsedChapters } from '../../course/loader/testing.ts';
 import { drawFromSource } from './draw.ts';
 import { TaskLibrary } from './library.ts';
 import { sectionProblems } from './sections.ts';
 
 const labs = path.resolve('labs');
-const course = new Course(labs);
+const course = new Course(labs, parsedChapters());
 course.dispose();
 const { chapters } = course;
 
