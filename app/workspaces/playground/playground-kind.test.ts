@@ -2,19 +2,24 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import type { Operation, Owner } from '../../cluster/ownership/capability.ts';
+import * as connection from '../connection.ts';
 import { WorkspaceSession, type SessionOptions } from '../session.ts';
 import { WorkspaceStore } from '../store.ts';
 import { PlaygroundKind } from './playground-kind.ts';
 import { createPlayground, DEFAULT_SPEC } from './playgrounds.ts';
 
-vi.mock('../connection.ts', () => ({
-  Connection: class {
-    start = (): Promise<void> => Promise.resolve();
-    dispose = (): Promise<void> => Promise.resolve();
-  },
-}));
+class IdleConnection {
+  start = (): Promise<void> => Promise.resolve();
+  dispose = (): Promise<void> => Promise.resolve();
+}
+
+// Test files share their modules, so vi.mock would come too late after a file that has imported the session.
+beforeEach(() => {
+  const spy = vi.spyOn(connection, 'Connection').mockImplementation(IdleConnection as never);
+  return () => spy.mockRestore();
+});
 
 interface Entry extends Operation {
   readonly succeeds: () => void;
