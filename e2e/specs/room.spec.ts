@@ -136,7 +136,7 @@ test('panes follow what the learner does and never what they read, and the map f
 
   await test.step('the map stays folded in a tall window, with names in its band', async () => {
     await page.setViewportSize({ width: 1920, height: 1080 });
-    await expect(view).toContainText('The map gives the answer away');
+    await expect(view).toContainText('The map might give it away');
     await expect(view).toContainText('worker-1');
     await expect.poll(mapHeight).toBe(BAND_HEIGHT);
     await page.setViewportSize(LAPTOP);
@@ -165,7 +165,7 @@ test('panes follow what the learner does and never what they read, and the map f
     await learner.answer('watch', 'ready');
     await learner.isAt('find');
     await learner.step('find').scrollIntoViewIfNeeded();
-    await expect(view).toContainText('The map gives the answer away');
+    await expect(view).toContainText('The map might give it away');
     await expect(view).not.toContainText('worker-1');
     await window.isLedBy('Map');
     await learner.reach('find');

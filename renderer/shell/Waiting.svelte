@@ -9,8 +9,8 @@
 <style>
   /* Most waits are over before this appears. */
   div {
-    display: grid;
-    justify-items: center;
+    display: flex;
+    align-items: center;
     gap: 12px;
     margin: auto;
     color: var(--muted);

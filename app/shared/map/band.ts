@@ -238,7 +238,7 @@ function troubleOf({ items }: MapScene, state: MapState): string {
   const stopped = items.filter((item) => item.shape === 'component' && item.state === 'stopped');
   const [first, second] = stopped;
   if (!first) return symptomOf(state) ?? '';
-  return symptomOf(state) ?? (second ? `${stopped.length} components are stopped.` : `${kindOf(first.id)} is stopped.`);
+  return symptomOf(state) ?? (second ? `${stopped.length} components are down.` : `${kindOf(first.id)} is down.`);
 }
 
 function drawSymptom(symptom: string, room: Box, type: Typesetter): Item[] {

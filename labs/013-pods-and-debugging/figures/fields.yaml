@@ -14,7 +14,7 @@ run:
   - { as: whole, command: kubectl get pod pair -o yaml }
   - { as: picked, command: "kubectl get pod pair -o jsonpath='{.status.containerStatuses[*].ready}'" }
 draw:
-  - text: { of: whole, keep: ["containerStatuses:", " ready:"] }
+  - text: { of: whole, keep: ["status: +0", "containerStatuses:", " ready:"] }
   - text: { of: picked }
 links: [containerStatuses, ["[[ready]]:", ".[[ready]]"]]
 outcomes:

@@ -7,7 +7,7 @@
   const terminals = useTerminals();
 
   const note = $derived.by(() => {
-    if (stage.isMapHeld) return stage.countHint ? 'The map counts as a hint.' : 'The map gives the answer away.';
+    if (stage.isMapHeld) return stage.countHint ? 'The map counts as a hint.' : 'The map might give it away.';
     if (stage.awaitsChange) return 'Your next change opens the map.';
     return stage.confirmsAnswer ? 'See your answer on the map.' : '';
   });

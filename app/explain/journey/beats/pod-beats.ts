@@ -17,6 +17,7 @@ export const ready: Teller = (fact, story) => {
     return {
       title: 'Ready for now',
       summary: `The restarted container runs, so ${pods} ${agree(fact, 'is', 'are')} ready for now.`,
+      cause: fact.object,
     };
   const hasRecovered = story.some(({ type }) => type === 'ready' || type === 'unready' || type === 'restarted');
   const isNew = story.some(({ type, variant }) => type === 'created' || type === 'placed' || variant === 'create');
