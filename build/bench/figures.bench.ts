@@ -3,12 +3,13 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { READING_HOME_MS } from './first-open.ts';
+import { expect } from '@playwright/test';
 import { main, median, rounded } from './measure.ts';
-import { timeOpening } from './opening.ts';
+import { costOfOpening, type Cost } from './opening.ts';
 import { withApp } from './window.ts';
 
 const CHAPTER = 'labs/022-placement';
+const FIGURE = /^::figure\{.*/gm;
 const PAIRS = 9;
 /** By then the templates are built. */
 const CALM_AFTER_MS = 15_000;
@@ -24,26 +25,27 @@ function writeCopy(id: string, text: string): void {
 
 main(() => {
   const text = readFileSync(path.join(CHAPTER, 'chapter.md'), 'utf8');
+  const figureCount = text.match(FIGURE)!.length;
   for (let pair = 0; pair < PAIRS; pair++) {
     writeCopy(`with-${pair}`, text);
-    writeCopy(`without-${pair}`, text.replaceAll(/^::figure\{.*/gm, ''));
+    writeCopy(`without-${pair}`, text.replaceAll(FIGURE, ''));
   }
   return withApp(async (open) => {
     const { page } = open.window;
     await page.evaluate(`orrery.request('lab:open-folder', ${JSON.stringify({ folder })})`);
     await sleep(CALM_AFTER_MS);
-    const waits = { with: [] as number[], without: [] as number[] };
+    const costs = { with: [] as Cost[], without: [] as Cost[] };
     for (let pair = 0; pair < PAIRS; pair++) {
       for (const way of ['with', 'without'] as const) {
-        waits[way].push(await timeOpening(open, `${way}-${pair}`, { restMs: READING_HOME_MS }));
-        const hasFigures = (await page.locator('.lesson-figure').count()) > 0;
-        if (hasFigures !== (way === 'with')) throw new Error(`the copy ${way} figures was not drawn that way`);
+        costs[way].push(await costOfOpening(open.app, `${way}-${pair}`));
+        await expect(page.locator('.lesson-figure')).toHaveCount(way === 'with' ? figureCount : 0, { timeout: 30_000 });
       }
     }
-    return {
-      withFiguresMs: rounded(median(waits.with), 0),
-      withoutFiguresMs: rounded(median(waits.without), 0),
-      addedPercent: rounded((median(waits.with) / median(waits.without) - 1) * 100, 0),
-    };
+    const typical = (way: keyof typeof costs, unit: keyof Cost): number => median(costs[way].map((cost) => cost[unit]));
+    const figures: Record<string, number> = {};
+    for (const unit of ['Ms', 'ClusterCpuMs', 'WindowCpuMs'] as const) {
+      for (const way of ['with', 'without'] as const) figures[`${way}Figures${unit}`] = rounded(typical(way, unit), 0);
+    }
+    return { ...figures, addedPercent: rounded((typical('with', 'Ms') / typical('without', 'Ms') - 1) * 100, 0) };
   });
 });

@@ -39,8 +39,7 @@ main(async () => {
     const returns: number[] = [];
     for (const id of others.slice(0, RETURNS)) returns.push(await timeOpening(open, id));
     const taskOpens: number[] = [];
-    for (const { id, title } of new TaskLibrary('labs').summaries)
-      taskOpens.push(await timeOpening(open, id, { search: title }));
+    for (const { id, title } of new TaskLibrary('labs').summaries) taskOpens.push(await timeOpening(open, id, title));
     return {
       beginMs: rounded(beginMs, 0),
       continueMs: rounded(continueMs, 0),

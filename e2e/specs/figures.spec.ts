@@ -1,8 +1,9 @@
 import AxeBuilder from '@axe-core/playwright';
-import type { Locator } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { expect, test } from '../fixtures/app.ts';
 
 const sentenceOf = (figure: Locator): Locator => figure.locator('[aria-live]');
+const allAreDrawn = (page: Page): Promise<void> => expect(page.locator('.figure-placeholder')).toHaveCount(0);
 
 test('a choice shows its recorded outcome in the next frame, by keyboard too, and nothing below it moves', async ({
   orrery,
@@ -49,12 +50,56 @@ test('a text opens whole and is copied, and the reference shows the same figures
   await expect(sentenceOf(found)).toContainText('It arrives');
 });
 
+/** Runs in the window. Describes every frame from the chapter's first one until its last figure is drawn. */
+async function watchOpening(): Promise<{ stepTop: number; placeholders: number; isPlaceholderSeen: boolean }[]> {
+  const frames = [];
+  do {
+    await new Promise(requestAnimationFrame);
+    const scroller = document.querySelector('article .scroller');
+    if (!scroller) continue;
+    const view = scroller.getBoundingClientRect();
+    const boxes = [...scroller.querySelectorAll('.figure-placeholder')].map((one) => one.getBoundingClientRect());
+    frames.push({
+      stepTop: scroller.querySelector('#step-prefer')!.getBoundingClientRect().top - view.top,
+      placeholders: boxes.length,
+      isPlaceholderSeen: boxes.some(({ top, bottom }) => bottom > view.top && top < view.bottom),
+    });
+  } while (frames.at(-1)?.placeholders !== 0);
+  return frames;
+}
+
+test('figures out of view are drawn after the opening, and the restored text stays where it is', async ({ orrery }) => {
+  const { page } = (await orrery.start({}, 'placement')).window;
+  const scroller = page.locator('article .scroller');
+  await allAreDrawn(page);
+  const figures = await page.getByRole('figure').count();
+  const leftAt = await page.locator('#step-prefer').evaluate(async (step: HTMLElement) => {
+    const text = step.closest('.scroller')!;
+    text.scrollTop = step.offsetTop - 40;
+    await new Promise((resolve) => text.addEventListener('scrollend', resolve, { once: true }));
+    return step.getBoundingClientRect().top - text.getBoundingClientRect().top;
+  });
+  // Requests are answered in order, so the position is saved after this one.
+  await page.evaluate(`orrery.request('lab:chapters')`);
+  await page.keyboard.press('ControlOrMeta+Shift+H');
+  await expect(scroller).toHaveCount(0);
+
+  await page.locator('.home [data-workspace="placement"]').first().focus();
+  const [frames] = await Promise.all([page.evaluate(watchOpening), page.keyboard.press('Enter')]);
+  expect(frames[0]!.placeholders).toBeGreaterThan(1);
+  expect(frames.filter(({ isPlaceholderSeen }) => isPlaceholderSeen)).toEqual([]);
+  // Scroll offsets are whole pixels, and figures' heights are not.
+  expect(frames.filter(({ stepTop }) => Math.abs(stepTop - leftAt) > 2)).toEqual([]);
+  await expect(page.getByRole('figure')).toHaveCount(figures);
+});
+
 test('axe finds nothing in any drawing, in either theme', async ({ orrery }) => {
   const { window } = await orrery.start({}, 'a-service-is-a-query');
   const { page } = window;
   for (const chapter of ['pods-and-debugging', 'a-service-is-a-query', 'placement', 'limits-and-priority']) {
     await window.openChapter(chapter);
     await expect(page.getByRole('figure').first()).toBeVisible();
+    await allAreDrawn(page);
     for (const colorScheme of ['dark', 'light'] as const) {
       await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
       await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme);

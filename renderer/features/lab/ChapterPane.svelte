@@ -6,6 +6,7 @@
   import { goal } from '../../state/goal.svelte.ts';
   import { usePlan } from '../../state/plan.svelte.ts';
   import { useSession } from '../../workspace/session.svelte.ts';
+  import { FigureQueue } from '../figure/figure-queue.ts';
   import FigureBlock from '../figure/FigureBlock.svelte';
   import { followChapterVisitors } from '../traffic/chapter-visitors.svelte.ts';
   import Aside from './Aside.svelte';
@@ -28,6 +29,11 @@
   import Task from './Task.svelte';
   import { provideTextHost } from './text-host.ts';
   import { showSection, wantedSection } from './wanted-section.svelte.ts';
+
+  /** By then the prompt is there, and the learner is reading. */
+  const FIGURES_AFTER_MS = 1_000;
+  /** A long set-up, as on a real cluster, does not keep them from a screen reader. */
+  const FIGURES_DURING_SETUP_AFTER_MS = 5_000;
 
   /** One instance shows one chapter: key it by the chapter's id. */
   interface Props extends LabHost {
@@ -68,6 +74,9 @@
   // svelte-ignore non_reactive_update
   let scroller: HTMLElement;
   let isMounted = $state(false);
+  const figures = new FigureQueue();
+  const isSettingUp = $derived(chapter.setup.state === 'pending');
+  $effect(() => figures.drawRestAfter(isSettingUp ? FIGURES_DURING_SETUP_AFTER_MS : FIGURES_AFTER_MS));
 
   onMount(() => {
     const { position } = chapter;
@@ -76,9 +85,9 @@
     const wanted = wantedSection.current?.chapter === chapter.id ? wantedSection.current : undefined;
     wantedSection.current = undefined;
     const scroll = (): void => (wanted ? showSection(scroller, wanted.heading) : restorePosition(scroller, position));
-    scroll();
+    void figures.drawNear(scroller, scroll);
     // Lines break differently once the fonts are there.
-    void document.fonts.ready.then(() => scroller && scroll());
+    void document.fonts.ready.then(() => scroller && figures.drawNear(scroller, scroll));
   });
 
   // A scroll can end after the chapter has closed, when `scroller` is already null.
@@ -96,7 +105,9 @@
     const card = scroller.querySelector<HTMLElement>(`#step-${step}`);
     if (!card) return;
     // scrollIntoView would also move the panes around this one.
-    scroller.scrollTop = card.offsetTop - Math.max(16, (scroller.clientHeight - card.offsetHeight) / 2);
+    void figures.drawNear(scroller, () => {
+      scroller.scrollTop = card.offsetTop - Math.max(16, (scroller.clientHeight - card.offsetHeight) / 2);
+    });
     card.focus({ preventScroll: true });
   }
 
@@ -113,7 +124,13 @@
 <article aria-label="Chapter">
   <StepBar onselect={goTo} />
   <SetupBanner onsimulate={props.onsimulate} />
-  <div class="scroller" bind:this={scroller} onscrollend={keepPosition} {@attach holdPosition}>
+  <div
+    class="scroller"
+    bind:this={scroller}
+    onscrollend={keepPosition}
+    {@attach holdPosition}
+    {@attach figures.followView}
+  >
     <header class="block">
       <p class="facts">{place} · {chapter.minutes} minutes · {chapter.difficulty}</p>
       <h1>{chapter.title}</h1>
@@ -137,7 +154,7 @@
         {:else if block.type === 'aside'}
           {#if block.kind !== 'exam' || goal.isExam}<Aside kind={block.kind} html={block.html} />{/if}
         {:else if block.type === 'figure'}
-          {#if block.isInDebrief ? isFinished : !isOpen(block.spoils)}<FigureBlock {block} />{/if}
+          {#if block.isInDebrief ? isFinished : !isOpen(block.spoils)}<FigureBlock {block} queue={figures} />{/if}
         {:else if block.type === 'command'}<Command command={block.command} machine={block.machine} />
         {:else if block.type === 'task'}
           {@const step = chapter.steps.find(({ id }) => id === block.step)}
