@@ -12,11 +12,18 @@ import { withApp, type OpenApp } from './window.ts';
 const FIRST_CHAPTER = 'two-halves';
 const CHALLENGES = readdirSync('labs/challenges').map((name) => `build-${name}`);
 const RETURNS = 5;
+/** By then the window has freed the closed chapters. */
+const RESTED_AFTER_MS = 4_000;
 
 async function memoryMb({ app }: OpenApp, only?: string): Promise<number> {
   const processes = await app.evaluate((electron) => electron.app.getAppMetrics());
   const counted = processes.filter(({ name, type }) => !only || (name ?? type) === only);
   return counted.reduce((sum, { pid }) => sum + rssMb(pid), 0);
+}
+
+function tellSlowest(waits: ReadonlyMap<string, number>): void {
+  const slowest = [...waits].toSorted(([, a], [, b]) => b - a).slice(0, 3);
+  process.stderr.write(`Slowest to open: ${slowest.map(([id, ms]) => `${id} ${rounded(ms, 0)} ms`).join(', ')}\n`);
 }
 
 main(async () => {
@@ -31,27 +38,33 @@ main(async () => {
       .locator('.home [data-workspace]')
       .evaluateAll((rows) => rows.map((row) => row.dataset['workspace']!));
     const others = ids.filter((id) => id !== FIRST_CHAPTER && !CHALLENGES.includes(id) && !id.startsWith('playground'));
-    const opens: number[] = [];
-    for (const id of others) opens.push(await timeOpening(open, id));
+    const opens = new Map<string, number>();
+    for (const id of others) opens.set(id, await timeOpening(open, id));
+    tellSlowest(opens);
     const lastMb = await memoryMb(open);
     const clusterMb = await memoryMb(open, 'Orrery cluster');
     const windowMb = await memoryMb(open, 'Tab');
+    await sleep(RESTED_AFTER_MS);
+    const restedWindowMb = await memoryMb(open, 'Tab');
     const returns: number[] = [];
     for (const id of others.slice(0, RETURNS)) returns.push(await timeOpening(open, id));
-    const taskOpens: number[] = [];
-    for (const { id, title } of new TaskLibrary('labs').summaries) taskOpens.push(await timeOpening(open, id, title));
+    const taskOpens = new Map<string, number>();
+    for (const { id, title } of new TaskLibrary('labs').summaries)
+      taskOpens.set(id, await timeOpening(open, id, title));
+    tellSlowest(taskOpens);
     return {
       beginMs: rounded(beginMs, 0),
       continueMs: rounded(continueMs, 0),
-      openMs: rounded(median(opens), 0),
-      slowestOpenMs: rounded(Math.max(...opens), 0),
-      taskOpenMs: rounded(median(taskOpens), 0),
-      slowestTaskOpenMs: rounded(Math.max(...taskOpens), 0),
+      openMs: rounded(median([...opens.values()]), 0),
+      slowestOpenMs: rounded(Math.max(...opens.values()), 0),
+      taskOpenMs: rounded(median([...taskOpens.values()]), 0),
+      slowestTaskOpenMs: rounded(Math.max(...taskOpens.values()), 0),
       returnMs: rounded(median(returns), 0),
       tickMs: rounded(tickMs, 0),
       firstChapterMb: rounded(firstMb, 0),
       lastClusterMb: rounded(clusterMb, 0),
       lastWindowMb: rounded(windowMb, 0),
+      restedWindowMb: rounded(restedWindowMb, 0),
       memoryGrowthPercent: rounded((lastMb / firstMb - 1) * 100, 0),
     };
   });

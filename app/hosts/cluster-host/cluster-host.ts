@@ -31,7 +31,7 @@ import { WorkspaceStore } from '../../workspaces/store.ts';
 import { Workspaces } from '../../workspaces/workspaces.ts';
 import type { HostPort } from '../protocol/messages.ts';
 import { serve, type Served } from '../protocol/serve.ts';
-import { SLOW_TASK_SHAPES } from './task-shapes.ts';
+import { TASK_SHAPES } from './task-shapes.ts';
 
 export interface ClusterHostConfig {
   readonly folders: HostFolders;
@@ -141,7 +141,7 @@ export async function startClusterHost(config: ClusterHostConfig, push: Push): P
     last: () => workspaces.prepareLast().then(() => void course.glossary),
     usual: () => simulator.keepSpare(),
     async all() {
-      await simulator.warmUp([...course.chapters.map(({ chapter }) => shapeFor(chapter)), ...SLOW_TASK_SHAPES]);
+      await simulator.warmUp([...course.chapters.map(({ chapter }) => shapeFor(chapter)), ...TASK_SHAPES]);
       await warmUpFigures(course.chapters);
     },
   };
