@@ -40,6 +40,7 @@
 <div
   class="scrubber"
   class:dense={count > 40}
+  class:unlabelled={!labelsFit && !current}
   bind:this={element}
   bind:clientWidth={width}
   role="slider"
@@ -105,7 +106,7 @@
   .dense .ticks {
     gap: 0;
   }
-  .scrubber:not(:has(span)) .segment {
+  .unlabelled .segment {
     align-self: center;
   }
   i {

@@ -71,7 +71,7 @@
 
 <svelte:window bind:innerHeight={windowHeight} />
 
-<div class="work" style:--band-height="{BAND_HEIGHT}px">
+<div class="work" class:with-editor={leader === 'editor'} style:--band-height="{BAND_HEIGHT}px">
   <PaneGroup direction="vertical" {onLayoutChange}>
     <Pane
       class={['stack', { 'band-alone': isBandAlone }]}
@@ -116,8 +116,9 @@
     border-bottom: 1px solid var(--hairline);
   }
   /* A notice takes its room from the terminal alone, so that the map holds still. */
+  /* A :has() on .work would restyle the map and the terminal whenever a row is printed. */
   @media (height >= 640px) {
-    .work:not(:has(.above-editor)) :global(.terminal-pane) {
+    .work:not(.with-editor) :global(.terminal-pane) {
       --yielded: min(var(--notices-height, 0px), 56px);
       margin-bottom: calc(-1 * var(--yielded));
     }
