@@ -7,6 +7,9 @@ import { withApp } from './window.ts';
 
 /** By then the work of the start is over. */
 const CALM_AFTER_MS = 20_000;
+/** On a slow machine, the templates and figures are still being built then. */
+const AWAIT_WARM_UP = `electron.BrowserWindow.getAllWindows()[0].webContents
+  .executeJavaScript("orrery.request('workspace:warm-up', { scope: 'all' })")`;
 /** Nodes report every ten seconds. */
 const SAMPLE_MS = 30_000;
 
@@ -29,6 +32,7 @@ main(async () => {
   // Under Playwright, a page always takes itself for visible.
   return withBareApp(async (_pids, askMain) => {
     await sleep(CALM_AFTER_MS);
+    await askMain(AWAIT_WARM_UP);
     const shown = await sampleCpu(askMain);
     await askMain('electron.BrowserWindow.getAllWindows()[0].hide()');
     const hidden = await sampleCpu(askMain);
