@@ -10,9 +10,10 @@ course.dispose();
 
 const FIRST_HITS = 3;
 
+const sample = (file: string): string => readFileSync(path.join(import.meta.dirname, 'samples', file), 'utf8');
+
 function questionsOf(file: string): [question: string, answers: string[]][] {
-  const text = readFileSync(path.join(import.meta.dirname, 'samples', file), 'utf8');
-  return Object.entries(parse(text) as Record<string, string[]>);
+  return Object.entries(parse(sample(file)) as Record<string, string[]>);
 }
 
 /** A hit's id, and what the samples may call it: a term without its chapter, a section by its chapter. */
@@ -29,6 +30,19 @@ const isAnswered = ([question, answers]: [string, string[]]): boolean =>
     .flatMap(namesOf)
     .some((name) => answers.includes(name));
 
+const KNOWN_MISSES = new Set(parse(sample('known-misses.yaml')) as string[]);
+
+function adviceFor(lost: readonly [string, string[]][]): string {
+  return [
+    'The search no longer answers these questions:',
+    ...lost.map(
+      ([question, answers]) =>
+        `  "${question}" wants ${answers.join(' or ')}, and finds ${firstHits(question).join(', ')}`,
+    ),
+    'If a hit answers its question, add it to the sample. Otherwise restore the words that the wanted entry has lost.',
+  ].join('\n');
+}
+
 it.each(questionsOf('questions.yaml'))('answers "%s" in its first hits', (question, answers) => {
   expect(isAnswered([question, answers]), firstHits(question).join(', ')).toBe(true);
 });
@@ -36,9 +50,10 @@ it.each(questionsOf('questions.yaml'))('answers "%s" in its first hits', (questi
 it.each([
   ['common-questions.yaml', 9 / 10],
   ['unseen-common-questions.yaml', 3 / 4],
-  ['unseen-questions.yaml', 2 / 3],
+  ['unseen-questions.yaml', 4 / 5],
 ])('answers most of %s', (file, share) => {
   const questions = questionsOf(file);
-  const missed = questions.filter((question) => !isAnswered(question)).map(([question]) => question);
-  expect((questions.length - missed.length) / questions.length, missed.join('\n')).toBeGreaterThanOrEqual(share);
+  const missed = questions.filter((question) => !isAnswered(question));
+  const lost = missed.filter(([question]) => !KNOWN_MISSES.has(question));
+  expect((questions.length - missed.length) / questions.length, adviceFor(lost)).toBeGreaterThanOrEqual(share);
 });

@@ -1,0 +1,12 @@
+# Sample questions that the search does not answer. They count as misses, but a failure does not name them as lost.
+- block traffic between pods
+- build one env var out of two others
+- image built on my macbook crashes on the cluster
+- calls to external apis sometimes take 5 seconds longer
+- my deny all policy doesn't block anything
+- kick off a cronjob by hand
+- run kubectl from within a pod
+- expose a service on port 80 of the node
+- I added a node and nothing runs on it
+- what is this service account allowed to do
+- point kubectl at a different cluster
