@@ -49,6 +49,7 @@ export async function ensureGenerated() {
     ],
     ['app/contracts/k8s/generated/index.ts', 'app/sim/resources/schemas/generated/structure.json'],
     async () => {
+      process.stderr.write('Generating the Kubernetes types …\n');
       for (const script of ['kubernetes-types.mjs', 'openapi-schemas.mjs'])
         await run(process.execPath, [path.join(root, 'build/scripts/generate', script)], {
           stdio: ['ignore', 'ignore', 'inherit'],
@@ -84,7 +85,10 @@ export async function ensureProcesses() {
     'app',
     ['app', 'labs/challenges', 'build/scripts/bundle', 'package-lock.json'],
     ['out/main/main.cjs', 'out/hosts/labs-tool.mjs', 'out/advice-modules.json'],
-    () => run(process.execPath, [path.join(root, 'build/scripts/bundle/app.mjs')]),
+    () => {
+      process.stderr.write('Building Orrery, which can take a minute …\n');
+      return run(process.execPath, [path.join(root, 'build/scripts/bundle/app.mjs')]);
+    },
   );
 }
 

@@ -9,6 +9,7 @@ import type { LoadedChapter } from '../../../course/index.ts';
 import { formatProblem } from '../../../course/loader/front-matter.ts';
 import type { ShellTools } from '../../../course/solution-shell/script-shell.ts';
 import type { Job } from '../jobs.ts';
+import { isNamed } from './figure-names.ts';
 import { recordFigure } from './record.ts';
 
 const SHOWN_CHANGES = 12;
@@ -60,7 +61,6 @@ export function recordingJobs(chapters: readonly LoadedChapter[], names: readonl
   const all = chapters.flatMap(({ chapter, folder }) =>
     figureIdsIn(folder).map((id) => ({ id, folder, chapter: chapter.id })),
   );
-  const isNamed = (name: string, { id, chapter }: (typeof all)[number]): boolean => name === id || name === chapter;
   const unknown = names.find((name) => !all.some((one) => isNamed(name, one)));
   if (unknown) throw new Error(`there is no figure ${unknown}, and no readable chapter of that name has figures`);
   return all
