@@ -10,6 +10,7 @@
   import { count } from '../../ui/format.ts';
   import HomeRow from '../../ui/HomeRow.svelte';
   import HomeSection from '../../ui/HomeSection.svelte';
+  import Loading from '../../ui/Loading.svelte';
   import { matchesQuery } from '../../ui/search.ts';
   import { practice } from '../practice/practice.svelte.ts';
   import { competenciesText, matchesTask } from '../practice/words.ts';
@@ -78,6 +79,8 @@
   </HomeSection>
 {:else if answered?.query === query}
   <p role="status">Nothing was found for “{query.trim()}”. Try other words.</p>
+{:else}
+  <Loading />
 {/if}
 
 <style>

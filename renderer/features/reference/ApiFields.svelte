@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { SchemaSource } from '../../../app/manifest/schema.ts';
   import { LOCAL } from '../../../app/contracts/lab/machine.ts';
+  import Loading from '../../ui/Loading.svelte';
   import Command from '../lab/Command.svelte';
   import { fieldsOf, schemaAt } from './api-fields.ts';
   import ReferenceRow from './ReferenceRow.svelte';
@@ -10,7 +11,9 @@
 </script>
 
 <h3>{path}</h3>
-{#await schemaAt(path, source) then schema}
+{#await schemaAt(path, source)}
+  <Loading />
+{:then schema}
   {#if schema}
     {#if parent}<p><code>{schema.typeName}</code></p>{/if}
     <p class="description">{schema.spec.description}</p>

@@ -4,6 +4,7 @@
   import { tick } from 'svelte';
   import type { Bridge } from '../../bridge/bridge.ts';
   import Button from '../../ui/Button.svelte';
+  import Loading from '../../ui/Loading.svelte';
   import { SchemaCache } from '../editor/schema-cache.ts';
   import FigureBlock from '../figure/FigureBlock.svelte';
   import Command from '../lab/Command.svelte';
@@ -70,7 +71,9 @@
     {#if reference.entry?.startsWith(FIELDS) && schemas}
       <ApiFields path={reference.entry.slice(FIELDS.length)} source={schemas} onopen={(path) => show(FIELDS + path)} />
     {:else if reference.entry}
-      {#await bridge.request('reference:entry', { id: reference.entry }) then entry}
+      {#await bridge.request('reference:entry', { id: reference.entry })}
+        <Loading />
+      {:then entry}
         {#if entry}
           {@const { chapter } = entry}
           <p class="section">{entry.section}</p>
@@ -88,11 +91,15 @@
         {:else}<p role="status">The reference has no entry about this.</p>{/if}
       {:catch error}<p role="alert">{error.message}</p>{/await}
     {:else if query}
-      {#await bridge.request('reference:search', { query }) then hits}
+      {#await bridge.request('reference:search', { query })}
+        <Loading />
+      {:then hits}
         {#each hits as { id, title, section, excerpt } (id)}
           <ReferenceRow {title} note={section} {excerpt} onclick={() => show(id)} />
         {/each}
-        {#await schemas ? findFields(query, schemas) : [] then paths}
+        {#await schemas ? findFields(query, schemas) : []}
+          <Loading />
+        {:then paths}
           {#each paths as path (path)}<ReferenceRow
               title={path}
               note="API fields"
@@ -102,7 +109,9 @@
         {/await}
       {:catch error}<p role="alert">{error.message}</p>{/await}
     {:else}
-      {#await bridge.request('reference:contents') then entries}
+      {#await bridge.request('reference:contents')}
+        <Loading />
+      {:then entries}
         {#each new Set(entries.map(({ section }) => section)) as section (section)}
           <details>
             <summary>{section}</summary>
