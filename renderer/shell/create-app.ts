@@ -29,6 +29,7 @@ export function createApp(bridge: Bridge): AppState {
       exams: exams.attempts,
       placement: today.overview?.placement ?? 'untried',
       knownChapters: today.overview?.knownChapters ?? [],
+      sincePlacement: today.overview?.sincePlacement,
       now: practice.overview?.now ?? 0,
     }),
     refreshTasks: () => practice.refresh(),

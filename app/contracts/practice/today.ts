@@ -44,6 +44,12 @@ export interface TodayOverview {
   readonly placedTodayAt?: number | undefined;
   /** The chapters in which placement asked for a skill, and the learner had it. */
   readonly knownChapters: readonly string[];
+  /** For each of those, when placement last asked about it, and the name of a skill whose latest rep since then was a miss. */
+  readonly sincePlacement?: readonly {
+    readonly chapter: string;
+    readonly at: number;
+    readonly missedSkill?: string | undefined;
+  }[];
   /** The chapters that placement has asked about. */
   readonly askedChapters: readonly string[];
 }

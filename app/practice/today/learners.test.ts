@@ -203,6 +203,17 @@ describe('placement', () => {
     expect(todayOverview(script.learner).placedTodayAt).toBeUndefined();
   });
 
+  test('reports a rep that was missed in a known chapter, until it is passed', () => {
+    const script = new Script();
+    const { played } = script.play({ mode: 'placement' }, () => true);
+    const first = () => todayOverview(script.learner).sincePlacement?.[0];
+    expect(first()).toEqual({ chapter: 'start-0', at: played[0]!.at });
+    script.evidence.push(repOf('start-0-2', ++script.today, 'miss'));
+    expect(first()?.missedSkill).toBe('start-0-2');
+    script.evidence.push(repOf('start-0-2', ++script.today, 'pass'));
+    expect(first()?.missedSkill).toBeUndefined();
+  });
+
   test('brings no skill that the learner does not know into the rounds', () => {
     const script = new Script();
     script.play({ mode: 'placement' }, () => false);

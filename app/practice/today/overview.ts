@@ -38,6 +38,20 @@ export function skillViews({ skills, evidence, today }: Learner): SkillView[] {
   });
 }
 
+function sincePlacement(
+  chapters: readonly string[],
+  { skills, evidence }: Learner,
+): NonNullable<TodayOverview['sincePlacement']> {
+  return chapters.map((chapter) => {
+    const taught = skills.filter((skill) => skill.chapter === chapter);
+    const reps = evidence.filter(({ round, skill }) => round !== undefined && taught.some(({ id }) => id === skill));
+    const probe = reps.findLastIndex(({ source, result }) => source === 'placement' && result === 'pass');
+    const later = reps.slice(probe + 1);
+    const missed = taught.find(({ id }) => later.findLast(({ skill }) => skill === id)?.result === 'miss');
+    return { chapter, at: reps[probe]?.at ?? 0, missedSkill: missed?.name };
+  });
+}
+
 export function todayOverview(learner: Learner): TodayOverview {
   const { evidence, today } = learner;
   const isFinished = (round: Round): boolean => restOf(round, learner).length === 0;
@@ -49,6 +63,7 @@ export function todayOverview(learner: Learner): TodayOverview {
   const placements = roundsOf('placement', learner);
   const placed = placements.find(isFinished);
   const lastProbe = placed && resultsOf(placed, evidence).at(-1);
+  const knownChapters = placed ? placedBy(placed, learner) : [];
   const lastPlacement = placements[0] === placed ? 'finished' : 'begun';
   return {
     skills: skillViews(learner),
@@ -61,7 +76,8 @@ export function todayOverview(learner: Learner): TodayOverview {
     hasFinishedRound: roundsOf('daily', learner).some(isFinished),
     placement: placements.length === 0 ? 'untried' : lastPlacement,
     placedTodayAt: lastProbe?.day === today ? lastProbe.at : undefined,
-    knownChapters: placed ? placedBy(placed, learner) : [],
+    knownChapters,
+    sincePlacement: sincePlacement(knownChapters, learner),
     askedChapters: [...verdictsIn(placements, learner).keys()],
   };
 }

@@ -39,5 +39,5 @@ export function withLostTasks(
   };
   const rest = stages.map((one) => ({ ...one, items: one.items.flatMap(rearranged) }));
   const again = first.map(({ id }) => task(id));
-  return { again: stage('Win back lost points', 'solve the tasks that you missed in a mock exam', again), rest };
+  return { again: stage('Win back lost points', 'solve the tasks that lost points in a mock exam', again), rest };
 }

@@ -86,6 +86,35 @@ test('a lost task stays as done once it is solved, and is not in another exam’
   expect(idsOf(planOf({ ...GOAL, exam: 'cks' }, solved).items)).not.toContain('exec');
 });
 
+test.each<[string, { at: number; score: number } | undefined, string | undefined, object]>([
+  ['nothing', undefined, undefined, { state: 'known' }],
+  ['a missed task', { at: 6, score: 0.5 }, undefined, { state: 'open', returnedBy: { kind: 'task' } }],
+  ['a task that was missed before placement', { at: 4, score: 0 }, undefined, { state: 'known' }],
+  ['a solved task', { at: 6, score: 1 }, undefined, { state: 'known' }],
+  ['a missed rep', undefined, 'Read logs', { state: 'open', returnedBy: { kind: 'rep', title: 'Read logs' } }],
+])('a known chapter after %s', (_, attempt, missedSkill, expected) => {
+  const { items } = planFor({
+    knownChapters: ['pods', 'nodes'],
+    sincePlacement: [
+      { chapter: 'pods', at: 5, missedSkill },
+      { chapter: 'nodes', at: 5 },
+    ],
+    tasks: attempt ? tasks({ task: 'logs', source: 'practice', ...attempt }) : tasks(),
+  });
+  expect(items.filter(({ id }) => id === 'pods' || id === 'nodes')).toMatchObject([expected, { state: 'known' }]);
+});
+
+test('a task that was never opened in a mock exam returns as untried', () => {
+  const { items } = planFor({
+    tasks: tasks({ task: 'logs', score: 0, source: 'exam' }),
+    exams: [exam({ logs: 0, drain: 0 })],
+  });
+  expect(items.filter(({ wasLost }) => wasLost)).toMatchObject([
+    { id: 'logs', isUntried: false },
+    { id: 'drain', isUntried: true },
+  ]);
+});
+
 test('a chapter’s end offers the gap and the way on, and a teacher’s chapters follow each other', () => {
   const own = ['mine', 'mine-too'].map((id) => ({ ...chapter(id), track: 'custom' as const }));
   const all = records({ chapters: [...chapters(0, 4), ...own] });

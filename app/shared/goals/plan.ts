@@ -5,6 +5,7 @@ import type { ChapterSummary } from '../../contracts/lab/view.ts';
 import type { TaskProgress, TodayOverview } from '../../contracts/practice/index.ts';
 import { chapterIdsOf, FIRST_MOCK_EXAM, type Goal, type GoalItem, type Stage } from './goal.ts';
 import { FIRST_CHAPTER, GOALS } from './goals.ts';
+import { chaptersToSkip, missSincePlacement, type Miss } from './known-chapters.ts';
 import { lostTasks, withLostTasks } from './lost-tasks.ts';
 
 const PLACEMENT_MINUTES = 15;
@@ -28,12 +29,13 @@ export interface Records {
   readonly placement: TodayOverview['placement'];
   /** Placement recommends skipping these. */
   readonly knownChapters: readonly string[];
+  readonly sincePlacement?: TodayOverview['sincePlacement'];
   readonly now: number;
 }
 
 /**
  * `later`: the learner skipped some of its steps, or has just missed it, so it follows all open items.
- * `skipped`: the plan goes on without it. `known`: placement says that it may.
+ * `skipped`: the plan goes on without it. `known`: placement says that it may, and no later miss says otherwise.
  */
 export type ItemState = 'open' | 'later' | 'done' | 'known' | 'skipped';
 
@@ -45,6 +47,10 @@ export interface PlanItem extends GoalItem {
   readonly progress: number;
   /** A task that lost points in a mock exam. */
   readonly wasLost?: boolean;
+  /** A task with no attempt, as readiness counts it. If it lost points, the learner never opened it. */
+  readonly isUntried?: boolean;
+  /** Why a chapter that placement left out is in the plan again. */
+  readonly returnedBy?: Miss | undefined;
 }
 
 export interface PlanStage extends Stage {
@@ -67,11 +73,11 @@ export const minutesLeftIn = (items: readonly PlanItem[]): number =>
 
 const isBegun = ({ stepsDone, stepsSkipped }: ChapterRecord): boolean => stepsDone + stepsSkipped > 0;
 
-function chapterState(chapter: ChapterRecord, { knownChapters }: Records): ItemState {
+function chapterState(chapter: ChapterRecord, records: Records): ItemState {
   const { id, problem, stepsDone, stepsSkipped, stepsTotal } = chapter;
   if (problem) return 'skipped';
   if (stepsDone === stepsTotal) return 'done';
-  if (!isBegun(chapter) && knownChapters.includes(id)) return 'known';
+  if (!isBegun(chapter) && chaptersToSkip(records).includes(id)) return 'known';
   return stepsDone + stepsSkipped < stepsTotal ? 'open' : 'later';
 }
 
@@ -79,7 +85,9 @@ function chapterStanding(id: string, records: Records): Standing | undefined {
   const chapter = records.chapters.find((one) => one.id === id);
   if (!chapter) return undefined;
   const { title, minutes, stepsDone, stepsTotal } = chapter;
-  return { title, minutes, state: chapterState(chapter, records), progress: stepsDone / Math.max(1, stepsTotal) };
+  const state = chapterState(chapter, records);
+  const returnedBy = state === 'open' ? missSincePlacement(id, records) : undefined;
+  return { title, minutes, state, progress: stepsDone / Math.max(1, stepsTotal), returnedBy };
 }
 
 function taskState({ last, dueAt = 0 }: TaskProgress, now: number): ItemState {
@@ -108,7 +116,9 @@ function standingOf({ kind, id }: GoalItem, records: Records, graded: readonly E
       return chapterStanding(id, records);
     case 'task': {
       const task = records.tasks.find((one) => one.id === id);
-      return task && { title: task.title, minutes: task.minutes, state: taskState(task, records.now), progress: 0 };
+      if (!task) return undefined;
+      const { title, minutes, last } = task;
+      return { title, minutes, state: taskState(task, records.now), progress: 0, isUntried: !last };
     }
     case 'challenge': {
       const challenge = records.challenges.find((one) => one.id === id);

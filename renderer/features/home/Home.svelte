@@ -3,6 +3,7 @@
   import { onMount, tick, type Snippet } from 'svelte';
   import type { WorkspaceSummary } from '../../../app/contracts/ipc/index.ts';
   import type { ChapterSummary } from '../../../app/contracts/lab/index.ts';
+  import { chaptersToSkip } from '../../../app/shared/goals/known-chapters.ts';
   import { commands } from '../../state/commands.svelte.ts';
   import { goal } from '../../state/goal.svelte.ts';
   import { usePlan } from '../../state/plan.svelte.ts';
@@ -107,7 +108,7 @@
       </div>
     {:else}
       <div>
-        <CourseSection {chapters} known={today.overview?.knownChapters ?? []} {onopen} />
+        <CourseSection {chapters} known={chaptersToSkip(plan.records)} {onopen} />
         <ChallengeSection challenges={plan.challenges} {onopen} />
       </div>
       <div>

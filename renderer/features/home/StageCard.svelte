@@ -45,7 +45,8 @@
           </span>
           <span class="title">
             {item.title}
-            {#if item.wasLost && isLeft(item)}<small class="lost">missed</small>
+            {#if item.wasLost && isLeft(item)}<small class="lost">{item.isUntried ? 'untried' : 'missed'}</small>
+            {:else if item.returnedBy}<small class="lost">back after a missed {item.returnedBy.kind}</small>
             {:else if item.kind === 'task' || item.kind === 'challenge'}<small>{KIND_WORDS[item.kind]}</small>{/if}
           </span>
           <small>{standingOf(item)}</small>

@@ -2,7 +2,10 @@ import { FIRST_MOCK_EXAM } from '../../../app/shared/goals/goal.ts';
 import { isLeft, type Plan, type PlanItem, type Records } from '../../../app/shared/goals/plan.ts';
 import { count } from '../../ui/format.ts';
 
-function ownReason({ kind, id, state, wasLost }: PlanItem, { chapters, tasks, challenges }: Records): string {
+function ownReason(
+  { kind, id, state, wasLost, isUntried }: PlanItem,
+  { chapters, tasks, challenges }: Records,
+): string {
   switch (kind) {
     case 'chapter':
       return state === 'later'
@@ -18,6 +21,7 @@ function ownReason({ kind, id, state, wasLost }: PlanItem, { chapters, tasks, ch
         : 'You have been through your plan. See what you can do under time pressure.';
     case 'task': {
       const task = tasks.find((one) => one.id === id);
+      if (wasLost && isUntried) return 'You did not open this task in your mock exam.';
       if (wasLost) return 'You lost points on this task in your mock exam.';
       if (task?.last) return 'You did not solve this task last time.';
       return `Use what “${chapters.find((one) => one.id === task?.chapter)?.title}” taught, with no steps to follow.`;
@@ -25,13 +29,22 @@ function ownReason({ kind, id, state, wasLost }: PlanItem, { chapters, tasks, ch
   }
 }
 
+function whatHappenedTo(lost: readonly PlanItem[]): string {
+  if (lost.every(({ isUntried }) => isUntried)) return 'did not open';
+  return lost.some(({ isUntried }) => isUntried) ? 'missed or did not open' : 'missed';
+}
+
 /** Why this item is the next one. */
 export function reasonFor(item: PlanItem, plan: Plan, records: Records): string {
+  if (item.returnedBy) {
+    const { kind, title } = item.returnedBy;
+    return `Placement let you skip this chapter, but you have since missed the ${kind} “${title}”, which it teaches.`;
+  }
   const own = ownReason(item, records);
   const lost = plan.items.filter((one) => one.wasLost && isLeft(one));
   if (lost.length === 0 || item.wasLost) return own;
   const taught = records.tasks.find(({ id, chapter }) => chapter === item.id && lost.some((one) => one.id === id));
   if (item.kind === 'chapter' && taught)
-    return `In your mock exam you lost points on “${taught.title}”. This chapter teaches it.`;
-  return `${own} Your plan now has ${count(lost.length, 'task')} that you missed in a mock exam, each after its chapter.`;
+    return `In your mock exam you ${taught.last ? 'lost points on' : 'did not open'} “${taught.title}”. This chapter teaches it.`;
+  return `${own} Your plan now has ${count(lost.length, 'task')} that you ${whatHappenedTo(lost)} in a mock exam, each after its chapter.`;
 }
