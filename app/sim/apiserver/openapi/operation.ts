@@ -128,10 +128,12 @@ export function parametersOf(
     ...[...path.matchAll(/\{(\w+)\}/g)].map(([, name = '']) =>
       parameter('path', name, name === 'name' ? kind : '', () => ({ type: 'string', description: described[name]! })),
     ),
-    ...names.map((name) => {
+    ...names.flatMap((name) => {
       const of =
         [options, action === 'patch' ? 'PatchOptions' : ''].find((own) => own !== '' && texts[own]?.[name]) ?? '';
-      return parameter('query', name, of, () => texts[of]![name]!);
+      // The generated table decides which parameters this release has.
+      const text = texts[of]?.[name];
+      return text ? [parameter('query', name, of, () => text)] : [];
     }),
   ].sort((a, b) => (a['name'] < b['name'] ? -1 : a['name'] > b['name'] ? 1 : 0));
 }
