@@ -3,9 +3,9 @@
 //
 // Records a real cluster into FOLDER, and lists where the simulator differs. Ends with 1 if it differs anywhere.
 // It changes the cluster, so create one for it. It says what it will do there, and asks before it starts.
-// If it is interrupted, the same command goes on where it stopped.
+// After Ctrl+C it cleans up, and the same command goes on where it stopped.
 //
-//   --transcripts   only those whose name contains one of these, such as api/,runtime/exec; or none
+//   --transcripts   record or compare only those whose name contains one of these, such as api/,runtime/exec; or none
 //   --yes           do not ask
 //   --compare       name no cluster, and compare the simulator with the recording in FOLDER again
 import {
@@ -54,18 +54,31 @@ async function askToGoOn() {
   if (!/^y(es)?$/i.test(answer.trim())) throw new Error('Nothing was changed.');
 }
 
+/** From now on Ctrl+C does not end this process, which has to wait until the cluster is clean. @returns {AbortSignal} */
+function deferInterruption() {
+  const interruption = new AbortController();
+  process.on('SIGINT', () => {
+    if (!interruption.signal.aborted) console.log('\nStopping as soon as the cluster is clean again …');
+    interruption.abort();
+  });
+  return interruption.signal;
+}
+
 /** The runner overwrites the outputs in a transcript, so it gets copies.
- * @param {readonly string[]} files @param {string} folder @param {string} kubeconfig @param {string} kubectl */
-async function recordTranscripts(files, folder, kubeconfig, kubectl) {
+ * @param {readonly string[]} files @param {string} folder @param {string} kubeconfig @param {string} kubectl
+ * @param {AbortSignal} interruption */
+async function recordTranscripts(files, folder, kubeconfig, kubectl, interruption) {
   const env = { ...process.env, PATH: `${tools}${path.delimiter}${process.env['PATH']}` };
   for (const file of files) {
     const copy = path.join(folder, 'conformance/transcripts', ...file.split(path.sep).slice(-2));
     if (existsSync(copy)) continue;
+    interruption.throwIfAborted();
     const draft = path.join(path.dirname(kubeconfig), path.basename(file));
     copyFileSync(file, draft);
     console.log(`Recording ${path.basename(file)} …`);
     const args = [runner, 'record', '--kubeconfig', kubeconfig, '--kubectl', kubectl, draft];
-    await run(process.execPath, args, { env, stdio: ['ignore', 'ignore', 'inherit'] });
+    // Detached, so that Ctrl+C does not reach it: a transcript's last commands undo its taints and labels.
+    await run(process.execPath, args, { env, detached: true, stdio: ['ignore', 'ignore', 'inherit'] });
     mkdirSync(path.dirname(copy), { recursive: true });
     copyFileSync(draft, copy);
   }
@@ -84,7 +97,8 @@ async function record(folder, { kubeconfig, context, transcripts, yes }) {
   const config = await namedCluster(kubectl, fromUser(kubeconfig), context);
   const scratch = mkdtempSync(path.join(tmpdir(), 'orrery-record-'));
   process.once('exit', () => rmSync(scratch, { recursive: true, force: true }));
-  process.once('SIGINT', () => process.exit(130));
+  const exitAtOnce = () => process.exit(130);
+  process.once('SIGINT', exitAtOnce);
   // It holds this context alone, so no later command can reach another.
   const single = path.join(scratch, 'kubeconfig');
   writeFileSync(single, JSON.stringify(config), { mode: 0o600 });
@@ -95,13 +109,20 @@ async function record(folder, { kubeconfig, context, transcripts, yes }) {
   if (!yes) await askToGoOn();
   mkdirSync(folder, { recursive: true });
   if (!existsSync(progress)) writeFileSync(progress, `${contents.version}\n`);
-  await run(process.execPath, ['--import', 'tsx', 'app/sim/facts/recorder/record.ts', single, progress], {
-    env: { ...process.env, ORRERY_RECORDINGS: folder },
-  }).catch((cause) => {
+  const interruption = deferInterruption();
+  process.off('SIGINT', exitAtOnce);
+  try {
+    await run(process.execPath, ['--import', 'tsx', 'app/sim/facts/recorder/record.ts', single, progress], {
+      env: { ...process.env, ORRERY_RECORDINGS: folder },
+    });
+    await recordTranscripts(files, folder, single, kubectl, interruption);
+    interruption.throwIfAborted();
+  } catch (cause) {
     throw new Error('The recording is unfinished. The same command goes on where it stopped.', { cause });
-  });
-  await recordTranscripts(files, folder, single, kubectl);
+  }
+  process.prependOnceListener('SIGINT', exitAtOnce);
   rmSync(progress);
+  console.log('The recording is complete, and the cluster is no longer needed.');
 }
 
 async function main() {
@@ -119,7 +140,7 @@ async function main() {
   const folder = fromUser(positionals[0]);
   const options = /** @type {Parameters<typeof record>[1] & { compare: boolean }} */ (values);
   if (!options.compare) await record(folder, options);
-  if (!(await compare(folder))) process.exitCode = 1;
+  if (!(await compare(folder, chosenTranscripts(options.transcripts)))) process.exitCode = 1;
 }
 
 await main().catch(fail);

@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { bootstrap, ensureHeadlessBundle } from '../bootstrap.mjs';
-import { replay } from '../conformance.mjs';
+import { listedEqual, replay } from '../conformance.mjs';
 import { capture } from '../run.mjs';
 
 /** @typedef {{ name: string, details: string[] }} Difference Its name begins with its section: `errors: empty body`. */
@@ -46,14 +46,17 @@ async function apiDifferences(folder) {
   }
 }
 
-/** @param {string} folder @returns {Promise<Difference[]>} */
-async function transcriptDifferences(folder) {
-  if (!existsSync(path.join(folder, 'conformance'))) return [];
+/** A command that equal.txt does not list is known to differ, as `kubectl explain` does with our own descriptions.
+ * @param {string} folder @param {readonly string[]} files @returns {Promise<Difference[]>} */
+async function transcriptDifferences(folder, files) {
+  if (files.length === 0 || !existsSync(path.join(folder, 'conformance'))) return [];
   await ensureHeadlessBundle();
+  const only = new Set(files.map((file) => file.split(path.sep).slice(-2).join('/')));
+  const listed = new Set(listedEqual());
   /** @type {(who: string, text: string, exit: number) => string[]} */
   const printed = (who, text, exit) => [`${who} (exit ${exit}):`, ...text.split('\n').map((line) => `  ${line}`)];
-  return (await replay('', undefined, undefined, [folder]))
-    .filter(({ equal }) => !equal)
+  return (await replay('', only, undefined, [folder]))
+    .filter(({ id, equal }) => !equal && listed.has(id))
     .map(({ id, command, masked, expectedExit, actualExit }) => ({
       name: `transcripts: ${id}`,
       details: [
@@ -64,14 +67,15 @@ async function transcriptDifferences(folder) {
     }));
 }
 
-/** Writes FOLDER/differences.txt and prints a summary. @param {string} folder @returns {Promise<boolean>} all is equal */
-export async function compare(folder) {
+/** Writes FOLDER/differences.txt and prints a summary. Of the recorded transcripts, it replays the chosen ones.
+ * @param {string} folder @param {readonly string[]} transcripts @returns {Promise<boolean>} all is equal */
+export async function compare(folder, transcripts) {
   const versionFile = path.join(folder, 'kubernetes/discovery/version.json');
   if (!existsSync(versionFile)) throw new Error(`${folder} holds no recording.`);
   const { gitVersion } = readJson(versionFile);
   await bootstrap({ withTools: true });
   console.log(`Comparing the simulator with Kubernetes ${gitVersion} …`);
-  const differences = [...(await apiDifferences(folder)), ...(await transcriptDifferences(folder))];
+  const differences = [...(await apiDifferences(folder)), ...(await transcriptDifferences(folder, transcripts))];
   const file = path.join(folder, 'differences.txt');
   writeFileSync(file, differences.map(({ name, details }) => `${[name, ...details].join('\n    ')}\n`).join(''));
   const sections = differences.map(({ name }) => name.split(':')[0]);
@@ -80,7 +84,7 @@ export async function compare(folder) {
   console.log(
     differences.length > 0
       ? `${differences.length} differences are listed in ${file}.`
-      : 'The simulator differs only where app/sim/facts/known-differences.txt says so.',
+      : 'The simulator has no new differences.',
   );
   return differences.length === 0;
 }

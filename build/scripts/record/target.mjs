@@ -5,7 +5,7 @@ import { promisify } from 'node:util';
 
 /**
  * @typedef {{ 'current-context': string, clusters: { cluster: Record<string, string> }[],
- *   users: { user: Record<string, string> }[] }} Kubeconfig
+ *   contexts: { context: { user: string } }[], users: { name: string, user: Record<string, string> }[] }} Kubeconfig
  * @typedef {{ version: string, namespaces: string[], workloads: string[], storageClasses: string[], nodes: string[] }} Contents
  */
 
@@ -31,7 +31,12 @@ export async function namedCluster(kubectl, file, context) {
   const { server, 'certificate-authority-data': authority } = config.clusters?.[0]?.cluster ?? {};
   if (!server || !authority || !config.users?.[0]?.user['client-key-data'])
     throw new Error(`The context ${context} needs a server, a certificate authority and a client certificate.`);
-  return config;
+  // kubectl prints the user's name in some errors, and the simulator's kubeconfig calls it admin.
+  return {
+    ...config,
+    contexts: config.contexts.map((one) => ({ ...one, context: { ...one.context, user: 'admin' } })),
+    users: config.users.map((one) => ({ ...one, name: 'admin' })),
+  };
 }
 
 /** Only reads. @param {string} kubectl @param {string} kubeconfig @returns {Promise<Contents>} */
@@ -43,7 +48,8 @@ export async function inspect(kubectl, kubeconfig) {
       .filter(Boolean);
   return {
     version: JSON.parse(await ask(kubectl, kubeconfig, ['get', '--raw=/version'])).gitVersion,
-    namespaces: await names('namespaces'),
+    // A transcript does not wait until its namespace is gone.
+    namespaces: await names('namespaces', '--field-selector=status.phase=Active'),
     workloads: await names('pods,deployments,statefulsets,cronjobs', '--namespace=default'),
     storageClasses: await names('storageclasses'),
     nodes: await names('nodes'),
@@ -55,7 +61,10 @@ export function announcement(config, { version, namespaces, workloads, storageCl
   const name = `${config['current-context']} (${config.clusters[0]?.cluster['server']}, Kubernetes ${version})`;
   const used = [...namespaces.filter((one) => !OF_A_NEW_CLUSTER.includes(one)), ...workloads];
   if (used.length > 0)
-    throw new Error(`${name} is in use: it has ${used.join(', ')}. Record a new cluster that you will delete.`);
+    throw new Error(
+      `${name} is in use: it has ${used.join(', ')}. Record a new cluster that you will delete. ` +
+        'An unfinished recording can go on with a new cluster of the same release.',
+    );
   const ofTranscripts = [
     `- runs ${transcripts} transcripts, each in a namespace named after it. Some label, taint and drain the real nodes,`,
     '  or leave cluster-wide objects behind.',

@@ -44,6 +44,8 @@ describe('naming the cluster', () => {
     const single = await namedCluster(kubectl, file, 'new');
     expect(single['current-context']).toBe('new');
     expect(single.clusters.map(({ name }) => name)).toEqual(['new']);
+    expect(single.contexts).toEqual([{ name: 'new', context: { cluster: 'new', user: 'admin' } }]);
+    expect(single.users).toEqual([{ name: 'admin', user: certificate }]);
     await expect(namedCluster(kubectl, file, 'typo')).rejects.toThrow('typo');
     await expect(namedCluster(kubectl, file, 'token')).rejects.toThrow('client certificate');
     await expect(namedCluster(kubectl, `${file}-none`, 'new')).rejects.toThrow('does not exist');

@@ -42,6 +42,8 @@ function connect(file: string): RecordingClient {
 const [kubeconfig, progress] = process.argv.slice(2);
 if (!kubeconfig || !progress || !factsFolder) throw new Error('Start this through `npm run record`.');
 const client = connect(kubeconfig);
+// What a part left behind would change the answers when it is recorded again.
+process.on('SIGINT', () => client.interrupt());
 const finished = readFileSync(progress, 'utf8').split('\n');
 try {
   for (const [name, record] of Object.entries(PARTS)) {

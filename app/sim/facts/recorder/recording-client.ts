@@ -9,9 +9,17 @@ export class RecordingClient extends RawClient {
   /** A real server retries an eviction whose precondition fails for ten seconds before it answers. */
   protected override readonly timeoutMs = 60_000;
   #created: string[] = [];
+  #isInterrupted = false;
+  #isRemoving = false;
+
+  /** From now on it sends only the requests of `removeAll`. One that is under way is answered and remembered. */
+  interrupt(): void {
+    this.#isInterrupted = true;
+  }
 
   /** The administrator has the same name and group in every recording, whatever the kubeconfig calls it. */
   override async send(request: RawRequest): Promise<RawAnswer> {
+    if (this.#isInterrupted && !this.#isRemoving) throw new Error('Interrupted.');
     const namesUser = request.as ?? Object.keys(request.headers ?? {}).find((name) => name.startsWith('impersonate-'));
     const answer = await super.send(namesUser ? request : { ...request, headers: { ...AS_ADMIN, ...request.headers } });
     if (answer.code === 0) throw new Error(`${request.method} ${request.path} got no answer: ${answer.text}`);
@@ -64,7 +72,12 @@ export class RecordingClient extends RawClient {
   async removeAll(): Promise<void> {
     const paths = [...new Set(this.#created.reverse())];
     this.#created = [];
-    for (const path of paths) await this.remove(path);
-    for (const path of paths) await this.waitFor(path, 404);
+    this.#isRemoving = true;
+    try {
+      for (const path of paths) await this.remove(path);
+      for (const path of paths) await this.waitFor(path, 404);
+    } finally {
+      this.#isRemoving = false;
+    }
   }
 }

@@ -39,7 +39,9 @@ async function recordLife(
   const events = text.split('\n').flatMap((line) => (line ? [JSON.parse(line) as Json] : []));
   if (events[0]?.['type'] !== 'ADDED') throw new Error(`The watch of "${name}" did not begin with a Pod: ${text}`);
   if (!events.some(({ object }) => object.status?.phase === 'Running'))
-    throw new Error(`No Pod of "${name}" has run. The nodes must be able to pull nginx and busybox, or have them.`);
+    throw new Error(
+      `No Pod of "${name}" has run. The nodes must be able to pull the images in pod-lives.ts, or have them.`,
+    );
   return { name: `${name}: pods`, path, events };
 }
 
