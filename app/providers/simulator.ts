@@ -25,6 +25,7 @@ interface SimulatorOptions {
   readonly workers: number;
   readonly clock: Clock;
   readonly notify: (notice: Notice) => void;
+  readonly templates?: ClusterTemplates | undefined;
 }
 
 /** A cluster in memory, which no terminal reaches until it is connected. */
@@ -49,7 +50,7 @@ export class WorkspaceSimulator implements Simulator {
 
   constructor(options: SimulatorOptions) {
     this.#options = options;
-    this.#templates = new ClusterTemplates(options.clock, options.clock.now() % 2 ** 31);
+    this.#templates = options.templates ?? new ClusterTemplates(options.clock, options.clock.now() % 2 ** 31);
   }
 
   /** Builds templates ahead of time, so that the first cluster of a shape opens as fast as later ones. */

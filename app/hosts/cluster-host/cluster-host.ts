@@ -22,6 +22,8 @@ import { transferHandlers } from '../../practice/transfer-handlers.ts';
 import { finishImport } from '../../practice/transfer.ts';
 import { Clusters } from '../../providers/clusters.ts';
 import { WorkspaceSimulator } from '../../providers/simulator.ts';
+import type { ClusterTemplates } from '../../sim/assembly/cluster-templates.ts';
+import type { FeatureFactory } from '../../workspaces/features/feature.ts';
 import { FEATURES } from '../../workspaces/features/features.ts';
 import { playgroundHandlers, workspaceHandlers } from '../../workspaces/handlers.ts';
 import { PlaygroundKind } from '../../workspaces/playground/playground-kind.ts';
@@ -45,7 +47,18 @@ export interface ClusterHostConfig {
   readonly watchesChapters?: boolean;
 }
 
-export async function startClusterHost(config: ClusterHostConfig, push: Push): Promise<Served> {
+/** What the tests replace, because they start many hosts in one process. */
+interface HostParts {
+  readonly chapters: ReadChapters;
+  readonly features: readonly FeatureFactory[];
+  readonly templates?: ClusterTemplates;
+}
+
+export async function startClusterHost(
+  config: ClusterHostConfig,
+  push: Push,
+  { chapters, features, templates }: HostParts = { chapters: chaptersOfBuild(), features: FEATURES },
+): Promise<Served> {
   const { folders, workers, labCommand, runtime, launch } = config;
   const { platform, env: environment } = process;
   mkdirSync(folders.data, { recursive: true, mode: 0o700 });
@@ -57,7 +70,7 @@ export async function startClusterHost(config: ClusterHostConfig, push: Push): P
   };
 
   const store = new WorkspaceStore(folders.data);
-  const course = new Course(folders.labs, chaptersOfBuild(), chapterLog(environment));
+  const course = new Course(folders.labs, chapters, chapterLog(environment));
   if (config.watchesChapters) course.watchBuiltIn((error) => warn('The chapter was not reloaded', error));
   const progress = new Progress(
     path.join(folders.data, 'progress.json'),
@@ -79,8 +92,9 @@ export async function startClusterHost(config: ClusterHostConfig, push: Push): P
     workers,
     clock,
     notify,
+    templates,
   });
-  const workspaces = new Workspaces({ store, simulator, features: FEATURES, folders, clock, launch, push, warn });
+  const workspaces = new Workspaces({ store, simulator, features, folders, clock, launch, push, warn });
   const { tools } = folders;
   const practice = servePractice({
     learner: () => today.memory.learner,

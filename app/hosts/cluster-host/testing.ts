@@ -8,11 +8,20 @@ import { promisify } from 'node:util';
 import { RealClock } from '../../base/clock/index.ts';
 import { accessTo } from '../../cluster/access.ts';
 import { HttpsKubeClient } from '../../cluster/kube-client/kube-client.ts';
+import type { Push } from '../../contracts/ipc/host.ts';
 import type { Notice, RequestChannel, Requests } from '../../contracts/ipc/index.ts';
+import { parsedChapters } from '../../course/loader/testing.ts';
+import { ClusterTemplates } from '../../sim/assembly/cluster-templates.ts';
+import { FEATURES } from '../../workspaces/features/features.ts';
+import { memoryFeature } from '../../workspaces/features/memory-feature.ts';
 import type { Served } from '../protocol/serve.ts';
 import { startClusterHost } from './cluster-host.ts';
 
 const ROOT = path.resolve(import.meta.dirname, '../../..');
+/** The app builds each template once for a launch; the tests do so once for all their hosts. */
+const templates = new ClusterTemplates(new RealClock(), Date.now() % 2 ** 31);
+/** Collecting a test worker's large heap after each workspace would take longer than opening it. */
+const features = FEATURES.filter((feature) => feature !== memoryFeature);
 
 /** The cluster host on a temporary data folder, asked as the window asks it. */
 export class TestHost {
@@ -75,8 +84,9 @@ export class TestHost {
       runtime: process.execPath,
       launch: this.launch,
     };
-    return startClusterHost(config, (channel, value) => {
+    const push: Push = (channel, value) => {
       if (channel === 'notice') this.notices.push(value as Notice);
-    });
+    };
+    return startClusterHost(config, push, { chapters: parsedChapters(), features, templates });
   }
 }
