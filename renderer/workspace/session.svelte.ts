@@ -87,7 +87,10 @@ export class WorkspaceSession {
   }
 
   setChapter(view: ChapterView): void {
-    if (view.id === this.id) this.chapter = view;
+    if (view.id !== this.id) return;
+    // Every update brings a new copy of the text, for which each figure would be laid out again.
+    const known = this.chapter?.blocks;
+    this.chapter = known && JSON.stringify(known) === JSON.stringify(view.blocks) ? { ...view, blocks: known } : view;
   }
 
   setTime(time: TimeView): void {
