@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import type { Clock } from '../base/clock/index.ts';
 import { setDisposableTracker } from '../base/lifecycle/index.ts';
 import { readYaml } from '../base/yaml/read-yaml.ts';
 import type { Pod, Stored } from '../contracts/k8s/index.ts';
@@ -9,6 +10,7 @@ import { loadChapter } from '../course/loader/loader.ts';
 import { layOutProject } from '../course/project-files.ts';
 import { playLine } from '../course/run/solution.ts';
 import { runCheck } from '../grading/checks/index.ts';
+import { KeptLists } from '../grading/checks/kept-lists.ts';
 import { runImageCommand } from '../lab-server/image-command.ts';
 import { manifest, TestLab, type Manifest } from '../lab-server/testing.ts';
 
@@ -96,7 +98,10 @@ describe('the finished shop', { timeout: TIMEOUT_MS }, () => {
   ])('is frozen to judge the liveness probe %j', async (probe, passed, observed) => {
     await deploy('livenessProbe', probe);
     const { signal } = new AbortController();
-    const context = { cluster: lab.cluster, signal, traceFrom: 0, given: undefined, now: 0, memory: new Map() };
+    // As in the window, where the original's watches report no change while its copy is tried.
+    const keptLists = new KeptLists({ now: () => 0 } as Clock, () => ({ version: 1, isWatching: () => true }));
+    const round = { lists: new Map(), keptLists, memory: new Map() };
+    const context = { cluster: lab.cluster, signal, traceFrom: 0, given: undefined, now: 0, ...round };
     const result = await runCheck({ hang: { namespace: 'default', deployment: 'shop', process: 'httpd' } }, context);
     expect(result).toMatchObject({ passed, observed: expect.stringContaining(observed) as string });
   });

@@ -80,7 +80,7 @@ const LONG = [
     name: 'kind',
     run: () => kindSuite(values.only !== undefined, cache),
     lane: 'kind',
-    after: ['host', 'conformance'],
+    after: ['host', 'conformance', 'e2e', 'packaged', 'chromium'],
   },
 ];
 

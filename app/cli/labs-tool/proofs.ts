@@ -130,16 +130,16 @@ export const routesAndSolutionPass: Proof = async function* (loaded, bench) {
   }
 };
 
-/** A reset takes the cluster's time back, so the reading comes after the other routes. */
-const routesAndSlowReaderPass: Proof = async function* (loaded, bench) {
+async function* slowReaderPasses(loaded: LoadedChapter, bench: Bench, triesRoutes: boolean): AsyncIterable<string> {
   const { chapter } = await bench.open(withoutDrills(loaded), { seed: 8 });
   yield* failsWhenFresh(bench);
   for (const { id } of chapter.steps) {
-    yield* tryRoutes(bench.run.step(id), bench);
+    // A reset takes the cluster's time back, so the reading comes after the other routes.
+    if (triesRoutes) yield* tryRoutes(bench.run.step(id), bench);
     yield* readSlowly(bench.run.step(id), bench);
     await solve(bench.run.step(id), bench);
   }
-};
+}
 
 const routesAreGraded: Proof = async function* (loaded, bench, only) {
   const { steps } = (await bench.open(loaded)).chapter;
@@ -175,6 +175,8 @@ interface ProofOptions {
   readonly isInCourse?: boolean;
 }
 
+const hasRoutes = ({ alternatives, wrong }: Step): boolean => alternatives.length + wrong.length > 0;
+
 export function proofsOf(loaded: LoadedChapter, { isVirtual, only, isInCourse }: ProofOptions): Record<string, Proof> {
   const { faults, steps, drills } = loaded.chapter;
   const proofs: Record<string, Proof> = {};
@@ -186,9 +188,13 @@ export function proofsOf(loaded: LoadedChapter, { isVirtual, only, isInCourse }:
     else proofs['a fresh cluster fails, the solution passes'] = solutionPasses;
     if (!isReadSlowly) proofs['the solution passes again'] = solutionPasses;
   }
+  // One pass for both saves the course minutes. But a passive step can overtake a slow reader, and then has no start to return to.
+  const isOnePass = isReadSlowly && isInCourse === true && !steps.some((step) => step.passive && hasRoutes(step));
   if (isReadSlowly) {
-    proofs['a fresh cluster fails, other routes are graded, a slow reader passes'] = routesAndSlowReaderPass;
-  } else if (faults.length > 0 || steps.some(({ alternatives, wrong }) => alternatives.length + wrong.length > 0)) {
+    const title = `a fresh cluster fails, ${isOnePass ? 'other routes are graded, ' : ''}a slow reader passes`;
+    proofs[title] = (_, bench) => slowReaderPasses(loaded, bench, isOnePass);
+  }
+  if (!isOnePass && (faults.length > 0 || steps.some(hasRoutes))) {
     proofs['faults, alternative and wrong solutions'] = (_, bench) =>
       routesAreGraded(withoutDrills(loaded), bench, only);
   }

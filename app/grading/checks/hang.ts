@@ -37,8 +37,8 @@ export const hang: CheckType<'hang'> = {
     if (!copies) return failed('Only a simulated cluster can try this.');
     reportProgress?.('Trying it on a copy of the cluster…');
     const copy = await copies.capture()();
-    // The round's lists are those of the original.
-    const { lists: _lists, ...rest } = context;
+    // Both hold the objects of the original, where nothing hangs.
+    const { lists: _lists, keptLists: _keptLists, ...rest } = context;
     try {
       const result = await experiment(spec, waitMs, { ...rest, cluster: copy.cluster });
       memory.set('template', template).set('result', result);

@@ -31,7 +31,7 @@ run:
   - kubectl create secret tls site --cert tls.crt --key tls.key
   - kubectl create ingress site --rule='shop.example/*=site:80,tls=${SECRET}'
   - wait: 15s
-  - kubectl cp tls.crt default/site:/tmp/tls.crt
+  - kubectl exec site -- sh -c "echo '$(cat tls.crt)' > /tmp/tls.crt"
   - as: trusting
     command: >-
       kubectl exec site -- curl -sSI -k https://shop.example

@@ -19,6 +19,8 @@ import { onClusterClock } from './steady.ts';
 const AFTER_WATCH_MS = 20_000;
 const WAITS =
   'it waits for the cluster, whose clock is held. Make it return at once, as with --wait=false, and add a "wait" line';
+const SENDS_INPUT =
+  'it sends input to a container, which takes a different time in every run. Pass the text as an argument, or mount it';
 
 type Result = Pick<RecordedCommand, 'code'> & { readonly output: string };
 
@@ -83,8 +85,9 @@ export class FigureShell implements AsyncDisposable {
 
   async #spawn(command: string): Promise<Result> {
     const stop = new AbortController();
-    const timers = [setTimeout(() => stop.abort(), COMMAND_LIMIT_MS)];
-    this.#held.onWatch = () => void timers.push(setTimeout(() => stop.abort(), AFTER_WATCH_MS));
+    const timers = [setTimeout(() => stop.abort(WAITS), COMMAND_LIMIT_MS)];
+    this.#held.onWatch = () => void timers.push(setTimeout(() => stop.abort(WAITS), AFTER_WATCH_MS));
+    this.#held.onInput = () => stop.abort(SENDS_INPUT);
     const child = spawn(this.#bash.file, ['--noprofile', '--norc', '-c', `exec 2>&1; ${command}`], {
       cwd: this.#cwd,
       env: { ...this.#bash.env, TZ: 'UTC' },
@@ -95,7 +98,7 @@ export class FigureShell implements AsyncDisposable {
       const [chunks, [code]] = await Promise.all([chunksOf(child.stdout), once(child, 'close') as Promise<[number]>]);
       return { code, output: Buffer.concat(chunks).toString() };
     } catch (cause) {
-      throw stop.signal.aborted ? new Error(`${command}: ${WAITS}`, { cause }) : cause;
+      throw stop.signal.aborted ? new Error(`${command}: ${String(stop.signal.reason)}`, { cause }) : cause;
     } finally {
       timers.forEach(clearTimeout);
       this.#held.onWatch = () => {};

@@ -1,6 +1,7 @@
 // A simulated cluster whose time passes only when the recorder says so, which makes its runs repeat.
 import { nextTurn, RealClock, type VirtualClock } from '../../../base/clock/index.ts';
 import type { Handled } from '../../../sim/apiserver/filters/handled-request.ts';
+import { isTrue } from '../../../sim/apiserver/filters/request-info.ts';
 import { ClusterTemplates } from '../../../sim/assembly/cluster-templates.ts';
 import type { Shape } from '../../../sim/assembly/shape.ts';
 import { Timeline } from '../../../sim/durability/timeline.ts';
@@ -29,6 +30,8 @@ export class HeldCluster implements AsyncDisposable {
   kubeconfig = '';
   /** Called when a command begins to wait for a change, which cannot come. */
   onWatch: () => void = () => {};
+  /** Called when a command begins to send input to a container. The cluster's time would run on until all has come. */
+  onInput: () => void = () => {};
   readonly #callers = new CallersClock();
   #steps: Promise<unknown> = Promise.resolve();
   #isCommandRunning = false;
@@ -64,6 +67,7 @@ export class HeldCluster implements AsyncDisposable {
       component.portFilter = (request, handle) => {
         // The schemas take real time to build, and none of the cluster's.
         const mayWait = held.#isCommandRunning && request.fromHost && !request.path.startsWith('/openapi');
+        if (mayWait && isTrue(request.query['stdin'])) held.onInput();
         return mayWait ? held.#answer(serve(request, handle)) : serve(request, handle);
       };
     }

@@ -49,3 +49,11 @@ withKubectl('a manifest that is only shown is validated', async () => {
   const figure = figureOf(`title: A\nfiles:\n  a.yaml: ${JSON.stringify(manifest)}\ndraw: [{ text: { of: a.yaml } }]`);
   await expect(recordFigure(figure, TOOLS)).rejects.toThrow(/one.yaml:3: .*unknown field "spec.selektor"/s);
 });
+
+withKubectl('input for a container is refused, because its timing would not repeat', async () => {
+  const run = ['kubectl run web --image=nginx:1.27', { wait: '15s' }, 'echo hello | kubectl exec -i web -- cat'];
+  const figure = figureOf(
+    `title: A\nfiles: { a.txt: a }\nrun: ${JSON.stringify(run)}\ndraw: [{ text: { of: a.txt } }]`,
+  );
+  await expect(recordFigure(figure, TOOLS)).rejects.toThrow(/one.yaml:3: .*sends input to a container/s);
+});
