@@ -99,7 +99,7 @@ const labs = path.join(root, 'labs');
 const tools = {
   tools: path.join(root, '.cache/tools'),
   labCommand: path.join(import.meta.dirname, 'lab.mjs'),
-  runtime: process.execPath,
+  runtime: process.env['ORRERY_LAB_NODE'] ?? process.execPath,
 };
 const total = { passed: 0, failed: 0, cached: 0 };
 
