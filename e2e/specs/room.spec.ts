@@ -200,17 +200,19 @@ test('panes follow what the learner does and never what they read, and the map f
   });
 });
 
-test('the terminal keeps its room until a command changes the cluster', async ({ orrery }) => {
-  const { window } = await orrery.start({}, 'a-service-is-a-query');
-  const learner = new Learner(window);
-  await window.page.setViewportSize(LAPTOP);
-  await learner.answer('read-labels', 'front');
-  await learner.answer('nothing-found', 'unset');
-  await learner.isAt('fix-the-query');
-  await learner.step('fix-the-query').scrollIntoViewIfNeeded();
-  await learner.run('helm list', 'REVISION');
-  await learner.run('kubectl set selector service shop app=shop --dry-run=server', 'dry run');
-  await window.isLedBy('Terminal');
-  await window.terminal.type('kubectl set selector service shop app=shop');
-  await window.isLedBy('Map');
-});
+for (const pane of ['Terminal', 'Editor'] as const)
+  test(`the ${pane.toLowerCase()} keeps its room until a command changes the cluster`, async ({ orrery }) => {
+    const { window } = await orrery.start({}, 'a-service-is-a-query');
+    const learner = new Learner(window);
+    await window.page.setViewportSize(LAPTOP);
+    await learner.answer('read-labels', 'front');
+    await window.lead(pane);
+    await learner.answer('nothing-found', 'unset');
+    await learner.isAt('fix-the-query');
+    await learner.step('fix-the-query').scrollIntoViewIfNeeded();
+    await learner.run('helm list', 'REVISION');
+    await learner.run('kubectl set selector service shop app=shop --dry-run=server', 'dry run');
+    await window.isLedBy(pane);
+    await window.terminal.type('kubectl set selector service shop app=shop');
+    await window.isLedBy('Map');
+  });

@@ -155,7 +155,7 @@
     const pane = holdsMap && wanted === 'map' ? 'terminal' : wanted;
     stage.keepsFolded = holdsMap;
     // A question may have to be read from the map, so it does not wait for a change.
-    stage.awaitsChange = pane === 'map' && how === 'command' && !step.question && stage.leader === 'terminal';
+    stage.awaitsChange = pane === 'map' && how === 'command' && !step.question && stage.leader !== 'map';
     if (stage.awaitsChange) return;
     if (pane !== 'editor') stage.suggest(pane);
     // The output of a command would have no room under the editor.
