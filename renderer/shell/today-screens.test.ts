@@ -12,6 +12,7 @@ import {
 import Hero from '../features/home/Hero.svelte';
 import PracticeSection from '../features/home/PracticeSection.svelte';
 import RepPane from '../features/today/RepPane.svelte';
+import RoundEnd from '../features/today/RoundEnd.svelte';
 import SkillMap from '../features/today/SkillMap.svelte';
 import { FakeHosts, overviewOf, renderInApp, workspaceOf } from '../testing.ts';
 
@@ -148,6 +149,23 @@ test.each([
   expect(screen.getByRole('heading').textContent).toBe(title);
   const shown = [...container.querySelectorAll('.links button')].map(({ textContent }) => textContent);
   expect(shown).toEqual([...links, 'Your skills']);
+});
+
+test.each([
+  [undefined, true],
+  ['Run a Pod', false],
+])('a placement offers to skip a chapter only while the plan does (missed since: %s)', async (missedSkill, offers) => {
+  const app = await new FakeHosts().startApp();
+  const sincePlacement = [{ chapter: 'first-app', at: 1, ...(missedSkill && { missedSkill }) }];
+  const overview = overviewOf({ knownChapters: ['first-app'], placement: 'finished', sincePlacement });
+  app.chapters = chapters;
+  app.today.overview = overview;
+  const { container } = renderInApp(
+    RoundEnd,
+    { today: app.today, round: roundOf(1, 'first'), overview, chapters },
+    app,
+  );
+  expect(/you\s+can\s+skip/.test(container.textContent)).toBe(offers);
 });
 
 test('one choice of exam filters Home’s card and the map, and is kept', async () => {

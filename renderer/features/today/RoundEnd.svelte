@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { ChapterSummary } from '../../../app/contracts/lab/index.ts';
   import type { RoundView, TodayOverview } from '../../../app/contracts/practice/index.ts';
+  import { chaptersToSkip } from '../../../app/shared/goals/known-chapters.ts';
   import { usePlan } from '../../state/plan.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import { count } from '../../ui/format.ts';
@@ -21,13 +22,14 @@
   let { today, round, overview, chapters }: Props = $props();
   const isPlacement = $derived(round.mode === 'placement');
   const misses = $derived(round.results.filter(({ result }) => result === 'miss').length);
-  const known = $derived(chapters.filter(({ id }) => overview.knownChapters.includes(id)));
+  const plan = usePlan();
+  const skippable = $derived(chaptersToSkip(plan.records));
+  const known = $derived(chapters.filter(({ id }) => skippable.includes(id)));
   const unasked = $derived(
     chapters.filter(
       ({ id }) => !overview.askedChapters.includes(id) && overview.skills.some(({ chapter }) => chapter === id),
     ),
   );
-  const plan = usePlan();
   const start = $derived(plan.next);
 
   function titleOf(id: string): string {
