@@ -14,7 +14,12 @@ run:
   - { as: whole, command: kubectl get pod pair -o yaml }
   - { as: picked, command: "kubectl get pod pair -o jsonpath='{.status.containerStatuses[*].ready}'" }
 draw:
-  - text: { of: whole, keep: ["status: +0", "containerStatuses:", " ready:"] }
+  - text:
+      of: whole
+      keep: ["status: +0", "containerStatuses:", " ready:"]
+      notes:
+        - mark: "containerStatuses[[:]]"
+          say: A list with one item for each container, so the path needs `[*]` here.
   - text: { of: picked }
 links: [containerStatuses, ["[[ready]]:", ".[[ready]]"]]
 outcomes:
