@@ -1,6 +1,7 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest';
 import type { ClusterSnapshot } from '../../app/contracts/ipc/index.ts';
+import type { ChapterView } from '../../app/contracts/lab/index.ts';
 import { notices } from '../state/notices.svelte.ts';
 import { FakeHosts, runningExam, snapshotOf, taskOf, workspaceOf } from '../testing.ts';
 import { currentConfirmation } from '../ui/confirm.svelte.ts';
@@ -19,6 +20,18 @@ test('Home covers a workspace without closing it', async () => {
   await app.workspaces.open('one');
   expect(screenOf(app).name).toBe('workbench');
   expect(hosts.bridge.payloadsOf('workspace:open')).toEqual([{ id: 'one' }]);
+});
+
+test('an update of a chapter keeps its text, so that no figure is laid out again', async () => {
+  const app = await new FakeHosts().startApp();
+  await app.workspaces.open('one');
+  const blocksAfter = (html: string) => {
+    app.session.setChapter({ id: 'one', blocks: [{ type: 'html', html }] } as unknown as ChapterView);
+    return app.session.chapter!.blocks;
+  };
+  const first = blocksAfter('text');
+  expect(blocksAfter('text')).toBe(first);
+  expect(blocksAfter('revised')).toEqual([{ type: 'html', html: 'revised' }]);
 });
 
 test('a workspace that cannot be opened leaves the learner at Home, with the reason', async () => {

@@ -80,6 +80,7 @@ const PATCHES = [
 
 type Parameters = Readonly<Record<string, Readonly<Record<string, { readonly type: string }>>>>;
 let known: Parameters | undefined;
+const parameterTable = (): Parameters => (known ??= JSON.parse(readDataFile('schemas/parameters.json')) as Parameters);
 /** Made once each: what is the same parameter is the same object. */
 const made = new Map<string, Json>();
 
@@ -113,8 +114,8 @@ export function parametersOf(
   { action, options = '' }: Operation,
   kind: string,
   isCustom = false,
+  texts = parameterTable(),
 ): Json[] {
-  const texts = (known ??= JSON.parse(readDataFile('schemas/parameters.json')) as Parameters);
   const names = [
     ...(options ? Object.keys(texts[options]!) : ((isCustom ? OF_CUSTOM : PARAMETERS)[action ?? ''] ?? [])),
     ...(action !== undefined && action !== 'connect' ? ['pretty'] : []),
