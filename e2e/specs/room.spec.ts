@@ -206,6 +206,7 @@ for (const pane of ['Terminal', 'Editor'] as const)
     const learner = new Learner(window);
     await window.page.setViewportSize(LAPTOP);
     await learner.answer('read-labels', 'front');
+    await learner.isAt('nothing-found');
     await window.lead(pane);
     await learner.answer('nothing-found', 'unset');
     await learner.isAt('fix-the-query');
