@@ -80,7 +80,7 @@ const CLAIMS: [RegExp, Check][] = [
     every((pod) => !pod || !!pod.metadata?.deletionTimestamp),
   ],
   [/Kubernetes picks/, every((pod) => !!pod?.spec?.nodeName)],
-  [/ started (?:\d+ )?Pod|sends traffic/, every((pod) => isReady(pod!))],
+  [/ started (?:\d+ )?Pod|for its traffic/, every((pod) => isReady(pod!))],
   [/a new Pod is not ready|no more traffic/, every((pod) => !isReady(pod!))],
   [/No node fits/, every((pod) => !pod!.spec?.nodeName)],
   [/could not download/, every((pod) => /Pull/.test(containerOf(pod).state?.waiting?.reason ?? ''))],

@@ -4,7 +4,8 @@ import { agree, named, objectsOf, type Teller } from './phrases.ts';
 
 export const routed: Teller = (fact) => ({
   title: 'Service finds Pods',
-  summary: `${objectsOf(fact)} ${agree(fact, 'is ready and matches', 'are ready and match')} ${named(fact.subject)}, so the Service sends traffic to ${agree(fact, 'it', 'them')}.`,
+  // Whether traffic arrives also depends on the port and on policies, of which this fact knows nothing.
+  summary: `${objectsOf(fact)} ${agree(fact, 'is ready and matches', 'are ready and match')} ${named(fact.subject)}, so the Service lists ${agree(fact, 'it as a target', 'them as targets')} for its traffic.`,
 });
 
 export const unrouted: Teller = (fact) => ({
