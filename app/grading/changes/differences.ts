@@ -23,6 +23,7 @@ function isConsequence(key: string, { replaceableUid, fields }: Entry): boolean 
 }
 
 function differencesOf(key: string, before: Entry | undefined, after: Entry | undefined): Difference[] {
+  if (before === after) return [];
   if (!before || !after)
     return isConsequence(key, (before ?? after)!) ? [] : [{ key, how: after ? 'created' : 'deleted' }];
   if (after.replaceableUid && after.replaceableUid !== before.replaceableUid) return [];

@@ -55,8 +55,11 @@ export function describePermission({ verb, resource, apiGroup, namespace }: Perm
   return `${verb} ${resource}${apiGroup && ` (${apiGroup})`} ${namespace ? `in ${namespace}` : 'cluster-wide'}`;
 }
 
+const ROLE_OR_BINDING = /^(Cluster)?Role(Binding)? /;
+
 /** What anybody may do now and could not at the start. */
 export function gainedPermissions(start: State, now: State): Permission[] {
+  if (Object.keys(now).every((key) => !ROLE_OR_BINDING.test(key) || now[key] === start[key])) return [];
   const before = permissionsIn(start);
   const known = new Set(before.map((one) => JSON.stringify(one)));
   return permissionsIn(now).filter((one) => !known.has(JSON.stringify(one)) && !before.some((old) => covers(old, one)));

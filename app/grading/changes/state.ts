@@ -1,5 +1,6 @@
 // The state of a cluster and of its nodes' configuration, as far as a person decides it.
 import { createHash } from 'node:crypto';
+import { remembered } from '../../base/collections/index.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { ComponentSettings } from '../../cluster/component-settings.ts';
 import type { KubeObject } from '../../contracts/k8s/index.ts';
@@ -46,6 +47,7 @@ const NODE_CONFIGURATION = [
 ];
 /** Compared field by field. Other files, which include private keys, are stored only as digests. */
 const STRUCTURED = /^\/etc\/kubernetes\/manifests\/|\/kubelet\/config\.yaml$/;
+const MAX_PARSED_FILES = 50;
 
 const digest = (text: string): string => createHash('sha256').update(text).digest('base64').slice(0, 16);
 
@@ -55,12 +57,15 @@ function flagsByName(key: string, value: unknown): unknown {
   return Object.fromEntries(value.map((word) => [String(word).split('=')[0]!, String(word)]));
 }
 
+/** Every round of checks reads the same few manifests. Undefined: the text holds no YAML object. */
+const fieldsOfYaml = remembered(MAX_PARSED_FILES, (text): Fields | undefined => {
+  const [document] = parseDocuments(text);
+  if (typeof document !== 'object' || !document) return undefined;
+  return JSON.parse(JSON.stringify(document), flagsByName) as Fields;
+});
+
 export function fileEntry(path: string, text: string, mode?: number): Entry {
-  const [document] = STRUCTURED.test(path) ? parseDocuments(text) : [];
-  const fields =
-    typeof document === 'object' && document
-      ? (JSON.parse(JSON.stringify(document), flagsByName) as Fields)
-      : { content: digest(text.trim()) };
+  const fields = (STRUCTURED.test(path) ? fieldsOfYaml(text) : undefined) ?? { content: digest(text.trim()) };
   const settings = nodeSettings(path, text, mode);
   return settings.length > 0 ? { fields, settings } : { fields };
 }
@@ -78,10 +83,14 @@ function objectEntry(object: KubeObject): Entry | undefined {
   return { ...entry, uid, metadata: otherMetadata(object) };
 }
 
+/** Stored objects never change. So two states share the entry of an untouched object, which needs no comparing. */
+const entries = new WeakMap<KubeObject, Entry | undefined>();
+
 export function stateOf(objects: Iterable<KubeObject>): Record<string, Entry> {
   const state: Record<string, Entry> = {};
   for (const object of objects) {
-    const entry = objectEntry(object);
+    if (!entries.has(object)) entries.set(object, objectEntry(object));
+    const entry = entries.get(object);
     const { namespace, name } = object.metadata;
     if (entry) state[`${object.kind} ${namespace ? `${namespace}/` : ''}${name}`] = entry;
     else if (object.kind === 'Pod' && object.metadata.annotations?.['kubernetes.io/config.mirror'])
