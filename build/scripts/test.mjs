@@ -47,7 +47,7 @@ const FROZEN = { KUBE_CACHE_MUTATION_DETECTOR: 'true' };
 const proofFlags = [...(values['no-cache'] ? [] : ['--cache']), ...(values.shard ? ['--shard', values.shard] : [])];
 const proofs = (name, ...args) => ({
   name,
-  run: () => labProofs(name, [...args, ...proofFlags], { ...FROZEN, ORRERY_NODE: node }),
+  run: () => labProofs(name, [...args, ...proofFlags], FROZEN),
 });
 
 /** These need the cores at once and often wait, so they run one at a time, and all suites that compute give way to them. */
@@ -117,9 +117,9 @@ const build = () => Promise.all([ensureHeadlessBundle(), ensureApp()]);
 await build();
 await runtime;
 if (suites.some(({ name }) => name === 'chromium')) await installChromium();
-const isLong = suites.some(({ name }) => ['host', 'chapters', 'why', 'chromium'].includes(name));
-const node = process.env['ORRERY_NODE'] ?? (isLong ? await ensureShippedNode() : undefined);
-if (node) console.log(`Host tests and proofs run on ${node}.`);
+const needsShippedNode = suites.some(({ name }) => ['host', 'chromium'].includes(name));
+const node = process.env['ORRERY_NODE'] ?? (needsShippedNode ? await ensureShippedNode() : undefined);
+if (node) console.log(`Host tests run on ${node}.`);
 const cache = new TestCache(cacheFolder, await inputsReader(), !values['no-cache']);
 // Only a file that was saved meanwhile is built again. The cache must describe what is tested.
 await build();
