@@ -3,14 +3,15 @@ import { differences } from './differences.ts';
 import { describePermission, gainedPermissions } from './grants.ts';
 import { fileEntry, stateOf } from './state.ts';
 
+const stored = { namespace: 'shop', resourceVersion: '1', creationTimestamp: '2030-01-01T00:00:00Z' };
 const roleThatMay = (...verbs: string[]) => ({
   kind: 'Role',
-  metadata: { name: 'reader', namespace: 'shop', uid: 'role' },
+  metadata: { ...stored, name: 'reader', uid: 'role' },
   rules: [{ apiGroups: [''], resources: ['pods'], verbs }],
 });
 const binding = {
   kind: 'RoleBinding',
-  metadata: { name: 'readers', namespace: 'shop', uid: 'binding' },
+  metadata: { ...stored, name: 'readers', uid: 'binding' },
   roleRef: { kind: 'Role', name: 'reader' },
   subjects: [{ kind: 'User', name: 'intern' }],
 };
