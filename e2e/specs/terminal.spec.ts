@@ -36,10 +36,13 @@ test('completion, Unicode, colours, 10,000 lines, resize', async ({ orrery }) =>
   await terminal.shows(/\n10000\n/);
   await terminal.type('tput cols');
   await page.setViewportSize({ width: 1100, height: 800 });
+  let asked = 0;
   const columns = async (): Promise<number> => {
-    await terminal.type('clear; echo "columns=$(tput cols)"');
-    await terminal.shows(/columns=\d+/);
-    return Number(/columns=(\d+)/.exec(await terminal.text())![1]);
+    // The last answer stays on the screen until `clear` has run, so each has its own number.
+    const answer = new RegExp(`columns${++asked}=(\\d+);`);
+    await terminal.type(`clear; echo "columns${asked}=$(tput cols);"`);
+    await terminal.shows(answer);
+    return Number(answer.exec(await terminal.text())![1]);
   };
   const narrow = await columns();
   await page.setViewportSize({ width: 1600, height: 900 });
