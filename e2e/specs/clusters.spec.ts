@@ -3,70 +3,72 @@ import path from 'node:path';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '../fixtures/app.ts';
 
-test('another cluster of the kubeconfig is looked at by name, changed only when that is allowed, and left again', async ({
-  orrery,
-}) => {
-  const kubeconfig = path.join(orrery.data, 'user-kubeconfig');
-  const { window } = await orrery.start({
-    KUBECONFIG: kubeconfig,
-    DOCKER_HOST: `unix://${orrery.data}/no-docker.sock`,
-  });
-  const { page } = window;
-  // The user's own kubeconfig: our simulated cluster plays a foreign one, and there is one that is gone.
-  const own = readFileSync(path.join(orrery.data, 'kubeconfig'), 'utf8');
-  writeFileSync(
-    kubeconfig,
-    `${own.replace(/^contexts:$/m, `contexts:\n- name: production\n  context: ${contextOf(own)}\n- name: forgotten\n  context: { cluster: forgotten, user: nobody }`)}`,
-  );
-  await page.getByRole('button', { name: 'Choose a cluster' }).click();
-  const dialog = page.getByRole('dialog', { name: 'Clusters' });
-  await expect(dialog.getByText('production')).toBeVisible();
-  await expect(dialog.getByText('The cluster forgotten is not in the kubeconfig.')).toBeVisible();
-  await expect(dialog.getByText('Docker or Podman is not installed')).toBeVisible();
-  const { violations } = await new AxeBuilder({ page }).setLegacyMode().include('[role=dialog]').analyze();
-  expect(violations.map(({ id }) => id)).toEqual([]);
-  await page.screenshot({ path: 'test-results/clusters-light.png' });
-  await dialog.getByRole('button', { name: 'Use production' }).click();
-  const banner = page.getByRole('region', { name: 'Cluster in use' });
-  await expect(banner).toContainText('production is read-only. Nothing here can change it.');
-  await window.lead('Map');
-  await expect(window.part('Node worker-2')).toBeVisible();
-  await page.getByRole('tab', { name: 'Objects' }).click();
-  await expect(page.getByText('No objects yet')).toBeVisible();
-  await page.getByRole('tab', { name: 'Cluster' }).click();
-  // The time of another cluster is nobody's to stop.
-  await expect(page.getByRole('button', { name: 'Pause time' })).toBeHidden();
-  // The terminal goes along: kubectl looks, and no more. So does the chapter, which would change something.
-  await window.terminal.shows(/production architecture \$/);
-  await window.terminal.type('kubectl run web --image=nginx:1.27');
-  await window.terminal.shows('production is read-only');
-  const chapter = page.getByRole('article', { name: 'Chapter' });
-  await expect(chapter).toContainText('This cluster is read-only.');
-  await page.screenshot({ path: 'test-results/context-light.png' });
-  await banner.getByRole('button', { name: 'Allow changes…' }).click();
-  await banner.getByRole('button', { name: 'Allow changes', exact: true }).click();
-  await expect(banner).toContainText('Terminal and chapters can change production.');
-  await expect(chapter).not.toContainText('This cluster is read-only.');
-  await window.terminal.shows(/production architecture \$/);
-  await window.terminal.type(
-    'kubectl create configmap halves --from-literal=decides=control-plane --from-literal=runs=worker',
-  );
-  await expect(window.step(4)).toContainText('Done');
-  await window.lead('Map');
-  await window.terminal.type('kubectl run web --image=nginx:1.27');
-  await expect(window.part('Pod web, namespace default, Running')).toBeVisible();
-  await page.getByRole('button', { name: 'Dark theme' }).click();
-  await page.screenshot({ path: 'test-results/context-dark.png' });
-  await page.getByRole('button', { name: 'Choose a cluster' }).click();
-  await expect(dialog.getByText('in use')).toBeVisible();
-  await page.screenshot({ path: 'test-results/clusters-dark.png' });
-  await page.keyboard.press('Escape');
-  await banner.getByRole('button', { name: 'Back to the simulated cluster' }).click();
-  await expect(banner).toBeHidden();
-  await window.terminal.shows(/^architecture \$/m);
-  await expect(page.getByRole('button', { name: 'Choose a cluster' })).toContainText('simulated cluster');
-  await expect(page.getByRole('button', { name: 'Pause time' })).toBeVisible();
-});
+test(
+  'another cluster of the kubeconfig is looked at by name, changed only when that is allowed, and left again',
+  { tag: '@landing' },
+  async ({ orrery }) => {
+    const kubeconfig = path.join(orrery.data, 'user-kubeconfig');
+    const { window } = await orrery.start({
+      KUBECONFIG: kubeconfig,
+      DOCKER_HOST: `unix://${orrery.data}/no-docker.sock`,
+    });
+    const { page } = window;
+    // The user's own kubeconfig: our simulated cluster plays a foreign one, and there is one that is gone.
+    const own = readFileSync(path.join(orrery.data, 'kubeconfig'), 'utf8');
+    writeFileSync(
+      kubeconfig,
+      `${own.replace(/^contexts:$/m, `contexts:\n- name: production\n  context: ${contextOf(own)}\n- name: forgotten\n  context: { cluster: forgotten, user: nobody }`)}`,
+    );
+    await page.getByRole('button', { name: 'Choose a cluster' }).click();
+    const dialog = page.getByRole('dialog', { name: 'Clusters' });
+    await expect(dialog.getByText('production')).toBeVisible();
+    await expect(dialog.getByText('The cluster forgotten is not in the kubeconfig.')).toBeVisible();
+    await expect(dialog.getByText('Docker or Podman is not installed')).toBeVisible();
+    const { violations } = await new AxeBuilder({ page }).setLegacyMode().include('[role=dialog]').analyze();
+    expect(violations.map(({ id }) => id)).toEqual([]);
+    await page.screenshot({ path: 'test-results/clusters-light.png' });
+    await dialog.getByRole('button', { name: 'Use production' }).click();
+    const banner = page.getByRole('region', { name: 'Cluster in use' });
+    await expect(banner).toContainText('production is read-only. Nothing here can change it.');
+    await window.lead('Map');
+    await expect(window.part('Node worker-2')).toBeVisible();
+    await page.getByRole('tab', { name: 'Objects' }).click();
+    await expect(page.getByText('No objects yet')).toBeVisible();
+    await page.getByRole('tab', { name: 'Cluster' }).click();
+    // The time of another cluster is nobody's to stop.
+    await expect(page.getByRole('button', { name: 'Pause time' })).toBeHidden();
+    // The terminal goes along: kubectl looks, and no more. So does the chapter, which would change something.
+    await window.terminal.shows(/production architecture \$/);
+    await window.terminal.type('kubectl run web --image=nginx:1.27');
+    await window.terminal.shows('production is read-only');
+    const chapter = page.getByRole('article', { name: 'Chapter' });
+    await expect(chapter).toContainText('This cluster is read-only.');
+    await page.screenshot({ path: 'test-results/context-light.png' });
+    await banner.getByRole('button', { name: 'Allow changes…' }).click();
+    await banner.getByRole('button', { name: 'Allow changes', exact: true }).click();
+    await expect(banner).toContainText('Terminal and chapters can change production.');
+    await expect(chapter).not.toContainText('This cluster is read-only.');
+    await window.terminal.shows(/production architecture \$/);
+    await window.terminal.type(
+      'kubectl create configmap halves --from-literal=decides=control-plane --from-literal=runs=worker',
+    );
+    await expect(window.step(4)).toContainText('Done');
+    await window.lead('Map');
+    await window.terminal.type('kubectl run web --image=nginx:1.27');
+    await expect(window.part('Pod web, namespace default, Running')).toBeVisible();
+    await page.getByRole('button', { name: 'Dark theme' }).click();
+    await page.screenshot({ path: 'test-results/context-dark.png' });
+    await page.getByRole('button', { name: 'Choose a cluster' }).click();
+    await expect(dialog.getByText('in use')).toBeVisible();
+    await page.screenshot({ path: 'test-results/clusters-dark.png' });
+    await page.keyboard.press('Escape');
+    await banner.getByRole('button', { name: 'Back to the simulated cluster' }).click();
+    await expect(banner).toBeHidden();
+    await window.terminal.shows(/^architecture \$/m);
+    await expect(page.getByRole('button', { name: 'Choose a cluster' })).toContainText('simulated cluster');
+    await expect(page.getByRole('button', { name: 'Pause time' })).toBeVisible();
+  },
+);
 
 /** The one context of this kubeconfig, as flow YAML. */
 function contextOf(text: string): string {

@@ -6,58 +6,62 @@ import { expect, test } from '../fixtures/app.ts';
 const POD = 'apiVersion: v1\nkind: Pod\nmetadata:\n  name: web\nspec:\n  containers:\n    - name: web\n      imgae';
 const codeOf = (page: Page) => page.getByRole('textbox', { name: /^Text of/ });
 
-test('a manifest is checked, completed and applied, and unsaved text is never lost', async ({ orrery }) => {
-  const { page, terminal } = (await orrery.start()).window;
-  const file = path.join(orrery.data, 'workspaces/two-halves/my pod.yaml');
-  const code = codeOf(page);
-  await terminal.type("lab edit 'my pod.yaml'");
-  await expect(code).toBeFocused();
-  writeFileSync(file, `${POD}: x`);
-  await expect(page.getByRole('button', { name: /Line 8: .*Did you mean "image"/ })).toBeVisible();
-  await code.getByText('containers').hover();
-  await expect(page.getByText('containers: []Container, required')).toBeVisible();
+test(
+  'a manifest is checked, completed and applied, and unsaved text is never lost',
+  { tag: '@landing' },
+  async ({ orrery }) => {
+    const { page, terminal } = (await orrery.start()).window;
+    const file = path.join(orrery.data, 'workspaces/two-halves/my pod.yaml');
+    const code = codeOf(page);
+    await terminal.type("lab edit 'my pod.yaml'");
+    await expect(code).toBeFocused();
+    writeFileSync(file, `${POD}: x`);
+    await expect(page.getByRole('button', { name: /Line 8: .*Did you mean "image"/ })).toBeVisible();
+    await code.getByText('containers').hover();
+    await expect(page.getByText('containers: []Container, required')).toBeVisible();
 
-  await page.keyboard.press('ControlOrMeta+End');
-  await page.keyboard.press('Shift+Home');
-  await page.keyboard.type('image: nginx\nimageP');
-  await page.getByRole('option', { name: /^imagePullPolicy/ }).click();
-  await page.getByRole('option', { name: 'Always' }).click();
-  await page.getByRole('button', { name: /^Apply/ }).click();
-  await terminal.shows("kubectl apply -f 'my pod.yaml'\npod/web created");
+    await page.keyboard.press('ControlOrMeta+End');
+    await page.keyboard.press('Shift+Home');
+    await page.keyboard.type('image: nginx\nimageP');
+    await page.getByRole('option', { name: /^imagePullPolicy/ }).click();
+    await page.getByRole('option', { name: 'Always' }).click();
+    await page.getByRole('button', { name: /^Apply/ }).click();
+    await terminal.shows("kubectl apply -f 'my pod.yaml'\npod/web created");
 
-  await code.press('ControlOrMeta+End');
-  await page.keyboard.type(' # mine');
-  writeFileSync(file, '# theirs\n');
-  await expect(page.getByText('This file changed on disk')).toBeVisible();
-  await page.keyboard.press('ControlOrMeta+S');
-  await expect(page.getByRole('region', { name: 'The file was not saved' })).toBeVisible();
-  await orrery.stop();
-  expect(readFileSync(file, 'utf8')).toBe('# theirs\n');
+    await code.press('ControlOrMeta+End');
+    await page.keyboard.type(' # mine');
+    writeFileSync(file, '# theirs\n');
+    await expect(page.getByText('This file changed on disk')).toBeVisible();
+    await page.keyboard.press('ControlOrMeta+S');
+    await expect(page.getByRole('region', { name: 'The file was not saved' })).toBeVisible();
+    await orrery.stop();
+    expect(readFileSync(file, 'utf8')).toBe('# theirs\n');
 
-  const { window } = await orrery.start();
-  const reopened = window.page;
-  await window.lead('Editor');
-  await reopened.getByRole('button', { name: 'Save my version' }).click();
-  await expect.poll(() => readFileSync(file, 'utf8')).toContain('      imagePullPolicy: Always # mine');
+    const { window } = await orrery.start();
+    const reopened = window.page;
+    await window.lead('Editor');
+    await reopened.getByRole('button', { name: 'Save my version' }).click();
+    await expect.poll(() => readFileSync(file, 'utf8')).toContain('      imagePullPolicy: Always # mine');
 
-  await expect(codeOf(reopened)).toBeFocused();
+    await expect(codeOf(reopened)).toBeFocused();
 
-  const renamed = path.join(path.dirname(file), 'web.yaml');
-  await codeOf(reopened).press('ControlOrMeta+End');
-  await reopened.keyboard.insertText(' too');
-  await window.listFiles();
-  await reopened.getByRole('radio', { name: 'my pod.yaml, unsaved' }).press('F2');
-  await reopened.getByRole('textbox', { name: 'File name' }).fill('web');
-  await reopened.getByRole('button', { name: 'Rename', exact: true }).click();
-  await expect(codeOf(reopened)).toBeFocused();
-  await reopened.getByRole('radio', { name: 'web.yaml' }).click({ button: 'right' });
-  await reopened.getByRole('menuitem', { name: 'Delete…' }).click();
-  await reopened.getByRole('button', { name: 'Delete file' }).click();
-  await expect.poll(() => [file, renamed].filter(existsSync)).toEqual([]);
-  await reopened.getByRole('button', { name: 'Undo' }).click();
-  await expect(codeOf(reopened)).toContainText('# mine too');
-  expect(readFileSync(renamed, 'utf8')).toMatch(/# mine$/);
-});
+    const renamed = path.join(path.dirname(file), 'web.yaml');
+    await codeOf(reopened).press('ControlOrMeta+End');
+    await reopened.keyboard.insertText(' too');
+    await window.listFiles();
+    await reopened.getByRole('radio', { name: 'my pod.yaml, unsaved' }).press('F2');
+    await reopened.getByRole('textbox', { name: 'File name' }).fill('web');
+    await reopened.getByRole('button', { name: 'Rename', exact: true }).click();
+    await expect(codeOf(reopened)).toBeFocused();
+    await reopened.getByRole('radio', { name: 'web.yaml' }).click({ button: 'right' });
+    await reopened.getByRole('menuitem', { name: 'Delete…' }).click();
+    await reopened.getByRole('button', { name: 'Delete file' }).click();
+    await expect.poll(() => [file, renamed].filter(existsSync)).toEqual([]);
+    await reopened.getByRole('button', { name: 'Undo' }).click();
+    await expect(codeOf(reopened)).toContainText('# mine too');
+    expect(readFileSync(renamed, 'utf8')).toMatch(/# mine$/);
+  },
+);
 
 test('kubectl edit waits for the editor, and an interrupted edit keeps its text', async ({ orrery }) => {
   const { window } = await orrery.start();

@@ -32,45 +32,49 @@ async function expectAccessible(page: Page): Promise<void> {
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
 }
 
-test('a mock exam survives a restart, is graded, and reopens with its journeys', async ({ orrery }) => {
-  storeAttempt(orrery.data);
-  let { window } = await orrery.startAtHome();
-  const button = (name: string) => window.page.getByRole('button', { name, exact: true });
-  await window.isLive();
-  await expect(window.paneButton('Map')).toHaveCount(0);
-  await window.isLedBy('Terminal');
-  await window.terminal.type('lab why; kubectl scale deploy web --replicas=2');
-  await window.terminal.shows(/not available during a mock exam[^]*web scaled/);
-  await window.page.getByRole('textbox', { name: 'Which port is probed?' }).fill('80');
-  await button('Next').click();
-  await window.isOpen('exam-1-task-2');
-  await button('Flag').click();
-  await expect(button('Task 2, flagged')).toBeVisible();
-  await orrery.stop();
+test(
+  'a mock exam survives a restart, is graded, and reopens with its journeys',
+  { tag: '@landing' },
+  async ({ orrery }) => {
+    storeAttempt(orrery.data);
+    let { window } = await orrery.startAtHome();
+    const button = (name: string) => window.page.getByRole('button', { name, exact: true });
+    await window.isLive();
+    await expect(window.paneButton('Map')).toHaveCount(0);
+    await window.isLedBy('Terminal');
+    await window.terminal.type('lab why; kubectl scale deploy web --replicas=2');
+    await window.terminal.shows(/not available during a mock exam[^]*web scaled/);
+    await window.page.getByRole('textbox', { name: 'Which port is probed?' }).fill('80');
+    await button('Next').click();
+    await window.isOpen('exam-1-task-2');
+    await button('Flag').click();
+    await expect(button('Task 2, flagged')).toBeVisible();
+    await orrery.stop();
 
-  const again = await orrery.startAtHome();
-  window = again.window;
-  const { page } = window;
-  const layout = new Layout(again.app, page);
-  await window.isOpen('exam-1-task-2');
-  await window.terminal.isReady();
-  await expect(page.getByRole('timer')).toContainText(/0:5\d:\d\d/);
-  await expectAccessible(page);
-  await button('Finish exam…').click();
-  await expect(page.getByRole('group', { name: 'Tasks flagged' }).getByRole('button')).toHaveText('2');
-  await expect(page.getByRole('group', { name: 'Tasks not opened' }).getByRole('button')).toHaveText('3');
-  await button('Finish and grade').click();
-  await expect(page.getByRole('heading', { name: '70% Passed' })).toBeVisible({ timeout: 60_000 });
+    const again = await orrery.startAtHome();
+    window = again.window;
+    const { page } = window;
+    const layout = new Layout(again.app, page);
+    await window.isOpen('exam-1-task-2');
+    await window.terminal.isReady();
+    await expect(page.getByRole('timer')).toContainText(/0:5\d:\d\d/);
+    await expectAccessible(page);
+    await button('Finish exam…').click();
+    await expect(page.getByRole('group', { name: 'Tasks flagged' }).getByRole('button')).toHaveText('2');
+    await expect(page.getByRole('group', { name: 'Tasks not opened' }).getByRole('button')).toHaveText('3');
+    await button('Finish and grade').click();
+    await expect(page.getByRole('heading', { name: '70% Passed' })).toBeVisible({ timeout: 60_000 });
 
-  await page.getByText('70 of 70%').click();
-  await expect(page.getByText('Set the number of replicas.')).toBeVisible();
-  await expectAccessible(page);
-  expect(await layout.inspect('exam-result')).toEqual([]);
-  await button('Reopen your cluster').click();
-  await window.isOpen('exam-1-task-1');
-  await page.getByRole('region', { name: 'Replay' }).getByRole('button', { name: 'Replay', exact: true }).click();
-  await expect(page.getByText(/^Replay of .*kubectl scale/)).toBeVisible();
-  await button('Home').click();
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('You passed with 70%');
-  expect(orrery.loggedErrors()).toEqual([]);
-});
+    await page.getByText('70 of 70%').click();
+    await expect(page.getByText('Set the number of replicas.')).toBeVisible();
+    await expectAccessible(page);
+    expect(await layout.inspect('exam-result')).toEqual([]);
+    await button('Reopen your cluster').click();
+    await window.isOpen('exam-1-task-1');
+    await page.getByRole('region', { name: 'Replay' }).getByRole('button', { name: 'Replay', exact: true }).click();
+    await expect(page.getByText(/^Replay of .*kubectl scale/)).toBeVisible();
+    await button('Home').click();
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('You passed with 70%');
+    expect(orrery.loggedErrors()).toEqual([]);
+  },
+);

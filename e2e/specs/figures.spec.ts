@@ -5,33 +5,35 @@ import { expect, test } from '../fixtures/app.ts';
 const sentenceOf = (figure: Locator): Locator => figure.locator('[aria-live]');
 const allAreDrawn = (page: Page): Promise<void> => expect(page.locator('.figure-placeholder')).toHaveCount(0);
 
-test('a choice shows its recorded outcome in the next frame, by keyboard too, and nothing below it moves', async ({
-  orrery,
-}) => {
-  const { page } = (await orrery.start({}, 'a-service-is-a-query')).window;
-  const figure = page.getByRole('article').getByRole('figure', { name: 'Which Pods does a selector find?' });
-  await expect(sentenceOf(figure)).toContainText('Three Pods match');
-  const { height } = (await figure.boundingBox())!;
+test(
+  'a choice shows its recorded outcome in the next frame, by keyboard too, and nothing below it moves',
+  { tag: '@landing' },
+  async ({ orrery }) => {
+    const { page } = (await orrery.start({}, 'a-service-is-a-query')).window;
+    const figure = page.getByRole('article').getByRole('figure', { name: 'Which Pods does a selector find?' });
+    await expect(sentenceOf(figure)).toContainText('Three Pods match');
+    const { height } = (await figure.boundingBox())!;
 
-  const nextFrame = await figure.getByRole('radio', { name: 'stable' }).evaluate(async (radio: HTMLElement) => {
-    radio.click();
-    await new Promise(requestAnimationFrame);
-    return radio.closest('figure')!.querySelector('[aria-live]')!.textContent;
-  });
-  expect(nextFrame).toContain('Only the stable web Pods match');
+    const nextFrame = await figure.getByRole('radio', { name: 'stable' }).evaluate(async (radio: HTMLElement) => {
+      radio.click();
+      await new Promise(requestAnimationFrame);
+      return radio.closest('figure')!.querySelector('[aria-live]')!.textContent;
+    });
+    expect(nextFrame).toContain('Only the stable web Pods match');
 
-  await figure.getByRole('radio', { name: 'web' }).focus();
-  await page.keyboard.press('ArrowRight');
-  await expect(sentenceOf(figure)).toContainText('leads to the database');
-  expect((await figure.boundingBox())!.height).toBe(height);
+    await figure.getByRole('radio', { name: 'web' }).focus();
+    await page.keyboard.press('ArrowRight');
+    await expect(sentenceOf(figure)).toContainText('leads to the database');
+    expect((await figure.boundingBox())!.height).toBe(height);
 
-  // A finished step brings a new view of the chapter.
-  const step = page.locator('#step-read-labels');
-  await step.getByRole('textbox').fill('front');
-  await step.getByRole('textbox').press('Enter');
-  await expect(step).toHaveClass(/done/);
-  await expect(figure.getByRole('radio', { name: 'db' })).toBeChecked();
-});
+    // A finished step brings a new view of the chapter.
+    const step = page.locator('#step-read-labels');
+    await step.getByRole('textbox').fill('front');
+    await step.getByRole('textbox').press('Enter');
+    await expect(step).toHaveClass(/done/);
+    await expect(figure.getByRole('radio', { name: 'db' })).toBeChecked();
+  },
+);
 
 test('a text opens whole and is copied, and the reference shows the same figures', async ({ orrery }) => {
   const { app, window } = await orrery.start({}, 'a-service-is-a-query');

@@ -38,7 +38,7 @@ test('a chapter has its own cluster, which is there again on a return', async ({
   await window.terminal.shows('kept service/web');
 });
 
-test('progress, theme and files outlive a restart of the app', async ({ orrery }) => {
+test('progress, theme and files outlive a restart of the app', { tag: '@landing' }, async ({ orrery }) => {
   const first = await orrery.start();
   await first.window.terminal.type('echo mine > kept.txt');
   await first.window.step(1).getByRole('textbox').fill('3');

@@ -9,7 +9,7 @@ import { expect, test } from '../fixtures/app.ts';
 
 // Electron's security checklist on the running app. Its policies have unit tests beside them in app/main.
 
-test('the window can do nothing but ask by the bridge', async ({ orrery }) => {
+test('the window can do nothing but ask by the bridge', { tag: '@landing' }, async ({ orrery }) => {
   const { app, window } = await orrery.start();
   const { page } = window;
   expect(
@@ -52,96 +52,100 @@ test('the window can do nothing but ask by the bridge', async ({ orrery }) => {
   });
 });
 
-test('no other page, no new window, no permission, no request outside, no inline script', async ({ orrery }) => {
-  const { app, window } = await orrery.start();
-  const { page } = window;
-  const url = page.url();
-  orrery.allowErrors(/Content Security Policy/, /TrustedScript/, /404 \(Not Found\)/);
-  // A server that answers: without one, a request would fail whether or not the window blocks it.
-  const requests: string[] = [];
-  const mock = createServer((request, response) => {
-    requests.push(request.url ?? '');
-    response.setHeader('access-control-allow-origin', '*').end();
-  }).unref();
-  await once(mock.listen(0, '127.0.0.1'), 'listening');
-  const mockUrl = `http://127.0.0.1:${(mock.address() as AddressInfo).port}/`;
-  const tried = await page.evaluate(async (elsewhere) => {
-    const outside = await fetch(elsewhere).then(
-      () => 'reached',
-      () => 'refused',
-    );
-    const opened = globalThis.open(elsewhere) === null ? 'refused' : 'opened';
-    const microphone =
-      (await navigator.mediaDevices?.getUserMedia({ audio: true }).then(
-        () => 'granted',
+test(
+  'no other page, no new window, no permission, no request outside, no inline script',
+  { tag: '@landing' },
+  async ({ orrery }) => {
+    const { app, window } = await orrery.start();
+    const { page } = window;
+    const url = page.url();
+    orrery.allowErrors(/Content Security Policy/, /TrustedScript/, /404 \(Not Found\)/);
+    // A server that answers: without one, a request would fail whether or not the window blocks it.
+    const requests: string[] = [];
+    const mock = createServer((request, response) => {
+      requests.push(request.url ?? '');
+      response.setHeader('access-control-allow-origin', '*').end();
+    }).unref();
+    await once(mock.listen(0, '127.0.0.1'), 'listening');
+    const mockUrl = `http://127.0.0.1:${(mock.address() as AddressInfo).port}/`;
+    const tried = await page.evaluate(async (elsewhere) => {
+      const outside = await fetch(elsewhere).then(
+        () => 'reached',
         () => 'refused',
-      )) ?? 'refused';
-    const script = document.createElement('script');
-    let inline = 'refused';
-    try {
-      script.text = 'window.inlineRan = true';
-      document.head.append(script);
-      if ('inlineRan' in window) inline = 'ran';
-    } catch {
-      inline = 'refused';
-    }
-    const evaluated = ((): string => {
+      );
+      const opened = globalThis.open(elsewhere) === null ? 'refused' : 'opened';
+      const microphone =
+        (await navigator.mediaDevices?.getUserMedia({ audio: true }).then(
+          () => 'granted',
+          () => 'refused',
+        )) ?? 'refused';
+      const script = document.createElement('script');
+      let inline = 'refused';
       try {
-        return String(new Function('return "ran"')());
+        script.text = 'window.inlineRan = true';
+        document.head.append(script);
+        if ('inlineRan' in window) inline = 'ran';
       } catch {
-        return 'refused';
+        inline = 'refused';
       }
-    })();
-    const policy = (await fetch('/index.html')).headers.get('content-security-policy') ?? '';
-    const beside = (await fetch('/..%2f..%2fpackage.json')).status;
-    const webview = document.body.appendChild(document.createElement('webview'));
-    webview.setAttribute('src', elsewhere);
-    const frame = document.body.appendChild(document.createElement('iframe'));
-    frame.src = elsewhere;
-    const link = Object.assign(document.createElement('a'), { href: '/index.html', download: 'x.html' });
-    document.body.append(link);
-    link.click();
-    const notifications = await Notification.requestPermission();
-    location.href = elsewhere;
-    return {
-      outside,
-      opened,
-      microphone,
-      notifications,
-      inline,
-      evaluated,
-      beside,
-      unsafe: policy.includes('unsafe'),
-      policy: policy.includes("default-src 'none'"),
-      webview: 'getWebContentsId' in webview,
-    };
-  }, mockUrl);
-  expect(tried).toEqual({
-    outside: 'refused',
-    opened: 'refused',
-    microphone: 'refused',
-    notifications: 'denied',
-    inline: 'refused',
-    evaluated: 'refused',
-    beside: 404,
-    unsafe: false,
-    policy: true,
-    webview: false,
-  });
-  await page.waitForTimeout(300);
-  mock.close();
-  expect(requests).toEqual([]);
-  expect(page.url()).toBe(url);
-  expect(await app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows().length)).toBe(1);
-  expect(
-    await app.evaluate(
-      ({ webContents }) =>
-        webContents
-          .getAllWebContents()
-          .filter((one) => one.getType() !== 'window' || !one.getURL().startsWith('app://orrery/')).length,
-    ),
-  ).toBe(0);
-});
+      const evaluated = ((): string => {
+        try {
+          return String(new Function('return "ran"')());
+        } catch {
+          return 'refused';
+        }
+      })();
+      const policy = (await fetch('/index.html')).headers.get('content-security-policy') ?? '';
+      const beside = (await fetch('/..%2f..%2fpackage.json')).status;
+      const webview = document.body.appendChild(document.createElement('webview'));
+      webview.setAttribute('src', elsewhere);
+      const frame = document.body.appendChild(document.createElement('iframe'));
+      frame.src = elsewhere;
+      const link = Object.assign(document.createElement('a'), { href: '/index.html', download: 'x.html' });
+      document.body.append(link);
+      link.click();
+      const notifications = await Notification.requestPermission();
+      location.href = elsewhere;
+      return {
+        outside,
+        opened,
+        microphone,
+        notifications,
+        inline,
+        evaluated,
+        beside,
+        unsafe: policy.includes('unsafe'),
+        policy: policy.includes("default-src 'none'"),
+        webview: 'getWebContentsId' in webview,
+      };
+    }, mockUrl);
+    expect(tried).toEqual({
+      outside: 'refused',
+      opened: 'refused',
+      microphone: 'refused',
+      notifications: 'denied',
+      inline: 'refused',
+      evaluated: 'refused',
+      beside: 404,
+      unsafe: false,
+      policy: true,
+      webview: false,
+    });
+    await page.waitForTimeout(300);
+    mock.close();
+    expect(requests).toEqual([]);
+    expect(page.url()).toBe(url);
+    expect(await app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows().length)).toBe(1);
+    expect(
+      await app.evaluate(
+        ({ webContents }) =>
+          webContents
+            .getAllWebContents()
+            .filter((one) => one.getType() !== 'window' || !one.getURL().startsWith('app://orrery/')).length,
+      ),
+    ).toBe(0);
+  },
+);
 
 test('a request that is not on the map, or malformed, is refused with words', async ({ orrery }) => {
   const { window } = await orrery.start();

@@ -1,6 +1,6 @@
 import { expect, test } from '../fixtures/app.ts';
 
-test('a beginner’s mistakes are explained, and can be looked up', async ({ orrery }, testInfo) => {
+test('a beginner’s mistakes are explained, and can be looked up', { tag: '@landing' }, async ({ orrery }, testInfo) => {
   const { window } = await orrery.start();
   const { terminal, page } = window;
   const picture = (name: string) => page.screenshot({ path: testInfo.outputPath(`${name}.png`) });

@@ -1,6 +1,6 @@
 import { expect, test } from '../fixtures/app.ts';
 
-test('a stand-in is labelled, is announced once and leads to kind', async ({ orrery }) => {
+test('a stand-in is labelled, is announced once and leads to kind', { tag: '@landing' }, async ({ orrery }) => {
   const { window } = await orrery.start({}, 'playground');
   const { page, terminal } = window;
   await terminal.type('k run db --image=mongo:7');

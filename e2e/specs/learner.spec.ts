@@ -9,53 +9,57 @@ test.afterEach(({ orrery, production }) => {
   expect(orrery.loggedErrors()).toEqual([]);
 });
 
-test('first-app: from the first start, with a typo and a quit halfway', async ({ orrery }, info) => {
-  let learner = new Learner((await orrery.startAtHome()).window);
-  await learner.page.setViewportSize(LAPTOP);
-  await learner.press('Start learning');
-  await learner.window.isOpen('first-app');
-  await learner.run('kubectl create deployment hello --image=ngnix:1.27', 'hello created');
-  await learner.isCorrected('deploy', 'must be exactly');
-  await learner.page.screenshot({ path: info.outputPath('typo.png') });
-  await learner.run('kubectl delete deployment hello', 'deleted');
-  await learner.press('kubectl create deployment hello', learner.step('deploy'));
-  await learner.window.terminal.shows(/nginx:1.27$/);
-  await learner.page.keyboard.press('Enter');
-  await learner.isAt('expose');
-  await learner.run('kubectl expose deployment hello --port=80', 'exposed');
+test(
+  'first-app: from the first start, with a typo and a quit halfway',
+  { tag: '@landing' },
+  async ({ orrery }, info) => {
+    let learner = new Learner((await orrery.startAtHome()).window);
+    await learner.page.setViewportSize(LAPTOP);
+    await learner.press('Start learning');
+    await learner.window.isOpen('first-app');
+    await learner.run('kubectl create deployment hello --image=ngnix:1.27', 'hello created');
+    await learner.isCorrected('deploy', 'must be exactly');
+    await learner.page.screenshot({ path: info.outputPath('typo.png') });
+    await learner.run('kubectl delete deployment hello', 'deleted');
+    await learner.press('kubectl create deployment hello', learner.step('deploy'));
+    await learner.window.terminal.shows(/nginx:1.27$/);
+    await learner.page.keyboard.press('Enter');
+    await learner.isAt('expose');
+    await learner.run('kubectl expose deployment hello --port=80', 'exposed');
 
-  await learner.isAt('open-page');
-  await learner.answer('open-page', 'hello');
-  await expect(learner.step('open-page')).toContainText('Not quite');
-  await learner.takeHint('open-page');
-  const heading = learner.page.getByTitle('Page preview').contentFrame().getByRole('heading');
-  await learner.answer('open-page', await heading.innerText());
-  await learner.isAt('delete-pod');
-  await learner.page.screenshot({ path: info.outputPath('preview.png') });
-  await learner.run('kubectl get pods -o name', /^pod\/hello-/m);
-  const [pod] = /pod\/hello-\S+/.exec(await learner.window.terminal.text())!;
+    await learner.isAt('open-page');
+    await learner.answer('open-page', 'hello');
+    await expect(learner.step('open-page')).toContainText('Not quite');
+    await learner.takeHint('open-page');
+    const heading = learner.page.getByTitle('Page preview').contentFrame().getByRole('heading');
+    await learner.answer('open-page', await heading.innerText());
+    await learner.isAt('delete-pod');
+    await learner.page.screenshot({ path: info.outputPath('preview.png') });
+    await learner.run('kubectl get pods -o name', /^pod\/hello-/m);
+    const [pod] = /pod\/hello-\S+/.exec(await learner.window.terminal.text())!;
 
-  await orrery.stop();
-  learner = new Learner((await orrery.startAtHome()).window);
-  await learner.press(/^Continue$/);
-  await learner.window.isOpen('first-app');
-  await learner.isAt('delete-pod');
-  await learner.window.terminal.shows(pod);
-  await learner.run(`kubectl delete ${pod}`, 'deleted');
-  await learner.isAt('scale');
-  await learner.run('kubectl scale deployment hello --replicas=4', 'scaled');
-  await learner.isAt('second-app');
-  await learner.run('kubectl create deployment blog --image=httpd:2.4 --replicas=2', 'created');
-  await learner.run('kubectl expose deployment blog --port=80', 'exposed');
-  await learner.isAt('remove');
-  await learner.run('kubectl delete deployment hello', 'deleted');
-  await learner.isCorrected('remove', 'a separate object');
-  await learner.run('kubectl delete service hello', 'deleted');
-  await learner.hasFinished();
-  await learner.press(/^Ship my app/);
-  await learner.press('Next chapter');
-  await learner.window.isOpen('manifests');
-});
+    await orrery.stop();
+    learner = new Learner((await orrery.startAtHome()).window);
+    await learner.press(/^Continue$/);
+    await learner.window.isOpen('first-app');
+    await learner.isAt('delete-pod');
+    await learner.window.terminal.shows(pod);
+    await learner.run(`kubectl delete ${pod}`, 'deleted');
+    await learner.isAt('scale');
+    await learner.run('kubectl scale deployment hello --replicas=4', 'scaled');
+    await learner.isAt('second-app');
+    await learner.run('kubectl create deployment blog --image=httpd:2.4 --replicas=2', 'created');
+    await learner.run('kubectl expose deployment blog --port=80', 'exposed');
+    await learner.isAt('remove');
+    await learner.run('kubectl delete deployment hello', 'deleted');
+    await learner.isCorrected('remove', 'a separate object');
+    await learner.run('kubectl delete service hello', 'deleted');
+    await learner.hasFinished();
+    await learner.press(/^Ship my app/);
+    await learner.press('Next chapter');
+    await learner.window.isOpen('manifests');
+  },
+);
 
 test('manifests: in the Editor, with Diff and Apply', async ({ orrery }, info) => {
   const { window } = await orrery.start({}, 'manifests');

@@ -26,7 +26,7 @@ function storeFailedExam(data: string): void {
   writeFileSync(path.join(folder, 'tasks.json'), JSON.stringify([source]));
 }
 
-test('a newcomer says what they came for, and Home becomes the plan', async ({ orrery }) => {
+test('a newcomer says what they came for, and Home becomes the plan', { tag: '@landing' }, async ({ orrery }) => {
   const { window } = await orrery.startAtHome();
   const { page } = window;
   await expect(button(page, 'Start learning')).toBeFocused();

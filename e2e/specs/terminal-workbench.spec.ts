@@ -1,31 +1,35 @@
 import { expect, test } from '../fixtures/production.ts';
 
-test('neither the cluster in .bashrc nor the clipboard is reached by accident', async ({ orrery, production }) => {
-  const { app, window } = await orrery.start();
-  const { page, terminal } = window;
-  await terminal.type('kubectl create configmap here && helm list && k delete configmap here');
-  await terminal.shows('configmap "here" deleted');
-  expect(production).toEqual([]);
+test(
+  'neither the cluster in .bashrc nor the clipboard is reached by accident',
+  { tag: '@landing' },
+  async ({ orrery, production }) => {
+    const { app, window } = await orrery.start();
+    const { page, terminal } = window;
+    await terminal.type('kubectl create configmap here && helm list && k delete configmap here');
+    await terminal.shows('configmap "here" deleted');
+    expect(production).toEqual([]);
 
-  await terminal.type('export KUBECONFIG=~/prod; kubectl get --raw /who');
-  await terminal.shows(/this is production\nkubeconfig:prod .*\$$/);
-  await expect(page.getByRole('alert').filter({ hasText: 'may reach another cluster' })).toBeVisible();
-  await page.getByRole('button', { name: 'Use the lab cluster' }).click();
-  await terminal.shows(/\narchitecture \$$/);
+    await terminal.type('export KUBECONFIG=~/prod; kubectl get --raw /who');
+    await terminal.shows(/this is production\nkubeconfig:prod .*\$$/);
+    await expect(page.getByRole('alert').filter({ hasText: 'may reach another cluster' })).toBeVisible();
+    await page.getByRole('button', { name: 'Use the lab cluster' }).click();
+    await terminal.shows(/\narchitecture \$$/);
 
-  await terminal.type('k config set-context other --cluster=other; k config use-context other');
-  await expect(page.getByText('This terminal uses the context other')).toBeVisible();
-  await page.getByRole('button', { name: 'Use the lab cluster' }).click();
-  await expect(page.getByText('This terminal uses')).toBeHidden();
+    await terminal.type('k config set-context other --cluster=other; k config use-context other');
+    await expect(page.getByText('This terminal uses the context other')).toBeVisible();
+    await page.getByRole('button', { name: 'Use the lab cluster' }).click();
+    await expect(page.getByText('This terminal uses')).toBeHidden();
 
-  const clipboardText = () => app.evaluate(({ clipboard }) => clipboard.readText());
-  await app.evaluate(({ clipboard }) => clipboard.writeText('secret'));
-  await terminal.type(String.raw`printf '\e]52;c;?\a\e]52;c;aGk=\a'; read -t 1 -n 1 reply; echo "reply=[$reply]"`);
-  await terminal.shows('reply=[]');
-  expect(await clipboardText()).toBe('secret');
-  await page.getByRole('button', { name: 'Allow copy' }).click();
-  await expect.poll(clipboardText).toBe('hi');
-});
+    const clipboardText = () => app.evaluate(({ clipboard }) => clipboard.readText());
+    await app.evaluate(({ clipboard }) => clipboard.writeText('secret'));
+    await terminal.type(String.raw`printf '\e]52;c;?\a\e]52;c;aGk=\a'; read -t 1 -n 1 reply; echo "reply=[$reply]"`);
+    await terminal.shows('reply=[]');
+    expect(await clipboardText()).toBe('secret');
+    await page.getByRole('button', { name: 'Allow copy' }).click();
+    await expect.poll(clipboardText).toBe('hi');
+  },
+);
 
 test('terminals are marked, searched and split, and come back after quitting', async ({ orrery }) => {
   let { page, terminal } = (await orrery.start()).window;

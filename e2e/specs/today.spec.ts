@@ -30,75 +30,79 @@ function storeProgress(data: string): void {
   writeFileSync(path.join(data, 'skills.json'), JSON.stringify({ version: 1, evidence }));
 }
 
-test('a round with a miss is played from the terminal, and shows on the map of skills', async ({ orrery }) => {
-  test.slow();
-  storeProgress(orrery.data);
-  const { app, window } = await orrery.startAtHome();
-  const { page, terminal } = window;
-  const layout = new Layout(app, page);
-  const look = async (screen: string, selector: string): Promise<void> => {
-    expect.soft(await layout.inspect(screen, { ignore: '#stage-view' })).toEqual([]);
-    const { violations } = await new AxeBuilder({ page }).setLegacyMode().include(selector).analyze();
-    expect.soft(violations.map(({ id, nodes }) => `${screen}: ${id}: ${nodes[0]?.html}`)).toEqual([]);
-  };
-  const pane = page.getByRole('article', { name: 'Rep' });
-  const result = pane.getByRole('region', { name: 'Result' });
-  const typeBlind = (line: string): Promise<void> => terminal.paste(line).then(() => page.keyboard.press('Enter'));
+test(
+  'a round with a miss is played from the terminal, and shows on the map of skills',
+  { tag: '@landing' },
+  async ({ orrery }) => {
+    test.slow();
+    storeProgress(orrery.data);
+    const { app, window } = await orrery.startAtHome();
+    const { page, terminal } = window;
+    const layout = new Layout(app, page);
+    const look = async (screen: string, selector: string): Promise<void> => {
+      expect.soft(await layout.inspect(screen, { ignore: '#stage-view' })).toEqual([]);
+      const { violations } = await new AxeBuilder({ page }).setLegacyMode().include(selector).analyze();
+      expect.soft(violations.map(({ id, nodes }) => `${screen}: ${id}: ${nodes[0]?.html}`)).toEqual([]);
+    };
+    const pane = page.getByRole('article', { name: 'Rep' });
+    const result = pane.getByRole('region', { name: 'Result' });
+    const typeBlind = (line: string): Promise<void> => terminal.paste(line).then(() => page.keyboard.press('Enter'));
 
-  await expect(page.getByRole('heading', { name: '3 reps to go' })).toBeVisible();
-  await look('home-today', '.hero');
-  await page.getByRole('button', { name: 'Continue the round' }).click();
+    await expect(page.getByRole('heading', { name: '3 reps to go' })).toBeVisible();
+    await look('home-today', '.hero');
+    await page.getByRole('button', { name: 'Continue the round' }).click();
 
-  await test.step('a wrong answer shows the solution and its output', async () => {
-    await window.isOpen('today');
-    await terminal.isReady();
-    await expect(page.locator('#stage-view')).toBeHidden();
-    await typeBlind('lab answer control-plane');
-    await expect(result).toContainText('Not quite');
-    await expect(result).toContainText('Due tomorrow');
-    await expect(result.getByRole('group', { name: 'Output' })).toContainText(/Running.*worker-\d/);
-    await expect(result.getByRole('button', { name: /^Read it in the chapter/ })).toBeVisible();
-    await look('rep-miss', 'article');
-  });
+    await test.step('a wrong answer shows the solution and its output', async () => {
+      await window.isOpen('today');
+      await terminal.isReady();
+      await expect(page.locator('#stage-view')).toBeHidden();
+      await typeBlind('lab answer control-plane');
+      await expect(result).toContainText('Not quite');
+      await expect(result).toContainText('Due tomorrow');
+      await expect(result.getByRole('group', { name: 'Output' })).toContainText(/Running.*worker-\d/);
+      await expect(result.getByRole('button', { name: /^Read it in the chapter/ })).toBeVisible();
+      await look('rep-miss', 'article');
+    });
 
-  await test.step('the next rep comes by one key, in the same shell, and ticks itself', async () => {
-    await typeBlind('echo set-$((KEPT=6*7))');
-    await terminal.shows(/set-42\n.*\$$/);
-    await page.keyboard.press('ControlOrMeta+Enter');
-    await expect(pane.getByRole('region', { name: 'Help' })).toContainText('____');
-    await expect.poll(() => terminal.text()).not.toContain('lab answer');
-    await look('rep', 'article');
-    const [name, image] = await pane.locator('.statement code').allTextContents();
-    await typeBlind(`echo kept-$KEPT; kubectl create deployment ${name} --image=${image}`);
-    await terminal.shows('kept-42');
-    await expect(result.getByRole('heading', { name: 'Done' })).toBeVisible({ timeout: 30_000 });
-  });
+    await test.step('the next rep comes by one key, in the same shell, and ticks itself', async () => {
+      await typeBlind('echo set-$((KEPT=6*7))');
+      await terminal.shows(/set-42\n.*\$$/);
+      await page.keyboard.press('ControlOrMeta+Enter');
+      await expect(pane.getByRole('region', { name: 'Help' })).toContainText('____');
+      await expect.poll(() => terminal.text()).not.toContain('lab answer');
+      await look('rep', 'article');
+      const [name, image] = await pane.locator('.statement code').allTextContents();
+      await typeBlind(`echo kept-$KEPT; kubectl create deployment ${name} --image=${image}`);
+      await terminal.shows('kept-42');
+      await expect(result.getByRole('heading', { name: 'Done' })).toBeVisible({ timeout: 30_000 });
+    });
 
-  await test.step('a prediction is made on the diagram', async () => {
-    await page.keyboard.press('ControlOrMeta+Enter');
-    await expect(pane).toContainText('Rep 4 of 4');
-    await window.part('etcd').click();
-    await expect(result).toContainText('You answered etcd');
-    await expect(result.getByRole('button', { name: 'Watch the replay' })).toBeEnabled({ timeout: 30_000 });
-  });
+    await test.step('a prediction is made on the diagram', async () => {
+      await page.keyboard.press('ControlOrMeta+Enter');
+      await expect(pane).toContainText('Rep 4 of 4');
+      await window.part('etcd').click();
+      await expect(result).toContainText('You answered etcd');
+      await expect(result.getByRole('button', { name: 'Watch the replay' })).toBeEnabled({ timeout: 30_000 });
+    });
 
-  await test.step('the passage behind a miss opens beside the round', async () => {
-    await result.getByRole('button', { name: /^Read it in the chapter/ }).click();
-    const passage = page.getByRole('complementary', { name: 'Reference' });
-    await expect(passage).toContainText('Chapter: ');
-    await expect(pane).toContainText('Rep 4 of 4');
-    await passage.getByRole('button', { name: 'Close the reference' }).click();
-    await page.keyboard.press('ControlOrMeta+Enter');
-  });
+    await test.step('the passage behind a miss opens beside the round', async () => {
+      await result.getByRole('button', { name: /^Read it in the chapter/ }).click();
+      const passage = page.getByRole('complementary', { name: 'Reference' });
+      await expect(passage).toContainText('Chapter: ');
+      await expect(pane).toContainText('Rep 4 of 4');
+      await passage.getByRole('button', { name: 'Close the reference' }).click();
+      await page.keyboard.press('ControlOrMeta+Enter');
+    });
 
-  await expect(page.getByRole('region', { name: 'Results' }).getByRole('img', { name: 'Missed' })).toHaveCount(2);
-  await look('round-end', '.page');
-  await page.getByRole('button', { name: 'Map of skills' }).click();
-  const cka = page.getByRole('button', { name: 'CKA', exact: true });
-  await cka.click();
-  await expect(cka).toHaveAttribute('aria-pressed', 'true');
-  await look('skill-map', '.page');
-  await page.getByRole('button', { name: /^Find the node.*learning$/ }).click();
-  await page.getByRole('button', { name: /^Read it in “The control plane/ }).click();
-  await expect(page.getByRole('heading', { name: 'The control plane', exact: true })).toBeInViewport();
-});
+    await expect(page.getByRole('region', { name: 'Results' }).getByRole('img', { name: 'Missed' })).toHaveCount(2);
+    await look('round-end', '.page');
+    await page.getByRole('button', { name: 'Map of skills' }).click();
+    const cka = page.getByRole('button', { name: 'CKA', exact: true });
+    await cka.click();
+    await expect(cka).toHaveAttribute('aria-pressed', 'true');
+    await look('skill-map', '.page');
+    await page.getByRole('button', { name: /^Find the node.*learning$/ }).click();
+    await page.getByRole('button', { name: /^Read it in “The control plane/ }).click();
+    await expect(page.getByRole('heading', { name: 'The control plane', exact: true })).toBeInViewport();
+  },
+);

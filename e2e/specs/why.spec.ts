@@ -1,7 +1,7 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '../fixtures/app.ts';
 
-test('a broken Service is explained, fixed, inspected and followed', async ({ orrery }, info) => {
+test('a broken Service is explained, fixed, inspected and followed', { tag: '@landing' }, async ({ orrery }, info) => {
   const { window } = await orrery.start({}, 'playground');
   const { page, terminal } = window;
   const inspector = page.getByRole('complementary', { name: /^Inspector/ });

@@ -18,7 +18,7 @@ function chooseInDialogs(app: ElectronApplication, chosen: string): Promise<void
   }, chosen);
 }
 
-test('work in a chapter survives a playground, an undone reset and a quit', async ({ orrery }) => {
+test('work in a chapter survives a playground, an undone reset and a quit', { tag: '@landing' }, async ({ orrery }) => {
   const { app, window } = await orrery.startAtHome();
   const { page, terminal } = window;
   await expectAccessible(page, 'body');
@@ -56,47 +56,49 @@ test('work in a chapter survives a playground, an undone reset and a quit', asyn
   await again.window.terminal.shows(/^configmap\/mine$/m);
 });
 
-test('the dialogs are accessible, progress travels in a file, and a playground opens an own folder', async ({
-  orrery,
-}) => {
-  const { app, window } = await orrery.startAtHome();
-  const { page } = window;
-  for (const key of ['ControlOrMeta+Shift+P', 'ControlOrMeta+,', 'F1']) {
-    await page.keyboard.press(key);
+test(
+  'the dialogs are accessible, progress travels in a file, and a playground opens an own folder',
+  { tag: '@landing' },
+  async ({ orrery }) => {
+    const { app, window } = await orrery.startAtHome();
+    const { page } = window;
+    for (const key of ['ControlOrMeta+Shift+P', 'ControlOrMeta+,', 'F1']) {
+      await page.keyboard.press(key);
+      await expectAccessible(page, '[role=dialog]');
+      await page.keyboard.press('Escape');
+      await expect(page.getByRole('dialog')).toBeHidden();
+    }
+
+    const file = path.join(orrery.data, 'from-my-laptop.json');
+    await chooseInDialogs(app, file);
+    writeFileSync(file, 'kind: Pod');
+    await window.command('Import progress');
+    await expect(window.notice('Progress could not be imported')).toBeVisible();
+    const steps = { 'count-nodes': { state: 'done' }, 'find-etcd': { state: 'skipped' } };
+    writeFileSync(file, JSON.stringify({ version: 1, chapters: { 'two-halves': { steps } } }));
+    await window.command('Import progress');
+    await expect(page.locator('[data-workspace=two-halves]')).toContainText(/1 of \d steps done, 1 skipped/);
+    const exported = path.join(orrery.data, 'exported.json');
+    await chooseInDialogs(app, exported);
+    await window.command('Export progress');
+    await expect(window.notice('Progress exported')).toBeVisible();
+    expect(JSON.parse(readFileSync(exported, 'utf8'))).toMatchObject({ chapters: { 'two-halves': { steps } } });
+
+    await chooseInDialogs(app, orrery.data);
+    await window.command('New playground');
+    await page.getByRole('radio', { name: 'Your own folder' }).check();
     await expectAccessible(page, '[role=dialog]');
-    await page.keyboard.press('Escape');
-    await expect(page.getByRole('dialog')).toBeHidden();
-  }
-
-  const file = path.join(orrery.data, 'from-my-laptop.json');
-  await chooseInDialogs(app, file);
-  writeFileSync(file, 'kind: Pod');
-  await window.command('Import progress');
-  await expect(window.notice('Progress could not be imported')).toBeVisible();
-  const steps = { 'count-nodes': { state: 'done' }, 'find-etcd': { state: 'skipped' } };
-  writeFileSync(file, JSON.stringify({ version: 1, chapters: { 'two-halves': { steps } } }));
-  await window.command('Import progress');
-  await expect(page.locator('[data-workspace=two-halves]')).toContainText(/1 of \d steps done, 1 skipped/);
-  const exported = path.join(orrery.data, 'exported.json');
-  await chooseInDialogs(app, exported);
-  await window.command('Export progress');
-  await expect(window.notice('Progress exported')).toBeVisible();
-  expect(JSON.parse(readFileSync(exported, 'utf8'))).toMatchObject({ chapters: { 'two-halves': { steps } } });
-
-  await chooseInDialogs(app, orrery.data);
-  await window.command('New playground');
-  await page.getByRole('radio', { name: 'Your own folder' }).check();
-  await expectAccessible(page, '[role=dialog]');
-  await page.getByRole('spinbutton', { name: 'Worker nodes' }).fill('3');
-  await page.keyboard.press('Enter');
-  await window.terminal.isReady();
-  await window.terminal.type('ls from-*; kubectl get nodes -o name');
-  await window.terminal.shows(/from-my-laptop.json[^]*node\/worker-3/);
-  await window.command('Delete playground');
-  await page.getByRole('button', { name: 'Delete playground' }).click();
-  await expect(page.getByRole('button', { name: 'Open the playground' })).toBeVisible();
-  expect(existsSync(file)).toBe(true);
-});
+    await page.getByRole('spinbutton', { name: 'Worker nodes' }).fill('3');
+    await page.keyboard.press('Enter');
+    await window.terminal.isReady();
+    await window.terminal.type('ls from-*; kubectl get nodes -o name');
+    await window.terminal.shows(/from-my-laptop.json[^]*node\/worker-3/);
+    await window.command('Delete playground');
+    await page.getByRole('button', { name: 'Delete playground' }).click();
+    await expect(page.getByRole('button', { name: 'Open the playground' })).toBeVisible();
+    expect(existsSync(file)).toBe(true);
+  },
+);
 
 test('after the simulator fails twice, the cluster can start with containers held', async ({ orrery }) => {
   const { app, window } = await orrery.start({}, 'playground');
