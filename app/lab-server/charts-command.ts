@@ -1,11 +1,12 @@
+import type { ChartRepository } from '../base/real-programs/protocol.ts';
 import { serveCharts } from './charts/repository.ts';
 import type { LabCommand } from './command.ts';
 
 /** The charts are the same for every cluster, so one server lasts as long as the process. */
 let repository: ReturnType<typeof serveCharts> | undefined;
 
-export async function chartRepositoryUrl(): Promise<string> {
-  return (await (repository ??= serveCharts())).url;
+export function builtInRepository(): Promise<ChartRepository> {
+  return (repository ??= serveCharts());
 }
 
 export const chartsCommand: LabCommand = {
@@ -14,6 +15,6 @@ export const chartsCommand: LabCommand = {
   assistance: 'tool',
   async run(args) {
     if (args.length > 0) throw new Error('usage: lab charts');
-    return chartRepositoryUrl();
+    return (await builtInRepository()).url;
   },
 };

@@ -1,12 +1,13 @@
 import { PassThrough } from 'node:stream';
 import type {
+  ChartRepository,
   ProgramEvent,
   ProgramHost,
   ProgramOrder,
   ProgramRequest,
   RunningProgram,
 } from '../base/real-programs/protocol.ts';
-import { chartRepositoryUrl } from './charts-command.ts';
+import { builtInRepository } from './charts-command.ts';
 import type { ReadBuildContext } from '../cluster/own-images.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { runImageCommand } from './image-command.ts';
@@ -27,8 +28,8 @@ export class RemotePrograms implements ProgramHost {
     this.#send = send;
   }
 
-  chartRepository(): Promise<string> {
-    return chartRepositoryUrl();
+  chartRepository(): Promise<ChartRepository> {
+    return builtInRepository();
   }
 
   imageCommand(args: readonly string[], readContext: ReadBuildContext): Promise<string> {

@@ -52,10 +52,16 @@ export interface RunningProgram {
   send(order: ProgramOrder): void;
 }
 
+export interface ChartRepository {
+  readonly url: string;
+  /** The text of its `index.yaml`. */
+  readonly index: string;
+}
+
 /** The terminal's side of a login. */
 export interface ProgramHost {
-  /** The URL of the built-in Helm repository, which this starts. */
-  chartRepository(): Promise<string>;
+  /** The built-in Helm repository, which this starts. */
+  chartRepository(): Promise<ChartRepository>;
   run(request: ProgramRequest): RunningProgram;
   /** `lab image`, which reads no files by itself. Resolves to its output. */
   imageCommand(args: readonly string[], readContext: ReadBuildContext): Promise<string>;

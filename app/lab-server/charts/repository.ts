@@ -6,6 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { gzipSync } from 'node:zlib';
 import { stringify } from 'yaml';
 import { tarArchive } from '../../base/files/tar.ts';
+import type { ChartRepository } from '../../base/real-programs/protocol.ts';
 import { CHARTS, type Chart } from './catalog.ts';
 
 /** Helm remembers a repository's URL, so the same port is used whenever it is free. */
@@ -40,12 +41,13 @@ async function listen(server: Server, port: number): Promise<void> {
 }
 
 /** Serves the charts until it is closed. It does not keep the process alive. */
-export async function serveCharts(port = USUAL_PORT): Promise<{ url: string; server: Server }> {
+export async function serveCharts(port = USUAL_PORT): Promise<ChartRepository & { server: Server }> {
   const files = repositoryFiles();
   const server = createServer(({ url = '' }, response) => {
     const file = files.get(url);
     response.writeHead(file ? 200 : 404, { connection: 'close' }).end(file);
   }).unref();
   await listen(server, port).catch(() => listen(server, 0));
-  return { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, server };
+  const index = files.get('/index.yaml')!.toString();
+  return { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, index, server };
 }

@@ -9,6 +9,7 @@ import { kubeconfigText } from '../apiserver/pki/kubeconfig.ts';
 import type { ClusterCertificates } from '../apiserver/pki/pki.ts';
 import { MIRROR_ADDRESS } from '../userland/tools/package-mirror.ts';
 import type { HostedPrograms } from '../linux/processes/hosted.ts';
+import { BASE_HOST } from '../../contracts/practice/exam-conditions.ts';
 import { NodeRecords } from '../container-runtime/records/node-records.ts';
 import { SharedVolumes } from '../container-runtime/records/shared-volumes.ts';
 import { clusterKeys, type ClusterKeys } from '../durability/cluster-keys.ts';
@@ -255,7 +256,10 @@ export class SimCluster {
     const internet = this.network.addMachine(INTERNET, INTERNET_ADDRESS);
     const findNode = (host: string): SimNode | undefined =>
       this.presentNodes.find(({ config }) => config.name === host || config.address === host);
-    this.#createBaseHost = () => this.#life.add(new BaseHost({ clock, ids, random, network: internet, findNode }));
+    this.#createBaseHost = () =>
+      this.#life.add(
+        new BaseHost({ clock, ids, random, network: internet, records: new NodeRecords(records, BASE_HOST), findNode }),
+      );
     this.network.addMachine(WATCHER, '203.0.113.11');
     this.network
       .addMachine('package-mirror', MIRROR_ADDRESS)
@@ -364,6 +368,7 @@ export class SimCluster {
   save(all = true): void {
     for (const { engine } of this.nodes) engine.save(all);
     this.#sharedVolumes.save(all);
+    this.#baseHost?.save(all);
     this.machines.lastKnown.save();
     for (const { config, kubeProxy } of this.nodes)
       saveRules(
@@ -405,7 +410,7 @@ export class SimCluster {
     ];
   }
 
-  /** Created at the first login. */
+  /** Created when it is first needed. */
   get baseHost(): BaseHost {
     return (this.#baseHost ??= this.#createBaseHost());
   }

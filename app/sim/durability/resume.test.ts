@@ -42,6 +42,7 @@ describe('a cluster whose machines were switched off', () => {
     const timeline = new Timeline({ startAt: START });
     const first = await SimCluster.create({ ...options, timeline });
     await first.clock.advance(20_000);
+    first.baseHost.files.write('/root/notes', 'back to task 3');
     await create(first, '/api/v1/namespaces/default/persistentvolumeclaims', {
       metadata: { name: 'data' },
       spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
@@ -89,6 +90,7 @@ describe('a cluster whose machines were switched off', () => {
     const second = await SimCluster.create({ ...options, timeline, startAt: first.clock.now() + 60_000 });
     await second.whenReady();
     await second.clock.advance(40_000);
+    expect(second.baseHost.files.readText('/root/notes')).toBe('back to task 3');
     const after = await podsOf(second);
     expect(after.map(look)).toEqual(before.map(look));
     const again = after.find(({ metadata }) => metadata.name === 'keeper')!;

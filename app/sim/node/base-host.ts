@@ -1,10 +1,12 @@
 import { BASE_HOST } from '../../contracts/practice/exam-conditions.ts';
+import type { NodeRecords } from '../container-runtime/records/node-records.ts';
 import { image, tags } from '../images/image.ts';
 import { DEBIAN_LINKS, debianFiles, SHARED_MODES } from '../images/userlands.ts';
 import { Disk } from '../linux/filesystem/disk.ts';
 import { FileTree } from '../linux/filesystem/file-tree.ts';
 import { FileSystem } from '../linux/filesystem/filesystem.ts';
 import { imageLayer } from '../linux/filesystem/image-layer.ts';
+import { recordInode, restoreDirectory, type InodeRecord } from '../linux/filesystem/tree-record.ts';
 import { PidNamespace, type ContainerWorld, type Process } from '../linux/processes/process.ts';
 import type { ProcessSession } from '../machinery/streams.ts';
 import type { NetworkNamespace } from '../network/network.ts';
@@ -17,18 +19,22 @@ import { scp } from './scp.ts';
 
 interface BaseHostOptions extends Pick<ContainerWorld, 'clock' | 'ids' | 'random'> {
   readonly network: NetworkNamespace;
+  readonly records: NodeRecords;
   readonly findNode: (nameOrAddress: string) => SshTarget | undefined;
 }
 
-const GREETING = 'This host has no kubectl and keeps no files. Connect to the host of the task with ssh.\n';
+const DISK_KEY = 'host';
+const GREETING = 'This host has no kubectl. Connect to the host of the task with ssh.\n';
 const GREETING_SHELL = ['/bin/bash', '-c', 'cat /etc/motd; exec bash'];
 
-/** Where a terminal starts under exam conditions: Debian with ssh and nothing of Kubernetes. Its disk is not saved. */
+/** Where a terminal starts under exam conditions: Debian with ssh and nothing of Kubernetes. */
 export class BaseHost {
   readonly #processes = new Map<number, Process>();
   readonly #world: ContainerWorld;
+  readonly #tree: FileTree;
+  readonly #records: NodeRecords;
 
-  constructor({ clock, ids, random, network, findNode }: BaseHostOptions) {
+  constructor({ clock, ids, random, network, records, findNode }: BaseHostOptions) {
     const baseImage = image({
       repository: 'orrery/base',
       tags: tags('1', 0, ['1']),
@@ -40,7 +46,11 @@ export class BaseHost {
     });
     const disk = new Disk();
     const lower = imageLayer(baseImage, toolsOf, clock.now());
-    const files = FileSystem.over(new FileTree({ kind: 'ext4', clock, image: baseImage, lower, disk }), false);
+    this.#records = records;
+    this.#tree = new FileTree({ kind: 'ext4', clock, image: baseImage, lower, disk });
+    const saved = records.get<InodeRecord>(DISK_KEY);
+    if (saved) restoreDirectory(this.#tree.root, saved);
+    const files = FileSystem.over(this.#tree, false);
     this.#world = hostWorld({
       clock,
       ids,
@@ -55,6 +65,16 @@ export class BaseHost {
       network: new NodeNetwork(network, files, clock),
       processes: this.#processes,
     });
+  }
+
+  get files(): FileSystem {
+    return this.#world.files;
+  }
+
+  /** Writes the disk down if it has changed. @param all whatever its size */
+  save(all: boolean): void {
+    const { version, used, root } = this.#tree;
+    this.#records.save([{ key: DISK_KEY, version, bytes: used, record: () => recordInode(root) }], all);
   }
 
   shell(options: ShellOptions): ProcessSession {

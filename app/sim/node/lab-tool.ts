@@ -23,11 +23,18 @@ export const lab: Program = async (process) => {
       'Your programs run on your computer: use the main terminal.',
     );
   if (name !== 'image' && name !== 'charts')
-    throw new NotSimulatedError('tool', `${`lab ${name}`.trim()} on a node`, 'A node has lab image and lab charts.');
+    throw new NotSimulatedError(
+      'tool',
+      `${`lab ${name}`.trim()} on a node`,
+      'A node has lab image and lab charts. The other commands need the main terminal, and a mock exam offers no help.',
+    );
   if (!login) throw outsideLogin('lab');
   try {
-    const output = name === 'charts' ? login.chartRepository() : login.imageCommand(args, nodeReader(world.files, cwd));
-    process.print(`${await output}\n`);
+    const output =
+      name === 'charts'
+        ? (await login.chartRepository()).url
+        : await login.imageCommand(args, nodeReader(world.files, cwd));
+    process.print(`${output}\n`);
     return 0;
   } catch (error) {
     const { message, remedy } = toErrorData(error);

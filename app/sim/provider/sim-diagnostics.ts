@@ -1,5 +1,6 @@
 import type { DiagnosticsCapability, ObjectVersion } from '../../cluster/diagnostics.ts';
 import type { KubeObject } from '../../contracts/k8s/index.ts';
+import { BASE_HOST } from '../../contracts/practice/exam-conditions.ts';
 import { policyDifference } from '../apiserver/audit/policy-difference.ts';
 import { requestInfo } from '../apiserver/filters/request-info.ts';
 import { StoredObject } from '../apiserver/registry/stored-object.ts';
@@ -70,6 +71,7 @@ export function simDiagnostics(sim: () => SimCluster, controls?: ProgramControls
       return { notAfter: serving.notAfter, fileNotAfter: onDisk && expiryOf(onDisk) };
     },
     nodeFiles(name, path) {
+      if (name === BASE_HOST) return new Map(filesBelow(sim().baseHost.files, path));
       const node = sim().presentNodes.find(({ config }) => config.name === name);
       return new Map(node ? filesBelow(node.machine.files, path) : []);
     },

@@ -35,7 +35,7 @@ export class Enclosure {
     mkdirSync(this.folder);
   }
 
-  /** The whole environment of a run. The home folder holds caches and helm's repositories, but no file of the node. */
+  /** The whole environment of a run. The home folder holds only caches, and no file of the node. */
   async environment(run: PrivateFolder, kubeconfigs: readonly string[]): Promise<Record<string, string>> {
     const proxy = await this.#proxy.url;
     const home = path.join(this.folder, 'home');

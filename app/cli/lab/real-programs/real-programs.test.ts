@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
+import { afterEach, beforeEach, expect, it } from 'vitest';
 import { RealClock } from '../../../base/clock/index.ts';
 import { CHARTS } from '../../../lab-server/charts/catalog.ts';
 import { serveCharts } from '../../../lab-server/charts/repository.ts';
@@ -29,13 +29,18 @@ beforeEach(async () => {
   await cluster.start({ report() {} }, new AbortController().signal);
   secret = path.join(folder, 'secret.yaml');
   writeFileSync(secret, 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: canary}\n');
+  logIn();
+});
+
+function logIn(): void {
   const options = { tools: path.resolve('.cache/tools'), lendTerminal: undefined };
   runner = new ProgramRunner(options, (run, event) => programs.receive(run, event));
   programs = new RemotePrograms(cluster, (run, order) => {
     runs = run;
     runner.take(run, order);
   });
-});
+}
+
 afterEach(async () => {
   runner.dispose();
   await cluster[Symbol.asyncDispose]();
@@ -153,13 +158,20 @@ it("builds an image from the node's files only", async () => {
   expect(await run('lab image list', { isLogin: false })).toContain('is not simulated');
 });
 
-it('uses the built-in Helm repository', async () => {
-  const { url, server } = await serveCharts(0);
-  onTestFinished(() => void server.close());
-  programs.chartRepository = () => Promise.resolve(url);
+it('keeps the built-in Helm repository on the node for a later login, which may find it on another port', async () => {
+  async function inNewLogin(command: string): Promise<string> {
+    runner.dispose();
+    logIn();
+    const repository = await serveCharts(0);
+    programs.chartRepository = () => Promise.resolve(repository);
+    return run(command).finally(() => repository.server.close());
+  }
   const { name } = CHARTS[0]!;
-  const output = await run(`helm repo add own ${url} && helm pull own/${name} --untar && ls ${name}`);
-  expect(output).toContain('Chart.yaml');
+  const added = await inNewLogin('helm repo add own $(lab charts); cat .config/helm/repositories.yaml');
+  expect(added).toContain('name: own');
+  const later = await inNewLogin(`helm pull own/${name} --untar && ls ${name}; helm repo add own $(lab charts)
+    ssh worker-1 helm repo list; helm repo remove own; helm repo list`);
+  expect(later).toMatch(/Chart.yaml.*same configuration.*no repositories.*has been removed.*no repositories/s);
 });
 
 it("reads and writes nothing of the learner's computer", async () => {

@@ -2,7 +2,6 @@
 import { isPortablePath } from '../../../base/real-programs/protocol.ts';
 import { readYaml, YamlError } from '../../../base/yaml/read-yaml.ts';
 import { join } from '../../linux/filesystem/filesystem.ts';
-import { NotSimulatedError } from '../../linux/processes/not-simulated.ts';
 import type { CommandLine, Flag } from './command-line.ts';
 import type { FileCopies } from './file-copies.ts';
 import { CommandError, refusal } from './refusal.ts';
@@ -23,18 +22,6 @@ export function containHelm(line: CommandLine, copies: FileCopies): CommandLine 
   if (VALIDATES_VALUES.test(line.command) && mayReferOutside(copies))
     flags.push({ name: 'skip-schema-validation', value: undefined });
   return { ...line, flags, operands };
-}
-
-/** helm keeps its list of repositories in the login's private folder, so it knows no other than those added here. */
-export function checkRepository({ command, operands }: CommandLine, builtIn: string | undefined): void {
-  const [name, url] = command === 'repo add' ? operands : [];
-  if (name !== undefined && !isPlainName(name)) throw refusal(`the repository name "${name}"`);
-  if (url === undefined || url.replace(/\/$/, '') === builtIn) return;
-  throw new NotSimulatedError(
-    'tool',
-    `the repository ${url} on a node`,
-    `Use the main terminal, or the built-in repository ${builtIn}`,
-  );
 }
 
 export function helmReadsInput({ flags }: CommandLine): boolean {
@@ -76,7 +63,7 @@ function provideChart(typed: string, copies: FileCopies): string {
   return copies.argumentFor(typed);
 }
 
-function isPlainName(name: string): boolean {
+export function isPlainName(name: string): boolean {
   return PLAIN_NAME.test(name) && isPortablePath(`/${name}-`);
 }
 

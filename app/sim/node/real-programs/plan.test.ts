@@ -178,3 +178,30 @@ it('knows the paths that would leave a folder on some system', () => {
   expect(['/', '/a/.b', '/a b/c.yaml'].every(isPortablePath)).toBe(true);
   expect(['', 'a', '/..', '/a/.. ', '/a\\b', '/a:b', '/NUL.txt', '//a'].filter(isPortablePath)).toEqual([]);
 });
+
+const REPOSITORIES = '/root/.config/helm/repositories.yaml';
+const BUILT_IN = { url: 'http://127.0.0.1:2', index: 'the built-in index' };
+
+function renderHome(written: Written): ProgramRequest {
+  return planRun('helm', ['template', 'a', '.'], { ...place(written), chartRepository: BUILT_IN }).request;
+}
+
+it("gives helm no URL or file name from the node's repositories, even inside a chart's folder", () => {
+  const index = '/root/.cache/helm/repository/r-index.yaml';
+  const request = renderHome({
+    [REPOSITORIES]: 'repositories: [{name: r, url: "http://127.0.0.1:1", caFile: /x, URL: "https://example.test"}]',
+    [index]: 'entries: {a: [{urls: ["https://example.test"]}]}',
+  });
+  expect(JSON.parse(textOf(request, REPOSITORIES))).toEqual({ repositories: [{ name: 'r', url: BUILT_IN.url }] });
+  expect(textOf(request, index)).toBe(BUILT_IN.index);
+});
+
+it.each([
+  ['{name: r, url: "https://example.test"}', 'is not simulated'],
+  ['{name: r, url: "http://127.0.0.1:1@example.test"}', 'is not simulated'],
+  ['{name: ../r, url: "http://127.0.0.1:1"}', 'is not simulated'],
+  ['{name: r}', `cannot load ${REPOSITORIES}`],
+  ['{', `cannot load ${REPOSITORIES}`],
+])('refuses the stored repository %s', (entry, message) => {
+  expect(() => renderHome({ [REPOSITORIES]: `repositories: [${entry}]` })).toThrow(message);
+});

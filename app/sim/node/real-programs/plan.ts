@@ -1,8 +1,9 @@
-import type { ProgramRequest, RealProgramName } from '../../../base/real-programs/protocol.ts';
+import type { ChartRepository, ProgramRequest, RealProgramName } from '../../../base/real-programs/protocol.ts';
 import type { FileSystem } from '../../linux/filesystem/filesystem.ts';
 import { flagValue, formatCommandLine, isSwitchedOn, parseCommandLine, type CommandLine } from './command-line.ts';
 import { FileCopies } from './file-copies.ts';
-import { checkRepository, containHelm, helmReadsInput } from './helm-rules.ts';
+import { checkRepository, provideRepositories, usesRepositories } from './helm-repositories.ts';
+import { containHelm, helmReadsInput } from './helm-rules.ts';
 import { chosenServer, kubeconfigPaths, provideKubeconfigs } from './kubeconfig.ts';
 import { containKubectl, kubectlEdits, kubectlReadsInput, outputFileOf, usesKustomize } from './kubectl-rules.ts';
 import { refuseUncheckedKustomizations } from './kustomization.ts';
@@ -18,8 +19,8 @@ export interface Place {
   readonly endpoints: readonly string[];
   /** Where one of them is on the learner's computer. */
   readonly cluster: (endpoint: string) => string | undefined;
-  /** The only URL that `helm repo add` accepts. */
-  readonly chartRepository?: string | undefined;
+  /** The only repository that helm may use. */
+  readonly chartRepository?: ChartRepository | undefined;
   /** Input and output are both the login's terminal. */
   readonly isOnTerminal: boolean;
 }
@@ -57,6 +58,8 @@ export function planRun(program: RealProgramName, args: readonly string[], place
   const contained = rules.contain(withoutFlags(typed, ['kubeconfig', ...(editsConfig ? [] : [rules.server])]), copies);
   // After the other files, so that the checked copy replaces a plain one.
   const configs = provideKubeconfigs(copies, kubeconfigs);
+  const builtIn = usesRepositories(typed) ? place.chartRepository : undefined;
+  const repositoryFlags = builtIn ? provideRepositories(copies, place.env['HOME'] ?? '/root', builtIn) : [];
   if (usesKustomize(typed)) refuseUncheckedKustomizations(copies);
   const choice = { context: flagValue(typed, rules.context), cluster: flagValue(typed, 'cluster') };
   const route = routeTo(
@@ -73,7 +76,7 @@ export function planRun(program: RealProgramName, args: readonly string[], place
     outputFile: outputFileOf(typed, copies),
     request: {
       program,
-      args: formatCommandLine({ ...contained, flags }),
+      args: formatCommandLine({ ...contained, flags: [...flags, ...repositoryFlags] }),
       cwd: copies.cwd,
       files: copies.list(),
       kubeconfigs: configs.map(({ path }) => path),

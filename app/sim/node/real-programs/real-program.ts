@@ -18,7 +18,7 @@ export function realProgram(program: RealProgramName, api: ApiAccess): Program {
     const [first, ...rest] = process.argv.slice(1);
     if (first === 'completion') return explainCompletion(process, program);
     const isOnTerminal = !process.background && process.stdin === terminal?.input && process.stdout === terminal.output;
-    const chartRepository = program === 'helm' && rest.includes('add') ? await login.chartRepository() : undefined;
+    const chartRepository = program === 'helm' ? await login.chartRepository() : undefined;
     const place: Place = {
       chartRepository,
       files: world.files,
