@@ -130,7 +130,7 @@ function nameOf({ name, id, answer }: Check): string {
 
 function failure(
   check: Check,
-  { expected, observed, hint, isHintNew, needsReset, error, isUnderway, outage }: Grade,
+  { expected, observed, hint, isHintNew, needsReset, error, isUnderway, outage, hasNothingToJudge }: Grade,
   role: CheckView['role'],
 ): Omit<CheckView, 'id' | 'name' | 'role'> {
   // The author's message is for a state that is wrong, not for one that only has to last.
@@ -140,7 +140,7 @@ function failure(
       : (check.failure_message ?? ((check.rehearsal ?? check.hang) && observed));
   // The author's words assume a cluster that answers.
   const afterOutage = (text: string | undefined): string => [outage && OUTAGES[outage], text].filter(Boolean).join(' ');
-  const message = afterOutage(reason);
+  const message = afterOutage(hasNothingToJudge && role === 'goal' ? undefined : reason);
   return {
     // A rule that could not be evaluated is not known to be broken.
     state: role === 'constraint' && error ? 'unknown' : 'failing',

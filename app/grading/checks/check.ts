@@ -46,6 +46,8 @@ export interface CheckResult {
   readonly expected: string;
   /** What was found. */
   readonly observed: string;
+  /** Its file is missing or empty, so advice about the content would be a guess. */
+  readonly hasNothingToJudge?: boolean;
   /** Why the check could not be evaluated. For authors: learners never see it. */
   readonly error?: string;
   /** The error is that the API server does not answer, so nothing is known about the objects. */

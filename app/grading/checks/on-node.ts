@@ -1,6 +1,7 @@
 import { unlessAborted } from '../../base/lifecycle/index.ts';
 import type { CheckSpecs } from '../../contracts/lab/index.ts';
 import { commandFinding } from '../findings/command-finding.ts';
+import { misplacedResult } from '../findings/misplaced-file.ts';
 import type { CheckContext, CheckType } from './check.ts';
 
 const TIMEOUT_MS = 20_000;
@@ -39,6 +40,8 @@ export const onNode: CheckType<'onNode'> = {
   async run(command, context) {
     const { code } = await runOnNode(command, context);
     if (code === 0 || !context.wantsFindings) return { passed: code === 0, expected: '', observed: '' };
+    const misplaced = misplacedResult(command.run, command.node, context);
+    if (misplaced) return misplaced;
     const print = async (run: string): Promise<string> => (await runOnNode({ ...command, run }, context)).output;
     return { passed: false, ...(await commandFinding(command, { place: `on ${command.node}`, code }, print)) };
   },

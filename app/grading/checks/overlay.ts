@@ -34,7 +34,7 @@ async function faultOf({ path, base, cel }: CheckSpecs['overlay'], context: Chec
   // An expression throws when a field that it asks for is missing.
   const rendered = { name: `kubectl kustomize ${path}`, variables: { documents } };
   const result = await judgeCondition(cel, context, rendered).catch(() => undefined);
-  if (result?.expected) return `${result.observed}, where the task expects that ${result.expected}`;
+  if (result?.expected) return `${result.observed}, where the task expects: ${result.expected}`;
   if (!result?.passed) return `${rendered.name} prints something else`;
   for (const document of documents) {
     const live = await listObjects(document, context);

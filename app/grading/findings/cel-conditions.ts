@@ -4,7 +4,7 @@ import type { ASTNode } from '@marcbachmann/cel-js';
 import type { Deployment, Pod } from '../../contracts/k8s/index.ts';
 import type { Fields } from '../changes/decided-fields.ts';
 import { unsafeSettings } from '../changes/unsafe-settings.ts';
-import { callOf, describe, placeOf, unconverted, valueOf, within, type Scope } from './cel-scope.ts';
+import { callOf, describe, placeOf, subjectOf, unconverted, valueOf, within, type Scope } from './cel-scope.ts';
 import { firstMismatch, isMap, NOT_SET, show, type Finding } from './values.ts';
 
 type Phrases = readonly [ifTrue: string, ifFalse: string];
@@ -38,11 +38,11 @@ function relationFinding(relation: string, left: ASTNode, right: ASTNode, scope:
   if (phrase === 'is' && place && other !== undefined) {
     const mismatch = firstMismatch(found, other, isDeepStrictEqual);
     const field = mismatch.path.reduce(within, place);
-    return { expected: `${describe(field)} is ${show(mismatch.wanted)}`, observed: show(mismatch.found) };
+    return { expected: `${subjectOf(field)} is ${show(mismatch.wanted)}`, observed: show(mismatch.found) };
   }
   const operand = other === undefined ? describe(placeOf(right, scope)) : show(other);
   const observed = show(relation === 'has' && isMap(found) ? Object.keys(found) : found);
-  return { expected: `${describe(place)} ${phrase} ${operand}`, observed };
+  return { expected: `${subjectOf(place)} ${phrase} ${operand}`, observed };
 }
 
 function rolloutOf({ spec, status }: Deployment): string {
@@ -85,7 +85,7 @@ const FUNCTIONS: Readonly<Record<string, (object: Fields, first: string, second:
 export function conditionFinding(node: ASTNode, scope: Scope, wanted: boolean): Finding {
   if (node.op in RELATIONS) return relationFinding(node.op, ...(node.args as [ASTNode, ASTNode]), scope, wanted);
   const [name, subject = node, ...operands] = callOf(node);
-  const [what, value] = [describe(placeOf(subject, scope)), valueOf(subject, scope)];
+  const [what, value] = [subjectOf(placeOf(subject, scope)), valueOf(subject, scope)];
   if (name === 'has' || name === 'hasValue')
     return { expected: `${what} is ${wanted ? 'set' : NOT_SET}`, observed: show(value) };
   if (name in RELATIONS) return relationFinding(name, subject, operands[0]!, scope, wanted);
@@ -94,5 +94,5 @@ export function conditionFinding(node: ASTNode, scope: Scope, wanted: boolean): 
     const [ifTrue, ifFalse, observed] = FUNCTIONS[name]!(isMap(value) ? value : {}, first, second);
     return { expected: `${what} ${wanted ? ifTrue : ifFalse}`, observed };
   }
-  return { expected: `${describe(placeOf(node, scope))} is ${wanted}`, observed: show(plainValue(node, scope)) };
+  return { expected: `${subjectOf(placeOf(node, scope))} is ${wanted}`, observed: show(plainValue(node, scope)) };
 }

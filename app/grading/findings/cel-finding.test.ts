@@ -5,7 +5,11 @@ const deployment = (name: string, replicas: bigint): object => ({
   metadata: { namespace: 'shop', name },
   spec: { replicas, template: { spec: { containers: [{ name: 'app', resources: { requests: { cpu: '500m' } } }] } } },
 });
-const variables = { deployments: [deployment('other', 1n), deployment('web', 5n)], lines: ['b', 'a'] };
+const variables = {
+  deployments: [deployment('other', 1n), deployment('web', 5n)],
+  lines: ['b', 'a'],
+  documents: [{ kind: 'Service' }],
+};
 const ofWeb = (condition: string): string => `deployments.exists(d, named(d, 'shop', 'web') && ${condition})`;
 
 test.each([
@@ -17,8 +21,10 @@ test.each([
     'spec.template.spec.containers[app].resources.requests.cpu of Deployment shop/web is 100m',
     '500m',
   ],
-  ["deployments.exists(d, named(d, 'shop', 'api'))", 'some Deployment is named shop/api', 'none'],
+  ["deployments.exists(d, named(d, 'shop', 'api'))", 'some Deployment that is named shop/api', 'none'],
   ["!deployments.exists(d, d.metadata.name == 'web')", 'no such Deployment', 'Deployment shop/web'],
+  ["documents.exists(d, d.kind == 'Deployment')", 'a document in answer.txt whose kind is Deployment', 'Service'],
+  ["lines.exists(l, l.startsWith('c'))", 'a line in answer.txt that starts with c', 'b; a'],
   ["lines == ['a', 'b']", 'the list of lines in answer.txt is [a, b]', '[b, a]'],
 ])('%s', (expression, expected, observed) => {
   expect(celFinding(expression, variables, 'answer.txt')).toEqual({ expected, observed });

@@ -2,7 +2,7 @@
 import type { ASTNode } from '@marcbachmann/cel-js';
 import { kindOfPlural, parseExpression } from '../checks/expression.ts';
 import { conditionFinding } from './cel-conditions.ts';
-import { callOf, describe, itemsOf, kindOfList, loopOf, partsOf, placeOf, valueOf } from './cel-scope.ts';
+import { callOf, describe, entryOf, itemsOf, kindOfList, loopOf, partsOf, placeOf, valueOf } from './cel-scope.ts';
 import type { Item, Loop, Place, Scope } from './cel-scope.ts';
 import { NOT_SET, shortened, type Finding } from './values.ts';
 
@@ -40,8 +40,8 @@ function noneFinding(loop: Loop, scope: Scope): Finding {
   if (closest.length === 1 && !isIdentity(condition)) return findingOn(closest[0]!);
 
   const kind = kindOfList(loop.list);
-  const owner = kind ? `some ${kind}` : `some entry of ${describe(placeOf(loop.list, scope))}`;
-  const { expected } = findingOn({ value: closest[0]?.value ?? {}, place: { owner } });
+  const owner = kind ? `some ${kind}` : entryOf(placeOf(loop.list, scope));
+  const { expected } = findingOn({ value: closest[0]?.value ?? {}, place: { owner, isAny: true } });
   // The names of all the other objects in the cluster would tell nothing.
   if (closest.length === 0 || (kind && (furthest === 0 || isIdentity(condition))))
     return { expected, observed: 'none' };
@@ -108,7 +108,8 @@ function placeOfVariable(name: string, file: string): Place | undefined {
   if (name === 'captured') return undefined;
   if (name === 'components') return { owner: 'the settings in effect' };
   if (name === 'text') return { owner: `the text of ${file}` };
-  if (FILE_PARTS.has(name)) return { owner: `the list of ${name} in ${file}` };
+  if (FILE_PARTS.has(name))
+    return { owner: `the list of ${name} in ${file}`, entry: `a ${name.slice(0, -1)} in ${file}` };
   return { owner: kindOfPlural(name)?.replace(/y$/, 'ie').replace(/s$/, 'se').concat('s') ?? name };
 }
 

@@ -7,6 +7,10 @@ import { isMap, show } from './values.ts';
 export interface Place {
   readonly owner?: string;
   readonly path?: string;
+  /** Of a list: what one of its entries is called. */
+  readonly entry?: string;
+  /** The owner is not a certain one: any that meets the condition would do. */
+  readonly isAny?: boolean;
 }
 
 export interface Item {
@@ -92,13 +96,22 @@ function firstPlace(node: ASTNode, scope: Scope): Place | undefined {
     .find((place) => place !== undefined);
 }
 
-export const within = ({ owner, path }: Place, step: string): Place => ({
+export const within = ({ owner, path, isAny }: Place, step: string): Place => ({
   ...(owner && { owner }),
+  ...(isAny && { isAny }),
   path: path && !step.startsWith('[') ? `${path}.${step}` : `${path ?? ''}${step}`,
 });
 
 export const describe = ({ owner, path }: Place = {}): string =>
   [path, owner].filter(Boolean).join(' of ') || 'the value';
+
+/** What stands before "is 3" in an expectation. */
+export function subjectOf(place: Place = {}): string {
+  if (!place.isAny) return describe(place);
+  return place.path ? `${place.owner} whose ${place.path}` : `${place.owner} that`;
+}
+
+export const entryOf = (list: Place | undefined): string => list?.entry ?? `an entry of ${describe(list)}`;
 
 const entriesOf = (list: Place): string =>
   list.path ? `entries in ${describe(list)}` : describe(list).replace(/^the (list of )?/, '');
@@ -131,7 +144,7 @@ export function kindOfList(node: ASTNode): string | undefined {
 }
 
 function placeOfItem(value: unknown, index: number, list: Place, kind: string | undefined): Place {
-  if (!isMap(value)) return { owner: `an entry of ${describe(list)}` };
+  if (!isMap(value)) return { owner: entryOf(list) };
   const { namespace, name } = (isMap(value['metadata']) ? value['metadata'] : value) as Record<
     string,
     string | undefined

@@ -30,7 +30,9 @@
   {#each checks as check (check.id)}
     {@const look = lookOf(check)}
     {@const { Icon, word } = LOOKS[look]}
-    {@const reason = check.hint ?? check.message}
+    <!-- A goal's message is the same for every failure, so it must not read as a finding. -->
+    {@const tip = look === 'failed' && !check.hint ? check.message : undefined}
+    {@const reason = tip ? undefined : (check.hint ?? check.message)}
     <li class={look}>
       <Icon size={15} role="img" aria-label={word} />
       <div>
@@ -45,6 +47,7 @@
             <dd>{check.observed}</dd>
           </dl>
         {/if}
+        {#if tip}<p class="tip"><strong>General tip:</strong> <Html inline html={tip} /></p>{/if}
         {#if look === 'broken'}<p>
             {check.deduction ? `This costs ${count(check.deduction, 'point')}.` : 'A broken rule makes the score 0.'}
           </p>{/if}
@@ -120,6 +123,7 @@
     border-top: 1px solid var(--hairline);
     font-size: var(--size-2);
   }
+  .tip strong,
   .left-behind strong {
     font-weight: 600;
   }
