@@ -70,5 +70,5 @@ test('what a mock exam lost comes back in the plan', async ({ orrery }) => {
   const { page } = (await orrery.startAtHome()).window;
   await button(page, 'Make the CKA my goal').click({ timeout: 60_000 });
   await expect(page.locator('.hero')).toContainText('1 task that you did not open in a mock exam');
-  await expect(page.locator('[data-planned="errors-to-a-file"]')).toContainText('untried');
+  await expect(page.locator('[data-planned="errors-to-a-file"]')).toContainText('not opened');
 });

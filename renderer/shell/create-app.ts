@@ -30,12 +30,15 @@ export function createApp(bridge: Bridge): AppState {
       placement: today.overview?.placement ?? 'untried',
       knownChapters: today.overview?.knownChapters ?? [],
       sincePlacement: today.overview?.sincePlacement,
+      skills: today.overview?.skills,
       now: practice.overview?.now ?? 0,
     }),
     refreshTasks: () => practice.refresh(),
+    refreshSkills: () => today.refresh(),
+    examDates: () => app.settings?.examDates,
     change: (settings) => app.change(settings),
     openWorkspace: (id) => workspaces.open(id),
-    startPlacement: () => today.start({ mode: 'placement' }),
+    startPlacement: () => today.startPlacement(),
     showExam: (exam) => exams.show({ exam }),
   });
   const app: AppState = new AppState(bridge, { workspaces, exams, playgrounds, terminals, editor, today, plan });

@@ -121,7 +121,7 @@ const chapters = Object.entries({ 'first-app': 'Known', manifests: 'Unknown' }).
 const ROUND = { done: 0, left: 6, minutes: 7 };
 
 test.each([
-  ['on the day of a placement', undefined, { placedTodayAt: 2 }, 'Unknown', []],
+  ['on the day of a placement', undefined, { placedTodayAt: 2 }, 'Unknown', ['Review 6 skills · 7 min']],
   ['on a later day', undefined, {}, 'Recall 6 skills', ['Back to “playground”', 'Go on with “Unknown”']],
   [
     'straight after a chapter',

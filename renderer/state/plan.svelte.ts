@@ -14,6 +14,8 @@ interface PlanHost {
   readonly bridge: Bridge;
   records(): Omit<Records, 'challenges'>;
   refreshTasks(): Promise<void>;
+  refreshSkills(): Promise<void>;
+  examDates(): Settings['examDates'];
   change(settings: Partial<Settings>): Promise<void>;
   openWorkspace(id: string): unknown;
   startPlacement(): unknown;
@@ -49,6 +51,16 @@ export class PlanState {
     await this.#host.change({ goal: id, exam: GOALS[id].exam ?? 'all' });
   }
 
+  dateOf(exam: ExamId): string | undefined {
+    return this.#host.examDates()?.[exam];
+  }
+
+  /** @param date empty to remove it */
+  setDate(exam: ExamId, date: string): Promise<void> {
+    const dates = Object.entries({ ...this.#host.examDates(), [exam]: date }).filter(([, one]) => one !== '');
+    return this.#host.change({ examDates: Object.fromEntries(dates) });
+  }
+
   open({ kind, id }: GoalItem): unknown {
     const { exam } = this.current.goal;
     if (kind === 'placement') return this.#host.startPlacement();
@@ -57,6 +69,11 @@ export class PlanState {
 
   async load(): Promise<void> {
     await Promise.all([this.#host.refreshTasks(), this.refreshChallenges()]);
+  }
+
+  /** What a mock exam changes. */
+  async refreshResults(): Promise<void> {
+    await Promise.all([this.#host.refreshTasks(), this.#host.refreshSkills()]);
   }
 
   async refreshChallenges(): Promise<void> {

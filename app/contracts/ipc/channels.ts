@@ -36,6 +36,8 @@ export interface Settings extends TerminalSettings {
   readonly chapter: string | undefined;
   /** What the learner came for. Unset until they have chosen. */
   readonly goal?: GoalId;
+  /** When the learner takes the real exams, as `2027-03-31`. */
+  readonly examDates?: Readonly<Partial<Record<ExamId, string>>>;
   /** Whose skills and tasks are shown. */
   readonly exam?: ExamId | 'all';
   /** `gradual`: a chapter may hide controls that have not been taught. Unset before the window's first start. */

@@ -45,6 +45,7 @@ export const validators: Readonly<Record<RequestChannel, z.ZodType>> = {
     theme: z.enum(['light', 'dark', 'system']).optional(),
     chapter: name.optional(),
     goal: z.enum(GOAL_IDS).optional(),
+    examDates: z.partialRecord(z.enum(EXAM_IDS), z.iso.date()).optional(),
     exam: z.enum([...EXAM_IDS, 'all']).optional(),
     controls: z.enum(['gradual', 'all']).optional(),
     startOn: z.enum(['home', 'last']).optional(),

@@ -1,4 +1,5 @@
 import * as z from 'zod';
+import { EXAM_IDS } from '../practice/exams.ts';
 import type { Answer, RoundRequest, RoundView, TodayOverview } from '../practice/index.ts';
 import { WORKSPACE_ID } from './workspace-validators.ts';
 
@@ -34,7 +35,8 @@ const text = z.string().max(10_000);
 export const todayValidators: Readonly<Record<keyof TodayRequests, z.ZodType>> = {
   'today:overview': z.undefined(),
   'today:start': z.union([
-    z.strictObject({ mode: z.enum(['daily', 'placement']) }),
+    z.strictObject({ mode: z.literal('daily') }),
+    z.strictObject({ mode: z.literal('placement'), exam: z.enum(EXAM_IDS).optional() }),
     z.strictObject({ mode: z.literal('skill'), skill: z.string().regex(WORKSPACE_ID) }),
   ]),
   'today:round': z.undefined(),

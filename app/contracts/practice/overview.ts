@@ -7,6 +7,8 @@ export interface Standing {
   /** `helped`: solved, but with help or soon after it. */
   readonly status: 'new' | 'missed' | 'helped' | 'mastered';
   readonly last?: Attempt;
+  /** The latest attempt missed it in practice, but it was solved before, and no mock exam has lost it since. */
+  readonly wasSolved?: true;
   /** When it is suggested again, in real milliseconds since the epoch. */
   readonly dueAt?: number;
 }

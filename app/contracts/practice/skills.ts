@@ -12,6 +12,8 @@ export interface Skill {
   /** Such as "Roll back a Deployment". It gives the rep's topic away. */
   readonly name: string;
   readonly chapter: string;
+  /** It is the main idea of its chapter. No other skill lets a learner skip that chapter. */
+  readonly main?: boolean | undefined;
   /** The steps or drills of the chapter that teach it. */
   readonly steps: readonly string[];
   /** The heading under which the chapter teaches it. Undefined: its opening. */

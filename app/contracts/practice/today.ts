@@ -1,5 +1,6 @@
 // What the window shows of skills and of rounds of reps.
 import type { QuestionView, SolutionPart } from '../lab/view.ts';
+import type { ExamId } from './exams.ts';
 import type { RepSort, Skill } from './skills.ts';
 import type { TaskSolution } from './view.ts';
 
@@ -17,7 +18,9 @@ export type Support = (typeof SUPPORT_LEVELS)[number];
 export const ROUND_MODES = ['daily', 'placement', 'skill'] as const;
 export type RoundMode = (typeof ROUND_MODES)[number];
 export type RoundRequest =
-  { readonly mode: 'daily' | 'placement' } | { readonly mode: 'skill'; readonly skill: string };
+  | { readonly mode: 'daily' }
+  | { readonly mode: 'placement'; readonly exam?: ExamId | undefined }
+  | { readonly mode: 'skill'; readonly skill: string };
 
 export interface SkillView extends Skill {
   /** The tasks that exercise it. */
@@ -25,7 +28,7 @@ export interface SkillView extends Skill {
   readonly state: SkillState;
   /** What is known of a skill that was never practiced. `implied`: one that builds on it was passed. */
   readonly basis?: 'missed-in-placement' | 'missed-in-exam' | 'skipped' | 'implied' | undefined;
-  /** 0: today. Undefined for a new skill. */
+  /** 0: today. Undefined: no round asks for it. */
   readonly dueInDays: number | undefined;
 }
 
@@ -105,6 +108,8 @@ export interface RoundView {
   /** Higher is newer. An answer can overtake the pushes that were sent before it. */
   readonly version: number;
   readonly mode: RoundMode;
+  /** Of a placement for an exam. */
+  readonly exam?: ExamId | undefined;
   /** A daily round that was left open on another day. */
   readonly isOutdated: boolean;
   /** At most this many reps. */

@@ -85,10 +85,18 @@ test('with everything mastered, the task that is due first is next', () => {
   expect(suggested(5, all)).toEqual(['volume', 'claim', 'role']);
 });
 
-test('a task counts in the domain of each of its competencies', () => {
+test('a task counts in one domain, so the domains add up to the list', () => {
   const task = { ...summaries[0]!, competencies: ['cka/troubleshoot-nodes', 'cka/volume-types'] };
   const attempts = [attempt(0, { task: task.id })];
   const { domains } = overviewOf({ summaries: [task], attempts, learner, completedChapters: new Map(), now: 0 }).exams
     .cka;
-  expect(domains.map(({ mastered }) => mastered)).toEqual([1, 0, 0, 0, 1]);
+  expect(domains.map(({ mastered }) => mastered)).toEqual([1, 0, 0, 0, 0]);
+});
+
+test('only a mock exam takes back that a task was solved', () => {
+  const wasSolvedAfter = (...sources: Attempt['source'][]) => {
+    const misses = sources.map((source, index) => attempt(index + 1, { score: 0, source }));
+    return onDay(5, [attempt(0), ...misses]).tasks.find(({ id }) => id === 'claim')?.wasSolved;
+  };
+  expect([wasSolvedAfter('practice'), wasSolvedAfter('exam', 'practice')]).toEqual([true, undefined]);
 });

@@ -1,5 +1,4 @@
 import {
-  COMPETENCIES,
   EXAMS,
   type Attempt,
   type Competency,
@@ -23,9 +22,8 @@ interface OverviewInput extends Pick<SuggestionContext, 'completedChapters' | 'n
 }
 
 function masteryOf({ id, title }: Competency, all: readonly TaskProgress[]): Mastery {
-  // A task counts in every domain that it touches, so that a domain agrees with its competencies.
-  const belongs = (competency: string): boolean => competency === id || COMPETENCIES.get(competency)?.domain.id === id;
-  const tasks = all.filter(({ competencies }) => competencies.some(belongs));
+  // A task counts in one domain, as in a mock exam and in the list of tasks.
+  const tasks = all.filter(({ domain, competencies }) => domain === id || competencies.includes(id));
   const mastered = tasks.filter(({ status }) => status === 'mastered').length;
   const tried = tasks.filter(({ status }) => status !== 'new').length;
   return { id, title, total: tasks.length, mastered, learning: tried - mastered };

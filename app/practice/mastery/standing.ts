@@ -11,11 +11,13 @@ const COOL_DOWN_MS = DAY_MS / 2;
 export function standingOf(task: string, history: readonly Attempt[]): Standing {
   let standing: Standing = { status: 'new' };
   let helpedAt = -Infinity;
+  let wasSolved = false;
   for (const last of history.filter((attempt) => attempt.task === task)) {
     if (last.score < 1 || last.help !== 'none') helpedAt = last.at;
     const isMastered = last.at - helpedAt >= COOL_DOWN_MS;
     const shortfall = last.score < 1 ? 'missed' : 'helped';
-    standing = { status: isMastered ? 'mastered' : shortfall, last };
+    wasSolved = last.score === 1 || (wasSolved && last.source === 'practice');
+    standing = { status: isMastered ? 'mastered' : shortfall, last, ...(wasSolved && last.score < 1 && { wasSolved }) };
   }
   return standing;
 }

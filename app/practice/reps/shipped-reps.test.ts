@@ -18,3 +18,8 @@ test('no two skills have the same name', () => {
   const names = skills.map(({ name }) => name);
   expect(names.filter((name, index) => names.indexOf(name) !== index)).toEqual([]);
 });
+
+test('every chapter has one main skill', () => {
+  const withMain = skills.filter(({ main }) => main).map(({ chapter }) => chapter);
+  expect(withMain.toSorted()).toEqual([...new Set(skills.map(({ chapter }) => chapter))].toSorted());
+});

@@ -143,7 +143,7 @@ test('steps, quiz answers, tasks and exams are evidence', () => {
     'task helped',
     'exam miss',
   ]);
-  expect(cardAfter(evidence.slice(2)), 'an exam asks for what was never taught').toBeUndefined();
+  expect(cardAfter(evidence.slice(2)).isMissedElsewhere).toBe(true);
   expect(cardAfter(evidence.slice(0, 1))).toMatchObject({ support: 'goal', isRecalled: false });
 });
 

@@ -15,6 +15,8 @@ export interface Card {
   readonly missDay: number | undefined;
   /** Reps missed in a row. */
   readonly misses: number;
+  /** It was last missed in a placement, task or mock exam, and no round has brought it back yet. */
+  readonly isMissedElsewhere?: boolean;
   /** What its next rep shows. */
   readonly support: Support;
   /** When it was first met, or was last shown or missed. */
@@ -41,9 +43,9 @@ const model = fsrs({ maximum_interval: LONGEST_INTERVAL_DAYS, enable_fuzz: false
 const isRep = ({ round }: Evidence): boolean => round !== undefined;
 const isUnaided = ({ result, support = 'goal', source }: Evidence): boolean =>
   result === 'pass' && support === 'goal' && source !== 'quiz';
-/** Placement and mock exams also ask for what was never taught. Whoever earned points has met the skill. */
-export const isProbeMiss = ({ source, result, wasAttempted }: Evidence): boolean =>
-  (source === 'placement' || source === 'exam') && result === 'miss' && !wasAttempted;
+/** Placement and mock exams also ask for what was never taught. A partial score does not say which skill earned it. */
+export const isProbeMiss = ({ source, result }: Evidence): boolean =>
+  (source === 'placement' || source === 'exam') && result === 'miss';
 
 /** Years of evidence are not gone through again for every question. */
 const checkpoints = new WeakMap<readonly CourseSkill[], { evidence: readonly Evidence[]; cards: Cards }>();
@@ -66,7 +68,7 @@ function apply(evidence: Evidence, cards: Map<string, Card>, skills: readonly Co
   const { skill, result, day } = evidence;
   const card = cards.get(skill);
   // Nobody forgets what they have never learned.
-  const isUntaught = !card && isProbeMiss(evidence);
+  const isUntaught = !card && evidence.isNewcomersMiss;
   if (isUntaught || (card && result === 'met')) return;
   cards.set(skill, reviewed(card, evidence));
   if (!isUnaided(evidence)) return;
@@ -93,15 +95,19 @@ function memoryAfter(card: Card | undefined, evidence: Evidence): FSRSState {
 }
 
 function reviewed(card: Card | undefined, evidence: Evidence): Card {
-  const { day, result } = evidence;
+  const { day, result, source } = evidence;
+  const isMissedElsewhere = isProbeMiss(evidence) || (source === 'task' && result === 'miss');
+  // Placement is not there to teach, so a round may ask for its miss on the same day.
+  const wasPracticed = isRep(evidence) && !isMissedElsewhere;
   const repMisses = result === 'miss' ? (card?.misses ?? 0) + 1 : 0;
   return {
     memory: memoryAfter(card, evidence),
     day,
     ownDay: day,
-    repDay: isRep(evidence) ? day : card?.repDay,
+    isMissedElsewhere,
+    repDay: wasPracticed ? day : card?.repDay,
     missDay: result === 'miss' || card?.missDay === day ? day : undefined,
-    misses: isRep(evidence) ? repMisses : (card?.misses ?? 0),
+    misses: wasPracticed ? repMisses : (card?.misses ?? 0),
     support: supportAfter(card?.support ?? 'command', evidence),
     ...recallAfter(card, evidence),
   };
@@ -121,7 +127,8 @@ function recallAfter(card: Card | undefined, evidence: Evidence): Pick<Card, 'le
 
 function supportAfter(before: Support, evidence: Evidence): Support {
   const { source, result, support = before } = evidence;
-  if (source === 'assumed') return 'blanks';
+  // With help, a rep would not test the assumption.
+  if (source === 'assumed') return 'goal';
   if (!isRep(evidence)) return isUnaided(evidence) ? 'goal' : before;
   const step = { pass: 1, helped: 0, met: 0, miss: -1 }[result];
   return SUPPORT_LEVELS[SUPPORT_LEVELS.indexOf(support) + step] ?? support;
@@ -132,7 +139,7 @@ function credited(card: Card | undefined, day: number): Card {
   const memory = nextMemory(card, day, Rating.Hard);
   if (!card) {
     const untested = { repDay: undefined, missDay: undefined, misses: 0, learnedDay: undefined, isRecalled: false };
-    return { ...untested, memory, day, ownDay: day, support: 'blanks', isImplied: true };
+    return { ...untested, memory, day, ownDay: day, support: 'goal', isImplied: true };
   }
   const stability = Math.max(card.memory.stability, memory.stability);
   return { ...card, day: Math.max(day, card.day), memory: { ...card.memory, stability } };

@@ -8,6 +8,7 @@ import { inCourseOrder } from '../reps/skills.ts';
 export interface CourseSkill extends Skill {
   readonly track: string;
   readonly sort: RepSort;
+  readonly competencies: readonly string[];
   /** What it needs, directly or not. */
   readonly buildsOn: readonly string[];
   readonly tasks: readonly string[];
@@ -27,10 +28,12 @@ export function courseSkills(
     const buildsOn = new Set(skill.needs);
     for (const id of buildsOn) for (const next of needs.get(id) ?? []) buildsOn.add(next);
     const own = tasks.filter(({ skills }) => skills?.includes(skill.id));
+    const { sort, competencies } = reps.summaries.find(({ id }) => id === skill.rep)!;
     return {
       ...skill,
       track: tracks.get(skill.chapter)!,
-      sort: reps.summaries.find(({ id }) => id === skill.rep)!.sort,
+      sort,
+      competencies,
       buildsOn: [...buildsOn],
       tasks: own.map(({ id }) => id),
       relatedTasks: own.filter(({ credits }) => credits && !credits.includes(skill.id)).map(({ id }) => id),

@@ -21,9 +21,13 @@ export function metChapters(skills: readonly CourseSkill[], cards: Cards): Set<s
   return new Set(skills.filter(({ id }) => cards.has(id) && !cards.get(id)?.isImplied).map(({ chapter }) => chapter));
 }
 
+function rank(card: Card): number {
+  if (returnsFirst(card)) return 0;
+  return card.isMissedElsewhere ? 1 : 2;
+}
+
 /** Misses, then by the day on which they came due. A skill that waits only moves forward, so none starves. */
 function queueOf({ skills, cards, today }: Situation): CourseSkill[] {
-  const rank = (card: Card): number => (returnsFirst(card) ? 0 : 1);
   const met = metChapters(skills, cards);
   return skills
     .flatMap((skill, index) => {

@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import type { Notice } from '../../contracts/ipc/index.ts';
-import { ROUND_MODES, SUPPORT_LEVELS } from '../../contracts/practice/index.ts';
+import { EXAM_IDS, ROUND_MODES, SUPPORT_LEVELS } from '../../contracts/practice/index.ts';
 import { importedRecords, RecordFile, type RecordFormat } from '../record-file.ts';
 
 const evidenceSchema = z.object({
@@ -21,12 +21,14 @@ const evidenceSchema = z.object({
   seconds: z.number().nonnegative().optional(),
   round: z.string().optional(),
   roundSize: z.number().int().optional(),
+  /** Of a placement for an exam. */
+  exam: z.enum(EXAM_IDS).optional(),
 });
 
 /** One thing that was observed about one skill. */
 export type Evidence = z.infer<typeof evidenceSchema> & {
-  /** A miss in an exam task that earned some points. It follows from the practice history, and is not stored. */
-  readonly wasAttempted?: true;
+  /** A miss in a placement in which nothing was passed. It follows from the other evidence, and is not stored. */
+  readonly isNewcomersMiss?: true;
 };
 
 const FORMAT: RecordFormat<Evidence> = { name: 'skill history', version: 1, field: 'evidence', record: evidenceSchema };

@@ -21,7 +21,7 @@ function inExam(task: string, score: number, day = 10): Attempt {
 }
 
 function learnerAfter(...attempts: Attempt[]): Learner {
-  const evidence = judgedEvidence(taskEvidence(attempts, skills), attempts, tasks);
+  const evidence = judgedEvidence(taskEvidence(attempts, skills), tasks);
   return { skills, evidence, today: evidence.at(-1)!.day };
 }
 
@@ -48,11 +48,13 @@ test.each([
   expect(todayOverview(learner).week).toContainEqual({ isToday: true, isPracticed: true });
 });
 
-test('points lost in an exam bring the skill back the next day, and an untouched task does not', () => {
-  const after = (score: number) => viewOf('allow-ingress', learnerAfter(inExam('admit-one-client', score)));
-  expect(after(0.4)).toMatchObject({ state: 'learning', dueInDays: 1 });
-  expect(after(0)).toMatchObject({ state: 'new', basis: 'missed-in-exam', dueInDays: undefined });
-});
+test.each([0, 0.4])(
+  'an exam task that scored %s brings its skills back, and shows none of them as learned',
+  (score) => {
+    const view = viewOf('bind-cluster-role', learnerAfter(inExam('pipeline-access', score)));
+    expect(view).toMatchObject({ state: 'new', basis: 'missed-in-exam', dueInDays: 1 });
+  },
+);
 
 test('a day on which a step of a chapter was done is marked in the week', () => {
   const { week } = todayOverview({ skills: SKILLS, evidence: [stepOf(SKILLS[0]!.id, 10)], today: 10 });

@@ -1,5 +1,5 @@
-// What the stored results of tasks say about skills. They are judged when they are read, so no record is ever rewritten.
-import type { Attempt, TaskSummary } from '../../contracts/practice/index.ts';
+// What the stored results say about skills. They are judged when they are read, so no record is ever rewritten.
+import type { TaskSummary } from '../../contracts/practice/index.ts';
 import type { Evidence } from './evidence.ts';
 
 /**
@@ -8,18 +8,15 @@ import type { Evidence } from './evidence.ts';
  */
 export function judgedEvidence(
   stored: readonly Evidence[],
-  attempts: readonly Attempt[],
   tasks: readonly Pick<TaskSummary, 'id' | 'credits'>[],
 ): Evidence[] {
   const credits = new Map(tasks.map((task) => [task.id, task.credits]));
-  const withPoints = new Set(
-    attempts.filter(({ source, score }) => source === 'exam' && score > 0).map(({ task, seed }) => `${task}/${seed}`),
-  );
+  const roundsWithPass = new Set(stored.filter(({ result }) => result === 'pass').map(({ round }) => round));
   return stored.map((one) => {
+    if (one.source === 'placement' && one.result === 'miss' && !roundsWithPass.has(one.round))
+      return { ...one, isNewcomersMiss: true };
     if (one.source !== 'task' && one.source !== 'exam') return one;
-    const [, task = '', seed = ''] = one.id.split('/');
-    if (credits.get(task)?.includes(one.skill) === false) return { ...one, skill: `task/${task}` };
-    const hasLostPoints = one.source === 'exam' && one.result === 'miss' && withPoints.has(`${task}/${seed}`);
-    return hasLostPoints ? { ...one, wasAttempted: true } : one;
+    const [, task = ''] = one.id.split('/');
+    return credits.get(task)?.includes(one.skill) === false ? { ...one, skill: `task/${task}` } : one;
   });
 }

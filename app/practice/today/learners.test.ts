@@ -6,6 +6,7 @@ import { cardsOf } from './cards.ts';
 import type { CourseSkill } from './course-skills.ts';
 import { DAILY_REPS } from './daily.ts';
 import type { Evidence } from './evidence.ts';
+import { judgedEvidence } from './judged-evidence.ts';
 import { todayOverview } from './overview.ts';
 import { nextProbe, PLACEMENT_REPS, verdictsOf } from './placement.ts';
 import { placedBy, restOf, roundFor, type Learner, type Round } from './rounds.ts';
@@ -18,7 +19,7 @@ class Script {
   today = 20_000;
 
   get learner(): Learner {
-    return { skills: SKILLS, evidence: this.evidence, today: this.today };
+    return { skills: SKILLS, evidence: judgedEvidence(this.evidence, []), today: this.today };
   }
 
   read(chapter: string | undefined): void {
@@ -181,7 +182,11 @@ describe('placement', () => {
   });
 
   test('does not skip a chapter for one lucky prediction', () => {
-    const [first, second] = SKILLS.map((skill): CourseSkill => ({ ...skill, sort: 'predict' }));
+    const [first, second] = SKILLS.map((skill): CourseSkill => ({
+      ...skill,
+      sort: 'predict',
+      main: skill === SKILLS[0],
+    }));
     const probes = [{ skill: first!, isPassed: true }];
     expect(verdictsOf([first!, second!], probes).size).toBe(0);
     expect(nextProbe([first!, second!], probes, new Map())).toBe(second);
@@ -214,7 +219,7 @@ describe('placement', () => {
     expect(first()?.missedSkill).toBeUndefined();
   });
 
-  test('brings no skill that the learner does not know into the rounds', () => {
+  test('brings nothing into the rounds of a newcomer who passed nothing', () => {
     const script = new Script();
     script.play({ mode: 'placement' }, () => false);
     expect(todayOverview(script.learner)).toMatchObject({

@@ -28,13 +28,13 @@ export function skillViews({ skills, evidence, today }: Learner): SkillView[] {
   const met = metChapters(skills, cards);
   const bySkill = new Map(skills.map(({ id }) => [id, [] as Evidence[]]));
   for (const one of evidence) bySkill.get(one.skill)?.push(one);
-  return skills.map(({ id, name, chapter, section, steps, needs, exams, rep, tasks }) => {
+  return skills.map(({ id, name, chapter, main, section, steps, needs, exams, rep, tasks }) => {
     const card = cards.get(id);
     const dueInDays = card && met.has(chapter) ? Math.max(0, dueDay(card, today) - today) : undefined;
     const own = bySkill.get(id)!;
     const isPracticed = own.some((one) => one.source !== 'assumed' && !isProbeMiss(one));
     const standing = isPracticed ? { state: stateOf(card, today) } : unpracticed(own, card !== undefined);
-    return { id, name, chapter, section, steps, needs, exams, rep, tasks, dueInDays, ...standing };
+    return { id, name, chapter, main, section, steps, needs, exams, rep, tasks, dueInDays, ...standing };
   });
 }
 

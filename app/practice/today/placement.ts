@@ -1,4 +1,4 @@
-// Goes through the course with one rep for each chapter. Knowledge has holes, so no chapter is judged by another's rep.
+// Goes through the course with a rep on each chapter's main idea. Knowledge has holes, so no chapter stands for another.
 import type { CourseSkill } from './course-skills.ts';
 
 export const PLACEMENT_REPS = 12;
@@ -20,7 +20,7 @@ export interface Probe {
 /** By chapter: whether the learner knows it. A chapter that was not asked about has no entry. */
 export type Verdicts = ReadonlyMap<string, boolean>;
 
-const isGuessable = ({ sort }: CourseSkill): boolean => sort === 'predict';
+export const isGuessable = ({ sort }: CourseSkill): boolean => sort === 'predict';
 
 /** A pass that may have been a guess needs a second one. */
 export function verdictsOf(skills: readonly CourseSkill[], probes: readonly Probe[]): Verdicts {
@@ -45,22 +45,33 @@ export function nextProbe(
     const asked = probes.filter(({ skill }) => skill.track === track);
     return asked.length - 1 - asked.findLastIndex(({ isPassed }) => isPassed) >= MISSES_TO_LEAVE;
   }
-  // A later placement goes on with what was never asked. After that it repeats the misses, and then everything.
-  const unasked = skills.filter(({ chapter }) => !earlier.has(chapter));
-  const unknown = skills.filter(({ chapter }) => !earlier.get(chapter));
-  const open = [unasked, unknown].find(({ length }) => length > 0) ?? skills;
-  const verdicts = verdictsOf(skills, probes);
-  const next = open.find(
-    ({ chapter, track }) => !verdicts.has(chapter) && ![track, ...(BUILDS_ON[track] ?? [])].some(hasEnded),
+  const next = openIdeas(skills, probes, earlier).find(
+    ({ track }) => ![track, ...(BUILDS_ON[track] ?? [])].some(hasEnded),
   );
   return next && probeOf(next.chapter, skills, probes);
 }
 
-/** The chapter's skill that builds on most of its others, so that a pass says most. One that can be guessed comes last. */
-function probeOf(chapter: string, skills: readonly CourseSkill[], probes: readonly Probe[]): CourseSkill | undefined {
+/** The main skills of the chapters that this placement may still ask about. */
+export function openIdeas(skills: readonly CourseSkill[], probes: readonly Probe[], earlier: Verdicts): CourseSkill[] {
+  const ideas = skills.filter(({ main }) => main);
+  // A later placement goes on with what was never asked. After that it repeats the misses, and then everything.
+  const unasked = ideas.filter(({ chapter }) => !earlier.has(chapter));
+  const unknown = ideas.filter(({ chapter }) => !earlier.get(chapter));
+  const open = [unasked, unknown].find(({ length }) => length > 0) ?? ideas;
+  const verdicts = verdictsOf(skills, probes);
+  return open.filter(({ chapter }) => !verdicts.has(chapter));
+}
+
+/** The chapter's main skill. To rule out a guess, one follows that builds on most of its others and cannot be guessed. */
+export function probeOf(
+  chapter: string,
+  skills: readonly CourseSkill[],
+  probes: readonly Probe[],
+): CourseSkill | undefined {
   const taught = skills.filter((skill) => skill.chapter === chapter);
   const covers = ({ buildsOn }: CourseSkill): number => taught.filter(({ id }) => buildsOn.includes(id)).length;
-  return taught
+  const unasked = taught
     .filter((skill) => !probes.some((probe) => probe.skill.id === skill.id))
-    .sort((a, b) => Number(isGuessable(a)) - Number(isGuessable(b)) || covers(b) - covers(a))[0];
+    .sort((a, b) => Number(isGuessable(a)) - Number(isGuessable(b)) || covers(b) - covers(a));
+  return unasked.find(({ main }) => main) ?? unasked[0];
 }

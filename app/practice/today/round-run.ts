@@ -90,9 +90,9 @@ export class RoundRun {
       return skill && result !== 'met' ? [{ skill, result }] : [];
     });
     const rep = this.#attempt?.view(skills.get(this.#attempt.drawn.summary.skill)!);
-    const { mode, size } = this.round;
+    const { mode, size, exam } = this.round;
     const isOutdated = mode === 'daily' && this.#day !== learner.today;
-    return { mode, size, isOutdated, results, rep, hasNext: this.nextRep !== undefined };
+    return { mode, size, exam, isOutdated, results, rep, hasNext: this.nextRep !== undefined };
   }
 
   get #learner(): Learner {
@@ -103,7 +103,7 @@ export class RoundRun {
   }
 
   #evidenceOf({ summary, seed }: DrawnRep, result: Pick<Evidence, 'result' | 'support' | 'seconds'>): Evidence {
-    const { id, mode, size } = this.round;
+    const { id, mode, size, exam } = this.round;
     const at = this.#options.clock.now();
     const { skill } = summary;
     return {
@@ -116,6 +116,7 @@ export class RoundRun {
       seed,
       round: id,
       roundSize: size,
+      ...(exam && { exam }),
     };
   }
 }

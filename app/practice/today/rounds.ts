@@ -1,9 +1,10 @@
 // A round keeps no state of its own: its results are evidence, and its next rep follows from all evidence.
-import type { RepSort, RoundMode, RoundRequest } from '../../contracts/practice/index.ts';
+import type { ExamId, RepSort, RoundMode, RoundRequest } from '../../contracts/practice/index.ts';
 import { cardsOf } from './cards.ts';
 import type { CourseSkill } from './course-skills.ts';
 import { planDaily } from './daily.ts';
 import type { Evidence } from './evidence.ts';
+import { EXAM_PLACEMENT_REPS, nextExamProbe } from './exam-placement.ts';
 import { nextProbe, PLACEMENT_REPS, verdictsOf, type Probe, type Verdicts } from './placement.ts';
 
 export interface Round {
@@ -13,6 +14,8 @@ export interface Round {
   readonly size: number;
   /** The one skill that the learner chose. */
   readonly skill?: string;
+  /** Of a placement for an exam. */
+  readonly exam?: ExamId | undefined;
 }
 
 export interface Learner {
@@ -47,8 +50,12 @@ export function restOf(round: Round, learner: Learner): CourseSkill[] {
   if (results.length >= round.size) return [];
   if (round.mode === 'skill') return skills.filter(({ id }) => id === round.skill);
   const probes = probesOf(round, learner);
-  if (round.mode === 'placement' && wasConcluded(results, evidence)) return [];
-  if (round.mode === 'placement') return [nextProbe(skills, probes, verdictsBefore(round, learner)) ?? []].flat();
+  if (round.mode === 'placement') {
+    if (wasConcluded(results, evidence)) return [];
+    const earlier = verdictsBefore(round, learner);
+    const next = round.exam ? nextExamProbe(round.exam, skills, probes, earlier) : nextProbe(skills, probes, earlier);
+    return next ? [next] : [];
+  }
   const done = probes.map(({ skill }) => skill);
   return planDaily({ skills, today, cards: cardsOf(evidence, skills) }, done, round.size);
 }
@@ -56,17 +63,19 @@ export function restOf(round: Round, learner: Learner): CourseSkill[] {
 /** Of this mode, newest first. Daily rounds that began on other days are left out: there is no backlog. */
 export function roundsOf(mode: RoundMode, { evidence, today }: Learner): Round[] {
   const begun = new Map<string, { round: Round; day: number }>();
-  for (const { source, day, round: id, roundSize: size } of evidence)
-    if (source === mode && id && size && !begun.has(id)) begun.set(id, { round: { id, mode, size }, day });
+  for (const { source, day, round: id, roundSize: size, exam } of evidence)
+    if (source === mode && id && size && !begun.has(id)) begun.set(id, { round: { id, mode, size, exam }, day });
   return [...begun.values()].flatMap(({ round, day }) => (mode !== 'daily' || day === today ? [round] : [])).reverse();
 }
 
-/** The unfinished round of that mode, or else a new one. A daily round has size 0 while there is nothing to recall. */
+/** The unfinished round of that mode and exam, or else a new one. A daily round has size 0 while there is nothing to recall. */
 export function roundFor(request: RoundRequest, learner: Learner, newId: string): Round {
   if (request.mode === 'skill') return { ...request, id: newId, size: 1 };
   const { skills, evidence, today } = learner;
   const [last] = roundsOf(request.mode, learner);
-  if (last && restOf(last, learner).length > 0) return last;
+  const exam = request.mode === 'placement' ? request.exam : undefined;
+  if (last && last.exam === exam && restOf(last, learner).length > 0) return last;
+  if (exam) return { ...request, id: newId, size: EXAM_PLACEMENT_REPS };
   const size =
     request.mode === 'daily' ? planDaily({ skills, today, cards: cardsOf(evidence, skills) }).length : PLACEMENT_REPS;
   return { ...request, id: newId, size };

@@ -51,19 +51,15 @@ export class SkillMemory implements Disposable {
         if (this.#skills) this.#followChapters();
         else this.#loadTimer ??= clock.schedule(LOAD_AFTER_TICK_MS, () => this.#followChapters());
       }),
-      history.onDidChange(() => {
-        this.#followTasks(this.#skills ?? this.#load());
-        this.#judged = undefined;
-      }),
+      history.onDidChange(() => this.#followTasks(this.#skills ?? this.#load())),
     ];
   }
 
   get learner(): Learner {
     const skills = this.#skills ?? this.#load();
-    const { history, library, clock } = this.#options;
+    const { library, clock } = this.#options;
     const stored = this.#log.all;
-    if (this.#judged?.stored !== stored)
-      this.#judged = { stored, evidence: judgedEvidence(stored, history.attempts, library.summaries) };
+    if (this.#judged?.stored !== stored) this.#judged = { stored, evidence: judgedEvidence(stored, library.summaries) };
     return { skills, evidence: this.#judged.evidence, today: dayOf(clock.now()) };
   }
 

@@ -12,7 +12,10 @@ export const SKILLS: readonly CourseSkill[] = Object.entries(TRACK_LENGTHS).flat
     const id = `${chapter}-${index % 3}`;
     const needs = [...new Set([`${chapter}-0`, 'start-0-0'])].filter((one) => one !== id);
     const sort = SORTS[index % SORTS.length]!;
-    return { id, name: id, chapter, track, sort, needs, buildsOn: needs, steps: [id], exams: [], rep: id, tasks: [] };
+    // The chapter's last skill that is no prediction.
+    const main = sort !== 'predict' && (index % 3 === 2 || (index % 3 === 1 && sort === 'read'));
+    const outsideExams = { exams: [], competencies: [], tasks: [] };
+    return { ...outsideExams, id, name: id, chapter, track, sort, main, needs, buildsOn: needs, steps: [id], rep: id };
   }),
 );
 

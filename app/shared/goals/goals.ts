@@ -5,7 +5,7 @@ import { challenge, FIRST_MOCK_EXAM, LAST_MOCK_EXAM, PLACEMENT, stage, task, typ
 
 /** Every goal begins with it, so it can be opened before one is chosen. */
 export const FIRST_CHAPTER = 'first-app';
-const BASICS = [FIRST_CHAPTER, 'manifests', 'two-halves'];
+export const BASICS = [FIRST_CHAPTER, 'manifests', 'two-halves'];
 const EXAM_START = stage('Find your level', 'run an app from a manifest, and skip what you already know', [
   PLACEMENT,
   ...BASICS,

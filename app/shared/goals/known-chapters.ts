@@ -1,5 +1,5 @@
 // Placement judges a chapter by one or two reps, so a later miss outweighs it until the learner makes up for that miss.
-import type { Records } from './plan.ts';
+import type { Records, SkillRecord } from './plan.ts';
 
 export interface Miss {
   readonly kind: 'task' | 'rep';
@@ -18,5 +18,18 @@ export function missSincePlacement(chapter: string, { sincePlacement, tasks }: R
   return placed.missedSkill === undefined ? undefined : { kind: 'rep', title: placed.missedSkill };
 }
 
+/** A mock exam's task that needs the chapter's main skill was solved, and none of the chapter's tasks stands missed. */
+function chaptersProvedByExams({ exams, tasks, skills = [] }: Records): string[] {
+  const solvedIds = new Set(exams.flatMap((exam) => exam.tasks.filter(({ score }) => score === 1).map(({ id }) => id)));
+  const solved = tasks.filter(({ id }) => solvedIds.has(id));
+  const isShown = ({ id, chapter }: SkillRecord): boolean =>
+    solved.some((task) => task.chapter === chapter && (task.credits ?? task.skills)?.includes(id));
+  const isInDoubt = ({ chapter }: SkillRecord): boolean =>
+    tasks.some((task) => task.chapter === chapter && task.last && task.last.score < 1);
+  return skills.filter((skill) => skill.main && isShown(skill) && !isInDoubt(skill)).map(({ chapter }) => chapter);
+}
+
 export const chaptersToSkip = (records: Records): string[] =>
-  records.knownChapters.filter((chapter) => !missSincePlacement(chapter, records));
+  [...new Set([...records.knownChapters, ...chaptersProvedByExams(records)])].filter(
+    (chapter) => !missSincePlacement(chapter, records),
+  );

@@ -1,11 +1,10 @@
 // How an exam's plan brings back what a mock exam lost.
 import type { ExamId, TaskProgress } from '../../contracts/practice/index.ts';
 import { stage, task, type GoalItem, type Stage } from './goal.ts';
-import type { ExamRecord } from './plan.ts';
+import type { ExamRecord, ExamResult } from './plan.ts';
 
 /** A task that could not be graded has lost nothing. */
-export const hasLostPoints = ({ score, problem }: ExamRecord['tasks'][number]): boolean =>
-  score !== 1 && problem === undefined;
+const hasLostPoints = ({ score, problem }: ExamResult): boolean => score !== 1 && problem === undefined;
 
 /** Those that lost points in the latest exam, even if they are solved by now, and those still left from earlier ones. */
 export function lostTasks(
@@ -18,6 +17,15 @@ export function lostTasks(
     inLatest.some((one) => one.id === id) || (last?.source === 'exam' && last.score < 1);
   return tasks.filter((one) => one.exam === exam && isLost(one));
 }
+
+/** As the review has it. An exam that was deleted has left only the score. @param graded newest first */
+export function resultInExam({ id, last }: TaskProgress, graded: readonly ExamRecord[]): ExamResult {
+  const result = graded.flatMap(({ tasks }) => tasks).find((one) => one.id === id && hasLostPoints(one));
+  return result ?? { id, isVisited: true, score: last?.score ?? 0 };
+}
+
+/** What the learner came closest to solving is first, and what they never tried is last. */
+const byProgress = (a: TaskProgress, b: TaskProgress): number => (b.last?.score ?? -1) - (a.last?.score ?? -1);
 
 /**
  * A lost task comes at once, in a stage of its own, if the learner has its chapter behind them, or earned some of its points.
@@ -38,6 +46,6 @@ export function withLostTasks(
     return [item, ...added.filter(({ chapter }) => chapter === item.id).map(({ id }) => task(id))];
   };
   const rest = stages.map((one) => ({ ...one, items: one.items.flatMap(rearranged) }));
-  const again = first.map(({ id }) => task(id));
+  const again = first.toSorted(byProgress).map(({ id }) => task(id));
   return { again: stage('Win back lost points', 'solve the tasks that lost points in a mock exam', again), rest };
 }

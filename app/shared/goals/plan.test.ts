@@ -28,12 +28,20 @@ const chapters = (...done: number[]) => ['first-app', 'pods', 'nodes'].map((id, 
 function tasks(...attempts: Pick<Attempt, 'task' | 'score' | 'source'>[]): TaskProgress[] {
   return Object.entries({ logs: 'pods', exec: 'pods', drain: 'nodes' }).map(([id, taughtIn]) => {
     const last = attempts.find((attempt) => attempt.task === id);
-    return { id, exam: 'cka', chapter: taughtIn, minutes: 5, last, dueAt: last && 10 } as TaskProgress;
+    return {
+      id,
+      exam: 'cka',
+      chapter: taughtIn,
+      skills: [id] as readonly string[],
+      minutes: 5,
+      last,
+      dueAt: last && 10,
+    } as TaskProgress;
   });
 }
 
 function exam(scores: Record<string, number>, hasPassed = false): ExamRecord {
-  const graded = Object.entries(scores).map(([id, score]) => ({ id, score }));
+  const graded = Object.entries(scores).map(([id, score]) => ({ id, score, isVisited: true }));
   return { exam: 'cka', score: { percent: 0, hasPassed, domains: [] }, tasks: graded };
 }
 
@@ -77,7 +85,7 @@ test('a lost task returns at once if its chapter is done or it earned points, an
     return stages.slice(1).map(({ items }) => idsOf(items.filter(({ kind }) => kind !== 'exam')));
   };
   expect(afterExam(0)).toEqual([['exec'], ['nodes', 'drain']]);
-  expect(afterExam(0.5)).toEqual([['exec', 'drain'], ['nodes']]);
+  expect(afterExam(0.5)).toEqual([['drain', 'exec'], ['nodes']]);
 });
 
 test('a lost task stays as done once it is solved, and is not in another exam’s plan', () => {
@@ -104,15 +112,40 @@ test.each<[string, { at: number; score: number } | undefined, string | undefined
   expect(items.filter(({ id }) => id === 'pods' || id === 'nodes')).toMatchObject([expected, { state: 'known' }]);
 });
 
-test('a task that was never opened in a mock exam returns as untried', () => {
-  const { items } = planFor({
-    tasks: tasks({ task: 'logs', score: 0, source: 'exam' }),
-    exams: [exam({ logs: 0, drain: 0 })],
+test('lost tasks that were tried come first, and their stage counts those that come later', () => {
+  const { stages } = planFor({
+    chapters: chapters(4, 4),
+    tasks: tasks({ task: 'exec', score: 0, source: 'exam' }),
+    exams: [exam({ logs: 0, exec: 0, drain: 0 })],
   });
-  expect(items.filter(({ wasLost }) => wasLost)).toMatchObject([
-    { id: 'logs', isUntried: false },
-    { id: 'drain', isUntried: true },
-  ]);
+  expect(stages[1]).toMatchObject({ items: [{ id: 'exec' }, { id: 'logs' }], lostElsewhere: 1 });
+});
+
+test('a finished plan stays finished, whatever a later exam loses', () => {
+  const { items, minutesLeft } = planFor({
+    tasks: tasks({ task: 'logs', score: 0, source: 'exam' }),
+    exams: [exam({ logs: 0, drain: 0 }), exam({}, true), exam({})],
+  });
+  expect([nextIn(items), minutesLeft, items.at(-1)?.state]).toEqual([undefined, 0, 'done']);
+});
+
+test('a solved task stays done after a miss in practice', () => {
+  const { items } = planFor({ tasks: MISSED.map((one) => ({ ...one, wasSolved: true })) });
+  expect(items.find(({ id }) => id === 'logs')?.state).toBe('done');
+});
+
+test.each<[Record<string, number>, string]>([
+  [{ logs: 1 }, 'known'],
+  [{ exec: 1 }, 'open'],
+  [{ logs: 0.9 }, 'open'],
+  [{ logs: 1, exec: 0 }, 'open'],
+])('after an exam with %o, the chapter whose main skill is logs is %s', (scores, state) => {
+  const { items } = planFor({
+    skills: ['logs', 'exec'].map((id) => ({ id, chapter: 'pods', main: id === 'logs' })),
+    tasks: tasks(...Object.entries(scores).map(([id, score]) => ({ task: id, score, source: 'exam' as const }))),
+    exams: [exam(scores)],
+  });
+  expect(items.find(({ id }) => id === 'pods')?.state).toBe(state);
 });
 
 test('a chapter’s end offers the gap and the way on, and a teacher’s chapters follow each other', () => {

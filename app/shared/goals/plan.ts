@@ -2,22 +2,22 @@
 import { EXAM_MINUTES, type AttemptView } from '../../contracts/ipc/exams.ts';
 import type { ChallengeSummary } from '../../contracts/ipc/challenges.ts';
 import type { ChapterSummary } from '../../contracts/lab/view.ts';
-import type { TaskProgress, TodayOverview } from '../../contracts/practice/index.ts';
+import type { Skill, TaskProgress, TodayOverview } from '../../contracts/practice/index.ts';
 import { chapterIdsOf, FIRST_MOCK_EXAM, type Goal, type GoalItem, type Stage } from './goal.ts';
 import { FIRST_CHAPTER, GOALS } from './goals.ts';
 import { chaptersToSkip, missSincePlacement, type Miss } from './known-chapters.ts';
-import { lostTasks, withLostTasks } from './lost-tasks.ts';
+import { lostTasks, resultInExam, withLostTasks } from './lost-tasks.ts';
 
-const PLACEMENT_MINUTES = 15;
+const PLACEMENT_MINUTES = 20;
 
 export type ChapterRecord = Pick<
   ChapterSummary,
   'id' | 'title' | 'summary' | 'minutes' | 'problem' | 'stepsDone' | 'stepsSkipped' | 'stepsTotal'
 > &
   Partial<Pick<ChapterSummary, 'track'>>;
-export type ExamRecord = Pick<AttemptView, 'exam' | 'score'> & {
-  readonly tasks: readonly Pick<AttemptView['tasks'][number], 'id' | 'score' | 'problem'>[];
-};
+export type SkillRecord = Pick<Skill, 'id' | 'chapter' | 'main'>;
+export type ExamResult = Pick<AttemptView['tasks'][number], 'id' | 'score' | 'problem' | 'isVisited' | 'hasBrokenRule'>;
+export type ExamRecord = Pick<AttemptView, 'exam' | 'score'> & { readonly tasks: readonly ExamResult[] };
 
 /** What the course has, and how far the learner is with it. */
 export interface Records {
@@ -30,14 +30,16 @@ export interface Records {
   /** Placement recommends skipping these. */
   readonly knownChapters: readonly string[];
   readonly sincePlacement?: TodayOverview['sincePlacement'];
+  readonly skills?: readonly SkillRecord[] | undefined;
   readonly now: number;
 }
 
 /**
  * `later`: the learner skipped some of its steps, or has just missed it, so it follows all open items.
- * `skipped`: the plan goes on without it. `known`: placement says that it may, and no later miss says otherwise.
+ * `skipped`: the plan goes on without it. `known`: placement or a mock exam says that it may, and no miss says otherwise.
+ * `optional`: it is not done, but a passed mock exam has ended the plan.
  */
-export type ItemState = 'open' | 'later' | 'done' | 'known' | 'skipped';
+export type ItemState = 'open' | 'later' | 'done' | 'known' | 'skipped' | 'optional';
 
 export interface PlanItem extends GoalItem {
   readonly title: string;
@@ -47,14 +49,16 @@ export interface PlanItem extends GoalItem {
   readonly progress: number;
   /** A task that lost points in a mock exam. */
   readonly wasLost?: boolean;
-  /** A task with no attempt, as readiness counts it. If it lost points, the learner never opened it. */
-  readonly isUntried?: boolean;
+  /** How such a task ended there. */
+  readonly inExam?: ExamResult;
   /** Why a chapter that placement left out is in the plan again. */
   readonly returnedBy?: Miss | undefined;
 }
 
 export interface PlanStage extends Stage {
   readonly items: readonly PlanItem[];
+  /** Of the stage of lost tasks: how many more are left in the other stages. */
+  readonly lostElsewhere?: number;
 }
 
 export interface Plan {
@@ -67,6 +71,9 @@ export interface Plan {
 type Standing = Omit<PlanItem, keyof GoalItem>;
 
 export const isLeft = ({ state }: Pick<PlanItem, 'state'>): boolean => state === 'open' || state === 'later';
+
+export const lostAndLeft = (items: readonly PlanItem[]): PlanItem[] =>
+  items.filter((one) => one.wasLost && isLeft(one));
 
 export const minutesLeftIn = (items: readonly PlanItem[]): number =>
   items.filter(isLeft).reduce((sum, { minutes, progress }) => sum + Math.ceil(minutes * (1 - progress)), 0);
@@ -90,8 +97,9 @@ function chapterStanding(id: string, records: Records): Standing | undefined {
   return { title, minutes, state, progress: stepsDone / Math.max(1, stepsTotal), returnedBy };
 }
 
-function taskState({ last, dueAt = 0 }: TaskProgress, now: number): ItemState {
-  if (last?.score === 1) return 'done';
+/** A miss in later practice does not undo a solved task. One in a mock exam does. */
+function taskState({ last, dueAt = 0, wasSolved }: TaskProgress, now: number): ItemState {
+  if (last?.score === 1 || wasSolved) return 'done';
   return last?.source === 'practice' && dueAt > now ? 'later' : 'open';
 }
 
@@ -101,10 +109,14 @@ function placementState({ placement, chapters }: Records): ItemState {
   return chapters.some((chapter) => chapter.id !== FIRST_CHAPTER && isBegun(chapter)) ? 'skipped' : 'open';
 }
 
+/** Any but the first counts, whatever came after it. @param graded newest first */
+const hasPassedAgain = (graded: readonly ExamRecord[]): boolean =>
+  graded.slice(0, -1).some(({ score }) => score?.hasPassed);
+
 /** @param graded newest first */
 function examStanding(id: string, graded: readonly ExamRecord[]): Standing {
   const isFirst = id === FIRST_MOCK_EXAM.id;
-  const isDone = isFirst ? graded.length > 0 : graded.length > 1 && graded[0]!.score!.hasPassed;
+  const isDone = isFirst ? graded.length > 0 : hasPassedAgain(graded);
   const title = isFirst ? 'Take a first mock exam' : 'Pass another mock exam';
   return { title, minutes: EXAM_MINUTES, state: isDone ? 'done' : 'open', progress: 0 };
 }
@@ -117,8 +129,8 @@ function standingOf({ kind, id }: GoalItem, records: Records, graded: readonly E
     case 'task': {
       const task = records.tasks.find((one) => one.id === id);
       if (!task) return undefined;
-      const { title, minutes, last } = task;
-      return { title, minutes, state: taskState(task, records.now), progress: 0, isUntried: !last };
+      const { title, minutes } = task;
+      return { title, minutes, state: taskState(task, records.now), progress: 0 };
     }
     case 'challenge': {
       const challenge = records.challenges.find((one) => one.id === id);
@@ -146,20 +158,24 @@ export function plannedItem(item: GoalItem, records: Records): PlanItem | undefi
 
 export function planOf(goal: Goal, records: Records): Plan {
   const graded = records.exams.filter(({ exam, score }) => exam === goal.exam && score);
-  const lost = lostTasks(goal.exam, records.tasks, graded[0]);
+  const hasEnded = hasPassedAgain(graded);
+  const lost = hasEnded ? [] : lostTasks(goal.exam, records.tasks, graded[0]);
   const isLearned = (chapter: string): boolean => !isLeft(chapterStanding(chapter, records) ?? { state: 'open' });
   const filledIn = (item: GoalItem): PlanItem[] => {
     const standing = standingOf(item, records, graded);
-    const wasLost = item.kind === 'task' && lost.some(({ id }) => id === item.id);
-    return standing ? [{ ...item, ...standing, wasLost }] : [];
+    if (!standing) return [];
+    if (hasEnded && isLeft(standing)) return [{ ...item, ...standing, state: 'optional', returnedBy: undefined }];
+    const task = item.kind === 'task' ? lost.find(({ id }) => id === item.id) : undefined;
+    return [{ ...item, ...standing, ...(task && { wasLost: true, inExam: resultInExam(task, graded) }) }];
   };
   const filled = (stage: Stage): PlanStage => ({ ...stage, items: stage.items.flatMap(filledIn) });
   const { again, rest } = withLostTasks(goal.stages, lost, isLearned);
   const own = rest.map(filled);
+  const lostElsewhere = lostAndLeft(own.flatMap(({ items }) => items)).length;
   // The lost tasks stand where the learner is.
   const place = own.findIndex(({ items }) => items.some(({ state }) => state === 'open'));
   const stages = own
-    .toSpliced(place < 0 ? own.length : place, 0, filled(again))
+    .toSpliced(place < 0 ? own.length : place, 0, { ...filled(again), lostElsewhere })
     .filter(({ items }) => items.length > 0);
   const items = stages.flatMap((stage) => stage.items);
   return { goal, stages, items, minutesLeft: minutesLeftIn(items) };

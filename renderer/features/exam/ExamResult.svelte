@@ -2,7 +2,6 @@
   import { onMount } from 'svelte';
   import type { AttemptView, ExamScore } from '../../../app/contracts/ipc/exams.ts';
   import { EXAMS } from '../../../app/contracts/practice/index.ts';
-  import { hasLostPoints } from '../../../app/shared/goals/lost-tasks.ts';
   import { goal } from '../../state/goal.svelte.ts';
   import { usePlan } from '../../state/plan.svelte.ts';
   import Button from '../../ui/Button.svelte';
@@ -11,6 +10,7 @@
   import DomainBars from './DomainBars.svelte';
   import type { ExamsState } from './exams.svelte.ts';
   import Meter from './Meter.svelte';
+  import { planSummary } from './plan-summary.ts';
   import ResultRow from './ResultRow.svelte';
   import { domainTitle, examTitle, formatDate, formatSpent, hasTimedOut, UNOFFICIAL } from './words.ts';
 
@@ -40,7 +40,7 @@
   );
 
   const plan = usePlan();
-  const lost = $derived(tasks.filter(hasLostPoints).length);
+  const summary = $derived(planSummary(attempt.exam, plan.records));
 
   async function showPlan(): Promise<void> {
     await plan.choose(attempt.exam);
@@ -48,6 +48,7 @@
   }
 
   onMount(() => {
+    void plan.refreshResults();
     if (!attempt.isResultSeen) void exams.markSeen(attempt.id);
   });
 </script>
@@ -70,9 +71,9 @@
   <DomainBars title="Score by domain" {domains} passMark={passPercent} />
 </div>
 
-{#if lost > 0 && attempt.id === exams.attempts[0]?.id}
+{#if summary && attempt.id === exams.attempts[0]?.id}
   <p class="plan">
-    <span>Your plan for the {name} brings back the {lost === 1 ? 'task' : `${lost} tasks`} that lost points.</span>
+    <span>{summary}</span>
     <Button kind="primary" onclick={showPlan}>
       {goal.id === attempt.exam ? 'Go to your plan' : `Make the ${name} my goal`}
     </Button>

@@ -29,13 +29,14 @@
 
   const { overview } = $derived(today);
   const hasRounds = $derived(chapters.some(isComplete) || (overview?.knownChapters.length ?? 0) > 0);
+  const hasExamMisses = $derived(overview?.skills.some(({ basis }) => basis === 'missed-in-exam') ?? false);
   const isNew = $derived(!hasRounds && !chapters.some(isStarted));
   const isFirstStart = $derived(isNew && !goal.chosen && !last && exams.attempts.length === 0);
   const isPlacementNext = $derived(plan.next?.kind === 'placement');
   const offersPlacement = $derived(
     !isPlacementNext && (overview?.placement === 'begun' || (!hasRounds && overview?.placement !== 'finished')),
   );
-  const [main, ...links] = $derived(invitationsFor({ plan, exams, today, last, onopen }, hasRounds));
+  const [main, ...links] = $derived(invitationsFor({ plan, exams, today, last, onopen }, hasRounds || hasExamMisses));
   const WELCOME = {
     eyebrow: '',
     title: 'See how Kubernetes really works',
@@ -65,7 +66,7 @@
       {/if}
       {#if hasRounds}<TextButton onclick={() => today.openMap()}>Your skills</TextButton>{/if}
       {#if offersPlacement}
-        <TextButton onclick={() => today.start({ mode: 'placement' })}>
+        <TextButton onclick={() => today.startPlacement()}>
           {overview?.placement === 'begun' ? 'Continue the placement' : 'I know some Kubernetes'}
         </TextButton>
       {/if}

@@ -2,6 +2,7 @@
   import { minutesLeftIn, type PlanStage } from '../../../app/shared/goals/plan.ts';
   import { usePlan } from '../../state/plan.svelte.ts';
   import { roughTime } from '../plan/words.ts';
+  import ExamDate from './ExamDate.svelte';
   import TextButton from './TextButton.svelte';
 
   let { onchange }: { onchange: () => void } = $props();
@@ -24,8 +25,9 @@
     {#if current}
       <span>Stage {stages.indexOf(current) + 1} of {stages.length}</span>
       <span>About {roughTime(minutesLeft)} left</span>
-    {:else}All {stages.length} stages are done{/if}
+    {:else}Your plan is finished{/if}
   </p>
+  {#if goal.exam && current}{#key goal.exam}<ExamDate exam={goal.exam} />{/key}{/if}
 </section>
 
 <style>

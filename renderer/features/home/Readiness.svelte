@@ -1,15 +1,12 @@
 <script lang="ts">
-  import type { DomainMastery, ExamId } from '../../../app/contracts/practice/index.ts';
+  import type { ExamId } from '../../../app/contracts/practice/index.ts';
   import Meter from '../exam/Meter.svelte';
   import { practice } from '../practice/practice.svelte.ts';
+  import { resultsText } from '../practice/words.ts';
 
   let { exam }: { exam: ExamId } = $props();
 
-  function standingOf({ mastered, learning, total }: DomainMastery): string {
-    const untried = total - mastered - learning;
-    if (untried === total) return 'not tried yet';
-    return `${mastered} of ${total} solved${untried > 0 ? `, ${untried} untried` : ''}`;
-  }
+  const tasks = $derived(practice.overview?.exams[exam].tasks ?? []);
 
   function browse(domain: string): void {
     practice.exam = exam;
@@ -19,11 +16,11 @@
 
 <section aria-label="Are you ready?">
   <h2>Are you ready?</h2>
-  <p>Only tasks that you solved without help count. They do not predict the result of the real exam.</p>
+  <p>The bars show the tasks that you solved without help. They do not predict the result of the real exam.</p>
   {#each practice.overview?.exams[exam].domains ?? [] as domain (domain.id)}
     <button type="button" onclick={() => browse(domain.id)}>
-      <span class="title">{domain.title}</span>
-      <small><span>{domain.weight}% of the exam</span><span>{standingOf(domain)}</span></small>
+      <span class="title">{domain.title}<small>{domain.weight}% of the exam</small></span>
+      <small class="results">{resultsText(tasks.filter((task) => task.domain === domain.id))}</small>
       <Meter percent={(100 * domain.mastered) / Math.max(1, domain.total)} tone="good" />
     </button>
   {/each}
@@ -65,12 +62,16 @@
     background: var(--raised);
   }
   .title {
-    font-weight: 550;
-  }
-  small {
     display: flex;
     justify-content: space-between;
     gap: 8px;
+    font-weight: 550;
+  }
+  .title small {
+    flex: none;
+    font-weight: 400;
+  }
+  .results {
     margin-bottom: 4px;
   }
 </style>

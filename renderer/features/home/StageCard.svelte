@@ -9,18 +9,19 @@
   import { isLeft, minutesLeftIn, type PlanItem, type PlanStage } from '../../../app/shared/goals/plan.ts';
   import { usePlan } from '../../state/plan.svelte.ts';
   import { formatMinutes } from '../../ui/format.ts';
+  import { taskStatus } from '../exam/words.ts';
   import { KIND_WORDS } from '../plan/words.ts';
 
   let { stage, number }: { stage: PlanStage; number: number } = $props();
   const plan = usePlan();
   const ICONS = { chapter: BookOpen, task: SquareTerminal, challenge: Code, placement: Compass, exam: Timer };
-  const isDone = $derived(!stage.items.some(isLeft));
+  const isDone = $derived(!stage.items.some((item) => isLeft(item) || item.state === 'optional'));
 
   function standingOf(item: PlanItem): string {
     const { kind, state, progress } = item;
     if (state === 'open') return `${formatMinutes(minutesLeftIn([item]))}${progress > 0 ? ' left' : ''}`;
     if (state === 'later') return kind === 'task' ? 'Try again' : 'Steps skipped';
-    return { done: 'Done', known: 'You knew this', skipped: 'Skipped' }[state];
+    return { done: 'Done', known: 'You knew this', skipped: 'Skipped', optional: 'Optional' }[state];
   }
 </script>
 
@@ -45,7 +46,7 @@
           </span>
           <span class="title">
             {item.title}
-            {#if item.wasLost && isLeft(item)}<small class="lost">{item.isUntried ? 'untried' : 'missed'}</small>
+            {#if item.inExam && isLeft(item)}<small class="lost">{taskStatus(item.inExam).label.toLowerCase()}</small>
             {:else if item.returnedBy}<small class="lost">back after a missed {item.returnedBy.kind}</small>
             {:else if item.kind === 'task' || item.kind === 'challenge'}<small>{KIND_WORDS[item.kind]}</small>{/if}
           </span>
@@ -54,6 +55,13 @@
       </li>
     {/each}
   </ol>
+  {#if stage.lostElsewhere}
+    <p class="more">
+      {stage.lostElsewhere === 1
+        ? 'One more comes in a later stage,'
+        : `${stage.lostElsewhere} more come in later stages, each`} after its chapter.
+    </p>
+  {/if}
 </section>
 
 <style>
@@ -87,6 +95,9 @@
   }
   .title small {
     margin-left: 2px;
+  }
+  .more {
+    margin-top: 8px;
   }
   .lost {
     color: var(--warn);

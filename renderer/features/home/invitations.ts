@@ -58,7 +58,7 @@ function itemInvitation(item: PlanItem, plan: PlanState, eyebrow: string): Invit
     eyebrow: place ? `${eyebrow} · ${place}` : eyebrow,
     title: item.title,
     text: reasonFor(item, plan.current, plan.records),
-    action: 'Continue',
+    action: item.kind === 'task' ? 'Open the task' : 'Continue',
     note: `${formatMinutes(minutesLeftIn([item]))}${item.progress > 0 ? ' left' : ''}`,
     link: `Go on with “${item.title}”`,
   };
@@ -81,10 +81,12 @@ function lastWork({ plan, last, onopen }: Situation): { invitation: Invitation; 
   if (!last) return undefined;
   const { kind, id, title } = last;
   if (kind === 'chapter' || kind === 'task' || kind === 'challenge') {
-    const item = plan.current.items.find((one) => one.id === id) ?? plannedItem({ kind, id }, plan.records);
+    const item =
+      plan.current.items.find((one) => one.id === id && one.state !== 'optional') ??
+      plannedItem({ kind, id }, plan.records);
     if (!item || !isLeft(item) || (kind === 'chapter' && item.state === 'later')) return undefined;
     const leads = !goal.chosen || item.progress > 0 || id === plan.next?.id;
-    return { invitation: itemInvitation(item, plan, 'Where you left off'), leads };
+    return { invitation: { ...itemInvitation(item, plan, 'Where you left off'), action: 'Continue' }, leads };
   }
   const text = 'Pick up where you left off.';
   const invitation = { open: () => onopen(id), eyebrow: `Your ${kind}`, title, text, action: 'Continue' };
@@ -95,19 +97,17 @@ function roundInvitation(today: TodayState): Invitation | undefined {
   const { overview } = today;
   if (!overview || overview.hasFinishedRound || overview.daily.left === 0) return undefined;
   const { done, left, minutes } = overview.daily;
-  // Placement was that day's practice.
-  if (overview.placedTodayAt !== undefined && done === 0) return undefined;
   return {
     open: () => today.start({ mode: 'daily' }),
     eyebrow: `Today · about ${count(minutes, 'minute')}`,
     title: done > 0 ? `${count(left, 'rep')} to go` : `Recall ${count(left, 'skill')}`,
-    text: 'Short reps from the chapters you know, each on a fresh cluster with new values.',
+    text: 'One-minute exercises on what you have learned or missed, each on a fresh cluster with new values.',
     action: done > 0 ? 'Continue the round' : 'Start today’s round',
     link: `Review ${count(left, 'skill')} · ${minutes} min`,
   };
 }
 
-/** The first is the next action. The others are links. @param hasRounds a chapter is finished or known */
+/** The first is the next action. The others are links. @param hasRounds there is something to recall */
 export function invitationsFor(situation: Situation, hasRounds: boolean): [Invitation, ...Invitation[]] {
   const { plan, exams, today, last } = situation;
   if (exams.running) return [examInvitation(exams.running, exams)];
@@ -119,11 +119,13 @@ export function invitationsFor(situation: Situation, hasRounds: boolean): [Invit
   const round = hasRounds ? roundInvitation(today) : undefined;
   const next = plan.next ? itemInvitation(plan.next, plan, 'Up next') : endInvitation(situation);
   const isRoundBegun = (today.overview?.daily.done ?? 0) > 0;
+  // Placement was that day's practice.
+  const isRoundTooSoon = placedAt > 0 || today.overview?.isRoundTooSoon;
   const candidates = [
-    { invitation: round, leads: !plan.next || isRoundBegun || (!goal.chosen && !today.overview?.isRoundTooSoon) },
+    { invitation: round, leads: !plan.next || isRoundBegun || (!goal.chosen && !isRoundTooSoon) },
     {
       invitation: attempt && examInvitation(attempt, exams),
-      leads: !attempt?.isResultSeen || attempt.exam !== goal.id,
+      leads: !attempt?.isResultSeen || !goal.chosen,
     },
     work,
     { invitation: next, leads: true },

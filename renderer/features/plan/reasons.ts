@@ -1,11 +1,8 @@
 import { FIRST_MOCK_EXAM } from '../../../app/shared/goals/goal.ts';
-import { isLeft, type Plan, type PlanItem, type Records } from '../../../app/shared/goals/plan.ts';
+import { lostAndLeft, type Plan, type PlanItem, type Records } from '../../../app/shared/goals/plan.ts';
 import { count } from '../../ui/format.ts';
 
-function ownReason(
-  { kind, id, state, wasLost, isUntried }: PlanItem,
-  { chapters, tasks, challenges }: Records,
-): string {
+function ownReason({ kind, id, state, inExam }: PlanItem, { chapters, tasks, challenges }: Records): string {
   switch (kind) {
     case 'chapter':
       return state === 'later'
@@ -21,8 +18,9 @@ function ownReason(
         : 'You have been through your plan. See what you can do under time pressure.';
     case 'task': {
       const task = tasks.find((one) => one.id === id);
-      if (wasLost && isUntried) return 'You did not open this task in your mock exam.';
-      if (wasLost) return 'You lost points on this task in your mock exam.';
+      if (inExam && !inExam.isVisited) return 'You did not open this task in your mock exam.';
+      if (inExam?.score) return 'You solved part of this task in your mock exam.';
+      if (inExam) return 'You got no points for this task in your mock exam.';
       if (task?.last) return 'You did not solve this task last time.';
       return `Use what “${chapters.find((one) => one.id === task?.chapter)?.title}” taught, with no steps to follow.`;
     }
@@ -30,8 +28,7 @@ function ownReason(
 }
 
 function whatHappenedTo(lost: readonly PlanItem[]): string {
-  if (lost.every(({ isUntried }) => isUntried)) return 'did not open';
-  return lost.some(({ isUntried }) => isUntried) ? 'missed or did not open' : 'missed';
+  return lost.some(({ inExam }) => inExam?.isVisited) ? 'did not solve' : 'did not open';
 }
 
 /** Why this item is the next one. */
@@ -41,7 +38,7 @@ export function reasonFor(item: PlanItem, plan: Plan, records: Records): string 
     return `Placement let you skip this chapter, but you have since missed the ${kind} “${title}”, which it teaches.`;
   }
   const own = ownReason(item, records);
-  const lost = plan.items.filter((one) => one.wasLost && isLeft(one));
+  const lost = lostAndLeft(plan.items);
   if (lost.length === 0 || item.wasLost) return own;
   const taught = records.tasks.find(({ id, chapter }) => chapter === item.id && lost.some((one) => one.id === id));
   if (item.kind === 'chapter' && taught)

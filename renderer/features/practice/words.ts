@@ -42,6 +42,22 @@ export function statusText({ status, last }: Standing): string {
   return { new: 'Not tried', helped: 'Solved with help', mastered: 'Mastered' }[status];
 }
 
+/** Accounts for every task, in the words of a mock exam's review. */
+export function resultsText(tasks: readonly Standing[]): string {
+  const withStatus = (wanted: Standing['status']): Standing[] => tasks.filter(({ status }) => status === wanted);
+  if (withStatus('new').length === tasks.length) return `${count(tasks.length, 'task')}, not tried yet`;
+  const groups = {
+    solved: withStatus('mastered'),
+    'solved with help': withStatus('helped'),
+    'partly solved': withStatus('missed').filter(({ last }) => last?.score),
+    missed: withStatus('missed').filter(({ last }) => !last?.score),
+    'not tried': withStatus('new'),
+  };
+  return Object.entries(groups)
+    .flatMap(([label, { length }]) => (length > 0 ? `${length} ${label}` : []))
+    .join(', ');
+}
+
 export function dueText(dueAt: number, now: number): string {
   if (dueAt <= now) return 'Due now';
   const hours = Math.ceil((dueAt - now) / HOUR_MS);

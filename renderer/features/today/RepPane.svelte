@@ -127,6 +127,12 @@
 <article aria-label="Rep" data-rep={rep.number}>
   {#if round.size > 1}<RoundBar {round} number={rep.number} />{/if}
   <div class="scroller" bind:this={scroller}>
+    {#if round.mode === 'placement' && rep.number === 1}
+      <p class="note intro">
+        A rep is a one-minute exercise. These reps find the chapters that you can skip. Say “I don’t know” freely:
+        nothing gets locked.
+      </p>
+    {/if}
     <p class="sort">{SORT_TITLES[rep.sort]}</p>
     <h1>{rep.title}</h1>
     <div class="statement" class:ended={hasEnded}>
@@ -162,9 +168,6 @@
         </p>
       {/if}
       {#if !question}<p class="note">The rep ends as soon as the cluster is right.</p>{/if}
-      {#if round.mode === 'placement' && rep.number === 1}
-        <p class="note">Placement finds where you should start. Say “I don’t know” freely: nothing gets locked.</p>
-      {/if}
     {/if}
   </div>
   <p class="visually-hidden" role="status">{outcome ? verdictOf(outcome, question !== undefined) : ''}</p>
@@ -255,5 +258,8 @@
   .help {
     gap: 2px;
     margin-left: auto;
+  }
+  .note.intro {
+    margin: 0 0 16px;
   }
 </style>

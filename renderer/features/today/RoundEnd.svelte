@@ -1,6 +1,8 @@
 <script lang="ts">
   import type { ChapterSummary } from '../../../app/contracts/lab/index.ts';
   import type { RoundView, TodayOverview } from '../../../app/contracts/practice/index.ts';
+  import { chapterIdsOf } from '../../../app/shared/goals/goal.ts';
+  import { GOALS } from '../../../app/shared/goals/goals.ts';
   import { chaptersToSkip } from '../../../app/shared/goals/known-chapters.ts';
   import { usePlan } from '../../state/plan.svelte.ts';
   import Button from '../../ui/Button.svelte';
@@ -24,9 +26,10 @@
   const misses = $derived(round.results.filter(({ result }) => result === 'miss').length);
   const plan = usePlan();
   const skippable = $derived(chaptersToSkip(plan.records));
-  const known = $derived(chapters.filter(({ id }) => skippable.includes(id)));
+  const inScope = $derived(chapters.filter(({ id }) => !round.exam || chapterIdsOf(GOALS[round.exam]).includes(id)));
+  const known = $derived(inScope.filter(({ id }) => skippable.includes(id)));
   const unasked = $derived(
-    chapters.filter(
+    inScope.filter(
       ({ id }) => !overview.askedChapters.includes(id) && overview.skills.some(({ chapter }) => chapter === id),
     ),
   );
@@ -47,8 +50,10 @@
         </h1>
         <p class="text">
           {#if known.length > 0}
-            You passed a rep from {known.length > 1 ? `each of ${known.length} chapters` : `“${known[0]?.title}”`}, so
-            you can skip {known.length > 1 ? 'them' : 'it'}. Daily rounds will test what you skip.
+            You know the main idea of {known.length > 1 ? `${known.length} chapters` : `“${known[0]?.title}”`}, so you
+            can skip {known.length > 1 ? 'them' : 'it'}. Daily rounds will test what you skip{misses > 0
+              ? ', and bring back what you missed'
+              : ''}.
             {#if unasked.length > 0}Nothing was asked from {count(unasked.length, 'other chapter')}.{/if}
           {:else}It has what the later chapters build on.{/if}
           Every chapter stays open.
@@ -64,7 +69,7 @@
       <div class="actions">
         {#if isPlacement && start}
           <MainAction onclick={() => plan.open(start)}>Open the {KIND_WORDS[start.kind]}</MainAction>
-          {#if known.length > 0 && unasked.length > 0}<Button onclick={() => today.start({ mode: 'placement' })}>
+          {#if known.length > 0 && unasked.length > 0}<Button onclick={() => today.startPlacement()}>
               Test more chapters
             </Button>{/if}
           <Button kind="quiet" onclick={() => today.leave()}>Go to Home</Button>

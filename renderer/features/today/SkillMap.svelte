@@ -44,7 +44,7 @@
     <SkillLegend />
     <div class="bar">
       <span role="status"><SkillCounts {skills} /></span>
-      <Button kind="quiet" onclick={() => today.start({ mode: 'placement' })}>I know some Kubernetes</Button>
+      <Button kind="quiet" onclick={() => today.startPlacement()}>I know some Kubernetes</Button>
       <ExamSwitch offersAll />
     </div>
     {#each tracks as { title, cards } (title)}

@@ -14,6 +14,6 @@ export const todayCommands = (today: TodayState): Command[] =>
       id: 'today.placement',
       title: 'I know some Kubernetes',
       keywords: 'placement level skip where to start',
-      run: () => today.start({ mode: 'placement' }),
+      run: () => today.startPlacement(),
     },
   ]);

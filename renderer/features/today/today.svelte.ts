@@ -9,6 +9,7 @@ import {
   type TodayOverview,
 } from '../../../app/contracts/practice/index.ts';
 import type { Bridge } from '../../bridge/bridge.ts';
+import { goal } from '../../state/goal.svelte.ts';
 import { notices } from '../../state/notices.svelte.ts';
 import type { StageState } from '../../state/stage.svelte.ts';
 import { wantedSection } from '../lab/wanted-section.svelte.ts';
@@ -81,6 +82,10 @@ export class TodayState {
       await workspaces.open(TODAY);
       if (!workspaces.atHome) this.showsMap = false;
     });
+  }
+
+  startPlacement(): Promise<void> {
+    return this.start({ mode: 'placement', exam: goal.chosen?.exam });
   }
 
   /** The key may be pressed while a replay is being set up. */
@@ -157,8 +162,10 @@ export class TodayState {
     return this.#workspaces.open(chapter);
   }
 
-  async #isUnderway({ mode }: RoundRequest): Promise<boolean> {
+  async #isUnderway(request: RoundRequest): Promise<boolean> {
+    const { mode } = request;
     await this.rejoin();
+    if (mode === 'placement' && request.exam !== this.round?.exam) return false;
     return this.rep !== undefined && this.round?.mode === mode && mode !== 'skill' && !this.round.isOutdated;
   }
 
