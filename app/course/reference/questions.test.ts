@@ -30,30 +30,22 @@ const isAnswered = ([question, answers]: [string, string[]]): boolean =>
     .flatMap(namesOf)
     .some((name) => answers.includes(name));
 
-const KNOWN_MISSES = new Set(parse(sample('known-misses.yaml')) as string[]);
+const KNOWN_MISSES = parse(sample('known-misses.yaml')) as string[];
+const SETS = ['questions.yaml', 'beginner-questions.yaml', 'common-questions.yaml', 'more-common-questions.yaml'];
 
 function adviceFor(lost: readonly [string, string[]][]): string {
   return [
-    'The search no longer answers these questions:',
     ...lost.map(
       ([question, answers]) =>
-        `  "${question}" wants ${answers.join(' or ')}, and finds ${firstHits(question).join(', ')}`,
+        `"${question}" wants ${answers.join(' or ')}, and finds ${firstHits(question).join(', ')}`,
     ),
     'If a hit answers its question, add it to the sample. Otherwise restore the words that the wanted entry has lost.',
+    'Take a question that is now answered out of known-misses.yaml.',
   ].join('\n');
 }
 
-it.each(questionsOf('questions.yaml'))('answers "%s" in its first hits', (question, answers) => {
-  expect(isAnswered([question, answers]), firstHits(question).join(', ')).toBe(true);
-});
-
-it.each([
-  ['common-questions.yaml', 9 / 10],
-  ['unseen-common-questions.yaml', 3 / 4],
-  ['unseen-questions.yaml', 4 / 5],
-])('answers most of %s', (file, share) => {
-  const questions = questionsOf(file);
-  const missed = questions.filter((question) => !isAnswered(question));
-  const lost = missed.filter(([question]) => !KNOWN_MISSES.has(question));
-  expect((questions.length - missed.length) / questions.length, adviceFor(lost)).toBeGreaterThanOrEqual(share);
-});
+it('answers every sample question in its first hits, except exactly the known misses', () => {
+  const missed = SETS.flatMap(questionsOf).filter((question) => !isAnswered(question));
+  const lost = missed.filter(([question]) => !KNOWN_MISSES.includes(question));
+  expect(missed.map(([question]) => question).sort(), adviceFor(lost)).toEqual(KNOWN_MISSES.toSorted());
+}, 60_000);

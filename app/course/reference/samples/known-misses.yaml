@@ -1,4 +1,4 @@
-# Sample questions that the search does not answer. They count as misses, but a failure does not name them as lost.
+# Exactly the sample questions that the search does not answer.
 - block traffic between pods
 - build one env var out of two others
 - image built on my macbook crashes on the cluster

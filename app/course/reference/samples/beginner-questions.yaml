@@ -1,5 +1,4 @@
-# Model-written before the search was tuned. Entries have since gained words that these showed to be missing, so they
-# guard against losses. Only unseen-common-questions.yaml measures how the search does on new questions.
+# A beginner's questions, written and labelled by a model. The search was tuned on these.
 how do I ssh into a container: [exec]
 I want to read what my app printed: [logs, chapter/pods-and-debugging]
 pod is stuck and never starts: [pending, containercreating, podinitializing]

@@ -1,4 +1,5 @@
-# Every third of the common questions, kept out of the tuning. Do not add search words for these.
+# Every third of the common questions. No search words were added for these, and none should be. They were written
+# together with the entries that answer them, so they do not measure how the search does on new questions.
 my app cannot modify the config file I mounted: [read-only-file-system]
 load a .env file into my pod: [update-from-file]
 build one env var out of two others: [variable-expansion]
