@@ -11,16 +11,48 @@ const TAKES_NAMES = setOf(`lab kubeadm systemctl journalctl crictl apt-get apt-m
   cd ls cat less head tail mkdir cp mv rm chmod vi vim nano sleep`);
 /** They run another command, after this many arguments. */
 const RUNS_COMMAND: Readonly<Record<string, number>> = { sudo: 0, watch: 0, time: 0, ssh: 1 };
-/** From this subcommand on, the arguments are data. */
-const TAKES_DATA = /^(kubectl config set \S+|kubeadm token \S+|lab answer|crictl exec)( |$)/;
+/** After these words, the arguments are data. */
+const TAKES_DATA = [
+  /^kubectl (config set(-credentials)?|create (secret \S+|configmap|cm)|exec \S+) \S+/,
+  /^kubectl (set env|annotate) (\S+\/|\S+ )\S+/,
+  /^(helm repo add \S+|kubeadm token) \S+/,
+  /^crictl exec/,
+];
+/** Only after these words does `lab` take a name. A misspelled subcommand may be a login. */
+const LAB_TAKES_NAMES = [
+  /^lab( (image|run|shell))?$/,
+  /^lab image (add|build|list|push|remove|tag)\b/,
+  /^lab (allow|back|clock|cloud|component|edit|help|http|network|node|open|rehearse|snapshot|stand-in|traffic|why)\b/,
+];
+/** Of a login, only the registry and the user stay. */
+const LOGIN = /^(lab image|helm registry) login\b/;
 /** Their `key=value` arguments are labels and images. */
 const TAKES_PAIRS = /^kubectl (label|taint|set image|set selector)\b/;
 /** Flags whose values are names, numbers or formats. */
 const PLAIN_FLAGS = setOf(`namespace output selector field-selector sort-by filename kustomize values container context
   image name type port target-port protocol replicas min max cpu requests limits labels restart dry-run timeout for tail
   since revision to-revision version verb resource role clusterrole serviceaccount user group as class rule schedule`);
+/** The harmless short flags of programs whose flags Orrery has no table of. */
+const PLAIN_LETTERS: Readonly<Record<string, string>> = {
+  lab: 'fnqt',
+  journalctl: 'befknopux',
+  crictl: 'aoq',
+  'apt-get': 'qy',
+  ls: 'ARadhlrt',
+  head: 'n',
+  tail: 'fn',
+  mkdir: 'p',
+  cp: 'Rafpr',
+  mv: 'f',
+  rm: 'Rfr',
+  chmod: 'R',
+};
+const LAB_SWITCHES = setOf('all json remove reset trace wait');
 
-const NAME = /^[\w.,:/~*@-]+$/;
+/** Only a digest follows `:…@`. Anything else there is a host after a password. */
+const NAME = /^(?!.*:.*@(?!sha256:))[\w.,:/~*@-]+$/;
+const USER = /^[\w.@-]+$/;
+const REGISTRY = /^(https?:\/\/)?(localhost|[a-z\d.-]+\.[a-z]+)(:\d+)?(\/[\w/-]*)?$/;
 const FILE = /^(~|\.{0,2})\/[\w./*-]*$|^[\w./*-]+\.(ya?ml|json|txt|md|conf|log|sh|js|html|crt|key|pem)$/;
 /** A query may hold a token, and `@` follows credentials. */
 const ADDRESS = /^https?:\/\/[\w.:/-]+$/;
@@ -42,7 +74,8 @@ export function redactCommand(typed: string): string {
     .replaceAll(/[\\`]\r?\n/g, ' ')
     .split(/\r?\n/);
   const replacements = parseCommandLine(line).flatMap(({ words, others }) => [
-    ...inCommand(words),
+    // After `PIN= `, the value stands in the program's place.
+    ...(others.some(({ raw }) => /^\w+=$/.test(raw)) ? words.map((word) => hide(word)) : inCommand(words)),
     ...others.filter(({ text }) => !FILE.test(text)).map((word) => hide(word)),
   ]);
   // The parser leaves out an assignment that no program follows, and a comment.
@@ -86,32 +119,58 @@ function* amongData(args: readonly Word[]): Iterable<Replacement> {
   }
 }
 
+/** The words after `login`. A password may look like a flag or like `key=value`, so no part of it stays. */
+function* inLogin(args: readonly Word[]): Iterable<Replacement> {
+  let isRegistryDue = true;
+  for (const [index, { text, start, end }] of args.entries()) {
+    const previous = args[index - 1]?.text ?? '';
+    const isPassword = /^(-p|--password)=?$/.test(previous);
+    const flag = isPassword ? '' : (/^(-[up]=?|--(username|password(-stdin)?|help)(=|$))/.exec(text)?.[0] ?? '');
+    const value = text.slice(flag.length);
+    const isUser = /^(-u|--username)=?$/.test(flag || previous) && USER.test(value);
+    const isArgument = !text.startsWith('-') && !/^(-\w|--[\w-]+)=?$/.test(previous);
+    const isRegistry = isArgument && isRegistryDue && REGISTRY.test(text);
+    if (isArgument) isRegistryDue = false;
+    if (value !== '' && !isUser && !isRegistry) yield { start, end, text: flag + REDACTED };
+  }
+}
+
+/** @param said the program and its arguments so far, without flags */
+function isName(text: string, said: string): boolean {
+  const follows = (pattern: RegExp): boolean => pattern.test(said);
+  const takesNames = follows(/^lab\b/) ? LAB_TAKES_NAMES.some(follows) : !TAKES_DATA.some(follows);
+  return takesNames && (NAME.test(text) || (follows(TAKES_PAIRS) && KEY.test(text)));
+}
+
 function* amongNames(program: string, tool: Tool | undefined, args: readonly Word[]): Iterable<Replacement> {
   let verb = '';
   let said = program;
-  /** Set when the next word is a flag's value. */
-  let isPlainValue: boolean | undefined;
+  /** Set when the next word is a flag's value. With `isCertain`, it is one even if it starts with a dash. */
+  let due: { isPlain: boolean; isCertain: boolean } | undefined;
+  /** A stray space splits a value, so the arguments that follow a hidden word may be the rest of it. */
+  let isHiding = false;
   for (const [index, word] of args.entries()) {
     const { text } = word;
+    if (LOGIN.test(said)) return yield* inLogin(args.slice(index));
     if (text === '--') return yield* inCommand(args.slice(index + 1));
-    const [flag, long, short] = /^--([\w-]+)=?|^-(\w)=?/.exec(text) ?? [];
+    const match: RegExpExecArray | null = due?.isCertain ? null : /^--([\w-]+)=?|^-(\w)=?/.exec(text);
+    const [flag, long = '', short]: readonly (string | undefined)[] = match ?? [];
     if (flag) {
       const spec = tool && flagsOf(tool, verb).find((one) => (long ? one.name === long : one.short === short));
-      // The short flags of the other programs name a unit, a namespace or a number.
-      const isPlain = PLAIN_FLAGS.has(spec?.name ?? long ?? '') || (!tool && short !== undefined && short !== 'c');
+      const isPlain = PLAIN_FLAGS.has(spec?.name ?? long) || (!!short && !!PLAIN_LETTERS[program]?.includes(short));
       const hasValue = text.length > flag.length;
-      const isSwitch = spec?.takesValue === false;
-      if (hasValue && !isPlain && !isSwitch) yield hide(word, flag.length);
-      isPlainValue = hasValue || isSwitch ? undefined : isPlain;
-    } else if (isPlainValue !== undefined) {
-      if (!isPlainValue || (!tool && !NAME.test(text))) yield hide(word);
-      isPlainValue = undefined;
+      const isSwitch = spec?.takesValue === false || (program === 'lab' && LAB_SWITCHES.has(long));
+      isHiding = hasValue && !isPlain && !isSwitch;
+      due = hasValue || isSwitch ? undefined : { isPlain, isCertain: !isPlain && !!spec };
+    } else if (due) {
+      isHiding = !due.isPlain || (!tool && !NAME.test(text));
+      due = undefined;
     } else {
-      const isName = NAME.test(text) || (TAKES_PAIRS.test(said) && KEY.test(text));
-      if (!isName || TAKES_DATA.test(said)) yield hide(word);
       const subcommand = tool && findSubcommand(tool, verb, text);
       if (subcommand) verb = joinCommand(verb, subcommand);
+      isHiding = !subcommand && (isHiding || !isName(text, said));
       said += ` ${text}`;
     }
+    if (isHiding) yield hide(word, flag?.length);
   }
 }

@@ -43,6 +43,33 @@ it.each([
   'lab answer hunter2',
   'helm registry login hub -u me -p hunter2',
   'kubectl get pods # the pin is hunter2',
+  'lab image login registry.orrery.example -u me -p hunter2',
+  'lab image login registry.orrery.example -u me -phunter2',
+  'lab image login registry.orrery.example -u me hunter2',
+  'lab image login registry.orrery.example -u me:hunter2',
+  'lab image login registry.orrery.example -u me -p --hunter2',
+  'lab image login registry.orrery.example -u me -p hunter2=x',
+  'lab image login registry.orrery.example -u me -p two hunter2',
+  'lab image login registry.orrery.example -ume hunter2',
+  'lab image login registry.orrery.example -u -p hunter2',
+  'lab image login registry.orrery.example -t hunter2',
+  'lab image login hunter2',
+  'lab image login -p hunter2.org hub.example',
+  'lab image login me:hunter2@hub.example',
+  'lab image logn hub.example me hunter2',
+  'lab login hub.example -p hunter2',
+  'lab image push me:hunter2@hub.example/app',
+  'lab image build --build-arg PIN= hunter2 .',
+  'lab shell worker-1 unknown-tool hunter2',
+  'helm registry login hub.example me hunter2',
+  'helm install db ./db --set pin= hunter2',
+  'crictl pull -u me:hunter2 app',
+  'dig -y key:hunter2 shop',
+  'PIN= hunter2',
+  'kubectl create secret generic db --from-literal=password= hunter2',
+  'kubectl create secret generic db pin hunter2',
+  'kubectl create secret docker-registry hub --docker-password --hunter2',
+  'kubectl set env deploy/web PIN hunter2',
 ])('removes the value from %s', async (line) => {
   expect(await redacted(line)).not.toContain('hunter2');
 });
@@ -57,8 +84,16 @@ it.each([
   'kubectl exec -it web -- cat /etc/resolv.conf',
   'ssh worker-1 sudo journalctl -u kubelet',
   'curl -s http://web.shop:8080/healthz',
+  'lab image build -t shop:v2 .',
+  'lab why --json deployment/web -n shop',
+  'mkdir -p charts',
 ])('keeps %s', async (line) => {
   expect(await redacted(line)).toBe(line);
+});
+
+it('keeps the registry and the user of a login', async () => {
+  const login = 'lab image login registry.orrery.example -u learner -p';
+  expect(await redacted(`${login} hunter2`)).toBe(`${login} [redacted]`);
 });
 
 it('keeps the image beside a password', async () => {
