@@ -1,10 +1,32 @@
-import { isMap, isScalar, isSeq, parseAllDocuments, type Document, type ParsedNode, type YAMLMap } from 'yaml';
+import {
+  isMap,
+  isScalar,
+  isSeq,
+  parseAllDocuments,
+  type Document,
+  type ParsedNode,
+  type ScalarTag,
+  type Tags,
+  type YAMLMap,
+} from 'yaml';
 import type { KindName } from '../contracts/ipc/schemas.ts';
 import { Schema, type SchemaSource } from './schema.ts';
 
+/** kubectl reads dates, `12:30`, `.` and `e7` as text, where the library sees dates and numbers. */
+function withKubectlScalars(tags: Tags): Tags {
+  return tags.map((tag) => {
+    if (typeof tag === 'string' || tag.collection || !/:(int|float|timestamp)$/.test(tag.tag)) return tag;
+    const resolve: ScalarTag['resolve'] = (text, ...rest) => {
+      const isText = tag.format === 'TIME' || tag.tag.endsWith(':timestamp') || !/^[-+]?\.?\d/.test(text);
+      return isText ? text : tag.resolve(text, ...rest);
+    };
+    return { ...tag, resolve };
+  });
+}
+
 /** kubectl reads YAML 1.1, where `yes` is a boolean and `0400` is octal. */
 export function parseDocuments(text: string): Document.Parsed[] {
-  return parseAllDocuments(text, { version: '1.1', prettyErrors: false });
+  return parseAllDocuments(text, { version: '1.1', customTags: withKubectlScalars, prettyErrors: false });
 }
 
 export const keyName = (key: unknown): string => (isScalar(key) ? (key.source ?? '') : '');

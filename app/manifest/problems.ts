@@ -292,8 +292,6 @@ function typeOf(node: ParsedNode): string | undefined {
   if (isAlias(node)) return undefined;
   if (!isScalar(node)) return isSeq(node) ? 'array' : 'object';
   if (node.value === null) return undefined;
-  // kubectl has no base 60 numbers, and reads `.` or `e1` as text.
-  const isNumber = typeof node.value === 'number' && node.format !== 'TIME' && !Number.isNaN(node.value);
-  if (isNumber) return Number.isInteger(node.value) ? 'integer' : 'number';
+  if (typeof node.value === 'number') return Number.isInteger(node.value) ? 'integer' : 'number';
   return typeof node.value === 'boolean' ? 'boolean' : 'string';
 }
