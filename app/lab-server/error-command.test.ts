@@ -81,6 +81,7 @@ describe('the sample mistakes', () => {
     const steady = entries
       .join('')
       .replaceAll(/(hello|cart|mailer)-(?!11111)\w{8,10}-\w{5}/g, '$1-HASH')
+      .replaceAll(/migrate-\w{5}/g, 'migrate-HASH')
       .replaceAll('ErrImagePull', 'ImagePullBackOff')
       .replaceAll('status CrashLoopBackOff', 'status Error');
     await expect(steady).toMatchFileSnapshot(path.join(SAMPLES, 'explained.txt'));
@@ -95,6 +96,38 @@ describe('the sample mistakes', () => {
     expect(ids.filter((id) => !reached.has(id))).toEqual([]);
     expect(ids.filter((id, at) => ids.indexOf(id) < at)).toEqual([]);
   });
+
+  it('get no fix that writes to a namespace that the learner did not name', () => {
+    const writes = answers.filter(
+      ({ help }) => help?.fix && help.effect !== 'read' && !/port-forward| get /.test(help.fix),
+    );
+    const misdirected = writes.filter(({ command, output, help }) => {
+      const namespace = /^(?:kubectl|k|helm) .*(?:-n|--namespace)[ =]([a-z][\w-]*)/.exec(help!.fix!)?.[1];
+      return namespace && !`${command} ${output}`.split(/[^\w-]+/).includes(namespace);
+    });
+    expect(writes.length).toBeGreaterThan(100);
+    expect(misdirected.map(({ command }) => command)).toEqual([]);
+  });
+
+  it.each([
+    ['unauthorized', 'the server has asked for the client to provide credentials'],
+    ['rbac', String.raw`err="User \"ci\" cannot list resource \"pods\" in API group \"\" at the cluster scope"`],
+  ])(
+    'all yield to the rule %s when their output also has its refusal',
+    async (rule, refusal) => {
+      const around = await surroundingsOf(lab.context.explanations, { commandLine: '', output: '', cwd }, true);
+      // A shell session's errors are explained while it is open.
+      const failed = answers.filter(
+        ({ command, help }) => help?.topic !== 'unauthorized' && /^(kubectl|helm|curl) (?!.*sh$)/.test(command),
+      );
+      for (const { command: commandLine, output } of failed) {
+        const finished = { commandLine, output: `error: ${refusal}\n${output}`, exitCode: 1 };
+        const help = await explainFailure(finished, () => Promise.resolve(around));
+        expect(help?.reasons?.[0], commandLine).toBe(rule);
+      }
+    },
+    60_000,
+  );
 
   it('get fixes that the real kubectl and helm accept', async () => {
     const around = await surroundingsOf(lab.context.explanations, { commandLine: '', output: '', cwd }, true);
@@ -172,7 +205,7 @@ it('does not correct a name that the step asks for', async () => {
     'kubectl apply -f pod.yaml -n shops',
     'Error from server (NotFound): namespaces "shops" not found',
   ] as const;
-  expect((await explain(...apply))?.fix).toBe('kubectl apply -f pod.yaml -n shop');
+  expect((await explain(...apply, { stepNames: ['shop'] }))?.explanation).toContain('This step works in shop.');
   expect((await explain(...apply, { stepNames: ['shops'] }))?.fix).toBe('kubectl create namespace shops');
   const expose = [
     'kubectl expose deploy hallo --port=80 --name=x',
@@ -186,7 +219,7 @@ it('does not correct a name that the step asks for', async () => {
     'kubectl scale deploy hello -n shop --replicas=2',
     'Error from server (NotFound): deployments.apps "hello" not found',
   ] as const;
-  expect((await explain(...scale))?.fix).toContain('-n default');
+  expect((await explain(...scale))?.explanation).toContain('-n default');
   expect((await explain(...scale, { stepNames: ['shop'] }))?.fix).toBeUndefined();
 });
 
@@ -248,6 +281,13 @@ it('does not blame a right command for the one after it', async () => {
   expect(help).toMatchObject({ reasons: ['lab-usage'], fix: undefined });
 });
 
+it.each([
+  ['kubectl diff -f pod.yaml', '+  page: 403 Forbidden'],
+  ['sudo systemctl status kubelet', 'kubelet[812]: "Unable to register node" err="Unauthorized"'],
+])('does not take a refusal that %s only shows for its own', async (line, output) => {
+  expect(await explain(line, output, { exitCode: 1 })).toBeUndefined();
+});
+
 it('says nothing about a log that contains errors', async () => {
   expect(
     await explain('kubectl logs web', 'error: unknown flag: --x\npods "a" not found', { exitCode: 0 }),
@@ -286,7 +326,9 @@ it('keeps a cause apart from the explanation, and leaves it out where finding it
     'default',
     manifest('Service', 'hello', { spec: { selector: { app: 'hello' }, ports: [{ port: 80, targetPort: 8080 }] } }),
   );
-  await expect.poll(async () => (await explain(...request))?.cause, DELIVERY).toContain('forwards to port 8080');
+  await expect
+    .poll(async () => (await explain(...request))?.cause, DELIVERY)
+    .toContain('targetPort of Service hello is 8080');
   expect((await explain(...request))?.explanation).not.toContain('8080');
   expect((await explain(...request, {}, { ...OPEN_GATE, verdict: () => 'counts-as-help' }))?.cause).toBeUndefined();
 });

@@ -4,6 +4,8 @@ import { findKind } from '../objects/kinds.ts';
 import { Command, removeFlag, replace } from './command/command.ts';
 import { objectsOf } from './command/targets.ts';
 import { parseCommandLine, type SimpleCommand } from './command/words.ts';
+import { lossOf } from './deletions.ts';
+import { guessedPlace, withLookInstead } from './guessed-place.ts';
 import type { Surroundings } from './surroundings.ts';
 
 /** By the program and its subcommand. What is in neither list changes something. */
@@ -139,15 +141,29 @@ function previewOf(deletion: Command): string | undefined {
 /**
  * The one place that decides what a fix may do. A deletion is offered only for objects that the typed line names
  * exactly, and on a real cluster only for the workspace's own. Otherwise the fix shows those objects instead.
+ * No fix writes to a namespace or context that the learner did not choose.
  */
-export async function withEffect(help: CommandHelp, typed: string, around: Surroundings): Promise<CommandHelp> {
+export async function withEffect(help: CommandHelp, typed: Command): Promise<CommandHelp> {
   if (!help.fix) return help;
+  const { around, line } = typed;
+  const doomedKinds = new Set<string>();
   for (const command of commandsOf(help.fix, around)) {
-    const reason = effectOfCommand(command) === 'delete' ? await objection(command, typed) : undefined;
-    if (reason === undefined) continue;
-    const fix = previewOf(command);
-    const explanation = help.explanation + reason + (fix ? ' Check first what you would delete.' : '');
-    return { ...help, explanation, fix, effect: fix ? 'read' : undefined };
+    const effect = effectOfCommand(command);
+    const reason = effect === 'delete' ? await objection(command, line) : undefined;
+    if (reason !== undefined) {
+      const fix = previewOf(command);
+      const explanation = help.explanation + reason + (fix ? ' Check first what you would delete.' : '');
+      return { ...help, explanation, fix, effect: fix ? 'read' : undefined };
+    }
+    if (!command.tool || effect === 'read' || READS.test(command.name) || command.verb === 'port-forward') continue;
+    const place = guessedPlace(command, typed);
+    if (place) return withLookInstead(help, command, place);
+    if (contextChoiceOf(line) && !contextChoiceOf(help.fix)) return { ...help, fix: undefined };
+    // A drain names a node, but does not delete it.
+    if (effect === 'delete' && command.verb !== 'drain')
+      for (const { kind } of doomedBy(command)) doomedKinds.add(kind);
   }
-  return { ...help, effect: effectOf(help.fix, around) };
+  const unsaid = [...doomedKinds].filter((kind) => !help.explanation.includes(lossOf(kind)));
+  const warning = unsaid.map((kind) => ` This would delete the ${kind}. ${lossOf(kind)}`).join('');
+  return { ...help, explanation: help.explanation + warning, effect: effectOf(help.fix, around) };
 }

@@ -42,8 +42,8 @@ export async function explainFailure(
 
   async function byRules(rules: Rules): Promise<[Command, CommandHelp] | undefined> {
     for (const [id, rule] of Object.entries(rules)) {
-      if ((hasSucceeded && !rule.explainsSuccess) || (rule.program !== 'kubectl' && FROM_ELSEWHERE.test(output)))
-        continue;
+      const isLocalOnly = rule.program !== 'kubectl' && !rule.holdsAnywhere;
+      if ((hasSucceeded && !rule.explainsSuccess) || (isLocalOnly && FROM_ELSEWHERE.test(output))) continue;
       if (!rule.when.test(output) || rule.typed?.test(line) === false) continue;
       for (const command of await commands()) {
         const help = isAbout(rule, command) && (await apply(rule, command));
@@ -72,7 +72,7 @@ export async function explainFailure(
   const explanation = quoteCommands((isRunning ? '' : deletionNotice(command)) + help.explanation);
   const cause = command.around.mayDiagnose ? help.cause : undefined;
   const isUseless = help.fix === line || (!!command.around.node && help.fix?.startsWith('lab '));
-  return withEffect({ ...help, explanation, cause, fix: isUseless ? undefined : help.fix }, line, command.around);
+  return withEffect({ ...help, explanation, cause, fix: isUseless ? undefined : help.fix }, command);
 }
 
 /** The cluster may have changed since the command ran, not least through the command itself. */

@@ -6,6 +6,8 @@ import { readYaml } from '../../base/yaml/read-yaml.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { pathOf } from '../../cluster/kube-client/kube-client.ts';
 import type { FinishedCommand, ShellDialect } from '../../contracts/explain/command-help.ts';
+import type { Diagnosis } from '../../contracts/explain/diagnosis.ts';
+import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import type { PartView } from '../../contracts/ipc/map.ts';
 import type { KubeObject } from '../../contracts/k8s/index.ts';
 import type { SchemaSource } from '../../manifest/schema.ts';
@@ -42,6 +44,8 @@ export interface Surroundings {
   readonly components: readonly (PartView & { readonly hasEnded: boolean })[];
   /** What Why sees. Undefined where it may not diagnose, or the command used another cluster. */
   investigate(): Investigation | undefined;
+  /** Why's answer, for which it also reads logs. Undefined as for `investigate`, and for a missing object. */
+  diagnose(object: ObjectRef): Promise<Diagnosis | undefined>;
   /** On a real cluster, the objects that the open workspace created. Undefined where all objects are its own. */
   ownedUids(): Promise<ReadonlySet<string> | undefined>;
   /** The message with which the API server would refuse a new object, other than that its name is taken. */
@@ -199,6 +203,8 @@ export async function surroundingsOf(
     stepNames: command.stepNames ?? [],
     components: mayDiagnose ? components.map((one) => ({ ...one, hasEnded: !one.running && hasEnded(one.id) })) : [],
     investigate: () => (mayDiagnose && usesThisCluster ? explanations.why.lastKnown() : undefined),
+    diagnose: async (object) =>
+      mayDiagnose && usesThisCluster ? orNothing(explanations.why.diagnose(object)) : undefined,
     ownedUids: () => ownedUids(cluster),
     dryRunCreate: async (object, namespace) =>
       usesThisCluster ? dryRunCreate(explanations, object, namespace) : undefined,

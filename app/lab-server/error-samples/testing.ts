@@ -3,7 +3,7 @@ import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parse } from 'yaml';
 import type { FinishedCommand } from '../../contracts/explain/command-help.ts';
-import { manifest, podSpec, TestLab } from '../testing.ts';
+import { manifest, podSpec, script, TestLab } from '../testing.ts';
 
 export const LABS = path.join(import.meta.dirname, '../../../labs');
 export const SAMPLES = path.join(import.meta.dirname, '../../explain/errors/samples');
@@ -47,11 +47,15 @@ export async function startSampleLab(): Promise<{ lab: TestLab; cwd: string }> {
     manifest('Pod', 'badimage', { spec: podSpec({ image: 'nginx:1.99-none' }) }),
     manifest('Service', 'hello', { spec: { ports: [{ port: 80 }] } }),
     manifest('ConfigMap', 'settings'),
+    manifest('PodDisruptionBudget', 'everything', { spec: { selector: {}, minAvailable: 9 } }),
     release('site'),
   );
   await lab.apply('shop', deployment('cart'), release('docs'));
   await lab.apply('kube-public', manifest('Pod', 'tools', { spec: podSpec({ image: 'busybox:1.36' }) }));
+  const failing = podSpec(script('echo duplicate column; exit 3'), { restartPolicy: 'Never' });
+  const job = manifest('Job', 'migrate', { spec: { backoffLimit: 0, template: { spec: failing } } });
   await lab.apply('kube-node-lease', deployment('idle', 0));
+  await lab.apply('kube-public', job);
   await lab.apply('kube-public', {
     kind: 'ConfigMap',
     metadata: { name: 'leaving', finalizers: ['example.com/hold'] },

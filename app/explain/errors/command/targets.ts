@@ -1,5 +1,6 @@
 import { kindWord } from '../../../shared/kubectl.ts';
 import type { KubeObject, Pod } from '../../../contracts/k8s/index.ts';
+import { refOf } from '../../objects/object-source.ts';
 import type { Command } from './command.ts';
 import { containersOf } from './images.ts';
 import type { Word } from './words.ts';
@@ -104,4 +105,10 @@ export function failingContainer(command: Command): string | undefined {
     .filter(({ state, lastState }) => (state?.terminated ?? lastState?.terminated)?.exitCode)
     .map(({ name }) => name);
   return new Set(names).size === 1 ? names[0] : undefined;
+}
+
+/** What Why finds wrong with an object. */
+export async function faultIn({ around }: Command, object: KubeObject | undefined): Promise<string | undefined> {
+  const diagnosis = object && (await around.diagnose(refOf(object)));
+  return diagnosis?.healthy ? undefined : diagnosis?.summary;
 }

@@ -65,7 +65,10 @@ const TABLE: Readonly<Record<string, readonly [RegExp, string, string?]>> = {
   ],
   'version-flag': [/--version$/, 'version is a command, without dashes.', 'version'],
   'lab-command': [/(?:lab )?((?:why|http) .*)/, 'That is a command of lab, which is a program of its own.', 'lab $1'],
-  stop: [/stop\b/, 'There is no kubectl stop. Delete the object, or scale a Deployment to 0 replicas.'],
+  stop: [
+    /stop\b/,
+    'There is no kubectl stop. To stop an app and keep its objects, scale its Deployment to 0 replicas.',
+  ],
   start: [
     /(start|deploy)(?: \S+)?$/,
     'There is no kubectl $1. kubectl create deployment or kubectl apply starts an application.',

@@ -1,9 +1,23 @@
-import { replace } from '../command/command.ts';
+import { replace, type Command } from '../command/command.ts';
 import { namesOf, objectsHere } from '../command/targets.ts';
+import { lossOf, safeWayOrDeletion } from '../deletions.ts';
 import { validName } from '../wording.ts';
-import { group, type Rules } from './rule.ts';
+import { group, type Advice, type Rules } from './rule.ts';
 
 const MAX_RELEASE_NAME = 53;
+
+/** No command is offered: only the learner knows whose object it should be. */
+function foreignObject({ output }: Command, kind: string, name: string): Advice {
+  const ownerIn = (key: string) =>
+    new RegExp(`release-${key}" must equal ".*?": current value is "(.+?)"`).exec(output)?.[1];
+  const [release, namespace] = [ownerIn('name'), ownerIn('namespace')];
+  const leaveOut = 'Leave it out of the chart, or have the chart use another name.';
+  const risk = `Uninstalling this release would then delete it. ${lossOf(kind)}`;
+  if (!release && !namespace)
+    return `The ${kind} ${name} already exists and does not belong to this release. ${leaveOut} If this release should manage it, adopt it with --take-ownership. ${risk}`;
+  const owner = `${release ? `the release ${release}` : 'a release of the same name'}${namespace ? ` in namespace ${namespace}` : ''}`;
+  return `The ${kind} ${name} belongs to ${owner}. ${leaveOut} Use --take-ownership only to take it away from that release. ${risk}`;
+}
 
 /** Helm refused. */
 export const HELM: Rules = group(
@@ -50,8 +64,11 @@ export const HELM: Rules = group(
     'release-pending': {
       when: /another operation \(install\/upgrade\/rollback\) is in progress/,
       say: (command) => ({
-        explanation:
-          'The release is pending: another helm command is still running, or was interrupted. If none runs, helm rollback to the last deployed revision frees it. A pending first install has none, and must be uninstalled.',
+        explanation: safeWayOrDeletion(
+          'The release is pending: another helm command is still running, or was interrupted. If none runs and an earlier revision was deployed, return to it with helm rollback.',
+          'release',
+          'once no helm command runs, uninstall the release and install it again',
+        ),
         fix: command.args[0] && `helm history ${command.args[0].raw}${command.namespaceFlag()}`,
       }),
     },
@@ -72,7 +89,8 @@ export const HELM: Rules = group(
     },
     'foreign-object': {
       when: /(\w+) "(.+?)" in namespace ".*?" exists and cannot be imported/,
-      say: 'The $1 $2 already exists and does not belong to this release. Delete it, or have the chart use another name.',
+      topic: 'helm-ownership',
+      say: foreignObject,
     },
   },
 );

@@ -1,9 +1,11 @@
-import type { KubeObject } from '../../../contracts/k8s/index.ts';
+import type { Deployment, KubeObject } from '../../../contracts/k8s/index.ts';
 import { kindOf, keyName, manifestsOf, parseDocuments } from '../../../manifest/manifest.ts';
 import { kindWord } from '../../../shared/kubectl.ts';
 import type { Command } from '../command/command.ts';
 import { manifestSources } from '../command/manifest-sources.ts';
-import { mention, workloadOf } from '../command/targets.ts';
+import { mention, objectNamed, workloadOf } from '../command/targets.ts';
+import { safeWayOrDeletion } from '../deletions.ts';
+import { listOf } from '../wording.ts';
 import type { Advice } from './rule.ts';
 
 /** The errors of a Job whose manifest lacks its generated selector, or has that of another Job. */
@@ -31,6 +33,32 @@ async function creationRefusal(command: Command, texts: string[], kind: string, 
   return '';
 }
 
+/** How the refused selector, which the error quotes, differs from the stored one. */
+function selectorChanges(command: Command, kind: string, name: string): string[] {
+  const quoted = /spec\.selector: Invalid value: .*?[mM]atchLabels(?:":|:map\[string\]string)\{(.*?)\}/.exec(
+    command.output,
+  )?.[1];
+  const stored = (objectNamed(command, name, [kind]) as Deployment | undefined)?.spec?.selector?.matchLabels;
+  if (quoted === undefined || !stored) return [];
+  const before = new Map(Object.entries(stored));
+  const after = new Map([...quoted.matchAll(/"([^"]+)":"([^"]*)"/g)].map(([, key = '', value]) => [key, value]));
+  return [...new Set([...before.keys(), ...after.keys()])].flatMap((key) => {
+    if (!before.has(key)) return `adds the label ${key}`;
+    if (!after.has(key)) return `drops the label ${key}`;
+    return before.get(key) === after.get(key)
+      ? []
+      : `changes the label ${key} from ${before.get(key)} to ${after.get(key)}`;
+  });
+}
+
+function safeWayFor(command: Command, kind: string, name: string): string {
+  if (kind === 'Job') return 'Undo that change, or give the new Job another name.';
+  const changes = selectorChanges(command, kind, name);
+  if (changes.length === 0) return 'Undo that change if you can.';
+  const source = command.tool === 'helm' ? 'chart' : command.flag('kustomize') ? 'kustomization' : 'manifest';
+  return `This ${listOf(changes)}. Keep the old selector in the ${source}, and put labels that change, such as a version, only on the Pod template.`;
+}
+
 export async function immutable(command: Command, kind: string, name: string, firstField: string): Promise<Advice> {
   const isJob = kind === 'Job';
   // With a further error, kubectl replace --force would delete the object and then fail to create it.
@@ -46,8 +74,8 @@ export async function immutable(command: Command, kind: string, name: string, fi
     const explanation = `${said} Change the Pod template of ${kindWord(owner.kind)} ${owner.metadata.name}, which then replaces its Pods.`;
     return { explanation, fix: `kubectl edit ${mention(command, owner.kind, owner.metadata.name)}` };
   }
-  if (kind.startsWith('PersistentVolume'))
-    return `${said} Undo that change, or delete the object and create it again. If it has been bound, that can lose its data.`;
+  const safeWay = `${said} ${safeWayFor(command, kind, name)}`;
+  if (kind.startsWith('PersistentVolume') || command.tool === 'helm') return safeWayOrDeletion(safeWay, kind);
   const copy = /changes has been stored to "(.+)"/.exec(command.output)?.[1];
   const file = command.flag('filename')?.value ?? copy;
   const texts = copy ? [command.around.files.read(copy) ?? ''] : manifestSources(command).map(({ text }) => text);
@@ -58,8 +86,19 @@ export async function immutable(command: Command, kind: string, name: string, fi
   }
   const isUnread = !texts.some(Boolean);
   if (isJob && isUnread)
-    return `${said} Undo that change, or delete the Job and create it again, from a manifest without the generated selector and controller-uid labels.`;
-  if (!file || file === '-') return `${said} Undo that change, or delete the object and create it again.`;
-  const explanation = `${said} Undo that change, or use kubectl replace --force, which deletes the object and creates it again.`;
+    return safeWayOrDeletion(
+      safeWay,
+      kind,
+      'delete the Job and create it again, from a manifest without the generated selector and controller-uid labels',
+    );
+  // kubectl replace --force would delete every object that the command read.
+  const hasOthers =
+    texts.flatMap(parseDocuments).flatMap(manifestsOf).length > 1 || command.around.files.isFolder(file ?? '');
+  if (!file || file === '-' || hasOthers) return safeWayOrDeletion(safeWay, kind);
+  const explanation = safeWayOrDeletion(
+    safeWay,
+    kind,
+    `use kubectl replace --force, which deletes the ${kind} and creates it again`,
+  );
   return { explanation, fix: `kubectl replace --force -f ${command.quote(file)}${command.namespaceFlag()}` };
 }

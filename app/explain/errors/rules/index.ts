@@ -1,3 +1,4 @@
+import { ACCESS, ACCESS_WHILE_RUNNING } from './access.ts';
 import { API_SERVER } from './api-server.ts';
 import { CONTAINER, OPEN_SESSION } from './container.ts';
 import { EMPTY_LIST } from './empty-list.ts';
@@ -16,9 +17,11 @@ import { PROGRAMS } from './programs.ts';
 import type { Rules } from './rule.ts';
 import { SHELL } from './shell.ts';
 import { UNREACHABLE } from './unreachable.ts';
+import { WAITS } from './waits.ts';
 
-/** By who refused, in the order in which a command meets them. The validator comes after these. */
+/** A 401 or 403 first, then by who refused, in the order in which a command meets them. The validator comes after. */
 export const REFUSALS: Rules = {
+  ...ACCESS,
   ...LEFT_OUT,
   ...SHELL,
   ...NODE,
@@ -32,6 +35,7 @@ export const REFUSALS: Rules = {
   ...MANIFEST_FILES,
   ...UNREACHABLE,
   ...API_SERVER,
+  ...WAITS,
   ...INVALID_OBJECT,
   ...CONTAINER,
 };
@@ -39,4 +43,4 @@ export const REFUSALS: Rules = {
 /** For a command in which the validator finds no problem. */
 export const OTHERWISE: Rules = { ...NOBODY_REFUSED, ...EMPTY_LIST, ...LAST_RESORT };
 
-export const WHILE_RUNNING: Rules = { ...RUNNING_ON_NODE, ...OPEN_SESSION, ...STILL_RUNNING };
+export const WHILE_RUNNING: Rules = { ...ACCESS_WHILE_RUNNING, ...RUNNING_ON_NODE, ...OPEN_SESSION, ...STILL_RUNNING };

@@ -4,13 +4,22 @@ import type { Service } from '../../../contracts/k8s/index.ts';
 import { Schema } from '../../../manifest/schema.ts';
 import { replace, type Command } from '../command/command.ts';
 import { fieldPaths } from '../command/field-paths.ts';
-import { mention, namesOf, objectNamed, objectsHere, targetObject, targetOf } from '../command/targets.ts';
+import {
+  faultIn,
+  listing,
+  mention,
+  namesOf,
+  objectNamed,
+  objectsHere,
+  targetObject,
+  targetOf,
+} from '../command/targets.ts';
 import { deletedBy, objectList, reported } from '../deletions.ts';
 import { didYouMean, listOf } from '../wording.ts';
 import { group, type Advice, type Rules } from './rule.ts';
 
 /** Offers a kubectl command about the object that the failed one names. */
-export const about =
+const about =
   (verb: string, explanation: string) =>
   (command: Command): Advice => {
     const target = targetOf(command);
@@ -251,6 +260,27 @@ export const KUBECTL: Rules = group(
     'local-port': {
       when: /Unable to listen on port (\d+)|error parsing local port '(.*?)'/,
       say: 'Port $1 of your computer cannot be used. Stop any earlier port-forward with Ctrl+C, or choose a local port from 1024 to 65535.',
+    },
+    'forward-refused': {
+      when: /error forwarding port (\d+) to pod .*[Cc]onnection refused/,
+      topic: 'which-port',
+      mayBeIntended: true,
+      say: async (command, port) => ({
+        explanation: `The tunnel reached the Pod, but nothing in it listens on port ${port} of localhost. Either the app uses another port than ${targetOf(command)?.kind === 'Service' ? "the Service's targetPort" : 'the one after the colon'}, or it listens only on the Pod's IP address instead of 0.0.0.0, or it has not started yet.`,
+        cause: await faultIn(command, targetObject(command)),
+      }),
+    },
+    'nothing-to-wait-for': {
+      when: /^error: no matching resources found/m,
+      typed: / wait /,
+      topic: 'labels-and-selectors',
+      say(command) {
+        const kind = command.kindOf(command.args[0]?.text)?.kind;
+        return {
+          explanation: `kubectl wait looks for its objects once, and found none. Check the selector and the namespace. If a controller has yet to create them, wait for their owner, as kubectl rollout status does.`,
+          fix: kind && `${listing(command, kind)} --show-labels`,
+        };
+      },
     },
     'replicas-differ': {
       when: /Expected replicas to be (\d+), was (\d+)/,

@@ -1,47 +1,62 @@
 import { closest, closestOrLonger } from '../../../base/text/similar.ts';
-import type { Service } from '../../../contracts/k8s/index.ts';
+import type { Service, Stored } from '../../../contracts/k8s/index.ts';
 import { insertBefore, remove, replace, type Command } from '../command/command.ts';
-import { containersOf, portOf } from '../command/images.ts';
-import { namesOf, objectsOf } from '../command/targets.ts';
+import { portOf } from '../command/images.ts';
+import { faultIn, namesOf, objectsOf } from '../command/targets.ts';
 import { findSubcommand } from '../command/tools.ts';
 import { listOf } from '../wording.ts';
 import { group, type Advice, type Rules } from './rule.ts';
 
-/** Why a Service that exists reaches no program. */
-function causeBehind({ around }: Command, { metadata, spec }: Service, port: number): string | undefined {
-  const selector = Object.entries(spec?.selector ?? {});
-  const [pod] = around.objects
-    .list('Pod', metadata?.namespace)
-    .filter((one) => selector.every(([key, value]) => one.metadata.labels?.[key] === value));
-  if (selector.length === 0) return undefined;
-  if (!pod) return 'No Pod has the labels that it selects.';
-  const target = spec?.ports?.find((one) => one.port === port)?.targetPort;
-  const declared = containersOf(pod).flatMap(({ ports = [] }) => ports);
-  if (!portOf(pod) || declared.some(({ name, containerPort }) => target === name || target === containerPort))
-    return undefined;
-  return target === portOf(pod) ? undefined : `It forwards to port ${target}, and its Pods use port ${portOf(pod)}.`;
+/** On kind, the words are those of curl or wget. */
+const REFUSED = /Connection refused|curl: \(7\)/;
+const UNANSWERED = /[Tt]imed out|no answer within/;
+const WRONG_ADDRESS = 'listens only on 127.0.0.1 instead of 0.0.0.0';
+
+/** Reads a URL, `service/NAME` or `service/NAMESPACE/NAME`. Only a URL chooses a port. */
+function destinationOf(command: Command, address: string): { service?: Stored<Service>; port?: number } {
+  const object = /^(?:services?|svc)\/(?:(?<namespace>[\w-]+)\/)?(?<name>[\w-]+)$/i.exec(address);
+  const url = /^(?:http:\/\/)?(?<host>(?<name>[\w-]+)(?:\.(?<namespace>[\w-]+)[\w.]*)?)(?::(?<port>\d+))?/.exec(
+    address,
+  );
+  const senderNamespace = object ? undefined : /^lab http \S+ ([\w-]+)\//.exec(command.line)?.[1];
+  const { host = '', name, namespace = senderNamespace ?? 'default', port = 80 } = (object ?? url)?.groups ?? {};
+  const service = command.around.objects
+    .list<Service>('Service')
+    .find(
+      ({ metadata, spec }) => spec?.clusterIP === host || (metadata.name === name && metadata.namespace === namespace),
+    );
+  return { service, port: object ? undefined : Number(port) };
 }
 
-function refusedRequest(command: Command, name: string, ...more: string[]): Advice {
-  const namespace = more.find((one) => /^[a-z]/.test(one)) ?? command.namespace;
-  const port = Number(more.find((one) => /^\d/.test(one)) ?? 80);
-  const service = command.around.objects
-    .list<Service>('Service', namespace)
-    .find(({ metadata }) => metadata.name === name);
+async function refusedRequest(command: Command, address: string): Promise<Advice> {
+  const { service, port } = destinationOf(command, address);
+  const isRefused = REFUSED.test(command.output);
+  const traced = {
+    fix: command.line.includes('--trace') ? undefined : command.edited(command.append('--trace')),
+    mayBeIntended: true,
+  };
   const ports = service?.spec?.ports?.map((one) => one.port) ?? [];
-  if (!service || ports.length === 0) return undefined;
-  const fix = `kubectl get service ${name}${command.namespaceFlag(namespace)}`;
-  if (!ports.includes(port))
+  if (!service || ports.length === 0)
+    return (
+      isRefused && {
+        ...traced,
+        explanation: `Nothing accepted the connection. Usually the port is wrong, or the app ${WRONG_ADDRESS}.`,
+      }
+    );
+  const { name, namespace } = service.metadata;
+  if (port !== undefined && !ports.includes(port))
     return {
       explanation: `This request went to port ${port}, and Service ${name} has port ${listOf(ports.map(String))}.`,
-      fix,
+      fix: `kubectl get service ${name}${command.namespaceFlag(namespace)}`,
     };
-  if (!/Connection refused|[Tt]imed out/.test(command.output)) return undefined;
+  if (!isRefused && !UNANSWERED.test(command.output)) return undefined;
+  const next = isRefused
+    ? `If it has ready Pods, the app usually uses another port than the targetPort, or ${WRONG_ADDRESS}.`
+    : '--trace shows where the request stops.';
   return {
-    explanation: `Service ${name} exists, but nothing behind it accepted the connection. --trace shows where the request stops.`,
-    fix: command.line.includes('--trace') ? undefined : command.edited(command.append('--trace')),
-    cause: causeBehind(command, service, port),
-    mayBeIntended: true,
+    ...traced,
+    explanation: `Service ${name} exists, but nothing behind it accepted the connection. ${next}`,
+    cause: await faultIn(command, service),
   };
 }
 
@@ -112,7 +127,7 @@ export const LAB: Rules = group(
     'lab-unknown-command': { when: /^lab: unknown command "(.+?)"/m, say: unknownLabCommand },
     'lab-http-refused': {
       when: /^lab: (?!usage|.*(?:not known|no node))/m,
-      typed: /^lab http (?:http:\/\/)?([a-z][\w-]*)(?:\.([a-z][\w-]*)[\w.]*)?(?::(\d+))?/,
+      typed: /^lab http (?!(?:http:\/\/)?localhost)([^\s;&|]+)/,
       say: refusedRequest,
     },
     'lab-http-localhost': {

@@ -165,6 +165,15 @@ export const MANIFEST_FILES: Rules = group(
           () => `A kustomization has no field ${field} here. Check its spelling and its indentation.`,
         ),
     },
+    'kustomization-patch': {
+      when: /failed to find unique target for patch (\w+)\S*?\/(\S+)\.[^.\s]+|must specify a target for (?:JSON )?patch/,
+      say: (command, kind, name) =>
+        inKustomization(command, 'patches', () =>
+          kind
+            ? `A patch is for ${kind} ${name}, which matches no single resource. Its apiVersion, kind, name and namespace must be those in the base.`
+            : 'A JSON patch does not say which object it changes. Give it a target, with the kind and the name.',
+        ),
+    },
     'no-kustomization': {
       when: /unable to find one of 'kustomization.yaml'|must build at directory/,
       say: 'Kustomize needs a folder that contains a kustomization.yaml. Plain manifests are applied with -f.',

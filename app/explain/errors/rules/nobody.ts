@@ -2,7 +2,14 @@ import { TYPED_COMMAND } from '../../../contracts/explain/command-output.ts';
 import type { Pod } from '../../../contracts/k8s/index.ts';
 import { removeFlag, type Command } from '../command/command.ts';
 import { misspelledImage } from '../command/images.ts';
-import { failingContainer, mention, objectNamed, objectsHere, targetObject } from '../command/targets.ts';
+import {
+  containerNames,
+  failingContainer,
+  mention,
+  objectNamed,
+  objectsHere,
+  targetObject,
+} from '../command/targets.ts';
 import { listOf } from '../wording.ts';
 import { group, type Advice, type Rules } from './rule.ts';
 
@@ -50,8 +57,13 @@ export const NOBODY_REFUSED: Rules = group(
           command.kindOf(type)?.kind,
           image.endsWith('.') ? image.slice(0, -1) : misspelledImage(image),
         ];
-        const explanation = `${kind} ${name} was created, but its image looks like a misspelling of ${meant}. If so, delete it and create it again.`;
-        return kind && meant && { explanation, fix: `kubectl delete ${mention(command, kind, name)}` };
+        if (!kind || !meant) return undefined;
+        const cure = kind === 'Job' ? 'create a Job with another name' : 'correct it with kubectl set image';
+        const explanation = `${kind} ${name} was created, but its image looks like a misspelling of ${meant}. If so, ${cure}.`;
+        const [container] = containerNames(objectNamed(command, name, [kind]));
+        const corrected = image.endsWith('.') ? meant : image.replace(/^[^:@]+/, meant);
+        const fix = `kubectl set image ${mention(command, kind, name)} ${command.quote(`${container}=${corrected}`)}`;
+        return { explanation, fix: container && kind !== 'Job' ? fix : undefined };
       },
     },
     'stored-placeholder': {
@@ -76,7 +88,7 @@ export const NOBODY_REFUSED: Rules = group(
     'literal-with-comma': {
       when: /^\S+\/\S+ created$/m,
       typed: /--from-literal[= ]([\w.-]+)=([^\s,'"]*,[\w.-]+=[^\s;&|]*)/,
-      say: 'A comma does not start another key, so $1 got the value "$2". Give each key its own --from-literal, after deleting this object.',
+      say: 'A comma does not start another key, so $1 got the value "$2". Give each key its own --from-literal. To update this object, add --dry-run=client -o yaml, and pipe that to kubectl apply -f - instead.',
     },
     'healthy-container': {
       when: /^Defaulted container "(.+?)" out of: (?![^]*^(?:error|Error from server))/m,

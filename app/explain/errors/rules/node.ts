@@ -89,11 +89,11 @@ export const NODE: Rules = group(
 export const ETCD_JOIN: Rules = {
   'etcd-old-member': {
     when: /phase etcd-join: .*can only promote a learner member$/m,
-    say: "etcd already lists a voting member with this machine's address, so kubeadm added no learner to promote. Deleting a Node leaves its member. On a healthy control plane node, remove it with etcdctl member remove. Then run kubeadm reset on this machine, and join again.",
+    say: "etcd already lists a voting member with this machine's address, so kubeadm added no learner to promote. Deleting a Node leaves its member. On a healthy control plane node, check its ID with etcdctl member list, and remove it with etcdctl member remove. Then run kubeadm reset on this machine, which loses its certificates and its copy of etcd's data, and join again.",
   },
   'etcd-unhealthy': {
     when: /phase check-etcd: etcd cluster is not healthy/,
-    say: "Too few of etcd's members answer this machine. Start or reconnect those that the message names. If one is lost for good, remove it with etcdctl member remove on a healthy control plane node.",
+    say: "Too few of etcd's members answer this machine. Start or reconnect those that the message names. If one is lost for good, remove it with etcdctl member remove on a healthy control plane node. It loses its vote, and cannot return with its old data.",
   },
 };
 

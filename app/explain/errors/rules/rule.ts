@@ -13,8 +13,12 @@ export interface Rule extends Pick<CommandHelp, 'topic' | 'mayBeIntended' | 'cau
   /** What the line must contain. */
   readonly typed?: RegExp;
   readonly program?: Program;
+  /** Which commands of the line it is about, where `program` cannot say that. */
+  readonly isFor?: (command: Command) => boolean;
   /** Also tried when the exit status is 0. */
   readonly explainsSuccess?: boolean;
+  /** Also tried on what a program in a container or on another machine printed. */
+  readonly holdsAnywhere?: boolean;
   /** Gets the groups of `when` and `typed` that matched. In a text they are `$1`, `$2`…, and `$0` is the command's name. */
   readonly say: string | ((command: Command, ...groups: string[]) => Advice | Promise<Advice>);
   /** The fix, in one of three ways: a command, in which `$n` is the namespace flag, */
@@ -33,10 +37,12 @@ export const group = (
   rules: Readonly<Record<string, Partial<Rule> & Pick<Rule, 'say'>>>,
 ): Rules => Object.fromEntries(Object.entries(rules).map(([id, rule]) => [id, { when: /^/, ...shared, ...rule }]));
 
-export function isAbout({ program = 'any' }: Rule, { tool, program: { text }, around }: Command): boolean {
+export function isAbout({ program = 'any', isFor }: Rule, command: Command): boolean {
+  if (isFor) return isFor(command);
+  const { tool, around } = command;
   if (program === 'node') return around.node !== undefined;
   if (program === 'other') return !tool && !around.node;
-  return program === 'any' || program === (tool ?? text) || (program === 'tool' && !!tool);
+  return program === 'any' || program === (tool ?? command.program.text) || (program === 'tool' && !!tool);
 }
 
 export async function apply(rule: Rule, command: Command): Promise<CommandHelp | undefined> {

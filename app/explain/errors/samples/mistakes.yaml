@@ -6258,3 +6258,73 @@ commands:
   - command: "helm install site:1 ./chart"
     output: "Error: INSTALLATION FAILED: release name \"site:1\": invalid release name"
     exitCode: 1
+  # These outputs are adapted to the sample cluster, or model-written in their program's words.
+  - command: "helm list"
+    output: "Error: kubernetes cluster unreachable: the server has asked for the client to provide credentials"
+    exitCode: 1
+  - command: "helm list --kube-as-user ci"
+    output: "Error: list: failed to list: secrets is forbidden: User \"ci\" cannot list resource \"secrets\" in API group \"\" in the namespace \"default\""
+    exitCode: 1
+  - command: "kubectl rollout status deploy/hello --as ci --timeout=2s"
+    output: "E1231 03:29:55.212883   16450 reflector.go:204] \"Failed to watch\" err=\"failed to list *unstructured.Unstructured: deployments.apps \\\"hello\\\" is forbidden: User \\\"ci\\\" cannot list resource \\\"deployments\\\" in API group \\\"apps\\\" in the namespace \\\"default\\\"\"\nerror: timed out waiting for the condition"
+    exitCode: 1
+  - command: "kubectl rollout status deploy/hello --as ci"
+    output: "E1231 03:29:55.212883   16450 reflector.go:204] \"Failed to watch\" err=\"failed to list *unstructured.Unstructured: deployments.apps \\\"hello\\\" is forbidden: User \\\"ci\\\" cannot list resource \\\"deployments\\\" in API group \\\"apps\\\" in the namespace \\\"default\\\"\""
+    isRunning: true
+  - command: "./deploy.sh"
+    output: "E1231 03:29:55.212883   16450 reflector.go:204] \"Failed to watch\" err=\"failed to list *unstructured.Unstructured: deployments.apps \\\"hello\\\" is forbidden: User \\\"ci\\\" cannot list resource \\\"deployments\\\" in API group \\\"apps\\\" in the namespace \\\"default\\\"\""
+    exitCode: 1
+  - command: "kubectl exec web -- wget -qO- http://hello/admin"
+    output: "wget: server returned error: HTTP/1.1 403 Forbidden\ncommand terminated with exit code 1"
+    exitCode: 1
+  - command: "kubectl create rolebinding up --clusterrole=admin --user=ci --as=ci"
+    output: "error: failed to create rolebinding: rolebindings.rbac.authorization.k8s.io \"up\" is forbidden: user \"ci\" (groups=[\"system:authenticated\"]) is attempting to grant RBAC permissions not currently held:"
+    exitCode: 1
+  - command: "helm upgrade site ./chart --wait"
+    output: "Error: UPGRADE FAILED: resource Pod/default/badimage not ready. status: InProgress, message: Available: 0/1\ncontext deadline exceeded"
+    exitCode: 1
+  - command: "helm upgrade site ./chart --rollback-on-failure"
+    output: "Error: UPGRADE FAILED: release site failed, and has been rolled back due to rollback-on-failure being set: resource Pod/default/badimage not ready. status: InProgress, message: Available: 0/1\ncontext deadline exceeded"
+    exitCode: 1
+  - command: "helm install x ./chart -n kube-public"
+    output: "Error: INSTALLATION FAILED: failed pre-install: resource Job/kube-public/migrate not ready. status: Failed, message: Job Failed. failed: 1/1"
+    exitCode: 1
+  - command: "helm install x ./chart --wait=legacy"
+    output: "Error: INSTALLATION FAILED: failed pre-install: job seed failed: BackoffLimitExceeded"
+    exitCode: 1
+  - command: "kubectl wait --for=condition=complete job/migrate -n kube-public"
+    output: "error: timed out waiting for the condition on jobs/migrate"
+    exitCode: 1
+  - command: "kubectl wait --for=condition=Ready deploy/hello"
+    output: "error: timed out waiting for the condition on deployments/hello"
+    exitCode: 1
+  - command: "kubectl wait --for=condition=Ready pod -l app=helo"
+    output: "error: no matching resources found"
+    exitCode: 1
+  - command: "helm install x ./chart -n shops"
+    output: "Error: INSTALLATION FAILED: create: failed to create: namespaces \"shops\" not found"
+    exitCode: 1
+  - command: "helm install x ./chart -n shop"
+    output: "Error: INSTALLATION FAILED: unable to continue with install: Namespace \"shop\" in namespace \"\" exists and cannot be imported into the current release: invalid ownership metadata; annotation validation error: key \"meta.helm.sh/release-name\" must equal \"x\": current value is \"docs\""
+    exitCode: 1
+  - command: "helm upgrade site ./chart"
+    output: "Error: UPGRADE FAILED: Deployment.apps \"hello\" is invalid: spec.selector: Invalid value: {\"matchLabels\":{\"app\":\"hello-0.2.0\"}}: field is immutable"
+    exitCode: 1
+  - command: "kubectl remove namespace shop"
+    output: "error: unknown command \"remove\" for \"kubectl\""
+    exitCode: 1
+  - command: "kubectl apply -k overlay"
+    output: "error: no resource matches strategic merge patch \"Deployment.v1.apps/gone.[noNs]\": no matches for Id Deployment.v1.apps/gone.[noNs]; failed to find unique target for patch Deployment.v1.apps/gone.[noNs]"
+    exitCode: 1
+  - command: "kubectl kustomize overlay"
+    output: "error: must specify a target for JSON patch [path: \"p.yaml\"]"
+    exitCode: 1
+  - command: "kubectl port-forward web 8080:8000"
+    output: "\"Unhandled Error\" err=\"an error occurred forwarding 8080 -> 8000: error forwarding port 8000 to pod 1483fef8, uid : failed to connect to localhost:8000 inside namespace \\\"1483fef8\\\", IPv4: dial tcp4 127.0.0.1:8000: connect: connection refused\"\nerror: lost connection to pod"
+    exitCode: 1
+  - command: "lab http service/hello"
+    output: "lab: http://hello.default from worker-1: curl: (7) Failed to connect to 10.96.0.20 port 80 after 0 ms: Couldn't connect to server"
+    exitCode: 1
+  - command: "lab http 10.244.1.5:8000"
+    output: "lab: Connection refused"
+    exitCode: 1

@@ -1,10 +1,12 @@
 import path from 'node:path';
+import { closest } from '../../../base/text/similar.ts';
 import type { CommandHelp } from '../../../contracts/explain/command-help.ts';
 import { replace, type Command } from '../command/command.ts';
 import { MANIFEST } from '../command/files.ts';
 import { containersOf, portOf } from '../command/images.ts';
 import { listing, mention, namesOf, objectNamed, objectsHere, WORKLOADS } from '../command/targets.ts';
 import { subcommandsOf, usageOf } from '../command/tools.ts';
+import { safeWayOrDeletion } from '../deletions.ts';
 import { existingNames, listOf, pluralOf, withArticle } from '../wording.ts';
 import { kindsFor } from './arguments.ts';
 import { formOfFlag, REQUIRED_FLAGS, TRAILING_VALUES } from './flag-values.ts';
@@ -91,20 +93,28 @@ export function describeTakenName(command: Command, kind: string, name: string):
     return { ...said, more: `Keep using it, or ${rename}.` };
   const [{ image } = {}] = containersOf(objectNamed(command, name, [kind]));
   const differs = image && command.flag('image')?.value !== image ? `It has the image ${image}. ` : '';
-  const more = `${differs}Keep using it, ${rename}, or delete it to start again.`;
+  const more = differs + safeWayOrDeletion(`Keep using it, or ${rename}.`, kind);
   return { ...said, more, fix: `kubectl delete ${mention(command, kind, name)}` };
 }
 
+/** For these, a missing namespace may simply be a new one. */
+export const createsObjects = (command: Command): boolean =>
+  /^(kubectl (create|apply|run)|helm install)/.test(command.name) || !!command.flag('install');
+
 export function describeNamespace(command: Command, name: string): Description {
   const said = { what: `There is no namespace ${name}.`, topic: 'not-found' };
-  if (/^helm (install|upgrade)$/.test(command.name))
+  if (!createsObjects(command)) return { ...said, fix: 'kubectl get namespaces' };
+  const { stepNames } = command.around;
+  const similar = stepNames.includes(name) ? undefined : closest(name, namesOf(objectsHere(command, 'Namespace')));
+  if (similar && stepNames.includes(similar)) return { ...said, more: `This step works in ${similar}.` };
+  const orCorrect = similar ? ` If you meant the existing namespace ${similar}, correct the name instead.` : '';
+  if (command.tool === 'helm')
     return {
       ...said,
-      more: 'Helm creates it with --create-namespace.',
+      more: `Helm creates it with --create-namespace.${orCorrect}`,
       fix: command.edited(command.append('--create-namespace')),
     };
-  if (!/^(create|apply|run)/.test(command.verb)) return { ...said, fix: 'kubectl get namespaces' };
-  return { ...said, more: 'Create it first.', fix: `kubectl create namespace ${command.quote(name)}` };
+  return { ...said, more: `Create it first.${orCorrect}`, fix: `kubectl create namespace ${command.quote(name)}` };
 }
 
 function describeMissingArgument(command: Command, { text }: Problem): Description {

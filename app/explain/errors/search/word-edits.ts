@@ -6,7 +6,7 @@ import { containerNames, objectNamed, targetObject, targetOf } from '../command/
 import { findSubcommand, flagsOf, subcommandsOf } from '../command/tools.ts';
 import type { Word } from '../command/words.ts';
 import { listOf, validName } from '../wording.ts';
-import { describe } from './describe.ts';
+import { createsObjects, describe } from './describe.ts';
 import { formOfFlag, TRAILING_VALUES } from './flag-values.ts';
 import type { Problem } from './problem.ts';
 import { respelled, type Edit, type Proposal } from './proposal.ts';
@@ -189,7 +189,7 @@ export const WORD_EDITS: Readonly<Record<string, Edit>> = {
     }),
 
   respell(command, problem) {
-    if (problem.type === 'unknown-flag') return [];
+    if (problem.type === 'unknown-flag' || (problem.type === 'unknown-namespace' && createsObjects(command))) return [];
     const { what } = describe(command, problem);
     const parents = problem.type === 'unknown-command' && !command.verb ? subcommandsOf(command.tool!, '') : [];
     const nested = parents.filter(
