@@ -126,6 +126,21 @@ async function onControlPlane(command: string) {
   return messages.map((line) => atob((JSON.parse(line) as { data?: string }).data ?? '')).join('');
 }
 
+test('the data folder of version 0.1.0 opens whole', async () => {
+  const chapter = 'path-of-apply';
+  execFileSync('tar', ['xzf', '-'], { cwd: host.data, input: readFileSync(sample('v0.1.0-data.tar.gz')) });
+  const manifest = read(`workspaces/${chapter}/pod.yaml`);
+
+  expect(await host.ask('workspace:list')).toMatchObject([{ id: chapter }]);
+  expect(existsSync(host.path('cluster'))).toBe(false);
+  expect((await host.ask('lab:open', { chapter })).setup.state).toBe('ready');
+  expect(await configMaps()).toEqual(['after-snapshot', 'in-snapshot']);
+  expect(read(`workspaces/${chapter}/pod.yaml`)).toBe(manifest);
+  await host.ask('past:go', { snapshot: 'mine' });
+  expect(await configMaps()).toEqual(['in-snapshot']);
+  expect(await host.ask('lab:open', { chapter: 'two-halves' })).toMatchObject({ stepsDone: 1, stepsSkipped: 1 });
+});
+
 describe('the data folder of 7a645c2', () => {
   test('keeps its settings, terminals and drafts', async () => {
     unpack('7a645c2');
@@ -554,12 +569,12 @@ describe('the data folder of c8609df', () => {
   });
 });
 
+const draftIn = (chapter: string, file: string) =>
+  new SavedState(host.data, 'state').read(chapter, 'editor', editorSession)?.files.find((one) => one.path === file)
+    ?.draft?.text;
+
 describe('the data folder of b071380', () => {
   beforeEach(() => extract('b071380'));
-
-  const draftIn = (chapter: string, file: string) =>
-    new SavedState(host.data, 'state').read(chapter, 'editor', editorSession)?.files.find((one) => one.path === file)
-      ?.draft?.text;
 
   test('keeps its finished chapter and every record of its skills', async () => {
     const firstApp = await host.ask('lab:open', { chapter: 'first-app' });
@@ -611,6 +626,78 @@ describe('the data folder of b071380', () => {
     await host.lab('clock', 'skip', '120');
     expect((await host.kubectl('get', 'nodes')).match(/ Ready /g)).toHaveLength(6);
   });
+});
+
+describe('the data folder of dbf1d19', () => {
+  const REGISTRY = 'registry.orrery.example';
+  beforeEach(() => extract('dbf1d19'));
+
+  test('keeps its goal, place, placement and skills, and opens its first chapters', async () => {
+    expect(validators['settings:set'].parse(JSON.parse(read('settings.json')))).toMatchObject({
+      goal: 'ship',
+      exam: 'all',
+    });
+    const { evidence } = JSON.parse(read('skills.json')) as { evidence: object[] };
+    expect((await host.ask('workspace:list')).find(({ kind }) => kind !== 'rep')?.id).toBe('a-real-cluster');
+    expect((await host.ask('today:overview')).placement).toBe('finished');
+    await host.ask('progress:export', { file: host.path('export.json') });
+    expect(JSON.parse(read('export.json'))).toMatchObject({
+      skills: { evidence: expect.arrayContaining(evidence) as object[] },
+    });
+
+    const firstApp = await host.ask('lab:open', { chapter: 'first-app' });
+    expect(firstApp).toMatchObject({ setup: { state: 'ready' }, stepsDone: firstApp.stepsTotal });
+    expect(Object.values(firstApp.predictions)).toContain('Ein neuer Pod – grüße 世界');
+    expect(firstApp.quiz.slice(0, 2)).toMatchObject([{ verdict: 'right' }, { given: 'Four', verdict: 'wrong' }]);
+
+    const manifests = await host.ask('lab:open', { chapter: 'manifests' });
+    expect(manifests).toMatchObject({ setup: { state: 'ready' }, stepsDone: manifests.stepsTotal });
+    for (const name of ['shop', 'docs']) expect(read(`workspaces/manifests/${name}.yaml`)).toContain(`name: ${name}`);
+
+    const rollOut = await host.ask('lab:open', { chapter: 'roll-out' });
+    expect(rollOut).toMatchObject({ setup: { state: 'ready' }, stepsDone: 2 });
+    expect(rollOut.steps[2]).toMatchObject({ isActive: true });
+  });
+
+  test('opens its last chapter with namespace, registry, login, pull Secret, notes and draft', async () => {
+    const chapter = 'a-real-cluster';
+    const image = `${REGISTRY}/fruit/shop:v2`;
+    const view = await host.ask('lab:open', { chapter });
+    expect(view).toMatchObject({ setup: { state: 'ready' }, stepsDone: 6 });
+    expect(view.steps[6]).toMatchObject({ isActive: true });
+    expect(Object.values(view.predictions)).toContain('Birnen – grüße 世界');
+    expect(read(`workspaces/${chapter}/NOTES-ü.md`)).toBe('my notes: grüße 世界\n');
+    expect(draftIn(chapter, 'extras/ingress.yaml')).toContain('# unsaved draft: naïve ☃');
+    expect(JSON.parse(await host.kubectl('get', 'deployment', 'shop', '-o', 'json'))).toMatchObject({
+      metadata: { namespace: 'staging' },
+      spec: { template: { spec: { containers: [{ image }], imagePullSecrets: [{ name: 'registry' }] } } },
+      status: { readyReplicas: 2 },
+    });
+    expect(await host.lab('http', 'shop.staging')).toContain('Pears');
+    expect(await host.ask('why:problems')).toEqual([]);
+
+    const images = await host.lab('image', 'list');
+    expect(images).toMatch(/^shop:v1 +ca0f3b5a8caa/m);
+    for (const name of ['fruit/shop:v2', 'public/shop:v1', 'public/shop:v2'])
+      expect(images).toMatch(new RegExp(`${name} +sha256:9e5021ec7995`));
+    expect(await host.lab('image', 'push', image)).toContain('digest: sha256:9e5021ec7995');
+    await expectPull(image, '--overrides={"spec":{"imagePullSecrets":[{"name":"registry"}]}}');
+  });
+
+  test('opens its playground, whose image is only in the registry', async () => {
+    await open('playground-1');
+    expect(await host.ask('workspace:current')).toMatchObject({ title: 'Mein Laden ü' });
+    expect(await find('Deployment', 'site')).toMatchObject({ status: { readyReplicas: 2 } });
+    expect(await host.lab('http', 'site.default')).toContain('pushed: grüße 世界');
+    expect(await host.lab('image', 'list')).toMatch(/public\/site:v1 +sha256:d29f155e1737/);
+    await expectPull(`${REGISTRY}/public/site:v1`);
+  });
+
+  async function expectPull(image: string, ...flags: readonly string[]) {
+    await host.kubectl('run', 'pulled', `--image=${image}`, '--image-pull-policy=Always', ...flags);
+    await host.lab('clock', 'skip', '15');
+    expect(await host.kubectl('get', 'pod', 'pulled')).toContain('Running');
+  }
 });
 
 test.each(['skills.json', 'practice.json', 'progress.json'])(

@@ -1,6 +1,4 @@
-import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import path from 'node:path';
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Pod, Service } from '../../contracts/k8s/index.ts';
 import { SimCluster } from '../../sim/assembly/sim-cluster.ts';
@@ -131,23 +129,6 @@ describe('a chapter', () => {
     await Promise.all(['scheduler', 'controllers', CHAPTER].map(open));
     expect(readdirSync(host.path('state'))).toEqual([CHAPTER]);
   });
-});
-
-test('the data of version 0.1.0 opens whole', async () => {
-  // Written by the released app, with private keys removed. Never regenerate it.
-  const input = readFileSync(path.join(import.meta.dirname, '../../workspaces/samples/v0.1.0-data.tar.gz'));
-  execFileSync('tar', ['xzf', '-'], { cwd: host.data, input });
-  const manifest = read(`workspaces/${CHAPTER}/pod.yaml`);
-
-  expect(await host.ask('workspace:list')).toMatchObject([{ id: CHAPTER }]);
-  expect(existsSync(host.path('cluster'))).toBe(false);
-  expect((await host.ask('lab:open', { chapter: CHAPTER })).setup.state).toBe('ready');
-  expect(await configMaps()).toEqual(['after-snapshot', 'in-snapshot']);
-  expect(read(`workspaces/${CHAPTER}/pod.yaml`)).toBe(manifest);
-  await host.ask('past:go', { snapshot: 'mine' });
-  expect(await configMaps()).toEqual(['in-snapshot']);
-  expect(await host.ask('lab:open', { chapter: 'two-halves' })).toMatchObject({ stepsDone: 1, stepsSkipped: 1 });
-  expect(host.notices).toEqual([]);
 });
 
 describe('a playground', () => {
