@@ -7,8 +7,9 @@ import { figureSchema, MAX_COMBINATIONS, type FigureSpec } from '../../contracts
 import { parseExpression } from '../../grading/checks/expression.ts';
 import { readInside } from '../../grading/files.ts';
 import { fill } from '../../grading/fill.ts';
-import { readYaml, valueIssues, type Issue, type YamlFile } from '../loader/front-matter.ts';
+import { ChapterError, readYaml, valueIssues, type Issue, type YamlFile } from '../loader/front-matter.ts';
 import { withVersions } from '../../grading/version-variables.ts';
+import { MAX_FILE_KIB, writtenSizeIssues } from './limits.ts';
 
 export const FIGURES = 'figures';
 
@@ -40,10 +41,15 @@ export function figureIdsIn(folder: string): string[] {
 /** @throws ChapterError, or an Error if the file cannot be read */
 export function readFigure(folder: string, id: string): FigureFile {
   const name = `${FIGURES}/${id}.yaml`;
-  if (!existsSync(path.join(folder, name))) throw new Error(`there is no ${name}; write it, or correct the id`);
-  const { data, parse, refuse } = readYaml(withVersions(readInside(folder, name)), path.join(folder, name));
+  const file = path.join(folder, name);
+  if (!existsSync(file)) throw new Error(`there is no ${name}; write it, or correct the id`);
+  const source = readInside(folder, name);
+  if (Buffer.byteLength(source) > MAX_FILE_KIB * 1024)
+    throw new ChapterError([{ file, line: 1, message: `is larger than ${MAX_FILE_KIB} KiB; make several figures` }]);
+  const { data, parse, refuse } = readYaml(withVersions(source), file);
+  if (data === null) refuse([{ path: [], message: 'is empty; a figure needs a "title" and something to "draw"' }]);
   const spec = parse(figureSchema, data);
-  refuse([...choiceIssues(spec), ...drawingIssues(spec), ...outcomeIssues(spec)]);
+  refuse([...writtenSizeIssues(spec), ...choiceIssues(spec), ...drawingIssues(spec), ...outcomeIssues(spec)]);
   refuse([...valueIssues(spec.run, ['run'], () => true)]);
   return { id, folder, spec, combinations: combinationsOf(spec), parse, refuse };
 }

@@ -12,6 +12,7 @@ import {
 import type { Issue } from '../loader/front-matter.ts';
 import { excerptOf, linkedLine } from './excerpt.ts';
 import type { Combination, FigureFile } from './figure-file.ts';
+import { drawnSizeIssues } from './limits.ts';
 import { Observed } from './observed.ts';
 import { needsRecording } from './recording.ts';
 import { toneIssues } from './tone-issues.ts';
@@ -37,6 +38,7 @@ class State {
     this.#observed = new Observed(observations);
     const { draw, links, outcomes } = combination.spec;
     for (const [index, written] of draw.entries()) this.drawings.push(this.#draw(written, index));
+    figure.refuse(this.drawings.flatMap(drawnSizeIssues));
     for (const [link, group] of links.entries())
       for (const [index, mark] of group.entries()) this.#expect(mark, ['links', link, index]);
     this.outcome = this.#findOutcome();

@@ -164,3 +164,39 @@ test('a word that has no room is found', () => {
   expect(problemsWith('claim')).toEqual([]);
   expect(problemsWith('PersistentVolumeClaim')).toEqual([expect.stringContaining('would be broken')]);
 });
+
+const diagram = (drawing: string, title = 'A'): string => `title: ${title}\ndraw:\n  - ${drawing}\n`;
+const nested = (depth: number): string => diagram(`boxes: ${'{below: ['.repeat(depth)}${']}'.repeat(depth)}`);
+const rows = (count: number): string =>
+  diagram(`grid: { columns: [A], rows: [${'{ label: B, cells: [C] },'.repeat(count)}] }`);
+
+test.each([
+  ['an empty file', '# Later.\n', /^room.yaml:1: is empty; a figure needs/],
+  ['an alias inside itself', diagram('boxes: &a\n      below: [*a]'), /^room.yaml:4: this alias is inside its own/],
+  ['an unknown alias', diagram('boxes: *none'), /^room.yaml:1: Unresolved alias.*none/],
+  ['40 nested boxes', nested(40), /^room.yaml:3: is nested more than 64 levels/],
+  ['5,000 nested boxes', nested(5_000), /^room.yaml:\d: is nested more than 64 levels/],
+  ['200 rows', rows(200), /^$/],
+  ['201 rows', rows(201), /^room.yaml:3: draw.0.grid.rows: 201 items are more than 200/],
+  ['20,000 rows', rows(20_000), /^room.yaml:1: is larger than 64 KiB/],
+  ['a long title', diagram('boxes: { label: A }', 'ab '.repeat(1_000)), /^room.yaml:1: title: 2999 characters/],
+  ['13 drawings', rows(1) + '  - boxes: { label: A }\n'.repeat(12), /13 drawings are more than 12/],
+])('the limits of a figure: %s', (_, source, message) => {
+  expect(problemsIn(chapterWith(source))).toMatch(message);
+});
+
+test('the limits also hold for what a recording brings', () => {
+  const long = table('Running');
+  long.listed.lines.push(...Array<string>(300).fill('db     1/1     Running'));
+  expect(problemsIn(chapterWith(FIGURE, { ...OBSERVED, 1: long }))).toContain('lines: 303 items are more than 200');
+});
+
+test.each([
+  [0.2, 0.3, []],
+  [9, 0.3, ['the bar "A" reaches 9.1, but "max" is 0.3; raise it']],
+  [0.2, 4, ['the bar "A" reaches 4, but "max" is 0.3; raise it']],
+])('a bar of 0.1 and %d, with a line at %d, must fit in its max', (value, limit, problems) => {
+  const parts = `[{ label: B, value: 0.1 }, { label: C, value: ${value} }]`;
+  const bars = `bars: { max: 0.3, rows: [{ label: A, parts: ${parts}, limit: { label: D, value: ${limit} } }] }`;
+  expect(fitProblems(loadFigure(chapterWith(diagram(bars)), 'room').figure!)).toEqual(problems);
+});

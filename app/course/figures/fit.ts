@@ -1,4 +1,4 @@
-// Finds text that has no room in a lesson that is 360 pixels wide. The `chromium` suite measures the same in a browser.
+// Finds what has no room in a lesson that is 360 pixels wide. The `chromium` suite measures the same in a browser.
 import type { Box } from '../../contracts/lab/drawing.ts';
 import type { Drawing, FigureView } from '../../contracts/lab/figure.ts';
 
@@ -33,6 +33,14 @@ function* drawingProblems(drawing: Drawing): Generator<string> {
       [corner, ...columns, ...rows.map(({ label }) => label), ...written],
       WIDTH / (columns.length + 1) + 1,
     );
+  }
+  if (drawing.type === 'bars') {
+    for (const { label, parts, limit } of drawing.rows) {
+      const total = parts.reduce((sum, { value }) => sum + value, 0);
+      // Rounded, because 0.1 + 0.2 must fit in 0.3.
+      const reach = Number(Math.max(total, limit?.value ?? 0).toPrecision(12));
+      if (reach > drawing.max) yield `the bar "${label}" reaches ${reach}, but "max" is ${drawing.max}; raise it`;
+    }
   }
   if (drawing.type === 'timeline') {
     for (const [index, { at, label }] of drawing.marks.entries()) {

@@ -1,11 +1,12 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { isNode, LineCounter, parseDocument } from 'yaml';
+import { LineCounter } from 'yaml';
 import type { ZodType } from 'zod';
 import { chapterSchema, type Chapter, type ChapterProblem } from '../../contracts/lab/index.ts';
 import { parseExpression } from '../../grading/checks/expression.ts';
 import { compilePattern } from '../../grading/checks/pattern.ts';
 import { withVersions } from '../../grading/version-variables.ts';
+import { offsetOf, yamlData } from './yaml-data.ts';
 
 export const formatProblem = ({ file, line, message }: ChapterProblem): string => `${file}:${line}: ${message}`;
 
@@ -57,16 +58,11 @@ export function readFrontMatter(source: string, file: string): FrontMatter {
 /** @throws ChapterError */
 export function readYaml(source: string, file: string): YamlFile {
   const lineCounter = new LineCounter();
-  const document = parseDocument(withPlainSpaces(source), { lineCounter, prettyErrors: false });
-  const [syntax] = document.errors;
-  if (syntax)
-    throw new ChapterError([{ file, line: lineCounter.linePos(syntax.pos[0]).line, message: syntax.message }]);
+  const reading = yamlData(withPlainSpaces(source), lineCounter);
+  const lineAt = (offset: number): number => Math.max(1, lineCounter.linePos(offset).line);
+  if ('problem' in reading) throw new ChapterError([{ file, line: lineAt(reading.offset), message: reading.problem }]);
 
-  const lineOf = (keys: readonly PropertyKey[]): number => {
-    const node = document.getIn(keys, true);
-    if (isNode(node) && node.range) return lineCounter.linePos(node.range[0]).line;
-    return keys.length === 0 ? 1 : lineOf(keys.slice(0, -1));
-  };
+  const lineOf = (keys: readonly PropertyKey[]): number => lineAt(offsetOf(reading.document, keys));
   const refuse = (issues: readonly Issue[]): void => {
     if (issues.length === 0) return;
     throw new ChapterError(
@@ -78,7 +74,7 @@ export function readYaml(source: string, file: string): YamlFile {
     );
   };
   return {
-    data: document.toJS(),
+    data: reading.data,
     refuse,
     parse(schema, value, at = []) {
       const { data, error } = schema.safeParse(value);
