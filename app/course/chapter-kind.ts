@@ -16,6 +16,7 @@ import type { Course } from './course.ts';
 import type { LoadedChapter } from './loader/loader.ts';
 import { shapeFor } from './place.ts';
 import { emptyChapter, progressKey, type ChapterProgress, type Progress } from './progress/progress.ts';
+import { completeSplit } from './progress/split-workspace.ts';
 import { keptFolders } from './project-files.ts';
 import { ChapterRun } from './run/chapter-run.ts';
 import type { RunLine } from './run/solution.ts';
@@ -49,7 +50,7 @@ export class ChapterKind implements WorkspaceKind {
   }
 
   find(id: string): WorkspaceDefinition | undefined {
-    const { course, progress, store } = this.#options;
+    const { course, progress, store, push } = this.#options;
     if (!course.has(id)) return undefined;
     const loaded = course.find(id);
     return {
@@ -68,6 +69,10 @@ export class ChapterKind implements WorkspaceKind {
           clear: () => slot.set(emptyChapter()),
         };
       },
+      prepare() {
+        completeSplit(loaded, { chapters: course.chapters, progress, store, notify: (one) => push('notice', one) });
+        return Promise.resolve();
+      },
       begin: (shown, { freshFiles }) => this.#begin(loaded, shown, freshFiles),
     };
   }
@@ -83,6 +88,7 @@ export class ChapterKind implements WorkspaceKind {
       clock,
       freshFiles,
       keptFolders: keptFolders(id, course.chapters),
+      laterHalves: course.chapters.map(({ chapter }) => chapter).filter(({ splitFrom }) => splitFrom?.chapter === id),
       waitsForReader: true,
       files: store.folders(id).files,
       progress: progress.slot(progressKey(id, cluster.provider)),

@@ -32,13 +32,22 @@ export interface ChapterNote {
 }
 const NOTE = 'chapter';
 
-const STEPS_MOVED: Notice = {
-  id: 'steps-moved',
-  severity: 'info',
-  title: 'Some steps that you did are no longer in this chapter',
-  message: 'What you changed for them is still in this cluster.',
-  remedy: 'You can continue. If it gets in your way, reset the chapter.',
-};
+type LaterHalf = Pick<Chapter, 'title' | 'splitFrom'>;
+
+function stepsMoved(steps: readonly string[], laterHalves: readonly LaterHalf[]): Notice {
+  const titles = laterHalves
+    .filter(({ splitFrom }) => splitFrom?.steps.some((id) => steps.includes(id)))
+    .map(({ title }) => `“${title}”`);
+  const place = titles.length > 0 ? `now in ${titles.join(' and ')}` : 'no longer in this chapter';
+  return {
+    id: 'steps-moved',
+    severity: 'info',
+    title: `Some steps that you did are ${place}`,
+    message: 'What you changed for them is still in this cluster.',
+    remedy: 'You can continue. If it gets in your way, reset the chapter.',
+    isAboutObjects: true,
+  };
+}
 
 export const isActive = (step: Step, stateOf: StateOf): boolean =>
   stateOf(step.id) === 'open' && step.needs.every((id) => stateOf(id) !== 'open');
@@ -48,12 +57,19 @@ export class Scene {
   readonly #chapter: Scenario;
   readonly #context: () => ActionContext & CheckContext;
   readonly #notify: (notice: Notice) => void;
+  readonly #laterHalves: readonly LaterHalf[];
   note: ChapterNote;
 
-  constructor(chapter: Scenario, context: () => ActionContext & CheckContext, notify: (notice: Notice) => void) {
+  constructor(
+    chapter: Scenario,
+    context: () => ActionContext & CheckContext,
+    notify: (notice: Notice) => void,
+    laterHalves: readonly LaterHalf[] = [],
+  ) {
     this.#chapter = chapter;
     this.#context = context;
     this.#notify = notify;
+    this.#laterHalves = laterHalves;
     this.note = this.#emptyNote();
   }
 
@@ -100,7 +116,8 @@ export class Scene {
     const begun = active.filter(({ id }) => !waiting.has(id));
     const unprepared = this.#withNeeded(begun).filter(({ id, setup }) => setup && !note.prepared.includes(id));
     const missing = [...new Set(begun.flatMap((step) => step.faults))].filter((id) => !note.injected.includes(id));
-    if (this.#hasSeenMovedSteps()) this.#notify(STEPS_MOVED);
+    const moved = this.#movedSteps();
+    if (moved.length > 0) this.#notify(stepsMoved(moved, this.#laterHalves));
     note.states = Object.fromEntries(steps.map(({ id }) => [id, stateOf(id)]));
     try {
       for (const { id, setup = [] } of unprepared) {
@@ -168,10 +185,13 @@ export class Scene {
     });
   }
 
-  #hasSeenMovedSteps(): boolean {
+  /** Done on this cluster, and now unknown to the chapter. */
+  #movedSteps(): string[] {
     const { steps, removedSteps = [] } = this.#chapter;
     const known = [...steps.map(({ id }) => id), ...removedSteps];
-    return Object.entries(this.note.states ?? {}).some(([id, state]) => state === 'done' && !known.includes(id));
+    return Object.entries(this.note.states ?? {})
+      .filter(([id, state]) => state === 'done' && !known.includes(id))
+      .map(([id]) => id);
   }
 
   /** A step that was skipped before it opened still provides its set-up to the steps that need it. */

@@ -21,6 +21,7 @@ const recordSchema = z.looseObject({
     .catch(undefined),
   title: z.string().optional().catch(undefined),
   openedAt: z.number().catch(0),
+  wasBegunBeforeSplit: z.boolean().optional().catch(undefined),
   /** Starts of the cluster in a row that did not end with a clean stop. */
   uncleanRuns: z.number().catch(0),
   /** The launch of the app in which the last of those starts happened, until it is accounted for. */
@@ -95,8 +96,9 @@ export class WorkspaceStore {
   }
 
   summary(id: string): WorkspaceSummary {
-    const { kind = isPlaygroundId(id) ? 'playground' : 'chapter', title, openedAt, playground } = this.read(id);
-    return { id, kind, title: playground?.name ?? title ?? id, openedAt, playground };
+    const { kind = isPlaygroundId(id) ? 'playground' : 'chapter', ...record } = this.read(id);
+    const { title, openedAt, playground, wasBegunBeforeSplit } = record;
+    return { id, kind, title: playground?.name ?? title ?? id, openedAt, playground, wasBegunBeforeSplit };
   }
 
   /** Most recently opened first. The tasks of a mock exam are listed by their attempt instead. */

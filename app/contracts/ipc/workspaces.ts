@@ -43,6 +43,8 @@ export interface WorkspaceSummary {
   readonly title: string;
   /** Real milliseconds since the epoch. */
   readonly openedAt: number;
+  /** The learner had reached this chapter's steps while they were still part of another chapter. */
+  readonly wasBegunBeforeSplit?: boolean | undefined;
   readonly playground?: PlaygroundSpec | undefined;
 }
 

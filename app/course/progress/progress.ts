@@ -5,7 +5,7 @@ import { OrreryError, plainReason } from '../../base/errors/index.ts';
 import { JsonFile, parseStored, type JsonFormat } from '../../base/files/json-file.ts';
 import { Emitter } from '../../base/lifecycle/index.ts';
 import type { Notice } from '../../contracts/ipc/index.ts';
-import { halvesOf, type Split } from './split-progress.ts';
+import { halvesOf, withWorkOf, type Split } from './split-progress.ts';
 
 const stepProgress = z.object({
   state: z.enum(['open', 'done', 'skipped']).default('open'),
@@ -28,14 +28,20 @@ const chapterProgress = z.object({
   /** The calls that each drill drew, in order. */
   drawn: z.record(z.string(), z.array(z.string())).default({}),
 });
-const file = z.object({ version: z.literal(1), chapters: z.record(z.string(), chapterProgress) });
+const file = z.object({
+  version: z.literal(1),
+  chapters: z.record(z.string(), chapterProgress),
+  /** Saved in the same write as the divided progress, because a full disk may take no other file. */
+  unfinishedSplits: z.array(z.string()).optional().catch(undefined),
+});
+type ProgressFile = z.infer<typeof file>;
 
 export type StepProgress = z.infer<typeof stepProgress>;
 export type ChapterProgress = z.infer<typeof chapterProgress>;
 
-const FORMAT: JsonFormat<Readonly<Record<string, ChapterProgress>>> = {
+const FORMAT: JsonFormat<ProgressFile> = {
   version: 1,
-  parse: (value) => file.safeParse(value).data?.chapters,
+  parse: (value) => file.safeParse(value).data,
   backup: 'previous',
   indent: 1,
 };
@@ -55,18 +61,29 @@ function isFurther(progress: ChapterProgress, known: ChapterProgress | undefined
   return isDeepStrictEqual(known, emptyChapter()) && !isDeepStrictEqual(progress, known);
 }
 
-/** Divides the progress that is from before a split. @returns the ids of the new chapters that got some */
-function divide(chapters: Map<string, ChapterProgress>, splits: readonly Split[]): string[] {
+/**
+ * Divides the progress that is from before a split.
+ * @param replaced the key of an entry that was just replaced, as by undoing a reset from before the split
+ * @returns the ids of the new chapters that got their half
+ */
+function divide(chapters: Map<string, ChapterProgress>, splits: readonly Split[], replaced?: string): string[] {
   const divided = new Set<string>();
   for (const split of splits) {
     for (const [key, whole] of [...chapters]) {
       const [chapter, provider = 'sim'] = key.split(' on ');
       if (chapter !== split.chapter) continue;
       const newKey = progressKey(split.into, provider);
-      if (chapters.has(newKey) && !split.steps.some((id) => id in whole.steps)) continue;
+      const known = chapters.get(newKey);
+      if (known && !split.steps.some((id) => id in whole.steps)) continue;
       const { kept, moved } = halvesOf(whole, split);
+      if (known && key !== replaced) {
+        // An earlier release wrote moved steps back. The quiz has its new numbers already.
+        chapters.set(key, { ...kept, quiz: whole.quiz });
+        chapters.set(newKey, withWorkOf(moved, known));
+        continue;
+      }
       chapters.set(key, kept);
-      if (isFurther(moved, chapters.get(newKey))) chapters.set(newKey, moved);
+      if (isFurther(moved, known)) chapters.set(newKey, moved);
       divided.add(split.into);
     }
   }
@@ -94,12 +111,12 @@ export function memorySlot(initial = emptyChapter()): ProgressSlot {
  * 4. A chapter that was split has an entry only together with its new half. One without is from before the split.
  */
 export class Progress {
-  readonly #file: JsonFile<Readonly<Record<string, ChapterProgress>>>;
+  readonly #file: JsonFile<ProgressFile>;
   readonly #notify: (notice: Notice) => void;
   readonly #chapters: Map<string, ChapterProgress>;
   readonly #splits: readonly Split[];
-  /** The new chapters whose progress was still part of another chapter's in the file. */
-  readonly newlySplit: readonly string[];
+  readonly #unfinishedSplits: Set<string>;
+  #savedUnfinishedSplits: readonly string[];
   readonly #onDidChange = new Emitter<ChapterProgress>();
   readonly onDidChange = this.#onDidChange.event;
   #isReadOnly = false;
@@ -109,9 +126,21 @@ export class Progress {
   constructor(path: string, notify: (notice: Notice) => void, now: number, splits: readonly Split[] = []) {
     this.#file = new JsonFile(path, FORMAT);
     this.#notify = notify;
-    this.#chapters = new Map(Object.entries(this.#load(now)));
+    const { chapters = {}, unfinishedSplits = [] } = this.#load(now) ?? {};
+    this.#chapters = new Map(Object.entries(chapters));
     this.#splits = splits;
-    this.newlySplit = divide(this.#chapters, splits);
+    this.#savedUnfinishedSplits = unfinishedSplits;
+    this.#unfinishedSplits = new Set([...unfinishedSplits, ...divide(this.#chapters, splits)]);
+  }
+
+  /** The new chapters that got their progress from another chapter, and still wait for its files. */
+  get unfinishedSplits(): string[] {
+    return [...this.#unfinishedSplits];
+  }
+
+  finishSplit(chapter: string): void {
+    this.#unfinishedSplits.delete(chapter);
+    if (this.#savedUnfinishedSplits.includes(chapter)) this.#save();
   }
 
   get(chapter: string): ChapterProgress {
@@ -120,7 +149,7 @@ export class Progress {
 
   set(chapter: string, progress: ChapterProgress): void {
     this.#chapters.set(chapter, progress);
-    divide(this.#chapters, this.#splits);
+    divide(this.#chapters, this.#splits, chapter);
     this.#save();
     this.#onDidChange.fire(progress);
   }
@@ -129,7 +158,7 @@ export class Progress {
     return { get: () => this.get(key), set: (progress) => this.set(key, progress) };
   }
 
-  toJSON(): z.infer<typeof file> {
+  toJSON(): ProgressFile {
     return { version: 1, chapters: Object.fromEntries(this.#chapters) };
   }
 
@@ -146,7 +175,7 @@ export class Progress {
       });
     if (imported === 'damaged')
       throw new OrreryError('progress-invalid', 'This is not an Orrery progress file, or it is damaged.');
-    const chapters = new Map(Object.entries(imported.value));
+    const chapters = new Map(Object.entries(imported.value.chapters));
     divide(chapters, this.#splits);
     const further = [...chapters].filter(([key, progress]) => isFurther(progress, this.#chapters.get(key)));
     for (const [key, progress] of further) this.#chapters.set(key, progress);
@@ -159,7 +188,9 @@ export class Progress {
     this.unsavedFile = this.#file.path;
     if (this.#isReadOnly) return;
     try {
-      this.#file.save(this);
+      const { unfinishedSplits } = this;
+      this.#file.save({ ...this.toJSON(), ...(unfinishedSplits.length > 0 && { unfinishedSplits }) });
+      this.#savedUnfinishedSplits = unfinishedSplits;
       this.unsavedFile = undefined;
     } catch (error) {
       this.#notify({
@@ -172,9 +203,9 @@ export class Progress {
     }
   }
 
-  #load(now: number): Readonly<Record<string, ChapterProgress>> {
+  #load(now: number): ProgressFile | undefined {
     const { values, damaged, locked } = this.#file.load();
-    const [chapters] = values;
+    const [saved] = values;
     if (locked) {
       this.#isReadOnly = true;
       this.#notify(locked.isNewer ? NEWER_FILE : cannotOpen(locked.file, locked.error));
@@ -184,13 +215,13 @@ export class Progress {
         id: 'progress-corrupt',
         severity: 'warning',
         title: 'Your progress file was damaged',
-        message: chapters
+        message: saved
           ? 'The copy before it was used; at most the last step is missing.'
           : 'There was no copy, so the chapters start from the beginning.',
         remedy: `The damaged file is kept as ${aside}.`,
       });
     }
-    return chapters ?? {};
+    return saved;
   }
 }
 

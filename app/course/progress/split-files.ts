@@ -8,6 +8,7 @@ import { editorSession } from '../../contracts/ipc/terminal-validators.ts';
 import { listFiles } from '../../workspaces/files.ts';
 import type { WorkspaceStore } from '../../workspaces/store.ts';
 import type { LoadedChapter } from '../loader/loader.ts';
+import { shippedBytes } from '../workspace.ts';
 
 /** `own`: it came with neither half, so nothing tells which one the learner wrote it for. */
 type Owner = 'earlier' | 'later' | 'own';
@@ -26,33 +27,50 @@ function withFiles({ active }: EditorSession, files: EditorSession['files']): st
   return JSON.stringify({ files, active: (files.find((file) => file.path === active) ?? files[0])?.path });
 }
 
-/** Files are copied, and none is replaced or deleted. So it can be repeated after a kill. */
-export function carrySplitFiles(later: LoadedChapter, chapters: readonly LoadedChapter[], store: WorkspaceStore): void {
-  const { id, title, splitFrom } = later.chapter;
-  const earlier = chapters.find(({ chapter }) => chapter.id === splitFrom?.chapter);
-  if (!earlier) return;
-  const [from, to] = [store.folders(earlier.chapter.id), store.folders(id)];
-  const ownerOf = (name: string): Owner => {
-    if (ships(later, name)) return 'later';
-    return ships(earlier, name.split('/')[0]!) ? 'earlier' : 'own';
-  };
+export interface Halves {
+  readonly earlier: LoadedChapter;
+  readonly later: LoadedChapter;
+}
 
-  for (const name of listFiles(from.files)) {
-    if (ownerOf(name) === 'earlier' || existsSync(path.join(to.files, name))) continue;
-    const parents = [id, ...name.split('/').slice(0, -1)];
-    const folder = parents.reduce((parent, child) => folderWithin(parent, child), path.dirname(to.files));
-    const source = path.join(from.files, name);
-    writeWhole(path.join(folder, path.basename(name)), readFileSync(source), { mode: statSync(source).mode & 0o777 });
-  }
+function ownerOf(name: string, { earlier, later }: Halves): Owner {
+  if (ships(later, name)) return 'later';
+  return ships(earlier, name.split('/')[0]!) ? 'earlier' : 'own';
+}
 
-  const [earlierEditor, laterEditor] = [path.join(from.root, 'editor.json'), path.join(to.root, 'editor.json')];
-  const session = readSession(earlierEditor);
+function copyFile(name: string, { earlier, later }: Halves, store: WorkspaceStore): void {
+  const { id } = later.chapter;
+  const parents = [id, ...name.split('/').slice(0, -1)];
+  const folder = parents.reduce((parent, child) => folderWithin(parent, child), path.dirname(store.folders(id).files));
+  const target = path.join(folder, path.basename(name));
+  const isAsShipped = (): boolean =>
+    ships(later, name) && readFileSync(target).equals(shippedBytes(path.join(later.folder, 'files', name)));
+  if (existsSync(target) && !isAsShipped()) return;
+  const source = path.join(store.folders(earlier.chapter.id).files, name);
+  writeWhole(target, readFileSync(source), { mode: statSync(source).mode & 0o777 });
+}
+
+function carryDrafts(halves: Halves, store: WorkspaceStore): void {
+  const { earlier, later } = halves;
+  const editorOf = ({ chapter }: LoadedChapter): string => path.join(store.folders(chapter.id).root, 'editor.json');
+  const from = readSession(editorOf(earlier));
+  const to = readSession(editorOf(later)) ?? { files: [] };
   // With `folder`, the paths are those of the learner's own folder.
-  if (!session || session.folder !== undefined || existsSync(laterEditor)) return;
-  const carried = session.files.filter((file) => ownerOf(file.path) !== 'earlier');
-  const kept = session.files.filter((file) => ownerOf(file.path) !== 'later' || ships(earlier, file.path));
+  if (!from || from.folder !== undefined || to.folder !== undefined) return;
+  const hasNewerDraft = (name: string): boolean => to.files.some((file) => file.path === name && file.draft);
+  const carried = from.files.filter((file) => ownerOf(file.path, halves) !== 'earlier' && !hasNewerDraft(file.path));
   if (carried.length === 0) return;
-  store.update(id, { kind: 'chapter', title });
-  writeWhole(laterEditor, withFiles(session, carried));
-  writeWhole(earlierEditor, withFiles(session, kept));
+  const others = to.files.filter((file) => !carried.some((one) => one.path === file.path));
+  const moved = carried.filter((file) => ships(later, file.path) && !ships(earlier, file.path));
+  const kept = from.files.filter((file) => !moved.includes(file));
+  store.update(later.chapter.id, { kind: 'chapter', title: later.chapter.title });
+  writeWhole(editorOf(later), withFiles(to.active ? to : from, [...others, ...carried]));
+  writeWhole(editorOf(earlier), withFiles(from, kept));
+}
+
+/** Replaces nothing that the learner wrote, so it can be repeated after a kill, or after work in the later half. */
+export function carrySplitFiles(halves: Halves, store: WorkspaceStore): void {
+  for (const name of listFiles(store.folders(halves.earlier.chapter.id).files)) {
+    if (ownerOf(name, halves) !== 'earlier') copyFile(name, halves, store);
+  }
+  carryDrafts(halves, store);
 }

@@ -40,11 +40,25 @@ test.each(['', ' on kind'])('saved progress%s is divided once', (suffix) => {
   writeFileSync(path.join(folder, 'progress.json'), fileOf({ [`old${suffix}`]: whole }));
   const progress = open();
   expect(halves(progress, suffix)).toEqual([kept, moved]);
-  expect(progress.newlySplit).toEqual(['new']);
+  expect(progress.unfinishedSplits).toEqual(['new']);
+  progress.finishSplit('new');
   progress.set('other', emptyChapter());
   expect(halves(open(), suffix)).toEqual([kept, moved]);
-  expect(open().newlySplit).toEqual([]);
+  expect(open().unfinishedSplits).toEqual([]);
 });
+
+test.each([{ b: done }, { c: done }, { b: done, c: done }])(
+  'steps that an earlier release wrote back cost no answer (%#)',
+  (steps) => {
+    const revisited = fileOf({ old: { ...kept, steps: { a: done, ...steps } }, new: moved });
+    const expected = [kept, { ...moved, steps: { b: done, ...steps } }];
+    const importing = open();
+    importing.importText(revisited);
+    expect(halves(importing)).toEqual(expected);
+    writeFileSync(path.join(folder, 'progress.json'), revisited);
+    expect(halves(open())).toEqual(expected);
+  },
+);
 
 test('answers given after the split stay where they are, also through an export', () => {
   const progress = open();

@@ -39,3 +39,16 @@ export function halvesOf(whole: ChapterProgress, split: Split): Record<'kept' | 
     moved: { vars, steps: steps.moved, predictions: predictions.moved, quiz: quiz.moved, drawn: {} },
   };
 }
+
+/** Adds finished steps and predictions to a half, and takes none of its own away. */
+export function withWorkOf(added: ChapterProgress, half: ChapterProgress): ChapterProgress {
+  const newlyDone = Object.entries(added.steps).filter(
+    ([id, { state }]) => state === 'done' && half.steps[id]?.state !== 'done',
+  );
+  return {
+    ...half,
+    vars: { ...added.vars, ...half.vars },
+    steps: { ...added.steps, ...half.steps, ...Object.fromEntries(newlyDone) },
+    predictions: { ...added.predictions, ...half.predictions },
+  };
+}

@@ -51,6 +51,8 @@ export interface ChapterRunOptions {
   readonly now?: () => number;
   readonly random: Random;
   readonly notify: (notice: Notice) => void;
+  /** The chapters that were split off this one. */
+  readonly laterHalves?: readonly Chapter[];
   /** False: checks run only when `check` is called. */
   readonly autoCheck?: boolean;
   /** After a step is done, the next one changes the cluster only when `reach` is called. */
@@ -118,7 +120,7 @@ export class ChapterRun implements Disposable {
     this.chapter = withCalls(fill(loaded.chapter, vars), drawn);
     const reason = whyElsewhere(this.chapter, cluster);
     this.#setup = reason ? { state: 'elsewhere', message: reason } : { state: 'pending' };
-    this.#scene = new Scene(this.chapter, () => this.context(), options.notify);
+    this.#scene = new Scene(this.chapter, () => this.context(), options.notify, options.laterHalves);
     this.#undo = new Undo(this.#scene, () => this.context());
     this.grader = new Grader(this.#scene, () => this.#announce());
     this.#reset = new StepReset(this.#options, {

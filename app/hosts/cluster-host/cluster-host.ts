@@ -11,7 +11,7 @@ import { serveChapterFolder } from '../../course/chapter-folder.ts';
 import { ChapterKind } from '../../course/chapter-kind.ts';
 import { chapterLog } from '../../course/chapter-log.ts';
 import { warmUpFigures } from '../../course/figures/figures.ts';
-import { carrySplitFiles, Course, Progress, shapeFor, type ReadChapters, splitsOf } from '../../course/index.ts';
+import { completeSplit, Course, Progress, shapeFor, type ReadChapters, splitsOf } from '../../course/index.ts';
 import { serveCourse } from '../../course/serve-course.ts';
 import { settle } from '../../grading/settle.ts';
 import { ExamHost } from '../../practice/exam/exam-host.ts';
@@ -78,13 +78,7 @@ export async function startClusterHost(
     clock.now(),
     splitsOf(course.chapters),
   );
-  for (const id of progress.newlySplit) {
-    try {
-      carrySplitFiles(course.find(id), course.chapters, store);
-    } catch (error) {
-      warn('Some of your files stay in the chapter in which you wrote them', error);
-    }
-  }
+  for (const chapter of course.chapters) completeSplit(chapter, { chapters: course.chapters, progress, store, notify });
   const library = new TaskLibrary(folders.labs);
   const history = new PracticeHistory(path.join(folders.data, 'practice.json'), notify, clock.now());
   const simulator = new WorkspaceSimulator({

@@ -1,6 +1,6 @@
 // What a learner of an earlier version finds in the two halves of a chapter that was split.
 import { execFileSync } from 'node:child_process';
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, test } from 'vitest';
@@ -54,7 +54,14 @@ test('ticks, answers, files and drafts are in the half that they belong to', asy
 
 test('a learner who was midway in the new half catches up on its own cluster', async () => {
   finishInSample('doors-and-walls', ['deny', 'dns']);
+  // This fails the copy at the start, so opening the chapter has to complete it.
+  writeFileSync(host.path('workspaces/network-policies'), '');
+  await ticks('network-policies');
+  expect(host.notices.splice(0)).toMatchObject([{ id: 'unfinished-split-network-policies' }]);
+  rmSync(host.path('workspaces/network-policies'));
+
   expect((await open('network-policies')).setup.state).toBe('behind');
+  expect(read('workspaces/network-policies/NOTES-ü.md')).toContain('grüße 世界');
   const { setup, steps } = await host.ask('lab:catch-up', { chapter: 'network-policies', replay: true });
   expect(setup.state).toBe('ready');
   expect(steps.map(({ state }) => state)).toEqual(['done', 'done', 'open', 'open']);

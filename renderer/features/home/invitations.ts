@@ -85,7 +85,8 @@ function lastWork({ plan, last, onopen }: Situation): { invitation: Invitation; 
       plan.current.items.find((one) => one.id === id && one.state !== 'optional') ??
       plannedItem({ kind, id }, plan.records);
     if (!item || !isLeft(item) || (kind === 'chapter' && item.state === 'later')) return undefined;
-    const leads = !goal.chosen || item.progress > 0 || id === plan.next?.id;
+    const isBegun = item.progress > 0 || last.wasBegunBeforeSplit === true;
+    const leads = !goal.chosen || isBegun || id === plan.next?.id;
     return { invitation: { ...itemInvitation(item, plan, 'Where you left off'), action: 'Continue' }, leads };
   }
   const text = 'Pick up where you left off.';
