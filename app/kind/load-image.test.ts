@@ -42,5 +42,10 @@ it.skipIf(process.platform === 'win32')(
       'load image-archive --name lab --nodes lab-worker\n/images/get?names=nginx:1.27&platform={"os":"linux","architecture":"arm64"}',
     );
     expect(readdirSync(path.join(folder, 'data'))).toEqual([]);
+
+    const refusal = 'ERROR: unknown containerd config version: 4 (supported versions: 2 and 3)';
+    writeFileSync(path.join(folder, 'kind'), `#!/bin/sh\necho '${refusal}' >&2\nexit 1\n`);
+    const withOldKind = provider.load('lab', ['nginx:1.27'], { report() {} }, new AbortController().signal);
+    await expect(withOldKind).rejects.toMatchObject({ code: 'old-kind' });
   },
 );

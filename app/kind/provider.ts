@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { appendFileSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type Docker from 'dockerode';
@@ -10,18 +10,19 @@ import type { Progress } from '../cluster/cluster.ts';
 import { ledgerFolderOf } from '../cluster/ownership/ledger.ts';
 import { AddedImages, familiarName } from './added-images.ts';
 import { switchAuditOn } from './audit/switch-on.ts';
-import { runCommand } from './command.ts';
+import { runCommand, type Ran } from './command.ts';
 import { changeState } from './container-state.ts';
 import { setCutMark } from './cut-marks.ts';
 import { execute } from './engine.ts';
 import { keepEnvoyConfiguration } from './envoy-configuration.ts';
-import { fetchKindIfMissing } from './fetch-kind.ts';
+import { kindProgram } from './fetch-kind.ts';
 import { saveImage } from './image-archive.ts';
 import { lastWords, nodeImageIn, stepOf, whyFailed } from './create-progress.ts';
 import { bundledNodeImage, ensureImage } from './images.ts';
 import { startAtMemberAddress } from './member-address.ts';
 import type { OwnImagesCapability } from '../cluster/own-images.ts';
 import { apiBuilder, commandBuilder, dockerImages } from './own-images.ts';
+import { isTooOldFor, kindTooOld } from './versions.ts';
 
 const CLUSTER_LABEL = 'io.x-k8s.kind.cluster';
 const ROLE_LABEL = 'io.x-k8s.kind.role';
@@ -68,6 +69,18 @@ export interface KindProviderOptions {
   readonly environment: Readonly<Record<string, string | undefined>>;
   /** A folder with an offline bundle: archives of images. It need not exist. */
   readonly bundle?: string;
+}
+
+interface KindCall {
+  /** A cluster is about to be created. */
+  readonly isCreation?: boolean;
+  readonly input?: string;
+  readonly signal?: AbortSignal;
+  readonly onLine?: (line: string) => void;
+}
+
+interface KindResult extends Ran {
+  readonly program: string;
 }
 
 /** kind itself waits only for the control plane. */
@@ -184,6 +197,9 @@ export class KindProvider {
       });
     if ((await this.list()).some((one) => one.name === name))
       throw whyFailed('node(s) already exist for a cluster with the name', this.logOf(name));
+    await this.#prepareKind(image, signal).catch((error: unknown) => {
+      throw signal.aborted ? creationCancelled(name) : error;
+    });
     if (image)
       await ensureImage(this.#options.docker, image, {
         bundle: this.#options.bundle,
@@ -236,7 +252,7 @@ export class KindProvider {
     if (!retain && !signal.aborted)
       await this.#remove(name).catch((error: Error) => appendFileSync(this.logOf(name), `\n${error.message}\n`));
     if (signal.aborted) await this.#remove(name);
-    if (signal.aborted) throw new OrreryError('cancelled', `Creating ${name} was cancelled; nothing was left behind.`);
+    if (signal.aborted) throw creationCancelled(name);
     throw whyFailed(ran.output, this.logOf(name));
   }
 
@@ -271,6 +287,7 @@ export class KindProvider {
       });
       progress.report(`Loading ${image} onto the nodes`, (index + 0.8) / images.length);
       const ran = await this.#loadArchive(name, image, signal);
+      if (ran.output.includes('unknown containerd config version')) throw kindTooOld(ran.program);
       if (ran.code !== 0)
         throw new OrreryError(
           'no-image',
@@ -311,7 +328,7 @@ export class KindProvider {
     return new AddedImages(path.join(this.#options.folder, `${name}.images`));
   }
 
-  async #loadArchive(name: string, image: string, signal: AbortSignal): ReturnType<typeof runCommand> {
+  async #loadArchive(name: string, image: string, signal: AbortSignal): Promise<KindResult> {
     const { nodes } = await this.get(name);
     const running = nodes.flatMap((node) => (node.state === 'running' ? node.name : []));
     const only = running.length < nodes.length ? ['--nodes', running.join()] : [];
@@ -425,38 +442,28 @@ export class KindProvider {
       });
   }
 
-  /** Only creating a cluster is worth a download, if the user has a kind of their own. */
-  async #program(
-    isCreation: boolean,
-    environment: NodeJS.ProcessEnv,
-    { onLine, signal }: { signal?: AbortSignal; onLine?: (line: string) => void },
-  ): Promise<string> {
-    const { kind, fallbackKind } = this.#options;
-    if (fallbackKind && !isCreation && !existsSync(kind)) return fallbackKind;
-    try {
-      await fetchKindIfMissing(kind, environment, onLine, signal);
-      return kind;
-    } catch (error) {
-      if (fallbackKind && !signal?.aborted) return fallbackKind;
-      throw error;
-    }
+  /** Fetches the pinned kind, and makes sure that images could be loaded onto the new nodes. */
+  async #prepareKind(image: string | undefined, signal: AbortSignal): Promise<void> {
+    const { program, output } = await this.#kind(['version'], { isCreation: true, signal });
+    if (image && isTooOldFor(image, output)) throw kindTooOld(program);
   }
 
-  #kind(
-    args: readonly string[],
-    options: { input?: string; signal?: AbortSignal; onLine?: (line: string) => void },
-  ): ReturnType<typeof runCommand> {
+  async #kind(args: readonly string[], { isCreation = false, input, ...rest }: KindCall): Promise<KindResult> {
     const environment = { ...this.#options.environment, KUBECONFIG: undefined } as NodeJS.ProcessEnv;
-    return this.#program(args[0] === 'create', environment, options)
-      .then((program) => runCommand(program, args, { ...options, environment }))
-      .catch((error: unknown) => {
-        throw new OrreryError('no-kind', `${this.#options.kind} could not be started: ${(error as Error).message}`, {
-          remedy: 'Install kind, or put it beside kubectl.',
-          cause: error,
-        });
+    try {
+      const program = await kindProgram(this.#options, isCreation, { ...rest, environment });
+      return { program, ...(await runCommand(program, args, { ...rest, input, environment })) };
+    } catch (error) {
+      throw new OrreryError('no-kind', `${this.#options.kind} could not be started: ${(error as Error).message}`, {
+        remedy: 'Install kind, or put it beside kubectl.',
+        cause: error,
       });
+    }
   }
 }
+
+const creationCancelled = (name: string): OrreryError =>
+  new OrreryError('cancelled', `Creating ${name} was cancelled; nothing was left behind.`);
 
 export const controlPlanesOf = ({ nodes }: Pick<KindClusterInfo, 'nodes'>): string[] =>
   nodes.filter(({ role }) => role === 'control-plane').map(({ name }) => name);

@@ -303,6 +303,7 @@ case "$url" in *:81/) echo "curl: (28) Connection timed out after 3000 milliseco
 const STAND_IN = `#!/bin/sh
 set -e
 name=kind; kubeconfig=; retain=; image=
+[ "$1" != version ] || { echo "kind v0.33.0 go1.25.0 linux/amd64"; exit; }
 verb="$1 $2"; shift 2
 [ "$verb" != "load image-archive" ] || { image=$(tar xOf "$1" manifest.json | sed 's/.*"RepoTags":."//; s/".*//'); shift; }
 while [ $# -gt 0 ]; do case "$1" in --name) name=$2; shift;; --kubeconfig) kubeconfig=$2; shift;; --retain) retain=1;; --image|--wait|--config) shift;; esac; shift; done

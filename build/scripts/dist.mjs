@@ -28,8 +28,8 @@ import { builderOverrides, NOT_FOR_DISTRIBUTION } from './installers/builder-ove
 import { ensureElectron } from './setup/electron.mjs';
 import { packedFolder } from './installers/packed-layout.mjs';
 import { billOfMaterials, licences, listParts } from './bundle/parts.mjs';
-import { cache, root, tools } from './paths.mjs';
-import { ensureProgram } from './setup/programs.mjs';
+import { cache, root } from './paths.mjs';
+import { bundledPrograms } from './installers/bundled-programs.mjs';
 import { capture } from './run.mjs';
 
 const staging = path.join(cache, 'package');
@@ -37,23 +37,11 @@ const output = path.join(root, 'dist');
 const readJson = (file) => JSON.parse(readFileSync(path.join(root, file), 'utf8'));
 const sha256 = (file) => createHash('sha256').update(readFileSync(file)).digest('hex');
 
-/** kubectl, helm and, where it can be had, kind. What is handed on holds them as their makers released them. */
-async function stageTools({ fallback }) {
+async function stageTools(runtime) {
   const target = path.join(staging, 'tools');
   mkdirSync(target, { recursive: true });
-  const kind = await ensureProgram('kind').catch(
-    (error) => void console.warn(`kind is not inside: ${error.message.split('\n')[0]}`),
-  );
-  const programs = {
-    kubectl: await ensureProgram('kubectl'),
-    helm: await ensureProgram('helm'),
-    ...(kind ? { kind } : {}),
-  };
-  return Object.entries(programs).map(([name, { file, version, source, sha256: wanted }]) => {
-    if (source === 'conda-forge' && !fallback)
-      throw new Error(
-        `${name} is conda-forge's build, which is for tests only. Remove ${tools}, check the network and run this again.`,
-      );
+  const programs = await bundledPrograms(runtime);
+  return Object.entries(programs).map(([name, { file, version, sha256: wanted }]) => {
     const sum = sha256(file);
     if (sum !== wanted) throw new Error(`${file} is not the one that was fetched: its checksum is sha256-${sum}.`);
     copyFileSync(file, path.join(target, path.basename(file)));

@@ -1,5 +1,5 @@
-// The app runs this when it first needs kind and finds none. Installers bring their own.
+// The app runs this before it creates a cluster, and when it needs kind and finds none. Installers bring their own.
 import { fail } from '../fail.mjs';
-import { ensureProgram } from './programs.mjs';
+import { ensureKind } from './programs.mjs';
 
-await ensureProgram('kind').catch(fail);
+await ensureKind().catch(fail);

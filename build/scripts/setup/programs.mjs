@@ -155,6 +155,12 @@ async function fromCopy(pin, { name, platform, arch, scratch }) {
 
 const SOURCES = { release: fromRelease, 'conda-forge': fromCondaForge, copy: fromCopy };
 
+/** Only the pinned release replaces a kind that is there, because conda-forge's may be the older of the two. */
+export function ensureKind({ folder = tools, ...options } = {}) {
+  const sources = existsSync(path.join(folder, 'kind')) ? { release: fromRelease } : SOURCES;
+  return ensureProgram('kind', { ...options, folder, sources });
+}
+
 /** Paths of kubectl and helm, made available when they are not. */
 export async function ensureKubectl() {
   const [kubectl, helm] = await Promise.all([ensureProgram('kubectl'), ensureProgram('helm')]);

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { zipSync } from 'fflate';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { ensureProgram, pinnedPrograms } from './programs.mjs';
+import { ensureKind, ensureProgram, pinnedPrograms } from './programs.mjs';
 
 const sum = (bytes) => `sha256-${createHash('sha256').update(bytes).digest('hex')}`;
 let folder;
@@ -43,6 +43,12 @@ it('fetches the pinned one, once, and anew when another version is pinned', asyn
   expect((await ensureProgram('kind', options())).file).toBe(file);
   await ensureProgram('kind', options({ version: 'v1.2.4', 'linux-arm64': sum('newer') }));
   expect(readFileSync(file, 'utf8')).toBe('newer');
+});
+
+it('replaces an earlier kind only with the pinned release', async () => {
+  const { file } = await ensureKind(options());
+  await expect(ensureKind(options({ version: 'v1.2.4' }))).rejects.toThrow(/\(release: [^;]*\)\. Check/);
+  expect(readFileSync(file, 'utf8')).toBe('kind');
 });
 
 it('takes a program out of an archive', async () => {
