@@ -2,6 +2,7 @@
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { promisify } from 'node:util';
+import { KUBECTL_RELEASE } from '../kubernetes.mjs';
 
 /**
  * @typedef {{ 'current-context': string, clusters: { cluster: Record<string, string> }[],
@@ -56,6 +57,18 @@ export async function inspect(kubectl, kubeconfig) {
   };
 }
 
+/** Transcripts are recorded with the kubectl that replays them, or its own changes would count as differences.
+ * @param {string} version @returns {string[]} */
+function skewWarnings(version) {
+  /** @param {string} release */
+  const minorOf = (release) => Number(release.split('.')[1]);
+  if (Math.abs(minorOf(version) - minorOf(KUBECTL_RELEASE)) <= 1) return [];
+  return [
+    `Expect false differences: the pinned kubectl ${KUBECTL_RELEASE} does not support Kubernetes ${version}.`,
+    'Pin one within a minor version of it first, or add --transcripts none.',
+  ];
+}
+
 /** Throws if the cluster is in use. @param {Kubeconfig} config @param {Contents} contents @param {number} transcripts */
 export function announcement(config, { version, namespaces, workloads, storageClasses, nodes }, transcripts) {
   const name = `${config['current-context']} (${config.clusters[0]?.cluster['server']}, Kubernetes ${version})`;
@@ -71,12 +84,12 @@ export function announcement(config, { version, namespaces, workloads, storageCl
   ];
   return [
     `This records ${name}. As its administrator, it`,
-    '- creates and deletes the namespaces demo, seq, fuzz, err, errq, errterm, ns1 and watch-1 to watch-3, with Pods',
-    '  that run nginx and busybox;',
+    '- creates and deletes the namespaces demo, seq, fuzz, err, errq, errterm, ns1, pull and watch-1 to watch-3,',
+    '  with Pods that run nginx and busybox;',
     '- creates and deletes cluster-wide objects of every kind, among them Nodes, ClusterRoleBindings, webhook',
     '  configurations, an APIService and CustomResourceDefinitions;',
     `- sends requests that the server should refuse, such as deleting kube-system${transcripts > 0 ? ';' : '.'}`,
-    ...(transcripts > 0 ? ofTranscripts : []),
+    ...(transcripts > 0 ? [...ofTranscripts, ...skewWarnings(version)] : []),
     ...(storageClasses.length > 0
       ? [`Expect false differences from the StorageClass ${storageClasses.join(', ')}.`]
       : []),

@@ -2,6 +2,7 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { INITIAL_RELEASE } from '../kubernetes.mjs';
 import { tools } from '../paths.mjs';
 import { capture } from '../run.mjs';
 import { announcement, namedCluster } from './target.mjs';
@@ -66,6 +67,12 @@ describe('the announcement', () => {
     expect(announcement(config, fresh, 0)).toContain('new (https://new.invalid, Kubernetes v9.9.9)');
     expect(announcement(config, fresh, 0)).not.toContain('taint');
     expect(announcement(config, fresh, 2)).toContain('taint');
+  });
+
+  it('warns if the transcripts would run on a kubectl that does not support the cluster', () => {
+    expect(announcement(config, fresh, 2)).toContain('does not support');
+    expect(announcement(config, fresh, 0)).not.toContain('does not support');
+    expect(announcement(config, { ...fresh, version: INITIAL_RELEASE }, 2)).not.toContain('does not support');
   });
 
   it('refuses a cluster that is in use', () => {

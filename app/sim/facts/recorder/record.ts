@@ -8,6 +8,7 @@ import { recordBootstrap } from './bootstrap.ts';
 import { recordDefaults, recordStrategies } from './defaults.ts';
 import { recordDiscovery, recordOpenApi, recordTables } from './documents.ts';
 import { recordAnswers, recordErrors, recordSequences } from './exchanges.ts';
+import { pullImages } from './pull-images.ts';
 import { RecordingClient } from './recording-client.ts';
 import { recordWatches } from './watches.ts';
 
@@ -47,6 +48,11 @@ process.on('SIGINT', () => client.interrupt());
 const finished = readFileSync(progress, 'utf8').split('\n');
 try {
   for (const [name, record] of Object.entries(PARTS)) {
+    // Also when that part is finished, because a recording may go on with a new cluster.
+    if (record === recordWatches) {
+      console.log('Pulling the images onto the workers …');
+      await pullImages(client).finally(() => client.removeAll());
+    }
     if (finished.includes(name)) continue;
     console.log(`Recording ${name} …`);
     await record(client).finally(() => client.removeAll());
