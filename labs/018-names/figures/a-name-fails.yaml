@@ -9,6 +9,11 @@ draw:
           text: Is it spelled right, and is the Service in the client's namespace?
           tone: accent
         - via: it cannot
-          label: Check CoreDNS
-          text: Look at its Pods, its Corefile and the client's `resolv.conf`.
+          label: Check the way to CoreDNS
+          text: Look at the client's `resolv.conf`, and for a NetworkPolicy that blocks port 53.
           tone: warn
+          below:
+            - via: both are fine
+              label: Check CoreDNS
+              text: Look at its Pods and its Corefile.
+              tone: warn

@@ -1,18 +1,18 @@
 title: Who ended your program, and why
 draw:
   - boxes:
-      label: What ran out?
+      label: What happened?
       below:
-        - via: its own memory limit
+        - via: it hit its limit, or the node ran out
           label: The kernel
           detail: OOMKilled
           text: It kills the program. The Pod stays.
-        - via: the node's free memory
+        - via: the node ran low on memory
           label: The kubelet
           detail: Evicted
           text: It ends Pods, first those over their request.
           tone: kubelet
-        - via: room for another Pod
+        - via: another Pod needed room
           label: The scheduler
           detail: Preempted
           text: It deletes Pods of lower priority.
