@@ -41,7 +41,7 @@ it.each<[string, Call]>([
   const echo = createServer({ key, cert, maxHeaderSize: MAX_HEADER_BYTES }, (seen, response) => {
     void text(seen).then((body) => {
       const report = JSON.stringify([seen.method, seen.url, endToEnd(seen), body]);
-      response.setHeader('warning', ['one', 'two'.repeat(10_000)]);
+      response.setHeader('warning', [Buffer.from('größer').toString('latin1'), 'two'.repeat(10_000)]);
       response.writeHead(400, { 'content-type': 'text/plain', 'content-length': report.length }).end(report);
     });
   });

@@ -115,7 +115,9 @@ export class Relay implements Disposable {
       };
       const isRecorded = writtenBy(exchange) && (channel === this.#options.asUser || (await this.#isKnown(exchange)));
       const answer = await (isRecorded ? this.#options.write(channel, exchange) : channel.open(exchange));
-      response.writeHead(answer.statusCode!, endToEnd(answer.headersDistinct ?? answer.headers)).flushHeaders();
+      response.writeHead(answer.statusCode!, endToEnd(answer.headersDistinct ?? answer.headers));
+      // Sends the headers now. flushHeaders() would encode their bytes as UTF-8 a second time.
+      response.write('', 'latin1');
       pipeline(answer, response, () => {});
     } catch (error) {
       // An API server that does not answer looks the same through the relay.
@@ -132,7 +134,7 @@ export class Relay implements Disposable {
       const lines = Object.entries(headers).flatMap(([name, values]) =>
         [values].flat().map((one) => `${name}: ${one}`),
       );
-      socket.write([`HTTP/1.1 ${code} ${STATUS_CODES[code]}`, ...lines, '', ''].join('\r\n'));
+      socket.write([`HTTP/1.1 ${code} ${STATUS_CODES[code]}`, ...lines, '', ''].join('\r\n'), 'latin1');
     };
     const refuse = (code: number, headers: Headers, body: Buffer): void => {
       writeHead(code, { ...headers, 'content-length': String(body.length), connection: 'close' });
