@@ -382,7 +382,7 @@ describe('a cluster', () => {
     await create('liar', { image }, { nodeName, imagePullSecrets: [{ name: 'wrong' }] });
     await cluster.clock.advance(8_000);
     expect((await get('guest')).status!.phase).toBe('Running');
-    const refused = `Failed: Failed to pull image "${image}": rpc error: code = Unknown desc = failed to pull and unpack image "${image}": failed to resolve image: pull access denied, repository does not exist or may require authorization: authorization failed`;
+    const refused = `Failed: Failed to pull image "${image}": failed to pull and unpack image "${image}": failed to resolve image: pull access denied, repository does not exist or may require authorization: authorization failed`;
     expect(await eventsOf('stranger')).toContain(`${refused}: no basic auth credentials`);
     expect(await eventsOf('liar')).toContain(refused);
   });

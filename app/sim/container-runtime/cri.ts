@@ -313,11 +313,15 @@ export type RuntimeErrorCode =
 
 export class RuntimeError extends Error {
   readonly code: RuntimeErrorCode;
+  readonly desc: string;
 
   /** `desc` is containerd's text; the message is what a gRPC client prints. */
   constructor(code: RuntimeErrorCode, desc: string) {
     super(`rpc error: code = ${code} desc = ${desc}`);
     this.name = 'RuntimeError';
     this.code = code;
+    this.desc = desc;
   }
 }
+
+export const CONTAINERD_VERSION = '2.2.0';

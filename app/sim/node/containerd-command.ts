@@ -1,9 +1,8 @@
+import { CONTAINERD_VERSION } from '../container-runtime/cri.ts';
 import { reportNotSimulated, NotSimulatedError } from '../linux/processes/not-simulated.ts';
 import type { Process, Program } from '../linux/processes/process.ts';
 import { CONTAINERD_CONFIG_FILE, ContainerdConfigError, readContainerdConfig } from './containerd-config.ts';
 import { CONTAINERD_CONFIG } from './node-image.ts';
-
-export const CONTAINERD_VERSION = '2.2.0';
 
 const HELP = `Runs containers for the kubelet. It reads ${CONTAINERD_CONFIG_FILE} when systemd starts it.
 

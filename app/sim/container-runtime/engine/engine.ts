@@ -9,6 +9,7 @@ import type { TraceRecorder } from '../../machinery/recorder.ts';
 import type { Connection, ProcessSession } from '../../machinery/streams.ts';
 import type { ClusterNetwork, NetworkNamespace } from '../../network/network.ts';
 import {
+  CONTAINERD_VERSION,
   RuntimeError,
   type ContainerConfig,
   type ContainerEvent,
@@ -276,7 +277,7 @@ export class Engine implements ContainerRuntime, Component {
   }
 
   version(): { runtimeName: string; runtimeVersion: string; runtimeApiVersion: string } {
-    return { runtimeName: 'containerd', runtimeVersion: '2.1.9', runtimeApiVersion: 'v1' };
+    return { runtimeName: 'containerd', runtimeVersion: CONTAINERD_VERSION, runtimeApiVersion: 'v1' };
   }
 
   async status(): ReturnType<ContainerRuntime['status']> {

@@ -152,6 +152,7 @@ async function pull({ container, state, runtime, clock, pulls, keyring, cause, e
   try {
     const imageRef = await pulls.run(() => {
       startedAt = clock.now();
+      if (keyring.error) throw new RuntimeError('Unknown', keyring.error);
       return pullWith(keyring.lookup(image));
     });
     state.failures = 0;
@@ -167,10 +168,11 @@ async function pull({ container, state, runtime, clock, pulls, keyring, cause, e
     state.failedAt = clock.now();
     state.retryAt = clock.now() + Math.min(FIRST_BACKOFF_MS * 2 ** state.failures, LAST_BACKOFF_MS);
     state.failures++;
-    state.message = error.message;
-    event('Warning', 'Failed', `Failed to pull image ${JSON.stringify(image)}: ${error.message}`);
+    // models cri-client: PullImage, which drops the code that says nothing
+    state.message = error.code === 'Unknown' ? error.desc : error.message;
+    event('Warning', 'Failed', `Failed to pull image ${JSON.stringify(image)}: ${state.message}`);
     event('Warning', 'Failed', 'Error: ErrImagePull');
-    throw new ImageError('ErrImagePull', error.message);
+    throw new ImageError('ErrImagePull', state.message);
   }
 }
 

@@ -1,6 +1,6 @@
 import { rfc3339, rfc3339Micro } from '../../../base/clock/index.ts';
 import type { Lease, Node, NodeCondition, NodeStatus, Stored } from '../../../contracts/k8s/index.ts';
-import type { ImageInfo } from '../../container-runtime/cri.ts';
+import { CONTAINERD_VERSION, type ImageInfo } from '../../container-runtime/cri.ts';
 import { KERNEL } from '../../machinery/nodes/kernel.ts';
 import { fingerprint, machineUuid } from '../../machinery/nodes/machine-ids.ts';
 
@@ -119,7 +119,7 @@ export function nodeStatus(
       bootID: machineUuid(config.name, 'boot'),
       kernelVersion: KERNEL,
       osImage: 'Debian GNU/Linux 12 (bookworm)',
-      containerRuntimeVersion: 'containerd://2.1.9',
+      containerRuntimeVersion: `containerd://${CONTAINERD_VERSION}`,
       kubeletVersion: config.release,
       kubeProxyVersion: '',
       operatingSystem: 'linux',

@@ -1,6 +1,6 @@
 import type { FileSystem } from '../../linux/filesystem/filesystem.ts';
 import { parentOf } from '../../linux/filesystem/path.ts';
-import { CONTAINERD_VERSION } from '../containerd-command.ts';
+import { CONTAINERD_VERSION } from '../../container-runtime/cri.ts';
 import { nodeImage } from '../node-image.ts';
 import type { Services } from '../services.ts';
 import { bootLink, PACKAGED_UNITS } from '../units.ts';
