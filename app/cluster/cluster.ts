@@ -12,6 +12,7 @@ import type { DiagnosticsCapability } from './diagnostics.ts';
 import type { OwnershipCapability } from './ownership/capability.ts';
 import type { OwnImagesCapability, RegistryCapability } from './own-images.ts';
 import type { ProgramsCapability } from './programs.ts';
+import type { ContainersCapability } from './containers.ts';
 import type { CopiesCapability } from './copies.ts';
 import type { StandInsCapability } from './stand-ins.ts';
 import type { Write } from './past/write.ts';
@@ -69,6 +70,7 @@ export interface Capabilities {
   readonly timers: TimersCapability;
   readonly components: ComponentsCapability;
   readonly inside: InsideCapability;
+  readonly containers: ContainersCapability;
   readonly visitors: VisitorsCapability;
   readonly machines: MachinesCapability;
   readonly wires: WiresCapability;

@@ -11,6 +11,8 @@ import type { Node } from '../contracts/k8s/index.ts';
 import { REFERENCES } from '../explain/graph/references.ts';
 import { describeCut } from '../shared/network-cuts.ts';
 import { offerAuditLog } from './audit/offer.ts';
+import { kindContainers } from './containers.ts';
+import { execute } from './engine.ts';
 import { Failover, isReadyOnNewConnection } from './failover.ts';
 import { KindRequests } from './inside.ts';
 import { KindMachines } from './machines.ts';
@@ -120,6 +122,7 @@ export class KindCluster implements Cluster {
       wires: this.#wires,
       ownership: this.#ownership,
       nodeShell: this.#nodeShell(),
+      containers: kindContainers((node, command) => execute(this.#kind.container(node), command)),
       ownImages: this.#kind.ownImages(this.#name),
       images: {
         load: async (images, progress, signal) =>

@@ -36,7 +36,7 @@ export async function followRequest(
   const source = findSource(from, context);
   const isPaused = cluster.capability('time')?.state.paused ?? false;
   const { address, hops } = await lookUp(url.hostname, source, isPaused, context);
-  const { answer, note } = address ? await send(cluster, url, address, source) : {};
+  const { answer, note, hasFailed } = address ? await send(cluster, url, address, source) : {};
   if (address) {
     const choose = pathChooser(answer);
     hops.push(...routingHops(source, { address, port: Number(url.port || 80) }, choose, context));
@@ -44,7 +44,9 @@ export async function followRequest(
     const proxy = reached && context.objects.get<Pod>(reached);
     if (proxy) hops.push(...ingressHops(url, address, proxy, choose, context));
   }
-  const explain = withCauses ? hops.find(({ isDropped }) => isDropped)?.explain : undefined;
+  // Inferred hops cannot show that the Pod refused the request.
+  const unanswered = hasFailed && !cluster.capability('network') ? hops.at(-1) : undefined;
+  const explain = withCauses ? (hops.find(({ isDropped }) => isDropped) ?? unanswered)?.explain : undefined;
   const chain = chainOf(explain && (await why.examine(explain)));
   const inferred = cluster.capability('network') ? '' : "These hops are inferred from the cluster's objects.";
   return {
@@ -67,7 +69,7 @@ async function send(
   url: URL,
   address: string,
   source: RequestSource,
-): Promise<{ answer?: InsideResponse; note?: string }> {
+): Promise<{ answer?: InsideResponse; note?: string; hasFailed?: boolean }> {
   if (cluster.capability('time')?.state.paused)
     return { note: 'The clock is paused, so nothing was sent. This is the path that a request would take.' };
   const inside = cluster.provider === 'context' ? undefined : cluster.capability('inside');
@@ -78,7 +80,7 @@ async function send(
   try {
     return { answer: await inside.get(resolved.href, options) };
   } catch (error) {
-    return { note: `The client reports: ${toErrorData(error).message}` };
+    return { note: `The client reports: ${toErrorData(error).message}`, hasFailed: true };
   }
 }
 

@@ -1,27 +1,36 @@
 import type { Job, KubeObject, Pod, Service, StatefulSet, Stored } from '../../contracts/k8s/index.ts';
 import { refOf } from '../objects/object-source.ts';
-import { isReady } from '../objects/pods.ts';
+import { isActive, isReady } from '../objects/pods.ts';
 import { replicasConflict } from './analyzers/applied-replicas.ts';
 import { electionNote } from './analyzers/control-plane.ts';
 import { ANALYZERS } from './analyzers/index.ts';
 import { bindingsOf, formatPolicyRule, rulesGrantedBy } from './causes/access.ts';
+import { reusedTagNote } from './causes/builds.ts';
 import { scaledToZero } from './causes/empty-selector.ts';
+import { failedReleaseNote } from './causes/helm.ts';
 import { policiesFor } from './causes/network-policies.ts';
+import { listeningNote } from './causes/ports.ts';
 import { pathNotServed, staleConfiguration } from './causes/reservations.ts';
-import { ignoredSettingsNote, standInNote } from './causes/simulator-limits.ts';
+import { ignoredSettingsNote, podsServing, standInNote } from './causes/simulator-limits.ts';
+import { unreconciledNote } from './causes/unreconciled.ts';
 import { overlookedVolume } from './causes/volume-fit.ts';
 import type { Investigation } from './investigation.ts';
 import { counted, listed, named } from './words.ts';
 
 /** What to say about an object in which no analyzer found a fault. It claims no more than was checked. */
 export function healthySummary(object: Stored<KubeObject>, context: Investigation): string {
+  const pods = object.kind === 'Node' ? [] : podsServing(object, context).filter(isActive);
   return [
     stateOf(object, context),
+    listeningNote(pods, context),
+    unreconciledNote(object, context),
     electionNote(object, context),
     standInNote(object, context),
     ignoredSettingsNote(object, context),
     reservationAbout(object, context),
     staleConfiguration(object, context),
+    reusedTagNote(pods, context),
+    failedReleaseNote(object, context),
     replicasConflict(object, context)?.text,
   ]
     .filter(Boolean)

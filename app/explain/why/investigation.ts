@@ -6,7 +6,9 @@ import type { MachineView, NetworkCut, PartView } from '../../contracts/ipc/map.
 import type { KubeObject, Stored } from '../../contracts/k8s/index.ts';
 import { ObjectIndex } from '../objects/object-index.ts';
 import type { ObjectSource } from '../objects/object-source.ts';
+import { notYetInstalled } from './causes/helm.ts';
 import { about, firstFinding, type Analyzer, type Finding } from './finding.ts';
+import type { LookUp } from './look-ups.ts';
 import { isSimilar, listed, named } from './words.ts';
 
 /** How long work may take before "in progress" stops being an explanation. */
@@ -20,12 +22,15 @@ export interface InvestigationOptions {
   readonly now: number;
   /** The last lines of a log; none if it has not been read. */
   readonly log: (query: LogQuery) => readonly string[];
+  /** Absent: nothing is read. */
+  readonly lookUp?: LookUp | undefined;
 }
 
 /** What analyzers see of a cluster at one moment. Each object is analyzed once. */
 export class Investigation extends ObjectIndex {
   readonly cluster: InvestigationOptions['cluster'];
   readonly log: InvestigationOptions['log'];
+  readonly lookUp: LookUp;
   readonly now: number;
   readonly components: readonly PartView[];
   readonly stoppedComponents: ReadonlySet<string>;
@@ -38,10 +43,11 @@ export class Investigation extends ObjectIndex {
   /** The objects whose diagnoses are under way, the first asked first. */
   readonly #path: KubeObject[] = [];
 
-  constructor({ cluster, objects, analyzers, now, log }: InvestigationOptions) {
+  constructor({ cluster, objects, analyzers, now, log, lookUp = () => undefined }: InvestigationOptions) {
     super(objects);
     this.cluster = cluster;
     this.log = log;
+    this.lookUp = lookUp;
     this.now = now;
     this.#analyzers = analyzers;
     this.standIns = new Set(cluster.capability('standIns')?.list());
@@ -100,6 +106,7 @@ export class Investigation extends ObjectIndex {
       object: ref,
       evidence: [this.#alternativesTo(ref)],
       commands: [`kubectl get ${kindWord(kind)}${namespaceFlag(namespace)}`],
+      because: notYetInstalled(ref, this),
     }));
   }
 

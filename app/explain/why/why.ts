@@ -17,6 +17,7 @@ import { apiServerNode } from './causes/machines.ts';
 import { chainOf, rootOf, type Finding } from './finding.ts';
 import { healthySummary } from './healthy.ts';
 import { Investigation } from './investigation.ts';
+import { LookUps, type LookUp } from './look-ups.ts';
 import { listProblems } from './problems.ts';
 
 const LOG_LINES = 15;
@@ -60,13 +61,15 @@ export class Why {
       if (member) return this.#report(member, first);
       const missing = first.missing(ref);
       throw new OrreryError('not-found', missing?.summary ?? `${ref.kind} ${ref.name} does not exist.`, {
-        remedy: missing?.evidence?.[0],
+        remedy: missing?.because ? plainText(missing.because.summary) : missing?.evidence?.[0],
       });
     }
-    const finding = await this.examine((context) => context.diagnose(object));
+    const lookUps = new LookUps();
+    const finding = await this.examine((context) => context.diagnose(object), lookUps);
     if (finding) return this.#report(finding, first);
     // A reservation may come from a log too.
-    const { summary = '' } = (await this.examine((context) => ({ summary: healthySummary(object, context) }))) ?? {};
+    const { summary = '' } =
+      (await this.examine((context) => ({ summary: healthySummary(object, context) }), lookUps)) ?? {};
     return { healthy: true, verdict: 'healthy', summary, causes: [], commands: [] };
   }
 
@@ -88,6 +91,7 @@ export class Why {
 
   /** Also finds what shows only in logs, by reading those of one Pod of each workload. */
   async problemsWithLogs(namespace?: string): Promise<Problem[]> {
+    const lookUps = new LookUps();
     const samples = new Map<string, LogQuery>();
     const first = await this.investigation((query) => {
       const { metadata } = this.#sources.objects.get(query.pod) ?? {};
@@ -95,13 +99,14 @@ export class Why {
       const isWanted = namespace !== undefined || query.pod.namespace !== 'kube-system';
       if (isWanted && !samples.has(key)) samples.set(key, query);
       return [];
-    });
+    }, lookUps.get);
     listProblems(first, namespace);
+    await lookUps.read();
     const reads = [...samples.values()].slice(0, LOGS_PER_LIST);
     const logs = new Map(
       await Promise.all(reads.map(async (query) => [keyOf(query), await this.#logLines(query)] as const)),
     );
-    const context = await this.investigation((query) => logs.get(keyOf(query)) ?? []);
+    const context = await this.investigation((query) => logs.get(keyOf(query)) ?? [], lookUps.get);
     const members = [...(namespace === undefined ? leftoverMembers(context) : [])];
     return [
       ...members.map(([name, { summary }]) => ({ object: { apiVersion: 'v1', kind: 'Node', name }, summary })),
@@ -109,20 +114,23 @@ export class Why {
     ];
   }
 
-  async investigation(log?: Investigation['log']): Promise<Investigation> {
+  async investigation(log?: Investigation['log'], lookUp?: LookUp): Promise<Investigation> {
     await this.#sources.objects.sync();
-    return this.lastKnown(log);
+    return this.lastKnown(log, lookUp);
   }
 
   /** Without waiting for the API server. */
-  lastKnown(log: Investigation['log'] = () => []): Investigation {
+  lastKnown(log: Investigation['log'] = () => [], lookUp?: LookUp): Investigation {
     const cluster = this.#cluster;
     const { objects } = this.#sources;
-    return new Investigation({ cluster, objects, analyzers: ANALYZERS, now: clusterTime(cluster), log });
+    return new Investigation({ cluster, objects, analyzers: ANALYZERS, now: clusterTime(cluster), log, lookUp });
   }
 
-  /** Answers a question, reading the container logs that it turns out to need. */
-  async examine(question: (context: Investigation) => Finding | undefined): Promise<Finding | undefined> {
+  /** Answers a question, reading the container logs and other facts that it turns out to need. */
+  async examine(
+    question: (context: Investigation) => Finding | undefined,
+    lookUps = new LookUps(),
+  ): Promise<Finding | undefined> {
     const logs = new Map<string, readonly string[]>();
     for (let round = 0; ; round++) {
       const wanted = new Map<string, LogQuery>();
@@ -130,13 +138,14 @@ export class Why {
         const key = keyOf(query);
         if (!logs.has(key)) wanted.set(key, query);
         return logs.get(key) ?? [];
-      });
+      }, lookUps.get);
       const finding = question(context);
       const inChain = [...wanted].filter(([, { pod }]) =>
         chainOf(finding).some(({ object }) => object?.name === pod.name),
       );
       const reads = inChain.length > 0 || round > 0 ? inChain : [...wanted];
-      if (reads.length === 0 || round === LOG_ROUNDS) return finding;
+      if ((reads.length === 0 && lookUps.isComplete) || round === LOG_ROUNDS) return finding;
+      await lookUps.read();
       await Promise.all(
         reads.slice(0, LOGS_PER_ROUND).map(async ([key, query]) => logs.set(key, await this.#logLines(query))),
       );

@@ -105,7 +105,7 @@ export class SimProvider implements Cluster {
   readonly #onDidAppend = new Emitter<TraceEvent>();
   readonly #onDidChangeTime = new Emitter<TimeState>();
   readonly #onDidChangeParts = new Emitter<readonly PartView[]>();
-  readonly #capabilities: Omit<Capabilities, 'images' | 'ownership'>;
+  readonly #capabilities: Omit<Capabilities, 'containers' | 'images' | 'ownership'>;
   readonly #snapshots: SimSnapshots;
   readonly #programs = new SimPrograms(
     () => this.sim,

@@ -1,7 +1,5 @@
-import type { CustomResourceDefinition } from '../../../contracts/k8s/index.ts';
 import { conditionsOf, formatCondition } from '../../objects/conditions.ts';
-import { groupOf } from '../../objects/kinds.ts';
-import { operatorDown } from '../causes/operators.ts';
+import { definitionOf, operatorDown } from '../causes/operators.ts';
 import { about, firstFinding, resultOf, type Analyzer } from '../finding.ts';
 import { named } from '../words.ts';
 
@@ -10,10 +8,7 @@ const POSITIVE_CONDITIONS = new Set(['Ready', 'Available', 'Accepted', 'Programm
 /** By convention only: the resource's operator, the objects that it owns, and its conditions. */
 export const customResourceAnalyzer: Analyzer = {
   analyze(object, context) {
-    const group = groupOf(object.apiVersion);
-    if (!group.includes('.')) return undefined;
-    const definitions = context.objects.list<CustomResourceDefinition>('CustomResourceDefinition');
-    const definition = definitions.find(({ spec }) => spec.group === group && spec.names.kind === object.kind);
+    const definition = definitionOf(object, context);
     if (!definition) return undefined;
     const failed = conditionsOf(object).find(({ type, status }) => POSITIVE_CONDITIONS.has(type) && status === 'False');
     const { plural } = definition.spec.names;
@@ -24,7 +19,7 @@ export const customResourceAnalyzer: Analyzer = {
       program && !program.running ? { summary: `${controller} is not running.`, component: 'program' } : undefined;
     return (
       resultOf(
-        stopped ?? operatorDown(group, plural, context),
+        stopped ?? operatorDown(definition.spec.group, plural, context),
         object,
         `The controller for ${named(object)} is not working.`,
       ) ??

@@ -8,6 +8,7 @@ import { componentDown } from '../causes/components.ts';
 import { missingConfiguration } from '../causes/configuration.ts';
 import { nextConnection } from '../causes/container-activity.ts';
 import { crashCause } from '../causes/crashes.ts';
+import { withWaitingHook } from '../causes/helm.ts';
 import { imageUnavailable } from '../causes/images.ts';
 import { causeInLog } from '../causes/log-causes.ts';
 import { nodeDown } from '../causes/node-down.ts';
@@ -64,8 +65,8 @@ function containerProblem(pod: Stored<Pod>, status: ContainerStatus, context: In
   if (terminated?.exitCode === 0 && (isInit || pod.spec?.restartPolicy !== 'Always')) return undefined;
   if (running) {
     if (isFlapping(status, context)) return crashCause(pod, container, status, context);
-    if (isInit) return initRunning(pod, container, status, context);
-    return status.ready ? undefined : notReady(pod, container, status, context);
+    if (isInit) return withWaitingHook(initRunning(pod, container, status, context), pod, context);
+    return status.ready ? undefined : withWaitingHook(notReady(pod, container, status, context), pod, context);
   }
   if (/^Create|Hook/.test(waiting?.reason ?? ''))
     return (

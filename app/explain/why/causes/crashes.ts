@@ -6,6 +6,7 @@ import type { Investigation } from '../investigation.ts';
 import { commandHint, startError } from './commands.ts';
 import { nextConnection } from './container-activity.ts';
 import { fileAsOneKey, serviceLink } from './environment.ts';
+import { withWaitingHook } from './helm.ts';
 import { causeInLog, ERROR_LINE, isNotice } from './log-causes.ts';
 import { failingProbe } from './probes.ts';
 import { killedBySeccomp, unusableProfile } from './profiles.ts';
@@ -72,19 +73,22 @@ export function crashCause(
     ? " It is a stand-in without the real image's files and programs, which may be the cause."
     : '';
   const splitScript = container.command && hint ? ` ${hint}` : '';
-  if (error)
-    return about(pod, `${exit}.${splitScript}${caveat} Its log says: ${error}`, {
+  if (error) {
+    const logged = about(pod, `${exit}.${splitScript}${caveat} Its log says: ${error}`, {
       ...details,
       isLimit: isStandIn,
       evidence: details.evidence.filter((line) => line !== error),
     });
+    return withWaitingHook(logged, pod, context);
+  }
   const command = [...(container.command ?? []), ...(container.args ?? [])].join(' ');
-  return about(pod, `${exit}, and no log says why.${splitScript}${caveat}`, {
+  const silent = about(pod, `${exit}, and no log says why.${splitScript}${caveat}`, {
     ...details,
     // A command in the manifest is there to be read. The image's own is not.
     state: command ? undefined : 'unknown',
     evidence: [lastState, command && `Command: ${command}`],
   });
+  return withWaitingHook(silent, pod, context);
 }
 
 function killingProbe(

@@ -1,12 +1,20 @@
+import { fullImageName } from '../../../base/k8s/image-name.ts';
 import type { Container, ContainerStatus, Node, Pod, Stored } from '../../../contracts/k8s/index.ts';
 import { namesRegistry } from '../../../shared/registry.ts';
-import { about, firstFinding, type Finding } from '../finding.ts';
+import { about, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
-import { listed } from '../words.ts';
+import { revisionsOf } from './helm.ts';
+import { pullRefused, unreadablePullSecret } from './pull-secrets.ts';
 
-/** Drops what a container runtime adds to an image's name, and the tag that it ignores beside a digest. */
-function shortName(image: string): string {
-  return image.replace(/^((index\.)?docker\.io\/)?(library\/)?/, '').replace(/:latest$|:[\w.-]+(?=@)/, '');
+/** How a Go template prints a large number, and any number that it was to print as a string. */
+const NUMBER_AS_TAG = /[:-]v?\d(\.\d+)?e\+\d+|%!s\((float|int)64=/;
+const QUOTE_TAG = 'Put the tag in quotes in the values file, or pass it with --set-string.';
+
+function invalidName(image: string): string {
+  const invalid = `${image} is not a valid image name`;
+  if (NUMBER_AS_TAG.test(image))
+    return `${invalid}: its tag was read as a number, as Helm does with unquoted digits. ${QUOTE_TAG}`;
+  return image.endsWith(':') ? `${invalid}: its tag is empty.` : `${invalid}.`;
 }
 
 /** The simulator cannot tell a typo from a real image that it does not know. */
@@ -38,7 +46,7 @@ function withOwnImageAdvice(
   const names = (node?.status?.images ?? []).flatMap((one) => one.names ?? []);
   const isAlwaysPulled = imagePullPolicy === 'Always';
   const useCopy = 'use a version tag and imagePullPolicy: IfNotPresent';
-  if (isAlwaysPulled && names.map(shortName).includes(shortName(image))) {
+  if (isAlwaysPulled && names.map(fullImageName).includes(fullImageName(image))) {
     const cause = `The node has image ${image}, but imagePullPolicy: Always, the default for the tag "latest", makes the kubelet pull it, and that fails.`;
     return { ...failure, summary: `${cause} To run the node's copy, ${useCopy}.` };
   }
@@ -57,40 +65,36 @@ function pullFailure(
   const event = context.events(pod).find((one) => one.message?.startsWith(`Failed to pull image "${image}"`));
   // The status keeps the previous image's error until the pull of the new one ends.
   const failedImage = reason.includes('Image') ? /image (?:tag )?"([^"]+)"/.exec(message)?.[1] : undefined;
-  if (!event && failedImage && shortName(failedImage) !== shortName(image))
+  if (!event && failedImage && fullImageName(failedImage) !== fullImageName(image))
     return about(pod, `The kubelet has yet to pull ${image}. The error is about the previous image.`, {
       evidence: [message],
       state: 'waiting',
     });
-  if (reason === 'InvalidImageName') return about(pod, `${image} is not a valid image name.`, { evidence: [message] });
+  if (reason === 'InvalidImageName') return about(pod, invalidName(image), { evidence: [message] });
   if (reason === 'ErrImageNeverPull')
     return about(pod, `Image ${image} is not on the node, and imagePullPolicy: Never forbids pulling it.`);
   if (reason !== 'ErrImagePull' && reason !== 'ImagePullBackOff') return undefined;
   const error = event?.message ?? message;
   const evidence = [error];
+  const unreadable = unreadablePullSecret(pod, context);
+  if (unreadable) return about(pod, `Image ${image} cannot be pulled.`, { evidence, because: unreadable });
   if (/not simulated/.test(error))
     return about(pod, `Image ${image} is not simulated. If the name is right, this is a limit of the simulator.`, {
       evidence,
     });
   if (/simulator knows only/.test(error)) return about(pod, unknownToSimulator(image, 'name'), { evidence });
-  if (/denied|unauthorized|authoriz|\b40[13] /i.test(error)) {
-    const secrets = (pod.spec?.imagePullSecrets ?? []).map(({ name = '' }) => name);
-    const credentials =
-      secrets.length > 0 ? `the imagePullSecret ${listed(secrets)} gives no access` : 'the Pod has no imagePullSecrets';
-    return about(
-      pod,
-      `The registry refuses image ${image}: either the repository does not exist, or it is private and ${credentials}.`,
-      {
-        evidence,
-        because: firstFinding(secrets, (name) =>
-          context.missing({ kind: 'Secret', namespace: pod.metadata.namespace, name }),
-        ),
-      },
-    );
-  }
+  if (/denied|unauthorized|authoriz|\b40[13] /i.test(error)) return pullRefused(pod, image, error, context);
   if (/no such host|dial tcp/.test(error))
     return about(pod, `The registry of image ${image} cannot be reached.`, { evidence });
   const isUnknown = /not found|manifest unknown/.test(error);
+  const decimal = /:(\d+\.\d+)$/.exec(image)?.[1];
+  if (isUnknown && decimal && revisionsOf(pod, context).length > 0)
+    evidence.push(`If you wrote ${decimal}0, Helm read it as a number. ${QUOTE_TAG}`);
+  if (isUnknown && namesRegistry(image) && image.includes('@'))
+    return about(pod, `The registry does not have ${image}. Use the digest that a push to this repository printed.`, {
+      evidence,
+      commands: ['lab image list'],
+    });
   if (isUnknown && namesRegistry(image))
     return about(pod, `The registry does not have ${image}. Check the name, or push it: lab image push ${image}`, {
       evidence,

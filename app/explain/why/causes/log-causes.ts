@@ -3,6 +3,7 @@ import { isReady } from '../../objects/pods.ts';
 import { about, faultOnly, firstFinding, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { accessDenied, parseForbidden } from './access.ts';
+import { changedPassword } from './changed-password.ts';
 import { cannotConnect } from './container-activity.ts';
 import { nameUnresolved, serviceRefOf } from './dns.ts';
 import { LOGIN_FAILED, trailingNewline, unexpandedVariable } from './environment.ts';
@@ -51,7 +52,8 @@ export function causeInLog(
     if (/no such file|is a directory|can't open|directory index of/i.test(line))
       return missingFile(pod, container, line, context);
     if (/read-only file system/i.test(line)) return readOnlyMount(pod, container, line);
-    if (LOGIN_FAILED.test(line)) return trailingNewline(pod, container, context);
+    if (LOGIN_FAILED.test(line))
+      return trailingNewline(pod, container, context) ?? changedPassword(pod, container, context);
     if (NETWORK_ERROR.test(line)) return failedConnection(pod, container, line, context);
     const request = parseForbidden(line);
     return request && accessDenied(request, context);

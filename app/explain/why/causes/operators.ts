@@ -1,10 +1,22 @@
-import type { KubeObject, PolicyRule, Stored } from '../../../contracts/k8s/index.ts';
+import type { CustomResourceDefinition, KubeObject, PolicyRule, Stored } from '../../../contracts/k8s/index.ts';
+import { groupOf } from '../../objects/kinds.ts';
 import { isReady, podTemplateOf } from '../../objects/pods.ts';
 import { faultOnly, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { accountsOf, allBindings, rulesGrantedBy } from './access.ts';
 import { scaledToZero, workloadsIn } from './empty-selector.ts';
 import { podsOf } from './simulator-limits.ts';
+
+/** Undefined for a built-in kind. */
+export function definitionOf(
+  object: Stored<KubeObject>,
+  context: Investigation,
+): Stored<CustomResourceDefinition> | undefined {
+  const group = groupOf(object.apiVersion);
+  if (!group.includes('.')) return undefined;
+  const definitions = context.objects.list<CustomResourceDefinition>('CustomResourceDefinition');
+  return definitions.find(({ spec }) => spec.group === group && spec.names.kind === object.kind);
+}
 
 /** The workloads whose ServiceAccount has a rule that names this resource: those that can be its controller. */
 export function operatorsOf(group: string, resource: string, context: Investigation): Stored<KubeObject>[] {

@@ -3,20 +3,49 @@ import { kubectl } from '../../../shared/kubectl.ts';
 import type { Container, Pod, Service, ServicePort, Stored } from '../../../contracts/k8s/index.ts';
 import { conditionOf } from '../../objects/conditions.ts';
 import { refOf } from '../../objects/object-source.ts';
-import { containersOf, portNumber } from '../../objects/pods.ts';
+import { containersOf, isReady, portNumber } from '../../objects/pods.ts';
 import { about, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { listed, named } from '../words.ts';
 
-/** Undefined where sockets cannot be seen, as on a real cluster. */
-function socketsOf({ status }: Stored<Pod>, { cluster }: Investigation): readonly ListeningSocket[] | undefined {
-  return status?.podIP ? cluster.capability('diagnostics')?.listeners(status.podIP) : undefined;
+const isLoopback = ({ address }: ListeningSocket): boolean => address.startsWith('127.') || address === '::1';
+
+const endpointOf = ({ address, port }: ListeningSocket): string =>
+  `${address.includes(':') ? `[${address}]` : address}:${port}`;
+
+const LISTEN_EVERYWHERE = 'Make the program listen on 0.0.0.0.';
+
+/** Undefined where sockets have not been seen, as on a context. */
+function socketsOf(
+  { spec, status }: Stored<Pod>,
+  { cluster, lookUp }: Investigation,
+): readonly ListeningSocket[] | undefined {
+  if (!status?.podIP) return undefined;
+  const containers = cluster.capability('containers');
+  if (!containers) return cluster.capability('diagnostics')?.listeners(status.podIP);
+  const id = status.containerStatuses?.find(({ state }) => state?.running)?.containerID;
+  const node = spec?.nodeName;
+  // A sandboxed runtime has its own network stack, which the node's kernel does not show.
+  if (!id || !node || spec.runtimeClassName) return undefined;
+  return lookUp(`sockets ${id}`, () => containers.sockets({ node, id }));
+}
+
+/** Being ready does not show that a Pod accepts connections. */
+export function listeningNote(pods: readonly Stored<Pod>[], context: Investigation): string | undefined {
+  const pod = pods.find((one) => isReady(one) && !one.spec?.hostNetwork);
+  if (!pod) return undefined;
+  const sockets = socketsOf(pod, context);
+  if (sockets?.length && sockets.every(isLoopback))
+    return `But ${named(pod)} listens on ${listed(sockets.map(endpointOf))} only, which other Pods cannot reach.`;
+  if (context.cluster.provider === 'sim') return undefined;
+  if (!sockets) return 'Orrery has not seen whether the program listens, or on which address and port.';
+  return `${named(pod)} listens on ${sockets.length > 0 ? listed(sockets.map(endpointOf)) : 'no port'}.`;
 }
 
 export function listeningOn(pod: Stored<Pod>, context: Investigation): string | undefined {
   const sockets = socketsOf(pod, context);
-  const shown = sockets?.map(({ address, port }) =>
-    address.startsWith('127.') ? `${port} (on ${address} only)` : port,
+  const shown = sockets?.map((socket) =>
+    isLoopback(socket) ? `${socket.port} (on ${socket.address} only)` : socket.port,
   );
   return shown?.length ? `The Pod listens on port ${listed(shown)}.` : undefined;
 }
@@ -25,8 +54,11 @@ export function listeningOn(pod: Stored<Pod>, context: Investigation): string | 
 export function loopbackOnly(pod: Stored<Pod>, port: number | string, context: Investigation): Finding | undefined {
   const number = portNumber(pod, port);
   const sockets = socketsOf(pod, context)?.filter((socket) => socket.port === number) ?? [];
-  if (sockets.length === 0 || sockets.some(({ address }) => !address.startsWith('127.'))) return undefined;
-  return about(pod, `${named(pod)} listens on 127.0.0.1:${number} only, but the kubelet probes the Pod's IP address.`);
+  if (!sockets[0] || !sockets.every(isLoopback)) return undefined;
+  return about(
+    pod,
+    `${named(pod)} listens on ${endpointOf(sockets[0])} only, but the kubelet probes the Pod's IP address. ${LISTEN_EVERYWHERE}`,
+  );
 }
 
 /** Who else has the port that a container could not bind. */
@@ -79,18 +111,22 @@ export function wrongTargetPort(
       evidence: [`Its named ports: ${listed(declared.flatMap(({ name }) => name ?? []))}`],
       commands,
     });
-  const sockets = socketsOf(pod, context);
+  const isVisible = protocol !== 'SCTP' || context.cluster.provider === 'sim';
+  const sockets = isVisible ? socketsOf(pod, context) : undefined;
   if (!sockets) {
     const numbers = declared.map(({ containerPort }) => containerPort);
     if (numbers.length === 0 || numbers.includes(number)) return undefined;
-    const summary = `${target}, but ${named(pod)} declares port ${listed(numbers)}. Orrery cannot see which ports are open on this cluster.`;
+    const summary = `${target}, but ${named(pod)} declares port ${listed(numbers)}. Orrery has not seen which ports are open.`;
     return about(service, summary, { commands, state: 'unknown' });
   }
   const onPort = sockets.filter(({ port }) => port === number);
   const matching = onPort.filter((socket) => socket.protocol === protocol.toLowerCase());
-  if (matching.some(({ address }) => !address.startsWith('127.'))) return undefined;
-  if (matching.length > 0)
-    return about(pod, `${named(pod)} listens on 127.0.0.1:${number} only, which other Pods cannot reach.`);
+  if (!matching.every(isLoopback)) return undefined;
+  if (matching[0])
+    return about(
+      pod,
+      `${named(pod)} listens on ${endpointOf(matching[0])} only, which other Pods cannot reach. ${LISTEN_EVERYWHERE}`,
+    );
   if (onPort[0])
     return about(
       service,

@@ -39,7 +39,7 @@ export function failingProbe(
     causeInLog(pod, container, context.log({ pod: refOf(pod), container: container.name, previous: false }), context);
   return about(
     pod,
-    `The ${type} probe of container ${container.name} (${actionOf(probe)}) fails${outcomeOf(message)}.`,
+    `The ${type} probe of container ${container.name} (${actionOf(probe)}) fails${outcomeOf(message, probe)}.`,
     {
       because:
         misdirected(pod, probe, message) ??
@@ -82,9 +82,10 @@ export function actionOf({ httpGet, tcpSocket, grpc, exec }: Probe): string {
   return grpc ? `gRPC port ${grpc.port}` : (exec?.command?.join(' ') ?? '');
 }
 
-function outcomeOf(message: string): string {
+function outcomeOf(message: string, { exec, httpGet, tcpSocket }: Probe): string {
   const code = /statuscode: (\d+)/.exec(message)?.[1];
   if (code) return ` with HTTP ${code}`;
-  if (/refused/.test(message)) return ': nothing accepts connections on that port';
+  const address = exec || (httpGet ?? tcpSocket)?.host ? '' : " of the Pod's IP address";
+  if (/refused/.test(message)) return `: nothing accepts connections on that port${address}`;
   return TIMEOUT.test(message) ? ': it times out' : '';
 }

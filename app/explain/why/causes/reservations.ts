@@ -5,7 +5,7 @@ import { named } from '../words.ts';
 import { podsOf } from './simulator-limits.ts';
 
 /** The ConfigMaps and Secrets that a container reads once, at its start. */
-function readAtStart(
+export function readAtStart(
   { spec }: Stored<Pod>,
   { env = [], envFrom = [], volumeMounts = [] }: Container,
 ): { kind: string; name: string }[] {

@@ -88,11 +88,14 @@ export function standInNeighbour(pod: Stored<Pod>, { name }: Container, context:
 
 /** The reservation that goes with calling an object healthy whose program never ran. */
 export function standInNote(object: Stored<KubeObject>, context: Investigation): string | undefined {
-  const pod = [object, ...routedServices(object, context)]
-    .flatMap((one) => podsOf(one, context))
-    .find((one) => runsStandIn(one, context));
+  const pod = podsServing(object, context).find((one) => runsStandIn(one, context));
   if (!pod) return undefined;
   return `But ${pod === object ? 'it' : named(pod)} uses a stand-in: the simulator did not run the real program, so Orrery cannot tell whether that would work or pass its probes.`;
+}
+
+/** Like {@link podsOf}, and follows a route to its Services. */
+export function podsServing(object: Stored<KubeObject>, context: Investigation): Stored<Pod>[] {
+  return [object, ...routedServices(object, context)].flatMap((one) => podsOf(one, context));
 }
 
 function routedServices(object: Stored<KubeObject>, { objects }: Investigation): Stored<Service>[] {

@@ -1,0 +1,37 @@
+import type { KubeObject, Stored } from '../../../contracts/k8s/index.ts';
+import { conditionsOf } from '../../objects/conditions.ts';
+import type { Investigation } from '../investigation.ts';
+import { named } from '../words.ts';
+import { definitionOf, operatorsOf } from './operators.ts';
+import { podsOf, runsStandIn } from './simulator-limits.ts';
+
+/** A status that reports no problem means little if no controller has looked at the current spec. */
+export function unreconciledNote(object: Stored<KubeObject>, context: Investigation): string | undefined {
+  const lag = lagOf(object, context);
+  return lag && `But ${lag}.${standInController(object, context)}`;
+}
+
+function lagOf(object: Stored<KubeObject>, context: Investigation): string | undefined {
+  const { status } = object as { status?: object };
+  const version = definitionOf(object, context)?.spec.versions.find(({ name }) =>
+    object.apiVersion.endsWith(`/${name}`),
+  );
+  if (!status && version?.subresources?.status) return 'no controller has written its status';
+  const reported = [status, ...conditionsOf(object)]
+    .map((part) => (part as { observedGeneration?: unknown } | undefined)?.observedGeneration)
+    .filter((value) => typeof value === 'number');
+  const observed = Math.max(...reported);
+  const { generation = observed } = object.metadata;
+  if (reported.length === 0 || observed >= generation) return undefined;
+  const what = observed > 0 ? 'its latest change' : 'it';
+  return `no controller has reconciled ${what} yet: its generation is ${generation}, and its observedGeneration is ${observed}`;
+}
+
+function standInController(object: Stored<KubeObject>, context: Investigation): string {
+  const spec = definitionOf(object, context)?.spec;
+  if (!spec || context.standIns.size === 0) return '';
+  const operators = operatorsOf(spec.group, spec.names.plural, context);
+  if (!operators[0]) return ' If its controller runs as a stand-in, it never will.';
+  const areStandIns = operators.every((one) => podsOf(one, context).some((pod) => runsStandIn(pod, context)));
+  return areStandIns ? ` ${named(operators[0])}, which has the rights to do so, is a stand-in and never will.` : '';
+}
