@@ -7,6 +7,7 @@ import { readBuildContext } from './build-context.ts';
 import type { LabCommand } from './command.ts';
 import { parseFlags } from './flags.ts';
 import { login, push, pushedImages } from './registry-commands.ts';
+import { watchTags } from './reused-tags.ts';
 import { encodingWarnings } from './script-encodings.ts';
 
 const USAGE =
@@ -23,6 +24,8 @@ const BUILD_FLAGS = {
   cwd: { type: 'string' },
 } as const;
 const REFERENCE = /^([a-z0-9.-]+:\d+\/)?[a-z0-9]+(([./]|__?|-+)[a-z0-9]+)*(:\w[\w.-]{0,127})?(@sha256:[0-9a-f]{64})?$/;
+const MAX_NAME_LENGTH = 255;
+const MAX_TAG_LENGTH = 128;
 const MAX_LOG_LENGTH = 64 * 1024;
 const LATEST_NOTE =
   'Note: Pods always pull the tag "latest", which fails on a real cluster unless a registry has the image. Use a version tag.';
@@ -76,8 +79,9 @@ export async function runImageCommand(
   if (verb === 'add' && args.length === 1)
     return name === '--all' ? addAll(cluster, images) : images.add(checked(name));
   if (verb === 'tag' && args.length === 2) {
-    await images.tag(checked(name), checkedTag(target));
-    return `Tagged ${name} as ${target}`;
+    const notes = await watchTags(loadedTags([checkedTag(target)], cluster), cluster, images);
+    await images.tag(checked(name), target);
+    return [`Tagged ${name} as ${target}`, ...(await notes())].join('\n');
   }
   if (!['remove', 'rm'].includes(verb) || args.length !== 1) throw new Error(USAGE);
   await images.remove(checked(name));
@@ -96,7 +100,12 @@ async function addAll(cluster: Cluster, images: OwnImagesCapability): Promise<st
 }
 
 function checked(name: string): string {
-  if (name.length <= 255 && REFERENCE.test(name)) return name;
+  if (name.length > MAX_NAME_LENGTH)
+    throw new Error(`invalid image name: it has ${name.length} characters, and the limit is ${MAX_NAME_LENGTH}`);
+  const tag = /:([^/:@]*)(@|$)/.exec(name)?.[1] ?? '';
+  if (tag.length > MAX_TAG_LENGTH)
+    throw new Error(`invalid image name: its tag has ${tag.length} characters, and the limit is ${MAX_TAG_LENGTH}`);
+  if (REFERENCE.test(name)) return name;
   const hint = REFERENCE.test(name.toLowerCase()) ? 'the repository name must be lowercase' : 'write it like shop:v1';
   throw new Error(`invalid image name ${JSON.stringify(name)}: ${hint}`);
 }
@@ -122,6 +131,8 @@ async function build(
   const context = await (readOnNode ?? localReader(cwd))(positionals[0]!, file);
   const buildArgs = Object.fromEntries((values['build-arg'] ?? []).map(keyAndValue));
   const warnings = (await encodingWarnings(context.files)).map((line) => `${line}\n`).join('');
+  const loaded = loadedTags(tags, cluster);
+  const notes = await watchTags(loaded, cluster, images);
   let log = '';
   try {
     await images.build(
@@ -138,11 +149,20 @@ async function build(
     });
   }
   for (const other of otherTags) await images.tag(tag, other);
-  const built = `${values.quiet ? '' : log}${warnings}Built ${tags.join(', ')}`;
-  if (cluster.capability('registry') && tags.every(namesRegistry))
-    return `${built}. Nodes can pull it once you push it.`;
-  const isOnlyLatest = tags.every((name) => !/:(?!latest$)[^/]+$/.test(name));
-  return `${built} and loaded it on every node.${isOnlyLatest ? `\n${LATEST_NOTE}` : ''}`;
+  const unpushed = tags.filter((name) => !loaded.includes(name));
+  const isOnlyLatest = loaded.length > 0 && loaded.every((name) => !/:(?!latest$)[^/]+$/.test(name));
+  const lines = [
+    loaded.length > 0 && `Built ${loaded.join(', ')} and loaded it on every node.`,
+    unpushed.length > 0 && `Built ${unpushed.join(', ')}. Nodes can pull it once you push it.`,
+    isOnlyLatest && LATEST_NOTE,
+    ...(await notes()),
+  ];
+  return `${values.quiet ? '' : log}${warnings}${lines.filter(Boolean).join('\n')}`;
+}
+
+/** Those that reach the nodes without a push. */
+function loadedTags(tags: readonly string[], cluster: Cluster): string[] {
+  return tags.filter((name) => !(cluster.capability('registry') && namesRegistry(name)));
 }
 
 function localReader(cwd: string): ReadBuildContext {

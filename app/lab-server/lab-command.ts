@@ -83,16 +83,22 @@ export function listenForLab(path: string, context: ServerContext): Promise<Serv
 }
 
 const LONGEST_LINE = 65_536;
+const TOO_LONG: LabAnswer = {
+  code: 2,
+  output: `lab: the command is too long. Its arguments may have ${LONGEST_LINE} characters in all.\n`,
+};
 
 function answerOne(socket: Socket, context: ServerContext): void {
   let text = '';
   socket.setEncoding('utf8').on('error', () => socket.destroy());
   const onData = (chunk: string): void => {
     text += chunk;
-    if (text.length > LONGEST_LINE) socket.destroy();
     const end = text.indexOf('\n');
-    if (end < 0) return;
+    const isTooLong = (end < 0 ? text.length : end) > LONGEST_LINE;
+    if (end < 0 && !isTooLong) return;
     socket.off('data', onData);
+    // The rest is read and dropped, so that the caller can finish writing and gets the answer.
+    if (isTooLong) return void socket.resume().end(`${JSON.stringify(TOO_LONG)}\n`);
     const argv = parseLine(text.slice(0, end));
     if (!argv) return void socket.destroy();
     if (argv[0] === 'run' && !asksForHelp(argv)) return serveRun(socket, argv[1] ?? '', context.programs, context.gate);

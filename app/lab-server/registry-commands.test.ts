@@ -5,7 +5,7 @@ import { setDisposableTracker } from '../base/lifecycle/index.ts';
 import { addonShape } from '../cluster/addons.ts';
 import type { Pod } from '../contracts/k8s/index.ts';
 import { REGISTRY_HOST } from '../shared/registry.ts';
-import { deployment, manifest, podSpec, service, TestLab } from './testing.ts';
+import { DELIVERY, deployment, manifest, podSpec, service, TestLab } from './testing.ts';
 
 const PUBLIC = `${REGISTRY_HOST}/public/shop`;
 const PRIVATE = `${REGISTRY_HOST}/team/shop`;
@@ -106,3 +106,38 @@ it('on a cluster without add-ons, Why says how to reach an app anyway', async ()
   for (const target of ['service/web', 'ingress/web'])
     expect((await lab.why(`${target} -n bare`)).commands).toContain('kubectl port-forward service/web 8080:80 -n bare');
 }, 60_000);
+
+describe('names and tags', { timeout: 60_000 }, () => {
+  it('says of each tag whether the nodes have it', async () => {
+    expect(await build(`both:v1 -t ${PUBLIC}:both`, 'both')).toBe(
+      `Built both:v1 and loaded it on every node.\nBuilt ${PUBLIC}:both. Nodes can pull it once you push it.\n`,
+    );
+  });
+
+  it.each(['reused:v1', `${PUBLIC}:reused`])('notices Pods that run an older build of %s', async (image) => {
+    const isPushed = image.startsWith(PUBLIC);
+    const release = async (word: string): Promise<string> => {
+      const output = await build(image, word);
+      if (isPushed) await lab.run(`image push ${image}`);
+      return output;
+    };
+    await lab.run(LOGIN);
+    await release('first');
+    await outcome({ image, command: ['sleep', '3600'] });
+    const why = (): Promise<string> => lab.run(`why pod/p${started - 1} -n test`);
+    expect(await release('first')).not.toContain('Note');
+    await expect.poll(why, DELIVERY).toMatch(/running and ready\.\n$/);
+    expect((await release('second')).includes('running Pods keep the earlier')).toBe(!isPushed);
+    expect(await why()).toContain(`runs an older build of ${image}`);
+  });
+
+  it('does not advise pushing a digest', async () => {
+    await outcome({ image: `${PUBLIC}@sha256:${'0'.repeat(64)}` });
+    await expect.poll(() => lab.rootCause(`pod/p${started - 1} -n test`), DELIVERY).toContain('Use the digest');
+  });
+
+  it('states the limits of a name', async () => {
+    expect(await lab.run(`image push ${'a'.repeat(256)}`)).toContain('256 characters, and the limit is 255');
+    expect(await lab.run(`image push a:${'a'.repeat(129)}`)).toContain('129 characters, and the limit is 128');
+  });
+});
