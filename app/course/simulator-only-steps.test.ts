@@ -21,3 +21,12 @@ test('at least 28 chapters run on kind, and the others say why not', () => {
   expect(chapters.length - others.length).toBeGreaterThanOrEqual(28);
   expect(others.filter(({ whySimulatorOnly }) => !whySimulatorOnly)).toEqual([]);
 });
+
+test('on kind, text about a step that was left out goes too', () => {
+  const textOn = (provider: 'sim' | 'kind'): string =>
+    JSON.stringify(chapterOn(provider, find('a-real-cluster')).blocks);
+  for (const words of ['lab image login', 'each node fetched']) {
+    expect(textOn('sim')).toContain(words);
+    expect(textOn('kind')).not.toContain(words);
+  }
+});

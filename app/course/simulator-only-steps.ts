@@ -7,7 +7,7 @@ import { htmlOfText } from './loader/text.ts';
 export function chapterOn(provider: Cluster['provider'], loaded: LoadedChapter): LoadedChapter {
   const { chapter, blocks } = loaded;
   const omitted = new Map(chapter.steps.filter((step) => step.whySimulatorOnly).map((step) => [step.id, step]));
-  if (provider === 'sim' || omitted.size === 0) return loaded;
+  if (provider === 'sim') return loaded;
 
   const remainingNeeds = (needs: readonly string[]): string[] => [
     ...new Set(needs.flatMap((id) => (omitted.has(id) ? remainingNeeds(omitted.get(id)!.needs) : [id]))),
@@ -17,6 +17,7 @@ export function chapterOn(provider: Cluster['provider'], loaded: LoadedChapter):
     .map((step) => ({ ...step, needs: remainingNeeds(step.needs) }));
   const drills = chapter.drills.map((drill) => ({ ...drill, needs: remainingNeeds(drill.needs) }));
   const remainingBlocks = blocks.flatMap((block): Block[] => {
+    if (block.isSimulatorOnly) return [];
     const step = 'step' in block ? omitted.get(block.step) : undefined;
     if (!step) return [block];
     return block.type === 'task' ? [noteFor(step)] : [];

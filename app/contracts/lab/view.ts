@@ -238,7 +238,9 @@ export interface QuizView {
 export type AsideKind = 'work' | 'exam';
 
 /** The chapter's text as blocks, in order; HTML is made from Markdown by the lab engine and holds no scripts. */
-export type Block =
+export type Block = BlockContent & { readonly isSimulatorOnly?: boolean };
+
+type BlockContent =
   | {
       readonly type: 'html';
       readonly html: string;

@@ -54,17 +54,27 @@ const DIRECTIVES: Readonly<
  * @throws with the line when a directive is unknown
  */
 export function blocksOf(markdown: string): Block[] {
-  const root = read(markdown);
+  return blocksIn(read(markdown).children, markdown);
+}
+
+function blocksIn(nodes: readonly RootContent[], markdown: string): Block[] {
   const blocks: Block[] = [];
   let prose: RootContent[] = [];
   const flush = (): void => {
     if (prose.length > 0) blocks.push({ type: 'html', html: htmlOf(prose) });
     prose = [];
   };
-  for (const node of root.children) {
+  for (const node of nodes) {
     const source = markdown.slice(node.position?.start.offset, node.position?.end.offset);
     if (source.startsWith('<!--') && source.endsWith('-->')) continue;
-    if (node.type === 'containerDirective') {
+    if (node.type === 'containerDirective' && node.name === 'simulator') {
+      flush();
+      if (node.children.some((child) => child.type === 'containerDirective' && child.name !== 'spoiler'))
+        throw new Error(
+          `line ${node.position?.start.line}: only text, commands, figures and spoilers can stand in :::simulator`,
+        );
+      blocks.push(...blocksIn(node.children, markdown).map((block) => ({ ...block, isSimulatorOnly: true })));
+    } else if (node.type === 'containerDirective') {
       flush();
       for (const part of partsOf(node)) blocks.push(blockOf(part, blocks.length), ...figuresIn(part));
     } else if (isFigure(node)) {
@@ -138,7 +148,7 @@ function blockOf(node: ContainerDirective, index: number): Block {
   const make = DIRECTIVES[node.name];
   if (!make)
     throw new Error(
-      `line ${node.position?.start.line}: there is no :::${node.name}; known are ${Object.keys(DIRECTIVES).join(', ')}`,
+      `line ${node.position?.start.line}: there is no :::${node.name}; known are ${Object.keys(DIRECTIVES).join(', ')}, simulator`,
     );
   try {
     return make(node.attributes ?? {}, htmlOf(node.children.filter((child) => !isFigure(child))), index);

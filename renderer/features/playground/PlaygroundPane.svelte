@@ -6,7 +6,9 @@
   import Button from '../../ui/Button.svelte';
   import { count } from '../../ui/format.ts';
   import { ADDON_LABELS } from './addons.ts';
+  import OwnAppSteps from './OwnAppSteps.svelte';
   import type { PlaygroundActions } from './playground-actions.ts';
+  import SuggestedCommand from './SuggestedCommand.svelte';
 
   interface Props {
     workspace: OpenWorkspace;
@@ -21,10 +23,6 @@
     { title: 'Run an app', command: 'kubectl create deployment web --image=nginx:1.27 --replicas=3' },
     { title: 'Put a Service in front of it', command: 'kubectl expose deployment web --port=80' },
   ];
-  const BUILD_STEP: Suggestion = {
-    title: 'Build your Dockerfile for the nodes',
-    command: 'lab image build -t app:v1 .',
-  };
   const FORWARD_STEP: Suggestion = {
     title: 'Reach it at localhost:8080',
     command: 'kubectl port-forward service/web 8080:80',
@@ -44,12 +42,10 @@
   const isSimulated = $derived(workspace.clusterId === 'sim');
   const isKind = $derived(workspace.clusterId.startsWith('kind/'));
   const suggestions = $derived.by(() => {
-    const build = isKind ? [BUILD_STEP] : [];
-    if (spec?.folder) return [...build, ...FOLDER_STEPS, ...(isSimulated ? SIMULATOR_STEPS : [])];
+    if (spec?.folder) return [...FOLDER_STEPS, ...(isSimulated ? SIMULATOR_STEPS : [])];
     if (!sample && isSimulated)
       return [...FIRST_STEPS, { title: 'Stop components, rewind time and more', command: 'lab help' }];
-    if (!sample)
-      return [...FIRST_STEPS, FORWARD_STEP, ...build, { title: 'See what else works here', command: 'lab help' }];
+    if (!sample) return [...FIRST_STEPS, FORWARD_STEP, { title: 'See what else works here', command: 'lab help' }];
     return [...sample.suggestions, { title: 'Apply the manifest', command: `kubectl apply -f ${sample.id}.yaml` }];
   });
 
@@ -61,14 +57,21 @@
   <h1>{workspace.title}</h1>
   <p>{sample?.description ?? 'A cluster for your own experiments.'} It is kept, with its files, when you leave.</p>
 
+  {#if isKind}
+    <h2>Run your own app</h2>
+    {#if spec?.folder}
+      <OwnAppSteps {ontype} />
+    {:else}
+      <p>Open the folder with your Dockerfile, and the steps appear here.</p>
+      <Button onclick={() => playgrounds.openFolder(workspace.id)}>
+        <FolderOpen size={14} />Open your app’s folder…
+      </Button>
+    {/if}
+  {/if}
+
   <h2>Things to try</h2>
   {#each suggestions as { title, command } (command)}
-    <button type="button" class="suggestion" title="Type this in the terminal" onclick={() => ontype(command)}>
-      {title}
-      <code>
-        {#each command.split(/(?<= )/) as word, index (index)}<span>{word}</span>{/each}
-      </code>
-    </button>
+    <SuggestedCommand {title} {command} {ontype} />
   {/each}
 
   <h2>Files</h2>
@@ -101,6 +104,7 @@
         ? `, in ${count(Math.min(spec.zones, Math.max(spec.workers + 1, controlPlanes)), 'zone')}`
         : ''}. Add-ons: {spec.addons.map((addon) => ADDON_LABELS[addon].name).join(', ') || 'none'}.
     </p>
+    <p>To run your own app’s real program, click the cluster’s name in the title bar and use a kind cluster.</p>
   {/if}
   <div class="actions">
     <Button onclick={() => playgrounds.export(workspace)}>Export…</Button>
@@ -139,31 +143,10 @@
     margin-bottom: 4px;
     font-size: var(--size-2);
   }
-  .suggestion {
-    display: grid;
-    gap: 2px;
-    width: 100%;
-    margin-bottom: 6px;
-    padding: 8px 12px;
-    border: 0;
-    border-radius: var(--radius-m);
-    background: var(--panel);
-    color: var(--muted);
-    font-size: var(--size-2);
-    text-align: left;
-  }
-  .suggestion:hover {
-    background: var(--hover);
-  }
   code {
     color: var(--ink);
     font-size: var(--size-2);
     font-variant-ligatures: none;
-  }
-  /* A line never breaks inside a flag. */
-  code span {
-    display: inline-block;
-    white-space: pre-wrap;
   }
   .actions {
     display: flex;

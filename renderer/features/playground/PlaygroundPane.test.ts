@@ -14,9 +14,9 @@ function textOn(clusterId: OpenWorkspace['clusterId']): string {
   return screen.getByRole('article').textContent;
 }
 
-test('on kind, it suggests building and reaching an app, and no rewinding', () => {
+test('on kind, it suggests running and reaching an app, and no rewinding', () => {
   const text = textOn('kind/dev');
-  expect(text).toMatch(/kubectl port-forward service[^]*lab image build[^]*kind export kubeconfig --name dev/);
+  expect(text).toMatch(/Run your own app[^]*kubectl port-forward service[^]*kind export kubeconfig --name dev/);
   expect(text).not.toContain('rewind');
 });
 

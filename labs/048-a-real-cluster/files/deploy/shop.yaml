@@ -15,6 +15,14 @@ spec:
       containers:
         - name: shop
           image: shop:v1
+          ports:
+            - name: http
+              containerPort: 80
+          readinessProbe:
+            httpGet:
+              path: /
+              port: http
+            periodSeconds: 2
           resources:
             requests:
               cpu: 50m
@@ -28,3 +36,4 @@ spec:
     app: shop
   ports:
     - port: 80
+      targetPort: http
