@@ -1,5 +1,4 @@
 import { isIPv4 } from 'node:net';
-import { OrreryError, toErrorData } from '../base/errors/index.ts';
 import type { LabCommand, LabContext } from './command.ts';
 import { parseFlags } from './flags.ts';
 import { resolveHttpTarget } from './http-target.ts';
@@ -11,10 +10,6 @@ import { INTERNET } from '../explain/request/source.ts';
 
 const USAGE = 'usage: lab http URL [FROM] [--trace [--json]]';
 const OPTIONS = { trace: { type: 'boolean' }, json: { type: 'boolean' } } as const;
-/** As curl and wget report it. */
-const REFUSED = /curl: \(7\)|Connection refused/;
-const USUAL_CAUSES =
-  'If the Pods are running, the program may listen on another port, or on 127.0.0.1 instead of 0.0.0.0. Add --trace to look for the cause.';
 
 export const httpCommand: LabCommand = {
   section: 'understand',
@@ -39,17 +34,11 @@ async function sendRequest(args: readonly string[], { cluster, explanations, gat
   if (!inside) throw new Error('requests cannot be sent into this cluster');
   const typed = /^https?:/.test(url) ? url : `http://${url}`;
   const routed = from === INTERNET ? await throughRoute(typed, explanations) : undefined;
-  const answer = await inside
-    .get(routed?.url ?? typed, {
-      ...(routed && { headers: { Host: routed.host } }),
-      ...(from?.includes('/') ? { pod: from } : { node: from }),
-      isLabHttp: true,
-    })
-    .catch((error: unknown) => {
-      const { code, message } = toErrorData(error);
-      const needsHelp = cluster.provider === 'kind' && REFUSED.test(message) && gate.verdict('diagnosis') === 'allow';
-      throw needsHelp ? new OrreryError(code, message, { remedy: USUAL_CAUSES, cause: error }) : error;
-    });
+  const answer = await inside.get(routed?.url ?? typed, {
+    ...(routed && { headers: { Host: routed.host } }),
+    ...(from?.includes('/') ? { pod: from } : { node: from }),
+    isLabHttp: true,
+  });
   return `HTTP ${answer.code}\n${answer.body.trimEnd()}`;
 }
 
