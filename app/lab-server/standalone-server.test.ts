@@ -5,6 +5,7 @@ import path from 'node:path';
 import { text } from 'node:stream/consumers';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { RealClock } from '../base/clock/index.ts';
+import { socketAt } from '../cluster/socket-paths.ts';
 import { Explanations } from '../explain/explanations.ts';
 import { SimProvider } from '../sim/provider/sim-provider.ts';
 import { headlessSocket } from './find-cluster.ts';
@@ -34,7 +35,7 @@ it('saves its journeys as it is disposed, while the cluster still runs', async (
 
 it('answers a command that is too long with its limit', async () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'orrery-lab-'));
-  const address = headlessSocket(path.join(folder, 'kubeconfig'));
+  const address = socketAt(path.join(folder, 'lab'), process.platform);
   const server = await listenForLab(address, {} as ServerContext);
   onTestFinished(() => {
     server.close();
