@@ -56,7 +56,7 @@ const headline = (): string => screen.getByRole('heading', { level: 1 }).textCon
 test('Home agrees with the review about every task', async () => {
   const { app } = await showHome('cka');
   expect(planSummary('cka', app.plan.records)).toBe(
-    'Your plan brings back 3 tasks that lost points: 2 now and 1 later. Your solutions show that you can skip “broken-node”.',
+    'Your CKA plan brings back 3 tasks that lost points: 2 now and 1 later. Your solutions show that you can skip “broken-node”.',
   );
   expect(textOf('Win back lost points')).toMatch(/half partly solved.*unopened not opened.*One more comes/);
   expect(textOf('Are you ready?')).toContain('1 solved, 1 partly solved, 1 missed, 1 not tried');

@@ -1,4 +1,4 @@
-import type { ExamId } from '../../../app/contracts/practice/index.ts';
+import { EXAMS, type ExamId } from '../../../app/contracts/practice/index.ts';
 import { GOALS } from '../../../app/shared/goals/goals.ts';
 import { lostAndLeft, nextIn, planOf, type Records } from '../../../app/shared/goals/plan.ts';
 import { count } from '../../ui/format.ts';
@@ -13,7 +13,7 @@ export function planSummary(exam: ExamId, records: Records): string {
   const proved = items.filter(({ id, state }) => state === 'known' && !records.knownChapters.includes(id));
   const titles = new Intl.ListFormat('en-GB').format(proved.map(({ title }) => `“${title}”`));
   return [
-    lost > 0 && `Your plan brings back ${count(lost, 'task')} that lost points${split}.`,
+    lost > 0 && `Your ${EXAMS[exam].name} plan brings back ${count(lost, 'task')} that lost points${split}.`,
     proved.length > 0 && `Your solutions show that you can skip ${titles}.`,
   ]
     .filter(Boolean)

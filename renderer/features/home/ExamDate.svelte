@@ -36,7 +36,7 @@
     width: auto;
   }
   p {
-    margin: 2px 0 0;
+    margin: 6px 0 0;
     text-align: end;
   }
 </style>

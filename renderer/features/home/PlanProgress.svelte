@@ -57,6 +57,7 @@
     overflow: hidden;
   }
   .bar > span {
+    min-width: 8px;
     border-radius: 3px;
     background: var(--hairline);
   }

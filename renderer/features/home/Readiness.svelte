@@ -16,7 +16,7 @@
 
 <section aria-label="Are you ready?">
   <h2>Are you ready?</h2>
-  <p>The bars show the tasks that you solved without help. They do not predict the result of the real exam.</p>
+  <p>The bars show what you solved without help. They do not predict your real exam’s result.</p>
   {#each practice.overview?.exams[exam].domains ?? [] as domain (domain.id)}
     <button type="button" onclick={() => browse(domain.id)}>
       <span class="title">{domain.title}<small>{domain.weight}% of the exam</small></span>

@@ -98,6 +98,9 @@
     margin: 2px 0 0;
     color: var(--muted);
   }
+  .tip {
+    margin-top: 6px;
+  }
   .broken p {
     color: var(--bad);
   }

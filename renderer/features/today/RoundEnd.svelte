@@ -55,7 +55,7 @@
               ? ', and bring back what you missed'
               : ''}.
             {#if unasked.length > 0}Nothing was asked from {count(unasked.length, 'other chapter')}.{/if}
-          {:else}It has what the later chapters build on.{/if}
+          {:else}Placement found no chapter for you to skip.{/if}
           Every chapter stays open.
         </p>
       {:else}
@@ -142,6 +142,8 @@
     margin-bottom: 28px;
   }
   section {
+    max-height: 80vh;
+    overflow-y: auto;
     padding: 6px;
     border: 1px solid var(--hairline);
     border-radius: var(--radius-l);
