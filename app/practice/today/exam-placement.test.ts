@@ -56,9 +56,10 @@ describe.each(EXAM_IDS)('the placement for the %s', (exam) => {
     expect(new Set(countsByDomain(place(exam, () => false).asked))).toEqual(new Set([1]));
   });
 
-  test('skips nothing for side skills or lucky predictions', () => {
+  test('skips nothing for side skills or lucky answers', () => {
     expect(place(exam, ({ main }) => !main).known).toEqual([]);
-    expect(place(exam, ({ main = false, sort }) => main && sort === 'predict').known).toEqual([]);
+    const isLucky = ({ main = false, sort }: CourseSkill): boolean => main && (sort === 'predict' || sort === 'read');
+    expect(place(exam, isLucky, place(exam, isLucky).evidence).known).toEqual([]);
   });
 
   test('reaches all chapters of the plan in further rounds, and no others', () => {

@@ -4,7 +4,7 @@ import { chapterIdsOf } from '../../shared/goals/goal.ts';
 import { BASICS, GOALS } from '../../shared/goals/goals.ts';
 import { claimOf } from '../exam/apportion.ts';
 import type { CourseSkill } from './course-skills.ts';
-import { isGuessable, openIdeas, probeOf, type Probe, type Verdicts } from './placement.ts';
+import { isQuestion, openIdeas, probeOf, type Probe, type Verdicts } from './placement.ts';
 
 export const EXAM_PLACEMENT_REPS = 18;
 
@@ -27,7 +27,7 @@ export function nextExamProbe(
   if (hasPassedNothing && asked.length >= EXAMS[exam].domains.length) return undefined;
   // No rep could follow the last one to rule out a guess.
   const isLast = probes.length === EXAM_PLACEMENT_REPS - 1;
-  const candidates = isLast ? open.filter((skill) => !isGuessable(skill)) : open;
+  const candidates = isLast ? open.filter((skill) => !isQuestion(skill)) : open;
   return candidates.toSorted(byUrgency(exam, asked, skills))[0];
 }
 

@@ -15,20 +15,24 @@ const BUILDS_ON: Readonly<Record<string, readonly string[]>> = {
 export interface Probe {
   readonly skill: CourseSkill;
   readonly isPassed: boolean;
+  /** An exam's placement trusts no single answer to a question, since many offer choices. */
+  readonly isForExam?: boolean;
 }
 
 /** By chapter: whether the learner knows it. A chapter that was not asked about has no entry. */
 export type Verdicts = ReadonlyMap<string, boolean>;
 
-export const isGuessable = ({ sort }: CourseSkill): boolean => sort === 'predict';
+export const isQuestion = ({ sort }: CourseSkill): boolean => sort === 'predict' || sort === 'read';
+const isGuessable = ({ sort }: CourseSkill): boolean => sort === 'predict';
 
 /** A pass that may have been a guess needs a second one. */
 export function verdictsOf(skills: readonly CourseSkill[], probes: readonly Probe[]): Verdicts {
   const verdicts = new Map<string, boolean>();
-  for (const { skill } of probes) {
+  for (const { skill, isForExam } of probes) {
     const asked = probes.filter((probe) => probe.skill.chapter === skill.chapter);
     const isKnown = asked.every(({ isPassed }) => isPassed);
-    const isInDoubt = isKnown && asked.length === 1 && isGuessable(skill) && probeOf(skill.chapter, skills, probes);
+    const mayBeGuess = isForExam ? isQuestion(skill) : isGuessable(skill);
+    const isInDoubt = isKnown && asked.length === 1 && mayBeGuess && probeOf(skill.chapter, skills, probes);
     if (!isInDoubt) verdicts.set(skill.chapter, isKnown);
   }
   return verdicts;

@@ -32,8 +32,9 @@ export const resultsOf = ({ id }: Round, evidence: readonly Evidence[]): Evidenc
   evidence.filter(({ round }) => round === id);
 
 function probesOf(round: Round, { skills, evidence }: Learner): Probe[] {
+  const isForExam = round.exam !== undefined;
   return resultsOf(round, evidence).flatMap(({ skill: id, result }) =>
-    skills.filter((skill) => skill.id === id).map((skill) => ({ skill, isPassed: result === 'pass' })),
+    skills.filter((skill) => skill.id === id).map((skill) => ({ skill, isForExam, isPassed: result === 'pass' })),
   );
 }
 
