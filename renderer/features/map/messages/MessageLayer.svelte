@@ -17,12 +17,16 @@
   let { trace, scene, dark, isMuted }: Props = $props();
   const { stage } = $derived.by(useSession());
 
+  /** With reduced motion, edges only light up. Even the quickest message lasts longer than this. */
+  const REDUCED_FRAME_MS = 200;
+
   const plan = new Choreography();
   const filter = new TrafficFilter();
   const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
   const { width, height } = $derived(scene);
   let canvas: HTMLCanvasElement;
   let frame = 0;
+  let pause: ReturnType<typeof setTimeout> | undefined;
   let hues: Record<string, string> = {};
   const hueOf = (id: string): string => hues[kindOf(id)] ?? hues['you']!;
 
@@ -37,7 +41,13 @@
     context.clearRect(0, 0, width, height);
     const isMoving = plan.tidy(now);
     drawMessages(context, plan, { wires: scene.wires, now, reducedMotion: reducedMotion.matches, hueOf });
-    frame = isMoving ? requestAnimationFrame(draw) : 0;
+    if (!isMoving) frame = 0;
+    else if (reducedMotion.matches) pause = setTimeout(requestFrame, REDUCED_FRAME_MS);
+    else requestFrame();
+  }
+
+  function requestFrame(): void {
+    frame = requestAnimationFrame(draw);
   }
 
   $effect(() => {
@@ -45,10 +55,11 @@
       const shown = events.filter((event) => filter.isForeground(event, stage));
       if (document.hidden || isMuted || shown.length === 0) return;
       plan.take(shown, performance.now());
-      frame ||= requestAnimationFrame(draw);
+      if (frame === 0) requestFrame();
     });
     return () => {
       stop();
+      clearTimeout(pause);
       cancelAnimationFrame(frame);
       frame = 0;
     };

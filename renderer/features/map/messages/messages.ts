@@ -6,11 +6,12 @@ import type { MapScene } from '../../../../app/shared/map/scene.ts';
 const RADIUS = 4.5;
 const MINOR_RADIUS = 3;
 const FLOW_FADE_MS = 900;
+const LINE_ALPHA = 0.6;
 
 export interface Frame {
   readonly wires: MapScene['wires'];
   readonly now: number;
-  /** Edges flash instead of carrying discs. */
+  /** Edges light up instead of carrying discs. */
   readonly reducedMotion: boolean;
   /** The colour of a component. */
   readonly hueOf: (id: string) => string;
@@ -29,7 +30,7 @@ export function drawMessages(context: CanvasRenderingContext2D, plan: Choreograp
   }));
   for (const { points, from, until } of new Map(flows.map((flow) => [JSON.stringify(flow.points), flow])).values()) {
     context.strokeStyle = frame.hueOf(from);
-    if (points) drawLine(context, points, 0.6 * Math.min(1, (until - now) / FLOW_FADE_MS));
+    if (points) drawLine(context, points, LINE_ALPHA * Math.min(1, (until - now) / FLOW_FADE_MS));
   }
   for (const flight of plan.flights) if (flight.startAt <= now) drawFlight(context, flight, frame);
 }
@@ -38,8 +39,8 @@ function drawFlight(context: CanvasRenderingContext2D, { event, startAt, endAt }
   const points = wireBetween(frame.wires, event.from, event.to, event.instances);
   if (!points) return;
   context.fillStyle = context.strokeStyle = frame.hueOf(event.from);
+  if (frame.reducedMotion) return drawLine(context, points, LINE_ALPHA);
   const progress = Math.min(1, (frame.now - startAt) / (endAt - startAt));
-  if (frame.reducedMotion) return drawLine(context, points, 1 - progress);
   const isMinor = event.kind === 'response' || event.kind === 'watch' || event.detail?.['read'] === true;
   const eased = progress * progress * (3 - 2 * progress);
   const { x, y } = pointAlong(points, eased);
