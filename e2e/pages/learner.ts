@@ -85,7 +85,7 @@ export class Learner {
   }
 
   async isAt(step: string): Promise<void> {
-    await expect(this.step(step)).toHaveAttribute('aria-current', 'step');
+    await this.window.settle(expect(this.step(step)).toHaveAttribute('aria-current', 'step'));
   }
 
   /** Goes on to a step whose set-up waits for that. */
@@ -103,7 +103,7 @@ export class Learner {
   }
 
   async hasFinished(): Promise<void> {
-    await expect(this.chapter.getByText('Chapter complete')).toBeVisible();
+    await this.window.settle(expect(this.chapter.getByText('Chapter complete')).toBeVisible());
   }
 
   activate(control: Locator): Promise<void> {

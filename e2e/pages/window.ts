@@ -1,4 +1,5 @@
 import { expect, type Locator, type Page } from '@playwright/test';
+import { skipTimeUntil } from './cluster-time.ts';
 
 type PaneName = 'Map' | 'Terminal' | 'Editor';
 
@@ -6,6 +7,7 @@ type PaneName = 'Map' | 'Terminal' | 'Editor';
 export class Window {
   readonly page: Page;
   readonly terminal: Terminal;
+  #isInRealTime = false;
 
   constructor(page: Page) {
     this.page = page;
@@ -27,6 +29,17 @@ export class Window {
     await expect(this.page.getByRole('status').filter({ hasText: 'getting its cluster ready' })).toHaveCount(0, {
       timeout: 60_000,
     });
+  }
+
+  /** Skips cluster time until an expectation holds. Only for a state that lasts: a passing one may be skipped too. */
+  async settle(expectation: Promise<unknown>): Promise<void> {
+    await (this.#isInRealTime ? expectation : skipTimeUntil(this.page, expectation));
+  }
+
+  /** As a learner has it: with animations, and without skipping time. */
+  async useRealTime(): Promise<void> {
+    this.#isInRealTime = true;
+    await this.page.emulateMedia({ reducedMotion: 'no-preference' });
   }
 
   /** Picks a chapter or a playground on Home. */

@@ -1,28 +1,25 @@
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '../fixtures/app.ts';
+import { accessibilityProblems } from '../pages/accessibility.ts';
 
 test.use({ hasScreenReader: true });
 
-for (const theme of ['light', 'dark'] as const) {
-  test(`nothing that axe can find, in ${theme}: chapter, diagram, list, inspector`, async ({ orrery }, testInfo) => {
-    const { window } = await orrery.start();
-    const { page } = window;
-    if (theme === 'dark') await page.getByRole('button', { name: 'Dark theme' }).click();
-    await window.part('etcd').click();
-    await expect(page.getByRole('complementary')).toContainText('etcd');
-    const look = async (name: string): Promise<void> => {
+test('nothing that axe can find, in either theme: chapter, diagram, list, inspector', async ({ orrery }, testInfo) => {
+  const { window } = await orrery.start();
+  const { page } = window;
+  await window.part('etcd').click();
+  await expect(page.getByRole('complementary')).toContainText('etcd');
+  const look = async (name: string): Promise<void> => {
+    for (const theme of ['dark', 'light'] as const) {
+      await page.emulateMedia({ colorScheme: theme });
+      await expect(page.locator('html')).toHaveAttribute('data-theme', theme);
       await page.screenshot({ path: testInfo.outputPath(`${name}-${theme}.png`) });
-      // xterm.js draws its text on a canvas; its own tree for screen readers is out of our hands.
-      const { violations } = await new AxeBuilder({ page }).setLegacyMode().exclude('.xterm').analyze();
-      expect(
-        violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html.slice(0, 120)).join(' | ')}`),
-      ).toEqual([]);
-    };
-    await look('picture');
-    await page.getByRole('button', { name: 'Show as a list' }).click();
-    await look('list');
-  });
-}
+      expect(await accessibilityProblems(page), `${name}, ${theme}`).toEqual([]);
+    }
+  };
+  await look('picture');
+  await page.getByRole('button', { name: 'Show as a list' }).click();
+  await look('list');
+});
 
 test('with the keyboard alone: choose a part, switch it off and on, fill the window with a pane', async ({
   orrery,

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
-import AxeBuilder from '@axe-core/playwright';
 import type { Page } from '@playwright/test';
 import { expect, test } from '../fixtures/app.ts';
+import { accessibilityProblems } from '../pages/accessibility.ts';
 import { Learner } from '../pages/learner.ts';
 
 const LAPTOP = { width: 1366, height: 768 };
@@ -33,7 +33,7 @@ test('chapter 1 opens with at most 20 controls, and adds them as they are taught
   const controls = await controlsInView(page);
   expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(20);
   await expect(play).toBeHidden();
-  expect((await new AxeBuilder({ page }).setLegacyMode().exclude('.xterm').analyze()).violations).toEqual([]);
+  expect(await accessibilityProblems(page)).toEqual([]);
 
   await learner.run('kubectl create deployment hello --image=nginx:1.27', 'created');
   await learner.isAt('expose');

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '../fixtures/app.ts';
+import { accessibilityProblems } from '../pages/accessibility.ts';
 
 test(
   'a stage fails at its moment in the replay, then passes, and a restart does not run the program',
@@ -19,8 +19,7 @@ test(
       await press('Check');
       await expect(pane.getByRole('status')).toContainText('Your program exited with code 3', { timeout: 60_000 });
       await expect(page.getByRole('button', { name: 'Next hop' })).toBeVisible();
-      const { violations } = await new AxeBuilder({ page }).setLegacyMode().include('article').analyze();
-      expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
+      expect(await accessibilityProblems(page, 'article')).toEqual([]);
     });
 
     await test.step('the solution passes, in the place of the scheduler', async () => {

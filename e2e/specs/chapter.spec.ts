@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { AxeBuilder } from '@axe-core/playwright';
 import { expect, test } from '../fixtures/app.ts';
+import { accessibilityProblems } from '../pages/accessibility.ts';
 import { Learner } from '../pages/learner.ts';
 
 const CHAPTER = 'a-service-is-a-query';
@@ -52,7 +52,7 @@ test('an erring learner keeps their place in a chapter', async ({ orrery }, info
     await window.terminal.type('kubectl label pods -l app=shop app=shopp --overwrite');
     await expect(window.step(3)).toContainText('misspelled label');
     await picture('shortcut');
-    expect((await new AxeBuilder({ page }).setLegacyMode().include('article').analyze()).violations).toEqual([]);
+    expect(await accessibilityProblems(page, 'article')).toEqual([]);
     await press(3, 'Reset step');
     await page.getByRole('dialog').getByRole('button', { name: 'Reset step' }).click();
     await expect(window.notice('The step was reset')).toBeVisible();

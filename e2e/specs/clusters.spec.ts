@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '../fixtures/app.ts';
+import { accessibilityProblems } from '../pages/accessibility.ts';
 
 test(
   'another cluster of the kubeconfig is looked at by name, changed only when that is allowed, and left again',
@@ -24,8 +24,7 @@ test(
     await expect(dialog.getByText('production')).toBeVisible();
     await expect(dialog.getByText('The cluster forgotten is not in the kubeconfig.')).toBeVisible();
     await expect(dialog.getByText('Docker or Podman is not installed')).toBeVisible();
-    const { violations } = await new AxeBuilder({ page }).setLegacyMode().include('[role=dialog]').analyze();
-    expect(violations.map(({ id }) => id)).toEqual([]);
+    expect(await accessibilityProblems(page, '[role=dialog]')).toEqual([]);
     await page.screenshot({ path: 'test-results/clusters-light.png' });
     await dialog.getByRole('button', { name: 'Use production' }).click();
     const banner = page.getByRole('region', { name: 'Cluster in use' });

@@ -62,7 +62,7 @@ test('a shell that is not there is replaced, and told', async ({ orrery }) => {
 });
 
 test('a second instance focuses the first window and ends', async ({ orrery }) => {
-  const { app } = await orrery.start();
+  const { app } = await orrery.startAtHome();
   await app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]!.minimize());
   const second = await launch(orrery.data).catch(() => undefined);
   await second?.waitForEvent('close').catch(() => {});
@@ -82,8 +82,7 @@ test('a full disk: what could not be saved is told, nothing is lost, and the nex
   );
   execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=64m', 'tmpfs', orrery.data]);
   try {
-    const { window } = await orrery.start();
-    await window.openChapter('path-of-apply');
+    const { window } = await orrery.start({}, 'path-of-apply');
     // A small object may still fit into the log's last block.
     writeFileSync(path.join(orrery.data, 'workspaces/path-of-apply/large.txt'), 'x'.repeat(500_000));
     fill(orrery.data);

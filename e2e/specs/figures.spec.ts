@@ -1,6 +1,6 @@
-import AxeBuilder from '@axe-core/playwright';
 import type { Locator, Page } from '@playwright/test';
 import { expect, test } from '../fixtures/app.ts';
+import { accessibilityProblems } from '../pages/accessibility.ts';
 
 const sentenceOf = (figure: Locator): Locator => figure.locator('[aria-live]');
 const allAreDrawn = (page: Page): Promise<void> => expect(page.locator('.figure-placeholder')).toHaveCount(0);
@@ -103,10 +103,9 @@ test('axe finds nothing in any drawing, in either theme', async ({ orrery }) => 
     await expect(page.getByRole('figure').first()).toBeVisible();
     await allAreDrawn(page);
     for (const colorScheme of ['dark', 'light'] as const) {
-      await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
+      await page.emulateMedia({ colorScheme });
       await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme);
-      const { violations } = await new AxeBuilder({ page }).setLegacyMode().include('article figure').analyze();
-      expect(violations.map(({ id, nodes }) => `${chapter}, ${colorScheme}: ${id}: ${nodes[0]?.html}`)).toEqual([]);
+      expect(await accessibilityProblems(page, 'article figure'), `${chapter}, ${colorScheme}`).toEqual([]);
     }
   }
 });

@@ -1,29 +1,32 @@
 import { expect, test } from '../fixtures/app.ts';
 
-test('a learner applies a Pod, sees it run in the diagram, and the step ticks itself off', async ({
-  orrery,
-}, testInfo) => {
-  const { window } = await orrery.start({}, 'path-of-apply');
-  const { page } = window;
-  await expect(window.step(1)).toContainText('Your turn');
-  await window.terminal.type('kubectl apply -f pod.yaml');
-  await window.terminal.shows('pod/web created');
-  await expect(window.step(1)).toContainText('Done');
-  await window.lead('Map');
-  // This step's chain of causes plays slowly, until the next command.
-  await window.terminal.type('true');
-  await expect(window.part('Pod web, namespace default, Running')).toBeVisible();
-  await page.screenshot({ path: testInfo.outputPath('applied-light.png') });
+test(
+  'a learner applies a Pod, sees it run in the diagram, and the step ticks itself off',
+  { tag: '@landing' },
+  async ({ orrery }, testInfo) => {
+    const { window } = await orrery.start({}, 'path-of-apply');
+    await window.useRealTime();
+    const { page } = window;
+    await expect(window.step(1)).toContainText('Your turn');
+    await window.terminal.type('kubectl apply -f pod.yaml');
+    await window.terminal.shows('pod/web created');
+    await expect(window.step(1)).toContainText('Done');
+    await window.lead('Map');
+    // This step's chain of causes plays slowly, until the next command.
+    await window.terminal.type('true');
+    await expect(window.part('Pod web, namespace default, Running')).toBeVisible();
+    await page.screenshot({ path: testInfo.outputPath('applied-light.png') });
 
-  await window.part('kube-scheduler').click();
-  const inspector = window.page.getByRole('complementary', { name: 'Inspector: kube-scheduler' });
-  await expect(inspector).toContainText('pod web');
-  await expect(inspector).toContainText(/POST pods\/binding/);
-  await window.page.getByRole('button', { name: 'Dark theme' }).click();
-  await expect(window.page.locator('html')).toHaveAttribute('data-theme', 'dark');
-  expect((await window.terminal.text()).split('pod/web created')).toHaveLength(2);
-  await page.screenshot({ path: testInfo.outputPath('applied-dark.png') });
-});
+    await window.part('kube-scheduler').click();
+    const inspector = window.page.getByRole('complementary', { name: 'Inspector: kube-scheduler' });
+    await expect(inspector).toContainText('pod web');
+    await expect(inspector).toContainText(/POST pods\/binding/);
+    await window.page.getByRole('button', { name: 'Dark theme' }).click();
+    await expect(window.page.locator('html')).toHaveAttribute('data-theme', 'dark');
+    expect((await window.terminal.text()).split('pod/web created')).toHaveLength(2);
+    await page.screenshot({ path: testInfo.outputPath('applied-dark.png') });
+  },
+);
 
 test('a chapter has its own cluster, which is there again on a return', async ({ orrery }) => {
   const { window } = await orrery.start({}, 'the-only-door');
@@ -72,14 +75,14 @@ test('a part is switched off in its inspector and in the list, and the window sa
   await window.runAction('Start');
   await expect(window.status).toContainText('Cluster is up');
   await window.terminal.type('kubectl wait pod/lonely --for=condition=Ready');
-  await window.terminal.shows('pod/lonely condition met');
+  await window.settle(window.terminal.shows('pod/lonely condition met'));
 });
 
 test('time stands still, goes on by one step, and runs again', async ({ orrery }) => {
   const { window } = await orrery.start();
   // A cluster that has just been made has much to do: each step would be one thing of that.
   await window.part('.* system Pods').click();
-  await expect(window.part('Pod gateway-')).toHaveAccessibleName(/Running/, { timeout: 60_000 });
+  await window.settle(expect(window.part('Pod gateway-')).toHaveAccessibleName(/Running/, { timeout: 60_000 }));
   await window.page.getByRole('button', { name: 'Pause time' }).click();
   await expect(window.status).toContainText('Time is paused');
   await window.terminal.type('kubectl create deployment slow --image=nginx:1.27');

@@ -10,7 +10,7 @@ import { expect, test } from '../fixtures/app.ts';
 // Electron's security checklist on the running app. Its policies have unit tests beside them in app/main.
 
 test('the window can do nothing but ask by the bridge', { tag: '@landing' }, async ({ orrery }) => {
-  const { app, window } = await orrery.start();
+  const { app, window } = await orrery.startAtHome();
   const { page } = window;
   expect(
     await page.evaluate(() => ['require', 'process', 'module', 'Buffer'].filter((name) => name in globalThis)),
@@ -56,7 +56,7 @@ test(
   'no other page, no new window, no permission, no request outside, no inline script',
   { tag: '@landing' },
   async ({ orrery }) => {
-    const { app, window } = await orrery.start();
+    const { app, window } = await orrery.startAtHome();
     const { page } = window;
     const url = page.url();
     orrery.allowErrors(/Content Security Policy/, /TrustedScript/, /404 \(Not Found\)/);
@@ -179,7 +179,7 @@ test('a request that is not on the map, or malformed, is refused with words', as
 });
 
 test('a page of somebody else that got hold of the bridge is refused', async ({ orrery }) => {
-  const { app } = await orrery.start();
+  const { app } = await orrery.startAtHome();
   const opened = app.waitForEvent('window');
   await app.evaluate(async ({ app: electron, BrowserWindow }) => {
     const window = new BrowserWindow({

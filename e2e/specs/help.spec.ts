@@ -1,13 +1,12 @@
 import { expect, test } from '../fixtures/app.ts';
 
 test('a beginner’s mistakes are explained, and can be looked up', { tag: '@landing' }, async ({ orrery }, testInfo) => {
-  const { window } = await orrery.start();
+  const { window } = await orrery.start({}, 'manifests');
   const { terminal, page } = window;
   const picture = (name: string) => page.screenshot({ path: testInfo.outputPath(`${name}.png`) });
   const help = page.getByRole('status', { name: 'Help with the last command' });
   const reference = page.getByRole('complementary', { name: 'Reference' });
   await page.setViewportSize({ width: 1366, height: 768 });
-  await window.openChapter('manifests');
 
   await test.step('a fix is typed, not run', async () => {
     await terminal.type('kubectl apply -f pod.yml');

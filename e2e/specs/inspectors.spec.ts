@@ -7,7 +7,7 @@ test('each part shows what it is doing now, and a single loop can be switched of
   await terminal.type(
     'kubectl create deployment web --image=nginx:1.27 --replicas=2 && kubectl expose deployment web --port=80 --type=LoadBalancer && kubectl rollout status deployment web',
   );
-  await terminal.shows(/successfully rolled out/);
+  await window.settle(terminal.shows(/successfully rolled out/));
 
   const inspect = async (spoken: string, id: string, text: RegExp): Promise<void> => {
     await window.part(spoken).click();
@@ -30,7 +30,7 @@ test('each part shows what it is doing now, and a single loop can be switched of
   await page.getByRole('button', { name: /^Stop replicaset/ }).click();
   await terminal.shows(/lab component stop kube-controller-manager/);
   await page.keyboard.press('Enter');
-  await terminal.type('clear; kubectl scale deployment web --replicas=4; sleep 3; kubectl get rs');
+  await terminal.type('clear; kubectl scale deployment web --replicas=4; lab clock skip 3; kubectl get rs');
   await terminal.shows(/web-\S+\s+4\s+2\s+2/);
 });
 
@@ -38,7 +38,7 @@ test('the etcd chapter has three members: each is drawn, and goes off by itself'
   const { window } = await orrery.start({}, 'the-only-memory');
   const { page } = window;
   await window.lead('Map');
-  await window.part('etcd on member-2, follows').click({ timeout: 60_000 });
+  await window.settle(window.part('etcd on member-2, follows').click({ timeout: 60_000 }));
   await page.getByRole('button', { name: 'Actions for etcd on member-2' }).click();
   await window.runAction('Stop');
   await expect(window.part('etcd on member-2, stopped')).toBeVisible();
@@ -57,7 +57,7 @@ test('a machine is stopped and deleted at the provider, and the cloud’s loops 
   await terminal.type(
     'kubectl create deployment web --image=nginx:1.27 --replicas=2 && kubectl expose deployment web --port=80 --type=LoadBalancer && kubectl rollout status deployment web',
   );
-  await terminal.shows(/successfully rolled out/);
+  await window.settle(terminal.shows(/successfully rolled out/));
   // Piped input needs no exit of its own.
   await terminal.type('clear; echo "sleep 1; hostname" | lab shell worker-2; echo status=$?');
   await terminal.shows(/^worker-2$[^]*status=0/m);
@@ -68,7 +68,9 @@ test('a machine is stopped and deleted at the provider, and the cloud’s loops 
   await window.part('kubelet on worker-2').click();
   await expect(inspector).toContainText('node is off');
   await window.part('cloud-controller-manager').click();
-  await expect(inspector).toContainText(/worker-1\s*healthy\s*worker-2\s*no answer/, { timeout: 30_000 });
+  await window.settle(
+    expect(inspector).toContainText(/worker-1\s*healthy\s*worker-2\s*no answer/, { timeout: 30_000 }),
+  );
   await page.screenshot({ path: info.outputPath('unhealthy.png') });
 
   const lifecycle = page.getByRole('button', { name: /^(Stop|Start) cloud-node-lifecycle-controller/ });
@@ -86,7 +88,7 @@ test('a machine is stopped and deleted at the provider, and the cloud’s loops 
   await lifecycle.click();
   await terminal.shows(/lab component start cloud-controller-manager/);
   await page.keyboard.press('Enter');
-  await expect(window.part('kubelet on worker-2')).toHaveCount(0);
+  await window.settle(expect(window.part('kubelet on worker-2')).toHaveCount(0));
 });
 
 test('a second scheduler in a Pod places Pods while the first is off', async ({ orrery }, info) => {
@@ -95,11 +97,11 @@ test('a second scheduler in a Pod places Pods while the first is off', async ({ 
   await terminal.type(
     `kubectl create clusterrolebinding second --clusterrole=cluster-admin --serviceaccount=default:default; kubectl run second --image=registry.k8s.io/kube-scheduler:${INITIAL_RELEASE} --command -- kube-scheduler; kubectl wait pod/second --for=condition=Ready`,
   );
-  await terminal.shows(/pod\/second condition met/);
+  await window.settle(terminal.shows(/pod\/second condition met/));
   await terminal.type(
     'clear; lab component stop kube-scheduler; kubectl run web --image=nginx:1.27; kubectl wait pod/web --for=condition=Ready && kubectl get leases -n kube-system',
   );
-  await terminal.shows(/kube-scheduler\s+second_/);
+  await window.settle(terminal.shows(/kube-scheduler\s+second_/));
   await window.part('kube-controller-manager').click();
   await page.getByText('needs the feature gate StorageVersionAPI').scrollIntoViewIfNeeded();
   await page.screenshot({ path: info.outputPath('second.png') });

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
-import AxeBuilder from '@axe-core/playwright';
 import type { ElectronApplication } from '@playwright/test';
 import { expect, test } from '../fixtures/app.ts';
+import { accessibilityProblems } from '../pages/accessibility.ts';
 
 function chooseFile(app: ElectronApplication, filePath: string): Promise<void> {
   return app.evaluate(({ dialog }, chosen) => {
@@ -26,13 +26,12 @@ test(
     const lit = page.locator('#stage-view .view-item[aria-current="step"]');
     const pod = window.part('Pod web,');
     const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
-    const violations = async () =>
-      (await new AxeBuilder({ page }).setLegacyMode().include('#stage-view').analyze()).violations;
+    const violations = () => accessibilityProblems(page, '#stage-view');
 
     await terminal.type('kubectl apply -f pod.yaml');
     await terminal.shows('pod/web created');
     await terminal.type('kubectl wait pod/web --for=condition=Ready');
-    await terminal.shows('condition met');
+    await window.settle(terminal.shows('condition met'));
     await expect(window.step(1)).toContainText('Done');
     await window.lead('Map');
     await expect(sentence).toContainText(/^\s*kubectl apply -f pod.yaml/, { timeout: 30_000 });
@@ -130,7 +129,7 @@ test('replays self-healing in beats, opens one into hops, and saves what is show
       'aria-valuetext',
       'One is missing, beat 2 of 4',
     );
-    expect((await new AxeBuilder({ page }).setLegacyMode().include('#stage-view').analyze()).violations).toEqual([]);
+    expect(await accessibilityProblems(page, '#stage-view')).toEqual([]);
   });
 
   await test.step('Details opens the beat into hops, and closes it again', async () => {
@@ -164,7 +163,7 @@ test('replays self-healing in beats, opens one into hops, and saves what is show
 
   await test.step('a failure is named in plain words', async () => {
     await terminal.type('kubectl run typo --image=ngnix:1.27');
-    await expect(window.part('Pod typo')).toHaveAccessibleName(/ImagePull/, { timeout: 60_000 });
+    await window.settle(expect(window.part('Pod typo')).toHaveAccessibleName(/ImagePull/, { timeout: 60_000 }));
     await press('Replay');
     await expect(page.getByRole('slider', { name: 'Beat' })).toContainText('Download fails');
     await page.getByRole('slider', { name: 'Beat' }).press('End');

@@ -127,7 +127,7 @@ test('a playground and its tools fit in every size', async ({ orrery }) => {
   await terminal.type(
     'k create deploy shop --image=nginx:1.27 -r 2 --port=80 -o yaml >shop.yaml; k expose deploy shop',
   );
-  await expect(window.part('Deployment shop')).toHaveAccessibleName(/wants 2, has 2$/);
+  await window.settle(expect(window.part('Deployment shop')).toHaveAccessibleName(/wants 2, has 2$/));
   await press(/^Journey$/);
   await press(/^Next hop$/);
   await expectFits('journey');

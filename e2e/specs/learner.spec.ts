@@ -13,7 +13,7 @@ test(
   'first-app: from the first start, with a typo and a quit halfway',
   { tag: '@landing' },
   async ({ orrery }, info) => {
-    let learner = new Learner((await orrery.startAtHome()).window);
+    let learner = new Learner((await orrery.startAtHome({ warmsUp: true })).window);
     await learner.page.setViewportSize(LAPTOP);
     await learner.press('Start learning');
     await learner.window.isOpen('first-app');
@@ -39,7 +39,7 @@ test(
     const [pod] = /pod\/hello-\S+/.exec(await learner.window.terminal.text())!;
 
     await orrery.stop();
-    learner = new Learner((await orrery.startAtHome()).window);
+    learner = new Learner((await orrery.startAtHome({ warmsUp: true })).window);
     await learner.press(/^Continue$/);
     await learner.window.isOpen('first-app');
     await learner.isAt('delete-pod');
@@ -207,7 +207,7 @@ test('a-service-is-a-query: with a scratch Pod, a long break and a visit to the 
   await learner.run('kubectl run scratch --image=nginx:1.27', 'created');
   await learner.answer('read-labels', 'Front ');
   await learner.isAt('nothing-found');
-  await learner.run('lab clock speed 60 && sleep 5 && lab clock speed 1; echo status=$?', 'status=0');
+  await learner.run('lab clock skip 300; echo status=$?', 'status=0');
   await learner.answer('nothing-found', '<unset>');
   await learner.isAt('fix-the-query');
   await learner.run('kubectl set selector service shop app=shop', 'updated');

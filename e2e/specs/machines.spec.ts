@@ -1,5 +1,5 @@
-import { AxeBuilder } from '@axe-core/playwright';
 import { expect, test } from '../fixtures/app.ts';
+import { accessibilityProblems } from '../pages/accessibility.ts';
 import { Learner } from '../pages/learner.ts';
 
 // No line of the chapter is ever entered here: only hostname and a typo run.
@@ -26,7 +26,7 @@ test("a node's command is typed only on that node", async ({ orrery }, info) => 
     await typeFirstBlock();
     await terminal.shows("# echo 'net.ipv4");
     await page.screenshot({ path: info.outputPath('logged-in.png') });
-    expect((await new AxeBuilder({ page }).setLegacyMode().exclude('.xterm').analyze()).violations).toEqual([]);
+    expect(await accessibilityProblems(page)).toEqual([]);
     await dropsLineOn('control-plane');
     await terminal.type('hostname');
     await terminal.shows(/\ncontrol-plane\n/);

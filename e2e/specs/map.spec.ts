@@ -1,5 +1,5 @@
-import { AxeBuilder } from '@axe-core/playwright';
 import { expect, test } from '../fixtures/app.ts';
+import { accessibilityProblems } from '../pages/accessibility.ts';
 
 test(
   'overlays combine on one map, things open, and an action is a command',
@@ -7,17 +7,15 @@ test(
   async ({ orrery }) => {
     const { window } = await orrery.start({}, 'playground');
     const { page, terminal } = window;
-    const violations = async () =>
-      (await new AxeBuilder({ page }).setLegacyMode().include('#stage-view').analyze()).violations;
+    const violations = () => accessibilityProblems(page, '#stage-view');
     const places = () =>
       page
         .locator('[data-item^="pod/"], [data-item^="frame/node/"]')
         .evaluateAll((items) => items.map((item) => JSON.stringify(item.getBoundingClientRect())));
     const deployment = window.part('Deployment web');
     await page.setViewportSize({ width: 1366, height: 768 });
-    await page.emulateMedia({ reducedMotion: 'reduce' });
     await terminal.type('k create deploy web --image=nginx:1.27 -r 3; k expose deploy web --port 80');
-    await expect(deployment).toHaveAccessibleName(/has 3$/, { timeout: 60_000 });
+    await window.settle(expect(deployment).toHaveAccessibleName(/has 3$/, { timeout: 60_000 }));
     await expect(window.part('etcd')).toBeVisible();
 
     await test.step('no overlay moves a node or a Pod', async () => {

@@ -8,7 +8,7 @@ test(
     await first.window.terminal.type(
       'kubectl create deployment web --image=nginx:1.27 --replicas=2 && kubectl rollout status deployment/web',
     );
-    await first.window.terminal.shows('successfully rolled out');
+    await first.window.settle(first.window.terminal.shows('successfully rolled out'));
     await orrery.stop();
 
     const { window } = await orrery.start();

@@ -1,11 +1,12 @@
-import { AxeBuilder } from '@axe-core/playwright';
 import { expect, test } from '../fixtures/app.ts';
+import { accessibilityProblems } from '../pages/accessibility.ts';
 import { Learner } from '../pages/learner.ts';
 
 const LAPTOP = { width: 1366, height: 768 };
 
 test('an answer and a prediction are pointed at in the diagram', async ({ orrery }, info) => {
   const { window } = await orrery.start();
+  await window.useRealTime();
   const { page } = window;
   const learner = new Learner(window);
   const question = learner.step('find-etcd');
@@ -20,7 +21,7 @@ test('an answer and a prediction are pointed at in the diagram', async ({ orrery
     await window.part('etcd').click();
     await expect(question).toContainText('That is not a node');
     await page.screenshot({ path: info.outputPath('pointing.png') });
-    expect((await new AxeBuilder({ page }).setLegacyMode().include('article').analyze()).violations).toEqual([]);
+    expect(await accessibilityProblems(page, 'article')).toEqual([]);
     await window.part('Node worker-1').click();
     await expect(question).toContainText(/Not quite.*The NODE column/);
     await learner.press('Point at it', question);

@@ -1,15 +1,14 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import AxeBuilder from '@axe-core/playwright';
 import type { Page } from '@playwright/test';
 import { expect, test } from '../fixtures/app.ts';
+import { accessibilityProblems } from '../pages/accessibility.ts';
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
 const nextAction = (page: Page) => page.getByRole('heading', { level: 1 });
 
 async function expectAccessible(page: Page): Promise<void> {
-  const { violations } = await new AxeBuilder({ page }).setLegacyMode().include('.home').analyze();
-  expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
+  expect(await accessibilityProblems(page, '.home')).toEqual([]);
 }
 
 /** An exam whose time ran out with its one task untouched, so that the next start grades it. */

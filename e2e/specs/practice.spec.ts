@@ -1,5 +1,5 @@
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '../fixtures/app.ts';
+import { accessibilityProblems } from '../pages/accessibility.ts';
 
 test(
   'find a task, earn part of its points, finish it with help and try it again',
@@ -9,8 +9,7 @@ test(
     const { page, terminal } = window;
     const look = async (name: string, selector: string): Promise<void> => {
       await page.screenshot({ path: info.outputPath(`${name}.png`), animations: 'disabled' });
-      const { violations } = await new AxeBuilder({ page }).setLegacyMode().include(selector).analyze();
-      expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
+      expect(await accessibilityProblems(page, selector)).toEqual([]);
     };
     await look('home', '.hero');
     await page.getByRole('button', { name: /All \d+ tasks/ }).click();

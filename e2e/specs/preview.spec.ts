@@ -22,9 +22,10 @@ test(
     );
     // The window's policy refuses the background image, and says so.
     orrery.allowErrors(new RegExp(`${outside}/css.*Content Security Policy`));
-    const { page, terminal } = (await orrery.start()).window;
+    const { window } = await orrery.start();
+    const { page, terminal } = window;
     await terminal.type('k run web --image=nginx --port=80 --expose && k wait pod/web --for=condition=Ready');
-    await terminal.shows(/condition met\n.*\$$/);
+    await window.settle(terminal.shows(/condition met\n.*\$$/));
     await terminal.type(`k exec -i web -- sh -c 'cat >/usr/share/nginx/html/index.html' <~/page; echo done=$?`);
     await terminal.shows('done=0');
 

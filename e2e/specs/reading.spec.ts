@@ -1,5 +1,5 @@
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '../fixtures/app.ts';
+import { accessibilityProblems } from '../pages/accessibility.ts';
 
 test('the way to the current step is offered only above it, also after a jump', async ({ orrery }) => {
   const { page } = (await orrery.start({}, 'outages-that-spread')).window;
@@ -31,7 +31,7 @@ test('a chain of causes, long output, a wide table and an error can be read', as
   await test.step('a table is not wrapped, and typing returns to the prompt', async () => {
     await page.getByRole('button', { name: 'Read without wrapping' }).click();
     await expect(reader.locator('pre')).toHaveText(/^NAME .* CONTAINER-RUNTIME\n/);
-    expect((await new AxeBuilder({ page }).setLegacyMode().exclude('.xterm').analyze()).violations).toEqual([]);
+    expect(await accessibilityProblems(page)).toEqual([]);
     await page.keyboard.type('echo worker-2\n');
     await terminal.shows('\nworker-2\n');
     await expect(reader).toBeHidden();

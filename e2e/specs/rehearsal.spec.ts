@@ -1,5 +1,5 @@
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '../fixtures/app.ts';
+import { accessibilityProblems } from '../pages/accessibility.ts';
 
 const SLOW = { timeout: 90_000 };
 
@@ -13,11 +13,7 @@ test(
     const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
     async function inspect(name: string, label: string): Promise<void> {
       await page.screenshot({ path: info.outputPath(`${name}.png`) });
-      const { violations } = await new AxeBuilder({ page })
-        .setLegacyMode()
-        .include(`[aria-label^="${label}"]`)
-        .analyze();
-      expect.soft(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
+      expect.soft(await accessibilityProblems(page, `[aria-label^="${label}"]`)).toEqual([]);
     }
 
     await terminal.type('lab image add shop:v1; k create deploy shop --image=shop:v1; k expose deploy shop --port=80');

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '../fixtures/app.ts';
+import { accessibilityProblems } from '../pages/accessibility.ts';
 import { Layout } from '../pages/layout.ts';
 import { Learner } from '../pages/learner.ts';
 import type { Window } from '../pages/window.ts';
@@ -72,8 +72,7 @@ test('the pane that leads has its room, and nothing but the learner resizes the 
     await expect.poll(rows).toBeLessThan(13);
     expect(await rows()).toBeGreaterThanOrEqual(6);
     expect(await mapHeight()).toBe(BAND_HEIGHT);
-    const axe = new AxeBuilder({ page }).setLegacyMode().exclude('.xterm').exclude('.cm-scroller');
-    expect((await axe.analyze()).violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
+    expect(await accessibilityProblems(page, undefined, '.xterm, .cm-scroller')).toEqual([]);
   });
 
   await test.step('a large window folds nothing, and a small one cuts nothing off', async () => {

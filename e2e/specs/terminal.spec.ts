@@ -86,7 +86,7 @@ test('a terminal opens on a machine and in a container of the cluster, beside on
   await page.screenshot({ path: 'test-results/node-terminal.png' });
   await page.getByRole('tab', { name: 'Terminal', exact: true }).click();
   await window.terminal.type('kubectl run web --image=nginx && kubectl wait pod/web --for=condition=Ready');
-  await window.terminal.shows('pod/web condition met');
+  await window.settle(window.terminal.shows('pod/web condition met'));
   await window.part('Pod web').click();
   await page.getByRole('button', { name: 'Terminal in web' }).click();
   await window.terminal.type('hostname; exit 3');

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '../fixtures/app.ts';
+import { accessibilityProblems } from '../pages/accessibility.ts';
 import { Layout } from '../pages/layout.ts';
 
 const DAY_MS = 86_400_000;
@@ -36,13 +36,12 @@ test(
   async ({ orrery }) => {
     test.slow();
     storeProgress(orrery.data);
-    const { app, window } = await orrery.startAtHome();
+    const { app, window } = await orrery.startAtHome({ warmsUp: true });
     const { page, terminal } = window;
     const layout = new Layout(app, page);
     const look = async (screen: string, selector: string): Promise<void> => {
       expect.soft(await layout.inspect(screen, { ignore: '#stage-view' })).toEqual([]);
-      const { violations } = await new AxeBuilder({ page }).setLegacyMode().include(selector).analyze();
-      expect.soft(violations.map(({ id, nodes }) => `${screen}: ${id}: ${nodes[0]?.html}`)).toEqual([]);
+      expect.soft(await accessibilityProblems(page, selector), screen).toEqual([]);
     };
     const pane = page.getByRole('article', { name: 'Rep' });
     const result = pane.getByRole('region', { name: 'Result' });
@@ -74,7 +73,7 @@ test(
       const [name, image] = await pane.locator('.statement code').allTextContents();
       await typeBlind(`echo kept-$KEPT; kubectl create deployment ${name} --image=${image}`);
       await terminal.shows('kept-42');
-      await expect(result.getByRole('heading', { name: 'Done' })).toBeVisible({ timeout: 30_000 });
+      await window.settle(expect(result.getByRole('heading', { name: 'Done' })).toBeVisible({ timeout: 30_000 }));
     });
 
     await test.step('a prediction is made on the diagram', async () => {

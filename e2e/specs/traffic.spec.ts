@@ -1,5 +1,5 @@
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '../fixtures/app.ts';
+import { accessibilityProblems } from '../pages/accessibility.ts';
 import { Learner } from '../pages/learner.ts';
 
 const SLOW = { timeout: 60_000 };
@@ -18,8 +18,7 @@ test(
     async function shows(name: string, text: string | RegExp): Promise<void> {
       await expect(view).toContainText(text, SLOW);
       await page.screenshot({ path: info.outputPath(`${name}.png`) });
-      const { violations } = await new AxeBuilder({ page }).setLegacyMode().include('#stage-view').analyze();
-      expect.soft(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
+      expect.soft(await accessibilityProblems(page, '#stage-view')).toEqual([]);
     }
 
     // The chapter's first step asks for visitors.
@@ -33,7 +32,7 @@ test(
     await shows('rollout', /\d+ by nginx:1\.26, \d+ by nginx:1\.27/);
 
     await terminal.type(`${holdFor(0)}; k rollout status deploy/web; k create ingress web --rule='/*=web:80'`);
-    await terminal.shows('web created', SLOW.timeout);
+    await window.settle(terminal.shows('web created', SLOW.timeout));
     await press(/^Options: Visitors/);
     await page.getByRole('combobox', { name: /^Target/ }).click();
     await page.getByRole('option', { name: 'Ingress web' }).click(SLOW);
@@ -120,6 +119,7 @@ test('Objects keeps the subject of the step in view', async ({ orrery }, info) =
 
 test('the learner’s own request is drawn once they have said where it stops', async ({ orrery }, info) => {
   const { window } = await orrery.start({}, 'network-policies');
+  await window.useRealTime();
   const { page, terminal } = window;
   const learner = new Learner(window);
   const view = page.locator('#stage-view');
@@ -147,7 +147,7 @@ test('the learner’s own request is drawn once they have said where it stops', 
   await window.lead('Map');
   await expect(view).toContainText('looked up web.shop, but its request failed', SLOW);
   await picture('through-the-opening');
-  expect((await new AxeBuilder({ page }).setLegacyMode().include('#stage-view').analyze()).violations).toEqual([]);
+  expect(await accessibilityProblems(page, '#stage-view')).toEqual([]);
   await learner.press('Show visitors');
   await expect(page.getByRole('switch', { name: 'Visitors' })).toBeChecked();
 });

@@ -10,7 +10,7 @@ test('the views and their panels fit a small window at 150 %', async ({ orrery }
 
   await terminal.type('for app in storefront cart; do kubectl create deploy $app --image=nginx:1.27 -r 2; done');
   for (const name of ['storefront', 'cart'])
-    await expect(window.part(`Deployment ${name}`)).toHaveAccessibleName(/has 2$/);
+    await window.settle(expect(window.part(`Deployment ${name}`)).toHaveAccessibleName(/has 2$/));
   await layout.resize('zoom');
 
   await test.step('no view needs panning', async () => {
@@ -60,6 +60,6 @@ test('a workspace that opens with the API server down draws its nodes', async ({
   await expect(window.page.getByRole('complementary', { name: /^Inspector/ })).toContainText('cannot be read');
 
   await window.terminal.type('lab component start kube-apiserver');
-  await expect(window.part('Node worker-1, Ready')).toBeVisible({ timeout: 30_000 });
+  await window.settle(expect(window.part('Node worker-1, Ready')).toBeVisible({ timeout: 30_000 }));
   await expect(window.page.getByRole('button', { name: /^Choose a cluster: / })).toHaveAccessibleName(/v1\.\d+/);
 });

@@ -1,13 +1,12 @@
-import { AxeBuilder } from '@axe-core/playwright';
 import { expect, test } from '../fixtures/app.ts';
+import { accessibilityProblems } from '../pages/accessibility.ts';
 
 test('both views show where an app is and what is wrong with it', async ({ orrery }) => {
   const { window } = await orrery.start();
   const { page, terminal } = window;
   const objects = page.getByRole('group', { name: /^Objects and their relations/ });
   const card = (name: RegExp) => objects.getByRole('button', { name });
-  const violations = async () =>
-    (await new AxeBuilder({ page }).setLegacyMode().include('.views').analyze()).violations;
+  const violations = () => accessibilityProblems(page, '.views');
   await page.setViewportSize({ width: 1280, height: 720 });
 
   await test.step('system Pods are folded', async () => {
@@ -28,7 +27,7 @@ test('both views show where an app is and what is wrong with it', async ({ orrer
   await test.step('a wrong selector is drawn broken until it is fixed', async () => {
     await terminal.type('kubectl create deploy web --image=nginx:1.27 -r 2; kubectl create svc clusterip wep --tcp=80');
     await page.getByRole('tab', { name: 'Objects' }).click();
-    await expect(page.getByRole('group', { name: 'Your apps' })).toContainText('2 of 2 Pods ready');
+    await window.settle(expect(page.getByRole('group', { name: 'Your apps' })).toContainText('2 of 2 Pods ready'));
     await expect(card(/selector app=wep matches no Pod/)).toBeVisible();
     expect(await violations()).toEqual([]);
     await terminal.type('kubectl set selector svc wep app=web; kubectl set image deploy/web nginx=nginx:1.99-none');
@@ -41,7 +40,7 @@ test('both views show where an app is and what is wrong with it', async ({ orrer
     await page.getByRole('tab', { name: 'Cluster' }).click();
     const diagram = page.getByRole('group', { name: /^Cluster diagram/ });
 
-    await expect(window.part('Pod web-.*(ErrImagePull|ImagePullBackOff)')).toBeVisible();
+    await window.settle(expect(window.part('Pod web-.*(ErrImagePull|ImagePullBackOff)')).toBeVisible());
     await window.part('Node control-plane').focus();
     for (const key of ['ArrowDown', 'Enter']) await page.keyboard.press(key);
     await expect(window.part('etcd')).toHaveAttribute('aria-pressed', 'true');

@@ -1,5 +1,5 @@
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '../fixtures/app.ts';
+import { accessibilityProblems } from '../pages/accessibility.ts';
 
 test('a broken Service is explained, fixed, inspected and followed', { tag: '@landing' }, async ({ orrery }, info) => {
   const { window } = await orrery.start({}, 'playground');
@@ -13,15 +13,13 @@ test('a broken Service is explained, fixed, inspected and followed', { tag: '@la
     await page.screenshot({ path: info.outputPath(`${name}.png`) });
   }
   async function isAccessible(): Promise<void> {
-    const { violations } = await new AxeBuilder({ page })
-      .setLegacyMode()
-      .include('aside[aria-label^=Inspector]')
-      .analyze();
-    expect.soft(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
+    expect.soft(await accessibilityProblems(page, 'aside[aria-label^=Inspector]')).toEqual([]);
   }
 
   await terminal.type('k create deploy web --image=nginx:1.72-none; k expose deploy web --port=80');
-  await page.getByRole('button', { name: '2 unhealthy objects' }).click({ timeout: 60_000 });
+  const unhealthy = page.getByRole('button', { name: '2 unhealthy objects' });
+  await window.settle(unhealthy.waitFor({ timeout: 60_000 }));
+  await unhealthy.click();
   await page.getByRole('menuitem', { name: 'Service web has no ready endpoints.' }).click();
   await shows('why', /Root cause:.*nginx:1.72-none[^]*Last related change[^]*create deploy/);
   await isAccessible();
@@ -32,7 +30,7 @@ test('a broken Service is explained, fixed, inspected and followed', { tag: '@la
   await terminal.type('k create secret generic db --from-literal=A=hunter2; k set env deploy/web --from=secret/db');
   await terminal.shows('env updated');
   await terminal.type('k set image deploy/web nginx=nginx:1.27; k rollout status deploy/web');
-  await terminal.shows('successfully rolled out', 60_000);
+  await window.settle(terminal.shows('successfully rolled out', 60_000));
   await page.getByRole('button', { name: 'Dark theme' }).click();
   await press('Send');
   await shows('delivered', 'Answered with HTTP 200');

@@ -1,13 +1,12 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import AxeBuilder from '@axe-core/playwright';
 import type { ElectronApplication, Page } from '@playwright/test';
 import { expect, test } from '../fixtures/app.ts';
+import { accessibilityProblems } from '../pages/accessibility.ts';
 import { Layout } from '../pages/layout.ts';
 
 async function expectAccessible(page: Page, selector: string): Promise<void> {
-  const { violations } = await new AxeBuilder({ page }).setLegacyMode().include(selector).analyze();
-  expect.soft(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
+  expect.soft(await accessibilityProblems(page, selector)).toEqual([]);
 }
 
 /** The system's file dialogs cannot be driven, so they answer with this path. */
@@ -45,7 +44,7 @@ test('work in a chapter survives a playground, an undone reset and a quit', { ta
   await app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]!.setSize(1100, 700));
   await orrery.stop();
 
-  const again = await orrery.startAtHome();
+  const again = await orrery.startAtHome({ warmsUp: true });
   expect(await again.app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]!.getSize())).toEqual([
     1100, 700,
   ]);
