@@ -33,6 +33,8 @@ test('chapter 1 opens with at most 20 controls, and adds them as they are taught
   const controls = await controlsInView(page);
   expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(20);
   await expect(play).toBeHidden();
+  await expect(window.part('Node worker-1')).toBeVisible();
+  await expect(window.part('etcd')).toBeHidden();
   expect(await accessibilityProblems(page)).toEqual([]);
 
   await learner.run('kubectl create deployment hello --image=nginx:1.27', 'created');
@@ -52,6 +54,9 @@ test('chapter 1 opens with at most 20 controls, and adds them as they are taught
     await window.isLedBy('Editor');
     await window.lead('Map');
     await expect(window.paneButton('Editor')).toBeVisible();
+    await tabs.filter({ hasText: 'Cluster' }).click();
+    await window.command('Show or hide the Components overlay');
+    await expect(window.part('etcd')).toBeVisible();
   });
 
   await test.step('a playground has everything, and a restart keeps the chapter calm', async () => {

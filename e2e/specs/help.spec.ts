@@ -73,6 +73,8 @@ test('a beginner’s mistakes are explained, and can be looked up', { tag: '@lan
   await test.step('Home’s search finds a status', async () => {
     await page.keyboard.press('ControlOrMeta+Shift+H');
     await page.getByRole('searchbox', { name: 'Search the course' }).fill('ImagePullBackOff');
+    const results = page.getByRole('region', { name: 'Results' }).getByRole('button');
+    await expect(results.first()).toContainText('ImagePullBackOff');
     await page.getByRole('button', { name: /^ImagePullBackOff and ErrImagePull/ }).click();
     await expect(reference).toContainText('could not download the image');
     await picture('search');

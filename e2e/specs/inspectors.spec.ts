@@ -1,5 +1,4 @@
 import { expect, test } from '../fixtures/app.ts';
-import { INITIAL_RELEASE } from '../../app/contracts/kubernetes.ts';
 
 test('each part shows what it is doing now, and a single loop can be switched off', async ({ orrery }, info) => {
   const { window } = await orrery.start();
@@ -26,6 +25,7 @@ test('each part shows what it is doing now, and a single loop can be switched of
     /The rule for default\/web on worker-1 matches\.[^]*nginx receives it/,
   );
   await inspect('kube-controller-manager', 'loops', /Controllers/);
+  await expect(page.getByText('needs the feature gate StorageVersionAPI')).toBeVisible();
 
   await page.getByRole('button', { name: /^Stop replicaset/ }).click();
   await terminal.shows(/lab component stop kube-controller-manager/);
@@ -89,22 +89,6 @@ test('a machine is stopped and deleted at the provider, and the cloud’s loops 
   await terminal.shows(/lab component start cloud-controller-manager/);
   await page.keyboard.press('Enter');
   await window.settle(expect(window.part('kubelet on worker-2')).toHaveCount(0));
-});
-
-test('a second scheduler in a Pod places Pods while the first is off', async ({ orrery }, info) => {
-  const { window } = await orrery.start();
-  const { page, terminal } = window;
-  await terminal.type(
-    `kubectl create clusterrolebinding second --clusterrole=cluster-admin --serviceaccount=default:default; kubectl run second --image=registry.k8s.io/kube-scheduler:${INITIAL_RELEASE} --command -- kube-scheduler; kubectl wait pod/second --for=condition=Ready`,
-  );
-  await window.settle(terminal.shows(/pod\/second condition met/));
-  await terminal.type(
-    'clear; lab component stop kube-scheduler; kubectl run web --image=nginx:1.27; kubectl wait pod/web --for=condition=Ready && kubectl get leases -n kube-system',
-  );
-  await window.settle(terminal.shows(/kube-scheduler\s+second_/));
-  await window.part('kube-controller-manager').click();
-  await page.getByText('needs the feature gate StorageVersionAPI').scrollIntoViewIfNeeded();
-  await page.screenshot({ path: info.outputPath('second.png') });
 });
 
 test('the account at the provider goes back in time with the cluster', async ({ orrery }, info) => {

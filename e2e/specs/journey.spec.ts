@@ -181,11 +181,3 @@ test('replays self-healing in beats, opens one into hops, and saves what is show
     expect(slidesOf(file)).toEqual([expect.stringContaining('worker-1')]);
   });
 });
-
-test('the first chapter shows the control plane as one box until the learner looks inside', async ({ orrery }) => {
-  const { window } = await orrery.start({}, 'first-app');
-  await expect(window.part('Node worker-1')).toBeVisible();
-  await expect(window.part('etcd')).toBeHidden();
-  await window.command('Show or hide the Components overlay');
-  await expect(window.part('etcd')).toBeVisible();
-});

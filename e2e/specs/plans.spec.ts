@@ -50,20 +50,6 @@ test('a newcomer says what they came for, and Home becomes the plan', { tag: '@l
   await expect(page.getByRole('article', { name: 'Chapter' })).toContainText('Find your level, 2 of 4');
 });
 
-test('a saved route is its goal, and the search is one list', async ({ orrery }) => {
-  writeFileSync(path.join(orrery.data, 'settings.json'), '{"route":"inside"}');
-  const { page } = (await orrery.startAtHome()).window;
-  await expect(page.getByRole('region', { name: 'Your goal' })).toContainText('Understand the architecture');
-
-  const search = page.getByRole('searchbox', { name: 'Search the course' });
-  await search.fill('ImagePullBackOff');
-  await expect(page.getByRole('region', { name: 'Results' }).getByRole('button').first()).toContainText(
-    'ImagePullBackOff',
-  );
-  await search.fill('qqqqzzzz');
-  await expect(page.getByText('Nothing was found')).toBeVisible();
-});
-
 test('what a mock exam lost comes back in the plan', async ({ orrery }) => {
   storeFailedExam(orrery.data);
   const { page } = (await orrery.startAtHome()).window;

@@ -77,6 +77,18 @@ describe('in a cluster', () => {
     ]);
   });
 
+  async function allowServiceAccount(): Promise<void> {
+    await applyManifests(bench.cluster.adminTransport(), [
+      {
+        apiVersion: 'rbac.authorization.k8s.io/v1',
+        kind: 'ClusterRoleBinding',
+        metadata: { name: 'second' },
+        roleRef: { kind: 'ClusterRole', name: 'cluster-admin' },
+        subjects: [{ kind: 'ServiceAccount', name: 'default', namespace: 'default' }],
+      },
+    ]);
+  }
+
   it('runs a second scheduler in a Pod, with the rights of its service account and a Lease of its own', async () => {
     await bench.client.create(
       configMaps,
@@ -102,18 +114,22 @@ describe('in a cluster', () => {
     expect(await bench.logOf('second', 1)).toMatch(
       /Error retrieving lease lock.*system:serviceaccount:default:default.*cannot get resource/,
     );
-    await applyManifests(bench.cluster.adminTransport(), [
-      {
-        apiVersion: 'rbac.authorization.k8s.io/v1',
-        kind: 'ClusterRoleBinding',
-        metadata: { name: 'second' },
-        roleRef: { kind: 'ClusterRole', name: 'cluster-admin' },
-        subjects: [{ kind: 'ServiceAccount', name: 'default', namespace: 'default' }],
-      },
-    ]);
+    await allowServiceAccount();
     await bench.pass(10);
     expect(await nodeOf('web')).toMatch(/^worker-/);
     expect((await bench.client.get(leases, 'kube-system', 'second')).spec!.holderIdentity).toMatch(/^second_/);
+  });
+
+  it('lets a scheduler in a Pod take the Lease and place Pods while the first is stopped', async () => {
+    await allowServiceAccount();
+    const image = `registry.k8s.io/kube-scheduler:${INITIAL_RELEASE}`;
+    await bench.run('second', {}, { image, command: ['kube-scheduler'] });
+    await bench.pass(15);
+    bench.cluster.component('kube-scheduler')!.stop();
+    await bench.run('web');
+    await bench.pass(30);
+    expect((await bench.pod('web')).status!.phase).toBe('Running');
+    expect((await bench.client.get(leases, 'kube-system', 'kube-scheduler')).spec!.holderIdentity).toMatch(/^second_/);
   });
 
   it.each(['kube-scheduler', 'kube-controller-manager', 'kube-apiserver'])(
