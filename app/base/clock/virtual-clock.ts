@@ -268,3 +268,6 @@ const processHost: Host = {
   },
   afterTurn: (callback) => void setImmediate(callback),
 };
+
+/** No real time reaches a clock with this host. Even while it is not paused, only `step` and `advance` move it. */
+export const heldHost: Host = { ...processHost, now: () => 0, setTimer: () => ({ dispose() {} }) };

@@ -3,7 +3,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import type { Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { RealClock, SeededRandom } from '../../base/clock/index.ts';
+import { RealClock, SeededRandom, type Clock } from '../../base/clock/index.ts';
 import { accessTo } from '../../cluster/access.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { SolutionLine, Step, StepView } from '../../contracts/lab/index.ts';
@@ -12,9 +12,10 @@ import { rightAnswers } from '../../grading/checks/answer.ts';
 import { ChapterRun, emptyChapter, memorySlot, shapeFor, type LoadedChapter } from '../../course/index.ts';
 import { timeLimitOf } from '../../course/run/catch-up.ts';
 import type { Results } from '../../grading/grader.ts';
-import { hurry, strides } from '../../grading/pace.ts';
+import { strides } from '../../grading/pace.ts';
 import { playLine } from '../../course/run/solution.ts';
 import type { Goal } from '../../grading/scene.ts';
+import { OPEN_GATE } from '../../lab-server/assistance.ts';
 import { COMMANDS } from '../../lab-server/commands.ts';
 import { listenForLab, standaloneContext, type ServerContext } from '../../lab-server/lab-command.ts';
 import { TaskRun, type DrawnTask } from '../../practice/index.ts';
@@ -28,8 +29,6 @@ const TYPING_MS = 2_000;
 /** On a real cluster waiting is real time. The checks around a command add to this pause. */
 const REAL_TYPING_MS = 500;
 const REAL_LONGEST_STRIDE_MS = 2_000;
-/** A command that still runs this long after its first request is waiting for the cluster. */
-const WAITING_AFTER_MS = 150;
 const WATCH_PERIOD_MS = 300;
 
 /** A chapter hears of every write to the simulator's store except those of Leases. Metrics are not stored. */
@@ -40,7 +39,7 @@ const isTraced = ({ kind }: { kind: string }): boolean => kind !== 'Lease' && !k
  * decides when checks run, so limits do not depend on how busy the machine is.
  */
 export class Bench {
-  readonly clock = new RealClock();
+  clock: Clock = new RealClock();
   readonly folder = mkdtempSync(path.join(tmpdir(), 'orrery-labs-'));
   readonly files = path.join(this.folder, 'files');
   readonly #makeGround: (options: GroundOptions) => Promise<Ground>;
@@ -55,6 +54,7 @@ export class Bench {
   #open: ChapterRun | TaskRun | undefined;
   /** A line can cut the API server off without a write, so checks list again after each. */
   #linesPlayed = 0;
+  #taskStart: { readonly snapshot: string; readonly restoreFiles: () => void } | undefined;
   #labContext!: { -readonly [K in keyof ServerContext]: ServerContext[K] };
 
   constructor(tools: ShellTools, makeGround: (options: GroundOptions) => Promise<Ground>) {
@@ -95,11 +95,14 @@ export class Bench {
     // An inventory lists every kind at once.
     setMaxListeners(0, signal);
     this.#ground = await this.#makeGround({ folder: this.folder, tools: this.#tools.tools, clock: this.clock, signal });
+    this.clock = this.#ground.clock ?? this.clock;
     const error = (args: readonly string[]): Promise<string> | string => {
       this.adviceRequests++;
       return COMMANDS.error.run(args, this.#labContext);
     };
     this.#labContext = { ...standaloneContext(this.cluster), appCommands: { error } };
+    const { pace } = this.#ground;
+    if (pace) this.#labContext.gate = { ...OPEN_GATE, run: (_, work) => pace.answer(async () => work()) };
     this.#server = await listenForLab(this.shellOptions.socket, this.#labContext);
     this.#server.once('close', () => this.explanations.dispose());
   }
@@ -144,16 +147,40 @@ export class Bench {
     });
     this.task.rehearsals = this.#labContext.explanations.rehearsals;
     await this.task.start();
+    const snapshots = this.cluster.capability('snapshots');
+    const start = await snapshots?.save('start of the task');
+    this.#taskStart = start && { snapshot: start.id, restoreFiles: this.#keepFiles() };
+  }
+
+  /** Puts the open task back to the end of its set-up. */
+  async rewindTask(): Promise<void> {
+    if (!this.#taskStart) throw new Error('only a task on the simulator can be rewound');
+    const { snapshot, restoreFiles } = this.#taskStart;
+    this.#closeShell();
+    await this.#withNewCaches(() =>
+      this.cluster.capability('snapshots')!.goTo({ snapshot }, new AbortController().signal),
+    );
+    restoreFiles();
+    this.task.rehearsals = this.explanations.rehearsals;
+    await this.task.start();
   }
 
   /** Call it when a step has just become the current one. @returns what puts cluster, ticks and files back there */
   checkpoint(step: Step): () => Promise<void> {
-    const copy = mkdtempSync(path.join(this.folder, 'checkpoint-'));
-    cpSync(this.files, copy, { recursive: true });
-    const kubeconfig = readFileSync(this.cluster.kubeconfigPath);
+    const restoreFiles = this.#keepFiles();
     return async () => {
       this.#closeShell();
       await this.run.resetStep(step.id, solutionRunner(this.shellOptions));
+      restoreFiles();
+    };
+  }
+
+  /** @returns what puts the learner's files and the kubeconfig back */
+  #keepFiles(): () => void {
+    const copy = mkdtempSync(path.join(this.folder, 'checkpoint-'));
+    cpSync(this.files, copy, { recursive: true });
+    const kubeconfig = readFileSync(this.cluster.kubeconfigPath);
+    return () => {
       rmSync(this.files, { recursive: true });
       cpSync(copy, this.files, { recursive: true });
       // On a real cluster, catching up has written it again.
@@ -262,27 +289,17 @@ export class Bench {
   }
 
   async #type(line: string, watch: () => Promise<unknown>): Promise<number> {
-    const { time, trace } = this.#ground;
-    // Time is hurried only once the command has reached the cluster: starting a process is slow on a busy machine.
     const isOnHost = this.#open instanceof TaskRun && this.#open.host !== undefined;
-    let hasReached = isOnHost ? !/\b(kubectl|helm) /.test(line) : /lab shell|^ssh /.test(line);
-    const listener = trace?.onDidAppend(
-      ({ from, detail }) => void (hasReached ||= from === 'you' && !detail?.['discovery']),
-    );
-    const exited = (this.#shell ??= new (isOnHost ? HostShell : ScriptShell)(this.shellOptions)).run(line);
-    let hurried: { dispose(): void } | undefined;
-    try {
-      for (let isWaiting = false; ; isWaiting = hasReached) {
-        const code = await Promise.race([exited, this.clock.sleep(hurried ? WATCH_PERIOD_MS : WAITING_AFTER_MS)]);
-        if (typeof code === 'number') return code;
-        if (!isWaiting || /lab (back|snapshot)/.test(line)) continue;
-        hurried ??= hurry(time);
-        await watch();
-      }
-    } finally {
-      listener?.dispose();
-      hurried?.dispose();
+    const shell = (this.#shell ??= new (isOnHost ? HostShell : ScriptShell)(this.shellOptions));
+    const exited = shell.run(line);
+    const { pace } = this.#ground;
+    if (pace) return pace.follow({ pid: shell.pid, exited, check: watch });
+    // On a real cluster, only a node's commands take long enough to hide a state from the checks.
+    while (/lab shell|^ssh /.test(line)) {
+      if ((await Promise.race([exited, this.clock.sleep(WATCH_PERIOD_MS)])) !== undefined) break;
+      await watch();
     }
+    return exited;
   }
 
   #closeShell(): void {
@@ -298,12 +315,18 @@ export class Bench {
 
   async #clear(shape: Parameters<Ground['fresh']>[0]): Promise<void> {
     await this.#close();
+    if (this.#taskStart) await this.cluster.capability('snapshots')?.remove(this.#taskStart.snapshot);
+    this.#taskStart = undefined;
+    rmSync(this.files, { recursive: true, force: true });
+    await this.#withNewCaches(() => this.#ground.fresh(shape));
+  }
+
+  async #withNewCaches(replaceCluster: () => Promise<unknown>): Promise<void> {
     // kubectl validates the rest of its cache by hash, so the OpenAPI documents can stay.
-    for (const name of ['files', 'cache/discovery'])
-      rmSync(path.join(this.folder, name), { recursive: true, force: true });
+    rmSync(path.join(this.folder, 'cache/discovery'), { recursive: true, force: true });
     // An object cache that an earlier proof filled would list and watch every kind of every later cluster.
     this.explanations.dispose();
-    await this.#ground.fresh(shape);
+    await replaceCluster();
     this.#labContext.explanations = new Explanations(this.cluster);
   }
 }

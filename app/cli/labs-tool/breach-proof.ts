@@ -13,7 +13,7 @@ export async function proveBreaches(drawn: DrawnTask, bench: Bench, solve: () =>
   for (const [id, lines] of Object.entries(drawn.task.brokenBy)) {
     const holds = (): boolean => bench.task.results.get(id)?.passed === true;
     if (!holds()) {
-      await bench.openTask(drawn);
+      await bench.rewindTask();
       await solve();
     }
     if (!holds()) throw new Error(`${id} fails before the lines under brokenBy`);

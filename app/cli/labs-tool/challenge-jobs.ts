@@ -11,11 +11,11 @@ import {
 } from '../../challenges/check-stage.ts';
 import { regionOf, withRegions, type Variant } from '../../challenges/program-source.ts';
 import type { Bench } from './bench.ts';
-import { simulated } from './ground.ts';
+import { inRealTime } from './ground.ts';
 import type { ClusterJob, Job } from './jobs.ts';
 
 const { workers: _workers, ...SETUP } = CHALLENGE_SHAPE;
-const ground: ClusterJob['ground'] = (options) => simulated(options, SETUP);
+const ground: ClusterJob['ground'] = (options) => inRealTime(options, SETUP);
 
 /** One challenge on one bench. */
 class Trial {
@@ -105,7 +105,7 @@ export function challengeJobs(labs: string, id: string, seed = DEFAULT_SEED, onl
     path.join(import.meta.dirname, file),
   );
   const cached = only === undefined ? { inputs: [folder, ...runtime] } : {};
-  const job = (title: string, prove: (trial: Trial) => AsyncIterable<string>): Job => ({
+  const job = (title: string, prove: (trial: Trial) => AsyncIterable<string>): ClusterJob => ({
     title: `${title} (seed ${seed})`,
     ground,
     ...cached,
@@ -113,16 +113,21 @@ export function challengeJobs(labs: string, id: string, seed = DEFAULT_SEED, onl
   });
   return [
     text,
-    ...chosen.map((stage) =>
-      job(`${name}/${stage.id}: solution, starter and wrong program`, (trial) => proveStage(trial, stages, stage)),
-    ),
-    ...otherSolutions.map(({ command, stages: solved }) =>
-      job(`${name}: ${command.join(' ')} passes`, (trial) =>
+    ...chosen.map((stage) => ({
+      ...job(`${name}/${stage.id}: solution, starter and wrong program`, (trial) => proveStage(trial, stages, stage)),
+      routesOf: [folder],
+      solutionOnly: job(`${name}/${stage.id}: the solution passes`, (trial) =>
+        trial.passes(trial.program(stage, 'solution'), [stage]),
+      ),
+    })),
+    ...otherSolutions.map(({ command, stages: solved }) => ({
+      ...job(`${name}: ${command.join(' ')} passes`, (trial) =>
         trial.passes(
           command,
           chosen.filter((stage) => solved?.includes(stage.id) ?? true),
         ),
       ),
-    ),
+      routesOf: [folder],
+    })),
   ];
 }

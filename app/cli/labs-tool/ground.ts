@@ -2,15 +2,16 @@ import path from 'node:path';
 import type { Clock } from '../../base/clock/index.ts';
 import { OrreryError } from '../../base/errors/index.ts';
 import { accessTo } from '../../cluster/access.ts';
-import type { Cluster, ClusterShape, TimeCapability, TraceCapability } from '../../cluster/cluster.ts';
+import type { Cluster, ClusterShape, TimeCapability } from '../../cluster/cluster.ts';
 import { ContextCluster } from '../../contexts/context-cluster.ts';
 import { readKubeconfig } from '../../contexts/kubeconfig.ts';
 import { findKindTools } from '../../kind/find-provider.ts';
 import { KindCluster } from '../../kind/kind-cluster.ts';
 import { HEAD_START_MS } from '../../course/index.ts';
-import { hurry } from '../../grading/pace.ts';
 import { ClusterTemplates } from '../../sim/assembly/cluster-templates.ts';
 import { SimProvider, type SimProviderOptions } from '../../sim/provider/sim-provider.ts';
+import type { CommandPace } from './held/command-pace.ts';
+import { HeldSimulator } from './held/held-simulator.ts';
 
 /** Where chapters are proved: a cluster that can be had fresh again and again. */
 export interface Ground {
@@ -19,7 +20,9 @@ export interface Ground {
   readonly cluster: Cluster;
   /** Of the simulator underneath, even when the chapter reaches it like a real cluster. */
   readonly time?: TimeCapability | undefined;
-  readonly trace?: TraceCapability | undefined;
+  /** Both are there if the simulator's clock is held. The clock then stands in for real time. */
+  readonly pace?: CommandPace;
+  readonly clock?: Clock;
   fresh(shape: ClusterShape): Promise<void>;
   dispose(): Promise<void>;
 }
@@ -33,36 +36,40 @@ export interface GroundOptions {
 
 const quiet = { report() {} };
 
-export async function simulated(
+async function started(
   { folder, clock, signal }: GroundOptions,
-  setup?: SimProviderOptions['setup'],
-): Promise<Ground> {
+  more: Pick<SimProviderOptions, 'setup' | 'holdClock'>,
+): Promise<Ground & { readonly cluster: SimProvider }> {
   const cluster = new SimProvider({
     kubeconfigPath: path.join(folder, 'kubeconfig'),
     workers: 2,
-    setup,
     seed: 1,
     templates: new ClusterTemplates(clock, 1),
     headStartMs: HEAD_START_MS,
     clock,
+    ...more,
   });
   await cluster.start(quiet, signal);
-  const time = cluster.capability('time');
-  const inside = cluster.capability('inside');
-  const get = inside.get.bind(inside);
-  // A request whose packets are dropped would wait for its timeout in real time.
-  inside.get = (...request) => {
-    const hurried = hurry(time);
-    return get(...request).finally(() => hurried.dispose());
-  };
   return {
     id: 'sim',
     cluster,
-    time,
-    trace: cluster.capability('trace'),
+    time: cluster.capability('time'),
     fresh: (shape) => cluster.reset(signal, shape),
     dispose: () => cluster[Symbol.asyncDispose](),
   };
+}
+
+/** The simulator with a held clock, on which a proof takes the same course however busy the machine is. */
+export async function simulated(options: GroundOptions): Promise<Ground> {
+  const held = new HeldSimulator();
+  const ground = await started({ ...options, clock: held.outsideClock }, { holdClock: held.hold });
+  held.serveWaitsOf(ground.cluster);
+  return { ...ground, pace: held.pace, clock: held.gradersClock };
+}
+
+/** The simulator as in the app, for a person or a program that lives in real time. */
+export function inRealTime(options: GroundOptions, setup?: SimProviderOptions['setup']): Promise<Ground> {
+  return started(options, { setup });
 }
 
 /** The simulated cluster, reached as any other would be: by HTTPS and a kubeconfig. */
@@ -83,7 +90,8 @@ export async function foreign(options: GroundOptions): Promise<Ground> {
     id,
     cluster,
     time: sim.time,
-    trace: sim.trace,
+    pace: sim.pace,
+    clock: sim.clock,
     async fresh(shape) {
       await sim.fresh(shape);
       await cluster.capability('ownership')!.clearAll({ signal });

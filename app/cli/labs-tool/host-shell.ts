@@ -23,6 +23,10 @@ export class HostShell {
     this.#loggedIn = this.#shows(PROMPT);
   }
 
+  get pid(): number {
+    return this.#pty.pid;
+  }
+
   /** The end of what the last command printed. */
   get output(): string {
     return stripVTControlCharacters(this.#output);

@@ -17,6 +17,10 @@ export interface ClusterJob extends CachedProof {
   readonly ground: (options: GroundOptions) => Promise<Ground>;
   /** Yields complaints. */
   run(bench: Bench): AsyncIterable<string>;
+  /** It plays more than the solution of the content in these files and folders, so the landing run may leave it out. */
+  readonly routesOf?: readonly string[] | undefined;
+  /** What the landing run then plays, unless another job plays the solution. */
+  readonly solutionOnly?: Pick<ClusterJob, 'title' | 'run'>;
 }
 
 export interface Outcome {

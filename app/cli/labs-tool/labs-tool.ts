@@ -17,9 +17,10 @@ import { Bench } from './bench.ts';
 import { scanChapters } from './built-chapters.ts';
 import { recordingJobs, recordingProofs } from './figures/figure-jobs.ts';
 import { gradeCase, gradeTaskCase, readCases } from './grade.ts';
-import { foreign, kindCluster, simulated } from './ground.ts';
+import { foreign, inRealTime, kindCluster, simulated } from './ground.ts';
 import { isLane, runJobs, type ClusterJob, type Job, type Outcome } from './jobs.ts';
 import { kindTaskJobs } from './kind-task-jobs.ts';
+import { changeSince, landingJobs } from './landing.ts';
 import { misnamedChapters } from './misnamed-chapters.ts';
 import { changedTasks, mutationJobs } from './mutation-proof.ts';
 import { newChapter } from './new.ts';
@@ -50,6 +51,7 @@ const USAGE = `npm run labs -- check [CHAPTER|TASK|REP...] prove every chapter, 
                   --text                    only the proofs that need no cluster
                   --why                     only that Why finds each fault and raises no false alarm
                   --step ID                 only the faults, alternative and wrong solutions of one step, drill or incident
+                  --changed COMMIT          every solution, all routes of what differs from that commit, and a tenth of the others
                   --cache                   leave out the proofs whose inputs have passed before
                   --shard I/N               only the I-th of N parts of the proofs
                   --kind NAME               on a kind cluster, which is created if needed; tasks only if asked for
@@ -92,7 +94,7 @@ const OPTIONS = {
 type Flags = ReturnType<typeof parseArgs<{ options: typeof OPTIONS }>>['values'];
 
 /** The flags that do not choose what to prove. */
-const GENERAL_FLAGS = ['jobs', 'seed', 'shard', 'cache', 'text'];
+const GENERAL_FLAGS = ['jobs', 'seed', 'shard', 'cache', 'text', 'changed'];
 const MAX_LANES = 6;
 const root = process.env['ORRERY_ROOT'] ?? process.cwd();
 const labs = path.join(root, 'labs');
@@ -211,13 +213,15 @@ function chapterJobs(names: readonly string[], flags: Flags): Job[] {
     }
     if (kind === undefined && only === undefined) jobs.push(...recordingProofs(loaded, tools));
     const proofs = proofsOf(loaded, { isVirtual: kind === undefined, only, isInCourse: flags.folder === undefined });
-    for (const [title, proof] of Object.entries(proofs)) {
-      jobs.push({ title: `${id}: ${title}`, ground, ...inputs, run: (bench) => proof(loaded, bench) });
+    for (const [position, [title, proof]] of Object.entries(proofs).entries()) {
+      const routesOf = position === 0 ? undefined : [loaded.folder];
+      jobs.push({ title: `${id}: ${title}`, ground, routesOf, ...inputs, run: (bench) => proof(loaded, bench) });
     }
     if (kind === undefined && only === undefined && backends.includes('context')) {
       jobs.push({
         title: `${id}: the solution passes on another cluster`,
         ground: foreign,
+        routesOf: [loaded.folder],
         ...inputs,
         run: (bench) => solutionPasses(loaded, bench),
       });
@@ -315,7 +319,14 @@ async function check(allNames: readonly string[], flags: Flags): Promise<void> {
     ...(isOnlyChallenges ? [] : courseJobs(names, flags)),
     ...(hasChallenges ? buildJobs(challengeNames, flags) : []),
   ];
-  await prove(shareOf(jobs, parseShard(flags.shard)), lanesFor(flags, allNames), flags);
+  const change = flags.changed === undefined ? undefined : changeSince(folderOf(flags), flags.changed);
+  if (flags.changed !== undefined && !change && !isLane)
+    console.log(`warn   Git cannot compare with ${flags.changed} here, so every route is played`);
+  await prove(
+    shareOf(change ? landingJobs(jobs, change) : jobs, parseShard(flags.shard)),
+    lanesFor(flags, allNames),
+    flags,
+  );
   if (!isLane) console.log(`${total.passed} passed, ${total.failed} failed`);
 }
 
@@ -441,7 +452,7 @@ function list(flags: Flags): void {
 async function play(id: string, flags: Flags): Promise<void> {
   const library = librariesOf(flags)(id);
   const subject = library.has(id) ? library.draw(id, seedOf(flags)) : find(scanChapters(folderOf(flags)), id);
-  const bench = new Bench(tools, simulated);
+  const bench = new Bench(tools, inRealTime);
   try {
     await bench.start();
     await ('task' in subject ? tryTask(subject, bench, process) : tryChapter(subject, bench, process));

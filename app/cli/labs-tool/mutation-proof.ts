@@ -1,28 +1,23 @@
-import { execFileSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import path from 'node:path';
 import type { SolutionLine } from '../../contracts/lab/index.ts';
 import type { DrawnTask, TaskLibrary } from '../../practice/index.ts';
 import type { Bench } from './bench.ts';
+import { changedFiles } from './changed-files.ts';
 import { simulated } from './ground.ts';
+import { LONGEST_WAIT_MS } from './held/command-pace.ts';
 import type { Job } from './jobs.ts';
 import { mutantsOf, type Mutant } from './mutants.ts';
 import { attemptTask, variantCount } from './task-proofs.ts';
 
 /** The tasks whose files differ from a commit, including new ones. */
 export function changedTasks(folder: string, commit: string): string[] {
-  const git = (...args: string[]): string[] =>
-    execFileSync('git', [...args, '--', 'practice'], { cwd: folder, encoding: 'utf8' }).split('\n');
-  const files = [
-    ...git('diff', '--name-only', '--diff-filter=d', '--end-of-options', commit),
-    ...git('ls-files', '--others', '--exclude-standard'),
-  ];
-  return files.filter((file) => file.endsWith('.md')).map((file) => path.basename(file, '.md'));
+  return changedFiles(path.join(folder, 'practice'), commit)
+    .filter((file) => file.endsWith('.md') && existsSync(file))
+    .map((file) => path.basename(file, '.md'));
 }
 
-/** A mutant can leave `rollout status` or `drain` waiting for ever. This is the cluster's time. */
-const LONGEST_WAIT_MS = 30 * 60_000;
-
-/** @throws when the line fails or keeps waiting */
+/** A mutant can leave `rollout status` or `drain` waiting for ever. @throws when the line fails or keeps waiting */
 function playImpatiently(line: SolutionLine, bench: Bench): Promise<void> {
   const time = bench.cluster.capability('time')!;
   const end = time.state.now + LONGEST_WAIT_MS;

@@ -6,6 +6,7 @@ import { act } from '../../grading/faults/actions.ts';
 import type { LoadedChapter } from '../../course/index.ts';
 import { timeLimitOf } from '../../course/run/catch-up.ts';
 import type { Bench } from './bench.ts';
+import { failsWhenFresh } from './fresh-proof.ts';
 import { solveWithPictures } from './picture-proof.ts';
 import { followsStandard } from './text-proofs.ts';
 import { whyIsRight } from './why-proof.ts';
@@ -32,15 +33,6 @@ const withoutDrills = (loaded: LoadedChapter): LoadedChapter => ({
   ...loaded,
   chapter: { ...loaded.chapter, drills: [] },
 });
-
-async function* failsWhenFresh({ run }: Bench): AsyncIterable<string> {
-  for (const step of run.chapter.steps) {
-    for (const check of step.checks.filter(({ given }) => !given)) {
-      const { passed } = await runCheck(check, run.context(step));
-      if (passed) yield `${step.id}/${check.id} passes on a fresh cluster; if that is intended, set given: true`;
-    }
-  }
-}
 
 export const solutionPasses: Proof = async function* (loaded, bench) {
   const { chapter } = await bench.open(withoutDrills(loaded));
@@ -177,6 +169,7 @@ interface ProofOptions {
 
 const hasRoutes = ({ alternatives, wrong }: Step): boolean => alternatives.length + wrong.length > 0;
 
+/** Unless `only` names a step, the first one plays the solution. */
 export function proofsOf(loaded: LoadedChapter, { isVirtual, only, isInCourse }: ProofOptions): Record<string, Proof> {
   const { faults, steps, drills } = loaded.chapter;
   const proofs: Record<string, Proof> = {};

@@ -1,10 +1,11 @@
 import type { LoadedChapter } from '../../course/index.ts';
 import type { RepLibrary } from '../../practice/index.ts';
+import { drawRep } from '../../practice/reps/draw-rep.ts';
 import { skillProblems } from '../../practice/reps/skills.ts';
 import { simulated } from './ground.ts';
 import type { Job } from './jobs.ts';
 import { taskInputs } from './proof-inputs.ts';
-import { proveRep } from './rep-proofs.ts';
+import { proveRep, proveRepSolution } from './rep-proofs.ts';
 import { repTextProblems } from './rep-text.ts';
 import { variantJobs, type VariantOptions } from './task-jobs.ts';
 
@@ -30,7 +31,12 @@ export function repJobs(id: string, { library, chapters, ...options }: RepJobOpt
       title: `${name}: untouched, solved and wrong`,
       ground: simulated,
       inputs: taskInputs(file.file),
-      run: (bench) => proveRep(file, firstSeed, bench),
+      run: (bench) => proveRep(drawRep(file, firstSeed), bench),
+      routesOf: taskInputs(file.file),
+      solutionOnly: {
+        title: `${name}: untouched and solved`,
+        run: (bench) => proveRepSolution(drawRep(file, firstSeed), bench),
+      },
     }),
   );
   return [text, ...played];

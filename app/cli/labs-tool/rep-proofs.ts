@@ -2,11 +2,11 @@
 // that passes for a moment has passed.
 import type { CheckSpecs } from '../../contracts/lab/index.ts';
 import { evaluateOver } from '../../grading/checks/expression.ts';
-import { drawRep, type DrawnRep } from '../../practice/reps/draw-rep.ts';
-import type { RepFile } from '../../practice/reps/rep-file.ts';
+import type { DrawnRep } from '../../practice/reps/draw-rep.ts';
 import type { Bench } from './bench.ts';
 import { proveBreaches } from './breach-proof.ts';
-import { describeResult, rightAnswer, variantCount } from './task-proofs.ts';
+import { describeResult, rightAnswer } from './task-proofs.ts';
+import { playTrials } from './variant-trials.ts';
 
 type Route = NonNullable<DrawnRep['task']['wrong']>[number];
 
@@ -90,32 +90,25 @@ async function proveQuestion(drawn: DrawnRep, question: CheckSpecs['answer'], be
   if (!(await isAccepted(right))) throw new Error('its answer changes while the learner thinks');
 }
 
-function proveSolution(drawn: DrawnRep, bench: Bench): Promise<void> {
-  const question = drawn.task.checks.find((check) => check.answer)?.answer;
-  return question ? proveQuestion(drawn, question, bench) : proveWork(drawn, bench);
+async function solveAtOnce(drawn: DrawnRep, bench: Bench): Promise<void> {
+  await expectOpen(bench, 'at the start');
+  await expectTick(bench, { solve: drawn.task.solve ?? [] });
 }
 
-/** Proves the variant that `firstSeed` draws. Each trial has a fresh cluster and other values. */
-export async function* proveRep(file: RepFile, firstSeed: number, bench: Bench): AsyncIterable<string> {
-  const { alternatives = [], wrong = [] } = drawRep(file, firstSeed).task;
-  const trials = [
-    { title: 'the solution', play: (drawn: DrawnRep) => proveSolution(drawn, bench) },
-    ...alternatives.map(({ what }, index) => ({
-      title: `alternative "${what}"`,
-      play: ({ task }: DrawnRep) => expectTick(bench, task.alternatives![index]!),
-    })),
-    ...wrong.map(({ what }, index) => ({
-      title: `wrong solution "${what}"`,
-      play: ({ task }: DrawnRep) => expectNoTick(bench, task.wrong![index]!),
-    })),
-  ];
-  for (const [position, { title, play }] of trials.entries()) {
-    const drawn = drawRep(file, firstSeed + position * variantCount(file));
-    await bench.openTask(drawn);
-    try {
-      await play(drawn);
-    } catch (error) {
-      yield `${title}, seed ${drawn.seed}: ${(error as Error).message}`;
-    }
-  }
+function proveSolution(drawn: DrawnRep, bench: Bench, work: typeof proveWork): Promise<void> {
+  const question = drawn.task.checks.find((check) => check.answer)?.answer;
+  return question ? proveQuestion(drawn, question, bench) : work(drawn, bench);
+}
+
+export function proveRepSolution(drawn: DrawnRep, bench: Bench): AsyncIterable<string> {
+  return playTrials(drawn, bench, [{ title: 'the solution', play: () => proveSolution(drawn, bench, solveAtOnce) }]);
+}
+
+export function proveRep(drawn: DrawnRep, bench: Bench): AsyncIterable<string> {
+  const { alternatives = [], wrong = [] } = drawn.task;
+  return playTrials(drawn, bench, [
+    { title: 'the solution', play: () => proveSolution(drawn, bench, proveWork) },
+    ...alternatives.map((route) => ({ title: `alternative "${route.what}"`, play: () => expectTick(bench, route) })),
+    ...wrong.map((route) => ({ title: `wrong solution "${route.what}"`, play: () => expectNoTick(bench, route) })),
+  ]);
 }

@@ -1,9 +1,10 @@
 import type { TaskLibrary } from '../../practice/index.ts';
+import { drawTask } from '../../practice/tasks/draw.ts';
 import type { TaskFile } from '../../practice/tasks/task-file.ts';
 import { simulated } from './ground.ts';
 import type { Job } from './jobs.ts';
 import { taskInputs } from './proof-inputs.ts';
-import { proveVariant, taskTextProblems, variantCount } from './task-proofs.ts';
+import { proveTaskSolution, proveVariant, taskTextProblems, variantCount } from './task-proofs.ts';
 import { HOST_SAMPLES, hostJobs } from './host-proof.ts';
 
 export interface VariantOptions {
@@ -52,7 +53,12 @@ export function taskJobs(id: string, { library, chapterIds, ...options }: TaskJo
       title: `${name}: untouched, solved, alternative and wrong solutions`,
       ground: simulated,
       inputs: taskInputs(file.file),
-      run: (bench) => proveVariant(file, firstSeed, bench),
+      run: (bench) => proveVariant(drawTask(file, firstSeed), bench),
+      routesOf: taskInputs(file.file),
+      solutionOnly: {
+        title: `${name}: untouched and solved`,
+        run: (bench) => proveTaskSolution(drawTask(file, firstSeed), bench),
+      },
     }),
   );
   const isOnHost = played.length > 0 && options.variant === undefined && HOST_SAMPLES.includes(id);

@@ -7,6 +7,7 @@ import type { TaskFile } from '../../practice/tasks/task-file.ts';
 import { FIRST_WAIT_MS } from '../../practice/tasks/task-run.ts';
 import type { Bench } from './bench.ts';
 import { proveBreaches } from './breach-proof.ts';
+import { playTrials } from './variant-trials.ts';
 
 const READING_MS = 300_000;
 /** Past the eviction of Pods from a lost node, which the grading of a mock exam can reach. */
@@ -83,6 +84,13 @@ async function expectUntouched(bench: Bench, when: string): Promise<void> {
   }
 }
 
+async function expectSolved({ task }: DrawnTask, bench: Bench): Promise<void> {
+  const solved = await attemptTask(bench, task);
+  expectFullScore(solved, bench);
+  if (!task.mayChange && solved.leftBehind?.length)
+    throw new Error(`targets does not cover what it changes: ${solved.leftBehind.join('; ')}`);
+}
+
 async function solveSlowly(drawn: DrawnTask, bench: Bench): Promise<void> {
   await bench.pass(FIRST_WAIT_MS);
   await expectUntouched(bench, 'at the start');
@@ -90,10 +98,7 @@ async function solveSlowly(drawn: DrawnTask, bench: Bench): Promise<void> {
   const idleMs = drawn.summary.competencies[0] === 'cka/troubleshoot-nodes' ? EVICTION_MS : READING_MS;
   await bench.pass(idleMs);
   await expectUntouched(bench, `after ${idleMs / 60_000} minutes`);
-  const solved = await attemptTask(bench, drawn.task);
-  expectFullScore(solved, bench);
-  if (!drawn.task.mayChange && solved.leftBehind?.length)
-    throw new Error(`targets does not cover what it changes: ${solved.leftBehind.join('; ')}`);
+  await expectSolved(drawn, bench);
   const answer = await rightAnswer(bench);
   await bench.restart();
   await bench.pass(STAYS_SOLVED_MS);
@@ -112,28 +117,26 @@ async function solveWrongly(drawn: DrawnTask, bench: Bench, index: number): Prom
     throw new Error(`${catcher.id} does not catch it: it ${describeResult(result, bench)}`);
 }
 
-/** Proves the variant that `firstSeed` draws. Each trial has a fresh cluster and other values. */
-export async function* proveVariant(file: TaskFile, firstSeed: number, bench: Bench): AsyncIterable<string> {
-  const { alternatives = [], wrong = [] } = drawTask(file, firstSeed).task;
-  const trials = [
-    { title: 'the solution', play: (drawn: DrawnTask) => solveSlowly(drawn, bench) },
-    ...alternatives.map(({ what }, index) => ({
-      title: `alternative "${what}"`,
-      play: async (drawn: DrawnTask) =>
-        expectFullScore(await attemptTask(bench, drawn.task.alternatives![index]!), bench),
+export function proveTaskSolution(drawn: DrawnTask, bench: Bench): AsyncIterable<string> {
+  const play = async (): Promise<void> => {
+    await bench.pass(FIRST_WAIT_MS);
+    await expectUntouched(bench, 'at the start');
+    await expectSolved(drawn, bench);
+  };
+  return playTrials(drawn, bench, [{ title: 'the solution', play }]);
+}
+
+export function proveVariant(drawn: DrawnTask, bench: Bench): AsyncIterable<string> {
+  const { alternatives = [], wrong = [] } = drawn.task;
+  return playTrials(drawn, bench, [
+    { title: 'the solution', play: () => solveSlowly(drawn, bench) },
+    ...alternatives.map((route) => ({
+      title: `alternative "${route.what}"`,
+      play: async () => expectFullScore(await attemptTask(bench, route), bench),
     })),
     ...wrong.map(({ what }, index) => ({
       title: `wrong solution "${what}"`,
-      play: (drawn: DrawnTask) => solveWrongly(drawn, bench, index),
+      play: () => solveWrongly(drawn, bench, index),
     })),
-  ];
-  for (const [position, { title, play }] of trials.entries()) {
-    const drawn = drawTask(file, firstSeed + position * variantCount(file));
-    await bench.openTask(drawn);
-    try {
-      await play(drawn);
-    } catch (error) {
-      yield `${title}, seed ${drawn.seed}: ${(error as Error).message}`;
-    }
-  }
+  ]);
 }

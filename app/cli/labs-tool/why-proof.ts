@@ -2,6 +2,7 @@ import type { Fault } from '../../contracts/lab/index.ts';
 import { targetsOf } from '../../grading/faults/actions.ts';
 import type { LoadedChapter } from '../../course/index.ts';
 import type { Bench } from './bench.ts';
+import { failsWhenFresh } from './fresh-proof.ts';
 import { solveWithPictures } from './picture-proof.ts';
 import type { Pod } from '../../contracts/k8s/index.ts';
 import { conditionOf } from '../../explain/objects/conditions.ts';
@@ -27,6 +28,7 @@ export async function* whyIsRight(loaded: LoadedChapter, bench: Bench, isInCours
 
 async function* play(loaded: LoadedChapter, bench: Bench, isInCourse: boolean): AsyncIterable<string> {
   const { chapter } = await bench.open(loaded);
+  if (loaded.chapter.drills.length === 0) yield* failsWhenFresh(bench);
   const unnamed = new Set(chapter.faults);
   for (const step of chapter.steps) {
     const areNamed = async (): Promise<boolean> => {

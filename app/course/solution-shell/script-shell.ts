@@ -83,6 +83,10 @@ export class ScriptShell {
     this.#options = options;
   }
 
+  get pid(): number {
+    return this.#started().pid;
+  }
+
   /** The end of what the last command printed. */
   get output(): string {
     return stripVTControlCharacters(this.#output)
@@ -92,7 +96,7 @@ export class ScriptShell {
 
   /** Resolves to the exit code. */
   async run(line: string): Promise<number> {
-    const pty = (this.#pty ??= spawnBash(this.#options, this.#home, ['-c', LOOP]));
+    const pty = this.#started();
     writeFileSync(path.join(this.#home, 'command'), `${line}\n`);
     this.#output = '';
     return new Promise((resolve, reject) => {
@@ -119,5 +123,9 @@ export class ScriptShell {
     this.#pty?.kill();
     this.#pty = undefined;
     rmSync(this.#home, { recursive: true, force: true, maxRetries: 3 });
+  }
+
+  #started(): IPty {
+    return (this.#pty ??= spawnBash(this.#options, this.#home, ['-c', LOOP]));
   }
 }

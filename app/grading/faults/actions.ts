@@ -75,7 +75,7 @@ async function actOne(action: Action, context: ActionContext): Promise<void> {
     const object = action.apply?.startsWith('files/') ? asAppliedByKubectl(target.object) : target.object;
     if (action.delete) await remove(target, context);
     else if (action.patch) await patch(target, context);
-    else await patiently(signal, () => cluster.client.apply(target.ref, target.name, object, signal));
+    else await patiently(context, () => cluster.client.apply(target.ref, target.name, object, signal));
   }
 }
 
@@ -152,7 +152,10 @@ export async function* targetsOf(action: Action, context: ActionContext): AsyncG
 const PATIENCE = { tries: 40, everyMs: 100 };
 
 /** A namespace that was made a moment ago has no service account yet, and so takes no Pods: a loop makes it soon. */
-async function patiently(signal: AbortSignal, apply: () => Promise<unknown>): Promise<void> {
+async function patiently(
+  { clock = new RealClock(), signal }: ActionContext,
+  apply: () => Promise<unknown>,
+): Promise<void> {
   for (let attempt = 1; ; attempt++) {
     try {
       await apply();
@@ -164,7 +167,7 @@ async function patiently(signal: AbortSignal, apply: () => Promise<unknown>): Pr
         !error.message.includes('error looking up service account')
       )
         throw error;
-      await new Promise((resolve) => setTimeout(resolve, PATIENCE.everyMs));
+      await clock.sleep(PATIENCE.everyMs);
       signal.throwIfAborted();
     }
   }

@@ -1,4 +1,4 @@
-import { SeededIds, SeededRandom, VirtualClock, type Clock } from '../../base/clock/index.ts';
+import { SeededIds, SeededRandom, VirtualClock, type Clock, type Host } from '../../base/clock/index.ts';
 import { DisposableStore, Emitter } from '../../base/lifecycle/index.ts';
 import type { Cause, TraceEvent, TraceInstances } from '../../contracts/trace/index.ts';
 import type { AddonDoors } from '../addons/addon.ts';
@@ -74,6 +74,8 @@ export interface SimClusterOptions {
   readonly diskClock?: Clock;
   /** The clock of people outside: kubectl reckons ages by it. Absent: they live by the cluster's. */
   readonly outsideClock?: Pick<Clock, 'now'>;
+  /** What moves its clock. Default: real time. */
+  readonly clockHost?: Host;
 }
 
 /** A machine that is not of the cluster: from there one sees what the world sees. `WATCHER` is another one, for looks that leave no trace. */
@@ -134,7 +136,7 @@ export class SimCluster {
     for (const id of timeline.get<Stopped>(STOPPED)?.ended ?? []) this.#ended.add(id);
     const seed = this.#isResumed ? options.seed + seq * 7_919 : options.seed;
     const clock = (this.clock = this.#life.add(
-      new VirtualClock({ start: options.startAt, speed: options.speed, paused: true }),
+      new VirtualClock({ start: options.startAt, speed: options.speed, paused: true, host: options.clockHost }),
     ));
     timeline.now = () => clock.now();
     const outside = options.outsideClock && this.#life.add(new OutsideClock(clock, options.outsideClock));

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { OrreryError } from '../../base/errors/index.ts';
 import { writeWhole } from '../../base/files/index.ts';
 import { DisposableStore, Emitter, Turns } from '../../base/lifecycle/index.ts';
-import type { Clock } from '../../base/clock/index.ts';
+import { heldHost, type Clock } from '../../base/clock/index.ts';
 import type { Capabilities, Cluster, ClusterShape, ClusterStatus, Progress, TimeState } from '../../cluster/cluster.ts';
 import { HttpsKubeClient } from '../../cluster/kube-client/kube-client.ts';
 import type { PartView } from '../../contracts/ipc/map.ts';
@@ -68,6 +68,8 @@ export interface SimProviderOptions {
   readonly setup?: Pick<SimClusterOptions, 'controlPlanes' | 'etcdMembers' | 'zones' | 'addons' | 'cloud' | 'storage'>;
   /** The speed of the clock at the start. Default: 1. */
   readonly speed?: number;
+  /** Gets each new cluster before it listens, and has to move its clock: real time then does not. */
+  readonly holdClock?: (sim: SimCluster) => void;
   /** Opens the API server's port at the start. Default: any free port. */
   readonly listen?: (sim: SimCluster) => Promise<{ server: string; kubeconfig: string }>;
   /** Told when its disk refuses, and when it takes again what is written. */
@@ -357,6 +359,7 @@ export class SimProvider implements Cluster {
         diskClock: clock,
         controls: this.controls,
         outsideClock: clock,
+        clockHost: this.#options.holdClock && heldHost,
       },
       this.#certificates,
       this.#traceBase,
@@ -374,6 +377,7 @@ export class SimProvider implements Cluster {
       component.portFilter = this.#programs.filter;
       component.webhookObserver = this.#programs.webhooks.observe;
     }
+    this.#options.holdClock?.(sim);
     this.#certificates = sim.certificates;
     const life = (this.#life = new DisposableStore());
     const gone = new Promise<void>((resolve) => life.add({ dispose: resolve }));

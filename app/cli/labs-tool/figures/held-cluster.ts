@@ -1,17 +1,17 @@
 // A simulated cluster whose time passes only when the recorder says so, which makes its runs repeat.
-import { nextTurn, RealClock, type VirtualClock } from '../../../base/clock/index.ts';
+import { RealClock } from '../../../base/clock/index.ts';
 import type { Handled } from '../../../sim/apiserver/filters/handled-request.ts';
 import { isTrue } from '../../../sim/apiserver/filters/request-info.ts';
 import { ClusterTemplates } from '../../../sim/assembly/cluster-templates.ts';
 import type { Shape } from '../../../sim/assembly/shape.ts';
 import { Timeline } from '../../../sim/durability/timeline.ts';
 import { SimProvider } from '../../../sim/provider/sim-provider.ts';
+import { HeldClock } from '../held/held-clock.ts';
 
 /** Every recording takes place on this morning. */
 const RECORDING_START = Date.UTC(2026, 5, 1, 9);
 /** The programs of a template start again, and its load balancers have to check their targets. */
 const WARM_UP_MS = 15_000;
-const LONGEST_WAIT_MS = 5 * 60_000;
 const SECOND_MS = 1_000;
 
 /** The time by which commands live. It stands still too, so the API server shifts all times of one command alike. */
@@ -33,7 +33,7 @@ export class HeldCluster implements AsyncDisposable {
   /** Called when a command begins to send input to a container. The cluster's time would run on until all has come. */
   onInput: () => void = () => {};
   readonly #callers = new CallersClock();
-  #steps: Promise<unknown> = Promise.resolve();
+  readonly #clock = new HeldClock(() => this.cluster.sim.clock);
   #isCommandRunning = false;
   #hasStreamed = false;
 
@@ -75,32 +75,15 @@ export class HeldCluster implements AsyncDisposable {
   }
 
   get now(): number {
-    return this.#clock.now();
-  }
-
-  get #clock(): VirtualClock {
-    return this.cluster.sim.clock;
+    return this.#clock.now;
   }
 
   pass(ms: number): Promise<void> {
-    return this.#clock.advance(ms);
+    return this.#clock.pass(ms);
   }
 
-  /** Lets exactly as much time pass as the work needs. */
-  async waitFor<T>(work: Promise<T>): Promise<T> {
-    const progress = { isDone: false };
-    void Promise.allSettled([work]).then(() => (progress.isDone = true));
-    const limit = this.now + LONGEST_WAIT_MS;
-    const step = async (): Promise<void> => {
-      await this.#clock.settle();
-      await nextTurn();
-      if (!progress.isDone) await this.#clock.step();
-    };
-    while (!progress.isDone) {
-      if (this.now > limit) throw new Error("it did not end within five minutes of the cluster's time");
-      await (this.#steps = this.#steps.then(step));
-    }
-    return work;
+  waitFor<T>(work: Promise<T>): Promise<T> {
+    return this.#clock.waitFor(work);
   }
 
   /**
@@ -117,7 +100,7 @@ export class HeldCluster implements AsyncDisposable {
       return await run(this.#callers.at);
     } finally {
       this.#isCommandRunning = false;
-      await this.#steps;
+      await this.#clock.turns.over;
       await this.#finishSecond(startedAt);
     }
   }
@@ -126,9 +109,8 @@ export class HeldCluster implements AsyncDisposable {
     return this.cluster[Symbol.asyncDispose]();
   }
 
-  /** A stream also waits for real sockets, so the steps that it takes vary. Rounding up hides that. */
   async #finishSecond(startedAt: number): Promise<void> {
-    if (this.#hasStreamed) await this.pass(SECOND_MS - ((this.now - startedAt) % SECOND_MS));
+    if (this.#hasStreamed) await this.#clock.finishSecond(startedAt);
   }
 
   async #answer(work: Promise<Handled>): Promise<Handled> {

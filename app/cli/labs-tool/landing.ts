@@ -1,0 +1,36 @@
+// Which proofs the landing run plays: every solution, all routes of what has changed, and a sample of the other routes.
+import { createHash } from 'node:crypto';
+import path from 'node:path';
+import { changedFiles, currentCommit } from './changed-files.ts';
+import type { Job } from './jobs.ts';
+
+const SAMPLED_SHARE = 0.1;
+
+interface Change {
+  readonly files: readonly string[];
+  /** Draws the sample. */
+  readonly commit: string;
+}
+
+/** Undefined if Git cannot tell, as in a shallow clone. */
+export function changeSince(folder: string, since: string): Change | undefined {
+  try {
+    return { files: changedFiles(folder, since), commit: currentCommit(folder) };
+  } catch {
+    return undefined;
+  }
+}
+
+export function landingJobs(jobs: readonly Job[], { files, commit }: Change): Job[] {
+  const isChanged = (source: string): boolean =>
+    files.some((file) => file === source || file.startsWith(source + path.sep));
+  const unchanged = jobs
+    .filter((job) => 'routesOf' in job && job.routesOf?.some(isChanged) === false)
+    .map((job) => ({ job, lot: createHash('sha256').update(`${commit} ${job.title}`).digest('hex') }))
+    .sort((a, b) => (a.lot < b.lot ? -1 : 1));
+  const leftOut = new Set(unchanged.slice(Math.ceil(unchanged.length * SAMPLED_SHARE)).map(({ job }) => job));
+  return jobs.flatMap((job): Job[] => {
+    if (!leftOut.has(job)) return [job];
+    return 'solutionOnly' in job && job.solutionOnly ? [{ ...job, ...job.solutionOnly }] : [];
+  });
+}
