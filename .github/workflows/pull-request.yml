@@ -1,4 +1,4 @@
-# Runs the suites of `npm test -- --all` side by side, except `kind` and `chromium`, on every pull request and on main.
+# The landing run, in parts side by side, on every pull request and on main.
 name: Test
 on:
   pull_request:
@@ -20,13 +20,11 @@ jobs:
           - { name: unit on macOS, runner: macos-15, flags: --only unit }
           - { name: unit on Windows, runner: windows-2025, flags: --only unit }
           - { name: hosts and transcripts, runner: ubuntu-24.04, flags: '--only host,api-conformance,conformance' }
-          - { name: window, runner: ubuntu-24.04, flags: '--only e2e,packaged' }
-          - { name: proofs 1, runner: ubuntu-24.04, flags: --only chapters --shard 1/4 }
-          - { name: proofs 2, runner: ubuntu-24.04, flags: --only chapters --shard 2/4 }
-          - { name: proofs 3, runner: ubuntu-24.04, flags: --only chapters --shard 3/4 }
-          - { name: proofs 4, runner: ubuntu-24.04, flags: --only chapters --shard 4/4 }
+          - { name: window, runner: ubuntu-24.04, flags: --landing --only e2e }
+          - { name: proofs 1, runner: ubuntu-24.04, flags: --landing --only chapters --shard 1/2 }
+          - { name: proofs 2, runner: ubuntu-24.04, flags: --landing --only chapters --shard 2/2 }
     runs-on: ${{ matrix.runner }}
-    timeout-minutes: 45
+    timeout-minutes: 90
     defaults:
       run:
         shell: bash
@@ -35,6 +33,8 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
+          # The proofs compare the content with the commit of the last full run.
+          fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:

@@ -84,7 +84,7 @@ export async function ensureProcesses() {
   await once(
     'app',
     ['app', 'labs/challenges', 'build/scripts/bundle', 'package-lock.json'],
-    ['out/main/main.cjs', 'out/hosts/labs-tool.mjs', 'out/advice-modules.json'],
+    ['out/main/main.cjs', 'out/hosts/labs-tool.mjs', 'out/proof-sources.json'],
     () => {
       process.stderr.write('Building Orrery, which can take a minute …\n');
       return run(process.execPath, [path.join(root, 'build/scripts/bundle/app.mjs')]);

@@ -1,15 +1,19 @@
 #!/usr/bin/env node
-// npm test [-- --all | --only LIST] [--no-cache] [--shard I/N]
+// npm test [-- --landing | --all] [--only LIST] [--no-cache] [--shard I/N] [--seed N]
 //
-// From a fresh clone, sets up what is missing and runs the static checks, the unit tests, a few transcripts and one
+// From a fresh clone, sets up what is missing and runs the static checks, the quick unit tests, a few transcripts and one
 // pass through the real window. The last line is `N passed, N failed, N skipped`. The times go to .cache/test-times.json.
 // A suite that fails does not stop the others.
 //
-//   --all         then the long suites too: host, api-conformance, conformance, e2e, packaged, chromium, chapters, kind
+//   --landing     what a change must pass: also host, all transcripts, a window test of each feature, every figure and
+//                 solution, all routes of the content that differs from .ci/last-full-run, and a sample of the others
+//   --all         the full run: also every route and window test, and the suites packaged, chromium and kind
 //   --only LIST   only these suites, by the names that a run prints: lint,unit
 //                 These run only when named: why, installer-smoke, npm-installs, wine
 //   --no-cache    also run what has passed before with the same inputs. ORRERY_TEST_CACHE names the cache's folder
 //   --shard I/N   of the proofs, only the I-th of N parts
+//   --seed N      draws other values for the proofs of tasks, reps and challenges
+import { readFileSync } from 'node:fs';
 import { readArguments } from './arguments.mjs';
 import { audit } from './audit.mjs';
 import { bootstrap, ensureApp, ensureHeadlessBundle, ensureRuntime } from './bootstrap.mjs';
@@ -25,6 +29,7 @@ import { limitSecondTries } from './suites/second-tries.mjs';
 import { skippedRecorder } from './suites/skipped.mjs';
 import { installerSmoke } from './suites/smoke.mjs';
 import { staticChecks } from './suites/static-checks.mjs';
+import { budgetOf } from './suites/suite-budgets.mjs';
 import { prune, TestCache, testCacheFolder } from './suites/test-cache.mjs';
 import { inputsReader } from './suites/test-inputs.mjs';
 import { timesRecorder } from './suites/times.mjs';
@@ -36,6 +41,8 @@ import { wine } from './suites/wine.mjs';
 const { values } = readArguments(import.meta.url, {
   options: {
     all: { type: 'boolean' },
+    landing: { type: 'boolean' },
+    seed: { type: 'string' },
     only: { type: 'string' },
     'no-cache': { type: 'boolean' },
     shard: { type: 'string' },
@@ -44,7 +51,16 @@ const { values } = readArguments(import.meta.url, {
 
 /** Stored objects are frozen, so that code that mutates one fails. The other suites test the program as it ships. */
 const FROZEN = { KUBE_CACHE_MUTATION_DETECTOR: 'true' };
-const proofFlags = [...(values['no-cache'] ? [] : ['--cache']), ...(values.shard ? ['--shard', values.shard] : [])];
+const run = values.all ? 'full' : values.landing ? 'landing' : 'quick';
+const isLanding = run === 'landing';
+const lastFullRun = () => readFileSync(new URL('../../.ci/last-full-run', import.meta.url), 'utf8').trim();
+const seedFlags = values.seed ? ['--seed', values.seed] : [];
+const proofFlags = [
+  ...(values['no-cache'] ? [] : ['--cache']),
+  ...(values.shard ? ['--shard', values.shard] : []),
+  ...(isLanding ? ['--changed', lastFullRun()] : []),
+  ...seedFlags,
+];
 const proofs = (name, ...args) => ({
   name,
   run: () => labProofs(name, [...args, ...proofFlags], FROZEN),
@@ -71,7 +87,7 @@ const LONG = [
   inRealTime('conformance', () => transcripts(['workloads/', 'runtime/'], cache)),
   UNIT,
   { name: 'host', run: () => hostTests(node) },
-  inRealTime('e2e', () => windowTests(FROZEN, cache)),
+  inRealTime('e2e', () => windowTests(FROZEN, cache, isLanding ? { tag: '@landing' } : {})),
   inRealTime('packaged', packagedApp),
   inRealTime('chromium', () => chromiumSmoke(node || process.execPath)),
   // Proofs have no limits in real time, so they can do with what the other suites leave of the cores.
@@ -83,6 +99,13 @@ const LONG = [
     after: ['host', 'conformance', 'e2e', 'packaged', 'chromium'],
   },
 ];
+
+const ONLY_IN_FULL_RUN = ['packaged', 'chromium', 'kind'];
+const RUNS = {
+  quick: [UNIT, TRANSCRIPTS, WINDOW],
+  landing: LONG.filter(({ name }) => !ONLY_IN_FULL_RUN.includes(name)),
+  full: LONG,
+};
 
 const BY_NAME = [
   ...CHEAP,
@@ -104,9 +127,8 @@ function suiteNamed(wanted) {
 }
 
 const named = values.only?.split(',').map(suiteNamed);
-const suites = named
-  ? BY_NAME.filter((suite) => named.includes(suite))
-  : [...CHEAP, ...(values.all ? LONG : [UNIT, TRANSCRIPTS, WINDOW])];
+const chosen = named ? BY_NAME.filter((suite) => named.includes(suite)) : [...CHEAP, ...RUNS[run]];
+const suites = chosen.map((suite) => ({ ...suite, budgetSeconds: budgetOf(suite.name, run) }));
 await bootstrap({ withTools: true });
 // Unit tests and proofs are faster on Electron's runtime, so it comes first. The window's suite reports a failure here.
 const opensWindow = suites.some(({ name }) => name === 'window' || name === 'e2e');
@@ -125,4 +147,5 @@ const cache = new TestCache(cacheFolder, await inputsReader(), !values['no-cache
 await build();
 const recorders = [timesRecorder(), skippedRecorder()];
 const record = (outcome) => recorders.forEach((recorder) => recorder(outcome));
-process.exitCode = (await runSuites(suites, console.log, record)) ? 0 : 1;
+const runFlags = [...(isLanding ? ['--landing'] : []), ...seedFlags];
+process.exitCode = (await runSuites(suites, console.log, record, runFlags)) ? 0 : 1;

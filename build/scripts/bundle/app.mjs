@@ -6,8 +6,8 @@ import { pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
 import { writeParts } from './parts.mjs';
 import { root } from '../paths.mjs';
-import { asModule, copyResources, processBuilds } from './processes.mjs';
-import { adviceModules, LABS_TOOL } from '../suites/proof-program.mjs';
+import { asModule, copyResources, processBuilds, RESOURCE_FILES } from './processes.mjs';
+import { PROOF_SOURCES, proofSources } from '../suites/proof-program.mjs';
 
 const out = (...parts) => path.join(root, 'out', ...parts);
 
@@ -37,8 +37,8 @@ const chapters = readdirSync(path.join(root, 'labs'))
   });
 writeFileSync(path.join(data, 'chapters.json'), JSON.stringify(Object.fromEntries(chapters)));
 const results = await Promise.all(Object.values(processBuilds(out())).map((bundle) => bundle()));
-const labsTool = results.find(({ metafile }) => LABS_TOOL in metafile.inputs);
-writeFileSync(out('advice-modules.json'), JSON.stringify(adviceModules(labsTool.metafile.inputs)));
+const modules = Object.assign({}, ...results.map(({ metafile }) => metafile.inputs));
+writeFileSync(path.join(root, PROOF_SOURCES), JSON.stringify(proofSources(modules, RESOURCE_FILES)));
 // Whose work ended up inside: for the list of licences and the bill of materials.
 writeParts(out('parts.json'), [
   ...results.flatMap((result) => Object.keys(result?.metafile?.inputs ?? {})),

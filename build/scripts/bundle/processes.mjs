@@ -3,7 +3,7 @@ import { cpSync, mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { build } from 'esbuild';
 import { root } from '../paths.mjs';
-import { LABS_TOOL } from '../suites/proof-program.mjs';
+import { LAB_COMMAND, LABS_TOOL } from '../suites/proof-program.mjs';
 import { bundleProgram } from './program.mjs';
 
 /** @type {import('esbuild').BuildOptions} */
@@ -25,23 +25,25 @@ export const asModule = {
   },
 };
 
-/** The files that the simulator reads at run time. @param {string} data */
+const RESOURCES = 'app/sim/resources';
+/** The files that the simulator reads at run time. */
+export const RESOURCE_FILES = [
+  'columns.json',
+  'internal-types.json',
+  'protobuf.json',
+  'rbac/bootstrap.json',
+  'flowcontrol/bootstrap.json',
+  'schemas/openapi.json',
+  'schemas/parameters.json',
+  'schemas/unserved.json',
+  'schemas/generated/structure.json',
+  'schemas/generated/descriptions.json',
+].map((file) => `${RESOURCES}/${file}`);
+
+/** @param {string} data */
 export function copyResources(data) {
   mkdirSync(data, { recursive: true });
-  for (const file of [
-    'columns.json',
-    'internal-types.json',
-    'protobuf.json',
-    'rbac/bootstrap.json',
-    'flowcontrol/bootstrap.json',
-    'schemas/openapi.json',
-    'schemas/parameters.json',
-    'schemas/unserved.json',
-    'schemas/generated/structure.json',
-    'schemas/generated/descriptions.json',
-  ]) {
-    cpSync(path.join(root, 'app/sim/resources', file), path.join(data, file));
-  }
+  for (const file of RESOURCE_FILES) cpSync(path.join(root, file), path.join(data, path.relative(RESOURCES, file)));
 }
 
 /** @param {string} out @param {string} main @returns {Record<string, () => Promise<import('esbuild').BuildResult>>} */
@@ -66,6 +68,6 @@ export function processBuilds(out, main = 'app/main/main.ts') {
     'pty-host': script('app/hosts/pty-host/pty-host.ts', 'hosts/pty-host.mjs'),
     'labs-tool': script(LABS_TOOL, 'hosts/labs-tool.mjs'),
     'self-test': script('app/cli/self-test/main.ts', 'hosts/self-test.mjs'),
-    lab: script('app/cli/lab/main.ts', 'hosts/lab.mjs'),
+    lab: script(LAB_COMMAND, 'hosts/lab.mjs'),
   };
 }

@@ -86,7 +86,7 @@ function testOf(name, testCache) {
   const own =
     name === WINDOW
       ? specTest(WINDOW_SPEC, testCache).inputs
-      : ['system', 'source', 'unit tests', ...CHAPTERS.map(folderOf)];
+      : ['system', 'source', 'tooling', 'unit tests', ...CHAPTERS.map(folderOf)];
   return { name: `kind: ${name}`, inputs: ['rig', ...own] };
 }
 

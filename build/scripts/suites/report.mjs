@@ -1,5 +1,7 @@
 import { measureCoreUse } from './core-use.mjs';
+import { withProcessorTime } from './processor-time.mjs';
 import { skippedSummary } from './skipped.mjs';
+import { budgetTable } from './suite-budgets.mjs';
 
 /**
  * @typedef {object} Result
@@ -13,6 +15,7 @@ import { skippedSummary } from './skipped.mjs';
  * @typedef {object} Suite
  * @property {string} name
  * @property {() => Promise<Result>} run
+ * @property {number} [budgetSeconds] of processor time
  * @property {string} [lane] suites of one lane run in order; lanes run side by side
  * @property {readonly string[]} [after] earlier suites of other lanes that must have ended, if they run at all
  *
@@ -21,6 +24,8 @@ import { skippedSummary } from './skipped.mjs';
  * @property {Result} result
  * @property {number} startedAfterSeconds
  * @property {number} seconds
+ * @property {number} [processorSeconds]
+ * @property {number} [budgetSeconds]
  * @property {number} busyPercent of the whole machine meanwhile
  */
 
@@ -32,9 +37,10 @@ const counts = ({ passed, failed, skipped = [] }) => `${passed} passed, ${failed
  * @param {readonly Suite[]} suites
  * @param {(line: string) => void} print
  * @param {(outcome: Outcome) => void} record
+ * @param {readonly string[]} flags those that chose this run
  * @returns {Promise<boolean>} whether all passed
  */
-export async function runSuites(suites, print = console.log, record = () => {}) {
+export async function runSuites(suites, print = console.log, record = () => {}, flags = []) {
   const runStartedAt = Date.now();
   /** @param {Suite} suite @returns {Promise<Outcome>} */
   const runAndReport = async (suite) => {
@@ -42,9 +48,10 @@ export async function runSuites(suites, print = console.log, record = () => {}) 
     const startedAfterSeconds = secondsSince(runStartedAt);
     const startedAt = Date.now();
     const coreUse = measureCoreUse();
-    const result = await resultOf(suite);
+    const { result, processorSeconds } = await withProcessorTime(() => resultOf(suite));
     const seconds = secondsSince(startedAt);
-    const outcome = { name: suite.name, result, startedAfterSeconds, seconds, busyPercent: coreUse() };
+    const times = { startedAfterSeconds, seconds, processorSeconds, budgetSeconds: suite.budgetSeconds };
+    const outcome = { name: suite.name, result, ...times, busyPercent: coreUse() };
     if (result.failed > 0 && result.output) print(result.output);
     print(headline(outcome));
     for (const name of result.late ?? []) print(`       passed only at the second try: ${name}`);
@@ -59,7 +66,7 @@ export async function runSuites(suites, print = console.log, record = () => {}) 
     scheduled.push({ suite, ended: Promise.all(before.map(({ ended }) => ended)).then(() => runAndReport(suite)) });
   }
   const outcomes = await Promise.all(scheduled.map(({ ended }) => ended));
-  printTotals(outcomes, print);
+  printTotals(outcomes, print, flags);
   return outcomes.every(({ result }) => result.failed === 0);
 }
 
@@ -72,15 +79,16 @@ function headline({ name, result, seconds }) {
   return `${result.failed === 0 ? 'ok    ' : 'FAILED'} ${name}: ${counts(result)}${cached} (${seconds} s)`;
 }
 
-/** @param {readonly Outcome[]} outcomes @param {(line: string) => void} print */
-function printTotals(outcomes, print) {
+/** @param {readonly Outcome[]} outcomes @param {(line: string) => void} print @param {readonly string[]} flags */
+function printTotals(outcomes, print, flags) {
   const results = outcomes.map(({ result }) => result);
   /** @param {'passed' | 'failed' | 'cached'} count */
   const sum = (count) => results.reduce((total, result) => total + (result[count] ?? 0), 0);
   const failedSuites = outcomes.filter(({ result }) => result.failed > 0).map(({ name }) => name);
   const skipped = results.flatMap((result) => result.skipped ?? []);
-  for (const line of skippedSummary(skipped)) print(line);
-  if (failedSuites.length > 0) print(`To repeat what failed: npm test -- --only ${failedSuites.join(',')}`);
+  for (const line of [...budgetTable(outcomes), ...skippedSummary(skipped)]) print(line);
+  const repeat = [...flags, '--only', failedSuites.join(',')].join(' ');
+  if (failedSuites.length > 0) print(`To repeat what failed: npm test -- ${repeat}`);
   // Scripts parse the last line, so this count has a line of its own.
   if (sum('cached') > 0) print(`${sum('cached')} cached: the same inputs have passed before (--no-cache runs them)`);
   print(counts({ passed: sum('passed'), failed: sum('failed'), skipped }));

@@ -17,7 +17,7 @@ it('ends with one line for each thing that skipped tests need', async () => {
     async () => ({ passed: 0, failed: 0, skipped: recorded }),
   );
   expect(isGreen).toBe(true);
-  expect(lines.slice(4)).toEqual([
+  expect(lines.slice(-5)).toEqual([
     'Skipped, and listed in .cache/skipped.log:',
     '   140  for lack of ORRERY_RECORDINGS, a folder with the large recordings of a real cluster',
     '     1  for lack of Docker',

@@ -15,6 +15,7 @@ const FILES = {
   'package.json': '{}',
   'app/main.ts': '',
   'app/main.test.ts': '',
+  'app/explain/errors/rules.ts': '',
   'renderer/App.svelte': '',
   'docs/tour.md': '',
   'labs/001-pods/chapter.md': chapter('Pods', 'look'),
@@ -49,13 +50,13 @@ afterEach(() => {
 });
 
 describe('a spec that opened one chapter', () => {
-  async function run({ status = 'expected', meanwhile = () => {}, ...options } = {}) {
+  async function run({ status = 'expected', meanwhile = () => {}, tag, ...options } = {}) {
     const play = async (_, { ORRERY_CHAPTER_LOGS: logs }) => {
       writeFileSync(path.join(logs, 'why.spec.ts'), `${path.join('labs', '001-pods')}\n`);
       meanwhile();
       return { passed: 1, failed: 0, tests: [{ file: 'why.spec.ts', status }] };
     };
-    return (await windowTests({}, await open(options), ['why.spec.ts'], play)).cached;
+    return (await windowTests({}, await open(options), { tag, specs: ['why.spec.ts'], run: play })).cached;
   }
 
   it.each([
@@ -75,6 +76,11 @@ describe('a spec that opened one chapter', () => {
     expect(await run()).toBe(0);
     save(file, text);
     expect(await run()).toBe(cached);
+  });
+
+  it('is not taken as passed because its landing tests have', async () => {
+    await run({ tag: '@landing' });
+    expect([await run({ tag: '@landing' }), await run()]).toEqual([1, 0]);
   });
 
   it('runs again on another system, and with --no-cache', async () => {

@@ -16,14 +16,16 @@ const LOCATIONS = /^ORRERY_(TEST_CACHE|RECORDINGS|KIND_RIG|ROOT|NODE)$/;
 
 /** Each file belongs to the first input that matches. Without a name, the match is the name. @type {[RegExp, string?][]} */
 const FILE_GROUPS = [
-  [/^(docs\/.*|README)\.md$/, 'manual'],
+  [/^(docs\/|README\.md$|build\/resources\/readme\/|\.ci\/last-full-run$)/, 'manual'],
   [/\.test\.(ts|mjs)$/, 'unit tests'],
   [/^labs\/.*\.([cm]?js|ts)$/, 'source'],
   [/^labs\/\d+-[^/]+/],
   [/^labs\//, 'other labs'],
   [/^e2e\/specs\/[^/]+\.spec\.ts$/],
   [/^e2e\/conformance\/transcripts\/.+\.console$/],
-  [/^renderer\//, 'window'],
+  [/^(renderer|e2e\/fixtures|e2e\/pages)\//, 'window'],
+  [/^app\/explain\/errors\//, 'advice'],
+  [/^(\.github|\.vscode|build\/bench|build\/checks|app\/cli\/labs-tool)\//, 'tooling'],
 ];
 
 /** @param {string} file relative to the repository @returns {string} */
@@ -38,7 +40,8 @@ export function inputOf(file) {
 /** @param {string} input */
 export const isChapter = (input) => input.startsWith('labs/');
 /** @param {string} input */
-export const isCode = (input) => ['source', 'window', 'unit tests'].includes(input) || input.startsWith('e2e/specs/');
+export const isCode = (input) =>
+  ['source', 'window', 'advice', 'tooling', 'unit tests'].includes(input) || input.startsWith('e2e/specs/');
 
 /** The operating system, Node.js, the programs that tests call and the variables that change what they do. */
 export function systemDigest() {

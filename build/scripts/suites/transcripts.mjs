@@ -8,7 +8,10 @@ import { listedEqual, replay } from '../conformance.mjs';
 const fileOf = (id) => id.slice(0, id.lastIndexOf('#'));
 
 /** @param {string} file @returns {Test} */
-const testOf = (file) => ({ name: file, inputs: ['system', 'source', `e2e/conformance/transcripts/${file}`] });
+export const transcriptTest = (file) => ({
+  name: file,
+  inputs: ['system', 'source', `e2e/conformance/transcripts/${file}`],
+});
 
 /**
  * Replays the commands that are listed as equal to a real cluster's. A transcript that differs is replayed once more, to
@@ -23,14 +26,14 @@ export async function transcripts(prefixes, cache, play = replay) {
     return { passed: 0, failed: 0, skipped: [`the transcripts ${prefixes.join(', ')} (needs Linux's GNU tools)`] };
   /** @type {string[]} */
   const listed = listedEqual().filter((id) => prefixes.some((prefix) => id.startsWith(prefix)));
-  const files = new Set([...new Set(listed.map(fileOf))].filter((file) => cache.passesOf(testOf(file)) === 0));
+  const files = new Set([...new Set(listed.map(fileOf))].filter((file) => cache.passesOf(transcriptTest(file)) === 0));
   const due = listed.filter((id) => files.has(fileOf(id)));
 
   const firstTry = differences(due, await play('', files));
   for (const { text } of firstTry) console.log(`differs at the first try: ${text}`);
   const again = new Set(firstTry.map(({ file }) => file));
   // A pass at the second try is not cached, so that the next run shows the fault again.
-  cache.record([...files].map((file) => ({ test: testOf(file), isPassed: !again.has(file) })));
+  cache.record([...files].map((file) => ({ test: transcriptTest(file), isPassed: !again.has(file) })));
   const repeated = due.filter((id) => again.has(fileOf(id)));
   const lost = differences(repeated, await play('', again));
   return {

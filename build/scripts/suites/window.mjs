@@ -10,11 +10,14 @@ import { isChapter } from './test-inputs.mjs';
 /** @import { Test, TestCache } from './test-cache.mjs' */
 
 const SPECS = path.join(root, 'e2e/specs');
-const SHARED_INPUTS = ['system', 'electron', 'source', 'window', 'other labs', 'course outline'];
+const SHARED_INPUTS = ['system', 'electron', 'source', 'advice', 'window', 'other labs', 'course outline'];
+
+/** @param {string} spec */
+const sourceOf = (spec) => readFileSync(path.join(SPECS, spec), 'utf8');
 
 /** @param {string} spec a file name @param {TestCache} cache @returns {Test} */
 export function specTest(spec, cache) {
-  const source = readFileSync(path.join(SPECS, spec), 'utf8');
+  const source = sourceOf(spec);
   const readByTheSpec = cache.inputNames.filter((input) => isChapter(input) && source.includes(path.basename(input)));
   return { name: spec, inputs: [...SHARED_INPUTS, `e2e/specs/${spec}`, ...readByTheSpec] };
 }
@@ -48,24 +51,27 @@ export class ChapterLogs {
 /**
  * @param {Record<string, string>} environment
  * @param {TestCache} cache
- * @param {string[]} specs
+ * @param {{ tag?: string, specs?: string[], run?: typeof runEndToEnd }} choice with a tag, only the tests that have it
  * @returns {Promise<Result>}
  */
-export async function windowTests(environment, cache, specs = allSpecs(), run = runEndToEnd) {
-  const all = specs.map((spec) => specTest(spec, cache)).map((test) => ({ test, passes: cache.passesOf(test) }));
+export async function windowTests(environment, cache, { tag, specs = allSpecs(), run = runEndToEnd } = {}) {
+  const all = specs
+    .filter((spec) => !tag || sourceOf(spec).includes(tag))
+    .map((spec) => ({ ...specTest(spec, cache), spec, name: tag ? `${spec} ${tag}` : spec }))
+    .map((test) => ({ test, passes: cache.passesOf(test) }));
   const cached = all.reduce((sum, { passes }) => sum + passes, 0);
   const due = all.filter(({ passes }) => passes === 0).map(({ test }) => test);
   for (const { test, passes } of all) if (passes > 0) console.log(`cached ${test.name}`);
   if (due.length === 0) return { passed: 0, failed: 0, cached };
   const logs = new ChapterLogs(cache);
   try {
-    const filters = due.map(({ name }) => `specs/${name}`);
+    const filters = [...due.map(({ spec }) => `specs/${spec}`), ...(tag ? ['--grep', tag] : [])];
     const { tests, ...result } = await run(filters, { ...environment, ...logs.environment });
     cache.record(
       due.map((test) => {
-        const own = /** @type {{ file: string, status: string }[]} */ (tests).filter(({ file }) => file === test.name);
+        const own = /** @type {{ file: string, status: string }[]} */ (tests).filter(({ file }) => file === test.spec);
         const isPassed = own.length > 0 && own.every(({ status }) => status === 'expected');
-        return { test, isPassed, passes: own.length, revealed: logs.chaptersOf(test.name) };
+        return { test, isPassed, passes: own.length, revealed: logs.chaptersOf(test.spec) };
       }),
     );
     return { ...result, cached };
