@@ -32,7 +32,7 @@ describe.skipIf(!canSeeProcesses)('commands on a held clock', () => {
       durations.push(now() - before - TYPING_MS);
     }
     const { items } = await bench.cluster.client.list<Pod>(PODS);
-    return { durations, pods: items.map(({ metadata, status }) => [metadata.name, status?.startTime]) };
+    return { durations, pods: items.map(({ metadata, status }) => [metadata?.name, status?.startTime]) };
   }
 
   it('take the same course when they are slow, and get time only while they wait', async () => {
