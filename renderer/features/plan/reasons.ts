@@ -11,7 +11,7 @@ function ownReason({ kind, id, state, inExam }: PlanItem, { chapters, tasks, cha
     case 'challenge':
       return challenges.find((one) => one.id === id)?.summary ?? '';
     case 'placement':
-      return 'A few short exercises show which chapters you can skip.';
+      return 'Short exercises show which chapters you can skip.';
     case 'exam':
       return id === FIRST_MOCK_EXAM.id
         ? 'It shows where you stand. The tasks that lose points come back into your plan.'

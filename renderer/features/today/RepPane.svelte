@@ -167,7 +167,7 @@
             or{/if} type <code>lab edit {rep.files.length === 1 ? rep.files[0] : 'FILE'}</code>.
         </p>
       {/if}
-      {#if !question}<p class="note">The rep ends as soon as the cluster is right.</p>{/if}
+      {#if !question}<p class="note">The rep ends by itself as soon as you have solved it.</p>{/if}
     {/if}
   </div>
   <p class="visually-hidden" role="status">{outcome ? verdictOf(outcome, question !== undefined) : ''}</p>

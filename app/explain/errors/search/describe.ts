@@ -114,7 +114,14 @@ export function describeNamespace(command: Command, name: string): Description {
       more: `Helm creates it with --create-namespace.${orCorrect}`,
       fix: command.edited(command.append('--create-namespace')),
     };
-  return { ...said, more: `Create it first.${orCorrect}`, fix: `kubectl create namespace ${command.quote(name)}` };
+  // A slip and a new namespace look alike, so no command is offered for either.
+  if (similar)
+    return {
+      ...said,
+      more: `If you meant ${similar}, correct the name. Otherwise, create it first with kubectl create namespace.`,
+      fix: 'kubectl get namespaces',
+    };
+  return { ...said, more: 'Create it first.', fix: `kubectl create namespace ${command.quote(name)}` };
 }
 
 function describeMissingArgument(command: Command, { text }: Problem): Description {

@@ -34,7 +34,7 @@ export function checkRepository({ command, operands }: CommandLine, builtIn: Cha
   throw new NotSimulatedError(
     'tool',
     `the repository ${url} on a node`,
-    `Use the main terminal, or the built-in repository ${builtIn?.url}`,
+    `Use the built-in repository ${builtIn?.url} here. Others need the main terminal, and no exam task uses them.`,
   );
 }
 
