@@ -1,4 +1,5 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { fastRuntime } from '../setup/fast-runtime.mjs';
 import { cache, root } from '../paths.mjs';
@@ -38,8 +39,10 @@ export const unitTests = () =>
     'unit',
     HOST_TESTS.map((start) => `--exclude=${start.replace(/\/$/, '/**')}`),
   );
-/** @param {string | undefined} node */
-export const hostTests = (node) => runVitest('host', HOST_TESTS, node);
+/** Many of them wait for real programs, so they get one worker more than there are cores.
+ * @param {string | undefined} node */
+export const hostTests = (node) =>
+  runVitest('host', [...HOST_TESTS, `--maxWorkers=${availableParallelism() + 1}`], node);
 
 /** The slowest first. @param {import('vitest/reporters').JsonTestResults} report */
 function timesOfFiles({ testResults }) {
