@@ -9,7 +9,14 @@ import type { Cluster } from '../../cluster/cluster.ts';
 import type { SolutionLine, Step, StepView } from '../../contracts/lab/index.ts';
 import { Explanations } from '../../explain/explanations.ts';
 import { rightAnswers } from '../../grading/checks/answer.ts';
-import { ChapterRun, emptyChapter, memorySlot, shapeFor, type LoadedChapter } from '../../course/index.ts';
+import {
+  ChapterRun,
+  emptyChapter,
+  HEAD_START_MS,
+  memorySlot,
+  shapeFor,
+  type LoadedChapter,
+} from '../../course/index.ts';
 import { timeLimitOf } from '../../course/run/catch-up.ts';
 import type { Results } from '../../grading/grader.ts';
 import { strides } from '../../grading/pace.ts';
@@ -163,6 +170,8 @@ export class Bench {
     restoreFiles();
     this.task.rehearsals = this.explanations.rehearsals;
     await this.task.start();
+    // The components have started again, and need as long as on a new cluster to get rules and metrics back.
+    await this.pass(HEAD_START_MS);
   }
 
   /** Call it when a step has just become the current one. @returns what puts cluster, ticks and files back there */
@@ -171,6 +180,8 @@ export class Bench {
     return async () => {
       this.#closeShell();
       await this.run.resetStep(step.id, solutionRunner(this.shellOptions));
+      // Otherwise what comes next would belong to the step's first moment, and outlast the next reset.
+      await this.#ground.time?.advance(1);
       restoreFiles();
     };
   }
