@@ -1,31 +1,55 @@
 // The processor time of each suite, although suites run side by side. Only Linux reports it.
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { subscribe } from 'node:diagnostics_channel';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 
-const STAT = '/proc/self/stat';
 const TICKS_PER_SECOND = 100;
-const isMeasurable = existsSync(STAT);
+const SAMPLE_MS = 500;
+/** Positions in proc(5)'s `stat`, after the name. The system time follows each. */
+const USER_TIME = { own: 11, ofEndedChildren: 13 };
+const isMeasurable = existsSync('/proc/self/stat');
 
 /** @type {AsyncLocalStorage<{ seconds: number }>} */
 const accounts = new AsyncLocalStorage();
 let bookedSeconds = 0;
 
-/** Of all child processes that have ended, with their descendants: `cutime` and `cstime` in proc(5). */
-function endedSeconds() {
-  const fields = readFileSync(STAT, 'utf8')
+/** @param {string} pid @param {number} position */
+function secondsOf(pid, position) {
+  const fields = readFileSync(`/proc/${pid}/stat`, 'utf8')
     .replace(/^.*\) /s, '')
     .split(' ');
-  return (Number(fields[13]) + Number(fields[14])) / TICKS_PER_SECOND;
+  return (Number(fields[position]) + Number(fields[position + 1])) / TICKS_PER_SECOND;
 }
 
-/** The sum grows when a child ends, so the difference is that child's. @param {unknown} message */
+/** @param {string} pid @param {Map<string, number>} samples seconds of each process that was seen */
+function sampleTree(pid, samples) {
+  try {
+    samples.set(pid, Math.max(samples.get(pid) ?? 0, secondsOf(pid, USER_TIME.own)));
+    for (const thread of readdirSync(`/proc/${pid}/task`)) {
+      const children = readFileSync(`/proc/${pid}/task/${thread}/children`, 'utf8').match(/\d+/g) ?? [];
+      for (const child of children) sampleTree(child, samples);
+    }
+  } catch {
+    // It has just ended, and its last sample stands.
+  }
+}
+
+/**
+ * The kernel adds a child's time to ours when it ends, but misses descendants that nobody waited for, such as Chromium's.
+ * Samples miss short-lived ones instead, so the larger figure counts.
+ * @param {unknown} message
+ */
 function bookAtExit(message) {
   const account = accounts.getStore();
   const { process: child } = /** @type {{ process: import('node:child_process').ChildProcess }} */ (message);
+  /** @type {Map<string, number>} */
+  const samples = new Map();
+  const sampler = account && setInterval(() => sampleTree(String(child.pid), samples), SAMPLE_MS).unref();
   child.once('exit', () => {
-    const total = endedSeconds();
-    if (account) account.seconds += total - bookedSeconds;
+    clearInterval(sampler);
+    const total = secondsOf('self', USER_TIME.ofEndedChildren);
+    const sampled = [...samples.values()].reduce((sum, seconds) => sum + seconds, 0);
+    if (account) account.seconds += Math.max(total - bookedSeconds, sampled);
     bookedSeconds = total;
   });
 }

@@ -3,7 +3,28 @@
 /** @typedef {'quick' | 'landing' | 'full'} Run */
 
 /** In seconds, without a cache. A suite that depends on the run has two. @type {Record<string, number | { landing: number, full: number }>} */
-const BUDGETS = {};
+const BUDGETS = {
+  types: 30,
+  format: 25,
+  'script-types': 5,
+  'window-types': 45,
+  imports: 25,
+  'dead-code': 15,
+  lint: 110,
+  audit: 5,
+  unit: 220,
+  'conformance-sample': 25,
+  window: 25,
+  'api-conformance': 150,
+  conformance: 220,
+  host: 950,
+  e2e: { landing: 330, full: 1100 },
+  chapters: { landing: 1000, full: 1900 },
+  packaged: 60,
+  chromium: 60,
+  // Without the nodes, which the engine starts.
+  kind: 150,
+};
 
 /** @param {string} suite @param {Run} run @returns {number | undefined} */
 export function budgetOf(suite, run) {
