@@ -23,6 +23,10 @@ test('a broken Service is explained, fixed, inspected and followed', { tag: '@la
   await page.getByRole('menuitem', { name: 'Service web has no ready endpoints.' }).click();
   await shows('why', /Root cause:.*nginx:1.72-none[^]*Last related change[^]*create deploy/);
   await isAccessible();
+  await press('Why?');
+  await expect(inspector).not.toContainText('Root cause:');
+  await press('Why?');
+  await expect(inspector).toContainText('Root cause:');
   await openTab('Request');
   await press('Send');
   await shows('dropped', 'Dropped at kube-proxy');
