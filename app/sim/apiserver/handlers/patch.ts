@@ -26,6 +26,7 @@ import { resetFieldsOf } from '../registry/reset-fields.ts';
 import type { StoredObject } from '../registry/stored-object.ts';
 import type { Body } from './body.ts';
 import { decodeAs, unconvertible } from './body.ts';
+import { takeRequestNamespace } from './namespace.ts';
 import { ofUnknownFields, parseYamlBody } from './parse.ts';
 import { checkNesting } from '../../machinery/measure.ts';
 
@@ -232,13 +233,10 @@ function converterWords(message: string): string {
 }
 
 /** The object that a patch makes must still be the one in the path. models handlers: applyPatch, checkName */
-function checkIdentity(patched: Readonly<Json>, { info }: RequestContext): void {
+function checkIdentity(patched: Readonly<Json>, context: RequestContext): void {
+  const { info } = context;
   const meta = (patched['metadata'] ?? {}) as { name?: string; namespace?: string };
-  if (info.namespace) {
-    if (meta.namespace && meta.namespace !== info.namespace)
-      throw newBadRequest('the namespace of the provided object does not match the namespace sent on the request');
-    meta.namespace = info.namespace;
-  }
+  takeRequestNamespace(meta, context);
   if (!meta.name)
     throw newBadRequest(`the name of the object (${info.name} based on URL) was undeterminable: name must be provided`);
   if (meta.name !== info.name)
@@ -303,7 +301,7 @@ async function serverSideApply(request: PatchRequest): Promise<{ value: StoredOb
     });
     managedFields = result.managedFields;
     // Refusals so far name the object as it was sent; from here on it lies where the path says.
-    if (info.namespace) (result.object['metadata'] as Json)['namespace'] = info.namespace;
+    takeRequestNamespace(result.object['metadata'] as Json, context);
     return decodeAs(result.object, definition, context, schemas, ofUnknownFields, newBadRequest);
   };
   if (!isThere) {

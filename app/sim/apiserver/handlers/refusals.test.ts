@@ -50,6 +50,22 @@ describe('refusals', () => {
   };
 
   it.each([
+    [{ hostname: 1.1 }, 'string, got &value.valueUnstructured{Value:1.1}'],
+    [{ hostname: ['a', 1] }, 'string, got &value.valueUnstructured{Value:[]interface {}{"a", 1}}'],
+    [{ hostname: { a: 'b' } }, 'string, got &value.valueUnstructured{Value:map[string]interface {}{"a":"b"}}'],
+    [{ hostPID: 'x' }, 'boolean, got &{x}'],
+    [{ priority: true }, 'numeric (int or float), got bool'],
+    [{ priority: [1] }, 'numeric (int or float), got []interface {}'],
+    [{ volumes: { a: 'b' } }, 'list, got &{map[a:b]}'],
+    [{ securityContext: 'x' }, 'map, got &{x}'],
+    [{ overhead: { cpu: [1] } }, 'any scalar, got &{[1]}'],
+  ])('server-side apply of %j', async (spec, words) => {
+    const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'a' }, spec };
+    const message = await refusal('PATCH', `${PODS}/a?fieldManager=test`, pod, 'application/apply-patch+yaml');
+    expect(message).toContain(`: expected ${words}`);
+  });
+
+  it.each([
     [
       'a JSON patch that is text',
       JSON_PATCH,

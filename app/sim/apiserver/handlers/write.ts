@@ -11,6 +11,7 @@ import type { StoredObject } from '../registry/stored-object.ts';
 import { invalid, notSupported } from '../../resources/shared/findings.ts';
 import type { Answer, ListAnswer } from './answer.ts';
 import { decodeBody, readBody, type Body } from './body.ts';
+import { takeRequestNamespace } from './namespace.ts';
 import { UnreadableBody } from './parse.ts';
 
 export interface WriteRequest {
@@ -75,13 +76,10 @@ export async function updateObject(request: WriteRequest): Promise<Answer> {
   }
 }
 
-function checkNamespace(object: Json, { info }: RequestContext): void {
+function checkNamespace(object: Json, context: RequestContext): void {
   const meta = (object['metadata'] ??= {});
   if (!isRecord(meta)) throw newBadRequest('metadata is no object');
-  if (info.namespace && !meta['namespace'] && info.resource !== 'namespaces') meta['namespace'] = info.namespace;
-  if (info.namespace && meta['namespace'] && meta['namespace'] !== info.namespace && info.resource !== 'namespaces') {
-    throw newBadRequest('the namespace of the provided object does not match the namespace sent on the request');
-  }
+  takeRequestNamespace(meta, context);
 }
 
 /** DELETE of one object. models handlers: DeleteResource */

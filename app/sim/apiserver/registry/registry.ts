@@ -152,7 +152,7 @@ export class Registry {
       );
     if (meta.resourceVersion) throw newUnknownError(CREATE_NOT_ALLOWED);
     if (this.definition.scope === 'Namespaced') meta.namespace = context.info.namespace;
-    else if (this.definition.custom) delete meta.namespace;
+    else if (meta.namespace !== undefined) delete meta.namespace;
     body['kind'] = this.definition.kind;
     body['apiVersion'] = this.#stored.apiVersion;
     for (const field of NOT_SENT) drop(meta, field);

@@ -1,4 +1,5 @@
 import { isRecord } from '../objects.ts';
+import { goSyntax, goText, goType } from '../patch/go-text.ts';
 import type { FieldSchema, Schemas } from '../schema.ts';
 import { pathText } from './field-set.ts';
 import { indexItems, Shapes, type Shape } from './shape.ts';
@@ -43,11 +44,11 @@ class TypeChecker {
         return;
       case 'struct':
       case 'map':
-        if (!isRecord(value)) return this.#report(path, `expected map, got ${describe(value)}`);
+        if (!isRecord(value)) return this.#report(path, `expected map, got &{${goText(value)}}`);
         for (const [key, item] of Object.entries(value)) this.#member(key, item, shape, path);
         return;
       default:
-        if (!Array.isArray(value)) return this.#report(path, `expected list, got ${describe(value)}`);
+        if (!Array.isArray(value)) return this.#report(path, `expected list, got &{${goText(value)}}`);
         this.#list(value, shape, path);
     }
   }
@@ -84,27 +85,20 @@ class TypeChecker {
     switch (field?.type) {
       case 'integer':
       case 'number':
-        if (typeof value !== 'number') this.#report(path, `expected numeric (int or float), got ${describe(value)}`);
+        if (typeof value !== 'number') this.#report(path, `expected numeric (int or float), got ${goType(value)}`);
         return;
       case 'boolean':
-        if (typeof value !== 'boolean') this.#report(path, `expected boolean, got ${describe(value)}`);
+        if (typeof value !== 'boolean') this.#report(path, `expected boolean, got &{${goText(value)}}`);
         return;
       case 'string':
       case 'bytes':
       case 'time':
       case 'micro-time':
-        if (typeof value !== 'string') this.#report(path, `expected string, got ${describe(value)}`);
+        if (typeof value !== 'string')
+          this.#report(path, `expected string, got &value.valueUnstructured{Value:${goSyntax(value)}}`);
         return;
       default:
-        if (typeof value === 'object') this.#report(path, `expected scalar, got ${describe(value)}`);
+        if (typeof value === 'object') this.#report(path, `expected any scalar, got &{${goText(value)}}`);
     }
   }
-}
-
-/** models value.ToString's type words. */
-function describe(value: unknown): string {
-  if (Array.isArray(value)) return 'list';
-  if (typeof value === 'object') return 'map';
-  if (typeof value === 'number') return Number.isInteger(value) ? 'int' : 'float';
-  return typeof value;
 }

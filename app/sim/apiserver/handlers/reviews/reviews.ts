@@ -1,10 +1,11 @@
-import { newBadRequest, newInvalid, newMethodNotAllowed, newPathNotFound } from '../../../machinery/errors.ts';
+import { newInvalid, newMethodNotAllowed, newPathNotFound } from '../../../machinery/errors.ts';
 import { recordUpdate } from '../../../machinery/managed-fields/index.ts';
 import type { ResourceDefinition } from '../../../resources/definition.ts';
 import type { RequestContext } from '../../interfaces.ts';
 import type { Json } from '../../registry/registry.ts';
 import type { Answer } from '../answer.ts';
 import { decodeBody, type Body } from '../body.ts';
+import { takeRequestNamespace } from '../namespace.ts';
 import type { RouterOptions } from '../router-options.ts';
 import { answerAccessReview, answerRulesReview } from './access.ts';
 import { answerSelfSubjectReview, answerTokenReview } from './identity.ts';
@@ -39,9 +40,7 @@ export function answerReview(
   const { schemas, clock } = options;
   const review = decodeBody(body, definition, context, schemas);
   const meta = (review['metadata'] ??= {}) as Json;
-  if (meta['namespace'] && meta['namespace'] !== info.namespace)
-    throw newBadRequest('the namespace of the provided object does not match the namespace sent on the request');
-  if (info.namespace) meta['namespace'] = info.namespace;
+  takeRequestNamespace(meta, context);
   const apiVersion = `${definition.group}/${definition.version}`;
   const owners = recordUpdate({
     before: undefined,
