@@ -87,6 +87,10 @@ export const HELM: Rules = group(
       when: /YAML parse error on (\S+):/,
       say: '$1 renders to invalid YAML. The line number counts the rendered text, which helm template --debug shows.',
     },
+    'unquoted-value': {
+      when: /typed patch object .*: \.(\S+): expected string, got &value\.valueUnstructured\{Value:(?:-?\d|true|false)/,
+      say: '$1 must be a string, but the rendered YAML has a number or a boolean there. Quote it in the template, as in {{ .Values.name | quote }}.',
+    },
     'foreign-object': {
       when: /(\w+) "(.+?)" in namespace ".*?" exists and cannot be imported/,
       topic: 'helm-ownership',

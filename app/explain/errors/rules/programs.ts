@@ -36,6 +36,7 @@ const NOT_PROGRAMS: readonly (readonly [RegExp, string, string?])[] = [
     '$0 is not installed. kubectl config switches contexts and sets their namespace.',
     'kubectl config get-contexts',
   ],
+  [/^git$/, 'This shell cannot find Git. Install it from git-scm.com/downloads, and restart Orrery.'],
   [/^kustomize$/, 'kustomize is built into kubectl: use "kubectl kustomize FOLDER" or "kubectl apply -k FOLDER".'],
   [/^:(wq?|q|x)!?$/, '$0 is a command of vim, and this is the shell.'],
   [

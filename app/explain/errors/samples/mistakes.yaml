@@ -4950,6 +4950,10 @@ commands:
 
       Usage:  helm repo add [NAME] [URL] [flags]
     exitCode: 1
+  - command: git push
+    output: |
+      bash: git: command not found
+    exitCode: 127
   - command: helm rollback nothing 1
     output: |
       Error: release: not found
@@ -5300,7 +5304,7 @@ commands:
     output: "Error: INSTALLATION FAILED: failed to parse at.yaml: cannot unmarshal yaml document: error converting YAML to JSON: yaml: line 9: found character that cannot start any token"
     exitCode: 1
   - command: "helm upgrade shop ./chart -f chart/values.yaml"
-    output: "Error: UPGRADE FAILED: failed to create typed patch object (default/shop; apps/v1, Kind=Deployment): .spec.template.metadata.labels.version: expected string, got float"
+    output: "Error: UPGRADE FAILED: failed to create typed patch object (default/shop; apps/v1, Kind=Deployment): .spec.template.metadata.labels.version: expected string, got &value.valueUnstructured{Value:1.1}"
     exitCode: 1
   - command: "helm template x ./chart --show-only nope.yaml"
     output: "Error: could not find template nope.yaml in chart"
