@@ -25,10 +25,21 @@ export async function auditLogOf(controlPlane: Docker.Container): Promise<string
 const PATIENCE_SECONDS = 120;
 /** The old one answers for a while yet; the new one writes this very question into its log. */
 const UNTIL_IT_WRITES = `timeout ${PATIENCE_SECONDS} sh -c 'until kubectl --kubeconfig=/etc/kubernetes/admin.conf get --raw=/api/v1/namespaces/default >/dev/null 2>&1 && [ -s ${LOGS}/audit.log ]; do sleep 1; done'`;
+/** The scheduler and the controller manager may lose their Leases meanwhile. No Pod starts until both lead again. */
+const UNTIL_LEASES_ARE_RENEWED = `
+renewed() {
+  kubectl --kubeconfig=/etc/kubernetes/admin.conf -n kube-system get lease "$1" -o 'jsonpath={.spec.renewTime}'
+}
+for name in kube-scheduler kube-controller-manager; do
+  [ -f "/etc/kubernetes/manifests/$name.yaml" ] || continue
+  before=$(renewed "$name")
+  while [ -n "$before" ] && [ "$(renewed "$name")" = "$before" ]; do sleep 1; done
+done`;
+const LEASE_PATIENCE_SECONDS = 60;
 
 /**
  * Has a control plane write an audit log: its API server's manifest names a policy and a file from now on, and the kubelet
- * starts it anew. Resolves when it answers again. One that writes a log already is left as it is.
+ * starts it anew. Resolves when the control plane works again. One that writes a log already is left as it is.
  */
 export async function switchAuditOn(controlPlane: Docker.Container): Promise<void> {
   const text = await read(controlPlane);
@@ -38,6 +49,8 @@ export async function switchAuditOn(controlPlane: Docker.Container): Promise<voi
     controlPlane,
     `mkdir -p ${FOLDER} ${LOGS} && ${writing(`${FOLDER}/audit-policy.yaml`, AUDIT_POLICY)} && ${writing(`${FOLDER}/kube-apiserver.yaml`, withAudit(text))} && mv ${FOLDER}/kube-apiserver.yaml ${MANIFEST} && ${UNTIL_IT_WRITES}`,
   );
+  // The log is on even if this times out, as it does when the learner has broken one of the two.
+  await execute(controlPlane, ['timeout', String(LEASE_PATIENCE_SECONDS), 'sh', '-c', UNTIL_LEASES_ARE_RENEWED]);
 }
 
 export function withAudit(manifest: string): string {
