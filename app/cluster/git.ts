@@ -15,7 +15,10 @@ export interface GitRemote {
 /** Object ids by repository and full name of the ref. */
 export type GitRefs = Readonly<Record<string, Readonly<Record<string, string>>>>;
 
-export interface GitCapability {
+/** Blob ids by path. */
+export type WorkingFiles = Readonly<Record<string, string>>;
+
+export interface GitCapability extends Pick<GitServer, 'render'> {
   names(): readonly string[];
   locate(name: string): GitRemote;
   /** @throws `bad-name`, `repository-exists` */
@@ -28,6 +31,10 @@ export interface GitCapability {
    * @returns the files of the working copy whose last contents are safe in Git
    */
   restore(refs: GitRefs, folder?: string): Promise<string[]>;
+  /** Stores a working copy's tracked files as they are now, committed or not. */
+  saveFiles(folder: string): Promise<WorkingFiles>;
+  /** Overwrites tracked files, so `restore` comes first. */
+  restoreFiles(folder: string, files: WorkingFiles): Promise<void>;
 }
 
 /** A GitRepository's `spec.ref`. */

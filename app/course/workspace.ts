@@ -23,6 +23,26 @@ export function layOutFiles(shipped: string, workspace: string, fresh: boolean, 
   }
 }
 
+/** Whether a file or folder is exactly as it was shipped. */
+export function isUntouched(shipped: string, own: string): boolean {
+  const both = [shipped, own].map((file) => lstatSync(file, { throwIfNoEntry: false }));
+  if (both.every((one) => one?.isFile())) return readFileSync(own).equals(shippedBytes(shipped));
+  if (!both.every((one) => one?.isDirectory())) return false;
+  const names = new Set([...readdirSync(shipped), ...readdirSync(own)]);
+  return [...names].every((name) => isUntouched(path.join(shipped, name), path.join(own, name)));
+}
+
+/** Gives each shipped file that the learner has not changed its content from `solved`. Links are not followed. */
+export function updateUntouched(shipped: string, solved: string, workspace: string): void {
+  const all = [shipped, solved, workspace].map((file) => lstatSync(file, { throwIfNoEntry: false }));
+  if (all.every((one) => one?.isDirectory())) {
+    for (const name of readdirSync(shipped))
+      updateUntouched(path.join(shipped, name), path.join(solved, name), path.join(workspace, name));
+  } else if (all.every((one) => one?.isFile()) && isUntouched(shipped, workspace) && !isUntouched(shipped, solved)) {
+    writeWhole(workspace, readFileSync(solved), { mode: 0o644 });
+  }
+}
+
 /** Like {@link layOutFiles}, for texts by relative path. */
 export function layOutTexts(texts: Readonly<Record<string, string>>, workspace: string, fresh: boolean): void {
   for (const [name, text] of Object.entries(texts)) {

@@ -1,7 +1,9 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { setDisposableTracker } from '../base/lifecycle/index.ts';
+import { FluxError } from '../cluster/git.ts';
+import { Renderer } from '../cluster/git/renderer.ts';
 import { configMap, FLUX_SHAPE, hasGit, TestRepository } from './git-testing.ts';
 import { DELIVERY, deployment, manifest, TestLab } from './testing.ts';
 
@@ -79,6 +81,45 @@ describe.skipIf(!hasGit)('lab git and the Flux add-on', () => {
     expect((await repo.get('ConfigMap', 'a'))?.data).toEqual({ value: 'one' });
   });
 
+  test('a source that fails keeps its artifact, and reports its recovery', async () => {
+    const repo = await start('recovery');
+    await repo.configure({}, { ref: { branch: 'none' } });
+    expect(await repo.kubectl('get gitrepo -o json')).toContain('processing object: new generation 1 -\\u003e 2');
+    expect(await repo.ready()).toContain('Applied revision');
+    await repo.configure();
+    const events = await repo.kubectl('get events');
+    expect(events).toMatch(/Succeeded .* stored artifact for commit 'main@sha1:/);
+    expect(events).toContain('no changes since last reconciliation');
+  });
+
+  test('a failed build is repeated only on request', async () => {
+    const render = vi.spyOn(Renderer.prototype, 'render').mockRejectedValueOnce(new FluxError('BuildFailed', 'slow'));
+    const repo = await start('slow');
+    render.mockRestore();
+    await lab.advance(61);
+    expect(await repo.ready()).toBe('BuildFailed: slow');
+    await repo.kubectl('annotate ks slow reconcile.fluxcd.io/requestedAt=now');
+    await lab.advance(1);
+    expect(await repo.ready()).toContain('Applied revision');
+  });
+
+  test('an object whose deletion was refused is pruned later', async () => {
+    const repo = await start('refused');
+    const resourceRules = [{ apiGroups: [''], apiVersions: ['v1'], operations: ['DELETE'], resources: ['configmaps'] }];
+    const policy = { matchConstraints: { resourceRules }, validations: [{ expression: 'false' }] };
+    const binding = { policyName: 'keep', validationActions: ['Deny'] };
+    const apiVersion = 'admissionregistration.k8s.io/v1';
+    await repo.push({
+      'policy.yaml': { apiVersion, ...manifest('ValidatingAdmissionPolicy', 'keep', { spec: policy }) },
+      'binding.yaml': { apiVersion, ...manifest('ValidatingAdmissionPolicyBinding', 'keep', { spec: binding }) },
+    });
+    await repo.push({ 'a.yaml': null });
+    expect(await repo.ready()).toMatch(/^PruneFailed: delete failed/);
+    await repo.push({ 'binding.yaml': null }, 90);
+    expect(await repo.ready()).toContain('Applied revision');
+    expect(await repo.get('ConfigMap', 'a')).toBeUndefined();
+  });
+
   test('reads tags and packs, leaves links out, and prunes an emptied repository', async () => {
     const repo = await start('packed', { '.sourceignore': 'junk.yaml', 'junk.yaml': '[' });
     const blob = await repo.git('rev-parse HEAD:junk.yaml');
@@ -106,7 +147,7 @@ describe.skipIf(!hasGit)('lab git and the Flux add-on', () => {
     await repo.push(web('nginx:1.27'), 50);
     const { beats = [] } = lab.context.explanations.journeys.lastChange() ?? {};
     expect(beats.map(({ summary }) => summary).join('\n')).toMatch(
-      /^You pushed.*fetches.*builds.*Deployment web.*ready/s,
+      /^You pushed.*fetches.*reads.*Deployment web.*ready/s,
     );
     const commit = await repo.push(web('nginx:1.99-none'), 55);
     expect(await repo.ready()).toContain("timeout waiting for: [Deployment/story/web status: 'InProgress']");
@@ -133,6 +174,20 @@ describe.skipIf(!hasGit)('lab git and the Flux add-on', () => {
     expect(readFileSync(path.join(repo.folder, 'a.yaml'), 'utf8')).toContain('"one"');
     expect(await repo.git('status --short --branch')).toBe('## main...origin/main');
     expect(await repo.git('show before-reset-1:a.yaml')).toBe('unfinished');
+  });
+
+  test('work that was not committed comes back with its step', async () => {
+    const repo = await start('draft');
+    const git = lab.cluster.capability('git');
+    repo.write({ 'a.yaml': '# from the step before' });
+    const { draft = {} } = await git.refs();
+    const saved = await git.saveFiles(repo.folder);
+    await repo.push({ 'a.yaml': '# from this step' }, 0);
+    await git.restore({ draft }, repo.folder);
+    await git.restoreFiles(repo.folder, saved);
+    expect(readFileSync(path.join(repo.folder, 'a.yaml'), 'utf8')).toBe('# from the step before');
+    expect(await repo.git('status --short')).toBe('M a.yaml');
+    expect(await git.saveFiles(lab.folder)).toEqual({});
   });
 
   test("builds with the Kustomization's options", async () => {

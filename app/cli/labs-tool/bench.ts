@@ -239,6 +239,19 @@ export class Bench {
     }
   }
 
+  /** Presses Catch up. As in the app, each command gets a shell of its own, and no check runs beside it. */
+  async catchUp(): Promise<void> {
+    await this.run.catchUp(async (line, cwd = this.files) => {
+      this.#shell = new ScriptShell({ ...this.shellOptions, cwd });
+      try {
+        return await this.#type(line, async () => {});
+      } finally {
+        this.#closeShell();
+      }
+    });
+    await this.check();
+  }
+
   /** Gives the right answer, if the step asks a question and the cluster has one by now. */
   async answer(step: Step): Promise<void> {
     const spec = step.checks.find((check) => check.answer)?.answer;

@@ -1,10 +1,12 @@
 // ChapterRun on the simulator. It stands here because the lab engine may not import the simulator.
+import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { Action } from '../../contracts/lab/index.ts';
 import { runCheck } from '../../grading/checks/index.ts';
 import { act } from '../../grading/faults/actions.ts';
 import { emptyChapter, parseChapter, type LoadedChapter } from '../../course/index.ts';
 import { emptyStep } from '../../course/progress/progress.ts';
+import { layOutTexts } from '../../course/workspace.ts';
 import { Bench } from './bench.ts';
 import { simulated } from './ground.ts';
 
@@ -121,10 +123,22 @@ it('catches a fresh cluster up with old ticks, and shows no internal error', asy
   const throwing = { id: 'next', needs: ['fix'], checks: [{ id: 'odd', cel: 'nodes[0].missing == 1' }] };
   const progress = { ...emptyChapter(), steps: { fix: { ...emptyStep(), state: 'done' as const } } };
   const run = await bench.open(chapterWith({ steps: [fix, throwing] }), { progress });
-  expect(run.view().setup.state).toBe('behind');
+  expect(run.view().setup).toEqual({ state: 'behind', message: expect.stringContaining('keeps your files') });
   await run.catchUp(() => perform({ patch: labelled({ disk: 'mine' }) }).then(() => 0));
   expect(await holds({ assert: labelled({ disk: 'mine' }) })).toBe(true);
   expect((await run.check()).steps[1]!.checks).toEqual([{ id: 'odd', name: 'Odd', role: 'goal', state: 'failing' }]);
+});
+
+it('catches up the files that the learner has not changed, and leaves the others', async () => {
+  layOutTexts({ 'chapter/files/plain': 'old', 'chapter/files/mine': 'old' }, bench.folder, true);
+  const solve = ['plain', 'mine'].map((edit) => ({ edit, replace: 'old', with: 'solved' }));
+  const checks = [{ id: 'edited', file: { path: 'mine', cel: "text == 'solved'" } }];
+  const progress = { ...emptyChapter(), steps: { fix: { ...emptyStep(), state: 'done' as const } } };
+  const run = await bench.open(chapterWith({ steps: [{ id: 'fix', checks, solve }, ask] }), { progress });
+  layOutTexts({ mine: 'my own' }, bench.files, true);
+  await run.catchUp(noSolutions);
+  expect(run.view().setup.state).toBe('ready');
+  expect(['plain', 'mine'].map((name) => readFileSync(`${bench.files}/${name}`, 'utf8'))).toEqual(['solved', 'my own']);
 });
 
 it('counts Why as help in a drill, and notices a grant beyond the task', async () => {

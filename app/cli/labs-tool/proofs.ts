@@ -3,7 +3,8 @@ import type { Fault, Step } from '../../contracts/lab/index.ts';
 import { milliseconds } from '../../grading/checks/duration.ts';
 import { runCheck } from '../../grading/checks/index.ts';
 import { act } from '../../grading/faults/actions.ts';
-import type { LoadedChapter } from '../../course/index.ts';
+import { emptyChapter, type LoadedChapter } from '../../course/index.ts';
+import { emptyStep } from '../../course/progress/progress.ts';
 import { timeLimitOf } from '../../course/run/catch-up.ts';
 import type { Bench } from './bench.ts';
 import { failsWhenFresh } from './fresh-proof.ts';
@@ -160,6 +161,17 @@ const incidentsAreGraded: Proof = async function* (loaded, bench, only) {
   }
 };
 
+/** Like a learner who has imported their progress up to the last step. */
+const catchesUp: Proof = async function* (loaded, bench) {
+  const { steps } = loaded.chapter;
+  const last = steps.at(-1)!;
+  const ticks = steps.map(({ id }) => [id, { ...emptyStep(), state: id === last.id ? 'open' : 'done' }] as const);
+  await bench.open(withoutDrills(loaded), { progress: { ...emptyChapter(), steps: Object.fromEntries(ticks) } });
+  await bench.catchUp();
+  await bench.play(last.solve);
+  if (!(await bench.completes(last))) yield `step ${last.id} is not done: ${bench.explain(last)}`;
+};
+
 interface ProofOptions {
   readonly isVirtual: boolean;
   readonly only: string | undefined;
@@ -191,6 +203,7 @@ export function proofsOf(loaded: LoadedChapter, { isVirtual, only, isInCourse }:
     proofs['faults, alternative and wrong solutions'] = (_, bench) =>
       routesAreGraded(withoutDrills(loaded), bench, only);
   }
+  if (isReadSlowly && isInCourse && steps.length > 1) proofs['Catch up reaches the last step'] = catchesUp;
   if (drills.length > 0) proofs['incidents can be fixed'] = (_, bench) => incidentsAreGraded(loaded, bench, only);
   return proofs;
 }

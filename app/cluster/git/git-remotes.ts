@@ -6,7 +6,16 @@ import { OrreryError } from '../../base/errors/index.ts';
 import { Turns } from '../../base/lifecycle/index.ts';
 import type { Cause } from '../../contracts/trace/index.ts';
 import { defaultTools, FluxError } from '../git.ts';
-import type { BuildOptions, Checkout, GitCapability, GitReference, GitRefs, GitRemote, GitServer } from '../git.ts';
+import type {
+  BuildOptions,
+  Checkout,
+  GitCapability,
+  GitReference,
+  GitRefs,
+  GitRemote,
+  GitServer,
+  WorkingFiles,
+} from '../git.ts';
 import { Renderer } from './renderer.ts';
 
 const HOST = 'git.orrery.internal';
@@ -89,6 +98,14 @@ export class GitRemotes implements GitCapability, GitServer {
       this.#seen = await this.refs();
       return saved;
     });
+  }
+
+  async saveFiles(folder: string): Promise<WorkingFiles> {
+    return (await workingCopy()).saveFiles(folder);
+  }
+
+  async restoreFiles(folder: string, files: WorkingFiles): Promise<void> {
+    await (await workingCopy()).restoreFiles(folder, files);
   }
 
   async fetch(url: string, ref: GitReference): ReturnType<GitServer['fetch']> {

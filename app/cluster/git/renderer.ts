@@ -56,7 +56,8 @@ export class Renderer {
       const { code, killed, stderr = '' } = error as ExecFileException;
       if (killed || code === 'ERR_CHILD_PROCESS_STDIO_MAXBUFFER') {
         const what = 'a build of more than 20 seconds or 4 MiB';
-        throw FluxError.notSimulated({ kind: 'limit', what, remedy: 'It is too large: split it.' }, 'BuildFailed');
+        const remedy = 'If it is too large, split it. If this computer was only busy, push a new commit to try again.';
+        throw FluxError.notSimulated({ kind: 'limit', what, remedy }, 'BuildFailed');
       }
       if (code !== 1) throw error;
       const message = String(run.withoutRoot(Buffer.from(stderr)));

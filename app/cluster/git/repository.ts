@@ -1,18 +1,16 @@
 // Reads and writes a bare repository with a library, so no hook, filter or setting in it can start a program.
 import fs from 'node:fs';
 import path from 'node:path';
-import zlib from 'node:zlib';
 import ignore from 'ignore';
 import git from 'isomorphic-git';
 import semver from 'semver';
 import { FluxError, type Checkout, type FetchedCommit, type GitReference } from '../git.ts';
+import { blobSize } from './object-size.ts';
 
 const MIB = 1024 * 1024;
 const MAX_ENTRIES = 2_000;
 const MAX_COMMIT_BYTES = 8 * MIB;
 const MAX_STORED_BYTES = 32 * MIB;
-/** Enough of a compressed object to hold its header. */
-const HEADER_BYTES = 512;
 const SUBJECT_LENGTH = 50;
 
 /** models fluxcd/pkg/sourceignore */
@@ -99,11 +97,9 @@ export async function readFiles(gitdir: string, checkout: Checkout): Promise<Map
     }
   };
   const read = async (oid: string): Promise<Buffer> => {
-    refuseHugeCommit(used.bytes + looseSizeOf(gitdir, oid));
-    const { blob } = await git.readBlob({ ...store, oid });
-    used.bytes += blob.length;
-    refuseHugeCommit(used.bytes);
-    return Buffer.from(blob);
+    used.bytes += blobSize(gitdir, oid);
+    if (used.bytes > MAX_COMMIT_BYTES) throw tooLarge(`a commit with more than ${MAX_COMMIT_BYTES / MIB} MiB of files`);
+    return Buffer.from((await git.readBlob({ ...store, oid })).blob);
   };
   await walk(checkout.commit, '');
   const patterns: string[] = [];
@@ -125,19 +121,6 @@ function patternsOf(text: string, folder: string): string[] {
   return lines.map((line) =>
     line.replace(/^(!?)\/?/, (_, not: string) => `${not}/${folder}/${/\/./.test(line) ? '' : '**/'}`),
   );
-}
-
-/** A huge file can be small on disk, so its header is read before it is unpacked. Zero for one that is in a pack. */
-function looseSizeOf(gitdir: string, oid: string): number {
-  const file = path.join(gitdir, 'objects', oid.slice(0, 2), oid.slice(2));
-  if (!fs.existsSync(file)) return 0;
-  const start = fs.readFileSync(file).subarray(0, HEADER_BYTES);
-  const header = zlib.inflateSync(start, { finishFlush: zlib.constants.Z_SYNC_FLUSH });
-  return Number(/^blob (\d+)/.exec(header.toString('latin1'))?.[1] ?? 0);
-}
-
-function refuseHugeCommit(bytes: number): void {
-  if (bytes > MAX_COMMIT_BYTES) throw tooLarge(`a commit with more than ${MAX_COMMIT_BYTES / MIB} MiB of files`);
 }
 
 /** The library reads a whole pack into memory. */

@@ -2,11 +2,13 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import git from 'isomorphic-git';
+import type { WorkingFiles } from '../git.ts';
 
 const AUTHOR = { name: 'Learner', email: 'learner@orrery.internal' };
 const MAIN = 'refs/heads/main';
 const PUSHED_MAIN = 'refs/remotes/origin/main';
 const REPOSITORY_SETTING = 'orrery.repository';
+const MAX_SAVED_BYTES = 1024 * 1024;
 
 /** They override the learner's global settings, which may sign commits or run an employer's hooks. */
 const SETTINGS = {
@@ -55,6 +57,32 @@ export async function resetTo(dir: string, name: string, refs: Readonly<Record<s
   for (const file of ['REVERT_HEAD', 'MERGE_HEAD', 'MERGE_MSG', ...(value ? [] : ['index'])])
     fs.rmSync(path.join(dir, '.git', file), { force: true });
   return head ? git.listFiles({ ...copy, ref: head }) : [];
+}
+
+/** It leaves the index alone, which the learner's Git may be writing. */
+export async function saveFiles(dir: string): Promise<WorkingFiles> {
+  const saved: [file: string, oid: string][] = [];
+  for (const file of await pushedFiles(dir))
+    saved.push([file, await git.writeBlob({ fs, dir, blob: fs.readFileSync(path.join(dir, file)) })]);
+  return Object.fromEntries(saved);
+}
+
+export async function restoreFiles(dir: string, saved: WorkingFiles): Promise<void> {
+  for (const file of (await pushedFiles(dir)).filter((one) => Object.hasOwn(saved, one))) {
+    // No commit holds an uncommitted version, so git gc may have removed it. The pushed one then stays.
+    const found = await git.readBlob({ fs, dir, oid: saved[file]! }).catch(() => undefined);
+    if (found) fs.writeFileSync(path.join(dir, file), found.blob);
+  }
+}
+
+/** The small, plain files of the last push. None before the first, or in a repository of the learner's own. */
+async function pushedFiles(dir: string): Promise<string[]> {
+  if (!(await git.getConfig({ fs, dir, path: REPOSITORY_SETTING }))) return [];
+  const files = await git.listFiles({ fs, dir, ref: PUSHED_MAIN }).catch(() => []);
+  return files.filter((file) => {
+    const found = fs.lstatSync(path.join(dir, file), { throwIfNoEntry: false });
+    return found?.isFile() && found.size <= MAX_SAVED_BYTES;
+  });
 }
 
 /** Untracked files are left alone, unless checking out `target` would replace them. */

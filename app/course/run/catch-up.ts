@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { Clock } from '../../base/clock/index.ts';
@@ -6,14 +6,14 @@ import type { Step } from '../../contracts/lab/index.ts';
 import { milliseconds } from '../../grading/checks/duration.ts';
 import type { CheckContext } from '../../grading/checks/index.ts';
 import type { LoadedChapter } from '../loader/loader.ts';
-import { layOutProject, projectFolders } from '../project-files.ts';
-import { layOutFiles } from '../workspace.ts';
+import { exampleOf, layOutProject, projectFolders } from '../project-files.ts';
+import { isUntouched, layOutFiles, updateUntouched } from '../workspace.ts';
 import type { Grader } from '../../grading/grader.ts';
 import { strides } from '../../grading/pace.ts';
 import type { Scene, StateOf } from '../../grading/scene.ts';
 import { letTimePass } from '../../grading/settle.ts';
 import { restartGit, restoreGit } from './git-marks.ts';
-import { playLine, type RunLine } from './solution.ts';
+import { playLine, type Player, type RunLine } from './solution.ts';
 
 const STEP_LIMIT_MS = 360_000;
 /** Commands such as `kubectl wait` finish sooner, and the cluster's clock does not run far ahead. */
@@ -35,6 +35,27 @@ interface Replay {
   readonly loaded: LoadedChapter;
   readonly clock: Clock;
   readonly report: (message: string) => void;
+}
+
+/** The cluster has these steps already, but later solutions build on what they wrote. */
+async function repeatEdits(steps: readonly Step[], player: Player): Promise<void> {
+  for (const line of steps.flatMap(({ solve }) => solve)) {
+    if (typeof line === 'string') continue;
+    if ('write' in line || ('edit' in line && existsSync(path.join(player.files, line.edit))))
+      await playLine(line, player);
+  }
+}
+
+/** Gives the learner the solutions' files, wherever that replaces nothing of their own. */
+function handOver(loaded: LoadedChapter, solved: string, files: string): void {
+  const example = exampleOf(loaded);
+  for (const name of projectFolders(loaded))
+    // The example's manifests may not fit into a project that the learner wrote.
+    if (!isUntouched(path.join(example, name), path.join(files, name)))
+      rmSync(path.join(solved, name), { recursive: true, force: true });
+  if (loaded.chapter.continues) updateUntouched(example, solved, files);
+  updateUntouched(path.join(loaded.folder, 'files'), solved, files);
+  layOutFiles(solved, files, false);
 }
 
 /** Plays the solution of each ticked step that the cluster has not seen. @throws when one does not complete its step */
@@ -61,6 +82,8 @@ export async function replaySteps({
   const [repository] = loaded.chapter.setup.flatMap((action) => action['git.create'] ?? []);
   // Commits made in a copy would leave the learner's repository behind its remote.
   const folder = repository ? files : scratch;
+  const player = { run, files: folder, wait };
+  const grade = (step: Step): Promise<boolean> => grader.gradeWork(step, { ...context(), files: folder });
   try {
     layOutFiles(path.join(loaded.folder, 'files'), scratch, true);
     layOutProject(loaded, scratch);
@@ -68,27 +91,27 @@ export async function replaySteps({
     // Git may have these steps' commits already, and a solution would then edit or revert the wrong one.
     if (git && repository && missing[0] === steps[0]) await restartGit(git, repository, files, scratch);
     else if (missing[0]) await restoreGit(cluster, missing[0].id, files);
+    if (!repository && missing[0]) await repeatEdits(steps.slice(0, steps.indexOf(missing[0])), player);
     for (const [index, step] of missing.entries()) {
       report(`Catching up: step ${index + 1} of ${missing.length}`);
       const ahead = steps.slice(steps.indexOf(step)).map(({ id }) => id);
       await scene.follow((id) => (ahead.includes(id) ? 'open' : stateOf(id)));
       for (const line of step.solve) {
         await wait(1_000);
-        await grader.gradeWork(step, context());
+        await grade(step);
         signal.throwIfAborted();
         // "Already exists" is fine here: the checks decide.
-        await playLine(line, { run, files: folder, wait });
+        await playLine(line, player);
       }
       const pauses = strides(timeLimitOf(step));
-      while (!(await grader.gradeWork(step, context()))) {
+      while (!(await grade(step))) {
         signal.throwIfAborted();
         const pause = pauses.next();
         if (pause.done) throw new Error(`Step ${steps.indexOf(step) + 1} could not be replayed on this cluster.`);
         await wait(pause.value);
       }
     }
-    for (const name of projectFolders(loaded)) rmSync(path.join(scratch, name), { recursive: true, force: true });
-    layOutFiles(scratch, files, false);
+    handOver(loaded, scratch, files);
   } finally {
     rmSync(scratch, { recursive: true, force: true });
     if (!signal.aborted) time?.setSpeed(1);

@@ -387,7 +387,7 @@ export class ChapterRun implements Disposable {
       this.#update({ steps: Object.fromEntries(entries) });
     }
     if (seen && steps.some(({ id }) => this.#stateOf(id) === 'done' && seen[id] !== 'done'))
-      return this.#setState({ state: 'behind' });
+      return this.#setState({ state: 'behind', message: this.#reset.catchUpOffer });
     if ((await this.#scene.follow(this.#stateOf)) && !isResumed)
       await cluster.capability('time')?.advance(FAULT_SETTLE_MS);
     await this.#markActiveSteps();

@@ -2,20 +2,29 @@
 import { existsSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import type { Cluster } from '../../cluster/cluster.ts';
-import type { GitCapability, GitRefs } from '../../cluster/git.ts';
+import type { GitCapability, GitRefs, WorkingFiles } from '../../cluster/git.ts';
 import { layOutFiles } from '../workspace.ts';
 
-const noteOf = (step: string): string => `git-refs/${step}`;
+const refsNote = (step: string): string => `git-refs/${step}`;
+const filesNote = (step: string): string => `git-files/${step}`;
 
-export async function markGit(cluster: Cluster, step: string): Promise<void> {
+export async function markGit(cluster: Cluster, step: string, files: string | undefined): Promise<void> {
   const git = cluster.capability('git');
-  if (git?.names().length) cluster.capability('snapshots')?.remember(noteOf(step), await git.refs());
+  const snapshots = cluster.capability('snapshots');
+  if (!git?.names().length) return;
+  snapshots?.remember(refsNote(step), await git.refs());
+  // An earlier step may have left work that is not pushed.
+  if (files) snapshots?.remember(filesNote(step), await git.saveFiles(files));
 }
 
 /** Goes back to where a step began, if that was marked. */
 export async function restoreGit(cluster: Cluster, step: string, files: string | undefined): Promise<void> {
-  const refs = cluster.capability('snapshots')?.recall<GitRefs>(noteOf(step));
-  if (refs) await cluster.capability('git')?.restore(refs, files);
+  const git = cluster.capability('git');
+  const snapshots = cluster.capability('snapshots');
+  const refs = snapshots?.recall<GitRefs>(refsNote(step));
+  if (!git || !refs) return;
+  await git.restore(refs, files);
+  if (files) await git.restoreFiles(files, snapshots?.recall<WorkingFiles>(filesNote(step)) ?? {});
 }
 
 /** Goes back to an empty repository and the shipped files. A file that Git does not have is never replaced. */

@@ -54,6 +54,14 @@ export class StepReset {
     return !this.#options.loaded.isUntrusted && this.#options.cluster.provider !== 'context';
   }
 
+  /** What catching up would do to the learner's work. */
+  get catchUpOffer(): string {
+    if (!this.canCatchUp) return '';
+    return this.#run.chapter.setup.some((action) => action['git.create'])
+      ? 'Catch up runs their solutions for you, which changes the repository. Your own commits stay in a branch whose name starts with before-reset.'
+      : 'Catch up runs their solutions for you and keeps your files.';
+  }
+
   /**
    * Reopens a step and those after it. A simulated cluster is rewound. A real one is cleared, set up again and caught up
    * with `run`. The learner's files stay. Calling it again completes a reset that was interrupted.

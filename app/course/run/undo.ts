@@ -15,10 +15,10 @@ export class Undo {
   }
 
   async markStep(id: string): Promise<void> {
-    const { cluster } = this.#context();
+    const { cluster, files } = this.#context();
     const time = cluster.capability('time');
     if (!time || id in this.#scene.note.begunAt) return;
-    await markGit(cluster, id);
+    await markGit(cluster, id, files);
     this.#scene.note.begunAt[id] = time.state.now;
     this.#scene.save();
     // Otherwise what the learner does next would belong to the same moment.

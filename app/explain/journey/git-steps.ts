@@ -20,7 +20,7 @@ export function tellGitStep(event: TraceEvent, { step, commit, subject }: GitSte
   const message = {
     pushed: `You pushed commit ${commit}, "${subject}". The cluster does not know of it yet.`,
     fetched: `Flux's source-controller checks the repository, and fetches commit ${commit}.`,
-    applying: `Flux's kustomize-controller builds commit ${commit}, and applies what differs from the cluster.`,
+    applying: `Flux's kustomize-controller reads commit ${commit}, and applies what differs from the cluster.`,
     correcting: `The cluster no longer matches commit ${commit}, so Flux applies it again.`,
   }[step];
   const wording = { key: label, message: label, badge: `commit ${commit}`, say: () => message };

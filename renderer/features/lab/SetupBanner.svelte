@@ -16,7 +16,7 @@
   <div class="banner" role="status">
     <p>
       <strong>Your finished steps may be missing from this cluster.</strong>
-      {setup.message ?? (canCatchUp ? 'Catch up runs their solutions for you and keeps your files.' : '')}
+      {setup.message}
     </p>
     {#if canCatchUp}<Button kind="primary" onclick={() => lab.send('lab:catch-up', { replay: true })}>
         Catch up

@@ -21,9 +21,11 @@ export function resetConfirmation(
     ? 'The objects that this chapter and its terminal created are deleted. Orrery then sets the chapter up again and runs the solutions of the earlier steps, which can take minutes. Your files stay.'
     : 'Your changes stay in the cluster, because Orrery does not run this chapter’s solutions here to rebuild the earlier steps.';
   const files = usesGit
-    ? 'Git and the files that it tracks go back too, and your work stays in a branch.'
+    ? 'Git and the files that it tracks go back too, and your work stays in a branch whose name starts with before-reset.'
     : 'Your files and kubeconfig stay.';
-  const rewind = isSimulated ? `What you changed in the cluster since it began is undone. ${files}` : startOver;
+  const rewind = isSimulated
+    ? `What you changed in the cluster since it began is undone, including images built in that time. ${files}`
+    : startOver;
   const kept = new Intl.ListFormat('en').format(keptFolders.map((name) => `“${name}”`));
   const effects = {
     step: `This step and the ones after it open again. ${rewind}`,

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { FluxError, type Checkout } from '../../../cluster/git.ts';
 import type { KubeObject } from '../../../contracts/k8s/index.ts';
 import { asFluxError, type Reconciliation } from './reconciliation.ts';
-import { recordKey, type GitRepository, type Kustomization } from './types.ts';
+import { recordKey, REQUESTED_AT, type GitRepository, type Kustomization } from './types.ts';
 
 interface Build {
   /** The commit and the options that it was rendered from. */
@@ -25,8 +25,11 @@ export async function buildOf(
   const key = recordKey('build', object);
   const known = records.get<Build>(key);
   if (known?.inputs === inputs) {
-    if (known.failure) throw new FluxError(known.failure.reason, known.failure.message);
-    return known;
+    if (!known.failure) return known;
+    // A build may have timed out on a busy computer. Trying at every interval would hold the clock each time.
+    const request = object.metadata.annotations?.[REQUESTED_AT];
+    const isRequested = request && request !== object.status.lastHandledReconcileAt;
+    if (!isRequested) throw new FluxError(known.failure.reason, known.failure.message);
   }
   try {
     const objects = checkout && (await askGit((git) => git.render(checkout, options)));

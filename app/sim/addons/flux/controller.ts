@@ -11,10 +11,9 @@ import { unlessNotFound } from '../../machinery/status.ts';
 import type { AddonDoors } from '../addon.ts';
 import { serviceAccountClient } from '../service-account.ts';
 import { Reconciliation, type ControllerContext } from './reconciliation.ts';
-import { gitRepositories, recordKey, type FluxObject, type GitRepository } from './types.ts';
+import { gitRepositories, recordKey, REQUESTED_AT, type FluxObject, type GitRepository } from './types.ts';
 
 const FINALIZER = 'finalizers.fluxcd.io';
-const REQUESTED_AT = 'reconcile.fluxcd.io/requestedAt';
 const WORKERS = 4;
 const BACKOFF = { firstMs: 750, lastMs: 900_000 };
 /** A pass takes no virtual time, so a shorter interval would keep the clock from moving. */

@@ -20,12 +20,7 @@ export const sourceController: FluxController<GitRepository> = {
       return (await fetchCommit(pass)) ? durationMs(interval) : 'backoff';
     } catch (error) {
       const failure = asFluxError(error, 'GitOperationFailed', 'failed to checkout and determine revision: ');
-      pass.mark(
-        'Reconciling',
-        'True',
-        'Progressing',
-        pass.status.artifact ? 'reconciliation in progress' : 'building artifact',
-      );
+      pass.mark('Reconciling', 'True', 'Progressing', progressOf(pass));
       pass.mark('FetchFailed', 'True', failure.reason, failure.message);
       pass.fail(failure);
       pass.event('Warning', failure.message);
@@ -33,6 +28,12 @@ export const sourceController: FluxController<GitRepository> = {
     }
   },
 };
+
+function progressOf({ status, object: { metadata } }: Reconciliation<GitRepository>): string {
+  if (!status.artifact) return 'building artifact';
+  if (status.observedGeneration === metadata.generation) return 'reconciliation in progress';
+  return `processing object: new generation ${status.observedGeneration} -> ${metadata.generation}`;
+}
 
 /** @returns false if this cluster has no repositories to ask */
 async function fetchCommit(pass: Reconciliation<GitRepository>): Promise<boolean> {
@@ -57,10 +58,12 @@ async function fetchCommit(pass: Reconciliation<GitRepository>): Promise<boolean
     status.artifact = { ...contents, revision, path, url: address, lastUpdateTime: rfc3339(clock.now()) };
     status.observedIgnore = ignore ?? null;
   }
-  const stored = `stored artifact for commit '${subject}'`;
+  const isUnchanged = status.artifact === before;
+  // Flux does not clone a commit that it has, so it does not know that commit's subject.
+  const stored = `stored artifact for commit '${isUnchanged ? revision : subject}'`;
   if (status.artifact?.digest !== before?.digest) pass.event('Normal', stored, 'NewArtifact');
   else if (pass.condition('FetchFailed')) pass.event('Normal', stored, 'Succeeded');
-  else if (status.artifact === before)
+  if (isUnchanged)
     pass.event(
       'Normal',
       `no changes since last reconciliation: observed revision '${revision}'`,

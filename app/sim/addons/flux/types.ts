@@ -3,6 +3,9 @@ import type { KubeObject } from '../../../contracts/k8s/index.ts';
 import type { ResourceType } from '../../client/api-client.ts';
 import { parseGoDuration } from '../../machinery/go/duration.ts';
 
+/** `flux reconcile` asks for a pass by changing this annotation. */
+export const REQUESTED_AT = 'reconcile.fluxcd.io/requestedAt';
+
 export const KUSTOMIZE_GROUP = 'kustomize.toolkit.fluxcd.io';
 
 export interface Condition {
