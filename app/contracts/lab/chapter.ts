@@ -95,6 +95,8 @@ export const checkSpecs = {
   machine: z
     .strictObject({ name: z.string(), power: z.enum(['on', 'off']).optional(), cutOff: z.boolean().optional() })
     .refine(({ power, cutOff }) => power !== undefined || cutOff !== undefined, 'needs power or cutOff'),
+  /** A folder of the newest commit on `main` is built as Flux builds it. CEL sees its `documents` and the `commit`. */
+  pushed: z.strictObject({ repository: z.string(), path: relativePath, cel: z.string() }),
   /** The learner's Helm chart is rendered with each set of values. CEL sees all `renders`, and the first as `documents`. */
   chart: z.strictObject({
     path: relativePath,

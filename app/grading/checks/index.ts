@@ -23,6 +23,7 @@ import { onNode } from './on-node.ts';
 import { permissions } from './permissions.ts';
 import { over } from './over.ts';
 import { overlay } from './overlay.ts';
+import { pushed } from './pushed.ts';
 import { rbac } from './rbac.ts';
 import { rehearsal } from './rehearsal.ts';
 import { secure } from './secure.ts';
@@ -55,6 +56,7 @@ export const checkTypes: { readonly [K in CheckKind]: CheckType<K> } = {
   over,
   overlay,
   permissions,
+  pushed,
   rbac,
   rehearsal,
   secure,
