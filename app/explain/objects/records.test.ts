@@ -21,6 +21,13 @@ it('lists what people stored, and not what came with the cluster or has its own 
   expect(storedRecords(objects, { showSystem: false }).map(({ ref }) => ref.name)).toEqual(['mine', 'note']);
 });
 
+it("lists only the deployed revision of Helm's history", () => {
+  const secrets = ['superseded', 'deployed', 'failed'].map((status) =>
+    object('Secret', status, { namespace: 'default', labels: { owner: 'helm', status } }),
+  );
+  expect(storedRecords(secrets, { showSystem: false }).map(({ ref }) => ref.name)).toEqual(['deployed']);
+});
+
 it('adds what a step names, and tells the values of a ConfigMap but never of a Secret', () => {
   const data = { word: 'plum', file: 'two\nlines' };
   const objects = ['ConfigMap', 'Secret'].map((kind) => ({ ...object(kind, 'a', { namespace: 'kube-system' }), data }));

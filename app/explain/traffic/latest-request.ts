@@ -2,9 +2,10 @@ import { DisposableStore, type Disposable } from '../../base/lifecycle/index.ts'
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { TrafficMap, TrafficTarget } from '../../contracts/explain/traffic.ts';
 import { objectKey } from '../../shared/diagram/object-key.ts';
+import { refOf } from '../objects/object-source.ts';
 import type { Investigation } from '../why/investigation.ts';
 import type { Why } from '../why/why.ts';
-import { findEntry } from './entry.ts';
+import { findEntry, targetOfObject } from './entry.ts';
 import { drawRequest, drawUnobserved, type DrawnRequest } from './own-request.ts';
 import { mapTraffic } from './traffic-map.ts';
 import type { Visitors } from './visitors.ts';
@@ -24,6 +25,8 @@ export class LatestRequest implements Disposable {
   readonly #life = new DisposableStore();
   #latest: Latest | undefined;
   #isMapping = false;
+  /** Where it went. This outlasts the request, so that the map does not jump to another Service. */
+  lastTarget: string | undefined;
 
   constructor({
     cluster,
@@ -50,6 +53,7 @@ export class LatestRequest implements Disposable {
     const latest = this.#latest;
     const drawn = latest?.draw(context);
     if (!latest || !drawn) return undefined;
+    if (drawn.asked) this.lastTarget = targetOfObject(refOf(drawn.asked));
     const paths = pathsOf(drawn.map);
     latest.paths ??= paths;
     if (latest.paths === paths && !(latest.isLabHttp && this.#goesWithVisitors(drawn.map, context))) return drawn;

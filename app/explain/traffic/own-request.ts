@@ -5,6 +5,7 @@ import {
   type TrafficView,
   type VisitFailure,
 } from '../../contracts/explain/traffic.ts';
+import type { KubeObject, Stored } from '../../contracts/k8s/index.ts';
 import { noInternet } from '../why/causes/simulator-limits.ts';
 import type { Investigation } from '../why/investigation.ts';
 import { entryOfRequest, findEntry } from './entry.ts';
@@ -15,6 +16,8 @@ import type { Finding } from '../why/finding.ts';
 
 /** The learner's own request, as the traffic layer draws it. */
 export interface DrawnRequest extends MappedTraffic {
+  /** The Ingress, route or Service that it went to. */
+  readonly asked: Stored<KubeObject> | undefined;
   /** Why it failed. */
   readonly explain: (context: Investigation) => Finding | undefined;
   readonly request: NonNullable<TrafficView['request']>;
@@ -39,6 +42,7 @@ export function drawRequest(own: OwnRequest, context: Investigation): DrawnReque
   );
   const { path, failure } = outcome;
   return {
+    asked: entry.rule?.owner ?? entry.service,
     explain: (fresh) => whyFailed(outcome, fresh),
     pods,
     map: { ...map, stations },
@@ -61,6 +65,7 @@ export function drawUnobserved(
   const summary = `Your request to ${entry.url.host} failed. ${failure.summary}`;
   return {
     ...mapTraffic(entry, context),
+    asked,
     request: { path: [clientStation(entry, client)], failure, summary },
     explain: (fresh) => asked && fresh.diagnose(asked),
   };

@@ -11,8 +11,9 @@ export async function trafficView(
 ): Promise<TrafficView> {
   const context = await why.investigation();
   const choices = targetChoices(context);
-  const target = preview ?? visitors.target ?? (choices[0] && { to: choices[0].to });
   const own = preview ? undefined : latestRequest.draw(context);
+  const likely = choices.find(({ to }) => to === latestRequest.lastTarget) ?? choices[0];
+  const target = preview ?? visitors.target ?? (likely && { to: likely.to });
   const showsVisits = !preview && !own;
   const recent = showsVisits ? visitors.recent : [];
   const { map, pods = [] } = own ?? (target && mapTraffic(findEntry(target, context), context, recent)) ?? {};

@@ -70,6 +70,13 @@
   $effect(() => {
     if (picture.mode === 'live') hasVisitors = map.state.traffic?.state === 'on';
   });
+  // A change ends the drawn request. Traffic that came only for it would then hide what the step is about.
+  $effect(() =>
+    bridge.on('command:effect', (effect) => {
+      const { traffic } = map.state;
+      if (effect === 'change' && app.chapter && traffic?.request && traffic.state === 'off') stage.forgetTraffic();
+    }),
+  );
   const drawn = $derived(stage.playback.scene?.cluster ?? cluster);
   const pods = $derived(drawnPods(drawn));
   const ownerColors = settled(() => {

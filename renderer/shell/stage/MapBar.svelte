@@ -56,6 +56,8 @@
     const isChain = stage.step.replay === 'chain' && map.storage?.length !== 0;
     return !traffic && !problem && last !== undefined && (last.failed || isChain);
   });
+  /** Beside a sentence about failing visitors, a refused command would read as their cause. */
+  const showsChart = $derived(traffic?.chart && (!isRefused || (isLive && isUrgent)));
   const takeover = $derived(isLive && !isRefused ? sentences.takeover : undefined);
   const skipAhead = (until: number): Promise<unknown> =>
     notices.attempt(() => app.bridge.request('time:skip', { until }));
@@ -81,7 +83,7 @@
   onskip={timers?.isInferred ? undefined : skipAhead}
   remark={takeover ??
     (isLive && (isUrgent || (!wait && !isRefused && !keepsConclusion)) ? (ofOverlay ?? gates?.sentence) : undefined)}
-  strip={traffic?.chart && !isRefused ? chart : gates && gateStrip}
+  strip={showsChart ? chart : gates && gateStrip}
 >
   {#if traffic?.status.caveat}<span
       class="view-notice"

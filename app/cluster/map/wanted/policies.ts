@@ -81,7 +81,7 @@ export function compareClaim({ spec, status }: Stored<PersistentVolumeClaim>): C
 
 export function compareAutoscaler({ spec, status }: Stored<V2HorizontalPodAutoscaler>): Comparison {
   const { scaleTargetRef, minReplicas = 1, maxReplicas, metrics = [] } = spec;
-  const note = `scales ${scaleTargetRef.name} from ${minReplicas} to ${counted(maxReplicas, 'Pod')}`;
+  const note = `keeps ${scaleTargetRef.name} at ${minReplicas} to ${counted(maxReplicas, 'Pod')}`;
   const isActive = status?.conditions?.some((one) => one.type === 'ScalingActive' && one.status === 'True');
   const state = isActive && status?.desiredReplicas === status?.currentReplicas ? 'met' : 'gap';
   const resource = metrics.length === 1 ? metrics[0]!.resource : undefined;

@@ -22,7 +22,7 @@ type Unplaced = Omit<Beat, 'firstFrame'>;
 /** The beats of a journey: what happened, and then what holds it up. */
 export function beatsOf(all: readonly FoldedFact[], ghosts: readonly Ghost[], frames: readonly Frame[]): Beat[] {
   // That one request changed nothing is news only if none did.
-  const news = all.filter(({ type }) => type !== 'answered');
+  const news = all.filter((fact) => fact.type !== 'answered' && !isHelmsRecord(fact));
   const facts = news.length > 0 ? news : all.slice(-1);
   // The group can report before the member whose stop it follows from.
   if (facts[0]?.variant === 'no quorum' && facts[1]?.type === 'power') facts.splice(0, 2, facts[1], facts[0]);
@@ -37,6 +37,11 @@ export function beatsOf(all: readonly FoldedFact[], ghosts: readonly Ghost[], fr
     next = Math.max(next, (frame ?? -1) + 1);
     return { ...beat, firstFrame };
   });
+}
+
+/** Helm ends by noting the outcome in its Secret. As the last word, that would hide a refusal. */
+function isHelmsRecord({ type, variant, objects }: FoldedFact): boolean {
+  return type === 'asked' && variant === 'change' && objects.every(({ name }) => name.startsWith('sh.helm.release.'));
 }
 
 /**

@@ -6,7 +6,7 @@ import { hasRecovered } from '../overlays/traffic/caption.ts';
 /** What stands under the map in place of every explanation, while an open question holds those back. */
 export function symptomSentence(state: MapState): string | undefined {
   if (!state.heldBack?.includes('explanations')) return undefined;
-  return [symptomOf(state), 'The map says more after this step.'].filter(Boolean).join(' ');
+  return [symptomOf(state), 'The map holds back its explanations in this step.'].filter(Boolean).join(' ');
 }
 
 /** What is wrong, without a word on why. */

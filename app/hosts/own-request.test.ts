@@ -3,15 +3,28 @@ import { execFile } from 'node:child_process';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { RealClock } from '../base/clock/index.ts';
 import { setDisposableTracker } from '../base/lifecycle/index.ts';
 import type { TrafficView } from '../contracts/explain/traffic.ts';
 import type { Pod } from '../contracts/k8s/index.ts';
 import { trafficView } from '../explain/traffic/traffic-view.ts';
-import { DELIVERY, denyAll, deployment, ingress, manifest, podSpec, script, service, TestLab } from './testing.ts';
+import { trafficFeature } from '../workspaces/features/traffic-feature.ts';
+import {
+  DELIVERY,
+  denyAll,
+  deployment,
+  ingress,
+  manifest,
+  podSpec,
+  script,
+  service,
+  TestLab,
+} from '../lab-server/testing.ts';
 
 const KUBECTL = path.resolve('.cache/tools', process.platform === 'win32' ? 'kubectl.exe' : 'kubectl');
 
 let lab: TestLab;
+let feature: ReturnType<typeof trafficFeature>;
 beforeAll(async () => {
   lab = await TestLab.start();
   const client = manifest('Pod', 'client', { spec: podSpec(script('sleep 100000')) });
@@ -21,8 +34,12 @@ beforeAll(async () => {
   await lab.apply('walled', client, denyAll('Egress'));
   await lab.advance(30);
   lab.cluster.capability('time').setSpeed(5);
+  feature = trafficFeature({ ...lab.context, clock: new RealClock(), push() {} });
 }, 120_000);
-afterAll(() => lab.close());
+afterAll(async () => {
+  await feature.dispose?.();
+  await lab.close();
+});
 // The tests share one cluster.
 beforeEach(() => {
   setDisposableTracker(undefined);
@@ -91,6 +108,15 @@ test.each([
   await expectDrawn(stations, summary);
 });
 
+test('the map stays with the Service of a request that is forgotten', async () => {
+  for (const name of ['empty', 'web']) {
+    await Promise.allSettled([lab.run(`http ${name}.shop`)]);
+    await view();
+    lab.context.explanations.latestRequest.forget();
+    expect((await view()).target?.to).toBe(`service/shop/${name}`);
+  }
+});
+
 test('lab http hides running visitors only when it goes elsewhere, and the request of a check is not drawn', async () => {
   const { visitors } = lab.context.explanations;
   const target = { to: 'service/shop/web' };
@@ -121,6 +147,23 @@ test('a policy stops the request at DNS, and after an opening for DNS, at the Se
   expect(map?.stations.find(({ id }) => id === 'dns')?.node).toMatch(/^worker-/);
   expect(map?.links.find(({ to }) => to === 'dns')?.blocked).toBeUndefined();
 }, 60_000);
+
+test("an HTTP error is the app's, and not that of a backend which it reached", async () => {
+  const page = `#!/bin/sh\nwget -qO /dev/null web.shop && printf "Status: 500\\r\\n\\r\\n"`;
+  const serve = `mkdir -p /www/cgi-bin; cd /www; echo '${page}' > cgi-bin/a; chmod +x cgi-bin/a; httpd -f -p 80`;
+  await lab.apply('front', { ...deployment(script(serve)), metadata: { name: 'front' } }, service());
+  await lab.advance(30);
+  await Promise.allSettled([lab.run('http web.front/cgi-bin/a')]);
+  await expectDrawn('visitors rules pod', /Pod front-\S+ answers with HTTP 500/);
+});
+
+test('the last request outlasts a read, but not a change', async () => {
+  await lab.run('http web.shop');
+  await kubectl('get pods -n shop');
+  expect((await view()).request).toBeDefined();
+  await kubectl('create configmap note -n shop');
+  await expect.poll(async () => (await view()).request, DELIVERY).toBeUndefined();
+});
 
 test('the request of kubectl run stays after its Pod is removed', async () => {
   expect(await kubectl('run -n shop once --rm -i --restart=Never --image=busybox:1.36 -- wget -qO- web')).toBe(true);
