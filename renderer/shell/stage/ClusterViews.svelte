@@ -37,7 +37,7 @@
 
   const { context, view }: { context: StageContext; view: View } = $props();
   const shows = useControls();
-  const { stage } = $derived.by(useSession());
+  const { stage, chapter } = $derived.by(useSession());
 
   /** With the visitors' controls in the toolbar, the namespace filter moves into its menu sooner. */
   const VISITOR_CONTROLS_WIDTH = 240;
@@ -74,7 +74,7 @@
   $effect(() =>
     bridge.on('command:effect', (effect) => {
       const { traffic } = map.state;
-      if (effect === 'change' && app.chapter && traffic?.request && traffic.state === 'off') stage.forgetTraffic();
+      if (effect === 'change' && chapter && traffic?.request && traffic.state === 'off') stage.forgetTraffic();
     }),
   );
   const drawn = $derived(stage.playback.scene?.cluster ?? cluster);

@@ -1,0 +1,16 @@
+import { expect, test } from 'vitest';
+import { beatsOf } from './beats.ts';
+import type { FoldedFact } from './fact.ts';
+
+function change(type: string, kind: string, name: string) {
+  const object = { kind, name, namespace: 'default' };
+  const fact = { type, variant: 'change', component: 'you', object, objects: [object], count: 1, stopped: [] };
+  return fact as unknown as FoldedFact;
+}
+
+test("a refusal stays the last word when Helm records it, but not after a change of the learner's", () => {
+  const refusal = change('refused', 'Deployment', 'shop');
+  const lastWord = (name: string) => beatsOf([refusal, change('asked', 'Secret', name)], [], []).at(-1)?.summary;
+  expect(lastWord('sh.helm.release.v1.shop.v2')).toContain('refused to change Deployment shop');
+  expect(lastWord('password')).toBe('You changed Secret password.');
+});
