@@ -164,10 +164,11 @@ const incidentsAreGraded: Proof = async function* (loaded, bench, only) {
 /** Like a learner who has imported their progress up to the last step. */
 const catchesUp: Proof = async function* (loaded, bench) {
   const { steps } = loaded.chapter;
-  const last = steps.at(-1)!;
-  const ticks = steps.map(({ id }) => [id, { ...emptyStep(), state: id === last.id ? 'open' : 'done' }] as const);
+  const lastId = steps.at(-1)!.id;
+  const ticks = steps.map(({ id }) => [id, { ...emptyStep(), state: id === lastId ? 'open' : 'done' }] as const);
   await bench.open(withoutDrills(loaded), { progress: { ...emptyChapter(), steps: Object.fromEntries(ticks) } });
   await bench.catchUp();
+  const last = bench.run.step(lastId);
   await bench.play(last.solve);
   if (!(await bench.completes(last))) yield `step ${last.id} is not done: ${bench.explain(last)}`;
 };
