@@ -66,7 +66,9 @@ test('manifests: in the Editor, with Diff and Apply', async ({ orrery }, info) =
   const learner = new Learner(window);
   const generate = (name: string, flags = '') =>
     learner.run(`k create deploy ${name} --image=nginx:1.27 ${flags} --dry-run=client -o yaml > ${name}.yaml`, name);
-  await learner.openFile('pod.yaml');
+  // A folder's only manifest opens by itself, and that folds the list of files.
+  await window.lead('Editor');
+  await expect(learner.code).toHaveAccessibleName('Text of pod.yaml');
   await learner.apply('pod/solo created');
 
   await learner.isAt('generate');
