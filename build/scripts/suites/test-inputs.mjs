@@ -12,7 +12,7 @@ import { digestOf, digestOfFiles } from './test-cache.mjs';
 /** Those of this computer that solutions, transcripts and window tests type. */
 const PROGRAMS = 'awk base64 bash curl diff git grep jq openssl python3 sed sh tar vim'.split(' ');
 /** Variables that say where something is. What is there is an input of the tests that use it. */
-const LOCATIONS = /^ORRERY_(TEST_CACHE|RECORDINGS|KIND_RIG|ROOT|NODE)$/;
+const LOCATIONS = /^ORRERY_(TEST_CACHE|RECORDINGS|KIND_RIG|ROOT|NODE|FLUX)$/;
 
 /** Each file belongs to the first input that matches. Without a name, the match is the name. @type {[RegExp, string?][]} */
 const FILE_GROUPS = [
