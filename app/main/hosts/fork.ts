@@ -17,9 +17,11 @@ export function forkHost(
   const child = utilityProcess.fork(file, [], {
     serviceName,
     execArgv,
-    stdio: ['ignore', 'inherit', 'pipe'],
+    // An app from the Start menu has no output to inherit, and Chromium aborts if it is asked to pass one on.
+    stdio: ['ignore', 'pipe', 'pipe'],
     env: { ...process.env, ...(compiled ? { ORRERY_COMPILED: compiled } : {}) },
   });
+  if (child.stdout) createInterface(child.stdout).on('line', (line) => console.log(line));
   // Standard error also carries what a process cannot report itself, such as running out of memory.
   if (child.stderr) {
     createInterface(child.stderr).on('line', (line) => {
