@@ -19,6 +19,7 @@ import type { Write } from './past/write.ts';
 import type { ConnectionAttempt, VisitorsCapability } from './visitors.ts';
 import type { MachinesCapability } from './machines.ts';
 import type { GitCapability } from './git.ts';
+import type { NodeFactsCapability } from './node-facts/capability.ts';
 
 export interface ClusterStatus {
   readonly state: ClusterState;
@@ -77,6 +78,7 @@ export interface Capabilities {
   readonly wires: WiresCapability;
   readonly network: NetworkCapability;
   readonly nodeShell: NodeShellCapability;
+  readonly nodeFacts: NodeFactsCapability;
   readonly images: ImagesCapability;
   readonly ownImages: OwnImagesCapability;
   readonly registry: RegistryCapability;

@@ -152,6 +152,7 @@ export interface RuleView {
   readonly port: number;
   readonly endpoints: readonly { readonly address: string; readonly port: number; readonly node?: string }[];
   readonly drop?: boolean;
+  readonly sessionAffinitySeconds?: number;
 }
 
 /** etcd */
