@@ -134,7 +134,7 @@ draw:
         metrics: { does: Collects CPU and memory use from the kubelets., chapter: metrics-and-limits }
       flows:
         - label: kubectl apply
-          say: Each component watches the API server, acts when it sees a change, and writes the result back.
+          say: Controllers, the scheduler, kubelets and kube-proxy watch the API server, and act on what changes.
           recorded: "{{ applyHops }}"
           steps:
             - title: Request
@@ -227,7 +227,7 @@ outcomes:
     say: A new Service of type LoadBalancer stays pending. Existing ones keep working.
   - for: { STOP: the kubelet }
     claim: "!made.output.contains('Running') && restart.code != 0 && logs.code != 0 && visit.failed == 0"
-    say: Pods serve for about a minute more. None starts or restarts, and logs cannot be read.
+    say: Containers run on, but Services drop them after a minute. None starts or restarts, and logs fail.
   - for: { STOP: the container runtime }
     claim: made.output.matches('pod +<none> +Pending') && restart.code != 0 && visit.failed == 0
     say: Containers carry on, but none starts or restarts. The kubelet soon reports the node NotReady.
@@ -242,7 +242,8 @@ outcomes:
     say: "`kubectl top` has no figures to show. Autoscalers that go by CPU or memory stop scaling."
   - for: { STOP: the Ingress controller }
     claim: ingress.failed == 1 && visit.failed == 0
-    say: Apps behind an Ingress cannot be reached. A Service with its own load balancer still can.
+    say: This controller is also the proxy, so its Ingresses fail. A cloud's load balancer would carry on.
 limit: >-
   Recorded on Orrery's simulator, early in each outage. After about a minute, a node without its kubelet
-  becomes NotReady, and Services stop using its Pods.
+  becomes NotReady, and Services stop using its Pods. A control plane node also has a kubelet, a runtime and
+  kube-proxy, which are not drawn.
