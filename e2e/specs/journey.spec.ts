@@ -152,8 +152,8 @@ test('replays self-healing in beats, opens one into hops, and saves what is show
     const slides = slidesOf(file);
     expect(slides).toHaveLength(4);
     expect(slides[1]).toContain(gap);
-    expect(slides[1]).toContain('2/3 ready');
-    expect(slides[1]).not.toContain('3/3 ready');
+    expect(slides[1]).toContain('wants 3, has 2');
+    expect(slides[1]).not.toContain('wants 3, has 3');
     expect(slides[2]).toMatch(/ReplicaSet.*Pending/);
     expect(slides[3]).not.toContain('Pending');
     expect(readFileSync(file, 'utf8')).not.toMatch(/hunter2|<script|href/);

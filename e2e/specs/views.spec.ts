@@ -31,9 +31,9 @@ test('both views show where an app is and what is wrong with it', async ({ orrer
     await expect(card(/selector app=wep matches no Pod/)).toBeVisible();
     expect(await violations()).toEqual([]);
     await terminal.type('kubectl set selector svc wep app=web; kubectl set image deploy/web nginx=nginx:1.99-none');
-    await expect(card(/^Service wep, 2 endpoints/)).toBeVisible();
+    await expect(card(/^Service wep, leads to 2 Pods/)).toBeVisible();
     await expect(card(/^Missing/)).toHaveCount(0);
-    await expect(card(/^ReplicaSet .*rev 2, 0\/1 ready/)).toBeVisible();
+    await expect(card(/^ReplicaSet .*rev 2, wants 1, has 1, 0 ready/)).toBeVisible();
   });
 
   await test.step('the keyboard selects, and no text is cut beside the inspector', async () => {

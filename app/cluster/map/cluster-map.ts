@@ -6,7 +6,7 @@ import type { Cluster, ResourceRef, TableRow } from '../cluster.ts';
 import { Leaders } from './leaders.ts';
 import { snapshotOf, type DrawnObjects } from './snapshot.ts';
 import { nodeViews, podViews, serviceViews } from './views.ts';
-import { WANTED_KINDS, wantedViews } from './wanted/index.ts';
+import { WANTED_KINDS, wantedViews } from '../descriptions/wanted.ts';
 
 const core = (resource: string): ResourceRef => ({ group: '', version: 'v1', resource });
 const PUSH_PERIOD_MS = 200;

@@ -10,6 +10,8 @@ import type {
 import type { Container, ContainerStatus, EndpointSlice, Node, Pod, Service } from '../../contracts/k8s/index.ts';
 import { groupBy } from '../../shared/diagram/group-by.ts';
 import type { TableRow } from '../cluster.ts';
+import { taintsAndLabels } from '../descriptions/node.ts';
+import { podRules, resourceRules } from '../descriptions/pod.ts';
 import { probesOf } from './probes.ts';
 import { versionOf } from './version.ts';
 import { workloadOf } from './workload.ts';
@@ -28,7 +30,9 @@ export function podViews(rows: Rows<Pod>): PodView[] {
       name: metadata?.name ?? '',
       ...(spec?.nodeName ? { node: spec.nodeName } : {}),
       ...(status?.podIP ? { ip: status.podIP } : {}),
-      ...(owner ? { owner: `${owner.kind}/${owner.name}` } : {}),
+      ...(owner
+        ? { owner: `${owner.kind}/${owner.name}` }
+        : { rules: podRules(spec), resources: resourceRules(object) }),
       workload: workloadOf('Pod', metadata),
       version: versionOf('Pod', metadata),
       ...(spec?.containers?.[0]?.image ? { image: spec.containers[0].image } : {}),
@@ -117,23 +121,9 @@ function profilesOf({ securityContext: own }: Container, { spec }: Pod): Pick<Co
   return { ...(appArmor && { appArmor }), ...(seccomp && { seccomp }) };
 }
 
-/** Keys in these domains are set by Kubernetes itself. */
-const SYSTEM_KEY = /(?:^|\.)(?:kubernetes\.io|k8s\.io|topology\.[^/]*)\//;
-
-function marksOf({ metadata, spec, status }: Node, showsVersion: boolean): Pick<NodeView, 'marks'> {
-  // Those that evict explain why Pods move.
-  const taints = (spec?.taints ?? []).filter(
-    ({ key, effect }) => !SYSTEM_KEY.test(key) || effect === 'NoExecute' || key.endsWith('/shutdown'),
-  );
-  const labels = Object.entries(metadata?.labels ?? {}).filter(([key]) => !SYSTEM_KEY.test(key));
-  const marks = [
-    ...(showsVersion && status?.nodeInfo ? [`kubelet ${status.nodeInfo.kubeletVersion}`] : []),
-    ...taints.map(
-      ({ key, value, effect }) =>
-        `taint ${key.replace(/^node\.(cloudprovider\.)?kubernetes\.io\//, '')}${value ? `=${value}` : ''}:${effect}`,
-    ),
-    ...labels.map(([key, value]) => `${key}=${value}`),
-  ];
+function marksOf(node: Node, showsVersion: boolean): Pick<NodeView, 'marks'> {
+  const version = showsVersion && node.status?.nodeInfo?.kubeletVersion;
+  const marks = [...(version ? [`kubelet ${version}`] : []), ...taintsAndLabels(node)];
   return marks.length > 0 ? { marks } : {};
 }
 

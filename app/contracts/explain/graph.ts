@@ -1,8 +1,8 @@
-import type { ObjectStatus } from './health.ts';
+import type { ObjectDescription } from './health.ts';
 import type { ObjectRef } from './object-ref.ts';
 import type { Scope } from './scope.ts';
 
-export interface GraphNode extends ObjectStatus {
+export interface GraphNode extends ObjectDescription {
   readonly id: string;
   readonly ref: ObjectRef;
   /** Shown after the kind: `rev 2`, `NodePort`. */

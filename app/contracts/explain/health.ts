@@ -6,3 +6,11 @@ export interface ObjectStatus {
   /** A few words: `2/3 ready`, `ImagePullBackOff`. */
   readonly status: string;
 }
+
+/** What every view says about an object. Its status is empty if it has no state. */
+export interface ObjectDescription extends ObjectStatus {
+  /** For where the status does not fit. */
+  readonly briefStatus?: string | undefined;
+  /** What it asks for, allows or holds: `tolerates dedicated=video`, `allows get, list on pods`. */
+  readonly rules?: readonly string[] | undefined;
+}

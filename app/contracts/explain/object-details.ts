@@ -1,3 +1,4 @@
+import type { ObjectDescription } from './health.ts';
 import type { ObjectRef } from './object-ref.ts';
 
 export interface LogQuery {
@@ -17,6 +18,7 @@ export interface ObjectContainer {
 }
 
 export interface ObjectSummary {
+  readonly description: ObjectDescription;
   /** The columns of `kubectl get -o wide`. */
   readonly facts: readonly { readonly name: string; readonly value: string }[];
   readonly labels: readonly string[];

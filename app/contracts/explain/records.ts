@@ -1,15 +1,11 @@
+import type { ObjectDescription } from './health.ts';
 import type { ObjectRef } from './object-ref.ts';
 import type { Scope } from './scope.ts';
 
 /** A stored object that wants no Pods, such as a ConfigMap. */
-export interface StoredRecord {
+export interface StoredRecord extends ObjectDescription {
   readonly ref: ObjectRef;
   readonly resourceVersion: string;
-  readonly detail?: string | undefined;
-  /** What a controller has yet to give it. */
-  readonly lack?: string | undefined;
-  /** What its controller reports. The longest wording comes first. */
-  readonly status?: { readonly state: 'met' | 'gap' | 'failed'; readonly wordings: readonly string[] } | undefined;
 }
 
 export interface RecordRequests {

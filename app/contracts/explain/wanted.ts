@@ -17,6 +17,8 @@ export interface SlotRow {
 export interface WantedView {
   /** Settings that differ from the defaults. They show when the object is in question. */
   readonly details?: readonly string[];
+  /** The QoS class, requests and limits of a Pod of the wanted version. */
+  readonly resources?: readonly string[] | undefined;
   /** What its stored status claims, while that is not what its Pods say. */
   readonly staleStatus?: string | undefined;
   readonly uid: string;

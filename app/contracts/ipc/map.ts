@@ -116,6 +116,9 @@ export interface PodView {
   readonly image?: string;
   /** What the scheduler reserves for it. */
   readonly requests?: Resources;
+  /** These two are for the card of a Pod that nothing owns: where and as whom it runs, and its QoS class. */
+  readonly rules?: readonly string[];
+  readonly resources?: readonly string[];
 }
 
 /** CPUs and bytes. */

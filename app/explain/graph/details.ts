@@ -1,6 +1,6 @@
 import { imageTagOf } from '../../cluster/map/version.ts';
 import type { GraphNode } from '../../contracts/explain/graph.ts';
-import type { KubeObject, Pod, Stored } from '../../contracts/k8s/index.ts';
+import type { KubeObject, Pod, Service, Stored } from '../../contracts/k8s/index.ts';
 import type { ObjectSource } from '../objects/object-source.ts';
 import { podTemplateOf } from '../objects/pods.ts';
 import { isSuperseded } from '../objects/revisions.ts';
@@ -10,7 +10,7 @@ import { policiesFor } from '../why/causes/network-policies.ts';
 /** A Deployment's images are on its ReplicaSets, because it can have several at once. */
 const KINDS_WITH_IMAGE = new Set(['ReplicaSet', 'StatefulSet', 'DaemonSet']);
 
-type Details = Pick<GraphNode, 'labels' | 'selector' | 'image' | 'isSuperseded' | 'isolation'>;
+type Details = Pick<GraphNode, 'detail' | 'labels' | 'selector' | 'image' | 'isSuperseded' | 'isolation'>;
 
 /** What a card shows besides its name and status. */
 export function detailsOf(object: Stored<KubeObject>, source: ObjectSource): Details {
@@ -20,10 +20,18 @@ export function detailsOf(object: Stored<KubeObject>, source: ObjectSource): Det
     (direction) => isPod && policiesFor(object, direction, { objects: source }).length > 0,
   );
   return {
+    detail: variantOf(object),
     labels: object.metadata.labels,
     selector: formatSelector(selectorOf(object)) || undefined,
     image: imageTagOf(isPod ? (object as Pod).spec : template?.spec) || undefined,
     isSuperseded: isSuperseded(object, source) || undefined,
     isolation: isolation.length > 0 ? isolation : undefined,
   };
+}
+
+function variantOf(object: Stored<KubeObject>): string | undefined {
+  const revision = object.kind === 'ReplicaSet' && object.metadata.annotations?.['deployment.kubernetes.io/revision'];
+  if (revision) return `rev ${revision}`;
+  const type = object.kind === 'Service' && object.apiVersion === 'v1' ? (object as Service).spec?.type : undefined;
+  return type === 'ClusterIP' ? undefined : type;
 }

@@ -21,7 +21,7 @@ function make(qualified: string, name: string, body: object = {}, metadata: obje
 
 function graphOf(objects: Fixture[], scope: Scope = { showSystem: false }, forbiddenKind = '', diagnosed?: Diagnosed) {
   const list = (kind: string, namespace?: string) =>
-    objects.filter((object) => object.kind === kind && object.metadata.namespace === namespace);
+    objects.filter((object) => object.kind === kind && (!namespace || object.metadata.namespace === namespace));
   const source = {
     all: () => objects,
     list,
@@ -55,11 +55,11 @@ test('links an Ingress, a Service and owners to Pods', () => {
     make(
       'EndpointSlice.discovery.k8s.io',
       's',
-      { endpoints: [{ targetRef: { name: 'a' } }] },
+      { endpoints: [{ targetRef: { name: 'a', uid: 'a' } }] },
       { labels: { 'kubernetes.io/service-name': 'svc' } },
     ),
     make('Site.example.com', 'site', { status: { conditions: 'not a list' } }),
-    make('Deployment.apps', 'web', {}, ownedBy('Site', 'site')),
+    make('Deployment.apps', 'web', { spec: { template: {} } }, ownedBy('Site', 'site')),
     make('ReplicaSet.apps', 'web-x', {}, ownedBy('Deployment', 'web')),
     make('Pod', 'a', {}, podMeta),
     make('Pod', 'b', {}, podMeta),
@@ -148,7 +148,7 @@ test('hides system objects until asked, and filters by namespace', () => {
 
 test('contains no Secret value', () => {
   const { nodes } = graphOf([make('Secret', 's', { data: { password: 'c2VjcmV0' } })]);
-  expect(nodes[0]!.status).toBe('1 key');
+  expect(nodes[0]!.rules).toEqual(['1 key']);
   expect(JSON.stringify(nodes)).not.toContain('c2VjcmV0');
 });
 
@@ -163,7 +163,7 @@ test('tells the revisions of a Deployment apart by image and shade', () => {
       { ...revision(number), ...ownedBy('Deployment', 'web') },
     );
   const { nodes } = graphOf([
-    make('Deployment.apps', 'web', {}, revision(10)),
+    make('Deployment.apps', 'web', { spec: { template: {} } }, revision(10)),
     replicaSet(9),
     replicaSet(10),
     make('Pod', 'web-9-a', { spec: spec('v9') }, ownedBy('ReplicaSet', 'web-9')),
@@ -178,7 +178,12 @@ test('tells the revisions of a Deployment apart by image and shade', () => {
 
 test('marks what Why reports, and draws what a NetworkPolicy blocks', () => {
   const policy = make('NetworkPolicy.networking.k8s.io', 'deny', { spec: { policyTypes: ['Ingress', 'Egress'] } });
-  const node = make('Node', 'worker-1', {}, { namespace: undefined });
+  const node = make(
+    'Node',
+    'worker-1',
+    { status: { conditions: [{ type: 'Ready', status: 'True' }] } },
+    { namespace: undefined },
+  );
   const diagnosed = {
     problems: [ingress(80), node].map((object) => ({ object: refOf(object), summary: 'It is broken.' })),
     blocked: [{ from: refOf(ingress(80)), to: refOf(service()) }, { from: refOf(service()) }],
@@ -191,9 +196,9 @@ test('marks what Why reports, and draws what a NetworkPolicy blocks', () => {
   );
   expect(edges).toEqual(['in routes svc: blocked', 'svc routes p: blocked']);
   expect(nodes.filter(({ health }) => health === 'failed').map(({ ref, status }) => `${ref.name}: ${status}`)).toEqual([
-    'in: It is broken.',
+    'in: has no address',
     'worker-1: It is broken.',
   ]);
   expect(nodes.find(({ ref }) => ref.kind === 'Pod')?.isolation).toEqual(['ingress', 'egress']);
-  expect(nodes.find(({ ref }) => ref.name === 'deny')?.status).toBe('Lets nothing in or out');
+  expect(nodes.find(({ ref }) => ref.name === 'deny')?.rules).toEqual(['allows no ingress', 'allows no egress']);
 });

@@ -1,3 +1,5 @@
+import { describeObject } from '../../cluster/descriptions/index.ts';
+import { Members } from '../../cluster/descriptions/members.ts';
 import { versionOf } from '../../cluster/map/version.ts';
 import { workloadOf } from '../../cluster/map/workload.ts';
 import type { GraphEdge, GraphNode, ObjectGraph } from '../../contracts/explain/graph.ts';
@@ -10,8 +12,7 @@ import { detailsOf } from './details.ts';
 import type { Diagnosed } from './diagnosed.ts';
 import { linksOf } from './links/index.ts';
 import type { Link } from './links/link.ts';
-import { qualifiedKind } from './qualified-kind.ts';
-import { statusOf } from './status.ts';
+import { qualifiedKind } from '../../base/k8s/qualified-kind.ts';
 import { isShown } from './visibility.ts';
 
 const collator = new Intl.Collator('en', { numeric: true });
@@ -22,7 +23,7 @@ const collator = new Intl.Collator('en', { numeric: true });
  * Invariants
  * 1. Both ends of every edge are nodes. A dangling reference ends at a placeholder that gives the reason.
  * 2. An object is reported missing only if its kind could be listed.
- * 3. No Secret or ConfigMap value is part of the graph.
+ * 3. No Secret's value is part of the graph.
  * 4. Each object in `diagnosed.problems` is drawn as failed, unless the scope is another namespace.
  */
 export function buildGraph(source: ObjectSource, scope: Scope, diagnosed?: Diagnosed): ObjectGraph {
@@ -30,7 +31,8 @@ export function buildGraph(source: ObjectSource, scope: Scope, diagnosed?: Diagn
     .all()
     .filter((object) => isShown(object, scope))
     .sort(byAge);
-  const nodes = new Map(objects.map((object) => [idOf(refOf(object)), objectNode(object, source)]));
+  const members = new Members(source);
+  const nodes = new Map(objects.map((object) => [idOf(refOf(object)), objectNode(object, source, members)]));
   const edges = new Map<string, GraphEdge>();
   const blocked = new Set(diagnosed?.blocked.map(({ from, to }) => (to ? `${idOf(from)} ${idOf(to)}` : idOf(from))));
 
@@ -43,7 +45,7 @@ export function buildGraph(source: ObjectSource, scope: Scope, diagnosed?: Diagn
       // Isolated Pods are drawn inside a boundary. A line from each policy to each Pod would be a tangle.
       if (found && object.kind === 'NetworkPolicy' && link.relation === 'applies') continue;
       const target = found
-        ? (nodes.get(idOf(refOf(found))) ?? objectNode(found, source))
+        ? (nodes.get(idOf(refOf(found))) ?? objectNode(found, source, members))
         : placeholder(link, ref, source);
       if (target.id === id) continue;
       if (!nodes.has(target.id)) nodes.set(target.id, target);
@@ -61,7 +63,7 @@ export function buildGraph(source: ObjectSource, scope: Scope, diagnosed?: Diagn
   }
   for (const { object: ref, summary } of diagnosed?.problems ?? []) {
     const object = source.get(ref);
-    const node = nodes.get(idOf(ref)) ?? (object && !scope.namespace ? objectNode(object, source) : undefined);
+    const node = nodes.get(idOf(ref)) ?? (object && !scope.namespace ? objectNode(object, source, members) : undefined);
     // A status that looks fine would contradict the mark.
     const saysSo = node?.health === 'failed' || node?.health === 'waiting';
     if (node) nodes.set(node.id, { ...node, health: 'failed', status: saysSo ? node.status : summary });
@@ -83,11 +85,11 @@ function byAge({ metadata: a }: KubeObject, { metadata: b }: KubeObject): number
   return a.creationTimestamp < b.creationTimestamp ? -1 : 1;
 }
 
-function objectNode(object: Stored<KubeObject>, source: ObjectSource): GraphNode {
+function objectNode(object: Stored<KubeObject>, source: ObjectSource, members: Members): GraphNode {
   const ref = refOf(object);
   const workload = `${ref.namespace ?? ''}/${workloadOf(object.kind, object.metadata)}`;
   const version = ['Pod', 'ReplicaSet'].includes(object.kind) ? versionOf(object.kind, object.metadata) : undefined;
-  return { id: idOf(ref), ref, workload, version, ...statusOf(object, source), ...detailsOf(object, source) };
+  return { id: idOf(ref), ref, workload, version, ...describeObject(object, members), ...detailsOf(object, source) };
 }
 
 function placeholder({ target, problem, isExternal }: Link, referrer: ObjectRef, source: ObjectSource): GraphNode {

@@ -1,7 +1,7 @@
 import type { Scope } from '../../contracts/explain/scope.ts';
 import { isInScope } from '../../shared/namespaces.ts';
 import type { ClusterRoleBinding, KubeObject, PersistentVolume, Secret, Stored } from '../../contracts/k8s/index.ts';
-import { qualifiedKind } from './qualified-kind.ts';
+import { qualifiedKind } from '../../base/k8s/qualified-kind.ts';
 
 const BOOKKEEPING_KINDS = new Set([
   'Event',

@@ -1,3 +1,5 @@
+import { describeObject } from '../../cluster/descriptions/index.ts';
+import { Members } from '../../cluster/descriptions/members.ts';
 import type { ObjectContainer, ObjectEvent, ObjectSummary } from '../../contracts/explain/object-details.ts';
 import type { Ingress, KubeObject, Pod, Service, Stored } from '../../contracts/k8s/index.ts';
 import { conditionsOf } from '../objects/conditions.ts';
@@ -23,6 +25,7 @@ export function summarize(
     .filter(([name]) => !/^(Last S|Duration)/.test(name))
     .map(([name, value]) => ({ name, value: value.replace(/ \(.* ago\)$/, '') }));
   return {
+    description: describeObject(object, new Members(context.objects)),
     facts: [...facts, { name: 'Age', value: formatAge(context.ageMs(creationTimestamp)) }],
     labels: Object.entries(labels).map(([key, value]) => `${key}=${value}`),
     conditions: conditionsOf(object).map(({ type, status, message }) => ({ type, status, message })),

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { clusterOf, replica, sceneOf, wordsOf } from '../../shared/map/testing.ts';
+import { PastObjects } from '../replay/past-objects.ts';
 import { storedRecords } from './records.ts';
 
 const namespace = 'flux-system';
@@ -28,7 +29,10 @@ it.each([
   ].map((object) => ({ ...object, metadata, spec: { suspend } }));
   const cluster = clusterOf(1, [replica('source-controller', 1, 1, { namespace })]);
   const wanted = cluster.wanted!.map((view) => ({ ...view, ref: { ...view.ref, namespace } }));
-  const { items } = sceneOf({ ...cluster, wanted }, { records: storedRecords(objects, { showSystem: false }) });
+  const { items } = sceneOf(
+    { ...cluster, wanted },
+    { records: storedRecords(new PastObjects(objects), { showSystem: false }) },
+  );
   const drawn = items.filter(({ id }) => id.includes(namespace));
   expect(drawn.map(wordsOf)).toEqual([`GitRepository shop 0123abc, ${word}`, `Kustomization shop 0123abc, ${word}`]);
   expect(drawn.map((item) => item.state)).toEqual([state, state]);

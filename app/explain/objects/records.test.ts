@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { PastObjects } from '../replay/past-objects.ts';
 import { storedRecords } from './records.ts';
 
 const object = (kind: string, name: string, more: object) => ({
@@ -18,19 +19,24 @@ it('lists what people stored, and not what came with the cluster or has its own 
     object('ClusterRole', 'mine', { managedFields: [{ manager: 'kubectl-create' }] }),
     object('ClusterRole', 'kindnet', { managedFields: [{ manager: 'kubectl-create' }] }),
   ];
-  expect(storedRecords(objects, { showSystem: false }).map(({ ref }) => ref.name)).toEqual(['mine', 'note']);
+  expect(storedRecords(new PastObjects(objects), { showSystem: false }).map(({ ref }) => ref.name)).toEqual([
+    'mine',
+    'note',
+  ]);
 });
 
 it("lists only the deployed revision of Helm's history", () => {
   const secrets = ['superseded', 'deployed', 'failed'].map((status) =>
     object('Secret', status, { namespace: 'default', labels: { owner: 'helm', status } }),
   );
-  expect(storedRecords(secrets, { showSystem: false }).map(({ ref }) => ref.name)).toEqual(['deployed']);
+  expect(storedRecords(new PastObjects(secrets), { showSystem: false }).map(({ ref }) => ref.name)).toEqual([
+    'deployed',
+  ]);
 });
 
 it('adds what a step names, and tells the values of a ConfigMap but never of a Secret', () => {
   const data = { word: 'plum', file: 'two\nlines' };
   const objects = ['ConfigMap', 'Secret'].map((kind) => ({ ...object(kind, 'a', { namespace: 'kube-system' }), data }));
-  const records = storedRecords(objects, { showSystem: false }, ['ConfigMap/a', 'Secret/a']);
-  expect(records.map(({ detail }) => detail)).toEqual(['word=plum, file', undefined]);
+  const records = storedRecords(new PastObjects(objects), { showSystem: false }, ['ConfigMap/a', 'Secret/a']);
+  expect(records.map(({ rules }) => rules)).toEqual([['word=plum, file'], ['2 keys']]);
 });

@@ -1,12 +1,12 @@
-import { WANTED_KINDS } from '../../cluster/map/wanted/index.ts';
+import { describeObject } from '../../cluster/descriptions/index.ts';
+import { Members } from '../../cluster/descriptions/members.ts';
+import { WANTED_KINDS } from '../../cluster/descriptions/wanted.ts';
 import type { StoredRecord } from '../../contracts/explain/records.ts';
 import type { Scope } from '../../contracts/explain/scope.ts';
 import type { KubeObject, Stored } from '../../contracts/k8s/index.ts';
 import { isInScope } from '../../shared/namespaces.ts';
-import { fluxStatusOf } from './flux-status.ts';
 import type { ObjectCache } from './object-cache.ts';
-import { refOf } from './object-source.ts';
-import { detailOf, lackOf } from './record-details.ts';
+import { refOf, type ObjectSource } from './object-source.ts';
 
 const DRAWN_ELSEWHERE = new Set(['Pod', 'Node', ...WANTED_KINDS.map(({ kind }) => kind)]);
 const MADE_BY_KUBERNETES = new Set([
@@ -24,24 +24,25 @@ const LEASE_NAMESPACES = ['kube-system', 'kube-node-lease'];
 /**
  * What people have asked for, besides workloads, Services and claims.
  * @param named a step's subject: what it names as `KIND/NAME` or `KIND/*` is listed whoever made it
+ * @param unwatched further objects, which the source lacks
  */
 export function storedRecords(
-  objects: readonly Stored<KubeObject>[],
+  source: ObjectSource,
   scope: Scope,
   named: readonly string[] = [],
+  unwatched: readonly Stored<KubeObject>[] = [],
 ): StoredRecord[] {
+  const members = new Members(source);
   const isNamed = ({ kind, metadata }: Stored<KubeObject>): boolean =>
     named.includes(`${kind}/${metadata.name}`) || named.includes(`${kind}/*`);
-  return objects
+  return [...source.all(), ...unwatched]
     .filter(({ kind }) => !DRAWN_ELSEWHERE.has(kind))
     .filter((object) => isNamed(object) || wasAskedFor(object, scope))
     .sort((a, b) => (ageKey(a) < ageKey(b) ? -1 : 1))
     .map((object) => ({
       ref: refOf(object),
       resourceVersion: object.metadata.resourceVersion,
-      detail: detailOf(object),
-      lack: lackOf(object),
-      status: fluxStatusOf(object),
+      ...describeObject(object, members),
     }));
 }
 
@@ -57,7 +58,7 @@ export async function presentRecords(
     LEASE_NAMESPACES.map((namespace) => cache.read({ kind: 'Lease', namespace, name })),
   );
   const leases = (await Promise.allSettled(reads)).flatMap((read) => (read.status === 'fulfilled' && read.value) || []);
-  return storedRecords([...cache.all(), ...leases], scope, named);
+  return storedRecords(cache, scope, named, leases);
 }
 
 /** The present and a replay list objects in different orders. */

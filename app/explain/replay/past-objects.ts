@@ -1,7 +1,7 @@
 import type { TableRow } from '../../cluster/cluster.ts';
 import { nodeStatusText, tallyPod } from '../../cluster/map/printed-status.ts';
 import { nodeViews, podViews, serviceViews } from '../../cluster/map/views.ts';
-import { wantedViews } from '../../cluster/map/wanted/index.ts';
+import { wantedViews } from '../../cluster/descriptions/wanted.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import type { PastCluster } from '../../contracts/ipc/journey.ts';
 import type { EndpointSlice, KubeObject, Node, Pod, Service, Stored } from '../../contracts/k8s/index.ts';

@@ -5,6 +5,7 @@ import { groupBy } from '../diagram/group-by.ts';
 import { objectKey } from '../diagram/object-key.ts';
 import { nodeOfAgent, nodeOfInstance, partInfo } from '../diagram/parts.ts';
 import { subjectUids } from '../diagram/subject.ts';
+import { wantedStatus } from '../diagram/wanted-status.ts';
 import { drawnPods } from '../diagram/workloads.ts';
 import { isNamedBy } from './identity.ts';
 import type { MapState } from './input.ts';
@@ -87,8 +88,10 @@ function objectFaces(items: readonly Item[], state: MapState, type: Typesetter, 
     .filter((item) => !item.does && !['Pod', 'Node', undefined].includes(objectOf(item)?.kind) && worthOf(item) > 0)
     .toSorted((a, b) => worthOf(b) - worthOf(a) || Number(b.shape === 'card') - Number(a.shape === 'card'));
   const statuses = new Map([
-    ...records.map(({ ref, lack, status }) => [objectKey(ref), lack ?? status?.wordings[0]] as const),
-    ...(cluster.wanted ?? []).map(({ ref, actual, briefActual }) => [objectKey(ref), briefActual ?? actual] as const),
+    ...records.map(({ ref, status }) => [objectKey(ref), status] as const),
+    ...(cluster.wanted ?? []).map(
+      (view) => [objectKey(view.ref), wantedStatus(view.ref.kind, view).briefStatus] as const,
+    ),
     ...marks.map(({ object, wordings }) => [objectKey(object), wordings.at(-1)] as const),
   ]);
   return [...groupBy(objects, (item) => objectKey(objectOf(item)!))].map(([key, [first]]) => {

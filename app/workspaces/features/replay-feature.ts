@@ -1,7 +1,6 @@
 import { OrreryError } from '../../base/errors/index.ts';
 import { heartbeatsOf } from '../../cluster/map/heartbeats.ts';
 import type { Lease } from '../../contracts/k8s/index.ts';
-import { withReadyPodsCounted } from '../../explain/graph/counted-ready.ts';
 import { buildGraph } from '../../explain/graph/graph.ts';
 import { FaultHistory } from '../../explain/replay/fault-history.ts';
 import { momentsBeforeCommands } from '../../explain/replay/moments.ts';
@@ -48,11 +47,11 @@ export const replayFeature: MapFeatureFactory = ({ cluster, explanations, gate }
         const objects = objectsAt(revision);
         const { problems, blocked } = diagnosePast(objects, cluster.provider);
         const diagnosed = { problems: gate.verdict('diagnosis') === 'allow' ? problems : [], blocked };
-        return withReadyPodsCounted(buildGraph(objects, scope, diagnosed), objects);
+        return buildGraph(objects, scope, diagnosed);
       },
       async 'records:view'({ revision, named, ...scope }) {
         if (revision === undefined) return presentRecords(explanations.objects, scope, named);
-        return storedRecords(objectsAt(revision).all(), scope, named);
+        return storedRecords(objectsAt(revision), scope, named);
       },
       async 'storage:view'({ revision, ...scope }) {
         if (revision !== undefined) return storageChains(objectsAt(revision), scope);

@@ -1,6 +1,8 @@
 <script lang="ts">
   import X from '@lucide/svelte/icons/x';
   import type { Snippet } from 'svelte';
+  import type { ObjectDescription } from '../../../app/contracts/explain/health.ts';
+  import HealthIcon from '../../diagram/HealthIcon.svelte';
   import { useSession } from '../../workspace/session.svelte.ts';
   import ActionsButton from '../actions/ActionsButton.svelte';
   import { canLookInside } from '../inside/can-look-inside.ts';
@@ -12,13 +14,15 @@
     label: string;
     title: string;
     subtitle?: string;
+    description?: ObjectDescription | undefined;
     /** The component whose colour the title takes. */
     hue?: string;
 
     children: Snippet;
   }
-  let { label, title, subtitle, hue, children }: Props = $props();
+  let { label, title, subtitle, description, hue, children }: Props = $props();
   const { stage } = $derived.by(useSession());
+  const described = $derived([description?.status, ...(description?.rules ?? [])].filter(Boolean).join(' · '));
   let panel = $state<HTMLElement>();
 
   function closeOnEscape({ key, defaultPrevented }: KeyboardEvent): void {
@@ -46,6 +50,9 @@
       <X size={15} />
     </Button>
   </header>
+  {#if description && described}
+    <p class="description"><HealthIcon health={description.health} /><span>{described}</span></p>
+  {/if}
   {@render children()}
 </aside>
 
@@ -82,7 +89,19 @@
     margin: 0;
     color: var(--muted);
   }
+  .description {
+    display: flex;
+    align-items: center;
+    gap: 5px;
+    padding: 0 16px;
+    font-size: var(--size-1);
+    overflow-wrap: anywhere;
+  }
   @container details (height < 340px) {
+    /* The tabs need the room, and the object's card says the same. */
+    .description {
+      display: none;
+    }
     header {
       padding-block: 0;
       line-height: 18px;

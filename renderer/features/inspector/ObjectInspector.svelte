@@ -35,7 +35,12 @@
   const where = $derived(object.namespace ? ` in ${object.namespace}` : '');
 </script>
 
-<InspectorPanel label="{object.kind} {object.name}{where}" title={object.name} subtitle="{object.kind}{where}">
+<InspectorPanel
+  label="{object.kind} {object.name}{where}"
+  title={object.name}
+  subtitle="{object.kind}{where}"
+  description={summary?.description}
+>
   {#if summary}
     {#if summary.isStale}<p class="stale">Requests to the API server fail. This is the last known state.</p>{/if}
     <div>

@@ -47,7 +47,7 @@
 >
   <span class="heading"><Icon size={12} /><span class="view-caption">{block.heading}</span></span>
   <span class="view-title">{name}</span>
-  {#if node.status}<span class="status">
+  {#if statusLine(node)}<span class="status">
       <HealthIcon health={node.health} /><span class="view-caption">{statusLine(node)}</span>
     </span>{/if}
   {#if block.chips.length > 0}<LabelChips chips={block.chips} litKeys={isLit ? lit?.keys : undefined} />{/if}

@@ -60,8 +60,8 @@ export interface BlockOptions {
 }
 
 /** `2/3 ready · nginx:1.27` */
-export function statusLine({ status, image }: GraphNode): string {
-  return [status, image].filter(Boolean).join(' · ');
+export function statusLine({ status, rules = [], image }: GraphNode): string {
+  return [status || rules.join(', '), image].filter(Boolean).join(' · ');
 }
 
 /** `3 Pods · isolated for ingress`. Tiles too small for their image leave it to the heading. */

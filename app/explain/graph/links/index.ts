@@ -1,6 +1,6 @@
 import type { KubeObject, Stored } from '../../../contracts/k8s/index.ts';
 import type { ObjectSource } from '../../objects/object-source.ts';
-import { qualifiedKind } from '../qualified-kind.ts';
+import { qualifiedKind } from '../../../base/k8s/qualified-kind.ts';
 import type { Link } from './link.ts';
 import { cronJobLinks, podLinks, templateLinks } from './pods.ts';
 import { autoscalerLinks, bindingLinks, disruptionBudgetLinks, networkPolicyLinks } from './policies.ts';

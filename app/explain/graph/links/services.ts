@@ -27,12 +27,12 @@ function hasSelector({ spec }: Stored<Service>): boolean {
   return spec?.type !== 'ExternalName' && Object.keys(spec?.selector ?? {}).length > 0;
 }
 
-export function servicePods(service: Stored<Service>, source: ObjectSource): Stored<Pod>[] {
+function servicePods(service: Stored<Service>, source: ObjectSource): Stored<Pod>[] {
   return hasSelector(service) ? selectedPods(service, { matchLabels: service.spec?.selector }, source) : [];
 }
 
 /** The Pod names, or addresses, that the Service's EndpointSlices list as ready. */
-export function readyEndpoints({ metadata }: Stored<Service>, source: ObjectSource): Set<string> {
+function readyEndpoints({ metadata }: Stored<Service>, source: ObjectSource): Set<string> {
   const endpoints = source
     .list<EndpointSlice>('EndpointSlice', metadata.namespace)
     .filter((slice) => slice.metadata.labels?.['kubernetes.io/service-name'] === metadata.name)
@@ -42,7 +42,7 @@ export function readyEndpoints({ metadata }: Stored<Service>, source: ObjectSour
 }
 
 /** The Service's ports that name a target which no Pod declares. A number works without being declared. */
-export function undeclaredPorts(service: Stored<Service>, pods: readonly Stored<Pod>[]): ServicePort[] {
+function undeclaredPorts(service: Stored<Service>, pods: readonly Stored<Pod>[]): ServicePort[] {
   const containers = pods.flatMap(({ spec }) => [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])]);
   const declared = containers.flatMap(({ ports }) => ports ?? []);
   return (service.spec?.ports ?? []).filter(

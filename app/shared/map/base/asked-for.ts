@@ -1,20 +1,22 @@
 // The objects that get a card.
 
-import type { SlotRow, WantedView } from '../../../contracts/explain/wanted.ts';
+import type { Health, ObjectDescription } from '../../../contracts/explain/health.ts';
+import type { SlotRow } from '../../../contracts/explain/wanted.ts';
 import { objectKey } from '../../diagram/object-key.ts';
 import { podRef } from '../../diagram/subject.ts';
+import { wantedStatus } from '../../diagram/wanted-status.ts';
 import { drawnPods, type DrawnPod } from '../../diagram/workloads.ts';
 import { isInScope } from '../../namespaces.ts';
 import { showsDetail } from '../details.ts';
 import { isNamedBy } from '../identity.ts';
 import type { Tone } from '../item.ts';
 import type { Sheet } from '../sheet.ts';
+import type { Caption } from '../typesetter.ts';
 import type { Card, Slot } from './card.ts';
 
 const SLOT_ORDER: readonly Slot['state'][] = ['done', 'ready', 'waiting', 'failed', 'missing'];
 const MAX_SLOTS = 10_000;
-const TONES: Readonly<Record<WantedView['state'], Tone>> = { met: 'ink', gap: 'warn', failed: 'bad' };
-const STATES: Readonly<Record<WantedView['state'], Card['state']>> = { met: 'ready', gap: 'waiting', failed: 'failed' };
+const TONES: Partial<Record<Health, Tone>> = { ready: 'ink', waiting: 'warn', terminating: 'warn', failed: 'bad' };
 
 /** An overlay's card takes the place of the plain one for the same object. */
 export function askedFor(sheet: Sheet): Card[] {
@@ -38,6 +40,19 @@ function withNamespace(card: Card): Card {
   return { ...card, notes: [...(card.notes ?? []), place] };
 }
 
+function captionOf({ health, status, briefStatus }: ObjectDescription, ...shorter: string[]): Caption {
+  return { wordings: [status, briefStatus, ...shorter].flatMap((text) => text || []), tone: TONES[health] ?? 'muted' };
+}
+
+/** Nearly every Pod has requests, so they are said only beside the overlay that draws them. */
+function rulesShown(
+  { overlays }: Sheet['input'],
+  rules: readonly string[] = [],
+  resources: readonly string[] = [],
+): readonly string[] {
+  return overlays.includes('resources') ? [...rules, ...resources] : rules;
+}
+
 function wantedCards({ contents, input, captions }: Sheet): Card[] {
   const { wanted, featured, waits, marks } = contents;
   // etcd knows nothing of power or cuts, only what was last reported.
@@ -48,47 +63,34 @@ function wantedCards({ contents, input, captions }: Sheet): Card[] {
   const areControllersStopped = input.cluster.parts.some(
     ({ id, running }) => id === 'kube-controller-manager' && !running,
   );
-  return wanted.map(
-    ({
-      uid,
+  return wanted.map((view): Card => {
+    const { uid, ref, state, rows, note, details, resources, staleStatus, replicas } = view;
+    const id = objectKey(ref);
+    const address = addresses.get(uid);
+    const mark = marks.get(id);
+    const said = mark ? { wordings: mark, tone: 'bad' as const } : captions.get(id);
+    const ready = rows.flatMap(({ podUids }) => podUids).filter((one) => pods.get(one)?.health === 'ready').length;
+    const counts = replicas !== undefined && rows.length > 0 && state !== 'met' ? [`${ready}/${replicas} ready`] : [];
+    const own = wantedStatus(ref.kind, view);
+    const ofService = address && [address === 'None' ? 'headless' : address, view.wanted].join(' · ');
+    const isFeatured = featured.has(uid) || said !== undefined;
+    return {
+      id,
       ref,
-      state,
-      rows,
-      note,
-      wanted: wants,
-      actual,
-      briefActual = actual,
-      details = [],
-      staleStatus,
-      replicas,
-    }): Card => {
-      const id = objectKey(ref);
-      const address = addresses.get(uid);
-      const mark = marks.get(id);
-      const said = mark ? { wordings: mark, tone: 'bad' as const } : captions.get(id);
-      const ready = rows.flatMap(({ podUids }) => podUids).filter((one) => pods.get(one)?.health === 'ready').length;
-      const counts = replicas !== undefined && rows.length > 0 && state !== 'met' ? [`${ready}/${replicas} ready`] : [];
-      const own = address ? [actual, briefActual] : [[wants, actual].filter(Boolean).join(', '), actual, ...counts];
-      const ofService = address && [address === 'None' ? 'headless' : address, wants].join(' · ');
-      const isFeatured = featured.has(uid) || said !== undefined;
-      return {
-        id,
-        ref,
-        state: mark ? 'failed' : STATES[state],
-        status: said?.wordings.length ? said : { wordings: own, tone: TONES[state] },
-        rows: cardRows(rows, pods),
-        notes: [
-          ofService,
-          waits.get(id)?.[0] ?? note,
-          featured.has(uid) && details,
-          areControllersStopped && staleStatus,
-        ].flatMap((text) => text || []),
-        aliases: ref.kind === 'Deployment' ? ['ReplicaSet'] : undefined,
-        isFeatured,
-        emphasis: featured.size > 0 && !isFeatured && state === 'met' ? 'receded' : undefined,
-      };
-    },
-  );
+      state: mark ? 'failed' : own.health,
+      status: said?.wordings.length ? said : captionOf(own, ...counts),
+      rows: cardRows(rows, pods),
+      notes: [
+        ofService,
+        waits.get(id)?.[0] ?? note,
+        featured.has(uid) && rulesShown(input, details, resources),
+        areControllersStopped && staleStatus,
+      ].flatMap((text) => text || []),
+      aliases: ref.kind === 'Deployment' ? ['ReplicaSet'] : undefined,
+      isFeatured,
+      emphasis: featured.size > 0 && !isFeatured && state === 'met' ? 'receded' : undefined,
+    };
+  });
 }
 
 /** The newest version comes first. A long history takes one row. */
@@ -127,29 +129,34 @@ function podCards({ contents, input, layout }: Sheet): Card[] {
     ({ owner, isStatic, namespace, isUnlisted }) =>
       (!owner || isStatic) && !isUnlisted && isInScope(namespace, input.scope),
   );
-  return bare.map((pod) => ({
-    id: objectKey(podRef(pod)),
-    ref: podRef(pod),
-    isRepeat: !pod.isStatic && layout.pods.has(pod.id) && !contents.told.has(pod.id),
-    notes: pod.isStatic ? ['only a mirror of a file on its node'] : [],
-    status: { wordings: pod.node ? [`node: ${pod.node}`, pod.node] : ['no node yet', 'no node'], tone: 'muted' },
-  }));
+  return bare.map((pod) => {
+    const rules = contents.featured.has(pod.uid) ? rulesShown(input, pod.rules, pod.resources) : [];
+    const notes = pod.isStatic ? ['only a mirror of a file on its node'] : rules;
+    return {
+      id: objectKey(podRef(pod)),
+      ref: podRef(pod),
+      isRepeat: notes.length === 0 && layout.pods.has(pod.id) && !contents.told.has(pod.id),
+      notes,
+      status: { wordings: pod.node ? [`node: ${pod.node}`, pod.node] : ['no node yet', 'no node'], tone: 'muted' },
+    };
+  });
 }
 
 function recordCards({ input, captions }: Sheet): Card[] {
   const { records = [], subject = [], happened = [] } = input;
   const written = new Set(happened.flatMap(({ act, objects }) => (act === 'store' ? objects.map(objectKey) : [])));
   const showsVersion = showsDetail(input, 'versions');
-  return records.map(({ ref, resourceVersion, detail, lack, status }): Card => {
+  return records.map((record): Card => {
+    const { ref, resourceVersion, health, status, rules = [] } = record;
     const isFeatured = written.has(objectKey(ref)) || isNamedBy(subject, { target: ref });
-    const own = lack ? { state: 'gap' as const, wordings: [lack] } : status;
-    const said = captions.get(objectKey(ref)) ?? (own && { wordings: own.wordings, tone: TONES[own.state] });
+    const said = captions.get(objectKey(ref)) ?? (status ? captionOf(record) : undefined);
+    const state = health === 'none' ? undefined : health;
     return {
       id: objectKey(ref),
       ref,
-      state: said?.tone === 'bad' ? 'failed' : own && STATES[own.state],
+      state: said?.tone === 'bad' ? 'failed' : state,
       status: said ?? { wordings: showsVersion ? [`resourceVersion ${resourceVersion}`] : [], tone: 'muted' },
-      notes: detail && (isFeatured || showsVersion) ? [detail] : [],
+      notes: isFeatured || showsVersion ? rules : [],
       isFeatured,
     };
   });

@@ -8,23 +8,19 @@ import { FOLDED_HEIGHT, foldedFace, fullFace, largeFace, type Card, type CardFac
 import { cardAreaIn, drawStore } from './store.ts';
 
 const GAP = 4;
-/** Up to so many cards, those that only repeat a Pod are drawn too. */
-const FEW = 3;
 const RANK_OF_NAMED = 1;
 
 /** Cards keep their order. Room goes to the most important; the others fold to one line, or are counted. */
 export function drawCards(sheet: Sheet): void {
   const { type } = sheet;
-  const all = askedFor(sheet);
-  const hasOthers = all.length > FEW && all.some(({ isRepeat }) => !isRepeat);
-  const cards = all.filter(({ isRepeat }) => !isRepeat || !hasOthers);
+  const cards = askedFor(sheet);
   const { width, height: room } = cardAreaIn(sheet.store);
   const canBeLarge = cards.length * FOLDED_HEIGHT <= room;
   const large = new Map(canBeLarge ? cards.map((card) => [card, largeFace(card, width, type)]) : []);
   const needed = canBeLarge ? sum([...large.values()].map(({ height }) => height + GAP)) - GAP : Infinity;
   const area = drawStore(needed, sheet);
   if (cards.length === 0) return drawHint(area, sheet);
-  const faces = needed <= area.height ? large : facesOf(cards, area, sheet);
+  const faces = needed <= area.height ? large : crowdedFaces(cards, area, sheet);
   let { y } = area;
   for (const card of cards) {
     const face = faces.get(card);
@@ -70,6 +66,17 @@ function labelOf({ ref, status, notes = [] }: Card): string {
     .join(', ');
 }
 
+/** Cards that only repeat a Pod get the room that the others leave. */
+function crowdedFaces(cards: readonly Card[], area: Box, sheet: Sheet): Map<Card, CardFace> {
+  const repeats = cards.filter(({ isRepeat }) => isRepeat);
+  const others = cards.filter(({ isRepeat }) => !isRepeat);
+  if (repeats.length === 0 || others.length === 0) return facesOf(cards, area, sheet);
+  const faces = facesOf(others, area, sheet);
+  if (faces.size < others.length) return faces;
+  const height = area.height - sum([...faces.values()].map((face) => face.height + GAP));
+  return new Map([...faces, ...facesOf(repeats, { ...area, height }, sheet)]);
+}
+
 function facesOf(
   cards: readonly Card[],
   cardArea: Box,
@@ -77,8 +84,8 @@ function facesOf(
   { type, contents, input }: Sheet,
 ): Map<Card, CardFace> {
   const named = [...(input.subject ?? []), ...(input.pinned ?? [])];
-  const rankOf = ({ id, ref, state, isFeatured, rows, emphasis }: Card): number => {
-    const isNamed = ref.kind !== 'Pod' && isNamedBy(named, { target: ref });
+  const rankOf = ({ id, ref, state, isFeatured, rows, notes, emphasis }: Card): number => {
+    const isNamed = (ref.kind !== 'Pod' || Boolean(notes?.length)) && isNamedBy(named, { target: ref });
     const isInTrouble = state === 'waiting' || state === 'failed';
     // An overlay's cards must not crowd out the app itself.
     const isWorkload = Boolean(rows?.length) && emphasis !== 'receded';

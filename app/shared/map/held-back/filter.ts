@@ -21,9 +21,12 @@ export function overlaysHeldBy(heldBack: HeldBack): readonly LayerName[] {
 export function filterMap(state: MapState): MapState {
   const { heldBack = [] } = state;
   if (!heldBack.includes('unreported') && !heldBack.includes('explanations')) return state;
+  const cluster = filterCluster(state.cluster, heldBack);
+  const hidesRules = heldBack.includes('explanations');
   return {
     ...state,
-    cluster: filterCluster(state.cluster, heldBack),
+    cluster: hidesRules ? withoutRules(cluster) : cluster,
+    records: hidesRules ? state.records?.map((record) => ({ ...record, rules: [] })) : state.records,
     overlays: state.overlays.filter((overlay) => !overlaysHeldBy(heldBack).includes(overlay)),
     traffic: state.traffic && withoutReasons(state.traffic),
     request: state.request && withoutReason(state.request),
@@ -33,6 +36,15 @@ export function filterMap(state: MapState): MapState {
     beat: undefined,
     happened: undefined,
     call: undefined,
+  };
+}
+
+/** A card's rule is often the cause that the step asks for. */
+function withoutRules(cluster: ClusterSnapshot): ClusterSnapshot {
+  return {
+    ...cluster,
+    pods: cluster.pods.map((pod) => (pod.rules ? { ...pod, rules: [], resources: [] } : pod)),
+    wanted: cluster.wanted?.map((view) => ({ ...view, details: [], resources: [] })),
   };
 }
 

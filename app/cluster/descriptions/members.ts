@@ -1,23 +1,46 @@
-import { matchesSelector } from '../../../base/k8s/label-selector.ts';
-import type { WantedView } from '../../../contracts/explain/wanted.ts';
-import type { KubeObject, LabelSelector, Pod, Stored } from '../../../contracts/k8s/index.ts';
+import { matchesSelector } from '../../base/k8s/label-selector.ts';
+import type { WantedView } from '../../contracts/explain/wanted.ts';
+import type { KubeObject, LabelSelector, Pod, Stored } from '../../contracts/k8s/index.ts';
 
 /** The stored objects of one kind. */
 export type ListObjects = <T>(kind: string) => readonly Stored<T>[];
 
+/** The objects that a description may look at. */
+interface Surroundings {
+  readonly list: ListObjects;
+  /** False for a kind that could not be listed. */
+  readonly knows?: (kind: string) => boolean;
+  readonly cells?: (object: KubeObject) => Readonly<Record<string, string>>;
+}
+
 /** What a kind says of one of its objects. */
 export type Comparison = Pick<
   WantedView,
-  'wanted' | 'actual' | 'briefActual' | 'state' | 'rows' | 'replicas' | 'note' | 'details' | 'staleStatus'
+  'wanted' | 'actual' | 'briefActual' | 'state' | 'rows' | 'replicas' | 'note' | 'details' | 'resources' | 'staleStatus'
 >;
 
 /** Finds the objects that belong to another, without a pass over all of them for each. */
 export class Members {
-  readonly #list: ListObjects;
+  readonly #source: Surroundings;
   readonly #indexes = new Map<string, Map<string, Stored<KubeObject>[]>>();
 
-  constructor(list: ListObjects) {
-    this.#list = list;
+  constructor(source: Surroundings) {
+    this.#source = source;
+  }
+
+  knows(kind: string): boolean {
+    return this.#source.knows?.(kind) ?? true;
+  }
+
+  /** Only if its kind could be listed. */
+  isMissing(kind: string, namespace: string | undefined, name: string): boolean {
+    const nameOf = ({ metadata }: KubeObject): string[] => [`${metadata.namespace} ${metadata.name}`];
+    return this.knows(kind) && this.#find(kind, 'name', `${namespace} ${name}`, nameOf).length === 0;
+  }
+
+  /** A column of `kubectl get`. */
+  printed(object: KubeObject, column: string): string | undefined {
+    return this.#source.cells?.(object)[column];
   }
 
   ownedBy<T>(kind: string, owner: Pick<Stored<KubeObject>, 'metadata'>): readonly Stored<T>[] {
@@ -37,7 +60,7 @@ export class Members {
     const [label] = Object.entries(selector?.matchLabels ?? {});
     const candidates = label
       ? this.labelled<Pod>('Pod', namespace, label)
-      : this.#list<Pod>('Pod').filter(({ metadata }) => metadata.namespace === namespace);
+      : this.#source.list<Pod>('Pod').filter(({ metadata }) => metadata.namespace === namespace);
     return candidates.filter((pod) => isActive(pod) && matchesSelector(pod.metadata.labels, selector));
   }
 
@@ -51,7 +74,7 @@ export class Members {
     let byKey = this.#indexes.get(`${kind} ${index}`);
     if (!byKey) {
       this.#indexes.set(`${kind} ${index}`, (byKey = new Map<string, Stored<KubeObject>[]>()));
-      for (const object of this.#list<KubeObject>(kind))
+      for (const object of this.#source.list<KubeObject>(kind))
         for (const one of keysOf(object)) {
           if (!byKey.has(one)) byKey.set(one, []);
           byKey.get(one)!.push(object);
@@ -74,5 +97,3 @@ export function uidsOf(pods: readonly Stored<Pod>[]): string[] {
   const placeOf = ({ metadata }: Stored<Pod>): string => `${metadata.creationTimestamp} ${metadata.name}`;
   return pods.toSorted((a, b) => (placeOf(a) < placeOf(b) ? -1 : 1)).map(({ metadata }) => metadata.uid);
 }
-
-export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;

@@ -1,17 +1,21 @@
 // Workloads that want a number of Pods.
 import { isDeepStrictEqual } from 'node:util';
-import type { SlotRow } from '../../../contracts/explain/wanted.ts';
+import type { SlotRow } from '../../contracts/explain/wanted.ts';
 import type {
   DaemonSet,
   Deployment,
   Pod,
   PodTemplateSpec,
   ReplicaSet,
+  ReplicationController,
   StatefulSet,
   Stored,
-} from '../../../contracts/k8s/index.ts';
-import { imageTagOf, versionOf } from '../version.ts';
-import { counted, isReady, uidsOf, type Comparison, type Members } from './members.ts';
+} from '../../contracts/k8s/index.ts';
+import { imageTagOf, versionOf } from '../map/version.ts';
+import { hasCondition } from './conditions.ts';
+import { isReady, uidsOf, type Comparison, type Members } from './members.ts';
+import { podRules, resourceRules } from './pod.ts';
+import { counted } from './words.ts';
 
 const REVISION = 'deployment.kubernetes.io/revision';
 
@@ -40,6 +44,7 @@ function compareVersions(wants: number, current: Version, older: readonly Versio
     state: has === wants && ready === has && older.length === 0 ? 'met' : 'gap',
     rows,
     replicas: wants,
+    resources: current.pods[0] && resourceRules(current.pods[0]),
   };
 }
 
@@ -75,14 +80,14 @@ export function compareDeployment(deployment: Stored<Deployment>, members: Membe
     ...compared,
     staleStatus: reported === ready ? undefined : `its status still says ${reported} ready`,
     rows: [...keptRows, ...compared.rows],
-    details: [...strategyDetails(deployment), ...evictionDetails(template)],
+    details: [...strategyDetails(deployment), ...podRules(template.spec)],
   };
   if (paused) return { ...comparison, note: 'the rollout is paused' };
   const isStuck = deployment.status?.conditions?.some(({ reason }) => reason === 'ProgressDeadlineExceeded');
   return {
     ...comparison,
     state: isStuck && comparison.state === 'gap' ? 'failed' : comparison.state,
-    note: running.length > 0 ? rolloutBounds(deployment, wants) : undefined,
+    note: refusalOf(deployment) ?? (running.length > 0 ? rolloutBounds(deployment, wants) : undefined),
   };
 }
 
@@ -94,11 +99,8 @@ function strategyDetails({ spec }: Stored<Deployment>): string[] {
     : [`maxSurge ${maxSurge}, maxUnavailable ${maxUnavailable}`];
 }
 
-function evictionDetails({ spec }: PodTemplateSpec): string[] {
-  const timed = (spec?.tolerations ?? []).filter(({ tolerationSeconds }) => tolerationSeconds !== undefined);
-  return timed.map(
-    ({ key, tolerationSeconds }) => `tolerates ${key?.split('/').at(-1) ?? 'taints'} for ${tolerationSeconds} s`,
-  );
+function refusalOf(workload: object): string | undefined {
+  return hasCondition(workload, 'ReplicaFailure') ? 'cannot create Pods' : undefined;
 }
 
 function isMadeFrom({ spec, metadata }: Stored<ReplicaSet>, template: PodTemplateSpec): boolean {
@@ -123,12 +125,21 @@ function rolloutBounds({ spec }: Stored<Deployment>, wants: number): string {
 }
 
 /** One that a Deployment owns is a row of the Deployment's card. */
-export function compareReplicaSet(set: Stored<ReplicaSet>, members: Members): Comparison | undefined {
-  if (set.metadata.ownerReferences?.some(({ kind }) => kind === 'Deployment')) return undefined;
+export function isRevision({ metadata }: Stored<ReplicaSet>): boolean {
+  return (metadata.ownerReferences ?? []).some(({ kind }) => kind === 'Deployment');
+}
+
+export function compareReplicaSet(set: Stored<ReplicaSet>, members: Members): Comparison {
   const pods = members.activePods(set, set.spec?.selector);
   const key = pods[0] && versionOf('Pod', pods[0].metadata);
   const version = { key, image: imageTagOf(set.spec?.template?.spec), name: '', pods };
-  return compareVersions(set.spec?.replicas ?? 1, version, []);
+  const details = isRevision(set) ? [] : podRules(set.spec?.template?.spec);
+  return { ...compareVersions(set.spec?.replicas ?? 1, version, []), details, note: refusalOf(set) };
+}
+
+export function compareReplicationController(controller: Stored<ReplicationController>, members: Members): Comparison {
+  const selector = { matchLabels: controller.spec?.selector };
+  return compareReplicaSet({ ...controller, spec: { ...controller.spec, selector } }, members);
 }
 
 /** For kinds whose Pods carry their revision as a label. */
@@ -146,7 +157,8 @@ function compareByPods(
   });
   const old = pods.filter((pod) => !isCurrent(pod));
   const current = versionWith('new', imageTagOf(template.spec), pods.filter(isCurrent));
-  return compareVersions(wants, current, old[0] ? [versionWith('old', imageTagOf(old[0].spec), old)] : []);
+  const older = old[0] ? [versionWith('old', imageTagOf(old[0].spec), old)] : [];
+  return { ...compareVersions(wants, current, older), details: podRules(template.spec) };
 }
 
 export function compareStatefulSet(set: Stored<StatefulSet>, members: Members): Comparison {

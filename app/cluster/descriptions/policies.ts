@@ -1,5 +1,5 @@
 // Objects that want something of Pods that they do not own.
-import { amountOf } from '../../../base/k8s/amount.ts';
+import { amountOf } from '../../base/k8s/amount.ts';
 import type {
   EndpointSlice,
   PersistentVolumeClaim,
@@ -7,12 +7,15 @@ import type {
   Service,
   Stored,
   V2HorizontalPodAutoscaler,
-} from '../../../contracts/k8s/index.ts';
-import { counted, isReady, uidsOf, type Comparison, type Members } from './members.ts';
+} from '../../contracts/k8s/index.ts';
+import { isReady, uidsOf, type Comparison, type Members } from './members.ts';
+import { counted } from './words.ts';
 
-export function compareService({ metadata, spec, status }: Stored<Service>, members: Members): Comparison | undefined {
+export const isApiService = ({ metadata }: Stored<Service>): boolean =>
+  metadata.namespace === 'default' && metadata.name === 'kubernetes';
+
+export function compareService({ metadata, spec, status }: Stored<Service>, members: Members): Comparison {
   const { name, namespace } = metadata;
-  if (namespace === 'default' && name === 'kubernetes') return undefined;
   if (spec?.type === 'ExternalName')
     return { wanted: 'is an alias', actual: '', state: 'met', rows: [], note: `for ${spec.externalName}` };
   const endpoints = members

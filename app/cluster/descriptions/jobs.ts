@@ -1,16 +1,20 @@
-import type { CronJob, Job, Pod, Stored } from '../../../contracts/k8s/index.ts';
-import { imageTagOf, versionOf } from '../version.ts';
-import { counted, isActive, uidsOf, type Comparison, type Members } from './members.ts';
+import type { CronJob, Job, Pod, Stored } from '../../contracts/k8s/index.ts';
+import { imageTagOf, versionOf } from '../map/version.ts';
+import { isActive, uidsOf, type Comparison, type Members } from './members.ts';
+import { podRules } from './pod.ts';
+import { counted } from './words.ts';
 
 function endOf({ status }: Stored<Job>): { type: string; reason?: string | undefined } | undefined {
   return status?.conditions?.find((one) => one.status === 'True' && ['Complete', 'Failed'].includes(one.type));
 }
 
 /** A CronJob's finished Jobs are history, not something that is still wanted. */
-export function compareJob(job: Stored<Job>, members: Members): Comparison | undefined {
+export function isJobHistory(job: Stored<Job>): boolean {
+  return endOf(job)?.type === 'Complete' && (job.metadata.ownerReferences ?? []).some(({ kind }) => kind === 'CronJob');
+}
+
+export function compareJob(job: Stored<Job>, members: Members): Comparison {
   const end = endOf(job);
-  if (end?.type === 'Complete' && job.metadata.ownerReferences?.some(({ kind }) => kind === 'CronJob'))
-    return undefined;
   const { completions = 1, backoffLimit = 6, template, suspend } = job.spec!;
   const pods = members.ownedBy<Pod>('Pod', job);
   const succeeded = pods.filter(({ status }) => status?.phase === 'Succeeded');
@@ -35,6 +39,7 @@ export function compareJob(job: Stored<Job>, members: Members): Comparison | und
     state: end?.type === 'Failed' ? 'failed' : end || done >= completions ? 'met' : 'gap',
     rows: [row],
     note: noteOf(),
+    details: podRules(template.spec),
   };
 }
 

@@ -1,0 +1,48 @@
+import type { ObjectDescription } from '../../contracts/explain/health.ts';
+import type { CertificateSigningRequest, PolicyRule, Role, RoleBinding, Stored } from '../../contracts/k8s/index.ts';
+import { hasCondition } from './conditions.ts';
+import type { Members } from './members.ts';
+import { counted, listed, stateless } from './words.ts';
+
+const MAX_RULES = 3;
+
+export function describeRole({ rules }: Role): ObjectDescription {
+  if (!rules?.length) return stateless('allows nothing');
+  // The first of many rules would make the role look weaker than it is.
+  return rules.length > MAX_RULES ? stateless(counted(rules.length, 'rule')) : stateless(...rules.map(allowedBy));
+}
+
+function allowedBy({ verbs, resources, nonResourceURLs, resourceNames }: PolicyRule): string {
+  const names = resourceNames?.length ? ` named ${listed(resourceNames)}` : '';
+  return `allows ${verbs.join(', ')} on ${listed(resources ?? nonResourceURLs ?? [])}${names}`;
+}
+
+/** RBAC accepts a binding whose role or ServiceAccount does not exist. */
+export function describeBinding(
+  { metadata, roleRef, subjects = [] }: Stored<RoleBinding>,
+  members: Members,
+): ObjectDescription {
+  const absence = (kind: string, namespace: string | undefined, name: string): string[] =>
+    members.isMissing(kind, namespace, name) ? [`no ${kind} ${name}${namespace ? ` in ${namespace}` : ''}`] : [];
+  const grant = `grants ${roleRef.name} to ${listed(subjects.map(({ name }) => name)) || 'nobody'}`;
+  // The built-in bindings also name controllers that a cluster does not run.
+  if (/^(system|kubeadm):/.test(metadata.name)) return stateless(grant);
+  const noRole = absence(roleRef.kind, roleRef.kind === 'Role' ? metadata.namespace : undefined, roleRef.name);
+  if (noRole.length > 0) return { health: 'failed', status: 'grants nothing', rules: noRole };
+  const noAccounts = subjects.flatMap(({ kind, namespace = metadata.namespace, name }) =>
+    kind === 'ServiceAccount' ? absence(kind, namespace, name) : [],
+  );
+  return noAccounts.length > 0
+    ? { health: 'failed', status: 'subject is missing', rules: noAccounts }
+    : stateless(grant);
+}
+
+/** In the words of `kubectl get csr`. */
+export function describeSigningRequest(request: CertificateSigningRequest): ObjectDescription {
+  const refusal = ['Denied', 'Failed'].find((type) => hasCondition(request, type));
+  if (refusal) return { health: 'failed', status: refusal, rules: ['gets no certificate'] };
+  if (!hasCondition(request, 'Approved'))
+    return { health: 'waiting', status: 'Pending', rules: ['waits for approval'] };
+  if (!request.status?.certificate) return { health: 'waiting', status: 'Approved', rules: ['waits for its signer'] };
+  return { health: 'ready', status: 'Approved, Issued', briefStatus: 'Issued' };
+}

@@ -1,0 +1,36 @@
+// What the admission of a Pod depends on.
+import type { ObjectDescription } from '../../contracts/explain/health.ts';
+import type { LimitRange, LimitRangeItem, Namespace, PriorityClass, ResourceQuota } from '../../contracts/k8s/index.ts';
+import { amounts, firstFew, stateless } from './words.ts';
+
+/** The generated type calls this field `_default`. */
+type Limit = LimitRangeItem & { readonly default?: LimitRangeItem['max'] };
+
+const BOUNDS = [
+  ['defaultRequest', 'default request'],
+  ['default', 'default limit'],
+  ['min', 'min'],
+  ['max', 'max'],
+] as const;
+
+export function describeLimitRange({ spec }: LimitRange): ObjectDescription {
+  const rules = (spec?.limits ?? []).flatMap((limit: Limit) => {
+    const scope = limit.type === 'Container' ? '' : ` per ${limit.type}`;
+    return BOUNDS.flatMap(([field, name]) => (amounts(limit[field]) ? `${name} ${amounts(limit[field])}${scope}` : []));
+  });
+  return stateless(...firstFew(rules));
+}
+
+export function describeQuota({ status }: ResourceQuota): ObjectDescription {
+  const limits = Object.entries(status?.hard ?? {});
+  return stateless(...firstFew(limits.map(([name, hard]) => `${name} ${status?.used?.[name] ?? 0} of ${hard}`)));
+}
+
+export function describePriorityClass({ value, globalDefault }: PriorityClass): ObjectDescription {
+  return stateless(`${globalDefault ? 'default, ' : ''}priority ${value}`);
+}
+
+export function describeNamespace({ metadata }: Namespace): ObjectDescription {
+  const level = metadata?.labels?.['pod-security.kubernetes.io/enforce'];
+  return level ? stateless(`enforces the ${level} level`) : stateless();
+}
