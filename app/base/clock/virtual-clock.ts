@@ -1,12 +1,11 @@
 import { Emitter, Handle, toDisposable, type Disposable } from '../lifecycle/index.ts';
+import { AwakeTime, HEARTBEAT_MS, type TimeSource } from './awake-time.ts';
 import { Breather } from './breather.ts';
 import { sleepOn, type Clock } from './clock.ts';
 import { TimerHeap, type TimerEntry } from './timer-heap.ts';
 
 /** What the virtual clock needs from the real world. The default uses the process's own timers. */
-export interface Host {
-  /** Monotonic milliseconds. */
-  now(): number;
+export interface Host extends TimeSource {
   setTimer(delayMs: number, callback: () => void): Disposable;
   /** Calls back after all promise callbacks that are ready now have run. */
   afterTurn(callback: () => void): void;
@@ -58,12 +57,14 @@ class Timer extends Handle implements TimerEntry {
  *    settled before the next fires: the same inputs give the same order at every speed.
  * 3. Paused, no callback fires and `now()` stands still.
  * 4. `now()` never goes back.
+ * 5. While the computer sleeps, the clock stands still. `onDidChange` fires afterwards, as after a pause.
  */
 export class VirtualClock implements Clock, Disposable {
   readonly #heap = new TimerHeap<Timer>();
   readonly #onDidChange = new Emitter<VirtualClockState>();
   readonly onDidChange = this.#onDidChange.event;
   readonly #host: Host;
+  readonly #awake: AwakeTime;
   readonly #breather: Breather;
   #anchorReal: number;
   #anchorVirtual: number;
@@ -79,8 +80,9 @@ export class VirtualClock implements Clock, Disposable {
 
   constructor(options: { start: number; speed?: number; paused?: boolean; host?: Host }) {
     this.#host = options.host ?? processHost;
+    this.#awake = new AwakeTime(this.#host, () => this.#firing || (!this.#paused && this.pending > 0));
     this.#breather = new Breather((callback) => this.#host.afterTurn(callback));
-    this.#anchorReal = this.#host.now();
+    this.#anchorReal = this.#awake.now();
     this.#anchorVirtual = options.start;
     this.#speed = options.speed ?? 1;
     this.#paused = options.paused ?? false;
@@ -102,7 +104,7 @@ export class VirtualClock implements Clock, Disposable {
 
   now(): number {
     if (this.#paused || this.#firing) return this.#anchorVirtual;
-    const ideal = this.#anchorVirtual + (this.#host.now() - this.#anchorReal) * this.#speed;
+    const ideal = this.#anchorVirtual + (this.#awake.now() - this.#anchorReal) * this.#speed;
     return Math.max(this.#anchorVirtual, Math.min(Math.floor(ideal), this.nextAt ?? Infinity));
   }
 
@@ -147,8 +149,8 @@ export class VirtualClock implements Clock, Disposable {
 
   resume(): void {
     if (!this.#paused) return;
+    this.#anchorReal = this.#awake.now();
     this.#paused = false;
-    this.#anchorReal = this.#host.now();
     this.#changed();
   }
 
@@ -185,7 +187,7 @@ export class VirtualClock implements Clock, Disposable {
     this.#changed();
   }
 
-  /** As a computer wakes from sleep: what fell due meanwhile fires once, late, and in order. Hours cost no more than seconds. */
+  /** Leaps ahead: what fell due meanwhile fires once, late, and in order. Hours cost no more than seconds. */
   async jump(ms: number): Promise<void> {
     const target = this.now() + ms;
     await this.settle();
@@ -242,7 +244,7 @@ export class VirtualClock implements Clock, Disposable {
 
   #moveAnchor(virtual: number): void {
     this.#anchorVirtual = virtual;
-    this.#anchorReal = this.#host.now();
+    this.#anchorReal = this.#awake.now();
   }
 
   #changed(): void {
@@ -255,9 +257,9 @@ export class VirtualClock implements Clock, Disposable {
     this.#wakeUp = undefined;
     const next = this.#heap.peek();
     if (!next || this.#paused || this.#firing || this.#disposed) return;
-    const ideal = this.#anchorVirtual + (this.#host.now() - this.#anchorReal) * this.#speed;
+    const ideal = this.#anchorVirtual + (this.#awake.now() - this.#anchorReal) * this.#speed;
     const delay = Math.max(0, (next.at - ideal) / this.#speed);
-    this.#wakeUp = this.#host.setTimer(delay, () => void this.#run());
+    this.#wakeUp = this.#host.setTimer(Math.min(delay, HEARTBEAT_MS), () => void this.#run());
   }
 
   /** Fires all that is due; keeps the ideal time line, so that slow callbacks do not slow the clock for good. */
@@ -265,8 +267,9 @@ export class VirtualClock implements Clock, Disposable {
     this.#wakeUp?.dispose();
     this.#wakeUp = undefined;
     if (this.#firing) return;
+    if (this.#awake.takeDateJump()) this.#onDidChange.fire(this.state);
     const anchor = { real: this.#anchorReal, virtual: this.#anchorVirtual };
-    const due = (): number => anchor.virtual + (this.#host.now() - anchor.real) * this.#speed;
+    const due = (): number => anchor.virtual + (this.#awake.now() - anchor.real) * this.#speed;
     const speed = this.#speed;
     for (
       let next = this.#heap.peek();
@@ -286,13 +289,14 @@ export class VirtualClock implements Clock, Disposable {
 
 const processHost: Host = {
   now: () => performance.now(),
+  date: () => Date.now(),
   setTimer(delayMs, callback) {
     // Due already: setImmediate spares the millisecond that setTimeout(0) costs.
     if (delayMs < 0.5) {
       const immediate = setImmediate(callback);
       return toDisposable(() => clearImmediate(immediate));
     }
-    const timer = setTimeout(callback, Math.min(delayMs, 2 ** 31 - 1));
+    const timer = setTimeout(callback, delayMs);
     return toDisposable(() => clearTimeout(timer));
   },
   afterTurn: (callback) => void setImmediate(callback),

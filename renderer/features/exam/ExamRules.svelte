@@ -25,7 +25,7 @@
     {
       Icon: Timer,
       title: 'The time is real',
-      text: 'There is no pause. If you quit Orrery, your work is saved and the countdown goes on.',
+      text: 'There is no pause. If you quit Orrery or your computer sleeps, your work is saved and the countdown goes on.',
     },
     {
       Icon: Flag,
