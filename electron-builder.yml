@@ -63,11 +63,11 @@ linux:
 # The newer runtime: it needs no libfuse2, which new systems no longer have, and its desktop entry leaves Chromium's sandbox on.
 toolsets:
   appimage: 1.0.3
-# What Chromium links to, and what it loads later and cannot do without. `a | b`: the name before and after Debian's change to 64-bit times.
+# What Chromium links to, and what it loads later and cannot do without. `a | b`: the names on either side of Debian's change to 64-bit times.
 deb:
   packageCategory: education
   depends:
-    - libasound2 | libasound2t64
+    - libasound2t64 | libasound2
     - libatspi2.0-0 | libatspi2.0-0t64
     - libgbm1
     - libgl1
@@ -100,6 +100,7 @@ win:
     - { target: portable, arch: [x64] }
 portable:
   artifactName: orrery-${version}-${os}-${arch}-portable.${ext} # the installer is an .exe too
+  unpackDirName: true # a folder for each launch: in a shared one, a second launch deletes the first one's kubectl
 nsis:
   include: build/resources/installer.nsh
   oneClick: false

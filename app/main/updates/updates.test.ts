@@ -70,7 +70,7 @@ afterEach(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-function look(environment = {}): Promise<void> {
+function look(environment = {}, isOutsideApplications = false): Promise<void> {
   const real = new DebUpdater(null, {
     version: '0.1.0',
     name: 'orrery',
@@ -99,6 +99,7 @@ function look(environment = {}): Promise<void> {
     updater: async () => updater,
     version: '0.1.0',
     environment,
+    isOutsideApplications,
     ask: async () => answers.shift() ?? false,
     notify: (notice) => void told.push(notice),
   }).look();
@@ -125,6 +126,13 @@ it('only tells a portable copy of a newer version', async () => {
   await look({ PORTABLE_EXECUTABLE_FILE: 'D:\\orrery-portable.exe' });
   expect(asked).toEqual(['/latest-linux.yml']);
   expect(told).toMatchObject([{ title: 'Orrery 0.2.0 is available' }]);
+});
+
+it('asks to move a Mac app into Applications, and downloads nothing', async () => {
+  answers = [true, true];
+  await look({}, true);
+  expect(asked).toEqual(['/latest-linux.yml']);
+  expect(told[0]?.remedy).toContain('drag it into Applications');
 });
 
 it.each([

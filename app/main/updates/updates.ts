@@ -18,6 +18,8 @@ export interface UpdatesOptions {
   readonly updater: () => Promise<Updater>;
   readonly version: string;
   readonly environment: Readonly<Record<string, string | undefined>>;
+  /** On macOS: the app may be in its disk image or in a read-only copy, which cannot be replaced. */
+  readonly isOutsideApplications: boolean;
   /** True when the person agrees. */
   readonly ask: (question: {
     readonly message: string;
@@ -79,6 +81,13 @@ export class Updates {
         `Orrery ${next} is available`,
         `A portable copy cannot update itself. You have version ${version}.`,
         'Download the new portable file from where you got this one. Your progress and files stay.',
+      );
+    if (this.#options.isOutsideApplications)
+      return this.#tell(
+        'info',
+        `Orrery ${next} is available`,
+        `Orrery updates itself only in the Applications folder. You have version ${version}.`,
+        'Quit Orrery, drag it into Applications, and check again from there.',
       );
     if (
       !(await ask({

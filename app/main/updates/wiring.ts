@@ -14,6 +14,7 @@ export function updatesOf(
   return new Updates({
     version: app.getVersion(),
     environment: process.env,
+    isOutsideApplications: process.platform === 'darwin' && !app.isInApplicationsFolder(),
     notify,
     async updater() {
       const file = path.join(root, 'out/main/updates.cjs');

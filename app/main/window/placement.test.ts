@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fitToDisplays } from './placement.ts';
+import { fitToDisplays, minimumSize } from './placement.ts';
 
 const laptop = { x: 0, y: 0, width: 1280, height: 720 };
 const monitor = { x: 1280, y: 0, width: 2560, height: 1440 };
@@ -16,4 +16,9 @@ test('a window returns to its display, or to the primary one when that is gone',
 
 test('a window that hung over an edge is moved in', () => {
   expect(fitToDisplays({ x: 500, y: -40, width: 1000, height: 600 }, laptop, [laptop])).toMatchObject({ x: 280, y: 0 });
+});
+
+test('the window can be as small as a scaled laptop screen', () => {
+  expect(minimumSize([monitor]).minHeight).toBeLessThanOrEqual(560);
+  expect(minimumSize([monitor, { ...laptop, width: 911, height: 464 }])).toEqual({ minWidth: 900, minHeight: 464 });
 });

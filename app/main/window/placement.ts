@@ -12,6 +12,8 @@ type Rectangle = z.infer<typeof rectangle>;
 export type Placement = z.infer<typeof placement>;
 
 const DEFAULT_SIZE = { width: 1440, height: 900 };
+/** 1366×768 at 125 % leaves about 560 rows of pixels above the taskbar. */
+const MINIMUM_SIZE = { width: 900, height: 540 };
 
 export function readPlacement(file: string): Placement | undefined {
   try {
@@ -34,6 +36,12 @@ export function fitToDisplays(
   const place = (axis: 'x' | 'y', room: number): number =>
     area[axis] + (own ? Math.min(Math.max(saved[axis] - area[axis], 0), room) : Math.round(room / 2));
   return { x: place('x', area.width - width), y: place('y', area.height - height), width, height };
+}
+
+/** Never more than a display has, because the prompt is at the window's lower edge. */
+export function minimumSize(displays: readonly Rectangle[]): { minWidth: number; minHeight: number } {
+  const least = (side: 'width' | 'height'): number => Math.min(MINIMUM_SIZE[side], ...displays.map((area) => area[side]));
+  return { minWidth: least('width'), minHeight: least('height') };
 }
 
 function containsCentre(area: Rectangle, window: Rectangle): boolean {

@@ -5,7 +5,7 @@ import type { Theme } from '../../contracts/ipc/index.ts';
 import { appLog } from '../log/app-log.ts';
 import { WEB_PREFERENCES } from './lock-down.ts';
 import { ORIGIN } from './pages.ts';
-import { fitToDisplays, readPlacement, type Placement } from './placement.ts';
+import { fitToDisplays, minimumSize, readPlacement, type Placement } from './placement.ts';
 import { whenShowable } from './reveal.ts';
 
 export const PAPER = { light: '#fbfaf7', dark: '#15161a' } as const;
@@ -17,8 +17,7 @@ export function createWindow(preload: string, theme: Theme): BrowserWindow {
   const displays = screen.getAllDisplays().map(({ workArea }) => workArea);
   const window = new BrowserWindow({
     ...fitToDisplays(saved?.bounds, screen.getPrimaryDisplay().workArea, displays),
-    minWidth: 900,
-    minHeight: 600,
+    ...minimumSize(displays),
     show: false,
     title: 'Orrery',
     autoHideMenuBar: true,

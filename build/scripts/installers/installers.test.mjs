@@ -69,3 +69,7 @@ it('has an icon of its own, large enough for every system', () => {
   const width = readFileSync(path.join(root, config.icon)).readUInt32BE(16); // of a PNG's header
   expect(width).toBeGreaterThanOrEqual(512);
 });
+
+it('unpacks each launch of the portable app into a folder of its own', () => {
+  expect(config.portable.unpackDirName).toBe(true);
+});
