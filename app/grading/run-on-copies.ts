@@ -4,7 +4,7 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
-import type { RealProgramName } from '../base/real-programs/protocol.ts';
+import { missingProgram, type RealProgramName } from '../base/real-programs/protocol.ts';
 import type { CheckContext } from './checks/check.ts';
 
 const TIMEOUT_MS = 30_000;
@@ -32,6 +32,7 @@ export async function runOnCopies(
   } catch (error) {
     const { code, stderr = '' } = error as { code?: unknown; stderr?: string };
     if (code === 1) return { refusal: stderr };
+    if (code === 'ENOENT') throw new Error(missingProgram(program), { cause: error });
     throw error;
   } finally {
     await rm(root, { recursive: true, force: true, maxRetries: 3 });

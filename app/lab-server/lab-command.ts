@@ -9,6 +9,7 @@ import { Explanations } from '../explain/explanations.ts';
 import type { LabContext } from './command.ts';
 import { COMMANDS, isCommandName, type CommandName } from './commands.ts';
 import { asksForHelp } from './help-request.ts';
+import { listenAgain } from './listen-again.ts';
 import { serveNodeShell } from './node-shell.ts';
 import { ProgramSlot } from './programs/program-slot.ts';
 import { serveRun } from './programs/serve-run.ts';
@@ -69,17 +70,13 @@ export async function serveLabCommand(path: string, cluster: Cluster): Promise<D
 }
 
 /** Listens for the `lab` command on a socket that only this user can open. */
-export function listenForLab(path: string, context: ServerContext): Promise<Server> {
+export async function listenForLab(path: string, context: ServerContext): Promise<Server> {
   prepareSocketFolder(path);
   if (process.platform !== 'win32') rmSync(path, { force: true });
   const server = createServer((socket) => answerOne(socket, context));
-  return new Promise((resolve, reject) => {
-    server.once('error', reject);
-    server.listen(path, () => {
-      if (process.platform !== 'win32') chmodSync(path, 0o600);
-      resolve(server);
-    });
-  });
+  await listenAgain(server, path);
+  if (process.platform !== 'win32') chmodSync(path, 0o600);
+  return server;
 }
 
 const LONGEST_LINE = 65_536;

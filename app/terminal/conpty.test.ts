@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs';
+import { PassThrough } from 'node:stream';
 import type { IPty } from '@lydell/node-pty';
 import { expect, it, vi } from 'vitest';
 import { onBundledConpty } from './conpty.ts';
@@ -7,6 +9,11 @@ const OPTIONS = { name: 'xterm-256color', cols: 80, rows: 24, cwd: 'C:\\', env: 
 
 /** As in node-pty, `onData` is a getter of the class. */
 class FakePty {
+  readonly _agent = {
+    inSocket: new PassThrough(),
+    outSocket: new PassThrough(),
+    _conoutSocketWorker: { dispose: vi.fn() },
+  };
   readonly write = vi.fn();
   readonly resize = vi.fn();
   readonly kill = vi.fn();
@@ -71,4 +78,23 @@ it.each(['showed text', 'was closed'])('does not restart a shell that %s', (reas
   bundled.exit({ exitCode: 0 });
   expect(spawn).toHaveBeenCalledOnce();
   expect(exited).toHaveBeenCalledOnce();
+});
+
+it.each(['inSocket', 'outSocket'] as const)('an error of %s ends only its shell, on either ConPTY', (pipe) => {
+  const { bundled, system } = startOnFakes();
+  bundled.exit({ exitCode: -1 });
+  for (const pty of [bundled, system]) {
+    pty._agent[pipe].emit('error', new Error('write EAGAIN'));
+    expect(pty.kill).toHaveBeenCalledOnce();
+  }
+});
+
+it('frees the thread of a shell that ended by itself', () => {
+  const { outSocket, _conoutSocketWorker } = startOnFakes().bundled._agent;
+  outSocket.emit('close');
+  expect(_conoutSocketWorker.dispose).toHaveBeenCalledOnce();
+});
+
+it("has the node-pty whose windowsPtyAgent.js the fake's private fields follow", () => {
+  expect(readFileSync('package.json', 'utf8')).toContain('"@lydell/node-pty": "1.2.0-beta.15"');
 });

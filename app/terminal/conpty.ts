@@ -1,13 +1,15 @@
 // On Windows, shells run on the ConPTY that comes with node-pty. Older ones in Windows itself can send a mark ahead of
 // the text before it, so a command's output would be read before it is complete.
 import { stripVTControlCharacters } from 'node:util';
+import { guardPipes } from './conpty-pipes.ts';
 import type { Pty, Spawn } from './session.ts';
 
 const ATTRIBUTES_QUERY = '\x1b[c';
 /** A VT100-level terminal with no extensions. */
 const ATTRIBUTES = '\x1b[?61c';
 
-export function onBundledConpty(spawn: Spawn): Spawn {
+export function onBundledConpty(spawnUnguarded: Spawn): Spawn {
+  const spawn: Spawn = (...args) => guardPipes(spawnUnguarded(...args));
   return (file, args, options) => {
     try {
       const bundled = answeringFirstQuery(spawn(file, args, { ...options, useConptyDll: true }));

@@ -32,7 +32,10 @@ test.each([
 test('Windows gets one PATH with our tools first, and no path rewriting in Git Bash', () => {
   const { environment } = launchShell(windows);
   expect(Object.keys(environment).filter((name) => /^path$/i.test(name))).toEqual(['PATH']);
-  expect(environment).toMatchObject({ PATH: 'C:\\data\\shell\\cmd;C:\\tools;C:\\Windows', MSYS_NO_PATHCONV: '1' });
+  expect(environment).toMatchObject({
+    PATH: 'C:\\data\\shell\\cmd;C:\\tools;C:\\data\\shell\\missing;C:\\Windows',
+    MSYS_NO_PATHCONV: '1',
+  });
   expect(Object.values(environment)).not.toContain('prod');
 });
 

@@ -79,7 +79,11 @@ export function shellArguments(
         '-NoLogo',
         '-NoExit',
         '-Command',
-        ". ([scriptblock]::Create([IO.File]::ReadAllText($env:ORRERY_SHELL_FILES + '/profile.ps1')))",
+        [
+          "if ($ExecutionContext.SessionState.LanguageMode -eq 'FullLanguage')",
+          "{ . ([scriptblock]::Create([IO.File]::ReadAllText($env:ORRERY_SHELL_FILES + '/profile.ps1'))) }",
+          "else { Invoke-Expression (Get-Content -Raw -LiteralPath ($env:ORRERY_SHELL_FILES + '/constrained.ps1')) }",
+        ].join(' '),
       ];
   }
 }
@@ -125,7 +129,9 @@ function environmentFor(options: LaunchOptions): Record<string, string> {
   const inherited = Object.fromEntries(entries);
   const shellFiles = join(folders.data, 'shell');
   const bin = join(shellFiles, 'bin');
-  const ourPath = isWindows ? [join(shellFiles, 'cmd'), folders.tools].join(delimiter) : bin;
+  const ourPath = isWindows
+    ? [join(shellFiles, 'cmd'), folders.tools, join(shellFiles, 'missing')].join(delimiter)
+    : bin;
   const guarded = {
     KUBECONFIG: access.kubeconfig,
     KUBECACHEDIR: join(folders.data, 'kube-cache'),

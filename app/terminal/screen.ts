@@ -191,6 +191,10 @@ export class Screen {
     const value = assignment.slice(assignment.indexOf('=') + 1) || undefined;
     if (assignment.startsWith('Cwd=')) this.#status = { ...this.#status, cwd: value };
     if (assignment.startsWith('Kubeconfig=')) this.#status = { ...this.#status, kubeconfig: value };
+    if (assignment.startsWith('Constrained=')) {
+      this.#status = { ...this.#status, isConstrained: true };
+      this.#listener.onStatus();
+    }
     if (assignment.startsWith('Login=')) this.#setLogin(value?.split(' ') ?? []);
   }
 

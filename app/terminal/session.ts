@@ -6,7 +6,7 @@ import type { Screen } from './screen.ts';
 /** What a session uses of node-pty's terminal. Each event has one listener. */
 export interface Pty extends Pick<IPty, 'write' | 'resize' | 'pause' | 'resume' | 'kill'> {
   readonly onData: (listener: (data: string) => void) => unknown;
-  readonly onExit: (listener: (exit: { exitCode: number }) => void) => unknown;
+  readonly onExit: (listener: (exit: { exitCode?: number }) => void) => unknown;
 }
 
 /** Starts a process on a pseudo terminal: node-pty's own `spawn`, or a stand-in. */
@@ -74,7 +74,8 @@ export class TerminalSession implements Disposable {
     this.#take(options.restored);
     this.#pty.onData((data) => this.#take(data));
     this.exited = new Promise((resolve) => {
-      this.#pty.onExit(({ exitCode }) => {
+      // On Windows, a shell whose pipe broke has no exit code.
+      this.#pty.onExit(({ exitCode = 1 }) => {
         this.#ended = true;
         if (!this.#disposed) this.#flush(() => options.onExit(exitCode));
         resolve();

@@ -1,9 +1,11 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { missingProgram } from '../base/real-programs/protocol.ts';
 import { shellArguments, toolPath, type TerminalFolders } from './environment.ts';
 import { bashStartup } from './integration/bash.ts';
 import { FISH_STARTUP } from './integration/fish.ts';
 import { GUARDED_VARIABLES } from './integration/guarded.ts';
+import { POWERSHELL_CONSTRAINED_STARTUP } from './integration/powershell-constrained.ts';
 import { POWERSHELL_STARTUP } from './integration/powershell.ts';
 import { ZSH_STARTUP } from './integration/zsh.ts';
 import type { Shell } from './shell.ts';
@@ -55,6 +57,17 @@ const sshBatchFile = (tool: SshTool): string =>
     '',
   ].join('\r\n');
 
+/** With one stream redirected, Electron attaches to no console and the other is lost. `cat` carries it there. */
+const labInGitBash = (lab: string): string => `export ELECTRON_RUN_AS_NODE=1
+set -o pipefail
+if [ -t 2 ] && [ ! -t 1 ]; then
+  { ${lab} "$@" 2>&1 >&3 | cat >&2; } 3>&1
+elif [ -t 1 ] && [ ! -t 2 ]; then
+  ${lab} "$@" | cat
+else
+  exec ${lab} "$@"
+fi`;
+
 /** Start-up scripts and commands, by their path below `shell/` in the app's data. */
 export function shellFiles(
   folders: TerminalFolders,
@@ -62,13 +75,19 @@ export function shellFiles(
   shells: readonly Shell[],
 ): Record<string, string> {
   const program = (file: string): string => quote(platform === 'win32' ? file.replaceAll('\\', '/') : file);
-  const wrapper = (tool: string) => script(`${WRAPPER_GUARD}\nexec ${program(toolPath(folders, tool, platform))} "$@"`);
+  const wrapper = (tool: 'kubectl' | 'helm'): string => {
+    const file = program(toolPath(folders, tool, platform));
+    return script(`${WRAPPER_GUARD}
+[ -e ${file} ] || { echo ${quote(missingProgram(tool))} >&2; exit 1; }
+exec ${file} "$@"`);
+  };
   const files: Record<string, string> = {
     bashrc: bashStartup(platform),
     shrc: `unset ORRERY_STARTING\nKUBECONFIG=$ORRERY_KEEP_KUBECONFIG\nPS1='\${ORRERY_CLUSTER:+$ORRERY_CLUSTER }$ '\n`,
     'startup-kubeconfig': '',
     'config.fish': FISH_STARTUP,
     'profile.ps1': POWERSHELL_STARTUP,
+    'constrained.ps1': POWERSHELL_CONSTRAINED_STARTUP,
     'bin/kubectl': wrapper('kubectl'),
     'bin/k': wrapper('kubectl'),
     'bin/helm': wrapper('helm'),
@@ -84,6 +103,9 @@ export function shellFiles(
     files['cmd/diff.cmd'] = files['cmd/lab.cmd'].replace('%*', '__diff %*');
     files['cmd/ssh.cmd'] = sshBatchFile('ssh');
     files['cmd/scp.cmd'] = sshBatchFile('scp');
+    files['bin/lab'] = script(labInGitBash(`${program(folders.runtime)} ${program(folders.labCommand)}`));
+    // This folder follows the tools on PATH.
+    files['missing/helm.cmd'] = `@echo ${missingProgram('helm')} 1>&2\r\n@exit /b 1\r\n`;
     files['cmd/k.cmd'] = '@kubectl.exe %*\r\n';
     return files;
   }

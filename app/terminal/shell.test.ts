@@ -36,3 +36,10 @@ test.each([
   const shell = findShell({ platform: 'darwin', environment: { SHELL }, isExecutable });
   expect([shell.name, shell.remark]).toEqual([name, remark]);
 });
+
+test("the Store's PowerShell is used only when it is chosen", () => {
+  const Path = 'C:\\Users\\ada\\AppData\\Local\\Microsoft\\WindowsApps';
+  const search = { ...windowsWith([`${Path}\\pwsh.exe`, POWERSHELL]), environment: { Path } };
+  expect(findShell(search).file).toBe(POWERSHELL);
+  expect(findShell(search, 'pwsh').name).toBe('pwsh');
+});

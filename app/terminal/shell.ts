@@ -70,11 +70,14 @@ function windowsCandidates(environment: Environment): Shell[] {
   ];
   const pwshFolders = [...programs.map((folder) => join(folder, 'PowerShell/7')), ...onPath];
   const windows = variable('SYSTEMROOT') ?? 'C:\\Windows';
-  return [
+  const shells: Shell[] = [
     ...gitFolders.map((folder): Shell => ({ name: 'bash', file: join(folder, 'bin/bash.exe') })),
     ...pwshFolders.map((folder): Shell => ({ name: 'pwsh', file: join(folder, 'pwsh.exe') })),
     { name: 'powershell', file: join(windows, 'System32/WindowsPowerShell/v1.0/powershell.exe') },
   ];
+  // ConPTY cannot always start the Microsoft Store's PowerShell.
+  const isFromStore = ({ file }: Shell): boolean => /\\WindowsApps\\/i.test(file);
+  return [...shells.filter((shell) => !isFromStore(shell)), ...shells.filter(isFromStore)];
 }
 
 function canExecute(file: string): boolean {

@@ -91,3 +91,7 @@ export function isPortablePath(path: string): boolean {
   const [first, ...names] = path.split('/');
   return first === '' && names.length > 0 && names.every((name) => name !== '' && !UNPORTABLE_NAME.test(name));
 }
+
+/** The app opens even if Helm could not be downloaded. */
+export const missingProgram = (program: RealProgramName): string =>
+  `Orrery has not been able to download ${program}. Check the network, and start Orrery again.`;

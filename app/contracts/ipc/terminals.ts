@@ -49,6 +49,8 @@ export interface TerminalRequest extends TerminalPlace {
 export interface ShellStatus {
   readonly phase: 'starting' | 'prompt' | 'running' | 'finished';
   readonly cwd?: string;
+  /** PowerShell is in constrained language mode. It reports no prompts, so the phase stays `starting`. */
+  readonly isConstrained?: boolean;
   /** A program such as vim has taken over the screen. */
   readonly isFullScreen?: boolean;
   /** Set while a shell on a node has the keyboard. Its prompt waits unless a command or a container's shell runs there. */

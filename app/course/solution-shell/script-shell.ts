@@ -6,6 +6,7 @@ import { stripVTControlCharacters } from 'node:util';
 import type { IPty, spawn as spawnPty } from '@lydell/node-pty';
 import { OrreryError } from '../../base/errors/index.ts';
 import { shellQuote } from '../../grading/checks/on-node.ts';
+import { guardPipes } from '../../terminal/conpty-pipes.ts';
 import { findShell } from '../../terminal/shell.ts';
 
 export interface ShellTools {
@@ -69,7 +70,7 @@ export function spawnBash(options: ScriptShellOptions, home: string, args: reado
   // The app rarely needs this native module here, and its compiled host has no dynamic import.
   const load = createRequire(path.join(import.meta.dirname, 'index.js'));
   const { spawn } = load('@lydell/node-pty') as { spawn: typeof spawnPty };
-  return spawn(file, ['--noprofile', '--norc', ...args], { cwd: options.cwd, env, cols: 200, rows: 50 });
+  return guardPipes(spawn(file, ['--noprofile', '--norc', ...args], { cwd: options.cwd, env, cols: 200, rows: 50 }));
 }
 
 /** Runs commands one after the other in one shell, so that `cd` and variables last. */

@@ -40,7 +40,8 @@ export function fitToDisplays(
 
 /** Never more than a display has, because the prompt is at the window's lower edge. */
 export function minimumSize(displays: readonly Rectangle[]): { minWidth: number; minHeight: number } {
-  const least = (side: 'width' | 'height'): number => Math.min(MINIMUM_SIZE[side], ...displays.map((area) => area[side]));
+  const least = (side: 'width' | 'height'): number =>
+    Math.min(MINIMUM_SIZE[side], ...displays.map((area) => area[side]));
   return { minWidth: least('width'), minHeight: least('height') };
 }
 

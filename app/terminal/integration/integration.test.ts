@@ -1,8 +1,9 @@
-import { existsSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { setDisposableTracker } from '../../base/lifecycle/index.ts';
 import { CLEAR_INPUT_KEY, type ShellName } from '../../contracts/ipc/index.ts';
+import { shellFiles } from '../shell-files.ts';
 import { installedShells } from '../shell.ts';
 import { TestShell } from '../testing.ts';
 
@@ -151,4 +152,40 @@ test.skipIf(isMissing('bash')).each([
   await shell.until(() => shell.output.includes('args=[get]'));
   expect(shell.output).toContain(ON_LAB);
   expect(existsSync(path.join(shell.home, 'data/kubeconfig'))).toBe(false);
+});
+
+test.skipIf(isMissing('pwsh'))('kubectl reaches the lab in a constrained PowerShell, which says so', async () => {
+  const shell = new TestShell('pwsh', {
+    '.config/powershell/Microsoft.PowerShell_profile.ps1': `
+$env:KUBECONFIG = 'prod'; $env:HELM_KUBECONTEXT = 'prod'; function kubectl { 'args=[get]' }
+$ExecutionContext.SessionState.LanguageMode = 'ConstrainedLanguage'`,
+  });
+  onTestFinished(() => shell.dispose());
+  shell.join();
+  await shell.until(() => shell.output.includes('> '));
+  expect(shell.output).toContain('constrained language mode');
+  expect(shell.status.isConstrained).toBe(true);
+  shell.write('kubectl get\r');
+  await shell.until(() => shell.output.includes('args=[get]'));
+  expect(shell.output).toContain(ON_LAB);
+});
+
+test.skipIf(isMissing('bash'))('a helm that could not be downloaded says so', async () => {
+  const shell = new TestShell('bash');
+  onTestFinished(() => shell.dispose());
+  rmSync(path.join(shell.home, 'tools/helm'));
+  await shell.open();
+  expect(await shell.run('helm list')).toContain('has not been able to download helm');
+});
+
+test.skipIf(isMissing('bash'))('in Git Bash, lab keeps the stream that is not redirected', async () => {
+  const shell = new TestShell('bash', {
+    lab: shellFiles({ data: '', tools: '', runtime: 'sh', labCommand: 'windowed' }, 'win32', [])['bin/lab']!,
+    // Like Electron without a console, it can write only to files and pipes.
+    windowed: '[ -t 1 ] || echo PAGE; [ -t 2 ] || echo REFUSED >&2; exit 3',
+  });
+  onTestFinished(() => shell.dispose());
+  await shell.open();
+  expect(await shell.run('cd; bash ./lab >file; echo $? $(cat file)')).toMatch(/REFUSED\s+3 PAGE/);
+  expect(await shell.run('bash ./lab 2>file; echo $? $(cat file)')).toMatch(/PAGE\s+3 REFUSED/);
 });

@@ -22,7 +22,8 @@
   const UNNOTICED_WAIT_MS = 500;
   const COPY_PREVIEW_LENGTH = 80;
   const readsStartupFiles = $derived(model.isOwnShell && !model.where.examConditions);
-  const isStarting = $derived(readsStartupFiles && model.status.phase === 'starting' && (model.shell ?? 'sh') !== 'sh');
+  const reportsPrompts = $derived((model.shell ?? 'sh') !== 'sh' && !model.status.isConstrained);
+  const isStarting = $derived(readsStartupFiles && model.status.phase === 'starting' && reportsPrompts);
   const shortKubeconfig = $derived(model.status.kubeconfig?.replace(/^.+(.{24})$/, '…$1'));
   const isForOwnShell = $derived((model.pending?.machine ?? LOCAL) === LOCAL);
   const waitingReason = $derived.by(() => {

@@ -5,6 +5,7 @@ import { inputPieces } from './input-pieces.ts';
 import { LastOutput, NO_OUTPUT, type OutputFit } from './last-output.ts';
 import { openTerminal, type OpenTerminal } from './terminal.ts';
 import type { TerminalModel } from './terminals.svelte.ts';
+import { conptyOptions } from './system-habits.ts';
 import { keysFor } from './typing.ts';
 import { WaitingInput } from './waiting-input.svelte.ts';
 
@@ -107,7 +108,7 @@ export class TerminalConnection {
         rows: terminal.rows,
       });
       if (turn !== this.#joinCount) return;
-      if (joined.windowsBuild) terminal.options.windowsPty = { backend: 'conpty', buildNumber: joined.windowsBuild };
+      if (joined.windowsBuild) terminal.options = conptyOptions(joined.windowsBuild);
       this.remark = joined.remark;
       model.shell = joined.shell;
       // A status that overtook this answer is newer; a new shell's first prompt can do that.
@@ -147,6 +148,7 @@ export class TerminalConnection {
     const typed = keysFor(pending, {
       phase: status.phase,
       login: status.login,
+      isConstrained: status.isConstrained,
       line: buffer.getLine(row)?.translateToString(true) ?? '',
       isFullScreen: buffer.type === 'alternate',
       hasBracketedPaste: terminal.modes.bracketedPasteMode,

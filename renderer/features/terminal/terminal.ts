@@ -8,6 +8,7 @@ import type { Bridge } from '../../bridge/bridge.ts';
 import { PANE_KEYS } from '../../ui/pane-keys.ts';
 import { isKey } from '../../ui/shortcuts.ts';
 import { CommandGutter } from './command-gutter.ts';
+import { macWordMove, redrawOnReturn } from './system-habits.ts';
 
 export interface OpenTerminal {
   readonly terminal: Terminal;
@@ -113,11 +114,14 @@ function useGpu(terminal: Terminal): () => void {
     const webgl = new WebglAddon();
     webgl.onContextLoss(() => webgl.dispose());
     terminal.loadAddon(webgl);
+    stopRedrawing = redrawOnReturn(terminal);
   };
+  let stopRedrawing: (() => void) | undefined;
   let isGone = false;
   const waiting = requestIdleCallback(() => void load().catch(() => {}), { timeout: GPU_AFTER_MS });
   return () => {
     isGone = true;
+    stopRedrawing?.();
     cancelIdleCallback(waiting);
   };
 }
@@ -125,6 +129,13 @@ function useGpu(terminal: Terminal): () => void {
 /** Copy and paste as terminals on each system have them, and the window's own keys. False: xterm.js leaves the key alone. */
 function keys(event: KeyboardEvent, terminal: Terminal, gutter: CommandGutter, bridge: Bridge): boolean {
   if (event.key in PANE_KEYS) return false;
+  const wordMove = macWordMove(event, navigator.platform);
+  // vi would take the sequence for Esc and a command.
+  if (wordMove && terminal.buffer.active.type === 'normal') {
+    event.preventDefault();
+    terminal.input(wordMove);
+    return false;
+  }
   const isMac = navigator.platform.startsWith('Mac');
   const withModifier = isMac ? event.metaKey : event.ctrlKey && event.shiftKey;
   // The shell would take Ctrl+V as "insert the next key as it is", and spoil a later paste. vim needs it for blocks.

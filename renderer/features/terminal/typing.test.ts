@@ -50,3 +50,9 @@ test('a local shell without marks is typed into at its prompt', () => {
 test('control characters cannot press keys', () => {
   expect(keysFor({ ...nodeBlock, text: 'a\rb\x1bc' }, node)?.keys).toBe('\x05\x15a b c');
 });
+
+test('a constrained PowerShell gets no control keys, and text only at an empty prompt', () => {
+  const shell = { phase: 'starting', isConstrained: true, isFullScreen: false, hasBracketedPaste: false } as const;
+  const keysAt = (line: string) => keysFor({ text: 'kubectl get pods', run: false }, { ...shell, line })?.keys;
+  expect([keysAt('PS C:\\lab> '), keysAt('PS C:\\lab> ls')]).toEqual(['kubectl get pods', undefined]);
+});

@@ -12,7 +12,7 @@ export interface PendingInput {
   readonly waitsForEnter?: boolean;
 }
 
-export interface PromptState extends Pick<ShellStatus, 'phase' | 'login'> {
+export interface PromptState extends Pick<ShellStatus, 'phase' | 'login' | 'isConstrained'> {
   /** The cursor's line, from its start. */
   readonly line: string;
   readonly isFullScreen: boolean;
@@ -44,7 +44,11 @@ export function keysFor(input: PendingInput, prompt: PromptState): { keys: strin
   const isOurPrompt = prompt.phase === 'prompt';
   // Until the previous line has left the prompt, it may yet end the shell.
   if (waitsForEnter === false && !isOurPrompt && !EMPTY_PROMPT.test(prompt.line)) return undefined;
-  const clear = isOurPrompt ? CLEAR_INPUT_KEY : CLEAR_LINE;
+  // A constrained PowerShell has neither key for clearing its line, and would insert them.
+  const canClear = !prompt.isConstrained || prompt.login !== undefined;
+  if (!canClear && !EMPTY_PROMPT.test(prompt.line)) return undefined;
+  const clearKeys = isOurPrompt ? CLEAR_INPUT_KEY : CLEAR_LINE;
+  const clear = canClear ? clearKeys : '';
   const text = typeof input.text === 'string' ? input.text : input.text();
   const lines = text
     .trimEnd()
