@@ -1,3 +1,4 @@
+import { parseTime } from '../../base/clock/index.ts';
 import type { BoundPod, NodeFacts, NodeInApi, NodeParts, ServiceFacts } from '../../contracts/inspection/node-facts.ts';
 import type { EndpointSlice, Node, Pod, Service, Stored } from '../../contracts/k8s/index.ts';
 import type { Explanations } from '../explanations.ts';
@@ -76,7 +77,7 @@ function portsOf(service: Stored<Service>, allSlices: readonly EndpointSlice[]):
     protocol,
     address,
     port,
-    createdAt: Date.parse(service.metadata.creationTimestamp),
+    createdAt: parseTime(service.metadata.creationTimestamp),
     hasAffinity: sessionAffinity === 'ClientIP',
     prefersNearEndpoints: internalTrafficPolicy === 'Local' || hasHints,
     endpoints: slices.flatMap((slice) => endpointsOf(slice, name)),

@@ -64,6 +64,11 @@ export class KubeProxy implements Component {
     return this.#run !== undefined || (this.#isOn && this.#options.hosted === true && !this.#hadProcess);
   }
 
+  /** Unlike `running`, it is false before the first Pod. */
+  get isWatching(): boolean {
+    return this.#run !== undefined;
+  }
+
   get isSwitchedOn(): boolean {
     return this.#isOn;
   }

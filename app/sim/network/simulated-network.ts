@@ -112,6 +112,10 @@ export class SimulatedNetwork implements ClusterNetwork, Wires {
     this.#nodes.delete(name);
   }
 
+  podRangeOf(node: string): string | undefined {
+    return this.#podRanges.get(node);
+  }
+
   rulesOf(node: string): NodeRules {
     return this.#nodes.get(node)!.rules;
   }

@@ -71,7 +71,7 @@ export class HostMachine {
   readonly #options: HostMachineOptions;
   readonly services: Services;
   readonly packages: NodePackages;
-  readonly #kernel = new Kernel(() => this.files);
+  readonly kernel = new Kernel(() => this.files);
   readonly #processes = new Map<number, Process>();
   readonly #world: ContainerWorld;
   /** systemd's own processes. */
@@ -126,7 +126,7 @@ export class HostMachine {
       dpkg: dpkg(this.packages),
       gpg,
       ...packageTools(this.packages),
-      ...kernelTools(this.#kernel),
+      ...kernelTools(this.kernel),
       ...absentTools,
       systemctl: systemctl(machine),
       journalctl: journalctl(this.journal, hostname),
@@ -146,7 +146,7 @@ export class HostMachine {
   boot(): void {
     for (const folder of IN_MEMORY.filter((path) => this.files.isDirectory(path)))
       for (const name of this.files.list(folder)) this.files.removeTree(`${folder}/${name}`);
-    this.#kernel.boot();
+    this.kernel.boot();
     loadAtBoot(this.#options.security.appArmor, this.files);
     this.services.reload();
     for (const state of this.services.all()) if (state.enabled) this.services.start(state);
@@ -200,7 +200,7 @@ export class HostMachine {
       files,
       disk: host.disk,
       image: nodeImage,
-      kernel: this.#kernel,
+      kernel: this.kernel,
       network: new NodeNetwork(network, files, clock, addressOf),
       processes: this.#processes,
     });

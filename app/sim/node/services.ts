@@ -185,6 +185,7 @@ export class Services {
     const { unit } = state;
     state.since = this.#options.clock.now();
     state.process = unit.process ?? this.#options.spawn(argv);
+    state.startedWith = unit.inputs?.(argv);
     state.ports = [openHealthPorts(state.process, unit.name, unit.ports ?? []), unit.listen?.(state.process)];
     this.#say(state, `Started ${unit.name}.service - ${unit.description}.`);
   }

@@ -45,7 +45,8 @@ import { ignoredExpiries } from '../settings/expired-certificates.ts';
 import { noteRestores } from './restore-notice.ts';
 import { openKubeletPorts } from './kubelet-ports.ts';
 import { configureRuntime, runtimeFinding } from './runtime-unit.ts';
-import { hasCniConfig } from './cni-config.ts';
+import { unitInputs } from './unit-inputs.ts';
+import { cniConfig } from './cni-config.ts';
 import { decodeText } from '../../base/yaml/decode-text.ts';
 import { ssh } from './login-tools.ts';
 import { podman } from './podman/podman.ts';
@@ -232,7 +233,7 @@ export class SimNode {
       this.#install(volumes, kubeletCertificates(options.authority, config.name, clock.now()));
     this.kubelet = new Kubelet({
       launch: () => this.#launchKubelet(),
-      hasCniConfig: () => hasCniConfig(files),
+      hasCniConfig: () => cniConfig(files).usedFile !== undefined,
       node: config,
       transport,
       clock,
@@ -390,6 +391,7 @@ export class SimNode {
       documentation,
       argv,
       ...more,
+      inputs: (command) => unitInputs(this.machine, name, command),
       get running() {
         return component.running;
       },

@@ -1,5 +1,6 @@
 import type { HealthPort } from '../images/health-ports.ts';
 import type { Process } from '../linux/processes/process.ts';
+import type { UnitInputs } from './unit-inputs.ts';
 
 /** A part of the machine that systemd looks after. */
 export interface Unit {
@@ -16,6 +17,7 @@ export interface Unit {
   listen?(process: Process): { dispose(): void } | undefined;
   /** What its program finds when it starts, besides what {@link start} does. Undefined: all is well. */
   prepare?(argv: readonly string[]): Finding | undefined;
+  inputs?(argv: readonly string[]): UnitInputs;
   start(): void;
   stop(): void;
 }
@@ -51,6 +53,8 @@ export interface UnitState {
   ports?: readonly ({ dispose(): void } | undefined)[];
   /** Its files as systemd last read them. */
   loaded: readonly string[];
+  /** What its latest process read when it started. */
+  startedWith?: UnitInputs | undefined;
   failure?: Failure;
   /** What it logs while it cannot start or do its work. */
   error?: string;

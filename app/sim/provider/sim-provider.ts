@@ -20,6 +20,7 @@ import { Timeline } from '../durability/timeline.ts';
 import { simVisitors } from '../inside/visitors.ts';
 import { SimCluster, type SimClusterOptions } from '../assembly/sim-cluster.ts';
 import { FastForward } from './fast-forward.ts';
+import { simNodeFacts } from './node-facts/sim-node-facts.ts';
 import { simDiagnostics } from './sim-diagnostics.ts';
 import { SimSnapshots } from './sim-snapshots.ts';
 import { ProgramControls } from '../linux/processes/controls.ts';
@@ -113,7 +114,7 @@ export class SimProvider implements Cluster {
   readonly #onDidAppend = new Emitter<TraceEvent>();
   readonly #onDidChangeTime = new Emitter<TimeState>();
   readonly #onDidChangeParts = new Emitter<readonly PartView[]>();
-  readonly #capabilities: Omit<Capabilities, 'containers' | 'images' | 'ownership' | 'nodeFacts'>;
+  readonly #capabilities: Omit<Capabilities, 'containers' | 'images' | 'ownership'>;
   readonly #snapshots: SimSnapshots;
   readonly #git: GitRemotes;
   readonly #programs = new SimPrograms(
@@ -210,6 +211,7 @@ export class SimProvider implements Cluster {
         () => this.#sim,
         (listener) => this.#onDidChangeParts.event(() => listener()),
       ),
+      nodeFacts: simNodeFacts(() => this.#sim, this.controls.requests.event),
       diagnostics: simDiagnostics(() => this.sim, this.controls),
       outbound: {
         list: () => this.sim.apiServer.outbound.list(),

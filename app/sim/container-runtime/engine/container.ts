@@ -198,6 +198,10 @@ export class Container {
     return (this.#exited ??= new Promise((resolve) => (this.#markExited = resolve)));
   }
 
+  get main(): Process | undefined {
+    return this.#main;
+  }
+
   get stopSignal(): Signal {
     const named = this.config.stopSignal ?? this.#options.image.stopSignal;
     return named in SIGNAL_NUMBERS ? (named as Signal) : 'SIGTERM';

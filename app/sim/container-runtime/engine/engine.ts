@@ -1,4 +1,6 @@
 import type { RunningContainer } from '../../../contracts/explain/inside.ts';
+import type { NodeImage, NodeSandbox } from '../../../contracts/inspection/node-facts.ts';
+import { nodeContainer } from './node-container.ts';
 import { runningContainer } from './running-container.ts';
 import type { RuntimeDetail } from '../../../contracts/inspection/index.ts';
 import type { Clock, Ids, Random } from '../../../base/clock/index.ts';
@@ -167,6 +169,32 @@ export class Engine implements ContainerRuntime, Component {
         images: this.#images.list().flatMap(({ repoTags, sizeBytes }) => repoTags.map((name) => ({ name, sizeBytes }))),
       } satisfies RuntimeDetail,
     };
+  }
+
+  /** Whether or not containerd itself runs. */
+  sandboxFacts(): NodeSandbox[] {
+    const sandboxes = [...this.#sandboxes.values()].sort((one, other) => one.createdAt - other.createdAt);
+    return sandboxes.map(({ id, config, state, ips }) => ({
+      id,
+      pod: `${config.podNamespace}/${config.podName}`,
+      podUid: config.podUid,
+      isReady: state === 'ready',
+      usesHostNetwork: config.hostNetwork,
+      address: state === 'ready' ? ips[0] : undefined,
+      containers: this.#containers
+        .of(config.podUid)
+        .filter(({ podSandboxId }) => podSandboxId === id)
+        .map((container) => nodeContainer(container, this.#pids)),
+    }));
+  }
+
+  imageFacts(): NodeImage[] {
+    const present = this.#images
+      .list()
+      .flatMap(({ repoTags, repoDigests, sizeBytes }) =>
+        (repoTags.length > 0 ? repoTags : repoDigests).map((name) => ({ name, sizeBytes })),
+      );
+    return [...this.#puller.inspect(), ...present];
   }
 
   /** The sandboxes with a running container, whether or not containerd itself runs. */

@@ -270,10 +270,14 @@ let lastNamespace = 4_026_531_840;
 
 /** `net:[4026531841]`: the same for all who share it. */
 function namespaceLink(kind: string, identity: object): string {
+  return `${kind}:[${namespaceNumber(kind, identity)}]`;
+}
+
+export function namespaceNumber(kind: string, identity: object): number {
   const numbers = namespaceNumbers.get(identity) ?? {};
   namespaceNumbers.set(identity, numbers);
   numbers[kind] ??= ++lastNamespace;
-  return `${kind}:[${numbers[kind]}]`;
+  return numbers[kind];
 }
 
 const hexAddress = (address: string): string =>

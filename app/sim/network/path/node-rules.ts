@@ -10,6 +10,7 @@ interface Affinity {
 /** The rules of one node, as kube-proxy left them, and which client went where (the kernel's part of ClientIP affinity). */
 export class NodeRules implements RuleTable {
   rules: readonly ServiceRule[] = [];
+  writtenAt: number | undefined;
   /** Gives the index of an endpoint, in place of chance. */
   pick: ((rule: ServiceRule) => number) | undefined;
   readonly #byTarget = new Map<string, ServiceRule>();
@@ -24,6 +25,7 @@ export class NodeRules implements RuleTable {
 
   replace(rules: readonly ServiceRule[]): void {
     this.rules = rules;
+    this.writtenAt = rules.length > 0 ? this.#clock.now() : undefined;
     this.#byTarget.clear();
     for (const rule of rules) this.#byTarget.set(`${rule.address}:${rule.port}/${rule.protocol}`, rule);
   }

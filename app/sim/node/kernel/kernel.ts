@@ -110,10 +110,17 @@ export class Kernel implements KernelView {
     const modules = this.configurationFiles('modules-load.d').flatMap((path) => this.#linesOf(path));
     const loaded = KNOWN_MODULES.filter((name) => modules.includes(name));
     this.#change({ sysctls: {}, modules: loaded, swaps: this.configuredSwaps() });
-    for (const line of this.configurationFiles('sysctl.d').flatMap((path) => this.#linesOf(path))) {
-      const [name = '', value] = line.split(/\s*=\s*/);
-      if (value !== undefined) this.setSysctl(name.replace(/^-/, '').replaceAll('/', '.'), value);
-    }
+    for (const { name, value } of this.configuredSysctls()) this.setSysctl(name, value);
+  }
+
+  /** In the order in which a boot applies them. */
+  configuredSysctls(): { name: string; value: string; file: string }[] {
+    return this.configurationFiles('sysctl.d').flatMap((file) =>
+      this.#linesOf(file).flatMap((line) => {
+        const [name = '', value] = line.split(/\s*=\s*/);
+        return value === undefined ? [] : { name: name.replace(/^-/, '').replaceAll('/', '.'), value, file };
+      }),
+    );
   }
 
   #linesOf(path: string): string[] {
