@@ -30,7 +30,9 @@ export const logs: CheckType<'logs'> = {
       const query = new URLSearchParams({ container: targetContainer(spec, pod), tailLines: String(TAIL_LINES) });
       if (spec.grows || spec.copies) query.set('timestamps', 'true');
       const path = `/api/v1/namespaces/${pod.metadata!.namespace!}/pods/${pod.metadata!.name!}/log`;
-      const { code, body } = await cluster.client.raw('GET', `${path}?${query.toString()}`, { signal });
+      // Shifted timestamps would make an old line look new.
+      const headers = { 'orrery-clock': 'cluster' };
+      const { code, body } = await cluster.client.raw('GET', `${path}?${query.toString()}`, { headers, signal });
       observed =
         code === 200 ? `its last lines are ${show(body.trim().split('\n').slice(-SHOWN_LINES))}` : 'it has no log';
       if (code !== 200 || !body.includes(spec.contains)) continue;

@@ -149,5 +149,7 @@ export interface RequestContext {
   readonly dryRun: boolean;
   readonly info: RequestInfo;
   readonly query: Readonly<Record<string, string | undefined>>;
+  /** How far the cluster's clock is ahead of the caller's. */
+  readonly aheadMs?: number | undefined;
   warn(text: string, by?: 'admission'): void;
 }

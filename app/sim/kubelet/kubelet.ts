@@ -25,6 +25,7 @@ import { removeOrphans, removeStaticOrphans } from './garbage-collection/orphans
 import { IMAGE_PERIOD_MS, ImageCollector } from './garbage-collection/images.ts';
 import { PullQueue, type PullRecords } from './images/image-manager.ts';
 import { initialNode, nodeLease, nodeStatus, turns, type NodeConfig } from './node-status/node-status.ts';
+import { RuntimeState } from './node-status/runtime-state.ts';
 import type { WorkerContext } from './pod-workers/context.ts';
 import { PodWorker } from './pod-workers/pod-worker.ts';
 import { Server } from './server/server.ts';
@@ -104,6 +105,7 @@ export class Kubelet implements Component {
   readonly #workerClient: ApiClient;
   readonly #events: EventRecorder;
   readonly #tokens: TokenManager;
+  readonly #runtimeState: RuntimeState;
   readonly #attachables: AttachableVolumes;
   /** What all workers share. */
   readonly #context: WorkerContext;
@@ -122,6 +124,7 @@ export class Kubelet implements Component {
     this.#client = new ApiClient(options.transport(caller));
     this.#heartbeatClient = new ApiClient(options.transport({ ...caller, timeoutMs: STATUS_PERIOD_MS }));
     this.#workerClient = new ApiClient(options.transport({ ...caller, timeoutMs: 0 }));
+    this.#runtimeState = new RuntimeState(options.runtime, options.clock);
     this.#tokens = new TokenManager(this.#workerClient, options.clock);
     this.#events = new EventRecorder(this.#client, options.clock, 'kubelet', name);
     this.plugins = new StoragePlugins({
@@ -362,6 +365,7 @@ export class Kubelet implements Component {
       volumes,
       network,
       settings: () => this.#launch.settings,
+      believesRuntimeUp: () => this.#runtimeState.isUp,
       attachables: this.#attachables,
       client: this.#workerClient,
       referenced: new ReferencedObjects(this.#workerClient),
@@ -572,12 +576,10 @@ export class Kubelet implements Component {
   #node: Stored<Node> | undefined;
 
   async #status(previous: Stored<Node> | undefined): Promise<object> {
-    const { node, runtime, clock } = this.#options;
-    const health = await runtime.status().then(
-      ({ runtimeHandlers }) => ({ ok: true, message: '', runtimeHandlers }),
-      () => ({ ok: false, message: 'container runtime is down', runtimeHandlers: undefined }),
-    );
-    const images = health.ok ? await runtime.listImages() : [];
+    const { node, clock } = this.#options;
+    await this.#runtimeState.check(previous);
+    const { isUp, handlers, images } = this.#runtimeState;
+    const health = { ok: isUp, message: isUp ? '' : 'container runtime is down' };
     const [memory, disk] = (['MemoryPressure', 'DiskPressure'] as const).map(
       (type) => this.#run?.evictions.has(type) ?? false,
     );
@@ -586,7 +588,7 @@ export class Kubelet implements Component {
     const volumesInUse = this.#attachables.inUse();
     return {
       ...nodeStatus(
-        { ...node, release, maxPods: settings.maxPods, runtimeHandlers: health.runtimeHandlers },
+        { ...node, release, maxPods: settings.maxPods, runtimeHandlers: handlers },
         previous,
         readiness,
         images,

@@ -103,7 +103,7 @@ run:
   - { as: visit, http: { url: "http://172.18.255.201", node: internet }, times: 1 }
   - { as: ingress, http: { url: "http://172.18.255.200", node: internet }, times: 1 }
   - { as: route, http: { url: "http://10.96.0.80" }, times: 1 }
-  - { as: logs, command: "! kubectl logs deployment/web > /dev/null 2>&1" }
+  - { as: logs, command: "! kubectl logs deployment/web 2> /dev/null | grep nginx > /dev/null" }
   - { as: top, command: "! kubectl top node worker-1 > /dev/null 2>&1" }
   - as: made
     command: >-
@@ -229,7 +229,7 @@ outcomes:
     claim: "!made.output.contains('Running') && restart.code != 0 && logs.code != 0 && visit.failed == 0"
     say: Containers run on, but Services drop them after a minute. None starts or restarts, and logs fail.
   - for: { STOP: the container runtime }
-    claim: made.output.matches('pod +<none> +Pending') && restart.code != 0 && visit.failed == 0
+    claim: made.output.matches('pod +worker.*Pending') && restart.code != 0 && logs.code != 0 && visit.failed == 0
     say: Containers carry on, but none starts or restarts. The kubelet soon reports the node NotReady.
   - for: { STOP: kube-proxy }
     claim: route.failed == 1 && visit.failed == 0

@@ -33,6 +33,8 @@ export interface HandledRequest {
   readonly external: boolean;
   /** Through the host's port, not from a simulated container. */
   readonly fromHost?: boolean;
+  /** How far the cluster's clock is ahead of the caller's. */
+  readonly aheadMs?: number | undefined;
 }
 
 export interface Handled {

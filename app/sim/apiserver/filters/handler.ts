@@ -85,6 +85,7 @@ export class RequestHandler {
         cause,
         info,
         query: request.query,
+        aheadMs: request.aheadMs,
         dryRun: info.isResource && checkOptions(info.verb, request.query),
         warn: (text, by) => {
           if (!warnings.includes(text)) warnings.push(text);

@@ -193,9 +193,10 @@ export class FrontDoor {
   async #serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
     try {
       const handled = await this.#toHandled(request);
-      const result = await this.#options.handle(handled);
       const wantsClusterTime =
         connectionOf(request) instanceof NetworkSocket || request.headers['orrery-clock'] === 'cluster';
+      const aheadMs = wantsClusterTime ? 0 : this.#options.aheadMs();
+      const result = await this.#options.handle(aheadMs === 0 ? handled : { ...handled, aheadMs });
       await writeAnswer(request, response, result, wantsClusterTime ? this.#insideClock : this.#outsideClock);
     } catch (error) {
       this.#fail(request, response, error);

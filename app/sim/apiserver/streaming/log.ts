@@ -47,7 +47,7 @@ function logFindings({ tailLines, limitBytes, sinceSeconds, sinceTime }: Request
 
 /** GET pods/NAME/log. The answer streams what the kubelet sends. */
 export async function podLog(registry: Registry, context: RequestContext, options: RouterOptions): Promise<Answer> {
-  const { info, query } = context;
+  const { info, query, aheadMs = 0 } = context;
   const pod = registry.get(info.namespace, info.name).object as unknown as Pod;
   const findings = logFindings(query);
   if (findings.length > 0) throw newInvalid({ group: '', kind: 'PodLogOptions' }, info.name, findings);
@@ -65,7 +65,7 @@ export async function podLog(registry: Registry, context: RequestContext, option
   }
   const abort = new AbortController();
   const sinceTime = query['sinceTime']
-    ? parseTime(query['sinceTime'])
+    ? parseTime(query['sinceTime']) + aheadMs
     : query['sinceSeconds']
       ? options.clock.now() - Number(query['sinceSeconds']) * 1000
       : undefined;
@@ -73,6 +73,7 @@ export async function podLog(registry: Registry, context: RequestContext, option
     follow: isTrue(query['follow']),
     previous: isTrue(query['previous']),
     timestamps: isTrue(query['timestamps']),
+    aheadMs,
     ...(sinceTime === undefined ? {} : { sinceTime }),
     ...(query['tailLines'] ? { tailLines: Number(query['tailLines']) } : {}),
     ...(query['limitBytes'] ? { limitBytes: Number(query['limitBytes']) } : {}),

@@ -27,6 +27,8 @@ export interface WorkerContext {
   readonly client: ApiClient;
   readonly events: EventRecorder;
   readonly runtime: ContainerRuntime;
+  /** Stays true for half a minute after the runtime has stopped. */
+  believesRuntimeUp(): boolean;
   readonly volumes: VolumeStore;
   readonly attachables: AttachableVolumes;
   readonly network: NetworkNamespace;

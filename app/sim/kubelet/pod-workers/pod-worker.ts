@@ -5,7 +5,12 @@ import type { WorkerView } from '../../../contracts/inspection/index.ts';
 import type { Container, Pod, PodCondition, PodStatus, Stored } from '../../../contracts/k8s/index.ts';
 import type { Cause } from '../../../contracts/trace/index.ts';
 import { pods } from '../../client/resource-types.ts';
-import type { ContainerStatus, PodSandboxStatus, VolumeDirectory } from '../../container-runtime/cri.ts';
+import {
+  RuntimeError,
+  type ContainerStatus,
+  type PodSandboxStatus,
+  type VolumeDirectory,
+} from '../../container-runtime/cri.ts';
 import { isNotFound } from '../../machinery/status.ts';
 import { removeDeadContainers } from '../garbage-collection/containers.ts';
 import { graceOf, stopAllContainers, stopContainer, type StopAll } from '../lifecycle/stop.ts';
@@ -157,11 +162,21 @@ export class PodWorker implements Disposable {
         await this.#turn(next);
       } catch (error) {
         // The runtime or the API server is away: again later.
-        void error;
+        if (error instanceof RuntimeError) await this.#acceptWithoutRuntime(error, next).catch(() => {});
         this.#after(1_000);
       }
     }
     this.#busy = false;
+  }
+
+  /** A real worker's first turn reads a cache, so it reports a new Pod before it finds that the runtime is away. */
+  async #acceptWithoutRuntime({ message }: RuntimeError, cause: Cause): Promise<void> {
+    const { metadata, status } = this.pod;
+    const isNew = !this.#admitted && status?.phase === 'Pending' && !status.containerStatuses;
+    if (!isNew || this.#removed || metadata.deletionTimestamp || !this.#context.believesRuntimeUp()) return;
+    if (!(await this.#admit([], cause))) return;
+    await this.#report(undefined, [], cause);
+    this.#event(undefined, 'Warning', 'FailedCreatePodSandBox', `Failed to create pod sandbox: ${message}`, cause);
   }
 
   #take(): Cause | undefined {

@@ -47,7 +47,9 @@ export class Server implements KubeletServer {
   async containerLogs(reference: PodRef, container: string, options: LogOptions): Promise<ByteSource> {
     const pod = this.#pod(reference);
     const id = loggedContainer(pod, container, options.previous === true);
-    const wanted = (await this.#attempts(pod, container)).find((status) => id.endsWith(status.id));
+    // The kubelet has sent its 200 by now, so a runtime that is away looks like a container that is gone.
+    const attempts = await this.#attempts(pod, container).catch(() => []);
+    const wanted = attempts.find((status) => id.endsWith(status.id));
     if (!wanted) return textOf(`unable to retrieve container logs for ${id}`);
     return this.#format(wanted, options);
   }
@@ -123,7 +125,7 @@ export class Server implements KubeletServer {
 
   async #copy(
     container: ContainerStatus,
-    { follow, tailLines, sinceTime, timestamps, limitBytes, signal }: LogOptions,
+    { follow, tailLines, sinceTime, timestamps, aheadMs = 0, limitBytes, signal }: LogOptions,
     pipe: BytePipe,
   ): Promise<void> {
     const lines = this.#runtime.containerLogs(container.id, { follow, signal });
@@ -134,7 +136,7 @@ export class Server implements KubeletServer {
       if (index++ < skip || (sinceTime !== undefined && at < sinceTime)) continue;
       const stamped = timestamps
         ? Buffer.concat([
-            Buffer.from(`${rfc3339(at).slice(0, -1)}.${String(at % 1000).padStart(3, '0')}000000Z `),
+            Buffer.from(`${rfc3339(at - aheadMs).slice(0, -1)}.${String(at % 1000).padStart(3, '0')}000000Z `),
             bytes,
           ])
         : bytes;

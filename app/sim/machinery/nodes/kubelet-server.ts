@@ -30,6 +30,8 @@ export interface LogOptions {
   readonly follow: boolean;
   readonly previous: boolean;
   readonly timestamps: boolean;
+  /** How much earlier the timestamps are shown: whole seconds by which the reader's clock is behind. */
+  readonly aheadMs?: number;
   readonly sinceTime?: number;
   readonly tailLines?: number;
   readonly limitBytes?: number;
