@@ -8,7 +8,7 @@ import { readYaml } from '../../base/yaml/read-yaml.ts';
 import type { CertificateFacts, FileSettings, ManifestFile } from '../../contracts/inspection/node-facts.ts';
 
 export const PACKAGE_NAMES = ['containerd', 'kubelet', 'kubeadm', 'kubectl'] as const;
-export const NAMESPACE_TYPES = ['net', 'pid', 'mnt', 'uts', 'ipc'];
+export const NAMESPACE_TYPES = ['net', 'pid', 'mnt', 'uts', 'ipc', 'user'];
 export const CERTIFICATE_FILES = [
   { role: 'kubelet-client', path: '/var/lib/kubelet/pki/kubelet-client-current.pem' },
   { role: 'api-server', path: '/etc/kubernetes/pki/apiserver.crt' },

@@ -33,7 +33,7 @@ export interface ManifestFile {
 }
 
 export interface LinuxNamespace {
-  /** `net`, `pid`, `mnt`, `uts` or `ipc` */
+  /** `net`, `pid`, `mnt`, `uts`, `ipc` or `user` */
   readonly type: string;
   readonly id: number;
   /** That of the node's process 1. */
@@ -215,6 +215,7 @@ export interface BoundPod {
   readonly pod: string;
   /** As the runtime knows it, so a mirror Pod has that of its static Pod. */
   readonly podUid: string;
+  readonly createdAt: number;
   readonly isMirror: boolean;
   readonly isDeleting: boolean;
   readonly phase: string;

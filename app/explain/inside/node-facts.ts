@@ -54,6 +54,7 @@ function boundPod(pod: Stored<Pod>): BoundPod {
   return {
     pod: keyOf(pod),
     podUid: staticUid ?? metadata.uid,
+    createdAt: parseTime(metadata.creationTimestamp),
     isMirror: staticUid !== undefined,
     isDeleting: metadata.deletionTimestamp !== undefined,
     phase: status?.phase ?? 'Pending',
