@@ -31,6 +31,8 @@ test('a chain of causes, long output, a wide table and an error can be read', as
   await test.step('a table is not wrapped, and typing returns to the prompt', async () => {
     await page.getByRole('button', { name: 'Read without wrapping' }).click();
     await expect(reader.locator('pre')).toHaveText(/^NAME .* CONTAINER-RUNTIME\n/);
+    const lesson = (await page.locator('article').boundingBox())!;
+    expect((await reader.boundingBox())!.x).toBeGreaterThanOrEqual(lesson.x + lesson.width);
     expect(await accessibilityProblems(page)).toEqual([]);
     await page.keyboard.type('echo worker-2\n');
     await terminal.shows('\nworker-2\n');

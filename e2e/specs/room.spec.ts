@@ -161,7 +161,14 @@ test('only the learner’s own acts move a pane', { tag: '@landing' }, async ({ 
     await window.isLedBy('Map');
     await learner.press(/^Show all · \d+ lines hidden/);
     await window.isLedBy('Terminal');
+    await page.keyboard.press('ControlOrMeta+F');
+    await page.getByRole('textbox', { name: 'Find' }).pressSequentially('97');
+    await expect(page.getByRole('search', { name: 'This output' })).toContainText('1 of 1');
     await page.keyboard.press('Escape');
+    await window.isLedBy('Terminal');
+    await page.keyboard.press('Escape');
+    await window.isLedBy('Map');
+    await window.lead('Terminal');
     await learner.press(/^Pin/);
     await learner.run('lab network cut worker-1', 'heal');
     await window.isLedBy('Terminal');

@@ -1,36 +1,44 @@
 <script lang="ts">
   import { onMount } from 'svelte';
+  import { commands, FIND } from '../../state/commands.svelte.ts';
   import Button from '../../ui/Button.svelte';
+  import Find from '../../ui/find/Find.svelte';
   import Keys from '../../ui/Keys.svelte';
   import type { CommandOutput } from './last-output.ts';
   import { nameAt } from './pointed-names.ts';
 
-  /** One command's output from its first line. It grows out of the terminal as far as the output needs. */
+  /** One command's output from its first line. It grows upwards from the terminal, and never over the step. */
   interface Props {
     output: CommandOutput;
     fontSize: number;
     onpoint: (name: string | undefined) => void;
     onclose: () => void;
+    ontype: () => void;
   }
-  const { output, fontSize, onpoint, onclose }: Props = $props();
+  const { output, fontSize, onpoint, onclose, ontype }: Props = $props();
 
   let wraps = $derived(!output.isTable);
-  let page: HTMLElement;
+  const columns = $derived(output.text.split('\n').reduce((most, { length }) => Math.max(most, length), 1));
+  let page = $state<HTMLElement>();
+  let find = $state<ReturnType<typeof Find>>();
+
+  $effect(() => commands.register({ ...FIND, title: 'Find in this output', group: 'Terminal', run: () => find?.open() }));
 
   onMount(() => {
-    page.focus();
+    page?.focus();
     return () => onpoint(undefined);
   });
 
   /** The focus returns before the character arrives, so typing goes on at the prompt. */
   function onkeydown(event: KeyboardEvent): void {
-    const isTyping = /^\S$/.test(event.key) && !event.ctrlKey && !event.metaKey;
-    if (isTyping || event.key === 'Escape') onclose();
+    if ((event.target as Element).closest('[role=search]')) return;
+    if (event.key === 'Escape') onclose();
+    else if (/^\S$/.test(event.key) && !event.ctrlKey && !event.metaKey) ontype();
   }
 
   function onpointermove({ clientX, clientY }: PointerEvent): void {
     const caret = document.caretPositionFromPoint(clientX, clientY);
-    if (caret?.offsetNode.parentElement !== page) return onpoint(undefined);
+    if (!caret || caret.offsetNode.parentElement !== page) return onpoint(undefined);
     const start = output.text.lastIndexOf('\n', caret.offset) + 1;
     onpoint(nameAt(output.text.slice(start).split('\n', 1).join(''), caret.offset - start));
   }
@@ -39,6 +47,7 @@
 <div class="reader" class:wraps role="dialog" aria-label="Output of the last command" tabindex="-1" {onkeydown}>
   <div class="head">
     <code title={output.command}>{output.command}</code>
+    {#if page}<Find within={page} subject="output" bind:this={find} />{/if}
     <Button kind="quiet" pressed={wraps} onclick={() => (wraps = !wraps)}>Wrap lines</Button>
     <Button kind="quiet" onclick={onclose}>Close <Keys shortcut="Esc" /></Button>
   </div>
@@ -46,7 +55,8 @@
   <pre
     bind:this={page}
     tabindex="0"
-    style:font-size="{fontSize}px"
+    style:--size="{fontSize}px"
+    style:--columns={columns}
     {onpointermove}
     onpointerleave={() => onpoint(undefined)}>{output.text}</pre>
 </div>
@@ -60,8 +70,8 @@
     z-index: 20;
     display: flex;
     flex-direction: column;
-    min-width: anchor-size(width);
-    max-width: 100vw;
+    container-type: inline-size;
+    width: anchor-size(width);
     min-height: anchor-size(height);
     /* The title bar and the band stay in sight. */
     max-height: calc(100vh - 92px);
@@ -72,10 +82,8 @@
   .reader:has(pre:focus) {
     border-color: var(--accent);
   }
-  .wraps {
-    width: anchor-size(width);
-  }
   .head {
+    position: relative;
     display: flex;
     align-items: center;
     gap: 4px;
@@ -97,11 +105,15 @@
     overflow: auto;
     outline: none;
     font-family: var(--mono);
+    /* A wide table is set smaller before it scrolls. A letter is 0.6 em wide. */
+    font-size: clamp(var(--size) * 0.85, (100cqw - 44px) / var(--columns) / 0.6, var(--size));
+    text-rendering: geometricPrecision;
     font-variant-ligatures: none;
     line-height: 1.45;
     user-select: text;
   }
   .wraps pre {
+    font-size: var(--size);
     overflow-wrap: anywhere;
     white-space: pre-wrap;
   }

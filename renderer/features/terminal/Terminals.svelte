@@ -45,9 +45,20 @@
   const point = (name: string | undefined): void => void (stage.pointedName = name);
 
   function toggleReading(): void {
+    if (reading) stage.room.report({ type: 'show-all-closed' });
     reading = reading ? undefined : active?.lastOutput.read();
-    if (!reading) active?.view.terminal.focus();
+    if (!reading) returnToPrompt();
     else if (fit.rowsAbove > 0) stage.room.report({ type: 'show-all' });
+  }
+
+  function returnToPrompt(): void {
+    reading = undefined;
+    active?.view.terminal.focus();
+  }
+
+  function reportCommand({ isRemote }: TerminalModel): void {
+    stage.room.report({ type: 'command-sent' });
+    if (isRemote) stage.room.report({ type: 'on-machine' });
   }
 
   const isFullScreen = $derived(terminals.activeTab?.some((model) => connections.get(model)?.isFullScreen) ?? false);
@@ -101,7 +112,7 @@
           screenReader={app.screenReader}
           {isHostRunning}
           onpoint={point}
-          oncommand={() => stage.room.report({ type: 'command-sent' })}
+          oncommand={() => reportCommand(model)}
           onconnection={(connection) => (connection ? connections.set(model, connection) : connections.delete(model))}
         />
       {/each}
@@ -120,7 +131,7 @@
   {/if}
 </div>
 {#if reading}
-  <OutputReader output={reading} fontSize={app.settings.terminalFontSize} onpoint={point} onclose={toggleReading} />
+  <OutputReader output={reading} fontSize={app.settings.terminalFontSize} onpoint={point} onclose={toggleReading} ontype={returnToPrompt} />
 {/if}
 
 <style>

@@ -51,3 +51,18 @@ test('of output longer than the scrollback, the rest is read', async () => {
   await run('seq 200', ...numbers(200));
   expect(output.read()?.text).toMatch(/^147\n[^]*\n200$/);
 });
+
+test('Ctrl+L leaves no hidden lines to offer', async () => {
+  const { output, run, write } = await shell();
+  await run('seq 6', ...numbers(6));
+  await write('\x1b[H\x1b[2J$ ');
+  expect(output.fit).toEqual(NO_OUTPUT);
+});
+
+test('a table further down is unwrapped only if its columns do not fit', async () => {
+  const { output, run } = await shell();
+  await run('describe', 'Events:', '  ----  -------', '  Info  a message that takes two rows');
+  expect(output.read()?.isTable).toBe(false);
+  await run('describe', 'Conditions:', '  ----    ------    ------    -------');
+  expect(output.read()?.isTable).toBe(true);
+});

@@ -23,6 +23,8 @@ const KEPT_COMMANDS = 20;
 /** A table's header may follow a warning, or the rest of a long command. */
 const HEADER_ROWS = 4;
 const TABLE_HEADER = /^[A-Z][^a-z]*\s{2,}[A-Z]/;
+/** The dashes under a header. */
+const COLUMN_RULE = /^[ -]* {2}-{3,}$/;
 
 /** Finds a command's output by where Enter was pressed, because shells on nodes and in containers send no marks. */
 export class LastOutput {
@@ -52,7 +54,8 @@ export class LastOutput {
     if (command === undefined || type === 'alternate') return NO_OUTPUT;
     const first = this.#nextLine(command);
     const end = this.#promptRow;
-    if (first >= end) return NO_OUTPUT;
+    // A prompt in the top row stands on a screen that was cleared.
+    if (first >= end || end === baseY) return NO_OUTPUT;
     return {
       rows: end - command + 1,
       rowsAbove: Math.max(0, baseY - first),
@@ -66,7 +69,8 @@ export class LastOutput {
     for (const command of this.#commandRows.toReversed()) {
       const first = this.#nextLine(command);
       const text = this.#text(first, end);
-      if (text !== '') return { command: this.#text(command, first), text, isTable: this.#isTable(first, end) };
+      const isTable = this.#isTable(first, end) || this.#wrapsColumns(first, end);
+      if (text !== '') return { command: this.#text(command, first), text, isTable };
       end = Math.min(end, command);
     }
     return undefined;
@@ -96,6 +100,13 @@ export class LastOutput {
 
   #wraps(first: number, end: number): boolean {
     for (let row = first; row < end; row++) if (this.#isContinued(row)) return true;
+    return false;
+  }
+
+  /** A table further down, as in `kubectl describe node`, loses whole columns to the next row. */
+  #wrapsColumns(first: number, end: number): boolean {
+    for (let row = first; row < end; row++)
+      if (this.#isContinued(row) && COLUMN_RULE.test(this.#text(row, row + 1))) return true;
     return false;
   }
 

@@ -14,11 +14,13 @@ export interface Surroundings {
 export interface Room extends Surroundings {
   readonly leader: LeadPane;
   readonly beforeEditor: LeadPane;
+  /** Set while Show all only borrows the room. */
+  readonly beforeShowAll: LeadPane | undefined;
   /** The learner looks for a hidden fault, so the map stays folded. In a `scored` search, a look counts as a hint. */
   readonly search: 'free' | 'scored' | undefined;
   readonly isFullScreen: boolean;
   /** The latest command, for as long as it may still move the panes. `saved`: it has just got its file back. */
-  readonly command: 'sent' | 'read' | 'saved' | undefined;
+  readonly command: 'sent' | 'on-machine' | 'read' | 'saved' | undefined;
   /** The map comes when the typing or the full-screen program ends. */
   readonly isMapDue: boolean;
 }
@@ -33,6 +35,7 @@ export type RoomEvent =
         | 'hint-taken'
         | 'map-asked'
         | 'show-all'
+        | 'show-all-closed'
         | 'file-opened'
         | 'editor-closed'
         | 'edit-saved'
@@ -40,6 +43,7 @@ export type RoomEvent =
         | 'full-screen-ended'
         | 'command-sent'
         | 'command-ended'
+        | 'on-machine'
         | 'read'
         | 'change'
         | 'request'
@@ -53,6 +57,7 @@ export const OPENING_ROOM: Room = {
   isTyping: false,
   leader: 'map',
   beforeEditor: 'map',
+  beforeShowAll: undefined,
   search: undefined,
   isFullScreen: false,
   command: undefined,
@@ -87,22 +92,29 @@ function after(room: Room, event: RoomEvent): Room {
     case 'editor-closed':
       return leaveEditor(room);
     case 'show-all':
-      return room.pinned ? room : give(room, 'terminal');
-    case 'full-screen-started':
-      return { ...after(room, { type: 'show-all' }), isFullScreen: true, command: 'sent' };
+      return room.pinned ? room : { ...give(room, 'terminal'), beforeShowAll: room.leader };
+    case 'show-all-closed':
+      return room.beforeShowAll ? { ...give(room, room.beforeShowAll), beforeEditor: room.beforeEditor } : room;
+    case 'full-screen-started': {
+      const command = room.command === 'on-machine' ? room.command : 'sent';
+      return { ...(room.pinned ? room : give(room, 'terminal')), isFullScreen: true, command };
+    }
     case 'full-screen-ended':
       return { ...room, isFullScreen: false };
     case 'command-sent':
-      return { ...room, command: 'sent' };
+      return { ...room, command: 'sent', beforeShowAll: undefined };
     case 'edit-saved':
       return { ...room, command: 'saved' };
     case 'command-ended':
       // A real cluster may report the change only now.
       return room.command === 'saved' ? { ...leaveEditor(room), command: 'sent' } : room;
+    case 'on-machine':
+      return room.command === 'sent' || room.command === 'read' ? { ...room, command: 'on-machine' } : room;
     case 'read':
-      return room.command === 'sent' ? { ...room, command: 'read' } : room;
+      return room.command === 'sent' || room.command === 'on-machine' ? { ...room, command: 'read' } : room;
     case 'step-completed':
-      return room.command === 'read' ? room : after(room, { type: 'change' });
+      // Most work on a machine has no journey that would report the change.
+      return room.command === 'on-machine' ? after(room, { type: 'change' }) : room;
     case 'change':
     case 'request':
       if (!room.command) return room;
@@ -120,6 +132,7 @@ function give(room: Room, pane: LeadPane): Room {
     ...room,
     leader: pane === 'map' && room.search ? 'terminal' : pane,
     beforeEditor: room.leader === 'editor' ? room.beforeEditor : room.leader,
+    beforeShowAll: undefined,
     command: undefined,
     isMapDue: false,
   };
@@ -134,6 +147,8 @@ function leaveEditor(room: Room): Room {
 }
 
 function withDueMap(room: Room): Room {
+  // A map that the learner asked for stays, also against a pin.
+  if (room.leader === 'map') return give(room, 'map');
   const isNeeded = room.hasMap && !room.search && isMapFolded(room);
   return give(room, room.pinned ?? (isNeeded ? 'map' : room.leader));
 }

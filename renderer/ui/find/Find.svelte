@@ -9,7 +9,12 @@
   import { highlight, reveal } from './passage.ts';
 
   /** A button, and the field that it opens below the nearest positioned element. */
-  const { within, hasButton = true }: { within: HTMLElement; hasButton?: boolean } = $props();
+  interface Props {
+    within: HTMLElement;
+    subject?: 'chapter' | 'output';
+    hasButton?: boolean;
+  }
+  const { within, subject = 'chapter', hasButton = true }: Props = $props();
   let isOpen = $state(false);
   let phrase = $state('');
   let total = $state(0);
@@ -66,10 +71,10 @@
   onDestroy(unmark);
 </script>
 
-{#if hasButton}<Button kind="quiet" title="Find in this chapter" onclick={open}><TextSearch size={16} /></Button>{/if}
+{#if hasButton}<Button kind="quiet" title="Find in this {subject}" onclick={open}><TextSearch size={16} /></Button>{/if}
 {#if isOpen}
   <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
-  <div role="search" aria-label="This chapter" {onkeydown}>
+  <div role="search" aria-label="This {subject}" {onkeydown}>
     <input
       bind:this={input}
       class="ui-input"
