@@ -233,6 +233,14 @@ export interface NodeShellCapability {
   writeFile?(node: string, path: string, text: string): void;
   /** Only on simulated nodes: grows whenever the learner presses Enter in a login. */
   linesEntered?(): number;
+  /** Only on simulated nodes: fires just before a command of the learner's runs there. */
+  readonly onWillRun?: Event<CommandOnNode>;
+}
+
+export interface CommandOnNode {
+  readonly node: string;
+  readonly commandLine: string;
+  readonly ended: Promise<void>;
 }
 
 export interface NodeShell extends Disposable {

@@ -99,7 +99,10 @@ function answerOne(socket: Socket, context: ServerContext): void {
     const argv = parseLine(text.slice(0, end));
     if (!argv) return void socket.destroy();
     if (argv[0] === 'run' && !asksForHelp(argv)) return serveRun(socket, argv[1] ?? '', context.programs, context.gate);
-    if (argv[0] === 'shell') return void serveNodeShell(socket, argv.slice(1), text.slice(end + 1), context.cluster);
+    if (argv[0] === 'shell') {
+      context.explanations.journeys.noteLogin();
+      return void serveNodeShell(socket, argv.slice(1), text.slice(end + 1), context.cluster);
+    }
     void runLabCommand(argv, { ...context, caller: callerAt(socket) }).then((answer) =>
       socket.end(`${JSON.stringify(answer)}\n`),
     );

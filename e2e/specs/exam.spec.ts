@@ -71,7 +71,7 @@ test(
     await button('Reopen your cluster').click();
     await window.isOpen('exam-1-task-1');
     await page.getByRole('region', { name: 'Replay' }).getByRole('button', { name: 'Replay', exact: true }).click();
-    await expect(page.getByText(/^Replay of .*kubectl scale/)).toBeVisible();
+    await expect(page.getByTitle(/^Replay of .*kubectl scale/)).toBeVisible();
     await button('Home').click();
     await expect(page.getByRole('heading', { level: 1 })).toHaveText('You passed with 70%');
     expect(orrery.loggedErrors()).toEqual([]);

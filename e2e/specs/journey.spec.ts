@@ -64,7 +64,8 @@ test(
     await test.step('it is saved as a well-formed SVG file', async () => {
       const filePath = test.info().outputPath('journey.svg');
       await chooseFile(app, filePath);
-      await press('Save as an animated picture');
+      await press('Export the picture');
+      await page.getByRole('menuitem', { name: 'Save as an animated picture' }).click();
       await expect(window.notice('Journey saved')).toBeVisible();
       const svg = readFileSync(filePath, 'utf8');
       expect(svg).toContain('The scheduler saw Pod web without a node.');
@@ -147,7 +148,8 @@ test('replays self-healing in beats, opens one into hops, and saves what is show
     const file = test.info().outputPath('beats.svg');
     await chooseFile(app, file);
     await page.getByRole('tab', { name: 'Objects' }).click();
-    await page.getByRole('button', { name: 'Save as an animated picture' }).click();
+    await page.getByRole('button', { name: 'Export the picture' }).click();
+    await page.getByRole('menuitem', { name: 'Save as an animated picture' }).click();
     await expect(window.notice('Journey saved')).toBeVisible();
     const slides = slidesOf(file);
     expect(slides).toHaveLength(4);

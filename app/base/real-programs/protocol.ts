@@ -75,6 +75,8 @@ export interface Login extends ProgramHost {
   readonly hosts?: readonly string[];
   /** By host name, the commands that the learner typed. They are never read from a node's files, which others may have written. */
   readonly histories?: ShellHistories;
+  /** Call it before a typed command runs, and its result afterwards. */
+  readonly reportCommand?: (node: string, commandLine: string) => () => void;
 }
 
 export type ShellHistories = Map<string, string[]>;

@@ -38,13 +38,13 @@ export function pictureOfMap(state: MapState): Picture {
   const input = { ...state, size: LAPTOP_VIEW, measure: estimateText, seats: new Seats() };
   if (state.heldBack?.includes('map')) return { items: buildBand(input, LAPTOP_BAND).items };
   const scene = buildScene(input);
-  const { wait, ...sentences } = sentencesOf(state);
+  const { wait, overlay, ...sentences } = sentencesOf(state);
   // As an item, because a countdown passes every small number.
   const countdown = wait && !sentences.symptom ? [{ id: 'wait', label: wait.sentence }] : [];
   return {
     items: [...scene.items, ...scene.links, ...countdown],
     faults: legibilityProblems(scene),
-    sentences: Object.values(sentences).flatMap((sentence) => sentence ?? []),
+    sentences: [...Object.values(sentences), overlay?.text].flatMap((sentence) => sentence ?? []),
   };
 }
 

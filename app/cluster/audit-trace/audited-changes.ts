@@ -1,5 +1,6 @@
 import type { KubeObject } from '../../contracts/k8s/index.ts';
 import type { ObjectChange } from '../../contracts/trace/object-change.ts';
+import { changedFields } from '../changed-fields.ts';
 import { describeChange } from '../object-change.ts';
 import type { AuditEvent } from './audit-event.ts';
 
@@ -14,6 +15,10 @@ function withScale(object: Scalable, scale: Scalable): Scalable {
   const generation = (object.metadata.generation ?? 0) + 1;
   return { ...object, metadata: { ...object.metadata, generation }, spec: { ...object.spec, replicas } };
 }
+
+/** The log may have left out a status report since the last version. */
+const withStatusOf = ({ status }: KubeObject & { readonly status?: unknown }, object: KubeObject): KubeObject =>
+  Object.assign({}, object, { status });
 
 /** Says what each audited write changed, as far as the log holds the objects. */
 export class AuditedChanges {
@@ -42,8 +47,16 @@ export class AuditedChanges {
     if (after) this.#remember(key, after);
     if (isCreation) return after ? describeChange(undefined, after) : { action: 'created' };
     if (!before || !after) return { ...known, isOpaque: true };
+    // The last logged version of a Pod lacks its binding, so it is not the one that was changed.
+    const isComparable = resource !== 'pods' && !user?.username?.startsWith('system:');
+    const fields = isComparable ? changedFields(before, subresource ? after : withStatusOf(before, after)) : undefined;
     // Binding and deletion were reported by their own requests, which do not log the object.
-    return { ...describeChange(before, after), action: 'updated', bound: undefined };
+    return {
+      ...describeChange(before, after),
+      action: 'updated',
+      bound: undefined,
+      ...(fields?.length ? { fields } : {}),
+    };
   }
 
   #remember(key: string, object: KubeObject): void {

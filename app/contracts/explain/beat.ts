@@ -2,6 +2,12 @@ import type { StoppedComponent } from './frame.ts';
 import type { ObjectRef } from './object-ref.ts';
 import type { Refusal } from './refusal.ts';
 
+/** A sentence holds while all of these objects or components are `healthy`, or while one is `unhealthy` or `refused`. */
+export interface Claim {
+  readonly state: 'healthy' | 'unhealthy' | 'refused';
+  readonly of: readonly (ObjectRef | string)[];
+}
+
 /** One cause and its effect. A replay goes in beats, and Details opens one into its hops. */
 export interface Beat {
   /** Unique in its journey. Its position can change while the journey grows; this does not. */
@@ -18,6 +24,7 @@ export interface Beat {
   /** The first of the objects that are acted on. One that is being created does not exist at `revision` yet. */
   readonly effects: readonly ObjectRef[];
   readonly failed: boolean;
+  readonly claim?: Claim | undefined;
   readonly refusal?: Refusal;
   /** The sentence is true of the objects stored at this revision of etcd. Absent: it is about the present. */
   readonly revision?: number;

@@ -48,8 +48,8 @@ export interface Ghost extends HopBase {
   readonly stall?: string;
 }
 
-/** What a command of the learner's does to the cluster. A `request` is one of `lab http`. */
-export type CommandEffect = 'read' | 'change' | 'request';
+/** What a command of the learner's does to the cluster. A `request` is one of `lab http`; `on-machine` logs in. */
+export type CommandEffect = 'read' | 'change' | 'request' | 'on-machine';
 
 export interface JourneySummary {
   readonly id: number;
@@ -82,6 +82,8 @@ export interface JourneyPanelView {
   readonly journey?: JourneyView;
   /** The API server's latest call for the learner, until their next command. */
   readonly call?: ShownCall | undefined;
+  /** The id of the last journey before the latest command on a node, which may have changed anything. */
+  readonly beforeNodeCommand?: number | undefined;
   /** Changes whenever any journey does. */
   readonly version: string;
 }

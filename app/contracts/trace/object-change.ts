@@ -15,6 +15,8 @@ export interface ContainerChange {
 export interface ObjectChange {
   /** `terminating`: the deletion timestamp was set. */
   action: 'created' | 'updated' | 'terminating' | 'deleted';
+  /** The paths of the first few fields that changed. Only for the learner's own updates. */
+  fields?: string[];
   /** The audit log does not say what changed. */
   isOpaque?: true;
   /** The controlling owner, in the object's namespace. */

@@ -45,6 +45,8 @@ export class Journey {
   command: string;
   at: number;
   effect: JourneySummary['effect'] = 'read';
+  /** All that it has stored is the client's own record of the command. It is not saved. */
+  isBookkeeping = false;
   isTruncated = false;
   /** The store has let go of it. */
   isDropped = false;

@@ -22,6 +22,7 @@ const ADMISSION_WORDING: readonly (readonly [RegExp, string])[] = [
   [/^is /, 'it is '],
   [/^ValidatingAdmissionPolicy '(.*?)' with binding '.*?' denied request: /, 'policy $1: '],
   [/^admission webhook "(.*?)" denied the request: /, 'webhook $1: '],
+  [/^Internal error occurred: failed calling webhook "(.*?)".*/, 'the call to webhook $1 failed'],
   // Pod Security gives the fields to set in brackets. The terminal has room for them.
   [/(?<=^violates PodSecurity .*) \([^)]*(\)|…$)/g, ''],
   [/^violates PodSecurity "(\w+):.*?": /, 'it breaks the $1 level: '],

@@ -85,3 +85,6 @@ export function kubeletsOn(nodes: string): string {
 export function actorOf(component: string): string {
   return nameOf(component).replace(/^the /, 'The ');
 }
+
+/** Helm notes each attempt in a Secret, also one that was refused. */
+export const isHelmRecord = ({ name }: ObjectRef): boolean => name.startsWith('sh.helm.release.');

@@ -18,7 +18,7 @@ interface HttpRoute {
 
 const GATEWAY_GROUP = 'gateway.networking.k8s.io';
 const SYSTEM_NAMESPACE = /^(kube-|orrery-|local-path-storage$)/;
-const WEB_PORTS = new Set(['80', '3000', '5000', '8000', '8080']);
+export const WEB_PORTS = new Set(['80', '3000', '5000', '8000', '8080']);
 
 /** The HTTP entry points of the learner's apps, from the outside in. */
 export async function listPreviewTargets(client: KubeClient): Promise<PreviewTarget[]> {

@@ -10,6 +10,8 @@ export interface TerminalCommand {
   readonly commandLine: string;
   readonly startedAt: number;
   readonly endedAt?: number;
+  /** It was typed on this node. */
+  readonly node?: string;
 }
 
 interface Line {
@@ -35,6 +37,10 @@ const GAP_MS = 1_000;
 export const MARK_LAG_MS = 100;
 /** Lines that send no request themselves, or host commands of their own. */
 const NOT_A_CLIENT = /^(?:(?:lab|vim?|nano|less|man|sleep|tmux|k9s)\b[^;&|\n]*|(?:ba|z|fi)?sh)$/;
+/** Each of its steps is a command of its own. */
+const PIPELINE = /\blab pipeline\b/;
+/** These stop and start while `systemctl` runs. A static Pod follows its file later, perhaps during another command. */
+const UNIT = /^(?:kubelet|container-runtime)\//;
 
 /** Groups requests into commands: by the terminal's command line, else by `Kubectl-Session`, else by program. */
 export class Commands {
@@ -49,8 +55,14 @@ export class Commands {
     else {
       if (line) line.mark = { ...line.mark, endedAt: line.mark.endedAt ?? mark.startedAt };
       line = { mark };
-      this.#lines = [...this.#lines.slice(-KEPT_LINES), line];
+      if (mark.node) delete this.#loginTo(mark.node)?.journey;
+      // A login outlasts any number of the commands that are typed in it.
+      const login = mark.node ? this.#loginTo(mark.node) : undefined;
+      const firstKept = this.#lines.length - KEPT_LINES;
+      this.#lines = [...this.#lines.filter((one, index) => index >= firstKept || one === login), line];
     }
+    // A node's shell reports in time.
+    if (mark.node) return [];
     const renamed: Journey[] = [];
     for (const [, run] of this.#runs.entries()) {
       if (run.line || this.#lineOf(run.client, run.startedAt) !== line) continue;
@@ -74,17 +86,27 @@ export class Commands {
       this.#runs.set(key, run);
     }
     run.lastAt = now;
-    return { journey: run.journey, isTyped: run.line !== undefined };
+    const isTyped =
+      run.line !== undefined || this.#running(({ commandLine }) => PIPELINE.test(commandLine)) !== undefined;
+    return { journey: run.journey, isTyped };
   }
 
   /** Undefined unless the learner did it: a journey of a chapter's fault would give the puzzle away. */
   forPower({ to, at }: TraceEvent): Journey | undefined {
     if (this.#action) return this.#action;
     const node = to.includes('/') ? nodeOf(to) : 'control-plane';
-    const shell = this.#lines.findLast(
-      ({ mark }) => mark.endedAt === undefined && mark.commandLine.trim() === `lab shell ${node}`,
-    );
-    return shell && journeyOf(shell, at);
+    const command = this.#running((mark) => mark.node === node);
+    const isOfCommand = command && (UNIT.test(to) || command.journey?.effect === 'changed');
+    const line = isOfCommand ? command : this.#loginTo(node);
+    return line && journeyOf(line, at);
+  }
+
+  #loginTo(node: string): Line | undefined {
+    return this.#running(({ commandLine }) => commandLine.trim() === `lab shell ${node}`);
+  }
+
+  #running(isWanted: (mark: TerminalCommand) => boolean): Line | undefined {
+    return this.#lines.findLast(({ mark }) => mark.endedAt === undefined && isWanted(mark));
   }
 
   during<T>(command: string, action: () => T): T {

@@ -12,7 +12,7 @@ import type { HopDraft } from '../journey/hop-draft.ts';
 import { gitStepOf, tellGitStep } from '../journey/git-steps.ts';
 import { Journey } from '../journey/journey.ts';
 import { refusalOf } from '../journey/refusal.ts';
-import { componentOf, isInPod, isProgram, keyOf, nodeOf, refOf } from '../journey/words.ts';
+import { componentOf, isHelmRecord, isInPod, isProgram, keyOf, nodeOf, refOf } from '../journey/words.ts';
 import { refusedWriteHop, writeHops } from '../journey/write-hops.ts';
 import { Commands } from './commands.ts';
 import { JourneyList } from './journey-list.ts';
@@ -36,6 +36,8 @@ interface OpenRequest {
   readonly grounds: Cause;
   /** Of etcd, when the request arrived. Zero if unknown. */
   readonly revision: number;
+  /** The command that the learner typed, also if this read is no part of its story. */
+  readonly typed: Journey | undefined;
   isStored: boolean;
   /** Its first hop has been added already, because the API server made a call for it. */
   isShown?: boolean;
@@ -67,6 +69,7 @@ export class History {
   readonly passages = new Passages();
   /** The API server's latest call for a command, and its time by the terminal's clock. */
   latestCall: { readonly call: ShownCall; readonly at: number } | undefined;
+  beforeNodeCommand: number | undefined;
   /** Object key or component id → the command that last changed it. */
   readonly origins = new RecentMap<string, Journey>(20_000);
   /** Sequence number → the journeys that the event belongs to. */
@@ -104,10 +107,12 @@ export class History {
     if (event.kind === 'response') return this.#response(event, journeys);
     if (event.kind === 'call') return this.#call(event, journeys, realTime(event));
     if (event.kind === 'request') {
-      if (event.from === 'you') journeys = this.#command(event, realTime(event));
+      const command = event.from === 'you' ? this.commands.forRequest(event, realTime(event)) : undefined;
+      if (command) journeys = this.#command(event, command.journey, command.isTyped);
+      const typed = command?.isTyped ? command.journey : undefined;
       const decision = this.#decisions.get(event.cause[0] ?? 0);
       const grounds = (decision ?? event).cause;
-      this.#requests.set(event.seq, { event, decision, grounds, revision: this.#revision, isStored: false });
+      this.#requests.set(event.seq, { event, decision, grounds, typed, revision: this.#revision, isStored: false });
     } else if (event.kind === 'store') journeys = this.#store(event, journeys);
     else if (gitStepOf(event)) journeys = this.#gitStep(event, journeys);
     else if (event.kind === 'power') journeys = this.#power(event);
@@ -140,24 +145,27 @@ export class History {
     return this.#requests.get(cause[0] ?? 0);
   }
 
-  #command(request: TraceEvent, now: number): readonly Journey[] {
-    const { journey, isTyped } = this.commands.forRequest(request, now);
+  #command(request: TraceEvent, journey: Journey, isTyped: boolean): readonly Journey[] {
     if (storesNothing(request)) return isTyped && journey.effect === 'read' ? [journey] : NO_JOURNEYS;
     journey.beginWriting();
     return [journey];
   }
 
-  #response(response: TraceEvent, journeys: readonly Journey[]): void {
+  #response(response: TraceEvent, causes: readonly Journey[]): void {
     const request = this.#requestOf(response);
     if (!request) return;
     this.#requests.delete(request.event.seq);
-    for (const journey of this.passages.note(request.event, response, journeys)) this.#onDidChange(journey);
     const refusal = refusalOf(request.event, response);
+    // The reads that follow a write are left out of its story, unless a gate stops them.
+    const stopped = refusal && !request.event.detail?.['discovery'] ? request.typed : undefined;
+    const journeys = stopped ? [stopped] : causes;
+    for (const journey of this.passages.note(request.event, response, journeys)) this.#onDidChange(journey);
     if (refusal && response.to !== 'you') this.#refusals.note(String(response.detail?.['message'] ?? ''), refusal);
     if (response.to === 'program') return this.#programAnswer(request.event, response);
     if (response.to !== 'you' || request.isStored) return;
     if (request.event.detail?.['discovery'] && !refusal) return;
-    const concerned = storesNothing(request.event) ? journeys.filter(({ effect }) => effect === 'read') : journeys;
+    const concerned =
+      storesNothing(request.event) && !stopped ? journeys.filter(({ effect }) => effect === 'read') : journeys;
     const { relayed } = request;
     this.#add(concerned, unshown(request, answeredHops(request.event, response, relayed !== undefined)), response.at);
     // The beat of the failed call says it all.
@@ -244,7 +252,10 @@ export class History {
     // The API server also writes on the side, to a quota or an IPAddress, even if it then refuses the request.
     if (parseRequest(request.event).resource !== store.object?.resource) return;
     request.isStored = true;
-    for (const journey of journeys) journey.effect = 'changed';
+    for (const journey of journeys) {
+      journey.isBookkeeping = isHelmRecord(object) && (journey.effect !== 'changed' || journey.isBookkeeping);
+      journey.effect = 'changed';
+    }
     const before = this.#revisionBefore(request);
     for (const draft of unshown(request, storedHops(request.event, store, object))) {
       const isBefore = draft.act === 'request' || draft.act === 'check';

@@ -1,6 +1,6 @@
 import { Emitter, type Disposable } from '../../base/lifecycle/index.ts';
 import { stderrLog } from '../../base/log/index.ts';
-import type { Cluster, TraceCapability } from '../../cluster/cluster.ts';
+import type { Cluster, CommandOnNode, TraceCapability } from '../../cluster/cluster.ts';
 import type { Frame, StoppedComponent } from '../../contracts/explain/frame.ts';
 import type { CommandEffect, JourneySummary, JourneyView } from '../../contracts/explain/journey.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
@@ -18,8 +18,10 @@ export type TracedCluster = Pick<Cluster, 'provider' | 'status' | 'onDidChangeSt
 
 /** Real time between a change and its save. */
 const SAVE_DELAY_MS = 1_000;
+const LOGS_OUT = /^\s*(?:exit|logout)\s*$/;
 
-const effectOf = ({ effect }: Journey): CommandEffect => (effect === 'changed' ? 'change' : 'read');
+const effectOf = ({ effect, isBookkeeping }: Journey): CommandEffect =>
+  effect === 'changed' && !isBookkeeping ? 'change' : 'read';
 
 /** The learner's commands on one cluster, and what each of them brought about. */
 export class JourneyStore implements Disposable {
@@ -37,6 +39,7 @@ export class JourneyStore implements Disposable {
   #loaded: { readonly history: History; readonly archive: Archive | undefined } | undefined;
   #stopped: readonly StoppedComponent[] | undefined;
   #saveTimer: NodeJS.Timeout | undefined;
+  #nodeCommands = 0;
   #isStarting: boolean;
   /** The cluster is being reset or rewound: its notes are about to be replaced. */
   #isReplacing = false;
@@ -137,6 +140,25 @@ export class JourneyStore implements Disposable {
     return result;
   }
 
+  /** The id of the last journey before the latest command on a node. */
+  get beforeNodeCommand(): number | undefined {
+    return this.#history.beforeNodeCommand;
+  }
+
+  #markOnNode({ node, commandLine, ended }: CommandOnNode): void {
+    if (LOGS_OUT.test(commandLine)) return;
+    const history = this.#history;
+    const mark = { terminal: `node/${++this.#nodeCommands}`, node, commandLine, startedAt: Date.now() };
+    history.beforeNodeCommand = history.journeys.all.at(-1)?.id;
+    this.mark(mark);
+    this.#onDidChange.fire();
+    void ended.then(() => history.commands.mark({ ...mark, endedAt: Date.now() }));
+  }
+
+  noteLogin(): void {
+    this.#onEffect.fire('on-machine');
+  }
+
   noteRequest(): void {
     this.#onEffect.fire('request');
   }
@@ -178,6 +200,8 @@ export class JourneyStore implements Disposable {
     if (changes) this.#subscriptions.push(changes);
     const programs = this.#cluster.capability('programs')?.onDidChange(() => this.#onDidChange.fire());
     if (programs) this.#subscriptions.push(programs);
+    const onNodes = this.#cluster.capability('nodeShell')?.onWillRun?.((command) => this.#markOnNode(command));
+    if (onNodes) this.#subscriptions.push(onNodes);
     // Workspaces take turns on a real cluster, so its earlier events are another workspace's, or from before a reset.
     if (this.#cluster.provider !== 'sim') return;
     if (this.list().length === 0) for (const event of trace.since(0)) this.#take(event);

@@ -6,6 +6,7 @@ import { isSystemNamespace } from '../../shared/namespaces.ts';
 import type { TrafficTarget, TrafficView } from '../../contracts/explain/traffic.ts';
 import type { Node, Pod, Service, ServicePort, Stored } from '../../contracts/k8s/index.ts';
 import { isFinished } from '../objects/pods.ts';
+import { WEB_PORTS } from '../preview/targets.ts';
 import { nodeAddress, nodeAt } from '../request/hops.ts';
 import { addressOfHost, httpRules, matchingRule, urlOfRule, type HttpRule } from '../request/http-rules.ts';
 import { INTERNET, parseUrl } from '../request/source.ts';
@@ -69,7 +70,9 @@ export function targetChoices({ objects }: Investigation): TrafficView['choices'
   const services = objects
     .list<Service>('Service')
     .filter(({ metadata }) => metadata.name !== 'kubernetes' || metadata.namespace !== 'default')
-    .filter((service) => service.spec?.type !== 'ExternalName' && tcpPorts(service).length > 0);
+    .filter((service) => service.spec?.type !== 'ExternalName' && tcpPorts(service).length > 0)
+    // The first is the default, which should not be a database.
+    .sort((a, b) => webRank(a) - webRank(b));
   return [...objects.list('Ingress'), ...objects.list('HTTPRoute'), ...services]
     .filter(({ metadata }) => !isSystemNamespace(metadata.namespace ?? ''))
     .map(({ kind, metadata: { namespace, name } }) => choiceOf(targetOfObject({ kind, namespace, name })));
@@ -98,6 +101,11 @@ export function findEntry({ to, from }: TrafficTarget, context: Investigation): 
 
 function tcpPorts({ spec }: Stored<Service>): ServicePort[] {
   return (spec?.ports ?? []).filter(({ protocol = 'TCP' }) => protocol === 'TCP');
+}
+
+function webRank(service: Stored<Service>): number {
+  if (!WEB_PORTS.has(String(tcpPorts(service)[0]?.port))) return 2;
+  return service.spec?.type === 'ClusterIP' ? 1 : 0;
 }
 
 const balancerAddress = ({ status }: Stored<Service>): string | undefined => status?.loadBalancer?.ingress?.[0]?.ip;

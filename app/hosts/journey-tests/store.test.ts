@@ -129,3 +129,21 @@ it('steps over the wait for a lost node, and not over a stopped component', asyn
   const { journey, hop } = await stepToNextHop(timeOf(sim), () => store.lastChange());
   expect(journey.hops[hop! - 1]?.summary).toBe('The node controller reported Node worker-1 as NotReady.');
 });
+
+it.each(['./release.sh', 'lab pipeline pipeline.yaml'])(
+  'ends %s on a read that was refused after a write',
+  async (commandLine) => {
+    const { sim, store } = await pausedCluster();
+    const as = (groups: string[], userAgent: string) =>
+      new ApiClient(sim.apiServer.transport({ part: 'you', user: { name: 'ci', groups }, userAgent }));
+    store.mark({ terminal: 1, commandLine, startedAt: 0 });
+    const pod = {
+      metadata: { namespace: 'default', name: 'web' },
+      spec: { containers: [{ name: 'a', image: 'nginx' }] },
+    };
+    await as(['system:masters'], 'helm').create(pods, 'default', pod, []);
+    await expect(as([], 'kubectl').get(pods, 'default', 'web', [])).rejects.toThrow('forbidden');
+    const [latest] = store.listWithPassages();
+    expect([latest?.passage?.code, store.get(latest?.id)?.beats.at(-1)?.claim?.state]).toEqual([403, 'refused']);
+  },
+);

@@ -1,6 +1,8 @@
 import { journeyText } from '../../lab-server/trace-command.ts';
 import { JourneyStore, type TracedCluster } from '../../explain/store/journey-store.ts';
 import { playScenario } from '../../sim/scenarios/scenario.ts';
+import type { NodeShellCapability } from '../../cluster/cluster.ts';
+import { simNodeShells } from '../../sim/provider/sim-node-shells.ts';
 import { SimCluster } from '../../sim/assembly/sim-cluster.ts';
 
 const cleanUps: (() => Promise<void>)[] = [];
@@ -14,6 +16,7 @@ export async function closeClusters(): Promise<void> {
 export async function pausedCluster(controlPlanes = 1): Promise<{
   sim: SimCluster;
   store: JourneyStore;
+  nodeShell: NodeShellCapability;
   run: (...lines: string[]) => Promise<void>;
   runLine: (line: string, complete: (command: string) => string) => Promise<void>;
   text: (id: number | undefined) => string;
@@ -22,8 +25,13 @@ export async function pausedCluster(controlPlanes = 1): Promise<{
   const sim = await SimCluster.create({ workers: 2, controlPlanes, seed: 1, speed: 1, startAt, paused: true });
   await sim.clock.advance(10_000);
   const { trace } = sim;
+  const nodeShell = simNodeShells(
+    () => sim,
+    () => '',
+  );
   const capabilities: Record<string, object> = {
     trace: { since: (seq: number) => [...trace.since(seq)], onDidAppend: trace.onDidAppend },
+    nodeShell,
     components: {
       list: () => sim.components,
       inspect: (id: string) => sim.inspect(id),
@@ -51,7 +59,7 @@ export async function pausedCluster(controlPlanes = 1): Promise<{
   async function run(...lines: string[]): Promise<void> {
     for (const line of lines) await runLine(line, (command) => command);
   }
-  return { sim, store, run, runLine, text: (id) => journeyText(store.get(id)!) };
+  return { sim, store, nodeShell, run, runLine, text: (id) => journeyText(store.get(id)!) };
 }
 
 const SERVICE = 'create service web {"selector":{"app":"web"},"ports":[{"port":80}]}';

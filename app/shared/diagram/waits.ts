@@ -52,8 +52,6 @@ export const isWaiting = (timers: Timers): boolean =>
 const failureCount = ({ inARow, failureThreshold }: ProbeState): string =>
   `${Math.min(inARow, failureThreshold)} of ${failureThreshold}`;
 
-export const failuresOf = (probe: ProbeState): string => `${failureCount(probe)} failures`;
-
 const CAPTIONS: Readonly<Record<CountdownEnd, string>> = {
   'not-ready': 'NotReady in',
   eviction: 'evicted in',
@@ -76,12 +74,11 @@ export function waitCaptions(timers: Timers | undefined, pods: readonly DrawnPod
   for (const pod of probes.size + silent.size > 0 ? pods : []) {
     const probe = probes.get(pod.uid);
     if (probe && (probe.kind !== 'readiness' || pod.ready))
-      captions.set(
-        objectKey(podRef(pod)),
-        [failuresOf(probe), failureCount(probe), failureCount(probe).replace(' of ', '/')].map(
-          (count) => `${probe.kind}: ${count}`,
-        ),
-      );
+      captions.set(objectKey(podRef(pod)), [
+        `${probe.kind} failed ${failureCount(probe)}`,
+        `failed ${failureCount(probe)}`,
+        'probe fails',
+      ]);
     else if (silent.has(pod.node) && pod.health === 'ready') captions.set(objectKey(podRef(pod)), ['as last reported']);
   }
   for (const { end, object, dueAt } of runningCountdowns(timers))

@@ -7,6 +7,7 @@ import { symptomSentence } from './held-back/symptom.ts';
 import type { MapState } from './input.ts';
 import { machineFaultsSentence } from './machine-faults.ts';
 import { OVERLAYS } from './overlays/index.ts';
+import type { Remark } from './overlays/overlay.ts';
 import { takeoverSentence } from './replicated/takeover.ts';
 import { mainWait, type Wait } from './wait-sentence.ts';
 
@@ -17,26 +18,33 @@ export interface Sentences {
   readonly symptom?: string | undefined;
   readonly takeover?: string | undefined;
   /** Without an overlay that speaks, it explains a mark. */
-  readonly ofOverlay?: string | undefined;
+  readonly overlay?: Remark | undefined;
   readonly ofMachines?: string | undefined;
   /** Beside a symptom, it can be skipped but is not told. */
   readonly wait: Wait | undefined;
 }
 
 export function sentencesOf(state: MapState): Sentences {
-  const { timers, cluster, subject = [], scope, overlays } = state;
+  const { timers, cluster, subject = [], scope } = state;
   const wait = timers && mainWait(timers, cluster, subject, scope);
   const symptom = symptomSentence(state);
   if (symptom) return { symptom, wait };
   return {
     takeover: takeoverSentence(state),
-    ofOverlay:
-      OVERLAYS.filter(({ id }) => overlays.includes(id))
-        .map(({ sentence }) => sentence?.(state))
-        .find(Boolean) ?? markSentence(state),
+    overlay: remarkOf(state),
     ofMachines: state.heldBack?.includes('unreported') ? ONLY_REPORTED : machineFaultsSentence(state),
     wait,
   };
+}
+
+function remarkOf(state: MapState): Remark | undefined {
+  const remarks = OVERLAYS.filter(({ id }) => state.overlays.includes(id)).flatMap(({ sentence, weight }): Remark[] => {
+    const text = sentence?.(state);
+    return text ? [{ text, weight: weight?.(state) ?? 'state' }] : [];
+  });
+  const ofMark = markSentence(state);
+  if (ofMark) remarks.push({ text: ofMark, weight: 'fault' });
+  return remarks.find(({ weight }) => weight !== 'hint') ?? remarks[0];
 }
 
 /** In a step, only a mark on what the step is about. */

@@ -535,7 +535,7 @@ export class SimCluster {
     if (!this.#isOff) this.timeline.record(batch, request?.label);
     const instances = this.#instancesOf(batch.cause);
     return batch.changes.map((change) => {
-      const entry = storeEntry(change, batch.cause, batch.revision);
+      const entry = storeEntry(change, batch.cause, batch.revision, request !== undefined);
       if (request) {
         const objects = { object: objectOf(change.current?.value), oldObject: objectOf(change.previous?.value) };
         logWrite(this.timeline, request, entry.object, objects);

@@ -1,4 +1,5 @@
-import type { NodeShellCapability } from '../../cluster/cluster.ts';
+import { Emitter } from '../../base/lifecycle/index.ts';
+import type { CommandOnNode, NodeShellCapability } from '../../cluster/cluster.ts';
 import { BASE_HOST } from '../../contracts/practice/exam-conditions.ts';
 import { parentOf } from '../linux/filesystem/filesystem.ts';
 import type { SimNode } from '../node/sim-node.ts';
@@ -18,12 +19,20 @@ export function simNodeShells(
 ): NodeShellCapability {
   const findNode = (name: string): SimNode | undefined => sim().presentNodes.find(({ config }) => config.name === name);
   let linesEntered = 0;
+  const onWillRun = new Emitter<CommandOnNode>();
+  function reportCommand(node: string, commandLine: string): () => void {
+    let reportEnd = (): void => {};
+    onWillRun.fire({ node, commandLine, ended: new Promise((resolve) => (reportEnd = resolve)) });
+    return reportEnd;
+  }
   return {
+    onWillRun: onWillRun.event,
     linesEntered: () => linesEntered,
     nodes: () => sim().presentNodes.map(({ config }) => config.name),
     open(name, command, programs) {
       const node = findNode(name);
       node?.expectPower();
+      const reportEnd = node && programs && command ? reportCommand(name, command) : undefined;
       const session = (name === BASE_HOST ? sim().baseHost : node?.machine)?.shell({
         tty: true,
         login: programs && {
@@ -32,12 +41,14 @@ export function simNodeShells(
           },
           hosts: sim().presentNodes.map(({ config }) => config.name),
           histories,
+          reportCommand,
           run: (request) => programs.run(request),
           chartRepository: () => programs.chartRepository(),
           imageCommand: (args, readContext) => programs.imageCommand(args, readContext),
         },
         ...(command ? { command: ['/bin/bash', '-c', command] } : {}),
       });
+      if (reportEnd) void session?.exit.then(reportEnd, reportEnd);
       return (
         session && {
           write(data) {

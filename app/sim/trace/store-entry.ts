@@ -1,3 +1,4 @@
+import { changedFields } from '../../cluster/changed-fields.ts';
 import { describeChange } from '../../cluster/object-change.ts';
 import type { KubeObject } from '../../contracts/k8s/index.ts';
 import type { Cause, TraceEntry } from '../../contracts/trace/index.ts';
@@ -18,8 +19,13 @@ const RESOURCES = new Map([
   ['ReplicationController', 'replicationcontrollers'],
 ]);
 
-/** The trace entry for one changed etcd key. */
-export function storeEntry({ type, key, previous, current }: KeyChange, cause: Cause, revision: number): TraceEntry {
+/** The trace entry for one changed etcd key. @param isOwn the learner wrote it */
+export function storeEntry(
+  { type, key, previous, current }: KeyChange,
+  cause: Cause,
+  revision: number,
+  isOwn: boolean,
+): TraceEntry {
   const before = objectOf(previous?.value);
   const after = objectOf(current?.value);
   const object = after ?? before;
@@ -32,14 +38,16 @@ export function storeEntry({ type, key, previous, current }: KeyChange, cause: C
     revision,
     label: `${type} ${key}`,
     object: object && identityOf(key, object),
-    change: object && !isLease ? changeOf(before, after) : undefined,
+    change: object && !isLease ? changeOf(before, after, isOwn) : undefined,
     detail: isLease ? LEASE : undefined,
   };
 }
 
-function changeOf(before: KubeObject | undefined, after: KubeObject | undefined): TraceEntry['change'] {
+function changeOf(before: KubeObject | undefined, after: KubeObject | undefined, isOwn: boolean): TraceEntry['change'] {
   try {
-    return describeChange(before, after);
+    const change = describeChange(before, after);
+    if (isOwn && before && after) change.fields = changedFields(before, after);
+    return change;
   } catch {
     // `etcdctl put` stores objects of any shape without validation. Tracing must not fail that write.
     return { action: after ? 'updated' : 'deleted' };

@@ -35,7 +35,8 @@ export const journeyFeature: FeatureFactory = ({ cluster, clusterId, explanation
         // A change stays while the learner looks at its result. A refusal would contradict the next command's output.
         const notable = commands.find(({ effect }) => effect !== 'read');
         const latest = notable && notable.effect !== 'none' ? notable : commands[0];
-        return { version, commands, call: store.latestCall, journey: store.get(id) ?? store.get(latest?.id) };
+        const { latestCall: call, beforeNodeCommand } = store;
+        return { version, commands, call, beforeNodeCommand, journey: store.get(id) ?? store.get(latest?.id) };
       },
       'journey:step'({ id }) {
         const time = cluster.capability('time');

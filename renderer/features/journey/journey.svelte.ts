@@ -39,6 +39,8 @@ export class JourneyState {
   readonly beat: Beat | undefined = $derived(this.showsHops ? undefined : this.#beatAtPlace);
   /** The id of the latest journey whose result a step's set-up or a network cut may have undone. */
   outdated = $state<number>();
+  /** The id of the last journey before the latest command on a node. */
+  beforeNodeCommand = $state(0);
   /** How a journey stood through a whole step. Its conclusion is too old to tell, until it goes on. */
   #stale = $state<string>();
   #atLastArrival: string | undefined;
@@ -240,6 +242,7 @@ export class JourneyState {
     const { commands, journey, version } = view;
     const hasNewWrite = newestWrite(commands) !== newestWrite(this.commands);
     this.call = view.call;
+    this.beforeNodeCommand = view.beforeNodeCommand ?? 0;
     this.commands = commands;
     this.#version = version;
     const isIntruder = journey?.effect === 'unprompted' && journey.id !== this.journey?.id && this.isLatest;

@@ -1,6 +1,6 @@
 <script lang="ts">
   import HealthIcon from '../../diagram/HealthIcon.svelte';
-  import type { DrawnGate, GateScene } from './gates.ts';
+  import { TITLES, type DrawnGate, type GateScene } from './gates.ts';
 
   interface Props {
     scene: GateScene;
@@ -39,9 +39,9 @@
       title={gate.caption}
     >
       <span class="heading">
-        <HealthIcon health={ICONS[gate.state]} /><span class="view-title">{gate.title}</span>
+        <HealthIcon health={ICONS[gate.state]} /><span class="view-title">{TITLES[gate.name]}</span>
       </span>
-      <!-- The sentence beside the strip has the reason. -->
+      <!-- The sentence beside the strip has the plug-in and the reason. -->
       {#if gate.caption}<span class="view-caption">
           {gate.state === 'stopped' ? 'refused' : gate.caption}
         </span>{/if}

@@ -6,8 +6,8 @@
 
   import Button from '../../ui/Button.svelte';
   import type { JourneyState } from '../journey/journey.svelte.ts';
-  import { PLAY_MS, standingOf, toldBy } from './captions.ts';
-  import { commandWithoutValues } from './command-title.ts';
+  import { PLAY_MS, toldBy } from './captions.ts';
+  import type { Line } from './line.ts';
   import type { Picture } from './picture.svelte.ts';
   import ReplayControls from './ReplayControls.svelte';
   import type { Wait } from '../../../app/shared/map/wait-sentence.ts';
@@ -16,36 +16,19 @@
   interface Props {
     journeys: JourneyState;
     picture: Picture;
-    /** What the cluster waits for. It is told while nothing else is. */
+    /** What the cluster waits for. It can be skipped while the line says something else. */
     wait: Wait | undefined;
     onskip: ((until: number) => Promise<unknown>) | undefined;
-    /** What an overlay has to say. It comes before the wait and the offer of a replay. */
-    remark?: string | undefined;
-    /** What is said when there is nothing else. */
-    fallback?: string;
-    /** The step is about the request of a command that only reads. */
-    offersReads: boolean;
-    /** While a question holds explanations back, this is all that the bar says. */
-    symptom: string | undefined;
+    line: Line;
+    /** The latest command can be replayed. */
+    isOffered: boolean;
     oncatchup: () => void;
     /** A small picture beside the sentence. */
     strip?: Snippet | undefined;
     /** Buttons behind the sentence. */
     children?: Snippet;
   }
-  const {
-    journeys,
-    picture,
-    wait,
-    onskip,
-    remark,
-    fallback = '',
-    offersReads,
-    symptom,
-    oncatchup,
-    strip,
-    children,
-  }: Props = $props();
+  const { journeys, picture, wait, onskip, line, isOffered, oncatchup, strip, children }: Props = $props();
   const shows = useControls();
 
   /** A shorter wait since the command is not worth a mention. */
@@ -53,24 +36,12 @@
   /** Of the larger text, with some to spare. A sentence that needs two lines is set smaller. */
   const LETTER_WIDTH = 7;
   let width = $state(0);
-  const { journey, frames, beats, unit, length } = $derived(journeys);
+  const { journey, unit } = $derived(journeys);
   const told = $derived(toldBy(picture));
   const isUnprompted = $derived(journey?.effect === 'unprompted');
   const isReplay = $derived(picture.mode === 'replay');
-  const isOffered = $derived(length > 0 && !symptom && (journey?.effect !== 'read' || offersReads || journeys.isOpen));
-  /** Where the last command stands, or how it ended. It stays until the next one. */
-  const conclusion = $derived.by(() => {
-    if (!journey || !isOffered || journeys.isOutdated || picture.isBehind) return undefined;
-    return standingOf(journey, unit === 'hop') ?? beats.at(-1);
-  });
-  const news = $derived(symptom ?? picture.problem ?? (journeys.message || undefined) ?? told?.summary ?? remark);
-  const sentence = $derived.by(() => {
-    if (news) return news;
-    if (journey && frames.length === 0)
-      return 'An earlier version of Orrery recorded this command. Journey lists its hops.';
-    return conclusion?.summary ?? fallback;
-  });
-  const origin = $derived(journey && conclusion && !news && !strip ? commandWithoutValues(journey.command) : '');
+  const { source, text: sentence } = $derived(line);
+  const origin = $derived(strip ? '' : (line.origin ?? ''));
 
   $effect(() => {
     if (!journeys.isPlaying) return;
@@ -91,11 +62,11 @@
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (the keys of its buttons) -->
 <section aria-label="Replay" {onkeydown}>
   <div class="line">
-    {#if wait && !news}<WaitLine {wait} {onskip} />{:else}
+    {#if wait && source === 'wait'}<WaitLine {wait} {onskip} />{:else}
       <!-- A running command changes it too quickly to be read aloud. -->
       <p
         role="status"
-        aria-live={(told ?? remark) && !isReplay && !picture.isSlowed ? 'off' : 'polite'}
+        aria-live={(source === 'told' || source === 'remark') && !isReplay && !picture.isSlowed ? 'off' : 'polite'}
         bind:clientWidth={null, inNextFrame((pixels) => (width = pixels))}
         class:long={(sentence.length + origin.length) * LETTER_WIDTH > width}
         title={sentence}
@@ -104,10 +75,7 @@
           {#if origin}<code>{origin}</code>{/if}
           {sentence}
         </span>
-        {#if (told ?? (remark ? undefined : conclusion))?.inferred}<span
-            class="tag"
-            title="The audit log does not record causes. This link was deduced."
-          >
+        {#if line.inferred}<span class="tag" title="The audit log does not record causes. This link was deduced.">
             inferred
           </span>{/if}
         {#if told?.ghost}<span class="tag">not yet</span>
@@ -116,8 +84,8 @@
             {isUnprompted ? 'after it began' : 'after the command'}
           </span>{/if}
       </p>
-      {#if wait && (symptom ?? remark) && onskip}<Button
-          title={symptom ? undefined : `Skip ahead. ${wait.sentence}`}
+      {#if wait && !told && onskip}<Button
+          title={source === 'symptom' ? undefined : `Skip ahead. ${wait.sentence}`}
           onclick={() => onskip(wait.dueAt)}
         >
           Skip ahead
@@ -184,6 +152,10 @@
     line-height: 19px;
   }
   .sentence {
+    display: -webkit-box;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 3;
+    line-clamp: 3;
     max-height: 39px;
     overflow: hidden;
   }

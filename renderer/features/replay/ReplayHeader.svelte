@@ -1,5 +1,4 @@
 <script lang="ts">
-  import Download from '@lucide/svelte/icons/download';
   import History from '@lucide/svelte/icons/history';
   import Button from '../../ui/Button.svelte';
   import type { JourneyState } from '../journey/journey.svelte.ts';
@@ -10,9 +9,8 @@
     journeys: JourneyState;
     /** Otherwise the picture is of a moment to go back to. */
     isReplay: boolean;
-    onsave: () => void;
   }
-  const { journeys, isReplay, onsave }: Props = $props();
+  const { journeys, isReplay }: Props = $props();
 
   const { journey, frames, stops, beats, unit, position } = $derived(journeys);
   const command = $derived(isReplay ? journey?.command : undefined);
@@ -25,11 +23,8 @@
     <span>The cluster as it was at the chosen moment</span>
   {:else}
     {#if journey?.effect === 'unprompted'}<span title={command}>Replay: {command}</span>
-    {:else}<span>Replay of <code title={command}>{command.split('\n')[0]}</code></span>{/if}
+    {:else}<span title="Replay of {command}">Replay<i>&nbsp;of <code>{command.split('\n')[0]}</code></i></span>{/if}
     <Scrubber {segments} {unit} position={position ?? -1} onchange={(chosen) => journeys.seek(chosen)} />
-    <Button kind="quiet" title="Save as an animated picture" onclick={onsave}>
-      <Download size={13} />
-    </Button>
     <Button kind="quiet" onclick={() => journeys.goTo(undefined)}>Show live</Button>
   {/if}
 </div>
@@ -50,7 +45,17 @@
   .header > :global(svg) {
     flex: none;
   }
+  i {
+    font-style: normal;
+  }
+  /* A few letters of the command would say nothing. */
+  @container (width < 200px) {
+    i {
+      display: none;
+    }
+  }
   span {
+    container-type: inline-size;
     flex: 1;
     overflow: hidden;
     text-overflow: ellipsis;

@@ -1,5 +1,4 @@
 import type { Beat } from '../../../app/contracts/explain/beat.ts';
-import type { JourneyView } from '../../../app/contracts/explain/journey.ts';
 import type { StoryFrame } from '../../../app/shared/diagram/story.ts';
 import type { Picture } from './picture.svelte.ts';
 
@@ -12,16 +11,4 @@ export function toldBy({
   story,
 }: Picture): (Pick<Beat, 'summary' | 'atMs' | 'inferred'> & Pick<StoryFrame, 'ghost'>) | undefined {
   return beat ?? story?.frames[story.index];
-}
-
-/** How a journey stands while it is not replayed. Undefined: it has come to a good end. */
-export function standingOf(
-  { beats, ghosts }: JourneyView,
-  showsHops: boolean,
-): Pick<Beat, 'summary' | 'inferred'> | undefined {
-  const awaited = ghosts.find(({ state }) => state !== 'optional');
-  const last = beats.at(-1);
-  if (showsHops && awaited?.state === 'blocked') return awaited;
-  if (last?.failed) return last;
-  return awaited && (showsHops ? awaited : (last ?? awaited));
 }

@@ -6,6 +6,8 @@ test.each([
   ['kubectl set env deploy/db password=hunter2', 'kubectl set env deploy/db …'],
   ['echo hunter2 | kubectl create secret generic db --from-file=p=/dev/stdin', 'kubectl create secret generic …'],
   ['kubectl apply -f - <<EOF\nstringData: { p: hunter2 }\nEOF', 'kubectl apply -f - …'],
+  ['systemctl stop containerd', 'systemctl stop containerd'],
+  ['kubeadm token create abcdef.0123456789abcdef', 'kubeadm token create …'],
   ['TOKEN=hunter2 ./deploy.sh', 'What happened'],
 ])('the title of %s holds no value', (command, title) => {
   expect(commandWithoutValues(command)).toBe(title);

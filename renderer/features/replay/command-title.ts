@@ -1,6 +1,7 @@
-/** The program, its first plain words and a file name. Flags and values are left out, because they can be secrets. */
+/** The program, its first plain words and a file name. Flags, values and bootstrap tokens can be secrets. */
 export function commandWithoutValues(command: string): string {
-  const start = /(?:^|[\s|;&])((?:kubectl|k|helm|lab)(?: [a-z][\w./-]*(?=\s|$)){0,3}(?: -f [\w./-]+(?=\s|$))?)(?=\s|$)/;
+  const start =
+    /(?:^|[\s|;&])((?:kubectl|k|helm|lab(?! shell)|git|kubeadm|systemctl|apt-get|apt|reboot)(?: (?!\w{6}\.\w{16})[a-z][\w./-]*(?=\s|$)){0,3}(?: -f [\w./-]+(?=\s|$))?)(?=\s|$)/;
   const shown = start.exec(command)?.[1];
   if (!shown) return 'What happened';
   return shown === command.trim() ? shown : `${shown} …`;

@@ -31,7 +31,7 @@ interface GateInput {
   readonly commands: readonly Pick<JourneySummary, 'id' | 'effect' | 'passage'>[];
 }
 
-const TITLES: Readonly<Record<GateName, string>> = {
+export const TITLES: Readonly<Record<GateName, string>> = {
   authentication: 'Authentication',
   authorization: 'Authorization',
   admission: 'Admission',

@@ -7,7 +7,6 @@ import { bridge } from '../../bridge/bridge.ts';
 import { FakeBridge } from '../../bridge/fake.ts';
 import { StageState } from '../../state/stage.svelte.ts';
 import { JourneyState } from '../journey/journey.svelte.ts';
-import { standingOf } from './captions.ts';
 import { PictureState } from './picture.svelte.ts';
 import { readingTime } from './reading-pace.ts';
 import { hopSegments } from './segments.ts';
@@ -128,13 +127,6 @@ test('catching up shows the present at once', async () => {
   expect(await slowedAfter(500)).toBe(1);
   pictures.catchUp();
   expect([await slowedAfter(0), pictures.shown.cluster.revision]).toEqual(['live', 200]);
-});
-
-test('a failure says more than what the journey waits for', () => {
-  const ghost = { stage: 'run', component: 'kubelet', from: '', to: '', summary: 'Waiting', state: 'waiting' } as const;
-  expect(standingOf(JOURNEY, false)).toBeUndefined();
-  expect(standingOf({ ...JOURNEY, ghosts: [ghost] }, true)?.summary).toBe('Waiting');
-  expect(standingOf({ ...JOURNEY, ghosts: [ghost], beats: [beat(1, 0, true)] }, true)?.summary).toBe('beat 1');
 });
 
 test('stages have numbers only where they count up from 1 without a gap', () => {

@@ -22,7 +22,9 @@
   let page = $state<HTMLElement>();
   let find = $state<ReturnType<typeof Find>>();
 
-  $effect(() => commands.register({ ...FIND, title: 'Find in this output', group: 'Terminal', run: () => find?.open() }));
+  $effect(() =>
+    commands.register({ ...FIND, title: 'Find in this output', group: 'Terminal', run: () => find?.open() }),
+  );
 
   onMount(() => {
     page?.focus();

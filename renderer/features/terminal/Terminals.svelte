@@ -131,7 +131,13 @@
   {/if}
 </div>
 {#if reading}
-  <OutputReader output={reading} fontSize={app.settings.terminalFontSize} onpoint={point} onclose={toggleReading} ontype={returnToPrompt} />
+  <OutputReader
+    output={reading}
+    fontSize={app.settings.terminalFontSize}
+    onpoint={point}
+    onclose={toggleReading}
+    ontype={returnToPrompt}
+  />
 {/if}
 
 <style>

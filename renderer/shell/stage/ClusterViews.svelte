@@ -98,6 +98,10 @@
   const ways = $derived(
     waysToTake(appOutlet(bridge), 'cluster', async () => pictureOf(view.label, [await slideOf(element)])),
   );
+  const animation = {
+    label: 'Save as an animated picture',
+    run: () => saveJourney(bridge, journeys, pictures, element),
+  };
 
   $effect(() => {
     const shared = { keywords: 'export map image screenshot', enabled: () => !isBand && !view.page };
@@ -131,11 +135,7 @@
     <!-- The map's cards say the same. -->
     <AppChips apps={isObjects ? apps : []} {colors} {emptyText} />
   {:else}
-    <ReplayHeader
-      {journeys}
-      isReplay={picture.mode === 'replay'}
-      onsave={() => saveJourney(bridge, journeys, pictures, element)}
-    />
+    <ReplayHeader {journeys} isReplay={picture.mode === 'replay'} />
   {/if}
 
   <ViewControls
@@ -143,7 +143,7 @@
     {zoom}
     width={map.state.traffic ? width - VISITOR_CONTROLS_WIDTH : width}
     {isObjects}
-    exports={Object.values(ways)}
+    exports={[...Object.values(ways), ...(picture.mode === 'replay' ? [animation] : [])]}
   />
 {/snippet}
 

@@ -4,8 +4,10 @@
   import { sentencesOf } from '../../../app/shared/map/sentences.ts';
   import { stepWait } from '../../../app/shared/map/wait-sentence.ts';
   import RequestChart from '../../diagram/RequestChart.svelte';
+  import { toldBy } from '../../features/replay/captions.ts';
   import { gateScene } from '../../features/replay/gates.ts';
   import GateStrip from '../../features/replay/GateStrip.svelte';
+  import { lineOf } from '../../features/replay/line.ts';
   import type { Picture } from '../../features/replay/picture.svelte.ts';
   import ReplayBar from '../../features/replay/ReplayBar.svelte';
   import WhyFailed from '../../features/traffic/WhyFailed.svelte';
@@ -28,37 +30,56 @@
   const { stage, chapter } = $derived.by(useSession());
 
   const ROOM_FOR_GATES = 880;
+  /** Of all three gates and the buttons beside them. */
+  const GATES_WIDTH = 660;
+  /** What a letter adds to the width of a sentence in three lines. */
+  const WIDTH_PER_LETTER = 2.3;
+  const WITHOUT_FRAMES = 'An earlier version of Orrery recorded this command. Journey lists its hops.';
   const { app, journeys, pictures } = $derived(context);
   const { timers, traffic } = $derived(map);
   const isLive = $derived(picture.mode === 'live' && !picture.isSlowed);
   const sentences = $derived(sentencesOf(map));
   const { symptom } = $derived(sentences);
-  const showsGates = $derived(shows('journey') && !symptom);
+  const { journey, commands, beforeNodeCommand } = $derived(journeys);
+  const isRequestPast = $derived((commands[0]?.id ?? 0) <= Math.max(beforeNodeCommand, journeys.outdated ?? 0));
+  const showsGates = $derived(shows('journey') && !symptom && !(isLive && isRequestPast));
   const wait = $derived(isLive ? (sentences.wait ?? (timers && stepWait(chapter?.steps, timers.now))) : undefined);
-  const gates = $derived(
-    showsGates ? gateScene({ picture, journey: journeys.journey, commands: journeys.commands }) : undefined,
+  const gates = $derived(showsGates ? gateScene({ picture, journey, commands }) : undefined);
+  const isRefused = $derived(gates?.gates.some(({ state }) => state === 'stopped') ?? false);
+  const isOffered = $derived(
+    journeys.length > 0 &&
+      !symptom &&
+      (journey?.effect !== 'read' || stage.step.replay === 'request' || journeys.isOpen),
   );
-  const isRefused = $derived(gates?.gates.some(({ state }) => state === 'stopped'));
-  // Look inside draws all gates already, and the sentence needs the room.
-  const showsAllGates = $derived(isLive && width >= ROOM_FOR_GATES && stage.opened !== 'kube-apiserver');
-  const ofOverlay = $derived(problem ?? sentences.ofOverlay);
+  const line = $derived(
+    lineOf({
+      present: map,
+      sentences: {
+        ...sentences,
+        wait,
+        ...(problem && { overlay: { text: problem, weight: 'fault' } }),
+        ...(journey && journeys.frames.length === 0 && { ofMachines: WITHOUT_FRAMES }),
+      },
+      problem: picture.problem ?? journeys.message,
+      told: toldBy(picture),
+      journey: isOffered && !journeys.isOutdated && !picture.isBehind ? journey : undefined,
+      isSuperseded: (journey?.id ?? 0) <= beforeNodeCommand,
+      showsHops: journeys.unit === 'hop',
+      // An overlay with nothing to draw has to say why.
+      isChain: stage.step.replay === 'chain' && map.storage?.length !== 0,
+      gates: gates && { isRefused, sentence: gates.sentence },
+    }),
+  );
+  const hasRoomForGates = $derived(
+    width >= Math.max(ROOM_FOR_GATES, GATES_WIDTH + line.text.length * WIDTH_PER_LETTER),
+  );
+  // Look inside draws all gates already.
+  const showsAllGates = $derived(isLive && hasRoomForGates && stage.opened !== 'kube-apiserver');
   const hasFailures = $derived(
     traffic?.request?.failure !== undefined || traffic?.visits.some(({ failure }) => failure) === true,
   );
-  /** The learner's own request, and visitors who fail now, matter more than a countdown. */
-  const isUrgent = $derived(
-    (map.request ?? traffic?.request) !== undefined || (traffic?.state === 'on' && hasFailures),
-  );
-  /** A failure, or the end of the chain that the step is about, says more than an overlay's general remark. */
-  const keepsConclusion = $derived.by(() => {
-    const last = journeys.beats.at(-1);
-    // An overlay with nothing to draw has to say why.
-    const isChain = stage.step.replay === 'chain' && map.storage?.length !== 0;
-    return !traffic && !problem && last !== undefined && (last.failed || isChain);
-  });
   /** Beside a sentence about failing visitors, a refused command would read as their cause. */
-  const showsChart = $derived(traffic?.chart && (!isRefused || (isLive && isUrgent)));
-  const takeover = $derived(isLive && !isRefused ? sentences.takeover : undefined);
+  const showsChart = $derived(traffic?.chart && (!isRefused || (isLive && sentences.overlay?.weight === 'urgent')));
   const skipAhead = (until: number): Promise<unknown> =>
     notices.attempt(() => app.bridge.request('time:skip', { until }));
 </script>
@@ -76,13 +97,10 @@
   {journeys}
   {picture}
   {wait}
-  {symptom}
-  fallback={sentences.ofMachines ?? ''}
-  offersReads={stage.step.replay === 'request'}
+  {line}
+  {isOffered}
   oncatchup={() => pictures.catchUp()}
   onskip={timers?.isInferred ? undefined : skipAhead}
-  remark={takeover ??
-    (isLive && (isUrgent || (!wait && !isRefused && !keepsConclusion)) ? (ofOverlay ?? gates?.sentence) : undefined)}
   strip={showsChart ? chart : gates && gateStrip}
 >
   {#if traffic?.status.caveat}<span

@@ -26,7 +26,8 @@ export function reveal(target: Range | Element): void {
   scroller.scrollTop += top - (target instanceof Range ? scroller.clientHeight * READING_LINE : HEADING_MARGIN);
   // Only output that is not wrapped scrolls sideways.
   if (target instanceof Range)
-    scroller.scrollLeft += target.getBoundingClientRect().right - scroller.getBoundingClientRect().right + HEADING_MARGIN;
+    scroller.scrollLeft +=
+      target.getBoundingClientRect().right - scroller.getBoundingClientRect().right + HEADING_MARGIN;
 }
 
 /** The search's text lacks exercises and has placeholders, so only the start of its sentence may be on the page. */

@@ -1,7 +1,9 @@
 import type { Beat } from '../../../contracts/explain/beat.ts';
 import type { Frame } from '../../../contracts/explain/frame.ts';
 import type { Ghost } from '../../../contracts/explain/journey.ts';
+import { isHelmRecord } from '../words.ts';
 import * as calls from './call-beats.ts';
+import { claimOf } from './claims.ts';
 import * as cluster from './cluster-beats.ts';
 import * as controllers from './controller-beats.ts';
 import { pause } from './controller-beats.ts';
@@ -41,7 +43,7 @@ export function beatsOf(all: readonly FoldedFact[], ghosts: readonly Ghost[], fr
 
 /** Helm ends by noting the outcome in its Secret. As the last word, that would hide a refusal. */
 function isHelmsRecord({ type, variant, objects }: FoldedFact): boolean {
-  return type === 'asked' && variant === 'change' && objects.every(({ name }) => name.startsWith('sh.helm.release.'));
+  return type === 'asked' && variant === 'change' && objects.every(isHelmRecord);
 }
 
 /**
@@ -70,6 +72,7 @@ function beatOf(fact: FoldedFact, { title, summary, cause, isBefore, failed }: W
     ...{ id, title, summary, atMs, stopped, frame },
     cause: cause ?? fact.subject ?? fact.component,
     effects: objects,
+    claim: claimOf(fact),
     failed: failed ?? isFailure(fact),
     revision: isBefore ? (fact.before ?? fact.revision) : fact.revision,
     ...(refusal && { refusal }),

@@ -3,7 +3,9 @@ import { LISTED, type Occurrence } from '../frames.ts';
 import { keyOf } from '../words.ts';
 import { isFailure, type Fact, type FactType, type FoldedFact } from './fact.ts';
 
-export const MAX_FACTS = 40;
+export const MAX_FACTS = 50;
+/** Failures come late, when a large app has filled the list. */
+const KEPT_FOR_FAILURES = 10;
 /** The same action within this time is one round. */
 const ROUND_MS = 1_000;
 /** From this round on, one beat stands for all further ones. */
@@ -169,7 +171,7 @@ export class FactList {
   }
 
   #begin(fact: Fact, position: Position): void {
-    if (this.#facts.length >= MAX_FACTS) return;
+    if (this.#facts.length >= MAX_FACTS - (isFailure(fact) ? 0 : KEPT_FOR_FAILURES)) return;
     const afterReady = this.#progress.get(subjectKey(fact))?.ready;
     const { object, node } = fact;
     const members = { objects: object ? [object] : [], count: object ? 1 : 0, nodes: node ? [node] : [] };
@@ -185,6 +187,7 @@ export class FactList {
         Object.assign(folded, { component: fact.component });
       folded.stopped = position.stopped;
     }
+    if (fact.fields) folded.fields = [...new Set([...(folded.fields ?? []), ...fact.fields])].slice(0, LISTED);
     if (!fact.object || includes(folded, fact.object)) return;
     // Beyond the listed ones, a failure that repeats cannot be told from that of another object.
     if (folded.count >= LISTED && !ACTIONS.has(fact.type) && !ARRIVALS.has(fact.type)) return;

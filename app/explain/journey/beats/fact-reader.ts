@@ -60,7 +60,10 @@ export class FactReader {
     // An eviction first adds a condition to the Pod, then deletes it.
     if (variant === 'evict' && change.action === 'updated') return [];
     const subject = object.kind === 'Pod' ? subjectOf(object, change) : object;
-    return [{ type: 'asked', component: 'you', variant, subject, object, ...change.scaled, ...change.template }];
+    const details = { fields: variant === 'change' ? change.fields : undefined, isMirror: isMirror(object, change) };
+    return [
+      { type: 'asked', component: 'you', variant, subject, object, ...details, ...change.scaled, ...change.template },
+    ];
   }
 
   /** A request of the learner's that stored nothing. */
@@ -149,6 +152,8 @@ export class FactReader {
 }
 
 const within = ({ namespace }: ObjectRef, { kind, name }: ObjectRef): ObjectRef => ({ kind, namespace, name });
+const isMirror = ({ kind }: ObjectRef, { owner }: ObjectChange): true | undefined =>
+  (kind === 'Pod' && owner?.kind === 'Node') || undefined;
 const isUpdate = (request: TraceEvent): boolean => ['PUT', 'PATCH'].includes(parseRequest(request).method);
 
 function subjectOf(object: ObjectRef, { workload }: ObjectChange): ObjectRef {

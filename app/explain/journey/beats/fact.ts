@@ -58,6 +58,10 @@ const fact = z.object({
   node: z.string().optional(),
   container: z.string().optional(),
   image: z.string().optional(),
+  /** The paths of the first few fields that the learner changed. */
+  fields: z.array(z.string()).optional(),
+  /** The Pod is only the record of a static Pod. */
+  isMirror: z.boolean().optional(),
   /** Kubernetes' own message. */
   message: z.string().optional(),
   /** An exit code or an HTTP status. */

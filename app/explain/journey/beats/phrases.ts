@@ -51,3 +51,13 @@ export function quoting(message: string | undefined): string {
   if (line === '') return '.';
   return line.length > MAX_QUOTE_LENGTH ? `: ${line.slice(0, MAX_QUOTE_LENGTH)}…` : `: ${line}.`;
 }
+
+/** Deleting a mirror Pod leaves its containers alone. */
+export const hasDeletedMirror = (story: readonly FoldedFact[]): boolean =>
+  story.some(({ isMirror, variant }) => isMirror && variant === 'delete');
+
+/** "spec.paused", "a and b", or "a and other fields". */
+export function fieldsOf({ fields = [] }: FoldedFact): string {
+  const names = fields.map((path) => path.replace(/^spec\.template\.spec\./, ''));
+  return names.length > 2 ? `${names[0]} and other fields` : names.join(' and ');
+}

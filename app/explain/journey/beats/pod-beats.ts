@@ -1,7 +1,17 @@
 // A Pod finds a node, starts, and perhaps fails.
 import { counted } from '../words.ts';
 import type { FoldedFact } from './fact.ts';
-import { agree, capitalized, isByOperator, named, nodesOf, objectsOf, quoting, type Teller } from './phrases.ts';
+import {
+  agree,
+  capitalized,
+  hasDeletedMirror,
+  isByOperator,
+  named,
+  nodesOf,
+  objectsOf,
+  quoting,
+  type Teller,
+} from './phrases.ts';
 
 export const placed: Teller = (fact) => ({
   title: agree(fact, 'It gets a node', 'They get nodes'),
@@ -12,6 +22,11 @@ export const placed: Teller = (fact) => ({
 export const ready: Teller = (fact, story) => {
   const { subject, to } = fact;
   const pods = objectsOf(fact);
+  if (hasDeletedMirror(story) && !story.some(({ type }) => type === 'crashed'))
+    return {
+      title: 'Mirrored again',
+      summary: `${nodesOf(fact)} put the mirror ${pods} back. Deleting it stopped no container.`,
+    };
   const origin = story.some(isByOperator) ? `, which the operator of ${named(subject)} created` : '';
   if (story.at(-1)?.type === 'backoff' || story.at(-1)?.type === 'restarted')
     return {

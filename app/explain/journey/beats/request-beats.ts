@@ -3,7 +3,7 @@ import { nodeOfInstance } from '../../../shared/diagram/parts.ts';
 import { refusalSentence } from '../refusal.ts';
 import { actorOf, counted, nodeOf } from '../words.ts';
 import type { FoldedFact } from './fact.ts';
-import { agree, named, objectsOf, quoting, type Teller } from './phrases.ts';
+import { agree, fieldsOf, hasDeletedMirror, named, objectsOf, quoting, type Teller } from './phrases.ts';
 import { GIT_TITLES } from '../git-steps.ts';
 
 const PAST: Readonly<Record<string, string>> = {
@@ -24,9 +24,11 @@ export const asked: Teller = (fact) => {
   const { component, variant = 'change', object, rollout, image, from, to = 0 } = fact;
   const who = component === 'you' ? 'You' : actorOf(component);
   const cause = component;
+  const fields = fieldsOf(fact);
   if (rollout) {
     const version = image ? `a new Pod template with ${image}` : 'a new Pod template';
-    return { cause, title: 'New version', summary: `${who} gave ${objectsOf(fact)} ${version}.` };
+    const how = fields && !image ? `, by changing ${fields}` : '';
+    return { cause, title: 'New version', summary: `${who} gave ${objectsOf(fact)} ${version}${how}.` };
   }
   if (variant === 'scale') {
     const summary = `${who} scaled ${named(object)} from ${from} to ${counted(to, 'Pod')}.`;
@@ -35,7 +37,7 @@ export const asked: Teller = (fact) => {
   // An abbreviation is read letter by letter: an HTTPRoute.
   const article = /^([AEIOU]|[FHLMNRSX][A-Z])/.test(object?.kind ?? '') ? 'an' : 'a';
   const what = fact.count > 1 ? objectsOf(fact) : `${article} ${object?.kind}`;
-  const summary = `${who} ${PAST[variant]} ${objectsOf(fact)}${CONSEQUENCES[variant] ?? ''}.`;
+  const summary = `${who} ${PAST[variant]} ${fields && `${fields} in `}${objectsOf(fact)}${CONSEQUENCES[variant] ?? ''}.`;
   return { cause, title: `You ${PAST[variant]} ${what}`, summary };
 };
 
@@ -108,7 +110,9 @@ export const power: Teller = (fact) => {
   return { title: 'Down', summary: `${who} went down, so ${outage}.`, failed: true };
 };
 
-export const gone: Teller = (fact) => {
+export const gone: Teller = (fact, story) => {
+  if (hasDeletedMirror(story))
+    return { title: 'Gone', summary: `${objectsOf(fact)} was only a mirror Pod, so no container stops with it.` };
   const cause = fact.object?.kind === 'Pod' ? agree(fact, 'Its containers have', 'Their containers have') : undefined;
   const clause = cause ? `${cause} stopped` : `No finalizer holds ${agree(fact, 'it', 'them')} any more`;
   return { title: 'Gone', summary: `${clause}, so ${objectsOf(fact)} ${agree(fact, 'is', 'are')} gone.` };

@@ -2,6 +2,15 @@ import type { LayerName } from '../../../contracts/lab/view.ts';
 import type { MapState } from '../input.ts';
 import type { Sheet } from '../sheet.ts';
 
+export interface Remark {
+  readonly text: string;
+  /**
+   * How it competes with the result of the latest command. `urgent`: the learner's own request, or visitors who fail.
+   * `running`: visitors who are answered. `fault` and `state` describe the picture. `hint`: how to use the overlay.
+   */
+  readonly weight: 'urgent' | 'running' | 'fault' | 'state' | 'hint';
+}
+
 /** Adds marks to the map, in places that the layout keeps free. */
 export interface Overlay {
   readonly id: LayerName;
@@ -12,4 +21,6 @@ export interface Overlay {
   readonly connect?: (sheet: Sheet) => void;
   /** For the bar under the map. */
   readonly sentence?: (state: MapState) => string | undefined;
+  /** Of that sentence. Default: `state`. */
+  readonly weight?: (state: MapState) => Remark['weight'];
 }

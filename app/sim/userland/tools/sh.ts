@@ -200,7 +200,12 @@ async function interactive(process: Process, shell: Shell): Promise<number> {
       if (process.terminal) history.add(script.slice(0, -1));
       shell.interrupt.isPending = false;
       const hadWarned = shell.hasWarnedOfJobs;
-      await guarded(shell, script);
+      const reportEnd = script.trim() ? process.login?.reportCommand?.(world.hostname, script) : undefined;
+      try {
+        await guarded(shell, script);
+      } finally {
+        reportEnd?.();
+      }
       if (hadWarned) shell.hasWarnedOfJobs = false;
       shell.line++;
     }

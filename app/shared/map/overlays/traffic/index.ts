@@ -23,6 +23,12 @@ export const traffic: Overlay = {
       );
     return `Nothing to visit. ${view.map?.obstacle ?? 'Create a Service or an Ingress, and watch requests reach its Pods.'}`;
   },
+  weight({ traffic: view, request = view?.request }) {
+    if (request || !view) return 'urgent';
+    if (view.state === 'on') return view.visits.some(({ failure }) => failure) ? 'urgent' : 'running';
+    const isPlain = view.map?.stations.length && !view.map.obstacle && !view.map.links.some(({ blocked }) => blocked);
+    return view.state === 'off' && isPlain ? 'hint' : 'state';
+  },
   draw(sheet) {
     const flow = flowOf(sheet.input);
     if (!flow) return;

@@ -1,0 +1,76 @@
+// What the line under the map says. It belongs to the latest command, and is true now.
+import type { JourneyView } from '../../../app/contracts/explain/journey.ts';
+import type { Sentences } from '../../../app/shared/map/sentences.ts';
+import { commandWithoutValues } from './command-title.ts';
+import { conclusionOf, type Conclusion, type Present } from './conclusion.ts';
+
+export interface LineInput {
+  readonly present: Present;
+  readonly sentences: Sentences;
+  /** Why the picture or the journey cannot be shown. */
+  readonly problem?: string | undefined;
+  /** The beat or hop that the picture shows. */
+  readonly told?: Pick<Conclusion, 'summary' | 'inferred'> | undefined;
+  /** The latest command, unless it is still being told or a step's set-up has outdated it. */
+  readonly journey?: Pick<JourneyView, 'command' | 'beats' | 'ghosts'> | undefined;
+  /** A command on a node has followed it. */
+  readonly isSuperseded?: boolean;
+  readonly showsHops?: boolean;
+  /** The step is about a chain of causes. */
+  readonly isChain?: boolean;
+  /** The gates that are drawn beside the line. */
+  readonly gates?: { readonly isRefused: boolean; readonly sentence?: string | undefined } | undefined;
+}
+
+export interface Line {
+  readonly source: 'symptom' | 'problem' | 'told' | 'remark' | 'wait' | 'command';
+  readonly text: string;
+  /** The command that the text is about. */
+  readonly origin?: string;
+  readonly inferred?: boolean | undefined;
+}
+
+/** More letters do not fit beside the visitors' chart. */
+const MOST_BESIDE_CHART = 190;
+
+export function lineOf(input: LineInput): Line {
+  const { sentences, problem, told, journey, gates } = input;
+  const { symptom, takeover, wait, overlay, ofMachines } = sentences;
+  if (symptom) return { source: 'symptom', text: symptom };
+  if (problem) return { source: 'problem', text: problem };
+  if (told) return { source: 'told', text: told.summary, inferred: told.inferred };
+
+  const standing = journey && conclusionOf(journey, input.present, input.showsHops ?? false);
+  const conclusion = input.isSuperseded && !standing?.remains ? undefined : standing;
+  const ofCommand: Line | undefined = conclusion && {
+    source: 'command',
+    text: conclusion.summary,
+    origin: commandWithoutValues(journey!.command),
+    inferred: conclusion.inferred,
+  };
+  const failure = conclusion?.failed ? ofCommand : undefined;
+  const byImportance: (Line | false | undefined)[] = [
+    !gates?.isRefused && remark(takeover),
+    overlay?.weight === 'urgent' && remark(overlay.text),
+    gates?.isRefused && (remark(gates.sentence) ?? ofCommand),
+    wait && { source: 'wait', text: wait.sentence },
+    overlay?.weight === 'running' && remark(endingOn(overlay.text, conclusion?.remains ? failure : undefined)),
+    failure,
+    overlay?.weight === 'fault' && remark(overlay.text),
+    input.isChain && ofCommand,
+    overlay?.weight === 'state' && remark(overlay.text),
+    remark(gates?.sentence),
+    ofCommand,
+    remark(ofMachines),
+    remark(overlay?.text),
+  ];
+  return byImportance.find((line): line is Line => Boolean(line)) ?? { source: 'remark', text: '' };
+}
+
+const remark = (text: string | undefined): Line | undefined => (text ? { source: 'remark', text } : undefined);
+
+/** That visitors are answered in spite of a failure is often the lesson. */
+function endingOn(text: string, failure: Line | undefined): string {
+  const both = failure ? `${text} ${failure.text}` : text;
+  return failure && both.length > MOST_BESIDE_CHART ? failure.text : both;
+}
