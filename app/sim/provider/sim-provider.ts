@@ -20,6 +20,7 @@ import { Timeline } from '../durability/timeline.ts';
 import { simVisitors } from '../inside/visitors.ts';
 import { SimCluster, type SimClusterOptions } from '../assembly/sim-cluster.ts';
 import { FastForward } from './fast-forward.ts';
+import { noteRequest } from './node-facts/network.ts';
 import { simNodeFacts } from './node-facts/sim-node-facts.ts';
 import { simDiagnostics } from './sim-diagnostics.ts';
 import { SimSnapshots } from './sim-snapshots.ts';
@@ -211,7 +212,7 @@ export class SimProvider implements Cluster {
         () => this.#sim,
         (listener) => this.#onDidChangeParts.event(() => listener()),
       ),
-      nodeFacts: simNodeFacts(() => this.#sim, this.controls.requests.event),
+      nodeFacts: simNodeFacts(() => this.#sim),
       diagnostics: simDiagnostics(() => this.sim, this.controls),
       outbound: {
         list: () => this.sim.apiServer.outbound.list(),
@@ -398,6 +399,7 @@ export class SimProvider implements Cluster {
     life.add(sim.trace.onDidAppend((event) => this.#onDidAppend.fire(event)));
     life.add(sim.clock.onDidChange(() => this.#onDidChangeTime.fire(this.#fastForward.chosenState(sim.clock))));
     life.add(sim.apiServer.notices.subscribe((notice) => this.#options.onNotice?.(notice)));
+    life.add(this.controls.requests.event((request) => noteRequest(sim, request)));
     life.add(sim.onDidChangeComponents(() => this.#partsChanged()));
     const listenAtStart = this.#entrance ? undefined : this.#options.listen;
     const { server, kubeconfig } = await (listenAtStart?.(sim) ?? listen(sim, this.#entrance));

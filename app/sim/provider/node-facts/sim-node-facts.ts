@@ -1,20 +1,13 @@
-import type { Event } from '../../../base/lifecycle/index.ts';
 import type { NodeFactsCapability } from '../../../cluster/node-facts/capability.ts';
 import type { Readable } from '../../../contracts/inspection/node-facts.ts';
 import type { SimCluster } from '../../assembly/sim-cluster.ts';
-import type { PodRequest } from '../../machinery/pods/pod-request.ts';
 import type { SimNode } from '../../node/sim-node.ts';
-import { noteRequest, readNetwork } from './network.ts';
+import { readNetwork } from './network.ts';
 import { readPods } from './pods.ts';
 import { readSetup } from './setup.ts';
 
 /** @param current the simulator, which a reset replaces. Undefined while there is none. */
-export function simNodeFacts(current: () => SimCluster | undefined, onRequest: Event<PodRequest>): NodeFactsCapability {
-  onRequest((request) => {
-    const sim = current();
-    if (sim) noteRequest(sim, request);
-  });
-
+export function simNodeFacts(current: () => SimCluster | undefined): NodeFactsCapability {
   function read<Facts>(name: string, reader: (sim: SimCluster, node: SimNode) => Facts): Readable<Facts> {
     const sim = current();
     if (!sim) return { unreadable: 'The cluster is not running.' };
