@@ -5,6 +5,7 @@ import { DisposableStore, Emitter, unlessAborted } from '../base/lifecycle/index
 import type { Capabilities, Cluster, ClusterStatus, NodeShellCapability, Progress } from '../cluster/cluster.ts';
 import { Connection, readCredentials } from '../cluster/kube-client/connection.ts';
 import { HttpsKubeClient } from '../cluster/kube-client/kube-client.ts';
+import type { NodeFactsCapability } from '../cluster/node-facts/capability.ts';
 import type { Prompter } from '../cluster/ownership/capability.ts';
 import { Ownership } from '../cluster/ownership/ownership.ts';
 import type { Node } from '../contracts/k8s/index.ts';
@@ -17,6 +18,7 @@ import { Failover, isReadyOnNewConnection } from './failover.ts';
 import { KindRequests } from './inside.ts';
 import { KindMachines } from './machines.ts';
 import { openNodeShell } from './node-shell.ts';
+import { kindNodeFacts } from './node-facts/kind-node-facts.ts';
 import { NodeParts } from './parts.ts';
 import { controlPlanesOf, type KindNode, type KindProvider } from './provider.ts';
 import { isSilent, refusingWhile } from './stopped-api.ts';
@@ -58,6 +60,7 @@ export class KindCluster implements Cluster {
   readonly #machines: KindMachines;
   readonly #switches: KindSwitches;
   readonly #subscriptions = new DisposableStore();
+  readonly #nodeFacts: NodeFactsCapability;
   readonly #wires: NodeWires;
   readonly #prompter: Prompter | undefined;
   readonly #life = new AbortController();
@@ -96,6 +99,11 @@ export class KindCluster implements Cluster {
         this.#looked(nodes);
       },
     });
+    this.#nodeFacts = kindNodeFacts({
+      clock,
+      nodes: () => this.#containers,
+      execute: (node, command) => execute(kind.container(node), command),
+    });
     this.#machines = new KindMachines({
       kind,
       name,
@@ -121,6 +129,7 @@ export class KindCluster implements Cluster {
       machines: this.#machines,
       wires: this.#wires,
       ownership: this.#ownership,
+      nodeFacts: this.#nodeFacts,
       nodeShell: this.#nodeShell(),
       containers: kindContainers((node, command) => execute(this.#kind.container(node), command)),
       ownImages: this.#kind.ownImages(this.#name),

@@ -8,7 +8,8 @@ const optionOf = (line: string, option: string): string | undefined =>
 /** The Service rules in the output of `iptables-save`. Their endpoints are found as a packet finds them, jump by jump. */
 export function rulesIn(saved: string): RuleView[] {
   const chains = new Map<string, string[]>();
-  for (const [line, chain = ''] of saved.matchAll(/^-A (\S+) .*/gm)) chains.set(chain, [...(chains.get(chain) ?? []), line]);
+  for (const [line, chain = ''] of saved.matchAll(/^-A (\S+) .*/gm))
+    chains.set(chain, [...(chains.get(chain) ?? []), line]);
 
   /** The kernel refuses chains that form a loop. */
   function linesBehind(line: string): string[] {

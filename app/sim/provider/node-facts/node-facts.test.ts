@@ -26,14 +26,23 @@ async function checkedPods() {
   expect(ids(containers.filter(({ state }) => state === 'running'))).toEqual(await lines('crictl ps -q'));
   expect(read.manifests.map(({ name }) => name).sort()).toEqual(await lines(`ls -1 ${read.manifestFolder}`));
   const images = await lines(`crictl images | awk 'NR > 1 { print $1 ":" $2 }'`);
-  expect(ifReadable(read.images)!.map(({ name }) => name).sort()).toEqual(images);
+  expect(
+    ifReadable(read.images)!
+      .map(({ name }) => name)
+      .sort(),
+  ).toEqual(images);
   return { ...read, sandboxOf: (name: string) => sandboxes.find(({ pod }) => pod === `default/${name}`)! };
 }
 
 async function setupAfter(line: string) {
   await type(line, 3_000);
   const setup = ifReadable(await facts.setup(NODE))!;
-  const words = { running: 'Active: active', stopped: 'Active: inactive', failing: 'Active: activating', 'not-installed': 'could not be found' };
+  const words = {
+    running: 'Active: active',
+    stopped: 'Active: inactive',
+    failing: 'Active: activating',
+    'not-installed': 'could not be found',
+  };
   for (const [name, unit] of Object.entries({ kubelet: setup.kubelet, containerd: setup.runtime })) {
     const status = await type(`systemctl status ${name}`);
     expect(status).toContain(words[unit.activity]);
@@ -41,7 +50,9 @@ async function setupAfter(line: string) {
     expect(String(unit.pid ?? '')).toBe(await type(`pgrep -x ${name}`));
     expect(unit.startsAtBoot).toBe((await type(`systemctl is-enabled ${name}`)) === 'enabled');
   }
-  expect(setup.packages.flatMap(({ name, isHeld }) => (isHeld ? name : [])).sort()).toEqual(await lines('apt-mark showhold'));
+  expect(setup.packages.flatMap(({ name, isHeld }) => (isHeld ? name : [])).sort()).toEqual(
+    await lines('apt-mark showhold'),
+  );
   expect(setup.forwarding.isOn).toBe((await type('sysctl -n net.ipv4.ip_forward')) === '1');
   expect(setup.swap.isOn).toBe((await lines('cat /proc/swaps')).length > 1);
   return setup;
@@ -53,7 +64,9 @@ async function checkedNetwork() {
   const sorted = (all: typeof rules) => all.toSorted((one, other) => one.address.localeCompare(other.address));
   expect(sorted(rules)).toMatchObject(sorted(rulesIn(await type('iptables-save'))));
   const routes = await lines("ip route | grep ^10.244 | cut -d' ' -f1-3");
-  expect(network.routes.map(({ to, via, device }) => (via ? `${to} via ${via}` : `${to} dev ${device}`)).sort()).toEqual(routes);
+  expect(
+    network.routes.map(({ to, via, device }) => (via ? `${to} via ${via}` : `${to} dev ${device}`)).sort(),
+  ).toEqual(routes);
   return { ...network, web: rules.find(({ service, address }) => service === 'default/web' && address)! };
 }
 
@@ -68,7 +81,9 @@ it('lists sandboxes and containers as crictl and /proc do', async () => {
   const { pid, cgroup, namespaces } = before.sandboxOf('web').containers[0]!.process!;
   expect(await type(`pgrep -o nginx; cat /proc/${pid}/cgroup`)).toBe(`${pid}\n0::${cgroup}`);
   for (const { type: kind, id, nodeId } of namespaces)
-    expect(await type(`readlink /proc/${pid}/ns/${kind}; readlink /proc/1/ns/${kind}`)).toBe(`${kind}:[${id}]\n${kind}:[${nodeId}]`);
+    expect(await type(`readlink /proc/${pid}/ns/${kind}; readlink /proc/1/ns/${kind}`)).toBe(
+      `${kind}:[${id}]\n${kind}:[${nodeId}]`,
+    );
   expect(before.sandboxOf('typo').containers).toEqual([]);
   expect(await type('ps aux')).toContain('sleep 987654321');
   expect(JSON.stringify(before)).not.toContain('987654321');
@@ -79,8 +94,12 @@ it('lists sandboxes and containers as crictl and /proc do', async () => {
     containers: [{ state: 'exited', exitCode: 137, process: undefined }, { state: 'running' }],
   });
 
-  const hello = '{apiVersion: v1, kind: Pod, metadata: {name: hello}, spec: {containers: [{name: a, image: "nginx:1.27"}]}}';
-  await type(`systemctl stop kubelet; cd /etc/kubernetes/manifests; echo '${hello}' > hello.yaml; echo a > notes`, 5_000);
+  const hello =
+    '{apiVersion: v1, kind: Pod, metadata: {name: hello}, spec: {containers: [{name: a, image: "nginx:1.27"}]}}';
+  await type(
+    `systemctl stop kubelet; cd /etc/kubernetes/manifests; echo '${hello}' > hello.yaml; echo a > notes`,
+    5_000,
+  );
   const stopped = await checkedPods();
   expect(stopped.manifests).toMatchObject([{ pod: 'default/hello-worker-1' }, { error: 'not a valid Pod' }]);
   expect([stopped.kubelet, stopped.sandboxOf('hello-worker-1')]).toEqual(['stopped', undefined]);
@@ -97,11 +116,15 @@ it('tells what is on disk from what is in effect, as systemctl does', async () =
     certificates: [{ commonName: 'system:node:worker-1', organization: 'system:nodes' }],
     podNetwork: { range: (await bench.client.get(nodes, undefined, NODE)).spec!.podCIDR },
   });
-  const upgraded = await setupAfter('apt-mark unhold kubelet; apt-get install -y kubelet; echo KUBELET_EXTRA_ARGS=--v=2 > /etc/default/kubelet');
+  const upgraded = await setupAfter(
+    'apt-mark unhold kubelet; apt-get install -y kubelet; echo KUBELET_EXTRA_ARGS=--v=2 > /etc/default/kubelet',
+  );
   expect(upgraded.packages).toContainEqual({ name: 'kubelet', version: LATEST_RELEASE.slice(1), isHeld: false });
   expect(upgraded.kubelet).toMatchObject({ version: INITIAL_RELEASE.slice(1), hasChangedFlags: true });
 
-  const edited = await setupAfter('sed -i s/ca.crt/root.crt/ /var/lib/kubelet/config.yaml; systemctl disable kubelet; echo >> /usr/lib/systemd/system/kubelet.service');
+  const edited = await setupAfter(
+    'sed -i s/ca.crt/root.crt/ /var/lib/kubelet/config.yaml; systemctl disable kubelet; echo >> /usr/lib/systemd/system/kubelet.service',
+  );
   expect(edited.kubelet).toMatchObject({ needsReload: true, startsAtBoot: false });
   expect(edited.kubelet.files[0]).toMatchObject({
     onDisk: { [CA]: '/etc/kubernetes/pki/root.crt' },
@@ -112,11 +135,15 @@ it('tells what is on disk from what is in effect, as systemctl does', async () =
   expect(kubelet).toMatchObject({ activity: 'failing', version: undefined });
   expect(await type('journalctl -u kubelet')).toContain(kubelet.error);
 
-  expect(await setupAfter(`echo 'disabled_plugins = ["cri"]' > /etc/containerd/config.toml; systemctl restart containerd`)).toMatchObject({
+  expect(
+    await setupAfter(`echo 'disabled_plugins = ["cri"]' > /etc/containerd/config.toml; systemctl restart containerd`),
+  ).toMatchObject({
     servesCri: false,
     runtime: { activity: 'running', files: [{ loaded: { disabled_plugins: 'cri' } }] },
   });
-  expect(await setupAfter('dpkg -P containerd; rm /etc/sysctl.d/*; touch /swap /etc/cni/net.d/0.conf; swapon /swap')).toMatchObject({
+  expect(
+    await setupAfter('dpkg -P containerd; rm /etc/sysctl.d/*; touch /swap /etc/cni/net.d/0.conf; swapon /swap'),
+  ).toMatchObject({
     runtime: { activity: 'not-installed' },
     podNetwork: { usedFile: undefined, range: undefined },
     forwarding: { isOn: true, isOnAfterBoot: false },
@@ -125,7 +152,11 @@ it('tells what is on disk from what is in effect, as systemctl does', async () =
   await type('reboot');
   expect(await facts.setup(NODE)).toEqual({ unreadable: 'worker-1 is powered off.' });
   await bench.pass(6);
-  expect(await setupAfter('true')).toMatchObject({ kubelet: { activity: 'stopped' }, forwarding: { isOn: false }, swap: { isOn: false } });
+  expect(await setupAfter('true')).toMatchObject({
+    kubelet: { activity: 'stopped' },
+    forwarding: { isOn: false },
+    swap: { isOn: false },
+  });
 });
 
 it('has the rules that iptables-save prints, also when they are out of date', async () => {
@@ -142,13 +173,21 @@ it('has the rules that iptables-save prints, also when they are out of date', as
   bench.cluster.nodes[1]!.kubeProxy.stop();
   await bench.client.delete(pods, 'default', 'web', {}, []);
   await bench.pass(10);
-  const inside = simInside(() => bench.cluster, (request) => noteRequest(bench.cluster, request));
+  const inside = simInside(
+    () => bench.cluster,
+    (request) => noteRequest(bench.cluster, request),
+  );
   await Promise.allSettled([inside.get(`http://${web.address}`, { node: NODE, isLabHttp: true }), bench.pass(5)]);
   expect(await checkedNetwork()).toMatchObject({
     isProxyRunning: false,
     web,
     writtenAt,
-    latestRequest: { dialled: { address: web.address, port: 80 }, destination: { address }, metRule: true, outcome: 'no-host' },
+    latestRequest: {
+      dialled: { address: web.address, port: 80 },
+      destination: { address },
+      metRule: true,
+      outcome: 'no-host',
+    },
   });
   expect(await facts.network('control-plane')).toMatchObject({ isProxyRunning: true, latestRequest: undefined });
 });
@@ -156,14 +195,22 @@ it('has the rules that iptables-save prints, also when they are out of date', as
 it('needs no API server, and leaves nothing behind', async () => {
   const onControlPlane = (line: string, ms = 100) => typeOnNode(bench.cluster, line, 0, ms);
   await onControlPlane('mv /etc/kubernetes/manifests/kube-apiserver.yaml /root', 40_000);
-  const { trace, timeline, nodes: [node] } = bench.cluster;
+  const {
+    trace,
+    timeline,
+    nodes: [node],
+  } = bench.cluster;
   const marks = () => {
     node!.engine.save(true);
     return [trace.last, timeline.past.entries.length];
   };
   const journal = await onControlPlane('journalctl', 1);
   const before = marks();
-  const [running, setup] = await Promise.all([facts.pods('control-plane'), facts.setup('control-plane'), facts.network('control-plane')]);
+  const [running, setup] = await Promise.all([
+    facts.pods('control-plane'),
+    facts.setup('control-plane'),
+    facts.network('control-plane'),
+  ]);
   expect(marks()).toEqual(before);
   expect(await onControlPlane('journalctl', 1)).toBe(journal);
   expect(running).toMatchObject({ kubelet: 'running', reachesApiServer: false, manifests: { length: 3 } });

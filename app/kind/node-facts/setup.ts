@@ -1,0 +1,107 @@
+import path from 'node:path';
+import { parseTime } from '../../base/clock/index.ts';
+import { usedCniFile } from '../../cluster/node-facts/cni.ts';
+import {
+  CERTIFICATE_FILES,
+  certificateIn,
+  kubeconfigSettings,
+  kubeletSettings,
+  PACKAGE_NAMES,
+  runtimeSettings,
+} from '../../cluster/node-facts/files.ts';
+import type {
+  CertificateFacts,
+  ConfigFile,
+  NodeSetup,
+  PodNetworkFacts,
+  UnitActivity,
+  UnitFacts,
+} from '../../contracts/inspection/node-facts.ts';
+import { KUBECONFIG, KUBELET_CONFIG, RUNTIME_CONFIG } from './scripts.ts';
+import type { Sections } from './sections.ts';
+
+const SET_BY_ENGINE = { unreadable: 'A kind node is a container, and gets this setting from outside.' };
+const OVERWRITTEN = { unreadable: 'The file has changed since the program read it.' };
+const NOT_ASKED = { unreadable: 'On kind, only the certificate in the file is read.' };
+
+/** A kubelet that joins a cluster writes its own kubeconfig, within `ownWriteMs` of its start. */
+const UNIT_FILES = {
+  kubelet: [
+    { role: 'config', file: KUBELET_CONFIG, read: kubeletSettings, ownWriteMs: 0 },
+    { role: 'kubeconfig', file: KUBECONFIG, read: kubeconfigSettings, ownWriteMs: 10_000 },
+  ],
+  containerd: [{ role: 'config', file: RUNTIME_CONFIG, read: runtimeSettings, ownWriteMs: 0 }],
+} as const;
+
+type UnitName = keyof typeof UNIT_FILES;
+
+export function readSetup(sections: Sections): NodeSetup {
+  return {
+    // kind copies the programs into its image, so no package manager holds them.
+    packages: PACKAGE_NAMES.map((name) => ({ name, version: versionOf(sections, name), isHeld: false })),
+    kubelet: unitFacts(sections, 'kubelet'),
+    runtime: unitFacts(sections, 'containerd'),
+    ...connectionsOf(sections),
+    certificates: certificatesOf(sections),
+    podNetwork: podNetworkOf(sections),
+    forwarding: { isOn: sections.text('forwarding') === '1', isOnAfterBoot: SET_BY_ENGINE },
+    swap: { isOn: sections.text('swaps') !== '', isOnAfterBoot: SET_BY_ENGINE },
+  };
+}
+
+export function connectionsOf(sections: Sections): Pick<NodeSetup, 'servesCri' | 'reachesApiServer'> {
+  return { servesCri: sections.text('cri') !== '', reachesApiServer: sections.text('connections') !== '' };
+}
+
+export function activityOf(sections: Sections, unit: UnitName): UnitActivity {
+  const state = sections.value(`unit ${unit}`, 'SubState') ?? '';
+  if (state === 'running') return 'running';
+  if (sections.value(`unit ${unit}`, 'LoadState') === 'not-found') return 'not-installed';
+  return /^(failed|auto-restart)/.test(state) ? 'failing' : 'stopped';
+}
+
+function versionOf(sections: Sections, program: string): string | undefined {
+  return /\d+\.\d+\.\d+/.exec(sections.text(`version ${program}`))?.[0];
+}
+
+function unitFacts(sections: Sections, unit: UnitName): UnitFacts {
+  const property = (name: string): string => sections.value(`unit ${unit}`, name) ?? '';
+  const activity = activityOf(sections, unit);
+  const isRunning = activity === 'running';
+  const [, day, time] = property('ExecMainStartTimestamp').split(' ');
+  const startedAt = parseTime(`${day}T${time}Z`);
+  const lastWords = sections
+    .text(`error ${unit}`)
+    .replace(/.* err="(.*)"$/, '$1')
+    .replaceAll('\\"', '"');
+  return {
+    activity,
+    startsAtBoot: property('UnitFileState') === 'enabled',
+    ...(isRunning && { pid: Number(property('MainPID')), version: versionOf(sections, `running ${unit}`) }),
+    error: activity === 'failing' && lastWords ? lastWords : undefined,
+    needsReload: property('NeedDaemonReload') === 'yes',
+    files: UNIT_FILES[unit].map(({ role, file, read, ownWriteMs }): ConfigFile => {
+      const onDisk = sections.has(`file ${file}`) ? read(sections.text(`file ${file}`)) : undefined;
+      if (!isRunning) return { role, path: file, onDisk, isChangedSinceStart: false };
+      // A process does not show what it has read, but a file that is older than the process is what it read.
+      const isChangedSinceStart = !onDisk || Number(sections.text(`changed ${file}`)) * 1_000 > startedAt + ownWriteMs;
+      return { role, path: file, onDisk, loaded: isChangedSinceStart ? OVERWRITTEN : onDisk, isChangedSinceStart };
+    }),
+  };
+}
+
+function certificatesOf(sections: Sections): CertificateFacts[] {
+  return CERTIFICATE_FILES.flatMap((file) => {
+    const certificate = certificateIn(sections.text(`file ${file.path}`));
+    return certificate
+      ? { ...file, ...certificate, ...(file.role === 'api-server' && { servedNotAfter: NOT_ASKED }) }
+      : [];
+  });
+}
+
+function podNetworkOf(sections: Sections): PodNetworkFacts {
+  const files = sections.namesOf('cni');
+  const read = (file: string): string => sections.text(`cni ${path.posix.basename(file)}`);
+  const usedFile = usedCniFile(files, read);
+  return { files, usedFile, range: usedFile && /"subnet":\s*"([^"]+)"/.exec(read(usedFile))?.[1] };
+}
