@@ -108,6 +108,20 @@ const commonRules = [
     languageOptions: { globals: { ...nodeGlobals, ...browserGlobals } },
     rules: { 'no-undef': 'error', 'no-unused-vars': ['error', { argsIgnorePattern: '^_' }] },
   },
+  {
+    files: ['app/**/*.ts'],
+    ignores: ['**/*.test.ts', 'app/base/files/replace.ts'],
+    rules: {
+      'no-restricted-syntax': [
+        'error',
+        {
+          selector:
+            'Identifier[name="renameSync"], ImportDeclaration[source.value=/^node:fs/] Identifier[name="rename"]',
+          message: 'Use replacePath, which waits for a busy file and deletes last.',
+        },
+      ],
+    },
+  },
   // Certificates live in real time: TLS knows no other.
   {
     files: ['app/sim/**/*.ts'],

@@ -23,8 +23,13 @@ export interface GitCapability extends Pick<GitServer, 'render'> {
   locate(name: string): GitRemote;
   /** @throws `bad-name`, `repository-exists` */
   create(name: string): Promise<GitRemote>;
-  /** Makes a folder a working copy with its own identity and settings, and creates its remote if that is missing. */
+  /**
+   * Makes a folder a working copy with its own identity and settings, and creates whichever side is missing.
+   * @throws `own-repository`
+   */
   connect(name: string, folder: string): Promise<void>;
+  /** @throws `own-remote` if a push from the working copy would reach another repository */
+  checkPushTarget(name: string, folder: string): Promise<void>;
   refs(): Promise<GitRefs>;
   /**
    * Moves branches and tags back, and with them the working copy in `folder`, if `connect` made one.

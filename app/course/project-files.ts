@@ -1,6 +1,7 @@
 // A chapter that continues another has an example of the folders that carry on.
-import { existsSync, lstatSync, readdirSync, renameSync, rmSync } from 'node:fs';
+import { existsSync, lstatSync, readdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
+import { replacePath } from '../base/files/replace.ts';
 import type { LoadedChapter } from './loader/loader.ts';
 import { layOutFiles } from './workspace.ts';
 
@@ -24,8 +25,7 @@ export function layOutProject(project: Project, workspace: string): void {
     const draft = path.join(workspace, `.${name}.copying`);
     rmSync(draft, { recursive: true, force: true });
     layOutFiles(path.join(exampleOf(project), name), draft, true);
-    rmSync(target, { force: true });
-    renameSync(draft, target);
+    replacePath(draft, target);
   }
 }
 

@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { TestShell } from './testing.ts';
@@ -68,6 +68,18 @@ describe.skipIf(process.platform === 'win32')('terminal sessions', () => {
     expect(shell.output).toContain('kept');
     expect(shell.status.cwd).toBe(path.join(shell.home, 'workspaces/one/sub'));
     expect(await shell.run('history')).toContain('mkdir -p sub');
+  });
+
+  test('in a copy of the data folder, the shell starts in the copy, and Git stays inside the workspace', async () => {
+    await shell.run('mkdir -p ~/original/{state,terminals} ~/{original,data}/workspaces/one/sub');
+    await shell.sessions.end();
+    const file = path.join(shell.home, 'data/terminals/one/screen-one.json');
+    writeFileSync(file, JSON.stringify({ scrollback: '', cwd: path.join(shell.home, 'original/workspaces/one/sub') }));
+    await shell.open('one');
+    expect(shell.status.cwd).toBe(path.join(shell.home, 'data/workspaces/one/sub'));
+    expect(await shell.run('git init -q ~; git status')).toMatch(/not a git repository|git: command not found/);
+    await shell.sessions.end();
+    expect(JSON.parse(readFileSync(file, 'utf8'))).toMatchObject({ cwd: 'workspaces/one/sub' });
   });
 
   test('the shell follows when a folder of your own is opened and closed', async () => {

@@ -3,6 +3,7 @@ import path from 'node:path';
 import * as z from 'zod';
 import type { Clock } from '../base/clock/index.ts';
 import { OrreryError } from '../base/errors/index.ts';
+import { followDataFolder, toStoredPath } from '../base/files/moved-data.ts';
 import type { Disposable } from '../base/lifecycle/index.ts';
 import { accessTo } from '../cluster/access.ts';
 import type { FinishedCommand, ShellDialect } from '../contracts/explain/command-help.ts';
@@ -141,7 +142,8 @@ export class TerminalSessions implements Disposable {
       writeShellFiles(folders.data, shellFiles(folders, platform, installedShells(this.#options)));
     this.#hasShellFiles = true;
     const saved = place === undefined ? this.#saved.read(workspace, `screen-${id}`, savedScreen) : undefined;
-    const lastCwd = saved?.folder === request.folder ? saved?.cwd : undefined;
+    const savedCwd = saved?.folder === request.folder ? saved?.cwd : undefined;
+    const lastCwd = savedCwd && path.resolve(folders.data, followDataFolder(savedCwd, folders.data));
     const options = {
       ...this.#options,
       shell: findShell(this.#options, request.shell),
@@ -232,10 +234,11 @@ export class TerminalSessions implements Disposable {
     terminal.saveTimer?.dispose();
     terminal.saveTimer = undefined;
     const { screen } = terminal.session;
+    const { cwd } = screen.status;
     try {
       this.#saved.write(terminal.request.workspace, `screen-${id}`, {
         scrollback: screen.scrollback(),
-        cwd: screen.status.cwd,
+        cwd: cwd && !terminal.request.folder ? toStoredPath(cwd, this.#options.folders.data) : cwd,
         folder: terminal.request.folder,
       });
     } catch (error) {

@@ -1,6 +1,7 @@
-import { existsSync, mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync } from 'node:fs';
 import { lstat, readdir } from 'node:fs/promises';
 import path from 'node:path';
+import { replacePaths, type Move } from '../base/files/replace.ts';
 
 /** The regular files below a folder, as relative paths with forward slashes. Links are not followed. */
 export function listFiles(folder: string): string[] {
@@ -23,10 +24,9 @@ export async function folderBytes(...paths: readonly string[]): Promise<number> 
   return total;
 }
 
-/** Puts a file or folder in the place of another. Does nothing when the source is missing. */
-export function moveOver(from: string, to: string): void {
-  if (!existsSync(from)) return;
-  rmSync(to, { recursive: true, force: true });
-  mkdirSync(path.dirname(to), { recursive: true, mode: 0o700 });
-  renameSync(from, to);
+/** Makes all moves or none. One whose source is missing is left out, so the call can be repeated after a kill. */
+export function moveOver(moves: readonly Move[]): void {
+  const possible = moves.filter(([from]) => existsSync(from));
+  for (const [, to] of possible) mkdirSync(path.dirname(to), { recursive: true, mode: 0o700 });
+  replacePaths(possible);
 }

@@ -1,6 +1,7 @@
 // The Git repositories' share of a workspace's undo copy.
-import { cpSync, existsSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
+import type { Move } from '../base/files/replace.ts';
 import type { WorkspaceFolders } from './store.ts';
 
 export const REMOTES = 'cluster/git';
@@ -18,14 +19,21 @@ export function saveGit({ root, files }: WorkspaceFolders, copy: string): void {
   if (isChaptersWorkingCopy(files)) cpSync(files, path.join(copy, WORKING_COPY), WHOLE);
 }
 
-/** Only once the undo copy has it. */
-export function removeGitHistory({ files, undo }: WorkspaceFolders): void {
-  if (existsSync(path.join(undo, WORKING_COPY)) && isChaptersWorkingCopy(files))
-    rmSync(path.join(files, '.git'), { recursive: true, force: true });
+/** Only once the undo copy has the files that belong to it. */
+export function historyToUndo({ files, undo }: WorkspaceFolders): Move[] {
+  const saved = path.join(undo, WORKING_COPY);
+  return existsSync(saved) && isChaptersWorkingCopy(files) ? [historyMove(files, saved)] : [];
 }
 
-export function restoreWorkingCopy(folders: WorkspaceFolders): void {
-  const saved = path.join(folders.undo, WORKING_COPY);
-  removeGitHistory(folders);
-  if (existsSync(saved)) cpSync(saved, folders.files, WHOLE);
+export function historyFromUndo({ files, undo }: WorkspaceFolders): Move[] {
+  const isLearners = existsSync(path.join(files, '.git')) && !isChaptersWorkingCopy(files);
+  return isLearners ? [] : [historyMove(path.join(undo, WORKING_COPY), files)];
+}
+
+const historyMove = (from: string, to: string): Move => [path.join(from, '.git'), path.join(to, '.git')];
+
+export function restoreWorkingFiles({ files, undo }: WorkspaceFolders): void {
+  const saved = path.join(undo, WORKING_COPY);
+  const names = existsSync(saved) ? readdirSync(saved).filter((name) => name !== '.git') : [];
+  for (const name of names) cpSync(path.join(saved, name), path.join(files, name), WHOLE);
 }

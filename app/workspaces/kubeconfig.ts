@@ -5,6 +5,7 @@ import { stringify } from 'yaml';
 import * as z from 'zod';
 import { writeWhole } from '../base/files/index.ts';
 import { readYaml } from '../base/yaml/read-yaml.ts';
+import { withMovedCredentials } from '../cluster/moved-credentials.ts';
 
 const entries = z.array(z.looseObject({ name: z.string() })).catch([]);
 const kubeconfigSchema = z.looseObject({
@@ -21,7 +22,7 @@ export function saveKubeconfig(live: string, saved: string): void {
 }
 
 /** Merges the saved file into the one that the cluster just wrote. A saved file that cannot be read is ignored. */
-export function restoreKubeconfig(savedFile: string, liveFile: string): void {
+export function restoreKubeconfig(savedFile: string, liveFile: string, data: string): void {
   const saved = read(savedFile);
   const live = saved && read(liveFile);
   if (!saved || !live) return;
@@ -32,8 +33,8 @@ export function restoreKubeconfig(savedFile: string, liveFile: string): void {
   const current = ownContexts.find(({ name }) => name === saved['current-context']);
   const merged: Kubeconfig = {
     ...live,
-    clusters: firstOfEachName(live.clusters, saved.clusters),
-    users: firstOfEachName(live.users, saved.users),
+    clusters: firstOfEachName(live.clusters, withMovedCredentials(saved.clusters, data)),
+    users: firstOfEachName(live.users, withMovedCredentials(saved.users, data)),
     contexts: firstOfEachName(ownContexts, live.contexts, saved.contexts),
     'current-context': current?.name ?? live['current-context'],
   };

@@ -1,5 +1,6 @@
-import { existsSync, renameSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import path from 'node:path';
+import { replacePath } from '../base/files/replace.ts';
 import { DEFAULT_SPEC, unusedPlaygroundId } from './playground/playgrounds.ts';
 import type { WorkspaceStore } from './store.ts';
 
@@ -24,6 +25,6 @@ export async function migrateSingleCluster(
   if (hasPlace) store.update(id, { kind: 'chapter', title: chapter.title, openedAt: now });
   else
     store.update(id, { kind: 'playground', playground: { ...DEFAULT_SPEC, name: 'Earlier cluster' }, openedAt: now });
-  renameSync(oldFolder, store.folders(id).cluster);
+  replacePath(oldFolder, store.folders(id).cluster);
   return store.folders(id).cluster;
 }

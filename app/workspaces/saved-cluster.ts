@@ -82,7 +82,7 @@ export class SavedCluster implements OwnCluster {
     await this.cluster.start({ report() {} }, new AbortController().signal);
     if (!this.#isAwake) await this.cluster.capability('time')?.advance(WAKE_UP_MS);
     this.#plainKubeconfig = readFileSync(this.cluster.kubeconfigPath);
-    restoreKubeconfig(this.#savedKubeconfig, this.cluster.kubeconfigPath);
+    restoreKubeconfig(this.#savedKubeconfig, this.cluster.kubeconfigPath, this.#store.dataFolder);
     this.#hasStarted = true;
   }
 

@@ -7,6 +7,7 @@ import type { ErrorData, OpenWorkspace, Recovery } from '../contracts/ipc/index.
 import { Connection } from './connection.ts';
 import type { FeatureFactory } from './features/feature.ts';
 import { Gate, NO_RULES } from './gate.ts';
+import { followMovedRemotes } from './moved-remotes.ts';
 import { countFailures, SavedCluster, type Simulator } from './saved-cluster.ts';
 import type { WorkspaceStore } from './store.ts';
 import { StoredReset } from './stored-reset.ts';
@@ -133,6 +134,9 @@ export class WorkspaceSession {
       const activity = (this.#activity = definition.begin(shown, { freshFiles: freshFiles || reset.needsFreshFiles }));
       reset.filesAreFresh();
       const startInBackground = (): void => this.#startInBackground(activity);
+      await followMovedRemotes(store.folders(definition.id)).catch((error: unknown) =>
+        warn('The remotes of Git could not be checked', error),
+      );
       if (needsCluster) await this.#simulated?.start();
       // A real cluster takes real time to set up, so it is shown meanwhile.
       if (this.#external) startInBackground();
@@ -199,8 +203,7 @@ export class WorkspaceSession {
     this.#forgetStepReset();
     await this.#restart({}, () => {
       if (!this.#external) return new StoredReset(this.#options.store, this.#definition).run('undo');
-      this.#progress()?.restore(note.progress);
-      undo.restore();
+      undo.restore(() => this.#progress()?.restore(note.progress));
     });
   }
 

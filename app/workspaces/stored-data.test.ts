@@ -81,7 +81,7 @@ test.each([
     });
   writeWhole(at('saved'), config('jane', cluster, 'old'));
   writeWhole(at('live'), config('admin', 'lab', 'new'));
-  restoreKubeconfig(at('saved'), at('live'));
+  restoreKubeconfig(at('saved'), at('live'), store.dataFolder);
   expect(parse(read('live'))).toMatchObject({
     clusters: [{ cluster: { server: 'new' } }],
     users: [{ name: 'admin' }, { name: 'jane' }],

@@ -59,10 +59,7 @@ export class StoredReset {
     const copy = new UndoCopy(this.#store.folders(id));
     // The copy is deleted last, so without its note all has been restored.
     const note = copy.read();
-    if (note) {
-      this.#definition.progress?.('sim').restore(note.progress);
-      copy.restore();
-    }
+    if (note) copy.restore(() => this.#definition.progress?.('sim').restore(note.progress));
     this.#store.update(id, { unfinished: undefined });
   }
 }

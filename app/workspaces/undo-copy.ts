@@ -2,9 +2,10 @@ import { existsSync, readFileSync, rmSync, statSync } from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
 import { writeWhole } from '../base/files/index.ts';
+import { discard, replacePath, type Move } from '../base/files/replace.ts';
 import { listFiles, moveOver } from './files.ts';
 import type { WorkspaceFolders } from './store.ts';
-import { REMOTES, removeGitHistory, restoreWorkingCopy, saveGit } from './git-undo.ts';
+import { historyFromUndo, historyToUndo, REMOTES, restoreWorkingFiles, saveGit } from './git-undo.ts';
 
 const noteSchema = z.object({
   clusterId: z.string(),
@@ -41,32 +42,37 @@ export class UndoCopy {
   save(note: UndoNote, shippedFiles: string | undefined, { withLog = false } = {}): void {
     const { root, undo, files } = this.#folders;
     const draft = `${undo}.new`;
-    rmSync(draft, { recursive: true, force: true });
+    rmSync(draft, { recursive: true, force: true, maxRetries: 3 });
     copyFiles(shippedFiles ? listFiles(shippedFiles) : [], files, path.join(draft, 'files'));
     const logFiles = withLog ? listFiles(path.join(root, LOG)).filter((name) => name !== 'lock') : [];
     copyFiles(logFiles, path.join(root, LOG), path.join(draft, LOG));
     saveGit(this.#folders, draft);
     writeWhole(path.join(draft, 'undo.json'), JSON.stringify(note));
-    moveOver(draft, undo);
+    replacePath(draft, undo);
   }
 
   /** Moves the stopped cluster into the copy. */
   takeCluster(): void {
     const { root, undo } = this.#folders;
-    for (const part of CLUSTER_PARTS) moveOver(path.join(root, part), path.join(undo, part));
-    removeGitHistory(this.#folders);
+    moveOver([...clusterMoves(root, undo), ...historyToUndo(this.#folders)]);
   }
 
-  /** Puts back the files and the cluster, which must be stopped, and deletes the copy. */
-  restore(): void {
+  /** Puts back the cluster, which must be stopped, then the progress and the files, and deletes the copy. */
+  restore(restoreProgress: () => void): void {
     const { root, undo, files } = this.#folders;
-    restoreWorkingCopy(this.#folders);
+    moveOver([...clusterMoves(undo, root), ...historyFromUndo(this.#folders)]);
+    restoreProgress();
+    restoreWorkingFiles(this.#folders);
     const savedFiles = path.join(undo, 'files');
     copyFiles(listFiles(savedFiles), savedFiles, files);
-    for (const part of CLUSTER_PARTS) moveOver(path.join(undo, part), path.join(root, part));
-    rmSync(undo, { recursive: true, force: true });
+    // Without its note, a half-deleted copy is not offered again.
+    discard(path.join(undo, 'undo.json'));
+    discard(undo);
   }
 }
+
+const clusterMoves = (from: string, to: string): Move[] =>
+  CLUSTER_PARTS.map((part) => [path.join(from, part), path.join(to, part)]);
 
 function copyFiles(names: readonly string[], from: string, to: string): void {
   for (const name of names) {

@@ -1,6 +1,7 @@
 import { closeSync, fsyncSync, mkdirSync, openSync, rmSync, writeSync } from 'node:fs';
 import path from 'node:path';
-import { renameWithRetry, syncFolder } from './rename.ts';
+import { replacePath } from './replace.ts';
+import { syncFolder } from './sync-folder.ts';
 
 export interface WholeFileOptions {
   /** Default 0600: nobody else reads it. */
@@ -27,7 +28,7 @@ export function writeWhole(file: string, data: string | Uint8Array, options: Who
       closeSync(opened);
     }
     if (keep !== undefined) renameIfThere(file, keep);
-    renameWithRetry(beside, file);
+    replacePath(beside, file);
     syncFolder(path.dirname(file));
   } catch (error) {
     rmSync(beside, { force: true });
@@ -37,7 +38,7 @@ export function writeWhole(file: string, data: string | Uint8Array, options: Who
 
 function renameIfThere(from: string, to: string): void {
   try {
-    renameWithRetry(from, to);
+    replacePath(from, to);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
   }

@@ -1,6 +1,7 @@
-import { copyFileSync, readFileSync, renameSync } from 'node:fs';
+import { copyFileSync, readFileSync } from 'node:fs';
 import { decodeText } from '../yaml/decode-text.ts';
 import { writeWhole } from './index.ts';
+import { replacePath } from './replace.ts';
 
 export interface JsonFormat<T> {
   /** A file whose `version` is higher is from a newer release. Without it, no file counts as newer. */
@@ -70,7 +71,7 @@ export class JsonFile<T> {
     const aside = `${file}.corrupt-${now}`;
     // Left in place, it would become the `previous` backup at the next save. Identical copies are both overwritten.
     if (this.#format.backup === 'identical') copyFileSync(file, aside);
-    else renameSync(file, aside);
+    else replacePath(file, aside);
     return aside;
   }
 

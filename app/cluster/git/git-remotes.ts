@@ -24,6 +24,7 @@ const PUSH_POLL_MS = 500;
 
 // A cluster without a repository never loads the library.
 const repository = () => import('./repository.ts');
+const connection = () => import('./connect.ts');
 const workingCopy = () => import('./working-copy.ts');
 
 interface GitRemotesOptions {
@@ -53,7 +54,7 @@ export class GitRemotes implements GitCapability, GitServer {
 
   names(): string[] {
     const entries = this.#folder && existsSync(this.#folder) ? readdirSync(this.#folder) : [];
-    return entries.flatMap((entry) => /^(.+)\.git$/.exec(entry)?.[1] ?? []).sort();
+    return entries.flatMap((entry) => /^([^.]+)\.git$/.exec(entry)?.[1] ?? []).sort();
   }
 
   locate(name: string): GitRemote {
@@ -71,7 +72,7 @@ export class GitRemotes implements GitCapability, GitServer {
       throw new OrreryError('repository-exists', `The repository ${name} already exists.`, {
         remedy: 'lab git list shows its addresses.',
       });
-    await (await repository()).createBare(this.locate(name).remote);
+    await (await repository()).initialize(this.locate(name).remote, { bare: true });
     await this.#noticePushes();
     this.#watch();
     return this.locate(name);
@@ -79,7 +80,12 @@ export class GitRemotes implements GitCapability, GitServer {
 
   async connect(name: string, folder: string): Promise<void> {
     const { remote } = this.names().includes(name) ? this.locate(name) : await this.create(name);
-    await (await workingCopy()).connect(folder, name, remote);
+    await (await repository()).initialize(remote, { bare: true });
+    await (await connection()).connect(folder, name, remote);
+  }
+
+  async checkPushTarget(name: string, folder: string): Promise<void> {
+    await (await connection()).checkPushTarget(folder, this.locate(name).remote);
   }
 
   async refs(): Promise<GitRefs> {
@@ -92,8 +98,9 @@ export class GitRemotes implements GitCapability, GitServer {
     return this.#turns.take(async () => {
       const saved: string[] = [];
       for (const name of this.names().filter((known) => Object.hasOwn(refs, known))) {
-        if (folder) saved.push(...(await (await workingCopy()).resetTo(folder, name, refs[name]!)));
-        await (await repository()).writeRefs(this.locate(name).remote, refs[name]!);
+        const { remote } = this.locate(name);
+        if (folder) saved.push(...(await (await workingCopy()).resetTo(folder, name, remote, refs[name]!)));
+        await (await repository()).writeRefs(remote, refs[name]!);
       }
       this.#seen = await this.refs();
       return saved;

@@ -6,12 +6,15 @@ import git from 'isomorphic-git';
 import semver from 'semver';
 import { FluxError, type Checkout, type FetchedCommit, type GitReference } from '../git.ts';
 import { blobSize } from './object-size.ts';
+import { addMissingSettings, REMOTE_SETTINGS } from './settings.ts';
 
 const MIB = 1024 * 1024;
 const MAX_ENTRIES = 2_000;
 const MAX_COMMIT_BYTES = 8 * MIB;
-const MAX_STORED_BYTES = 32 * MIB;
+const MAX_PACKED_BYTES = 32 * MIB;
 const SUBJECT_LENGTH = 50;
+/** Git's own locks and peeled tags, and hidden files such as Finder's .DS_Store. */
+const NOT_A_REF = /\/\.|(\.lock|\^\{\})$/;
 
 /** models fluxcd/pkg/sourceignore */
 const ALWAYS_IGNORED = ['.git/', '.gitignore', '.gitmodules', '.gitattributes'];
@@ -20,18 +23,23 @@ const IGNORED_BY_DEFAULT = (
   '.drone.yml cloudbuild.yaml codeship-services.yml codeship-steps.yml .goreleaser.yml .sops.yaml .flux.yaml'
 ).split(' ');
 
-export async function createBare(gitdir: string): Promise<void> {
-  await git.init({ fs, gitdir, bare: true, defaultBranch: 'main' });
-  // A rewound cluster may still need a commit that was pushed away by force.
-  await git.setConfig({ fs, gitdir, path: 'receive.autogc', value: false });
-  await git.setConfig({ fs, gitdir, path: 'core.hooksPath', value: 'hooks' });
+/** Also repairs a repository that came back from a backup, which may have dropped its empty folders. */
+export async function initialize(gitdir: string, { bare }: { bare: boolean }): Promise<void> {
+  await git.init({ fs, gitdir, dir: bare ? gitdir : path.dirname(gitdir), bare, defaultBranch: 'main' });
+  for (const folder of ['objects/pack', 'refs/heads']) fs.mkdirSync(path.join(gitdir, folder), { recursive: true });
+  if (bare) await addMissingSettings(gitdir, REMOTE_SETTINGS);
+}
+
+/** A fetch between two folders. */
+export function copyObjects(from: string, to: string): void {
+  fs.cpSync(path.join(from, 'objects'), path.join(to, 'objects'), { recursive: true, force: false });
 }
 
 export async function readRefs(gitdir: string): Promise<Record<string, string>> {
   const refs: Record<string, string> = {};
   for (const name of await git.listRefs({ fs, gitdir, filepath: 'refs' })) {
     const ref = `refs/${name}`;
-    if (!/(\.lock|\^\{\})$/.test(ref)) refs[ref] = await git.resolveRef({ fs, gitdir, ref });
+    if (!NOT_A_REF.test(ref)) refs[ref] = await git.resolveRef({ fs, gitdir, ref });
   }
   return refs;
 }
@@ -43,7 +51,9 @@ export async function writeRefs(gitdir: string, refs: Readonly<Record<string, st
 
 /** An annotated tag leads to its commit. */
 export async function describeCommit(gitdir: string, oid: string): Promise<Omit<FetchedCommit, 'revision'>> {
-  refuseHugeStore(gitdir);
+  refuseHugePacks(gitdir);
+  // A tag can name a file.
+  if (blobSize(gitdir, oid) > MAX_COMMIT_BYTES) throw new Error(`${oid} is not a commit`);
   const found = await git.readCommit({ fs, gitdir, oid });
   const line = found.commit.message.split('\n')[0]!.replace(/\p{Cc}/gu, ' ');
   return { commit: found.oid, subject: line.length > SUBJECT_LENGTH ? `${line.slice(0, SUBJECT_LENGTH)}...` : line };
@@ -85,7 +95,7 @@ function newestTag(refs: readonly string[], range: string): string {
 
 /** The files of Flux's artifact, by path. As there, symbolic links and submodules are left out. */
 export async function readFiles(gitdir: string, checkout: Checkout): Promise<Map<string, Buffer>> {
-  refuseHugeStore(gitdir);
+  refuseHugePacks(gitdir);
   const store = { fs, gitdir, cache: {} };
   const blobs: [file: string, oid: string][] = [];
   const used = { entries: 0, bytes: 0 };
@@ -123,18 +133,19 @@ function patternsOf(text: string, folder: string): string[] {
   );
 }
 
-/** The library reads a whole pack into memory. */
-function refuseHugeStore(gitdir: string): void {
-  const objects = path.join(gitdir, 'objects');
+/** The library reads a whole pack into memory. A push leaves none, but git gc does, and so did earlier versions. */
+function refuseHugePacks(gitdir: string): void {
+  const packs = path.join(gitdir, 'objects/pack');
   let bytes = 0;
-  // Other folders belong to a push that is under way.
-  for (const folder of fs.readdirSync(objects).filter((name) => /^(pack|[\da-f]{2})$/.test(name)))
-    for (const file of fs.readdirSync(path.join(objects, folder)))
-      bytes += fs.statSync(path.join(objects, folder, file), { throwIfNoEntry: false })?.size ?? 0;
-  if (bytes > MAX_STORED_BYTES) throw tooLarge(`a repository of more than ${MAX_STORED_BYTES / MIB} MiB`);
+  for (const file of fs.existsSync(packs) ? fs.readdirSync(packs) : [])
+    bytes += fs.statSync(path.join(packs, file), { throwIfNoEntry: false })?.size ?? 0;
+  if (bytes <= MAX_PACKED_BYTES) return;
+  throw tooLarge(
+    `a repository with more than ${MAX_PACKED_BYTES / MIB} MiB of packed history`,
+    'force-push a history without the large files, then run git gc --prune=now in the remote that lab git list shows',
+  );
 }
 
-function tooLarge(what: string): FluxError {
-  const remedy = 'It is too large: push only the manifests, to a repository of their own.';
-  return FluxError.notSimulated({ kind: 'limit', what, remedy });
+function tooLarge(what: string, cure = 'remove all but the manifests with git rm --cached, commit and push'): FluxError {
+  return FluxError.notSimulated({ kind: 'limit', what, remedy: `It is too large: ${cure}.` });
 }

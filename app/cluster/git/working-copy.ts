@@ -2,48 +2,27 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import git from 'isomorphic-git';
+import { writeWhole } from '../../base/files/index.ts';
 import type { WorkingFiles } from '../git.ts';
+import { copyObjects } from './repository.ts';
+import { AUTHOR, MAIN, PUSHED_MAIN, REPOSITORY_SETTING } from './settings.ts';
 
-const AUTHOR = { name: 'Learner', email: 'learner@orrery.internal' };
-const MAIN = 'refs/heads/main';
-const PUSHED_MAIN = 'refs/remotes/origin/main';
-const REPOSITORY_SETTING = 'orrery.repository';
 const MAX_SAVED_BYTES = 1024 * 1024;
-
-/** They override the learner's global settings, which may sign commits or run an employer's hooks. */
-const SETTINGS = {
-  'user.name': AUTHOR.name,
-  'user.email': AUTHOR.email,
-  'commit.gpgsign': 'false',
-  'tag.gpgsign': 'false',
-  'push.gpgsign': 'false',
-  'push.default': 'current',
-  'core.hooksPath': '.git/hooks',
-  'core.excludesFile': '.git/info/exclude',
-  'core.autocrlf': 'false',
-  'core.pager': 'cat',
-  // The only version that the library reads.
-  'index.version': '2',
-  'index.skipHash': 'false',
-  'remote.origin.fetch': '+refs/heads/*:refs/remotes/origin/*',
-  'branch.main.remote': 'origin',
-  'branch.main.merge': MAIN,
-};
-
-export async function connect(dir: string, name: string, remote: string): Promise<void> {
-  await git.init({ fs, dir, defaultBranch: 'main' });
-  const settings = { ...SETTINGS, [REPOSITORY_SETTING]: name, 'remote.origin.url': remote };
-  for (const [setting, value] of Object.entries(settings)) await git.setConfig({ fs, dir, path: setting, value });
-}
+/** What `.git` holds during a merge, rebase, revert, cherry-pick or bisection, and after a command was killed. */
+const UNFINISHED = /^(rebase-|sequencer$|MERGE_|AUTO_MERGE$|SQUASH_MSG$|BISECT_|(REBASE|REVERT|CHERRY_PICK)_HEAD$)|\.lock$/;
+/** Each names a commit with the edits that `--autostash` has put away. */
+const AUTOSTASHES = ['MERGE_AUTOSTASH', 'rebase-merge/autostash', 'rebase-apply/autostash'];
 
 /**
  * Checks out what the remote has again. The learner's work, committed or not, stays in a branch `before-reset-N`.
  * @returns the files whose last contents are safe in Git
  */
-export async function resetTo(dir: string, name: string, refs: Readonly<Record<string, string>>): Promise<string[]> {
+export async function resetTo(dir: string, name: string, remote: string, refs: Readonly<Record<string, string>>): Promise<string[]> {
   const copy = { fs, dir };
   if ((await git.getConfig({ ...copy, path: REPOSITORY_SETTING })) !== name) return [];
   const value = refs[MAIN];
+  // After a forced push and git gc, only the remote has the commit.
+  if (value) copyObjects(remote, path.join(dir, '.git'));
   await commitChanges(dir, value);
   // Before the first commit, neither exists.
   const [head, main] = await Promise.all(
@@ -54,8 +33,8 @@ export async function resetTo(dir: string, name: string, refs: Readonly<Record<s
     await (value ? git.writeRef({ ...copy, ref, value, force: true }) : git.deleteRef({ ...copy, ref }));
   if (value) await git.checkout({ ...copy, ref: 'main', force: true });
   else await git.writeRef({ ...copy, ref: 'HEAD', value: MAIN, symbolic: true, force: true });
-  for (const file of ['REVERT_HEAD', 'MERGE_HEAD', 'MERGE_MSG', ...(value ? [] : ['index'])])
-    fs.rmSync(path.join(dir, '.git', file), { force: true });
+  if (!value) removeFromGit(dir, 'index');
+  await endUnfinished(dir);
   return head ? git.listFiles({ ...copy, ref: head }) : [];
 }
 
@@ -71,7 +50,8 @@ export async function restoreFiles(dir: string, saved: WorkingFiles): Promise<vo
   for (const file of (await pushedFiles(dir)).filter((one) => Object.hasOwn(saved, one))) {
     // No commit holds an uncommitted version, so git gc may have removed it. The pushed one then stays.
     const found = await git.readBlob({ fs, dir, oid: saved[file]! }).catch(() => undefined);
-    if (found) fs.writeFileSync(path.join(dir, file), found.blob);
+    const target = path.join(dir, file);
+    if (found) writeWhole(target, found.blob, { mode: fs.statSync(target).mode });
   }
 }
 
@@ -88,14 +68,30 @@ async function pushedFiles(dir: string): Promise<string[]> {
 /** Untracked files are left alone, unless checking out `target` would replace them. */
 async function commitChanges(dir: string, target: string | undefined): Promise<void> {
   const copy = { fs, dir };
-  const restored = new Set(target ? await git.listFiles({ ...copy, ref: target }) : []);
-  const changed = (await git.statusMatrix(copy))
-    .filter(([filepath, inHead, , staged]) => inHead || staged || restored.has(filepath))
-    .filter(([, ...states]) => states.some((state) => state !== 1));
-  for (const [filepath, , onDisk] of changed)
-    await (onDisk ? git.add({ ...copy, filepath, force: true }) : git.remove({ ...copy, filepath }));
-  if (changed.length > 0) await git.commit({ ...copy, author: AUTHOR, message: 'Keep the work from before a reset' });
+  // HEAD may have no commit yet, and the index may be damaged.
+  const inHead = await git.listFiles({ ...copy, ref: 'HEAD' }).catch(() => []);
+  const staged = await git.listFiles(copy).catch(() => []);
+  const restored = target ? await git.listFiles({ ...copy, ref: target }) : [];
+  const filepath = [...new Set([...inHead, ...staged, ...restored])].filter((file) => isFile(path.join(dir, file)));
+  // An index that is built from the files has no conflicts.
+  removeFromGit(dir, 'index');
+  await git.add({ ...copy, filepath, force: true });
+  const hasChanged = (await git.statusMatrix(copy)).some(([, head, , stage]) => head !== stage);
+  if (hasChanged) await git.commit({ ...copy, author: AUTHOR, message: 'Keep the work from before a reset' });
 }
+
+async function endUnfinished(dir: string): Promise<void> {
+  const gitdir = path.join(dir, '.git');
+  for (const file of AUTOSTASHES.map((name) => path.join(gitdir, name)).filter(isFile))
+    await keepInBranch(dir, fs.readFileSync(file, 'utf8').trim());
+  for (const name of fs.readdirSync(gitdir)) if (UNFINISHED.test(name)) removeFromGit(dir, name);
+}
+
+function removeFromGit(dir: string, name: string): void {
+  fs.rmSync(path.join(dir, '.git', name), { recursive: true, force: true, maxRetries: 3 });
+}
+
+const isFile = (file: string): boolean => fs.existsSync(file) && !fs.lstatSync(file).isDirectory();
 
 async function keepInBranch(dir: string, commit: string): Promise<void> {
   const branches = await git.listBranches({ fs, dir });

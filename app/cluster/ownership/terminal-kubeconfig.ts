@@ -1,7 +1,9 @@
 import { readFileSync } from 'node:fs';
+import path from 'node:path';
 import { parse, stringify } from 'yaml';
 import * as z from 'zod';
 import { writeWhole } from '../../base/files/index.ts';
+import { withMovedCredentials } from '../moved-credentials.ts';
 import type { RelayAddress } from './relay.ts';
 
 const entries = z.array(z.looseObject({ name: z.string() }));
@@ -49,9 +51,11 @@ export class TerminalKubeconfig {
     const base = this.#base;
     const { users = [], contexts = [], 'current-context': current } = read(() => additions ?? '') ?? {};
     const isAdded = (name: string | undefined): boolean => contexts.some((context) => context.name === name);
+    // The file is in kind/ or contexts/.
+    const data = path.resolve(this.#file, '../..');
     const config = {
       ...base,
-      users: [...base.users, ...users],
+      users: [...base.users, ...withMovedCredentials(users, data)],
       contexts: [...contexts, ...base.contexts.filter(({ name }) => !isAdded(name))],
       'current-context': isAdded(current) ? current : base['current-context'],
     };

@@ -12,7 +12,7 @@ import type { Grader } from '../../grading/grader.ts';
 import { strides } from '../../grading/pace.ts';
 import type { Scene, StateOf } from '../../grading/scene.ts';
 import { letTimePass } from '../../grading/settle.ts';
-import { restartGit, restoreGit } from './git-marks.ts';
+import { reconnectGit, repositoryOf, restartGit, restoreGit } from './git-marks.ts';
 import { playLine, type Player, type RunLine } from './solution.ts';
 
 const STEP_LIMIT_MS = 360_000;
@@ -79,7 +79,7 @@ export async function replaySteps({
   time?.setSpeed(REPLAY_SPEED);
   // Solutions edit files, so they work on a copy: the learner's own versions stay.
   const scratch = mkdtempSync(path.join(tmpdir(), 'orrery-catch-up-'));
-  const [repository] = loaded.chapter.setup.flatMap((action) => action['git.create'] ?? []);
+  const repository = repositoryOf(loaded.chapter);
   // Commits made in a copy would leave the learner's repository behind its remote.
   const folder = repository ? files : scratch;
   const player = { run, files: folder, wait };
@@ -88,6 +88,8 @@ export async function replaySteps({
     layOutFiles(path.join(loaded.folder, 'files'), scratch, true);
     layOutProject(loaded, scratch);
     const git = cluster.capability('git');
+    await reconnectGit(cluster, loaded.chapter, files);
+    if (repository) await git?.checkPushTarget(repository, files);
     // Git may have these steps' commits already, and a solution would then edit or revert the wrong one.
     if (git && repository && missing[0] === steps[0]) await restartGit(git, repository, files, scratch);
     else if (missing[0]) await restoreGit(cluster, missing[0].id, files);

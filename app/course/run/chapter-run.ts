@@ -29,6 +29,7 @@ import { settle } from '../../grading/settle.ts';
 import type { RunLine } from './solution.ts';
 import { Undo } from './undo.ts';
 import { fillBlocks, quizView, stepView, summaryOf } from './views.ts';
+import { reconnectGit } from './git-marks.ts';
 import { StepReset } from './step-reset.ts';
 
 /** The cluster's time in which the first step's faults take effect before the chapter opens. */
@@ -366,6 +367,7 @@ export class ChapterRun implements Disposable {
     const isResumed = this.#scene.recall();
     if (hasNewObjects) this.#scene.forgetObservations(steps.map(({ id }) => id));
     await installExpectedFalco(this.chapter, cluster);
+    if (isResumed) await this.#reconnectGit();
     if (isResumed) this.#warmAt = clock.now() + WARM_UP_MS;
     else {
       if (this.#setup.state !== 'failed') this.#setState({ state: 'pending' });
@@ -401,6 +403,13 @@ export class ChapterRun implements Disposable {
     const report = this.#setup.state === 'failed' ? undefined : this.#report;
     const ownership = this.#options.cluster.capability('ownership');
     return (await ownership?.enter({ id, title }, { signal: this.#abort.signal, report })) ?? false;
+  }
+
+  async #reconnectGit(): Promise<void> {
+    const { cluster, files, notify } = this.#options;
+    await reconnectGit(cluster, this.chapter, files).catch(({ message }: Error) =>
+      notify({ id: 'git', severity: 'warning', title: 'Git is not connected to the chapter’s repository', message }),
+    );
   }
 
   async #loadImages(): Promise<void> {

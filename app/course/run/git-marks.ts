@@ -3,10 +3,20 @@ import { existsSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { GitCapability, GitRefs, WorkingFiles } from '../../cluster/git.ts';
+import type { Chapter } from '../../contracts/lab/index.ts';
 import { layOutFiles } from '../workspace.ts';
 
 const refsNote = (step: string): string => `git-refs/${step}`;
 const filesNote = (step: string): string => `git-files/${step}`;
+
+export const repositoryOf = ({ setup }: Pick<Chapter, 'setup'>): string | undefined =>
+  setup.find((action) => action['git.create'])?.['git.create'];
+
+/** The learner may have deleted `.git` since the set-up. */
+export async function reconnectGit(cluster: Cluster, chapter: Chapter, files: string): Promise<void> {
+  const name = repositoryOf(chapter);
+  if (name) await cluster.capability('git')?.connect(name, files);
+}
 
 export async function markGit(cluster: Cluster, step: string, files: string | undefined): Promise<void> {
   const git = cluster.capability('git');

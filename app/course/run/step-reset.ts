@@ -6,6 +6,7 @@ import type { CheckContext } from '../../grading/checks/index.ts';
 import { emptyStep, type ChapterProgress, type StepProgress } from '../progress/progress.ts';
 import { layOutFiles } from '../workspace.ts';
 import { replaySteps } from './catch-up.ts';
+import { reconnectGit, repositoryOf } from './git-marks.ts';
 import type { Grader } from '../../grading/grader.ts';
 import type { Scene, StateOf } from '../../grading/scene.ts';
 import type { RunLine } from './solution.ts';
@@ -57,7 +58,7 @@ export class StepReset {
   /** What catching up would do to the learner's work. */
   get catchUpOffer(): string {
     if (!this.canCatchUp) return '';
-    return this.#run.chapter.setup.some((action) => action['git.create'])
+    return repositoryOf(this.#run.chapter)
       ? 'Catch up runs their solutions for you, which changes the repository. Your own commits stay in a branch whose name starts with before-reset.'
       : 'Catch up runs their solutions for you and keeps your files.';
   }
@@ -71,6 +72,7 @@ export class StepReset {
     const reopened = steps.slice(steps.indexOf(this.#run.step(id))).map((step) => step.id);
     if (this.#run.setup().state === 'elsewhere') return;
     const startsOver = this.#startsOver(id);
+    await reconnectGit(this.#options.cluster, this.#run.chapter, this.#options.files);
     await this.#run.reach(id);
     await this.#run.restartAfter('Resetting the step', () => this.#reopen(reopened, startsOver));
     if (startsOver) await this.#catchUp(run);

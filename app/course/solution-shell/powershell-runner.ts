@@ -47,6 +47,7 @@ export async function runInPowerShell(
     const env = {
       ...launch.environment,
       KUBECONFIG: kubeconfig,
+      GIT_CEILING_DIRECTORIES: path.dirname(cwd),
       ORRERY_SCRIPT: SCRIPT,
       // The two shells escape a single quote differently.
       ORRERY_LINE: command.replaceAll(String.raw`'\''`, "''"),

@@ -33,7 +33,7 @@ const LOOP = 'while read -r _; do . "$HOME/command"; printf "\\n[orrery exit %s]
 
 /** Bash and its environment, with none of the user's variables. Writes the scripts that it needs into `home`. */
 export function bashFor(
-  { folders, kubeconfig, socket, cache }: ScriptShellOptions,
+  { folders, kubeconfig, socket, cache, cwd }: ScriptShellOptions,
   home: string,
 ): { file: string; env: Record<string, string> } {
   const bash = findShell({ environment: { ...process.env, SHELL: '/bin/bash' }, platform: process.platform });
@@ -55,6 +55,7 @@ export function bashFor(
     KUBECONFIG: kubeconfig,
     KUBECACHEDIR: cache ?? path.join(home, 'cache'),
     ORRERY_SOCKET: socket,
+    GIT_CEILING_DIRECTORIES: path.dirname(cwd),
     // Git Bash would turn /readyz into a Windows path.
     MSYS_NO_PATHCONV: '1',
     MSYS2_ARG_CONV_EXCL: '*',

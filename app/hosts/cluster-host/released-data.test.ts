@@ -2,7 +2,7 @@
 import { spawn } from '@lydell/node-pty';
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
@@ -12,6 +12,7 @@ import { RealClock } from '../../base/clock/index.ts';
 import { accessTo } from '../../cluster/access.ts';
 import { editorSession, terminalLayout } from '../../contracts/ipc/terminal-validators.ts';
 import { validators } from '../../contracts/ipc/requests.ts';
+import { hasGit } from '../../lab-server/git-testing.ts';
 import { SavedState } from '../../terminal/saved-state.ts';
 import { TerminalSessions } from '../../terminal/sessions.ts';
 import { TestHost } from './testing.ts';
@@ -698,6 +699,60 @@ describe('the data folder of dbf1d19', () => {
     await host.lab('clock', 'skip', '15');
     expect(await host.kubectl('get', 'pod', 'pulled')).toContain('Running');
   }
+});
+
+describe('the data folder of d682f23', () => {
+  beforeEach(() => extract('d682f23'));
+
+  async function openFinished(chapter: string) {
+    expect(await host.ask('lab:open', { chapter })).toMatchObject({ setup: { state: 'ready' }, stepsDone: 7 });
+  }
+
+  test('keeps its settings, its Helm release and the result of its pipeline', async () => {
+    const settings = { goal: 'ship', exam: 'all', textStep: 2, pinnedPane: 'terminal' };
+    expect(validators['settings:set'].parse(JSON.parse(read('settings.json')))).toMatchObject(settings);
+    expect((await host.ask('workspace:list'))[0]?.id).toBe('let-git-drive');
+    await openFinished('package-the-shop');
+    expect((await find('Secret', 'sh.helm.release.v1.shop.v9'))?.metadata?.labels).toMatchObject({ status: 'deployed' });
+    expect(await host.kubectl('get', 'deployments', '-A')).toMatch(/ shop +3\/3[^]* staging-shop +2\/2/);
+    await openFinished('release-from-a-pipeline');
+    expect(await host.lab('http', 'shop.default')).toContain('Apples: 250 cents');
+  });
+
+  test.skipIf(!hasGit)('pushes to Flux from its new place, and survives resets and the loss of .git', async () => {
+    const chapter = 'let-git-drive';
+    const cwd = host.path(`workspaces/${chapter}`);
+    const env = { PATH: process.env['PATH'], HOME: host.data };
+    const git = (line: string) => execFileSync('git', line.split(' '), { cwd, env, encoding: 'utf8' }).trim();
+    const view = await host.ask('lab:open', { chapter });
+    expect(view).toMatchObject({ setup: { state: 'ready' }, stepsDone: 6 });
+    expect(Object.values(view.predictions)).toContain('30 Sekunden – grüße 世界');
+    expect(await find('Deployment', 'shop')).toMatchObject({ status: { readyReplicas: 3 } });
+    expect(await host.lab('http', 'shop.default/cgi-bin/orders')).toContain('Orders so far: 1');
+    expect(await host.ask('why:problems')).toEqual([]);
+    expect(git('status -sb')).toBe('## main...origin/main [ahead 1]\n M deploy/db.yaml\n?? NOTES.md');
+
+    git('push -q');
+    await host.lab('clock', 'skip', '70');
+    expect(await find('ConfigMap', 'note')).toMatchObject({ data: { text: 'reached-flux' } });
+
+    await host.ask('lab:reset', { chapter });
+    expect(git('status -sb')).toContain('No commits yet');
+    await host.ask('workspace:undo-reset');
+    expect(git('rev-parse before-reset-1')).toMatch(/^3761695/);
+    expect(git('ls-remote origin main')).toMatch(/^d202b3c/);
+
+    rmSync(path.join(cwd, '.git'), { recursive: true });
+    await host.ask('workspace:close');
+    await open(chapter);
+    expect(git('status -sb')).toBe('## main...origin/main\n M deploy/db.yaml\n?? NOTES.md');
+
+    rmSync(path.join(cwd, '.git'), { recursive: true });
+    await host.ask('lab:reset', { chapter, step: view.steps[6]!.id });
+    expect(git('rev-parse HEAD')).toMatch(/^b69ad36/);
+    expect(git('show before-reset-1:deploy/db.yaml')).toContain('# uncommitted edit: naïve ☃');
+    expect(read(`workspaces/${chapter}/NOTES.md`)).toBe('my notes: grüße 世界\n');
+  });
 });
 
 test.each(['skills.json', 'practice.json', 'progress.json'])(

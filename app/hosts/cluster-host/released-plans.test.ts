@@ -40,6 +40,7 @@ test.each([
   ['c8609df', 'ship', 'first-app', ['run-the-shop', 'change-the-shop', 'keep-the-shop-up']],
   ['b071380', 'architecture', 'manifests', ['first-app']],
   ['dbf1d19', 'ship', 'two-halves', ['first-app', 'manifests', 'roll-out', 'a-real-cluster']],
+  ['d682f23', 'ship', 'first-app', ['package-the-shop', 'release-from-a-pipeline', 'let-git-drive']],
 ])('the progress of %s lands in the goal %s, at %s', async (release, goal, next, counted) => {
   const { records, route } = await opened(release);
   const saved = GOAL_OF_ROUTE.get(route);

@@ -172,7 +172,7 @@ export class TaskKind implements WorkspaceKind {
   #moveFilesToUndo(id: string): void {
     const { files, undo } = this.#options.store.folders(id);
     for (const name of existsSync(files) ? readdirSync(files) : [])
-      moveOver(path.join(files, name), path.join(undo, 'files', name));
+      moveOver([[path.join(files, name), path.join(undo, 'files', name)]]);
   }
 
   #sessionFile(id: string): string {

@@ -3,7 +3,6 @@ import {
   ftruncateSync,
   mkdirSync,
   readFileSync,
-  renameSync,
   rmSync,
   statSync,
   writeFileSync,
@@ -14,6 +13,7 @@ import { OrreryError } from '../../base/errors/index.ts';
 import { RealClock } from '../../base/clock/index.ts';
 import { openExclusive } from '../../base/files/open-exclusive.ts';
 import { startedAfter } from '../../base/files/process-start.ts';
+import { replacePath } from '../../base/files/replace.ts';
 
 interface FolderLock {
   release(): void;
@@ -73,7 +73,7 @@ function lockByPid(file: string, mine: string): FolderLock {
     // Taken away under a name of its own: of two who see a dead holder, one gets here first.
     const old = `${file}.${process.pid}`;
     try {
-      renameSync(file, old);
+      replacePath(file, old);
       rmSync(old, { force: true });
     } catch {
       // The other one was faster.

@@ -5,7 +5,7 @@ import { encodeBegin, encodeEntries, encodeItems } from './frames.ts';
 import type { Entry, Image } from './image.ts';
 import { segmentName, type Segment } from './log-folder.ts';
 import type { Recorder } from './timeline.ts';
-import { syncFolder } from '../../base/files/rename.ts';
+import { syncFolder } from '../../base/files/sync-folder.ts';
 import { writePosition } from './saved-position.ts';
 
 /** Entries are gathered this long, unless somebody waits for them. */

@@ -4,7 +4,8 @@ import path from 'node:path';
 import { OrreryError } from '../../base/errors/index.ts';
 import { encodeBegin, encodeItems, isReadable, readFrames, type Begin, type Label } from './frames.ts';
 import type { Image, Item } from './image.ts';
-import { renameWithRetry, syncFolder } from '../../base/files/rename.ts';
+import { replacePath } from '../../base/files/replace.ts';
+import { syncFolder } from '../../base/files/sync-folder.ts';
 import { limit, limitMessage } from '../../base/limits/index.ts';
 import { valueSize } from '../etcd/store.ts';
 
@@ -118,7 +119,7 @@ export async function writeImage(file: string, image: Image, label: Label): Prom
     throw error;
   }
   await handle.close();
-  renameWithRetry(part, file);
+  replacePath(part, file);
   syncFolder(path.dirname(file));
 }
 

@@ -7,7 +7,6 @@ import {
   readFileSync,
   readlinkSync,
   realpathSync,
-  renameSync,
   rmSync,
   statSync,
   symlinkSync,
@@ -17,6 +16,7 @@ import { readdir } from 'node:fs/promises';
 import path from 'node:path';
 import { OrreryError } from '../../base/errors/index.ts';
 import { writeWhole } from '../../base/files/index.ts';
+import { replacePath } from '../../base/files/replace.ts';
 import {
   EDITOR_FILE_LIMIT,
   type DiskContent,
@@ -98,7 +98,7 @@ export class WorkspaceFiles {
     const isItself = source.toLowerCase() === target.toLowerCase() && existing?.ino === entryAt(source)?.ino;
     if (existing && !isItself) throw alreadyExists(to);
     mkdirSync(path.dirname(target), { recursive: true });
-    renameSync(source, target);
+    replacePath(source, target);
   }
 
   /** Deletes only what `restore` can bring back: no folder, and no file over the editor's limit. */

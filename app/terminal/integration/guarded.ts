@@ -24,6 +24,11 @@ export const GUARDED_VARIABLES = [
   'HELM_KUBETLS_SERVER_NAME',
   'HELM_KUBETOKEN',
   'HELM_NAMESPACE',
+  // These keep Git in the workspace's own repository.
+  'GIT_CEILING_DIRECTORIES',
+  'GIT_DIR',
+  'GIT_WORK_TREE',
+  'GIT_INDEX_FILE',
 ] as const;
 
 export const GUARDED_COMMANDS = ['kubectl', 'k', 'helm', 'lab'] as const;

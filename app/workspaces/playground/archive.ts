@@ -56,7 +56,7 @@ export async function importPlayground(
 ): Promise<string> {
   const { spec, entries } = readArchive(file);
   const draft = new WorkspaceStore(path.join(store.dataFolder, 'importing'));
-  const removeDraft = (): void => rmSync(draft.dataFolder, { recursive: true, force: true });
+  const removeDraft = (): void => rmSync(draft.dataFolder, { recursive: true, force: true, maxRetries: 3 });
   removeDraft();
   try {
     const id = createPlayground(store, { ...spec, folder: undefined, sample: findSample(spec.sample)?.id }, draft);
@@ -71,7 +71,7 @@ export async function importPlayground(
     }
     if (existsSync(clusterFile)) checkSnapshot(clusterFile);
     // The record, which lists the playground, comes last.
-    for (const part of ['files', 'root'] as const) moveOver(draft.folders(id)[part], store.folders(id)[part]);
+    moveOver((['files', 'root'] as const).map((part) => [draft.folders(id)[part], store.folders(id)[part]]));
     return id;
   } catch (error) {
     throw error instanceof OrreryError && error.code === 'bad-snapshot' ? notAnArchive(file) : error;
