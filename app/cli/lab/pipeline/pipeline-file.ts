@@ -1,8 +1,9 @@
 // A pipeline may come with someone else's chapter, so its commands reach only this cluster and the files beside it.
 import { existsSync, readFileSync, statSync } from 'node:fs';
-import { readYaml } from '../../../base/yaml/read-yaml.ts';
 import { pipelineFile, type Pipeline } from '../../../contracts/lab/pipeline.ts';
+import { fieldError, pipelineValue } from './pipeline-text.ts';
 
+const FIELDS = Object.keys(pipelineFile.shape).join(', ');
 const SUBCOMMANDS = ['annotate', 'apply', 'create', 'describe', 'get', 'logs', 'rollout', 'scale', 'set', 'wait'];
 const SWITCHES = new Set(['--dry-run', '--overwrite', '--server-side', '--watch', '-w']);
 
@@ -31,16 +32,27 @@ function wordsOf(line: string): string[] {
   return (line.match(WORD) ?? []).map((word) => word.replaceAll(QUOTED, '$1$2'));
 }
 
+const unknownFlag = (flag: string): Error => new Error(`the flag ${flag} is not simulated in a pipeline. Use the terminal for it`);
+
+/** Flags with a value may come first. After a switch, kubectl would skip a word and run the one after it. */
+function subcommandOf([word = '', ...rest]: readonly string[]): string {
+  if (!word.startsWith('-')) return word;
+  const [flag = ''] = word.split('=');
+  if (SWITCHES.has(flag)) throw new Error(`${flag} belongs after the subcommand`);
+  if (!VALUED_FLAGS.has(flag)) throw unknownFlag(flag);
+  return subcommandOf(flag === word ? rest.slice(1) : rest);
+}
+
 /** The arguments for kubectl. @throws what is not allowed */
 export function argumentsOf(line: string): string[] {
   const [program, ...args] = wordsOf(line);
-  if (program !== 'kubectl' || !SUBCOMMANDS.includes(args[0] ?? ''))
+  if (program !== 'kubectl' || !SUBCOMMANDS.includes(subcommandOf(args)))
     throw new Error(`Orrery's pipelines run only kubectl ${SUBCOMMANDS.join(', ')}. Use the terminal for the rest`);
   for (const [index, word] of args.entries()) {
     const [flag = '', value = args[index + 1] ?? ''] = word.split(/=(.*)/s);
     if (!flag.startsWith('-') || SWITCHES.has(flag)) continue;
     const rule = VALUED_FLAGS.get(flag);
-    if (!rule) throw new Error(`the flag ${flag} is not simulated in a pipeline. Use the terminal for it`);
+    if (!rule) throw unknownFlag(flag);
     if (!rule.pattern.test(value)) throw new Error(`${flag} needs ${rule.wants}`);
   }
   return args;
@@ -56,10 +68,13 @@ function naming<T>(place: string, read: () => T): T {
 
 /** @throws the first mistake, so that no pipeline stops halfway because of one */
 export function parsePipeline(source: string | Uint8Array): Pipeline {
-  const { value, duplicates } = readYaml(source);
-  if (duplicates[0]) throw new Error(`line ${duplicates[0].line}: ${duplicates[0].key} appears twice`);
-  const { data, error } = pipelineFile.safeParse(value ?? {});
-  if (error) throw new Error(error.issues.map(({ path, message }) => `${String(path[0] ?? '')} ${message}`.trim())[0]);
+  const { data, error } = pipelineFile.safeParse(pipelineValue(source));
+  if (error) {
+    const issue = error.issues.find(({ code }) => code === 'unrecognized_keys') ?? error.issues[0]!;
+    if (issue.code === 'unrecognized_keys')
+      throw fieldError(source, issue.keys[0]!, `there is no field ${issue.keys[0]}. A pipeline has ${FIELDS}`);
+    throw fieldError(source, String(issue.path[0]), `${String(issue.path[0])} ${issue.message}`);
+  }
   for (const line of [...data.prepare, ...data.steps, ...data.onFailure]) naming(line, () => argumentsOf(line));
   return data;
 }
