@@ -97,7 +97,8 @@ export class Course implements Disposable {
   }
 
   reading(id: string): Reading {
-    return readingOf(this.find(id), this.glossary, (this.#links ??= docsLinks(this.#root)).get(id) ?? []);
+    const links = (this.#links ??= docsLinks(this.#root)).get(id) ?? [];
+    return readingOf(this.find(id), this.glossary, links, (chapter) => this.find(chapter).folder);
   }
 
   summaries(progress: Progress, cluster?: Cluster): ChapterSummary[] {

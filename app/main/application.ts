@@ -29,6 +29,7 @@ import { FALLBACK_ELECTRON_NOTICE } from './start/runtime-notice.ts';
 import { updatesOf } from './updates/wiring.ts';
 import { choosePath } from './window/choose-path.ts';
 import { copyPicture } from './window/copy-picture.ts';
+import { printInLandscape } from './window/print.ts';
 import { setMenu } from './window/menu.ts';
 import { lockDown } from './window/lock-down.ts';
 import { ORIGIN } from './window/pages.ts';
@@ -219,6 +220,7 @@ export class Application {
         if (file !== this.#fileToSave) throw new Error('Choose the file again.');
         return writeWhole(file, content, { mode: 0o644 });
       },
+      'app:print': () => this.#window && printInLandscape(this.#window.webContents),
       'hosts:restart': ({ name }) => (name === 'cluster' ? this.#cluster : this.#terminal).restart(),
       'settings:get': () => this.#settings.value,
       'settings:set': (part) => this.#change(part),

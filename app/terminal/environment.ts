@@ -138,7 +138,9 @@ function environmentFor(options: LaunchOptions): Record<string, string> {
     // A kuberc file can add flags to every command.
     KUBERC: 'off',
     // Without a .git in the workspace, Git would use a repository around the data folder.
-    GIT_CEILING_DIRECTORIES: [join(folders.data, 'workspaces'), inherited['GIT_CEILING_DIRECTORIES']].filter(Boolean).join(delimiter),
+    GIT_CEILING_DIRECTORIES: [join(folders.data, 'workspaces'), inherited['GIT_CEILING_DIRECTORIES']]
+      .filter(Boolean)
+      .join(delimiter),
     KUBE_EDITOR: editorSocket ? 'lab edit --wait' : inherited['KUBE_EDITOR'],
   };
   const all: Environment = {

@@ -30,5 +30,6 @@ test.each([
   restoreKubeconfig(at('saved'), simulated, at('data'));
   const relay = { server: '', authority: '', token: '' };
   new TerminalKubeconfig(kind, kubeconfig([]), relay, { keepsUser: true }).write(kubeconfig(jane(stored)));
-  for (const file of [simulated, kind]) expect(parse(readFileSync(file, 'utf8'))).toMatchObject({ users: jane(expected) });
+  for (const file of [simulated, kind])
+    expect(parse(readFileSync(file, 'utf8'))).toMatchObject({ users: jane(expected) });
 });

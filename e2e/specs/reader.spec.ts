@@ -16,8 +16,16 @@ test('a chapter is found, read and then done', { tag: '@landing' }, async ({ orr
     await expect(page.locator('.xterm-rows')).toContainText(/columns=1(1[89]|2\d)/);
   });
 
-  await test.step('the search opens the reader at a folded figure', async () => {
+  await test.step('Home opens the architecture diagram large', async () => {
     await page.getByRole('button', { name: 'Home', exact: true }).click();
+    const link = page.getByRole('button', { name: 'Architecture diagram' });
+    await link.click();
+    await expect(page.getByRole('dialog').locator('.wide.drawing')).toBeInViewport({ ratio: 1 });
+    await page.keyboard.press('Escape');
+    await expect(link).toBeFocused();
+  });
+
+  await test.step('the search opens the reader at a folded figure', async () => {
     await search.fill('Why does a rollout lose requests');
     await page.getByRole('button', { name: /^Why a rollout loses requests/ }).click();
     await expect(reader.locator(outcome)).toBeInViewport();

@@ -6,6 +6,7 @@ import './site.css';
 import { flushSync, hydrate } from 'svelte';
 import type { SiteMap, SitePage } from '../../app/contracts/lab/site.ts';
 import { showPassage } from '../ui/find/passage.ts';
+import { carryChoices } from './carry-choices.ts';
 import { preferences } from './preferences.svelte.ts';
 import Site from './Site.svelte';
 
@@ -27,6 +28,7 @@ hydrate(Site, { target: document.querySelector('#site')!, props });
 preferences.load();
 flushSync();
 addEventListener('beforeprint', unfoldForPrint);
+for (const type of ['click', 'auxclick', 'contextmenu']) addEventListener(type, carryChoices);
 
 // After Back or a reload, the browser returns to where the reader was.
 const [visit] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];

@@ -30,6 +30,8 @@ class Preferences {
   }
 
   change(part: Stored): void {
+    // A control that was used before the script arrived reports that ahead of `load`.
+    this.load();
     this.#stored = { ...this.#stored, ...part };
     try {
       localStorage.setItem(STORAGE_KEY, JSON.stringify(this.#stored));

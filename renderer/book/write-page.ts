@@ -1,6 +1,7 @@
 // Runs in Node.js, when the website is built.
 import { render } from 'svelte/server';
 import type { SiteMap, SitePage } from '../../app/contracts/lab/site.ts';
+import { RECEIVE_CHOICES_SCRIPT } from './carry-choices.ts';
 import { STORAGE_KEY } from './preferences.svelte.ts';
 import Site from './Site.svelte';
 
@@ -19,7 +20,8 @@ export function writePage(map: SiteMap, page: SitePage): string {
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<script>${THEME_SCRIPT}</script>
+<script>${RECEIVE_CHOICES_SCRIPT}
+${THEME_SCRIPT}</script>
 <link rel="icon" href="assets/icon.png">
 <link rel="stylesheet" href="assets/style.css">
 <script defer src="assets/book.js"></script>

@@ -80,7 +80,9 @@ describe.skipIf(!version.startsWith('git'))('a chapter’s repository', () => {
       'push.pushOption ci.skip',
       'receive.denyNonFastForwards true',
       // Earlier versions ignore these hooks, and 2.54 cannot switch them off.
-      ...(version.includes(' 2.54.') ? [] : ['pre-commit', 'pre-push', 'pre-receive']).map((on) => `hook.no.event ${on}`),
+      ...(version.includes(' 2.54.') ? [] : ['pre-commit', 'pre-push', 'pre-receive']).map(
+        (on) => `hook.no.event ${on}`,
+      ),
       'hook.no.command false',
     ];
     sh(settings.map((setting) => `git config --global --add ${setting}`).join(';'));
@@ -92,7 +94,9 @@ describe.skipIf(!version.startsWith('git'))('a chapter’s repository', () => {
   test('an oversized push stops mattering with the next commit', async () => {
     fs.writeFileSync(path.join(files, 'big'), Buffer.alloc(33 * 2 ** 20));
     // With more than 100 objects, Git would keep the push as a pack.
-    sh('git config --global core.compression 0; for n in $(seq 101); do echo $n > $n; done; git add .; save big; git push');
+    sh(
+      'git config --global core.compression 0; for n in $(seq 101); do echo $n > $n; done; git add .; save big; git push',
+    );
     await expect(fetched()).rejects.toThrow('git rm --cached');
     sh('git rm --cached big; save small; git push');
     expect(await fetched()).toBe('small');

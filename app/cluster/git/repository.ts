@@ -146,6 +146,9 @@ function refuseHugePacks(gitdir: string): void {
   );
 }
 
-function tooLarge(what: string, cure = 'remove all but the manifests with git rm --cached, commit and push'): FluxError {
+function tooLarge(
+  what: string,
+  cure = 'remove all but the manifests with git rm --cached, commit and push',
+): FluxError {
   return FluxError.notSimulated({ kind: 'limit', what, remedy: `It is too large: ${cure}.` });
 }

@@ -9,7 +9,8 @@ import { AUTHOR, MAIN, PUSHED_MAIN, REPOSITORY_SETTING } from './settings.ts';
 
 const MAX_SAVED_BYTES = 1024 * 1024;
 /** What `.git` holds during a merge, rebase, revert, cherry-pick or bisection, and after a command was killed. */
-const UNFINISHED = /^(rebase-|sequencer$|MERGE_|AUTO_MERGE$|SQUASH_MSG$|BISECT_|(REBASE|REVERT|CHERRY_PICK)_HEAD$)|\.lock$/;
+const UNFINISHED =
+  /^(rebase-|sequencer$|MERGE_|AUTO_MERGE$|SQUASH_MSG$|BISECT_|(REBASE|REVERT|CHERRY_PICK)_HEAD$)|\.lock$/;
 /** Each names a commit with the edits that `--autostash` has put away. */
 const AUTOSTASHES = ['MERGE_AUTOSTASH', 'rebase-merge/autostash', 'rebase-apply/autostash'];
 
@@ -17,7 +18,12 @@ const AUTOSTASHES = ['MERGE_AUTOSTASH', 'rebase-merge/autostash', 'rebase-apply/
  * Checks out what the remote has again. The learner's work, committed or not, stays in a branch `before-reset-N`.
  * @returns the files whose last contents are safe in Git
  */
-export async function resetTo(dir: string, name: string, remote: string, refs: Readonly<Record<string, string>>): Promise<string[]> {
+export async function resetTo(
+  dir: string,
+  name: string,
+  remote: string,
+  refs: Readonly<Record<string, string>>,
+): Promise<string[]> {
   const copy = { fs, dir };
   if ((await git.getConfig({ ...copy, path: REPOSITORY_SETTING })) !== name) return [];
   const value = refs[MAIN];

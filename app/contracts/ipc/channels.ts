@@ -189,6 +189,7 @@ export interface Requests
   'clipboard:write-picture': [{ readonly png: Uint8Array<ArrayBuffer> }, void];
   /** To the file that `app:choose-path` last gave for saving. */
   'app:save-picture': [{ readonly file: string; readonly content: Uint8Array<ArrayBuffer> }, void];
+  'app:print': [void, void];
   'clipboard:read': [void, string];
   'shell:openExternal': [{ readonly url: string }, void];
 }

@@ -8,6 +8,7 @@ type ClassOf<C extends RequestChannel> = C extends `terminal:${string}` ? 'tool'
 export const REQUEST_CLASSES: { readonly [C in RequestChannel]: ClassOf<C> } = {
   'app:choose-path': 'tool',
   'app:copy-diagnostics': 'tool',
+  'app:print': 'tool',
   'app:save-picture': 'tool',
   'app:self-test': 'tool',
   'app:self-test-event': 'tool',

@@ -121,6 +121,7 @@ export const validators: Readonly<Record<RequestChannel, z.ZodType>> = {
   'lab:reset': z.strictObject({ chapter: name, step: name.optional() }),
   'clipboard:write': z.strictObject({ text: z.string().max(10_000_000) }),
   'clipboard:write-picture': z.strictObject({ png: picture }),
+  'app:print': nothing,
   'app:save-picture': z.strictObject({ file: z.string().min(1).max(4_096), content: picture }),
   'clipboard:read': nothing,
   'shell:openExternal': z.strictObject({ url: z.url({ protocol: /^https?$/ }).max(2_000) }),

@@ -150,6 +150,8 @@ export interface SolutionPart {
   /** What to do with the text, unless it is a command. */
   readonly caption?: string;
   readonly text: string;
+  /** Set for the text of a file. */
+  readonly file?: string;
   /** Set for a command. */
   readonly machine?: Machine;
 }

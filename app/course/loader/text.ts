@@ -7,6 +7,7 @@ import { toHast } from 'mdast-util-to-hast';
 import { directive } from 'micromark-extension-directive';
 import { gfm } from 'micromark-extension-gfm';
 import { HELD_TOPICS, type Block, type HeldTopic } from '../../contracts/lab/index.ts';
+import { LAB_ONLY_TAG } from './lab-only.ts';
 import { COMMAND_LANGUAGES, machineOfBlock, machineOfInlineCode } from './machines.ts';
 
 /** After inline code: `crictl ps`{on=worker-1}. The name may be a variable that is filled in later. */
@@ -201,6 +202,12 @@ function withParts<T extends Nodes>(node: T): T {
     return { type: 'text', value: textOf(node) } as T;
   if (node.type === 'textDirective') {
     const name = textOf(node);
+    if (node.name === 'lab' && name)
+      return {
+        type: 'strong',
+        children: node.children.map((child) => withParts(child)),
+        data: { hName: LAB_ONLY_TAG, hProperties: { 'data-book': node.attributes?.['book'] } },
+      } as unknown as T;
     if (node.name === 'part')
       return {
         type: 'strong',

@@ -15,7 +15,8 @@ it.each(course.chapters)('$chapter.id can be read whole, and has every place tha
     .reading(id)
     .blocks.flatMap<ReadingBlock>((block) => (block.type === 'explanation' ? block.blocks : [block]));
   const figures = blocks.flatMap((block) => (block.type === 'figure' && block.figure ? figureAnchor(block.id) : []));
-  expect(figures).toHaveLength(loaded.blocks.filter(({ type }) => type === 'figure').length);
+  const own = loaded.blocks.flatMap((block) => (block.type === 'figure' ? figureAnchor(block.id) : []));
+  expect(figures).toEqual(id === 'path-of-apply' ? ['figure-architecture', ...own] : own);
   const exercises = blocks.filter((block) => block.type === 'exercise' && block.label.startsWith('Exercise'));
   expect(exercises).toHaveLength(steps.length);
 

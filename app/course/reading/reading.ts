@@ -9,6 +9,7 @@ import { explanationAt } from '../../shared/book/explanation.ts';
 import { BASICS } from '../../shared/goals/goals.ts';
 import { termFinder } from '../../shared/term-finder.ts';
 import { withFigures } from '../figures/figures.ts';
+import { splitAtStandIns, withoutLabOnly } from '../loader/lab-only.ts';
 import type { LoadedChapter } from '../loader/loader.ts';
 import { htmlOfText, inlineHtml } from '../loader/text.ts';
 import { SIMULATED_CONTEXT, SIMULATED_NODES } from '../place.ts';
@@ -21,12 +22,14 @@ export function readingOf(
   loaded: LoadedChapter,
   glossary: readonly GlossaryEntry[],
   links: readonly DocsLink[],
+  folderOf: (chapter: string) => string,
 ): Reading {
   const picked = Object.entries(loaded.chapter.vars).map(([name, { pick }]) => [name, pick[0]!] as const);
   const variables = { ...SIMULATED_NODES, CONTEXT: SIMULATED_CONTEXT, ...Object.fromEntries(picked) };
   const chapter = fill(loaded.chapter, variables);
   const { id, title, summary = '', minutes, difficulty, objectives } = chapter;
   const { blocks, sections } = withAnchors(fillBlocks(loaded.blocks, variables).flatMap(withOwnHeading));
+  const shown = withFigures(blocks, loaded.folder).flatMap((block) => withoutWindow(block, folderOf));
   return {
     id,
     title,
@@ -36,9 +39,18 @@ export function readingOf(
     links,
     sections,
     objectives: objectives.map(inlineHtml),
-    blocks: withNamedFiles(readingBlocks(withFigures(blocks, loaded.folder), chapter), loaded.folder),
+    blocks: withNamedFiles(readingBlocks(shown, chapter), loaded.folder),
     terms: termsIn(blocks, id, glossary),
   };
+}
+
+function withoutWindow(block: Block, folderOf: (chapter: string) => string): Block[] {
+  if (!('html' in block)) return [block];
+  if (block.type !== 'html') return [{ ...block, html: withoutLabOnly(block.html) }];
+  return splitAtStandIns(block.html).flatMap(({ html, standIn }) => [
+    { ...block, html: withoutLabOnly(html) },
+    ...(standIn ? withFigures([{ type: 'figure', id: standIn.figure }], folderOf(standIn.chapter)) : []),
+  ]);
 }
 
 function withOwnHeading(block: Block): Block[] {
@@ -87,10 +99,10 @@ function exerciseOf({ title, checks, hints, solve }: Step, index: number, html: 
     title,
     html,
     question: asked && askedQuestion(asked),
-    hints: hints.map(inlineHtml),
+    hints: hints.map(inlineHtml).map(withoutLabOnly).filter(Boolean),
     solution: listedSolution(solve),
     answer: kind === 'order' ? correct : correct?.slice(0, 1),
-    why: why && inlineHtml(why),
+    why: why && withoutLabOnly(inlineHtml(why)),
   };
 }
 

@@ -7,6 +7,7 @@ import { passageId, type DocsLink, type ReferenceEntry } from '../../contracts/l
 import { STARTERS } from '../../manifest/starters.ts';
 import { anchorOf, figureAnchor, SUMMARY_TITLE } from '../../shared/book/anchors.ts';
 import { figureTitle } from '../figures/figures.ts';
+import { withoutLabOnly } from '../loader/lab-only.ts';
 import type { LoadedChapter } from '../loader/loader.ts';
 import { blocksOf } from '../loader/text.ts';
 
@@ -112,7 +113,9 @@ export function chapterSections({ chapter, blocks, folder }: LoadedChapter): Ref
     if (block.type === 'debrief' || block.type === 'aside')
       sections.at(-1)!.blocks.push({ type: 'html', html: block.html });
     if (block.type !== 'html') continue;
-    for (const [index, html] of block.html.split(/<h2>(.*?)<\/h2>/).entries()) {
+    for (const [index, html] of withoutLabOnly(block.html)
+      .split(/<h2>(.*?)<\/h2>/)
+      .entries()) {
       if (index % 2 === 1) sections.push({ title: plainText([{ type: 'html', html }]), blocks: [] });
       else if (html.trim()) sections.at(-1)!.blocks.push({ type: 'html', html });
     }

@@ -45,10 +45,10 @@ function partsOf(line: SolutionLine): SolutionPart[] {
   if (typeof line === 'string') return [{ text: shownLine(line), machine: LOCAL }];
   if ('node' in line) return [{ text: shownLine(line.run), machine: line.node }];
   if ('wait' in line) return [{ caption: `Wait ${line.wait}.`, text: '' }];
-  if ('write' in line) return [{ caption: `Save as \`${line.write}\`:`, text: line.content }];
+  if ('write' in line) return [{ caption: `Save as \`${line.write}\`:`, text: line.content, file: line.write }];
   return [
-    { caption: `In \`${line.edit}\`, ${line.with ? 'replace' : 'remove'}`, text: line.replace },
-    ...(line.with ? [{ caption: 'with', text: line.with }] : []),
+    { caption: `In \`${line.edit}\`, ${line.with ? 'replace' : 'remove'}`, text: line.replace, file: line.edit },
+    ...(line.with ? [{ caption: 'with', text: line.with, file: line.edit }] : []),
   ];
 }
 

@@ -713,7 +713,9 @@ describe('the data folder of d682f23', () => {
     expect(validators['settings:set'].parse(JSON.parse(read('settings.json')))).toMatchObject(settings);
     expect((await host.ask('workspace:list'))[0]?.id).toBe('let-git-drive');
     await openFinished('package-the-shop');
-    expect((await find('Secret', 'sh.helm.release.v1.shop.v9'))?.metadata?.labels).toMatchObject({ status: 'deployed' });
+    expect((await find('Secret', 'sh.helm.release.v1.shop.v9'))?.metadata?.labels).toMatchObject({
+      status: 'deployed',
+    });
     expect(await host.kubectl('get', 'deployments', '-A')).toMatch(/ shop +3\/3[^]* staging-shop +2\/2/);
     await openFinished('release-from-a-pipeline');
     expect(await host.lab('http', 'shop.default')).toContain('Apples: 250 cents');

@@ -25,8 +25,8 @@ function build() {
   return (written ??= import('../bundle/book.mjs').then(({ writeBook }) => writeBook(FOLDER)));
 }
 
-/** @param {Page} page @param {string} name */
-async function open(page, name) {
+/** @param {import('./firefox-tab.mjs').Tab} page @param {string} name */
+export async function open(page, name) {
   await build();
   await page.goto(pathToFileURL(path.join(FOLDER, name)).href);
 }

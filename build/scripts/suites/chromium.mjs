@@ -6,6 +6,7 @@ import path from 'node:path';
 import { courseFigures } from '../dev/gallery-figures.mjs';
 import { cache, root } from '../paths.mjs';
 import { ensurePackages } from '../setup/system.mjs';
+import { BOOK_IN_ANY_BROWSER } from './book-in-any-browser.mjs';
 import { BOOK_TESTS } from './book-site.mjs';
 import { connectHosts } from './chromium-bridge.mjs';
 import { findFigureProblems } from './figure-text.mjs';
@@ -90,6 +91,7 @@ const TESTS = {
     await page.close();
   },
   ...BOOK_TESTS,
+  ...BOOK_IN_ANY_BROWSER,
   async 'Home opens the first chapter, whose first step ticks'(page, node) {
     const data = mkdtempSync(path.join(tmpdir(), 'orrery-chromium-'));
     const stopHosts = await connectHosts(page, node, data);

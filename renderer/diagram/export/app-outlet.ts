@@ -23,5 +23,6 @@ export function appOutlet(bridge: Bridge, noun: 'Picture' | 'Journey' = 'Picture
         await bridge.request('app:save-picture', { file, content: await bytesOf(await content()) });
         confirm(`${noun} saved`, `Saved as ${file}. It holds only what the diagram showed.`);
       }, `The ${what} could not be saved`),
+    print: () => bridge.request('app:print'),
   };
 }

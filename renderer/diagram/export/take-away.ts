@@ -5,6 +5,8 @@ import { asPng, asSvg } from './formats.ts';
 export interface PictureOutlet {
   copy(png: () => Promise<Blob>): Promise<void>;
   save(name: string, extension: 'png' | 'svg', content: () => Promise<Blob>): Promise<void>;
+  /** Prints the page, and resolves once it may change again. */
+  print(): Promise<void>;
 }
 
 const DOWNLOAD_MS = 60_000;
@@ -16,6 +18,11 @@ export const browserOutlet: PictureOutlet = {
     Object.assign(document.createElement('a'), { href, download: `${name}.${extension}` }).click();
     setTimeout(() => URL.revokeObjectURL(href), DOWNLOAD_MS);
   },
+  print: () =>
+    new Promise((resolve) => {
+      addEventListener('afterprint', () => resolve(), { once: true });
+      print();
+    }),
 };
 
 /** @param name of the file, without its extension */

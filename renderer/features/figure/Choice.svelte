@@ -16,7 +16,13 @@
   <div class="options">
     {#each options as option, index (index)}
       <label>
-        <input type="radio" name={id} checked={index === chosen} onchange={() => onchoose(index)} />{option}
+        <input
+          type="radio"
+          autocomplete="off"
+          name={id}
+          checked={index === chosen}
+          onchange={() => onchoose(index)}
+        />{option}
       </label>
     {/each}
   </div>

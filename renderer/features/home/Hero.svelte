@@ -14,6 +14,7 @@
   import { invitationsFor, type Invitation } from './invitations.ts';
   import Orbits from './Orbits.svelte';
   import PlanProgress from './PlanProgress.svelte';
+  import ArchitectureLink from './ArchitectureLink.svelte';
   import TextButton from './TextButton.svelte';
 
   interface Props {
@@ -71,7 +72,10 @@
           {overview?.placement === 'begun' ? 'Continue the placement' : 'I know some Kubernetes'}
         </TextButton>
       {/if}
-      {#if !exams.running}<TextButton onclick={() => commands.run('read')}>Read the book</TextButton>{/if}
+      {#if !exams.running}
+        <TextButton onclick={() => commands.run('read')}>Read the book</TextButton>
+        <ArchitectureLink />
+      {/if}
     </div>
     {#if !goal.chosen}{@render week()}{/if}
   </div>

@@ -1,7 +1,6 @@
 <script lang="ts">
   import { furtherReadingOf } from '../../../app/shared/goals/plan.ts';
   import { usePlan } from '../../state/plan.svelte.ts';
-  import { reference } from '../../state/reference.svelte.ts';
   import Readiness from './Readiness.svelte';
   import StageCard from './StageCard.svelte';
   import TextButton from './TextButton.svelte';
@@ -38,9 +37,6 @@
         {showsAll ? 'Show only what is next' : `Show all ${stages.length} stages`}
       </TextButton>
       <TextButton onclick={onbrowse}>Browse all chapters</TextButton>
-      {#if goal.id === 'architecture'}<TextButton onclick={() => reference.open('architecture')}>
-          See it all on one page
-        </TextButton>{/if}
     </div>
   </div>
   {#if goal.exam}<Readiness exam={goal.exam} />{/if}

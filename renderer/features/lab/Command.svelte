@@ -7,6 +7,7 @@
   import { machineName, typingTitle } from '../terminal/machine-name.ts';
   import { PLACEHOLDER_TITLE, splitPlaceholders } from './placeholders.ts';
   import { useTextHost } from '../../ui/text-host.ts';
+  import { yamlPieces } from './yaml-pieces.ts';
 
   const RECEIPT_MS = 5_000;
 
@@ -15,8 +16,10 @@
     /** Without one it is no command, but the text of a file or an answer. */
     machine: Machine | undefined;
     isTypable?: boolean;
+    /** The name of the file that has this text. */
+    file?: string | undefined;
   }
-  let { command, machine: written, isTypable = true }: Props = $props();
+  let { command, machine: written, isTypable = true, file = '' }: Props = $props();
   const host = useTextHost();
   const machine = $derived(written && host.machineFor(written));
   const isForNode = $derived(machine !== undefined && machine !== LOCAL);
@@ -54,16 +57,24 @@
       </Button>
     {/if}
   </div>
-  <!-- A long line breaks between words, never after a dash, and goes on further in. -->
-  <pre><code
-      >{#each command.trimEnd().split('\n') as line, index (index)}<span class="line"
-          >{#each line.split(' ') as word, at (at)}{at > 0 ? ' ' : ''}<span class="word"
-              >{#each splitPlaceholders(word) as piece, place (place)}{#if machine && place % 2 === 1}<var
-                    title={PLACEHOLDER_TITLE}>{piece}</var
-                  >{:else}{piece}{/if}{/each}</span
-            >{/each}</span
-        >{/each}</code
-    ></pre>
+  {#if /\.ya?ml$/.test(file)}
+    <pre><code
+        >{#each yamlPieces(command.trimEnd()) as line, index (index)}<span class="line"
+            >{#each line as { text, role }, at (at)}<span data-yaml={role}>{text}</span>{/each}</span
+          >{/each}</code
+      ></pre>
+  {:else}
+    <!-- A long line breaks between words, never after a dash, and goes on further in. -->
+    <pre><code
+        >{#each command.trimEnd().split('\n') as line, index (index)}<span class="line"
+            >{#each line.split(' ') as word, at (at)}{at > 0 ? ' ' : ''}<span class="word"
+                >{#each splitPlaceholders(word) as piece, place (place)}{#if machine && place % 2 === 1}<var
+                      title={PLACEHOLDER_TITLE}>{piece}</var
+                    >{:else}{piece}{/if}{/each}</span
+              >{/each}</span
+          >{/each}</code
+      ></pre>
+  {/if}
 </div>
 
 <style>

@@ -6,9 +6,9 @@
   let { parts }: { parts: readonly SolutionPart[] } = $props();
 </script>
 
-{#each parts as { caption, text, machine }, index (index)}
+{#each parts as { caption, text, machine, file }, index (index)}
   {#if caption}<p><Prose text={caption} /></p>{/if}
-  {#if text}<Command command={text} {machine} />{/if}
+  {#if text}<Command command={text} {machine} {file} />{/if}
 {/each}
 
 <style>

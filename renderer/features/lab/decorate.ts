@@ -3,6 +3,7 @@ import type { TermUse } from '../../../app/shared/term-finder.ts';
 import { LOCAL, type Machine } from '../../../app/contracts/lab/machine.ts';
 import { machineName, typingTitle } from '../terminal/machine-name.ts';
 import { PLACEHOLDER_TITLE, splitPlaceholders } from './placeholders.ts';
+import { yamlPieces, type YamlPiece } from './yaml-pieces.ts';
 
 const COMMAND = /^(kubectl|helm|lab) \S/;
 const SHORT_WORD = 20;
@@ -56,17 +57,30 @@ export function takeCommandBlocks(root: HTMLElement): { target: HTMLElement; com
   });
 }
 
-function lineOf(text: string): HTMLElement {
-  const line = span('line', '');
+function colouredPiece({ text, role }: YamlPiece): HTMLElement {
+  const piece = document.createElement('span');
+  if (role) piece.dataset['yaml'] = role;
   // A line must not break between a flag's dashes.
-  line.append(...text.split(/(?<= )(--?\w+)/).map((piece, index) => (index % 2 ? span('flag', piece) : piece)));
-  line.style.setProperty('--hang', `${text.search(/[^ ]|$/) + 2}ch`);
+  piece.append(...text.split(/(?<=^| )(--?\w+)/).map((part, index) => (index % 2 ? span('flag', part) : part)));
+  return piece;
+}
+
+function linesOf({ textContent, classList }: Element): YamlPiece[][] {
+  if (classList.contains('language-yaml')) return yamlPieces(textContent);
+  return textContent.split(/(?<=\n)/).map((text) => [{ text }]);
+}
+
+function lineOf(pieces: readonly YamlPiece[]): HTMLElement {
+  const line = span('line', '');
+  line.append(...pieces.map(colouredPiece));
+  line.style.setProperty('--hang', `${line.textContent.search(/[^ ]|$/) + 2}ch`);
   return line;
 }
 
 export function addCopyButtons(root: HTMLElement): void {
   for (const listing of root.querySelectorAll('pre')) {
-    listing.firstElementChild?.replaceChildren(...listing.textContent.split(/(?<=\n)/).map(lineOf));
+    const code = listing.firstElementChild;
+    code?.replaceChildren(...linesOf(code).map(lineOf));
     const button = Object.assign(document.createElement('button'), { type: 'button', textContent: 'Copy' });
     button.dataset['listing'] = listing.textContent ?? '';
     const frame = Object.assign(document.createElement('div'), { className: 'listing' });

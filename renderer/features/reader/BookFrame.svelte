@@ -84,14 +84,21 @@
       display: none;
     }
     .columns {
+      --contents-width: clamp(240px, 100vw - 1050px, 300px);
       display: flex;
+    }
+    /* The architecture diagram is wider than the text. It leaves room for a margin and a scrollbar. */
+    .columns :global(figure.lesson-figure.poster) {
+      --room: calc(var(--view-width, 100vw) - var(--contents-width) - 44px);
+      --card-padding: 12px;
+      margin-inline: min(0px, (100% - min(var(--room), 1280px)) / 2);
     }
     nav:not(:popover-open) {
       position: sticky;
       inset: var(--bar-height) auto auto;
       display: block;
       flex: none;
-      width: min(300px, 27%);
+      width: var(--contents-width);
       height: calc(var(--view-height, 100dvh) - var(--bar-height));
     }
   }

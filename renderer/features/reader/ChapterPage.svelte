@@ -64,7 +64,7 @@
     {:else if block.type === 'file'}
       <div class="file">
         <Fold label={block.path} note="The file as the lab provides it">
-          <Command command={block.text} machine={undefined} />
+          <Command command={block.text} machine={undefined} file={block.path} />
         </Fold>
       </div>
     {:else if block.type === 'predict'}

@@ -15,6 +15,7 @@
 
 <select
   class="ui-input needs-script"
+  autocomplete="off"
   aria-label="Reading order"
   value={chosen?.id ?? ''}
   onchange={({ currentTarget }) => onchoose(goals.find(({ id }) => id === currentTarget.value))}

@@ -35,6 +35,7 @@
   let problem = $state<string>();
   let scroller = $state<HTMLElement>();
   let height = $state(0);
+  let width = $state(0);
   let page = $state<HTMLElement>();
   let find = $state<ReturnType<typeof Find>>();
   let order = $derived(goal.chosen);
@@ -75,7 +76,14 @@
   );
 </script>
 
-<section aria-label="Reader" bind:this={scroller} bind:clientHeight={height} style:--view-height="{height}px">
+<section
+  aria-label="Reader"
+  bind:this={scroller}
+  bind:clientHeight={height}
+  bind:offsetWidth={width}
+  style:--view-width="{width}px"
+  style:--view-height="{height}px"
+>
   <BookFrame bind:page>
     {#snippet bar()}
       <Button kind="quiet" onclick={goBack}><ArrowLeft size={16} />Back</Button>

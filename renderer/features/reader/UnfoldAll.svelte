@@ -3,7 +3,8 @@
 </script>
 
 <label class="ui-trigger needs-script" title="Show every explanation and solution">
-  <input type="checkbox" bind:checked={isOn} />Unfold all
+  <!-- After a reload, Firefox would restore the control behind the back of the page. -->
+  <input type="checkbox" autocomplete="off" bind:checked={isOn} />Unfold all
 </label>
 
 <style>

@@ -32,7 +32,8 @@ function wordsOf(line: string): string[] {
   return (line.match(WORD) ?? []).map((word) => word.replaceAll(QUOTED, '$1$2'));
 }
 
-const unknownFlag = (flag: string): Error => new Error(`the flag ${flag} is not simulated in a pipeline. Use the terminal for it`);
+const unknownFlag = (flag: string): Error =>
+  new Error(`the flag ${flag} is not simulated in a pipeline. Use the terminal for it`);
 
 /** Flags with a value may come first. After a switch, kubectl would skip a word and run the one after it. */
 function subcommandOf([word = '', ...rest]: readonly string[]): string {

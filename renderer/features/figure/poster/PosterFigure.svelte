@@ -5,10 +5,15 @@
   import Sheet from './Sheet.svelte';
   import Toolbar from './Toolbar.svelte';
 
-  const { poster }: { poster: Poster } = $props();
+  interface Props {
+    poster: Poster;
+    /** Whether the large sheet covers the window. */
+    isOpen?: boolean;
+    isOnlyLarge?: boolean;
+  }
+  let { poster, isOpen = $bindable(false), isOnlyLarge = false }: Props = $props();
   let flow = $state(0);
   let stopped = $state<string>();
-  let isOpen = $state(false);
   const subject = $derived(poster.parts.find(({ id }) => id === stopped) ?? poster.flows[flow]!);
 
   const { follow } = useTextHost();
@@ -39,7 +44,9 @@
   </Sheet>
 {/snippet}
 
-<figure class="lesson-figure poster" aria-label={poster.title}>{@render sheet(false)}</figure>
+{#if !isOnlyLarge}
+  <figure class="lesson-figure poster" aria-label={poster.title}>{@render sheet(false)}</figure>
+{/if}
 <Dialog.Root bind:open={isOpen}>
   <Dialog.Portal>
     <Dialog.Content aria-label={poster.title} preventScroll={false} interactOutsideBehavior="ignore">

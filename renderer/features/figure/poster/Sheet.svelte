@@ -135,7 +135,7 @@
       background: var(--map-ground);
     }
   }
-  @container sheet (580px <= width < 1000px) {
+  @container sheet (580px <= width < 960px) {
     .middle {
       grid-template-columns: minmax(310px, 1fr) 1fr;
     }
@@ -143,7 +143,7 @@
       max-width: 400px;
     }
   }
-  @container sheet (width >= 1000px) {
+  @container sheet (width >= 960px) {
     .narrow {
       display: none;
     }

@@ -79,7 +79,7 @@
     color: var(--accent);
     white-space: nowrap;
   }
-  @container sheet (width >= 1000px) {
+  @container sheet (width >= 960px) {
     ol {
       grid-auto-columns: 1fr;
       grid-auto-flow: column;

@@ -14,9 +14,8 @@
   }
   const { poster, subject, isLarge, onflow, onresize }: Props = $props();
   const { pictures } = useTextHost();
-  const ways = waysToTake(pictures ?? browserOutlet, 'kubernetes-architecture', () =>
-    sheetPicture(poster, subject, 'screen'),
-  );
+  const outlet = pictures ?? browserOutlet;
+  const ways = waysToTake(outlet, 'kubernetes-architecture', () => sheetPicture(poster, subject, 'screen'));
   const ACTIONS = [
     { ...ways.copy, word: 'Copy' },
     { ...ways.png, word: 'PNG' },
@@ -24,7 +23,7 @@
     {
       label: 'Print on one sheet',
       word: 'Print',
-      run: () => sheetPicture(poster, subject, 'paper').then(printPicture),
+      run: () => sheetPicture(poster, subject, 'paper').then((picture) => printPicture(picture, outlet)),
     },
   ];
   let copied = $state.raw<Subject>();
@@ -111,7 +110,7 @@
   [role='alert'] {
     color: var(--bad);
   }
-  @container sheet (width >= 1000px) {
+  @container sheet (width >= 960px) {
     .toolbar {
       flex: initial;
       font-size: 13px;
