@@ -1,3 +1,4 @@
+import type { NodeInside } from '../../app/contracts/explain/inside-node.ts';
 import type { HeldBack, PointKind, StepReplay } from '../../app/contracts/lab/view.ts';
 
 /** What the lesson asks of the views. */
@@ -6,6 +7,8 @@ export class StepPictureState {
   subject = $state.raw<readonly string[]>([]);
   /** What the views keep to themselves while a step or prediction is open. */
   heldBack = $state.raw<HeldBack>([]);
+  /** The set-up of the step's nodes as it was when the step began. */
+  nodesAtStart = $state.raw<readonly NodeInside[]>([]);
   /** Set where a look at the folded map counts as a hint. */
   countHint: (() => void) | undefined;
   /** How the step that the reader is at wants its commands told. */

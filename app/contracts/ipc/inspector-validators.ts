@@ -1,4 +1,5 @@
 import * as z from 'zod';
+import { NODE_PARTS } from '../explain/inside-node.ts';
 import type { InspectorRequests } from './inspector.ts';
 
 const name = z.string().min(1).max(512);
@@ -8,6 +9,7 @@ export { object as objectRef };
 export const inspectorValidators: Readonly<Record<keyof InspectorRequests, z.ZodType>> = {
   'inside:pod': z.strictObject({ object }),
   'inside:control-plane': z.undefined(),
+  'inside:node': z.strictObject({ node: name, part: z.enum(NODE_PARTS), acceptHint: z.boolean() }),
   'object:summary': z.strictObject({ object }),
   'object:yaml': z.strictObject({ object, reveal: z.boolean() }),
   'object:events': z.strictObject({ object }),

@@ -1,4 +1,5 @@
 import type { Diagnosis, FaultMark, Problem, WhyMode } from '../explain/diagnosis.ts';
+import type { NodeInside, NodePart } from '../explain/inside-node.ts';
 import type { ControlPlaneInside, PodInside } from '../explain/inside.ts';
 import type { LogQuery, ObjectEvent, ObjectRevision, ObjectSummary, RelatedGroup } from '../explain/object-details.ts';
 import type { ObjectRef } from '../explain/object-ref.ts';
@@ -17,6 +18,8 @@ export interface InspectorRequests {
   /** Undefined: there is no such Pod. */
   'inside:pod': [ObjectQuery, PodInside | undefined];
   'inside:control-plane': [void, ControlPlaneInside];
+  /** The drawing names a node's faults, so it counts as a hint wherever Why does. */
+  'inside:node': [{ readonly node: string; readonly part: NodePart; readonly acceptHint: boolean }, NodeInside | 'counts-as-hint'];
   'object:summary': [ObjectQuery, ObjectSummary];
   'object:yaml': [MaskedQuery, string];
   'object:events': [ObjectQuery, readonly ObjectEvent[]];

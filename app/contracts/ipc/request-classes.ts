@@ -57,6 +57,7 @@ export const REQUEST_CLASSES: { readonly [C in RequestChannel]: ClassOf<C> } = {
   'hosts:restart': 'tool',
   'hosts:state': 'tool',
   'inside:control-plane': 'insight',
+  'inside:node': ({ acceptHint }) => (acceptHint ? 'diagnosis' : 'insight'),
   'inside:pod': 'insight',
   'journey:mark': 'tool',
   'journey:step': 'power',

@@ -1,4 +1,5 @@
 import * as z from 'zod';
+import { NODE_PLACE } from '../explain/inside-node.ts';
 import { SCENARIO_IDS } from '../explain/rehearsal.ts';
 import { VISITOR_RATE } from '../explain/traffic.ts';
 import { CONTROL_GROUPS } from './controls.ts';
@@ -329,12 +330,12 @@ const visitors = z.union([
 ]);
 
 const stepFocus = z.strictObject({
-  /** What the step opens with Look inside: a component, or a Pod by its name or the start of its name. */
+  /** What the step opens with Look inside: a component, a part of a node, or a Pod by its name or the start of its name. */
   inside: z
     .string()
     .refine(
-      (target) => /^Pod\/[^\s/]+$/.test(target) || INSIDE_COMPONENTS.some((name) => name === target),
-      `Pod/NAME or one of ${INSIDE_COMPONENTS.join(', ')}`,
+      (target) => /^Pod\/[^\s/]+$/.test(target) || NODE_PLACE.test(target) || INSIDE_COMPONENTS.some((name) => name === target),
+      `Pod/NAME, Node/NAME/PART (pods, setup or network) or one of ${INSIDE_COMPONENTS.join(', ')}`,
     )
     .optional(),
   /** What the picture frames: components (`kubelet`), kinds (`Service`) or objects (`Deployment/web`). */

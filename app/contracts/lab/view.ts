@@ -172,8 +172,10 @@ export interface StepView {
   readonly replay?: StepReplay;
   readonly layer?: LayerName;
   readonly overlays?: readonly LayerName[];
-  /** What Look inside opens: one of `INSIDE_COMPONENTS`, or `Pod/NAME` with a name or the start of one. */
+  /** What Look inside opens: one of `INSIDE_COMPONENTS`, a `NODE_PLACE`, or `Pod/NAME` with a name or its start. */
   readonly inside?: string;
+  /** The nodes whose set-up is drawn with what has changed during the step. */
+  readonly comparedNodes?: readonly string[];
   /** What the picture frames: components (`kubelet`), kinds (`Service`) or objects (`Deployment/web`). */
   readonly subject?: readonly string[];
   readonly details?: readonly DetailName[];

@@ -21,6 +21,7 @@ import type { ChapterProgress, StepProgress } from '../progress/progress.ts';
 import { isStillNew, withAddedSteps } from '../progress/revised-chapter.ts';
 import type { Grade, Grader } from '../../grading/grader.ts';
 import { solutionOf, waysOf } from './solution.ts';
+import { placeOfStep } from '../../shared/inside-node/place.ts';
 import { heldBackBy } from '../../shared/map/held-back/open-questions.ts';
 
 const DEFAULT_TRACKS: Readonly<Record<Chapter['difficulty'], TrackId>> = {
@@ -102,6 +103,7 @@ export function stepView(step: Step, progress: StepProgress, isActive: boolean, 
     ...(step.layer ? { layer: step.layer } : {}),
     ...(step.overlays ? { overlays: step.overlays } : {}),
     ...(step.inside ? { inside: step.inside } : {}),
+    ...comparedNodesOf(step),
     ...(step.subject ? { subject: step.subject } : {}),
     ...(step.details ? { details: step.details } : {}),
     ...(step.holdsBack && isUnsolved ? { heldBack: heldBackBy(step.holdsBack) } : {}),
@@ -112,6 +114,14 @@ export function stepView(step: Step, progress: StepProgress, isActive: boolean, 
     ...(progress.state === 'done' && step.alternatives.length > 0 ? { otherWays: waysOf(step) } : {}),
     ...(asked ? { question: questionView(asked, progress, isActive, grader.gradeOf(asked)) } : {}),
   };
+}
+
+function comparedNodesOf({ inside, afterwards, subject = [] }: Step): Pick<StepView, 'comparedNodes'> {
+  const opened = [inside, afterwards?.inside]
+    .flatMap((entry) => placeOfStep(entry ?? '', []) ?? [])
+    .flatMap(({ node, part }) => (part === 'setup' ? node : []));
+  const named = subject.flatMap((entry) => /^Node\/(.+)/.exec(entry)?.[1] ?? []);
+  return opened.length > 0 ? { comparedNodes: [...new Set([...opened, ...named])] } : {};
 }
 
 const OUTAGES = {

@@ -107,12 +107,11 @@ async function solve(page, chapter, step, files) {
   throw new Error('the solution did not complete the step');
 }
 
-/** A question whose answer is read from the cluster is skipped. @param {Page} page @param {string} chapter @param {Step} step */
-async function close(page, chapter, step) {
+/** A question whose answer is read from the cluster stays open. @param {Page} page @param {string} chapter @param {Step} step */
+async function answerQuestion(page, chapter, step) {
   const { kind, correct } = step.checks.find(({ answer }) => answer)?.answer ?? {};
   if (correct?.length)
     await request(page, 'lab:answer', { chapter, step: step.id, answer: kind === 'order' ? correct : correct[0] });
-  await request(page, 'lab:skip', { chapter, step: step.id });
 }
 
 /**
@@ -162,8 +161,9 @@ export async function playChapter(page, written, { data, steps, selector }) {
     // With the next card in view, the next step would take the picture over.
     await page.locator('article .scroller').evaluate((scroller) => (scroller.scrollTop = 0));
     await solve(page, chapter, step, workspace).catch((/** @type {Error} */ error) => (row.problem = error.message));
+    await answerQuestion(page, chapter, step);
     row.pictures.push(await capture(TRANSITION_MS));
-    await close(page, chapter, step);
+    await request(page, 'lab:skip', { chapter, step: step.id });
     rows.push(row);
   }
   return rows;

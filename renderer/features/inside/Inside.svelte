@@ -1,22 +1,36 @@
 <script lang="ts">
   import X from '@lucide/svelte/icons/x';
   import type { ClusterSnapshot } from '../../../app/contracts/ipc/index.ts';
+  import type { NodePlace } from '../../../app/shared/inside-node/place.ts';
   import type { Selection } from '../../state/inspector.svelte.ts';
   import { insideComponentOf } from './can-look-inside.ts';
   import ComponentInside from './ComponentInside.svelte';
+  import NodeInside from './node/NodeInside.svelte';
   import PodInside from './PodInside.svelte';
   import './inside.css';
 
   interface Props {
     target: Selection;
+    /** Set if the target is a node or one of its components. */
+    start?: NodePlace | undefined;
     cluster: ClusterSnapshot;
     onclose: () => void;
   }
-  const { target, cluster, onclose }: Props = $props();
+  const { target, start, cluster, onclose }: Props = $props();
+  let place = $derived(start);
   const component = $derived(target.type === 'component' ? insideComponentOf(target.id) : undefined);
-  const title = $derived(target.type === 'object' ? `Pod ${target.ref.name}` : component);
+  const title = $derived.by(() => {
+    if (place) return `Node ${place.node}`;
+    return target.type === 'object' ? `Pod ${target.ref.name}` : component;
+  });
   const isCrashing = $derived(cluster.parts.some((part) => part.id === component && part.isCrashing));
   const isStopped = $derived(cluster.parts.some(({ id, running }) => id === component && !running));
+
+  /** Back in the part that a step opened, its details return. */
+  function move(change: Partial<NodePlace>): void {
+    const details = change.part && { details: change.part === start?.part ? start.details : [] };
+    place = { ...place!, ...change, ...details };
+  }
 </script>
 
 <section class="look-inside" data-part={component} aria-label="Inside {title}">
@@ -25,7 +39,7 @@
     {#if isStopped}<span class="in-tag in-bad">
         {component === 'etcd' ? 'unavailable' : isCrashing ? 'crashing' : 'stopped'}
       </span>{/if}
-    {#if cluster.provider !== 'sim'}
+    {#if cluster.provider !== 'sim' && !place}
       <span
         class="in-tag"
         title="A real cluster does not report its inner state. This is drawn from its objects and audit log."
@@ -34,13 +48,14 @@
       </span>
     {/if}
   </header>
+{#if place}<NodeInside {place} {cluster} onmove={move} />{:else}
   {#key title}
     {#if target.type === 'object'}
       <PodInside ref={target.ref} {cluster} />
     {:else if component}
       <ComponentInside {component} {cluster} {isStopped} />
     {/if}
-  {/key}
+  {/key}{/if}
   <button aria-label="Close" title="Close (Esc)" onclick={onclose}><X size={15} /></button>
 </section>
 

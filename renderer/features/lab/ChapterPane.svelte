@@ -17,6 +17,7 @@
   import Definition from './Definition.svelte';
   import Drill from './Drill.svelte';
   import { holdBackAnswers } from './hold-back.svelte.ts';
+  import { rememberNodesAtStart } from './nodes-at-start.svelte.ts';
   import Html from './Html.svelte';
   import { LabState, provideLab, type LabHost } from './lab.svelte.ts';
   import LessonTools from './LessonTools.svelte';
@@ -71,6 +72,7 @@
   $effect(() => void (stage.step.subject = subject === '' ? [] : subject.split(' ')));
   $effect(() => void (stage.step.replay = lab.readStep?.replay));
   holdBackAnswers(lab, () => stage);
+  rememberNodesAtStart(lab, () => stage);
   const isFinished = $derived(chapter.steps.every(({ state }) => state !== 'open'));
   const isOpen = (step: string | undefined): boolean =>
     chapter.steps.some(({ id, state }) => id === step && state === 'open');

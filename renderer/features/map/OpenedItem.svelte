@@ -1,30 +1,41 @@
 <script lang="ts">
+  import { dequal } from 'dequal/lite';
   import { prefersReducedMotion } from 'svelte/motion';
   import { scale as grow } from 'svelte/transition';
+  import { NODE_PLACE } from '../../../app/contracts/explain/inside-node.ts';
   import { boxStyle, center, clamp, right, type Size } from '../../../app/shared/diagram/geometry.ts';
+  import { placeOfStep } from '../../../app/shared/inside-node/place.ts';
   import { openedBy } from '../../../app/shared/map/opened.ts';
   import type { MapScene } from '../../../app/shared/map/scene.ts';
+  import { settled } from '../../state/settled.svelte.ts';
   import { useSession } from '../../workspace/session.svelte.ts';
+  import { nodePlaceOf } from '../inside/can-look-inside.ts';
   import Inside from '../inside/Inside.svelte';
   import { idOfSelection, selectionOf } from './activate.ts';
 
-  /** The inside of a Pod or a component. It grows from the item's place, and leaves the control plane in view. */
+  /** The inside of a Pod, a node or a component. It grows from the item's place, and leaves the control plane in view. */
   const { scene, scale, size }: { scene: MapScene; scale: number; size: Size } = $props();
   const { stage, shownCluster: cluster } = $derived.by(useSession());
 
   const MARGIN = 4;
-  const WIDTH = { least: 480, most: 720 };
+  const WIDTH = { least: 480, leastForNode: 636, most: 720 };
   const MAX_HEIGHT = 460;
 
+  const place = settled(() => {
+    if (typeof stage.opened !== 'string') return stage.opened && nodePlaceOf(stage.opened);
+    // The last step's node must not show the fault that the next one hides.
+    return stage.step.heldBack.length > 0 ? undefined : placeOfStep(stage.opened, cluster.pods);
+  }, dequal);
   const target = $derived.by(() => {
     if (typeof stage.opened !== 'string') return stage.opened;
+    if (NODE_PLACE.test(stage.opened)) return place.value && selectionOf({ kind: 'Node', name: place.value.node });
     const found = openedBy(stage.opened, cluster.pods);
     return found ? selectionOf(found) : undefined;
   });
   const id = $derived(idOfSelection(target));
   const box = $derived.by(() => {
     const beside = size.width - (right(scene.layout.controlPlane) + 12) * scale - MARGIN;
-    const width = Math.min(clamp(beside, WIDTH.least, WIDTH.most), size.width - 2 * MARGIN);
+    const width = Math.min(clamp(beside, place.value ? WIDTH.leastForNode : WIDTH.least, WIDTH.most), size.width - 2 * MARGIN);
     const height = Math.min(MAX_HEIGHT, size.height - 2 * MARGIN);
     return { x: size.width - MARGIN - Math.max(width, beside), y: (size.height - height) / 2, width, height };
   });
@@ -63,7 +74,7 @@
     style:transform-origin={origin}
     in:grow={{ start: 0.1, opacity: 1, duration: prefersReducedMotion.current ? 0 : 260 }}
   >
-    <Inside target={shown} {cluster} onclose={close} />
+    <Inside target={shown} start={place.value} {cluster} onclose={close} />
   </div>
 {/each}
 
