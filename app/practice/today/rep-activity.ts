@@ -145,7 +145,7 @@ function repRules(attempt: RepAttempt): AssistanceRules {
   return {
     verdict(assistance) {
       const isHelp = assistance === 'diagnosis' || (assistance === 'repair' && !switchesOn);
-      return isHelp && !attempt.hasEnded ? 'counts-as-help' : 'allow';
+      return isHelp && !attempt.hasEnded && !attempt.wasHelped ? 'counts-as-help' : 'allow';
     },
     countHelp: () => attempt.countHelp(),
     // An image that fails to pull may be the fault to find.

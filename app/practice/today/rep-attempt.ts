@@ -88,6 +88,10 @@ export class RepAttempt {
     this.#wasHelped = true;
   }
 
+  get wasHelped(): boolean {
+    return this.#wasHelped;
+  }
+
   /** The first answer is final. */
   give(answer: Answer): void {
     this.#answer ??= answer;

@@ -35,7 +35,7 @@ export interface PodsScene {
 }
 
 /** In pixels, as `PodsPart.svelte` draws them. `frame` is all that is there without any Pod. */
-const HEIGHT = { frame: 172, row: 28, container: 24, line: 17, mirror: 36 };
+const HEIGHT = { frame: 168, row: 28, container: 24, line: 17, mirror: 36 };
 const MAX_IMAGES = 2;
 const UNKNOWN_ACTOR: Actor = { isRunning: undefined, state: quiet('not known') };
 

@@ -25,11 +25,10 @@ export function kernelGroup({ forwarding, swap, kubelet }: NodeSetup): SetupGrou
 }
 
 /** @param objection why a node cannot have the present value */
-function kernelRow(name: string, { isOn, isOnAfterBoot, file }: KernelSetting, objection?: string): SetupRow {
+function kernelRow(name: string, { isOn, isOnAfterBoot }: KernelSetting, objection?: string): SetupRow {
   const now = onOrOff(isOn);
-  const source = file ? `, by ${lastPart(file)}` : '';
-  const disk = isUnreadable(isOnAfterBoot) ? UNKNOWN : plain(`${onOrOff(isOnAfterBoot)} at boot${source}`);
-  if (objection) return { name, disk, effect: differs(now), problem: `${name} is ${now}, and ${objection}.` };
+  const disk = isUnreadable(isOnAfterBoot) ? UNKNOWN : plain(`${onOrOff(isOnAfterBoot)} at boot`);
+  if (objection) return { name, disk, effect: differs(`${now}, must be ${onOrOff(!isOn)}`), problem: `${name} is ${now}, and ${objection}.` };
   if (isOnAfterBoot !== !isOn) return { name, disk, effect: plain(now) };
   const problem = `${name} is ${now} now, but will be ${onOrOff(!isOn)} after a reboot.`;
   return { name, disk, effect: differs(`${now} until a reboot`), problem };
@@ -45,18 +44,19 @@ export function podNetworkGroup({ podNetwork, kubelet }: NodeSetup): SetupGroup 
   }
   const disk = files.length > 0 ? plain(files.join(', ')) : quiet('no file in /etc/cni/net.d');
   if (kubelet.activity !== 'running') return group({ name, disk, effect: NOTHING });
-  const problem = "/etc/cni/net.d has no usable file, so only Pods on the node's own network can start.";
+  const problem = "/etc/cni/net.d has no usable file, so containerd cannot give a Pod an address.";
   return group({ name, disk, effect: failed('no addresses for Pods'), problem });
 }
 
 export function toolsGroup({ packages }: NodeSetup): SetupGroup {
   const tools = packages.filter(({ name }) => name === 'kubeadm' || name === 'kubectl');
   const installed = tools.flatMap(({ name, version }) => (version ? `${name} ${version}` : []));
+  const isOneVersion = tools[0]?.version === tools[1]?.version;
   return {
     id: 'tools',
     head: {
       name: 'Tools',
-      disk: installed.length > 0 ? plain(installed.join(', ')) : quiet('no kubeadm or kubectl'),
+      disk: installed.length > 0 ? plain(isOneVersion ? `kubeadm, ${installed[1]}` : installed.join(', ')) : quiet('no kubeadm or kubectl'),
       effect: installed.length > 0 ? quiet('run only when you call them') : NOTHING,
       isSummary: true,
     },

@@ -27,7 +27,9 @@ export interface SetupScene {
 
 /** In pixels, as `SetupPart.svelte` draws them. */
 const HEIGHT = { headings: 20, head: 34, row: 22, line: 16, error: 38 };
-const CHARACTERS_IN_A_CELL = 30;
+const CHARACTERS_IN_A_CELL = 32;
+const CHARACTERS_IN_A_NAME = 24;
+const MAX_NAMED_CHANGES = 2;
 
 const hasTrouble = ({ disk, effect }: SetupRow): boolean => isTrouble(disk) || isTrouble(effect);
 const linesOf = ({ head, rows }: SetupGroup): SetupRow[] => [head, ...rows];
@@ -99,9 +101,9 @@ function fitted(all: readonly DrawnGroup[], focus: NodeFocus): Pick<SetupScene, 
 }
 
 function heightOf(groups: readonly SetupGroup[]): number {
-  const wraps = (now: string, was?: string): boolean => !!was && `${now} was ${was}`.length > CHARACTERS_IN_A_CELL;
-  const extraOf = ({ disk, effect, was, error }: SetupRow): number =>
-    (wraps(disk.text, was?.disk) || wraps(effect.text, was?.effect) ? HEIGHT.line : 0) + (error ? HEIGHT.error : 0);
+  const wraps = (now: string, was?: string): boolean => !!was && `${now} before: ${was}`.length > CHARACTERS_IN_A_CELL;
+  const extraOf = ({ name, disk, effect, was, error }: SetupRow): number =>
+    (name.length > CHARACTERS_IN_A_NAME || wraps(disk.text, was?.disk) || wraps(effect.text, was?.effect) ? HEIGHT.line : 0) + (error ? HEIGHT.error : 0);
   return groups
     .flatMap((group) => [HEIGHT.head + group.rows.length * HEIGHT.row, ...linesOf(group).map(extraOf)])
     .reduce((sum, height) => sum + height, HEIGHT.headings);
@@ -130,7 +132,8 @@ function problemOf(rows: readonly SetupRow[]): string | undefined {
 
 function changeOf(rows: readonly SetupRow[]): string | undefined {
   if (rows.some(hasTrouble)) return undefined;
-  const changed = rows.filter(({ was }) => was?.disk !== undefined).length;
-  if (changed === 0) return rows.some(({ was }) => was) ? 'What runs agrees with the disk again.' : undefined;
-  return `${changed === 1 ? 'One change on disk is' : `${changed} changes on disk are`} now in effect.`;
+  const changed = rows.filter(({ was }) => was?.disk !== undefined).map(({ name }) => name);
+  if (changed.length === 0) return rows.some(({ was }) => was) ? 'What runs agrees with the disk again.' : undefined;
+  if (changed.length > MAX_NAMED_CHANGES) return `${changed.length} changes on disk are now in effect.`;
+  return `Changed on disk, and now in effect: ${changed.join(' and ')}.`;
 }

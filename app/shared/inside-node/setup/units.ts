@@ -58,7 +58,7 @@ function processOf(name: UnitName, unit: UnitFacts, installed?: string): Pick<Se
 }
 
 function unitRow(unit: UnitName, { activity, startsAtBoot, needsReload, hasChangedFlags }: UnitFacts): SetupRow {
-  const name = 'unit';
+  const name = 'systemd unit';
   if (needsReload) {
     const problem = `The unit of ${unit} was edited. systemd uses the old one until systemctl daemon-reload.`;
     return { name, disk: plain('edited'), effect: differs('not reloaded'), problem };

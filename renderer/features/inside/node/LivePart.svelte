@@ -81,6 +81,8 @@
 
 <style>
   .room {
+    /* A drawing with little in it spreads to this height. */
+    --fill: min(300px, 100cqh - 84px);
     position: relative;
     grid-area: drawing;
     margin: 2px 0;

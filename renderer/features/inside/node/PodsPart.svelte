@@ -22,7 +22,7 @@
   </div>
 {/snippet}
 
-<div class="pods">
+<div class="pods" class:fills={!isUnfolded}>
   <div class="across top">
     <span class="nd-heading asked-for">Should run here</span>
     {@render actor('kubelet', kubelet)}
@@ -80,13 +80,17 @@
 <style>
   /* Each Pod's arrow crosses two lanes: the kubelet's and containerd's. */
   .pods {
-    --asked: 33%;
-    --side: 20px;
+    --asked: 34%;
+    --side: 18px;
     --between: 66px;
     position: relative;
     display: grid;
     grid-template-columns: var(--asked) var(--side) var(--between) var(--side) minmax(0, 1fr);
     row-gap: 6px;
+  }
+  .fills {
+    grid-template-rows: max-content auto auto max-content;
+    min-height: var(--fill);
   }
   .across {
     position: relative;
@@ -145,6 +149,7 @@
     min-width: 0;
   }
   .source {
+    grid-template-rows: max-content;
     row-gap: 3px;
     padding: 4px 0 5px;
   }

@@ -15,7 +15,7 @@
 {#snippet cell(words: Words, was: string | undefined, isNew = false)}
   <div class="nd-row cell" class:wraps={was} role="cell">
     <Said {words} />
-    {#if was}<span class="nd-line nd-quiet" title={was}>was <s>{was}</s></span>{/if}
+    {#if was}<span class="nd-line nd-quiet" title={was}>before: {was}</span>{/if}
     {#if isNew}<b class="new">new</b>{/if}
   </div>
 {/snippet}
@@ -45,7 +45,7 @@
 {/snippet}
 
 {#if groups.length > 0}
-  <div class="setup" role="table" aria-label="Set-up">
+  <div class="setup" class:fills={folded.length + omitted === 0} role="table" aria-label="Set-up">
     <div class="columns nd-heading headings" role="row">
       <span class="name" role="columnheader" aria-label="Name"></span>
       <span role="columnheader">On disk</span><i aria-hidden="true"></i><span role="columnheader">In effect</span>
@@ -79,6 +79,10 @@
     display: grid;
     gap: 4px;
   }
+  .fills {
+    grid-template-rows: max-content;
+    min-height: var(--fill);
+  }
   .columns {
     display: grid;
     grid-template-columns: minmax(0, 31fr) minmax(0, 37fr) 22px minmax(0, 32fr);
@@ -90,6 +94,7 @@
     padding: 0 7px;
   }
   .group {
+    display: grid;
     overflow: hidden;
   }
   .absent {
@@ -103,9 +108,10 @@
     padding-left: 26px;
   }
   .line .name.setting {
-    margin-left: 14px;
+    margin-left: 27px;
     padding-left: 6px;
     border-left: 2px solid var(--edge);
+    white-space: normal;
   }
   .wraps {
     flex-wrap: wrap;
