@@ -104,12 +104,16 @@ test.each([
   ['systemctl disable kubelet', 'systemctl enable kubelet', /runs, but will not after a reboot/],
   ['mv /etc/sysctl.d/k8s.conf /root', 'mv /root/k8s.conf /etc/sysctl.d', /will be off after a reboot/],
   ['mv /etc/cni/net.d/* /root', 'mv /root/*.conflist /etc/cni/net.d', /has no usable file/],
-])('%s is marked', async (fault, repair, sentence) => {
-  await run(fault);
-  await shows('setup', sentence);
-  await run(repair, 10);
-  expect(textOf(await look('setup'))).toContain('agrees with what is on its disk');
-}, 60_000);
+])(
+  '%s is marked',
+  async (fault, repair, sentence) => {
+    await run(fault);
+    await shows('setup', sentence);
+    await run(repair, 10);
+    expect(textOf(await look('setup'))).toContain('agrees with what is on its disk');
+  },
+  60_000,
+);
 
 test('a changed flag of the control plane stands beside its running value', async () => {
   const before = await look('setup', 'control-plane');
@@ -129,6 +133,9 @@ test('110 Pods fold, and without the machine only the API server speaks', async 
   if (inside.part !== 'pods' || 'unreadable' in inside.facts.api) throw new Error('The API server must answer.');
   const { api } = inside.facts;
   const pods = Array.from({ length: 110 }, (_, at) => ({ ...api.pods[0]!, pod: `a/p${at}`, podUid: `${at}` }));
-  const text = textOf({ part: 'pods', facts: { ...inside.facts, api: { ...api, pods }, machine: { unreadable: 'Off.' } } });
+  const text = textOf({
+    part: 'pods',
+    facts: { ...inside.facts, api: { ...api, pods }, machine: { unreadable: 'Off.' } },
+  });
   expect(text).toMatch(/^p0 .* last reported as Running$[^]*^10\d more Pods[^]*^Off.$/m);
 });

@@ -49,6 +49,26 @@ test(
       await expect(window.part('Pod web-')).toBeFocused();
     });
 
+    await test.step('a node opens into its three parts', async () => {
+      await window.part('Power and other actions for node worker-1').click();
+      await page.getByRole('menuitem', { name: 'Look inside' }).press('Enter');
+      const node = page.getByRole('region', { name: 'Inside Node worker-1' });
+      await node.getByRole('button', { name: 'kubelet' }).press('Enter');
+      await expect(node.getByRole('row', { name: /^systemd unit/ })).toContainText('starts at boot');
+      expect(await violations()).toEqual([]);
+      await node.getByRole('button', { name: 'Pods', exact: true }).press('Enter');
+      await node
+        .getByRole('button', { name: /running/ })
+        .first()
+        .press('Enter');
+      await expect(node).toContainText('Linux namespaces');
+      expect(await violations()).toEqual([]);
+      await node.getByRole('button', { name: 'Network', exact: true }).press('Enter');
+      await expect(node).toContainText('The kernel rewr');
+      await page.keyboard.press('Escape');
+      await expect(node).toBeHidden();
+    });
+
     await test.step('an action waits for Enter', async () => {
       await deployment.click({ button: 'right' });
       await page.getByRole('menuitem', { name: /^Scale up/ }).click();

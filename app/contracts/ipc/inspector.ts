@@ -19,7 +19,10 @@ export interface InspectorRequests {
   'inside:pod': [ObjectQuery, PodInside | undefined];
   'inside:control-plane': [void, ControlPlaneInside];
   /** The drawing names a node's faults, so it counts as a hint wherever Why does. */
-  'inside:node': [{ readonly node: string; readonly part: NodePart; readonly acceptHint: boolean }, NodeInside | 'counts-as-hint'];
+  'inside:node': [
+    { readonly node: string; readonly part: NodePart; readonly acceptHint: boolean },
+    NodeInside | 'counts-as-hint',
+  ];
   'object:summary': [ObjectQuery, ObjectSummary];
   'object:yaml': [MaskedQuery, string];
   'object:events': [ObjectQuery, readonly ObjectEvent[]];

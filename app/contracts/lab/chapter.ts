@@ -334,7 +334,8 @@ const stepFocus = z.strictObject({
   inside: z
     .string()
     .refine(
-      (target) => /^Pod\/[^\s/]+$/.test(target) || NODE_PLACE.test(target) || INSIDE_COMPONENTS.some((name) => name === target),
+      (target) =>
+        /^Pod\/[^\s/]+$/.test(target) || NODE_PLACE.test(target) || INSIDE_COMPONENTS.some((name) => name === target),
       `Pod/NAME, Node/NAME/PART (pods, setup or network) or one of ${INSIDE_COMPONENTS.join(', ')}`,
     )
     .optional(),

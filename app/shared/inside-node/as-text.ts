@@ -41,7 +41,11 @@ function podLines({ label, note, sandbox, status, containers }: DrawnPod, source
 function processLines({ program, pid, namespaces, cgroups, limits }: DrawnProcess): Line[] {
   return [
     ['Process', '', `${program}, PID ${pid} on the node`],
-    ...namespaces.map(({ type, isNodes }): Line => [`Linux namespace ${type}`, '', isNodes ? "the node's" : 'separate']),
+    ...namespaces.map(({ type, isNodes }): Line => [
+      `Linux namespace ${type}`,
+      '',
+      isNodes ? "the node's" : 'separate',
+    ]),
     ['cgroup', '', listed(cgroups.map(({ name }) => name).join('/'), ...limits)],
   ];
 }

@@ -125,7 +125,8 @@ function compared(pair: Pair): Pair {
   const { service, rule } = pair;
   const name = lastPart(pair.name);
   if (!service) return { ...pair, difference: `Service ${name} is gone, but this node still has its rule.` };
-  if (!rule) return { ...pair, difference: `This node has no rule for ${name}, so its address leads nowhere from here.` };
+  if (!rule)
+    return { ...pair, difference: `This node has no rule for ${name}, so its address leads nowhere from here.` };
   const ready = service.endpoints.filter(({ isReady }) => isReady).map(socket);
   const usable = new Set([...ready, ...fallbacksOf(service)]);
   const targets = new Set(rule.endpoints.map(socket));
@@ -206,7 +207,8 @@ function proxyOf(machine: NodeNetwork | undefined, now: number): Pick<NetworkSce
   const written = quiet('writes the rules');
   if (!machine) return { proxy: { isRunning: undefined, state: quiet('not known') }, written };
   if (machine.isProxyRunning) return { proxy: { isRunning: true, state: quiet('running') }, written };
-  const last = machine.writtenAt === undefined ? 'writes nothing' : `last wrote ${roughly(now - machine.writtenAt)} ago`;
+  const last =
+    machine.writtenAt === undefined ? 'writes nothing' : `last wrote ${roughly(now - machine.writtenAt)} ago`;
   return { proxy: { isRunning: false, state: failed('stopped') }, written: differs(last) };
 }
 
@@ -225,7 +227,8 @@ function sentenceOf(
   if (!machine.isProxyRunning) return 'kube-proxy is stopped, but the kernel goes on applying the rule that it wrote.';
   if (pair.rule.endpoints.length === 0) return 'The rule has no ready endpoint to send a connection to.';
   if (pair.rule.sessionAffinitySeconds) return "The rule remembers each client's Pod, and sends it there again.";
-  if (request) return `The kernel rewrote ${socket(request.dialled)} to ${socket(request.destination)} in the latest request.`;
+  if (request)
+    return `The kernel rewrote ${socket(request.dialled)} to ${socket(request.destination)} in the latest request.`;
   const limit = isUnreadable(machine.latestRequest) ? ` ${machine.latestRequest.unreadable}` : '';
   return `The kernel rewrites each new connection's address to that of a ready endpoint.${limit}`;
 }

@@ -2,7 +2,9 @@ import { expect, test } from 'vitest';
 import type { PodView } from '../../contracts/ipc/map.ts';
 import { placeOfItem, placeOfStep } from './place.ts';
 
-const pods = [{ name: 'web-1', node: 'b' }, { name: 'late' }].map((pod) => ({ ...pod, namespace: 'default' }) as PodView);
+const pods = [{ name: 'web-1', node: 'b' }, { name: 'late' }].map(
+  (pod) => ({ ...pod, namespace: 'default' }) as PodView,
+);
 
 test.each([
   ['Node/a/setup/kubelet,--v', { node: 'a', part: 'setup', details: ['kubelet', '--v'] }],

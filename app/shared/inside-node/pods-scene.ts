@@ -170,7 +170,9 @@ function imagesOf({ images }: NodePods, featured: readonly PodRow[]): Words[] {
   const isUsed = (name: string): boolean => used.includes(name) || used.includes(name.replace(/:latest$/, ''));
   const pulls = images.flatMap(({ name, receivedBytes, sizeBytes }) => {
     if (receivedBytes === undefined) return [];
-    return differs(`pulling ${lastPart(name)}${sizeBytes ? `, ${Math.floor((100 * receivedBytes) / sizeBytes)} %` : ''}`);
+    return differs(
+      `pulling ${lastPart(name)}${sizeBytes ? `, ${Math.floor((100 * receivedBytes) / sizeBytes)} %` : ''}`,
+    );
   });
   const present = images.filter(({ receivedBytes }) => receivedBytes === undefined).map(({ name }) => lastPart(name));
   const named = [...pulls, ...present.filter(isUsed).map(plain)].slice(0, MAX_IMAGES);

@@ -49,7 +49,8 @@ function aboutTrouble({ pod, label, error, status, containers, isAsked, sandbox,
   const name = lastPart(pod);
   if (pod === '') return `The kubelet cannot read ${label} as a Pod${error ? `: ${error}` : '.'}`;
   if (!isAsked) return `Nothing asks for ${name} any more, but it is still on this node.`;
-  if (bound?.isDeleting && !bound.isMirror) return `${name} is being deleted. It stays until the kubelet has stopped it.`;
+  if (bound?.isDeleting && !bound.isMirror)
+    return `${name} is being deleted. It stays until the kubelet has stopped it.`;
   if (!isTrouble(status)) return undefined;
   if (!sandbox) return `${name} should run here, and has no sandbox yet.`;
   const unpulled = containers.find(({ state }) => PULL_FAILURES.includes(state.text));

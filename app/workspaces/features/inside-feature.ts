@@ -12,7 +12,8 @@ export const insideFeature: FeatureFactory = ({ cluster, explanations, gate }) =
   return {
     handlers: {
       'inside:pod': ({ object }) => podInside(explanations, object),
-      'inside:node': ({ node, part, acceptHint }) => acceptHint || gate.verdict('diagnosis') === 'allow' ? nodeInside(explanations, node, part) : 'counts-as-hint',
+      'inside:node': ({ node, part, acceptHint }) =>
+        acceptHint || gate.verdict('diagnosis') === 'allow' ? nodeInside(explanations, node, part) : 'counts-as-hint',
       'inside:control-plane': () => reader.read(),
     },
     dispose: () => rewinds?.dispose(),

@@ -48,14 +48,14 @@
       </span>
     {/if}
   </header>
-{#if place}<NodeInside {place} {cluster} onmove={move} />{:else}
-  {#key title}
-    {#if target.type === 'object'}
-      <PodInside ref={target.ref} {cluster} />
-    {:else if component}
-      <ComponentInside {component} {cluster} {isStopped} />
-    {/if}
-  {/key}{/if}
+  {#if place}<NodeInside {place} {cluster} onmove={move} />{:else}
+    {#key title}
+      {#if target.type === 'object'}
+        <PodInside ref={target.ref} {cluster} />
+      {:else if component}
+        <ComponentInside {component} {cluster} {isStopped} />
+      {/if}
+    {/key}{/if}
   <button aria-label="Close" title="Close (Esc)" onclick={onclose}><X size={15} /></button>
 </section>
 

@@ -18,7 +18,10 @@ export function rememberNodesAtStart(lab: LabState, stage: () => StageState): vo
     );
     // A node that could not be read is drawn without marks.
     const values = looks.flatMap((look) => (look.status === 'fulfilled' ? look.value : []));
-    byStep.set(stepId, values.filter((value) => value !== 'counts-as-hint'));
+    byStep.set(
+      stepId,
+      values.filter((value) => value !== 'counts-as-hint'),
+    );
   }
 
   $effect(() => {

@@ -35,7 +35,10 @@
   const id = $derived(idOfSelection(target));
   const box = $derived.by(() => {
     const beside = size.width - (right(scene.layout.controlPlane) + 12) * scale - MARGIN;
-    const width = Math.min(clamp(beside, place.value ? WIDTH.leastForNode : WIDTH.least, WIDTH.most), size.width - 2 * MARGIN);
+    const width = Math.min(
+      clamp(beside, place.value ? WIDTH.leastForNode : WIDTH.least, WIDTH.most),
+      size.width - 2 * MARGIN,
+    );
     const height = Math.min(MAX_HEIGHT, size.height - 2 * MARGIN);
     return { x: size.width - MARGIN - Math.max(width, beside), y: (size.height - height) / 2, width, height };
   });

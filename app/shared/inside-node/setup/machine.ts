@@ -18,7 +18,11 @@ export function kernelGroup({ forwarding, swap, kubelet }: NodeSetup): SetupGrou
       isSummary: true,
     },
     rows: [
-      kernelRow('IP forwarding', forwarding, forwarding.isOn ? undefined : "a node needs it to pass on its Pods' packets"),
+      kernelRow(
+        'IP forwarding',
+        forwarding,
+        forwarding.isOn ? undefined : "a node needs it to pass on its Pods' packets",
+      ),
       kernelRow('Swap', swap, swap.isOn && !allowsSwap ? 'the kubelet refuses to start with it' : undefined),
     ],
   };
@@ -28,7 +32,13 @@ export function kernelGroup({ forwarding, swap, kubelet }: NodeSetup): SetupGrou
 function kernelRow(name: string, { isOn, isOnAfterBoot }: KernelSetting, objection?: string): SetupRow {
   const now = onOrOff(isOn);
   const disk = isUnreadable(isOnAfterBoot) ? UNKNOWN : plain(`${onOrOff(isOnAfterBoot)} at boot`);
-  if (objection) return { name, disk, effect: differs(`${now}, must be ${onOrOff(!isOn)}`), problem: `${name} is ${now}, and ${objection}.` };
+  if (objection)
+    return {
+      name,
+      disk,
+      effect: differs(`${now}, must be ${onOrOff(!isOn)}`),
+      problem: `${name} is ${now}, and ${objection}.`,
+    };
   if (isOnAfterBoot !== !isOn) return { name, disk, effect: plain(now) };
   const problem = `${name} is ${now} now, but will be ${onOrOff(!isOn)} after a reboot.`;
   return { name, disk, effect: differs(`${now} until a reboot`), problem };
@@ -44,7 +54,7 @@ export function podNetworkGroup({ podNetwork, kubelet }: NodeSetup): SetupGroup 
   }
   const disk = files.length > 0 ? plain(files.join(', ')) : quiet('no file in /etc/cni/net.d');
   if (kubelet.activity !== 'running') return group({ name, disk, effect: NOTHING });
-  const problem = "/etc/cni/net.d has no usable file, so containerd cannot give a Pod an address.";
+  const problem = '/etc/cni/net.d has no usable file, so containerd cannot give a Pod an address.';
   return group({ name, disk, effect: failed('no addresses for Pods'), problem });
 }
 
@@ -56,10 +66,14 @@ export function toolsGroup({ packages }: NodeSetup): SetupGroup {
     id: 'tools',
     head: {
       name: 'Tools',
-      disk: installed.length > 0 ? plain(isOneVersion ? `kubeadm, ${installed[1]}` : installed.join(', ')) : quiet('no kubeadm or kubectl'),
+      disk:
+        installed.length > 0
+          ? plain(isOneVersion ? `kubeadm, ${installed[1]}` : installed.join(', '))
+          : quiet('no kubeadm or kubectl'),
       effect: installed.length > 0 ? quiet('run only when you call them') : NOTHING,
       isSummary: true,
     },
-    rows: installed.length > 0 ? tools.map((one) => ({ name: one.name, disk: packageWords(one), effect: NOTHING })) : [],
+    rows:
+      installed.length > 0 ? tools.map((one) => ({ name: one.name, disk: packageWords(one), effect: NOTHING })) : [],
   };
 }

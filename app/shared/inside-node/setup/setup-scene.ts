@@ -82,7 +82,8 @@ function reportedGroups({ api }: SetupInside['facts']): SetupGroup[] {
 }
 
 function fitted(all: readonly DrawnGroup[], focus: NodeFocus): Pick<SetupScene, 'groups' | 'folded' | 'omitted'> {
-  if (focus.details.includes(EVERYTHING) || heightOf(all) <= focus.height) return { groups: all, folded: [], omitted: 0 };
+  if (focus.details.includes(EVERYTHING) || heightOf(all) <= focus.height)
+    return { groups: all, folded: [], omitted: 0 };
   const isBeside = ({ id, head, rows }: DrawnGroup): boolean =>
     rows.length === 0 && !hasTrouble(head) && !head.was && head.disk.tone === 'plain' && !focus.details.includes(id);
   let groups = all.filter((group) => !isBeside(group));
@@ -103,14 +104,18 @@ function fitted(all: readonly DrawnGroup[], focus: NodeFocus): Pick<SetupScene, 
 function heightOf(groups: readonly SetupGroup[]): number {
   const wraps = (now: string, was?: string): boolean => !!was && `${now} before: ${was}`.length > CHARACTERS_IN_A_CELL;
   const extraOf = ({ name, disk, effect, was, error }: SetupRow): number =>
-    (name.length > CHARACTERS_IN_A_NAME || wraps(disk.text, was?.disk) || wraps(effect.text, was?.effect) ? HEIGHT.line : 0) + (error ? HEIGHT.error : 0);
+    (name.length > CHARACTERS_IN_A_NAME || wraps(disk.text, was?.disk) || wraps(effect.text, was?.effect)
+      ? HEIGHT.line
+      : 0) + (error ? HEIGHT.error : 0);
   return groups
     .flatMap((group) => [HEIGHT.head + group.rows.length * HEIGHT.row, ...linesOf(group).map(extraOf)])
     .reduce((sum, height) => sum + height, HEIGHT.headings);
 }
 
 function sentenceOf(groups: readonly DrawnGroup[], details: readonly string[]): string {
-  const asked = groups.filter(({ id, rows }) => details.includes(id) || rows.some(({ name }) => details.includes(name)));
+  const asked = groups.filter(
+    ({ id, rows }) => details.includes(id) || rows.some(({ name }) => details.includes(name)),
+  );
   const rows = groups.flatMap(linesOf);
   const missing = groups.filter(({ id, head }) => id === head.name && head.disk.tone === 'quiet').map(({ id }) => id);
   const pointedAt = asked.flatMap((group) => group.rows).filter(({ name }) => details.includes(name));

@@ -43,7 +43,11 @@ function unitGroup(name: UnitName, unit: UnitFacts, setup: NodeSetup): SetupGrou
   };
 }
 
-function processOf(name: UnitName, unit: UnitFacts, installed?: string): Pick<SetupRow, 'effect' | 'problem' | 'error'> {
+function processOf(
+  name: UnitName,
+  unit: UnitFacts,
+  installed?: string,
+): Pick<SetupRow, 'effect' | 'problem' | 'error'> {
   const { activity, version, error } = unit;
   if (activity === 'running') {
     if (!version || version === installed) return { effect: good(`running ${version ?? ''}`.trim()) };

@@ -31,7 +31,14 @@
   const iconSize = $derived(of === 'rule' ? 44 : 58);
 </script>
 
-<svg width={size} height={size} viewBox="0 0 100 100" class:hollow={!isSolid} style:--own="var({hue})" aria-hidden="true">
+<svg
+  width={size}
+  height={size}
+  viewBox="0 0 100 100"
+  class:hollow={!isSolid}
+  style:--own="var({hue})"
+  aria-hidden="true"
+>
   {#if of === 'pod'}<path class="body" d={HEPTAGON} />
   {:else if of === 'rule'}<path class="body" d="M50 0L100 50L50 100L0 50z" />
   {:else}<circle class="body" cx="50" cy="50" r="48" />{/if}

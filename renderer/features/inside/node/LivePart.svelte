@@ -53,7 +53,8 @@
     if (document.activeElement === document.body) room?.focus();
   }
 
-  const takeHint = (): void => void notices.attempt(() => bridge.request('inside:node', { node, part, acceptHint: true }));
+  const takeHint = (): void =>
+    void notices.attempt(() => bridge.request('inside:node', { node, part, acceptHint: true }));
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (a scrolling region must be reachable by keyboard) -->

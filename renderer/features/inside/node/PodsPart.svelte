@@ -35,7 +35,9 @@
 
   {#each sources as { id, title, note, pods, mirrors, folded } (id)}
     <div class="across source {id}" role="group" aria-label="From {title}">
-      <div class="nd-row asked title"><b class="nd-line">{title}</b>{#if note}<Said words={note} atEnd />{/if}</div>
+      <div class="nd-row asked title">
+        <b class="nd-line">{title}</b>{#if note}<Said words={note} atEnd />{/if}
+      </div>
       {#each pods as pod (pod.key)}
         <div class="nd-row asked">
           {#if id === 'file'}<File size={16} aria-hidden="true" />

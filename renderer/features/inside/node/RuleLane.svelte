@@ -29,7 +29,9 @@
         </div>
         <div class="nd-row">
           <Emblem of="pod" size={24} isSolid={!isStale} />
-          <span class="target"><Said words={target} />{#if outcome}<Said words={outcome} />{/if}</span>
+          <span class="target">
+            <Said words={target} />{#if outcome}<Said words={outcome} />{/if}
+          </span>
         </div>
       </div>
     {/each}
