@@ -67,6 +67,8 @@ export interface OwnRequest extends VisitorResult {
   readonly client?: Stored<Pod> | undefined;
   /** The node that sent it, if neither a Pod nor a machine on the internet did. */
   readonly node?: string | undefined;
+  /** The same in all reports of one run of a program. */
+  readonly run?: symbol;
   readonly isLabHttp?: boolean;
   /** Of ping or traceroute. Its one connection stands for the latest packet to the host, and has port 0. */
   readonly isEcho?: boolean;

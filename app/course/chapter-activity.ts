@@ -6,6 +6,7 @@ import type { Explanations } from '../explain/explanations.ts';
 import type { AssistanceRules } from '../workspaces/gate.ts';
 import type { OpenStep } from '../workspaces/step-brief.ts';
 import type { Activity } from '../workspaces/workspace-kind.ts';
+import { needsBanner } from './announced-limits.ts';
 import type { LoadedChapter } from './loader/loader.ts';
 import { openStepOf } from './open-step.ts';
 import type { ChapterRun } from './run/chapter-run.ts';
@@ -34,7 +35,7 @@ export class ChapterActivity implements Activity {
     this.loaded = loaded;
     this.#run = run;
     this.#solutionShell = solutionShell;
-    this.rules = chapterRules(run);
+    this.rules = chapterRules(run, loaded);
     this.handlers = {
       ...handlers,
       ...chapterHandlers((id) => this.runOf(id), solutionShell),
@@ -86,12 +87,11 @@ export function chapterNotOpen(id: string): OrreryError {
   return new OrreryError('chapter-not-open', `Chapter ${id} is not open.`, { remedy: 'Open it first.' });
 }
 
-function chapterRules(run: ChapterRun): AssistanceRules {
+function chapterRules(run: ChapterRun, loaded: LoadedChapter): AssistanceRules {
   return {
     verdict: (assistance) => (assistance === 'diagnosis' && run.whyMode() === 'hint' ? 'counts-as-help' : 'allow'),
     countHelp: () => run.countWhyAsHint(),
-    // In a chapter, an image that fails to pull is the exercise.
-    allowsPush: (channel, value) => !(channel === 'not-simulated' && (value as NotSimulated).unknownImage),
+    allowsPush: (channel, value) => channel !== 'not-simulated' || needsBanner(value as NotSimulated, loaded),
   };
 }
 

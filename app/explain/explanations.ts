@@ -2,6 +2,7 @@ import type { Disposable } from '../base/lifecycle/index.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { ObjectCache } from './objects/object-cache.ts';
 import { Rehearsals } from './rehearsal/rehearsals.ts';
+import { RecentRequests } from './request/recent-requests.ts';
 import { JourneyStore } from './store/journey-store.ts';
 import { LatestRequest } from './traffic/latest-request.ts';
 import { Visitors } from './traffic/visitors.ts';
@@ -14,6 +15,7 @@ export class Explanations implements Disposable {
   readonly why: Why;
   readonly visitors: Visitors;
   readonly latestRequest: LatestRequest;
+  readonly recentRequests: RecentRequests;
   readonly rehearsals: Rehearsals;
   #objects: ObjectCache | undefined;
   #isDisposed = false;
@@ -24,6 +26,7 @@ export class Explanations implements Disposable {
     this.why = new Why(this);
     this.visitors = new Visitors(this);
     this.latestRequest = new LatestRequest(this);
+    this.recentRequests = new RecentRequests(cluster);
     this.rehearsals = new Rehearsals(this);
   }
 
@@ -45,6 +48,7 @@ export class Explanations implements Disposable {
     this.visitors.dispose();
     this.rehearsals.dispose();
     this.latestRequest.dispose();
+    this.recentRequests.dispose();
     this.#objects?.dispose();
     this.journeys.dispose();
   }

@@ -109,26 +109,6 @@ describe('the sample mistakes', () => {
     expect(misdirected.map(({ command }) => command)).toEqual([]);
   });
 
-  it.each([
-    ['unauthorized', 'the server has asked for the client to provide credentials'],
-    ['rbac', String.raw`err="User \"ci\" cannot list resource \"pods\" in API group \"\" at the cluster scope"`],
-  ])(
-    'all yield to the rule %s when their output also has its refusal',
-    async (rule, refusal) => {
-      const around = await surroundingsOf(lab.context.explanations, { commandLine: '', output: '', cwd }, true);
-      // A shell session's errors are explained while it is open.
-      const failed = answers.filter(
-        ({ command, help }) => help?.topic !== 'unauthorized' && /^(kubectl|helm|curl) (?!.*sh$)/.test(command),
-      );
-      for (const { command: commandLine, output } of failed) {
-        const finished = { commandLine, output: `error: ${refusal}\n${output}`, exitCode: 1 };
-        const help = await explainFailure(finished, () => Promise.resolve(around));
-        expect(help?.reasons?.[0], commandLine).toBe(rule);
-      }
-    },
-    60_000,
-  );
-
   it('get fixes that the real kubectl and helm accept', async () => {
     const around = await surroundingsOf(lab.context.explanations, { commandLine: '', output: '', cwd }, true);
     const env = {
@@ -282,6 +262,7 @@ it('does not blame a right command for the one after it', async () => {
 });
 
 it.each([
+  ['kubectl exec web -- cat /log /none', '403 Forbidden\ncommand terminated with exit code 1'],
   ['kubectl diff -f pod.yaml', '+  page: 403 Forbidden'],
   ['sudo systemctl status kubelet', 'kubelet[812]: "Unable to register node" err="Unauthorized"'],
 ])('does not take a refusal that %s only shows for its own', async (line, output) => {

@@ -130,10 +130,24 @@ async function checkManifest(manifest: YAMLMap.Parsed, source: SchemaSource): Pr
   const unknown = isAscii
     ? similar || ' A custom resource needs its CRD first.'
     : ` A kind has only ASCII letters and digits, and this one has others.${similar}`;
-  const advice = versions[0] ? ` Use "apiVersion: ${versions[0]}".` : unknown;
+  const meant = versionMeant(apiVersion, versions);
+  const namesake = ` The ${kind} in ${versions[0]} belongs to another API group. A custom resource needs its CRD first.`;
+  const otherwise = versions[0] ? namesake : unknown;
+  const advice = meant ? ` Use "apiVersion: ${meant}".` : otherwise;
   const message = `This cluster has no kind ${kind} in ${apiVersion}.${advice}`;
   const wrong = (versions[0] && fieldOf('apiVersion')?.value) || kindNode;
   return [{ ...problemAt(wrong, message, 'warning'), subject: 'kind' }];
+}
+
+/** Of the served versions of a kind. None if the typed API group is another project's, as with Knative's Service. */
+function versionMeant(typed: string, served: readonly string[]): string | undefined {
+  const groupOf = (apiVersion: string): string => apiVersion.split('/')[0]!;
+  const domainOf = (apiVersion: string): string => groupOf(apiVersion).split('.').slice(-2).join('.');
+  const isCustom = /\.[a-z]+\//.test(typed) && !/\b(k8s?|kubernetes)\b/.test(typed);
+  return (
+    served.find((one) => groupOf(one) === groupOf(typed)) ??
+    served.find((one) => !isCustom || domainOf(one) === domainOf(typed) || suggest(domainOf(typed), [domainOf(one)]))
+  );
 }
 
 function contentOf({ fieldNames }: Schema): string {

@@ -70,6 +70,27 @@ test('a beginner’s mistakes are explained, and can be looked up', { tag: '@lan
     await picture('other-ways');
   });
 
+  await test.step('a request from a Pod is explained, also in its shell', async () => {
+    await terminal.type('kubectl expose pod solo --port=81 --target-port=84; lab clock skip 20; kubectl exec -it solo -- sh');
+    await terminal.shows(/# ?$/);
+    await terminal.type('curl solo:81');
+    await expect(help).toContainText('The request from Pod solo to solo:81 was refused.');
+    await help.getByRole('button', { name: 'Hint: show the cause' }).click();
+    await expect(help).toContainText('The targetPort of Service solo is 84');
+    await picture('request');
+    await terminal.type('exit');
+    await expect(help).toContainText('You have left the container');
+  });
+
+  await test.step('a forgotten exit is named', async () => {
+    await terminal.type('lab shell worker-1');
+    await terminal.shows('root@worker-1');
+    await terminal.type('lab http solo');
+    await expect(help).toContainText('You are still on worker-1');
+    await expect(page.getByRole('button', { name: 'Run this on kind' })).toHaveCount(0);
+    await picture('exit');
+  });
+
   await test.step('Home’s search finds a status', async () => {
     await page.keyboard.press('ControlOrMeta+Shift+H');
     await page.getByRole('searchbox', { name: 'Search the course' }).fill('ImagePullBackOff');

@@ -9,6 +9,9 @@ export const finishedCommand = z.strictObject({
   output: z.string().max(OUTPUT_LIMIT),
   /** Unknown for `lab error --command`. */
   exitCode: z.number().int().optional(),
+  /** In real time. Unknown for `lab error --command`, and on a node. */
+  startedAt: z.number().optional(),
+  endedAt: z.number().optional(),
   /** It has been running for a while, and has not ended. */
   isRunning: z.boolean().optional(),
   /** Without it, the shell is told from its messages. */

@@ -14,7 +14,9 @@ import type { SchemaSource } from '../../manifest/schema.ts';
 import type { ServedKind } from '../objects/kinds.ts';
 import type { Explanations } from '../explanations.ts';
 import type { ObjectSource } from '../objects/object-source.ts';
+import type { RequestRecord } from '../request/recent-requests.ts';
 import { ClusterSchemas } from '../schemas/cluster-schemas.ts';
+import type { Finding } from '../why/finding.ts';
 import type { Investigation } from '../why/investigation.ts';
 import { shellOf } from './command/shells.ts';
 
@@ -29,6 +31,8 @@ export interface Surroundings {
   readonly node: string | undefined;
   /** There are none on a node. */
   readonly files: Files;
+  /** Those on the learner's computer, also while they are on a node. */
+  readonly ownFiles: Files;
   readonly kubeconfig: KubeconfigFacts;
   /** The kubeconfig's current context is on this cluster. */
   readonly usesThisCluster: boolean;
@@ -42,10 +46,14 @@ export interface Surroundings {
   readonly stepNames: readonly string[];
   /** `hasEnded`: it stopped with its container, so `lab component start` cannot help. */
   readonly components: readonly (PartView & { readonly hasEnded: boolean })[];
+  /** What any client sent to this cluster while the command ran, or else recently. Empty on a real cluster. */
+  readonly record: RequestRecord;
   /** What Why sees. Undefined where it may not diagnose, or the command used another cluster. */
   investigate(): Investigation | undefined;
   /** Why's answer, for which it also reads logs. Undefined as for `investigate`, and for a missing object. */
   diagnose(object: ObjectRef): Promise<Diagnosis | undefined>;
+  /** As `diagnose`, for any question. */
+  examine(question: (context: Investigation) => Finding | undefined): Promise<Finding | undefined>;
   /** On a real cluster, the objects that the open workspace created. Undefined where all objects are its own. */
   ownedUids(): Promise<ReadonlySet<string> | undefined>;
   /** The message with which the API server would refuse a new object, other than that its name is taken. */
@@ -195,6 +203,7 @@ export async function surroundingsOf(
     isWindows: process.platform === 'win32',
     node: command.node,
     files: command.node ? new Files(undefined) : files,
+    ownFiles: files,
     kubeconfig,
     usesThisCluster,
     isApiAnswering: usesThisCluster && isApiUp && (!cache.isStale || cache.refusal !== undefined),
@@ -202,6 +211,8 @@ export async function surroundingsOf(
     mayDiagnose,
     stepNames: command.stepNames ?? [],
     components: mayDiagnose ? components.map((one) => ({ ...one, hasEnded: !one.running && hasEnded(one.id) })) : [],
+    record: usesThisCluster ? explanations.recentRequests.between(command.startedAt, command.endedAt) : { toApi: [], inCluster: [] },
+    examine: async (question) => (mayDiagnose && usesThisCluster ? orNothing(explanations.why.examine(question)) : undefined),
     investigate: () => (mayDiagnose && usesThisCluster ? explanations.why.lastKnown() : undefined),
     diagnose: async (object) =>
       mayDiagnose && usesThisCluster ? orNothing(explanations.why.diagnose(object)) : undefined,

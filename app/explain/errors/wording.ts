@@ -1,3 +1,9 @@
+import { rootOf, type Finding } from '../why/finding.ts';
+
+/** A finding's symptom and its root cause. */
+export const bothEnds = (finding: Finding | undefined): string | undefined =>
+  finding && [...new Set([finding.summary, rootOf(finding).summary])].join(' ');
+
 /** `a, b and c`; a long list ends in `and 3 more`. */
 export function listOf(items: readonly string[], conjunction = 'and'): string {
   const shown = items.length > 6 ? [...items.slice(0, 5), `${items.length - 5} more`] : items;

@@ -153,7 +153,7 @@ describe.skipIf(process.platform !== 'linux')('lab run', () => {
 
   test('is refused at a node’s prompt', async () => {
     shell.write(`"$NODE" lab.mjs shell worker-1 -c 'lab run mine.js'\r`);
-    await shown(/lab run on a node[^]*use the main terminal/);
+    await shown(/you are still on worker-1. Type exit/);
     expect(slot.runner).toBeUndefined();
   });
 });

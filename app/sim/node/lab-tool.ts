@@ -1,8 +1,8 @@
 import { posix } from 'node:path';
 import { toErrorData } from '../../base/errors/index.ts';
 import type { ReadBuildContext } from '../../cluster/own-images.ts';
+import { BASE_HOST } from '../../contracts/practice/exam-conditions.ts';
 import type { FileSystem } from '../linux/filesystem/filesystem.ts';
-import { NotSimulatedError } from '../linux/processes/not-simulated.ts';
 import type { Program } from '../linux/processes/process.ts';
 import { outsideLogin } from './real-programs/refusal.ts';
 import { readBuildContext } from './podman/build-context.ts';
@@ -16,18 +16,17 @@ function nodeReader(disk: FileSystem, cwd: string): ReadBuildContext {
 export const lab: Program = async (process) => {
   const { login, cwd, world } = process;
   const [name = '', ...args] = process.argv.slice(1);
-  if (name === 'run')
-    throw new NotSimulatedError(
-      'tool',
-      'lab run on a node',
-      'Your programs run on your computer: use the main terminal.',
-    );
-  if (name !== 'image' && name !== 'charts')
-    throw new NotSimulatedError(
-      'tool',
-      `${`lab ${name}`.trim()} on a node`,
-      'A node has lab image and lab charts. The other commands need the main terminal, and a mock exam offers no help.',
-    );
+  if (name !== 'image' && name !== 'charts') {
+    const node = world.hostname;
+    const typed = `lab ${name}`.trim();
+    // An exam's terminal starts on that host, so there is no shell to return to.
+    const reason =
+      node === BASE_HOST
+        ? `${typed} is not available under exam conditions.`
+        : `you are still on ${node}. Type exit first, because ${typed} runs on your own computer.`;
+    process.error(`lab: ${reason}\n`);
+    return 1;
+  }
   if (!login) throw outsideLogin('lab');
   try {
     const output =

@@ -11,7 +11,7 @@ const HANGING_MS = 4_000;
 const SETTLE_MS = 100;
 const TAIL_LENGTH = 2_000;
 /** Spares the host a request for every line of a log. */
-const MAY_BE_ERROR = /not found|No such file|pull/i;
+const MAY_BE_ERROR = /not found|No such file|pull|forbidden|refused|timed out|bad address|resolve|NXDOMAIN|^(?:curl|wget): /i;
 
 /** These read no input. */
 const ENDLESS = /\s(?:-w|--watch|port-forward)\b|\slogs\s.*(?:-f|--follow)\b/;
@@ -24,8 +24,8 @@ interface RunningCommand {
   typedLine?: string;
 }
 
-/** The last complete line. What follows it is a prompt, with what is being typed. */
-const newestLine = ({ tail }: RunningCommand): string => tail.split('\n').at(-2) ?? '';
+/** The last complete line with text. What follows it is a prompt, with what is being typed. */
+const newestLine = ({ tail }: RunningCommand): string => tail.split('\n').slice(0, -1).findLast((line) => line.trim()) ?? '';
 
 const UNFINISHED = {
   explanation:
@@ -69,12 +69,15 @@ export class CommandHelpState {
   #hangTimer: ReturnType<typeof setTimeout> | undefined;
   #settleTimer: ReturnType<typeof setTimeout> | undefined;
   #running: RunningCommand | undefined;
+  /** Each terminal's latest command, whose times say which requests can be its own. */
+  readonly #marks: Record<string, CommandMark> = {};
 
   constructor(sources: HelpSources) {
     this.#sources = sources;
     const { bridge } = sources;
     this.#unsubscribe = [
       bridge.on('terminal:command', (mark) => {
+        this.#marks[mark.terminal] = mark;
         if (mark.endedAt === undefined) this.#onStart(mark);
       }),
       bridge.on('terminal:result', ({ id, result }) => {
@@ -82,6 +85,8 @@ export class CommandHelpState {
         this.dismiss();
         void this.#explain(id, result);
       }),
+      // In a container's shell, a request that hangs prints nothing.
+      bridge.on('traffic:requested', () => this.#running && this.#watchForHang()),
       bridge.on('terminal:data', ({ id, data }) => this.#onData(id, data)),
     ];
   }
@@ -135,6 +140,11 @@ export class CommandHelpState {
     this.dismiss();
     this.#wasFailureExpected = this.#sources.isFailureExpected();
     this.#running = { terminal, commandLine: shortenOutput(commandLine), tail: '' };
+    this.#watchForHang();
+  }
+
+  #watchForHang(): void {
+    clearTimeout(this.#hangTimer);
     this.#hangTimer = setTimeout(() => this.#explainRunning(), HANGING_MS);
   }
 
@@ -142,9 +152,11 @@ export class CommandHelpState {
     const turn = ++this.#turn;
     const { cwd, kubeconfig, login } = this.#sources.statusOf(terminal) ?? {};
     const node = command.node ?? login?.node;
+    // The mark of a command on a node is that of the whole login.
+    const { startedAt, endedAt } = (command.node ? undefined : this.#marks[terminal]) ?? {};
     try {
       const steps = this.#sources.aboutSteps();
-      const help = await this.#sources.bridge.request('help:explain', { ...command, cwd, kubeconfig, ...steps });
+      const help = await this.#sources.bridge.request('help:explain', { ...command, startedAt, endedAt, cwd, kubeconfig, ...steps });
       const unsavedFile =
         command.isRunning || command.node ? undefined : await this.#sources.unsavedFileOf(command.commandLine, cwd);
       if (turn !== this.#turn) return;

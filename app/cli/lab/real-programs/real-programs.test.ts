@@ -154,7 +154,7 @@ it("builds an image from the node's files only", async () => {
   const output = await run(`lab image build -t theirs:1 ${folder}
     mkdir site; cd site; echo hello > page; printf 'FROM nginx:1.27\\nCOPY page /\\n' > Dockerfile
     lab image build -t mine:1 . | tail -n 1; lab snapshot export ${folder}/out`);
-  expect(output).toMatch(/must be a directory.*\nBuilt mine:1 .*\n.*lab snapshot on a node is not simulated/);
+  expect(output).toMatch(/must be a directory.*\nBuilt mine:1 .*\n.*Type exit first, because lab snapshot runs/);
   expect(await run('lab image list', { isLogin: false })).toContain('is not simulated');
 });
 

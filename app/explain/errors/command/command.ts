@@ -40,6 +40,10 @@ export class Command extends Invocation {
     return simple && new Command(line, simple, around);
   }
 
+  withOutput(output: string): Command {
+    return new Command(this.line, this, this.around, output);
+  }
+
   /** `kubectl create deployment` */
   get name(): string {
     return `${this.tool ?? this.program.text} ${this.verb}`.trim();

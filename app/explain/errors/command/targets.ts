@@ -1,4 +1,5 @@
 import { kindWord } from '../../../shared/kubectl.ts';
+import type { ObjectRef } from '../../../contracts/explain/object-ref.ts';
 import type { KubeObject, Pod } from '../../../contracts/k8s/index.ts';
 import { refOf } from '../../objects/object-source.ts';
 import type { Command } from './command.ts';
@@ -111,4 +112,17 @@ export function failingContainer(command: Command): string | undefined {
 export async function faultIn({ around }: Command, object: KubeObject | undefined): Promise<string | undefined> {
   const diagnosis = object && (await around.diagnose(refOf(object)));
   return diagnosis?.healthy ? undefined : diagnosis?.summary;
+}
+
+/** The command that asks Why about an object, where the advice may diagnose. */
+export const askWhy = (command: Command, { kind, name, namespace }: ObjectRef): string | undefined =>
+  command.around.mayDiagnose && !command.around.node
+    ? `lab why ${command.quote(`${kindWord(kind)}/${name}`)}${namespace ? command.namespaceFlag(namespace) : ''}`
+    : undefined;
+
+/** Whether a command names this Pod, or its workload. The Pod may be gone. */
+export function namesPod(command: Command, { name, namespace }: Pick<ObjectRef, 'name' | 'namespace'>): boolean {
+  if (namespace !== command.namespace) return false;
+  const typed = targetOf(command)?.name ?? command.args[0]?.text;
+  return typed === name || namesOf(podsOf(command, targetObject(command))).includes(name);
 }

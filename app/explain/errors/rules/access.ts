@@ -1,4 +1,6 @@
-// A 401 or 403 is the server's own answer, so these rules come before all that infer a cause.
+// The server that the command called answered with a 401 or 403.
+import type { GateStop } from '../../../contracts/trace/gates.ts';
+import { accessDenied, parseDenial } from '../../why/causes/access.ts';
 import { adminLockedOut } from '../../why/causes/lost-data.ts';
 import { rootOf } from '../../why/finding.ts';
 import type { Command } from '../command/command.ts';
@@ -13,16 +15,16 @@ const inAnyQuotes = ({ source }: RegExp): RegExp => new RegExp(source.replaceAll
 const NO_PERMISSION = inAnyQuotes(
   /User "(.+?)" cannot (\w+) (?:resource "(.+?)" in API group ".*?" (?:in the namespace "(.+?)"|at the cluster scope)|path "(.+?)")/,
 );
-const UNAUTHORIZED = inAnyQuotes(
+export const UNAUTHORIZED = inAnyQuotes(
   /You must be logged in to the server|Please enter Username|asked for the client to provide credentials|(?:: |"reason": ?"|err=")Unauthorized\b/,
 );
 /** The errors of a shell session were explained while it was open. */
-const SESSION = / -- (?:\S*\/)?(?:a|ba)?sh$|^(?:lab shell|ssh) \S+$/;
+export const SESSION = / -- (?:\S*\/)?(?:a|ba)?sh$|^(?:lab shell|ssh) \S+$/;
 const SHOWS_TEXT = /^(?:ssh \S+ )?(?:sudo )?(?:journalctl|systemctl|crictl logs|cat|grep|head|tail|less|diff)\b/;
 
 /** A refusal in a log, an event or a file was somebody else's. */
-function sentTheRequest({ tool, name, line, output }: Command): boolean {
-  if (SESSION.test(line)) return false;
+function sentTheRequest({ tool, name, line, output, rest }: Command): boolean {
+  if (SESSION.test(line) || (SHOWS_TEXT.test(rest[1]?.text ?? '') && !ANY_ERROR.test(output))) return false;
   if (tool)
     return (
       !/^kubectl (get|describe|events|logs|diff)$/.test(name) ||
@@ -56,15 +58,20 @@ function identityOf(command: Command): string | undefined {
     .join('');
 }
 
-function notLoggedIn(command: Command): Advice {
+/** @param credential what the record shows that the request had */
+export function notLoggedIn(command: Command, credential?: GateStop['credential']): Advice {
   const identity = identityOf(command);
+  const owner = identity === undefined ? 'request' : 'context';
+  const reason = {
+    unknown: `the certificate or token of this ${owner} is missing, expired or not ${identity === undefined ? 'for this server' : 'from this cluster'}`,
+    none: `this ${owner} has no certificate or token`,
+    token: `the token of this ${owner} is expired, revoked or not from this cluster`,
+    certificate: `the client certificate of this ${owner} is expired or not from this cluster`,
+  }[credential ?? 'unknown'];
   if (identity === undefined)
-    return 'The server answered with 401, so it does not know who you are: the certificate or token of this request is missing, expired or not for this server.';
-  return {
-    explanation:
-      'The API server does not know who you are: the certificate or token of this context is missing, expired or not from this cluster.',
-    fix: `kubectl config view --minify${identity}`,
-  };
+    return { explanation: `The server answered with 401, so it does not know who you are: ${reason}.`, topic: 'unauthorized' };
+  const fix = `kubectl config view --minify${identity}`;
+  return { explanation: `The API server does not know who you are: ${reason}.`, fix, topic: 'unauthorized' };
 }
 
 /** A new Role is no cure, and this user could not create one. */
@@ -85,16 +92,26 @@ function notPermitted(command: Command, user: string, verb: string, resource: st
   const grant = namespace
     ? `in namespace ${namespace}. RBAC needs a Role and a RoleBinding`
     : 'across the cluster. RBAC needs a ClusterRole and a ClusterRoleBinding';
-  const identity = identityOf(command) ?? ` --as=${command.quote(user)}`;
+  const asUser = ` --as=${command.quote(user)}`;
+  // Another command of the line may have asked as somebody else.
+  const hasOtherUser = /\s--as[= ]|\blab pipeline /.test(command.line) && !command.flag('as');
+  const identity = hasOtherUser ? asUser : (identityOf(command) ?? asUser);
   const fix = `kubectl auth can-i --list${namespace ? command.namespaceFlag(namespace) : ''}${identity}`;
-  return { explanation: `${who} has no permission to ${verb} ${resource} ${grant} that allow it.`, fix };
+  const request = parseDenial(command.output);
+  const context = command.around.investigate();
+  const inGroup = request?.group ? ` (API group ${request.group})` : '';
+  return {
+    explanation: `${who} has no permission to ${verb} ${resource}${inGroup} ${grant} that allow it.`,
+    cause: request && context && accessDenied(request, context)?.because?.summary,
+    fix,
+  };
 }
 
 /** A server refused the request, whichever client sent it. */
 export const ACCESS: Rules = group(
   { isFor: sentTheRequest, holdsAnywhere: true, topic: 'forbidden', mayBeIntended: true },
   {
-    unauthorized: { when: UNAUTHORIZED, topic: 'unauthorized', say: notLoggedIn },
+    unauthorized: { when: UNAUTHORIZED, say: (command) => notLoggedIn(command) },
     'admin-refused': { when: NO_PERMISSION, say: adminRefused },
     rbac: { when: NO_PERMISSION, say: notPermitted },
     'no-service-account': {
@@ -139,11 +156,13 @@ export const ACCESS: Rules = group(
       say: "The admission plug-in ImagePolicyWebhook asked its backend about the Pod's images, and the backend denied one.",
     },
     'other-refusal': {
+      isGeneral: true,
       when: /is forbidden: |^Error from server \(Forbidden\)/m,
       say: 'The API server answered, and does not allow this request. The end of its message says which permission or rule stands in the way.',
     },
     // This server may be a registry, a chart repository or an app.
     'http-refusal': {
+      isGeneral: true,
       when: /\b(40[13]):? (?:Unauthorized|Forbidden)|(?:status code|returned error):? (40[13])\b/,
       topic: undefined,
       say: (_, status) =>

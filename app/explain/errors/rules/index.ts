@@ -1,7 +1,9 @@
 import { ACCESS, ACCESS_WHILE_RUNNING } from './access.ts';
 import { API_SERVER } from './api-server.ts';
+import { CALLS } from './calls.ts';
 import { CONTAINER, OPEN_SESSION } from './container.ts';
 import { EMPTY_LIST } from './empty-list.ts';
+import { GIT } from './git.ts';
 import { HABITS } from './habits.ts';
 import { HELM } from './helm.ts';
 import { INVALID_OBJECT } from './invalid-object.ts';
@@ -13,19 +15,23 @@ import { MANIFEST_FILES } from './manifest.ts';
 import { DOWNLOAD } from './no-connection.ts';
 import { NOBODY_REFUSED, STILL_RUNNING } from './nobody.ts';
 import { ETCD_JOIN, NODE, RUNNING_ON_NODE } from './node.ts';
+import { PATCHED_CONTAINER } from './patched-container.ts';
 import { PROGRAMS } from './programs.ts';
+import { REQUESTS } from './requests.ts';
 import type { Rules } from './rule.ts';
 import { SHELL } from './shell.ts';
 import { UNREACHABLE } from './unreachable.ts';
-import { WAITS } from './waits.ts';
+import { ABANDONED_WAIT, WAITS } from './waits.ts';
 
-/** A 401 or 403 first, then by who refused, in the order in which a command meets them. The validator comes after. */
+/** A server's answer first, then by who refused, in the order in which a command meets them. The validator comes after. */
 export const REFUSALS: Rules = {
+  ...CALLS,
   ...ACCESS,
   ...LEFT_OUT,
   ...SHELL,
   ...NODE,
   ...ETCD_JOIN,
+  ...GIT,
   ...PROGRAMS,
   ...LAB,
   ...HABITS,
@@ -36,11 +42,15 @@ export const REFUSALS: Rules = {
   ...UNREACHABLE,
   ...API_SERVER,
   ...WAITS,
+  ...PATCHED_CONTAINER,
   ...INVALID_OBJECT,
   ...CONTAINER,
+  ...REQUESTS,
 };
 
 /** For a command in which the validator finds no problem. */
-export const OTHERWISE: Rules = { ...NOBODY_REFUSED, ...EMPTY_LIST, ...LAST_RESORT };
+export const OTHERWISE: Rules = { ...NOBODY_REFUSED, ...EMPTY_LIST, ...ABANDONED_WAIT, ...LAST_RESORT };
+
+export const AFTER_INTERRUPT: Rules = { ...ACCESS_WHILE_RUNNING, ...ABANDONED_WAIT };
 
 export const WHILE_RUNNING: Rules = { ...ACCESS_WHILE_RUNNING, ...RUNNING_ON_NODE, ...OPEN_SESSION, ...STILL_RUNNING };

@@ -4,7 +4,7 @@ import { insertBefore, remove, replace, type Command } from '../command/command.
 import { portOf } from '../command/images.ts';
 import { faultIn, namesOf, objectsOf } from '../command/targets.ts';
 import { findSubcommand } from '../command/tools.ts';
-import { listOf } from '../wording.ts';
+import { wrongPort } from './requests.ts';
 import { group, type Advice, type Rules } from './rule.ts';
 
 /** On kind, the words are those of curl or wget. */
@@ -35,20 +35,16 @@ async function refusedRequest(command: Command, address: string): Promise<Advice
     fix: command.line.includes('--trace') ? undefined : command.edited(command.append('--trace')),
     mayBeIntended: true,
   };
-  const ports = service?.spec?.ports?.map((one) => one.port) ?? [];
-  if (!service || ports.length === 0)
+  if (!service?.spec?.ports?.length)
     return (
       isRefused && {
         ...traced,
         explanation: `Nothing accepted the connection. Usually the port is wrong, or the app ${WRONG_ADDRESS}.`,
       }
     );
-  const { name, namespace } = service.metadata;
-  if (port !== undefined && !ports.includes(port))
-    return {
-      explanation: `This request went to port ${port}, and Service ${name} has port ${listOf(ports.map(String))}.`,
-      fix: `kubectl get service ${name}${command.namespaceFlag(namespace)}`,
-    };
+  const { name } = service.metadata;
+  const mistake = wrongPort(command, service, name, port);
+  if (mistake) return mistake;
   if (!isRefused && !UNANSWERED.test(command.output)) return undefined;
   const next = isRefused
     ? `If it has ready Pods, the app usually uses another port than the targetPort, or ${WRONG_ADDRESS}.`

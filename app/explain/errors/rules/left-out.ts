@@ -20,4 +20,11 @@ export const LEFT_OUT: Rules = {
     when: /no matches for kind "\w+" in version "(\S+)\/|doesn't have a resource type "(\S+)"|(\w+): command not found/,
     say: nameTheLimit,
   },
+  'no-flux': {
+    when: /no matches for kind "(\w+)" in version "\w+\.toolkit\.fluxcd\.io/,
+    say: ({ around }, kind) =>
+      around.kinds.length > 0 &&
+      !around.kinds.some(({ group }) => group.endsWith('.fluxcd.io')) &&
+      `This ${kind} is a custom resource of Flux, whose CRDs are not installed in this cluster. The chapter "Let Git drive" has the flux add-on.`,
+  },
 };

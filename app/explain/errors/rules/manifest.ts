@@ -140,9 +140,16 @@ export const MANIFEST_FILES: Rules = group(
       }),
     },
     'kustomization-as-manifest': {
-      when: /no matches for kind "Kustomization"|error validating "(?:.*\/)?kustomization\.ya?ml"/,
+      when: /no matches for kind "Kustomization" in version "kustomize\.config|error validating "(?:.*\/)?kustomization\.ya?ml"/,
       say(command) {
         const flag = command.flag('filename');
+        // Flux has a kind of the same name, which is an object of the cluster.
+        const isFlux = manifestSources(command).some(({ text }) => /\bsourceRef:/.test(text));
+        if (isFlux)
+          return (
+            command.output.includes('"kustomize.config') &&
+            helpAtLine(command, /kustomize\.config/, `This API group is that of Kustomize's own file. Flux's Kustomization needs "apiVersion: kustomize.toolkit.fluxcd.io/v1".`)
+          );
         const folder = flag?.value?.replace(/\/?kustomization\.ya?ml$/, '') || '.';
         const fix = flag && command.edited(replace(flag.word, `-k ${command.quote(folder)}`, flag.valueWord));
         return { explanation: 'A kustomization is not an object of the cluster. Apply its folder with -k.', fix };
@@ -224,6 +231,11 @@ export const MANIFEST_FILES: Rules = group(
       say: async (command) =>
         (await badQuantity(command)) ?? `A quantity has a unit that Kubernetes does not know. ${QUANTITIES}`,
     },
+    duration: {
+      when: /\.(\w*(?:[iI]nterval|[tT]imeout)) in body (?:must be of type string|should match)/,
+      say: (command, field) =>
+        helpAtLine(command, new RegExp(`\\b${field}:(?! *["']?(?:[\\d.]+(?:ms|s|m|h))+\\b)`), `${field} is a duration, which needs the unit s, m or h, as in 30s or 5m.`),
+    },
     'secret-data': {
       when: /illegal base64 data/,
       say: atValue(
@@ -266,6 +278,11 @@ export const MANIFEST_FILES: Rules = group(
     'merge-key': {
       when: /does not contain declared merge key: (\w+)/,
       say: 'Each list item needs its "$1", by which it is matched to the stored one. Each dash starts a new item.',
+    },
+    'unplaced-kind': {
+      when: /no matches for kind "(\w+)" in version "(.+?)"/,
+      say: async ({ around }, kind, apiVersion) =>
+        (await findProblems(JSON.stringify({ apiVersion, kind }), around.schemas)).find(({ subject }) => subject === 'kind')?.message,
     },
     'unplaced-field': {
       when: /strict decoding error: unknown field "(.+?)"/,

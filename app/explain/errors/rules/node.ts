@@ -1,7 +1,7 @@
 import { closest } from '../../../base/text/similar.ts';
-import { replace } from '../command/command.ts';
+import { replace, type Command } from '../command/command.ts';
 import { NO_SUCH_PROGRAM } from '../command/shells.ts';
-import { group, type Rules } from './rule.ts';
+import { group, type Advice, type Rules } from './rule.ts';
 
 const NODE_PROGRAMS = 'kubectl kubeadm crictl etcdctl systemctl journalctl sysctl swapoff modprobe apt-get apt-mark';
 const KUBEADM_COMMANDS = 'init join reset token upgrade certs config version';
@@ -11,17 +11,22 @@ const kubeletCause = (output: string): string | undefined =>
     ? 'Swap is on, and by default the kubelet does not start with it. swapoff -a turns it off.'
     : undefined;
 
+const stillOnNode = ({ around }: Command, reason: string): Advice => ({
+  explanation: `You are still on ${around.node}, ${reason}, so type exit first.`,
+  fix: 'exit',
+});
+
 /** A program in a node's shell refused. The advice cannot read a node's files, and its commands have no exit status. */
 export const NODE: Rules = group(
   { program: 'node' },
   {
+    'lab-on-node': { when: /^lab: you are still on /m, say: (command) => stillOnNode(command, 'and lab runs on your own computer') },
     'node-program': {
       when: NO_SUCH_PROGRAM,
       say(command, name) {
         if (command.program.text !== name) return undefined;
         const said = `${command.around.node} has no program ${name}.`;
-        if (name === 'lab')
-          return { explanation: `${said} It runs on your own computer, so leave the node first.`, fix: 'exit' };
+        if (/^(lab|git|flux)$/.test(name)) return stillOnNode(command, `and ${name} runs on your own computer`);
         if (/^kube(adm|let|ctl)$/.test(name)) return `${said} It comes in the package ${name}, which apt-get installs.`;
         const meant = closest(name, NODE_PROGRAMS.split(' '));
         return meant
@@ -31,14 +36,20 @@ export const NODE: Rules = group(
     },
     'node-file': {
       when: /the path "(.+?)" does not exist|['‘ ]([^\s:'‘’]+)['’]?: No such file or directory$/m,
-      say: ({ words, others, rest, around }, path) =>
-        [...words, ...others].some((word) => word.text === path && !rest.includes(word)) &&
-        `${around.node} has no ${path}. Each node has its own files, apart from your computer's.`,
+      say(command, path) {
+        const { words, others, rest, around } = command;
+        if (![...words, ...others].some((word) => word.text === path && !rest.includes(word))) return undefined;
+        if (!path.startsWith('/') && around.ownFiles.exists(path)) return stillOnNode(command, `and ${path} is on your own computer`);
+        return `${around.node} has no ${path}. Each node has its own files, apart from your computer's.`;
+      },
     },
     'node-kubeconfig': {
       when: /localhost:8080.* refused|127\.0\.0\.1:8080.* refused/,
       typed: /^(?:sudo )?(?:kubectl|k|helm) /,
-      say: 'This user has no kubeconfig on this node. On a control-plane node, use: export KUBECONFIG=/etc/kubernetes/admin.conf',
+      say: (command) =>
+        command.around.node?.includes('worker')
+          ? stillOnNode(command, 'where this user has no kubeconfig')
+          : 'This user has no kubeconfig on this node. Type exit to leave it, or on a control-plane node, use: export KUBECONFIG=/etc/kubernetes/admin.conf',
     },
     'node-unit': {
       when: /^(?:Failed to .*: )?Unit (\S+) (?:could not be|not) found/m,

@@ -19,6 +19,8 @@ export interface Rule extends Pick<CommandHelp, 'topic' | 'mayBeIntended' | 'cau
   readonly explainsSuccess?: boolean;
   /** Also tried on what a program in a container or on another machine printed. */
   readonly holdsAnywhere?: boolean;
+  /** It only points at the message, so the record of the request says more. */
+  readonly isGeneral?: boolean;
   /** Gets the groups of `when` and `typed` that matched. In a text they are `$1`, `$2`…, and `$0` is the command's name. */
   readonly say: string | ((command: Command, ...groups: string[]) => Advice | Promise<Advice>);
   /** The fix, in one of three ways: a command, in which `$n` is the namespace flag, */

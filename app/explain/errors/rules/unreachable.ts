@@ -1,21 +1,15 @@
 // A call between machines failed. The message says which one, and Why knows the reason.
-import type { Node, Stored, ValidatingWebhookConfiguration } from '../../../contracts/k8s/index.ts';
-import { kindWord } from '../../../shared/kubectl.ts';
+import type { Node, Stored } from '../../../contracts/k8s/index.ts';
 import { OUTSIDE } from '../../../shared/network-cuts.ts';
-import { webhookProblem } from '../../why/analyzers/webhook.ts';
-import { WEBHOOK_KINDS } from '../../why/causes/admission.ts';
 import { apiDown, certificateExpired, outOfService } from '../../why/causes/api-servers.ts';
 import { serverDown } from '../../why/causes/components.ts';
 import { etcdFull, quorumLost } from '../../why/causes/etcd.ts';
 import { apiServerNode, balancedServers, cutBetween, poweredOff } from '../../why/causes/machines.ts';
-import { kubeletUnreachable } from '../../why/causes/node-down.ts';
-import { firstFinding, rootOf, type Finding } from '../../why/finding.ts';
+import { firstFinding } from '../../why/finding.ts';
 import type { Investigation } from '../../why/investigation.ts';
 import type { Command } from '../command/command.ts';
+import { bothEnds } from '../wording.ts';
 import { group, type Advice, type Rules } from './rule.ts';
-
-const bothEnds = (finding: Finding | undefined): string | undefined =>
-  finding && [...new Set([finding.summary, rootOf(finding).summary])].join(' ');
 
 /** The control plane's machine is off or cut off, or etcd has lost its majority. */
 export function controlPlaneLost({ around }: Command): Advice {
@@ -62,7 +56,7 @@ export function chosenServerLost(command: Command): Advice {
   };
 }
 
-const nodeAt = (address: string, { around }: Command): Stored<Node> | undefined =>
+export const nodeAt = (address: string, { around }: Command): Stored<Node> | undefined =>
   around.objects.list<Node>('Node').find(({ status }) => status?.addresses?.some((one) => one.address === address));
 
 function invalidCertificate({ around }: Command): Advice {
@@ -77,30 +71,6 @@ function invalidCertificate({ around }: Command): Advice {
   };
 }
 
-function webhookFailed({ around }: Command, name: string): Advice {
-  const explanation = `The API server must ask the admission webhook ${name} about this request, and the call failed. With failurePolicy: Fail, it then refuses the request. Check the webhook's Service and Pods.`;
-  const context = around.investigate();
-  for (const kind of WEBHOOK_KINDS) {
-    for (const configuration of around.objects.list<ValidatingWebhookConfiguration>(kind)) {
-      const webhook = configuration.webhooks?.find((one) => one.name === name);
-      if (!webhook) continue;
-      const cause = bothEnds(context && webhookProblem(configuration, webhook, context)?.because);
-      return { explanation, cause, fix: `kubectl describe ${kindWord(kind)} ${configuration.metadata.name}` };
-    }
-  }
-  return { explanation, fix: 'kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations' };
-}
-
-function kubeletFailed(command: Command, address: string): Advice {
-  const context = command.around.investigate();
-  const node = nodeAt(address, command);
-  return {
-    explanation: `The API server passes this request on to the kubelet on ${node?.metadata.name ?? address}, and cannot connect to it.`,
-    cause: bothEnds(node && context && kubeletUnreachable(node.metadata.name, context)),
-    fix: 'kubectl get nodes',
-  };
-}
-
 function noSpace({ around }: Command): Advice {
   const context = around.investigate();
   const general =
@@ -112,8 +82,6 @@ function noSpace({ around }: Command): Advice {
 export const UNREACHABLE: Rules = group(
   { program: 'tool', mayBeIntended: true },
   {
-    'webhook-failed': { when: /failed calling webhook "(.+?)"/, say: webhookFailed },
-    'kubelet-unreachable': { when: /dial tcp ([\d.]+):10250: /, say: kubeletFailed },
     'etcd-full': { when: /database space exceeded/, say: noSpace },
     'certificate-expired': {
       when: /x509: certificate has expired or is not yet valid/,

@@ -9,7 +9,7 @@ import type { Investigation } from '../../why/investigation.ts';
 import { plainText } from '../../why/why.ts';
 import { awaitedBy } from '../command/awaited.ts';
 import type { Command } from '../command/command.ts';
-import { targetOf } from '../command/targets.ts';
+import { askWhy, targetOf } from '../command/targets.ts';
 import { listOf } from '../wording.ts';
 import type { Advice, Rules } from './rule.ts';
 
@@ -103,4 +103,35 @@ async function failedWait(command: Command): Promise<Advice> {
   };
 }
 
-export const WAITS: Rules = { 'failed-wait': { program: 'tool', when: GAVE_UP, mayBeIntended: true, say: failedWait } };
+/** The learner may only have lost patience, so there is advice only if Why finds a fault. */
+async function abandonedWait(command: Command): Promise<Advice> {
+  const context = command.around.investigate();
+  const isWait = /^(kubectl (wait|rollout status|drain|delete|run)|helm (install|upgrade))$/.test(command.name);
+  return isWait && awaitedBy(command).some((one) => context?.objects.get(one) && faultOnly(context.follow(one))) && failedWait(command);
+}
+
+async function failedReconciliation(command: Command, type: string, name: string): Promise<Advice> {
+  const namespace = /\s(?:-n|--namespace)[ =]?([\w-]+)/.exec(command.line)?.[1] ?? 'flux-system';
+  const kind = type === 'source git' ? 'GitRepository' : 'Kustomization';
+  const homes = command.around.objects.list(kind).flatMap(({ metadata }) => (metadata.name === name ? metadata.namespace! : []));
+  const elsewhere = homes[0] ? ` There is one in ${homes[0]}, which -n chooses.` : '';
+  if (!homes.includes(namespace))
+    return command.output.includes('not found') && `There is no ${kind} ${name} in namespace ${namespace}.${elsewhere}`;
+  const ref = { kind, name, namespace };
+  const explanation = `flux waited for ${kind} ${name}, which was not reconciled.`;
+  return { explanation, cause: await causeOf(command, ref), fix: askWhy(command, ref) };
+}
+
+export const WAITS: Rules = {
+  'failed-wait': { program: 'tool', when: GAVE_UP, mayBeIntended: true, say: failedWait },
+  'failed-reconciliation': {
+    when: /^✗ (?!unknown|accepts|invalid)/m,
+    typed: /\bflux .*\b(?:reconcile|resume) (kustomization|ks|source git) (\w[\w.-]*)/,
+    mayBeIntended: true,
+    say: failedReconciliation,
+  },
+};
+
+export const ABANDONED_WAIT: Rules = {
+  'abandoned-wait': { program: 'tool', when: /\^C|context canceled|(?:^|\n)Waiting for .*\s*$/, mayBeIntended: true, say: abandonedWait },
+};

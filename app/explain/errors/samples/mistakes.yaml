@@ -1,5 +1,12 @@
 # Model-written mistakes, with what bash, kubectl and helm printed for them against the simulator.
 files:
+  overlay/base/kustomization.yaml: "resources: [app.yaml]\n"
+  overlay/base/app.yaml: "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: hello\nspec:\n  template:\n    spec:\n      containers:\n        - name: nginx\n          image: nginx:1.27\n"
+  overlay/test/kustomization.yaml: "resources: [../base]\nnamePrefix: test-\npatches:\n  - path: memory.yaml\n"
+  overlay/test/memory.yaml: "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: hello\nspec:\n  template:\n    spec:\n      containers:\n        - name: web\n"
+  overlay/flux/sync.yaml: "apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\nmetadata:\n  name: site\nspec:\n  interval: 30\n  sourceRef: { kind: GitRepository, name: site }\n"
+  overlay/flux/mixed.yaml: "apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization\nmetadata:\n  name: site\nspec:\n  interval: 30\n  sourceRef: { kind: GitRepository, name: site }\n"
+  overlay/ci.yaml: "serviceAccount: ci\nnamespace: shop\nsteps: [kubectl rollout status deployment/cart]\nonFailure: [kubectl rollout undo deployment/cart]\n"
   startup.yaml: |
     spec:
       replicas: 2
@@ -6335,3 +6342,96 @@ commands:
   - command: "lab http 10.244.1.5:8000"
     output: "lab: Connection refused"
     exitCode: 1
+  - command: "kubectl logs web"
+    output: "error: You must be logged in to the server (the server has asked for the client to provide credentials ( pods/log web))"
+    exitCode: 1
+  - command: "kubectl exec web -- ls"
+    output: "error: unable to upgrade connection: Forbidden (user=system:anonymous, verb=create, resource=nodes, subresource=proxy)"
+    exitCode: 1
+  - command: "kubectl create ns blue"
+    output: "Error from server (InternalError): Internal error occurred: failed calling webhook \"guard.example.com\": failed to call webhook: the server has asked for the client to provide credentials"
+    exitCode: 1
+  - command: "kubectl create ns red"
+    output: "Error from server: admission webhook \"guard.example.com\" denied the request: no owner"
+    exitCode: 1
+  - command: "kubectl exec web -- curl http://cart"
+    output: "curl: (6) Could not resolve host: cart\ncommand terminated with exit code 1"
+    exitCode: 1
+  - command: "kubectl exec web -- curl http://hello"
+    output: "curl: (7) Failed to connect to hello port 80 after 1 ms: Could not connect to server\ncommand terminated with exit code 1"
+    exitCode: 1
+  - command: "kubectl get --raw /api/v1/namespaces/default/services/hello:80/proxy/"
+    output: "Error from server (ServiceUnavailable): no endpoints available for service \"hello\""
+    exitCode: 1
+  - command: "kubectl wait pod/badimage --for=condition=Ready"
+    output: "^C"
+    exitCode: 130
+  - command: "kubectl rollout status deployment/hello"
+    output: "^C"
+    exitCode: 130
+  - command: "flux reconcile kustomization site"
+    output: "✗ kustomizations.kustomize.toolkit.fluxcd.io \"site\" not found"
+    exitCode: 1
+  - command: "kubectl apply -f overlay/flux/sync.yaml"
+    output: "error: resource mapping not found for name: \"site\": no matches for kind \"Kustomization\" in version \"kustomize.toolkit.fluxcd.io/v1\"\nensure CRDs are installed first"
+    exitCode: 1
+  - command: "kubectl apply -f overlay/flux/mixed.yaml"
+    output: "error: resource mapping not found for name: \"site\": no matches for kind \"Kustomization\" in version \"kustomize.config.k8s.io/v1beta1\"\nensure CRDs are installed first"
+    exitCode: 1
+  - command: "kubectl create -f overlay/flux/sync.yaml"
+    output: "The Kustomization \"site\" is invalid: spec.interval: Invalid value: \"integer\": spec.interval in body must be of type string: \"integer\""
+    exitCode: 1
+  - command: "kubectl apply -k overlay/base"
+    output: "error: resource mapping not found for name: \"site\": no matches for kind \"Deployment\" in version \"extensions/v1beta1\"\nensure CRDs are installed first"
+    exitCode: 1
+  - command: "kubectl create -k overlay/base"
+    output: "error: resource mapping not found for name: \"site\": no matches for kind \"Service\" in version \"serving.knative.dev/v1\"\nensure CRDs are installed first"
+    exitCode: 1
+  - command: "kubectl apply -k overlay/test"
+    output: "The Deployment \"test-hello\" is invalid: spec.template.spec.containers[0].image: Required value"
+    exitCode: 1
+  - command: "kubectl patch deployment hello -p '{\"spec\":{\"template\":{\"spec\":{\"containers\":[{\"name\":\"web\"}]}}}}'"
+    output: "The Deployment \"hello\" is invalid: spec.template.spec.containers[0].image: Required value"
+    exitCode: 1
+  - command: "lab pipeline overlay/ci.yaml"
+    output: "[step 1/1] kubectl rollout status deployment/cart\nerror: timed out waiting for the condition\n[onFailure 1/1] kubectl rollout undo deployment/cart\ndeployment.apps/cart rolled back\nThe pipeline failed at step 1. The commands under onFailure succeeded."
+    exitCode: 1
+  - command: "git commit -m Release"
+    output: "Changes not staged for commit:\n\tmodified:   shop.yaml\n\nno changes added to commit (use \"git add\" and/or \"git commit -a\")"
+    exitCode: 1
+  - command: "git commit -am Add"
+    output: "Untracked files:\n\tshop.yaml\n\nnothing added to commit but untracked files present (use \"git add\" to track)"
+    exitCode: 1
+  - command: "git commit -am Again"
+    output: "On branch main\nnothing to commit, working tree clean"
+    exitCode: 1
+  - command: "git push"
+    output: "error: src refspec refs/heads/main does not match any\nerror: failed to push some refs to 'shop.git'"
+    exitCode: 1
+  - command: "git push origin main"
+    output: " ! [rejected]        main -> main (non-fast-forward)\nerror: failed to push some refs to 'shop.git'"
+    exitCode: 1
+  - command: "git push origin"
+    output: "fatal: The current branch plums has no upstream branch.\nTo push the current branch and set the remote as upstream, use\n\n    git push --set-upstream origin plums"
+    exitCode: 1
+  - command: "git push --all"
+    output: "Everything up-to-date"
+    exitCode: 0
+  - command: "git commit -m Add the shop"
+    output: "error: pathspec 'the' did not match any file(s) known to git"
+    exitCode: 1
+  - command: "git commit -m First"
+    output: "Author identity unknown\n\n*** Please tell me who you are."
+    exitCode: 128
+  - command: "git status"
+    output: "fatal: not a git repository (or any of the parent directories): .git"
+    exitCode: 128
+  - command: "git push main"
+    output: "fatal: 'main' does not appear to be a git repository"
+    exitCode: 128
+  - command: "lab http hello"
+    output: "lab: you are still on worker-1. Type exit first, because lab http runs on your own computer."
+    node: worker-1
+  - command: "cat notes.md"
+    output: "cat: notes.md: No such file or directory"
+    node: worker-1

@@ -4,27 +4,35 @@ import type { KubeObject, PolicyRule, Role, RoleBinding, Stored } from '../../..
 import type { ObjectIndex } from '../../objects/object-index.ts';
 import { about, firstFinding, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
-import { isSimilar, named } from '../words.ts';
+import { isSimilar, listed, named } from '../words.ts';
 
-/** An API request by a ServiceAccount. */
+/** An API request by a ServiceAccount or a User. */
 export interface AccessRequest {
   readonly account: ObjectRef;
   readonly verb: string;
   readonly group: string;
   readonly resource: string;
   readonly namespace?: string;
+  /** The object's, if the request is for one. */
+  readonly name?: string;
 }
 
 const FORBIDDEN =
-  /User "system:serviceaccount:([\w-]+):([\w.-]+)" cannot (\w+) resource "([\w/-]+)" in API group "([\w.-]*)"(?: in the namespace "([\w-]+)")?/;
+  /(?:"([^"\s]+)" is forbidden: )?User "([^"]+)" cannot (\w+) resource "([\w/-]+)" in API group "([\w.-]*)"(?: in the namespace "([\w-]+)")?/;
 
 /** Reads the API server's Forbidden message, plain or inside JSON. */
+export function parseDenial(text: string): AccessRequest | undefined {
+  const [, name, user, verb = '', resource = '', group = '', namespace] = FORBIDDEN.exec(text.replaceAll(/\\+"/g, '"')) ?? [];
+  if (!user) return undefined;
+  const [, home, own] = /^system:serviceaccount:([\w-]+):([\w.-]+)$/.exec(user) ?? [];
+  const account = own ? { kind: 'ServiceAccount', namespace: home, name: own } : { kind: 'User', name: user };
+  return { account, verb, resource, group, namespace, name };
+}
+
+/** The same, for a ServiceAccount only. */
 export function parseForbidden(text: string): AccessRequest | undefined {
-  const [, home, name, verb = '', resource = '', group = '', namespace] =
-    FORBIDDEN.exec(text.replaceAll('\\"', '"')) ?? [];
-  return name
-    ? { account: { kind: 'ServiceAccount', namespace: home, name }, verb, resource, group, namespace }
-    : undefined;
+  const request = parseDenial(text);
+  return request?.account.kind === 'ServiceAccount' ? request : undefined;
 }
 
 export function allBindings({ objects }: ObjectIndex): Stored<RoleBinding>[] {
@@ -45,7 +53,7 @@ export function rulesGrantedBy(binding: Stored<RoleBinding>, { objects }: Object
   return objects.get<Role>(roleRefOf(binding))?.rules ?? [];
 }
 
-export const userNameOf = ({ namespace, name }: ObjectRef): string => `system:serviceaccount:${namespace}:${name}`;
+export const userNameOf = ({ kind, namespace, name }: ObjectRef): string => kind === 'User' ? name : `system:serviceaccount:${namespace}:${name}`;
 
 /** The bindings that name this ServiceAccount itself. */
 export function bindingsOf(account: ObjectRef, context: ObjectIndex): Stored<RoleBinding>[] {
@@ -57,11 +65,27 @@ export function bindingsOf(account: ObjectRef, context: ObjectIndex): Stored<Rol
   );
 }
 
-function grants(binding: Stored<RoleBinding>, { verb, group, resource }: AccessRequest, context: ObjectIndex): boolean {
+function allows(rule: PolicyRule, { verb, group, resource, name = '' }: AccessRequest): boolean {
   const has = (list: readonly string[] = [], value: string): boolean => list.includes('*') || list.includes(value);
-  return rulesGrantedBy(binding, context).some(
-    (rule) => has(rule.verbs, verb) && has(rule.apiGroups, group) && has(rule.resources, resource),
-  );
+  const hasName = !rule.resourceNames?.length || rule.resourceNames.includes(name);
+  return has(rule.verbs, verb) && has(rule.apiGroups, group) && has(rule.resources, resource) && hasName;
+}
+
+const grants = (binding: Stored<RoleBinding>, request: AccessRequest, context: ObjectIndex): boolean =>
+  rulesGrantedBy(binding, context).some((rule) => allows(rule, request));
+
+/** A sentence about a rule that misses the request by one field, or nothing. */
+function nearMiss(rules: readonly PolicyRule[], request: AccessRequest): string {
+  const { resource, group } = request;
+  const butFor = (change: Partial<PolicyRule>): PolicyRule | undefined =>
+    rules.find((rule) => rule.resources?.includes(resource) && allows({ ...rule, ...change }, request));
+  const groups = butFor({ apiGroups: [group] })?.apiGroups;
+  if (groups) return ` Its rule for ${resource} has apiGroups: ${JSON.stringify(groups)}, and needs "${group}".`;
+  const names = butFor({ resourceNames: [] })?.resourceNames;
+  if (names) return ` Its rule for ${resource} is limited to the resourceNames ${listed(names)}.`;
+  const written = rules.flatMap(({ resources = [] }) => resources);
+  const misspelled = written.find((one) => one !== resource && [one, `${one}s`].some((form) => form.toLowerCase() === resource));
+  return misspelled ? ` It says ${misspelled}, but a rule needs the lowercase plural, ${resource}.` : '';
 }
 
 /** A binding that was probably meant for this ServiceAccount and names a subject that does not exist. */
@@ -86,7 +110,8 @@ export function misdirectedBinding(account: ObjectRef, context: Investigation): 
 /** Why RBAC denies a request; undefined if it is allowed by now. */
 export function accessDenied(request: AccessRequest, context: Investigation): Finding | undefined {
   const { account, verb, group, resource, namespace } = request;
-  const groups = ['system:authenticated', 'system:serviceaccounts', `system:serviceaccounts:${account.namespace}`];
+  const isUser = account.kind === 'User';
+  const groups = ['system:authenticated', ...(isUser ? [] : ['system:serviceaccounts', `system:serviceaccounts:${account.namespace}`])];
   const own = bindingsOf(account, context);
   const byGroup = allBindings(context).filter(({ subjects }) =>
     subjects?.some(({ kind, name }) => kind === 'Group' && groups.includes(name)),
@@ -99,23 +124,24 @@ export function accessDenied(request: AccessRequest, context: Investigation): Fi
   const lacksRule = (binding: Stored<RoleBinding>): Finding | undefined => {
     const role = context.objects.get<Role>(roleRefOf(binding));
     return role
-      ? about(role, `${named(role)} has no rule that allows ${action}.`, {
+      ? about(role, `${named(role)} has no rule that allows ${action}.${nearMiss(role.rules ?? [], request)}`, {
           evidence: role.rules?.slice(0, 5).map(formatPolicyRule),
         })
       : context.missing(roleRefOf(binding));
   };
+  const nearlyGranting = own.filter((binding) => nearMiss(rulesGrantedBy(binding, context), request));
   const unbound = {
-    summary: `No RoleBinding or ClusterRoleBinding gives ServiceAccount ${account.name} permission to ${action}.`,
+    summary: `No RoleBinding or ClusterRoleBinding gives ${account.kind} ${account.name} permission to ${action}.`,
     object: account,
     commands: [`kubectl get rolebindings${namespaceFlag(namespace)} -o wide`],
   };
   return {
-    summary: `RBAC forbids ServiceAccount ${account.name} to ${action} ${namespace ? `in namespace ${namespace}` : 'cluster-wide'}.`,
+    summary: `RBAC forbids ${account.kind} ${account.name} to ${action} ${namespace ? `in namespace ${namespace}` : 'cluster-wide'}.`,
     object: account,
     commands: [`kubectl auth can-i --list${namespaceFlag(namespace)} --as=${userNameOf(account)}`],
     because: elsewhere
       ? about(elsewhere, `${named(elsewhere)} allows ${action} only in namespace ${elsewhere.metadata.namespace}.`)
-      : (misdirectedBinding(account, context) ?? firstFinding(own.filter(applies), lacksRule) ?? unbound),
+      : ((isUser ? undefined : misdirectedBinding(account, context)) ?? firstFinding([...nearlyGranting, ...own].filter(applies), lacksRule) ?? unbound),
   };
 }
 

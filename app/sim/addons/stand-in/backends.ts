@@ -20,8 +20,9 @@ export function standInCheck(reader: () => ObjectReader, controls: ProgramContro
     const pods = reader()
       .list<Pod>('pods', target.namespace)
       .filter((pod) => selects(service, pod));
-    if (!pods.some(({ spec }) => spec?.containers.some(({ image }) => isStandIn(image)))) return undefined;
-    const notice = { kind: 'image', what, remedy: `Its server is a stand-in, so ${effect}.` } as const;
+    const standIn = pods.flatMap(({ spec }) => spec?.containers ?? []).find(({ image }) => isStandIn(image))?.image;
+    if (!standIn) return undefined;
+    const notice = { kind: 'image', what, standIn, remedy: `Its server is a stand-in, so ${effect}.` } as const;
     controls?.notSimulated.report(notice);
     return { message: notSimulatedMessage(notice), isExcused: pods.every((pod) => waitsForSecret(pod, reader())) };
   };

@@ -1,5 +1,6 @@
 import type { Process } from '../../linux/processes/process.ts';
 import { dateParts } from '../../userland/dates.ts';
+import { observed } from '../../userland/tools/network/observed.ts';
 import { ENTRYPOINT, entrypointText } from '../entrypoint-text.ts';
 import { image, PATH, tags, type Image } from '../image.ts';
 import { releases } from '../releases.ts';
@@ -173,7 +174,7 @@ export const mysqlImage = image({
   links: DEBIAN_LINKS,
   modes: SHARED_MODES,
   userland: 'debian',
-  programs: { 'docker-entrypoint.sh': entrypoint('mysqld', 'MySQL'), mysqld: serve, mysql, mysqladmin, mysqldump },
+  programs: { 'docker-entrypoint.sh': entrypoint('mysqld', 'MySQL'), mysqld: serve, mysql: observed(mysql), mysqladmin, mysqldump },
   withVersion: (version) => ({
     env: { PATH, MYSQL_MAJOR: version.split('.').slice(0, 2).join('.'), MYSQL_VERSION: version },
   }),
@@ -205,8 +206,8 @@ export const mariadb: Image = {
     'docker-entrypoint.sh': entrypoint('mariadbd', 'MariaDB'),
     mariadbd: serve,
     'healthcheck.sh': healthCheck,
-    mariadb: mysql,
-    mysql,
+    mariadb: observed(mysql),
+    mysql: observed(mysql),
     'mariadb-admin': mysqladmin,
     mysqladmin,
     'mariadb-dump': mysqldump,

@@ -1,5 +1,6 @@
 import type { Process } from '../../linux/processes/process.ts';
 import { dateParts } from '../../userland/dates.ts';
+import { observed } from '../../userland/tools/network/observed.ts';
 import { ENTRYPOINT, entrypointText } from '../entrypoint-text.ts';
 import { image, PATH, tags } from '../image.ts';
 import { releases } from '../releases.ts';
@@ -200,7 +201,7 @@ export const postgres = image({
   modes: SHARED_MODES,
   userland: 'debian',
   packages: ['bash'],
-  programs: { 'docker-entrypoint.sh': entrypoint, psql, postgres: serverCommand, ...postgresTools },
+  programs: { 'docker-entrypoint.sh': entrypoint, psql: observed(psql), postgres: serverCommand, ...postgresTools },
   withVersion: (version) => ({
     env: { PATH: `${PATH}:/usr/lib/postgresql/17/bin`, PGDATA: DATA, PG_VERSION: version, LANG: 'en_US.utf8' },
   }),

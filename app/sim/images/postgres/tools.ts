@@ -1,4 +1,5 @@
 import type { Process } from '../../linux/processes/process.ts';
+import { observed } from '../../userland/tools/network/observed.ts';
 import { PostgresConnection, PostgresError, readOptions, type Options } from './client.ts';
 
 /** Runs a tool's work on a connection; what goes wrong is told under the tool's name. */
@@ -76,4 +77,4 @@ async function isReady(process: Process): Promise<number> {
   return isUp ? 0 : 2;
 }
 
-export const postgresTools = { createdb: change('CREATE'), dropdb: change('DROP'), pg_dump: dump, pg_isready: isReady };
+export const postgresTools = { createdb: change('CREATE'), dropdb: change('DROP'), pg_dump: dump, pg_isready: observed(isReady) };

@@ -1,5 +1,6 @@
 import { FileError } from '../../linux/filesystem/errors.ts';
 import type { Process } from '../../linux/processes/process.ts';
+import { observed } from '../../userland/tools/network/observed.ts';
 import { ENTRYPOINT, entrypointText } from '../entrypoint-text.ts';
 import { image, PATH, tags } from '../image.ts';
 import { releases } from '../releases.ts';
@@ -87,7 +88,7 @@ export const redis = image({
         return isServer && !stepDown(process) ? 1 : process.become(words, process);
       },
       'redis-server': redisServer(version),
-      'redis-cli': redisClient(version),
+      'redis-cli': observed(redisClient(version)),
     },
   }),
 });

@@ -31,7 +31,8 @@ export function announceStandIn(process: Process): void {
   const { cgroup, machine, pod, hosted } = process.world;
   if (announced.has(cgroup) || machine.isBuilder) return;
   announced.add(cgroup);
-  process.error(`[stand-in] ${reportNotSimulated(process, standInNotice(process))}\n`);
+  const notice = { ...standInNotice(process), standIn: process.world.container?.image };
+  process.error(`[stand-in] ${reportNotSimulated(process, notice)}\n`);
   const label = pod && machine.controls?.standIns.add(pod);
   void process.exited.then(() => label?.dispose());
   void hosted?.('stand-in-event')?.(process);

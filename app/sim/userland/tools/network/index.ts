@@ -19,7 +19,7 @@ export const busyboxNetworkTools: Readonly<Record<string, Program>> = {
   wget: observed(wget),
   nslookup: observed(onlyOptions(NSLOOKUP_OPTIONS, busyboxNslookup)),
   nc: observed(nc),
-  telnet: onlyOptions(/^-4$/, telnet),
+  telnet: observed(onlyOptions(/^-4$/, telnet)),
   ping: observed(ping),
   netstat,
   httpd,
@@ -34,7 +34,7 @@ export const debianNetworkTools: Readonly<Record<string, Program>> = { getent };
 export const debuggingNetworkTools: Readonly<Record<string, Program>> = {
   wget: observed(wget),
   nc: observed(nc),
-  telnet: onlyOptions(/^-4$/, telnet),
+  telnet: observed(onlyOptions(/^-4$/, telnet)),
   ping: observed(ping),
   netstat,
   curl: observed(curl),

@@ -17,7 +17,8 @@ export function observed(program: Program): Program {
     const { pod, machine } = world;
     if (!pod || !machine.controls || !world.isLearners?.(process)) return program(process);
     const { requests } = machine.controls;
-    const observer = new RequestObserver(world, (seen) => requests.fire({ ...seen, client: pod }));
+    const run = Symbol();
+    const observer = new RequestObserver(world, (seen) => requests.fire({ ...seen, client: pod, run }));
     process.world = { ...world, network: observer.network };
     try {
       return await program(process);
