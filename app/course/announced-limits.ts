@@ -9,7 +9,12 @@ function usesImage(folder: string, image: string): boolean {
   return readdirSync(folder, { withFileTypes: true }).some((entry) => {
     const file = path.join(folder, entry.name);
     if (entry.isDirectory()) return usesImage(file, image);
-    return /\.(md|ya?ml)$/.test(file) && readFileSync(file, 'utf8').split(/[^\w./:@-]+/).includes(image);
+    return (
+      /\.(md|ya?ml)$/.test(file) &&
+      readFileSync(file, 'utf8')
+        .split(/[^\w./:@-]+/)
+        .includes(image)
+    );
   });
 }
 

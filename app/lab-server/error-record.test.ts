@@ -29,7 +29,10 @@ beforeAll(async () => {
     manifest('Pod', 'redis', { spec: podSpec({ image: 'redis:7' }) }),
     manifest('ServiceAccount', 'ci'),
     manifest('Role', 'ci', { rules }),
-    manifest('RoleBinding', 'ci', { roleRef: { kind: 'Role', name: 'ci' }, subjects: [{ kind: 'ServiceAccount', name: 'ci' }] }),
+    manifest('RoleBinding', 'ci', {
+      roleRef: { kind: 'Role', name: 'ci' },
+      subjects: [{ kind: 'ServiceAccount', name: 'ci' }],
+    }),
   );
   await lab.apply('closed', deployment(), { ...service(), metadata: { name: 'vault' } }, denyAll('Ingress'));
   await lab.apply('mute', client, denyAll('Egress'));
@@ -99,7 +102,8 @@ it('names only the symptom where the cause is the task', async () => {
 
 it('does not take the record of another Pod, address, error or time', async () => {
   const command = await kubectl('exec client -- wget -qO- http://web:81');
-  const reasonOf = async (change: Partial<FinishedCommand>) => (await helpWith({ ...command, ...change }, lab.context))?.reasons?.[0];
+  const reasonOf = async (change: Partial<FinishedCommand>) =>
+    (await helpWith({ ...command, ...change }, lab.context))?.reasons?.[0];
   expect(await reasonOf({})).toBe('recorded-pod-request');
   for (const change of [
     { commandLine: 'kubectl exec deploy/web -- wget -qO- http://web:81' },
@@ -134,7 +138,12 @@ it('explains a pipeline’s refused rollback, also in a step that asks for a fai
 });
 
 it('tells a kubelet’s 401 from the API server’s', async () => {
-  await typeOnNode(lab.cluster.sim, 'sed -i /clientCAFile/d /var/lib/kubelet/config.yaml; systemctl restart kubelet', 1, 20_000);
+  await typeOnNode(
+    lab.cluster.sim,
+    'sed -i /clientCAFile/d /var/lib/kubelet/config.yaml; systemctl restart kubelet',
+    1,
+    20_000,
+  );
   await kubectl('config set-credentials stranger --token=wrong');
   const proxied = await kubectl('get --raw /api/v1/nodes/worker-1/proxy/pods');
   const logs = await kubectl('logs client');

@@ -71,7 +71,9 @@ test('a beginner’s mistakes are explained, and can be looked up', { tag: '@lan
   });
 
   await test.step('a request from a Pod is explained, also in its shell', async () => {
-    await terminal.type('kubectl expose pod solo --port=81 --target-port=84; lab clock skip 20; kubectl exec -it solo -- sh');
+    await terminal.type(
+      'kubectl expose pod solo --port=81 --target-port=84; lab clock skip 20; kubectl exec -it solo -- sh',
+    );
     await terminal.shows(/# ?$/);
     await terminal.type('curl solo:81');
     await expect(help).toContainText('The request from Pod solo to solo:81 was refused.');

@@ -51,7 +51,8 @@ export async function explainFailure(
 
   async function byRecord(): Promise<[Command, CommandHelp] | undefined> {
     // A pipe hides the exit status of a request.
-    const isFine = hasSucceeded && !(line.includes(' -- ') && Object.values(SYMPTOMS).some((sign) => sign.test(output)));
+    const isFine =
+      hasSucceeded && !(line.includes(' -- ') && Object.values(SYMPTOMS).some((sign) => sign.test(output)));
     if (isFine || (!isRunning && SESSION.test(line) && /[#$] /.test(output))) return undefined;
     const run: Run = { isTimed: finished.startedAt !== undefined, isRunning: !!isRunning, hasSucceeded };
     for (const [id, find] of Object.entries(FROM_RECORD))
@@ -61,7 +62,10 @@ export async function explainFailure(
         const help = typeof advice === 'string' ? { explanation: advice } : advice;
         // No step asks for a command that hangs on a refusal.
         const isStuck = (isRunning || isInterrupted) && help.topic === 'forbidden';
-        return [command, { ...help, reasons: [id], mayBeIntended: !isStuck, fix: isRunning && !isStuck ? undefined : help.fix }];
+        return [
+          command,
+          { ...help, reasons: [id], mayBeIntended: !isStuck, fix: isRunning && !isStuck ? undefined : help.fix },
+        ];
       }
     return undefined;
   }
@@ -107,7 +111,10 @@ export async function explainFailure(
   return withEffect({ ...help, explanation, cause, fix: isUseless ? undefined : help.fix }, command);
 }
 
-async function explainPipeline(finished: FinishedCommand, commands: readonly Command[]): Promise<CommandHelp | undefined> {
+async function explainPipeline(
+  finished: FinishedCommand,
+  commands: readonly Command[],
+): Promise<CommandHelp | undefined> {
   const step = commands.map(stoppedStep).findLast(Boolean);
   if (!step) return undefined;
   const { line, output, around } = step.command;
@@ -153,7 +160,9 @@ function checked(help: CommandHelp, around: Surroundings): CommandHelp {
 function withoutPrefix(simple: SimpleCommand): SimpleCommand {
   const { words } = simple;
   const start = words.findIndex(({ text }) => /^(kubectl|k|helm|lab)$/.test(text));
-  return start > 0 && /^(timeout|time|do|then)$/.test(words[0]!.text) ? { ...simple, words: words.slice(start) } : simple;
+  return start > 0 && /^(timeout|time|do|then)$/.test(words[0]!.text)
+    ? { ...simple, words: words.slice(start) }
+    : simple;
 }
 
 /** The commands of a line, those first whose words the error repeats. */
@@ -164,6 +173,8 @@ function suspects(line: string, output: string, around: Surroundings): Command[]
     errors.includes(`"${text}"`) ? 3 : Number(text.length > 1 && errors.includes(text));
   const mentions = ({ words }: Command): number => words.reduce((sum, { text }) => sum + weightOf(text), 0);
   const parsed = parseCommandLine(line);
-  const commands = (parsed.length > 0 ? parsed : [NO_WORDS]).map((simple) => new Command(line, withoutPrefix(simple), around, output));
+  const commands = (parsed.length > 0 ? parsed : [NO_WORDS]).map(
+    (simple) => new Command(line, withoutPrefix(simple), around, output),
+  );
   return commands.toSorted((a, b) => mentions(b) - mentions(a));
 }

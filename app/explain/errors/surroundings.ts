@@ -211,8 +211,11 @@ export async function surroundingsOf(
     mayDiagnose,
     stepNames: command.stepNames ?? [],
     components: mayDiagnose ? components.map((one) => ({ ...one, hasEnded: !one.running && hasEnded(one.id) })) : [],
-    record: usesThisCluster ? explanations.recentRequests.between(command.startedAt, command.endedAt) : { toApi: [], inCluster: [] },
-    examine: async (question) => (mayDiagnose && usesThisCluster ? orNothing(explanations.why.examine(question)) : undefined),
+    record: usesThisCluster
+      ? explanations.recentRequests.between(command.startedAt, command.endedAt)
+      : { toApi: [], inCluster: [] },
+    examine: async (question) =>
+      mayDiagnose && usesThisCluster ? orNothing(explanations.why.examine(question)) : undefined,
     investigate: () => (mayDiagnose && usesThisCluster ? explanations.why.lastKnown() : undefined),
     diagnose: async (object) =>
       mayDiagnose && usesThisCluster ? orNothing(explanations.why.diagnose(object)) : undefined,

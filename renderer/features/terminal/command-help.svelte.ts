@@ -11,7 +11,8 @@ const HANGING_MS = 4_000;
 const SETTLE_MS = 100;
 const TAIL_LENGTH = 2_000;
 /** Spares the host a request for every line of a log. */
-const MAY_BE_ERROR = /not found|No such file|pull|forbidden|refused|timed out|bad address|resolve|NXDOMAIN|^(?:curl|wget): /i;
+const MAY_BE_ERROR =
+  /not found|No such file|pull|forbidden|refused|timed out|bad address|resolve|NXDOMAIN|^(?:curl|wget): /i;
 
 /** These read no input. */
 const ENDLESS = /\s(?:-w|--watch|port-forward)\b|\slogs\s.*(?:-f|--follow)\b/;
@@ -25,7 +26,11 @@ interface RunningCommand {
 }
 
 /** The last complete line with text. What follows it is a prompt, with what is being typed. */
-const newestLine = ({ tail }: RunningCommand): string => tail.split('\n').slice(0, -1).findLast((line) => line.trim()) ?? '';
+const newestLine = ({ tail }: RunningCommand): string =>
+  tail
+    .split('\n')
+    .slice(0, -1)
+    .findLast((line) => line.trim()) ?? '';
 
 const UNFINISHED = {
   explanation:
@@ -156,7 +161,14 @@ export class CommandHelpState {
     const { startedAt, endedAt } = (command.node ? undefined : this.#marks[terminal]) ?? {};
     try {
       const steps = this.#sources.aboutSteps();
-      const help = await this.#sources.bridge.request('help:explain', { ...command, startedAt, endedAt, cwd, kubeconfig, ...steps });
+      const help = await this.#sources.bridge.request('help:explain', {
+        ...command,
+        startedAt,
+        endedAt,
+        cwd,
+        kubeconfig,
+        ...steps,
+      });
       const unsavedFile =
         command.isRunning || command.node ? undefined : await this.#sources.unsavedFileOf(command.commandLine, cwd);
       if (turn !== this.#turn) return;

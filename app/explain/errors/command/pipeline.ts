@@ -12,12 +12,16 @@ export function stoppedStep({ name, args, output, around }: Command): { typed: s
   if (!file) return undefined;
   const pipeline = readYaml(around.files.read(file) ?? '').value as Record<string, string> | undefined;
   const { serviceAccount, namespace = 'default' } = pipeline ?? {};
-  const [steps = ''] = output.split(output.includes('under onFailure succeeded') ? /^\[onFailure /m : /^The pipeline failed/m);
+  const [steps = ''] = output.split(
+    output.includes('under onFailure succeeded') ? /^\[onFailure /m : /^The pipeline failed/m,
+  );
   const [typed = '', printed = ''] = steps.split(PIPELINE_STEP).slice(-2);
   const inFolder = { ...around, files: new Files(around.files.absolute(path.dirname(file))) };
   const bare = Command.at(0, typed, inFolder);
   if (!serviceAccount || !bare) return undefined;
   const user = bare.quote(`system:serviceaccount:${namespace}:${serviceAccount}`);
-  const line = bare.edited(bare.append(`--as=${user}${bare.flag('namespace') ? '' : bare.namespaceFlag(String(namespace))}`));
+  const line = bare.edited(
+    bare.append(`--as=${user}${bare.flag('namespace') ? '' : bare.namespaceFlag(String(namespace))}`),
+  );
   return { typed, command: Command.at(0, line, inFolder)!.withOutput(printed) };
 }

@@ -27,7 +27,9 @@ function typedHost({ line, output }: Command, { host, client, isLabHttp }: OwnRe
   const bare = host.replace(`.${client?.metadata.namespace}.svc.cluster.local`, '');
   const names = [host, bare, host.replace(/(\.svc)?\.cluster\.local$/, '')];
   if (isLabHttp && / (?:services?|svc)\//.test(line) && hasName(line, host.split('.')[0]!)) return host;
-  return names.find((name) => hasName(line.replace(/^.*? -- /, ''), name)) ?? names.find((name) => hasName(output, name));
+  return (
+    names.find((name) => hasName(line.replace(/^.*? -- /, ''), name)) ?? names.find((name) => hasName(output, name))
+  );
 }
 
 function isSender(command: Command, request: OwnRequest, { isTimed }: Run): boolean {
@@ -63,7 +65,9 @@ function isItsFailure(command: Command, request: OwnRequest, { isRunning, hasSuc
 }
 
 function failedRequest(command: Command, run: Run): OwnRequest | undefined {
-  const sent = command.around.record.inCluster.filter((one) => isSender(command, one, run) && !hasOtherPort(command, one));
+  const sent = command.around.record.inCluster.filter(
+    (one) => isSender(command, one, run) && !hasOtherPort(command, one),
+  );
   const named = sent.filter((one) => typedHost(command, one));
   // If the line spells an address out, a request to another one is not its own.
   const isSpelledOut = command.args[0]?.text === 'http' || /:\/\/\w/.test(command.line);

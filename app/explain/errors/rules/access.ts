@@ -69,7 +69,10 @@ export function notLoggedIn(command: Command, credential?: GateStop['credential'
     certificate: `the client certificate of this ${owner} is expired or not from this cluster`,
   }[credential ?? 'unknown'];
   if (identity === undefined)
-    return { explanation: `The server answered with 401, so it does not know who you are: ${reason}.`, topic: 'unauthorized' };
+    return {
+      explanation: `The server answered with 401, so it does not know who you are: ${reason}.`,
+      topic: 'unauthorized',
+    };
   const fix = `kubectl config view --minify${identity}`;
   return { explanation: `The API server does not know who you are: ${reason}.`, fix, topic: 'unauthorized' };
 }

@@ -30,15 +30,27 @@ function webhookFailed({ around }: Command, name: string): Advice {
 }
 
 /** @param outcome undefined while the API server still waits */
-export async function kubeletFailed(command: Command, node: string | undefined, outcome: CallOutcome | undefined): Promise<Advice> {
+export async function kubeletFailed(
+  command: Command,
+  node: string | undefined,
+  outcome: CallOutcome | undefined,
+): Promise<Advice> {
   const said = `The API server passes this request on to the kubelet on ${node ?? "the Pod's node"}`;
   const isDenied = outcome === 'denied';
   const ref = node ? { kind: 'Node', name: node } : undefined;
-  const finding = ref && (await command.around.examine((context) => (isDenied ? context.follow(ref) : kubeletUnreachable(ref.name, context))));
+  const finding =
+    ref &&
+    (await command.around.examine((context) =>
+      isDenied ? context.follow(ref) : kubeletUnreachable(ref.name, context),
+    ));
   const fix = finding && askWhy(command, ref);
   const cause = bothEnds(finding);
   if (!isDenied)
-    return { explanation: `${said}, and ${outcome ? 'cannot connect to it' : 'has had no answer'}.`, cause, fix: fix ?? 'kubectl get nodes' };
+    return {
+      explanation: `${said}, and ${outcome ? 'cannot connect to it' : 'has had no answer'}.`,
+      cause,
+      fix: fix ?? 'kubectl get nodes',
+    };
   const next = cause ? '' : " Check the authentication and authorization in that kubelet's configuration.";
   return { explanation: `Your own login works. ${said}, which refuses the API server.${next}`, cause, fix };
 }

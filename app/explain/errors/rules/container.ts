@@ -2,7 +2,7 @@ import { closest } from '../../../base/text/similar.ts';
 import { insertBefore, remove, removeFlag, replace, type Command } from '../command/command.ts';
 import { misspelledImage } from '../command/images.ts';
 import { counterpart } from '../command/shells.ts';
-import { failingContainer, mention, podsOf, targetObject } from '../command/targets.ts';
+import { failingContainer, faultIn, mention, objectNamed, podsOf, targetObject } from '../command/targets.ts';
 import { didYouMean } from '../wording.ts';
 import { group, type Advice, type Rules } from './rule.ts';
 
@@ -86,6 +86,17 @@ export const CONTAINER: Rules = group(
       typed: / (?:--previous|-p)\b/,
       say: 'That earlier log was already removed. While the container is not running, its current log ends in the crash.',
       rewrite: '',
+    },
+    'log-unreadable': {
+      when: /^unable to retrieve container logs for/,
+      explainsSuccess: true,
+      async say(command) {
+        const node = podsOf(command, targetObject(command))[0]?.spec?.nodeName ?? '';
+        return {
+          explanation: 'This is not the log. The kubelet answered, but could not get the container from its runtime.',
+          cause: await faultIn(command, objectNamed(command, node, ['Node'])),
+        };
+      },
     },
     // Before the next three, because the errors of an ended session were explained while it was open.
     'session-ended': {

@@ -31,7 +31,8 @@ export const GIT: Rules = group(
       typed: /\bgit .*\bcommit\b/,
       explainsSuccess: true,
       say: ({ output }) => ({
-        explanation: 'Git made no commit, because none of your changes is staged. Stage them with git add, then commit again.',
+        explanation:
+          'Git made no commit, because none of your changes is staged. Stage them with git add, then commit again.',
         fix: output.includes('Untracked files') ? 'git add .' : 'git add -u',
       }),
     },

@@ -148,7 +148,11 @@ export const MANIFEST_FILES: Rules = group(
         if (isFlux)
           return (
             command.output.includes('"kustomize.config') &&
-            helpAtLine(command, /kustomize\.config/, `This API group is that of Kustomize's own file. Flux's Kustomization needs "apiVersion: kustomize.toolkit.fluxcd.io/v1".`)
+            helpAtLine(
+              command,
+              /kustomize\.config/,
+              `This API group is that of Kustomize's own file. Flux's Kustomization needs "apiVersion: kustomize.toolkit.fluxcd.io/v1".`,
+            )
           );
         const folder = flag?.value?.replace(/\/?kustomization\.ya?ml$/, '') || '.';
         const fix = flag && command.edited(replace(flag.word, `-k ${command.quote(folder)}`, flag.valueWord));
@@ -234,7 +238,11 @@ export const MANIFEST_FILES: Rules = group(
     duration: {
       when: /\.(\w*(?:[iI]nterval|[tT]imeout)) in body (?:must be of type string|should match)/,
       say: (command, field) =>
-        helpAtLine(command, new RegExp(`\\b${field}:(?! *["']?(?:[\\d.]+(?:ms|s|m|h))+\\b)`), `${field} is a duration, which needs the unit s, m or h, as in 30s or 5m.`),
+        helpAtLine(
+          command,
+          new RegExp(`\\b${field}:(?! *["']?(?:[\\d.]+(?:ms|s|m|h))+\\b)`),
+          `${field} is a duration, which needs the unit s, m or h, as in 30s or 5m.`,
+        ),
     },
     'secret-data': {
       when: /illegal base64 data/,
@@ -282,7 +290,9 @@ export const MANIFEST_FILES: Rules = group(
     'unplaced-kind': {
       when: /no matches for kind "(\w+)" in version "(.+?)"/,
       say: async ({ around }, kind, apiVersion) =>
-        (await findProblems(JSON.stringify({ apiVersion, kind }), around.schemas)).find(({ subject }) => subject === 'kind')?.message,
+        (await findProblems(JSON.stringify({ apiVersion, kind }), around.schemas)).find(
+          ({ subject }) => subject === 'kind',
+        )?.message,
     },
     'unplaced-field': {
       when: /strict decoding error: unknown field "(.+?)"/,

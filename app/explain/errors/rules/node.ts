@@ -20,7 +20,10 @@ const stillOnNode = ({ around }: Command, reason: string): Advice => ({
 export const NODE: Rules = group(
   { program: 'node' },
   {
-    'lab-on-node': { when: /^lab: you are still on /m, say: (command) => stillOnNode(command, 'and lab runs on your own computer') },
+    'lab-on-node': {
+      when: /^lab: you are still on /m,
+      say: (command) => stillOnNode(command, 'and lab runs on your own computer'),
+    },
     'node-program': {
       when: NO_SUCH_PROGRAM,
       say(command, name) {
@@ -39,7 +42,8 @@ export const NODE: Rules = group(
       say(command, path) {
         const { words, others, rest, around } = command;
         if (![...words, ...others].some((word) => word.text === path && !rest.includes(word))) return undefined;
-        if (!path.startsWith('/') && around.ownFiles.exists(path)) return stillOnNode(command, `and ${path} is on your own computer`);
+        if (!path.startsWith('/') && around.ownFiles.exists(path))
+          return stillOnNode(command, `and ${path} is on your own computer`);
         return `${around.node} has no ${path}. Each node has its own files, apart from your computer's.`;
       },
     },

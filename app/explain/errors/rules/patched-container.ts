@@ -46,7 +46,8 @@ function containersIn(source: ManifestSource, kind: string, fullName: string): N
         if (keyName(key) !== 'containers' || !isSeq(value)) return;
         for (const container of value.items.filter(isMap)) {
           const name: unknown = container.get('name', true);
-          if (isScalar(name)) found.push({ name: keyName(name), hasImage: container.has('image'), source, offset: name.range?.[0] ?? 0 });
+          if (isScalar(name))
+            found.push({ name: keyName(name), hasImage: container.has('image'), source, offset: name.range?.[0] ?? 0 });
         }
       },
     });

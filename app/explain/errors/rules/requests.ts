@@ -15,7 +15,8 @@ export const ENTERS_POD = /^kubectl (exec|run|attach|debug)$/;
 export const SYMPTOMS = {
   lookup:
     /bad address|(?:not|n't|unable to) (?:resolve|translate)|Resolving timed out|NXDOMAIN|SERVFAIL|no servers could be|not known|name resolution|Unknown (?:\w+ )?server host/i,
-  silence: /timed out|timeout (?:was|expired)|no answer|no response|No route to host|unreachable|100% packet loss|Empty reply|reset by peer|\(11[03]\)/i,
+  silence:
+    /timed out|timeout (?:was|expired)|no answer|no response|No route to host|unreachable|100% packet loss|Empty reply|reset by peer|\(11[03]\)/i,
   refusal: /Connection refused|Failed to connect|(?:not|n't) connect|no response/i,
   status: /(?:HTTP\S*|error:?|<title>) ?[45]\d\d\b/i,
 };
@@ -36,7 +37,8 @@ export function symptomSentence({ sender, host, port, symptom, code }: Attempt):
   const address = port ? `${host}:${port}` : host;
   if (symptom === 'lookup') return `${sender} could not look up the name ${host}.`;
   const meaning = code === 404 ? ', which means that the server has nothing for this host and path' : '';
-  if (symptom === 'status') return `The connection from ${sender} to ${address} works. The answer was HTTP ${code}${meaning}.`;
+  if (symptom === 'status')
+    return `The connection from ${sender} to ${address} works. The answer was HTTP ${code}${meaning}.`;
   return `The request from ${sender} to ${address} ${symptom === 'refusal' ? 'was refused' : 'got no answer'}.`;
 }
 
@@ -44,7 +46,10 @@ function serviceAt({ around }: Command, { host, namespace }: Attempt): Stored<Se
   const ref = serviceRefOf(host, namespace);
   return around.objects
     .list<Service>('Service')
-    .find(({ metadata, spec }) => spec?.clusterIP === host || (metadata.name === ref.name && metadata.namespace === ref.namespace));
+    .find(
+      ({ metadata, spec }) =>
+        spec?.clusterIP === host || (metadata.name === ref.name && metadata.namespace === ref.namespace),
+    );
 }
 
 /** The command with another address, if exactly one of the container's words has the typed one. */
@@ -73,8 +78,12 @@ function unknownName(command: Command, { sender, host, namespace: home }: Attemp
   const namesHere = (kind: string): string[] => namesOf(command.around.objects.list(kind, namespace));
   const unexposed = ['Deployment', 'Pod'].find((kind) => namesHere(kind).includes(name));
   if (unexposed)
-    return { explanation: `${said} The name of a ${unexposed} is not in DNS. Use the name of its Service, or create one with kubectl expose.`, fix: list };
-  if (moreTwins.length > 0) return { explanation: `${said} Other namespaces have one: write ${name}.NAMESPACE.`, fix: list };
+    return {
+      explanation: `${said} The name of a ${unexposed} is not in DNS. Use the name of its Service, or create one with kubectl expose.`,
+      fix: list,
+    };
+  if (moreTwins.length > 0)
+    return { explanation: `${said} Other namespaces have one: write ${name}.NAMESPACE.`, fix: list };
   if (twin) {
     const meant = `${name}.${twin.metadata.namespace}${SKIPS_SEARCH_LIST.test(command.line) ? '.svc.cluster.local' : ''}`;
     return instead(meant, `The one in namespace ${twin.metadata.namespace} is called ${meant} from here.`);
@@ -91,7 +100,9 @@ function incompleteName(command: Command, { host }: Attempt, { metadata }: Store
   const full = `${short}.svc.cluster.local`;
   const isMisspelled = host.startsWith(`${short}.svc.`) && host.replace(/\.$/, '') !== full;
   const isAskedAsTyped = host !== full && host.startsWith(short) && command.output.includes(`can't find ${host}: `);
-  const remark = isMisspelled ? `DNS does not know ${host}.` : "BusyBox's nslookup does not complete a name that has a dot.";
+  const remark = isMisspelled
+    ? `DNS does not know ${host}.`
+    : "BusyBox's nslookup does not complete a name that has a dot.";
   return (
     (isMisspelled || isAskedAsTyped) && {
       explanation: `${remark} The full name of this Service is ${full}.`,
@@ -117,8 +128,11 @@ export function wrongPort(command: Command, service: Stored<Service>, host: stri
   const ports = service.spec?.ports ?? [];
   if (!port || ports.some((one) => one.port === port)) return undefined;
   const field = (['targetPort', 'nodePort'] as const).find((key) => ports.some((one) => one[key] === port));
-  const remark = field ? ` ${port} is its ${field}, which is for the address of a ${field === 'nodePort' ? 'node' : 'Pod'}.` : '';
-  const corrected = ports.length === 1 ? readdressed(command, `${host}:${port}`, `${host}:${ports[0]!.port}`) : undefined;
+  const remark = field
+    ? ` ${port} is its ${field}, which is for the address of a ${field === 'nodePort' ? 'node' : 'Pod'}.`
+    : '';
+  const corrected =
+    ports.length === 1 ? readdressed(command, `${host}:${port}`, `${host}:${ports[0]!.port}`) : undefined;
   return {
     explanation: `This request went to port ${port}, and Service ${name} has port ${listOf(ports.map((one) => String(one.port)))}.${remark}`,
     fix: corrected ?? `kubectl get service ${name}${command.namespaceFlag(namespace)}`,
@@ -140,7 +154,8 @@ async function unrecordedRequest(command: Command): Promise<Advice> {
   const symptom = (['lookup', 'silence', 'refusal'] as const).find((one) => SYMPTOMS[one].test(output));
   const { host, scheme, port = scheme === 'http' ? 80 : undefined } = address ?? {};
   if (!host || !symptom || !ENTERS_POD.test(command.name)) return undefined;
-  if (/^Name:\s/m.test(output)) return `${host} does resolve. The errors are about the other suffixes that nslookup tried.`;
+  if (/^Name:\s/m.test(output))
+    return `${host} does resolve. The errors are about the other suffixes that nslookup tried.`;
   const [pod] = podsOf(command, targetObject(command));
   const sender = `Pod ${pod?.metadata.name ?? command.args[0]?.text}`;
   const attempt = { sender, namespace, host, symptom, port: port ? Number(port) : undefined };
@@ -154,7 +169,13 @@ async function unrecordedRequest(command: Command): Promise<Advice> {
   }
   const service = symptom === 'lookup' ? undefined : serviceAt(command, attempt);
   const cause = await faultIn(command, service);
-  return wrongDestination(command, attempt) || { explanation, cause, fix: service && cause && askWhy(command, refOf(service)) };
+  return (
+    wrongDestination(command, attempt) || {
+      explanation,
+      cause,
+      fix: service && cause && askWhy(command, refOf(service)),
+    }
+  );
 }
 
 export const REQUESTS: Rules = group(
@@ -166,7 +187,10 @@ export const REQUESTS: Rules = group(
       typed: /namespaces\/([\w-]+)\/services\/(?:https?:)?([\w-]+)/,
       say: async (command, namespace, name) => ({
         explanation: `The API server passes this request on to Service ${name}, and reached no Pod behind it.`,
-        cause: await faultIn(command, command.around.objects.list('Service', namespace).find((one) => one.metadata.name === name)),
+        cause: await faultIn(
+          command,
+          command.around.objects.list('Service', namespace).find((one) => one.metadata.name === name),
+        ),
       }),
     },
   },

@@ -107,13 +107,19 @@ async function failedWait(command: Command): Promise<Advice> {
 async function abandonedWait(command: Command): Promise<Advice> {
   const context = command.around.investigate();
   const isWait = /^(kubectl (wait|rollout status|drain|delete|run)|helm (install|upgrade))$/.test(command.name);
-  return isWait && awaitedBy(command).some((one) => context?.objects.get(one) && faultOnly(context.follow(one))) && failedWait(command);
+  return (
+    isWait &&
+    awaitedBy(command).some((one) => context?.objects.get(one) && faultOnly(context.follow(one))) &&
+    failedWait(command)
+  );
 }
 
 async function failedReconciliation(command: Command, type: string, name: string): Promise<Advice> {
   const namespace = /\s(?:-n|--namespace)[ =]?([\w-]+)/.exec(command.line)?.[1] ?? 'flux-system';
   const kind = type === 'source git' ? 'GitRepository' : 'Kustomization';
-  const homes = command.around.objects.list(kind).flatMap(({ metadata }) => (metadata.name === name ? metadata.namespace! : []));
+  const homes = command.around.objects
+    .list(kind)
+    .flatMap(({ metadata }) => (metadata.name === name ? metadata.namespace! : []));
   const elsewhere = homes[0] ? ` There is one in ${homes[0]}, which -n chooses.` : '';
   if (!homes.includes(namespace))
     return command.output.includes('not found') && `There is no ${kind} ${name} in namespace ${namespace}.${elsewhere}`;
@@ -133,5 +139,10 @@ export const WAITS: Rules = {
 };
 
 export const ABANDONED_WAIT: Rules = {
-  'abandoned-wait': { program: 'tool', when: /\^C|context canceled|(?:^|\n)Waiting for .*\s*$/, mayBeIntended: true, say: abandonedWait },
+  'abandoned-wait': {
+    program: 'tool',
+    when: /\^C|context canceled|(?:^|\n)Waiting for .*\s*$/,
+    mayBeIntended: true,
+    say: abandonedWait,
+  },
 };

@@ -6435,3 +6435,6 @@ commands:
   - command: "cat notes.md"
     output: "cat: notes.md: No such file or directory"
     node: worker-1
+  - command: "kubectl logs pod/web"
+    output: "unable to retrieve container logs for containerd://1483fef8"
+    exitCode: 0

@@ -22,7 +22,8 @@ const FORBIDDEN =
 
 /** Reads the API server's Forbidden message, plain or inside JSON. */
 export function parseDenial(text: string): AccessRequest | undefined {
-  const [, name, user, verb = '', resource = '', group = '', namespace] = FORBIDDEN.exec(text.replaceAll(/\\+"/g, '"')) ?? [];
+  const [, name, user, verb = '', resource = '', group = '', namespace] =
+    FORBIDDEN.exec(text.replaceAll(/\\+"/g, '"')) ?? [];
   if (!user) return undefined;
   const [, home, own] = /^system:serviceaccount:([\w-]+):([\w.-]+)$/.exec(user) ?? [];
   const account = own ? { kind: 'ServiceAccount', namespace: home, name: own } : { kind: 'User', name: user };
@@ -53,7 +54,8 @@ export function rulesGrantedBy(binding: Stored<RoleBinding>, { objects }: Object
   return objects.get<Role>(roleRefOf(binding))?.rules ?? [];
 }
 
-export const userNameOf = ({ kind, namespace, name }: ObjectRef): string => kind === 'User' ? name : `system:serviceaccount:${namespace}:${name}`;
+export const userNameOf = ({ kind, namespace, name }: ObjectRef): string =>
+  kind === 'User' ? name : `system:serviceaccount:${namespace}:${name}`;
 
 /** The bindings that name this ServiceAccount itself. */
 export function bindingsOf(account: ObjectRef, context: ObjectIndex): Stored<RoleBinding>[] {
@@ -84,7 +86,9 @@ function nearMiss(rules: readonly PolicyRule[], request: AccessRequest): string 
   const names = butFor({ resourceNames: [] })?.resourceNames;
   if (names) return ` Its rule for ${resource} is limited to the resourceNames ${listed(names)}.`;
   const written = rules.flatMap(({ resources = [] }) => resources);
-  const misspelled = written.find((one) => one !== resource && [one, `${one}s`].some((form) => form.toLowerCase() === resource));
+  const misspelled = written.find(
+    (one) => one !== resource && [one, `${one}s`].some((form) => form.toLowerCase() === resource),
+  );
   return misspelled ? ` It says ${misspelled}, but a rule needs the lowercase plural, ${resource}.` : '';
 }
 
@@ -111,7 +115,10 @@ export function misdirectedBinding(account: ObjectRef, context: Investigation): 
 export function accessDenied(request: AccessRequest, context: Investigation): Finding | undefined {
   const { account, verb, group, resource, namespace } = request;
   const isUser = account.kind === 'User';
-  const groups = ['system:authenticated', ...(isUser ? [] : ['system:serviceaccounts', `system:serviceaccounts:${account.namespace}`])];
+  const groups = [
+    'system:authenticated',
+    ...(isUser ? [] : ['system:serviceaccounts', `system:serviceaccounts:${account.namespace}`]),
+  ];
   const own = bindingsOf(account, context);
   const byGroup = allBindings(context).filter(({ subjects }) =>
     subjects?.some(({ kind, name }) => kind === 'Group' && groups.includes(name)),
@@ -141,7 +148,9 @@ export function accessDenied(request: AccessRequest, context: Investigation): Fi
     commands: [`kubectl auth can-i --list${namespaceFlag(namespace)} --as=${userNameOf(account)}`],
     because: elsewhere
       ? about(elsewhere, `${named(elsewhere)} allows ${action} only in namespace ${elsewhere.metadata.namespace}.`)
-      : ((isUser ? undefined : misdirectedBinding(account, context)) ?? firstFinding([...nearlyGranting, ...own].filter(applies), lacksRule) ?? unbound),
+      : ((isUser ? undefined : misdirectedBinding(account, context)) ??
+        firstFinding([...nearlyGranting, ...own].filter(applies), lacksRule) ??
+        unbound),
   };
 }
 

@@ -174,7 +174,13 @@ export const mysqlImage = image({
   links: DEBIAN_LINKS,
   modes: SHARED_MODES,
   userland: 'debian',
-  programs: { 'docker-entrypoint.sh': entrypoint('mysqld', 'MySQL'), mysqld: serve, mysql: observed(mysql), mysqladmin, mysqldump },
+  programs: {
+    'docker-entrypoint.sh': entrypoint('mysqld', 'MySQL'),
+    mysqld: serve,
+    mysql: observed(mysql),
+    mysqladmin,
+    mysqldump,
+  },
   withVersion: (version) => ({
     env: { PATH, MYSQL_MAJOR: version.split('.').slice(0, 2).join('.'), MYSQL_VERSION: version },
   }),

@@ -77,4 +77,9 @@ async function isReady(process: Process): Promise<number> {
   return isUp ? 0 : 2;
 }
 
-export const postgresTools = { createdb: change('CREATE'), dropdb: change('DROP'), pg_dump: dump, pg_isready: observed(isReady) };
+export const postgresTools = {
+  createdb: change('CREATE'),
+  dropdb: change('DROP'),
+  pg_dump: dump,
+  pg_isready: observed(isReady),
+};

@@ -84,7 +84,13 @@ class RequestObserver {
   }
 
   #dial(host: string, port: number, signal?: AbortSignal, protocol: Protocol = 'tcp'): Promise<Connection> {
-    if (!isAddress(host) || host.startsWith('127.')) return this.#world.network.dial(host, port, signal, protocol);
+    if (!isAddress(host) && host !== 'localhost')
+      return this.#resolve(host).then(([address]) =>
+        address && isAddress(address)
+          ? this.#dial(address, port, signal, protocol)
+          : this.#world.network.dial(host, port, signal, protocol),
+      );
+    if (host === 'localhost' || host.startsWith('127.')) return this.#world.network.dial(host, port, signal, protocol);
     if (protocol === 'tcp') return this.#connect(host, port, signal);
     return port === DNS_PORT ? this.#askDns(host) : this.#world.network.dial(host, port, signal, protocol);
   }
