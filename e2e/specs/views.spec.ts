@@ -69,4 +69,14 @@ test('both views show where an app is and what is wrong with it', async ({ orrer
     await expect(window.part('Pod coredns-')).toBeVisible();
     await expect(window.part('Pod web-')).toHaveCount(0);
   });
+
+  await test.step('apps that do not fit are folded, and a click unfolds one', async () => {
+    await page.getByRole('tab', { name: 'Objects' }).click();
+    const folded = card(/^App of Deployment coredns/);
+    await expect(folded).toHaveAttribute('aria-expanded', 'false');
+    await expect(card(/^ReplicaSet coredns/)).toHaveCount(0);
+    await folded.press('Enter');
+    await expect(card(/^ReplicaSet coredns/)).toBeInViewport();
+    await page.screenshot({ path: test.info().outputPath('unfolded.png') });
+  });
 });

@@ -14,9 +14,8 @@
     ['idle', 'Scaled to zero'],
   ];
   const OBJECT_LINES = [
-    ['plain', 'Owns'],
-    ['serving', 'Sends traffic to'],
-    ['dotted', 'Uses or applies to'],
+    ['plain', 'Refers to or owns'],
+    ['lists', 'Sends traffic to'],
     ['dashed', 'Gets no traffic'],
     ['broken', 'Broken or blocked'],
   ];
@@ -84,12 +83,6 @@
   }
   .lists {
     border-color: var(--part-apiserver);
-  }
-  .serving {
-    border-color: var(--good);
-  }
-  .dotted {
-    border-top-style: dotted;
   }
   .dashed {
     border-top-style: dashed;

@@ -11,15 +11,18 @@ export interface GraphNode extends ObjectDescription {
   readonly workload?: string;
   /** Of a Pod or ReplicaSet: the version whose colour it takes instead. */
   readonly version?: string | undefined;
+  readonly createdAt?: string;
   readonly labels?: Readonly<Record<string, string>> | undefined;
   /** By which it finds its Pods, as kubectl's `-l` takes it. */
   readonly selector?: string | undefined;
   /** Of the first container: `nginx:1.27`. */
   readonly image?: string | undefined;
-  /** A ReplicaSet or Pod of an earlier revision than its Deployment. */
-  readonly isSuperseded?: boolean | undefined;
+  /** How many a Pod has, with its init containers. */
+  readonly containers?: number | undefined;
   /** The directions in which NetworkPolicies isolate a Pod. */
   readonly isolation?: readonly ('ingress' | 'egress')[] | undefined;
+  /** The root cause of its failure, as Why states it. */
+  readonly cause?: string | undefined;
   /** Set when this is no object (a missing target, a user): the object that refers to it. */
   readonly referrer?: ObjectRef;
   /** The target of a dangling reference. `status` gives the reason. */
@@ -32,6 +35,8 @@ export interface GraphEdge {
   readonly from: string;
   readonly to: string;
   readonly relation: Relation;
+  /** What the arrow says. A Pod may both mount a ConfigMap and read variables from it. */
+  readonly verbs: readonly string[];
   /** `inactive`: valid but without effect, like a Service's link to a Pod that is not ready. `blocked`: by a NetworkPolicy. */
   readonly state: 'active' | 'inactive' | 'broken' | 'blocked';
 }

@@ -6,14 +6,26 @@ import { GATEWAY_GROUP, ingressBackends, routeBackends, type GatewayRoute } from
 import { policyBlocksEveryone } from '../why/causes/network-policies.ts';
 import { operatorsOf } from '../why/causes/operators.ts';
 import { routeBackendProblem } from '../why/causes/routes.ts';
+import type { Finding } from '../why/finding.ts';
 import type { Investigation } from '../why/investigation.ts';
+import { listProblems } from '../why/problems.ts';
+import { plainText } from '../why/why.ts';
 
 /** What Why knows and an object's own status does not say. */
 export interface Diagnosed {
   /** As the title bar counts them. */
-  readonly problems: readonly Problem[];
+  readonly problems: readonly (Problem & { readonly cause?: string })[];
   /** Traffic that NetworkPolicies stop. Without `to`: to all of a Service's Pods. */
   readonly blocked: readonly { readonly from: ObjectRef; readonly to?: ObjectRef }[];
+}
+
+export function problemsWithCauses(context: Investigation): Diagnosed['problems'] {
+  const rootOf = (finding: Finding): Finding => (finding.because ? rootOf(finding.because) : finding);
+  return listProblems(context).map(([object, finding]) => ({
+    object: refOf(object),
+    summary: plainText(finding.summary),
+    cause: plainText(rootOf(finding).summary),
+  }));
 }
 
 export function blockedTraffic(context: Investigation): Diagnosed['blocked'] {

@@ -33,6 +33,7 @@ function graphOf(objects: Fixture[], scope: Scope = { showSystem: false }, forbi
   const nameOf = (id: string) => nodes.find((node) => node.id === id)!.ref.name;
   return {
     nodes,
+    verbs: edges.map(({ verbs }) => verbs),
     edges: edges.map(({ from, relation, to, state }) => `${nameOf(from)} ${relation} ${nameOf(to)}: ${state}`).sort(),
     broken: nodes.filter(({ isMissing }) => isMissing).map(({ ref, status }) => `${ref.kind} ${ref.name}: ${status}`),
   };
@@ -146,13 +147,19 @@ test('hides system objects until asked, and filters by namespace', () => {
   expect(names({ showSystem: true })).toEqual(['dns', 'kubernetes', 'p', 'q']);
 });
 
+test('an arrow says each way in which a Pod uses a ConfigMap', () => {
+  const configMap = { name: 'c' };
+  const reader = pod({ envFrom: [{ configMapRef: configMap }] }, { volumes: [{ name: 'v', configMap }] });
+  expect(graphOf([reader, make('ConfigMap', 'c')]).verbs).toEqual([['mounts', 'reads env']]);
+});
+
 test('contains no Secret value', () => {
   const { nodes } = graphOf([make('Secret', 's', { data: { password: 'c2VjcmV0' } })]);
   expect(nodes[0]!.rules).toEqual(['1 key']);
   expect(JSON.stringify(nodes)).not.toContain('c2VjcmV0');
 });
 
-test('tells the revisions of a Deployment apart by image and shade', () => {
+test('tells the revisions of a Deployment apart by image and number', () => {
   const revision = (number: number) => ({ annotations: { 'deployment.kubernetes.io/revision': String(number) } });
   const spec = (tag: string) => ({ containers: [{ image: `registry.example/team/shop:${tag}` }] });
   const replicaSet = (number: number) =>
@@ -168,11 +175,11 @@ test('tells the revisions of a Deployment apart by image and shade', () => {
     replicaSet(10),
     make('Pod', 'web-9-a', { spec: spec('v9') }, ownedBy('ReplicaSet', 'web-9')),
   ]);
-  expect(nodes.map(({ ref, image, isSuperseded }) => [ref.name, image, isSuperseded])).toEqual([
+  expect(nodes.map(({ ref, image, detail }) => [ref.name, image, detail])).toEqual([
     ['web', undefined, undefined],
-    ['web-9', 'shop:v9', true],
-    ['web-9-a', 'shop:v9', true],
-    ['web-10', 'shop:v10', undefined],
+    ['web-9', 'shop:v9', 'rev 9'],
+    ['web-9-a', 'shop:v9', undefined],
+    ['web-10', 'shop:v10', 'rev 10'],
   ]);
 });
 

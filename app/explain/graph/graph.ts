@@ -11,7 +11,7 @@ import { refOf, type ObjectSource } from '../objects/object-source.ts';
 import { detailsOf } from './details.ts';
 import type { Diagnosed } from './diagnosed.ts';
 import { linksOf } from './links/index.ts';
-import type { Link } from './links/link.ts';
+import { VERBS, type Link } from './links/link.ts';
 import { qualifiedKind } from '../../base/k8s/qualified-kind.ts';
 import { isShown } from './visibility.ts';
 
@@ -53,20 +53,22 @@ export function buildGraph(source: ObjectSource, scope: Scope, diagnosed?: Diagn
       const isBlocked = link.relation === 'routes' && (blocked.has(from) || blocked.has(`${from} ${to}`));
       const workingState = isBlocked ? 'blocked' : 'active';
       const unbrokenState = link.isInactive ? 'inactive' : workingState;
+      const verbs = new Set(edges.get(`${from} ${to}`)?.verbs).add(link.verb ?? VERBS[link.relation]);
       edges.set(`${from} ${to}`, {
         from,
         to,
         relation: link.relation,
+        verbs: [...verbs],
         state: target.isMissing ? 'broken' : unbrokenState,
       });
     }
   }
-  for (const { object: ref, summary } of diagnosed?.problems ?? []) {
+  for (const { object: ref, summary, cause } of diagnosed?.problems ?? []) {
     const object = source.get(ref);
     const node = nodes.get(idOf(ref)) ?? (object && !scope.namespace ? objectNode(object, source, members) : undefined);
     // A status that looks fine would contradict the mark.
     const saysSo = node?.health === 'failed' || node?.health === 'waiting';
-    if (node) nodes.set(node.id, { ...node, health: 'failed', status: saysSo ? node.status : summary });
+    if (node) nodes.set(node.id, { ...node, health: 'failed', status: saysSo ? node.status : summary, cause });
   }
   const used = new Set([...nodes.values()].map(({ ref }) => ref.namespace));
   const emptyNamespaces = source

@@ -8,13 +8,6 @@ export function revisionOf(pod: KubeObject, objects: ObjectSource): string | und
   return ownerOf(pod, 'ReplicaSet', objects)?.metadata.annotations?.[REVISION];
 }
 
-/** Whether a ReplicaSet, or a Pod that one owns, is of an earlier revision than its Deployment. */
-export function isSuperseded(object: KubeObject, objects: ObjectSource): boolean {
-  const replicaSet = object.kind === 'Pod' ? ownerOf(object, 'ReplicaSet', objects) : object;
-  const deployment = replicaSet?.kind === 'ReplicaSet' ? ownerOf(replicaSet, 'Deployment', objects) : undefined;
-  return Number(replicaSet?.metadata.annotations?.[REVISION]) < Number(deployment?.metadata.annotations?.[REVISION]);
-}
-
 function ownerOf({ metadata }: KubeObject, kind: string, objects: ObjectSource): KubeObject | undefined {
   const owner = metadata.ownerReferences?.find((reference) => reference.kind === kind);
   return owner && objects.get({ ...owner, namespace: metadata.namespace });

@@ -1,9 +1,7 @@
 import type { Cluster } from '../../cluster/cluster.ts';
-import { blockedTraffic, type Diagnosed } from '../graph/diagnosed.ts';
-import { refOf } from '../objects/object-source.ts';
+import { blockedTraffic, problemsWithCauses, type Diagnosed } from '../graph/diagnosed.ts';
 import { ANALYZERS } from '../why/analyzers/index.ts';
 import { Investigation } from '../why/investigation.ts';
-import { listProblems } from '../why/problems.ts';
 import type { PastObjects } from './past-objects.ts';
 
 /** What was wrong at an earlier revision, judged by its objects alone: logs, sockets and switches tell of the present. */
@@ -15,8 +13,7 @@ export function diagnosePast(objects: PastObjects, provider: Cluster['provider']
     now: lastWrite(objects),
     log: () => [],
   });
-  const problems = listProblems(context).map(([object, { summary }]) => ({ object: refOf(object), summary }));
-  return { problems, blocked: blockedTraffic(context) };
+  return { problems: problemsWithCauses(context), blocked: blockedTraffic(context) };
 }
 
 /** A revision of a real cluster has no time of its own. */

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { GraphView } from '../../contracts/explain/graph.ts';
-import { blockedTraffic, type Diagnosed } from '../../explain/graph/diagnosed.ts';
+import { blockedTraffic, problemsWithCauses, type Diagnosed } from '../../explain/graph/diagnosed.ts';
 import { buildGraph } from '../../explain/graph/graph.ts';
 import { CommandSelector, matchesOfObject } from '../../explain/graph/selector-use.ts';
 import type { FeatureFactory } from './feature.ts';
@@ -17,10 +17,10 @@ export const graphFeature: FeatureFactory = ({ cluster, explanations, gate, cloc
 
   async function diagnose(): Promise<NonNullable<typeof latest>> {
     if (latest && clock.now() - latest.at < DIAGNOSIS_KEPT_MS) return latest;
-    const { why } = explanations;
+    const context = await explanations.why.investigation();
     // As the title bar, which counts nothing where finding the unhealthy object is the task.
-    const problems = gate.verdict('diagnosis') === 'allow' ? await why.problems() : [];
-    const diagnosed = { problems, blocked: blockedTraffic(await why.investigation()) };
+    const problems = gate.verdict('diagnosis') === 'allow' ? problemsWithCauses(context) : [];
+    const diagnosed = { problems, blocked: blockedTraffic(context) };
     const hasChanged = JSON.stringify(diagnosed) !== JSON.stringify(latest?.diagnosed);
     return (latest = { at: clock.now(), diagnosed, count: (latest?.count ?? 0) + Number(hasChanged) });
   }

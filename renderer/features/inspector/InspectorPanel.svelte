@@ -2,7 +2,6 @@
   import X from '@lucide/svelte/icons/x';
   import type { Snippet } from 'svelte';
   import type { ObjectDescription } from '../../../app/contracts/explain/health.ts';
-  import HealthIcon from '../../diagram/HealthIcon.svelte';
   import { useSession } from '../../workspace/session.svelte.ts';
   import ActionsButton from '../actions/ActionsButton.svelte';
   import { canLookInside } from '../inside/can-look-inside.ts';
@@ -50,9 +49,7 @@
       <X size={15} />
     </Button>
   </header>
-  {#if description && described}
-    <p class="description"><HealthIcon health={description.health} /><span>{described}</span></p>
-  {/if}
+  {#if described}<p class="description">{described}</p>{/if}
   {@render children()}
 </aside>
 
@@ -90,9 +87,6 @@
     color: var(--muted);
   }
   .description {
-    display: flex;
-    align-items: center;
-    gap: 5px;
     padding: 0 16px;
     font-size: var(--size-1);
     overflow-wrap: anywhere;

@@ -1,56 +1,53 @@
 <script lang="ts">
   import type { OwnerColors } from '../../../app/shared/diagram/workloads.ts';
-  import type { Connector, PlacedBlock } from './connectors.ts';
+  import AppCard from './AppCard.svelte';
+  import Arrows from './Arrows.svelte';
+  import { objectsIn } from './grouping.ts';
   import type { LitMatches } from './lit-matches.ts';
   import ObjectCard from './ObjectCard.svelte';
   import PodBlock from './PodBlock.svelte';
+  import type { PlacedIsland } from './regions.ts';
+  import { boxStyle } from '../../../app/shared/diagram/geometry.ts';
+  import './cards.css';
 
   interface Props {
-    content: { blocks: readonly PlacedBlock[]; connectors: readonly Connector[] };
+    island: PlacedIsland;
     colors: OwnerColors;
     lit: LitMatches | undefined;
+    /** The ids of the objects that appeared last. */
+    newest: ReadonlySet<string>;
+    ontoggle: (app: string, isOpen: boolean) => void;
   }
-  let { content, colors, lit: litAnywhere }: Props = $props();
-  const { blocks, connectors } = $derived(content);
+  const { island, colors, lit: litAnywhere, newest, ontoggle }: Props = $props();
+  // Each layout places the island anew. These stay the same, so its cards are left alone.
+  const content = $derived(island.content);
+  const height = $derived(island.height);
+  const blocks = $derived(content.blocks.length === 1 ? [{ ...content.blocks[0]!, height }] : content.blocks);
   // Each new graph has new matches. The islands without any need not hear of them.
-  const lit = $derived(
-    blocks.some(({ members }) => members.some(({ id }) => litAnywhere?.ids.has(id))) ? litAnywhere : undefined,
-  );
+  const lit = $derived(litAnywhere && blocks.flatMap(objectsIn).some(({ id }) => litAnywhere.ids.has(id)) ? litAnywhere : undefined);
 </script>
 
-{#each blocks as block (block.id)}
-  {@const color = colors.get(block.members[0]!.version ?? '') ?? colors.get(block.members[0]!.workload ?? '')}
-  {#if block.isPods}<PodBlock {block} {color} {lit} />{:else}<ObjectCard {block} {color} {lit} />{/if}
-{/each}
-<svg class="view-layer" aria-hidden="true">
-  {#each connectors as { id, path, relation, state } (id)}<path
-      class="{relation} {state}"
-      d={path}
-      marker-end="url(#object-{state === 'blocked' ? 'blocked' : 'arrow'})"
-    />{/each}
-</svg>
+<div class="island" style={boxStyle(island)}>
+  {#if blocks.length > 1 && blocks[0]!.members[0]!.partOf}<div class="unfolded"></div>{/if}
+  {#each blocks as block (block.id)}
+    {@const node = block.members[0]!}
+    {@const color = colors.get(node.version ?? '') ?? colors.get(node.workload ?? '')}
+    {#if node.app}<AppCard {block} app={node.app} {colors} {lit} {ontoggle} />
+    {:else if block.isPods}<PodBlock {block} {color} {lit} />
+    {:else}<ObjectCard {block} {color} {lit} isNew={newest.has(node.id)} />{/if}
+  {/each}
+  <Arrows connectors={content.connectors} />
+</div>
 
 <style>
-  path {
-    stroke: color-mix(in srgb, var(--muted) 75%, var(--paper));
-    stroke-width: 1.25;
+  .island {
+    position: absolute;
+    contain: layout size style;
   }
-  .uses,
-  .applies,
-  .grants,
-  .scales {
-    stroke-dasharray: 1.5 2.5;
-  }
-  .routes.active {
-    stroke: var(--good);
-  }
-  .inactive {
-    stroke-dasharray: 4 4;
-  }
-  .broken,
-  .blocked {
-    stroke: var(--bad);
-    stroke-width: 1.5;
-    stroke-dasharray: 5 4;
+  .unfolded {
+    position: absolute;
+    inset: -5px;
+    border: 1px solid var(--part-etcd);
+    border-radius: 11px;
   }
 </style>

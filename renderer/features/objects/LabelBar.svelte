@@ -40,6 +40,7 @@
     max-width: calc(100% - 12px);
     border-radius: var(--radius-s);
     background: var(--paper);
+    box-shadow: 0 0 0 1px var(--hairline);
   }
   p {
     min-width: 0;

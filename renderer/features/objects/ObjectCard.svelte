@@ -3,13 +3,18 @@
   import { isInFocus } from '../../../app/shared/diagram/focus.ts';
   import { boxStyle } from '../../../app/shared/diagram/geometry.ts';
   import HealthIcon from '../../diagram/HealthIcon.svelte';
-  import { statusLine } from './blocks.ts';
   import type { PlacedBlock } from './connectors.ts';
   import { iconOfKind } from '../../diagram/kind-icons.ts';
   import LabelChips from './LabelChips.svelte';
   import type { LitMatches } from './lit-matches.ts';
 
-  let { block, color, lit }: { block: PlacedBlock; color: number | undefined; lit: LitMatches | undefined } = $props();
+  interface Props {
+    block: PlacedBlock;
+    color: number | undefined;
+    lit: LitMatches | undefined;
+    isNew: boolean;
+  }
+  const { block, color, lit, isNew }: Props = $props();
   const { stage } = $derived.by(useSession());
 
   const node = $derived(block.members[0]!);
@@ -24,6 +29,7 @@
       node.detail,
       node.status,
       node.image,
+      ...(node.rules ?? []),
       ...block.chips.map(({ text }) => text),
     ]
       .filter(Boolean)
@@ -32,11 +38,11 @@
 </script>
 
 <button
-  class="view-item card {node.health}"
+  class="view-item object-card {node.health}"
   class:missing={node.isMissing}
   class:highlighted={isInFocus(stage.focus, node.ref)}
   class:match={isLit}
-  class:superseded={node.isSuperseded}
+  class:featured={isNew || isInFocus(stage.step.subject, node.ref)}
   style={boxStyle(block)}
   data-owner={color}
   tabindex="-1"
@@ -45,77 +51,25 @@
   aria-pressed={isSelected}
   onclick={() => stage.inspector.select(isSelected ? undefined : (node.referrer ?? node.ref))}
 >
-  <span class="heading"><Icon size={12} /><span class="view-caption">{block.heading}</span></span>
+  <span class="card-row">
+    <Icon size={12} color={color === undefined ? 'var(--part-etcd)' : 'var(--owner)'} />
+    <span class="view-caption grows">{block.heading}</span>
+    <HealthIcon health={node.health} />
+  </span>
   <span class="view-title">{name}</span>
-  {#if statusLine(node)}<span class="status">
-      <HealthIcon health={node.health} /><span class="view-caption">{statusLine(node)}</span>
-    </span>{/if}
+  {#each block.lines as { text, tone }, index (index)}<span class="view-caption" data-tone={tone}>{`${text} `}</span>{/each}
   {#if block.chips.length > 0}<LabelChips chips={block.chips} litKeys={isLit ? lit?.keys : undefined} />{/if}
+  {#if isNew}<span class="view-caption new">new</span>{/if}
 </button>
 
 <style>
-  .card {
-    flex-direction: column;
-    align-items: flex-start;
-    justify-content: center;
-    gap: 1px;
-    padding: 0 9px;
-    border: 1px solid var(--edge);
-    border-radius: var(--radius-m);
-    background: var(--raised);
-  }
-  [data-owner] {
-    border-color: color-mix(in srgb, var(--owner) 60%, var(--raised));
-  }
-  .superseded {
-    border-color: var(--edge);
-  }
-  .match {
-    box-shadow: 0 0 0 2px var(--accent);
-  }
-  .heading {
-    display: flex;
-    align-items: center;
-    gap: 4px;
-    max-width: 100%;
-    color: var(--owner);
-  }
-  .superseded .heading {
-    color: var(--muted);
-  }
-  .heading :global(svg) {
-    flex: none;
-  }
-  .status {
-    display: flex;
-    align-items: center;
-    gap: 4px;
-    margin-top: 1px;
-  }
-  .status span {
-    overflow-wrap: anywhere;
-    white-space: normal;
-  }
-  .waiting .status span {
-    color: var(--warn);
-  }
-  .failed {
-    border-color: var(--bad);
-  }
-  .failed .status span {
-    color: var(--bad);
-  }
-  .missing {
-    border-style: dashed;
-    background: color-mix(in srgb, var(--bad-tint) 50%, var(--paper));
-  }
-  .idle,
-  .terminating {
-    border-color: var(--hairline);
-    background: var(--paper);
-    color: var(--muted);
-  }
-  .card:hover {
-    border-color: var(--ink);
+  .new {
+    position: absolute;
+    top: -8px;
+    right: 22px;
+    padding: 0 5px;
+    border-radius: 7px;
+    background: var(--accent);
+    color: var(--paper);
   }
 </style>

@@ -1,19 +1,22 @@
 <script lang="ts">
   import Boxes from '@lucide/svelte/icons/boxes';
+  import { SvelteMap } from 'svelte/reactivity';
   import type { ObjectRef } from '../../../app/contracts/explain/object-ref.ts';
   import type { Bridge } from '../../bridge/bridge.ts';
   import { useSession } from '../../workspace/session.svelte.ts';
-  import { boxStyle, clamp, type Size } from '../../../app/shared/diagram/geometry.ts';
+  import { clamp, type Size } from '../../../app/shared/diagram/geometry.ts';
   import { textMeasurer } from '../../diagram/measure-text.ts';
   import { viewOptions } from '../../diagram/view-options.svelte.ts';
   import Viewport, { type ZoomControl } from '../../diagram/Viewport.svelte';
   import type { OwnerColors } from '../../../app/shared/diagram/workloads.ts';
-  import { frameOf } from './framing.ts';
+  import Arrows from './Arrows.svelte';
+  import { objectsIn } from './grouping.ts';
+  import { around, frameOf } from './framing.ts';
   import { GraphState } from './graph.svelte.ts';
   import IslandView from './IslandView.svelte';
-  import { iconOfKind } from '../../diagram/kind-icons.ts';
   import LabelBar from './LabelBar.svelte';
-  import { GraphLayouter } from './layout.ts';
+  import { GraphLayouter, LEGIBLE_SCALE } from './layout.ts';
+  import RegionFrame from './RegionFrame.svelte';
 
   interface Props {
     bridge: Bridge;
@@ -40,8 +43,13 @@
   const isCompact = $derived(size.height < COMPACT.height);
   const live = new GraphState();
   const layouter = new GraphLayouter();
-  const { graph, problem } = $derived(live);
-  const NamespaceIcon = iconOfKind('Namespace');
+  const { problem } = $derived(live);
+  const graph = $derived.by(() => {
+    if (!live.graph || !stage.step.heldBack.includes('explanations')) return live.graph;
+    return { ...live.graph, nodes: live.graph.nodes.map((node) => ({ ...node, rules: [], cause: undefined })) };
+  });
+  const choices = new SvelteMap<string, boolean>();
+  let justOpened: string | undefined;
   let dismissedCommand = $state<string>();
   const matches = $derived(
     graph?.matches?.command !== undefined && graph.matches.command === dismissedCommand ? undefined : graph?.matches,
@@ -61,7 +69,10 @@
     graph &&
       layouter.layOut(graph, {
         width: size.width / (isCompact ? COMPACT.scale : 1),
+        height: size.height / (isCompact ? COMPACT.scale : 1),
         isCompact,
+        choices,
+        selected: stage.inspector.selectedObject,
         nameAllPods: viewOptions.nameAllPods,
         labelKeys: commandKeys ?? (stage.showsLabels ? [] : undefined),
         measure: textMeasurer(),
@@ -74,18 +85,29 @@
   );
   let drawnIds: ReadonlySet<string> | undefined;
   let drawnCommand: string | undefined;
-  /** The island with the objects of the hop or of a new selector, or without a subject, with one that has just appeared. */
+  /** The app that was just unfolded, or the island with the objects of the hop or of a new selector, or without a subject, with one that has just appeared. */
   const followed = $derived.by(() => {
     const isNewSelector = matches?.command !== undefined && matches.command !== drawnCommand;
     drawnCommand = matches?.command;
     const before = drawnIds;
     // In a large graph something is always new.
     drawnIds = graph && graph.nodes.length <= MAX_ANIMATED ? new Set(graph.nodes.map(({ id }) => id)) : undefined;
+    const opened = layout?.islands.filter(({ content: { id, blocks: [first] } }) => {
+      const { partOf, ref } = first!.members[0]!;
+      return justOpened && ref.namespace && (id === justOpened || partOf === justOpened);
+    });
+    justOpened = undefined;
+    if (opened?.length) return around(opened);
     const isWanted = ({ id }: { id: string }): boolean =>
       concerned || isNewSelector ? lit?.ids.has(id) === true : !subjectFrame && before?.has(id) === false;
-    return layout?.islands.find(({ content }) => content.blocks.some(({ members }) => members.some(isWanted)));
+    return layout?.islands.find(({ content }) => content.blocks.flatMap(objectsIn).some(isWanted));
   });
   const trouble = $derived(problem ?? (graph?.isStale ? 'Requests to the API server fail.' : undefined));
+
+  function toggle(app: string, isOpen: boolean): void {
+    justOpened = app;
+    choices.set(app, isOpen);
+  }
 
   $effect(() => {
     const scope = { namespace: stage.namespace, showSystem: stage.showSystem };
@@ -94,16 +116,17 @@
   });
 </script>
 
-{#if graph && layout && (graph.nodes.length > 0 || (layout.headings.length > 0 && !stage.namespace))}
+{#if graph && layout && (graph.nodes.length > 0 || (layout.regions.length > 0 && !stage.namespace))}
   <div class="objects" aria-busy={live.isLoading} class:animated={graph.nodes.length <= MAX_ANIMATED}>
     <Viewport
       label="Objects and their relations"
       {size}
       content={layout}
       maxScale={clamp(size.width / NATURAL_WIDTH, 1.1, MAX_SCALE)}
+      minScale={layout.isFolded && !isCompact && !subjectFrame ? LEGIBLE_SCALE : undefined}
       frames={subjectFrame}
       follows={followed}
-      overflowScale={isCompact ? COMPACT.scale : 0.85}
+      overflowScale={isCompact ? COMPACT.scale : 1}
       bind:this={zoom}
     >
       <svg class="view-layer" aria-hidden="true">
@@ -123,12 +146,11 @@
           <path d="M4 7h6" stroke="var(--paper)" stroke-width="1.8" stroke-linecap="round" />
         </marker>
       </svg>
-      {#each layout.headings as { text, y } (text)}<div class="heading view-caption" style:top="{y}px">
-          <NamespaceIcon size={12} />{text}
-        </div>{/each}
+      {#each layout.regions as region (region.title)}<RegionFrame {region} />{/each}
       {#each layout.islands as island (island.content.id)}
-        <div class="island" style={boxStyle(island)}><IslandView content={island.content} {colors} {lit} /></div>
+        <IslandView {island} {colors} {lit} newest={live.newest} ontoggle={toggle} />
       {/each}
+      <Arrows connectors={layout.crossings} />
     </Viewport>
     <LabelBar {matches} ondismiss={() => (dismissedCommand = matches?.command)} />
     {#if trouble && explainStale}<p class="view-notice" role="status">
@@ -152,29 +174,14 @@
 
 <style>
   .objects {
+    --view-ground: var(--map-ground);
     position: absolute;
     inset: 0;
   }
-  .island {
-    position: absolute;
-    contain: layout size style;
-  }
   /* Of a large graph, only the islands in view are laid out and painted. */
-  .objects:not(.animated) .island {
+  .objects:not(.animated) :global(.island) {
     content-visibility: auto;
     overflow-clip-margin: 12px;
-  }
-  .heading {
-    position: absolute;
-    right: 12px;
-    left: 12px;
-    display: flex;
-    align-items: center;
-    gap: 4px;
-    padding-bottom: 4px;
-    color: var(--ink);
-    font-weight: 500;
-    border-bottom: 1px solid var(--hairline);
   }
   .view-notice {
     position: absolute;
@@ -197,7 +204,7 @@
     font-weight: 600;
   }
   @media (prefers-reduced-motion: no-preference) {
-    .animated :global(:is(.island, .pods, .view-item, .view-layer > path, .content:not(.manual))) {
+    .animated :global(:is(.region, .island, .object-card, .view-item, .view-layer > path, .content:not(.manual))) {
       transition: 220ms ease-out;
       transition-property: left, top, width, height, d, transform;
     }

@@ -1,22 +1,18 @@
 <script lang="ts">
   import Shield from '@lucide/svelte/icons/shield';
   import { boxStyle, bottom } from '../../../app/shared/diagram/geometry.ts';
-  import PodTile from '../../diagram/PodTile.svelte';
+  import PodTile from './PodTile.svelte';
   import type { PlacedBlock } from './connectors.ts';
-  import { iconOfKind } from '../../diagram/kind-icons.ts';
   import LabelChips from './LabelChips.svelte';
   import type { LitMatches } from './lit-matches.ts';
 
   let { block, color, lit }: { block: PlacedBlock; color: number | undefined; lit: LitMatches | undefined } = $props();
 
   const isIsolated = $derived(block.members.some(({ isolation }) => isolation));
-  const Icon = $derived(isIsolated ? Shield : iconOfKind('Pod'));
 </script>
 
-<div class="pods" class:isolated={isIsolated} style={boxStyle(block)} data-owner={color}>
-  <div class="heading"><Icon size={12} /><span class="view-caption">{block.heading}</span></div>
-  <!-- The tiles inherit their colour, which is paler for an earlier revision. -->
-  <div class:superseded={block.members[0]!.isSuperseded}>
+<div class="object-card" class:isolated={isIsolated} style={boxStyle(block)} data-owner={color}>
+  <div class="card-row">{#if isIsolated}<Shield size={12} />{/if}<span class="view-caption">{block.heading}</span></div>
     {#each block.pods as box (box.pod.id)}
       {@const isLit = lit?.ids.has(box.pod.id)}
       {#if isLit}<i class="match" style={boxStyle(box)}></i>{/if}
@@ -27,32 +23,11 @@
         </div>
       {/if}
     {/each}
-  </div>
 </div>
 
 <style>
-  .pods {
-    --revision: var(--owner);
-    position: absolute;
-    padding: 4px 9px;
-    border-radius: 10px;
-    background: var(--panel);
-    box-shadow: inset 0 0 0 1px var(--hairline);
-  }
   .isolated {
     box-shadow: 0 0 0 2px var(--part-runtime);
-  }
-  .superseded {
-    --owner: color-mix(in srgb, var(--revision) 15%, var(--muted));
-  }
-  .heading {
-    display: flex;
-    align-items: center;
-    gap: 4px;
-    color: var(--muted);
-  }
-  .heading :global(svg) {
-    flex: none;
   }
   .labels,
   .match {
@@ -60,6 +35,7 @@
   }
   .match {
     border-radius: var(--radius-s);
-    box-shadow: 0 0 0 2px var(--accent);
+    background: color-mix(in srgb, var(--accent) 8%, transparent);
+    box-shadow: inset 0 0 0 1.5px var(--accent);
   }
 </style>

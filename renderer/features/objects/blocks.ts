@@ -1,5 +1,8 @@
 import type { GraphNode } from '../../../app/contracts/explain/graph.ts';
 import { clamp, type MeasureText, type Size } from '../../../app/shared/diagram/geometry.ts';
+import { LINE, quiet, Typesetter, type Words } from '../../../app/shared/map/typesetter.ts';
+import type { DrawnNode } from './apps.ts';
+import { appText, failureOf, objectText } from './card-text.ts';
 import {
   CARDS,
   CELLS,
@@ -9,7 +12,7 @@ import {
   tileWidth,
   type Density,
   type PlacedPod,
-} from '../../diagram/pod-grid.ts';
+} from './pod-grid.ts';
 import type { Block } from './grouping.ts';
 import { chipsHeight, chipsOf, chipWidth, type Chip } from './labels.ts';
 
@@ -21,32 +24,21 @@ export type GraphPod = GraphNode & {
 
 export interface SizedBlock extends Block, Size {
   readonly heading: string;
+  /** What a card says under its name, line by line. */
+  readonly lines: readonly Words[];
   /** A card's labels. Each Pod has its own. */
   readonly chips: readonly Chip[];
   /** Relative to the block. */
   readonly pods: readonly PlacedPod<GraphPod>[];
 }
 
-/** These follow the styles of ObjectCard.svelte. */
-const CARD = {
-  chrome: 20,
-  icon: 16,
-  minWidth: 104,
-  maxWidth: 336,
-  height: 44,
-  compactHeight: 36,
-  line: 15,
-  reasonWidth: 210,
-};
-const STACK = { padding: 5, header: 22, minWidth: 150, maxWidth: 340 };
+/** These follow the styles of cards.css. */
+const CARD = { chrome: 18, icon: 16, minWidth: 120, maxWidth: 336, height: 39, appHeight: 42, textWidth: 176 };
+const MAX_LINES = { card: 6, failure: 3 };
+const STACK = { padding: 4, header: 19, minWidth: 150, maxWidth: 340 };
 /** Widths change in steps, so that a new status or random suffix rarely moves anything. */
 const WIDTH_STEP = 8;
 const roundUp = (width: number): number => Math.ceil(width / WIDTH_STEP) * WIDTH_STEP;
-
-function headingOf({ ref, detail }: GraphNode, namespace: string | undefined): string {
-  const kind = ref.namespace && ref.namespace !== namespace ? `${ref.kind} in ${ref.namespace}` : ref.kind;
-  return detail ? `${kind} · ${detail}` : kind;
-}
 
 export interface BlockOptions {
   readonly nameAllPods: boolean;
@@ -54,14 +46,9 @@ export interface BlockOptions {
   readonly isCompact?: boolean;
   /** Set to show labels: the keys that kubectl's selector tests, if there is one. */
   readonly labelKeys?: readonly string[] | undefined;
-  /** Of the block's island. A card from another namespace names its own. */
-  readonly namespace?: string | undefined;
+  /** Set for a cell of the grid. */
+  readonly cellWidth?: number | undefined;
   readonly measure: MeasureText;
-}
-
-/** `2/3 ready · nginx:1.27` */
-export function statusLine({ status, rules = [], image }: GraphNode): string {
-  return [status || rules.join(', '), image].filter(Boolean).join(' · ');
 }
 
 /** `3 Pods · isolated for ingress`. Tiles too small for their image leave it to the heading. */
@@ -83,28 +70,23 @@ export function sizeBlock(block: Block, options: BlockOptions, minWidth = 0): Si
   const { measure, labelKeys } = options;
   const chipsFor = (node: GraphNode): Chip[] => (labelKeys ? chipsOf(node, labelKeys) : []);
   if (!block.isPods) {
-    const chips = chipsFor(block.members[0]!);
-    return {
-      ...block,
-      ...cardSize(block.members[0]!, chips, options, minWidth),
-      heading: headingOf(block.members[0]!, options.namespace),
-      pods: [],
-      chips,
-    };
+    const node = block.members[0]!;
+    const chips = chipsFor(node.app?.members.find(({ ref }) => ref.kind === 'Pod') ?? node);
+    return { ...block, ...cardFace(node, chips, options, minWidth), pods: [], chips };
   }
   const density = densityFor(block.members.length, options);
   const pods = block.members.map((node) => ({
     ...node,
     name: node.ref.name,
     namespace: node.ref.namespace ?? '',
-    status: density.form === 'card' ? statusLine(node) : node.status,
+    status: density.form === 'card' && node.health === 'ready' && node.image ? `${node.status} · ${node.image}` : node.status,
     chips: density.form === 'cell' ? [] : chipsFor(node),
   }));
   const heading = podsHeading(block, density);
   const gridWidth = density.form === 'cell' ? Math.sqrt(2 * pods.length) * (density.height + density.gap) : 0;
   const textWidth = Math.max(tileWidth(pods, measure), measure(heading, 'caption') + CARD.icon + STACK.padding * 2);
   const innerWidth = Math.max(gridWidth, clamp(textWidth, STACK.minWidth, STACK.maxWidth));
-  const width = Math.max(minWidth, roundUp(innerWidth + 2 * STACK.padding));
+  const width = options.cellWidth ?? Math.max(minWidth, roundUp(innerWidth + 2 * STACK.padding));
   const area = { x: STACK.padding, y: STACK.header, width: width - 2 * STACK.padding };
   // Labels stand in the gap under each tile.
   const labelHeight = Math.max(
@@ -117,6 +99,7 @@ export function sizeBlock(block: Block, options: BlockOptions, minWidth = 0): Si
     width,
     height: STACK.header + height + labelHeight + STACK.padding,
     heading,
+    lines: [],
     pods: placed,
     chips: [],
   };
@@ -128,31 +111,31 @@ function densityFor(count: number, { nameAllPods, isCompact, labelKeys }: BlockO
   return count <= 100 ? CELLS : { ...SMALL_CELLS, problemCards: 1 };
 }
 
-function cardSize(
-  node: GraphNode,
+function cardFace(
+  node: DrawnNode,
   chips: readonly Chip[],
-  { measure, isCompact, namespace }: BlockOptions,
+  { measure, cellWidth }: BlockOptions,
   minWidth: number,
-): Size {
-  const status = statusLine(node);
-  const textWidth = Math.max(
-    measure(headingOf(node, namespace), 'caption') + CARD.icon,
-    measure(node.ref.name, 'title'),
-    Math.min(CARD.reasonWidth, measure(status, 'caption')) + CARD.icon,
-    ...chips.map((chip) => Math.min(CARD.reasonWidth, chipWidth(chip, measure))),
+): Size & Pick<SizedBlock, 'heading' | 'lines'> {
+  const { app, ref, detail } = node;
+  const heading = detail ? `${ref.kind} · ${detail}` : ref.kind;
+  // A chip says the selector.
+  const text = objectText(node).filter((words) => !chips.some((chip) => chip.text === words.text.replaceAll(', ', ',')));
+  const wanted = Math.max(
+    measure(heading, 'caption') + 2 * CARD.icon,
+    measure(ref.name, 'title'),
+    ...text.map((words) => Math.min(CARD.textWidth, measure(words.text, 'caption'))),
+    ...chips.map((chip) => Math.min(CARD.textWidth, chipWidth(chip, measure))),
   );
-  const width = Math.max(minWidth, roundUp(clamp(textWidth + CARD.chrome, CARD.minWidth, CARD.maxWidth)));
-  const statusHeight = CARD.line * countLines(status, width - CARD.chrome - CARD.icon, measure);
-  const labelHeight = chipsHeight(chips, width - CARD.chrome, measure);
-  return { width, height: (isCompact ? CARD.compactHeight : CARD.height) + statusHeight + labelHeight };
-}
-
-function countLines(text: string, width: number, measure: MeasureText): number {
-  const lines: string[] = [];
-  for (const word of text.split(' ').filter(Boolean)) {
-    const joined = `${lines.at(-1)} ${word}`;
-    if (lines.length > 0 && measure(joined, 'caption') <= width) lines[lines.length - 1] = joined;
-    else lines.push(word);
-  }
-  return lines.reduce((total, line) => total + Math.ceil(measure(line, 'caption') / width), 0);
+  const width = cellWidth ?? Math.max(minWidth, roundUp(clamp(wanted + CARD.chrome, CARD.minWidth, CARD.maxWidth)));
+  const inner = width - CARD.chrome;
+  const wrapped = (all: readonly Words[], most: number): Words[] => {
+    const runs = new Typesetter(measure).paragraph(all, { x: 0, y: 0, width: inner });
+    return runs.length > most ? [...runs.slice(0, most - 1), { ...runs[most - 1]!, text: `${runs[most - 1]!.text} …` }] : runs;
+  };
+  const failure = app && failureOf(app);
+  const whileWorking = app ? appText(app) : wrapped(text, MAX_LINES.card);
+  const lines = failure ? wrapped([quiet(failure, 'bad')], MAX_LINES.failure) : whileWorking;
+  const height = (app ? CARD.appHeight : CARD.height) + lines.length * LINE + chipsHeight(chips, inner, measure);
+  return { width, height, heading, lines };
 }

@@ -4,9 +4,9 @@ import type { PlacedBlock } from './connectors.ts';
 import type { ObjectsLayout } from './layout.ts';
 
 /** Room for the edge of the view, and for a namespace's heading. */
-const PADDING = { side: 12, top: 44 };
+const PADDING = { side: 12, top: 32 };
 
-export const isAbout = (subject: readonly string[], { members }: PlacedBlock): boolean =>
+const isAbout = (subject: readonly string[], { members }: PlacedBlock): boolean =>
   members.some(({ ref }) => isInFocus(subject, ref));
 
 /** What to keep in view for a step: its objects with all that is linked to them, or where that does not fit the room, they alone. */
@@ -24,7 +24,7 @@ export function frameOf({ islands }: ObjectsLayout, subject: readonly string[], 
   );
 }
 
-function around(boxes: readonly Box[]): Box {
+export function around(boxes: readonly Box[]): Box {
   const x = Math.max(0, Math.min(...boxes.map((box) => box.x)) - PADDING.side);
   const y = Math.max(0, Math.min(...boxes.map((box) => box.y)) - PADDING.top);
   const width = Math.max(...boxes.map(right)) + PADDING.side - x;

@@ -1,14 +1,20 @@
 import type { GraphView } from '../../../app/contracts/explain/graph.ts';
 import type { ObjectRef } from '../../../app/contracts/explain/object-ref.ts';
 import type { Scope } from '../../../app/contracts/explain/scope.ts';
+import { addedIds } from './added.ts';
 import type { Bridge } from '../../bridge/bridge.ts';
 
+const NONE: ReadonlySet<string> = new Set();
 const REFRESH_MS = 200;
 const REFRESH_WHILE_FAILING_MS = 1_000;
+/** Of more objects at once, none stands out. */
+const MAX_MARKED_NEW = 3;
 
 /** The live object graph. It asks again only after an answer, so a busy cluster cannot flood the window. */
 export class GraphState {
   graph = $state.raw<GraphView>();
+  /** The ids of the objects that appeared last. Pods come and go too often to count. */
+  newest = $state.raw<ReadonlySet<string>>(NONE);
   problem = $state<string>();
   /** The graph is still that of another revision or scope. */
   isLoading = $state(true);
@@ -43,7 +49,7 @@ export class GraphState {
       try {
         const json = await bridge.request('graph:get', { ...scope, known: this.graph?.version });
         if (isStopped) return;
-        if (json) this.graph = JSON.parse(json) as GraphView;
+        if (json) this.#show(JSON.parse(json) as GraphView);
         this.problem = undefined;
       } catch (error) {
         if (isStopped) return;
@@ -59,6 +65,13 @@ export class GraphState {
     return () => {
       isStopped = true;
       clearTimeout(timer);
+      this.newest = NONE;
     };
+  }
+
+  #show(graph: GraphView): void {
+    const added = this.graph && !this.isLoading ? addedIds(this.graph, graph) : NONE;
+    if (added.size > 0) this.newest = added.size <= MAX_MARKED_NEW ? added : NONE;
+    this.graph = graph;
   }
 }

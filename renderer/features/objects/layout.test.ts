@@ -1,20 +1,23 @@
 import { expect, test } from 'vitest';
 import type { GraphNode, ObjectGraph, Relation } from '../../../app/contracts/explain/graph.ts';
 import { isInside, measure, overlapping } from '../../../app/shared/diagram/testing.ts';
+import { sharedArea } from '../../../app/shared/diagram/geometry.ts';
+import { addedIds } from './added.ts';
+import { route } from './crossings.ts';
 import { frameOf } from './framing.ts';
 import { GraphLayouter, type ObjectsLayout } from './layout.ts';
 
-const OPTIONS = { width: 900, nameAllPods: false, measure };
+const OPTIONS = { width: 900, height: 5_000, nameAllPods: false, measure };
 
-/** From lines such as `Service/web routes Pod/a`. */
+/** From lines such as `Service/web routes Pod/a`. A third part is the namespace, and an empty one is none. */
 function graphOf(lines: readonly string[]): ObjectGraph {
   const edges = lines.map((line) => {
     const [from, relation, to] = line.split(' ') as [string, Relation, string];
-    return { from, relation, to, state: 'active' as const };
+    return { from, relation, to, verbs: [relation], state: 'active' as const };
   });
   const nodes = [...new Set(edges.flatMap(({ from, to }) => [from, to]))].map((id): GraphNode => {
-    const [kind = '', name = ''] = id.split('/');
-    return { id, ref: { kind, name, namespace: 'default' }, health: 'ready', status: 'Ready' };
+    const [kind = '', name = '', namespace = 'default'] = id.split('/');
+    return { id, ref: { kind, name, namespace: namespace || undefined }, health: 'ready', status: 'Ready' };
   });
   return { nodes, edges };
 }
@@ -79,7 +82,7 @@ test('nothing overlaps with many Pods, shared objects and an ownership cycle', (
 });
 
 test('frames the subject of a step: with what is linked to it if that fits, and else alone', () => {
-  const graph = graphOf([...app('alpha', 2), ...app('beta', 2), ...app('gamma', 2)]);
+  const graph = graphOf([...app('alpha', 2), ...app('gamma', 2), ...app('beta', 2)]);
   const subject = ['Service/alpha', 'Service/gamma'];
   const layout = new GraphLayouter().layOut(graph, { ...OPTIONS, subject });
   const framed = (width: number): string[] =>
@@ -90,4 +93,78 @@ test('frames the subject of a step: with what is linked to it if that fits, and 
   expect(framed(1_200)).toEqual(graph.nodes.flatMap(({ id }) => (id.includes('beta') ? [] : id)).sort());
   expect(framed(300)).toEqual(subject);
   expect(frameOf(layout, ['Service/missing'], { width: 900, height: 400 })).toBeUndefined();
+});
+
+const LAPTOP = { ...OPTIONS, height: 400 };
+const placesOf = (layout: ObjectsLayout) => blocksOf(layout).map(({ id, x, y }) => ({ id, x, y }));
+
+function tenServices(): ObjectGraph {
+  const apps = Array.from({ length: 10 }, (_, index) =>
+    [...app(`s${index}`, 2), `Pod/s${index}-0-0 uses ConfigMap/c${index}`].map((line) =>
+      line.replaceAll(/\/\S+/g, index < 6 ? '$&/store' : '$&/office'),
+    ),
+  );
+  const { nodes, edges } = graphOf([...apps.flat(), 'Ingress/in/store routes Service/s1/store']);
+  const missing = { isMissing: true, health: 'failed', status: 'does not exist' } as const;
+  return { edges, nodes: nodes.map((node) => (node.ref.name === 'c7' ? { ...node, ...missing } : node)) };
+}
+
+test('ten services in two namespaces fill a laptop at full size, and the broken one says why', () => {
+  const layout = new GraphLayouter().layOut(tenServices(), LAPTOP);
+  const cards = blocksOf(layout);
+  expect(cards).toHaveLength(11);
+  expect(layout.height).toBeLessThanOrEqual(LAPTOP.height);
+  expect(layout.width / LAPTOP.width).toBeCloseTo(1, 1);
+  expect(layout.crossings.map(({ label }) => label?.verbs)).toEqual([['routes']]);
+  const failures = cards.flatMap(({ lines }) => lines.filter(({ tone }) => tone === 'bad'));
+  expect(failures.map(({ text }) => text).join(' ')).toBe('ConfigMap c7: does not exist');
+});
+
+test.each([
+  { choices: new Map([['app Deployment/s1/store', true]]) },
+  { subject: ['Service/s1'] },
+  { selected: { kind: 'Pod', namespace: 'store', name: 's1-0-0' } },
+])('an app unfolds under its card, which stays in place: %o', (reason) => {
+  const layouter = new GraphLayouter();
+  const before = placesOf(layouter.layOut(tenServices(), LAPTOP));
+  const layout = layouter.layOut(tenServices(), { ...LAPTOP, ...reason });
+  expect(blocksOf(layout)).toHaveLength(before.length + 5);
+  expect(placesOf(layout)).toContainEqual(before.find(({ id }) => id === 'app Deployment/s1/store'));
+  expect(overlapping(blocksOf(layout))).toEqual([]);
+});
+
+test('apps that a rollout has folded stay folded after it', () => {
+  const layouter = new GraphLayouter();
+  const isFolded = (revisions: number[]) =>
+    layouter.layOut(graphOf([...app('db', 1), ...app('web', ...revisions)]), { ...OPTIONS, height: 230 }).isFolded;
+  expect([[3], [3, 3], [3]].map(isFolded)).toEqual([false, true, true]);
+});
+
+test('a new subject moves nothing', () => {
+  const graph = graphOf([...app('web', 1), 'Pod/a uses Secret/letter', 'Pod/b/shop uses Secret/door/shop']);
+  const places = (subject: string[]) => placesOf(new GraphLayouter().layOut(graph, { ...LAPTOP, subject }));
+  expect(places(['Secret'])).toEqual(places([]));
+});
+
+test('each object stands in the region of its namespace, and a cluster-scoped one in none', () => {
+  const bindings = ['RoleBinding/logs/shop', 'RoleBinding/logs/blog', 'ClusterRoleBinding/all/'];
+  const lines = bindings.flatMap((binding) => [`${binding} grants Group/support/`, `${binding} uses ClusterRole/reader/`]);
+  const layout = new GraphLayouter().layOut(graphOf(lines), LAPTOP);
+  for (const block of blocksOf(layout)) {
+    const around = layout.regions.filter((region) => region.namespace && sharedArea(region, block) > 0);
+    expect(around.map(({ namespace }) => namespace).join()).toBe(block.members[0]!.ref.namespace ?? '');
+  }
+  expect(layout.crossings.filter(({ label }) => label)).toHaveLength(6);
+});
+
+test('an arrow between islands goes around a card in its way', () => {
+  const cards = [0, 116, 232].map((x) => ({ x, y: 0, width: 100, height: 50 }));
+  expect(route(cards[0]!, cards[1]!, cards)).toHaveLength(2);
+  expect(route(cards[0]!, cards[2]!, cards).some(({ y }) => y < 0 || y > 50)).toBe(true);
+});
+
+test('an old object that enters the graph is not new', () => {
+  const { nodes } = graphOf(['Role/old uses Role/known', 'Role/new uses Pod/new']);
+  const dated = nodes.map((node, index) => ({ ...node, createdAt: String(index) }));
+  expect([...addedIds({ nodes: [dated[1]!], edges: [] }, { nodes: dated, edges: [] })]).toEqual(['Role/new']);
 });

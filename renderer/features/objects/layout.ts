@@ -1,79 +1,133 @@
 import type { ObjectGraph } from '../../../app/contracts/explain/graph.ts';
-import { isSystemNamespace } from '../../../app/shared/namespaces.ts';
-import { right, type Box, type Size } from '../../../app/shared/diagram/geometry.ts';
-import { groupBy } from '../../../app/shared/diagram/group-by.ts';
+import type { ObjectRef } from '../../../app/contracts/explain/object-ref.ts';
+import { isInFocus } from '../../../app/shared/diagram/focus.ts';
+import type { Size } from '../../../app/shared/diagram/geometry.ts';
+import { isSameObject } from '../../../app/shared/diagram/subject.ts';
+import { findApps, foldApps, type App, type DrawnGraph } from './apps.ts';
 import { arrange, type Arrangement, type Shape } from './arrange.ts';
 import { sizeBlock, type BlockOptions } from './blocks.ts';
-import { connect, pointsLeft, type Connector, type PlacedBlock } from './connectors.ts';
-import { isAbout } from './framing.ts';
-import { groupGraph, type Island } from './grouping.ts';
+import { connect, leadingEdge, pointsLeft, verbsOf, withVerbsApart, type Connector } from './connectors.ts';
+import { routeCrossings, type Crossing } from './crossings.ts';
+import { groupGraph, type Bundle, type Island } from './grouping.ts';
+import { blockBoxes, cellWidthFor, pack, titleBox, type IslandLayout, type Packing } from './regions.ts';
 
-const MARGIN = 12;
-const ISLAND_GAP = 24;
-const HEADING_HEIGHT = 28;
-const MIN_HEADING_WIDTH = 280;
 /** An app whose Pods come and go returns to the same few shapes. */
 const KEPT_SHAPES = 500;
+/** Apps fold before the text is drawn smaller than this. */
+export const LEGIBLE_SCALE = 0.8;
+/** Of an unfolded app with one Pod. More apps than have this much room fold without a try. */
+const LEAST_APP_AREA = 350 * 70;
 
-interface IslandLayout extends Size {
-  readonly id: string;
-  readonly namespace: string | undefined;
-  /** Relative to the island. */
-  readonly blocks: readonly PlacedBlock[];
-  readonly connectors: readonly Connector[];
+export interface ObjectsLayout extends Packing {
+  readonly crossings: readonly Connector[];
+  readonly isFolded: boolean;
 }
 
-export interface ObjectsLayout extends Size {
-  readonly islands: readonly (Box & { readonly content: IslandLayout })[];
-  readonly headings: readonly { readonly text: string; readonly y: number }[];
-}
-
-export interface LayoutOptions extends BlockOptions {
-  readonly width: number;
-  /** Islands with these objects come first, so that they stand together. */
+export interface LayoutOptions extends BlockOptions, Size {
+  /** Apps with these objects start unfolded. */
   readonly subject?: readonly string[];
+  readonly selected?: ObjectRef | undefined;
+  /** Whether the learner has opened or closed an app, by its id. */
+  readonly choices?: ReadonlyMap<string, boolean>;
 }
 
 /**
  * Lays out one graph after another and moves as little as it can.
  *
  * Invariants
- * 1. Islands are arranged separately and keep their order while the subject stays, so a change in one never rearranges another.
+ * 1. Islands are arranged separately and keep their order, so a change in one never rearranges another.
  * 2. dagre runs only for a shape that no recent graph had.
  * 3. An unchanged island is the same object as before, so Svelte skips it.
+ * 4. Folded apps stay folded while their number and the room stay the same, so a rollout cannot make them flicker.
  */
 export class GraphLayouter {
   readonly #arrangements = new Map<string, Arrangement>();
-  #islands = new Map<string, IslandLayout>();
+  #islands = new Map<string, { key: string; layout: IslandLayout }>();
   #widths = new Map<string, number>();
+  #crossings = { key: '', connectors: [] as readonly Connector[] };
+  #last: { situation: string; apps: number; isFolded: boolean } | undefined;
 
   layOut(graph: ObjectGraph, options: LayoutOptions): ObjectsLayout {
-    if (this.#arrangements.size > KEPT_SHAPES + this.#islands.size) this.#arrangements.clear();
-    const islands = new Map<string, IslandLayout>();
-    for (const island of groupGraph(graph)) {
-      const inIsland = { ...options, namespace: namespaceOf(island) };
-      const sized = island.blocks.map((block) => sizeBlock(block, inIsland, this.#widths.get(block.id)));
-      const shape = shapeOf(island, sized);
-      const shapeKey = JSON.stringify(shape);
-      const arrangement = this.#arrangements.get(shapeKey) ?? arrange(shape);
-      this.#arrangements.set(shapeKey, arrangement);
+    const apps = findApps(graph);
+    const situation = JSON.stringify([apps.length, options.width, options.height, options.labelKeys, options.nameAllPods]);
+    const layout = this.#whole(graph, apps, situation, options) ?? this.#folded(graph, apps, options);
+    this.#last = { situation, apps: apps.length, isFolded: layout.isFolded };
+    return layout;
+  }
 
-      const key =
-        shapeKey + JSON.stringify([options.labelKeys, island.blocks, island.bundles.map(({ edges }) => edges)]);
-      const blocks = sized.map((block, index) => ({ ...block, ...arrangement.corners[index]! }));
-      islands.set(key, this.#islands.get(key) ?? connectIsland(island, blocks, arrangement));
-    }
-    this.#islands = islands;
-    this.#widths = new Map(
-      [...islands.values()].flatMap(({ blocks }) => blocks.map((block) => [block.id, block.width] as const)),
+  /** Undefined if the apps have to fold. */
+  #whole(graph: ObjectGraph, apps: readonly App[], situation: string, options: LayoutOptions): ObjectsLayout | undefined {
+    const last = this.#last;
+    // The inspector takes room, and must not fold what the learner has just clicked on.
+    const isInspected = options.selected && last?.isFolded === false && last.apps === apps.length;
+    if (isInspected || apps.length < 2 || apps.every((app) => isSubject(app, options))) return this.#place(graph, options);
+    const [width, height] = [options.width / LEGIBLE_SCALE, options.height / LEGIBLE_SCALE];
+    if ((last?.isFolded && last.situation === situation) || apps.length * LEAST_APP_AREA > width * height) return undefined;
+    const layout = this.#place(graph, options);
+    return layout.width <= width && layout.height <= height ? layout : undefined;
+  }
+
+  #folded(graph: ObjectGraph, apps: readonly App[], options: LayoutOptions): ObjectsLayout {
+    const { choices, selected, width } = options;
+    const isSelected = ({ members }: App): boolean => members.some(({ ref }) => selected && isSameObject(ref, selected));
+    const open = apps.filter((app) => choices?.get(app.id) ?? (isSubject(app, options) || isSelected(app)));
+    const cards = apps.reduce((count, { members }) => count - members.length + 1, graph.nodes.length);
+    return this.#place(foldApps(graph, apps, new Set(open)), { ...options, cellWidth: cellWidthFor(width, cards) });
+  }
+
+  #place(graph: DrawnGraph, options: LayoutOptions): ObjectsLayout {
+    if (this.#arrangements.size > KEPT_SHAPES + this.#islands.size) this.#arrangements.clear();
+    const { width, cellWidth, measure } = options;
+    const isFolded = cellWidth !== undefined;
+    const { islands, crossings } = groupGraph(graph, isFolded);
+    const widths = new Map<string, number>();
+    const entries = islands.map((island) => this.#arrange(island, options, widths));
+    this.#islands = new Map(entries.map((entry) => [entry.layout.id, entry]));
+    this.#widths = widths;
+    const contents = entries.map(({ layout }) => layout);
+    const packing = pack(contents, crossings, { width, cellWidth, measure, emptyNamespaces: graph.emptyNamespaces ?? [] });
+    return { ...packing, crossings: this.#route(crossings, packing, options), isFolded };
+  }
+
+  /** @param widths receives those of its blocks */
+  #arrange(island: Island, options: LayoutOptions, widths: Map<string, number>): { key: string; layout: IslandLayout } {
+    const cellWidth = island.blocks.length === 1 ? options.cellWidth : undefined;
+    const sized = island.blocks.map((block) => sizeBlock(block, { ...options, cellWidth }, this.#widths.get(block.id)));
+    if (!cellWidth) for (const { id, width } of sized) widths.set(id, width);
+    const shape = shapeOf(island, sized);
+    const shapeKey = JSON.stringify(shape);
+    const key = shapeKey + JSON.stringify([options.labelKeys, island.blocks, island.bundles.map(({ edges }) => edges)]);
+    const { id } = sized[0]!;
+    const known = this.#islands.get(id);
+    if (known?.key === key) return known;
+
+    const arrangement = this.#arrangements.get(shapeKey) ?? arrange(shape);
+    this.#arrangements.set(shapeKey, arrangement);
+    const { width, height, boxes, waypoints } = arrangement;
+    const blocks = sized.map((block, index) => ({ ...block, ...boxes[index]! }));
+    const byId = new Map(blocks.map((block) => [block.id, block]));
+    const connectors = island.bundles.flatMap((bundle, index) =>
+      connect(bundle, byId.get(bundle.from.id)!, byId.get(bundle.to.id)!, waypoints[index]!),
     );
-    return pack([...islands.values()], graph.emptyNamespaces ?? [], options);
+    return { key, layout: { id, width, height, blocks, connectors: withVerbsApart(connectors) } };
+  }
+
+  #route(bundles: readonly Bundle[], { islands, regions }: Packing, { measure }: LayoutOptions): readonly Connector[] {
+    const boxes = blockBoxes(islands);
+    const obstacles = [...boxes.values(), ...regions.map((region) => titleBox(region, measure))];
+    const crossings = bundles.map((bundle): Crossing => {
+      const { from, to } = bundle;
+      const { relation, state } = leadingEdge(bundle);
+      return { id: `${from.id} ${to.id}`, relation, state, verbs: verbsOf(bundle), from: boxes.get(from.id)!, to: boxes.get(to.id)! };
+    });
+    const key = JSON.stringify([crossings, obstacles]);
+    if (key !== this.#crossings.key) this.#crossings = { key, connectors: routeCrossings(crossings, obstacles, measure) };
+    return this.#crossings.connectors;
   }
 }
 
-/** The one under whose heading it stands. */
-function namespaceOf({ blocks }: Island): string | undefined {
-  return blocks.map(({ members }) => members[0]!.ref.namespace).find(Boolean);
+function isSubject({ members }: App, { subject = [] }: LayoutOptions): boolean {
+  return members.some(({ ref }) => isInFocus(subject, ref));
 }
 
 function shapeOf({ blocks, bundles }: Island, sizes: readonly Size[]): Shape {
@@ -86,71 +140,3 @@ function shapeOf({ blocks, bundles }: Island, sizes: readonly Size[]): Shape {
   return { sizes: sizes.map(({ width, height }) => ({ width, height })), links };
 }
 
-function connectIsland(
-  island: Island,
-  blocks: readonly PlacedBlock[],
-  { width, height, waypoints }: Arrangement,
-): IslandLayout {
-  const byId = new Map(blocks.map((block) => [block.id, block]));
-  const connectors = island.bundles.flatMap((bundle, index) =>
-    connect(bundle, byId.get(bundle.from.id)!, byId.get(bundle.to.id)!, waypoints[index]!),
-  );
-  return { id: blocks[0]!.id, namespace: namespaceOf(island), width, height, blocks, connectors };
-}
-
-/** Rows of islands, by namespace. Objects that nothing refers to come last. */
-function pack(
-  contents: readonly IslandLayout[],
-  emptyNamespaces: readonly string[],
-  { width: viewWidth, isCompact, subject = [] }: LayoutOptions,
-): ObjectsLayout {
-  const rowGap = isCompact ? ISLAND_GAP / 2 : ISLAND_GAP;
-  const limit = Math.max(viewWidth - MARGIN, ...contents.map(({ width }) => width + MARGIN));
-  const isSubject = ({ blocks }: IslandLayout): boolean => blocks.some((block) => isAbout(subject, block));
-  const isLoose = ({ blocks }: IslandLayout): boolean => blocks.length === 1 && !blocks[0]!.isPods;
-  const rank = (island: IslandLayout): number => (isSubject(island) ? -1 : Number(isLoose(island)));
-  const sections = [...groupBy(contents, ({ namespace }) => namespace)].sort(
-    ([a, inA], [b, inB]) =>
-      Number(inB.some(isSubject)) - Number(inA.some(isSubject)) || sectionRank(a) - sectionRank(b),
-  );
-  const islands: ObjectsLayout['islands'][number][] = [];
-  const headings: { text: string; y: number }[] = [];
-  let nextRow = MARGIN;
-
-  for (const [namespace, members] of sections) {
-    if (sections.length + emptyNamespaces.length > 1 || namespace !== 'default') {
-      headings.push({ text: headingOf(namespace, members), y: nextRow });
-      nextRow += HEADING_HEIGHT;
-    }
-    let cursor = { x: MARGIN, y: nextRow };
-    for (const content of members.sort((a, b) => rank(a) - rank(b))) {
-      if (cursor.x + content.width > limit) cursor = { x: MARGIN, y: nextRow };
-      islands.push({ ...cursor, width: content.width, height: content.height, content });
-      nextRow = Math.max(nextRow, cursor.y + content.height + rowGap);
-      cursor.x += content.width + ISLAND_GAP;
-    }
-  }
-  for (const namespace of emptyNamespaces) {
-    headings.push({ text: `Namespace ${namespace} is empty`, y: nextRow });
-    nextRow += HEADING_HEIGHT + rowGap / 2;
-  }
-  return {
-    islands,
-    headings,
-    width: Math.max(emptyNamespaces.length > 0 ? MIN_HEADING_WIDTH : 0, ...islands.map(right)) + MARGIN,
-    height: Math.max(MARGIN, nextRow - rowGap + MARGIN),
-  };
-}
-
-function headingOf(namespace: string | undefined, islands: readonly IslandLayout[]): string {
-  if (!namespace) return 'Cluster-scoped';
-  const reachesOut = islands.some(({ blocks }) =>
-    blocks.some(({ members }) => members[0]!.ref.namespace !== namespace),
-  );
-  return reachesOut ? `Namespace ${namespace}, and linked objects outside it` : `Namespace ${namespace}`;
-}
-
-function sectionRank(namespace: string | undefined): number {
-  if (!namespace) return 1;
-  return isSystemNamespace(namespace) ? 2 : 0;
-}

@@ -7,6 +7,8 @@ import { matchesSelector } from '../../objects/selectors.ts';
 /** A reference from one object to another. */
 export interface Link {
   readonly relation: Relation;
+  /** Where the relation's own verb says too little. */
+  readonly verb?: string;
   readonly target: ObjectRef;
   /** Why it is broken. Not needed for a named target that does not exist: the graph finds that out. */
   readonly problem?: string;
@@ -18,6 +20,17 @@ export interface Link {
   /** The arrow points from the target to this object. */
   readonly isIncoming?: boolean;
 }
+
+export const VERBS: Readonly<Record<Relation, string>> = {
+  owns: 'owns',
+  routes: 'routes to',
+  uses: 'uses',
+  scales: 'scales',
+  applies: 'covers',
+  grants: 'binds',
+};
+
+export const withVerb = (verb: string, links: readonly Link[]): Link[] => links.map((link) => ({ ...link, verb }));
 
 /** A link to a named object in the same namespace, or none if the field is not set. */
 export function linkTo(

@@ -10,7 +10,7 @@ import type {
   Volume,
 } from '../../../contracts/k8s/index.ts';
 import type { ObjectSource } from '../../objects/object-source.ts';
-import { linkTo, selectedPods, type Link } from './link.ts';
+import { linkTo, selectedPods, withVerb, type Link } from './link.ts';
 
 export function podLinks(pod: Stored<Pod>, source: ObjectSource): Link[] {
   return specLinks(pod, pod.spec, source);
@@ -34,10 +34,10 @@ export function specLinks(from: KubeObject, spec: PodSpec | undefined, source: O
   // Every Pod gets the API access volume and, unless it names another, the default ServiceAccount.
   const ownVolumes = volumes.filter(({ name }) => !name.startsWith('kube-api-access-'));
   return [
-    ...ownVolumes.flatMap((volume) => volumeLinks(from, volume, source)),
-    ...[...initContainers, ...containers].flatMap((container) => environmentLinks(from, container, source)),
+    ...ownVolumes.flatMap((volume) => withVerb('mounts', volumeLinks(from, volume, source))),
+    ...[...initContainers, ...containers].flatMap((container) => withVerb('reads env', environmentLinks(from, container, source))),
     ...imagePullSecrets.flatMap(({ name }) => linkTo(from, 'uses', 'Secret', name)),
-    ...(serviceAccountName === 'default' ? [] : linkTo(from, 'uses', 'ServiceAccount', serviceAccountName)),
+    ...(serviceAccountName === 'default' ? [] : withVerb('runs as', linkTo(from, 'uses', 'ServiceAccount', serviceAccountName))),
   ];
 }
 

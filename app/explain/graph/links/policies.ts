@@ -9,7 +9,7 @@ import type {
 } from '../../../contracts/k8s/index.ts';
 import { refOf, type ObjectSource } from '../../objects/object-source.ts';
 import { formatSelector } from '../../objects/selectors.ts';
-import { linkTo, linkToClusterObject, noMatchingPods, selectedPods, type Link } from './link.ts';
+import { linkTo, linkToClusterObject, noMatchingPods, selectedPods, withVerb, type Link } from './link.ts';
 
 export function networkPolicyLinks(policy: Stored<NetworkPolicy>, source: ObjectSource): Link[] {
   return appliesTo(policy, policy.spec?.podSelector ?? {}, source);
@@ -36,7 +36,7 @@ export function bindingLinks(binding: Stored<RoleBinding>): Link[] {
     if (kind === 'ServiceAccount') return { relation: 'grants', target: { kind, namespace, name }, isOptional };
     return { relation: 'grants', target: { kind, name }, isExternal: true };
   });
-  return [...grants, ...role];
+  return [...grants, ...withVerb('grants', role)];
 }
 
 function appliesTo(policy: KubeObject, selector: LabelSelector | undefined, source: ObjectSource): Link[] {

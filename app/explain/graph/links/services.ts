@@ -1,17 +1,18 @@
 import type { EndpointSlice, Pod, Service, ServicePort, Stored } from '../../../contracts/k8s/index.ts';
 import { refOf, type ObjectSource } from '../../objects/object-source.ts';
 import { formatSelector } from '../../objects/selectors.ts';
-import { noMatchingPods, selectedPods, type Link } from './link.ts';
+import { noMatchingPods, selectedPods, withVerb, type Link } from './link.ts';
 
 export function serviceLinks(service: Stored<Service>, source: ObjectSource): Link[] {
   if (!hasSelector(service) || !source.knows('Pod')) return [];
   const pods = servicePods(service, source);
   if (pods.length === 0)
-    return [noMatchingPods(service, 'routes', formatSelector({ matchLabels: service.spec?.selector }))];
+    return withVerb('selects', [noMatchingPods(service, 'routes', formatSelector({ matchLabels: service.spec?.selector }))]);
 
   const serving = readyEndpoints(service, source);
   const podLinks = pods.map((pod): Link => ({
     relation: 'routes',
+    verb: 'selects',
     target: refOf(pod),
     isInactive: source.knows('EndpointSlice') && !serving.has(pod.metadata.name),
   }));

@@ -1,9 +1,9 @@
 import type { KubeObject, PersistentVolumeClaim, Stored } from '../../../contracts/k8s/index.ts';
-import { linkTo, linkToClusterObject, type Link } from './link.ts';
+import { linkTo, linkToClusterObject, withVerb, type Link } from './link.ts';
 
 /** The class matters only until the claim has a volume. */
 export function claimLinks({ spec }: Stored<PersistentVolumeClaim>): Link[] {
-  if (spec?.volumeName) return linkToClusterObject('PersistentVolume', spec.volumeName);
+  if (spec?.volumeName) return withVerb('claims', linkToClusterObject('PersistentVolume', spec.volumeName));
   return linkToClusterObject('StorageClass', spec?.storageClassName);
 }
 

@@ -1,5 +1,5 @@
-import type { ObjectStatus } from '../../app/contracts/explain/health.ts';
-import { clamp, type Box, type MeasureText } from '../../app/shared/diagram/geometry.ts';
+import type { ObjectStatus } from '../../../app/contracts/explain/health.ts';
+import { clamp, type Box, type MeasureText } from '../../../app/shared/diagram/geometry.ts';
 
 /** `card`: name and status. `row`: name. `cell`: a small square. */
 export type PodForm = 'card' | 'row' | 'cell';
@@ -12,13 +12,13 @@ export interface Density {
   readonly problemCards: number;
 }
 
-export const CARDS: Density = { form: 'card', height: 36, gap: 4, problemCards: 0 };
-export const ROWS: Density = { form: 'row', height: 22, gap: 3, problemCards: 1 };
+export const CARDS: Density = { form: 'card', height: 32, gap: 1, problemCards: 0 };
+export const ROWS: Density = { form: 'row', height: 20, gap: 1, problemCards: 1 };
 export const CELLS: Density = { form: 'cell', height: 18, gap: 3, problemCards: 1 };
 export const SMALL_CELLS: Density = { form: 'cell', height: 12, gap: 2, problemCards: 0 };
 
-/** Border, padding and icon of PodTile.svelte. */
-export const TILE_CHROME = 32;
+/** Padding and heptagon of PodTile.svelte. */
+export const TILE_CHROME = 38;
 /** A name is set this much smaller before it is cut. */
 const MIN_NAME_SCALE = 0.84;
 /** Rows accept slightly smaller names to gain a column. */

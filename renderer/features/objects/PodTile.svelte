@@ -1,23 +1,21 @@
 <script lang="ts">
-  import type { ObjectStatus } from '../../app/contracts/explain/health.ts';
-  import type { ContainerView } from '../../app/contracts/ipc/index.ts';
-  import { useSession } from '../workspace/session.svelte.ts';
-  import { isInFocus } from '../../app/shared/diagram/focus.ts';
-  import { boxStyle } from '../../app/shared/diagram/geometry.ts';
-  import HealthIcon from './HealthIcon.svelte';
-  import { textMeasurer } from './measure-text.ts';
+import { isInFocus } from '../../../app/shared/diagram/focus.ts';
+import { boxStyle } from '../../../app/shared/diagram/geometry.ts';
+  import { podGlyphs } from '../../../app/shared/map/base/pod-face.ts';
+  import HealthIcon from '../../diagram/HealthIcon.svelte';
+  import { textMeasurer } from '../../diagram/measure-text.ts';
+  import { useSession } from '../../workspace/session.svelte.ts';
+  import MapGlyph from '../map/MapGlyph.svelte';
+  import type { GraphPod } from './blocks.ts';
   import { TILE_CHROME, type PlacedPod } from './pod-grid.ts';
 
-  interface Props {
-    box: PlacedPod<ObjectStatus & { name: string; namespace: string; containers?: readonly ContainerView[] }>;
-  }
-  let { box }: Props = $props();
+  const { box }: { box: PlacedPod<GraphPod> } = $props();
   const { stage, standIns } = $derived.by(useSession());
 
   /** A name that must be cut keeps its end, which tells replicas apart. */
   const SUFFIX_LENGTH = 5;
   const MIN_HEIGHT_FOR_ICON = 18;
-  const { name, namespace, health, status, containers = [] } = $derived(box.pod);
+  const { name, namespace, health, status, containers = 1 } = $derived(box.pod);
   const id = $derived(`pod/${namespace}/${name}`);
   const isSelected = $derived(stage.inspector.selectedId === id);
   const isStandIn = $derived(standIns.includes(`${namespace}/${name}`));
@@ -27,6 +25,10 @@
     return measure(caption, 'caption') <= box.width - TILE_CHROME - measure(name, 'name') - 8;
   });
   const label = $derived(`Pod ${name}, namespace ${namespace}, ${caption}`);
+  const glyphs = $derived.by(() => {
+    if (box.form === 'row') return [{ kind: 'slot', state: health, x: 4, y: 2, width: 16, height: 16 } as const];
+    return podGlyphs({ x: 2, y: 2, width: 28, height: 28 }, health, Array.from({ length: containers }, () => health));
+  });
 </script>
 
 <button
@@ -41,7 +43,7 @@
   onclick={() => stage.inspector.select(isSelected ? undefined : id)}
 >
   {#if box.form !== 'cell'}
-    <HealthIcon {health} />
+    {#each glyphs as glyph, index (index)}<MapGlyph {glyph} hue={undefined} color={undefined} />{/each}
     <span class="text">
       <span class="line" style:--name-scale={box.nameScale}>
         <span class="view-name">{name.slice(0, -SUFFIX_LENGTH)}</span><span class="view-name suffix">
@@ -51,9 +53,6 @@
       {#if box.form === 'card'}
         <span class="line">
           <span class="view-caption">{caption}</span>
-          {#if containers.length > 1}
-            {#each containers as container (container.name)}<i class:on={container.ready}></i>{/each}
-          {/if}
         </span>
       {/if}
     </span>
@@ -67,12 +66,13 @@
   .pod {
     align-items: center;
     gap: 5px;
-    padding: 0 5px 0 7px;
-    border: 1px solid color-mix(in srgb, var(--owner) 75%, var(--raised));
-    background: color-mix(in srgb, var(--owner) 15%, var(--raised));
+    padding: 0 3px 0 35px;
+  }
+  .row {
+    padding-left: 25px;
   }
   .pod:hover {
-    border-color: var(--ink);
+    background: var(--hover);
   }
   .text {
     flex: 1 1 auto;
@@ -95,14 +95,6 @@
   .view-caption {
     margin-right: auto;
   }
-  i {
-    width: 7px;
-    height: 7px;
-    margin-left: 2px;
-    border: 1px solid var(--owner);
-    border-radius: 2px;
-  }
-  .on,
   .cell.ready {
     background: color-mix(in srgb, var(--owner) 75%, var(--raised));
   }
@@ -110,23 +102,21 @@
   .cell {
     justify-content: center;
     padding: 0;
+    border: 1px solid var(--owner);
     border-radius: 24%;
   }
-  .waiting {
+  .cell.waiting {
     border-style: dashed;
     background: var(--raised);
   }
   .waiting .view-caption {
     color: var(--warn);
   }
-  .failed {
-    border-color: var(--bad);
-    background: var(--bad-tint);
-  }
   .failed .view-caption {
     color: var(--bad);
   }
   .cell.failed {
+    border-color: var(--bad);
     border-radius: 50%;
     background: var(--bad);
   }
@@ -136,7 +126,9 @@
     background: none;
     color: var(--muted);
   }
-  .pod.stand-in.ready {
-    background-image: repeating-linear-gradient(135deg, transparent 0 4px, var(--raised) 4px 8px);
+  .stand-in :global([data-kind='container'] path) {
+    fill-opacity: 0.3;
+    stroke: var(--paint);
+    stroke-dasharray: 4 10;
   }
 </style>

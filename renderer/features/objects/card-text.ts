@@ -1,0 +1,40 @@
+// What a card says under its name.
+import type { GraphNode } from '../../../app/contracts/explain/graph.ts';
+import type { Health } from '../../../app/contracts/explain/health.ts';
+import type { Tone } from '../../../app/shared/map/item.ts';
+import { quiet, type Words } from '../../../app/shared/map/typesetter.ts';
+import type { App } from './apps.ts';
+
+const TONES: Partial<Record<Health, Tone>> = { ready: 'ink', waiting: 'warn', failed: 'bad' };
+
+export const statusWords = ({ status, health }: GraphNode): Words => quiet(status, TONES[health]);
+
+export function objectText(node: GraphNode): Words[] {
+  const { status, image = '', rules = [] } = node;
+  const said = [statusWords(node), quiet(image), ...rules.map((rule) => quiet(rule, status ? 'muted' : 'ink'))];
+  return said.filter(({ text }) => text);
+}
+
+/** Why's cause, or else the plainest symptom. Undefined if nothing in the app fails. */
+export function failureOf({ workload, members, needs, isBlocked }: App): string | undefined {
+  const cause = workload.cause ?? members.find((member) => member.cause)?.cause;
+  if (cause) return cause;
+  const missing = needs.find(({ isMissing }) => isMissing);
+  if (missing) return `${missing.ref.kind} ${missing.ref.name}: ${missing.status}`;
+  const failed = members.filter(({ health }) => health === 'failed');
+  // An evicted Pod, or a Job's failed attempt, stays listed after another has taken its place.
+  const pod = workload.health === 'ready' ? undefined : failed.find(({ ref }) => ref.kind === 'Pod');
+  const symptom = pod ?? failed.find(({ ref }) => ref.kind !== 'Pod' && (ref.kind !== 'Job' || ref === workload.ref));
+  if (symptom) return `${symptom.ref.kind}: ${symptom.status}`;
+  return isBlocked ? 'A NetworkPolicy blocks its traffic' : undefined;
+}
+
+/** Its Services, and what it uses. */
+export function appText({ members, needs }: App): Words[] {
+  const services = members.filter(({ ref }) => ref.kind === 'Service');
+  const unready = services.find(({ health }) => health === 'waiting');
+  const used = needs.filter(({ ref }) => ref.namespace);
+  const namesOf = (nodes: readonly GraphNode[]): string => [...new Set(nodes.map(({ ref }) => ref.name))].join(', ');
+  const served = unready ? quiet(`Service has ${unready.briefStatus ?? unready.status}`, 'warn') : quiet(`Service ${namesOf(services)}`);
+  return [...(services.length > 0 ? [served] : []), ...(used.length > 0 ? [quiet(`uses ${namesOf(used)}`)] : [])];
+}
