@@ -96,7 +96,12 @@ export class Scene {
   isChangedBy({ id, setup = [], faults }: Step): boolean {
     const isForClock = (action: object): boolean => Object.keys(action).every((key) => key.startsWith('clock.'));
     const hasSetup = !this.note.prepared.includes(id) && !setup.every(isForClock);
-    return hasSetup || faults.some((fault) => !this.note.injected.includes(fault));
+    const endsFault = this.note.injected.some((fault) => this.#lingers(fault) && !faults.includes(fault));
+    return hasSetup || endsFault || faults.some((fault) => !this.note.injected.includes(fault));
+  }
+
+  #lingers(fault: string): boolean {
+    return this.#chapter.faults.some(({ id, lingers }) => id === fault && lingers);
   }
 
   /**
@@ -110,6 +115,7 @@ export class Scene {
     const active = steps.filter((step) => isActive(step, stateOf));
     const wanted = new Set(active.flatMap((step) => step.faults));
     for (const id of note.injected.filter((one) => !wanted.has(one))) {
+      if (this.#lingers(id) && active.some((step) => waiting.has(step.id))) continue;
       const last = steps.findLast((step) => step.faults.includes(id) && stateOf(step.id) !== 'open');
       await this.#revert(id, last !== undefined && stateOf(last.id) === 'done');
     }

@@ -45,7 +45,9 @@ export function clusterWarnings({
     .filter((id) => id !== replaced && id !== API_SERVER && (id !== 'etcd' || !lacked));
   if (lacked) warnings.add(`etcd has no ${lacked}`);
   const crashing = listed.filter((id) => parts.some((part) => part.id === id && part.isCrashing));
-  const switchedOff = listed.filter((id) => !crashing.includes(id));
+  const silent = listed.filter((id) => parts.some((part) => part.id === id && part.lacksCri));
+  const switchedOff = listed.filter((id) => !crashing.includes(id) && !silent.includes(id));
+  if (silent.length > 0) warnings.add(`Not answering: ${silent.join(', ')}`);
   if (crashing.length > 0) warnings.add(`Crashing: ${crashing.join(', ')}`);
   if (switchedOff.length > 0) warnings.add(`Stopped: ${switchedOff.join(', ')}`);
   if (notReady.length > 0) warnings.add(`NotReady: ${notReady.join(', ')}`);
@@ -53,7 +55,8 @@ export function clusterWarnings({
   const isBare = parts.some(({ absence }) => absence);
   if (isBare) warnings.add('Not every machine is set up');
   // The simulator's message only lists the same components.
-  const isSaid = lacked || isBare || hasOff || replaced || ((isApiDown || crashing.length > 0) && provider === 'sim');
+  const isSaid =
+    lacked || isBare || hasOff || replaced || ((isApiDown || switchedOff.length < listed.length) && provider === 'sim');
   if (state !== 'running' && !(isSaid && state === 'degraded')) warnings.add(message);
   return [...warnings];
 }

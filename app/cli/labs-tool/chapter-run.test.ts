@@ -80,6 +80,23 @@ it('neither sets up nor checks the next step until its reader reaches it', async
   expect([await isLabelled('ready'), await isLabelled('broken')]).toEqual([true, true]);
 });
 
+it('keeps a lingering fault until the reader reaches the next step', async () => {
+  const closed = (value: string) => labelled({ closed: value }, 'worker-2');
+  const faults = [{ id: 'closed', inject: { patch: closed('yes') }, revert: { patch: closed('no') }, lingers: true }];
+  const steps = [
+    { ...fix, faults: ['closed'] },
+    { ...ask, needs: ['fix'] },
+  ];
+  const run = await bench.open(chapterWith({ faults, steps }), { waitsForReader: true });
+  await perform({ patch: labelled({ disk: 'mine' }) });
+  await run.check();
+  await run.check();
+  expect(states()).toEqual(['done', 'open']);
+  expect(await holds({ assert: closed('yes') })).toBe(true);
+  await run.reach('ask');
+  expect(await holds({ assert: closed('no') })).toBe(true);
+});
+
 it('after a skip, sets up an added step and not yet the one behind it', async () => {
   const following = (id: string) => ({ ...ask, id, setup: { patch: labelled({ [id]: 'yes' }) } });
   const steps = [fix, { ...following('added'), added: true }, following('older')];

@@ -10,7 +10,15 @@ const SYSTEM_KEY = /(?:^|\.)(?:kubernetes\.io|k8s\.io|topology\.[^/]*)\//;
 export function describeNode(node: Node): ObjectDescription {
   const whileReady = node.spec?.unschedulable ? 'waiting' : 'ready';
   const health = hasCondition(node, 'Ready') ? whileReady : 'failed';
-  return { health, status: nodeStatusText(node), rules: taintsAndLabels(node) };
+  return { health, status: nodeStatusText(node), rules: [lackOf(node) ?? [], taintsAndLabels(node)].flat() };
+}
+
+/** The kubelet gives this fixed reason only within its condition's message. */
+export function lackOf({ status }: Node): string | undefined {
+  const ready = status?.conditions?.find(({ type }) => type === 'Ready');
+  return ready?.status === 'False' && ready.message?.includes('NetworkPluginNotReady')
+    ? 'has no Pod network'
+    : undefined;
 }
 
 /** Those that people gave it. */

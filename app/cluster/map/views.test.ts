@@ -11,7 +11,7 @@ const node = (name: string, kubeletVersion = INITIAL_RELEASE, labels = {}, taint
 });
 const apiServer = (version: string) => ({
   metadata: { labels: { component: 'kube-apiserver' } },
-  spec: { containers: [{ image: `registry.k8s.io/kube-apiserver:${version}` }] },
+  spec: { nodeName: 'n0', containers: [{ image: `registry.k8s.io/kube-apiserver:${version}` }] },
 });
 
 test('a node shows the taints and labels that people gave it, and the taints that evict', () => {
@@ -29,12 +29,17 @@ test('a node shows the taints and labels that people gave it, and the taints tha
 
 test('nodes show their versions from the upgrade of the API server until that of the last kubelet', () => {
   const marksAt = (server: string, ...kubelets: string[]) =>
-    nodeViews(rowsOf(...kubelets.map((version) => node('n', version))), rowsOf(apiServer(server))).flatMap(
-      ({ marks = [] }) => marks,
-    );
-  expect(marksAt(LATEST_RELEASE, INITIAL_RELEASE)).toEqual([`kubelet ${INITIAL_RELEASE}`]);
+    nodeViews(
+      rowsOf(...kubelets.map((version, index) => node(`n${index}`, version))),
+      rowsOf(apiServer(server)),
+    ).flatMap(({ marks = [] }) => marks);
+  expect(marksAt(LATEST_RELEASE, INITIAL_RELEASE)).toEqual([
+    `kubelet ${INITIAL_RELEASE}`,
+    `kube-apiserver ${LATEST_RELEASE}`,
+  ]);
   expect(marksAt(LATEST_RELEASE, LATEST_RELEASE, INITIAL_RELEASE)).toEqual([
     `kubelet ${LATEST_RELEASE}`,
+    `kube-apiserver ${LATEST_RELEASE}`,
     `kubelet ${INITIAL_RELEASE}`,
   ]);
   expect(marksAt(LATEST_RELEASE, LATEST_RELEASE)).toEqual([]);

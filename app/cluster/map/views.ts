@@ -10,7 +10,7 @@ import type {
 import type { Container, ContainerStatus, EndpointSlice, Node, Pod, Service } from '../../contracts/k8s/index.ts';
 import { groupBy } from '../../shared/diagram/group-by.ts';
 import type { TableRow } from '../cluster.ts';
-import { taintsAndLabels } from '../descriptions/node.ts';
+import { lackOf, taintsAndLabels } from '../descriptions/node.ts';
 import { podRules, resourceRules } from '../descriptions/pod.ts';
 import { probesOf } from './probes.ts';
 import { versionOf } from './version.ts';
@@ -121,30 +121,39 @@ function profilesOf({ securityContext: own }: Container, { spec }: Pod): Pick<Co
   return { ...(appArmor && { appArmor }), ...(seccomp && { seccomp }) };
 }
 
-function marksOf(node: Node, showsVersion: boolean): Pick<NodeView, 'marks'> {
-  const version = showsVersion && node.status?.nodeInfo?.kubeletVersion;
-  const marks = [...(version ? [`kubelet ${version}`] : []), ...taintsAndLabels(node)];
-  return marks.length > 0 ? { marks } : {};
+function marksOf(node: Node, versions: readonly string[] = []): Pick<NodeView, 'marks' | 'lack'> {
+  const marks = [...versions, ...taintsAndLabels(node)];
+  const lack = lackOf(node);
+  return { ...(marks.length > 0 && { marks }), ...(lack && { lack }) };
 }
 
 const ROLES = ['control-plane', 'etcd'] as const;
 /** The control plane first, then those who do the work. */
 const orderOf = ({ role }: NodeView): number => ['control-plane', 'worker', 'etcd'].indexOf(role);
 
-/** The kubelets and API servers do not all have one version. */
-function isUpgrading(nodes: Rows<Node>, pods: Rows<Pod>): boolean {
-  const versions = new Set([...nodes.values()].flatMap(({ object }) => object.status?.nodeInfo?.kubeletVersion ?? []));
-  for (const { object } of pods.values()) {
-    if (object.metadata?.labels?.['component'] !== 'kube-apiserver') continue;
-    const tag = /:(v\d[^@]*)/.exec(object.spec?.containers?.[0]?.image ?? '')?.[1];
-    if (tag) versions.add(tag);
-  }
-  return versions.size > 1;
+/** The versions of the kubelets and API servers, by node. Empty unless they differ, as during an upgrade. */
+function differingVersions(nodes: Rows<Node>, pods: Rows<Pod>): Map<string | undefined, string[]> {
+  const kubelets = [...nodes.values()].map(({ object: { metadata, status } }) => ({
+    node: metadata?.name,
+    program: 'kubelet',
+    version: status?.nodeInfo?.kubeletVersion,
+  }));
+  const servers = [...pods.values()]
+    .filter(({ object }) => object.metadata?.labels?.['component'] === 'kube-apiserver')
+    .map(({ object: { spec } }) => ({
+      node: spec?.nodeName,
+      program: 'kube-apiserver',
+      version: /:(v\d[^@]*)/.exec(spec?.containers?.[0]?.image ?? '')?.[1],
+    }));
+  const all = [...kubelets, ...servers].filter(({ version }) => version);
+  if (all.every(({ version }) => version === all[0]!.version)) return new Map();
+  const byNode = [...groupBy(all, ({ node }) => node)];
+  return new Map(byNode.map(([node, own]) => [node, own.map(({ program, version }) => `${program} ${version}`)]));
 }
 
 export function nodeViews(rows: Rows<Node>, pods: Rows<Pod>): NodeView[] {
   const requested = requestsByNode(pods);
-  const showsVersions = isUpgrading(rows, pods);
+  const versions = differingVersions(rows, pods);
   return [...rows.values()]
     .map(({ object, cells }): NodeView => {
       const { metadata, status } = object;
@@ -164,7 +173,7 @@ export function nodeViews(rows: Rows<Node>, pods: Rows<Pod>): NodeView[] {
         ...(address ? { address } : {}),
         ...(object.spec?.podCIDR ? { podRange: object.spec.podCIDR } : {}),
         ...(zone ? { zone } : {}),
-        ...marksOf(object, showsVersions),
+        ...marksOf(object, versions.get(name)),
         cpuRequested: share(sum.cpu, allocatable.cpu),
         memoryRequested: share(sum.memory, allocatable.memory),
         allocatable,

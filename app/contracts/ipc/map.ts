@@ -15,6 +15,8 @@ export interface PartView {
   readonly isNodeOff?: boolean;
   /** Nobody stopped it: it is started again and again, and exits each time. */
   readonly isCrashing?: boolean | undefined;
+  /** A container runtime whose process runs, but does not serve the kubelet. */
+  readonly lacksCri?: boolean | undefined;
   /** It does not run because its machine is bare, which is no outage. */
   readonly absence?: 'not installed' | 'not set up' | undefined;
   /** One line: what it is doing now. */
@@ -139,6 +141,8 @@ export interface NodeView {
   readonly zone?: string;
   /** What sets it apart: its version during an upgrade, and the taints and labels that people gave it. */
   readonly marks?: readonly string[];
+  /** What its kubelet reports to be missing, while it is NotReady. */
+  readonly lack?: string;
   /** Requested share of allocatable, 0–1. */
   readonly cpuRequested: number;
   readonly memoryRequested: number;

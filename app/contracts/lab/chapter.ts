@@ -287,6 +287,8 @@ const fault = z.strictObject({
   revert: actions,
   /** Repairing it is the task: once the step is done, the revert leaves all objects and nodes alone. */
   repairedByLearner: z.boolean().default(false),
+  /** It explains the step's result, so it stays until the reader arrives at the next step. */
+  lingers: z.boolean().optional(),
 });
 export type Fault = z.infer<typeof fault>;
 

@@ -40,3 +40,11 @@ it('adds what a step names, and tells the values of a ConfigMap but never of a S
   const records = storedRecords(new PastObjects(objects), { showSystem: false }, ['ConfigMap/a', 'Secret/a']);
   expect(records.map(({ rules }) => rules)).toEqual([['word=plum, file'], ['2 keys']]);
 });
+
+it("lists a person's certificate request, and not a kubelet's", () => {
+  const requests = ['jane', 'system:node:worker-1', 'system:bootstrap:abcdef'].map((username) => ({
+    ...object('CertificateSigningRequest', username, {}),
+    spec: { username },
+  }));
+  expect(storedRecords(new PastObjects(requests), { showSystem: false }).map(({ ref }) => ref.name)).toEqual(['jane']);
+});

@@ -3,7 +3,7 @@ import { Members } from '../../cluster/descriptions/members.ts';
 import { WANTED_KINDS } from '../../cluster/descriptions/wanted.ts';
 import type { StoredRecord } from '../../contracts/explain/records.ts';
 import type { Scope } from '../../contracts/explain/scope.ts';
-import type { KubeObject, Stored } from '../../contracts/k8s/index.ts';
+import type { CertificateSigningRequest, KubeObject, Stored } from '../../contracts/k8s/index.ts';
 import { isInScope } from '../../shared/namespaces.ts';
 import type { ObjectCache } from './object-cache.ts';
 import { refOf, type ObjectSource } from './object-source.ts';
@@ -66,7 +66,8 @@ function ageKey({ kind, metadata }: Stored<KubeObject>): string {
   return [metadata.creationTimestamp, kind, metadata.namespace, metadata.name].join(' ');
 }
 
-function wasAskedFor({ kind, metadata }: Stored<KubeObject>, scope: Scope): boolean {
+function wasAskedFor(object: Stored<KubeObject>, scope: Scope): boolean {
+  const { kind, metadata } = object;
   if (metadata.ownerReferences?.length) return false;
   // Helm's history would crowd out what the chart made.
   if (kind === 'Secret' && metadata.labels?.['owner'] === 'helm' && metadata.labels['status'] !== 'deployed')
@@ -74,6 +75,9 @@ function wasAskedFor({ kind, metadata }: Stored<KubeObject>, scope: Scope): bool
   if (MADE_BY_KUBERNETES.has(kind) || MADE_BY_KUBERNETES.has(`${kind}/${metadata.name}`)) return false;
   if (metadata.namespace) return isInScope(metadata.namespace, scope, kind);
   if (INSTALLED_BY_KIND.test(metadata.name)) return false;
+  // A request names who made it, and may have no managed fields.
+  const requester = kind === 'CertificateSigningRequest' && (object as CertificateSigningRequest).spec?.username;
+  if (requester && !/^system:(node|bootstrap):/.test(requester)) return true;
   // Hundreds of objects without a namespace come with the cluster.
   return metadata.managedFields?.some(({ manager }) => manager?.startsWith('kubectl')) ?? false;
 }

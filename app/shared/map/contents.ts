@@ -50,11 +50,14 @@ export function contentsOf(state: MapState): Contents {
     told.has(id) && machines.every(({ name, role }) => name !== node || role === 'worker');
   const isSystemSubject = (namespace: string, name: string): boolean =>
     isSystemNamespace(namespace) && subject.includes(name);
+  // A new cluster has only system Pods, and they show what it still lacks.
+  const hasReadyNode = cluster.nodes.length === 0 || cluster.nodes.some(({ ready }) => ready);
   const pods = allPods
     .filter(
       (pod) =>
         isInScope(pod.namespace, scope) ||
         isToldOfWorker(pod) ||
+        (!hasReadyNode && !pod.node && isSystemNamespace(pod.namespace)) ||
         isSystemSubject(pod.namespace, pod.workload.slice(pod.namespace.length + 1)) ||
         [...subject, ...pinned].includes(`Pod/${pod.name}`),
     )

@@ -16,13 +16,14 @@ export function earlierCluster(
   { revision, stopped }: EarlierMoment,
 ): ClusterSnapshot {
   const stoppedThen = stopped ?? stoppedParts(present.parts, { stoppedIds, faults });
-  const parts = present.parts.map(({ id, absence, isCrashing }): PartView => {
+  const parts = present.parts.map(({ id, absence, isCrashing, lacksCri }): PartView => {
     const then = stoppedThen.find((part) => part.id === id);
     return {
       id,
       running: !then,
       isNodeOff: then?.isNodeOff,
       absence: then && absence,
+      lacksCri: then && !then.isNodeOff && lacksCri,
       isCrashing: then && !then.isNodeOff && isCrashing,
       now: then ? 'stopped' : '',
     };

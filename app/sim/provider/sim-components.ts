@@ -8,6 +8,7 @@ import type { SimCluster } from '../assembly/sim-cluster.ts';
 import type { SimNode } from '../node/sim-node.ts';
 import { protectionOf } from './protection.ts';
 import { isCrashingOn } from './crashing.ts';
+import { activityOf } from './node-facts/units.ts';
 
 export function simComponents(
   current: () => SimCluster,
@@ -30,11 +31,19 @@ export function simComponents(
     const machine = part.running ? undefined : hostOf(part);
     return (machine && isCrashingOn(machine, part.id, current())) || undefined;
   };
+  const lacksCri = (part: Component): true | undefined => {
+    const machine = !part.running && part.id.startsWith('container-runtime/') ? machineOf(part) : undefined;
+    return (machine?.hasPower && activityOf(machine, 'containerd') === 'running') || undefined;
+  };
   // A part that is stopped says what goes on without it; without power nothing does.
   const inspect = (part: Component): Inspection =>
     !part.running && machineOf(part)?.hasPower === false
       ? { now: 'node is off', facts: [] }
-      : { ...part.inspect(), ...(isCrashing(part) && { now: 'exits whenever it is started' }) };
+      : {
+          ...part.inspect(),
+          ...(isCrashing(part) && { now: 'exits whenever it is started' }),
+          ...(lacksCri(part) && { now: 'runs, but does not answer the kubelet' }),
+        };
   const absence = (part: Component): PartView['absence'] => {
     if (part.running) return undefined;
     const machine = hostOf(part);
@@ -54,6 +63,9 @@ export function simComponents(
         },
         get isCrashing() {
           return isCrashing(one);
+        },
+        get lacksCri() {
+          return lacksCri(one);
         },
         get role() {
           return one.role;

@@ -1,8 +1,8 @@
 <script lang="ts">
   import ChevronDown from '@lucide/svelte/icons/chevron-down';
   import ChevronUp from '@lucide/svelte/icons/chevron-up';
-import { isInFocus } from '../../../app/shared/diagram/focus.ts';
-import { boxStyle } from '../../../app/shared/diagram/geometry.ts';
+  import { isInFocus } from '../../../app/shared/diagram/focus.ts';
+  import { boxStyle } from '../../../app/shared/diagram/geometry.ts';
   import type { OwnerColors } from '../../../app/shared/diagram/workloads.ts';
   import { useSession } from '../../workspace/session.svelte.ts';
   import MapGlyph from '../map/MapGlyph.svelte';
@@ -71,7 +71,9 @@ import { boxStyle } from '../../../app/shared/diagram/geometry.ts';
     {/if}
     <span class="view-caption" data-tone={status.tone}>{status.text}</span>
   </span>
-  {#each block.lines as { text, tone }, index (index)}<span class="view-caption" data-tone={tone}>{`${text} `}</span>{/each}
+  {#each block.lines as { text, tone }, index (index)}<span class="view-caption" data-tone={tone}>
+      {`${text} `}
+    </span>{/each}
   {#if block.chips.length > 0}<LabelChips chips={block.chips} litKeys={lit?.keys} />{/if}
 </button>
 

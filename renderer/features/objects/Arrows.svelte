@@ -12,7 +12,9 @@
     {#each connectors as { id, label, state } (id)}
       {#if label}
         {#each label.verbs as verb, line (verb)}
-          <text class={state} x={label.x} y={label.y + 3.5 + (line - (label.verbs.length - 1) / 2) * VERB_HEIGHT}>{verb}</text>
+          <text class={state} x={label.x} y={label.y + 3.5 + (line - (label.verbs.length - 1) / 2) * VERB_HEIGHT}>
+            {verb}
+          </text>
         {/each}
       {/if}
     {/each}

@@ -24,7 +24,9 @@
   const height = $derived(island.height);
   const blocks = $derived(content.blocks.length === 1 ? [{ ...content.blocks[0]!, height }] : content.blocks);
   // Each new graph has new matches. The islands without any need not hear of them.
-  const lit = $derived(litAnywhere && blocks.flatMap(objectsIn).some(({ id }) => litAnywhere.ids.has(id)) ? litAnywhere : undefined);
+  const lit = $derived(
+    litAnywhere && blocks.flatMap(objectsIn).some(({ id }) => litAnywhere.ids.has(id)) ? litAnywhere : undefined,
+  );
 </script>
 
 <div class="island" style={boxStyle(island)}>

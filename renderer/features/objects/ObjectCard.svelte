@@ -57,7 +57,9 @@
     <HealthIcon health={node.health} />
   </span>
   <span class="view-title">{name}</span>
-  {#each block.lines as { text, tone }, index (index)}<span class="view-caption" data-tone={tone}>{`${text} `}</span>{/each}
+  {#each block.lines as { text, tone }, index (index)}<span class="view-caption" data-tone={tone}>
+      {`${text} `}
+    </span>{/each}
   {#if block.chips.length > 0}<LabelChips chips={block.chips} litKeys={isLit ? lit?.keys : undefined} />{/if}
   {#if isNew}<span class="view-caption new">new</span>{/if}
 </button>

@@ -92,10 +92,17 @@
     const before = drawnIds;
     // In a large graph something is always new.
     drawnIds = graph && graph.nodes.length <= MAX_ANIMATED ? new Set(graph.nodes.map(({ id }) => id)) : undefined;
-    const opened = layout?.islands.filter(({ content: { id, blocks: [first] } }) => {
-      const { partOf, ref } = first!.members[0]!;
-      return justOpened && ref.namespace && (id === justOpened || partOf === justOpened);
-    });
+    const opened = layout?.islands.filter(
+      ({
+        content: {
+          id,
+          blocks: [first],
+        },
+      }) => {
+        const { partOf, ref } = first!.members[0]!;
+        return justOpened && ref.namespace && (id === justOpened || partOf === justOpened);
+      },
+    );
     justOpened = undefined;
     if (opened?.length) return around(opened);
     const isWanted = ({ id }: { id: string }): boolean =>

@@ -12,17 +12,19 @@
 </script>
 
 <div class="object-card" class:isolated={isIsolated} style={boxStyle(block)} data-owner={color}>
-  <div class="card-row">{#if isIsolated}<Shield size={12} />{/if}<span class="view-caption">{block.heading}</span></div>
-    {#each block.pods as box (box.pod.id)}
-      {@const isLit = lit?.ids.has(box.pod.id)}
-      {#if isLit}<i class="match" style={boxStyle(box)}></i>{/if}
-      <PodTile {box} />
-      {#if box.pod.chips.length > 0}
-        <div class="labels" style="left:{box.x}px;top:{bottom(box) + 1}px;width:{box.width}px">
-          <LabelChips chips={box.pod.chips} litKeys={isLit ? lit?.keys : undefined} />
-        </div>
-      {/if}
-    {/each}
+  <div class="card-row">
+    {#if isIsolated}<Shield size={12} />{/if}<span class="view-caption">{block.heading}</span>
+  </div>
+  {#each block.pods as box (box.pod.id)}
+    {@const isLit = lit?.ids.has(box.pod.id)}
+    {#if isLit}<i class="match" style={boxStyle(box)}></i>{/if}
+    <PodTile {box} />
+    {#if box.pod.chips.length > 0}
+      <div class="labels" style="left:{box.x}px;top:{bottom(box) + 1}px;width:{box.width}px">
+        <LabelChips chips={box.pod.chips} litKeys={isLit ? lit?.keys : undefined} />
+      </div>
+    {/if}
+  {/each}
 </div>
 
 <style>

@@ -1,6 +1,6 @@
 <script lang="ts">
-import { isInFocus } from '../../../app/shared/diagram/focus.ts';
-import { boxStyle } from '../../../app/shared/diagram/geometry.ts';
+  import { isInFocus } from '../../../app/shared/diagram/focus.ts';
+  import { boxStyle } from '../../../app/shared/diagram/geometry.ts';
   import { podGlyphs } from '../../../app/shared/map/base/pod-face.ts';
   import HealthIcon from '../../diagram/HealthIcon.svelte';
   import { textMeasurer } from '../../diagram/measure-text.ts';
@@ -27,7 +27,11 @@ import { boxStyle } from '../../../app/shared/diagram/geometry.ts';
   const label = $derived(`Pod ${name}, namespace ${namespace}, ${caption}`);
   const glyphs = $derived.by(() => {
     if (box.form === 'row') return [{ kind: 'slot', state: health, x: 4, y: 2, width: 16, height: 16 } as const];
-    return podGlyphs({ x: 2, y: 2, width: 28, height: 28 }, health, Array.from({ length: containers }, () => health));
+    return podGlyphs(
+      { x: 2, y: 2, width: 28, height: 28 },
+      health,
+      Array.from({ length: containers }, () => health),
+    );
   });
 </script>
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import Globe from '@lucide/svelte/icons/globe';
-import { boxStyle } from '../../../app/shared/diagram/geometry.ts';
+  import { boxStyle } from '../../../app/shared/diagram/geometry.ts';
   import { iconOfKind } from '../../diagram/kind-icons.ts';
   import type { Region } from './regions.ts';
 

@@ -2,7 +2,16 @@
 import type { GraphEdge, GraphNode, ObjectGraph } from '../../../app/contracts/explain/graph.ts';
 import { groupBy } from '../../../app/shared/diagram/group-by.ts';
 
-const WORKLOADS = new Set(['Deployment', 'ReplicaSet', 'ReplicationController', 'StatefulSet', 'DaemonSet', 'CronJob', 'Job', 'Pod']);
+const WORKLOADS = new Set([
+  'Deployment',
+  'ReplicaSet',
+  'ReplicationController',
+  'StatefulSet',
+  'DaemonSet',
+  'CronJob',
+  'Job',
+  'Pod',
+]);
 const COMPANIONS = new Set(['Service', 'HorizontalPodAutoscaler', 'PodDisruptionBudget']);
 
 export interface App {
@@ -44,7 +53,9 @@ export function findApps({ nodes, edges }: ObjectGraph): App[] {
     }
   }
   for (const node of nodes.filter(isWorkload)) {
-    const isOwned = arriving.get(node.id)?.some(({ relation, from }) => relation === 'owns' && isWorkload(byId.get(from)!));
+    const isOwned = arriving
+      .get(node.id)
+      ?.some(({ relation, from }) => relation === 'owns' && isWorkload(byId.get(from)!));
     if (!isOwned) join(node.id, node);
   }
   for (const { id } of nodes.filter(({ ref }) => COMPANIONS.has(ref.kind))) {
@@ -57,7 +68,13 @@ export function findApps({ nodes, edges }: ObjectGraph): App[] {
     if (!workload || members.length === 1) return [];
     const own = members.flatMap(({ id }) => leaving.get(id) ?? []);
     const needs = [...new Set(own.filter(isNeed).map(({ to }) => byId.get(to)!))];
-    return { id: `app ${workload.id}`, workload, members, needs, isBlocked: own.some(({ state }) => state === 'blocked') };
+    return {
+      id: `app ${workload.id}`,
+      workload,
+      members,
+      needs,
+      isBlocked: own.some(({ state }) => state === 'blocked'),
+    };
   });
 }
 
@@ -75,6 +92,8 @@ export function foldApps(graph: ObjectGraph, apps: readonly App[], open: Readonl
     const app = appOf.get(id);
     return app && !open.has(app) ? app.id : id;
   };
-  const edges = graph.edges.filter(({ from }) => drawnId(from) === from).map((edge) => ({ ...edge, to: drawnId(edge.to) }));
+  const edges = graph.edges
+    .filter(({ from }) => drawnId(from) === from)
+    .map((edge) => ({ ...edge, to: drawnId(edge.to) }));
   return { ...graph, nodes, edges };
 }

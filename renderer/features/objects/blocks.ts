@@ -3,16 +3,7 @@ import { clamp, type MeasureText, type Size } from '../../../app/shared/diagram/
 import { LINE, quiet, Typesetter, type Words } from '../../../app/shared/map/typesetter.ts';
 import type { DrawnNode } from './apps.ts';
 import { appText, failureOf, objectText } from './card-text.ts';
-import {
-  CARDS,
-  CELLS,
-  placePods,
-  ROWS,
-  SMALL_CELLS,
-  tileWidth,
-  type Density,
-  type PlacedPod,
-} from './pod-grid.ts';
+import { CARDS, CELLS, placePods, ROWS, SMALL_CELLS, tileWidth, type Density, type PlacedPod } from './pod-grid.ts';
 import type { Block } from './grouping.ts';
 import { chipsHeight, chipsOf, chipWidth, type Chip } from './labels.ts';
 
@@ -79,7 +70,8 @@ export function sizeBlock(block: Block, options: BlockOptions, minWidth = 0): Si
     ...node,
     name: node.ref.name,
     namespace: node.ref.namespace ?? '',
-    status: density.form === 'card' && node.health === 'ready' && node.image ? `${node.status} · ${node.image}` : node.status,
+    status:
+      density.form === 'card' && node.health === 'ready' && node.image ? `${node.status} · ${node.image}` : node.status,
     chips: density.form === 'cell' ? [] : chipsFor(node),
   }));
   const heading = podsHeading(block, density);
@@ -120,7 +112,9 @@ function cardFace(
   const { app, ref, detail } = node;
   const heading = detail ? `${ref.kind} · ${detail}` : ref.kind;
   // A chip says the selector.
-  const text = objectText(node).filter((words) => !chips.some((chip) => chip.text === words.text.replaceAll(', ', ',')));
+  const text = objectText(node).filter(
+    (words) => !chips.some((chip) => chip.text === words.text.replaceAll(', ', ',')),
+  );
   const wanted = Math.max(
     measure(heading, 'caption') + 2 * CARD.icon,
     measure(ref.name, 'title'),
@@ -131,7 +125,9 @@ function cardFace(
   const inner = width - CARD.chrome;
   const wrapped = (all: readonly Words[], most: number): Words[] => {
     const runs = new Typesetter(measure).paragraph(all, { x: 0, y: 0, width: inner });
-    return runs.length > most ? [...runs.slice(0, most - 1), { ...runs[most - 1]!, text: `${runs[most - 1]!.text} …` }] : runs;
+    return runs.length > most
+      ? [...runs.slice(0, most - 1), { ...runs[most - 1]!, text: `${runs[most - 1]!.text} …` }]
+      : runs;
   };
   const failure = app && failureOf(app);
   const whileWorking = app ? appText(app) : wrapped(text, MAX_LINES.card);

@@ -35,6 +35,8 @@ export function appText({ members, needs }: App): Words[] {
   const unready = services.find(({ health }) => health === 'waiting');
   const used = needs.filter(({ ref }) => ref.namespace);
   const namesOf = (nodes: readonly GraphNode[]): string => [...new Set(nodes.map(({ ref }) => ref.name))].join(', ');
-  const served = unready ? quiet(`Service has ${unready.briefStatus ?? unready.status}`, 'warn') : quiet(`Service ${namesOf(services)}`);
+  const served = unready
+    ? quiet(`Service has ${unready.briefStatus ?? unready.status}`, 'warn')
+    : quiet(`Service ${namesOf(services)}`);
   return [...(services.length > 0 ? [served] : []), ...(used.length > 0 ? [quiet(`uses ${namesOf(used)}`)] : [])];
 }

@@ -69,7 +69,12 @@ function rowOf(block: PlacedBlock, id: string): Box {
 }
 
 /** Runs level through columns and bends only in the gaps between them, where no card is. */
-function curve(from: Box, to: Box, waypoints: readonly Point[], verbs: readonly string[]): Pick<Connector, 'path' | 'label'> {
+function curve(
+  from: Box,
+  to: Box,
+  waypoints: readonly Point[],
+  verbs: readonly string[],
+): Pick<Connector, 'path' | 'label'> {
   const direction = to.x > from.x ? 1 : -1;
   const reach = direction * (COLUMN_GAP / 2);
   let y = center(from).y;

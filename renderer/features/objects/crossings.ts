@@ -1,5 +1,16 @@
 // Arrows from one island to another. They run at right angles, through the gaps between the cards.
-import { bottom, center, pointAlong, right, roundedPath, sharedArea, sum, type Box, type MeasureText, type Point } from '../../../app/shared/diagram/geometry.ts';
+import {
+  bottom,
+  center,
+  pointAlong,
+  right,
+  roundedPath,
+  sharedArea,
+  sum,
+  type Box,
+  type MeasureText,
+  type Point,
+} from '../../../app/shared/diagram/geometry.ts';
 import { VERB_HEIGHT, type Connector } from './connectors.ts';
 import { GAP, type BlockBox } from './regions.ts';
 
@@ -17,7 +28,11 @@ const COST = { bend: 24, poorEnd: 90 };
 /** Only so many gaps near each end are tried, so that a large graph costs little more for each arrow. */
 const NEAREST_LANES = 5;
 
-export function routeCrossings(crossings: readonly Crossing[], obstacles: readonly Box[], measure: MeasureText): Connector[] {
+export function routeCrossings(
+  crossings: readonly Crossing[],
+  obstacles: readonly Box[],
+  measure: MeasureText,
+): Connector[] {
   const taken = [...obstacles];
   const said = new Set<string>();
   const routes = crossings.map(({ from, to }) => route(from, to, obstacles));
@@ -40,9 +55,11 @@ export function route(from: BlockBox, to: BlockBox, obstacles: readonly Box[]): 
   const ends = [center(from), center(to)];
   const lanes = (axis: 'x' | 'y', farEdge: (box: Box) => number): number[] => {
     const all = [...new Set(obstacles.flatMap((box) => [box[axis] - CLEARANCE, farEdge(box) + CLEARANCE]))];
-    const nearest = ends.toReversed().flatMap((end) =>
-      all.toSorted((a, b) => Math.abs(a - end[axis]) - Math.abs(b - end[axis])).slice(0, NEAREST_LANES),
-    );
+    const nearest = ends
+      .toReversed()
+      .flatMap((end) =>
+        all.toSorted((a, b) => Math.abs(a - end[axis]) - Math.abs(b - end[axis])).slice(0, NEAREST_LANES),
+      );
     return [...new Set([...nearest, Math.min(...all), Math.max(...all)])];
   };
   const [columns, rows] = [lanes('x', right), lanes('y', bottom)];
@@ -52,7 +69,10 @@ export function route(from: BlockBox, to: BlockBox, obstacles: readonly Box[]): 
       ...rows.map((y) => [start, a, { x: a.x, y }, { x: b.x, y }, b, end]),
     ]),
   );
-  const ranked = ways.map(corners).map((points) => ({ points, cost: costOf(points, from, to) })).sort((a, b) => a.cost - b.cost);
+  const ranked = ways
+    .map(corners)
+    .map((points) => ({ points, cost: costOf(points, from, to) }))
+    .sort((a, b) => a.cost - b.cost);
   const isFree = (segment: Segment): boolean => !obstacles.some((box) => passesThrough(segment, box));
   return (ranked.find(({ points }) => segmentsOf(points).every(isFree)) ?? ranked[0]!).points;
 }
@@ -60,8 +80,16 @@ export function route(from: BlockBox, to: BlockBox, obstacles: readonly Box[]): 
 /** The middle of each side, and a point just outside it. */
 function portsOf(box: Box): Segment[] {
   const { x, y } = center(box);
-  const port = (at: Point, dx: number, dy: number): Segment => [at, { x: at.x + dx * CLEARANCE, y: at.y + dy * CLEARANCE }];
-  return [port({ x: right(box), y }, 1, 0), port({ x: box.x, y }, -1, 0), port({ x, y: bottom(box) }, 0, 1), port({ x, y: box.y }, 0, -1)];
+  const port = (at: Point, dx: number, dy: number): Segment => [
+    at,
+    { x: at.x + dx * CLEARANCE, y: at.y + dy * CLEARANCE },
+  ];
+  return [
+    port({ x: right(box), y }, 1, 0),
+    port({ x: box.x, y }, -1, 0),
+    port({ x, y: bottom(box) }, 0, 1),
+    port({ x, y: box.y }, 0, -1),
+  ];
 }
 
 function corners(points: readonly Point[]): Point[] {

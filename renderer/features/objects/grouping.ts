@@ -33,7 +33,10 @@ export const objectsIn = ({ members }: Block): readonly DrawnNode[] => members[0
 export const namespaceOf = ({ members }: Block): string | undefined => members[0]!.ref.namespace;
 
 /** Splits the graph into islands, in the order of their oldest objects, and the bundles between islands. */
-export function groupGraph({ nodes, edges }: DrawnGraph, isFolded: boolean): { islands: Island[]; crossings: Bundle[] } {
+export function groupGraph(
+  { nodes, edges }: DrawnGraph,
+  isFolded: boolean,
+): { islands: Island[]; crossings: Bundle[] } {
   const owners = new Map(edges.filter(({ relation }) => relation === 'owns').map(({ from, to }) => [to, from]));
   const groups = groupBy(nodes, (node) =>
     isPod(node) && owners.has(node.id) ? `pods of ${owners.get(node.id)} in ${zoneOf(node)}` : node.id,
@@ -63,7 +66,8 @@ export function groupGraph({ nodes, edges }: DrawnGraph, isFolded: boolean): { i
   // Cluster-scoped objects that are tied to a namespace are placed one by one, around the regions.
   const tied = connected(blocks, isFolded ? [] : bundles).filter((island) => island.blocks.some(namespaceOf));
   const around = new Set(tied.flatMap((island) => island.blocks.filter((block) => !namespaceOf(block))));
-  const isCrossing = ({ from, to }: Bundle): boolean => around.has(from) || zoneOf(from.members[0]!) !== zoneOf(to.members[0]!);
+  const isCrossing = ({ from, to }: Bundle): boolean =>
+    around.has(from) || zoneOf(from.members[0]!) !== zoneOf(to.members[0]!);
   const inner = bundles.filter((bundle) => !isCrossing(bundle));
   return { islands: connected(blocks, inner), crossings: bundles.filter(isCrossing) };
 }

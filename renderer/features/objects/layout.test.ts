@@ -69,10 +69,10 @@ test('a rollout swaps no rows and leaves other apps untouched', () => {
 
 test('nothing overlaps with many Pods, shared objects and an ownership cycle', () => {
   const shared = ['a', 'b', 'c'].flatMap((name) => [...app(name, 2, 7), `Pod/${name}-0-0 uses ConfigMap/shared`]);
-  const layout = new GraphLayouter().layOut(
-    graphOf([...shared, ...app('big', 1000), 'A/a owns B/b', 'B/b owns A/a']),
-    OPTIONS,
-  );
+  const layout = new GraphLayouter().layOut(graphOf([...shared, ...app('big', 1000), 'A/a owns B/b', 'B/b owns A/a']), {
+    ...OPTIONS,
+    width: 2_000,
+  });
   expect(layout.islands).toHaveLength(3);
   expect(overlapping(blocksOf(layout))).toEqual([]);
   expect(layout.islands[1]!.content.connectors).toHaveLength(3);
@@ -148,7 +148,10 @@ test('a new subject moves nothing', () => {
 
 test('each object stands in the region of its namespace, and a cluster-scoped one in none', () => {
   const bindings = ['RoleBinding/logs/shop', 'RoleBinding/logs/blog', 'ClusterRoleBinding/all/'];
-  const lines = bindings.flatMap((binding) => [`${binding} grants Group/support/`, `${binding} uses ClusterRole/reader/`]);
+  const lines = bindings.flatMap((binding) => [
+    `${binding} grants Group/support/`,
+    `${binding} uses ClusterRole/reader/`,
+  ]);
   const layout = new GraphLayouter().layOut(graphOf(lines), LAPTOP);
   for (const block of blocksOf(layout)) {
     const around = layout.regions.filter((region) => region.namespace && sharedArea(region, block) > 0);

@@ -49,27 +49,41 @@ export class GraphLayouter {
 
   layOut(graph: ObjectGraph, options: LayoutOptions): ObjectsLayout {
     const apps = findApps(graph);
-    const situation = JSON.stringify([apps.length, options.width, options.height, options.labelKeys, options.nameAllPods]);
+    const situation = JSON.stringify([
+      apps.length,
+      options.width,
+      options.height,
+      options.labelKeys,
+      options.nameAllPods,
+    ]);
     const layout = this.#whole(graph, apps, situation, options) ?? this.#folded(graph, apps, options);
     this.#last = { situation, apps: apps.length, isFolded: layout.isFolded };
     return layout;
   }
 
   /** Undefined if the apps have to fold. */
-  #whole(graph: ObjectGraph, apps: readonly App[], situation: string, options: LayoutOptions): ObjectsLayout | undefined {
+  #whole(
+    graph: ObjectGraph,
+    apps: readonly App[],
+    situation: string,
+    options: LayoutOptions,
+  ): ObjectsLayout | undefined {
     const last = this.#last;
     // The inspector takes room, and must not fold what the learner has just clicked on.
     const isInspected = options.selected && last?.isFolded === false && last.apps === apps.length;
-    if (isInspected || apps.length < 2 || apps.every((app) => isSubject(app, options))) return this.#place(graph, options);
+    if (isInspected || apps.length < 2 || apps.every((app) => isSubject(app, options)))
+      return this.#place(graph, options);
     const [width, height] = [options.width / LEGIBLE_SCALE, options.height / LEGIBLE_SCALE];
-    if ((last?.isFolded && last.situation === situation) || apps.length * LEAST_APP_AREA > width * height) return undefined;
+    if ((last?.isFolded && last.situation === situation) || apps.length * LEAST_APP_AREA > width * height)
+      return undefined;
     const layout = this.#place(graph, options);
     return layout.width <= width && layout.height <= height ? layout : undefined;
   }
 
   #folded(graph: ObjectGraph, apps: readonly App[], options: LayoutOptions): ObjectsLayout {
     const { choices, selected, width } = options;
-    const isSelected = ({ members }: App): boolean => members.some(({ ref }) => selected && isSameObject(ref, selected));
+    const isSelected = ({ members }: App): boolean =>
+      members.some(({ ref }) => selected && isSameObject(ref, selected));
     const open = apps.filter((app) => choices?.get(app.id) ?? (isSubject(app, options) || isSelected(app)));
     const cards = apps.reduce((count, { members }) => count - members.length + 1, graph.nodes.length);
     return this.#place(foldApps(graph, apps, new Set(open)), { ...options, cellWidth: cellWidthFor(width, cards) });
@@ -85,7 +99,12 @@ export class GraphLayouter {
     this.#islands = new Map(entries.map((entry) => [entry.layout.id, entry]));
     this.#widths = widths;
     const contents = entries.map(({ layout }) => layout);
-    const packing = pack(contents, crossings, { width, cellWidth, measure, emptyNamespaces: graph.emptyNamespaces ?? [] });
+    const packing = pack(contents, crossings, {
+      width,
+      cellWidth,
+      measure,
+      emptyNamespaces: graph.emptyNamespaces ?? [],
+    });
     return { ...packing, crossings: this.#route(crossings, packing, options), isFolded };
   }
 
@@ -118,10 +137,18 @@ export class GraphLayouter {
     const crossings = bundles.map((bundle): Crossing => {
       const { from, to } = bundle;
       const { relation, state } = leadingEdge(bundle);
-      return { id: `${from.id} ${to.id}`, relation, state, verbs: verbsOf(bundle), from: boxes.get(from.id)!, to: boxes.get(to.id)! };
+      return {
+        id: `${from.id} ${to.id}`,
+        relation,
+        state,
+        verbs: verbsOf(bundle),
+        from: boxes.get(from.id)!,
+        to: boxes.get(to.id)!,
+      };
     });
     const key = JSON.stringify([crossings, obstacles]);
-    if (key !== this.#crossings.key) this.#crossings = { key, connectors: routeCrossings(crossings, obstacles, measure) };
+    if (key !== this.#crossings.key)
+      this.#crossings = { key, connectors: routeCrossings(crossings, obstacles, measure) };
     return this.#crossings.connectors;
   }
 }
@@ -139,4 +166,3 @@ function shapeOf({ blocks, bundles }: Island, sizes: readonly Size[]): Shape {
   });
   return { sizes: sizes.map(({ width, height }) => ({ width, height })), links };
 }
-

@@ -1,5 +1,15 @@
 // Places the islands: a region for each namespace, and what is cluster-scoped outside them.
-import { bottom, center, clamp, right, sum, type Box, type MeasureText, type Point, type Size } from '../../../app/shared/diagram/geometry.ts';
+import {
+  bottom,
+  center,
+  clamp,
+  right,
+  sum,
+  type Box,
+  type MeasureText,
+  type Point,
+  type Size,
+} from '../../../app/shared/diagram/geometry.ts';
 import { groupBy } from '../../../app/shared/diagram/group-by.ts';
 import { isSystemNamespace } from '../../../app/shared/namespaces.ts';
 import { pointsLeft, type Connector, type PlacedBlock } from './connectors.ts';
@@ -66,7 +76,7 @@ export function blockBoxes(islands: readonly PlacedIsland[]): Map<string, BlockB
       island.content.blocks.map(({ id, x, y, width, height }) => {
         // A card that stands alone is as high as its row.
         const isAlone = island.content.blocks.length === 1;
- const box = { x, y, width, height: isAlone ? island.height : height, hasArrows: !isAlone };
+        const box = { x, y, width, height: isAlone ? island.height : height, hasArrows: !isAlone };
         return [id, moved(box, island)] as const;
       }),
     ),
@@ -79,7 +89,12 @@ export function pack(contents: readonly IslandLayout[], crossings: readonly Bund
 }
 
 /** @param usesSides otherwise all that is cluster-scoped stands under the regions */
-function packAround(contents: readonly IslandLayout[], crossings: readonly Bundle[], options: PackOptions, usesSides: boolean): Packing {
+function packAround(
+  contents: readonly IslandLayout[],
+  crossings: readonly Bundle[],
+  options: PackOptions,
+  usesSides: boolean,
+): Packing {
   const leftEnds = new Set(crossings.map((bundle) => (pointsLeft(bundle) ? bundle.to : bundle.from).id));
   const rightEnds = new Set(crossings.map((bundle) => (pointsLeft(bundle) ? bundle.from : bundle.to).id));
   // A cluster-scoped object whose arrows all lie on one side stands beside the regions, as a group or a volume does.
@@ -92,7 +107,8 @@ function packAround(contents: readonly IslandLayout[], crossings: readonly Bundl
   const width = options.width - roomFor(onLeft) - roomFor(onRight);
   const hasSides = onLeft.length + onRight.length > 0;
   // Nothing stands in the way of an arrow to the side.
-  const needsRow = ({ blocks }: IslandLayout): boolean => hasSides && blocks.some(({ id }) => leftEnds.has(id) || rightEnds.has(id));
+  const needsRow = ({ blocks }: IslandLayout): boolean =>
+    hasSides && blocks.some(({ id }) => leftEnds.has(id) || rightEnds.has(id));
   const entries = new Set(crossings.filter(({ edges }) => edges[0]!.relation === 'routes').map(({ from }) => from.id));
 
   const byNamespace = groupBy(places.get('middle') ?? [], ({ blocks }) => namespaceOf(blocks[0]!));
@@ -100,7 +116,9 @@ function packAround(contents: readonly IslandLayout[], crossings: readonly Bundl
     const members = (byNamespace.get(namespace) ?? []).toSorted((a, b) => rankOf(a, entries) - rankOf(b, entries));
     return sectionOf(namespace, fillRegion(members, innerWidth(width), needsRow, options.cellWidth), options.measure);
   });
-  const rows = rowsOf(sections, width - 2 * MARGIN, REGION.gap, ({ islands }) => islands.some(({ content }) => needsRow(content)));
+  const rows = rowsOf(sections, width - 2 * MARGIN, REGION.gap, ({ islands }) =>
+    islands.some(({ content }) => needsRow(content)),
+  );
   const placed = stack(rows, REGION.gap).map((section) => moved(section, { x: MARGIN + roomFor(onLeft), y: MARGIN }));
   const edge = Math.max(0, ...placed.map(right));
   const regions = placed.map(({ title, namespace, x, y, width: own, height }, index): Region => {
@@ -108,9 +126,18 @@ function packAround(contents: readonly IslandLayout[], crossings: readonly Bundl
     return { title, namespace, x, y, width: endsRow ? edge - x : own, height };
   });
   const middle = placed.flatMap((section) => section.islands.map((island) => moved(island, section)));
-  const islands = [...sideColumn(onLeft, MARGIN, middle, crossings), ...middle, ...sideColumn(onRight, edge + SIDE_GAP, middle, crossings)];
+  const islands = [
+    ...sideColumn(onLeft, MARGIN, middle, crossings),
+    ...middle,
+    ...sideColumn(onRight, edge + SIDE_GAP, middle, crossings),
+  ];
   const all = [...regions, ...islands];
-  return { islands, regions, width: Math.max(0, ...all.map(right)) + MARGIN, height: Math.max(0, ...all.map(bottom)) + MARGIN };
+  return {
+    islands,
+    regions,
+    width: Math.max(0, ...all.map(right)) + MARGIN,
+    height: Math.max(0, ...all.map(bottom)) + MARGIN,
+  };
 }
 
 /** The learner's namespaces by name, then what is cluster-scoped, the empty ones, and those of the system. */
@@ -145,20 +172,35 @@ function fillRegion(
 ): PlacedIsland[] {
   const ids = new Set<string | undefined>(members.map(({ id }) => id));
   const items = members.map((content) => ({ content, width: content.width, height: content.height }));
-  const underCard = groupBy(items, ({ content }) => (ids.has(firstNode(content).partOf) ? firstNode(content).partOf : undefined));
+  const underCard = groupBy(items, ({ content }) =>
+    ids.has(firstNode(content).partOf) ? firstNode(content).partOf : undefined,
+  );
   const inCells = (width: number): number =>
-    cellWidth && width < limit ? Math.min(limit, Math.ceil((width + GAP) / (cellWidth + GAP)) * (cellWidth + GAP) - GAP) : width;
+    cellWidth && width < limit
+      ? Math.min(limit, Math.ceil((width + GAP) / (cellWidth + GAP)) * (cellWidth + GAP) - GAP)
+      : width;
   const cells = (underCard.get(undefined) ?? []).map((item) => ({ ...item, width: inCells(item.width) }));
   const rows = rowsOf(cells, limit, GAP, ({ content }) => needsRow(content)).flatMap((row) => {
-    const isCard = ({ content }: (typeof row)[number]): boolean => cellWidth !== undefined && content.blocks.length === 1;
+    const isCard = ({ content }: (typeof row)[number]): boolean =>
+      cellWidth !== undefined && content.blocks.length === 1;
     const height = Math.max(...row.filter(isCard).map((item) => item.height));
     const unfolded = row.flatMap(({ content }) => underCard.get(content.id) ?? []);
-    return [row.map((item) => (isCard(item) ? { ...item, height } : item)), ...unfolded.map((item) => [{ ...item, width: Math.max(item.width, sum(row.map(({ width }) => width + GAP)) - GAP) }])];
+    return [
+      row.map((item) => (isCard(item) ? { ...item, height } : item)),
+      ...unfolded.map((item) => [
+        { ...item, width: Math.max(item.width, sum(row.map(({ width }) => width + GAP)) - GAP) },
+      ]),
+    ];
   });
   return stack(rows, GAP);
 }
 
-function rowsOf<T extends Size>(items: readonly T[], limit: number, gap: number, standsAlone: (item: T) => boolean): T[][] {
+function rowsOf<T extends Size>(
+  items: readonly T[],
+  limit: number,
+  gap: number,
+  standsAlone: (item: T) => boolean,
+): T[][] {
   const room = Math.max(limit, ...items.map(({ width }) => width));
   const rows: T[][] = [];
   for (const item of items) {
@@ -173,14 +215,23 @@ function rowsOf<T extends Size>(items: readonly T[], limit: number, gap: number,
 function stack<T extends Size>(rows: readonly (readonly T[])[], gap: number): (T & Point)[] {
   let y = 0;
   return rows.flatMap((row) => {
-    const placed = row.map((item, index) => ({ ...item, x: sum(row.slice(0, index).map(({ width }) => width + gap)), y }));
+    const placed = row.map((item, index) => ({
+      ...item,
+      x: sum(row.slice(0, index).map(({ width }) => width + gap)),
+      y,
+    }));
     y = Math.max(...placed.map(bottom)) + gap;
     return placed;
   });
 }
 
 /** Each stands level with what it is linked to, or as near as the one above it allows. */
-function sideColumn(side: readonly IslandLayout[], x: number, middle: readonly PlacedIsland[], crossings: readonly Bundle[]): PlacedIsland[] {
+function sideColumn(
+  side: readonly IslandLayout[],
+  x: number,
+  middle: readonly PlacedIsland[],
+  crossings: readonly Bundle[],
+): PlacedIsland[] {
   const boxes = blockBoxes(middle);
   const wanted = side.map((content) => {
     const { id, width, height } = content;

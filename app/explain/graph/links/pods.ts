@@ -35,9 +35,13 @@ export function specLinks(from: KubeObject, spec: PodSpec | undefined, source: O
   const ownVolumes = volumes.filter(({ name }) => !name.startsWith('kube-api-access-'));
   return [
     ...ownVolumes.flatMap((volume) => withVerb('mounts', volumeLinks(from, volume, source))),
-    ...[...initContainers, ...containers].flatMap((container) => withVerb('reads env', environmentLinks(from, container, source))),
+    ...[...initContainers, ...containers].flatMap((container) =>
+      withVerb('reads env', environmentLinks(from, container, source)),
+    ),
     ...imagePullSecrets.flatMap(({ name }) => linkTo(from, 'uses', 'Secret', name)),
-    ...(serviceAccountName === 'default' ? [] : withVerb('runs as', linkTo(from, 'uses', 'ServiceAccount', serviceAccountName))),
+    ...(serviceAccountName === 'default'
+      ? []
+      : withVerb('runs as', linkTo(from, 'uses', 'ServiceAccount', serviceAccountName))),
   ];
 }
 

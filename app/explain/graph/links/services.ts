@@ -7,7 +7,9 @@ export function serviceLinks(service: Stored<Service>, source: ObjectSource): Li
   if (!hasSelector(service) || !source.knows('Pod')) return [];
   const pods = servicePods(service, source);
   if (pods.length === 0)
-    return withVerb('selects', [noMatchingPods(service, 'routes', formatSelector({ matchLabels: service.spec?.selector }))]);
+    return withVerb('selects', [
+      noMatchingPods(service, 'routes', formatSelector({ matchLabels: service.spec?.selector })),
+    ]);
 
   const serving = readyEndpoints(service, source);
   const podLinks = pods.map((pod): Link => ({

@@ -110,11 +110,15 @@ function slotsOf({ podUids, missing, version }: SlotRow, pods: ReadonlyMap<strin
   return [...filled, ...empty].sort((a, b) => SLOT_ORDER.indexOf(a.state) - SLOT_ORDER.indexOf(b.state));
 }
 
-/** What Kubernetes believes about a machine that is off or cut off. */
+/** What Kubernetes believes about a machine that is off or cut off, and what a control plane's narrow header cannot say. */
 function nodeCards({ contents, input: { cluster } }: Sheet): Card[] {
   const cut = (cluster.cuts ?? []).flatMap(({ nodes, from = [] }) => [...nodes, ...from]);
-  const affected = cluster.nodes.filter(({ name }) => contents.off.has(name) || cut.includes(name));
-  return affected.map(({ name, ready }) => ({
+  const affected = cluster.nodes.filter(
+    ({ name, role, lack, marks }) =>
+      contents.off.has(name) || cut.includes(name) || (role === 'control-plane' && (lack ?? marks)),
+  );
+  return affected.map(({ name, role, ready, lack = [], marks = [] }) => ({
+    notes: role === 'control-plane' ? [lack, marks].flat() : [],
     id: objectKey({ kind: 'Node', name }),
     ref: { kind: 'Node', name },
     state: ready ? undefined : 'failed',

@@ -26,7 +26,7 @@ export function statusOf(node: DrawnNode, sheet: Sheet): NodeStatus {
   const conditions = status.split(',').filter((condition) => condition !== 'Ready');
   const reported = conditions.map((condition) => (condition === 'SchedulingDisabled' ? 'cordoned' : condition));
   const known = contents.waits.get(objectKey({ kind: 'Node', name }))?.[0] ?? reported.join(', ');
-  const troubles = (fault ? [cause, known] : [known, cause]).flatMap((text) => text || []);
+  const troubles = (fault ? [cause, known] : [known, cause ?? node.lack]).flatMap((text) => text || []);
   const addresses = showsDetail(input, 'routes') ? [node.address, node.podRange && `Pods ${node.podRange}`] : [];
   const saysReady = node.ready && troubles.length === 0 && showsDetail(input, 'readiness');
   const all = [...(saysReady ? ['Ready'] : troubles), ...marks, ...addresses.flatMap((text) => text ?? [])];
@@ -54,6 +54,7 @@ function stoppedOn(name: string, { input, items, layout, contents }: Sheet): str
   const agent = parts.find(
     ({ id, running, absence }) => id.endsWith(`/${name}`) && !running && !absence && !isInstance(id),
   );
+  if (agent?.lacksCri) return ['container runtime runs, but does not answer', 'runtime does not answer'];
   if (agent) return [`${partInfo(agent.id).title} is ${downWord(agent)}`, `${shortTitle(agent.id)} ${downWord(agent)}`];
   // A component that is drawn says so itself.
   const undrawn = parts.filter(({ id }) => !items.has(id) && !(program?.running && id === program.replaces));

@@ -23,7 +23,9 @@ export function drawNodes(sheet: Sheet): void {
   for (const placed of sheet.layout.nodes.values()) {
     const { name } = placed.node;
     const status = statusOf(placed.node, sheet);
-    if (!off.has(name)) drawSystemPods(name, systemPods.get(name) ?? [], status, sheet);
+    // The Pod objects of a removed node stay until they are collected, and nothing has failed.
+    const hasLeft = placed.node.isUnlisted && sheet.input.cluster.nodes.length > 0;
+    if (!off.has(name) && !hasLeft) drawSystemPods(name, systemPods.get(name) ?? [], status, sheet);
     drawNode(placed, status, off.has(name), sheet);
     if (areSeatsFree && status.tone === 'muted') drawEmptySeat(placed, sheet);
     drawConnection(placed, sheet);

@@ -21,7 +21,8 @@ export function overlaysHeldBy(heldBack: HeldBack): readonly LayerName[] {
 export function filterMap(state: MapState): MapState {
   const { heldBack = [] } = state;
   if (!heldBack.includes('unreported') && !heldBack.includes('explanations')) return state;
-  const cluster = filterCluster(state.cluster, heldBack);
+  const nodes = state.cluster.nodes.map((node) => ({ ...node, lack: undefined }));
+  const cluster = filterCluster({ ...state.cluster, nodes }, heldBack);
   const hidesRules = heldBack.includes('explanations');
   return {
     ...state,

@@ -70,6 +70,8 @@ export function drawVerdicts(sheet: Sheet): void {
   for (const verdict of all) {
     const node = sheet.layout.nodes.get(verdict.node)?.node;
     if (!node) continue;
+    // Its taint only follows from its status, which needs the room.
+    if (!node.ready && verdict.refusedBy === 'TaintToleration' && !sheet.input.story) continue;
     const isChosen = !verdict.refusedBy && frame.nodes.includes(node.name);
     // The scores belong to the first Pod. With several, only the outcome holds for all.
     const outcomeOnly = frame.count > 1 && (isChosen ? 'Fits, chosen' : !verdict.refusedBy && 'Fits');

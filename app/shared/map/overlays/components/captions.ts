@@ -29,6 +29,8 @@ export function componentState(
   if (lacked)
     return { presence: 'failing', spoken: `no ${lacked}`, captions: [`has no ${lacked}`, `no ${lacked}`, 'fails'] };
 
+  if (part.lacksCri) return { presence: 'failing', spoken: part.now, captions: ['does not answer', 'no answer'] };
+
   const presence = part.running ? 'running' : 'stopped';
   if (part.isCrashing) return { presence, spoken: 'crashing', captions: ['keeps crashing', 'crashing'] };
   if (id.startsWith('etcd/')) {

@@ -1,0 +1,60 @@
+import { expect, it } from 'vitest';
+import type { ClusterSnapshot, NodeView } from '../../../contracts/ipc/map.ts';
+import { filterMap } from '../held-back/filter.ts';
+import type { MapScene } from '../scene.ts';
+import { clusterOf, replica, sceneOf, wordsOf } from '../testing.ts';
+
+const bare = (name: string, more = {}) => replica(name, 1, 1, { name, owner: undefined, workload: undefined, ...more });
+const cardsOf = ({ items }: MapScene) => items.filter(({ shape }) => shape === 'card').map(wordsOf);
+const withPods = (...pods: ClusterSnapshot['pods']) => ({ ...clusterOf(2, []), pods });
+const changed = (cluster: ClusterSnapshot, change: Partial<NodeView>) => ({
+  ...cluster,
+  nodes: [{ ...cluster.nodes[0]!, ...change }],
+});
+const system = { namespace: 'kube-system' };
+
+it('keeps the cards of bare Pods when another card joins them', () => {
+  const cluster = withPods(bare('a'), bare('b'), bare('c'));
+  const cut = sceneOf({ ...cluster, cuts: [{ nodes: ['worker-1'] }] });
+  expect(cardsOf(cut)).toEqual(['Node worker-1 Ready', ...cardsOf(sceneOf(cluster))]);
+  expect(cardsOf(cut)).toHaveLength(4);
+});
+
+it('says the rule of the Pod that a step is about, unless the step holds explanations back', () => {
+  const cluster = withPods(
+    ...Array.from({ length: 30 }, (_, index) => bare(`p${index}`, { rules: ['tolerates gpu'] })),
+  );
+  const state = { cluster, overlays: [], scope: { showSystem: false }, subject: ['Pod/p29'] };
+  const withRule = (scene: MapScene) => cardsOf(scene).filter((words) => words.includes('tolerates gpu'));
+  expect(withRule(sceneOf(cluster, state))).toEqual([expect.stringContaining('p29')]);
+  expect(withRule(sceneOf(cluster, filterMap({ ...state, heldBack: ['explanations'] })))).toEqual([]);
+});
+
+it('shows what a new cluster lacks, and the system Pods that wait for it', () => {
+  const waiting = withPods(replica('coredns', 1, 0, system));
+  const scene = sceneOf(changed(waiting, { ready: false, status: 'NotReady', lack: 'has no Pod network' }));
+  expect(cardsOf(scene)).toEqual(['Node control-plane NotReady has no Pod network']);
+  expect(scene.layout.pods.size).toBe(1);
+  expect(sceneOf(waiting).layout.pods.size).toBe(0);
+});
+
+it("shows the control plane's versions during an upgrade", () => {
+  const marks = ['kubelet v1.35.0', 'kube-apiserver v1.36.2'];
+  expect(cardsOf(sceneOf(changed(withPods(), { marks })))[0]).toContain(marks.join(' '));
+});
+
+it('counts no failing system Pods on a node that has left the cluster', () => {
+  const cluster = withPods(replica('kube-proxy', 1, 1, { ...system, status: 'Error' }));
+  const hasChip = ({ items }: MapScene) => items.some(({ id }) => id === 'system/worker-1');
+  expect([cluster, changed(cluster, {})].map((one) => hasChip(sceneOf(one)))).toEqual([true, false]);
+});
+
+it('does not call a runtime stopped whose process runs', () => {
+  const { parts, ...cluster } = withPods();
+  const silent = parts.map((part) =>
+    part.id === 'container-runtime/worker-1' ? { ...part, running: false, lacksCri: true } : part,
+  );
+  const { items } = sceneOf({ ...cluster, parts: silent }, { overlays: ['components'] });
+  expect(items.find(({ id }) => id === 'node/worker-1')!.label).toContain('runs, but does not answer');
+  expect(items.filter(({ state }) => state === 'stopped')).toEqual([]);
+});
