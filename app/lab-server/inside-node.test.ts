@@ -83,11 +83,11 @@ test('a rule rewrites a request, and goes stale without kube-proxy', async () =>
   const replaced = deployment({ env: [{ name: 'A', value: 'b' }] }, HERE, { replicas: 2 });
   await lab.apply('default', replaced, { ...service(), metadata: { name: 'late' } });
   await lab.advance(20);
-  await shows('network', /not in the rule[^]*no endpoint[^]*out of date/, ['web']);
+  await shows('network', /not in the rule[^]*no longer listed\nThe rule is out of date: it sends all/, ['web']);
   await shows('network', /no rule for late/, ['late']);
   await lab.run(`component start kube-proxy/${WORKER}`);
   await lab.advance(10);
-  await shows('network', /1\/2.*\n.*1\/2.*\nThe kernel rewrites/, ['late']);
+  await shows('network', /50 %.*\n.*50 %.*\nThe kernel rewrites/, ['late']);
 }, 60_000);
 
 test('an edit waits for a restart, a unit says why it fails, and a repair keeps the earlier state', async () => {

@@ -10,7 +10,7 @@ import type { Actor, NodeFocus, Words } from './words.ts';
 /** One way out of the kernel. */
 export interface Branch {
   readonly address: string;
-  /** `1/2` of the new connections. */
+  /** `50 %` of the new connections. */
   readonly share?: string | undefined;
   readonly route: string;
   readonly target: Words;
@@ -81,8 +81,7 @@ export function networkScene(facts: NodeFacts<'network'>, focus: NodeFocus): Net
     requested ??
     pairs.find(({ difference }) => difference) ??
     pairs[0];
-  // A request from before the rule was written says nothing about that rule.
-  const request = pair === requested && latest?.metRule === (pair?.rule !== undefined) ? latest : undefined;
+  const request = requested && pair === requested && isCurrent(latest, requested) ? latest : undefined;
   const direct = latest && !requested && !latest.metRule ? latest : undefined;
 
   const endpoints = pair ? endpointsOf(pair) : [];
@@ -103,6 +102,14 @@ export function networkScene(facts: NodeFacts<'network'>, focus: NodeFocus): Net
     ...proxyOf(machine, facts.at),
     lanes,
   };
+}
+
+/** False if the rule or its endpoint has changed since, so that the request would now end otherwise. */
+function isCurrent({ metRule, destination, outcome }: NodeRequest, { rule, stale }: Pair): boolean {
+  if (!rule) return !metRule;
+  if (rule.endpoints.length === 0) return outcome === 'no-endpoints';
+  const address = socket(destination);
+  return rule.endpoints.map(socket).includes(address) && !(outcome === 'connected' && stale.includes(address));
 }
 
 /** The learner's Services first. Either side is undefined if it cannot be read. */
@@ -132,8 +139,9 @@ function compared(pair: Pair): Pair {
   const targets = new Set(rule.endpoints.map(socket));
   const stale = [...targets].filter((address) => !usable.has(address));
   const missing = service.prefersNearEndpoints ? [] : ready.filter((address) => !targets.has(address));
+  const share = stale.length === targets.size ? 'all' : `${stale.length} in ${targets.size}`;
   const [difference] = [
-    stale.length > 0 && `${stale.length} in ${targets.size} new connections go to an address that is no ready endpoint`,
+    stale.length > 0 && `it sends ${share} new connections to what is no longer a ready endpoint`,
     missing.length > 0 && `it lacks ${counted(missing.length, 'ready endpoint')}`,
     service.hasAffinity !== Boolean(rule.sessionAffinitySeconds) && 'it has the old session affinity',
   ].filter((text) => text !== false);
@@ -175,9 +183,9 @@ function serviceLane(
     const name = listed?.pod ?? names[endpoint.address] ?? 'endpoint';
     return {
       address,
-      share: rule.endpoints.length > 1 ? `1/${rule.endpoints.length}` : undefined,
+      share: rule.endpoints.length > 1 ? `${Math.round(100 / rule.endpoints.length)} %` : undefined,
       route: routeTo(endpoint.address, machine.routes, names),
-      target: stale.includes(address) ? failed(listed ? 'not ready' : 'no endpoint') : plain(name),
+      target: stale.includes(address) ? failed(listed ? 'not ready' : 'no longer listed') : plain(name),
       outcome: request && socket(request.destination) === address ? outcomeOf(request) : undefined,
     };
   });

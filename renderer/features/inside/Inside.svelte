@@ -25,6 +25,9 @@
   });
   const isCrashing = $derived(cluster.parts.some((part) => part.id === component && part.isCrashing));
   const isStopped = $derived(cluster.parts.some(({ id, running }) => id === component && !running));
+  // The drawing covers the node's own place on the map.
+  const hasApi = $derived(!cluster.parts.some(({ id, running }) => id === 'kube-apiserver' && !running));
+  const node = $derived(hasApi ? cluster.nodes.find(({ name }) => name === place?.node) : undefined);
 
   /** Back in the part that a step opened, its details return. */
   function move(change: Partial<NodePlace>): void {
@@ -36,6 +39,7 @@
 <section class="look-inside" data-part={component} aria-label="Inside {title}">
   <header>
     <h2 class="in-line" {title}>{title}</h2>
+    {#if node}<span class="status" class:in-bad={!node.ready}>{node.status.replace(',SchedulingDisabled', ', cordoned')}</span>{/if}
     {#if isStopped}<span class="in-tag in-bad">
         {component === 'etcd' ? 'unavailable' : isCrashing ? 'crashing' : 'stopped'}
       </span>{/if}
@@ -89,6 +93,10 @@
     color: var(--hue);
     font-size: var(--size-3);
     font-weight: 600;
+  }
+  .status {
+    flex: none;
+    font-size: var(--size-2);
   }
   button {
     display: grid;

@@ -86,7 +86,11 @@ function fitted(all: readonly DrawnGroup[], focus: NodeFocus): Pick<SetupScene, 
     return { groups: all, folded: [], omitted: 0 };
   const isBeside = ({ id, head, rows }: DrawnGroup): boolean =>
     rows.length === 0 && !hasTrouble(head) && !head.was && head.disk.tone === 'plain' && !focus.details.includes(id);
-  let groups = all.filter((group) => !isBeside(group));
+  let groups = all;
+  const fits = (): boolean => heightOf(groups) + HEIGHT.head <= focus.height;
+  for (const group of all.filter(isBeside)) if (!fits()) groups = groups.filter((one) => one !== group);
+  const folded = all.filter((group) => !groups.includes(group)).map(({ id, head }) => ({ id, name: head.name }));
+
   const rows = groups.flatMap((group) => group.rows);
   const worthOf = (row: SetupRow): number =>
     4 * Number(focus.details.includes(row.name) || rows.some(({ parent }) => parent === row.name)) +
@@ -94,11 +98,11 @@ function fitted(all: readonly DrawnGroup[], focus: NodeFocus): Pick<SetupScene, 
     Number(row.was !== undefined);
   let omitted = 0;
   for (const least of rows.toReversed().sort((a, b) => worthOf(a) - worthOf(b))) {
-    if (heightOf(groups) + HEIGHT.head <= focus.height) break;
+    if (fits()) break;
     groups = groups.map((group) => ({ ...group, rows: group.rows.filter((row) => row !== least) }));
     omitted++;
   }
-  return { groups, omitted, folded: all.filter(isBeside).map(({ id, head }) => ({ id, name: head.name })) };
+  return { groups, omitted, folded };
 }
 
 function heightOf(groups: readonly SetupGroup[]): number {
@@ -138,7 +142,7 @@ function problemOf(rows: readonly SetupRow[]): string | undefined {
 function changeOf(rows: readonly SetupRow[]): string | undefined {
   if (rows.some(hasTrouble)) return undefined;
   const changed = rows.filter(({ was }) => was?.disk !== undefined).map(({ name }) => name);
-  if (changed.length === 0) return rows.some(({ was }) => was) ? 'What runs agrees with the disk again.' : undefined;
+  if (changed.length === 0) return rows.some(({ was }) => was) ? 'The marked rows have changed, and nothing differs any more.' : undefined;
   if (changed.length > MAX_NAMED_CHANGES) return `${changed.length} changes on disk are now in effect.`;
   return `Changed on disk, and now in effect: ${changed.join(' and ')}.`;
 }

@@ -43,17 +43,20 @@
     --client: 58px;
     --dialled: 148px;
     --rule: 40px;
-    --target: 150px;
+    --target: 172px;
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    min-height: var(--fill);
   }
   .top {
     display: grid;
     grid-template:
-      '. . . service' 22px 'name proxy watches service' 34px 'written proxy . service' minmax(44px, auto) /
+      '. . . service' 30px 'name proxy watches service' 34px 'written proxy . service' minmax(44px, auto) /
       calc(var(--client) + var(--dialled)) var(--rule) minmax(12px, 1fr) minmax(0, 260px);
   }
   .service {
     grid-area: service;
-    padding-bottom: 10px;
+    padding-block: 6px 10px;
   }
   .service .nd-card {
     display: grid;
@@ -113,6 +116,7 @@
     position: relative;
     isolation: isolate;
     display: grid;
+    grid-template-rows: max-content;
     gap: 2px;
     padding: 5px 0 8px;
   }

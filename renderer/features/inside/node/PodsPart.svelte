@@ -208,6 +208,7 @@
   }
   @container node (width < 500px) {
     .pods {
+      --asked: 38%;
       --side: 10px;
       --between: 20px;
     }

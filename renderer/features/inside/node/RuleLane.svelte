@@ -23,7 +23,7 @@
       {@const isStale = target.tone === 'failed'}
       <div class="branch">
         <div class="wire" class:taken={outcome}>
-          <span><span class="nd-mono">{address}</span> <span class="nd-quiet">{share}</span></span>
+          <span><span class="nd-mono">{address}</span> <span class="nd-quiet share">{share}</span></span>
           <i class="nd-arrow" class:nd-failed={isStale || outcome?.tone === 'failed'}></i>
           <span class="nd-line nd-quiet">{route}</span>
         </div>
@@ -41,6 +41,7 @@
 
 <style>
   .lane {
+    --wire: var(--edge);
     display: grid;
     grid-template-columns: var(--client) var(--dialled) var(--rule) 24px minmax(0, 1fr);
     align-items: center;
@@ -61,7 +62,8 @@
   }
   .wire {
     display: grid;
-    grid-template: 19px 2px minmax(19px, auto) / minmax(0, 1fr);
+    grid-template: 19px 2px 19px / minmax(0, 1fr);
+    align-content: center;
     align-items: center;
   }
   .wire > span {
@@ -73,9 +75,6 @@
   }
   .dialled > span {
     padding-left: 28px;
-  }
-  .lane {
-    --wire: var(--edge);
   }
   .taken {
     --wire: var(--accent);
@@ -94,7 +93,7 @@
     position: relative;
     display: grid;
     grid-template-columns: minmax(0, 1fr) var(--target);
-    padding-block: 2px;
+    padding-block: 4px;
   }
   .branch::before {
     content: '';
@@ -108,6 +107,9 @@
   .branch:last-child::before {
     bottom: 50%;
   }
+  .share {
+    margin-left: 4px;
+  }
   .rest {
     padding-left: 8px;
   }
@@ -118,7 +120,7 @@
   @container node (width < 500px) {
     .lane {
       grid-template-columns: var(--rule) 10px minmax(0, 1fr);
-      padding-left: var(--dialled);
+      padding: 0 0 8px var(--dialled);
     }
     .client,
     .dialled i {

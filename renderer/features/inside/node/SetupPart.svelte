@@ -32,7 +32,7 @@
 
 {#snippet line(row: SetupRow, group?: DrawnGroup)}
   {@const { name, disk, effect, was, isNew, parent, error } = row}
-  {@const isMarked = was !== undefined || (!group && pointedAt.includes(name))}
+  {@const isMarked = was !== undefined || isNew || (!group && pointedAt.includes(name))}
   <div class="columns line {effect.tone}" class:head={group} class:marked={isMarked} role="row">
     <div class="name" class:nd-line={!group} class:setting={parent} title={name} role="rowheader">
       {#if group}{@render title(group)}{:else}{name.replace(/^authentication\./, '')}{/if}
