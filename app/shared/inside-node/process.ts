@@ -12,7 +12,14 @@ export interface DrawnProcess {
   readonly limits: readonly string[];
 }
 
-const NAMESPACES = { mnt: 'files', pid: 'processes', net: 'address', uts: 'host name', ipc: 'shared memory', user: 'user IDs' };
+const NAMESPACES = {
+  mnt: 'files',
+  pid: 'processes',
+  net: 'address',
+  uts: 'host name',
+  ipc: 'shared memory',
+  user: 'user IDs',
+};
 
 export function drawnProcess(container: string, process: ContainerProcess): DrawnProcess {
   const { pid, command, memoryBytes, memoryLimitBytes, cpuLimitMillis } = process;

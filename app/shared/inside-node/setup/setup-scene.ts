@@ -142,7 +142,8 @@ function problemOf(rows: readonly SetupRow[]): string | undefined {
 function changeOf(rows: readonly SetupRow[]): string | undefined {
   if (rows.some(hasTrouble)) return undefined;
   const changed = rows.filter(({ was }) => was?.disk !== undefined).map(({ name }) => name);
-  if (changed.length === 0) return rows.some(({ was }) => was) ? 'The marked rows have changed, and nothing differs any more.' : undefined;
+  if (changed.length === 0)
+    return rows.some(({ was }) => was) ? 'The marked rows have changed, and nothing differs any more.' : undefined;
   if (changed.length > MAX_NAMED_CHANGES) return `${changed.length} changes on disk are now in effect.`;
   return `Changed on disk, and now in effect: ${changed.join(' and ')}.`;
 }
