@@ -68,6 +68,8 @@ export interface BuildOptions {
   readonly patches?: readonly object[];
   readonly images?: readonly { readonly name: string }[];
   readonly components?: readonly string[];
+  /** Called where real Flux would render something else. */
+  readonly warn?: (warning: NotSimulated) => void;
 }
 
 /** What the Flux add-on asks of the world outside the simulation. Each may throw a {@link FluxError}. */

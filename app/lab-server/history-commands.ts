@@ -1,4 +1,5 @@
 import type { Cluster, Destination, SnapshotsCapability } from '../cluster/cluster.ts';
+import { gitStaysNote } from '../cluster/past/git-stays.ts';
 import type { LabCommand } from './command.ts';
 
 const HISTORY_LINES = 30;
@@ -33,7 +34,9 @@ export const backCommand: LabCommand = {
     const snapshots = past(cluster);
     if (to === undefined) throw new Error('usage: lab back REVISION, 5m, SNAPSHOT or undo');
     const { at, revision } = await snapshots.goTo(destination(to, snapshots), new AbortController().signal);
-    return `The cluster is at revision ${revision} again, ${timeOf(at)}. To return, run: lab back undo`;
+    const arrival = `The cluster is at revision ${revision} again, ${timeOf(at)}. To return, run: lab back undo`;
+    const note = to !== 'undo' && gitStaysNote(cluster);
+    return note ? `${arrival}\n${note}` : arrival;
   },
 };
 

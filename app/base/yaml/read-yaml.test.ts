@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { readYaml } from './read-yaml.ts';
+import { readYaml, readYamlDocuments } from './read-yaml.ts';
 
 it.each([
   ['0400', 256],
@@ -41,4 +41,10 @@ it('refuses what would expand without bound', () => {
   expect(() => readYaml(['a0: &a0 x', ...doubling].join('\n'))).toThrow('excessive aliasing');
   expect(() => readYaml('&a [*a]')).toThrow('contains itself');
   expect(() => readYaml('['.repeat(9_000) + ']'.repeat(9_000))).toThrow('levels of nesting');
+});
+
+it('reads all documents however they are separated, and counts lines through the file', () => {
+  const text = '---\r\na: yes\r\n--- # empty\r\n--- \r\nb: |\r\n  ---\r\n...\r\n--- { c: 1 }\r\n';
+  expect(readYamlDocuments(text)).toEqual([{ a: true }, { b: '---\n' }, { c: 1 }]);
+  expect(() => readYamlDocuments('a: 1\n---\nb: c: d\n')).toThrow('line 3');
 });

@@ -30,6 +30,16 @@ const BYTES_PER_NODE = 16;
 
 /** The first document that is not empty, as kubectl and the Kubernetes components read it. @throws YamlError */
 export function readYaml(source: string | Uint8Array): YamlDocument {
+  const [first] = documentsIn(source);
+  return first ?? { value: undefined, duplicates: [] };
+}
+
+/** The values of all documents that are not empty. @throws YamlError */
+export function readYamlDocuments(source: string | Uint8Array): unknown[] {
+  return Array.from(documentsIn(source), ({ value }) => value);
+}
+
+function* documentsIn(source: string | Uint8Array): Generator<YamlDocument> {
   const decoded = typeof source === 'string' ? source : decodeText(source);
   const text = decoded.replace(/^\uFEFF/, '').replaceAll(/\r\n?/g, '\n');
   const lineCounter = new LineCounter();
@@ -37,9 +47,8 @@ export function readYaml(source: string | Uint8Array): YamlDocument {
     if (errors[0]) throw new YamlError(describeError(errors[0], lineCounter));
     const converter = new Converter(lineCounter);
     const value = converter.convert(contents, 1);
-    if (value !== null) return { value, duplicates: converter.duplicates };
+    if (value !== null) yield { value, duplicates: converter.duplicates };
   }
-  return { value: undefined, duplicates: [] };
 }
 
 function parseDocuments(text: string, lineCounter: LineCounter): readonly { errors: YAMLError[]; contents: unknown }[] {

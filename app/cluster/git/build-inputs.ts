@@ -8,8 +8,7 @@ import {
   rewriteKustomization,
 } from '../../base/real-programs/kustomization.ts';
 import { isPortablePath } from '../../base/real-programs/protocol.ts';
-import { decodeText } from '../../base/yaml/decode-text.ts';
-import { readYaml } from '../../base/yaml/read-yaml.ts';
+import { readYaml, readYamlDocuments } from '../../base/yaml/read-yaml.ts';
 import { FluxError, type BuildOptions } from '../git.ts';
 
 type Files = ReadonlyMap<string, Buffer>;
@@ -17,9 +16,6 @@ type Fields = Record<string, unknown>;
 
 export const buildFailure = (message: string): FluxError =>
   new FluxError('BuildFailed', `kustomize build failed: ${message}`);
-
-export const documentsOf = (text: string): unknown[] =>
-  text.split(/^---(?=\s|$)/m).flatMap((part) => readYaml(part).value ?? []);
 
 /** The folder to build, and only the files that its kustomization leads to. Each reference has been checked. */
 export function buildInputs(files: Files, options: BuildOptions): { folder: string; inputs: Files } {
@@ -86,7 +82,7 @@ function scan(files: Files, folder: string): string[] {
 
 function checkManifests(file: string, bytes: Buffer): void {
   try {
-    for (const document of documentsOf(decodeText(bytes)))
+    for (const document of readYamlDocuments(bytes))
       if (!(document as Fields)['kind']) throw new Error('missing Resource metadata');
   } catch (error) {
     throw new FluxError('BuildFailed', `failed to decode Kubernetes YAML from ${file}: ${(error as Error).message}`);

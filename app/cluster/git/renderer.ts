@@ -5,9 +5,11 @@ import { promisify } from 'node:util';
 import { Enclosure } from '../../base/real-programs/enclosure.ts';
 import { PrivateFolder } from '../../base/real-programs/private-folder.ts';
 import { sandboxOf, type Argv } from '../../base/real-programs/sandbox.ts';
+import { readYamlDocuments } from '../../base/yaml/read-yaml.ts';
 import type { KubeObject } from '../../contracts/k8s/index.ts';
 import { FluxError, type BuildOptions } from '../git.ts';
-import { buildFailure, buildInputs, documentsOf } from './build-inputs.ts';
+import { buildFailure, buildInputs } from './build-inputs.ts';
+import { withAllDocuments } from './utf16-manifests.ts';
 
 const LIMITS = { timeout: 20_000, maxBuffer: 4 * 1024 * 1024, killSignal: 'SIGKILL' } as const;
 const ROOT = '/repository';
@@ -33,8 +35,8 @@ export class Renderer {
     const run = new PrivateFolder(this.#enclosure.folder);
     try {
       run.add({ path: '/config', data: btoa(JSON.stringify(NO_SERVER)), isKubeconfig: true });
-      for (const [file, bytes] of inputs) run.add({ path: `${ROOT}/${file}`, data: bytes.toString('base64') });
-      return documentsOf(await this.#kustomize(run, run.pathOf(path.posix.join(ROOT, folder)))) as KubeObject[];
+      for (const [file, bytes] of inputs) run.add({ path: `${ROOT}/${file}`, data: withAllDocuments(file, bytes, options.warn).toString('base64') });
+      return readYamlDocuments(await this.#kustomize(run, run.pathOf(path.posix.join(ROOT, folder)))) as KubeObject[];
     } finally {
       run.remove();
     }

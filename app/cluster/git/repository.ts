@@ -1,12 +1,12 @@
 // Reads and writes a bare repository with a library, so no hook, filter or setting in it can start a program.
 import fs from 'node:fs';
 import path from 'node:path';
-import ignore from 'ignore';
 import git from 'isomorphic-git';
 import semver from 'semver';
 import { FluxError, type Checkout, type FetchedCommit, type GitReference } from '../git.ts';
 import { blobSize } from './object-size.ts';
 import { addMissingSettings, REMOTE_SETTINGS } from './settings.ts';
+import { ignoredBy } from './source-ignore.ts';
 
 const MIB = 1024 * 1024;
 const MAX_ENTRIES = 2_000;
@@ -117,10 +117,9 @@ export async function readFiles(gitdir: string, checkout: Checkout): Promise<Map
     if (path.posix.basename(file) === '.sourceignore')
       patterns.push(...patternsOf(String(await read(oid)), path.posix.dirname(file)));
   patterns.push(...patternsOf(checkout.ignore ?? '', '.'));
-  const filter = ignore({ ignorecase: false }).add(ALWAYS_IGNORED);
-  filter.add(patterns.length > 0 ? patterns : IGNORED_BY_DEFAULT);
+  const isIgnored = ignoredBy([...ALWAYS_IGNORED, ...(patterns.length > 0 ? patterns : IGNORED_BY_DEFAULT)]);
   const files = new Map<string, Buffer>();
-  for (const [file, oid] of blobs) if (!filter.ignores(file)) files.set(file, await read(oid));
+  for (const [file, oid] of blobs) if (!isIgnored(file)) files.set(file, await read(oid));
   return files;
 }
 

@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import { readYaml, YamlError } from '../../base/yaml/read-yaml.ts';
+import { readYamlDocuments, YamlError } from '../../base/yaml/read-yaml.ts';
 import type { CheckSpecs } from '../../contracts/lab/index.ts';
 import { readLearnerFiles } from '../learner-files.ts';
 import { runOnCopies } from '../run-on-copies.ts';
@@ -13,9 +13,6 @@ type Rendered = { readonly renders: unknown[][] } | { readonly fault: string };
 /** A chart's schema may refer to URLs and files, so it is not used. */
 const TEMPLATE = ['template', 'trial', './chart', '--values', 'values.json', '--skip-schema-validation'];
 
-/** As Kubernetes reads them, for which an unquoted `yes` is no string. */
-const documentsOf = (output: string): unknown[] => output.split(/^---$/m).flatMap((text) => readYaml(text).value ?? []);
-
 async function renderAll({ values }: Spec, files: Files, context: CheckContext): Promise<Rendered> {
   const renders: unknown[][] = [];
   for (const one of values) {
@@ -24,7 +21,7 @@ async function renderAll({ values }: Spec, files: Files, context: CheckContext):
     const result = await runOnCopies('helm', () => TEMPLATE, [...files, ['values.json', json]], context);
     if ('refusal' in result) return failed(result.refusal.replace(/Use --debug.*/s, '').trim());
     try {
-      renders.push(documentsOf(result.output));
+      renders.push(readYamlDocuments(result.output));
     } catch (error) {
       if (error instanceof YamlError) return failed(error.message);
       throw error;

@@ -2,6 +2,7 @@ import { SeededIds, SeededRandom, VirtualClock, type Clock, type Host } from '..
 import { DisposableStore, Emitter } from '../../base/lifecycle/index.ts';
 import type { Cause, TraceEvent, TraceInstances } from '../../contracts/trace/index.ts';
 import type { AddonDoors } from '../addons/addon.ts';
+import { fluxAddon } from '../addons/flux/addon.ts';
 import { behindLoadBalancer, chosenAddons, installLater } from '../addons/index.ts';
 import { controlPlanePrograms } from '../addons/control-plane/programs.ts';
 import { Entrance } from '../apiserver/http/entrance.ts';
@@ -241,6 +242,8 @@ export class SimCluster {
         ended: this.#ended,
       }),
       standInPrograms(this.apiServer.reader, transport, this.adminTransport()),
+      // Flux can also be installed from its own manifests.
+      fluxAddon.programs(doors),
       ...chosen.map((addon) => addon.programs(doors)),
     ) as HostedPrograms;
     this.nodes = buildNodes(this, {

@@ -29,6 +29,7 @@ import { containousWhoami, echoServer, httpEcho, whoami } from './web-samples.ts
 import { webappColor } from './webapp-color.ts';
 import { wordpress } from './wordpress.ts';
 import { curlImage, leaker, perlImage, stressImage, vishStressImage } from './workloads.ts';
+import { fluxImage } from './flux.ts';
 import { standInImage } from './stand-in/image.ts';
 import { OTHER_VERSIONS, STAND_IN_VERSIONS } from './stand-in/known-images.ts';
 import {
@@ -175,7 +176,7 @@ function lookUpTag(repository: string, tag: string): FoundImage | undefined {
   const hasManyTags = isByAuthor(held) || /\/(bitnami|bitnamilegacy|sig-storage)\//.test(held);
   if (model && !hasManyTags) return otherTagOf(model, tag, reference);
   if (!hasRepository(held) || !isPlausibleTag(held, tag)) return undefined;
-  return describe(standInImage(held, tag), tag, reference);
+  return describe(fluxImage(held, tag) ?? standInImage(held, tag), tag, reference);
 }
 
 /** A variant of a modelled version is that model. For another real version the closest model stands in. */

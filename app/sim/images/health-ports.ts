@@ -7,6 +7,8 @@ import { plain } from './until-told.ts';
 export interface HealthPort {
   readonly port: number;
   readonly address?: string;
+  /** What it answers, if not the usual health checks. */
+  readonly paths?: RegExp;
   readonly tls?: true;
   readonly limits?: TlsLimits;
   /** Who shows no certificate learns nothing. */
@@ -23,7 +25,7 @@ export function openHealthPorts(
   onTaken?: (port: HealthPort) => void,
 ): { dispose(): void } {
   const servers = ports.flatMap((wanted) => {
-    const { port, address, tls, limits, isGuarded } = wanted;
+    const { port, address, tls, limits, isGuarded, paths = PATHS } = wanted;
     try {
       return [
         process.world.network.listen(
@@ -34,7 +36,7 @@ export function openHealthPorts(
               ({ path }) =>
                 isGuarded
                   ? plain('Unauthorized', 401)
-                  : PATHS.test(path)
+                  : paths.test(path)
                     ? plain('ok')
                     : tls
                       ? plain(`forbidden: User "system:anonymous" cannot get path ${JSON.stringify(path)}\n`, 403)

@@ -8,7 +8,6 @@ import { gitRepositories } from './types.ts';
 const namespace = 'flux-system';
 const RBAC = 'rbac.authorization.k8s.io';
 
-/** Not Flux's own images: these are models, and the real names stay stand-ins. */
 const imageOf = (name: string): string => `docker.io/orrery/${name}:1.0`;
 
 function controllerManifests(name: string, role: string): object[] {

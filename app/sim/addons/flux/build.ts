@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { FluxError, type Checkout } from '../../../cluster/git.ts';
+import type { NotSimulated } from '../../../contracts/explain/not-simulated.ts';
 import type { KubeObject } from '../../../contracts/k8s/index.ts';
 import { asFluxError, type Reconciliation } from './reconciliation.ts';
 import { recordKey, REQUESTED_AT, type GitRepository, type Kustomization } from './types.ts';
@@ -9,6 +10,7 @@ interface Build {
   readonly inputs: string;
   readonly objects: readonly KubeObject[];
   readonly digest: string;
+  readonly warnings?: readonly NotSimulated[];
   readonly failure?: { readonly reason: string; readonly message: string };
 }
 
@@ -32,7 +34,9 @@ export async function buildOf(
     if (!isRequested) throw new FluxError(known.failure.reason, known.failure.message);
   }
   try {
-    const objects = checkout && (await askGit((git) => git.render(checkout, options)));
+    const warnings: NotSimulated[] = [];
+    const warn = (warning: NotSimulated): void => void warnings.push(warning);
+    const objects = checkout && (await askGit((git) => git.render(checkout, { ...options, warn })));
     if (!objects) throw new Error('Source is not ready, artifact not found');
     const nameless = objects.find(({ apiVersion }) => !apiVersion);
     if (nameless)
@@ -43,6 +47,7 @@ export async function buildOf(
     const build = {
       inputs,
       objects,
+      warnings,
       digest: `sha256:${createHash('sha256').update(JSON.stringify(objects)).digest('hex')}`,
     };
     records.put(key, build);

@@ -11,6 +11,7 @@ import { unlessNotFound } from '../../machinery/status.ts';
 import type { AddonDoors } from '../addon.ts';
 import { serviceAccountClient } from '../service-account.ts';
 import { Reconciliation, type ControllerContext } from './reconciliation.ts';
+import { startUp } from './start-up.ts';
 import { gitRepositories, recordKey, REQUESTED_AT, type FluxObject, type GitRepository } from './types.ts';
 
 const FINALIZER = 'finalizers.fluxcd.io';
@@ -44,6 +45,7 @@ export function controllerProgram<T extends FluxObject>(
   return async (process, pod) => {
     const { clock, machine } = process.world;
     const client = serviceAccountClient(doors.transport, pod, controller.name, `${controller.name}/v0.0.0`);
+    const ports = startUp(process, controller.name);
     const ended = new AbortController();
     const loop = new FluxLoop(controller, pod.name, {
       client,
@@ -64,6 +66,7 @@ export function controllerProgram<T extends FluxObject>(
     } finally {
       ended.abort();
       loop.dispose();
+      ports.dispose();
     }
     return 0;
   };
@@ -99,7 +102,7 @@ class FluxLoop<T extends FluxObject> {
     this.#sources = this.#life.add(new Informer(client, clock, gitRepositories));
     this.#sources.handle({
       onUpdate(source, previous, cause) {
-        if (source.status.artifact?.revision === previous.status.artifact?.revision) return;
+        if (source.status?.artifact?.revision === previous.status?.artifact?.revision) return;
         for (const object of objects.list())
           if (sourceOf(object as unknown as T) === keyOf(source)) queue.add(keyOf(object), cause);
       },
@@ -160,7 +163,7 @@ class FluxLoop<T extends FluxObject> {
       generation,
       annotations?.[REQUESTED_AT],
       deletionTimestamp,
-      source?.status.artifact?.revision,
+      source?.status?.artifact?.revision,
     ].join(' ');
   }
 }

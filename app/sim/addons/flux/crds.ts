@@ -132,6 +132,13 @@ const OTHER_KINDS = [
   ['image', 'v1', 'ImageRepository ImagePolicy ImageUpdateAutomation'],
 ] as const;
 
+const SHORT_NAMES: Readonly<Record<string, string[]>> = {
+  HelmRelease: ['hr'],
+  HelmChart: ['hc'],
+  HelmRepository: ['helmrepo'],
+  OCIRepository: ['ocirepo'],
+};
+
 /** It needs no controller: the default of its status says that it is not simulated. */
 function unsimulatedKind(area: string, version: string, kind: string): object {
   const message = `${kind} is not simulated. Of Flux's kinds, only GitRepository and Kustomization are.`;
@@ -144,7 +151,7 @@ function unsimulatedKind(area: string, version: string, kind: string): object {
   };
   const resource = `${kind.toLowerCase().replace(/y$/, 'ie')}s`;
   const properties = { spec: ANY_OBJECT, status: status({}, { conditions: [ready] }) };
-  return definition({ group: `${area}.toolkit.fluxcd.io`, version, resource, kind }, properties);
+  return definition({ group: `${area}.toolkit.fluxcd.io`, version, resource, kind }, properties, SHORT_NAMES[kind]);
 }
 
 export const fluxCrds = (): object[] => [

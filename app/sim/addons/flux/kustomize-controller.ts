@@ -1,6 +1,7 @@
 // models fluxcd/kustomize-controller: KustomizationReconciler
 import { rfc3339 } from '../../../base/clock/index.ts';
 import { FluxError } from '../../../cluster/git.ts';
+import { notSimulatedMessage } from '../../../shared/not-simulated-message.ts';
 import { goDurationText } from '../../machinery/go/duration.ts';
 import { unlessNotFound } from '../../machinery/status.ts';
 import { buildOf } from './build.ts';
@@ -107,11 +108,15 @@ async function deliver(pass: Pass, source: GitRepository, revision: string): Pro
   pass.mark('Ready', 'Unknown', 'Progressing', 'Reconciliation in progress');
   markProgress(pass, 'Building manifests', revision);
   await pass.save();
-  const { objects, digest } = await buildOf(pass, source).catch((error: FluxError) => {
+  const { objects, digest, warnings = [] } = await buildOf(pass, source).catch((error: FluxError) => {
     if (error.reason === 'BuildFailed') status.lastAttemptedRevision = revision;
     throw error;
   });
   status.lastAttemptedRevision = revision;
+  for (const warning of warnings) {
+    if (revision !== status.lastAppliedRevision) pass.context.report(warning);
+    pass.event('Warning', `Revision ${revision}: ${notSimulatedMessage(warning)}`, 'NotSimulated');
+  }
   markProgress(pass, 'Detecting drift', revision);
   const manager = new ResourceManager(pass);
   const [last] = status.history ?? [];

@@ -26,6 +26,9 @@ export interface ControllerContext {
 const FIRST_CONDITIONS = ['Stalled', 'Reconciling', 'Ready'];
 const sortKey = ({ type }: Condition): string =>
   FIRST_CONDITIONS.includes(type) ? String(FIRST_CONDITIONS.indexOf(type)) : type;
+const REMEDIES: Readonly<Record<string, { remedy: string }>> = {
+  secretRef: { remedy: 'Remove it: a repository from lab git create needs no credentials.' },
+};
 const MAX_MESSAGE_LENGTH = 20_000;
 
 /** One pass over one object, with the status that it is building. */
@@ -88,7 +91,7 @@ export class Reconciliation<T extends FluxObject> {
   refuseFields(names: readonly string[]): void {
     for (const [name, value] of Object.entries<unknown>(this.object.spec))
       if (names.includes(name) && value && !dequal(value, []))
-        throw FluxError.notSimulated({ kind: 'field', what: `spec.${name} of a ${this.#type.kind}` });
+        throw FluxError.notSimulated({ kind: 'field', what: `spec.${name} of a ${this.#type.kind}`, ...REMEDIES[name] });
   }
 
   event(type: 'Normal' | 'Warning', message: string, reason = this.condition('Ready')?.reason ?? 'info'): void {

@@ -1,5 +1,6 @@
 import type { Process } from '../../../linux/processes/process.ts';
 import type { PartId } from '../../../../contracts/trace/index.ts';
+import type { Election } from '../../../client/leader-election.ts';
 import { StatusError } from '../../../machinery/status.ts';
 import type { TransportFactory, TransportRequest, UserInfo } from '../../../machinery/transport.ts';
 import { klog } from '../../klog.ts';
@@ -40,7 +41,14 @@ export function doorOf(
   part: PartId,
   usual: string,
   user: UserInfo,
+  election: Election | undefined,
 ): TransportFactory {
+  let hasLed = false;
+  const noteLease = ({ method, path }: TransportRequest): void => {
+    if (hasLed || !election || method === 'GET' || !path.includes(`/${election.namespace}/leases`)) return;
+    hasLed = true;
+    if (!process.ended) klog(process)('I', 'leaderelection.go:272', `"Successfully acquired lease" ${lockOf(election)}`);
+  };
   return (caller) => {
     const door = transport({
       part,
@@ -51,7 +59,10 @@ export function doorOf(
     return {
       watch: (request, signal) => door.watch(request, signal),
       send: <T>(request: TransportRequest) =>
-        door.send<T>(request).catch((error: unknown) => {
+        door.send<T>(request).then((answer) => {
+ noteLease(request);
+ return answer;
+}, (error: unknown) => {
           if (error instanceof StatusError && error.code === 403 && !process.ended)
             tellRefusal(process, request, error.message);
           throw error;
@@ -59,6 +70,8 @@ export function doorOf(
     };
   };
 }
+
+export const lockOf = ({ namespace, lease }: Election): string => `lock="${namespace}/${lease}"`;
 
 function tellRefusal(process: Process, { method, path }: TransportRequest, message: string): void {
   const [, namespace, lease] = /namespaces\/([^/]+)\/leases\/([^/]+)$/.exec(path) ?? [];

@@ -16,7 +16,7 @@ import type { FlagTable } from '../../../settings/flag-table.ts';
 import { readTlsLimits } from '../../../settings/tls-settings.ts';
 import { partProgram, passingOver, reportExpiries } from '../part.ts';
 import { electionProblem } from './election.ts';
-import { doorOf, NO_CONFIGURATION, shownBy, type Shown } from './further-instance.ts';
+import { doorOf, lockOf, NO_CONFIGURATION, shownBy, type Shown } from './further-instance.ts';
 
 const RETRY_MS = 2_000;
 const MISSING = 'no such file or directory';
@@ -101,6 +101,7 @@ export function clientProgram<Settings extends { readonly election: Election | u
         part,
         `system:${known.program}`,
         places.identify(shownBy(process, kubeconfig)),
+        settings.election,
       );
       return await runAnother(
         process,
@@ -131,7 +132,7 @@ function portsOf(flags: CommandFlags, usualPort: number): readonly HealthPort[] 
 }
 
 /** @throws StartUpError when its port is taken, as on the machine of the control plane's own */
-async function runAnother<Settings>(
+async function runAnother<Settings extends { readonly election: Election | undefined }>(
   process: Process,
   { program }: FlagTable,
   ports: readonly HealthPort[],
@@ -145,6 +146,8 @@ async function runAnother<Settings>(
   });
   const instance = make();
   instance.configure(settings);
+  if (settings.election)
+    klog(process)('I', 'leaderelection.go:258', `"Attempting to acquire leader lease..." ${lockOf(settings.election)}`);
   instance.start();
   process.onSignal('SIGTERM', () => process.end(0));
   await process.exited;
