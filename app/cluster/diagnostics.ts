@@ -1,4 +1,5 @@
 import type { RunningContainer } from '../contracts/explain/inside.ts';
+import type { NodeNetwork } from '../contracts/inspection/node-facts.ts';
 import type { KubeObject, Pod } from '../contracts/k8s/index.ts';
 import type { CheckSpecs } from '../contracts/lab/index.ts';
 import type { SettingsByComponent } from './component-settings.ts';
@@ -52,6 +53,10 @@ export interface DiagnosticsCapability {
   endedWithContainer(component: string): boolean;
   /** The error with which the API server, etcd, or a node's kubelet or container runtime fails to start. */
   startError(component: string): string | undefined;
+  /** As `nodeFacts.network` gives them, for a caller that cannot wait. */
+  nodeRules?(node: string): Pick<NodeNetwork, 'rules' | 'writtenAt'> | undefined;
+  /** Why a running kubelet turns the API server's calls away. */
+  kubeletRefusal?(node: string): 'no-ca' | 'other-ca' | undefined;
   /** The unit exists, and systemd does not start it at boot. */
   isUnitDisabled(node: string, unit: string): boolean;
   /** What a node's kubelet has read. Undefined while it does not run. */

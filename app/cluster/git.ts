@@ -31,6 +31,8 @@ export interface GitCapability extends Pick<GitServer, 'render'> {
   /** @throws `own-remote` if a push from the working copy would reach another repository */
   checkPushTarget(name: string, folder: string): Promise<void>;
   refs(): Promise<GitRefs>;
+  /** All files of a commit that Flux has fetched, also those that it ignores. */
+  fileNames(checkout: Checkout): Promise<string[]>;
   /**
    * Moves branches and tags back, and with them the working copy in `folder`, if `connect` made one.
    * @returns the files of the working copy whose last contents are safe in Git

@@ -1,12 +1,15 @@
 import type { Disposable } from '../base/lifecycle/index.ts';
 import type { Cluster } from '../cluster/cluster.ts';
+import type { ObjectVersion } from '../cluster/diagnostics.ts';
+import type { KubeObject } from '../contracts/k8s/index.ts';
+import { ObservedVersions } from './inspect/observed-versions.ts';
 import { ObjectCache } from './objects/object-cache.ts';
 import { Rehearsals } from './rehearsal/rehearsals.ts';
 import { RecentRequests } from './request/recent-requests.ts';
 import { JourneyStore } from './store/journey-store.ts';
 import { LatestRequest } from './traffic/latest-request.ts';
 import { Visitors } from './traffic/visitors.ts';
-import { Why } from './why/why.ts';
+import { clusterTime, Why } from './why/why.ts';
 
 /** The object cache, journeys, Why and visitors of one cluster. Journeys are recorded from now until it is disposed. */
 export class Explanations implements Disposable {
@@ -18,6 +21,7 @@ export class Explanations implements Disposable {
   readonly recentRequests: RecentRequests;
   readonly rehearsals: Rehearsals;
   #objects: ObjectCache | undefined;
+  #observed: ObservedVersions | undefined;
   #isDisposed = false;
 
   constructor(cluster: Cluster) {
@@ -33,10 +37,16 @@ export class Explanations implements Disposable {
   /** Created on first use, because it lists and watches every kind. */
   get objects(): ObjectCache {
     this.#objects ??= new ObjectCache(this.cluster);
+    if (this.cluster.provider !== 'sim' && !this.#isDisposed)
+      this.#observed ??= new ObservedVersions(this.#objects, () => clusterTime(this.cluster));
     // A request that was under way when the workspace closed must not leave watches behind.
     if (this.#isDisposed) this.#objects.dispose();
     return this.#objects;
   }
+
+  /** Oldest first. A real cluster stores none, so they begin when the cache does. */
+  readonly versions = (object: KubeObject): readonly ObjectVersion[] =>
+    (this.cluster.capability('diagnostics') ?? this.#observed)?.versions(object) ?? [];
 
   /** The cache, if something has used it. */
   get existingObjects(): ObjectCache | undefined {
@@ -49,6 +59,7 @@ export class Explanations implements Disposable {
     this.rehearsals.dispose();
     this.latestRequest.dispose();
     this.recentRequests.dispose();
+    this.#observed?.dispose();
     this.#objects?.dispose();
     this.journeys.dispose();
   }

@@ -122,6 +122,10 @@ export class GitRemotes implements GitCapability, GitServer {
     return { ...found, push };
   }
 
+  async fileNames({ url, commit }: Checkout): Promise<string[]> {
+    return (await repository()).fileNames(this.#folderOf(url), commit);
+  }
+
   async measure(checkout: Checkout): ReturnType<GitServer['measure']> {
     const hash = createHash('sha256');
     let size = 0;

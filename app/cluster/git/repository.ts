@@ -123,6 +123,11 @@ export async function readFiles(gitdir: string, checkout: Checkout): Promise<Map
   return files;
 }
 
+export function fileNames(gitdir: string, commit: string): Promise<string[]> {
+  refuseHugeStore(gitdir);
+  return git.listFiles({ fs, gitdir, ref: commit });
+}
+
 /** The lines of an ignore file, as they would be written at the top of the repository. */
 function patternsOf(text: string, folder: string): string[] {
   const lines = text.split(/\r?\n/).filter((line) => line.trim() && !line.startsWith('#'));

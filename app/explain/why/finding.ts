@@ -28,6 +28,8 @@ export interface Finding {
   readonly state?: 'waiting' | 'unknown';
   /** A limit of the simulator, for which no command of the learner is to blame. */
   readonly isLimit?: boolean;
+  /** It affects only connections that pass through this node's rules. */
+  readonly onlyFrom?: string;
   /** A few words for the map, the longest wording first. */
   readonly mark?: readonly string[];
   readonly remedy?: Remedy;

@@ -11,9 +11,12 @@ import { failedReleaseNote } from './causes/helm.ts';
 import { policiesFor } from './causes/network-policies.ts';
 import { listeningNote } from './causes/ports.ts';
 import { pathNotServed, staleConfiguration } from './causes/reservations.ts';
+import { leaseNote } from './causes/schedulers.ts';
 import { ignoredSettingsNote, podsServing, standInNote } from './causes/simulator-limits.ts';
+import { secondCopyNote, stoppedControllerNote } from './causes/unattended.ts';
 import { unreconciledNote } from './causes/unreconciled.ts';
 import { overlookedVolume } from './causes/volume-fit.ts';
+import { deliveryNote } from './flux/origin.ts';
 import type { Investigation } from './investigation.ts';
 import { counted, listed, named } from './words.ts';
 
@@ -25,12 +28,16 @@ export function healthySummary(object: Stored<KubeObject>, context: Investigatio
     listeningNote(pods, context),
     unreconciledNote(object, context),
     electionNote(object, context),
+    leaseNote(object, context),
+    stoppedControllerNote(object, context),
+    secondCopyNote(pods, context),
     standInNote(object, context),
     ignoredSettingsNote(object, context),
     reservationAbout(object, context),
     staleConfiguration(object, context),
     reusedTagNote(pods, context),
     failedReleaseNote(object, context),
+    deliveryNote(object, context),
     replicasConflict(object, context)?.text,
   ]
     .filter(Boolean)

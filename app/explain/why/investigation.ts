@@ -1,4 +1,5 @@
 import type { Cluster } from '../../cluster/cluster.ts';
+import type { ObjectVersion } from '../../cluster/diagnostics.ts';
 import { kindWord, namespaceFlag } from '../../shared/kubectl.ts';
 import type { LogQuery } from '../../contracts/explain/object-details.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
@@ -24,6 +25,10 @@ export interface InvestigationOptions {
   readonly log: (query: LogQuery) => readonly string[];
   /** Absent: nothing is read. */
   readonly lookUp?: LookUp | undefined;
+  /** For `lookUp`: an object of a kind that is not watched. */
+  readonly read?: (ref: ObjectRef) => Promise<KubeObject | undefined>;
+  /** Oldest first. */
+  readonly versions?: (object: KubeObject) => readonly ObjectVersion[];
 }
 
 /** What analyzers see of a cluster at one moment. Each object is analyzed once. */
@@ -31,6 +36,8 @@ export class Investigation extends ObjectIndex {
   readonly cluster: InvestigationOptions['cluster'];
   readonly log: InvestigationOptions['log'];
   readonly lookUp: LookUp;
+  readonly read: NonNullable<InvestigationOptions['read']>;
+  readonly versions: NonNullable<InvestigationOptions['versions']>;
   readonly now: number;
   readonly components: readonly PartView[];
   readonly stoppedComponents: ReadonlySet<string>;
@@ -43,11 +50,13 @@ export class Investigation extends ObjectIndex {
   /** The objects whose diagnoses are under way, the first asked first. */
   readonly #path: KubeObject[] = [];
 
-  constructor({ cluster, objects, analyzers, now, log, lookUp = () => undefined }: InvestigationOptions) {
+  constructor({ cluster, objects, analyzers, now, log, lookUp = () => undefined, read, versions }: InvestigationOptions) {
     super(objects);
     this.cluster = cluster;
     this.log = log;
     this.lookUp = lookUp;
+    this.read = read ?? (() => Promise.resolve(undefined));
+    this.versions = versions ?? (() => []);
     this.now = now;
     this.#analyzers = analyzers;
     this.standIns = new Set(cluster.capability('standIns')?.list());

@@ -3,6 +3,7 @@ import { WEBHOOK_KINDS } from './causes/admission.ts';
 import { balancedServers } from './causes/machines.ts';
 import { nodeDown } from './causes/node-down.ts';
 import { faultOnly, type Finding } from './finding.ts';
+import { FLUX_KINDS } from './flux/objects.ts';
 import type { Investigation } from './investigation.ts';
 
 /** Kinds whose health the list of problems reports. */
@@ -28,6 +29,7 @@ const LISTED_KINDS = [
   'APIService',
   'Namespace',
   ...WEBHOOK_KINDS,
+  ...FLUX_KINDS,
 ];
 
 const BLAMED_KINDS = ['NetworkPolicy', 'PersistentVolume'];

@@ -8,7 +8,6 @@ import { readLog } from '../objects/logs.ts';
 import type { ObjectCache } from '../objects/object-cache.ts';
 import { refOf } from '../objects/object-source.ts';
 import type { JourneyStore } from '../store/journey-store.ts';
-import { gitOrigin } from './analyzers/flux.ts';
 import { ANALYZERS } from './analyzers/index.ts';
 import { apiDown, certificateExpired } from './causes/api-servers.ts';
 import { withOlderBuild } from './causes/builds.ts';
@@ -17,22 +16,26 @@ import { showStrayReturns } from './causes/line-ends.ts';
 import { adminLockedOut } from './causes/lost-data.ts';
 import { apiServerNode } from './causes/machines.ts';
 import { chainOf, rootOf, type Finding } from './finding.ts';
+import { gitOrigin } from './flux/origin.ts';
 import { healthySummary } from './healthy.ts';
 import { Investigation } from './investigation.ts';
 import { LookUps, type LookUp } from './look-ups.ts';
 import { listProblems } from './problems.ts';
+import { plainText } from './words.ts';
+
+export { plainText };
 
 const LOG_LINES = 15;
 /** A diagnosis reads the logs that its analyzers ask for first, then runs again. Healthy replicas are only sampled. */
 const LOG_ROUNDS = 2;
 const LOGS_PER_ROUND = 4;
 const LOGS_PER_LIST = 20;
-const MAX_TEXT_LENGTH = 500;
 
 interface WhySources {
   readonly cluster: Cluster;
   readonly objects: ObjectCache;
   readonly journeys: JourneyStore;
+  readonly versions?: Investigation['versions'];
 }
 
 export function clusterTime(cluster: Cluster): number {
@@ -124,8 +127,10 @@ export class Why {
   /** Without waiting for the API server. */
   lastKnown(log: Investigation['log'] = () => [], lookUp?: LookUp): Investigation {
     const cluster = this.#cluster;
-    const { objects } = this.#sources;
-    return new Investigation({ cluster, objects, analyzers: ANALYZERS, now: clusterTime(cluster), log, lookUp });
+    const { objects, versions } = this.#sources;
+    // What the window polls reads nothing but the cache.
+    const readers = lookUp && { lookUp, versions, read: (ref: ObjectRef) => objects.read(ref) };
+    return new Investigation({ cluster, objects, analyzers: ANALYZERS, now: clusterTime(cluster), log, ...readers });
   }
 
   /** Answers a question, reading the container logs and other facts that it turns out to need. */
@@ -224,9 +229,3 @@ export function causeOf({ summary, object, component, evidence = [] }: Finding):
 
 export const logLinesOf = (text: string): string[] =>
   showStrayReturns(text).split('\n').map(plainText).filter(Boolean).slice(-LOG_LINES);
-
-/** Logs and events can hold escape sequences, and this text is printed in a terminal. */
-export function plainText(text: string): string {
-  const shortened = text.length > MAX_TEXT_LENGTH ? `${text.slice(0, MAX_TEXT_LENGTH)}…` : text;
-  return shortened.replace(/\p{Cc}(\[[\d;]*m)?/gu, ' ').trim();
-}

@@ -17,3 +17,11 @@ export function isSimilar(one: string, other: string): boolean {
   const maxEditLength = Math.min(3, Math.ceil(Math.max(one.length, other.length) / 3));
   return diffChars(one, other, { maxEditLength, ignoreCase: true }) !== undefined;
 }
+
+const MAX_TEXT_LENGTH = 500;
+
+/** Logs and events can hold escape sequences, and this text is printed in a terminal. */
+export function plainText(text: string): string {
+  const shortened = text.length > MAX_TEXT_LENGTH ? `${text.slice(0, MAX_TEXT_LENGTH)}…` : text;
+  return shortened.replace(/\p{Cc}(\[[\d;]*m)?/gu, ' ').trim();
+}

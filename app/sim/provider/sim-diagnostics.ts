@@ -45,6 +45,12 @@ export function simDiagnostics(sim: () => SimCluster, controls?: ProgramControls
       const { switches } = sim().etcd;
       return sim().endedWithContainer(id === 'etcd' && switches.length === 1 ? switches[0]!.id : id);
     },
+    nodeRules: (name) => nodeNamed(name) && sim().network.rulesOf(name),
+    kubeletRefusal(name) {
+      const kubelet = nodeNamed(name)?.kubelet;
+      if (!kubelet?.running || !kubelet.server.refusal?.('/containerLogs')) return undefined;
+      return kubelet.access?.clientCa ? 'other-ca' : 'no-ca';
+    },
     isUnitDisabled: (name, unit) => nodeNamed(name)?.machine.services.find(unit)?.enabled === false,
     staticManifests: (name) => nodeNamed(name)?.kubelet.staticManifests(),
     lostAdminBinding() {

@@ -1,4 +1,5 @@
 import { OrreryError } from '../../base/errors/index.ts';
+import { gitStaysNote } from '../../cluster/past/git-stays.ts';
 import { DisposableStore } from '../../base/lifecycle/index.ts';
 import type { Capabilities } from '../../cluster/cluster.ts';
 import type { ClusterSnapshot, TimeView } from '../../contracts/ipc/index.ts';
@@ -22,6 +23,10 @@ export const clusterFeature: FeatureFactory = ({ cluster, gate, map, clock, push
   const snapshots = cluster.capability('snapshots');
   const timeView = (): TimeView => time?.state ?? { now: clock.now(), paused: false, speed: 1 };
   const isHidden = (): boolean => gate.verdict('insight') === 'refuse';
+  const sayGitStays = (): void => {
+    const message = gitStaysNote(cluster);
+    if (message) push('notice', { id: 'git-stays', severity: 'info', title: 'Git was not rewound', message, isAboutObjects: true });
+  };
 
   const life = new DisposableStore();
   life.add(map.onDidChange((snapshot) => push('cluster:changed', JSON.stringify(snapshot))));
@@ -31,7 +36,7 @@ export const clusterFeature: FeatureFactory = ({ cluster, gate, map, clock, push
   return {
     dispose: () => life.dispose(),
     handlers: {
-      ...(snapshots && pastHandlers(snapshots)),
+      ...(snapshots && pastHandlers(snapshots, sayGitStays)),
       'cluster:snapshot': () => (isHidden() ? emptied(map.snapshot()) : map.snapshot()),
       'cluster:packet': ({ from, ...to }) => need('network').explain(from, to),
       'cluster:inspect'({ id }) {

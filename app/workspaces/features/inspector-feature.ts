@@ -4,13 +4,11 @@ import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import type { KubeObject, Stored } from '../../contracts/k8s/index.ts';
 import { historyOf } from '../../explain/inspect/history.ts';
 import { isSecret, toYaml } from '../../explain/inspect/manifest.ts';
-import { ObservedVersions } from '../../explain/inspect/observed-versions.ts';
 import { relatedTo } from '../../explain/inspect/related.ts';
 import { listEvents, summarize } from '../../explain/inspect/summary.ts';
 import { readLog } from '../../explain/objects/logs.ts';
 import type { ObjectCache } from '../../explain/objects/object-cache.ts';
 import type { Investigation } from '../../explain/why/investigation.ts';
-import { clusterTime } from '../../explain/why/why.ts';
 
 const LOG_LINES = 500;
 /** Listing every kind would compete with the window and the shell, which start at the same time. */
@@ -20,7 +18,6 @@ const FILL_CACHE_AFTER_MS = 700;
 export const inspectorFeature: FeatureFactory = ({ cluster, explanations, clock }) => {
   const cache = (): ObjectCache => explanations.objects;
   const fillTimer = clock.schedule(FILL_CACHE_AFTER_MS, () => void cache());
-  const history = cluster.capability('diagnostics') ?? new ObservedVersions(cache(), () => clusterTime(cluster));
 
   async function inspect<T>(
     ref: ObjectRef,
@@ -56,11 +53,10 @@ export const inspectorFeature: FeatureFactory = ({ cluster, explanations, clock 
       'object:logs': (query) => readLog(cluster.client, query, LOG_LINES),
       'object:related': ({ object }) => inspect(object, relatedTo),
       'object:history': ({ object, ...options }) =>
-        inspect(object, (found, { now }) => historyOf(history.versions(found), { ...options, now })),
+        inspect(object, (found, { now }) => historyOf(explanations.versions(found), { ...options, now })),
     },
     dispose() {
       fillTimer.dispose();
-      if (history instanceof ObservedVersions) history.dispose();
     },
   };
 };

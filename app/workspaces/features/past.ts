@@ -8,7 +8,7 @@ import type { LookView, PastView } from '../../contracts/ipc/past.ts';
 const MARKS = 500;
 
 /** The line of time's questions about the past of the simulated cluster. */
-export function pastHandlers(past: SnapshotsCapability): Handlers {
+export function pastHandlers(past: SnapshotsCapability, onRewound: () => void): Handlers {
   return {
     'past:view': (): PastView => {
       const undo = past.list().findLast(({ automatic }) => automatic);
@@ -30,6 +30,11 @@ export function pastHandlers(past: SnapshotsCapability): Handlers {
         faults: faultDifferences(then.faults, now.faults),
       };
     },
-    'past:go': (destination) => past.goTo(destination, new AbortController().signal),
+    async 'past:go'(destination) {
+      const before = past.span.last.at;
+      const moment = await past.goTo(destination, new AbortController().signal);
+      if (moment.at < before) onRewound();
+      return moment;
+    },
   };
 }

@@ -10,10 +10,9 @@ export const apiServiceAnalyzer: Analyzer<APIService> = {
     if (!name) return undefined;
     const available = conditionOf(api, 'Available');
     const reported = available?.status === 'False' ? about(api, formatCondition(available)) : undefined;
-    return resultOf(
-      callFails({ namespace, name, port }, context) ?? reported,
-      api,
-      `The API ${api.metadata.name} is unavailable.`,
-    );
+    const because = callFails({ namespace, name, port }, context) ?? reported;
+    // The API server's own check may reach another replica, or may not have failed yet.
+    const symptom = available?.status === 'True' ? 'still shows Available, but requests to it may fail' : 'is unavailable';
+    return resultOf(because, api, `The API ${api.metadata.name} ${symptom}.`);
   },
 };

@@ -1,6 +1,8 @@
 import { conditionsOf, formatCondition } from '../../objects/conditions.ts';
+import { causeInMessage } from '../causes/message-causes.ts';
 import { definitionOf, operatorDown } from '../causes/operators.ts';
 import { about, firstFinding, resultOf, type Analyzer } from '../finding.ts';
+import { FLUX_KINDS, isOfFlux } from '../flux/objects.ts';
 import { named } from '../words.ts';
 
 const POSITIVE_CONDITIONS = new Set(['Ready', 'Available', 'Accepted', 'Programmed', 'Synced', 'Healthy']);
@@ -9,7 +11,7 @@ const POSITIVE_CONDITIONS = new Set(['Ready', 'Available', 'Accepted', 'Programm
 export const customResourceAnalyzer: Analyzer = {
   analyze(object, context) {
     const definition = definitionOf(object, context);
-    if (!definition) return undefined;
+    if (!definition || (isOfFlux(object) && FLUX_KINDS.includes(object.kind))) return undefined;
     const failed = conditionsOf(object).find(({ type, status }) => POSITIVE_CONDITIONS.has(type) && status === 'False');
     const { plural } = definition.spec.names;
     const programs = context.cluster.capability('programs');
@@ -17,6 +19,10 @@ export const customResourceAnalyzer: Analyzer = {
     const controller = program ? `Your program ${program.name}` : 'Its controller';
     const stopped =
       program && !program.running ? { summary: `${controller} is not running.`, component: 'program' } : undefined;
+    if (isOfFlux(object) && context.cluster.provider === 'sim' && !program) {
+      const summary = `${object.kind} is not simulated. Of Flux's kinds, only GitRepository and Kustomization are.`;
+      return resultOf(about(object, summary, { isLimit: true }), object, `No controller reconciles ${named(object)}.`);
+    }
     return (
       resultOf(
         stopped ?? operatorDown(definition.spec.group, plural, context),
@@ -29,7 +35,7 @@ export const customResourceAnalyzer: Analyzer = {
         `${named(object)} owns an object that is not ready.`,
       ) ??
       resultOf(
-        failed && about(object, `${controller} reports ${formatCondition(failed)}`),
+        failed && about(object, `${controller} reports ${formatCondition(failed)}`, { because: causeInMessage(object, String(failed.message), context) }),
         object,
         `${named(object)} is not ready.`,
       )

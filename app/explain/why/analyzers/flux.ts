@@ -1,75 +1,38 @@
-import type { ObjectRef } from '../../../contracts/explain/object-ref.ts';
-import type { KubeObject } from '../../../contracts/k8s/index.ts';
-import { conditionsOf } from '../../objects/conditions.ts';
+import { conditionOf } from '../../objects/conditions.ts';
+import { causeInMessage } from '../causes/message-causes.ts';
+import { rivalWriters } from '../causes/rival-writers.ts';
 import { about, faultOnly, firstFinding, resultOf, type Analyzer, type Finding } from '../finding.ts';
+import { deliveryProblem } from '../flux/delivery.ts';
+import { awaitsHealth, commitOf, FLUX_KINDS, inventoryOf, isOfFlux, type FluxObject } from '../flux/objects.ts';
 import type { Investigation } from '../investigation.ts';
 import { named } from '../words.ts';
 
-interface FluxFields {
-  readonly spec?: { readonly suspend?: boolean; readonly sourceRef?: ObjectRef };
-  readonly status?: {
-    readonly lastAppliedRevision?: string;
-    readonly lastAttemptedRevision?: string;
-    readonly inventory?: { readonly entries: readonly { readonly id: string }[] };
-  };
-}
-
-const OWNER_LABEL = 'kustomize.toolkit.fluxcd.io';
-
-const commitOf = (revision = ''): string => `commit ${revision.split(':').at(-1)!.slice(0, 7)}`;
-const conditionOf = (object: KubeObject, wanted: string) => conditionsOf(object).find(({ type }) => type === wanted);
-
-/** The last attempt has been applied, and its objects are not healthy yet. */
-const awaitsHealth = (object: KubeObject): boolean =>
-  conditionOf(object, 'Ready')?.reason === 'HealthCheckFailed' || conditionOf(object, 'Healthy')?.status === 'Unknown';
-
-/** Reads only Flux's status, so it also works with the real controllers. */
 export const fluxAnalyzer: Analyzer = {
-  kinds: ['GitRepository', 'Kustomization'],
+  kinds: FLUX_KINDS,
   analyze(object, context) {
-    if (!object.apiVersion.includes('.toolkit.fluxcd.io/')) return undefined;
-    const { spec, status } = object as FluxFields;
-    const name = named(object);
-    if (spec?.suspend) return about(object, `${name} is suspended, so Flux ignores it until spec.suspend is false.`);
-    const ready = conditionOf(object, 'Ready');
-    if (!ready) return about(object, `No controller has reconciled ${name} yet.`, { state: 'unknown' });
-    const source = spec?.sourceRef && context.follow({ namespace: object.metadata.namespace, ...spec.sourceRef });
-    if (source) return resultOf(source, object, `${name} gets no new commits from its source.`);
-    if (ready.status === 'True') return undefined;
-    const commit = commitOf(status?.lastAttemptedRevision);
-    if (awaitsHealth(object)) {
-      const unhealthy = firstFinding(status?.inventory?.entries, ({ id }) => {
-        const [namespace, item = '', , kind = ''] = id.split('_');
-        return faultOnly(context.follow({ kind, namespace: namespace || undefined, name: item }));
-      });
-      if (unhealthy) return resultOf(unhealthy, object, `${name} applied ${commit}, and the result is not healthy.`);
-    }
-    if (ready.status !== 'False') return context.inProgress(object, `Flux is reconciling ${name}.`);
-    const isOfCommit = ['BuildFailed', 'ReconciliationFailed', 'HealthCheckFailed'].includes(ready.reason ?? '');
-    const summary = `${name} ${isOfCommit ? `fails at ${commit}` : 'is not ready'}: ${ready.message}`;
-    return about(object, summary, { isLimit: ready.reason === 'NotSimulated' });
+    if (!isOfFlux(object)) return undefined;
+    return deliveryProblem(object, context) ?? overwritten(object, context) ?? unfinished(object, context);
   },
 };
 
-/** Where the manifest of a failing object comes from. It does not claim that this commit brought the fault. */
-export function gitOrigin(chain: readonly Finding[], { objects }: Investigation): string | undefined {
-  if (chain[0]?.object?.kind === 'Kustomization' || chain.at(-1)?.component) return undefined;
-  for (const finding of chain.toReversed()) {
-    const seen = new Set<KubeObject>();
-    let object = finding.object && objects.get(finding.object);
-    while (object && !seen.has(object)) {
-      seen.add(object);
-      const { labels = {}, namespace, ownerReferences = [] } = object.metadata;
-      const name = labels[`${OWNER_LABEL}/name`];
-      const manager =
-        name && objects.get({ kind: 'Kustomization', namespace: labels[`${OWNER_LABEL}/namespace`], name });
-      if (manager) {
-        const { status } = manager as FluxFields;
-        const revision = awaitsHealth(manager) ? status?.lastAttemptedRevision : status?.lastAppliedRevision;
-        return revision && `Flux applied ${named(object)} from ${commitOf(revision)}.`;
-      }
-      object = ownerReferences[0] && objects.get({ ...ownerReferences[0], namespace });
-    }
-  }
-  return undefined;
+function overwritten(object: FluxObject, context: Investigation): Finding | undefined {
+  const applied = inventoryOf(object).flatMap((ref) => context.objects.get(ref) ?? []);
+  return firstFinding(applied, (one) =>
+    resultOf(rivalWriters(one, context), object, `${named(object)} applies ${named(one)} again and again.`),
+  );
+}
+
+function unfinished(object: FluxObject, context: Investigation): Finding | undefined {
+  const { status, message = '' } = conditionOf(object, 'Ready') ?? {};
+  if (status === 'True') return undefined;
+  const name = named(object);
+  const commit = commitOf(object.status?.lastAttemptedRevision);
+  const unhealthy = awaitsHealth(object)
+    ? (causeInMessage(object, message, context) ??
+      firstFinding([...(object.spec?.healthChecks ?? []), ...inventoryOf(object)], (ref) => faultOnly(context.follow(ref))))
+    : undefined;
+  if (unhealthy) return resultOf(unhealthy, object, `${name} applied ${commit}, and the result is not healthy.`);
+  return status === 'False'
+    ? about(object, `${name} fails at ${commit}: ${message}`)
+    : context.inProgress(object, `Flux is reconciling ${name}.`);
 }

@@ -21,6 +21,7 @@ import { networkPolicyAnalyzer } from './network-policy.ts';
 import { nodeAnalyzer } from './node.ts';
 import { podAnalyzer } from './pod.ts';
 import { replicaSetAnalyzer } from './replica-set.ts';
+import { rivalWritersAnalyzer } from './rival-writers.ts';
 import { roleBindingAnalyzer } from './role-binding.ts';
 import { runningPodAnalyzer } from './running-pod.ts';
 import { serviceAccountAnalyzer } from './service-account.ts';
@@ -47,8 +48,8 @@ export const ANALYZERS: readonly Analyzer[] = [
   cronJobAnalyzer,
   loadBalancerAnalyzer,
   serviceAnalyzer,
-  serviceRulesAnalyzer,
   serviceNameAnalyzer,
+  serviceRulesAnalyzer,
   ingressAnalyzer,
   gatewayAnalyzer,
   gatewayRouteAnalyzer,
@@ -59,6 +60,7 @@ export const ANALYZERS: readonly Analyzer[] = [
   nodeAnalyzer,
   disruptionBudgetAnalyzer,
   autoscalerAnalyzer,
+  rivalWritersAnalyzer,
   appliedReplicasAnalyzer,
   apiServiceAnalyzer,
   webhookAnalyzer,

@@ -1,12 +1,11 @@
 import type { Node, Pod, Service, Stored } from '../../../contracts/k8s/index.ts';
 import { isReady, portNumber } from '../../objects/pods.ts';
-import { firstFinding, resultOf, type Finding } from '../finding.ts';
+import { firstFinding, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
-import { named } from '../words.ts';
 import { backendProblem } from './backends.ts';
-import { componentDown } from './components.ts';
 import { apiServerNode } from './machines.ts';
 import { policyDenial } from './network-policies.ts';
+import { staleRules } from './stale-rules.ts';
 
 interface CalledService {
   readonly namespace?: string | undefined;
@@ -35,13 +34,12 @@ export function callFails(called: CalledService, context: Investigation): Findin
     const flow = { from, to, port: portNumber(to, targetPort) ?? port, protocol: 'TCP' };
     return policyDenial('ingress', flow, context, `the API server (${from})`);
   });
-  return denial ?? staleRule(service, port, node, context);
+  return denial ?? unreachableByRule(service, port, node, context);
 }
 
-function staleRule(service: Stored<Service>, port: number, node: string, context: Investigation): Finding | undefined {
-  const proxy = componentDown(`kube-proxy/${node}`, context);
-  const address = service.spec?.clusterIP;
-  const steps = proxy && address ? context.cluster.capability('network')?.explain(node, { address, port }) : undefined;
-  if (!steps || steps.at(-1)?.kind === 'arrived') return undefined;
-  return resultOf(proxy, service, `Node ${node} has no current rule for ${named(service)}.`);
+/** A rule that only lacks a new replica does no harm. */
+function unreachableByRule(service: Stored<Service>, port: number, node: string, context: Investigation): Finding | undefined {
+  const stale = staleRules(service, [node], context);
+  const steps = stale && context.cluster.capability('network')?.explain(node, { address: service.spec!.clusterIP!, port });
+  return steps && steps.at(-1)?.kind !== 'arrived' ? stale : undefined;
 }

@@ -6,7 +6,7 @@ import type { Investigation } from '../investigation.ts';
 import { listed, named } from '../words.ts';
 import { controllerDown } from './components.ts';
 import { selectorWithoutPods } from './empty-selector.ts';
-import { nodeDown } from './node-down.ts';
+import { nodeDown, nodeSilent } from './node-down.ts';
 import { wrongTargetPort } from './ports.ts';
 
 export function missingServicePort(service: Stored<Service>, wanted: number | string | undefined): Finding | undefined {
@@ -43,10 +43,7 @@ export function endpointsProblem(service: Stored<Service>, context: Investigatio
   const portProblem = firstFinding(clusterIP === 'None' ? [] : ports, (port) =>
     firstFinding(
       readyPods,
-      (pod) =>
-        nodeDown(pod.spec?.nodeName, context) ??
-        strayPod(service, port, pod, context) ??
-        wrongTargetPort(service, port, pod, context),
+      (pod) => nodeSilent(pod.spec?.nodeName, context) ?? portRefused(service, port, pod, context),
     ),
   );
   const { name, namespace } = service.metadata;
@@ -67,6 +64,15 @@ export function endpointsProblem(service: Stored<Service>, context: Investigatio
   return isOutdated
     ? resultOf(controllerDown('endpointslice', context), service, `The endpoints of ${named(service)} are out of date.`)
     : undefined;
+}
+
+/** On a node that is down, a container that has ended stays ended, whatever its Pod's status says. */
+function portRefused(service: Stored<Service>, port: ServicePort, pod: Stored<Pod>, context: Investigation): Finding | undefined {
+  const refusal = strayPod(service, port, pod, context) ?? wrongTargetPort(service, port, pod, context);
+  const down = nodeDown(pod.spec?.nodeName, context);
+  if (!down) return refusal;
+  const listeners = context.cluster.capability('diagnostics')?.listeners(pod.status?.podIP ?? '');
+  return refusal || listeners?.length === 0 ? down : undefined;
 }
 
 /** A Pod of another application that shares the selector's labels, beside Pods that do serve the port. */

@@ -98,7 +98,7 @@ function programInstead(id: string, { cluster }: Investigation): Finding | undef
   };
 }
 
-function componentPods(name: string, node: string | undefined, context: Investigation): Stored<Pod>[] {
+export function componentPods(name: string, node: string | undefined, context: Investigation): Stored<Pod>[] {
   return context
     .activePods('kube-system')
     .filter(({ metadata: { labels } }) => (labels?.['component'] ?? labels?.['k8s-app']) === name)

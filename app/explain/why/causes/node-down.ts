@@ -16,7 +16,7 @@ export function nodeDown(name: string | undefined, context: Investigation): Find
     const stopped = kubeletUnreachable(name, context);
     const ready = conditionOf(node, 'Ready');
     if (ready?.status === 'True')
-      return resultOf(stopped, node, `Node ${name} still shows Ready, but that status is out of date.`);
+      return resultOf(stopped, node, `Node ${name} still shows Ready, but that status is out of date.${unnoticed(name, context)}`);
     const silence = `The kubelet on ${name} does not report to the API server.`;
     const reported = ready?.status === 'False' ? `The kubelet on ${name} reports: ${ready.message}` : silence;
     return about(node, [`Node ${name} is NotReady.`, pausedEvictions(node, context) ?? []].flat().join(' '), {
@@ -29,6 +29,22 @@ export function nodeDown(name: string | undefined, context: Investigation): Find
         },
     });
   });
+}
+
+/** Containers go on serving without their kubelet or runtime, so this is {@link nodeDown} for any other cause. */
+export function nodeSilent(name: string | undefined, context: Investigation): Finding | undefined {
+  const down = nodeDown(name, context);
+  if (!down || instanceDown(name, context) || cutFromApiServer(name, context)) return down;
+  const node = context.objects.get({ kind: 'Node', name: name ?? '' });
+  const isReporting = node && conditionOf(node, 'Ready')?.status === 'False';
+  return isReporting || (node && kubeletUnreachable(node.metadata.name, context)) ? undefined : down;
+}
+
+/** Only the node lifecycle controller marks a silent node. */
+function unnoticed(name: string, context: Investigation): string {
+  const isUnwatched = context.stoppedComponents.has('kube-controller-manager');
+  const isSilent = context.stoppedComponents.has(`kubelet/${name}`) || cutFromApiServer(name, context);
+  return isUnwatched && isSilent ? ' It stays so while kube-controller-manager is stopped.' : '';
 }
 
 /** kubeadm points the kubelet of a control plane node at that node's API server, and not at the load balancer. */

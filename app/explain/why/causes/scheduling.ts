@@ -20,6 +20,7 @@ import {
   untoleratedTaint,
 } from './placement.ts';
 import { preemptedBefore } from './preemption.ts';
+import { defaultLeaseTaken, schedulerProblem } from './schedulers.ts';
 import { canUse, describeAffinity, pinnedVolumes, volumeConflict } from './volume-placement.ts';
 
 /** Why a Pod has no node. */
@@ -35,8 +36,9 @@ export function notScheduled(pod: Stored<Pod>, context: Investigation): Finding 
   if (!isDefault && !verdict)
     return about(pod, `The Pod has schedulerName ${schedulerName}, and no scheduler of that name has picked it up.`, {
       commands: [kubectl('get', refOf(pod), '-o yaml')],
+      because: schedulerProblem(schedulerName, context),
     });
-  const stopped = isDefault ? componentDown('kube-scheduler', context) : undefined;
+  const stopped = isDefault ? (componentDown('kube-scheduler', context) ?? defaultLeaseTaken(context)) : undefined;
   const blocker = stopped ?? faultOnly(firstFinding(claimsOf(pod), context.follow));
   if (blocker) return blocker;
   if (pod.status?.nominatedNodeName)

@@ -24,10 +24,15 @@ export function unitDown(name: keyof typeof UNITS, node: string, context: Invest
     const atBoot = diagnostics?.isUnitDisabled(node, unit)
       ? ` Its unit is disabled, so a boot does not start it. On that node, run: systemctl enable --now ${unit}`
       : '';
+    const commands = [`lab shell ${node}`, `systemctl status ${unit}`, `journalctl -u ${unit} -n 20`];
+    if (error?.includes('Unable to register node')) {
+      const summary = `The kubelet on ${node} runs, but no API server answers at the address in its kubeconfig: ${error}`;
+      return { summary, component: id, commands };
+    }
     return {
       summary: `${title} on ${node} is stopped, so ${consequence}.${atBoot}`,
       component: id,
-      commands: [`lab shell ${node}`, `systemctl status ${unit}`, `journalctl -u ${unit} -n 20`],
+      commands,
       because: error ? { summary: `${title} on ${node} fails to start: ${error}`, component: id } : undefined,
     };
   });
