@@ -54,7 +54,11 @@ export class TestRepository {
       const file = path.join(this.folder, name);
       mkdirSync(path.dirname(file), { recursive: true });
       if (content === null) rmSync(file);
-      else writeFileSync(file, typeof content === 'string' || content instanceof Buffer ? content : JSON.stringify(content));
+      else
+        writeFileSync(
+          file,
+          typeof content === 'string' || content instanceof Buffer ? content : JSON.stringify(content),
+        );
     }
   }
 

@@ -35,7 +35,8 @@ export class Renderer {
     const run = new PrivateFolder(this.#enclosure.folder);
     try {
       run.add({ path: '/config', data: btoa(JSON.stringify(NO_SERVER)), isKubeconfig: true });
-      for (const [file, bytes] of inputs) run.add({ path: `${ROOT}/${file}`, data: withAllDocuments(file, bytes, options.warn).toString('base64') });
+      for (const [file, bytes] of inputs)
+        run.add({ path: `${ROOT}/${file}`, data: withAllDocuments(file, bytes, options.warn).toString('base64') });
       return readYamlDocuments(await this.#kustomize(run, run.pathOf(path.posix.join(ROOT, folder)))) as KubeObject[];
     } finally {
       run.remove();

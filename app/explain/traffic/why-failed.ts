@@ -10,6 +10,7 @@ import { misrouted } from '../why/causes/misrouted.ts';
 import { policyDenial } from '../why/causes/network-policies.ts';
 import { lossyLink, nodeDown } from '../why/causes/node-down.ts';
 import { listeningOn } from '../why/causes/ports.ts';
+import { serviceProblemFrom } from '../why/causes/stale-rules.ts';
 import { about, faultOnly, firstFinding, type Finding } from '../why/finding.ts';
 import type { Investigation } from '../why/investigation.ts';
 import { recordedCause } from '../why/recorded/connection.ts';
@@ -111,7 +112,7 @@ function lastingFault(
     return pod && (faultOnly(context.diagnose(pod)) ?? appError(pod));
   }
   const ofService = route ?? (service && endpointsProblem(service, context));
-  if (last.outcome !== 'refused') return ofService ?? (service && context.diagnose(service));
+  if (last.outcome !== 'refused') return ofService ?? (service && serviceProblemFrom(last.ruleNode, service, context));
   if (!pod) return ofService;
   const ports = listeningOn(pod, context);
   return faultOnly(context.diagnose(pod)) ?? ofService ?? (ports ? about(pod, ports) : undefined);

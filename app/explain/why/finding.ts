@@ -30,6 +30,8 @@ export interface Finding {
   readonly isLimit?: boolean;
   /** It affects only connections that pass through this node's rules. */
   readonly onlyFrom?: string;
+  /** It is the cause of no failed connection yet. */
+  readonly stillServes?: boolean;
   /** A few words for the map, the longest wording first. */
   readonly mark?: readonly string[];
   readonly remedy?: Remedy;

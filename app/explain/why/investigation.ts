@@ -50,7 +50,16 @@ export class Investigation extends ObjectIndex {
   /** The objects whose diagnoses are under way, the first asked first. */
   readonly #path: KubeObject[] = [];
 
-  constructor({ cluster, objects, analyzers, now, log, lookUp = () => undefined, read, versions }: InvestigationOptions) {
+  constructor({
+    cluster,
+    objects,
+    analyzers,
+    now,
+    log,
+    lookUp = () => undefined,
+    read,
+    versions,
+  }: InvestigationOptions) {
     super(objects);
     this.cluster = cluster;
     this.log = log;

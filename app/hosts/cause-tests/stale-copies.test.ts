@@ -4,6 +4,7 @@ import { setDisposableTracker } from '../../base/lifecycle/index.ts';
 import { INITIAL_RELEASE } from '../../contracts/kubernetes.ts';
 import { configMap, hasGit, TestRepository } from '../../lab-server/git-testing.ts';
 import { DELIVERY, deployment, manifest, podSpec, service, TestLab } from '../../lab-server/testing.ts';
+import { typeOnNode } from '../../sim/addons/control-plane/testing.ts';
 
 let lab: TestLab;
 beforeAll(async () => {
@@ -16,9 +17,12 @@ beforeEach(() => void setDisposableTracker(undefined));
 afterEach(() => lab.run('back clean'));
 afterAll(() => lab.close());
 
-const why = (target = '') => expect.poll(() => lab.run(`why ${target}`.trim()), DELIVERY);
+const why = (target = '') => expect.poll(async () => (await lab.run(`why ${target}`.trim())).trim(), DELIVERY);
 const get = async (path: string) => (await lab.cluster.client.raw('GET', `/api/v1/namespaces/default/${path}`)).body;
-const web = (spec = {}) => ({ apiVersion: 'apps/v1', ...deployment({ resources: { requests: { cpu: '5m' } } }, {}, spec) });
+const web = (spec = {}) => ({
+  apiVersion: 'apps/v1',
+  ...deployment({ resources: { requests: { cpu: '5m' } } }, {}, spec),
+});
 
 async function apply(...objects: Parameters<TestLab['apply']>[1][]) {
   await lab.apply('default', ...objects);
@@ -54,6 +58,16 @@ test.each(['container-runtime', 'kubelet'])('an API that answers without its %s 
   await why('apiservice/v1beta1.metrics.k8s.io').toMatch(/no power/);
 });
 
+test('a kubelet may run, and yet refuse the API server or not find it', async () => {
+  for (const [edit, cause] of [
+    ['/clientCAFile/d /var/lib/kubelet/config.yaml', /is Ready, but kubectl logs.*clientCAFile is not set/s],
+    ['s/:6443/:6444/ /etc/kubernetes/kubelet.conf', /runs, but no API server answers .*:6444/],
+  ] as const) {
+    await typeOnNode(lab.cluster.sim, `sed -i ${edit}; systemctl restart kubelet`, 1);
+    await why('node/worker-1').toMatch(cause);
+  }
+});
+
 test('a Pod that was deleted by force still runs where its kubelet is stopped', async () => {
   const set = (nodeName: string) => ({ ...deployment({}, { nodeName }), kind: 'StatefulSet' });
   await apply(set('worker-1'));
@@ -65,7 +79,11 @@ test('a Pod that was deleted by force still runs where its kubelet is stopped', 
 });
 
 test('two schedulers that share a Lease keep each other from working', async () => {
-  const config = { apiVersion: 'kubescheduler.config.k8s.io/v1', kind: 'KubeSchedulerConfiguration', profiles: [{ schedulerName: 'second' }] };
+  const config = {
+    apiVersion: 'kubescheduler.config.k8s.io/v1',
+    kind: 'KubeSchedulerConfiguration',
+    profiles: [{ schedulerName: 'second' }],
+  };
   const container = {
     image: `registry.k8s.io/kube-scheduler:${INITIAL_RELEASE}`,
     command: ['kube-scheduler', '--config=/config/file'],
@@ -74,15 +92,20 @@ test('two schedulers that share a Lease keep each other from working', async () 
   const pod = (name: string, schedulerName?: string) => manifest('Pod', name, { spec: podSpec({}, { schedulerName }) });
   await apply(
     manifest('ConfigMap', 'second', { data: { file: JSON.stringify(config) } }),
-    manifest('Pod', 'second', { spec: podSpec(container, { volumes: [{ name: 'config', configMap: { name: 'second' } }] }) }),
+    manifest('Pod', 'second', {
+      spec: podSpec(container, { volumes: [{ name: 'config', configMap: { name: 'second' } }] }),
+    }),
     pod('picky', 'second'),
     pod('typo', 'secnd'),
   );
   await why('pod/typo').toMatch(/Root cause: .*second/);
   await why('pod/picky').toMatch(/Root cause: .*leases/);
   const subjects = [{ kind: 'ServiceAccount', name: 'default', namespace: 'default' }];
-  await apply(manifest('ClusterRoleBinding', 'second', { subjects, roleRef: { kind: 'ClusterRole', name: 'cluster-admin' } }));
-  for (const name of ['picky', 'second']) await why(`pod/${name}`).toContain('Pod kube-scheduler-control-plane holds the Lease');
+  await apply(
+    manifest('ClusterRoleBinding', 'second', { subjects, roleRef: { kind: 'ClusterRole', name: 'cluster-admin' } }),
+  );
+  for (const name of ['picky', 'second'])
+    await why(`pod/${name}`).toContain('Pod kube-scheduler-control-plane holds the Lease');
   await lab.run('component stop kube-scheduler');
   await lab.advance(25);
   await lab.run('component start kube-scheduler');
@@ -102,7 +125,8 @@ test("a log's times are shifted like those of its Pod", async () => {
 });
 
 describe.skipIf(!hasGit)('Flux', () => {
-  const start = (name: string, files: Record<string, object>, spec = {}) => new TestRepository(lab, name).start(files, spec);
+  const start = (name: string, files: Record<string, object>, spec = {}) =>
+    new TestRepository(lab, name).start(files, spec);
 
   test('a healthy workload has a reservation while commits cannot reach it', async () => {
     const repo = await start('stuck', { 'web.yaml': web() });
@@ -139,12 +163,22 @@ describe.skipIf(!hasGit)('Flux', () => {
   });
 
   test('writers that keep undoing each other are a fault, until one gives up', async () => {
-    const spec = { minReplicas: 3, maxReplicas: 4, scaleTargetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web' } };
+    const spec = {
+      minReplicas: 3,
+      maxReplicas: 4,
+      scaleTargetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web' },
+    };
     const autoscaler = { apiVersion: 'autoscaling/v2', ...manifest('HorizontalPodAutoscaler', 'web', { spec }) };
-    const repo = await start('fight', { 'web.yaml': web({ replicas: 1 }), 'hpa.yaml': autoscaler, 'a.yaml': configMap('a') });
+    const repo = await start('fight', {
+      'web.yaml': web({ replicas: 1 }),
+      'hpa.yaml': autoscaler,
+      'a.yaml': configMap('a'),
+    });
     const rival = await start('rival', { 'a.yaml': configMap('a', 'two') }, { targetNamespace: 'fight' });
     await lab.advance(150);
-    await why('ks/rival -n rival').toMatch(/Kustomization fight and Flux's Kustomization rival keep undoing.* data.value/);
+    await why('ks/rival -n rival').toMatch(
+      /Kustomization fight and Flux's Kustomization rival keep undoing.* data.value/,
+    );
     await rival.configure({ suspend: true });
     for (const target of ['deploy/web', 'hpa/web', 'ks/fight'])
       await why(`${target} -n fight`).toMatch(/Root cause: Flux's .* and HorizontalPodAutoscaler web .* spec.replicas/);
@@ -152,12 +186,21 @@ describe.skipIf(!hasGit)('Flux', () => {
     await why('deploy/web -n fight').toMatch(/^Deployment web is healthy/);
   });
 
-  test("Flux goes on under its own images, and its status counts only while it does", async () => {
+  test('Flux goes on under its own images, and its status counts only while it does', async () => {
     const repo = await start('own', { 'a.yaml': configMap('a') });
     const run = async (name: string, tag: string, httpGet: object) => {
       const image = `ghcr.io/fluxcd/${name}:${tag}`;
-      const manager = { name: 'manager', image, args: ['--log-level=info'], readinessProbe: { httpGet }, securityContext: { runAsNonRoot: true } };
-      await lab.apply('flux-system', manifest('Deployment', name, { spec: { template: { spec: { containers: [manager] } } } }));
+      const manager = {
+        name: 'manager',
+        image,
+        args: ['--log-level=info'],
+        readinessProbe: { httpGet },
+        securityContext: { runAsNonRoot: true },
+      };
+      await lab.apply(
+        'flux-system',
+        manifest('Deployment', name, { spec: { template: { spec: { containers: [manager] } } } }),
+      );
       await lab.advance(20);
     };
     await run('source-controller', 'v1.8.4', { port: 9090 });
@@ -167,14 +210,21 @@ describe.skipIf(!hasGit)('Flux', () => {
     await why('ks/own -n own').toBe('No problem found with Kustomization own.');
     await run('source-controller', 'v0.36.1', { port: 9090 });
     await why('ks/own -n own').toContain('Deployment source-controller runs a stand-in');
-    await lab.apply('flux-system', manifest('Deployment', 'kustomize-controller', { spec: { replicas: 0, template: { spec: { containers: [{ name: 'manager', image: 'nginx:1.27' }] } } } }));
+    await lab.apply(
+      'flux-system',
+      manifest('Deployment', 'kustomize-controller', {
+        spec: { replicas: 0, template: { spec: { containers: [{ name: 'manager', image: 'nginx:1.27' }] } } },
+      }),
+    );
     await lab.advance(5);
     await why('ks/own -n own').toContain('Deployment kustomize-controller is scaled to 0');
   });
 
   test('a UTF-16 file loses no document, and gets a warning', async () => {
     const repo = await start('wide', { 'a.yaml': configMap('b') });
-    const text = ['a', 'b'].map((name) => `apiVersion: v1\r\nkind: ConfigMap\r\nmetadata: { name: ${name} }\r\n`).join('---\r\n');
+    const text = ['a', 'b']
+      .map((name) => `apiVersion: v1\r\nkind: ConfigMap\r\nmetadata: { name: ${name} }\r\n`)
+      .join('---\r\n');
     await repo.push({ 'a.yaml': Buffer.from(`\uFEFF${text}`, 'utf16le') });
     expect(await repo.get('ConfigMap', 'b')).toBeDefined();
     await why('ks/wide -n wide').toMatch(/UTF-16 file a.yaml.*Save it as UTF-8/);

@@ -25,7 +25,14 @@ export const clusterFeature: FeatureFactory = ({ cluster, gate, map, clock, push
   const isHidden = (): boolean => gate.verdict('insight') === 'refuse';
   const sayGitStays = (): void => {
     const message = gitStaysNote(cluster);
-    if (message) push('notice', { id: 'git-stays', severity: 'info', title: 'Git was not rewound', message, isAboutObjects: true });
+    if (message)
+      push('notice', {
+        id: 'git-stays',
+        severity: 'info',
+        title: 'Git was not rewound',
+        message,
+        isAboutObjects: true,
+      });
   };
 
   const life = new DisposableStore();

@@ -12,7 +12,8 @@ export const apiServiceAnalyzer: Analyzer<APIService> = {
     const reported = available?.status === 'False' ? about(api, formatCondition(available)) : undefined;
     const because = callFails({ namespace, name, port }, context) ?? reported;
     // The API server's own check may reach another replica, or may not have failed yet.
-    const symptom = available?.status === 'True' ? 'still shows Available, but requests to it may fail' : 'is unavailable';
+    const symptom =
+      available?.status === 'True' ? 'still shows Available, but requests to it may fail' : 'is unavailable';
     return resultOf(because, api, `The API ${api.metadata.name} ${symptom}.`);
   },
 };

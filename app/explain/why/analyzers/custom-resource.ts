@@ -35,7 +35,10 @@ export const customResourceAnalyzer: Analyzer = {
         `${named(object)} owns an object that is not ready.`,
       ) ??
       resultOf(
-        failed && about(object, `${controller} reports ${formatCondition(failed)}`, { because: causeInMessage(object, String(failed.message), context) }),
+        failed &&
+          about(object, `${controller} reports ${formatCondition(failed)}`, {
+            because: causeInMessage(object, String(failed.message), context),
+          }),
         object,
         `${named(object)} is not ready.`,
       )

@@ -29,7 +29,9 @@ function unfinished(object: FluxObject, context: Investigation): Finding | undef
   const commit = commitOf(object.status?.lastAttemptedRevision);
   const unhealthy = awaitsHealth(object)
     ? (causeInMessage(object, message, context) ??
-      firstFinding([...(object.spec?.healthChecks ?? []), ...inventoryOf(object)], (ref) => faultOnly(context.follow(ref))))
+      firstFinding([...(object.spec?.healthChecks ?? []), ...inventoryOf(object)], (ref) =>
+        faultOnly(context.follow(ref)),
+      ))
     : undefined;
   if (unhealthy) return resultOf(unhealthy, object, `${name} applied ${commit}, and the result is not healthy.`);
   return status === 'False'

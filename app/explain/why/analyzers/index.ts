@@ -26,6 +26,7 @@ import { roleBindingAnalyzer } from './role-binding.ts';
 import { runningPodAnalyzer } from './running-pod.ts';
 import { serviceAccountAnalyzer } from './service-account.ts';
 import { serviceNameAnalyzer } from './service-name.ts';
+import { serviceNodesAnalyzer } from './service-nodes.ts';
 import { serviceRulesAnalyzer } from './service-rules.ts';
 import { serviceAnalyzer } from './service.ts';
 import { statefulSetAnalyzer } from './stateful-set.ts';
@@ -48,8 +49,9 @@ export const ANALYZERS: readonly Analyzer[] = [
   cronJobAnalyzer,
   loadBalancerAnalyzer,
   serviceAnalyzer,
-  serviceNameAnalyzer,
   serviceRulesAnalyzer,
+  serviceNameAnalyzer,
+  serviceNodesAnalyzer,
   ingressAnalyzer,
   gatewayAnalyzer,
   gatewayRouteAnalyzer,

@@ -29,7 +29,11 @@ export const nodeAnalyzer: Analyzer<Node> = {
         node,
         `${named(node)} has a network problem.`,
       ) ??
-      resultOf(refusesApiServer(name, context), node, `${named(node)} is Ready, but kubectl logs, exec and port-forward fail for its Pods.`) ??
+      resultOf(
+        refusesApiServer(name, context),
+        node,
+        `${named(node)} is Ready, but kubectl logs, exec and port-forward fail for its Pods.`,
+      ) ??
       (cordoned &&
         (resultOf(drainBlocked(name, context), node, `${named(node)} is cordoned and cannot be drained.`) ??
           resultOf(cordoned, node, `${named(node)} takes no new Pods.`)))
@@ -40,7 +44,8 @@ export const nodeAnalyzer: Analyzer<Node> = {
 function refusesApiServer(node: string, { cluster }: Investigation): Finding | undefined {
   const clientCa = cluster.capability('diagnostics')?.kubeletRefusal?.(node);
   if (!clientCa) return undefined;
-  const setting = clientCa === 'no-ca' ? 'is not set' : "names a CA that did not sign the API server's client certificate";
+  const setting =
+    clientCa === 'no-ca' ? 'is not set' : "names a CA that did not sign the API server's client certificate";
   return {
     summary: `The kubelet on ${node} cannot authenticate the API server, because its authentication.x509.clientCAFile ${setting}. A change takes effect when the kubelet restarts.`,
     component: `kubelet/${node}`,

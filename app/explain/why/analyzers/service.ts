@@ -4,7 +4,7 @@ import { endpointsProblem } from '../causes/backends.ts';
 import { serviceRefOf } from '../causes/dns.ts';
 import { ownCut } from '../causes/machines.ts';
 import { policyBlocksEveryone } from '../causes/network-policies.ts';
-import { lossyLink, nodeDown } from '../causes/node-down.ts';
+import { lossyLink } from '../causes/node-down.ts';
 import { firstFinding, resultOf, type Analyzer } from '../finding.ts';
 import { named } from '../words.ts';
 
@@ -30,11 +30,6 @@ export const serviceAnalyzer: Analyzer<Service> = {
         ),
         service,
         `Some connections to ${named(service)} fail.`,
-      ) ??
-      resultOf(
-        firstFinding(context.podsBehind(service).filter(isReady), (pod) => nodeDown(pod.spec?.nodeName, context)),
-        service,
-        `${named(service)} still has ready endpoints, but relies on a node that cannot look after its Pods.`,
       )
     );
   },

@@ -38,8 +38,14 @@ export function callFails(called: CalledService, context: Investigation): Findin
 }
 
 /** A rule that only lacks a new replica does no harm. */
-function unreachableByRule(service: Stored<Service>, port: number, node: string, context: Investigation): Finding | undefined {
+function unreachableByRule(
+  service: Stored<Service>,
+  port: number,
+  node: string,
+  context: Investigation,
+): Finding | undefined {
   const stale = staleRules(service, [node], context);
-  const steps = stale && context.cluster.capability('network')?.explain(node, { address: service.spec!.clusterIP!, port });
+  const steps =
+    stale && context.cluster.capability('network')?.explain(node, { address: service.spec!.clusterIP!, port });
   return steps && steps.at(-1)?.kind !== 'arrived' ? stale : undefined;
 }

@@ -67,7 +67,12 @@ export function endpointsProblem(service: Stored<Service>, context: Investigatio
 }
 
 /** On a node that is down, a container that has ended stays ended, whatever its Pod's status says. */
-function portRefused(service: Stored<Service>, port: ServicePort, pod: Stored<Pod>, context: Investigation): Finding | undefined {
+function portRefused(
+  service: Stored<Service>,
+  port: ServicePort,
+  pod: Stored<Pod>,
+  context: Investigation,
+): Finding | undefined {
   const refusal = strayPod(service, port, pod, context) ?? wrongTargetPort(service, port, pod, context);
   const down = nodeDown(pod.spec?.nodeName, context);
   if (!down) return refusal;

@@ -8,7 +8,7 @@ import type { Investigation } from '../investigation.ts';
 import { named } from '../words.ts';
 import { missingServicePort } from './backends.ts';
 import { policyBlocksService } from './network-policies.ts';
-import { staleRules } from './stale-rules.ts';
+import { serviceProblemFrom } from './stale-rules.ts';
 
 export function activityOf(
   pod: Stored<Pod>,
@@ -57,13 +57,7 @@ export function cannotConnect(
 ): Finding | undefined {
   const cause =
     (port ? missingServicePort(service, Number(port)) : undefined) ??
-    faultOnly(serviceProblemFor(pod, service, context)) ??
+    faultOnly(serviceProblemFrom(pod.spec?.nodeName, service, context)) ??
     policyBlocksService(pod, service, context);
   return resultOf(cause, pod, `It cannot connect to ${named(service)}.`);
-}
-
-/** Another node's rules cannot stop this client. */
-function serviceProblemFor({ spec }: Stored<Pod>, service: Stored<Service>, context: Investigation): Finding | undefined {
-  const problem = context.waitsFor(service);
-  return problem?.onlyFrom && spec?.nodeName ? staleRules(service, [spec.nodeName], context) : problem;
 }

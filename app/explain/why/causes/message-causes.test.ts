@@ -9,7 +9,11 @@ test.each([
   ['configmaps "unlisted" not found', 'Its controller reports'],
 ])("an operator's message %s leads to: %s", async (message, cause) => {
   const status = { conditions: [{ type: 'Ready', status: 'False', message }] };
-  const spec = { group: 'example.test', names: { kind: 'Widget', plural: 'widgets' }, versions: [{ name: 'v1', served: true }] };
+  const spec = {
+    group: 'example.test',
+    names: { kind: 'Widget', plural: 'widgets' },
+    versions: [{ name: 'v1', served: true }],
+  };
   const { causes } = await whyAbout([
     objectOf('Widget', 'first', { apiVersion: 'example.test/v1', status }),
     objectOf('CustomResourceDefinition', 'widgets.example.test', { spec }),

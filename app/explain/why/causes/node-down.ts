@@ -16,7 +16,11 @@ export function nodeDown(name: string | undefined, context: Investigation): Find
     const stopped = kubeletUnreachable(name, context);
     const ready = conditionOf(node, 'Ready');
     if (ready?.status === 'True')
-      return resultOf(stopped, node, `Node ${name} still shows Ready, but that status is out of date.${unnoticed(name, context)}`);
+      return resultOf(
+        stopped,
+        node,
+        `Node ${name} still shows Ready, but that status is out of date.${unnoticed(name, context)}`,
+      );
     const silence = `The kubelet on ${name} does not report to the API server.`;
     const reported = ready?.status === 'False' ? `The kubelet on ${name} reports: ${ready.message}` : silence;
     return about(node, [`Node ${name} is NotReady.`, pausedEvictions(node, context) ?? []].flat().join(' '), {

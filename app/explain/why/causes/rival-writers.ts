@@ -91,7 +91,10 @@ function describe(object: Stored<KubeObject>, turns: readonly Write[], context: 
     return `${formatAge(context.now - at)} ago, ${names[index]} ${act}`;
   });
   const summary = `${names.toSorted().join(' and ')} keep undoing each other's changes to ${turns[0]?.path}. ${remedyFor(rivals)}`;
-  return about(object, summary, { evidence, commands: [kubectl('get', refOf(object), '-o yaml --show-managed-fields')] });
+  return about(object, summary, {
+    evidence,
+    commands: [kubectl('get', refOf(object), '-o yaml --show-managed-fields')],
+  });
 }
 
 function remedyFor(rivals: readonly Write[]): string {

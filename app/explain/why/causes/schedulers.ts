@@ -12,14 +12,16 @@ import { podsOf, runsStandIn } from './simulator-limits.ts';
 const DEFAULT_LOCK = 'kube-system/kube-scheduler';
 const OWN_LEASE = 'Give it a Lease of its own with leaderElection.resourceName, or set leaderElect: false.';
 /** client-go's lines, in their older and their structured form. */
-const ELECTION_LINE = /(?:acquire leader lease|acquired lease|retrieving (?:lease|resource) lock)(?:.* lock="| )([\w-]+\/[\w.-]*\w)/;
+const ELECTION_LINE =
+  /(?:acquire leader lease|acquired lease|retrieving (?:lease|resource) lock)(?:.* lock="| )([\w-]+\/[\w.-]*\w)/;
 
 const specOf = (object: KubeObject): PodSpec | undefined => (podTemplateOf(object) ?? (object as Pod)).spec;
 
 const schedulerIn = (object: KubeObject): PodSpec['containers'][number] | undefined =>
   specOf(object)?.containers.find(({ image, command }) => `${image} ${command?.[0]}`.includes('kube-scheduler'));
 
-const isBuiltIn = (object: KubeObject): boolean => object.metadata.name === `kube-scheduler-${specOf(object)?.nodeName}`;
+const isBuiltIn = (object: KubeObject): boolean =>
+  object.metadata.name === `kube-scheduler-${specOf(object)?.nodeName}`;
 
 function schedulers(context: Investigation): Stored<KubeObject>[] {
   const barePods = context.objects
@@ -35,7 +37,9 @@ function profilesOf(scheduler: KubeObject, { objects, cluster }: Investigation):
   const texts = volumes.flatMap(({ configMap, hostPath }) =>
     hostPath
       ? [...(cluster.capability('diagnostics')?.nodeFiles(nodeName, hostPath.path).values() ?? [])]
-      : Object.values(objects.get<ConfigMap>({ kind: 'ConfigMap', namespace, name: configMap?.name ?? '' })?.data ?? {}),
+      : Object.values(
+          objects.get<ConfigMap>({ kind: 'ConfigMap', namespace, name: configMap?.name ?? '' })?.data ?? {},
+        ),
   );
   return [...texts.join('\n').matchAll(/\bschedulerName"?:\s*["']?([\w.-]+)/g)].map(([, name = '']) => name);
 }
@@ -81,12 +85,16 @@ function waitsForLease(replicas: readonly Stored<Pod>[], context: Investigation)
   return firstFinding(replicas, (pod) => {
     const container = schedulerIn(pod)?.name;
     if (!container || isBuiltIn(pod)) return undefined;
-    const line = context.log({ pod: refOf(pod), container, previous: false }).findLast((one) => ELECTION_LINE.test(one));
+    const line = context
+      .log({ pod: refOf(pod), container, previous: false })
+      .findLast((one) => ELECTION_LINE.test(one));
     const lock = line && !line.includes('acquired lease') && ELECTION_LINE.exec(line)?.[1];
     const holder = lock && holderOf(lock, context);
     if (!holder || replicas.some((other) => other !== pod && isHolder(other, holder))) return undefined;
     // The holder may be its own predecessor, whose Lease is about to expire.
-    const leader = context.objects.list<Pod>('Pod').find((one) => one !== pod && schedulerIn(one) && isActive(one) && isHolder(one, holder));
+    const leader = context.objects
+      .list<Pod>('Pod')
+      .find((one) => one !== pod && schedulerIn(one) && isActive(one) && isHolder(one, holder));
     if (!leader) return undefined;
     const [namespace, name = ''] = lock.split('/');
     const summary = `${named(pod)} schedules nothing until it is elected leader, and ${named(leader)} holds the Lease ${name}. ${OWN_LEASE}`;

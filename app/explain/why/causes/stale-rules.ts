@@ -36,6 +36,17 @@ export function staleRules(
   });
 }
 
+/** What is wrong with a Service for a client on this node, which another node's rules cannot stop. */
+export function serviceProblemFrom(
+  node: string | undefined,
+  service: Stored<Service>,
+  context: Investigation,
+): Finding | undefined {
+  const problem = context.waitsFor(service);
+  if (problem?.stillServes) return undefined;
+  return problem?.onlyFrom && node ? staleRules(service, [node], context) : problem;
+}
+
 function tableOf(node: string, context: Investigation): Pick<NodeNetwork, 'rules' | 'writtenAt'> | undefined {
   const simulated = context.cluster.capability('diagnostics')?.nodeRules?.(node);
   const facts = context.cluster.capability('nodeFacts');
@@ -64,7 +75,8 @@ function comparisonWith(
         .map((target) => `${target.address}:${target.port}`);
       if (!targets) return `it does not forward port ${port}`;
       const former = targets.filter((target) => !ready.has(target));
-      if (former.length > 0) return `it still sends connections to ${listed(former)}, no longer among the ready endpoints`;
+      if (former.length > 0)
+        return `it still sends connections to ${listed(former)}, no longer among the ready endpoints`;
       if (targets.length < ready.size && !prefersNear)
         return `it sends no connections to ${listed([...ready].filter((target) => !targets.includes(target)))}`;
       if (nodePort && !ruleFor('', nodePort)) return `it does not forward the node port ${nodePort}`;

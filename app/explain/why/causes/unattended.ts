@@ -29,7 +29,9 @@ export function secondCopyNote(pods: readonly Stored<Pod>[], context: Investigat
   for (const node of context.objects.list('Node').map(({ metadata }) => metadata.name)) {
     if (!nodeDown(node, context) || instanceDown(node, context)) continue;
     const onNode = ifReadable(context.lookUp(`pods ${node}`, () => facts.pods(node)));
-    const running = ifReadable(onNode?.sandboxes)?.filter(({ containers }) => containers.some(({ state }) => state === 'running'));
+    const running = ifReadable(onNode?.sandboxes)?.filter(({ containers }) =>
+      containers.some(({ state }) => state === 'running'),
+    );
     const twin = stateful.find(({ metadata: { namespace, name, uid } }) =>
       running?.some(({ pod, podUid }) => pod === `${namespace}/${name}` && podUid !== uid),
     );

@@ -108,7 +108,11 @@ async function deliver(pass: Pass, source: GitRepository, revision: string): Pro
   pass.mark('Ready', 'Unknown', 'Progressing', 'Reconciliation in progress');
   markProgress(pass, 'Building manifests', revision);
   await pass.save();
-  const { objects, digest, warnings = [] } = await buildOf(pass, source).catch((error: FluxError) => {
+  const {
+    objects,
+    digest,
+    warnings = [],
+  } = await buildOf(pass, source).catch((error: FluxError) => {
     if (error.reason === 'BuildFailed') status.lastAttemptedRevision = revision;
     throw error;
   });

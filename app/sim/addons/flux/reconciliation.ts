@@ -91,7 +91,11 @@ export class Reconciliation<T extends FluxObject> {
   refuseFields(names: readonly string[]): void {
     for (const [name, value] of Object.entries<unknown>(this.object.spec))
       if (names.includes(name) && value && !dequal(value, []))
-        throw FluxError.notSimulated({ kind: 'field', what: `spec.${name} of a ${this.#type.kind}`, ...REMEDIES[name] });
+        throw FluxError.notSimulated({
+          kind: 'field',
+          what: `spec.${name} of a ${this.#type.kind}`,
+          ...REMEDIES[name],
+        });
   }
 
   event(type: 'Normal' | 'Warning', message: string, reason = this.condition('Ready')?.reason ?? 'info'): void {

@@ -47,7 +47,8 @@ export function doorOf(
   const noteLease = ({ method, path }: TransportRequest): void => {
     if (hasLed || !election || method === 'GET' || !path.includes(`/${election.namespace}/leases`)) return;
     hasLed = true;
-    if (!process.ended) klog(process)('I', 'leaderelection.go:272', `"Successfully acquired lease" ${lockOf(election)}`);
+    if (!process.ended)
+      klog(process)('I', 'leaderelection.go:272', `"Successfully acquired lease" ${lockOf(election)}`);
   };
   return (caller) => {
     const door = transport({
@@ -59,14 +60,17 @@ export function doorOf(
     return {
       watch: (request, signal) => door.watch(request, signal),
       send: <T>(request: TransportRequest) =>
-        door.send<T>(request).then((answer) => {
- noteLease(request);
- return answer;
-}, (error: unknown) => {
-          if (error instanceof StatusError && error.code === 403 && !process.ended)
-            tellRefusal(process, request, error.message);
-          throw error;
-        }),
+        door.send<T>(request).then(
+          (answer) => {
+            noteLease(request);
+            return answer;
+          },
+          (error: unknown) => {
+            if (error instanceof StatusError && error.code === 403 && !process.ended)
+              tellRefusal(process, request, error.message);
+            throw error;
+          },
+        ),
     };
   };
 }
