@@ -124,7 +124,7 @@ export async function readFiles(gitdir: string, checkout: Checkout): Promise<Map
 }
 
 export function fileNames(gitdir: string, commit: string): Promise<string[]> {
-  refuseHugeStore(gitdir);
+  refuseHugePacks(gitdir);
   return git.listFiles({ fs, gitdir, ref: commit });
 }
 
