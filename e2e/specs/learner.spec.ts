@@ -164,7 +164,7 @@ test('path-of-apply: with a prediction and lab trace', async ({ orrery, producti
   await learner.run('k apply -f pod.yml', 'does not exist');
   await learner.run('k apply -f pod.yaml', 'pod/web created');
   await learner.isAt('who-filled-it');
-  await expect(prediction).toContainText(/You said\s*Yes\s*Result\s*No/);
+  await expect(prediction).toContainText(/You said\s*Yes\s*Result\s*No/, { timeout: 90_000 });
   await page.screenshot({ path: info.outputPath('journey.png') });
   await learner.answer('who-filled-it', 'schedulerName');
   await expect(learner.step('who-filled-it')).toContainText('That says who chooses');

@@ -7,6 +7,8 @@ import type { ClusterSnapshot } from '../../app/contracts/ipc/index.ts';
 export class PlaybackState {
   /** A replay is on the map. */
   isReplaying = $state(false);
+  /** The map tells a command at reading pace, and has not reached its result. */
+  isSlowed = $state(false);
   /** Set to open the replay there, or to close it; cleared when that is done. */
   wantedMoment = $state.raw<ReplayMoment | 'live'>();
   /** The learner is choosing a moment to go back to. */

@@ -19,7 +19,7 @@ export async function mapStateAt(
   bench: Bench,
   heldBack: HeldBack = [],
 ): Promise<MapState> {
-  const all = bench.run.view().steps;
+  const { steps: all, enlarges } = bench.run.view();
   const index = all.findIndex(({ id }) => id === stepId);
   const steps = all.map((step, position): StepView => ({ ...step, state: position < index ? 'done' : 'open' }));
   const reached = steps.slice(0, index + 1);
@@ -40,7 +40,7 @@ export async function mapStateAt(
   const cluster = { ...snapshotOf(bench.cluster, new PastObjects(objects.all()).cluster()), version: '', revision: 0 };
   return mapStateOf(
     query,
-    { cluster, heldBack, taught: taught.length > 0 ? taught : undefined },
+    { cluster, heldBack, enlarges, taught: taught.length > 0 ? taught : undefined },
     await answersTo(query, bench),
   );
 }

@@ -10,6 +10,7 @@ import {
   HELD_TOPICS,
   INSIDE_COMPONENTS,
   LAYER_NAMES,
+  MAP_SIDES,
   LEAD_PANES,
   POINT_KINDS,
   STEP_REPLAYS,
@@ -441,6 +442,8 @@ export const chapterSchema = z.strictObject({
     .optional(),
   /** Controls that have not been taught when the chapter begins. */
   hides: z.array(z.enum(CONTROL_GROUPS)).optional(),
+  /** The side of the map that gets the room. Default: the workers. */
+  enlarges: z.enum(MAP_SIDES).optional(),
   backends: z.array(z.enum(['sim', 'kind', 'context'])).default(['sim']),
   /** One sentence, shown on any other cluster. */
   whySimulatorOnly: z.string().optional(),

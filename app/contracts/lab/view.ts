@@ -113,6 +113,7 @@ export interface ChapterSummary {
   readonly stepsTotal: number;
   /** Controls that have not been taught when it begins. */
   readonly hides?: readonly ControlGroup[];
+  readonly enlarges?: MapSide;
   /** It can be done on the cluster that is shown. */
   readonly runsHere: boolean;
   /** Pages of kubernetes.io on its topic. Only in the list of chapters. */
@@ -323,3 +324,6 @@ export interface ChapterView extends ChapterSummary {
     readonly message?: string;
   };
 }
+
+export const MAP_SIDES = ['workers', 'control-plane'] as const;
+export type MapSide = (typeof MAP_SIDES)[number];

@@ -52,6 +52,7 @@ export function summaryOf(
     stepsSkipped: states.filter((state) => state === 'skipped').length,
     stepsTotal: states.length,
     stepsNew: all.length - states.length,
+    ...(chapter.enlarges ? { enlarges: chapter.enlarges } : {}),
     ...(chapter.hides ? { hides: chapter.hides } : {}),
   };
 }

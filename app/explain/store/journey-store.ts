@@ -149,17 +149,23 @@ export class JourneyStore implements Disposable {
     if (LOGS_OUT.test(commandLine)) return;
     const history = this.#history;
     const mark = { terminal: `node/${++this.#nodeCommands}`, node, commandLine, startedAt: Date.now() };
-    history.beforeNodeCommand = history.journeys.all.at(-1)?.id;
+    this.#noteNodeCommand();
     this.mark(mark);
-    this.#onDidChange.fire();
     void ended.then(() => history.commands.mark({ ...mark, endedAt: Date.now() }));
+  }
+
+  #noteNodeCommand(): void {
+    this.#history.beforeNodeCommand = this.#history.journeys.all.at(-1)?.id;
+    this.#onDidChange.fire();
   }
 
   noteLogin(): void {
     this.#onEffect.fire('on-machine');
   }
 
+  /** `lab http` runs on a node too, and passes none of the API server's gates. */
   noteRequest(): void {
+    this.#noteNodeCommand();
     this.#onEffect.fire('request');
   }
 

@@ -6,7 +6,7 @@ import type { StorageChain } from '../../contracts/explain/storage.ts';
 import type { Timers } from '../../contracts/explain/timers.ts';
 import type { TrafficView, Visit } from '../../contracts/explain/traffic.ts';
 import type { ClusterSnapshot } from '../../contracts/ipc/map.ts';
-import type { DetailName, HeldBack, LayerName } from '../../contracts/lab/view.ts';
+import type { DetailName, HeldBack, LayerName, MapSide } from '../../contracts/lab/view.ts';
 import type { ShownCall } from '../../contracts/trace/calls.ts';
 import type { MeasureText, Size } from '../diagram/geometry.ts';
 import type { Story, StoryFrame } from '../diagram/story.ts';
@@ -18,6 +18,8 @@ export interface MapState {
   readonly overlays: readonly LayerName[];
   readonly details?: readonly DetailName[] | undefined;
   readonly scope: Scope;
+  /** The side that the chapter is about. */
+  readonly enlarges?: MapSide | undefined;
   readonly timers?: Timers | undefined;
   readonly marks?: readonly FaultMark[] | undefined;
   readonly traffic?: TrafficView | undefined;

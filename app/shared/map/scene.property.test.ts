@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { LAYER_NAMES } from '../../contracts/lab/view.ts';
+import { LAYER_NAMES, MAP_SIDES } from '../../contracts/lab/view.ts';
 import { isInside } from '../diagram/testing.ts';
 import { Seats } from './layout/seats.ts';
 import { legibilityProblems } from './legibility.ts';
@@ -20,6 +20,7 @@ const situations = fc
     planes: fc.constantFrom(1, 1, 2, 3),
     zones: fc.integer({ min: 1, max: 3 }),
     isCut: fc.boolean(),
+    enlarges: fc.constantFrom(...MAP_SIDES),
     subject: fc.subarray(['Deployment/web', 'kubelet', 'Node/worker-1']),
     overlays: fc.subarray([...LAYER_NAMES]),
   })

@@ -23,10 +23,10 @@ interface Place {
 }
 
 const PADDING = { x: 5, y: 2 };
-/** The last two fit into the lane. */
-const TEXT_WIDTHS = [400, 250, 170, 120, 72, 66];
+/** The last three fit into the lane. */
+const TEXT_WIDTHS = [400, 250, 170, 120, 72, 66, 52];
 const STEP = 4;
-const REACH = { x: 240, y: 140 };
+const REACH = { x: 280, y: 140 };
 /** In pixels of distance from its subject. */
 const COST = { coveredPixel: 0.4, line: 14, shortenedWord: 80 };
 

@@ -16,7 +16,8 @@
   const FIRST_POLL_MS = 700;
 
   const answer = live(() => bridge.request('why:problems'), POLL_MS, FIRST_POLL_MS);
-  const problems = $derived(answer.value ?? []);
+  // The count includes what the API server does not know yet.
+  const problems = $derived(stage.step.heldBack.includes('unreported') ? [] : (answer.value ?? []));
   // The views fold these away, so the count would seem to contradict them.
   const inSystem = $derived(problems.filter(({ object }) => isSystemNamespace(object.namespace ?? '')).length);
   const label = $derived(

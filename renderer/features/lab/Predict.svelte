@@ -19,8 +19,13 @@
   const { stage } = $derived.by(useSession());
   const guess = $derived(lab.chapter.predictions[block.id]);
   const stepState = $derived(lab.chapter.steps.find(({ id }) => id === block.step)?.state);
-  const isRevealed = $derived(stepState !== 'open');
-  const wasOpenAtFirst = untrack(() => !isRevealed);
+  const wasOpenAtFirst = untrack(() => stepState === 'open');
+  let isRevealed = $state(!wasOpenAtFirst);
+  // The result waits until the map has shown it. One that was pointed at says where to look instead.
+  $effect(() => {
+    if (stepState === 'open') isRevealed = false;
+    else if (block.point || !stage.playback.isSlowed) isRevealed = true;
+  });
   const isLatestDone = $derived(lab.chapter.steps.findLast(({ state }) => state === 'done')?.id === block.step);
   /** The replay is of the last command, so it is offered only until another step is done. */
   const canReplay = $derived(block.point !== undefined && wasOpenAtFirst && isLatestDone);
@@ -51,9 +56,9 @@
 <div bind:this={card} class="predict" role="group" aria-label="Prediction" tabindex="-1">
   <p class="label">Predict</p>
   <Html html={block.html} />
-  {#if guess === undefined && !isRevealed && block.point}
+  {#if guess === undefined && stepState === 'open' && block.point}
     <PointAt kind={pointKindOf(block.point)} onpick={save} />
-  {:else if guess === undefined && !isRevealed}
+  {:else if guess === undefined && stepState === 'open'}
     <form onsubmit={submit}>
       <input
         class="ui-input"
@@ -78,7 +83,8 @@
       {/if}
       <dt>Result</dt>
       <dd>
-        {#if isRevealed}<Prose text={block.answer} />{:else}Do the step to find out.{/if}
+        {#if isRevealed}<Prose text={block.answer} />{:else if stepState === 'open'}Do the step to find out.{:else}Watch
+          the map.{/if}
       </dd>
     </dl>
     {#if canReplay}<p class="replay">

@@ -43,6 +43,7 @@
   ]}
   style={boxStyle(item.box)}
   data-item={item.id}
+  data-not-in-picture={item.does === 'open-actions' && !item.texts?.length ? '' : undefined}
   data-shape={item.shape}
   data-state={item.state}
   data-emphasis={item.emphasis}

@@ -64,7 +64,7 @@
 </script>
 
 {#if isList}<MapList items={scene.items} links={scene.links} />{:else}
-  <div class:stale={map.cluster.state === 'starting'}>
+  <div class:covered={isLive && stage.opened !== undefined} class:stale={map.cluster.state === 'starting'}>
     <Viewport
       label="Cluster diagram"
       {size}
@@ -93,6 +93,10 @@
 <style>
   div {
     --view-ground: var(--map-ground);
+  }
+  /* Look inside would cut a message in half. */
+  .covered :global(:is([data-item^='carried/'], [data-item='call'])) {
+    visibility: hidden;
   }
   .stale {
     opacity: 0.45;

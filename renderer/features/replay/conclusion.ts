@@ -1,5 +1,5 @@
 // How a command stands now: its beats tell what happened, and the cluster says which of that is still so.
-import type { Beat } from '../../../app/contracts/explain/beat.ts';
+import type { Beat, Claim } from '../../../app/contracts/explain/beat.ts';
 import type { JourneyView } from '../../../app/contracts/explain/journey.ts';
 import type { ObjectRef } from '../../../app/contracts/explain/object-ref.ts';
 import type { PodView } from '../../../app/contracts/ipc/map.ts';
@@ -39,14 +39,14 @@ function holds({ claim, effects }: Beat, later: readonly Beat[], present: Presen
     const accepted = later.flatMap((beat) => (beat.cause === 'you' ? beat.effects.map(objectKey) : []));
     return effects.length === 0 || effects.some((object) => !accepted.includes(objectKey(object)));
   }
-  const states = claim.of.map((one) => stateOf(one, present)).filter((state) => state !== 'unknown');
+  const states = claim.of.map((one) => stateOf(one, claim, present)).filter((state) => state !== 'unknown');
   if (states.length === 0) return undefined;
   return claim.state === 'healthy' ? states.every((state) => state === 'healthy') : states.includes('unhealthy');
 }
 
 const healthyIf = (isHealthy: boolean): State => (isHealthy ? 'healthy' : 'unhealthy');
 
-function stateOf(subject: ObjectRef | string, present: Present): State {
+function stateOf(subject: ObjectRef | string, claim: Claim, present: Present): State {
   const { parts, pods, nodes, services, wanted = [] } = present.cluster;
   if (typeof subject === 'string') {
     const part = parts.find(({ id }) => id === subject);
@@ -56,7 +56,7 @@ function stateOf(subject: ObjectRef | string, present: Present): State {
     name === subject.name && (namespace ?? '') === (subject.namespace ?? '');
   switch (subject.kind) {
     case 'Pod':
-      return stateOfPod(pods.find(isIt), present);
+      return stateOfPod(pods.find(isIt), claim, present);
     case 'Node': {
       const node = nodes.find(isIt);
       return node ? healthyIf(node.ready) : 'gone';
@@ -72,8 +72,10 @@ function stateOf(subject: ObjectRef | string, present: Present): State {
   }
 }
 
-function stateOfPod(pod: PodView | undefined, { cluster, timers }: Present): State {
+function stateOfPod(pod: PodView | undefined, { stuckAt }: Claim, { cluster, timers }: Present): State {
   if (!pod || pod.deleting || pod.phase === 'Succeeded') return 'gone';
+  if (stuckAt === 'scheduling') return healthyIf(pod.node !== undefined);
+  if (stuckAt === 'starting') return healthyIf(pod.containers.every(({ state }) => state !== 'waiting'));
   // A Job keeps the Pods of its failed tries.
   const owner = cluster.wanted?.find(
     ({ ref }) => ref.namespace === pod.namespace && `${ref.kind}/${ref.name}` === pod.workload,

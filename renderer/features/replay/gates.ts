@@ -55,7 +55,7 @@ const STATUSES: Readonly<Record<number, string>> = {
  */
 export function gateScene({ picture, journey, commands }: GateInput): GateScene | undefined {
   if (picture.mode === 'past') return undefined;
-  if (picture.mode === 'live') {
+  if (picture.mode === 'live' && !picture.beat && !picture.story) {
     const [newest, previous] = commands.filter(({ effect }) => effect !== 'unprompted');
     const refusal = journey && journey.id === newest?.id ? standingRefusal(journey) : undefined;
     const passage = newest?.passage;

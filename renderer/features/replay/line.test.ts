@@ -12,13 +12,14 @@ const ready = (name: string) => beat(`${name} is ready`, 'healthy', pod(name));
 const fails = (name: string) => beat(`${name} fails`, 'unhealthy', pod(name));
 const down = (id: string) => beat(`${id} is down`, 'unhealthy', id);
 const refused = beat('refused', 'refused', pod('good'));
+const noNode = { ...fails('bad'), claim: { ...fails('bad').claim, stuckAt: 'scheduling' } };
 const created = (name: string) => ({ summary: 'created', cause: 'you', effects: [pod(name)] });
 const overlay = (weight: string) => ({ overlay: { weight, text: 'overlay' } });
 const wait = { sentence: 'wait' };
 
 const present = {
   cluster: {
-    pods: ['good', 'bad', 'probed'].map((name) => ({ ...pod(name), uid: name, ready: name !== 'bad' })),
+    pods: ['good', 'bad', 'probed'].map((name) => ({ ...pod(name), uid: name, node: 'a', ready: name !== 'bad' })),
     parts: [
       { id: 'etcd', running: true },
       { id: 'kubelet/a', running: false },
@@ -33,6 +34,7 @@ const CASES: Record<string, [object[], object, string]> = {
   'a failure that remains': [[fails('bad'), ready('good')], {}, 'bad fails'],
   'a failure that has passed': [[fails('good'), ready('good')], {}, 'good is ready'],
   'a failure that something else ended': [[fails('good')], {}, ''],
+  'a Pod that has found a node, and is not ready yet': [[noNode], {}, ''],
   'a failure of a Pod that is gone': [[fails('gone')], {}, ''],
   'a Pod that is no longer ready': [[ready('bad')], {}, ''],
   'a ready Pod whose probe fails': [[fails('probed'), ready('probed')], {}, 'probed fails'],
@@ -46,6 +48,8 @@ const CASES: Record<string, [object[], object, string]> = {
   'a countdown': [[fails('bad')], { sentences: { wait } }, 'wait'],
   'a refusal during a countdown': [[refused], { sentences: { wait }, gates: { isRefused: true } }, 'refused'],
   'a later request at the gates': [[ready('good')], { gates: { sentence: 'later' } }, 'later'],
+  'a request': [[fails('bad')], { sentences: { wait, ...overlay('request') } }, 'overlay'],
+  'a refusal after a request': [[refused], { sentences: overlay('request'), gates: { isRefused: true } }, 'refused'],
   'failing visitors': [[fails('bad')], { sentences: { wait, ...overlay('urgent') } }, 'overlay'],
   'visitors in spite of a failure': [[fails('bad')], { sentences: overlay('running') }, 'overlay bad fails'],
   'visitors who are off': [[ready('good')], { sentences: overlay('hint') }, 'good is ready'],

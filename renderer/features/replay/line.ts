@@ -52,7 +52,8 @@ export function lineOf(input: LineInput): Line {
   const byImportance: (Line | false | undefined)[] = [
     !gates?.isRefused && remark(takeover),
     overlay?.weight === 'urgent' && remark(overlay.text),
-    gates?.isRefused && (remark(gates.sentence) ?? ofCommand),
+    gates?.isRefused && (remark(gates.sentence) ?? failure),
+    overlay?.weight === 'request' && remark(overlay.text),
     wait && { source: 'wait', text: wait.sentence },
     overlay?.weight === 'running' && remark(endingOn(overlay.text, conclusion?.remains ? failure : undefined)),
     failure,

@@ -6,6 +6,7 @@
   import Keys from '../../ui/Keys.svelte';
   import type { CommandOutput } from './last-output.ts';
   import { nameAt } from './pointed-names.ts';
+  import { withTightColumns } from './tight-columns.ts';
 
   /** One command's output from its first line. It grows upwards from the terminal, and never over the step. */
   interface Props {
@@ -18,7 +19,8 @@
   const { output, fontSize, onpoint, onclose, ontype }: Props = $props();
 
   let wraps = $derived(!output.isTable);
-  const columns = $derived(output.text.split('\n').reduce((most, { length }) => Math.max(most, length), 1));
+  const text = $derived(output.isTable ? withTightColumns(output.text) : output.text);
+  const columns = $derived(text.split('\n').reduce((most, { length }) => Math.max(most, length), 1));
   let page = $state<HTMLElement>();
   let find = $state<ReturnType<typeof Find>>();
 
@@ -41,8 +43,8 @@
   function onpointermove({ clientX, clientY }: PointerEvent): void {
     const caret = document.caretPositionFromPoint(clientX, clientY);
     if (!caret || caret.offsetNode.parentElement !== page) return onpoint(undefined);
-    const start = output.text.lastIndexOf('\n', caret.offset) + 1;
-    onpoint(nameAt(output.text.slice(start).split('\n', 1).join(''), caret.offset - start));
+    const start = text.lastIndexOf('\n', caret.offset) + 1;
+    onpoint(nameAt(text.slice(start).split('\n', 1).join(''), caret.offset - start));
   }
 </script>
 
@@ -60,7 +62,7 @@
     style:--size="{fontSize}px"
     style:--columns={columns}
     {onpointermove}
-    onpointerleave={() => onpoint(undefined)}>{output.text}</pre>
+    onpointerleave={() => onpoint(undefined)}>{text}</pre>
 </div>
 
 <style>
@@ -108,7 +110,7 @@
     outline: none;
     font-family: var(--mono);
     /* A wide table is set smaller before it scrolls. A letter is 0.6 em wide. */
-    font-size: clamp(var(--size) * 0.85, (100cqw - 44px) / var(--columns) / 0.6, var(--size));
+    font-size: clamp(var(--size) - 1px, (100cqw - 44px) / var(--columns) / 0.6, var(--size));
     text-rendering: geometricPrecision;
     font-variant-ligatures: none;
     line-height: 1.45;

@@ -13,16 +13,26 @@
   const CARD_MARGIN = 8;
   const hasDetails = $derived(details !== undefined);
   let textPane = $state<HTMLElement>();
+  /** A list to put in order needs all of its rows in sight. */
+  let isBrief = $state(false);
 
   /** A step that the reader has not come to stays where it is: scrolling to it would start it. */
   async function keepStepInSight(): Promise<void> {
     const card = textPane?.querySelector<HTMLElement>('section[aria-current="step"]');
     const scroller = card?.closest('.scroller');
+    isBrief = false;
     if (!card || !scroller) return;
     const top = card.offsetTop - CARD_MARGIN;
     const bottom = card.offsetTop + card.offsetHeight + CARD_MARGIN;
     if (top > scroller.scrollTop + scroller.clientHeight) return;
+    const order = card.querySelector('ol[aria-label="Order"]');
+    isBrief = order !== null;
     await tick();
+    if (order)
+      return scroller.scrollBy(
+        0,
+        order.getBoundingClientRect().bottom + CARD_MARGIN - scroller.getBoundingClientRect().bottom,
+      );
     scroller.scrollTop = Math.min(top, Math.max(scroller.scrollTop, bottom - scroller.clientHeight));
   }
 
@@ -34,7 +44,7 @@
 <div class="pane-content text reading" tabindex="-1" hidden={hasDetails && !keepsText} bind:this={textPane}>
   {@render text()}
 </div>
-{#if details}<div class="pane-content details" class:under-text={keepsText} tabindex="-1">
+{#if details}<div class="pane-content details" class:under-text={keepsText} class:brief={isBrief} tabindex="-1">
     {#if !keepsText}<h1 class="visually-hidden">Details</h1>{/if}
     {@render details()}
   </div>{/if}
@@ -49,6 +59,9 @@
     --paper: var(--raised);
     container: details / size;
     background: var(--raised);
+  }
+  .brief {
+    --share: 1;
   }
   .under-text {
     border-top: 1px solid var(--edge);

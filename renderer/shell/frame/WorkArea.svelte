@@ -102,6 +102,10 @@
   .work {
     height: 100%;
   }
+  /* Under a notice the terminal overhangs, and its focus would scroll the map's toolbar away. */
+  .work > :global([data-pane-group]) {
+    overflow: clip !important;
+  }
   .work :global(.band-alone) {
     /* paneforge sets the share inline. */
     flex: 0 0 calc(var(--band-height) + 1px) !important;

@@ -95,9 +95,13 @@
     return stage.namespace ? `No Pods in ${stage.namespace}` : 'You have no Pods';
   });
 
-  const ways = $derived(
-    waysToTake(appOutlet(bridge), 'cluster', async () => pictureOf(view.label, [await slideOf(element)])),
-  );
+  /** Whoever gets the picture does not know the step, so nothing in it recedes. */
+  let isUndimmed = $state(false);
+  async function takePicture(): Promise<SVGElement> {
+    isUndimmed = picture.mode === 'live';
+    return pictureOf(view.label, [await slideOf(element).finally(() => (isUndimmed = false))]);
+  }
+  const ways = $derived(waysToTake(appOutlet(bridge), 'cluster', takePicture));
   const animation = {
     label: 'Save as an animated picture',
     run: () => saveJourney(bridge, journeys, pictures, element),
@@ -155,7 +159,7 @@
     </div>
   {/if}
   <div class="middle" class:band={isBand}>
-    <div id="stage-picture" class="picture" bind:this={element}>
+    <div id="stage-picture" class="picture" class:undimmed={isUndimmed} bind:this={element}>
       <div
         class="view"
         bind:clientWidth={null, inNextFrame((pixels) => (size.width = pixels))}

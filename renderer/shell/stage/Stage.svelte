@@ -71,6 +71,7 @@
     untrack(() => (moment === 'live' ? journeys.goTo(undefined) : void journeys.open(moment)));
   });
   $effect(() => {
+    stage.playback.isSlowed = pictures.shown.isSlowed === true;
     const isPlaying = journeys.isReplaying || pictures.shown.isSlowed === true;
     stage.playback.isReplaying = isPlaying && stage.tab === 'architecture' && !stage.room.isFolded;
   });

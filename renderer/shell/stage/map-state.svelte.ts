@@ -15,10 +15,11 @@ interface FollowedMap {
 
 /** Gathers what the map draws while the calling component is mounted. Only overlays that are on ask the host. */
 export function followMap(context: () => DiagramContext, shown: () => Picture, isDrawn: () => boolean): FollowedMap {
-  const { stage, standIns } = $derived.by(useSession());
+  const { stage, standIns, chapter } = $derived.by(useSession());
   const { app, journeys, overlays, taught } = $derived.by(context);
   const { cluster, story, beat, revision, mode, isSlowed } = $derived.by(shown);
   const { bridge } = $derived(app);
+  const enlarges = $derived(chapter?.enlarges);
   const scope = $derived({ namespace: stage.namespace, showSystem: stage.showSystem });
   const isRunning = $derived([app.cluster, cluster].every(({ state }) => state === 'running' || state === 'degraded'));
   const isLive = $derived(mode === 'live' && !isSlowed);
@@ -52,12 +53,13 @@ export function followMap(context: () => DiagramContext, shown: () => Picture, i
 
   const state = $derived.by((): MapState => {
     if (stage.playback.scene)
-      return { taught, scope, standIns, ...stage.playback.scene, overlays: [...overlays, 'traffic'] };
+      return { taught, enlarges, scope, standIns, ...stage.playback.scene, overlays: [...overlays, 'traffic'] };
     const selected = stage.inspector.selectedObject;
     const upToNow = journeys.frames.filter((frame) => frame.revision <= (revision ?? Infinity));
     const known = {
       cluster,
       taught,
+      enlarges,
       standIns,
       story,
       beat,

@@ -1,8 +1,14 @@
 import type { Claim } from '../../../contracts/explain/beat.ts';
-import { isFailure, type FoldedFact } from './fact.ts';
+import { isFailure, type FactType, type FoldedFact } from './fact.ts';
 
 /** A client expects a conflict or a missing object, and works around it. It gives up on these. */
 const INVALID = [400, 422];
+const STUCK_AT: Partial<Record<FactType, Claim['stuckAt']>> = {
+  unschedulable: 'scheduling',
+  unpulled: 'starting',
+  unstartable: 'starting',
+  warning: 'starting',
+};
 
 /** What a fact's sentence says of the present. Undefined: it only tells what happened. */
 export function claimOf(fact: FoldedFact): Claim | undefined {
@@ -22,6 +28,7 @@ export function claimOf(fact: FoldedFact): Claim | undefined {
     case 'unmatched':
       return { state: 'unhealthy', of: subjects };
     default:
-      return isFailure(fact) ? { state: 'unhealthy', of: fact.object?.kind === 'Pod' ? objects : subjects } : undefined;
+      if (!isFailure(fact)) return undefined;
+      return { state: 'unhealthy', of: fact.object?.kind === 'Pod' ? objects : subjects, stuckAt: STUCK_AT[type] };
   }
 }

@@ -80,7 +80,7 @@ export function podFace(
   if (inOneLine && suffix.text) block.line([[inOneLine, suffix], [inOneLine]]);
   else {
     block.wrap(names, 1);
-    if (block.freeLines === lines) block.wrap(names.slice(-1), Math.min(2, lines - 1 - Number(suffix.text !== '')));
+    if (block.freeLines === lines) block.wrap(names.slice(-1), Math.min(2, lines - Math.max(1, forTrouble)));
     if (block.freeLines === lines) block.line([[label(type.shortened(app, width, 'label'), 'ink')]]);
     if (block.freeLines > forTrouble) block.line([[suffix]]);
   }

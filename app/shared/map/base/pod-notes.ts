@@ -32,7 +32,9 @@ export function podNotes(pods: readonly DrawnPod[]): Map<string, PodNotes> {
       ? [shortImage(image), shortImage(image).replace('…/', ''), shortImage(image).split(':').at(-1)!]
       : [];
     const isMixed = images.get(workload)!.size > 1;
-    const plain = isStatic ? ['static Pod'] : isMixed || namespaces.size > 1 ? [] : ofImage.slice(0, 1);
+    // A narrow seat drops the tag before it breaks the line.
+    const withOrWithoutTag = ofImage.slice(0, 1).flatMap((whole) => [whole, whole.replace(/:[^:]*$/, '')]);
+    const plain = isStatic ? ['static Pod'] : isMixed || namespaces.size > 1 ? [] : withOrWithoutTag;
     return {
       first: isMixed ? ofImage : [],
       // A namesake has its namespace beside its name already.

@@ -17,6 +17,10 @@ const MIN_SIZE: Size = { width: 470, height: 170 };
 const MIN_REPLICATED_WIDTH = 820;
 const MARGIN = 8;
 const WIDE_FROM = 780;
+/** From here on, the lane holds a message. */
+const WIDE_LANE_FROM = 640;
+/** In a narrower map, a large control plane would cost the workers' components their names. */
+const LARGE_PLANE_FROM = 830;
 export const TRAY_TITLE = 19;
 export const WAITING_HEIGHT = 88;
 
@@ -54,16 +58,25 @@ export function scaleFor({ width, height }: Size): number {
  * ```
  * It is not told which overlays are on, so none can move a node or a Pod.
  */
-export function layOut(contents: Contents, input: Pick<SceneInput, 'size' | 'seats' | 'nameAllPods'>): Layout {
+export function layOut(
+  contents: Contents,
+  input: Pick<SceneInput, 'size' | 'seats' | 'nameAllPods' | 'enlarges'>,
+): Layout {
   const isReplicated = contents.instances.length > 0;
   const width = Math.max(isReplicated ? MIN_REPLICATED_WIDTH : MIN_SIZE.width, Math.floor(input.size.width));
   const isWide = width >= WIDE_FROM;
   const rows = { y: MARGIN, height: Math.max(MIN_SIZE.height, Math.floor(input.size.height)) - 2 * MARGIN };
-  const leftWidth = isReplicated ? clamp(width * 0.475, 452, 600) : clamp(width * 0.275, 170, 340);
+  const isPlaneLarge = input.enlarges === 'control-plane' && !isReplicated && width >= LARGE_PLANE_FROM;
+  const singleWidth = isPlaneLarge ? Math.min(width * 0.44, 560) : clamp(width * 0.275, 170, 340);
+  const leftWidth = isReplicated ? clamp(width * 0.475, 452, 600) : singleWidth;
   const left = { ...rows, x: MARGIN, width: Math.round(leftWidth) };
-  const lane = { ...rows, x: right(left), width: isWide ? Math.round(clamp(width * 0.084, 76, 110)) : 60 };
+  const lane = {
+    ...rows,
+    x: right(left),
+    width: width >= WIDE_LANE_FROM ? Math.round(clamp(width * 0.084, 76, 110)) : 60,
+  };
   // On a laptop it holds a load balancer's address.
-  const outsideWidth = isWide ? Math.round(clamp(width * 0.1035, 80, 110)) : 56;
+  const outsideWidth = isWide && !isPlaneLarge ? Math.round(clamp(width * 0.1035, 80, 110)) : 56;
   const area = { ...rows, x: right(lane), width: width - outsideWidth - right(lane) };
 
   const { host, onLeft, onRight } = sidesOf(contents.nodes);
@@ -85,7 +98,7 @@ export function layOut(contents: Contents, input: Pick<SceneInput, 'size' | 'sea
     Math.max(0, ...bound.filter(({ node }) => node === name).map(({ id }) => seating.seatOf.get(id)! + 1));
   const { machines, ...plane } = isReplicated
     ? placeReplicatedPlane(onLeft, seatsOn, left, keepsNames)
-    : placePlane(onLeft, seatsOn, left);
+    : placePlane(onLeft, seatsOn, left, isPlaneLarge);
   const { workers, grid } = placeWorkers(onRight, area, seating.plan, keepsNames);
   const isAlone = host !== undefined && onLeft.length === 0;
   const placed = isAlone ? workers.map((only) => aroundPlane(only, left)) : [...workers, ...machines];

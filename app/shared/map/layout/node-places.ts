@@ -55,7 +55,7 @@ export function rowPlaces(box: Box): NodePlaces {
   const height = Math.min(48, Math.floor(body.height / 2) - 1);
   const kubelet = { x: box.x + 3, y, width: isWide ? 66 : box.width >= NAMES_AGENTS_FROM ? 48 : 22, height };
   const runtime = { ...kubelet, y: bottom(kubelet) + Math.min(14, body.height - 2 * height) };
-  const width = isWide ? 78 : 46;
+  const width = isWide ? 78 : box.width >= NAMES_AGENTS_FROM ? 64 : 46;
   const column = { x: right(box) - 3 - width, width };
   const proxyHeight = body.height >= 140 ? 44 : body.height >= 100 ? 38 : 17;
   const proxy = { ...column, y: y + body.height - proxyHeight, height: proxyHeight };

@@ -9,7 +9,8 @@ const GAP = 6;
 const PADDING = 8;
 const HEADER = 28;
 const AGENTS_HEIGHT = 20;
-const API_WIDTH = 24;
+/** The larger one holds the name without turning it. */
+export const API_WIDTH = { bar: 24, large: 104 } as const;
 const LEAST_BODY = 100;
 /** A DaemonSet's Pod and its replacement have the same size. */
 const LEAST_SEATS = 2;
@@ -23,8 +24,14 @@ export interface Plane {
 }
 
 /** @param nodes none if the cluster hides its control plane, or runs it on its only node */
-export function placePlane(nodes: readonly DrawnNode[], seatsOn: (node: string) => number, area: Box): Plane {
-  const innerWidth = area.width - API_WIDTH - 3 * PADDING;
+export function placePlane(
+  nodes: readonly DrawnNode[],
+  seatsOn: (node: string) => number,
+  area: Box,
+  isLarge: boolean,
+): Plane {
+  const apiWidth = isLarge ? API_WIDTH.large : API_WIDTH.bar;
+  const innerWidth = area.width - apiWidth - (isLarge ? 5 : 3) * PADDING;
   const grids = nodes.map(({ name }) => gridOf(seatsOn(name), innerWidth, area.height / (3 * nodes.length)));
   const heights = grids.map((grid) => HEADER + AGENTS_HEIGHT + 2 + (grid.rows > 0 ? heightOf(grid) + 4 : 0));
   const [own = HEADER + 4, ...others] = heights;
@@ -39,7 +46,7 @@ export function placePlane(nodes: readonly DrawnNode[], seatsOn: (node: string) 
   });
   return {
     controlPlane,
-    apiServer: { x: right(area) - API_WIDTH - 6, y: top, width: API_WIDTH, height: height - HEADER - 4 },
+    apiServer: { x: right(area) - apiWidth - 6, y: top, width: apiWidth, height: height - HEADER - 4 },
     planeBody: { x: area.x + PADDING, y: top, width: innerWidth, height: height - own - 5 },
     machines,
   };

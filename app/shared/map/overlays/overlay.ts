@@ -5,10 +5,10 @@ import type { Sheet } from '../sheet.ts';
 export interface Remark {
   readonly text: string;
   /**
-   * How it competes with the result of the latest command. `urgent`: the learner's own request, or visitors who fail.
+   * How it competes with the result of the latest command. `urgent`: visitors who fail. `request`: the learner's own.
    * `running`: visitors who are answered. `fault` and `state` describe the picture. `hint`: how to use the overlay.
    */
-  readonly weight: 'urgent' | 'running' | 'fault' | 'state' | 'hint';
+  readonly weight: 'urgent' | 'request' | 'running' | 'fault' | 'state' | 'hint';
 }
 
 /** Adds marks to the map, in places that the layout keeps free. */

@@ -41,3 +41,9 @@ it('has only a note for a Service without endpoints', () => {
 it.each([1, 3])('stays legible with %i control plane nodes', (count) => {
   expect(CALL_OUTCOMES.flatMap((outcome) => legibilityProblems(sceneWith(KUBELET, outcome, count)))).toEqual([]);
 });
+
+it('draws a kubelet that is called before it is taught', () => {
+  const call = { callee: 'kubelet/control-plane', title: 'exec', outcome: 'answered' } as const;
+  const scene = sceneOf(clusterOf(2, []), { overlays: ['components'], taught: ['kube-apiserver'], call });
+  expect(arrowIn(scene)?.to).toBe(call.callee);
+});

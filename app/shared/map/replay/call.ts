@@ -9,12 +9,13 @@ import { PLACES } from '../item.ts';
 import { approach, toApiServer, wireBetween } from '../routes.ts';
 import type { Sheet } from '../sheet.ts';
 import { quiet, strong } from '../typesetter.ts';
+import { otherMachines } from './other-machines.ts';
 
 /** Above the first node's wire, the note would cover kubectl's. */
 const NOTE_BELOW = 12;
 
 /** The call of the hop that is shown, or in the present that of the latest command. */
-const callIn = ({ story, beat, call }: MapState): ShownCall | undefined =>
+export const callIn = ({ story, beat, call }: MapState): ShownCall | undefined =>
   story ? story.frames[story.index]?.call : beat ? undefined : call;
 
 export function drawCall(sheet: Sheet): void {
@@ -26,7 +27,7 @@ export function drawCall(sheet: Sheet): void {
     id: 'call',
     near: { x: center(sheet.layout.lane).x, y: (points?.[0] ?? center(sheet.layout.apiServer)).y + NOTE_BELOW },
     place: PLACES.message,
-    keepsOff: [sheet.store],
+    keepsOff: [sheet.store, ...otherMachines([API_SERVER, call.callee], [call.server], sheet)],
     hue: API_SERVER,
     state: outcome?.isProblem ? 'failed' : undefined,
     lines: [strong(call.title), quiet(outcome?.badge ?? 'calling', outcome?.isProblem ? 'bad' : 'hue')],
@@ -68,7 +69,8 @@ function itemFor(callee: string, { items, contents }: Sheet): string | undefined
 
 function wayTo(id: string, sheet: Sheet): Point[] {
   const { lane, apiServer } = sheet.layout;
-  const box = sheet.boxOf(id)!;
+  // A line to a node's name would strike through what stands beside it.
+  const box = sheet.boxOf(`frame/${id}`) ?? sheet.boxOf(id)!;
   const [turn, ...rest] = approach(sheet, box.x < lane.x ? lane.x + 8 : right(lane) - 6, box);
   const entryY = box.x < lane.x ? center(apiServer).y : turn!.y;
   return [...toApiServer(sheet.layout, turn!, entryY).toReversed(), ...rest];

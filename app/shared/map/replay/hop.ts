@@ -8,6 +8,7 @@ import { routeVia, wireBetween, wireOf } from '../routes.ts';
 import type { Sheet } from '../sheet.ts';
 import { quiet, strong } from '../typesetter.ts';
 import { PLACES } from '../item.ts';
+import { otherMachines } from './other-machines.ts';
 
 /** More lines than this to Pods say less than none. */
 const MAX_LINES = 6;
@@ -143,15 +144,15 @@ function tagObjects(frame: StoryFrame, hue: string, near: Point, origin: Point |
   });
 }
 
-/** Among the cards, an object would look stored, and on another control plane node, handled there. */
-function placesUntouchedBy({ to, ghost, instances }: StoryFrame, { store, layout }: Sheet): Box[] {
-  const involved = [instances?.server, instances?.client];
-  const others = [...layout.nodes.values()].filter((one) => one.instances && !involved.includes(one.node.name));
-  return [...others.map(({ box }) => box), ...(to === 'etcd' && !ghost ? [] : [store])];
+/** Among the cards, an object would look stored. */
+function placesUntouchedBy(frame: StoryFrame, sheet: Sheet): Box[] {
+  const parties = messagesOf(frame).flatMap(({ from, to }) => [from, to]);
+  const others = otherMachines(parties, [frame.instances?.server, frame.instances?.client], sheet);
+  return frame.to === 'etcd' && !frame.ghost ? others : [...others, sheet.store];
 }
 
 /** A frame's badge is that of its last Pod, and the others can have gone to other nodes. */
 function badgeOf({ act, badge, nodes, isProblem }: StoryFrame): string {
-  if (act === 'choose' && !isProblem) return nodes.length === 1 ? `chose ${nodes[0]}` : 'nodes chosen';
+  if (act === 'choose' && !isProblem) return nodes.length === 1 ? `best node: ${nodes[0]}` : 'nodes chosen';
   return act === 'bind' && !isProblem && nodes.length > 1 ? 'bound to nodes' : badge;
 }

@@ -2,13 +2,15 @@ import type { Box } from '../../../diagram/geometry.ts';
 import { kindOf, nodeOfAgent, partInfo, shortTitle, spokenName } from '../../../diagram/parts.ts';
 import { API_SERVER, itemIdOf, SCHEDULER } from '../../identity.ts';
 import { PLACES, type Item, type TextRun } from '../../item.ts';
+import { API_WIDTH } from '../../layout/plane.ts';
 import type { Sheet } from '../../sheet.ts';
 import { label, LINE, quiet, strong, type Caption, type Words } from '../../typesetter.ts';
 import { componentState, type ComponentState } from './captions.ts';
 import { PROGRAM, programOf, programState } from './program.ts';
 import { storeTitle } from '../../base/store.ts';
-import { badgeOn, TextBlock, type Arrangement } from '../../figure.ts';
+import { badgeOn, textBelow, TextBlock, type Arrangement } from '../../figure.ts';
 
+const API_FACE_HEIGHT = 92;
 const STATES = {
   running: undefined,
   unknown: undefined,
@@ -65,11 +67,22 @@ function usualEtcdCaptions({ contents }: Sheet): string[] {
   return [`stored ${where}`, where];
 }
 
-/** An upright bar. */
+/** An upright bar, which every wire meets. */
 export function apiServerItem(sheet: Sheet): Item {
   const state = stateOf(API_SERVER, sheet);
-  const texts = textsOnBar(titlesOf(API_SERVER, state, strong), sheet);
-  return { ...identityOf(API_SERVER, state, PLACES.controlPlane), box: sheet.layout.apiServer, texts };
+  const box = sheet.layout.apiServer;
+  const item = { ...identityOf(API_SERVER, state, PLACES.controlPlane), box };
+  if (box.width < API_WIDTH.large) return { ...item, texts: textsOnBar(titlesOf(API_SERVER, state, strong), sheet) };
+  const height = Math.min(API_FACE_HEIGHT, box.height);
+  const block = new TextBlock(textBelow({ ...box, height }, 3, 44), sheet.type);
+  block.line(titlesOf(API_SERVER, { ...state, captions: [] }, strong));
+  block.caption(captionOf(state));
+  const { texts, glyphs } = block.face({ kind: 'sphere', state: item.state });
+  const centred = <Part extends Box>(part: Part): Part => ({
+    ...part,
+    y: part.y + Math.floor((box.height - height) / 2),
+  });
+  return { ...item, texts: texts.map(centred), glyphs: glyphs.map(centred) };
 }
 
 export function textsOnBar(choices: readonly Words[][], sheet: Sheet): TextRun[] {

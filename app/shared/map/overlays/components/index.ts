@@ -7,6 +7,8 @@ import { API_SERVER } from '../../identity.ts';
 import { PLACES } from '../../item.ts';
 import { AGENTS, arrangeAgent } from '../../layout/node-places.ts';
 import type { PlacedNode } from '../../layout/nodes.ts';
+import { API_WIDTH } from '../../layout/plane.ts';
+import { callIn } from '../../replay/call.ts';
 import { connectAgentsBesideInstances } from '../../replicated/wires.ts';
 import { toApiServer } from '../../routes.ts';
 import type { Sheet } from '../../sheet.ts';
@@ -16,6 +18,7 @@ import { apiServerItem, componentItem, etcdItem, stateOf } from './component.ts'
 import { connect } from './connect.ts';
 import { managersWith, PROGRAM, programOf } from './program.ts';
 
+const MANAGER_WIDTH = 180;
 const MEMBER_WIDTHS = [104, 98, 50, 18];
 
 export const components: Overlay = {
@@ -34,8 +37,9 @@ export const components: Overlay = {
   },
 };
 
-const isTaught = (id: string, { input: { taught } }: Sheet): boolean =>
-  id === PROGRAM || (taught?.includes(kindOf(id)) ?? true);
+/** A call needs its other end, taught or not. */
+const isTaught = (id: string, { input }: Sheet): boolean =>
+  id === PROGRAM || id === callIn(input)?.callee || (input.taught?.includes(kindOf(id)) ?? true);
 
 function drawSinglePlane(sheet: Sheet): void {
   if (isTaught(API_SERVER, sheet)) sheet.add(apiServerItem(sheet));
@@ -66,12 +70,15 @@ function drawManagers(sheet: Sheet): void {
   const ids = managersWith(programOf(cluster, story), cluster).filter(
     (id) => isTaught(id, sheet) && (!sheet.layout.isReplicated || runsOnce(id)),
   );
-  const usual = body.height >= 290 ? 31 : body.height >= 200 ? 23 : 19;
+  const isLarge = sheet.layout.apiServer.width === API_WIDTH.large;
+  // In a large control plane, a hop's message stands beside them.
+  const width = isLarge && story ? Math.min(body.width, MANAGER_WIDTH) : body.width;
+  const usual = body.height >= 290 ? (isLarge ? 36 : 31) : body.height >= 200 ? 23 : 19;
   const pitch = Math.min(usual, Math.floor((body.height - STORE_TITLE - 3) / ids.length));
   const top = bottom(body) - ids.length * pitch;
   for (const [index, id] of ids.entries()) {
-    const box = { ...body, y: top + index * pitch + 1, height: pitch - 1 };
-    sheet.add(componentItem(id, box, textBeside(box, 26, 'end'), PLACES.controlPlane, sheet));
+    const box = { x: right(body) - width, y: top + index * pitch + 1, width, height: pitch - 1 };
+    sheet.add(componentItem(id, box, textBeside(box, isLarge ? 30 : 26, 'end'), PLACES.controlPlane, sheet));
     connectInPlane(id, { x: right(box) - 1, y: center(box).y }, sheet);
   }
   sheet.store = { ...body, height: top - body.y - 3 };
@@ -140,7 +147,7 @@ function connectAgents({ node: { name }, agents, form, box, wireY }: PlacedNode,
     kubelet,
     runtime,
     [
-      { x: agents.kubelet.x + 2, y },
+      { x: agents.kubelet.x + Math.max(2, (sheet.items.get(kubelet)?.texts?.[0]?.x ?? 0) - 3), y },
       { x: right(figureOf('container-runtime')), y },
     ],
     sheet,

@@ -24,7 +24,7 @@ export const traffic: Overlay = {
     return `Nothing to visit. ${view.map?.obstacle ?? 'Create a Service or an Ingress, and watch requests reach its Pods.'}`;
   },
   weight({ traffic: view, request = view?.request }) {
-    if (request || !view) return 'urgent';
+    if (request || !view) return 'request';
     if (view.state === 'on') return view.visits.some(({ failure }) => failure) ? 'urgent' : 'running';
     const isPlain = view.map?.stations.length && !view.map.obstacle && !view.map.links.some(({ blocked }) => blocked);
     return view.state === 'off' && isPlain ? 'hint' : 'state';

@@ -1,12 +1,12 @@
 // The lines of requests. Each sender has an upright line of its own, so one can see where its rules lead.
-import type { Station } from '../../../../contracts/explain/traffic.ts';
+import { DNS_STATION, type Station } from '../../../../contracts/explain/traffic.ts';
 import { bottom, center, clamp, right, type Point } from '../../../diagram/geometry.ts';
 import type { Link } from '../../item.ts';
 import { TRUNK_WIDTH } from '../../layout/node-places.ts';
 import { approach, channelAbove, fromAbove, type Anchor } from '../../routes.ts';
 import type { Sheet } from '../../sheet.ts';
 import { keptDestinations } from './affinity-notes.ts';
-import { itemOfStation, OUTER_GAP, TRAFFIC_HUE } from './stations.ts';
+import { DNS_HUE, itemOfStation, OUTER_GAP, TRAFFIC_HUE } from './stations.ts';
 import { linkId, linksAlong, type Flow } from './travels.ts';
 import { isUpright } from '../../layout/grid.ts';
 import { proxyColumn } from './proxy-column.ts';
@@ -21,6 +21,9 @@ interface Sender {
   /** From the left edge of the room that the layout keeps for upright lines. */
   readonly offset: number;
   readonly isKeptIn: boolean;
+  readonly isLookup: boolean;
+  /** It stands beside the node that it sends from, so its line goes through that node. */
+  readonly isBesideNode: boolean;
   /** The left edge of the proxies, if they have a column of their own. */
   readonly proxyX: number | undefined;
 }
@@ -69,8 +72,16 @@ export function drawPaths(flow: Flow, sheet: Sheet): void {
     const neighbours = inner.filter(
       (other) => (boxOf(stations.get(other), sheet)?.x === proxyX) === (from.x === proxyX),
     );
-    const trunk = Math.max(0, neighbours.indexOf(link.from)) % TRUNKS;
-    const sender = { offset: trunkOffset(trunk, flow, sheet), isKeptIn: blocked === 'egress', proxyX };
+    const isLookup = link.to === DNS_STATION;
+    const trunk = isLookup ? TRUNKS - 1 : Math.max(0, neighbours.indexOf(link.from)) % TRUNKS;
+    const isBesideNode = sheet.layout.nodes.get(stations.get(link.from)!.node ?? '')?.form === 'row';
+    const sender = {
+      offset: trunkOffset(trunk, flow, sheet),
+      isKeptIn: blocked === 'egress',
+      isLookup,
+      isBesideNode,
+      proxyX,
+    };
     const line = { id, ...ends, points: pathBetween(from, to, sender, sheet) };
     const isUsed = flow.latest.has(id);
     // One request stops at one place. Other paths that a policy blocks stay faint.
@@ -83,9 +94,9 @@ export function drawPaths(flow: Flow, sheet: Sheet): void {
     else
       drawn.push({
         ...line,
-        verb: isUsed ? 'sends requests to' : 'can send requests to',
+        verb: isLookup ? 'looks names up at' : isUsed ? 'sends requests to' : 'can send requests to',
         state: isUsed ? 'used' : 'idle',
-        hue: TRAFFIC_HUE,
+        hue: isLookup ? DNS_HUE : TRAFFIC_HUE,
         end: 'arrow',
       });
   }
@@ -109,7 +120,8 @@ function boxOf(station: Station | undefined, sheet: Sheet): Anchor | undefined {
   return own ?? (node && { x: right(node) - 2, y: node.y, width: 2, height: node.height });
 }
 
-function pathBetween(from: Anchor, to: Anchor, { offset, isKeptIn, proxyX }: Sender, sheet: Sheet): Point[] {
+function pathBetween(from: Anchor, to: Anchor, sender: Sender, sheet: Sheet): Point[] {
+  const { offset, isKeptIn, isLookup, isBesideNode, proxyX } = sender;
   const { outside, nodes } = sheet.layout;
   const gap = to.y - bottom(from);
   if (from.x === to.x && gap >= 6 && gap <= 24 && from.width > 2)
@@ -117,9 +129,9 @@ function pathBetween(from: Anchor, to: Anchor, { offset, isKeptIn, proxyX }: Sen
   const column = [...nodes.values()][0]?.stations;
   const isPod = ({ x }: Anchor): boolean => column !== undefined && x < (proxyX ?? column.x);
   const outerX = outside.x + (isPod(to) || to.x >= outside.x ? OUTER_GAP - 2 : 4);
-  const isOuter = !column || from.x >= outside.x || to.x >= outside.x;
+  const isOuter = !column || (from.x >= outside.x && !(isBesideNode && isPod(to))) || to.x >= outside.x;
   const x = isOuter ? outerX : (from.x === proxyX ? proxyX : column.x) - TRUNK_WIDTH + 2 + offset;
-  const start = isPod(from) ? leave(from, x, isKeptIn) : approach(sheet, x, from).toReversed();
+  const start = isPod(from) ? leave(from, x, isKeptIn || isLookup) : approach(sheet, x, from).toReversed();
   if (isPod(to)) return [...start, ...fromAbove(sheet, x, to)];
   // What a Pod sends to the station beside it comes from above, apart from what leaves there.
   const { figure = to } = to;
@@ -130,14 +142,14 @@ function pathBetween(from: Anchor, to: Anchor, { offset, isKeptIn, proxyX }: Sen
 }
 
 /** A Pod's own requests leave at its right side, and keep above those that arrive. */
-function leave(pod: Anchor, x: number, isKeptIn: boolean): Point[] {
+function leave(pod: Anchor, x: number, isApart: boolean): Point[] {
   const { figure = pod } = pod;
   const exit = { x: right(figure), y: center(figure).y };
   const turn = exit.x + (isUpright(pod) ? 6 : 2);
   const y = channelAbove(pod) - (isUpright(pod) ? 4 : 2);
-  // What a wall keeps in stops at its bricks, beside any opening.
+  // What a wall keeps in stops at its bricks, beside any opening. A lookup keeps off the request there too.
   const atBricks = { x: figure.x + 0.84 * figure.width, y: figure.y + 0.16 * figure.height };
-  if (isKeptIn) return [atBricks, { x: atBricks.x, y: y - 4 }, { x, y: y - 4 }];
+  if (isApart) return [atBricks, { x: atBricks.x, y: y - 4 }, { x, y: y - 4 }];
   return [exit, { x: turn, y: exit.y }, { x: turn, y }, { x, y }];
 }
 

@@ -16,6 +16,9 @@ const HEIGHT = { inNode: 78, visitors: 78, outside: 90 };
 export const OUTER_GAP = 11;
 /** Healthy requests are neutral, so that only failure is warm. */
 export const TRAFFIC_HUE = 'container-runtime';
+/** A lookup is not the request. */
+export const DNS_HUE = 'dns';
+const ORDER_IN_COLUMN: readonly Station['role'][] = ['rules', 'dns'];
 const LOOKS: Readonly<Record<Station['role'], { short: string; icon: Glyph['kind'] }>> = {
   visitors: { short: 'Client', icon: 'people' },
   dns: { short: 'DNS', icon: 'names' },
@@ -57,7 +60,7 @@ export function drawStations(flow: Flow, sheet: Sheet): void {
       place: node ? PLACES.node(node) : PLACES.outside,
       target: subject,
       aliases: serves && [`${serves.kind}/${serves.name}`],
-      hue: TRAFFIC_HUE,
+      hue: role === 'dns' ? DNS_HUE : TRAFFIC_HUE,
       state: caption.tone === 'bad' ? 'failed' : station.health,
       emphasis: flow.isSingle && !isPassed ? 'receded' : undefined,
       ...faceOf(station, shown, box, sheet.type),
@@ -95,8 +98,11 @@ function boxOf(station: Station, flow: Flow, sheet: Sheet): Box | undefined {
     const columnOf = (one: Station): typeof ofProxies => (one.role === 'proxy' ? ofProxies : undefined);
     const stacked = map.stations
       .filter((one) => isInColumn(one) && columnOf(one) === columnOf(station))
-      .sort((a, b) => Number(a.role === 'rules') - Number(b.role === 'rules'));
-    const height = Math.min(HEIGHT.inNode, Math.floor(node.stations.height / stacked.length));
+      .sort((a, b) => ORDER_IN_COLUMN.indexOf(a.role) - ORDER_IN_COLUMN.indexOf(b.role));
+    const isProxyDrawn = sheet.input.overlays.includes('components');
+    const lendsPlace = !isProxyDrawn && stacked.length > 1 && stacked.at(-1)?.role === 'dns';
+    const room = lendsPlace ? bottom(node.agents['kube-proxy']) - node.stations.y : node.stations.height;
+    const height = Math.min(HEIGHT.inNode, Math.floor(room / stacked.length));
     const y = node.stations.y + stacked.indexOf(station) * height;
     return height >= LEAST_HEIGHT ? { ...node.stations, ...columnOf(station), y, height } : undefined;
   }
