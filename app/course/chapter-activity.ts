@@ -70,6 +70,7 @@ export class ChapterActivity implements Activity {
 
   onConnect(explanations: Explanations): void {
     this.#run.rehearsals = explanations.rehearsals;
+    this.#run.requests = () => explanations.sentRequests.latest;
     this.#run.watches = () => explanations.existingObjects;
   }
 

@@ -8,6 +8,7 @@ import { Rehearsals } from './rehearsal/rehearsals.ts';
 import { RecentRequests } from './request/recent-requests.ts';
 import { JourneyStore } from './store/journey-store.ts';
 import { LatestRequest } from './traffic/latest-request.ts';
+import { SentRequests } from './traffic/sent-requests.ts';
 import { Visitors } from './traffic/visitors.ts';
 import { clusterTime, Why } from './why/why.ts';
 
@@ -19,6 +20,7 @@ export class Explanations implements Disposable {
   readonly visitors: Visitors;
   readonly latestRequest: LatestRequest;
   readonly recentRequests: RecentRequests;
+  readonly sentRequests: SentRequests;
   readonly rehearsals: Rehearsals;
   #objects: ObjectCache | undefined;
   #observed: ObservedVersions | undefined;
@@ -31,6 +33,7 @@ export class Explanations implements Disposable {
     this.visitors = new Visitors(this);
     this.latestRequest = new LatestRequest(this);
     this.recentRequests = new RecentRequests(cluster);
+    this.sentRequests = new SentRequests(cluster);
     this.rehearsals = new Rehearsals(this);
   }
 
@@ -60,6 +63,7 @@ export class Explanations implements Disposable {
     this.latestRequest.dispose();
     this.recentRequests.dispose();
     this.#observed?.dispose();
+    this.sentRequests.dispose();
     this.#objects?.dispose();
     this.journeys.dispose();
   }

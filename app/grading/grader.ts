@@ -31,6 +31,8 @@ export class Grader {
   readonly #grades = new Map<Check, Grade>();
   readonly #memories = new Map<Check, Map<string, unknown>>();
   readonly #progress = new Map<Check, string>();
+  /** By step: the learner's requests from before its work was done. */
+  readonly #earlyRequests = new Map<string, CheckContext['requests']>();
   readonly #onProgress: (() => void) | undefined;
 
   /** @param onProgress called in the middle of a round, when a slow check reports something new */
@@ -70,7 +72,9 @@ export class Grader {
     await this.#scene.capture(step);
     const captured = this.#scene.note.captured[step.id];
     const gradeAll = async (checks: readonly Check[], withAdvice: boolean): Promise<boolean> => {
-      const round = { ...context, captured, lists: new Map() };
+      const early = this.#earlyRequests.get(step.id) ?? [];
+      const requests = context.requests?.filter((request) => !early.includes(request));
+      const round = { ...context, captured, requests, lists: new Map() };
       const graded = await Promise.all(
         checks.map(async (check) => {
           const grade = await this.#judge(step, check, round);
@@ -83,10 +87,11 @@ export class Grader {
       for (const [check, grade] of grades) this.#keep(check, grade, context);
       return grades.every(([, { passed }]) => passed);
     };
-    const isReached = await gradeAll(
-      step.checks.filter((check) => !check.answer),
-      true,
-    );
+    const work = step.checks.filter((check) => !check.answer && !check.requested);
+    const isWorkDone = await gradeAll(work, true);
+    if (!isWorkDone) this.#earlyRequests.set(step.id, context.requests);
+    const experiments = step.checks.filter((check) => check.requested);
+    const isReached = (await gradeAll(experiments, false)) && isWorkDone;
     // Constraints come last, on fresh lists: the change that reached the goal may be the one that broke them.
     if (isReached && step.constraints.length > 0) context.keptLists?.forget();
     return (await gradeAll(step.constraints, false)) && isReached;
@@ -126,8 +131,10 @@ export class Grader {
       this.#progress.set(check, text);
       this.#onProgress?.();
     };
-    const outcome = await this.#run(key, check, { ...context, memory, reportProgress });
-    const outage = outcome.passed || check.answer || check.component || check.machine ? undefined : outageOf(context);
+    const isConstraint = step.constraints.includes(check);
+    const outcome = await this.#run(key, check, { ...context, memory, reportProgress, isConstraint });
+    const needsNoApi = check.answer ?? check.component ?? check.machine ?? check.requested;
+    const outage = outcome.passed || needsNoApi ? undefined : outageOf(context);
     const result = outage ? { ...outcome, outage } : outcome;
     const hint = result.passed ? undefined : await nearMiss(check, { ...context, memory });
     if (context.signal.aborted) return { ...result, hint };

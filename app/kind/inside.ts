@@ -9,6 +9,8 @@ const PATIENCE_MS = 5_000;
 const NO_SUCH_PROGRAM = /executable file .*not found/;
 /** As BusyBox's wget and curl report it. */
 const TIMED_OUT = /download timed out|curl: \(28\)/;
+/** kubectl says this only of a command that it has started. */
+const HAS_RUN = /command terminated with exit code/;
 const EXEC_LIMIT_SECONDS = '20';
 /** As kubeadm leaves it on a control plane. */
 const ADMIN = '/etc/kubernetes/admin.conf';
@@ -90,7 +92,7 @@ export class KindRequests implements InsideCapability {
     if (code === 0) return { code: 200, body: output };
     const refused = /(?:HTTP\/[\d.]+|returned error:) (\d{3})/.exec(output)?.[1];
     if (refused) return { code: Number(refused), body: '' };
-    throw new OrreryError('no-answer', `${url} from ${pod}: ${reasonIn(output, seconds)}`);
+    throw new OrreryError(HAS_RUN.test(output) ? 'no-answer' : 'not-sent', `${url} from ${pod}: ${reasonIn(output, seconds)}`);
   }
 
   /** A machine does not ask the cluster's names: the Service's address is looked up for it. */
@@ -115,7 +117,9 @@ export class KindRequests implements InsideCapability {
       '-w',
       '\n%{http_code}',
       await this.#addressed(url),
-    ]);
+    ]).catch((cause: Error) => {
+      throw new OrreryError('not-sent', `${url} from ${node}: ${cause.message}`, { cause });
+    });
     const [, body = '', status = '0'] = /^([\s\S]*)\n(\d{3})\s*$/.exec(output) ?? [];
     if (code !== 0) throw new OrreryError('no-answer', `${url} from ${node}: ${reasonIn(output, seconds)}`);
     return { code: Number(status), body };

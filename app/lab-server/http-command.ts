@@ -27,14 +27,19 @@ async function sendRequest(args: readonly string[], { cluster, explanations, gat
   if (to === undefined || (values.json && !values.trace)) throw new Error(USAGE);
   const { url, from } = await resolveHttpTarget(to, sender, explanations);
   explanations.journeys.noteRequest();
+  const typed = /^https?:/.test(url) ? url : `http://${url}`;
+  // A real cluster observes no request by itself.
+  const noteSent = (): void => {
+    if (URL.canParse(typed)) explanations.sentRequests.add({ host: new URL(typed).hostname, node: from });
+  };
   if (values.trace) {
     const withCauses = gate.verdict('diagnosis') === 'allow';
     const path = await followRequest(explanations, url, { from, withCauses, isLabHttp: true });
+    noteSent();
     return values.json ? JSON.stringify(path) : formatPath(path);
   }
   const inside = cluster.capability('inside');
   if (!inside) throw new Error('requests cannot be sent into this cluster');
-  const typed = /^https?:/.test(url) ? url : `http://${url}`;
   const routed = from === INTERNET ? await throughRoute(typed, explanations) : undefined;
   const note = (code?: number): void => explanations.latestRequest.noteResult({ to: typed, from }, code);
   const answer = await inside
@@ -46,7 +51,8 @@ async function sendRequest(args: readonly string[], { cluster, explanations, gat
     .catch((error: unknown) => {
       note();
       throw error;
-    });
+    })
+    .finally(noteSent);
   note(answer.code);
   return `HTTP ${answer.code}\n${answer.body.trimEnd()}`;
 }

@@ -1,14 +1,30 @@
 import { OrreryError } from '../base/errors/index.ts';
+import type { Pod } from '../contracts/k8s/index.ts';
 import { INTERNET } from '../explain/request/source.ts';
 import { findEntry, objectOfTarget, runningWorkers } from '../explain/traffic/entry.ts';
 import type { LabContext } from './command.ts';
 
-/** Turns `service/NAME`, `ingress/NAME` or `httproute/NAME` into a URL and its sender. A URL stays as it is. */
+const POD_TARGET = /^pod\/(?:(?<namespace>[^/]+)\/)?(?<name>[^/]+)$/;
+
+/** Its own address, with the first port that it declares. */
+function urlOfPod(pod: Pod | undefined, name: string): string {
+  if (!pod) throw new OrreryError('no-target', `There is no Pod ${name}.`);
+  if (!pod.status?.podIP) throw new OrreryError('no-target', `Pod ${name} has no IP address yet.`);
+  const [port] = pod.spec?.containers.flatMap(({ ports }) => ports ?? []) ?? [];
+  return `http://${pod.status.podIP}:${port?.containerPort ?? 80}`;
+}
+
+/** Turns `pod/NAME`, `service/NAME`, `ingress/NAME` or `httproute/NAME` into a URL and its sender. A URL stays as it is. */
 export async function resolveHttpTarget(
   to: string,
   from: string | undefined,
   { why }: LabContext['explanations'],
 ): Promise<{ url: string; from: string | undefined }> {
+  const { namespace = 'default', name } = POD_TARGET.exec(to)?.groups ?? {};
+  if (name) {
+    const pod = (await why.investigation()).objects.get<Pod>({ kind: 'Pod', namespace, name });
+    return { url: urlOfPod(pod, `${namespace}/${name}`), from };
+  }
   const object = objectOfTarget(to);
   if (!object) return { url: to, from };
   const context = await why.investigation();

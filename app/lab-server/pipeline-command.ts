@@ -1,6 +1,7 @@
 // The cluster's side of `lab pipeline`. The client runs the commands, and reports before and after.
 import { pipelineReport, type PipelineReport } from '../contracts/lab/pipeline.ts';
 import type { LabCommand } from './command.ts';
+import { readWorkloads } from './pipeline-workloads.ts';
 
 function summaryOf({ steps, onFailure }: PipelineReport): string {
   if (!steps) return 'The pipeline failed under prepare, so no step ran.';
@@ -18,6 +19,7 @@ function eventOf(report: PipelineReport): object {
     passed: steps?.passed.join('\n') ?? '',
     failed: prepare?.failed ?? steps?.failed ?? '',
     recovered: onFailure?.passed.join('\n') ?? '',
+    commands: JSON.stringify(report.commands ?? []),
   };
   return {
     apiVersion: 'v1',
@@ -36,9 +38,11 @@ export const pipelineCommand: LabCommand = {
   usage: ['lab pipeline FILE                  Run a list of kubectl commands as a ServiceAccount'],
   assistance: 'power',
   async run([verb, json = ''], { cluster }) {
-    if (verb !== '__report') throw new Error('"lab pipeline" needs a terminal.');
+    if (verb !== '__report' && verb !== '__observe') throw new Error('"lab pipeline" needs a terminal.');
     const report = pipelineReport.parse(JSON.parse(json));
     const { serviceAccount, namespace, prepare } = report;
+    // If the API server is down, the pipeline's own command is to say so.
+    if (verb === '__observe') return JSON.stringify(await readWorkloads(cluster.client, namespace).catch(() => ({})));
     const base = `/api/v1/namespaces/${namespace}`;
     if (!prepare) {
       const { code } = await cluster.client.raw('GET', `${base}/serviceaccounts/${serviceAccount}`);

@@ -133,6 +133,7 @@ export class Bench {
       waitsForReader,
     });
     this.run.rehearsals = this.#labContext.explanations.rehearsals;
+    this.run.requests = () => this.explanations.sentRequests.latest;
     if (this.cluster.provider === 'sim')
       this.run.watches = () => ({ version: this.#linesPlayed, isWatching: isTraced });
     const { setup } = await this.run.start();

@@ -47,3 +47,16 @@ it('fails without a Pod or container', async () => {
   expect(await holds({ inPod: { ...target, container: 'third', run: 'true' } })).toBe(false);
   expect(await holds({ logs: { ...target, container: 'third', contains: 'third' } })).toBe(false);
 });
+
+it('counts an absence only if its witness is there', async () => {
+  const request = { url: 'http://127.0.0.1:81', fails: true };
+  expect(await holds({ http: { ...request, pod: 'default/pair' } })).toBe(true);
+  expect(await holds({ http: { ...request, pod: 'default/gone' } })).toBe(false);
+  expect(await holds({ http: { ...request, node: 'gone' } })).toBe(false);
+  for (const name of ['default', 'gone']) {
+    const subject = { user: `system:serviceaccount:default:${name}`, namespace: 'default' };
+    const exists = name === 'default';
+    expect(await holds({ access: { ...subject, verb: 'get', resource: 'pods', allowed: false } })).toBe(exists);
+    expect(await holds({ permissions: { ...subject, atMost: [] } })).toBe(exists);
+  }
+});

@@ -6,6 +6,7 @@ import { emptyChapter } from '../../course/index.ts';
 import { readInside } from '../../grading/files.ts';
 import type { DrawnTask } from '../../practice/index.ts';
 import { Filler } from '../../practice/tasks/variables.ts';
+import { withoutRequests } from '../../grading/checks/requested.ts';
 import type { Bench } from './bench.ts';
 import { scanChapters } from './built-chapters.ts';
 import { afterSplits } from './split-case.ts';
@@ -70,7 +71,9 @@ export async function* gradeCase(recorded: GradingCase, named: LoadedChapter, be
     chapters.map(({ chapter }) => chapter),
   );
   const loaded = chapters.find(({ chapter }) => chapter.id === attempt.chapter) ?? named;
-  const run = await bench.open(loaded, {
+  const steps = loaded.chapter.steps.map((one) => (attempt.whole && one.id === attempt.step ? one : withoutRequests(one)));
+  const graded = { ...loaded, chapter: { ...loaded.chapter, steps } };
+  const run = await bench.open(graded, {
     progress: { ...emptyChapter(), drawn: drawWith(loaded, [attempt.call].flat()) },
   });
   for (const line of [...attempt.before, ...attempt.commands]) {

@@ -20,7 +20,7 @@ import { gradeCase, gradeTaskCase, readCases } from './grade.ts';
 import { foreign, inRealTime, kindCluster, simulated } from './ground.ts';
 import { isLane, runJobs, type ClusterJob, type Job, type Outcome } from './jobs.ts';
 import { kindTaskJobs } from './kind-task-jobs.ts';
-import { changeSince, landingJobs } from './landing.ts';
+import { changeSince, hasGraderChanged, landingJobs } from './landing.ts';
 import { misnamedChapters } from './misnamed-chapters.ts';
 import { changedTasks, mutationJobs } from './mutation-proof.ts';
 import { newChapter } from './new.ts';
@@ -53,6 +53,7 @@ const USAGE = `npm run labs -- check [CHAPTER|TASK|REP...] prove every chapter, 
                   --why                     only that Why finds each fault and raises no false alarm
                   --step ID                 only the faults, alternative and wrong solutions of one step, drill or incident
                   --changed COMMIT          every solution, all routes of what differs from that commit, and a tenth of the others
+                  --match PATTERN           only the proofs whose title matches this regular expression
                   --cache                   leave out the proofs whose inputs have passed before
                   --shard I/N               only the I-th of N parts of the proofs
                   --kind NAME               on a kind cluster, which is created if needed; tasks only if asked for
@@ -76,6 +77,7 @@ const OPTIONS = {
   folder: { type: 'string' },
   jobs: { type: 'string' },
   seed: { type: 'string' },
+  match: { type: 'string' },
   shard: { type: 'string' },
   variant: { type: 'string' },
   changed: { type: 'string' },
@@ -95,7 +97,7 @@ const OPTIONS = {
 type Flags = ReturnType<typeof parseArgs<{ options: typeof OPTIONS }>>['values'];
 
 /** The flags that do not choose what to prove. */
-const GENERAL_FLAGS = ['jobs', 'seed', 'shard', 'cache', 'text', 'changed'];
+const GENERAL_FLAGS = ['jobs', 'seed', 'shard', 'cache', 'text', 'changed', 'match'];
 const MAX_LANES = 6;
 const root = process.env['ORRERY_ROOT'] ?? process.cwd();
 const labs = path.join(root, 'labs');
@@ -320,12 +322,15 @@ async function check(allNames: readonly string[], flags: Flags): Promise<void> {
   const jobs = [
     ...(isOnlyChallenges ? [] : courseJobs(names, flags)),
     ...(hasChallenges ? buildJobs(challengeNames, flags) : []),
-  ];
+  ].filter(({ title }) => new RegExp(flags.match ?? '').test(title));
+  if (flags.match && jobs.length === 0) throw new Error(`no proof's title matches ${flags.match}`);
   const change = flags.changed === undefined ? undefined : changeSince(folderOf(flags), flags.changed);
   if (flags.changed !== undefined && !change && !isLane)
     console.log(`warn   Git cannot compare with ${flags.changed} here, so every route is played`);
+  const isSampled = change && !hasGraderChanged(root, flags.changed!);
+  if (change && !isSampled && !isLane) console.log('The grader has changed, so every route is played.');
   await prove(
-    shareOf(change ? landingJobs(jobs, change) : jobs, parseShard(flags.shard)),
+    shareOf(isSampled ? landingJobs(jobs, change) : jobs, parseShard(flags.shard)),
     lanesFor(flags, allNames),
     flags,
   );

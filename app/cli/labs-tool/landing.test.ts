@@ -5,7 +5,7 @@ import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { simulated } from './ground.ts';
 import type { Job } from './jobs.ts';
-import { changeSince, landingJobs } from './landing.ts';
+import { changeSince, hasGraderChanged, landingJobs } from './landing.ts';
 
 async function* run() {}
 const folderOf = (index: number) => path.resolve(`labs/task-${index}`);
@@ -56,4 +56,10 @@ it('sees committed, deleted and new files, and does not guess about an unknown c
   writeFileSync(path.join(labs, 'new'), '');
   expect(changeSince(labs, 'HEAD^')?.files).toEqual(['deleted', 'edited', 'new'].map((name) => path.join(labs, name)));
   expect(changeSince(labs, '0123abcd')).toBeUndefined();
+
+  mkdirSync(path.join(checkout, 'app/grading'), { recursive: true });
+  writeFileSync(path.join(checkout, 'app/grading/http.test.ts'), '');
+  expect(hasGraderChanged(checkout, 'HEAD^')).toBe(false);
+  writeFileSync(path.join(checkout, 'app/grading/http.ts'), '');
+  expect(hasGraderChanged(checkout, 'HEAD^')).toBe(true);
 });

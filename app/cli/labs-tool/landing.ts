@@ -5,6 +5,7 @@ import { changedFiles, currentCommit } from './changed-files.ts';
 import type { Job } from './jobs.ts';
 
 const SAMPLED_SHARE = 0.1;
+const GRADER_FOLDERS = ['app/grading', 'app/course/run', 'app/practice/tasks'];
 
 interface Change {
   readonly files: readonly string[];
@@ -19,6 +20,12 @@ export function changeSince(folder: string, since: string): Change | undefined {
   } catch {
     return undefined;
   }
+}
+
+/** Only the wrong solutions show that a check has become lenient, so such a change needs all of them. */
+export function hasGraderChanged(root: string, since: string): boolean {
+  const files = GRADER_FOLDERS.flatMap((folder) => changeSince(path.join(root, folder), since)?.files ?? []);
+  return files.some((file) => !file.endsWith('.test.ts'));
 }
 
 export function landingJobs(jobs: readonly Job[], { files, commit }: Change): Job[] {

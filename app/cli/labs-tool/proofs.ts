@@ -11,6 +11,7 @@ import { failsWhenFresh } from './fresh-proof.ts';
 import { solveWithPictures } from './picture-proof.ts';
 import { followsStandard } from './text-proofs.ts';
 import { whyIsRight } from './why-proof.ts';
+import { deleteWitnesses, witnessesOf } from './witness-proof.ts';
 
 /** Yields its complaints, and throws the one after which it cannot go on. @param only the id of the one step to try out */
 export type Proof = (loaded: LoadedChapter, bench: Bench, only?: string) => AsyncIterable<string>;
@@ -72,6 +73,11 @@ async function tryWrong({ solve: lines, fails }: Step['wrong'][number], step: St
   if (fails && catcher?.state !== 'failing') throw new Error(`${fails} does not catch it (${bench.explain(step)})`);
 }
 
+async function tryWithoutWitnesses(step: Step, bench: Bench): Promise<void> {
+  await solve(step, bench);
+  await deleteWitnesses(step, bench, () => bench.run.context(step));
+}
+
 type Trial = readonly [title: string, play: () => Promise<void>];
 
 /** What is tried from the beginning of a step. */
@@ -89,7 +95,9 @@ function trialsOf(step: Step, bench: Bench): Trial[] {
     `${kind} "${what}"`,
     () => play().then(() => bench.play(bench.cluster.provider === 'sim' ? [] : cleanUp)),
   ];
+  const hasWitnesses = bench.cluster.provider === 'sim' && witnessesOf(step).length > 0;
   return [
+    ...(hasWitnesses ? [['deleted witnesses', () => tryWithoutWitnesses(current(), bench)] as const] : []),
     ...beginning.map((fault) => [`fault ${fault.id}`, () => tryFault(fault, current(), bench)] as const),
     // These come first: on a real cluster, a right solution may leave the step done even after its reset.
     ...step.wrong.map((route) => trial('wrong solution', route, () => tryWrong(route, current(), bench))),
@@ -173,6 +181,17 @@ const catchesUp: Proof = async function* (loaded, bench) {
   if (!(await bench.completes(last))) yield `step ${last.id} is not done: ${bench.explain(last)}`;
 };
 
+/** A step that undoes an earlier one must bring what it undoes, for a learner who has skipped that one. */
+const skippingEarnsNothing: Proof = async function* (loaded, bench) {
+  const { chapter } = await bench.open(withoutDrills(loaded));
+  for (const { id, passive } of chapter.steps) {
+    await bench.pass(UNAIDED_MS);
+    await bench.check();
+    if (bench.stepView(id).state === 'done' && !passive) yield `step ${id} is done once the earlier ones are skipped`;
+    await bench.run.skip(id);
+  }
+};
+
 interface ProofOptions {
   readonly isVirtual: boolean;
   readonly only: string | undefined;
@@ -204,7 +223,10 @@ export function proofsOf(loaded: LoadedChapter, { isVirtual, only, isInCourse }:
     proofs['faults, alternative and wrong solutions'] = (_, bench) =>
       routesAreGraded(withoutDrills(loaded), bench, only);
   }
-  if (isReadSlowly && isInCourse && steps.length > 1) proofs['Catch up reaches the last step'] = catchesUp;
+  if (isReadSlowly && isInCourse && steps.length > 1) {
+    proofs['Catch up reaches the last step'] = catchesUp;
+    proofs['skipping earns no tick'] = skippingEarnsNothing;
+  }
   if (drills.length > 0) proofs['incidents can be fixed'] = (_, bench) => incidentsAreGraded(loaded, bench, only);
   return proofs;
 }

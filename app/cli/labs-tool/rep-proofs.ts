@@ -6,7 +6,7 @@ import type { DrawnRep } from '../../practice/reps/draw-rep.ts';
 import type { Bench } from './bench.ts';
 import { proveBreaches } from './breach-proof.ts';
 import { describeResult, rightAnswer } from './task-proofs.ts';
-import { playTrials } from './variant-trials.ts';
+import { playTrials, witnessTrials } from './variant-trials.ts';
 
 type Route = NonNullable<DrawnRep['task']['wrong']>[number];
 
@@ -109,6 +109,7 @@ export function proveRep(drawn: DrawnRep, bench: Bench): AsyncIterable<string> {
   return playTrials(drawn, bench, [
     { title: 'the solution', play: () => proveSolution(drawn, bench, proveWork) },
     ...alternatives.map((route) => ({ title: `alternative "${route.what}"`, play: () => expectTick(bench, route) })),
+    ...witnessTrials(drawn, bench, () => expectTick(bench, { solve: drawn.task.solve ?? [] })),
     ...wrong.map((route) => ({ title: `wrong solution "${route.what}"`, play: () => expectNoTick(bench, route) })),
   ]);
 }

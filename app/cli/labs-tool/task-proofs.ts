@@ -7,7 +7,7 @@ import type { TaskFile } from '../../practice/tasks/task-file.ts';
 import { FIRST_WAIT_MS } from '../../practice/tasks/task-run.ts';
 import type { Bench } from './bench.ts';
 import { proveBreaches } from './breach-proof.ts';
-import { playTrials } from './variant-trials.ts';
+import { playTrials, witnessTrials } from './variant-trials.ts';
 
 const READING_MS = 300_000;
 /** Past the eviction of Pods from a lost node, which the grading of a mock exam can reach. */
@@ -134,6 +134,7 @@ export function proveVariant(drawn: DrawnTask, bench: Bench): AsyncIterable<stri
       title: `alternative "${route.what}"`,
       play: async () => expectFullScore(await attemptTask(bench, route), bench),
     })),
+    ...witnessTrials(drawn, bench, () => expectSolved(drawn, bench)),
     ...wrong.map(({ what }, index) => ({
       title: `wrong solution "${what}"`,
       play: () => solveWrongly(drawn, bench, index),

@@ -1,5 +1,6 @@
 import type { DrawnTask } from '../../practice/index.ts';
 import type { Bench } from './bench.ts';
+import { deleteWitnesses, witnessesOf } from './witness-proof.ts';
 
 export interface VariantTrial {
   readonly title: string;
@@ -22,4 +23,14 @@ export async function* playTrials(
       yield `${title}, seed ${drawn.seed}: ${(error as Error).message}`;
     }
   }
+}
+
+/** None for a task without witnesses, or on a real cluster. */
+export function witnessTrials({ task }: DrawnTask, bench: Bench, solve: () => Promise<void>): VariantTrial[] {
+  if (bench.cluster.provider !== 'sim' || witnessesOf(task).length === 0) return [];
+  const play = async (): Promise<void> => {
+    await solve();
+    await deleteWitnesses(task, bench, () => bench.task.context());
+  };
+  return [{ title: 'deleted witnesses', play }];
 }

@@ -91,6 +91,8 @@ export const checkSpecs = {
     /** With `fails`: text that the error must contain, to tell a dropped connection from a failed lookup. */
     error: z.string().optional(),
   }),
+  /** The learner has sent a request to one of these hosts, after the step's other checks passed. `from` names a node. */
+  requested: z.strictObject({ to: z.array(z.string()).min(1), from: z.string().optional() }),
   /** A part with a power switch runs or does not: for what the API cannot show, above all its own absence. */
   component: z.strictObject({ id: z.string(), running: z.boolean() }),
   /** What is true of a node's machine, or of all in `zone/NAME`. `cutOff`: from the control plane. */
@@ -127,6 +129,8 @@ export const checkSpecs = {
     group: z.string().optional(),
     resource: z.string(),
     subresource: z.string().optional(),
+    /** Of one object, so that a Role with `resourceNames` counts. */
+    name: z.string().optional(),
     namespace: z.string().optional(),
     allowed: z.boolean(),
   }),

@@ -114,6 +114,8 @@ export interface ChapterSummary {
   /** Controls that have not been taught when it begins. */
   readonly hides?: readonly ControlGroup[];
   readonly enlarges?: MapSide;
+  /** The learner's folder is a working copy, whose files are released with a push. */
+  readonly usesGit?: boolean;
   /** It can be done on the cluster that is shown. */
   readonly runsHere: boolean;
   /** Pages of kubernetes.io on its topic. Only in the list of chapters. */

@@ -5,6 +5,7 @@ import type { Clock } from '../../base/clock/index.ts';
 import type { Step } from '../../contracts/lab/index.ts';
 import { milliseconds } from '../../grading/checks/duration.ts';
 import type { CheckContext } from '../../grading/checks/index.ts';
+import { withoutRequests } from '../../grading/checks/requested.ts';
 import type { LoadedChapter } from '../loader/loader.ts';
 import { exampleOf, layOutProject, projectFolders } from '../project-files.ts';
 import { isUntouched, layOutFiles, updateUntouched } from '../workspace.ts';
@@ -83,7 +84,7 @@ export async function replaySteps({
   // Commits made in a copy would leave the learner's repository behind its remote.
   const folder = repository ? files : scratch;
   const player = { run, files: folder, wait };
-  const grade = (step: Step): Promise<boolean> => grader.gradeWork(step, { ...context(), files: folder });
+  const grade = (step: Step): Promise<boolean> => grader.gradeWork(withoutRequests(step), { ...context(), files: folder });
   try {
     layOutFiles(path.join(loaded.folder, 'files'), scratch, true);
     layOutProject(loaded, scratch);

@@ -77,6 +77,7 @@ export interface ChapterRunOptions {
  */
 export class ChapterRun implements Disposable {
   rehearsals: CheckContext['rehearsals'];
+  requests: (() => CheckContext['requests']) | undefined;
   /** Without them, every round lists its objects. */
   watches: (() => Watches | undefined) | undefined;
   /** With its variables filled in and its incidents drawn. */
@@ -330,6 +331,7 @@ export class ChapterRun implements Disposable {
       vars: this.#vars,
       signal: this.#abort.signal,
       rehearsals: this.rehearsals,
+      requests: this.requests?.(),
       traceFrom: this.#traceFrom,
       captured: step && this.#scene.note.captured[step.id],
       given: undefined,

@@ -53,6 +53,7 @@ export function summaryOf(
     stepsTotal: states.length,
     stepsNew: all.length - states.length,
     ...(chapter.enlarges ? { enlarges: chapter.enlarges } : {}),
+    ...(chapter.setup.some((action) => action['git.create']) ? { usesGit: true } : {}),
     ...(chapter.hides ? { hides: chapter.hides } : {}),
   };
 }
@@ -130,9 +131,12 @@ const OUTAGES = {
   'kube-apiserver': '**The API server is not running.** That may be why this fails.',
 };
 
+const NO_WITNESS = 'What this is tested with is missing or not running. If you removed it, bring it back or reset.';
+
 export function checkView(check: Check, role: CheckView['role'], grade: Grade | undefined): CheckView {
   const base = { id: check.id, name: inlineHtml(nameOf(check)), role };
   if (!grade) return { ...base, state: 'unknown' };
+  if (grade.lacksWitness) return { ...base, ...failure({ ...check, failure_message: NO_WITNESS }, grade, role) };
   return grade.passed ? { ...base, state: 'passing' } : { ...base, ...failure(check, grade, role) };
 }
 

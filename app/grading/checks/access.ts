@@ -1,12 +1,13 @@
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { CheckType } from './check.ts';
+import { missingSubject, serviceAccountOf } from './subject.ts';
 
 const ANONYMOUS = 'system:anonymous';
 
 /** The groups that the API server gives to an account by its name alone. */
 export function groupsOf(user: string): string[] {
   if (user === ANONYMOUS) return ['system:unauthenticated'];
-  const [, namespace] = /^system:serviceaccount:([^:]+):[^:]+$/.exec(user) ?? [];
+  const namespace = serviceAccountOf(user)?.namespace;
   return namespace === undefined
     ? ['system:authenticated']
     : ['system:serviceaccounts', `system:serviceaccounts:${namespace}`, 'system:authenticated'];
@@ -21,12 +22,16 @@ function letsAnonymousIn(cluster: Cluster): boolean {
 /** Somebody may do something, or may not: asked of the API server itself by a SubjectAccessReview. */
 export const access: CheckType<'access'> = {
   kind: 'access',
-  async run({ user, groups = [], verb, group = '', resource, subresource, namespace, allowed }, { cluster, signal }) {
+  async run({ user, groups = [], verb, group = '', resource, subresource, name, namespace, allowed }, context) {
+    const { cluster, signal } = context;
+    const missing = allowed ? undefined : await missingSubject(user, context);
+    if (missing) return missing;
     const resourceAttributes = {
       verb,
       group,
       resource,
       ...(subresource ? { subresource } : {}),
+      ...(name ? { name } : {}),
       ...(namespace ? { namespace } : {}),
     };
     const review = {
@@ -40,7 +45,7 @@ export const access: CheckType<'access'> = {
       signal,
     );
     const may = status?.allowed === true && (user !== ANONYMOUS || letsAnonymousIn(cluster));
-    const what = `${verb} ${resource}${subresource ? `/${subresource}` : ''}${namespace ? ` in ${namespace}` : ''}`;
+    const what = `${verb} ${resource}${subresource ? `/${subresource}` : ''}${name ? ` ${name}` : ''}${namespace ? ` in ${namespace}` : ''}`;
     const say = (yes: boolean): string => `${user} ${yes ? 'may' : 'may not'} ${what}`;
     return { passed: may === allowed, expected: say(allowed), observed: say(may) };
   },

@@ -2,6 +2,7 @@ import type { Cluster } from '../../cluster/cluster.ts';
 import type { KubeObject } from '../../contracts/k8s/index.ts';
 import type { CheckKind, CheckSpecs } from '../../contracts/lab/index.ts';
 import type { Rehearsals } from '../../explain/rehearsal/rehearsals.ts';
+import type { SentRequest } from '../../explain/traffic/sent-requests.ts';
 import type { KeptLists } from './kept-lists.ts';
 
 /** What a check sees. */
@@ -16,6 +17,10 @@ export interface CheckContext {
   readonly tools?: string | undefined;
   /** The learner's own, once the cluster is connected to `lab`. */
   readonly rehearsals?: Pick<Rehearsals, 'latestResult'> | undefined;
+  /** The learner's own, as they were when this round began. */
+  readonly requests?: readonly SentRequest[] | undefined;
+  /** A constraint holds from the start, also for something that the learner has yet to create. */
+  readonly isConstraint?: boolean;
   /** Trace events after this one belong to the attempt. */
   readonly traceFrom: number;
   /** What the learner answered in this step. */
@@ -50,6 +55,8 @@ export interface CheckResult {
   readonly observed: string;
   /** Its file is missing or empty, so advice about the content would be a guess. */
   readonly hasNothingToJudge?: boolean;
+  /** What it would test with is gone, as `observed` says. The author's message is about something else. */
+  readonly lacksWitness?: boolean;
   /** Why the check could not be evaluated. For authors: learners never see it. */
   readonly error?: string;
   /** The error is that the API server does not answer, so nothing is known about the objects. */

@@ -1,5 +1,9 @@
+import { OrreryError } from '../../base/errors/index.ts';
 import type { CheckType } from './check.ts';
 import { fillExpressions } from './expression.ts';
+
+/** The providers' errors for a request that never left its sender. */
+const NOT_SENT = ['unknown-pod', 'unknown-node', 'machine-off', 'no-http-client', 'not-sent'];
 
 /** A request from inside the cluster, and what must come back. */
 export const http: CheckType<'http'> = {
@@ -37,6 +41,8 @@ export const http: CheckType<'http'> = {
       };
     } catch (error) {
       const observed = error instanceof Error ? error.message : String(error);
+      if (fails && error instanceof OrreryError && NOT_SENT.includes(error.code))
+        return { passed: false, expected, observed: `no request was sent: ${observed}`, lacksWitness: true };
       return { passed: fails === true && observed.includes(expectedError), expected, observed };
     }
   },

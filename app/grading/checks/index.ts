@@ -26,6 +26,7 @@ import { overlay } from './overlay.ts';
 import { pushed } from './pushed.ts';
 import { rbac } from './rbac.ts';
 import { rehearsal } from './rehearsal.ts';
+import { requested } from './requested.ts';
 import { secure } from './secure.ts';
 import { trace } from './trace.ts';
 import { unchanged } from './unchanged.ts';
@@ -59,6 +60,7 @@ export const checkTypes: { readonly [K in CheckKind]: CheckType<K> } = {
   pushed,
   rbac,
   rehearsal,
+  requested,
   secure,
   trace,
   unchanged,

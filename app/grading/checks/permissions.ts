@@ -2,6 +2,7 @@ import type { CheckSpecs } from '../../contracts/lab/index.ts';
 import { groupsOf } from './access.ts';
 import type { CheckContext, CheckResult, CheckType } from './check.ts';
 import { listObjects } from './objects.ts';
+import { missingSubject } from './subject.ts';
 
 interface Rule {
   readonly verbs: readonly string[];
@@ -56,6 +57,8 @@ async function judgeNamespace(
 export const permissions: CheckType<'permissions'> = {
   kind: 'permissions',
   async run(spec, context) {
+    const missing = await missingSubject(spec.user, context);
+    if (missing) return missing;
     if (!spec.elsewhere) return judgeNamespace(spec, context);
     const names = (await listObjects({ kind: 'Namespace' }, context)).map(({ metadata }) => metadata.name);
     for (const namespace of names.filter((name) => name !== spec.namespace)) {

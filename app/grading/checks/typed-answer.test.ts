@@ -69,3 +69,11 @@ it('refuses pasted output that also names a listed mistake', () => {
   expect(matchesAnswer('Liveness probe failed: connection refused', 'liveness', question)).toBe(true);
   expect(matchesAnswer('failed: liveness readiness', 'liveness', question)).toBe(false);
 });
+
+it('accepts a field with its value, although the value alone is a listed mistake', () => {
+  const question = { question: 'Which field says where it runs?', wrong: { 'worker-1': '', hostIP: '' } };
+  const isAccepted = (given: string): boolean => matchesAnswer(given, 'nodeName', question);
+  const right = ['nodeName: worker-1', '"nodeName": "worker-1",', 'nodeName=worker-1', '`nodeName: worker-1`'];
+  expect(right.filter(isAccepted)).toEqual(right);
+  expect(['worker-1', 'node: worker-1', 'hostIP: nodeName', 'nodeName: a or hostIP'].filter(isAccepted)).toEqual([]);
+});

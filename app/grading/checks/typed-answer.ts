@@ -36,7 +36,7 @@ export function matchesAnswer(typed: string, correct: string, question: Question
   if (!given.includes(variableIn(correct) ?? '')) return false;
   if (given.toLowerCase() === correct.toLowerCase()) return true;
   const type = question.type ?? inferType(correct, question.question);
-  return [given, ...askedValue(given, question.question)].some((text) => {
+  return [given, ...askedValue(given, question.question), ...fieldOfPair(given, question)].some((text) => {
     if (type !== 'number' && type !== 'duration') return matchesWords(text, correct, question);
     if (tokensOf(text).some((token) => HEDGES.has(token))) return false;
     const read = (one: string): number | undefined =>
@@ -67,6 +67,13 @@ function askedValue(given: string, question: string): string[] {
   const pairs = [...given.matchAll(/\b([\w-]+)"?[:=][ \t]*([^,\n]+)/g)];
   const values = new Set(pairs.filter(([, key]) => asked.has(key!.toLowerCase())).map(([, , value]) => value!));
   return values.size === 1 ? [...values] : [];
+}
+
+/** Asked for a field, the learner may copy its whole line. The value is then no second answer. */
+function fieldOfPair(given: string, { question, type }: Question): string[] {
+  if (type !== 'path' && !/\b(which|what) (\w+ )?(field|key|flag|setting)\b/i.test(question)) return [];
+  const [, field] = /^[`"]?([\w./-]+)"? ?[:=] *\S+$/.exec(given) ?? [];
+  return field ? [field] : [];
 }
 
 function withDigits(text: string): string {

@@ -6,6 +6,7 @@
   import { notices } from '../../state/notices.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import InlineBanner from '../../ui/InlineBanner.svelte';
+  import { useSession } from '../../workspace/session.svelte.ts';
   import { useEditor } from './editor.ts';
   import type { OpenFile } from './open-file.svelte.ts';
   import { baseName, canApply, isAbsolute } from './paths.ts';
@@ -19,6 +20,8 @@
   }
   let { file, showsList, ontogglelist, onresolved }: Props = $props();
   const editor = useEditor();
+  const session = useSession();
+  const usesGit = $derived(session().chapter?.usesGit);
   const isWaitedFor = $derived(file.waitingRequest !== undefined);
   const shownPath = $derived(isAbsolute(file.ref.path) ? baseName(file.ref.path) : file.ref.path);
   const name = $derived(shownPath.replace(/^kubectl.*-edit-\d+\.\w+$/, 'kubectl edit'));
@@ -91,10 +94,10 @@
     <Button onclick={close}>Cancel</Button>
     <Button kind="primary" onclick={() => save()}>Save and close</Button>
   {:else}
-    <Button disabled={file.exists && !file.isDirty} onclick={() => save()}>Save</Button>
+    <Button kind={usesGit ? 'primary' : 'plain'} disabled={file.exists && !file.isDirty} onclick={() => save()}>Save</Button>
     {#if isManifest}
       <Button title="Diff: save and run kubectl diff" onclick={() => kubectl('diff')}>Diff</Button>
-      <Button title="Apply: save and run kubectl apply" kind="primary" onclick={() => kubectl('apply')}>Apply</Button>
+      <Button title="Apply: save and run kubectl apply" kind={usesGit ? 'plain' : 'primary'} onclick={() => kubectl('apply')}>Apply</Button>
     {/if}
     <Button kind="quiet" title="Close file" onclick={close}><X size={14} /></Button>
   {/if}

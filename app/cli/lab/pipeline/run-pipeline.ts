@@ -6,17 +6,27 @@ import type { Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { text as readAll } from 'node:stream/consumers';
-import type { PipelineOutcome, PipelineReport } from '../../../contracts/lab/pipeline.ts';
+import type { PipelineOutcome, PipelineReport, PipelineWorkloads, RanCommand } from '../../../contracts/lab/pipeline.ts';
 import { onWindowsCtrlC } from '../windows-console.ts';
+import { effectsOf } from './effects.ts';
 import { argumentsOf, readPipeline } from './pipeline-file.ts';
 
-/** Resolves to whether it succeeded. */
-type Kubectl = (args: readonly string[]) => Promise<boolean>;
+const KEPT_OUTPUT = 20_000;
+
+type Kubectl = (args: readonly string[]) => Promise<{ passed: boolean; output: string }>;
+
+interface Run {
+  readonly pipeline: Readonly<Record<RanCommand['list'], readonly string[]>>;
+  readonly kubectl: Kubectl;
+  readonly observe: () => Promise<PipelineWorkloads>;
+  /** Those that have ended. */
+  readonly commands: RanCommand[];
+}
 
 const print = (line: string): Promise<unknown> => new Promise((done) => process.stdout.write(`${line}\n`, done));
 
-async function send(socket: Socket, report: PipelineReport): Promise<string> {
-  socket.write(`${JSON.stringify(['pipeline', '__report', JSON.stringify(report)])}\n`);
+async function send(socket: Socket, report: PipelineReport, verb = '__report'): Promise<string> {
+  socket.write(`${JSON.stringify(['pipeline', verb, JSON.stringify(report)])}\n`);
   const answer = await readAll(socket);
   if (answer === '') throw new Error('the cluster closed before it answered.');
   const { code, output } = JSON.parse(answer) as { code: number; output: string };
@@ -55,19 +65,28 @@ function kubectlIn(cwd: string, kubeconfig: string, { namespace, serviceAccount 
     });
     const kill = (): void => void child.kill();
     process.prependOnceListener('exit', kill);
-    child.stdout.on('data', (data: Buffer) => process.stdout.write(data));
+    let output = '';
+    child.stdout.on('data', (data: Buffer) => {
+      process.stdout.write(data);
+      output = (output + data.toString()).slice(-KEPT_OUTPUT);
+    });
     child.stderr.on('data', (data: Buffer) => process.stderr.write(data));
     await once(child, 'close');
     process.off('exit', kill);
-    return child.exitCode === 0;
+    return { passed: child.exitCode === 0, output };
   };
 }
 
-async function runUntilFailure(label: string, lines: readonly string[], kubectl: Kubectl): Promise<PipelineOutcome> {
+async function runUntilFailure(list: RanCommand['list'], run: Run): Promise<PipelineOutcome> {
+  const lines = run.pipeline[list];
+  const label = list === 'steps' ? 'step' : list;
   const passed: string[] = [];
   for (const line of lines) {
     await print(`[${label} ${passed.length + 1}/${lines.length}] ${line}`);
-    if (!(await kubectl(argumentsOf(line)))) return { passed, failed: line };
+    const before = await run.observe();
+    const result = await run.kubectl(argumentsOf(line));
+    run.commands.push({ list, line, passed: result.passed, ...effectsOf(before, await run.observe(), result.output) });
+    if (!result.passed) return { passed, failed: line };
     passed.push(line);
   }
   return { passed };
@@ -83,10 +102,12 @@ export async function runPipeline([file, ...rest]: readonly string[], connect: (
     const interrupt = (): never => process.exit(130);
     process.once('SIGINT', interrupt);
     onWindowsCtrlC(interrupt);
-    const prepare = await runUntilFailure('prepare', pipeline.prepare, kubectl);
-    const steps = prepare.failed ? undefined : await runUntilFailure('step', pipeline.steps, kubectl);
-    const onFailure = steps?.failed ? await runUntilFailure('onFailure', pipeline.onFailure, kubectl) : undefined;
-    await print(await send(connect(), { ...account, prepare, steps, onFailure }));
+    const observe = async (): Promise<PipelineWorkloads> => JSON.parse(await send(connect(), account, '__observe')) as PipelineWorkloads;
+    const run: Run = { pipeline, kubectl, observe, commands: [] };
+    const prepare = await runUntilFailure('prepare', run);
+    const steps = prepare.failed ? undefined : await runUntilFailure('steps', run);
+    const onFailure = steps?.failed ? await runUntilFailure('onFailure', run) : undefined;
+    await print(await send(connect(), { ...account, prepare, steps, onFailure, commands: run.commands }));
     return steps && !steps.failed ? 0 : 1;
   } catch (error) {
     await new Promise((done) => process.stderr.write(`lab: ${(error as Error).message}\n`, done));

@@ -1,0 +1,22 @@
+import type { Check } from '../../contracts/lab/index.ts';
+import type { CheckType } from './check.ts';
+import { fillExpressions } from './expression.ts';
+
+/** The learner has tried it out. The grader leaves out the requests from before the step's work was done. */
+export const requested: CheckType<'requested'> = {
+  kind: 'requested',
+  async run({ to, from }, context) {
+    const sent = (context.requests ?? []).filter(({ node }) => from === undefined || node === from);
+    for (const written of sent.length > 0 ? to : []) {
+      const wanted = await fillExpressions(written, context);
+      const passed = sent.some(({ host }) => host === wanted || host.startsWith(`${wanted}.`));
+      if (passed) return { passed, expected: '', observed: '' };
+    }
+    return { passed: false, expected: '', observed: '' };
+  },
+};
+
+/** For grading the work alone, where nobody watches the experiment. */
+export function withoutRequests<Goal extends { readonly checks: readonly Check[] }>(goal: Goal): Goal {
+  return { ...goal, checks: goal.checks.filter((check) => !check.requested) };
+}
