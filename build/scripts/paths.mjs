@@ -11,3 +11,4 @@ export const cache = isCheckout
   : (await import('env-paths')).default('orrery', { suffix: '' }).cache;
 export const tools = path.join(cache, 'tools');
 export const headlessBundle = path.join(root, 'out/cluster/headless.cjs');
+export const committedRecordings = path.join(root, 'e2e/conformance/recordings');

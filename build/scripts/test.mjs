@@ -5,7 +5,7 @@
 // pass through the real window. The last line is `N passed, N failed, N skipped`. The times go to .cache/test-times.json.
 // A suite that fails does not stop the others.
 //
-//   --landing     what a change must pass: also host, all transcripts, a window test of each feature, every figure and
+//   --landing     what a change must pass: also host, the book, all transcripts, the main window tests, every figure and
 //                 solution, all routes of the content that differs from .ci/last-full-run, and a sample of the others
 //   --all         the full run: also every route and window test, and the suites packaged, chromium and kind
 //   --only LIST   only these suites, by the names that a run prints: lint,unit
@@ -20,6 +20,7 @@ import { bootstrap, ensureApp, ensureHeadlessBundle, ensureRuntime } from './boo
 import { runEndToEnd } from './e2e.mjs';
 import { ensureFluxClient } from './setup/flux-client.mjs';
 import { ensureShippedNode } from './setup/shipped-node.mjs';
+import { bookBuilds } from './suites/book.mjs';
 import { labProofs } from './suites/chapters.mjs';
 import { chromiumSmoke, installChromium } from './suites/chromium.mjs';
 import { kindSuite } from './suites/kind.mjs';
@@ -82,6 +83,8 @@ const SAMPLE = [
 const CHEAP = [...staticChecks(() => cache), { name: 'audit', run: audit, lane: 'real time' }];
 const TRANSCRIPTS = inRealTime('conformance-sample', () => transcripts(SAMPLE, cache));
 const UNIT = { name: 'unit', run: unitTests };
+/** In the full run, the chromium suite builds the book. */
+const BOOK = { name: 'book', run: bookBuilds, lane: 'lint' };
 const WINDOW = inRealTime('window', () => runEndToEnd(['first-light', '-g', 'a learner applies a Pod']));
 const LONG = [
   inRealTime('api-conformance', () => transcripts(['api/'], cache)),
@@ -104,14 +107,15 @@ const LONG = [
 const ONLY_IN_FULL_RUN = ['packaged', 'chromium', 'kind'];
 const RUNS = {
   quick: [UNIT, TRANSCRIPTS, WINDOW],
-  landing: LONG.filter(({ name }) => !ONLY_IN_FULL_RUN.includes(name)),
+  landing: [BOOK, ...LONG.filter(({ name }) => !ONLY_IN_FULL_RUN.includes(name))],
   full: LONG,
 };
 
 const BY_NAME = [
   ...CHEAP,
   ...LONG,
-  // The long suites include these three.
+  // The long suites include these four.
+  BOOK,
   TRANSCRIPTS,
   WINDOW,
   proofs('why', '--why'),

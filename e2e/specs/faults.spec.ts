@@ -16,7 +16,7 @@ async function kill(app: ElectronApplication, name: string): Promise<void> {
   process.kill(pid!, 'SIGKILL');
 }
 
-test('the cluster’s process is killed: it comes back as it was, the window says so, and the terminal lives on', async ({
+test('the cluster’s process is killed: it comes back as it was, the window says so, and the terminal lives on', { tag: '@landing' }, async ({
   orrery,
 }) => {
   const { app, window } = await orrery.start();

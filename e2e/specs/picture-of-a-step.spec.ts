@@ -55,7 +55,7 @@ test('an answer and a prediction are pointed at in the diagram', async ({ orrery
   await page.screenshot({ path: info.outputPath('replay.png') });
 });
 
-test('a result stays in view until the reader goes on, and then the next subject is framed', async ({
+test('a result stays in view until the reader goes on, and then the next subject is framed', { tag: '@landing' }, async ({
   orrery,
 }, info) => {
   const { window } = await orrery.start({}, 'a-service-is-a-query');

@@ -7,7 +7,7 @@ import { AuditTrace, type OwnerOf } from './audit-trace.ts';
 import { lineOf, type Recorded } from './testing.ts';
 
 // Recorded from a real API server, request by request.
-const FACTS = 'e2e/conformance/recordings/audit';
+const FACTS = 'e2e/conformance/recordings/kubernetes/audit';
 
 function told(name: string, ownerOf?: OwnerOf): string[] {
   const log = new TraceLog(new VirtualClock({ start: 0, paused: true }));

@@ -11,7 +11,7 @@ import { History } from './history.ts';
 it("builds a journey from a real API server's audit log and marks the inferred links", () => {
   const log = new TraceLog(new RealClock());
   const audit = new AuditTrace(log);
-  const lines = readFileSync('e2e/conformance/recordings/audit/apply-pod.jsonl', 'utf8').trim().split('\n');
+  const lines = readFileSync('e2e/conformance/recordings/kubernetes/audit/apply-pod.jsonl', 'utf8').trim().split('\n');
   for (const line of lines.slice(1)) audit.take(readLine(lineOf(JSON.parse(line) as Recorded))!);
   const history = new History(() => {}, { stopped: () => [], revision: () => 0 });
   for (const event of log.since(0)) history.take(event, () => 0);

@@ -8,7 +8,7 @@ import { factsFolder, type Json } from './facts.ts';
 
 // A new recording has answers of its own.
 const folder =
-  factsFolder && existsSync(`${factsFolder}answers`) ? pathToFileURL(`${factsFolder}answers/`) : ANSWERS_FOLDER;
+  existsSync(`${factsFolder}answers`) ? pathToFileURL(`${factsFolder}answers/`) : ANSWERS_FOLDER;
 const recordings = readdirSync(folder).flatMap(
   (file) => JSON.parse(readFileSync(new URL(file, folder), 'utf8')) as Recording[],
 );

@@ -10,7 +10,7 @@ import { RawClient } from './client.ts';
 import { differencesOf } from './differences.ts';
 import { discoveryItems, negotiationItems } from './discovery.ts';
 import { errorItems } from './errors.ts';
-import { factsFolder, type Item } from './facts.ts';
+import type { Item } from './facts.ts';
 import { bootstrapItems, defaultItems, tableItems } from './objects.ts';
 import { openApiItems } from './openapi.ts';
 import { sequenceItems } from './sequences.ts';
@@ -31,7 +31,7 @@ const sections: Record<string, (client: RawClient) => Promise<Item[]>> = {
 
 // One test, because each must leave nothing behind and one cluster serves them all.
 // A thousand requests over TLS: part of `npm test`, not of each run of the unit tests.
-it.skipIf(!factsFolder || !(process.env['ORRERY_FACTS'] || process.env['UPDATE_FACTS'] || process.env['FACTS']))(
+it.skipIf(!(process.env['ORRERY_FACTS'] || process.env['UPDATE_FACTS'] || process.env['FACTS']))(
   'recorded facts',
   async () => {
     // `item  # why`: a reason written by hand outlives the next update.

@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs';
+import path from 'node:path';
 
-const recordings = process.env['ORRERY_RECORDINGS'];
-/** The large recordings of a real API server, when ORRERY_RECORDINGS names their folder. */
-export const factsFolder = recordings ? `${recordings}/kubernetes/` : undefined;
+const COMMITTED = path.join(import.meta.dirname, '../../../e2e/conformance/recordings');
+/** The recordings of a real API server: the repository's, unless ORRERY_RECORDINGS names others. */
+export const factsFolder = `${process.env['ORRERY_RECORDINGS'] || COMMITTED}/kubernetes/`;
 
 export type Json = Record<string, any>;
 

@@ -60,7 +60,7 @@ function recorded(name: string): Seen[] {
   return lines.find((line) => line.name === `${name}: pods`)!.events!;
 }
 
-it.skipIf(!factsFolder).each(POD_LIVES)('%s: Pods are told of in the same steps', async (name, commands, withEnd) => {
+it.each(POD_LIVES)('%s: Pods are told of in the same steps', async (name, commands, withEnd) => {
   const cluster = await SimCluster.create({
     workers: 2,
     seed: 1,

@@ -119,7 +119,7 @@ const image = (tag: string): string =>
   `patch deployment web {"spec":{"template":{"spec":{"containers":[{"name":"main","image":"nginx:${tag}"}]}}}}`;
 
 // A cluster without an audit log gives a recording without this folder.
-it.skipIf(!factsFolder || !existsSync(`${factsFolder}audit`)).each<[string, string[], string[], parts?: string[]]>([
+it.skipIf(!existsSync(`${factsFolder}audit`)).each<[string, string[], string[], parts?: string[]]>([
   ['apply-pod', [], ['create pod web nginx:1.27', 'advance 5s']],
   ['delete-pod', ['create pod web nginx:1.27', 'advance 5s'], ['delete pod web', 'advance 5s']],
   [

@@ -10,8 +10,8 @@ import { schemas } from './schemas/index.ts';
 import { cellsOf } from './shared/columns.ts';
 
 type Json = Record<string, any>;
-const folder = fileURLToPath(new URL('../../../e2e/conformance/recordings/defaults/', import.meta.url));
-const files = readdirSync(folder);
+const folder = fileURLToPath(new URL('../../../e2e/conformance/recordings/kubernetes/defaults/', import.meta.url));
+const files = readdirSync(folder).filter((name) => !name.startsWith('_'));
 
 /** What admission and the registry add, which definitions know nothing of. */
 const ADMITTED = [

@@ -2,20 +2,20 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, 
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { root } from '../paths.mjs';
+import { committedRecordings, root } from '../paths.mjs';
 import { readGoPackage, readProto, readRegistered } from './tables/go-source.mjs';
 import { generateTables, RECORDED_TABLES, SOURCE_TABLES } from './tables/index.mjs';
 
-const recordings = process.env['ORRERY_RECORDINGS'];
+const recordings = process.env['ORRERY_RECORDINGS'] || committedRecordings;
 
 describe('the tables', () => {
   let generated;
   const expectSame = (name) =>
     expect((generated ??= generateTables(recordings))[name]).toBe(readFileSync(path.join(root, name), 'utf8'));
 
-  it.skipIf(!recordings).each(RECORDED_TABLES)('%s is what the recording gives', expectSame);
+  it.each(RECORDED_TABLES)('%s is what the recording gives', expectSame);
 
-  const hasSource = recordings && existsSync(path.join(recordings, 'source'));
+  const hasSource = existsSync(path.join(recordings, 'source'));
   it.skipIf(!hasSource).each(SOURCE_TABLES)('%s is what the Go source gives', expectSame);
 
   it('all have a generator, but for our own texts', () => {

@@ -19,7 +19,7 @@ it('ends with one line for each thing that skipped tests need', async () => {
   expect(isGreen).toBe(true);
   expect(lines.slice(-5)).toEqual([
     'Skipped, and listed in .cache/skipped.log:',
-    '   140  for lack of ORRERY_RECORDINGS, a folder with the large recordings of a real cluster',
+    '   140  for lack of audit logs in ORRERY_RECORDINGS',
     '     1  for lack of Docker',
     '     1  for other reasons',
     '2 passed, 0 failed, 142 skipped',

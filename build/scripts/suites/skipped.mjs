@@ -10,10 +10,7 @@ const NEEDS = [
   [/\/flux-client\.test\.ts:/, 'Git and ORRERY_FLUX, the flux command, which the full run installs with micromamba'],
   [/\/git-(command|marks)\.test\.ts:/, 'Git'],
   [/\/tables\.test\.mjs: .*Go source/, "source/ in ORRERY_RECORDINGS, with Kubernetes' Go modules"],
-  [
-    /^app\/sim\/facts\/|\/generate\/tables\.test\.mjs:/,
-    'ORRERY_RECORDINGS, a folder with the large recordings of a real cluster',
-  ],
+  [/^app\/sim\/facts\/requests\.test\.ts:/, 'audit logs in ORRERY_RECORDINGS'],
   [/\.cluster\.test\.ts:|^kind[\w-]*\.spec\.ts:/, 'ORRERY_KIND_CLUSTER, the name of a kind cluster on this computer'],
   [/\.docker\.test\.ts:|\/offline-bundle\.test\.mjs:/, 'root on Linux, dockerd and busybox-static'],
   [/^(faults|hardening)\.spec\.ts:/, 'root on Linux'],

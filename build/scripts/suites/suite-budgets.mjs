@@ -12,6 +12,7 @@ const BUDGETS = {
   'dead-code': 15,
   lint: 110,
   audit: 5,
+  book: 40,
   unit: 250,
   'conformance-sample': 25,
   window: 25,

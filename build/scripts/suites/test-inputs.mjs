@@ -25,7 +25,7 @@ const FILE_GROUPS = [
   [/^e2e\/conformance\/transcripts\/.+\.console$/],
   [/^(renderer|e2e\/fixtures|e2e\/pages)\//, 'window'],
   [/^app\/explain\/errors\//, 'advice'],
-  [/^(\.github|\.vscode|build\/bench|build\/checks|app\/cli\/labs-tool)\//, 'tooling'],
+  [/^(\.github|\.vscode|build\/bench|build\/checks|app\/cli\/labs-tool|e2e\/kind-rig)\//, 'tooling'],
 ];
 
 /** @param {string} file relative to the repository @returns {string} */

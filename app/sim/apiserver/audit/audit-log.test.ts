@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { createTestApiServer, type TestApiServer } from '../testing.ts';
 import type { AuditEvent } from './events.ts';
 
-const FACTS = 'e2e/conformance/recordings/audit/configmap.jsonl';
+const FACTS = 'e2e/conformance/recordings/kubernetes/audit/configmap.jsonl';
 
 let api: TestApiServer;
 let before = 0;

@@ -7,7 +7,7 @@ import { encodeProtobuf } from './encode.ts';
 import { messageName } from './messages.ts';
 
 type Json = Record<string, any>;
-const folder = fileURLToPath(new URL('../../../../e2e/conformance/recordings/defaults/', import.meta.url));
+const folder = fileURLToPath(new URL('../../../../e2e/conformance/recordings/kubernetes/defaults/', import.meta.url));
 const objects = readdirSync(folder)
   .filter((name) => name.endsWith('.json') && !name.startsWith('_'))
   .flatMap((name) => {

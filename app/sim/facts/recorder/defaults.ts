@@ -15,7 +15,7 @@ interface Case {
   readonly input: Json;
 }
 
-const INPUTS = path.join(CONFORMANCE, 'recordings/defaults');
+const INPUTS = path.join(CONFORMANCE, 'recordings/kubernetes/defaults');
 const QUERY = 'fieldManager=kubectl-create&fieldValidation=Strict';
 const AS_BOB = { 'impersonate-user': 'bob', 'impersonate-group': 'system:authenticated' };
 const DEFINITION = 'crd.json';
@@ -74,7 +74,7 @@ export async function recordDefaults(client: RecordingClient): Promise<void> {
   await record(binding, () => Promise.resolve({ note: 'dry run on an existing pod' }));
   await client.remove(`${pods}/${name}`);
 
-  const others = readdirSync(INPUTS).filter((file) => file !== DEFINITION && file !== BINDING);
+  const others = readdirSync(INPUTS).filter((file) => !file.startsWith('_') && file !== DEFINITION && file !== BINDING);
   for (const one of others.map(readCase)) await record(one, (dryRun) => life(client, one, dryRun));
 }
 

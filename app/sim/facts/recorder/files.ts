@@ -14,7 +14,7 @@ export function readRequests<T>(name: string): T[] {
 }
 
 export function saveText(name: string, text: string): void {
-  const file = path.join(factsFolder!, name);
+  const file = path.join(factsFolder, name);
   mkdirSync(path.dirname(file), { recursive: true });
   writeFileSync(file, `${text}\n`);
 }

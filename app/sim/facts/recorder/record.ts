@@ -3,7 +3,6 @@
 // Each finished part adds a line to the progress file, and is not recorded again.
 import { appendFileSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { factsFolder } from '../facts.ts';
 import { recordBootstrap } from './bootstrap.ts';
 import { recordDefaults, recordStrategies } from './defaults.ts';
 import { recordDiscovery, recordOpenApi, recordTables } from './documents.ts';
@@ -41,7 +40,7 @@ function connect(file: string): RecordingClient {
 }
 
 const [kubeconfig, progress] = process.argv.slice(2);
-if (!kubeconfig || !progress || !factsFolder) throw new Error('Start this through `npm run record`.');
+if (!kubeconfig || !progress || !process.env['ORRERY_RECORDINGS']) throw new Error('Start this through `npm run record`.');
 const client = connect(kubeconfig);
 // What a part left behind would change the answers when it is recorded again.
 process.on('SIGINT', () => client.interrupt());
