@@ -92,7 +92,10 @@ export class KindRequests implements InsideCapability {
     if (code === 0) return { code: 200, body: output };
     const refused = /(?:HTTP\/[\d.]+|returned error:) (\d{3})/.exec(output)?.[1];
     if (refused) return { code: Number(refused), body: '' };
-    throw new OrreryError(HAS_RUN.test(output) ? 'no-answer' : 'not-sent', `${url} from ${pod}: ${reasonIn(output, seconds)}`);
+    throw new OrreryError(
+      HAS_RUN.test(output) ? 'no-answer' : 'not-sent',
+      `${url} from ${pod}: ${reasonIn(output, seconds)}`,
+    );
   }
 
   /** A machine does not ask the cluster's names: the Service's address is looked up for it. */

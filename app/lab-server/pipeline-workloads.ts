@@ -6,7 +6,11 @@ import { isRolledOut } from '../grading/checks/deployments.ts';
 const isComplete = ({ status }: Job): boolean =>
   status?.conditions?.some((condition) => condition.type === 'Complete' && condition.status === 'True') ?? false;
 
-function entryOf(kind: string, { metadata }: Deployment | Job, isFinished: boolean): [string, PipelineWorkloads[string]] {
+function entryOf(
+  kind: string,
+  { metadata }: Deployment | Job,
+  isFinished: boolean,
+): [string, PipelineWorkloads[string]] {
   return [`${kind}/${metadata?.name}`, { version: `${metadata?.uid} ${metadata?.generation}`, isFinished }];
 }
 

@@ -16,19 +16,23 @@ async function kill(app: ElectronApplication, name: string): Promise<void> {
   process.kill(pid!, 'SIGKILL');
 }
 
-test('the cluster’s process is killed: it comes back as it was, the window says so, and the terminal lives on', { tag: '@landing' }, async ({
-  orrery,
-}) => {
-  const { app, window } = await orrery.start();
-  await window.terminal.type('mark=still-here; kubectl create configmap kept -o name');
-  await window.terminal.shows(/\nconfigmap\/kept\n/);
-  orrery.allowErrors(/Orrery cluster ended/);
-  await kill(app, 'Orrery cluster');
-  await expect(window.notice('The cluster was restarted')).toBeVisible();
-  await expect(window.status).toContainText('Cluster is up');
-  await window.terminal.type('kubectl get nodes --no-headers | wc -l; kubectl get configmap kept -o name; echo $mark');
-  await window.terminal.shows(/\n3\nconfigmap\/kept\nstill-here\n/);
-});
+test(
+  'the cluster’s process is killed: it comes back as it was, the window says so, and the terminal lives on',
+  { tag: '@landing' },
+  async ({ orrery }) => {
+    const { app, window } = await orrery.start();
+    await window.terminal.type('mark=still-here; kubectl create configmap kept -o name');
+    await window.terminal.shows(/\nconfigmap\/kept\n/);
+    orrery.allowErrors(/Orrery cluster ended/);
+    await kill(app, 'Orrery cluster');
+    await expect(window.notice('The cluster was restarted')).toBeVisible();
+    await expect(window.status).toContainText('Cluster is up');
+    await window.terminal.type(
+      'kubectl get nodes --no-headers | wc -l; kubectl get configmap kept -o name; echo $mark',
+    );
+    await window.terminal.shows(/\n3\nconfigmap\/kept\nstill-here\n/);
+  },
+);
 
 test('the shells’ process is killed: a new shell opens, and the cluster kept what was in it', async ({ orrery }) => {
   const { app, window } = await orrery.start();

@@ -55,44 +55,46 @@ test('an answer and a prediction are pointed at in the diagram', async ({ orrery
   await page.screenshot({ path: info.outputPath('replay.png') });
 });
 
-test('a result stays in view until the reader goes on, and then the next subject is framed', { tag: '@landing' }, async ({
-  orrery,
-}, info) => {
-  const { window } = await orrery.start({}, 'a-service-is-a-query');
-  const { page } = window;
-  const learner = new Learner(window);
-  const card = (name: string) =>
-    page.locator('#stage-view .view-item', { hasText: 'Deployment' }).filter({ hasText: name });
-  await page.setViewportSize(LAPTOP);
-  await learner.answer('read-labels', 'front');
-  const spoiler = page.getByText('the selector and the labels disagree');
-  await expect(spoiler).toBeHidden();
-  await learner.answer('nothing-found', 'unset');
-  await expect(spoiler).toBeVisible();
-  await learner.run(
-    `k patch svc shop -p '{"spec":{"selector":{"app":"shop"},"ports":[{"port":80,"targetPort":80}]}}'`,
-    'patched',
-  );
-  await learner.isAt('take-one-out');
-  await learner.step('take-one-out').evaluate((step) => step.scrollIntoView({ block: 'end' }));
-  await learner.reach('take-one-out');
-  await expect(page.getByRole('tab', { name: 'Objects' })).toHaveAttribute('aria-selected', 'true');
-  await learner.run('k label $(k get pods -o name | head -1) app=aside --overwrite', 'labeled');
-  await learner.isAt('write-a-service');
+test(
+  'a result stays in view until the reader goes on, and then the next subject is framed',
+  { tag: '@landing' },
+  async ({ orrery }, info) => {
+    const { window } = await orrery.start({}, 'a-service-is-a-query');
+    const { page } = window;
+    const learner = new Learner(window);
+    const card = (name: string) =>
+      page.locator('#stage-view .view-item', { hasText: 'Deployment' }).filter({ hasText: name });
+    await page.setViewportSize(LAPTOP);
+    await learner.answer('read-labels', 'front');
+    const spoiler = page.getByText('the selector and the labels disagree');
+    await expect(spoiler).toBeHidden();
+    await learner.answer('nothing-found', 'unset');
+    await expect(spoiler).toBeVisible();
+    await learner.run(
+      `k patch svc shop -p '{"spec":{"selector":{"app":"shop"},"ports":[{"port":80,"targetPort":80}]}}'`,
+      'patched',
+    );
+    await learner.isAt('take-one-out');
+    await learner.step('take-one-out').evaluate((step) => step.scrollIntoView({ block: 'end' }));
+    await learner.reach('take-one-out');
+    await expect(page.getByRole('tab', { name: 'Objects' })).toHaveAttribute('aria-selected', 'true');
+    await learner.run('k label $(k get pods -o name | head -1) app=aside --overwrite', 'labeled');
+    await learner.isAt('write-a-service');
 
-  await learner.run('k get deployments -o name', 'deployment.apps/shop');
-  expect(await window.terminal.text()).not.toContain('reviews');
-  await expect(page.getByRole('button', { name: 'Start this step' })).toBeAttached();
-  await page.screenshot({ path: info.outputPath('result.png') });
+    await learner.run('k get deployments -o name', 'deployment.apps/shop');
+    expect(await window.terminal.text()).not.toContain('reviews');
+    await expect(page.getByRole('button', { name: 'Start this step' })).toBeAttached();
+    await page.screenshot({ path: info.outputPath('result.png') });
 
-  await learner.step('write-a-service').scrollIntoViewIfNeeded();
-  await expect(page.getByRole('button', { name: 'Start this step' })).toBeHidden();
-  await window.isLedBy('Map');
-  await expect(card('reviews-stable')).toBeInViewport({ ratio: 0.99 });
-  await expect(card('reviews-beta')).toBeInViewport({ ratio: 0.99 });
-  await expect(page.getByRole('tab', { name: 'Objects' })).toHaveAttribute('aria-selected', 'true');
-  await page.screenshot({ path: info.outputPath('framed.png') });
-});
+    await learner.step('write-a-service').scrollIntoViewIfNeeded();
+    await expect(page.getByRole('button', { name: 'Start this step' })).toBeHidden();
+    await window.isLedBy('Map');
+    await expect(card('reviews-stable')).toBeInViewport({ ratio: 0.99 });
+    await expect(card('reviews-beta')).toBeInViewport({ ratio: 0.99 });
+    await expect(page.getByRole('tab', { name: 'Objects' })).toHaveAttribute('aria-selected', 'true');
+    await page.screenshot({ path: info.outputPath('framed.png') });
+  },
+);
 
 test('a picture that would give the answer away comes with the right answer', async ({ orrery }) => {
   const { window } = await orrery.start({}, 'the-only-memory');

@@ -179,3 +179,23 @@ it('counts Why as help in a drill, and notices a grant beyond the task', async (
     false,
   );
 });
+
+it('gives no tick for undoing a step that was skipped, unless there is something to undo', async () => {
+  const undo = {
+    id: 'undo',
+    needs: ['fix'],
+    checks: [{ id: 'gone', given: true, absent: labelled({ disk: 'half' }) }],
+  };
+  const run = await bench.open(chapterWith({ steps: [fix, undo] }));
+  await run.skip('fix');
+  await run.check();
+  expect(states()).toEqual(['skipped', 'skipped']);
+
+  await run.resetStep('fix', noSolutions);
+  await perform({ patch: labelled({ disk: 'half' }) });
+  await run.skip('fix');
+  await run.check();
+  await perform({ patch: labelled({ disk: 'none' }) });
+  await run.check();
+  expect(states()).toEqual(['skipped', 'done']);
+});

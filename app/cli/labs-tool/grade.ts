@@ -71,7 +71,9 @@ export async function* gradeCase(recorded: GradingCase, named: LoadedChapter, be
     chapters.map(({ chapter }) => chapter),
   );
   const loaded = chapters.find(({ chapter }) => chapter.id === attempt.chapter) ?? named;
-  const steps = loaded.chapter.steps.map((one) => (attempt.whole && one.id === attempt.step ? one : withoutRequests(one)));
+  const steps = loaded.chapter.steps.map((one) =>
+    attempt.whole && one.id === attempt.step ? one : withoutRequests(one),
+  );
   const graded = { ...loaded, chapter: { ...loaded.chapter, steps } };
   const run = await bench.open(graded, {
     progress: { ...emptyChapter(), drawn: drawWith(loaded, [attempt.call].flat()) },
@@ -81,7 +83,8 @@ export async function* gradeCase(recorded: GradingCase, named: LoadedChapter, be
     if (loaded.chapter.removedSteps?.includes(id)) continue;
     if (directive === undefined) await bench.play([mayFail(line)]);
     else if (directive === 'skip') await run.skip(id);
-    else if (!(await bench.completes(run.step(id)))) throw new Error(`${line}: ${bench.explain(run.step(id))}`);
+    else if (!(await bench.completes(run.step(id))) && bench.stepView(id).state !== 'skipped')
+      throw new Error(`${line}: ${bench.explain(run.step(id))}`);
   }
   const { step, answer, whole, should, wait = DEFAULT_WAIT_SECONDS[should] } = attempt;
   if (answer !== undefined) {

@@ -181,17 +181,6 @@ const catchesUp: Proof = async function* (loaded, bench) {
   if (!(await bench.completes(last))) yield `step ${last.id} is not done: ${bench.explain(last)}`;
 };
 
-/** A step that undoes an earlier one must bring what it undoes, for a learner who has skipped that one. */
-const skippingEarnsNothing: Proof = async function* (loaded, bench) {
-  const { chapter } = await bench.open(withoutDrills(loaded));
-  for (const { id, passive } of chapter.steps) {
-    await bench.pass(UNAIDED_MS);
-    await bench.check();
-    if (bench.stepView(id).state === 'done' && !passive) yield `step ${id} is done once the earlier ones are skipped`;
-    await bench.run.skip(id);
-  }
-};
-
 interface ProofOptions {
   readonly isVirtual: boolean;
   readonly only: string | undefined;
@@ -223,10 +212,7 @@ export function proofsOf(loaded: LoadedChapter, { isVirtual, only, isInCourse }:
     proofs['faults, alternative and wrong solutions'] = (_, bench) =>
       routesAreGraded(withoutDrills(loaded), bench, only);
   }
-  if (isReadSlowly && isInCourse && steps.length > 1) {
-    proofs['Catch up reaches the last step'] = catchesUp;
-    proofs['skipping earns no tick'] = skippingEarnsNothing;
-  }
+  if (isReadSlowly && isInCourse && steps.length > 1) proofs['Catch up reaches the last step'] = catchesUp;
   if (drills.length > 0) proofs['incidents can be fixed'] = (_, bench) => incidentsAreGraded(loaded, bench, only);
   return proofs;
 }

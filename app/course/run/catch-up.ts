@@ -84,7 +84,8 @@ export async function replaySteps({
   // Commits made in a copy would leave the learner's repository behind its remote.
   const folder = repository ? files : scratch;
   const player = { run, files: folder, wait };
-  const grade = (step: Step): Promise<boolean> => grader.gradeWork(withoutRequests(step), { ...context(), files: folder });
+  const grade = (step: Step): Promise<boolean> =>
+    grader.gradeWork(withoutRequests(step), { ...context(), files: folder });
   try {
     layOutFiles(path.join(loaded.folder, 'files'), scratch, true);
     layOutProject(loaded, scratch);

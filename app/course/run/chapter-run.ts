@@ -97,6 +97,8 @@ export class ChapterRun implements Disposable {
   readonly #turns = new Turns();
   /** The ids of the steps that wait for their reader. */
   readonly #waiting = new Set<string>();
+  /** Steps that only restore what a skipped one would have changed, until their first round. */
+  readonly #mayBeNeedless = new Set<string>();
   readonly #stateOf: StateOf = (id) => this.#progressOf(id).state;
   readonly #report = (message: string): void => this.#setState({ state: 'pending', message });
   #abort = new AbortController();
@@ -225,6 +227,7 @@ export class ChapterRun implements Disposable {
       throw new OrreryError('incident-open', 'Another incident is in progress.', { remedy: 'Fix or skip it first.' });
     await this.#inTurn(async () => {
       if (this.#stateOf(id) !== 'skipped') return;
+      this.#mayBeNeedless.delete(id);
       this.#scene.forgetObservations([id, ...interrupted.map((step) => step.id)]);
       this.grader.clear();
       this.#updateStep(id, { state: 'open', ...(isIncident && { hints: 1 }) });
@@ -453,7 +456,8 @@ export class ChapterRun implements Disposable {
       const isWorkDone = await this.grader.gradeWork(step, { ...this.context(), keptLists });
       const isAnswered = await this.#isAnswered(step, keptLists);
       signal.throwIfAborted();
-      if (isWorkDone && isAnswered) await this.#close(step, 'done');
+      const hadNothingToDo = this.#mayBeNeedless.delete(step.id);
+      if (isWorkDone && isAnswered) await this.#close(step, hadNothingToDo ? 'skipped' : 'done');
     }
     this.#announce();
   }
@@ -476,6 +480,8 @@ export class ChapterRun implements Disposable {
     if (this.#stateOf(step.id) !== 'open') return;
     if (this.#options.waitsForReader) this.#letNextStepsWait(step, state);
     this.#updateStep(step.id, { state });
+    for (const { id, needs, checks } of state === 'skipped' ? this.chapter.steps : [])
+      if (needs.includes(step.id) && checks.every(({ given }) => given)) this.#mayBeNeedless.add(id);
     if (this.#setup.state === 'ready') await this.#follow();
     this.#listAgainSoon();
   }

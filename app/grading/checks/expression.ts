@@ -73,8 +73,10 @@ const environment = new Environment({ unlistedVariablesAreDyn: true, enableOptio
   )
   .registerFunction('quantity(dyn): double', (value: unknown) => amountOf(String(value)))
   .registerFunction('helmRelease(dyn): dyn', (secret: object) => withIntegers(helmRelease(secret)))
-  .registerFunction('pipelineCommands(dyn): dyn', (event: { metadata: { annotations?: { commands?: string } } }) =>
-    JSON.parse(event.metadata.annotations?.commands ?? '[]') as unknown,
+  .registerFunction(
+    'pipelineCommands(dyn): dyn',
+    (event: { metadata: { annotations?: { commands?: string } } }) =>
+      JSON.parse(event.metadata.annotations?.commands ?? '[]') as unknown,
   )
   .registerFunction('keyPair(dyn): bool', (secret: object) => servableCertificate(secret) !== undefined)
   .registerFunction('reveals(dyn, string): bool', reveals)

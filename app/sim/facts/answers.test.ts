@@ -7,8 +7,7 @@ import { ANSWERS_FOLDER, answersTo, type Recording } from './changed-fields.ts';
 import { factsFolder, type Json } from './facts.ts';
 
 // A new recording has answers of its own.
-const folder =
-  existsSync(`${factsFolder}answers`) ? pathToFileURL(`${factsFolder}answers/`) : ANSWERS_FOLDER;
+const folder = existsSync(`${factsFolder}answers`) ? pathToFileURL(`${factsFolder}answers/`) : ANSWERS_FOLDER;
 const recordings = readdirSync(folder).flatMap(
   (file) => JSON.parse(readFileSync(new URL(file, folder), 'utf8')) as Recording[],
 );

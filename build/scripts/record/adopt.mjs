@@ -11,7 +11,17 @@ import { committedRecordings } from '../paths.mjs';
 import { factsOnly } from './facts-only.mjs';
 
 /** What the tests and the generators read. */
-const PARTS = ['audit', 'bootstrap', 'defaults', 'discovery', 'openapi', 'protobuf-fields.json', 'status-errors.json', 'tables.json', 'watch.jsonl'];
+const PARTS = [
+  'audit',
+  'bootstrap',
+  'defaults',
+  'discovery',
+  'openapi',
+  'protobuf-fields.json',
+  'status-errors.json',
+  'tables.json',
+  'watch.jsonl',
+];
 
 /** @param {string | undefined} folder */
 function adopt(folder) {

@@ -9,7 +9,9 @@ import { lowPriority } from './priority.mjs';
 export async function bookBuilds() {
   const folder = mkdtempSync(path.join(tmpdir(), 'orrery-book-'));
   try {
-    const { code, output } = await capture(...lowPriority(process.execPath, ['build/scripts/book.mjs', '--out', folder]));
+    const { code, output } = await capture(
+      ...lowPriority(process.execPath, ['build/scripts/book.mjs', '--out', folder]),
+    );
     return code === 0 ? { passed: 1, failed: 0 } : { passed: 0, failed: 1, output };
   } finally {
     rmSync(folder, { recursive: true, force: true });

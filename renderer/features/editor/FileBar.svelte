@@ -94,10 +94,18 @@
     <Button onclick={close}>Cancel</Button>
     <Button kind="primary" onclick={() => save()}>Save and close</Button>
   {:else}
-    <Button kind={usesGit ? 'primary' : 'plain'} disabled={file.exists && !file.isDirty} onclick={() => save()}>Save</Button>
+    <Button kind={usesGit ? 'primary' : 'plain'} disabled={file.exists && !file.isDirty} onclick={() => save()}>
+      Save
+    </Button>
     {#if isManifest}
       <Button title="Diff: save and run kubectl diff" onclick={() => kubectl('diff')}>Diff</Button>
-      <Button title="Apply: save and run kubectl apply" kind={usesGit ? 'plain' : 'primary'} onclick={() => kubectl('apply')}>Apply</Button>
+      <Button
+        title="Apply: save and run kubectl apply"
+        kind={usesGit ? 'plain' : 'primary'}
+        onclick={() => kubectl('apply')}
+      >
+        Apply
+      </Button>
     {/if}
     <Button kind="quiet" title="Close file" onclick={close}><X size={14} /></Button>
   {/if}

@@ -6,7 +6,12 @@ import type { Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { text as readAll } from 'node:stream/consumers';
-import type { PipelineOutcome, PipelineReport, PipelineWorkloads, RanCommand } from '../../../contracts/lab/pipeline.ts';
+import type {
+  PipelineOutcome,
+  PipelineReport,
+  PipelineWorkloads,
+  RanCommand,
+} from '../../../contracts/lab/pipeline.ts';
 import { onWindowsCtrlC } from '../windows-console.ts';
 import { effectsOf } from './effects.ts';
 import { argumentsOf, readPipeline } from './pipeline-file.ts';
@@ -102,7 +107,8 @@ export async function runPipeline([file, ...rest]: readonly string[], connect: (
     const interrupt = (): never => process.exit(130);
     process.once('SIGINT', interrupt);
     onWindowsCtrlC(interrupt);
-    const observe = async (): Promise<PipelineWorkloads> => JSON.parse(await send(connect(), account, '__observe')) as PipelineWorkloads;
+    const observe = async (): Promise<PipelineWorkloads> =>
+      JSON.parse(await send(connect(), account, '__observe')) as PipelineWorkloads;
     const run: Run = { pipeline, kubectl, observe, commands: [] };
     const prepare = await runUntilFailure('prepare', run);
     const steps = prepare.failed ? undefined : await runUntilFailure('steps', run);

@@ -40,7 +40,8 @@ function connect(file: string): RecordingClient {
 }
 
 const [kubeconfig, progress] = process.argv.slice(2);
-if (!kubeconfig || !progress || !process.env['ORRERY_RECORDINGS']) throw new Error('Start this through `npm run record`.');
+if (!kubeconfig || !progress || !process.env['ORRERY_RECORDINGS'])
+  throw new Error('Start this through `npm run record`.');
 const client = connect(kubeconfig);
 // What a part left behind would change the answers when it is recorded again.
 process.on('SIGINT', () => client.interrupt());
