@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { root } from '../../paths.mjs';
-import { capitalized, withoutEmpty } from './layout.mjs';
+import { capitalized, sorted, withoutEmpty } from './layout.mjs';
 import { readKept } from './recording.mjs';
 
 /** @import { Field, Json, Recording } from './recording.mjs' */
@@ -111,7 +111,7 @@ export function openApi(recording) {
   const meanings = readKept('enum-meanings.json');
   const entries = Object.entries(recording.schemas).flatMap(([type, schema]) => {
     // The description is one of ours, from the corrections.
-    const document = { ...schema, description: undefined };
+    const document = sorted({ ...schema, description: undefined });
     if (!schema['properties']) return KINDS[lastOf(type)] ? [] : [[type, { document }]];
     /** @param {Json} field @param {string} name */
     const enumOf = (field, name) => {
