@@ -1,9 +1,10 @@
 import { accessSync, constants, existsSync, mkdirSync, statfsSync } from 'node:fs';
 import path from 'node:path';
-import { findElectron } from './setup/electron.mjs';
+import { FALLBACK_DESCRIPTION, findElectron } from './setup/electron.mjs';
 import { manifest } from './manifest.mjs';
 import { cache, tools } from './paths.mjs';
 import { capture } from './run.mjs';
+import { macosProblem } from './setup/macos-version.mjs';
 import { sandboxProblem } from './setup/sandbox.mjs';
 import { hasDisplay, missingLibraries } from './setup/system.mjs';
 
@@ -43,10 +44,12 @@ const CHECKS = {
       : ['FAIL', `On Debian and Ubuntu: sudo apt-get install ${missing.join(' ')}`];
   },
   Electron() {
+    const problem = macosProblem();
+    if (problem) return ['FAIL', problem];
     const found = findElectron();
     if (!found) return ['note', 'The first start downloads it.'];
     return found.fallback
-      ? ['note', 'An older fallback build. Each start tries the official download.']
+      ? ['note', `${FALLBACK_DESCRIPTION}. Each start tries the official download.`]
       : ['ok', manifest.devDependencies.electron];
   },
   Sandbox() {

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import path from 'node:path';
-import { ensureElectron } from './setup/electron.mjs';
+import { ensureElectron, FALLBACK_DESCRIPTION } from './setup/electron.mjs';
 import { root, tools } from './paths.mjs';
 import { sandboxProblem } from './setup/sandbox.mjs';
 import { ensureSystemLibraries } from './setup/system.mjs';
@@ -36,7 +36,7 @@ export async function electronCommand(args, { retryOfficial = false } = {}) {
   const warning = process.platform === 'win32' && (await allowSandboxToRead(executable));
   if (warning) console.error(warning);
   if (fallback && retryOfficial)
-    console.error('Electron could not be downloaded, so an older build runs Orrery. The next start tries again.');
+    console.error(`Until then, Orrery runs on ${FALLBACK_DESCRIPTION}.`);
   const env = {
     ...process.env,
     // Terminals of editors that are built on Electron may pass this on.

@@ -8,10 +8,15 @@ import { bootstrap, ensureApp } from './bootstrap.mjs';
 import { fail } from './fail.mjs';
 import { openApp } from './open-app.mjs';
 import { tools } from './paths.mjs';
+import { macosProblem } from './setup/macos-version.mjs';
+import { ensureToolsToStart } from './setup/programs.mjs';
 import { hasDisplay } from './setup/system.mjs';
 
 tellHelp(import.meta.url);
-await bootstrap({ withTools: true }).catch(fail);
+const problem = macosProblem();
+if (problem) fail(new Error(problem));
+await bootstrap({ withTools: false }).catch(fail);
+await ensureToolsToStart().catch(fail);
 if (!hasDisplay()) {
   process.stderr.write(
     'There is no display here, so the simulated cluster starts without the window. Ctrl+C stops it.\n',

@@ -1,3 +1,5 @@
+import { agentOptions } from './office-network.mjs';
+
 const TIMEOUT_MS = 10 * 60_000;
 const PROGRESS_INTERVAL_MS = 2_000;
 
@@ -13,7 +15,7 @@ const megabytes = (bytes) => (bytes / 1e6).toFixed(0);
 export async function download(url, label) {
   // Imported late: a fresh clone loads this file before it has packages.
   const { EnvHttpProxyAgent, fetch } = await import('undici');
-  const dispatcher = new EnvHttpProxyAgent();
+  const dispatcher = new EnvHttpProxyAgent(agentOptions());
   try {
     const response = await fetch(url, { dispatcher, signal: AbortSignal.timeout(TIMEOUT_MS) });
     if (!response.ok || !response.body) throw new Error(`the download answered ${response.status}`);

@@ -47,5 +47,6 @@ export function npmInstallCommand(args, options) {
   const variables = Object.entries(options.env ?? process.env).filter(
     ([name]) => !/^npm_config_allow[_-]scripts$/i.test(name),
   );
-  return [...npmCommand([...args, ...INSTALL_FLAGS]), { ...options, env: Object.fromEntries(variables) }];
+  const env = { NODE_USE_SYSTEM_CA: '1', ...Object.fromEntries(variables) };
+  return [...npmCommand([...args, ...INSTALL_FLAGS]), { ...options, env }];
 }

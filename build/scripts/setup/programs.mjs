@@ -19,14 +19,18 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 import { download } from './download.mjs';
 import { fetchPackage } from './npm-package.mjs';
+import { downloadAdvice } from './office-network.mjs';
 import { root, tools } from '../paths.mjs';
 import { capture } from '../run.mjs';
+import { whenReleased } from './when-released.mjs';
 import { unzip } from './zip.mjs';
 import { KUBECTL_RELEASE } from '../kubernetes.mjs';
 
 const LIMIT_MS = 10 * 60_000;
+const HELM_WAIT_MS = 15_000;
 const SYSTEMS = { linux: 'linux', darwin: 'darwin', win32: 'windows' };
 const MACHINES = { x64: 'amd64', arm64: 'arm64' };
 const digest = (bytes) => `sha256-${createHash('sha256').update(bytes).digest('hex')}`;
@@ -68,7 +72,7 @@ export async function ensureProgram(
       mkdirSync(path.dirname(file), { recursive: true });
       copyFileSync(taken.file, `${file}.new`);
       chmodSync(`${file}.new`, 0o755);
-      renameSync(`${file}.new`, file);
+      await whenReleased(() => renameSync(`${file}.new`, file));
       const kept = {
         pinned: pin.version,
         version: taken.version ?? pin.version,
@@ -80,11 +84,13 @@ export async function ensureProgram(
     } catch (error) {
       refusals.push(`${source}: ${error.cause?.message ?? error.message}`);
     } finally {
-      rmSync(scratch, { recursive: true, force: true });
+      // A temporary folder that stays is no reason to fail.
+await whenReleased(() => rmSync(scratch, { recursive: true, force: true })).catch(() => {});
     }
   }
+  const reasons = refusals.join('; ');
   throw new Error(
-    `${name} ${pin.version} could not be downloaded (${refusals.join('; ')}). Check the network and run this again.`,
+    `${name} ${pin.version} could not be downloaded (${reasons}). ${downloadAdvice(reasons)}`,
   );
 }
 
@@ -165,6 +171,18 @@ export function ensureKind({ folder = tools, ...options } = {}) {
 export async function ensureKubectl() {
   const [kubectl, helm] = await Promise.all([ensureProgram('kubectl'), ensureProgram('helm')]);
   return { kubectl: kubectl.file, helm: helm.file };
+}
+
+/**
+ * Few chapters need Helm, so the app opens without it, and a slow download goes on beside the app.
+ * @param {(name: string) => Promise<unknown>} ensure
+ */
+export async function ensureToolsToStart(ensure = ensureProgram, helmWaitMs = HELM_WAIT_MS) {
+  const helm = ensure('helm').catch((error) =>
+    console.error(`warning: ${error.message}\nOnly the steps that use Helm need it. The next start tries again.`),
+  );
+  await ensure('kubectl');
+  await Promise.race([helm, delay(helmWaitMs, undefined, { ref: false })]);
 }
 
 /** For tests, on Linux x64: clients of years ago, which know OpenAPI v2 only and must get on with this server as well. */

@@ -1,12 +1,13 @@
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import fs, { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
+import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { zipSync } from 'fflate';
-import { afterEach, beforeEach, expect, it } from 'vitest';
-import { ensureKind, ensureProgram, pinnedPrograms } from './programs.mjs';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { ensureKind, ensureProgram, ensureToolsToStart, pinnedPrograms } from './programs.mjs';
 
 const sum = (bytes) => `sha256-${createHash('sha256').update(bytes).digest('hex')}`;
 let folder;
@@ -118,4 +119,27 @@ it('can have what npm test needs from the npm registry alone', () => {
       integrity: expect.stringMatching(/^sha512-/),
       'linux-x64': expect.stringMatching(/^sha256-/),
     });
+});
+
+it('starts without Helm, but not without kubectl', async () => {
+  const warn = vi.spyOn(console, 'error').mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
+  const blocking = (blocked) => async (name) => name === blocked && Promise.reject(new Error(`no ${name}`));
+  await ensureToolsToStart(blocking('helm'));
+  expect(warn).toHaveBeenCalledWith(expect.stringContaining('warning: no helm'));
+  await ensureToolsToStart(async (name) => name === 'helm' && new Promise(() => {}), 1);
+  await expect(ensureToolsToStart(blocking('kubectl'))).rejects.toThrow('no kubectl');
+});
+
+it.each(['renameSync', 'rmSync'])('waits for a virus scanner that blocks %s', async (call) => {
+  const blocked = vi.spyOn(fs, call).mockImplementationOnce(() => {
+    throw Object.assign(new Error('operation not permitted'), { code: 'EPERM' });
+  });
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    blocked.mockRestore();
+    syncBuiltinESMExports();
+  });
+  expect(await ensureProgram('kind', options())).toMatchObject({ source: 'release' });
+  expect(blocked).toHaveBeenCalledTimes(2);
 });

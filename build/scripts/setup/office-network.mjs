@@ -1,0 +1,40 @@
+// A company's network often has a proxy that signs every site with the company's own certificate.
+import { existsSync, readFileSync } from 'node:fs';
+import tls from 'node:tls';
+
+const UNTRUSTED = /self.signed.cert|unable.to.(get|verify).*(cert|signature)/i;
+
+/**
+ * Gives a download what already works for the browser or for npm. The user's own variables win.
+ * @param {NodeJS.ProcessEnv} environment
+ * @returns {NodeJS.ProcessEnv}
+ */
+export function networkEnvironment(environment) {
+  const defaults = {
+    NODE_USE_SYSTEM_CA: '1',
+    NODE_EXTRA_CA_CERTS: environment['npm_config_cafile'],
+    HTTPS_PROXY: environment['https_proxy'] || environment['npm_config_https_proxy'] || environment['npm_config_proxy'],
+  };
+  return { ...Object.fromEntries(Object.entries(defaults).filter(([, value]) => value)), ...environment };
+}
+
+/** The same for undici in this process, because Node.js reads its variables only at the start. */
+export function agentOptions() {
+  const { NODE_EXTRA_CA_CERTS: file, NODE_USE_SYSTEM_CA, HTTPS_PROXY, https_proxy } = networkEnvironment(process.env);
+  // Node.js 20 cannot read the system's certificates.
+  const { getCACertificates } = /** @type {{ getCACertificates?: (store: string) => string[] }} */ (tls);
+  const added = [
+    ...((NODE_USE_SYSTEM_CA === '1' && getCACertificates?.('system')) || []),
+    ...(file && existsSync(file) ? [readFileSync(file, 'utf8')] : []),
+  ];
+  const usual = getCACertificates?.('default') ?? tls.rootCertificates;
+  const trust = added.length > 0 ? { ca: [...usual, ...added] } : {};
+  return { httpsProxy: https_proxy ?? HTTPS_PROXY, connect: trust, requestTls: trust, proxyTls: trust };
+}
+
+/** @param {string} failure what a download reported */
+export function downloadAdvice(failure) {
+  return UNTRUSTED.test(failure)
+    ? "The server's certificate is not trusted. If your network inspects TLS, set NODE_EXTRA_CA_CERTS to a PEM file with its root certificate, and run this again."
+    : 'Check the network and run this again. Behind a proxy, set HTTPS_PROXY, and NODE_EXTRA_CA_CERTS if it inspects TLS.';
+}
