@@ -30,6 +30,10 @@ jobs:
           sudo apt-get install -y xvfb libgtk-3-0t64 libnss3 libasound2t64 libgbm1 zsh fish python3-kubernetes
           # Ubuntu 24.04 denies Chromium's sandbox its user namespace.
           sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+      # The full run installs the flux command with micromamba.
+      - run: |
+          "$CONDA/bin/conda" create --yes --quiet --override-channels --channel conda-forge --prefix "$RUNNER_TEMP/mamba" micromamba
+          sudo ln -s "$RUNNER_TEMP/mamba/bin/micromamba" /usr/local/bin/micromamba
       - run: npm test -- ${{ matrix.flags }} --no-cache --seed ${{ github.run_number }}
       - if: ${{ !cancelled() }}
         uses: actions/upload-artifact@v7

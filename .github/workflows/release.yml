@@ -1,6 +1,6 @@
-# A version tag builds the installers on each system, signs them if the secrets exist, self-tests the app and attaches
-# the installers to a draft release, with the update feed and the book. Started by hand, it can also publish the book on
-# GitHub Pages. This workflow has never run.
+# A version tag builds the installers on each system, signs them if the secrets exist, installs and tests the app, and
+# attaches the installers to a draft release, with the update feed and the book. Started by hand, it can publish the book
+# on GitHub Pages instead. This workflow has never run.
 name: Release
 on:
   push:
@@ -15,6 +15,7 @@ permissions:
   contents: read
 jobs:
   build:
+    if: ${{ !inputs.pages }}
     strategy:
       fail-fast: false
       matrix:
@@ -35,9 +36,7 @@ jobs:
       - if: runner.os == 'Linux'
         run: |
           sudo apt-get update
-          sudo apt-get install -y xvfb rpm libgtk-3-0t64 libnss3 libasound2t64 libgbm1
-          # Ubuntu 24.04 denies Chromium's sandbox its user namespace.
-          sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+          sudo apt-get install -y rpm
       - name: npm run dist
         env:
           ORRERY_HOMEPAGE: ${{ github.server_url }}/${{ github.repository }}
@@ -61,8 +60,32 @@ jobs:
           # macOS installs an update only into a signed app.
           if [ "$RUNNER_OS" = macOS ] && [ -z "${CSC_LINK-}" ]; then unset ORRERY_UPDATES; fi
           npm run dist
-      - name: orrery doctor --self-test
-        run: npm test -- --only installer-smoke
+      - name: Install the deb
+        if: runner.os == 'Linux'
+        run: sudo apt-get install -y ./dist/orrery-*.deb xvfb weston libglib2.0-bin
+      - name: Install from the dmg
+        if: runner.os == 'macOS'
+        run: |
+          hdiutil attach dist/orrery-*.dmg -nobrowse -readonly -mountpoint "$RUNNER_TEMP/dmg"
+          ditto "$RUNNER_TEMP/dmg/Orrery.app" /Applications/Orrery.app
+          hdiutil detach -force "$RUNNER_TEMP/dmg"
+          codesign --verify --deep --strict /Applications/Orrery.app
+      - name: Run the Windows installer
+        if: runner.os == 'Windows'
+        shell: pwsh
+        run: |
+          $installer = Get-Item dist/orrery-*-win-x64.exe
+          exit (Start-Process $installer.FullName -ArgumentList '/S', '/currentuser' -Wait -PassThru).ExitCode
+      - name: Open the installed app
+        if: runner.os != 'Linux'
+        run: node build/scripts/test-installed.mjs
+      - name: Open the installed app, without a network
+        if: runner.os == 'Linux'
+        run: |
+          sudo ip netns add offline
+          sudo ip -n offline link set lo up
+          sudo ip netns exec offline runuser -u "$USER" -- env -i HOME="$HOME" PATH="$PATH" LANG=C.UTF-8 \
+            node build/scripts/test-installed.mjs
       - uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.runner }}
@@ -92,7 +115,7 @@ jobs:
           if-no-files-found: error
           path: dist/orrery-book.zip
       - if: inputs.pages
-        uses: actions/upload-pages-artifact@v4
+        uses: actions/upload-pages-artifact@v5
         with:
           path: dist/orrery-book
   pages:
@@ -107,7 +130,7 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - id: deployment
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5
   release:
     if: github.ref_type == 'tag' && !inputs.pages
     needs: [build, book]

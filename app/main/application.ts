@@ -13,6 +13,7 @@ import type {
   Requests,
   Settings,
 } from '../contracts/ipc/index.ts';
+import type { SelfTestRun } from '../contracts/ipc/self-test.ts';
 import type { FromHost } from '../hosts/protocol/messages.ts';
 import { Supervisor, type HostProcess } from '../hosts/supervisor/supervisor.ts';
 import { forkHost } from './hosts/fork.ts';
@@ -23,7 +24,7 @@ import { confirmQuit } from './quit/confirm-quit.ts';
 import { QuitGuard } from './quit/quit-guard.ts';
 import { UnsavedWork } from './quit/unsaved-work.ts';
 import { runSelfTest } from './self-test/from-help.ts';
-import { reportSelfTest, selfTestRunOf } from './self-test/tested-app.ts';
+import { beginSelfTest, reportSelfTest } from './self-test/tested-app.ts';
 import { SettingsFile } from './settings/settings.ts';
 import { FALLBACK_ELECTRON_NOTICE } from './start/runtime-notice.ts';
 import { updatesOf } from './updates/wiring.ts';
@@ -61,10 +62,10 @@ export class Application {
   readonly #cluster: Supervisor;
   readonly #terminal: Supervisor;
   readonly #own: Own;
-  readonly #selfTest = selfTestRunOf(app.getPath('userData'));
   readonly #unsaved = new UnsavedWork((channel, payload) => this.#terminal.request(channel, payload));
   readonly quitGuard = new QuitGuard(this.#unsaved, (losses) => confirmQuit(this.#window, losses));
   #window: BrowserWindow | undefined;
+  #selfTest: SelfTestRun | undefined;
   #openRequest: string | undefined;
   #fileToSave: string | undefined;
   #windowListens = false;
@@ -106,6 +107,7 @@ export class Application {
   }
 
   start(): void {
+    this.#selfTest = beginSelfTest(app);
     servePages(path.join(this.#root, 'out/renderer'));
     lockDown(app, session.defaultSession);
     const updates = updatesOf(this.#root, { window: () => this.#window, notify: (notice) => this.#notify(notice) });
@@ -208,8 +210,10 @@ export class Application {
       },
       'app:self-test-event': async (event) => {
         if (!this.#selfTest || !this.#window) return;
-        await reportSelfTest(event, this.#window);
-        if (event.type !== 'stage') void this.stop().finally(() => app.quit());
+        await reportSelfTest(app, event, this.#window);
+        if (event.type === 'passed') this.#window.close();
+        // After a failure, closing could ask about unfinished work.
+        if (event.type === 'failed') void this.stop().finally(() => app.quit());
       },
       'app:choose-path': async (choice) => {
         const chosen = this.#window && (await choosePath(this.#window, choice));

@@ -1,21 +1,23 @@
 // Watches the app from outside, so that a crash or a hang names its stage too. The stages are in renderer/shell/self-test.
-import { spawn } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { createInterface } from 'node:readline';
+import { setTimeout as delay } from 'node:timers/promises';
 import { stripVTControlCharacters } from 'node:util';
 import {
   SELF_TEST_FILE,
-  SELF_TEST_PREFIX,
+  SELF_TEST_REPORT,
   SELF_TEST_RUNS,
-  type SelfTestEvent,
+  type SelfTestLine,
   type SelfTestRun,
 } from '../../contracts/ipc/self-test.ts';
+import { StartedApp } from './started-app.ts';
 
 interface SelfTestOptions {
   readonly command: readonly string[];
+  /** Set if the command is a desktop's launcher, which passes no variable on: the app's usual data folder. */
+  readonly desktopData?: string;
   readonly print: (line: string) => void;
   readonly signal?: AbortSignal;
   readonly stageLimitMs?: number;
@@ -28,15 +30,21 @@ interface Failure {
 
 /** Longer than the window waits by itself, because its own message says more. */
 const STAGE_LIMIT_MS = 180_000;
-/** A process that the app left behind can hold its output open. */
-const LAST_OUTPUT_MS = 2_000;
+const POLL_MS = 50;
+/** Many home folders have spaces and accents. */
+const FOLDER_PREFIX = 'orrery-test-café crème-';
 const SHOWN_LINES = 15;
 const FIRST_STAGE = { first: 'open the window', again: 'open the window again' };
 
 /** Prints one line for each stage. @returns whether all have passed */
 export async function selfTest(options: SelfTestOptions): Promise<boolean> {
-  const { print } = options;
-  const data = mkdtempSync(path.join(tmpdir(), 'orrery-test-'));
+  const { print, desktopData } = options;
+  if (desktopData !== undefined && existsSync(desktopData)) {
+    print(`${desktopData} exists and may hold your work. Run this test in an account that has never opened Orrery.`);
+    return false;
+  }
+  const data = desktopData ?? mkdtempSync(path.join(tmpdir(), FOLDER_PREFIX));
+  mkdirSync(data, { recursive: true });
   try {
     for (const run of SELF_TEST_RUNS) {
       const failure = await runApp(run, data, options);
@@ -58,56 +66,52 @@ export async function selfTest(options: SelfTestOptions): Promise<boolean> {
 }
 
 async function runApp(run: SelfTestRun, data: string, options: SelfTestOptions): Promise<Failure | undefined> {
-  const { command, print, signal, stageLimitMs = STAGE_LIMIT_MS } = options;
-  const [executable = '', ...args] = command;
+  const { command, desktopData, print, signal, stageLimitMs = STAGE_LIMIT_MS } = options;
   writeFileSync(path.join(data, SELF_TEST_FILE), run);
-  const app = spawn(executable, args, {
-    stdio: ['ignore', 'pipe', 'pipe'],
-    env: environmentFor(data),
-    signal,
-    killSignal: 'SIGKILL',
-  });
+  const newLines = startReport(data);
+  const app = new StartedApp(command, data, desktopData !== undefined);
   let stage = FIRST_STAGE[run];
   let reason: string | undefined;
-  let hasPassed = false;
-  const errorLines: string[] = [];
-  const watchdog = setTimeout(() => {
-    reason ??= `The app did not answer for ${stageLimitMs / 1_000} seconds.`;
-    app.kill('SIGKILL');
-  }, stageLimitMs);
+  let heardAt = performance.now();
+  const seen = new Set<SelfTestLine['type']>();
 
-  createInterface(app.stderr).on('line', (line) => errorLines.push(line));
-  createInterface(app.stdout).on('line', (line) => {
-    if (!line.startsWith(SELF_TEST_PREFIX) || reason !== undefined) return;
-    const event = JSON.parse(line.slice(SELF_TEST_PREFIX.length)) as SelfTestEvent;
-    watchdog.refresh();
-    if (event.type === 'failed') return void (reason = event.reason);
-    print(`ok    ${stage}`);
-    hasPassed = event.type === 'passed';
-    stage = event.type === 'stage' ? event.name : 'quit';
-  });
-  app.on('error', (error) => (reason ??= signal?.aborted ? 'The self-test was interrupted.' : error.message));
-  await new Promise((resolve) => {
-    app.on('close', resolve);
-    app.on('exit', () => setTimeout(resolve, LAST_OUTPUT_MS).unref());
-  });
-  clearTimeout(watchdog);
-  app.stdout.destroy();
-  app.stderr.destroy();
+  function take(line: SelfTestLine): void {
+    heardAt = performance.now();
+    seen.add(line.type);
+    if (line.type === 'started') app.pid = line.pid;
+    else if (line.type === 'failed') reason ??= line.reason;
+    else if (line.type !== 'quit' && reason === undefined) {
+      print(`ok    ${stage}`);
+      stage = line.type === 'stage' ? line.name : 'quit';
+    }
+  }
 
-  if (hasPassed && app.exitCode === 0) return undefined;
-  const ending = `The app ended with ${app.signalCode ?? `exit code ${app.exitCode}`}.`;
-  return { stage, reason: reason ?? [ending, ...errorLines.slice(-SHOWN_LINES)].join('\n') };
+  try {
+    for (let hasEnded = false; !hasEnded; ) {
+      await delay(POLL_MS);
+      // Asked first, so that the app's last lines are read too.
+      hasEnded = app.hasEnded;
+      newLines().forEach(take);
+      if (signal?.aborted) return { stage, reason: 'The self-test was interrupted.' };
+      if (performance.now() - heardAt > stageLimitMs)
+        return { stage, reason: reason ?? `The app did not answer for ${stageLimitMs / 1_000} seconds.` };
+    }
+    if (seen.has('passed') && seen.has('quit') && !app.hasBadExit) return undefined;
+    return { stage, reason: reason ?? (await app.describeEnd()) };
+  } finally {
+    app.dispose();
+  }
 }
 
-function environmentFor(data: string): NodeJS.ProcessEnv {
-  return {
-    ...process.env,
-    ELECTRON_RUN_AS_NODE: undefined,
-    ORRERY_DATA: data,
-    // Neither file exists, so the app finds none of the learner's clusters.
-    KUBECONFIG: path.join(data, 'no-contexts'),
-    DOCKER_HOST: `unix://${path.join(data, 'no-docker.sock')}`,
+/** @returns a function that reads the whole lines which were added since its last call */
+function startReport(data: string): () => SelfTestLine[] {
+  const file = path.join(data, SELF_TEST_REPORT);
+  writeFileSync(file, '');
+  let readCount = 0;
+  return () => {
+    const lines = readFileSync(file, 'utf8').split('\n').slice(readCount, -1);
+    readCount += lines.length;
+    return lines.map((line) => JSON.parse(line) as SelfTestLine);
   };
 }
 

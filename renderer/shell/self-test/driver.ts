@@ -1,5 +1,7 @@
 import type { ShellName } from '../../../app/contracts/ipc/terminals.ts';
 import type { AppState } from '../../state/app.svelte.ts';
+import { FAILED_NOTICE, notices } from '../../state/notices.svelte.ts';
+import { currentConfirmation } from '../../ui/confirm.svelte.ts';
 
 const WAIT_LIMIT_MS = 90_000;
 const POLL_MS = 100;
@@ -45,6 +47,16 @@ export class Driver {
     await this.waitForPrompt();
   }
 
+  /** Answers the question that an action asks first, and waits for its end. */
+  async agreeTo(action: Promise<void>): Promise<void> {
+    await this.waitFor('the question', currentConfirmation);
+    this.#output = '';
+    currentConfirmation()?.answer(true);
+    await action;
+    const failure = notices.shown.find(({ id }) => id === FAILED_NOTICE);
+    if (failure) throw new Error(failure.message);
+  }
+
   waitForOutput(text: string): Promise<void> {
     return this.waitFor(`"${text}" in the terminal`, () => this.#output.includes(text));
   }
@@ -81,6 +93,7 @@ export class Driver {
     const { hosts, workspaces, terminals } = this.#app;
     const ended = hosts.find(({ state, restarts }) => state === 'failed' || restarts > 0);
     if (ended) return `The ${ended.name} process ended.`;
+    if (terminals.active?.status.isConstrained) return 'A policy keeps PowerShell in constrained language mode.';
     const exitCode = terminals.active?.exitCode;
     if (exitCode !== undefined)
       return `The shell ended with exit code ${exitCode}.\n${this.#output.slice(-SHOWN_CHARACTERS)}`;

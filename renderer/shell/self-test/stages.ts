@@ -14,6 +14,7 @@ const MAX_REASON_LENGTH = 4_000;
 type Stages = AsyncGenerator<string, void>;
 
 const textOf = (selector: string): string => document.querySelector(selector)?.textContent ?? '';
+const isChapterReady = (app: AppState): boolean => app.chapter?.setup.state === 'ready' && !!app.terminals.active;
 const isStepTicked = (): boolean => textOf('[aria-label="Step 1"]').includes('Done');
 const isPodDrawn = (): boolean =>
   !!document.querySelector('#stage-view [aria-label^="Pod web"][aria-label*="Running"]');
@@ -56,6 +57,20 @@ async function* doWork(app: AppState, driver: Driver): Stages {
   );
   commands.run('editor.apply');
   await driver.waitForOutput('pod/edited created');
+
+  yield 'install a chart with Helm';
+  await driver.run('helm create demo', 'Creating');
+  await driver.run('helm install demo ./demo --set replicaCount=0', 'deployed');
+
+  yield 'reset the chapter';
+  await driver.agreeTo(app.workspaces.reset());
+  await driver.waitFor('the first step to be open again', () => isChapterReady(app) && !isStepTicked());
+  await driver.run('kubectl get pods', 'No resources');
+
+  yield 'undo the reset';
+  await driver.agreeTo(app.workspaces.undoReset());
+  await driver.waitFor('the finished step', () => isChapterReady(app) && isStepTicked());
+  await driver.run('kubectl get pods -o name', 'pod/edited');
 }
 
 async function* tryShells(app: AppState, driver: Driver): Stages {
@@ -83,5 +98,5 @@ async function* findWork(app: AppState, driver: Driver): Stages {
 
 async function openChapter(app: AppState, driver: Driver): Promise<void> {
   await app.workspaces.open(CHAPTER);
-  await driver.waitFor('the chapter', () => app.chapter?.setup.state === 'ready' && app.terminals.active);
+  await driver.waitFor('the chapter', () => isChapterReady(app));
 }
