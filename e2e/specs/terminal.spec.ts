@@ -15,6 +15,13 @@ test('the shell is the learner’s own, with the bundled kubectl first and nobod
   expect(statSync(path.join(orrery.data, 'kubeconfig')).mode & 0o777).toBe(0o600);
   await terminal.type('k get nodes --no-headers | wc -l');
   await terminal.shows(/\n3\n/);
+
+  await window.page.evaluate("Object.defineProperty(navigator, 'platform', { value: 'MacIntel' })");
+  await terminal.type('echo reading; cat -v');
+  await terminal.shows(/^reading$/m);
+  await window.page.keyboard.press('Alt+ArrowLeft');
+  await window.page.keyboard.press('Alt+ArrowRight');
+  await terminal.shows('^[b^[f');
 });
 
 test('completion, Unicode, colours, 10,000 lines, resize', async ({ orrery }) => {
