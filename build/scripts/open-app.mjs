@@ -35,8 +35,7 @@ export async function electronCommand(args, { retryOfficial = false } = {}) {
   if (problem) throw new Error(problem);
   const warning = process.platform === 'win32' && (await allowSandboxToRead(executable));
   if (warning) console.error(warning);
-  if (fallback && retryOfficial)
-    console.error(`Until then, Orrery runs on ${FALLBACK_DESCRIPTION}.`);
+  if (fallback && retryOfficial) console.error(`Until then, Orrery runs on ${FALLBACK_DESCRIPTION}.`);
   const env = {
     ...process.env,
     // Terminals of editors that are built on Electron may pass this on.

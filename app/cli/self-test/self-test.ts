@@ -87,7 +87,7 @@ async function runApp(run: SelfTestRun, data: string, options: SelfTestOptions):
   }
 
   try {
-    for (let hasEnded = false; !hasEnded; ) {
+    for (let hasEnded = false; !hasEnded;) {
       await delay(POLL_MS);
       // Asked first, so that the app's last lines are read too.
       hasEnded = app.hasEnded;

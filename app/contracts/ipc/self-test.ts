@@ -13,4 +13,5 @@ export type SelfTestEvent =
   | { readonly type: 'failed'; readonly reason: string }
   | { readonly type: 'passed' };
 
-export type SelfTestLine = SelfTestEvent | { readonly type: 'started'; readonly pid: number } | { readonly type: 'quit' };
+export type SelfTestLine =
+  SelfTestEvent | { readonly type: 'started'; readonly pid: number } | { readonly type: 'quit' };

@@ -4,6 +4,7 @@ export const FALLBACK_ELECTRON_NOTICE: Notice = {
   id: 'fallback-electron',
   severity: 'info',
   title: 'Running on an older Electron',
-  message: "The official download failed, so this is Electron 33 from a third party's npm package. It lacks recent security fixes.",
+  message:
+    "The official download failed, so this is Electron 33 from a third party's npm package. It lacks recent security fixes.",
   remedy: 'Orrery tries the download again at each start.',
 };

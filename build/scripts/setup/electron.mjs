@@ -38,9 +38,7 @@ export async function ensureElectron({ retryOfficial = false } = {}) {
   const fresh = findElectron();
   if (fresh && !fresh.fallback) return fresh;
   if (process.platform !== 'linux' || process.arch !== 'x64') {
-    throw new Error(
-      `Electron could not be installed:\n${install.output.trim()}\n${downloadAdvice(install.output)}`,
-    );
+    throw new Error(`Electron could not be installed:\n${install.output.trim()}\n${downloadAdvice(install.output)}`);
   }
   process.stderr.write(`The official Electron could not be downloaded. ${downloadAdvice(install.output)}\n`);
   if (fresh) return fresh;

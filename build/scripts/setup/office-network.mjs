@@ -14,13 +14,14 @@ export function networkEnvironment(environment) {
     NODE_USE_SYSTEM_CA: '1',
     NODE_EXTRA_CA_CERTS: environment['npm_config_cafile'],
     HTTPS_PROXY: environment['https_proxy'] || environment['npm_config_https_proxy'] || environment['npm_config_proxy'],
+    NO_PROXY: environment['no_proxy'] || environment['npm_config_noproxy'],
   };
   return { ...Object.fromEntries(Object.entries(defaults).filter(([, value]) => value)), ...environment };
 }
 
 /** The same for undici in this process, because Node.js reads its variables only at the start. */
 export function agentOptions() {
-  const { NODE_EXTRA_CA_CERTS: file, NODE_USE_SYSTEM_CA, HTTPS_PROXY, https_proxy } = networkEnvironment(process.env);
+  const { NODE_EXTRA_CA_CERTS: file, NODE_USE_SYSTEM_CA, ...proxy } = networkEnvironment(process.env);
   // Node.js 20 cannot read the system's certificates.
   const { getCACertificates } = /** @type {{ getCACertificates?: (store: string) => string[] }} */ (tls);
   const added = [
@@ -29,7 +30,13 @@ export function agentOptions() {
   ];
   const usual = getCACertificates?.('default') ?? tls.rootCertificates;
   const trust = added.length > 0 ? { ca: [...usual, ...added] } : {};
-  return { httpsProxy: https_proxy ?? HTTPS_PROXY, connect: trust, requestTls: trust, proxyTls: trust };
+  return {
+    httpsProxy: proxy['https_proxy'] ?? proxy['HTTPS_PROXY'],
+    noProxy: proxy['no_proxy'] ?? proxy['NO_PROXY'],
+    connect: trust,
+    requestTls: trust,
+    proxyTls: trust,
+  };
 }
 
 /** @param {string} failure what a download reported */

@@ -1,7 +1,7 @@
 import 'reflect-metadata';
 import { KeyObject } from 'node:crypto';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer as createProxy } from 'node:http';
 import { createServer } from 'node:https';
 import { tmpdir } from 'node:os';
@@ -10,7 +10,7 @@ import tls from 'node:tls';
 import { SubjectAlternativeNameExtension, X509CertificateGenerator } from '@peculiar/x509';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { download } from './download.mjs';
-import { installerEnvironment } from './electron.mjs';
+import { FALLBACK_DESCRIPTION, installerEnvironment } from './electron.mjs';
 import { ensureProgram } from './programs.mjs';
 
 let cert, server, url, folder;
@@ -61,7 +61,14 @@ it("uses npm's proxy and certificates, for Electron too", async () => {
   vi.stubEnv('npm_config_https_proxy', HTTPS_PROXY);
   vi.stubEnv('npm_config_cafile', NODE_EXTRA_CA_CERTS);
   expect(String(await download(url, 'kubectl'))).toBe('kubectl');
+  vi.stubEnv('npm_config_noproxy', 'localhost');
+  await download(url, 'kubectl');
   expect(tunnel).toHaveBeenCalledOnce();
   const wanted = { HTTPS_PROXY, NODE_EXTRA_CA_CERTS, NODE_USE_SYSTEM_CA: '1' };
   expect(installerEnvironment(process.env, 'x64')).toMatchObject(wanted);
+});
+
+it('says whose the fallback runtime is, in the terminal, the window and the manual', () => {
+  const files = ['app/main/start/runtime-notice.ts', 'docs/install.md'].map((file) => readFileSync(file, 'utf8'));
+  for (const text of [FALLBACK_DESCRIPTION, ...files]) expect(text).toContain("Electron 33 from a third party's");
 });

@@ -85,13 +85,11 @@ export async function ensureProgram(
       refusals.push(`${source}: ${error.cause?.message ?? error.message}`);
     } finally {
       // A temporary folder that stays is no reason to fail.
-await whenReleased(() => rmSync(scratch, { recursive: true, force: true })).catch(() => {});
+      await whenReleased(() => rmSync(scratch, { recursive: true, force: true })).catch(() => {});
     }
   }
   const reasons = refusals.join('; ');
-  throw new Error(
-    `${name} ${pin.version} could not be downloaded (${reasons}). ${downloadAdvice(reasons)}`,
-  );
+  throw new Error(`${name} ${pin.version} could not be downloaded (${reasons}). ${downloadAdvice(reasons)}`);
 }
 
 async function fromRelease(pin, { name, platform, arch: ownArch, scratch }) {
