@@ -74,6 +74,8 @@ const grid = z
 
 const timeline = z.strictObject({ of: z.string(), tones });
 
+const node = z.strictObject({ of: z.string(), details: z.array(z.string()).default([]) });
+
 const bars = z.strictObject({
   unit: z.string().default(''),
   /** The value of the full width. */
@@ -127,6 +129,6 @@ const box: z.ZodType<Box> = z.lazy(() =>
   face.extend({ inside: z.array(box).max(4).optional(), below: z.array(box).max(3).optional() }),
 );
 
-export const drawingSchemas = { text, match, grid, timeline, bars, path, boxes: box, outage, architecture };
+export const drawingSchemas = { text, match, grid, timeline, bars, path, boxes: box, outage, node, architecture };
 export type DrawingName = keyof typeof drawingSchemas;
 export type DrawingSpecs = { [Name in DrawingName]: z.infer<(typeof drawingSchemas)[Name]> };

@@ -1,5 +1,6 @@
 // A figure's file, its recording, and what the window gets (see docs/contributing/writing-figures.md).
 import * as z from 'zod';
+import { NODE_PARTS, type NodeInside } from '../explain/inside-node.ts';
 import { chapterSchema, relativePath } from './chapter.ts';
 import { scalar, type DrawingSpecs, type Tone } from './drawing.ts';
 
@@ -45,7 +46,7 @@ const timeline = z.strictObject({
 });
 export type TimelineSpec = z.infer<typeof timeline>;
 
-const line = oneOf(['command', 'wait', 'cel', 'http', 'hops', 'timeline'], {
+const line = oneOf(['command', 'wait', 'cel', 'http', 'hops', 'timeline', 'inside'], {
   /** Keeps the result under this name. */
   as: name.optional(),
   ...actions,
@@ -55,6 +56,7 @@ const line = oneOf(['command', 'wait', 'cel', 'http', 'hops', 'timeline'], {
   /** An earlier command, by its first words. */
   hops: z.string().optional(),
   timeline: timeline.optional(),
+  inside: z.strictObject({ node: z.string(), part: z.enum(NODE_PARTS) }).optional(),
 });
 export type FigureLine = z.infer<typeof line>;
 
@@ -157,7 +159,15 @@ export interface TimelineDrawing extends RecordedTimeline {
   readonly tones: Readonly<Record<string, Tone>>;
 }
 
-type Drawings = Omit<DrawingSpecs, 'text' | 'timeline'> & { text: TextDrawing; timeline: TimelineDrawing };
+/** With the names of Pods and nodes, by their address. */
+export type RecordedNode = NodeInside & { readonly names: Readonly<Record<string, string>> };
+
+export interface NodeFigure {
+  readonly recorded: RecordedNode;
+  readonly details: readonly string[];
+}
+
+type Drawings = Omit<DrawingSpecs, 'text' | 'timeline' | 'node'> & { text: TextDrawing; timeline: TimelineDrawing; node: NodeFigure };
 export type Drawing = { [Name in keyof Drawings]: Drawings[Name] & { readonly type: Name } }[keyof Drawings];
 
 /** All text is plain, with `code` and **bold** in sentences. */

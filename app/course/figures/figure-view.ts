@@ -7,8 +7,10 @@ import {
   type Drawing,
   type FigureView,
   type Observations,
+  type RecordedNode,
   type Recording,
 } from '../../contracts/lab/figure.ts';
+import { figureScene } from '../../shared/inside-node/figure-scene.ts';
 import type { Issue } from '../loader/front-matter.ts';
 import { excerptOf, linkedLine } from './excerpt.ts';
 import type { Combination, FigureFile } from './figure-file.ts';
@@ -87,10 +89,22 @@ class State {
     const filled = type === 'text' ? written[type] : this.#at(at, () => this.#observed.fill(written[type]));
     const spec = this.#figure.parse(drawingSchemas[type] as ZodType<object>, filled, at);
     if (type === 'text') return this.#drawText(spec as DrawingSpecs['text'], at);
+    if (type === 'node') return this.#drawNode(spec as DrawingSpecs['node'], at);
     if (type !== 'timeline') return { type, ...spec } as Drawing;
     const { of, tones } = spec as DrawingSpecs['timeline'];
     const { data } = recordedTimeline.safeParse(this.#observations[of]);
     return data ? { type, ...data, tones } : this.#refuse([...at, 'of'], `no timeline is observed as ${of}`);
+  }
+
+  #drawNode({ of, details }: DrawingSpecs['node'], at: Issue['path']): Drawing {
+    const drawing = { type: 'node', recorded: this.#observations[of] as RecordedNode, details } as const;
+    try {
+      // A recording that cannot be drawn must fail here, and not in the window.
+      figureScene(drawing);
+      return drawing;
+    } catch {
+      return this.#refuse([...at, 'of'], `no part of a node is observed as ${of}`);
+    }
   }
 
   #drawText(spec: DrawingSpecs['text'], at: Issue['path']): Drawing {

@@ -4,6 +4,7 @@
   import Boxes from './drawings/Boxes.svelte';
   import Grid from './drawings/Grid.svelte';
   import Match from './drawings/Match.svelte';
+  import NodePart from './drawings/NodePart.svelte';
   import Outage from './drawings/Outage.svelte';
   import Path from './drawings/Path.svelte';
   import Text from './drawings/Text.svelte';
@@ -24,5 +25,6 @@
 {:else if drawing.type === 'timeline'}<Timeline {drawing} />
 {:else if drawing.type === 'bars'}<Bars {drawing} />
 {:else if drawing.type === 'path'}<Path {drawing} />
+{:else if drawing.type === 'node'}<NodePart {drawing} />
 {:else if drawing.type === 'outage'}<Outage works={drawing.works} />
 {:else if drawing.type === 'boxes'}<Boxes {drawing} />{/if}

@@ -9,6 +9,7 @@ import { milliseconds } from '../../../grading/checks/duration.ts';
 import { shellQuote } from '../../../grading/checks/on-node.ts';
 import { FigureShell } from './figure-shell.ts';
 import { HeldCluster } from './held-cluster.ts';
+import { observeNode } from './node-observation.ts';
 import { Observer } from './observe.ts';
 import { keepingUnchanged } from './steady.ts';
 
@@ -28,12 +29,14 @@ async function observe(figure: FigureFile, { name, spec }: Combination, tools: S
   const held = await HeldCluster.start({ workers: spec.cluster.workers ?? 2, ...shapeFor(spec) });
   const shell = new FigureShell(held, tools, spec.files);
   const observer = new Observer(held);
-  const play = async ({ command, node, wait, cel, http, times, hops, timeline }: FigureLine): Promise<unknown> => {
+  const play = async (line: FigureLine): Promise<unknown> => {
+ const { command, node, wait, cel, http, times, hops, timeline, inside } = line;
     if (command?.trim()) return shell.run(command, node);
     if (wait) return held.pass(milliseconds(wait));
     if (cel) return observer.evaluate(cel);
     if (http) return observer.request(http, times);
     if (hops) return shell.hopsOf(hops);
+    if (inside) return observeNode(held, inside.node, inside.part);
     return timeline && observer.timeline(timeline, shell);
   };
   const at = (path: Issue['path'], work: Promise<unknown>): Promise<unknown> =>
