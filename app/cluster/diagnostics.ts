@@ -19,6 +19,21 @@ export interface ContainerActivity {
   readonly failedLookups: readonly string[];
 }
 
+/** What the runtime gave a container. It includes the values of Secrets, so it must not leave the host. */
+export interface ContainerInputs {
+  readonly image: { readonly entrypoint: readonly string[]; readonly command: readonly string[]; readonly user: string };
+  /** These two are the Pod's, with their variables filled in. */
+  readonly command: readonly string[];
+  readonly args: readonly string[];
+  readonly uid: number;
+  readonly isRootReadOnly: boolean;
+  readonly mountPaths: readonly string[];
+  readonly searchDomains: readonly string[];
+  readonly readVariable: (name: string) => string | undefined;
+  /** Only while the container runs. */
+  readonly readFile?: ((path: string) => string | undefined) | undefined;
+}
+
 export interface ObjectVersion {
   /** On the cluster's clock. */
   readonly at: number;
@@ -71,6 +86,8 @@ export interface DiagnosticsCapability {
   nodeFiles(node: string, path: string): ReadonlyMap<string, string>;
   /** The permission bits of a node's file. Undefined: there is no such file. */
   nodeFileMode(node: string, path: string): number | undefined;
+  /** Of its latest run. */
+  containerInputs(node: string, podUid: string, container: string): ContainerInputs | undefined;
   runningContainers(node: string, podUid: string): readonly RunningContainer[];
   /** As each component last read them. With `after-restart`, a kubelet's are those that its files hold now. */
   componentSettings(when: 'now' | 'after-restart'): SettingsByComponent;

@@ -101,3 +101,58 @@ test('a Pod shows its processes and the names of its files, never their contents
   expect(first?.nodePid).toBeGreaterThan(1);
   expect(JSON.stringify(inside)).not.toContain('sesame');
 }, 60_000);
+
+test('a file follows its ConfigMap, a variable stays, and no value of a Secret shows', async () => {
+  const container = {
+    ...script('sleep $(CODE) & sleep $(cat /both/code | cut -c2-)'),
+    envFrom: [{ configMapRef: { name: 'app' } }, { secretRef: { name: 'door' } }],
+    env: [
+      { name: 'MODE', valueFrom: { configMapKeyRef: { name: 'app', key: 'mode' } } },
+      { name: 'CODE', valueFrom: { secretKeyRef: { name: 'door', key: 'code' } } },
+      { name: 'URL', value: 'db://$(CODE)' },
+    ],
+    readinessProbe: { exec: { command: ['sh', '-c', 'echo $CODE; false'] } },
+    volumeMounts: [
+      { name: 'app', mountPath: '/app' },
+      { name: 'app', mountPath: '/single', subPath: 'mode' },
+      { name: 'both', mountPath: '/both' },
+    ],
+  };
+  const volumes = [
+    { name: 'app', configMap: { name: 'app' } },
+    { name: 'both', projected: { sources: [{ configMap: { name: 'app' } }, { secret: { name: 'door' } }] } },
+  ];
+  const sources = (data: object, secret: object) => [manifest('ConfigMap', 'app', { data }), manifest('Secret', 'door', { data: secret })];
+  const read = async () => {
+    const inside = await podInside(lab.context.explanations, { kind: 'Pod', namespace: 'given', name: 'app' });
+    expect(JSON.stringify(inside ?? {})).not.toContain('87654');
+    return Object.fromEntries(inside?.containers[0]!.settings.map((one) => [one.name ?? one.type, one]) ?? []);
+  };
+  const pod = manifest('Pod', 'app', { spec: podSpec(container, { volumes, securityContext: { runAsUser: 2000 } }) });
+  await lab.apply('given', ...sources({ mode: 'old' }, { code: btoa('987654') }), pod);
+  await lab.advance(20);
+  await expect.poll(read, DELIVERY).toMatchObject({
+    MODE: { asked: 'old', actual: 'old', state: 'current' },
+    code: { source: { kind: 'Secret' }, state: 'current' },
+    URL: { actual: 'db://$(CODE)' },
+    user: { key: 'runAsUser', actual: '2000' },
+    account: { asked: 'default', actual: 'token mounted' },
+  });
+
+  // The key moves to the ConfigMap, while the container still has the Secret's value under that name.
+  await lab.apply('given', ...sources({ mode: 'new', code: 'public' }, { other: btoa('x') }));
+  await lab.advance(0.1);
+  await expect.poll(read, DELIVERY).toMatchObject({ code: { asked: 'public', state: 'outdated' }, CODE: { missing: 'key' } });
+  await lab.advance(100);
+  expect(await read()).toMatchObject({
+    MODE: { asked: 'new', state: 'outdated' },
+    '/app/mode': { actual: 'new', state: 'current' },
+    '/single': { actual: 'old', state: 'outdated', follows: false },
+  });
+}, 60_000);
+
+test('the cloud’s controllers are told from the others', async () => {
+  const { cloud, reconciles } = await afterKubectl('create service loadbalancer front --tcp=80');
+  expect(cloud?.reconciles[0]).toMatchObject({ loop: 'service-lb-controller', object: { name: 'front' } });
+  expect(reconciles.map(({ loop }) => loop)).not.toContain('service-lb-controller');
+}, 60_000);

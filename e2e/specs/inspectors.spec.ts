@@ -17,7 +17,7 @@ test('each part shows what it is doing now, and a single loop can be switched of
   await inspect('kube-scheduler', 'scheduler', /default-scheduler/);
   await inspect('cloud-controller-manager', 'cloud', /172\.18\.255\.\d+\s*for default\/web/);
   await inspect('kubelet on worker-1', 'kubelet', /Pod workers/);
-  await inspect('container runtime on worker-1', 'runtime', /nginx: master process/);
+  await inspect('container runtime on worker-1', 'runtime', /nginx\S* · PID \d+/);
   await inspect('kube-proxy on worker-1', 'proxy', /default\/web/);
   await page.locator('summary', { hasText: 'default/web' }).first().click();
   await page.getByRole('button', { name: 'Follow one packet to default/web' }).first().click();

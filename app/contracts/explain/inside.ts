@@ -3,6 +3,7 @@ import type { LoopView, MembersDetail, SchedulerDetail, WorkerContainerView } fr
 import type { Grounds } from '../trace/grounds.ts';
 import type { ObjectRef } from './object-ref.ts';
 import type { Passage } from './passage.ts';
+import type { PodSetting } from './pod-settings.ts';
 
 /** A running container as its node sees it. */
 export interface RunningContainer {
@@ -19,6 +20,7 @@ export interface ContainerInside {
   readonly image: string;
   readonly cpuLimit?: number | undefined;
   readonly memoryLimit?: number | undefined;
+  readonly settings: readonly PodSetting[];
   readonly hasPreStop: boolean;
   readonly exitCode?: number | undefined;
   /** Why its previous run ended: `OOMKilled`. */
@@ -79,6 +81,8 @@ export interface RequestInside extends Passage {
 }
 
 export interface ControlPlaneInside {
+  /** For cloud-controller-manager. */
+  readonly cloud?: Pick<ControlPlaneInside, 'reconciles' | 'loops'>;
   /** Of the learner and their Pods, one for each command, newest first. */
   readonly requests: readonly RequestInside[];
   /** The latest that the learner made. */

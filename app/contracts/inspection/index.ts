@@ -113,28 +113,12 @@ export interface ProbeView {
   readonly nextAt?: number | undefined;
   /** The last answer; absent before the first. */
   readonly last?: boolean | undefined;
-  /** What the last answer said, if it was a failure. */
+  /** What the last answer said, if it was a failure. Never a command's output. */
   readonly failure?: string | undefined;
   /** So many answers like the last in a row. */
   readonly inARow: number;
   /** So many failures in a row count. */
   readonly failureThreshold: number;
-}
-
-/** container-runtime */
-export interface RuntimeDetail {
-  /** Images on their way from a registry. */
-  readonly pulls: readonly { readonly name: string; readonly sizeBytes: number; readonly receivedBytes: number }[];
-  readonly images: readonly { readonly name: string; readonly sizeBytes: number }[];
-  readonly containers: readonly {
-    readonly pod: string;
-    readonly name: string;
-    readonly state: string;
-    readonly image: string;
-    readonly memoryBytes: number;
-    readonly cpuMillis: number;
-    readonly processes: readonly { readonly pid: number; readonly command: string }[];
-  }[];
 }
 
 /** kube-proxy: the rule table of its node, in force whether it runs or not. */

@@ -87,6 +87,12 @@ export interface NodeImage {
   readonly receivedBytes?: number | undefined;
 }
 
+/** What the inspector of a container runtime lists. */
+export interface RuntimeDetail {
+  readonly sandboxes: readonly NodeSandbox[];
+  readonly images: readonly NodeImage[];
+}
+
 export interface NodePods {
   readonly kubelet: UnitActivity;
   readonly runtime: UnitActivity;

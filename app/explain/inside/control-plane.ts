@@ -9,7 +9,8 @@ import { RecentRequests } from './recent-requests.ts';
 export class ControlPlaneReader {
   readonly #cluster: Pick<Cluster, 'capability'>;
   readonly #requests: RecentRequests;
-  readonly #reconciles = new RecentReconciles();
+  readonly #reconciles = new RecentReconciles('kube-controller-manager');
+  readonly #cloudReconciles = new RecentReconciles('cloud-controller-manager');
   #nextSeq = 0;
 
   constructor(cluster: Pick<Cluster, 'capability'>, journeys: Pick<JourneyStore, 'isOfCommand'>) {
@@ -21,6 +22,7 @@ export class ControlPlaneReader {
     for (const event of this.#cluster.capability('trace')?.since(this.#nextSeq) ?? []) {
       this.#requests.take(event);
       this.#reconciles.take(event);
+      this.#cloudReconciles.take(event);
       this.#nextSeq = event.seq + 1;
     }
     const detailOf = (id: string): unknown => this.#cluster.capability('components')?.inspect(id)?.detail;
@@ -29,6 +31,8 @@ export class ControlPlaneReader {
       write: this.#requests.latestWrite,
       reconciles: this.#reconciles.list(),
       loops: (detailOf('kube-controller-manager') as LoopsDetail | undefined)?.loops,
+      cloud: {
+ reconciles: this.#cloudReconciles.list(), loops: (detailOf('cloud-controller-manager') as LoopsDetail | undefined)?.loops },
       scheduler: detailOf('kube-scheduler') as SchedulerDetail | undefined,
       members: (detailOf('etcd') as MembersDetail | undefined)?.members,
     };

@@ -1,13 +1,18 @@
 import { amountOf } from '../../base/k8s/amount.ts';
 import type { ContainerInside, PodInside, RunningContainer, VolumeInside } from '../../contracts/explain/inside.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
-import type { KubeletDetail } from '../../contracts/inspection/index.ts';
-import type { Container, Pod, Volume } from '../../contracts/k8s/index.ts';
+import { ifReadable } from '../../contracts/inspection/node-facts.ts';
+import type { Container, Pod, PodSpec, Volume } from '../../contracts/k8s/index.ts';
 import type { Explanations } from '../explanations.ts';
 import { poweredOffNodes } from '../traffic/entry.ts';
 import { clusterTime } from '../why/why.ts';
+import { isTokenVolume } from './settings/references.ts';
+import { usesSecrets } from './settings/secrets.ts';
+import { settingsOf } from './settings/settings.ts';
 
 const MAX_FILES = 6;
+/** A ServiceAccount's, which nearly every Pod has. */
+const TOKEN = /eyJ[\w-]+\.[\w.-]+/g;
 
 /** A Pod's spec and status, joined with what its node knows. Nothing is run in the Pod. */
 export async function podInside({ cluster, why }: Explanations, ref: ObjectRef): Promise<PodInside | undefined> {
@@ -19,9 +24,9 @@ export async function podInside({ cluster, why }: Explanations, ref: ObjectRef):
   // The node knows a static Pod by another UID than its mirror has.
   const uid = metadata.annotations?.['kubernetes.io/config.mirror'] ?? metadata.uid;
   const running = diagnostics?.runningContainers(spec.nodeName ?? '', uid) ?? [];
-  const kubelet = cluster.capability('components')?.inspect(`kubelet/${spec.nodeName}`)?.detail as
-    KubeletDetail | undefined;
-  const worker = kubelet?.pods.find((one) => one.pod === `${metadata.namespace}/${metadata.name}`);
+  // A real node would be read in vain: its kubelet's state is not among the facts.
+  const node = diagnostics && ifReadable(await cluster.capability('nodeFacts')?.pods(spec.nodeName ?? ''));
+  const worker = ifReadable(node?.workers)?.find((one) => one.pod === `${metadata.namespace}/${metadata.name}`);
   const containers: Container[] = [
     ...(spec.initContainers ?? []),
     ...spec.containers,
@@ -33,7 +38,9 @@ export async function podInside({ cluster, why }: Explanations, ref: ObjectRef):
     status?.ephemeralContainerStatuses,
   ].flat();
 
-  function containerInside({ name, image = '', resources, lifecycle }: Container): ContainerInside {
+  function containerInside(container: Container): ContainerInside {
+    const { name, image = '', resources, lifecycle } = container;
+    const inputs = diagnostics?.containerInputs(spec.nodeName ?? '', uid, name);
     const { cpu, memory } = resources?.limits ?? {};
     const reported = statuses.find((one) => one?.name === name);
     const live = running.find((one) => one.name === name);
@@ -42,10 +49,11 @@ export async function podInside({ cluster, why }: Explanations, ref: ObjectRef):
       image,
       cpuLimit: amountOf(cpu) || undefined,
       memoryLimit: amountOf(memory) || undefined,
+      settings: settingsOf(pod!, container, context.objects, inputs),
       hasPreStop: Boolean(lifecycle?.preStop),
       exitCode: reported?.state?.terminated?.exitCode,
       lastEnd: reported?.lastState?.terminated?.reason,
-      running: live && { name, cpus: live.cpus, memoryBytes: live.memoryBytes, processes: live.processes },
+      running: live && { name, cpus: live.cpus, memoryBytes: live.memoryBytes, processes: live.processes.map((one) => ({ ...one, command: shownCommand(one.command, spec) })) },
       kubelet: worker?.containers.find((one) => one.name === name),
     };
   }
@@ -60,6 +68,11 @@ export async function podInside({ cluster, why }: Explanations, ref: ObjectRef):
     containers: containers.map(containerInside),
     volumes: (spec.volumes ?? []).map((volume) => volumeInside(volume, containers, running)),
   };
+}
+
+/** A program can put a Secret's value into an argument in any encoding, so searching for the value would not do. */
+function shownCommand(command: string, spec: PodSpec): string {
+  return usesSecrets(spec) ? command.replace(/:?\s.*/s, ' …') : command.replaceAll(TOKEN, '…');
 }
 
 function volumeInside(
@@ -82,6 +95,6 @@ function volumeInside(
     mounts,
     files: files?.slice(0, MAX_FILES),
     fileCount: files?.length ?? 0,
-    isToken: name.startsWith('kube-api-access-'),
+    isToken: isTokenVolume(volume),
   };
 }

@@ -6,7 +6,6 @@ import { parseRequest } from '../journey/client-hops.ts';
 import { componentOf, nameOf, refOf } from '../journey/words.ts';
 import { RecentMap } from '../store/recent-map.ts';
 
-const MANAGER = 'kube-controller-manager';
 const KEPT = 8;
 const VERBS = { created: 'create', updated: 'update', terminating: 'delete', deleted: 'delete' } as const;
 
@@ -15,9 +14,14 @@ export class RecentReconciles {
   readonly #events = new RecentMap<number, TraceEvent>(5_000);
   /** By controller, oldest first. `origin` is the event that the writes of one reconcile share as their cause. */
   readonly #latest = new Map<string, { readonly origin: number; readonly reconcile: Reconcile }>();
+  readonly #manager: string;
+
+  constructor(manager: 'kube-controller-manager' | 'cloud-controller-manager') {
+    this.#manager = manager;
+  }
 
   take(event: TraceEvent): void {
-    if (event.kind !== 'store' && event.from !== MANAGER && event.to !== MANAGER) return;
+    if (event.kind !== 'store' && event.from !== this.#manager && event.to !== this.#manager) return;
     const { resource, namespace = '' } = event.object ?? {};
     if (isSystemNamespace(namespace) || resource === 'events' || resource === 'leases') return;
     this.#events.set(event.seq, event);
@@ -38,13 +42,13 @@ export class RecentReconciles {
 
   #stored(store: TraceEvent): void {
     const request = this.#causeOf(store);
-    if (request?.from !== MANAGER || !request.loop) return;
+    if (request?.from !== this.#manager || !request.loop) return;
     const { resource, subresource } = parseRequest(request);
     if (resource !== store.object?.resource) return;
     const origin = request.cause[0] ?? request.seq;
     const isKnown = this.#latest.get(request.loop)?.origin === origin;
-    // A status report follows nearly all work, and would hide it.
-    if (!isKnown && subresource === 'status') return;
+    // A status report follows nearly all work, and would hide it. For a cloud controller, it is the work.
+    if (!isKnown && subresource === 'status' && this.#manager === 'kube-controller-manager') return;
     if (!isKnown) this.#begin(request, store, origin);
     const { reconcile } = this.#latest.get(request.loop)!;
     const write = `${store.change?.scaled ? 'scale' : VERBS[store.change?.action ?? 'updated']} ${refOf(store)?.kind}`;

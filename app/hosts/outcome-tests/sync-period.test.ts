@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import type { ProxyDetail } from '../../contracts/inspection/index.ts';
 import { deployment, service, TestLab } from '../../lab-server/testing.ts';
 
 const STEP_SECONDS = 0.02;
@@ -16,8 +15,7 @@ test('in a rollout, the new Pod takes the first write, and the old one stays in 
     let secondsWithBoth = 0;
     for (let seconds = 0; seconds < 10; seconds += STEP_SECONDS) {
       await lab.advance(STEP_SECONDS);
-      const { rules } = lab.cluster.capability('components').inspect('kube-proxy/worker-1')!
-        .detail as unknown as ProxyDetail;
+      const { rules } = lab.cluster.sim.network.rulesOf('worker-1');
       if (rules.find((rule) => rule.service.startsWith('default/web'))!.endpoints.length === 2)
         secondsWithBoth += STEP_SECONDS;
     }

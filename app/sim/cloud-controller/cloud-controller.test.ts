@@ -234,7 +234,7 @@ describe('instances', () => {
     }
     cloud().setMachine('worker-1', 'stopped');
     await bench.pass(5);
-    expect(JSON.stringify(bench.cluster.inspect('container-runtime/worker-1')!.detail)).not.toContain('"running"');
+    expect(JSON.stringify(bench.cluster.nodes[1]!.engine.sandboxFacts())).not.toContain('"running"');
     cloud().setMachine('worker-1', 'running');
     await bench.pass(60);
     for (let ms = 0; ms < 1_500; ms += 30)

@@ -1,4 +1,3 @@
-import type { ProxyDetail } from '../../contracts/inspection/index.ts';
 import type { Clock } from '../../base/clock/index.ts';
 import { DisposableStore, Emitter, toDisposable, type Disposable } from '../../base/lifecycle/index.ts';
 import type { EndpointSlice, Node, Service, Stored } from '../../contracts/k8s/index.ts';
@@ -178,17 +177,6 @@ export class KubeProxy implements Component {
           ? 'waiting for its Pod'
           : `stopped: ${count(rules.length)} stay${rules.length === 1 ? 's' : ''} as before`,
       facts: [{ name: 'Rules', value: rules.length }],
-      detail: {
-        node: this.#options.node,
-        rules: rules.map(({ service, protocol, address, port, endpoints, drop }) => ({
-          service,
-          protocol,
-          address,
-          port,
-          endpoints,
-          ...(drop ? { drop } : {}),
-        })),
-      } satisfies ProxyDetail,
     };
   }
 

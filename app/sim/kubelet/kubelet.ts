@@ -1,6 +1,6 @@
 import type { ComponentTimers } from '../../contracts/explain/timers.ts';
 import type { StaticManifest } from '../../cluster/diagnostics.ts';
-import type { KubeletDetail } from '../../contracts/inspection/index.ts';
+import type { WorkerView } from '../../contracts/inspection/index.ts';
 import type { Clock, Ids } from '../../base/clock/index.ts';
 import { DisposableStore, Emitter, toDisposable, type Disposable } from '../../base/lifecycle/index.ts';
 import type { Node, Pod, Service, Stored } from '../../contracts/k8s/index.ts';
@@ -323,6 +323,10 @@ export class Kubelet implements Component {
     };
   }
 
+  workerViews(): WorkerView[] {
+    return [...(this.#run?.workers.values() ?? [])].map((worker) => worker.inspect());
+  }
+
   inspect(): Inspection {
     const workers = [...(this.#run?.workers.values() ?? [])];
     return {
@@ -333,10 +337,6 @@ export class Kubelet implements Component {
         { name: 'Pods', value: workers.length },
         { name: 'Address', value: this.#options.node.address },
       ],
-      detail: {
-        at: this.#options.clock.now(),
-        pods: workers.map((worker) => worker.inspect()),
-      } satisfies KubeletDetail,
     };
   }
 

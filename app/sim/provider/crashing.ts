@@ -1,4 +1,3 @@
-import type { KubeletDetail } from '../../contracts/inspection/index.ts';
 import type { SimCluster } from '../assembly/sim-cluster.ts';
 import type { SimNode } from '../node/sim-node.ts';
 
@@ -12,7 +11,7 @@ export function isCrashingOn(node: SimNode, id: string, sim: SimCluster): boolea
   if (unit) return node.machine.services.find(unit)?.failure !== undefined;
   // The container of a component that was switched off may fail its probes too.
   if (!sim.endedWithContainer(id === 'etcd' ? (sim.etcd.switches[0]?.id ?? id) : id)) return false;
-  const { pods } = node.kubelet.inspect().detail as unknown as KubeletDetail;
+  const pods = node.kubelet.workerViews();
   const own = pods.find(({ pod }) => pod === `kube-system/${name}-${node.config.name}`);
   return own?.containers.some(({ waiting }) => waiting === 'CrashLoopBackOff') ?? false;
 }

@@ -85,6 +85,7 @@ export function simDiagnostics(sim: () => SimCluster, controls?: ProgramControls
       const files = sim().presentNodes.find(({ config }) => config.name === name)?.machine.files;
       return files?.isFile(path) ? files.stat(path).mode : undefined;
     },
+    containerInputs: (name, podUid, container) => nodeNamed(name)?.engine.inputsOf(podUid, container),
     runningContainers(name, podUid) {
       const node = sim().presentNodes.find(({ config }) => config.name === name);
       return node?.engine.runningContainers(podUid) ?? [];

@@ -21,7 +21,7 @@ it.each(RUNAWAYS.endless)('yields and can be killed: %s', async (script) => {
   expect(await box.sh(script, { advanceMs: 50 })).toMatchObject({ code: 137, err: '' });
   box.container.signal('SIGKILL');
   await box.clock.advance(100);
-  expect(box.container.inspect().processes).toEqual([]);
+  expect(box.container.liveProcesses).toEqual([]);
   expect(box.clock.pending).toBe(0);
 });
 

@@ -3,6 +3,7 @@ import { gitStaysNote } from '../../cluster/past/git-stays.ts';
 import { DisposableStore } from '../../base/lifecycle/index.ts';
 import type { Capabilities } from '../../cluster/cluster.ts';
 import type { ClusterSnapshot, TimeView } from '../../contracts/ipc/index.ts';
+import { nodeComponentDetail } from '../../explain/inside/component-detail.ts';
 import type { FeatureFactory } from './feature.ts';
 import { pastHandlers } from './past.ts';
 import { TraceFeed } from './trace-feed.ts';
@@ -46,14 +47,15 @@ export const clusterFeature: FeatureFactory = ({ cluster, gate, map, clock, push
       ...(snapshots && pastHandlers(snapshots, sayGitStays)),
       'cluster:snapshot': () => (isHidden() ? emptied(map.snapshot()) : map.snapshot()),
       'cluster:packet': ({ from, ...to }) => need('network').explain(from, to),
-      'cluster:inspect'({ id }) {
+      async 'cluster:inspect'({ id }) {
         const program = id === 'program' && cluster.capability('programs')?.current;
         if (program)
           return { id, running: program.running, now: '', facts: [{ name: 'Program', value: program.name }] };
         const components = cluster.capability('components');
         const inspection = components?.inspect(id);
         if (!inspection) throw new OrreryError('unknown-part', `There are no details about ${id}.`);
-        return { id, running: components?.list().find((part) => part.id === id)?.running ?? false, ...inspection };
+        const detail = inspection.detail ?? (await nodeComponentDetail(cluster, id));
+        return { id, running: components?.list().find((part) => part.id === id)?.running ?? false, ...inspection, detail };
       },
       'trace:since': ({ seq }) => (isHidden() ? [] : (trace?.since(seq) ?? []).slice(-MAX_TRACE_EVENTS)),
       'time:state': timeView,

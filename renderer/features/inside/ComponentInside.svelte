@@ -3,6 +3,7 @@
   import { bridge } from '../../bridge/bridge.ts';
   import { live } from '../../state/live.svelte.ts';
   import ApiServerDrawing from './ApiServerDrawing.svelte';
+  import CloudDrawing from './CloudDrawing.svelte';
   import ControllerDrawing from './ControllerDrawing.svelte';
   import Drawing from './Drawing.svelte';
   import EtcdDrawing from './EtcdDrawing.svelte';
@@ -14,6 +15,7 @@
     'kube-scheduler': SchedulerDrawing,
     etcd: EtcdDrawing,
     'kube-controller-manager': ControllerDrawing,
+    'cloud-controller-manager': CloudDrawing,
   };
 
   interface Props {

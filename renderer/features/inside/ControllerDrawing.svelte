@@ -5,16 +5,15 @@
   import Pencil from '@lucide/svelte/icons/pencil';
   import Scale from '@lucide/svelte/icons/scale';
   import HealthIcon from '../../diagram/HealthIcon.svelte';
-  import { actingController, reconcileSentence } from './controller-scene.ts';
-  import type { DrawingProps } from './drawing-props.ts';
-  import Drawing from './Drawing.svelte';
+  import { actingController, reconcileSentence, type ControllerProps } from './controller-scene.ts';
+    import Drawing from './Drawing.svelte';
   import Recent from './Recent.svelte';
 
   const MAX_SLOTS = 12;
   const QUEUE_SLOTS = 4;
   const HEALTH = { met: 'ready', gap: 'waiting', failed: 'failed' } as const;
 
-  const props: DrawingProps = $props();
+  const props: ControllerProps = $props();
   let chosen = $state('');
   const { reconciles, loops } = $derived(props.inside);
   const reconcile = $derived(reconciles.find(({ loop }) => loop === chosen) ?? actingController(reconciles));

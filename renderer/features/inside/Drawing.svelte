@@ -24,7 +24,8 @@
     display: flex;
     grid-area: choice;
     align-items: center;
-    max-width: 42cqw;
+    gap: 8px;
+    max-width: 56cqw;
   }
   .drawing {
     --pad: 3px;

@@ -1,110 +1,64 @@
 <script lang="ts">
-  import Cylinder from '@lucide/svelte/icons/cylinder';
-  import File from '@lucide/svelte/icons/file';
-  import Network from '@lucide/svelte/icons/network';
   import type { ObjectRef } from '../../../app/contracts/explain/object-ref.ts';
+  import { POD_PLACE } from '../../../app/contracts/explain/pod-settings.ts';
   import type { ClusterSnapshot } from '../../../app/contracts/ipc/index.ts';
   import { bridge } from '../../bridge/bridge.ts';
   import { live } from '../../state/live.svelte.ts';
-  import ContainerShape from './ContainerShape.svelte';
+  import Segments from '../../ui/Segments.svelte';
+  import Select from '../../ui/Select.svelte';
+  import { useSession } from '../../workspace/session.svelte.ts';
   import { REFRESH_MS } from './drawing-props.ts';
   import Drawing from './Drawing.svelte';
-  import { drawnContainers, drawnVolumes, podSentence } from './pod-scene.ts';
-  import Wires from './Wires.svelte';
+  import { drawnContainers, podSentence } from './pod-scene.ts';
+  import PodContainers from './PodContainers.svelte';
+  import PodSettings from './PodSettings.svelte';
+  import { settingsScene } from './settings-scene.ts';
 
-  const MIN_COLUMN_WIDTH = 140;
+  const PARTS = [
+    { value: 'containers', label: 'Containers' },
+    { value: 'settings', label: 'Settings' },
+  ];
 
   const { ref, cluster }: { ref: ObjectRef; cluster: ClusterSnapshot } = $props();
+  const { stage } = $derived.by(useSession());
   const { name, namespace } = $derived(ref);
   const answer = live(() => bridge.request('inside:pod', { object: { kind: 'Pod', name, namespace } }), REFRESH_MS);
   const inside = $derived(answer.value);
   const pod = $derived(cluster.pods.find((one) => one.name === name && one.namespace === namespace));
   const isNodeReady = $derived(cluster.nodes.find((node) => node.name === pod?.node)?.ready ?? true);
   const containers = $derived(pod && inside ? drawnContainers(pod, inside) : []);
-  const volumes = $derived(inside ? drawnVolumes(inside) : []);
-  const isRunning = (index: number): boolean => containers[index]?.state === 'running';
-  const mountWires = $derived(
-    volumes.flatMap(({ mounts }, to) =>
-      mounts
-        .map(({ container }) => containers.findIndex((one) => one.name === container))
-        .map((from) => ({ from, to, isLive: isRunning(from) })),
-    ),
+
+  const place = $derived(typeof stage.opened === 'string' ? POD_PLACE.exec(stage.opened) : undefined);
+  let part = $derived(place?.[1] ?? 'containers');
+  const focus = $derived(place?.[2]);
+  let chosenName = $state('');
+  let isUnfolded = $state(false);
+  const chosen = $derived(containers.find((one) => one.name === chosenName) ?? containers.find(({ role }) => !role));
+  const isSimulated = $derived(cluster.provider === 'sim');
+  const scene = $derived(
+    part === 'settings' && chosen ? settingsScene(chosen.settings, { isSimulated, isUnfolded, focus }) : undefined,
   );
 </script>
 
 {#if pod && inside}
-  <Drawing sentence={podSentence(pod, inside, containers, isNodeReady)}>
-    <div style:min-width="{Math.max(containers.length, volumes.length) * MIN_COLUMN_WIDTH}px">
-      <div class="in-card in-row in-active in-hue network" class:in-absent={!pod.ip} data-part="kube-proxy">
-        <Network size={13} aria-hidden="true" />
-        <b>{pod.ip ?? 'no address'}</b>
-        <span>· {inside.usesHostNetwork ? "the node's own network" : 'one network namespace'}</span>
-        {#if inside.listeningPorts.length > 0}<span>· listens on {inside.listeningPorts.join(', ')}</span>{/if}
-      </div>
-      <Wires
-        above={containers.length}
-        below={containers.length}
-        wires={containers.map((_, index) => ({ from: index, to: index, isLive: isRunning(index) }))}
-        color="var(--part-proxy)"
-      />
-      <div class="in-columns">
-        {#each containers as container (container.name)}<ContainerShape {container} />{/each}
-      </div>
-      {#if volumes.length > 0}
-        <div class="storage">
-          <Wires above={containers.length} below={volumes.length} wires={mountWires} />
-          <div class="in-columns">
-            {#each volumes as { name: volume, type, mounts, files, fileCount, isToken } (volume)}
-              {@const places = mounts.map(
-                ({ container, path, isReadOnly }) => `${container}: ${path}${isReadOnly ? ' (read-only)' : ''}`,
-              )}
-              <div class="in-card in-active volume" class:in-absent={mounts.length === 0} title={places.join('\n')}>
-                <div class="in-row in-hue">
-                  <Cylinder size={13} aria-hidden="true" />
-                  <span class="in-line"><b>{isToken ? 'ServiceAccount token' : volume}</b> {type}</span>
-                </div>
-                <span class="in-line in-quiet in-extra">{[...new Set(mounts.map(({ path }) => path))].join(', ')}</span>
-                <div class="in-row files">
-                  {#each files ?? [] as file (file)}
-                    <span class="in-row file"><File size={11} aria-hidden="true" />{file}</span>
-                  {:else}
-                    <span class="in-quiet">
-                      {files ? 'empty' : mounts.length > 0 ? 'files not known' : 'not mounted'}
-                    </span>
-                  {/each}
-                  {#if files && fileCount > files.length}<span class="in-quiet">
-                      and {fileCount - files.length} more
-                    </span>{/if}
-                </div>
-              </div>
-            {/each}
-          </div>
-        </div>
+  <Drawing sentence={scene?.sentence ?? podSentence(pod, inside, containers, isNodeReady)}>
+    {#snippet choice()}
+      {#if scene && chosen && containers.length > 1}
+        <Select
+          label="Shown container"
+          options={containers.map((one) => ({ value: one.name, label: one.name }))}
+          bind:value={() => chosen.name, (next) => (chosenName = next)}
+        />
       {/if}
-    </div>
+      <Segments label="Part of the Pod" options={PARTS} bind:value={part} />
+    {/snippet}
+    {#if scene && chosen}
+      {@const status = chosen.state === 'running' ? '' : chosen.status}
+      <PodSettings {scene} {focus} container={chosen.name} status={isSimulated ? status : 'values not read'} onunfold={() => (isUnfolded = true)} />
+    {:else}
+      <PodContainers {pod} {inside} {containers} />
+    {/if}
   </Drawing>
 {:else}
   <Drawing sentence={pod ? (answer.error ?? 'Loading…') : 'This Pod no longer exists.'} />
 {/if}
-
-<style>
-  .network {
-    justify-content: center;
-    margin: 0 3px;
-    border-radius: 20px;
-  }
-  .storage {
-    --hue: var(--part-controller-manager);
-  }
-  .volume {
-    padding-inline: 12px;
-    border-radius: 12px / 50%;
-  }
-  .files {
-    flex-wrap: wrap;
-    gap: 0 8px;
-  }
-  .file {
-    gap: 2px;
-  }
-</style>

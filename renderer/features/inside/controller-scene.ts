@@ -1,6 +1,10 @@
 import type { Reconcile } from '../../../app/contracts/explain/inside.ts';
 import type { DrawingProps } from './drawing-props.ts';
 
+export interface ControllerProps extends DrawingProps {
+  readonly isCloud?: boolean;
+}
+
 /** One command wakes several controllers within this time. */
 const SAME_COMMAND_MS = 15_000;
 
@@ -11,9 +15,11 @@ export function actingController(reconciles: readonly Reconcile[]): Reconcile | 
 }
 
 export function reconcileSentence(
-  { inside, cluster, isStopped }: DrawingProps,
+  { inside, cluster, isStopped, isCloud }: ControllerProps,
   reconcile: Reconcile | undefined,
 ): string {
+  if (isCloud && isStopped) return 'It is not running, so nothing compares Services and Nodes with what the provider has.';
+  if (isCloud && !reconcile) return 'Create a Service of type LoadBalancer to see a controller run this loop.';
   if (isStopped) return 'The controller manager is not running, so nothing compares what is wanted with what is there.';
   if (!reconcile)
     return cluster.provider !== 'sim'

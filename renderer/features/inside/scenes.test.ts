@@ -27,7 +27,7 @@ test('Pods and four components can be opened', () => {
 test('sidecars start before the app and stop after it, in reverse', () => {
   const app: ContainerView = { name: 'app', state: 'running', ready: true, restarts: 0 };
   const helpers = (['sidecar', 'init', 'sidecar'] as const).map((role, index) => ({ ...app, name: `c${index}`, role }));
-  const containers = [...helpers, app].map(({ name }) => ({ name, image: '', hasPreStop: false }));
+  const containers = [...helpers, app].map(({ name }) => ({ name, image: '', hasPreStop: false, settings: [] }));
   const inside: PodInside = {
     at: 0,
     usesHostNetwork: false,

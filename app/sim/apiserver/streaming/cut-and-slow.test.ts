@@ -6,7 +6,6 @@ import type { IncomingMessage } from 'node:http';
 import { connect, type TLSSocket } from 'node:tls';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import WebSocket from 'ws';
-import type { RuntimeDetail } from '../../../contracts/inspection/index.ts';
 import type { Pod } from '../../../contracts/k8s/index.ts';
 import { ApiClient } from '../../client/api-client.ts';
 import { pods } from '../../client/resource-types.ts';
@@ -63,11 +62,9 @@ afterEach(async () => {
 
 /** What runs in a container, by the first word of its command. */
 function processes(pod: string): string[] {
-  const { containers } = cluster.nodes.find(({ config }) => config.name === 'worker-1')!.engine.inspect()
-    .detail as unknown as RuntimeDetail;
-  return containers
-    .find((container) => container.pod === `default/${pod}`)!
-    .processes.map(({ command }) => command.split(' ')[0]!)
+  const { engine } = cluster.nodes.find(({ config }) => config.name === 'worker-1')!;
+const { podUid } = engine.sandboxFacts().find((sandbox) => sandbox.pod === `default/${pod}`)!;
+return engine.runningContainers(podUid)[0]!.processes.map(({ command }) => command.split(' ')[0]!)
     .sort();
 }
 

@@ -8,7 +8,6 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import WebSocket from 'ws';
-import type { RuntimeDetail } from '../../../contracts/inspection/index.ts';
 import type { Pod } from '../../../contracts/k8s/index.ts';
 import { ApiClient } from '../../client/api-client.ts';
 import { pods } from '../../client/resource-types.ts';
@@ -137,11 +136,9 @@ describe.skipIf(!existsSync(kubectl))('kubectl', () => {
 describe('fifty at once', () => {
   /** What runs in the container, without what its shell was told. */
   const processes = (): string[] => {
-    const { containers } = cluster.nodes.find(({ config }) => config.name === 'worker-1')!.engine.inspect()
-      .detail as unknown as RuntimeDetail;
-    return containers
-      .find(({ pod }) => pod === 'default/talker')!
-      .processes.map(({ command }) => command.split(' -c ')[0]!);
+    const { engine } = cluster.nodes.find(({ config }) => config.name === 'worker-1')!;
+const { podUid } = engine.sandboxFacts().find((sandbox) => sandbox.pod === 'default/talker')!;
+return engine.runningContainers(podUid)[0]!.processes.map(({ command }) => command.split(' -c ')[0]!);
   };
 
   it('sessions and followers lose no byte, and leave nothing behind', async () => {

@@ -1,4 +1,3 @@
-import type { RuntimeDetail } from '../../../contracts/inspection/index.ts';
 import type { Clock, Ids, Random } from '../../../base/clock/index.ts';
 import { BytePipe, type ByteSink, type ProcessSession } from '../../machinery/streams.ts';
 import type { NetworkNamespace } from '../../network/network.ts';
@@ -46,7 +45,7 @@ import { findProgram, spawn } from '../../linux/processes/world.ts';
 import type { ContainerStep } from '../../../cluster/node-history.ts';
 import { HELD_MESSAGE, type ProgramControls } from '../../linux/processes/controls.ts';
 import { announceStandIn } from '../../images/stand-in/program.ts';
-import type { ContainerActivity } from '../../../cluster/diagnostics.ts';
+import type { ContainerActivity, ContainerInputs } from '../../../cluster/diagnostics.ts';
 
 export interface ContainerOptions {
   readonly id: string;
@@ -196,6 +195,11 @@ export class Container {
   get exited(): Promise<void> {
     if (this.state === 'exited') return Promise.resolve();
     return (this.#exited ??= new Promise((resolve) => (this.#markExited = resolve)));
+  }
+
+  get imageDefaults(): ContainerInputs['image'] {
+    const { image, info } = this.#options;
+    return { entrypoint: image.entrypoint, command: image.command, user: info.user };
   }
 
   get main(): Process | undefined {
@@ -428,18 +432,8 @@ export class Container {
     };
   }
 
-  inspect(): RuntimeDetail['containers'][number] {
-    return {
-      pod: `${this.sandbox.podNamespace}/${this.sandbox.podName}`,
-      name: this.config.name,
-      state: this.state,
-      image: this.config.image,
-      memoryBytes: this.cgroup.memoryUsed,
-      cpuMillis: Math.round(this.cgroup.cpuMillis()),
-      processes: [...this.#processes.values()]
-        .filter(({ ended }) => !ended)
-        .map(({ pid, argv }) => ({ pid, command: argv.join(' ') })),
-    };
+  get liveProcesses(): Process[] {
+    return [...this.#processes.values()].filter(({ ended }) => !ended);
   }
 
   stats(): ContainerStats {

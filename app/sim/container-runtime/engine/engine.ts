@@ -1,8 +1,7 @@
 import type { RunningContainer } from '../../../contracts/explain/inside.ts';
 import type { NodeImage, NodeSandbox } from '../../../contracts/inspection/node-facts.ts';
 import { nodeContainer } from './node-container.ts';
-import { runningContainer } from './running-container.ts';
-import type { RuntimeDetail } from '../../../contracts/inspection/index.ts';
+import { containerInputs, runningContainer } from './running-container.ts';
 import type { Clock, Ids, Random } from '../../../base/clock/index.ts';
 import { DisposableStore, Emitter } from '../../../base/lifecycle/index.ts';
 import type { Cause, PartId } from '../../../contracts/trace/index.ts';
@@ -47,7 +46,7 @@ import { MountFailed, SandboxFiles, writableLayer } from './root-filesystem.ts';
 import { beginCheck } from '../../images/stand-in/checks.ts';
 import { standInVolume } from '../../images/stand-in/image.ts';
 import type { ContainerStep } from '../../../cluster/node-history.ts';
-import type { ContainerActivity } from '../../../cluster/diagnostics.ts';
+import type { ContainerActivity, ContainerInputs } from '../../../cluster/diagnostics.ts';
 
 /** Time that the runtime's steps take. Sources: recorded pod timelines, 0.6 s from bind to running with the image present. */
 const SANDBOX_MS = 220;
@@ -163,11 +162,6 @@ export class Engine implements ContainerRuntime, Component {
         { name: 'Containers', value: this.#containers.size },
         { name: 'Images', value: this.#images.list().length },
       ],
-      detail: {
-        pulls: this.#puller.inspect(),
-        containers: [...this.#containers.values()].map((container) => container.inspect()),
-        images: this.#images.list().flatMap(({ repoTags, sizeBytes }) => repoTags.map((name) => ({ name, sizeBytes }))),
-      } satisfies RuntimeDetail,
     };
   }
 
@@ -539,6 +533,11 @@ export class Engine implements ContainerRuntime, Component {
     const container = this.#container(containerId);
     container.cgroup.resources = resources;
     this.#keepContainer(container);
+  }
+
+  inputsOf(podUid: string, name: string): ContainerInputs | undefined {
+    const latest = this.#containers.of(podUid).findLast(({ config }) => config.name === name);
+    return latest && containerInputs(latest);
   }
 
   activityOf(podUid: string, name: string): ContainerActivity[] {

@@ -1,5 +1,5 @@
 import type { Clock, Ids } from '../../../base/clock/index.ts';
-import type { RuntimeDetail } from '../../../contracts/inspection/index.ts';
+import type { NodeImage } from '../../../contracts/inspection/node-facts.ts';
 import { namesRegistry, REGISTRY_HOST } from '../../../shared/registry.ts';
 import { RuntimeError, type ImageInfo, type RegistryAuth } from '../cri.ts';
 import { FileError } from '../../linux/filesystem/errors.ts';
@@ -49,7 +49,7 @@ export class Puller {
   }
 
   /** How far each has come. */
-  inspect(): RuntimeDetail['pulls'] {
+  inspect(): NodeImage[] {
     return [...this.#underWay].map(([name, { startedAt, sizeBytes }]) => ({
       name,
       sizeBytes,

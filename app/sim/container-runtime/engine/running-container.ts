@@ -1,3 +1,4 @@
+import type { ContainerInputs } from '../../../cluster/diagnostics.ts';
 import type { RunningContainer } from '../../../contracts/explain/inside.ts';
 import { ROOT, type FileSystem } from '../../linux/filesystem/filesystem.ts';
 import type { PidNamespace } from '../../linux/processes/pid-namespace.ts';
@@ -5,16 +6,33 @@ import type { Container } from './container.ts';
 
 /** A container as root on its node sees it. */
 export function runningContainer(container: Container, nodePids: PidNamespace): RunningContainer {
-  const { name, memoryBytes, cpuMillis, processes } = container.inspect();
+  const { config, cgroup, liveProcesses } = container;
   const files = container.files.as(ROOT);
   return {
-    name,
-    memoryBytes,
-    cpus: cpuMillis / 1_000,
-    processes: processes.map((one) => ({ ...one, nodePid: nodePids.pidOf(container.pids.processes.get(one.pid)) })),
+    name: config.name,
+    memoryBytes: cgroup.memoryUsed,
+    cpus: Math.round(cgroup.cpuMillis()) / 1_000,
+    processes: liveProcesses.map((one) => ({ pid: one.pid, nodePid: nodePids.pidOf(one), command: one.argv.join(' ') })),
     files: Object.fromEntries(
-      container.config.mounts.map(({ containerPath }) => [containerPath, namesAt(files, containerPath)]),
+      config.mounts.map(({ containerPath }) => [containerPath, namesAt(files, containerPath)]),
     ),
+  };
+}
+
+export function containerInputs(container: Container): ContainerInputs {
+  const { config, sandbox, user, state } = container;
+  const files = container.files.as(ROOT);
+  const readFile = (path: string): string | undefined => (files.isFile(path) ? Buffer.from(files.read(path)).toString() : undefined);
+  return {
+    image: container.imageDefaults,
+    command: config.command,
+    args: config.args,
+    uid: user.uid,
+    isRootReadOnly: config.securityContext.readonlyRootfs,
+    mountPaths: config.mounts.map(({ containerPath }) => containerPath),
+    searchDomains: sandbox.dns.searches,
+    readVariable: (name) => config.env.find((variable) => variable.name === name)?.value,
+    readFile: state === 'running' ? readFile : undefined,
   };
 }
 

@@ -118,7 +118,8 @@ export class Prober implements Disposable {
     const { success, output, isWarning } = result;
     run.inARow = success === run.last ? run.inARow + 1 : 1;
     run.last = success;
-    run.failure = success ? undefined : output.slice(0, MAX_FAILURE_LENGTH);
+    // Drawings show this, and a command may print a Secret. The event has its output.
+    run.failure = success || probe.exec ? undefined : output.slice(0, MAX_FAILURE_LENGTH);
     if (isWarning) onWarning(`${titleOf(kind)} probe warning: ${output}`);
     if (!success) onFailure(`${titleOf(kind)} probe failed: ${output}`);
     if (run.inARow < (success ? (probe.successThreshold ?? 1) : (probe.failureThreshold ?? 3))) return;

@@ -4,7 +4,6 @@ import type { SimCluster } from '../../assembly/sim-cluster.ts';
 import { MANIFESTS } from '../../kubelet/static-pods/static-pods.ts';
 import type { SimNode } from '../../node/sim-node.ts';
 import { activityOf, reachesApiServer, unitFacts } from './units.ts';
-import type { KubeletDetail } from '../../../contracts/inspection/index.ts';
 
 export function readPods(sim: SimCluster, node: SimNode): NodePods {
   const { kubelet, engine } = node;
@@ -16,7 +15,7 @@ export function readPods(sim: SimCluster, node: SimNode): NodePods {
     reachesApiServer: reachesApiServer(sim, node),
     manifestFolder,
     manifests: manifestsIn(node, manifestFolder),
-    workers: (kubelet.inspect().detail as unknown as KubeletDetail).pods,
+    workers: kubelet.workerViews(),
     sandboxes: engine.sandboxFacts(),
     images: engine.imageFacts(),
   };

@@ -1,0 +1,8 @@
+<script lang="ts">
+  import ControllerDrawing from './ControllerDrawing.svelte';
+  import type { DrawingProps } from './drawing-props.ts';
+
+  const { inside, cluster, isStopped }: DrawingProps = $props();
+</script>
+
+<ControllerDrawing inside={{ ...inside, ...inside.cloud }} {cluster} {isStopped} isCloud />

@@ -1,0 +1,133 @@
+<script lang="ts">
+  import type { SettingsScene } from './settings-scene.ts';
+  import './node/node.css';
+
+  interface Props {
+    scene: SettingsScene;
+    container: string;
+    /** Empty while the container runs and can be read. */
+    status: string;
+    focus: string | undefined;
+    onunfold: () => void;
+  }
+  const { scene, container, status, focus, onunfold }: Props = $props();
+</script>
+
+{#snippet value(text: string | undefined, note: string, tone: string)}
+  {#if text !== undefined}<b class="nd-line value" title={text}>{text || '""'}</b>{/if}
+  {#if note}<span class="note nd-{tone === 'plain' ? 'quiet' : tone}">{note}</span>{/if}
+{/snippet}
+
+<div class="node-drawing">
+  <div class="settings">
+    <div class="nd-card container" class:absent={status}>
+      <div class="nd-row"><b class="nd-line in-hue">Container {container}</b><span class="nd-quiet nd-end">{status}</span></div>
+    </div>
+    {#each scene.sources as { title, kind, rows } (title)}
+      <div class="source" role="group" aria-label={title} data-kind={kind}>
+        <div class="nd-card card" class:absent={rows.every(({ missing }) => missing === 'object')}>
+          <b class="in-line" {title}>{title}</b>
+        </div>
+        <ul>
+          {#each rows as row, index (index)}
+            <li data-tone={row.tone} class:focus={row.type === focus}>
+              <span class="nd-row">
+                <span class="nd-line key">{row.key || 'all keys'}</span>
+                {@render value(row.asked, row.askedNote, row.missing ? row.tone : 'plain')}
+              </span>
+              <span class="nd-arrow nd-{row.tone}" role="img" aria-label="becomes"></span>
+              <span class="nd-row" class:wraps={row.type === 'dns'}>
+                <span class="nd-quiet label">{row.label}</span>
+                {#if row.name}<span class="nd-line name" title={row.name}><bdi>{row.name}</bdi></span>{/if}
+                {@render value(row.actual, row.actualNote, row.tone)}
+              </span>
+            </li>
+          {/each}
+        </ul>
+      </div>
+    {/each}
+  </div>
+  {#if scene.foldedCount > 0}<button class="nd-link" onclick={onunfold}>Show {scene.foldedCount} more</button>{/if}
+</div>
+
+<style>
+  .settings {
+    --left: 36%;
+    --arrow: 36px;
+    position: relative;
+    display: grid;
+    gap: calc(var(--pad) + 2px);
+  }
+  .container,
+  .card {
+    position: absolute;
+    inset-block: 0;
+    padding: 3px 9px;
+    border-color: var(--hue);
+  }
+  .container {
+    right: 0;
+    left: calc(var(--left) + var(--arrow));
+  }
+  .card {
+    width: var(--left);
+    color: var(--hue);
+  }
+  .absent {
+    border-style: dashed;
+    background: none;
+  }
+  .source {
+    --hue: var(--part-controller-manager);
+    position: relative;
+    min-width: 0;
+  }
+  [data-kind='Pod'] {
+    --hue: var(--accent);
+  }
+  [data-kind='Image'] {
+    --hue: var(--part-runtime);
+  }
+  ul {
+    position: relative;
+    margin: 21px 0 4px;
+    padding: 0;
+  }
+  li {
+    display: grid;
+    grid-template-columns: var(--left) var(--arrow) minmax(0, 1fr);
+  }
+  li > .nd-row {
+    margin: 0 4px;
+    padding: calc(var(--pad) / 3) 6px;
+    border-radius: var(--radius-s);
+  }
+  .focus > .nd-row {
+    background: color-mix(in srgb, var(--accent) 10%, transparent);
+  }
+  [data-tone='differs'] > .nd-row {
+    background: var(--warn-tint);
+  }
+  [data-tone='failed'] > .nd-row {
+    background: var(--bad-tint);
+  }
+  .key,
+  .note {
+    flex: none;
+    max-width: 80%;
+  }
+  .label {
+    flex: 0 0 66px;
+  }
+  /* The end of a path tells most. */
+  .name {
+    direction: rtl;
+  }
+  .name + .value {
+    flex: none;
+    max-width: 35%;
+  }
+  .wraps .value {
+    white-space: normal;
+  }
+</style>
