@@ -45,6 +45,9 @@ test(
       await page.getByRole('menuitem', { name: 'Look inside' }).press('Enter');
       await expect(page.getByRole('dialog', { name: 'Look inside' })).toContainText('PID 1');
       expect(await violations()).toEqual([]);
+      await page.getByRole('group', { name: 'Part of the Pod' }).getByText('Settings').press('Enter');
+      await expect(page.getByRole('group', { name: /^Image nginx/ })).toContainText('0 (root)');
+      expect(await violations()).toEqual([]);
       await page.keyboard.press('Escape');
       await expect(window.part('Pod web-')).toBeFocused();
     });

@@ -1,5 +1,6 @@
 import * as z from 'zod';
 import { NODE_PLACE } from '../explain/inside-node.ts';
+import { POD_PLACE } from '../explain/pod-settings.ts';
 import { SCENARIO_IDS } from '../explain/rehearsal.ts';
 import { VISITOR_RATE } from '../explain/traffic.ts';
 import { CONTROL_GROUPS } from './controls.ts';
@@ -341,9 +342,8 @@ const stepFocus = z.strictObject({
   inside: z
     .string()
     .refine(
-      (target) =>
-        /^Pod\/[^\s/]+$/.test(target) || NODE_PLACE.test(target) || INSIDE_COMPONENTS.some((name) => name === target),
-      `Pod/NAME, Node/NAME/PART (pods, setup or network) or one of ${INSIDE_COMPONENTS.join(', ')}`,
+      (target) => POD_PLACE.test(target) || NODE_PLACE.test(target) || INSIDE_COMPONENTS.some((name) => name === target),
+      `Pod/NAME, Pod/NAME/settings, Node/NAME/PART (pods, setup or network) or one of ${INSIDE_COMPONENTS.join(', ')}`,
     )
     .optional(),
   /** What the picture frames: components (`kubelet`), kinds (`Service`) or objects (`Deployment/web`). */

@@ -75,6 +75,7 @@ test.each([
   ['a false claim', FIGURE, { ...OBSERVED, 1: table('Pending') }, /^room.yaml:14: .*with 1, this claim is false/],
   ['an outcome without a sentence', FIGURE, { ...OBSERVED, 'a lot': table('Error') }, /with a lot, no claim is true/],
   ['a claim about nothing', FIGURE.replace("listed.output.contains('Running')", 'true'), undefined, /:14: /],
+  ['output drawn as a node', FIGURE.replace('  - text:', '  - node: { of: listed }\n  - text:'), OBSERVED, /no part of a node is observed as listed/],
   ['a missing recording', FIGURE, undefined, /^room.yaml:6: .*is missing; run: npm run labs -- record room$/],
   [
     'an unknown drawing',
@@ -116,7 +117,7 @@ test.each([
 
 test('the model chapters use every drawing between them', () => {
   const labs = path.join(import.meta.dirname, '../../../labs');
-  const models = readdirSync(labs).filter((name) => /^0(03|13|17|20|22|26)-/.test(name));
+  const models = readdirSync(labs).filter((name) => /^0(03|10|13|17|20|22|26)-/.test(name));
   const figures = models.flatMap((name) => figuresOf(path.join(labs, name)));
   const used = figures.flatMap(({ figure }) => figure?.slots.flat() ?? []).map(({ type }) => type);
   expect(new Set(used)).toEqual(new Set(Object.keys(drawingSchemas)));

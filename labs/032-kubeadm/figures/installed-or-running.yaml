@@ -8,7 +8,9 @@ choices:
       - { label: only installed, value: "" }
       - { label: also restarted, value: systemctl daemon-reload && systemctl restart kubelet }
 run:
-  - { node: worker-1, command: apt-mark unhold kubelet && apt-get install -y kubelet && apt-mark hold kubelet }
+  - node: control-plane
+    command: apt-get install -y --allow-change-held-packages kubeadm && kubeadm upgrade apply -y ${SIMULATED_VERSION_LATEST}
+  - { node: worker-1, command: apt-get install -y --allow-change-held-packages kubeadm kubelet kubectl }
   - { node: worker-1, command: "${THEN}" }
   - wait: 15s
   - { as: reported, cel: "nodes.filter(n, n.metadata.name == 'worker-1')[0].status.nodeInfo.kubeletVersion" }

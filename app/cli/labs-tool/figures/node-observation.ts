@@ -5,6 +5,7 @@ import type { Node, Pod } from '../../../contracts/k8s/index.ts';
 import type { RecordedNode } from '../../../contracts/lab/figure.ts';
 import { Explanations } from '../../../explain/explanations.ts';
 import { nodeInside } from '../../../explain/inside/node.ts';
+import { isSystemNamespace } from '../../../shared/namespaces.ts';
 import type { HeldCluster } from './held-cluster.ts';
 
 /** A figure does not unfold a process, whose namespaces are numbered differently in every run. */
@@ -32,9 +33,15 @@ function trimmed(inside: NodeInside): NodeInside {
   if (inside.part === 'setup' && ifReadable(inside.pods)?.manifests.length === 0) blanks.set('sandboxes', []);
   const text = JSON.stringify(inside, (key, value: unknown) => {
     if (key === 'pods' && Array.isArray(value) && inside.part !== 'pods') return [];
-    return blanks.has(key) ? blanks.get(key) : value;
+    if (blanks.has(key)) return blanks.get(key);
+    return Array.isArray(value) ? value.filter((item: { pod?: string }) => !isAddOn(item.pod, inside.facts.node)) : value;
   });
   return JSON.parse(text) as NodeInside;
+}
+
+/** A static Pod's name ends with its node's. @param pod `namespace/name` */
+function isAddOn(pod: string | undefined, node: string): boolean {
+  return pod !== undefined && isSystemNamespace(pod.split('/')[0]!) && !pod.endsWith(`-${node}`);
 }
 
 function namesIn({ objects }: Explanations): Record<string, string> {
