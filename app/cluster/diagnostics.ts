@@ -21,7 +21,11 @@ export interface ContainerActivity {
 
 /** What the runtime gave a container. It includes the values of Secrets, so it must not leave the host. */
 export interface ContainerInputs {
-  readonly image: { readonly entrypoint: readonly string[]; readonly command: readonly string[]; readonly user: string };
+  readonly image: {
+    readonly entrypoint: readonly string[];
+    readonly command: readonly string[];
+    readonly user: string;
+  };
   /** These two are the Pod's, with their variables filled in. */
   readonly command: readonly string[];
   readonly args: readonly string[];

@@ -122,7 +122,10 @@ test('a file follows its ConfigMap, a variable stays, and no value of a Secret s
     { name: 'app', configMap: { name: 'app' } },
     { name: 'both', projected: { sources: [{ configMap: { name: 'app' } }, { secret: { name: 'door' } }] } },
   ];
-  const sources = (data: object, secret: object) => [manifest('ConfigMap', 'app', { data }), manifest('Secret', 'door', { data: secret })];
+  const sources = (data: object, secret: object) => [
+    manifest('ConfigMap', 'app', { data }),
+    manifest('Secret', 'door', { data: secret }),
+  ];
   const read = async () => {
     const inside = await podInside(lab.context.explanations, { kind: 'Pod', namespace: 'given', name: 'app' });
     expect(JSON.stringify(inside ?? {})).not.toContain('87654');
@@ -142,7 +145,9 @@ test('a file follows its ConfigMap, a variable stays, and no value of a Secret s
   // The key moves to the ConfigMap, while the container still has the Secret's value under that name.
   await lab.apply('given', ...sources({ mode: 'new', code: 'public' }, { other: btoa('x') }));
   await lab.advance(0.1);
-  await expect.poll(read, DELIVERY).toMatchObject({ code: { asked: 'public', state: 'outdated' }, CODE: { missing: 'key' } });
+  await expect
+    .poll(read, DELIVERY)
+    .toMatchObject({ code: { asked: 'public', state: 'outdated' }, CODE: { missing: 'key' } });
   await lab.advance(100);
   expect(await read()).toMatchObject({
     MODE: { asked: 'new', state: 'outdated' },

@@ -342,7 +342,8 @@ const stepFocus = z.strictObject({
   inside: z
     .string()
     .refine(
-      (target) => POD_PLACE.test(target) || NODE_PLACE.test(target) || INSIDE_COMPONENTS.some((name) => name === target),
+      (target) =>
+        POD_PLACE.test(target) || NODE_PLACE.test(target) || INSIDE_COMPONENTS.some((name) => name === target),
       `Pod/NAME, Pod/NAME/settings, Node/NAME/PART (pods, setup or network) or one of ${INSIDE_COMPONENTS.join(', ')}`,
     )
     .optional(),

@@ -167,7 +167,11 @@ export interface NodeFigure {
   readonly details: readonly string[];
 }
 
-type Drawings = Omit<DrawingSpecs, 'text' | 'timeline' | 'node'> & { text: TextDrawing; timeline: TimelineDrawing; node: NodeFigure };
+type Drawings = Omit<DrawingSpecs, 'text' | 'timeline' | 'node'> & {
+  text: TextDrawing;
+  timeline: TimelineDrawing;
+  node: NodeFigure;
+};
 export type Drawing = { [Name in keyof Drawings]: Drawings[Name] & { readonly type: Name } }[keyof Drawings];
 
 /** All text is plain, with `code` and **bold** in sentences. */

@@ -59,7 +59,13 @@ export const HELD_TOPICS = [
 export type HeldTopic = (typeof HELD_TOPICS)[number];
 
 /** The components that Look inside opens. */
-export const INSIDE_COMPONENTS = ['kube-apiserver', 'kube-scheduler', 'etcd', 'kube-controller-manager', 'cloud-controller-manager'] as const;
+export const INSIDE_COMPONENTS = [
+  'kube-apiserver',
+  'kube-scheduler',
+  'etcd',
+  'kube-controller-manager',
+  'cloud-controller-manager',
+] as const;
 
 /** The components that a chapter can introduce one by one. */
 export const COMPONENT_NAMES = [

@@ -75,7 +75,12 @@ test.each([
   ['a false claim', FIGURE, { ...OBSERVED, 1: table('Pending') }, /^room.yaml:14: .*with 1, this claim is false/],
   ['an outcome without a sentence', FIGURE, { ...OBSERVED, 'a lot': table('Error') }, /with a lot, no claim is true/],
   ['a claim about nothing', FIGURE.replace("listed.output.contains('Running')", 'true'), undefined, /:14: /],
-  ['output drawn as a node', FIGURE.replace('  - text:', '  - node: { of: listed }\n  - text:'), OBSERVED, /no part of a node is observed as listed/],
+  [
+    'output drawn as a node',
+    FIGURE.replace('  - text:', '  - node: { of: listed }\n  - text:'),
+    OBSERVED,
+    /no part of a node is observed as listed/,
+  ],
   ['a missing recording', FIGURE, undefined, /^room.yaml:6: .*is missing; run: npm run labs -- record room$/],
   [
     'an unknown drawing',

@@ -32,7 +32,9 @@ export class ControlPlaneReader {
       reconciles: this.#reconciles.list(),
       loops: (detailOf('kube-controller-manager') as LoopsDetail | undefined)?.loops,
       cloud: {
- reconciles: this.#cloudReconciles.list(), loops: (detailOf('cloud-controller-manager') as LoopsDetail | undefined)?.loops },
+        reconciles: this.#cloudReconciles.list(),
+        loops: (detailOf('cloud-controller-manager') as LoopsDetail | undefined)?.loops,
+      },
       scheduler: detailOf('kube-scheduler') as SchedulerDetail | undefined,
       members: (detailOf('etcd') as MembersDetail | undefined)?.members,
     };

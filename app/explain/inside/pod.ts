@@ -53,7 +53,12 @@ export async function podInside({ cluster, why }: Explanations, ref: ObjectRef):
       hasPreStop: Boolean(lifecycle?.preStop),
       exitCode: reported?.state?.terminated?.exitCode,
       lastEnd: reported?.lastState?.terminated?.reason,
-      running: live && { name, cpus: live.cpus, memoryBytes: live.memoryBytes, processes: live.processes.map((one) => ({ ...one, command: shownCommand(one.command, spec) })) },
+      running: live && {
+        name,
+        cpus: live.cpus,
+        memoryBytes: live.memoryBytes,
+        processes: live.processes.map((one) => ({ ...one, command: shownCommand(one.command, spec) })),
+      },
       kubelet: worker?.containers.find((one) => one.name === name),
     };
   }

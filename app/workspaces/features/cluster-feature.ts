@@ -55,7 +55,12 @@ export const clusterFeature: FeatureFactory = ({ cluster, gate, map, clock, push
         const inspection = components?.inspect(id);
         if (!inspection) throw new OrreryError('unknown-part', `There are no details about ${id}.`);
         const detail = inspection.detail ?? (await nodeComponentDetail(cluster, id));
-        return { id, running: components?.list().find((part) => part.id === id)?.running ?? false, ...inspection, detail };
+        return {
+          id,
+          running: components?.list().find((part) => part.id === id)?.running ?? false,
+          ...inspection,
+          detail,
+        };
       },
       'trace:since': ({ seq }) => (isHidden() ? [] : (trace?.since(seq) ?? []).slice(-MAX_TRACE_EVENTS)),
       'time:state': timeView,

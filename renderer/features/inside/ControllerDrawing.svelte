@@ -6,7 +6,7 @@
   import Scale from '@lucide/svelte/icons/scale';
   import HealthIcon from '../../diagram/HealthIcon.svelte';
   import { actingController, reconcileSentence, type ControllerProps } from './controller-scene.ts';
-    import Drawing from './Drawing.svelte';
+  import Drawing from './Drawing.svelte';
   import Recent from './Recent.svelte';
 
   const MAX_SLOTS = 12;

@@ -54,7 +54,13 @@
     {/snippet}
     {#if scene && chosen}
       {@const status = chosen.state === 'running' ? '' : chosen.status}
-      <PodSettings {scene} {focus} container={chosen.name} status={isSimulated ? status : 'values not read'} onunfold={() => (isUnfolded = true)} />
+      <PodSettings
+        {scene}
+        {focus}
+        container={chosen.name}
+        status={isSimulated ? status : 'values not read'}
+        onunfold={() => (isUnfolded = true)}
+      />
     {:else}
       <PodContainers {pod} {inside} {containers} />
     {/if}

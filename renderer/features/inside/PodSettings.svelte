@@ -21,7 +21,9 @@
 <div class="node-drawing">
   <div class="settings">
     <div class="nd-card container" class:absent={status}>
-      <div class="nd-row"><b class="nd-line in-hue">Container {container}</b><span class="nd-quiet nd-end">{status}</span></div>
+      <div class="nd-row">
+        <b class="nd-line in-hue">Container {container}</b><span class="nd-quiet nd-end">{status}</span>
+      </div>
     </div>
     {#each scene.sources as { title, kind, rows } (title)}
       <div class="source" role="group" aria-label={title} data-kind={kind}>

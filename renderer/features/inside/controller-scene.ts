@@ -18,7 +18,8 @@ export function reconcileSentence(
   { inside, cluster, isStopped, isCloud }: ControllerProps,
   reconcile: Reconcile | undefined,
 ): string {
-  if (isCloud && isStopped) return 'It is not running, so nothing compares Services and Nodes with what the provider has.';
+  if (isCloud && isStopped)
+    return 'It is not running, so nothing compares Services and Nodes with what the provider has.';
   if (isCloud && !reconcile) return 'Create a Service of type LoadBalancer to see a controller run this loop.';
   if (isStopped) return 'The controller manager is not running, so nothing compares what is wanted with what is there.';
   if (!reconcile)

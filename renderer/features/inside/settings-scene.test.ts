@@ -2,14 +2,26 @@ import { expect, it } from 'vitest';
 import type { PodSetting } from '../../../app/contracts/explain/pod-settings.ts';
 import { settingsScene } from './settings-scene.ts';
 
-const variable: PodSetting = { type: 'variable', source: { kind: 'ConfigMap', name: 'app' }, key: 'mode', state: 'current' };
+const variable: PodSetting = {
+  type: 'variable',
+  source: { kind: 'ConfigMap', name: 'app' },
+  key: 'mode',
+  state: 'current',
+};
 const file: PodSetting = { ...variable, type: 'file', follows: true };
 const old = { state: 'outdated' } as const;
-const sceneOf = (settings: PodSetting[], isUnfolded = false) => settingsScene(settings, { isSimulated: true, isUnfolded });
+const sceneOf = (settings: PodSetting[], isUnfolded = false) =>
+  settingsScene(settings, { isSimulated: true, isUnfolded });
 
 it.each<[string, PodSetting[]]>([
   ['matches its source', [variable, file]],
-  ['will update the file', [{ ...variable, ...old }, { ...file, ...old }]],
+  [
+    'will update the file',
+    [
+      { ...variable, ...old },
+      { ...file, ...old },
+    ],
+  ],
   ['The file has followed the change. The variable stays', [{ ...variable, ...old }, file]],
   ['has changed. A subPath file stays', [{ ...file, ...old, follows: false }]],
   ['has no key mode, so the container cannot start', [{ ...variable, missing: 'key', state: 'unknown' }]],

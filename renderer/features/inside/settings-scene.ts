@@ -26,7 +26,11 @@ export interface SettingRow extends PodSetting {
 }
 
 export interface SettingsScene {
-  readonly sources: readonly { readonly title: string; readonly kind: SettingSource['kind']; readonly rows: readonly SettingRow[] }[];
+  readonly sources: readonly {
+    readonly title: string;
+    readonly kind: SettingSource['kind'];
+    readonly rows: readonly SettingRow[];
+  }[];
   readonly foldedCount: number;
   readonly sentence: string;
 }
@@ -42,10 +46,14 @@ const titleOf = ({ kind, name }: SettingSource): string => (kind === 'Pod' ? "Th
 
 export function settingsScene(settings: readonly PodSetting[], options: SettingsOptions): SettingsScene {
   const rows = settings.map(rowOf);
-  const rankOf = ({ tone, type }: SettingRow): number => [tone === 'failed', tone === 'differs', type === options.focus, true].indexOf(true);
+  const rankOf = ({ tone, type }: SettingRow): number =>
+    [tone === 'failed', tone === 'differs', type === options.focus, true].indexOf(true);
   const ranked = rows.toSorted((one, other) => rankOf(one) - rankOf(other));
   const shown = options.isUnfolded ? rows : thoseThatFit(ranked);
-  const groups = groupBy(rows.filter((row) => shown.includes(row)), ({ source }) => titleOf(source));
+  const groups = groupBy(
+    rows.filter((row) => shown.includes(row)),
+    ({ source }) => titleOf(source),
+  );
   return {
     sources: [...groups].map(([title, own]) => ({ title, kind: own[0]!.source.kind, rows: own })),
     foldedCount: rows.length - shown.length,
@@ -61,8 +69,18 @@ function thoseThatFit(rows: readonly SettingRow[]): SettingRow[] {
 function rowOf(setting: PodSetting): SettingRow {
   const { type, source, missing, isOptional, state, actual } = setting;
   const differs = state === 'outdated' || (state === 'absent' && !missing);
-  const notes = { current: actual === undefined ? 'hidden' : '', outdated: 'out of date', absent: 'not there', unknown: '' };
-  const row = { ...setting, label: LABELS[type], tone: differs ? 'differs' : 'plain', actualNote: notes[state] } as const;
+  const notes = {
+    current: actual === undefined ? 'hidden' : '',
+    outdated: 'out of date',
+    absent: 'not there',
+    unknown: '',
+  };
+  const row = {
+    ...setting,
+    label: LABELS[type],
+    tone: differs ? 'differs' : 'plain',
+    actualNote: notes[state],
+  } as const;
   if (!missing) return { ...row, askedNote: source.kind === 'Secret' ? 'hidden' : '' };
   const askedNote = `no such ${missing === 'key' ? 'key' : source.kind}`;
   return isOptional ? { ...row, askedNote: `${askedNote} (optional)` } : { ...row, askedNote, tone: 'failed' };
@@ -83,9 +101,13 @@ function sentenceOf(first: SettingRow, rows: readonly SettingRow[], { isSimulate
 
 function differenceOf(first: SettingRow, rows: readonly SettingRow[]): string {
   const pending = rows.find(({ follows, tone }) => follows && tone === 'differs');
-  if (pending) return `${titleOf(pending.source)} has changed. The kubelet will update the file within a minute or two.`;
+  if (pending)
+    return `${titleOf(pending.source)} has changed. The kubelet will update the file within a minute or two.`;
   const title = titleOf(first.source);
-  const hasFollowed = rows.some(({ follows, state, source, key }) => follows && state === 'current' && key === first.key && titleOf(source) === title);
+  const hasFollowed = rows.some(
+    ({ follows, state, source, key }) =>
+      follows && state === 'current' && key === first.key && titleOf(source) === title,
+  );
   const kept = first.type === 'file' ? 'A subPath file' : 'The variable';
   return `${hasFollowed ? 'The file has followed the change' : `${title} has changed`}. ${kept} stays as it was until a new container starts.`;
 }
@@ -99,7 +121,8 @@ function originOf({ type, source, asked }: SettingRow, rows: readonly SettingRow
     case 'command':
     case 'arguments': {
       const [program, rest] = rows.filter((row) => row.type === 'command' || row.type === 'arguments');
-      if (!program || !rest || program.source.kind === rest.source.kind) return `The whole command line comes from ${giver(source)}.`;
+      if (!program || !rest || program.source.kind === rest.source.kind)
+        return `The whole command line comes from ${giver(source)}.`;
       return "The program is the image's ENTRYPOINT, and the Pod's args take the place of its CMD.";
     }
     case 'user':
@@ -107,7 +130,9 @@ function originOf({ type, source, asked }: SettingRow, rows: readonly SettingRow
     case 'filesystem':
       return 'The container can write only to its volumes.';
     case 'account':
-      return asked ? `With a token, the container calls the API server as ServiceAccount ${asked}.` : 'This Pod has no ServiceAccount.';
+      return asked
+        ? `With a token, the container calls the API server as ServiceAccount ${asked}.`
+        : 'This Pod has no ServiceAccount.';
     case 'dns':
       return 'A short name is tried with each search domain of /etc/resolv.conf, from left to right.';
   }

@@ -34,7 +34,9 @@ function trimmed(inside: NodeInside): NodeInside {
   const text = JSON.stringify(inside, (key, value: unknown) => {
     if (key === 'pods' && Array.isArray(value) && inside.part !== 'pods') return [];
     if (blanks.has(key)) return blanks.get(key);
-    return Array.isArray(value) ? value.filter((item: { pod?: string }) => !isAddOn(item.pod, inside.facts.node)) : value;
+    return Array.isArray(value)
+      ? value.filter((item: { pod?: string }) => !isAddOn(item.pod, inside.facts.node))
+      : value;
   });
   return JSON.parse(text) as NodeInside;
 }

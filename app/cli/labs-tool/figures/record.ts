@@ -30,7 +30,7 @@ async function observe(figure: FigureFile, { name, spec }: Combination, tools: S
   const shell = new FigureShell(held, tools, spec.files);
   const observer = new Observer(held);
   const play = async (line: FigureLine): Promise<unknown> => {
- const { command, node, wait, cel, http, times, hops, timeline, inside } = line;
+    const { command, node, wait, cel, http, times, hops, timeline, inside } = line;
     if (command?.trim()) return shell.run(command, node);
     if (wait) return held.pass(milliseconds(wait));
     if (cel) return observer.evaluate(cel);

@@ -65,7 +65,10 @@ export class References {
 
   #keysIn({ configMap, secret, projected }: Volume): Key[] {
     const sources = projected?.sources ?? [{ configMap, secret: secret && { ...secret, name: secret.secretName } }];
-    return sources.flatMap((one) => [...this.#keys('ConfigMap', one.configMap, true), ...this.#keys('Secret', one.secret)]);
+    return sources.flatMap((one) => [
+      ...this.#keys('ConfigMap', one.configMap, true),
+      ...this.#keys('Secret', one.secret),
+    ]);
   }
 
   /** @param withBinary only a volume takes a ConfigMap's `binaryData` */

@@ -7,7 +7,12 @@ const holdsSecret = ({ secret, projected }: Volume): boolean =>
   Boolean(secret ?? projected?.sources?.some((source) => source.secret));
 
 /** Containers pass values to each other in files, so one Secret counts for the whole Pod. */
-export function usesSecrets({ containers, initContainers = [], ephemeralContainers = [], volumes = [] }: PodSpec): boolean {
+export function usesSecrets({
+  containers,
+  initContainers = [],
+  ephemeralContainers = [],
+  volumes = [],
+}: PodSpec): boolean {
   const readsSecret = ({ env = [], envFrom = [] }: Container): boolean =>
     env.some(({ valueFrom }) => valueFrom?.secretKeyRef) || envFrom.some(({ secretRef }) => secretRef);
   return volumes.some(holdsSecret) || [...containers, ...initContainers, ...ephemeralContainers].some(readsSecret);

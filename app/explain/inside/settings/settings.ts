@@ -65,7 +65,10 @@ function commandLine({ spec, container: { command = [], args = [] }, inputs, pod
   function ofImage(type: Fixed['type'], key: string, words: readonly string[] = []): Fixed[] {
     return words.length > 0 ? [{ type, source: image, key, asked: words.join(' '), actual: words.join(' ') }] : [];
   }
-  const program = command.length > 0 ? [ofPod('command', 'command', command)] : ofImage('command', 'ENTRYPOINT', inputs?.image.entrypoint);
+  const program =
+    command.length > 0
+      ? [ofPod('command', 'command', command)]
+      : ofImage('command', 'ENTRYPOINT', inputs?.image.entrypoint);
   const rest = inputs && program.length === 0 ? 'command' : 'arguments';
   if (args.length > 0) return [...program, ofPod(rest, 'args', args)];
   return command.length > 0 ? program : [...program, ...ofImage(rest, 'CMD', inputs?.image.command)];

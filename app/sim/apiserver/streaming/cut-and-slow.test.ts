@@ -63,8 +63,10 @@ afterEach(async () => {
 /** What runs in a container, by the first word of its command. */
 function processes(pod: string): string[] {
   const { engine } = cluster.nodes.find(({ config }) => config.name === 'worker-1')!;
-const { podUid } = engine.sandboxFacts().find((sandbox) => sandbox.pod === `default/${pod}`)!;
-return engine.runningContainers(podUid)[0]!.processes.map(({ command }) => command.split(' ')[0]!)
+  const { podUid } = engine.sandboxFacts().find((sandbox) => sandbox.pod === `default/${pod}`)!;
+  return engine
+    .runningContainers(podUid)[0]!
+    .processes.map(({ command }) => command.split(' ')[0]!)
     .sort();
 }
 

@@ -137,8 +137,8 @@ describe('fifty at once', () => {
   /** What runs in the container, without what its shell was told. */
   const processes = (): string[] => {
     const { engine } = cluster.nodes.find(({ config }) => config.name === 'worker-1')!;
-const { podUid } = engine.sandboxFacts().find((sandbox) => sandbox.pod === 'default/talker')!;
-return engine.runningContainers(podUid)[0]!.processes.map(({ command }) => command.split(' -c ')[0]!);
+    const { podUid } = engine.sandboxFacts().find((sandbox) => sandbox.pod === 'default/talker')!;
+    return engine.runningContainers(podUid)[0]!.processes.map(({ command }) => command.split(' -c ')[0]!);
   };
 
   it('sessions and followers lose no byte, and leave nothing behind', async () => {

@@ -12,17 +12,20 @@ export function runningContainer(container: Container, nodePids: PidNamespace): 
     name: config.name,
     memoryBytes: cgroup.memoryUsed,
     cpus: Math.round(cgroup.cpuMillis()) / 1_000,
-    processes: liveProcesses.map((one) => ({ pid: one.pid, nodePid: nodePids.pidOf(one), command: one.argv.join(' ') })),
-    files: Object.fromEntries(
-      config.mounts.map(({ containerPath }) => [containerPath, namesAt(files, containerPath)]),
-    ),
+    processes: liveProcesses.map((one) => ({
+      pid: one.pid,
+      nodePid: nodePids.pidOf(one),
+      command: one.argv.join(' '),
+    })),
+    files: Object.fromEntries(config.mounts.map(({ containerPath }) => [containerPath, namesAt(files, containerPath)])),
   };
 }
 
 export function containerInputs(container: Container): ContainerInputs {
   const { config, sandbox, user, state } = container;
   const files = container.files.as(ROOT);
-  const readFile = (path: string): string | undefined => (files.isFile(path) ? Buffer.from(files.read(path)).toString() : undefined);
+  const readFile = (path: string): string | undefined =>
+    files.isFile(path) ? Buffer.from(files.read(path)).toString() : undefined;
   return {
     image: container.imageDefaults,
     command: config.command,

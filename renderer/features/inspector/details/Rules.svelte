@@ -64,7 +64,10 @@
               </span>
             </div>
           {/each}
-          {#if rule.address !== '' && app.cluster.provider === 'sim'}<Button title="Follow one packet to {rule.service}" onclick={() => void trace(rule)}>
+          {#if rule.address !== '' && app.cluster.provider === 'sim'}<Button
+              title="Follow one packet to {rule.service}"
+              onclick={() => void trace(rule)}
+            >
               Follow one packet
             </Button>{/if}
           {#if traced?.key === keyOf(rule)}
