@@ -36,7 +36,7 @@
 <script lang="ts">
   import { boxStyle } from '../../../app/shared/diagram/geometry.ts';
   import type { Glyph } from '../../../app/shared/map/item.ts';
-  import { HEPTAGON, MARKS, wallPath } from './shapes.ts';
+  import { HEPTAGON, MARKS, wallPath } from '../../diagram/shapes.ts';
   import './glyphs.css';
 
   interface Props {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { HEPTAGON, MARKS } from '../../map/shapes.ts';
+  import { HEPTAGON, MARKS } from '../../../diagram/shapes.ts';
 
   /** The map's outlines, in the tone of the element around it. */
   interface Props {

@@ -24,7 +24,7 @@
 </script>
 
 <script lang="ts">
-  import { HEPTAGON } from '../../map/shapes.ts';
+  import { HEPTAGON } from '../../../diagram/shapes.ts';
 
   const { of, size, isSolid = true }: { of: keyof typeof LOOKS; size: number; isSolid?: boolean } = $props();
   const [Icon, hue] = $derived(LOOKS[of]);

@@ -1,5 +1,5 @@
 // Outlines in a square of 100 by 100.
-import { roundedPath, type Point } from '../../../app/shared/diagram/geometry.ts';
+import { roundedPath, type Point } from '../../app/shared/diagram/geometry.ts';
 
 /** @param turns clockwise from the top */
 function onCircle(turns: number, radius: number, centerY = 50): Point {
