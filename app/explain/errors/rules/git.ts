@@ -72,7 +72,7 @@ export const GIT: Rules = group(
     },
     'git-no-repository': {
       when: /^fatal: not a git repository/m,
-      say: 'This folder is not in a Git repository. Change to the folder that has one, or start one with git init.',
+      say: 'This folder is not in a Git repository. Change to the folder that has one, or start one with git init. In a chapter that uses Git, Reset step restores a deleted .git.',
     },
     'git-no-remote': {
       when: /does not appear to be a git repository|No configured push destination/,

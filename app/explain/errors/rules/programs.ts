@@ -138,6 +138,11 @@ export const PROGRAMS: Rules = group(
       topic: 'command-not-found',
       say: unknownProgram,
     },
+    // A Mac always has git, make and python3, but only as stubs.
+    'apple-tools-missing': {
+      when: /^xcode-select: (?:note|error): no developer tools|^xcrun: error: invalid active developer path/im,
+      say: "On a Mac, $0 needs Apple's command line tools. Install them with xcode-select --install, and try again.",
+    },
     'not-executable': {
       when: /[Pp]ermission denied/,
       typed: /^(\S+\.sh)\b/,

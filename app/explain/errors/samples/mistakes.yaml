@@ -4961,6 +4961,14 @@ commands:
     output: |
       bash: git: command not found
     exitCode: 127
+  - command: git status
+    output: |
+      xcode-select: note: No developer tools were found, requesting install.
+    exitCode: 1
+  - command: git add .
+    output: |
+      xcrun: error: invalid active developer path (/Library/Developer/CommandLineTools), missing xcrun at: /Library/Developer/CommandLineTools/usr/bin/xcrun
+    exitCode: 1
   - command: helm rollback nothing 1
     output: |
       Error: release: not found
