@@ -7,7 +7,7 @@
 //
 //   --landing     what a change must pass: also host, the book, all transcripts, the main window tests, every figure and
 //                 solution, all routes of the content that differs from .ci/last-full-run, and a sample of the others
-//   --all         the full run: also every route and window test, and the suites packaged, chromium and kind
+//   --all         the full run: also every route and window test, and the suites packaged, chromium, firefox and kind
 //   --only LIST   only these suites, by the names that a run prints: lint,unit
 //                 These run only when named: why, installer-smoke, npm-installs, wine
 //   --no-cache    also run what has passed before with the same inputs. ORRERY_TEST_CACHE names the cache's folder
@@ -23,6 +23,7 @@ import { ensureShippedNode } from './setup/shipped-node.mjs';
 import { bookBuilds } from './suites/book.mjs';
 import { labProofs } from './suites/chapters.mjs';
 import { chromiumSmoke, installChromium } from './suites/chromium.mjs';
+import { bookInFirefox, installFirefox } from './suites/firefox.mjs';
 import { kindSuite } from './suites/kind.mjs';
 import { npmInstalls } from './suites/npm-installs.mjs';
 import { packagedApp } from './suites/packaged-app.mjs';
@@ -94,17 +95,18 @@ const LONG = [
   inRealTime('e2e', () => windowTests(FROZEN, cache, isLanding ? { tag: '@landing' } : {})),
   inRealTime('packaged', packagedApp),
   inRealTime('chromium', () => chromiumSmoke(node || process.execPath)),
+  inRealTime('firefox', bookInFirefox),
   // Proofs have no limits in real time, so they can do with what the other suites leave of the cores.
   { ...proofs('chapters'), lane: 'proofs', after: ['unit', 'host'] },
   {
     name: 'kind',
     run: () => kindSuite(values.only !== undefined, cache),
     lane: 'kind',
-    after: ['host', 'conformance', 'e2e', 'packaged', 'chromium'],
+    after: ['host', 'conformance', 'e2e', 'packaged', 'chromium', 'firefox'],
   },
 ];
 
-const ONLY_IN_FULL_RUN = ['packaged', 'chromium', 'kind'];
+const ONLY_IN_FULL_RUN = ['packaged', 'chromium', 'firefox', 'kind'];
 const RUNS = {
   quick: [UNIT, TRANSCRIPTS, WINDOW],
   landing: [BOOK, ...LONG.filter(({ name }) => !ONLY_IN_FULL_RUN.includes(name))],
@@ -144,6 +146,7 @@ const build = () => Promise.all([ensureHeadlessBundle(), ensureApp()]);
 await build();
 await runtime;
 if (suites.some(({ name }) => name === 'chromium')) await installChromium();
+if (suites.some(({ name }) => name === 'firefox')) await installFirefox();
 if (run === 'full' && suites.some(({ name }) => name === 'host'))
   process.env['ORRERY_FLUX'] ??= await ensureFluxClient();
 const needsShippedNode = suites.some(({ name }) => ['host', 'chromium'].includes(name));

@@ -30,6 +30,18 @@ it.each(course.chapters)('$chapter.id can be read whole, and has every place tha
   expect(wanted.filter((anchor) => !anchors.includes(anchor))).toEqual([]);
 });
 
+const USES_THE_WINDOW =
+  /\b(click|hover|drag)\b|\b(press|choose|switch on|open) <strong>|\bselect <span|<strong>(Look inside|Why\?|Actions|Replay|Next hop)<| F\d\b|(Preview|<\/strong>) tab\b/i;
+
+it('tells no reader to use the window: such words stand in :lab[…], or say "in the lab" or "in Orrery"', () => {
+  const sentences = course.chapters.flatMap(({ chapter: { id } }) =>
+    JSON.stringify(course.reading(id).blocks, (key, value: unknown) => (key === 'figure' ? undefined : value))
+      .split(/(?<=[.?]) |\\n|","/)
+      .map((sentence) => `${id}: ${sentence}`),
+  );
+  expect(sentences.filter((one) => USES_THE_WINDOW.test(one) && !/in (the lab|Orrery)/i.test(one))).toEqual([]);
+});
+
 it('folds an explanation together with its figure', () => {
   const explanations = course.reading('change-the-shop').blocks.filter((block) => block.type === 'explanation');
   expect(explanations.flatMap(({ blocks }) => blocks)).toContainEqual(expect.objectContaining({ id: 'shutdown-race' }));

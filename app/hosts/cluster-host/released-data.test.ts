@@ -721,6 +721,17 @@ describe('the data folder of d682f23', () => {
     expect(await host.lab('http', 'shop.default')).toContain('Apples: 250 cents');
   });
 
+  test('keeps an origin that the learner chose, and Catch up does not push to it', async () => {
+    const chapter = 'let-git-drive';
+    const config = `workspaces/${chapter}/.git/config`;
+    writeFileSync(host.path(config), read(config).replace(/url = .*/, 'url = ../../mine/shop.git'));
+    rmSync(host.path(`state/${chapter}/cluster`), { recursive: true });
+    await open(chapter);
+    const { setup } = await host.ask('lab:catch-up', { chapter, replay: true });
+    expect(setup).toMatchObject({ state: 'behind', message: expect.stringContaining('your own remote') as string });
+    expect(read(config)).toContain('url = ../../mine/shop.git');
+  });
+
   test.skipIf(!hasGit)('pushes to Flux from its new place, and survives resets and the loss of .git', async () => {
     const chapter = 'let-git-drive';
     const cwd = host.path(`workspaces/${chapter}`);

@@ -23,6 +23,7 @@ const BUDGETS = {
   chapters: { landing: 1000, full: 1900 },
   packaged: 60,
   chromium: 160,
+  firefox: 40,
   // Without the nodes, which the engine starts.
   kind: 150,
 };

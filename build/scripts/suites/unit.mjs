@@ -17,6 +17,7 @@ const OPTIONAL_PACKAGES = {
 /** Most tests whose paths begin like this start a whole cluster or a host. They are too slow for plain `npm test`. */
 const HOST_TESTS = [
   'app/cli/labs-tool/',
+  'app/cluster/git/git-remotes.test.ts',
   'app/contexts/ownership.test.ts',
   'app/hosts/',
   'app/lab-server/',
