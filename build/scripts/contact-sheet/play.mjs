@@ -140,6 +140,9 @@ export async function playChapter(page, written, { data, steps, selector }) {
       await wayBack.evaluateAll((buttons) => buttons.forEach((button) => /** @type {HTMLElement} */ (button).click()));
       await page.waitForTimeout(TRANSITION_MS);
     }
+    // The map acts a command out before it shows the result.
+    const told = page.locator('[data-source="told"]');
+    for (let waits = 0; waits < 10 && (await told.count()) > 0; waits++) await page.waitForTimeout(400);
     const clip = await page.locator(selector).boundingBox();
     return page.screenshot(clip ? { clip } : {});
   }

@@ -6,6 +6,7 @@
   import { boxStyle, center, clamp, right, type Size } from '../../../app/shared/diagram/geometry.ts';
   import { placeOfStep } from '../../../app/shared/inside-node/place.ts';
   import { openedBy } from '../../../app/shared/map/opened.ts';
+  import { API_WIDTH } from '../../../app/shared/map/layout/plane.ts';
   import type { MapScene } from '../../../app/shared/map/scene.ts';
   import { settled } from '../../state/settled.svelte.ts';
   import { useSession } from '../../workspace/session.svelte.ts';
@@ -34,7 +35,10 @@
   });
   const id = $derived(idOfSelection(target));
   const box = $derived.by(() => {
-    const beside = size.width - (right(scene.layout.controlPlane) + 12) * scale - MARGIN;
+    const { controlPlane, planeBody, apiServer } = scene.layout;
+    // A large control plane lends the room of its API server.
+    const left = apiServer.width === API_WIDTH.large ? right(planeBody) + MARGIN : right(controlPlane) + 12;
+    const beside = size.width - left * scale - MARGIN;
     const width = Math.min(
       clamp(beside, place.value ? WIDTH.leastForNode : WIDTH.least, WIDTH.most),
       size.width - 2 * MARGIN,

@@ -66,6 +66,7 @@
       <!-- A running command changes it too quickly to be read aloud. -->
       <p
         role="status"
+        data-source={source}
         aria-live={(source === 'told' || source === 'remark') && !isReplay && !picture.isSlowed ? 'off' : 'polite'}
         bind:clientWidth={null, inNextFrame((pixels) => (width = pixels))}
         class:long={(sentence.length + origin.length) * LETTER_WIDTH > width}

@@ -50,10 +50,10 @@ test('a success is drawn after a refusal or for another user, with what allowed 
     isRead: true,
     permission,
   };
-  function after(refusal: Refusal | undefined, isAdmin: boolean): GateScene | undefined {
+  function after(refusal: Refusal | undefined, isAdmin: boolean, user = 'user jane'): GateScene | undefined {
     const passages = [
       { ...allowed, isAdmin },
-      { ...allowed, isAdmin, refusal },
+      { ...allowed, isAdmin, refusal, user },
     ];
     const commands = passages.map((passage, id) => ({ id, effect: 'read' as const, passage }));
     return gateScene({ picture: { mode: 'live' }, journey: undefined, commands });
@@ -64,6 +64,7 @@ test('a success is drawn after a refusal or for another user, with what allowed 
     'skipped Admission (reads skip it)',
   ]);
   expect(after(undefined, false)?.answer).toBe('200 OK');
+  expect(after(FORBIDDEN, true, 'ServiceAccount robot')).toBeUndefined();
   expect(after(undefined, true)).toBeUndefined();
 });
 

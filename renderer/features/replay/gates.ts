@@ -19,14 +19,14 @@ export interface GateScene {
   /** What the sender got back: `403 Forbidden`. Empty while the request is on its way. */
   readonly answer: string;
   readonly isFailure: boolean;
-  /** Set if the request is of a later command than the one that the bar offers to replay. */
+  /** Set if the request is not of the change that the bar offers to replay. */
   readonly sentence?: string;
   readonly gates: readonly DrawnGate[];
 }
 
 interface GateInput {
   readonly picture: Pick<Picture, 'mode' | 'beat' | 'story'>;
-  readonly journey: Pick<JourneyView, 'id' | 'beats'> | undefined;
+  readonly journey: (Pick<JourneyView, 'id' | 'beats'> & Partial<Pick<JourneyView, 'effect'>>) | undefined;
   /** Newest first. */
   readonly commands: readonly Pick<JourneySummary, 'id' | 'effect' | 'passage'>[];
 }
@@ -60,10 +60,12 @@ export function gateScene({ picture, journey, commands }: GateInput): GateScene 
     const refusal = journey && journey.id === newest?.id ? standingRefusal(journey) : undefined;
     const passage = newest?.passage;
     if (refusal && !passage?.refusal) return stoppedScene(refusal);
-    const isInQuestion =
-      passage && (passage.refusal || passage.warning || !passage.isAdmin || previous?.passage?.refusal);
+    // The administrator's success says nothing about another user's refusal.
+    const before = previous?.passage;
+    const overcomes = before?.refusal && (before.refusal.gate === 'authentication' || before.user === passage?.user);
+    const isInQuestion = passage && (passage.refusal || passage.warning || !passage.isAdmin || overcomes);
     if (!isInQuestion) return undefined;
-    const isLater = journey !== undefined && journey.id !== newest.id;
+    const isLater = journey !== undefined && (journey.id !== newest.id || journey.effect === 'read');
     return { ...passageScene(passage), ...(isLater && { sentence: `Your latest request was ${passage.request}.` }) };
   }
   const [frame, next] = picture.story?.frames.slice(picture.story.index) ?? [];

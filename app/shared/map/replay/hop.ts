@@ -152,7 +152,8 @@ function placesUntouchedBy(frame: StoryFrame, sheet: Sheet): Box[] {
 }
 
 /** A frame's badge is that of its last Pod, and the others can have gone to other nodes. */
-function badgeOf({ act, badge, nodes, isProblem }: StoryFrame): string {
+function badgeOf({ act, badge, nodes, objects, isProblem }: StoryFrame): string {
   if (act === 'choose' && !isProblem) return nodes.length === 1 ? `best node: ${nodes[0]}` : 'nodes chosen';
+  if (act === 'deliver' && objects[0]?.kind === 'Pod' && nodes.length > 1) return 'each to its node';
   return act === 'bind' && !isProblem && nodes.length > 1 ? 'bound to nodes' : badge;
 }
