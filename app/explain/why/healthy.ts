@@ -11,6 +11,7 @@ import { failedReleaseNote } from './causes/helm.ts';
 import { policiesFor } from './causes/network-policies.ts';
 import { listeningNote } from './causes/ports.ts';
 import { pathNotServed, staleConfiguration } from './causes/reservations.ts';
+import { undoneEditNote } from './causes/rival-writers.ts';
 import { leaseNote } from './causes/schedulers.ts';
 import { ignoredSettingsNote, podsServing, standInNote } from './causes/simulator-limits.ts';
 import { secondCopyNote, stoppedControllerNote } from './causes/unattended.ts';
@@ -38,6 +39,7 @@ export function healthySummary(object: Stored<KubeObject>, context: Investigatio
     reusedTagNote(pods, context),
     failedReleaseNote(object, context),
     deliveryNote(object, context),
+    undoneEditNote(object, context),
     replicasConflict(object, context)?.text,
   ]
     .filter(Boolean)

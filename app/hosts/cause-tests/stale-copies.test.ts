@@ -132,6 +132,9 @@ describe.skipIf(!hasGit)('Flux', () => {
     const repo = await start('stuck', { 'web.yaml': web() });
     await lab.advance(10);
     await why('deploy/web -n stuck').toBe('Deployment web is healthy: all its Pods are ready.');
+    await repo.kubectl('label deploy web edited=yes');
+    await lab.advance(55);
+    await why('deploy/web -n stuck').toMatch(/is healthy.* Flux undid a change to metadata.labels.edited/);
     await repo.push({ 'values.yaml': 'colour: blue' }, 0);
     await why('deploy/web -n stuck').toMatch(/But .*looks for a newer one every 20s/);
     await lab.advance(21);

@@ -11,9 +11,10 @@ import { refOf } from '../../objects/object-source.ts';
 import { about, firstFinding, type Finding } from '../finding.ts';
 import { applierOf, type FluxObject } from '../flux/objects.ts';
 import type { Investigation } from '../investigation.ts';
-import { named } from '../words.ts';
+import { named, plainText } from '../words.ts';
 import { lastWriteOf } from './last-write.ts';
 
+const SAME_WRITE_MS = 2_000;
 const MAX_VERSIONS = 150;
 const LONGEST_ROUND_MS = 2 * 3_600_000;
 /** A round that is later than this is not coming. */
@@ -34,13 +35,7 @@ const isByHand = ({ manager }: Write): boolean => /^(kubectl|helm$|orrery$)/.tes
 
 /** Two writers that take turns at one field of an object, according to its stored versions. */
 export function rivalWriters(object: Stored<KubeObject>, context: Investigation): Finding | undefined {
-  if (BUSY_KINDS.includes(object.kind)) return undefined;
-  // Reading the versions goes through the whole timeline.
-  const writtenAt = lastWriteOf(object);
-  if (writtenAt === Date.parse(object.metadata.creationTimestamp) || context.now - writtenAt > LONGEST_ROUND_MS)
-    return undefined;
-  const writes = writesIn(context.versions(object).slice(-MAX_VERSIONS));
-  const byField = [...groupBy(writes, ({ path }) => [path])];
+  const byField = [...groupBy(recentWrites(object, context), ({ path }) => [path])];
   // A label says less than the field that changes with it.
   byField.sort(([one], [other]) => Number(one.startsWith('metadata')) - Number(other.startsWith('metadata')));
   return firstFinding(byField, ([, ofField]) => {
@@ -49,12 +44,29 @@ export function rivalWriters(object: Stored<KubeObject>, context: Investigation)
   });
 }
 
+/** The reservation about an object whose latest change was Flux taking back somebody's edit. */
+export function undoneEditNote(object: Stored<KubeObject>, context: Investigation): string | undefined {
+  const writes = applierOf(object) ? recentWrites(object, context) : [];
+  const [last, edit] = turnsOf(writes.filter(({ path }) => path === writes.at(-1)?.path));
+  if (!last?.kustomization || !edit || !isByHand(edit) || last.after !== edit.before) return undefined;
+  return `But ${formatAge(context.now - last.at)} ago, Flux undid a change to ${plainText(last.path)} that was made by hand. To keep it, make it in Git.`;
+}
+
+function recentWrites(object: Stored<KubeObject>, context: Investigation): Write[] {
+  if (BUSY_KINDS.includes(object.kind)) return [];
+  // Reading the versions goes through the whole timeline.
+  const writtenAt = lastWriteOf(object);
+  const isUntouched = writtenAt === Date.parse(object.metadata.creationTimestamp);
+  if (isUntouched || context.now - writtenAt > LONGEST_ROUND_MS) return [];
+  return writesIn(context.versions(object).slice(-MAX_VERSIONS));
+}
+
 function writesIn(versions: readonly ObjectVersion[]): Write[] {
   return versions.slice(1).flatMap(({ at, object }, index) => {
     const changes = fieldChanges(versions[index]!.object, object).filter(({ path }) => !/^status\b/.test(path));
-    // Nobody owns a field that was removed.
+    // Nobody owns a field that was removed, so its writer is whoever wrote at that time.
     const latest = object.metadata.managedFields?.find(
-      ({ time = '', subresource }) => !subresource && Date.parse(time) === lastWriteOf(object),
+      ({ time = '', subresource }) => !subresource && Math.abs(at - Date.parse(time)) < SAME_WRITE_MS,
     );
     return changes.flatMap(({ manager = latest?.manager, ...change }) => {
       const kustomization = manager === 'kustomize-controller' ? applierOf(object) : undefined;
