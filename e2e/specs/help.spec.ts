@@ -75,8 +75,8 @@ test('a beginner’s mistakes are explained, and can be looked up', { tag: '@lan
       'kubectl expose pod solo --port=81 --target-port=84; lab clock skip 20; kubectl exec -it solo -- sh',
     );
     await terminal.shows(/# ?$/);
-    await terminal.type('curl solo:81');
-    await expect(help).toContainText('The request from Pod solo to solo:81 was refused.');
+    await terminal.type('curl solo.default:81');
+    await expect(help).toContainText('The request from Pod solo to solo.default:81 was refused.');
     await help.getByRole('button', { name: 'Hint: show the cause' }).click();
     await expect(help).toContainText('The targetPort of Service solo is 84');
     await picture('request');

@@ -177,7 +177,9 @@ export class CommandHelpState {
         this.shown = { terminal, explanation, unsavedFile, fix: command.commandLine };
       } else if (help && !(help.mayBeIntended && this.#wasFailureExpected)) {
         const mayBeTheTask = help.location !== undefined || command.exitCode === 0;
-        this.shown = { ...help, terminal, node, ...(mayBeTheTask && { mayBeTheTask }) };
+        const next = { ...help, terminal, node, ...(mayBeTheTask && { mayBeTheTask }) };
+        // A running command is explained again and again. New advice would hide a cause that the learner has opened.
+        if (JSON.stringify(next) !== JSON.stringify(this.shown)) this.shown = next;
       } else this.shown = undefined;
     } catch {
       // An exam refuses the request, and a cluster that is starting cannot answer it. The real error is on screen.
