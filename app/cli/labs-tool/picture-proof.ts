@@ -58,7 +58,7 @@ async function answersIn(step: Step, bench: Bench): Promise<string[]> {
 async function pictureAt(step: Step, bench: Bench, heldBack: HeldBack = []): Promise<Picture> {
   if (!heldBack.includes('map') && showsObjects(step, bench.run.chapter.steps)) {
     const { objects } = await bench.explanations.why.investigation();
-    return pictureOfObjects(buildGraph(objects, SCOPE), step);
+    return pictureOfObjects(buildGraph(objects, SCOPE), step, heldBack);
   }
   return pictureOfMap(await mapStateAt(step, bench, heldBack));
 }

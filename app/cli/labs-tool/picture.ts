@@ -1,6 +1,6 @@
 // What a laptop shows at a step, as far as the proofs look at it.
 import type { ObjectGraph } from '../../contracts/explain/graph.ts';
-import type { Step } from '../../contracts/lab/index.ts';
+import type { HeldBack, Step } from '../../contracts/lab/index.ts';
 import { buildBand } from '../../shared/map/band.ts';
 import { isNamedBy } from '../../shared/map/identity.ts';
 import type { MapState } from '../../shared/map/input.ts';
@@ -48,12 +48,13 @@ export function pictureOfMap(state: MapState): Picture {
   };
 }
 
-export function pictureOfObjects({ nodes }: ObjectGraph, { subject = [] }: Step): Picture {
+export function pictureOfObjects({ nodes }: ObjectGraph, { subject = [] }: Step, heldBack: HeldBack): Picture {
+  const showsRules = !heldBack.includes('explanations');
   return {
-    items: nodes.map(({ id, ref, status, detail, isMissing }) => ({
+    items: nodes.map(({ id, ref, status, rules = [], detail, isMissing }) => ({
       id,
       target: isMissing ? undefined : ref,
-      label: [ref.kind, ref.name, detail, status].filter(Boolean).join(' '),
+      label: [ref.kind, ref.name, detail, status, ...(showsRules ? rules : [])].filter(Boolean).join(' '),
       emphasis: isNamedBy(subject, { target: ref }) ? 'subject' : undefined,
     })),
   };

@@ -87,7 +87,7 @@ export function compareDeployment(deployment: Stored<Deployment>, members: Membe
   return {
     ...comparison,
     state: isStuck && comparison.state === 'gap' ? 'failed' : comparison.state,
-    note: refusalOf(deployment) ?? (running.length > 0 ? rolloutBounds(deployment, wants) : undefined),
+    note: refusalOf(newSet) ?? (running.length > 0 ? rolloutBounds(deployment, wants) : undefined),
   };
 }
 
@@ -99,8 +99,9 @@ function strategyDetails({ spec }: Stored<Deployment>): string[] {
     : [`maxSurge ${maxSurge}, maxUnavailable ${maxUnavailable}`];
 }
 
-function refusalOf(workload: object): string | undefined {
-  return hasCondition(workload, 'ReplicaFailure') ? 'cannot create Pods' : undefined;
+/** A Deployment's own condition may still be that of an old ReplicaSet. */
+function refusalOf(set: Stored<ReplicaSet> | undefined): string | undefined {
+  return set && hasCondition(set, 'ReplicaFailure') ? 'cannot create Pods' : undefined;
 }
 
 function isMadeFrom({ spec, metadata }: Stored<ReplicaSet>, template: PodTemplateSpec): boolean {

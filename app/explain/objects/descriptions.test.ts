@@ -26,14 +26,15 @@ const request = (type: string, certificate?: string) =>
     status: { conditions: [{ type, status: 'True' }], certificate },
   });
 const pod = (spec: object) => make('v1', 'Pod', 'p', { spec: { containers: [], ...spec } });
+const refused = { spec: { template: {} }, status: { conditions: [{ type: 'ReplicaFailure', status: 'True' }] } };
 const preference = { matchExpressions: [{ key: 'disk', operator: 'In', values: ['nvme'] }] };
 const term = { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: { app: 'front' } } };
 
 it.each<[string, Fixture[]]>([
   ['none; allows get, list on pods', [role()]],
   ['none; grants reader to robot', [binding, role(), robot]],
-  ['failed; grants nothing; no Role reader in default', [binding, role('team'), robot]],
-  ['failed; subject is missing; no ServiceAccount robot in default', [binding, role()]],
+  ['failed; grants nothing; no Role reader in its namespace', [binding, role('team'), robot]],
+  ['failed; subject is missing; no ServiceAccount robot in its namespace', [binding, role()]],
   ['waiting; Approved; waits for its signer', [request('Approved')]],
   ['ready; Approved, Issued', [request('Approved', 'PEM')]],
   ['failed; Denied; gets no certificate', [request('Denied')]],
@@ -58,6 +59,8 @@ it.each<[string, Fixture[]]>([
     'waiting; Pending; prefers to spread by node, maxSkew 1',
     [pod({ topologySpreadConstraints: [{ ...term, maxSkew: 1, whenUnsatisfiable: 'ScheduleAnyway' }] })],
   ],
+  ['waiting; wants 1, has 0; cannot create Pods', [make('apps/v1', 'ReplicaSet', 'web', refused)]],
+  ['waiting; wants 1, has 0', [make('apps/v1', 'Deployment', 'repaired', refused)]],
   ['none', [make('example.com/v1', 'Deployment', 'custom', { status: { conditions: 7 } })]],
 ])('says %s', (expected, objects) => {
   const { health, status, rules = [] } = describeObject(objects[0]!, new Members(new PastObjects(objects)));

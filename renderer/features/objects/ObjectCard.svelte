@@ -67,8 +67,8 @@
 <style>
   .new {
     position: absolute;
-    top: -8px;
-    right: 22px;
+    right: -5px;
+    bottom: -7px;
     padding: 0 5px;
     border-radius: 7px;
     background: var(--accent);

@@ -38,7 +38,7 @@
   /** A view below this height is drawn smaller, so more fits in a row. */
   const COMPACT = { height: 240, scale: 0.7 };
   /** In a wider view, a small graph is enlarged. */
-  const NATURAL_WIDTH = 800;
+  const NATURAL_WIDTH = 700;
   const MAX_SCALE = 1.7;
   const isCompact = $derived(size.height < COMPACT.height);
   const live = new GraphState();

@@ -116,14 +116,13 @@ function packAround(
     const members = (byNamespace.get(namespace) ?? []).toSorted((a, b) => rankOf(a, entries) - rankOf(b, entries));
     return sectionOf(namespace, fillRegion(members, innerWidth(width), needsRow, options.cellWidth), options.measure);
   });
-  const rows = rowsOf(sections, width - 2 * MARGIN, REGION.gap, ({ islands }) =>
-    islands.some(({ content }) => needsRow(content)),
-  );
+  const rows = rowsOf(sections, width - 2 * MARGIN, REGION.gap, ({ namespace, islands }) => !namespace || islands.some(({ content }) => needsRow(content)));
   const placed = stack(rows, REGION.gap).map((section) => moved(section, { x: MARGIN + roomFor(onLeft), y: MARGIN }));
   const edge = Math.max(0, ...placed.map(right));
-  const regions = placed.map(({ title, namespace, x, y, width: own, height }, index): Region => {
+  const regions = placed.map(({ title, namespace, x, y, width: own, islands }, index): Region => {
+    const height = Math.max(...placed.filter((other) => other.y === y).map((other) => other.height));
     const endsRow = placed[index + 1]?.y !== y;
-    return { title, namespace, x, y, width: endsRow ? edge - x : own, height };
+    return { title, namespace, x, y, width: endsRow && islands.length > 0 ? edge - x : own, height };
   });
   const middle = placed.flatMap((section) => section.islands.map((island) => moved(island, section)));
   const islands = [

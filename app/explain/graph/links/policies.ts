@@ -24,7 +24,7 @@ export function autoscalerLinks(autoscaler: Stored<HorizontalPodAutoscaler>): Li
   return target ? linkTo(autoscaler, 'scales', target.kind, target.name) : [];
 }
 
-export function bindingLinks(binding: Stored<RoleBinding>): Link[] {
+export function bindingLinks(binding: Stored<RoleBinding>, source: ObjectSource): Link[] {
   const { roleRef, subjects = [], metadata } = binding;
   const role =
     roleRef.kind === 'Role'
@@ -36,7 +36,8 @@ export function bindingLinks(binding: Stored<RoleBinding>): Link[] {
     if (kind === 'ServiceAccount') return { relation: 'grants', target: { kind, namespace, name }, isOptional };
     return { relation: 'grants', target: { kind, name }, isExternal: true };
   });
-  return [...grants, ...withVerb('grants', role)];
+  const verb = role.every(({ target }) => source.get(target)) ? 'grants' : 'refers to';
+  return [...grants, ...withVerb(verb, role)];
 }
 
 function appliesTo(policy: KubeObject, selector: LabelSelector | undefined, source: ObjectSource): Link[] {

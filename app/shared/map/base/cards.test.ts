@@ -58,3 +58,10 @@ it('does not call a runtime stopped whose process runs', () => {
   expect(items.find(({ id }) => id === 'node/worker-1')!.label).toContain('runs, but does not answer');
   expect(items.filter(({ state }) => state === 'stopped')).toEqual([]);
 });
+
+it.each([3, 6, 7, 8, 9, 12])('draws or counts every card beside %i Deployments', (count) => {
+  const cluster = clusterOf(2, Array.from({ length: count }, (_, index) => replica(`app${index}`, 1, 2)));
+  const scene = sceneOf({ ...cluster, pods: [...cluster.pods, bare('a'), bare('b'), bare('c')] });
+  const counted = Number.parseInt(scene.items.find(({ id }) => id === 'more-cards')?.label ?? '0');
+  expect(cardsOf(scene).length + counted).toBe(count + 3);
+});

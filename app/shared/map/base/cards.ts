@@ -71,9 +71,11 @@ function crowdedFaces(cards: readonly Card[], area: Box, sheet: Sheet): Map<Card
   const repeats = cards.filter(({ isRepeat }) => isRepeat);
   const others = cards.filter(({ isRepeat }) => !isRepeat);
   if (repeats.length === 0 || others.length === 0) return facesOf(cards, area, sheet);
-  const faces = facesOf(others, area, sheet);
-  if (faces.size < others.length) return faces;
+  // One line stays free, so that no card goes without being counted.
+  const faces = facesOf(others, { ...area, height: area.height - LINE - GAP }, sheet);
+  if (faces.size < others.length) return facesOf(others, area, sheet);
   const height = area.height - sum([...faces.values()].map((face) => face.height + GAP));
+  if (height + GAP < Math.min(2, repeats.length) * (FOLDED_HEIGHT + GAP)) return faces;
   return new Map([...faces, ...facesOf(repeats, { ...area, height }, sheet)]);
 }
 
