@@ -24,7 +24,9 @@ export function describeBinding(
 ): ObjectDescription {
   const placeOf = (namespace: string): string => (namespace === metadata.namespace ? 'its namespace' : namespace);
   const absence = (kind: string, namespace: string | undefined, name: string): string[] =>
-    members.isMissing(kind, namespace, name) ? [`no ${kind} ${name}${namespace ? ` in ${placeOf(namespace)}` : ''}`] : [];
+    members.isMissing(kind, namespace, name)
+      ? [`no ${kind} ${name}${namespace ? ` in ${placeOf(namespace)}` : ''}`]
+      : [];
   const grant = `grants ${roleRef.name} to ${listed(subjects.map(({ name }) => name)) || 'nobody'}`;
   // The built-in bindings also name controllers that a cluster does not run.
   if (/^(system|kubeadm):/.test(metadata.name)) return stateless(grant);

@@ -122,7 +122,6 @@ test('ten services in two namespaces fill a laptop at full size, and the broken 
 
 test.each([
   { choices: new Map([['app Deployment/s1/store', true]]) },
-  { subject: ['Service/s1'] },
   { selected: { kind: 'Pod', namespace: 'store', name: 's1-0-0' } },
 ])('an app unfolds under its card, which stays in place: %o', (reason) => {
   const layouter = new GraphLayouter();
@@ -131,6 +130,14 @@ test.each([
   expect(blocksOf(layout)).toHaveLength(before.length + 5);
   expect(placesOf(layout)).toContainEqual(before.find(({ id }) => id === 'app Deployment/s1/store'));
   expect(overlapping(blocksOf(layout))).toEqual([]);
+});
+
+test('the app that a step is about does not fold', () => {
+  const ids = placesOf(new GraphLayouter().layOut(tenServices(), { ...LAPTOP, subject: ['Service/s2'] })).map(
+    ({ id }) => id,
+  );
+  expect(ids).toContain('Deployment/s2/store');
+  expect(ids.filter((id) => id.startsWith('app '))).toHaveLength(9);
 });
 
 test('apps that a rollout has folded stay folded after it', () => {

@@ -24,7 +24,7 @@ export interface ObjectsLayout extends Packing {
 }
 
 export interface LayoutOptions extends BlockOptions, Size {
-  /** Apps with these objects start unfolded. */
+  /** Apps with these objects never fold. */
   readonly subject?: readonly string[];
   readonly selected?: ObjectRef | undefined;
   /** Whether the learner has opened or closed an app, by its id. */
@@ -84,9 +84,10 @@ export class GraphLayouter {
     const { choices, selected, width } = options;
     const isSelected = ({ members }: App): boolean =>
       members.some(({ ref }) => selected && isSameObject(ref, selected));
-    const open = apps.filter((app) => choices?.get(app.id) ?? (isSubject(app, options) || isSelected(app)));
+    const others = apps.filter((app) => !isSubject(app, options));
+    const open = others.filter((app) => choices?.get(app.id) ?? isSelected(app));
     const cards = apps.reduce((count, { members }) => count - members.length + 1, graph.nodes.length);
-    return this.#place(foldApps(graph, apps, new Set(open)), { ...options, cellWidth: cellWidthFor(width, cards) });
+    return this.#place(foldApps(graph, others, new Set(open)), { ...options, cellWidth: cellWidthFor(width, cards) });
   }
 
   #place(graph: DrawnGraph, options: LayoutOptions): ObjectsLayout {

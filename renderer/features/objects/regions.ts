@@ -116,7 +116,12 @@ function packAround(
     const members = (byNamespace.get(namespace) ?? []).toSorted((a, b) => rankOf(a, entries) - rankOf(b, entries));
     return sectionOf(namespace, fillRegion(members, innerWidth(width), needsRow, options.cellWidth), options.measure);
   });
-  const rows = rowsOf(sections, width - 2 * MARGIN, REGION.gap, ({ namespace, islands }) => !namespace || islands.some(({ content }) => needsRow(content)));
+  const rows = rowsOf(
+    sections,
+    width - 2 * MARGIN,
+    REGION.gap,
+    ({ namespace, islands }) => !namespace || islands.some(({ content }) => needsRow(content)),
+  );
   const placed = stack(rows, REGION.gap).map((section) => moved(section, { x: MARGIN + roomFor(onLeft), y: MARGIN }));
   const edge = Math.max(0, ...placed.map(right));
   const regions = placed.map(({ title, namespace, x, y, width: own, islands }, index): Region => {

@@ -60,7 +60,10 @@ it('does not call a runtime stopped whose process runs', () => {
 });
 
 it.each([3, 6, 7, 8, 9, 12])('draws or counts every card beside %i Deployments', (count) => {
-  const cluster = clusterOf(2, Array.from({ length: count }, (_, index) => replica(`app${index}`, 1, 2)));
+  const cluster = clusterOf(
+    2,
+    Array.from({ length: count }, (_, index) => replica(`app${index}`, 1, 2)),
+  );
   const scene = sceneOf({ ...cluster, pods: [...cluster.pods, bare('a'), bare('b'), bare('c')] });
   const counted = Number.parseInt(scene.items.find(({ id }) => id === 'more-cards')?.label ?? '0');
   expect(cardsOf(scene).length + counted).toBe(count + 3);
