@@ -3,7 +3,7 @@
 const SETTING_TYPES = ['variable', 'file', 'command', 'arguments', 'user', 'filesystem', 'account', 'dns'] as const;
 export type SettingType = (typeof SETTING_TYPES)[number];
 
-/** How a step opens a Pod: `Pod/web`, `Pod/web/settings`, or `Pod/web/settings/dns` with one row chosen. */
+/** How a step opens a Pod: `Pod/web`, `Pod/web/settings`, or `Pod/web/settings/dns` with the other rows folded. */
 export const POD_PLACE = new RegExp(`^Pod/[^\\s/]+(?:/(settings)(?:/(${SETTING_TYPES.join('|')}))?)?$`);
 
 export interface SettingSource {

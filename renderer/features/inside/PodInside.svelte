@@ -56,10 +56,9 @@
       {@const status = chosen.state === 'running' ? '' : chosen.status}
       <PodSettings
         {scene}
-        {focus}
         container={chosen.name}
         status={isSimulated ? status : 'values not read'}
-        onunfold={() => (isUnfolded = true)}
+        bind:isUnfolded
       />
     {:else}
       <PodContainers {pod} {inside} {containers} />

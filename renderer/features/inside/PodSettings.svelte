@@ -7,10 +7,9 @@
     container: string;
     /** Empty while the container runs and can be read. */
     status: string;
-    focus: string | undefined;
-    onunfold: () => void;
+    isUnfolded: boolean;
   }
-  const { scene, container, status, focus, onunfold }: Props = $props();
+  let { scene, container, status, isUnfolded = $bindable() }: Props = $props();
 </script>
 
 {#snippet value(text: string | undefined, note: string, tone: string)}
@@ -32,7 +31,7 @@
         </div>
         <ul>
           {#each rows as row, index (index)}
-            <li data-tone={row.tone} class:focus={row.type === focus}>
+            <li data-tone={row.tone}>
               <span class="nd-row">
                 <span class="nd-line key">{row.key || 'all keys'}</span>
                 {@render value(row.asked, row.askedNote, row.missing ? row.tone : 'plain')}
@@ -49,7 +48,11 @@
       </div>
     {/each}
   </div>
-  {#if scene.foldedCount > 0}<button class="nd-link" onclick={onunfold}>Show {scene.foldedCount} more</button>{/if}
+  {#if scene.foldedCount > 0 || isUnfolded}
+    <button class="nd-link" aria-expanded={isUnfolded} onclick={() => (isUnfolded = !isUnfolded)}>
+      {isUnfolded ? 'Show fewer' : `Show ${scene.foldedCount} more`}
+    </button>
+  {/if}
 </div>
 
 <style>
@@ -104,9 +107,6 @@
     padding: calc(var(--pad) / 3) 6px;
     border-radius: var(--radius-s);
   }
-  .focus > .nd-row {
-    background: color-mix(in srgb, var(--accent) 10%, transparent);
-  }
   [data-tone='differs'] > .nd-row {
     background: var(--warn-tint);
   }
@@ -119,7 +119,7 @@
     max-width: 80%;
   }
   .label {
-    flex: 0 0 66px;
+    flex: 0 0 70px;
   }
   /* The end of a path tells most. */
   .name {
@@ -128,6 +128,9 @@
   .name + .value {
     flex: none;
     max-width: 35%;
+  }
+  button {
+    margin: 4px 10px 0;
   }
   .wraps .value {
     white-space: normal;

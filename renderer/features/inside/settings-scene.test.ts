@@ -35,3 +35,9 @@ it('folds many settings, but not the one that differs', () => {
   expect(sceneOf(settings).sources[0]!.rows.at(-1)).toMatchObject({ type: 'file', tone: 'differs' });
   expect(sceneOf(settings, true).foldedCount).toBe(0);
 });
+
+it('folds what is healthy and beside a step’s point', () => {
+  const settings: PodSetting[] = [variable, { ...file, ...old }, { ...variable, type: 'dns' }];
+  const { sources } = settingsScene(settings, { isSimulated: true, isUnfolded: false, focus: 'dns' });
+  expect(sources[0]!.rows.map(({ type }) => type)).toEqual(['file', 'dns']);
+});

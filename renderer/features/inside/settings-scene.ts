@@ -15,6 +15,9 @@ const LABELS: Readonly<Record<SettingType, string>> = {
   dns: 'DNS search',
 };
 
+/** A step that is about one type of row also shows those that belong with it. */
+const TOPICS: readonly (readonly string[])[] = [['variable', 'file'], ['command', 'arguments'], ['user', 'filesystem', 'account'], ['dns']];
+
 type Tone = 'failed' | 'differs' | 'plain';
 
 export interface SettingRow extends PodSetting {
@@ -38,7 +41,7 @@ export interface SettingsScene {
 export interface SettingsOptions {
   readonly isSimulated: boolean;
   readonly isUnfolded: boolean;
-  /** The rows that a step is about. */
+  /** The type of row that a step is about. */
   readonly focus?: string | undefined;
 }
 
@@ -49,7 +52,9 @@ export function settingsScene(settings: readonly PodSetting[], options: Settings
   const rankOf = ({ tone, type }: SettingRow): number =>
     [tone === 'failed', tone === 'differs', type === options.focus, true].indexOf(true);
   const ranked = rows.toSorted((one, other) => rankOf(one) - rankOf(other));
-  const shown = options.isUnfolded ? rows : thoseThatFit(ranked);
+  const topic = TOPICS.find((types) => types.includes(options.focus ?? ''));
+  const relevant = ranked.filter(({ type, tone }) => tone !== 'plain' || topic?.includes(type));
+  const shown = options.isUnfolded ? rows : thoseThatFit(topic && relevant.length > 0 ? relevant : ranked);
   const groups = groupBy(
     rows.filter((row) => shown.includes(row)),
     ({ source }) => titleOf(source),

@@ -102,6 +102,6 @@ function identity({ spec, container: { securityContext }, inputs, pod, image }: 
     { type: 'user', ...user, actual: inputs && (inputs.uid === 0 ? '0 (root)' : String(inputs.uid)) },
     ...(securityContext?.readOnlyRootFilesystem ? [filesystem] : []),
     { type: 'account', source: pod, key: 'serviceAccountName', asked: spec.serviceAccountName, actual: token },
-    { type: 'dns', source: pod, key: 'dnsPolicy', asked: spec.dnsPolicy, actual: inputs?.searchDomains.join(' ') },
+    { type: 'dns', source: pod, key: 'dnsPolicy', asked: spec.dnsPolicy, actual: inputs?.searchDomains.join(', ') },
   ];
 }
