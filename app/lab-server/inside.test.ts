@@ -5,6 +5,7 @@ import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { setDisposableTracker } from '../base/lifecycle/index.ts';
 import type { ControlPlaneInside } from '../contracts/explain/inside.ts';
 import { ControlPlaneReader } from '../explain/inside/control-plane.ts';
+import { nodeFacts } from '../explain/inside/node-facts.ts';
 import { podInside } from '../explain/inside/pod.ts';
 import { runOnNode } from '../grading/checks/on-node.ts';
 import { DELIVERY, manifest, podSpec, script, TestLab } from './testing.ts';
@@ -161,3 +162,14 @@ test('the cloud’s controllers are told from the others', async () => {
   expect(cloud?.reconciles[0]).toMatchObject({ loop: 'service-lb-controller', object: { name: 'front' } });
   expect(reconciles.map(({ loop }) => loop)).not.toContain('service-lb-controller');
 }, 60_000);
+
+test('a cluster whose machines cannot be read still tells what its API knows of a node', async () => {
+  const { explanations } = lab.context;
+  const apiOnly = { objects: explanations.objects, cluster: { capability: () => undefined } };
+  const { api, machine } = await nodeFacts(apiOnly as unknown as typeof explanations, 'control-plane', 'pods');
+  expect(machine).toHaveProperty('unreadable');
+  expect(api).toHaveProperty(
+    'pods',
+    expect.arrayContaining([expect.objectContaining({ pod: 'kube-system/etcd-control-plane', isMirror: true })]),
+  );
+});

@@ -12,6 +12,8 @@ export async function nodeComponentDetail(cluster: Cluster, id: string): Promise
     return rules && ({ node, rules } satisfies ProxyDetail);
   }
   if (component !== 'kubelet' && component !== 'container-runtime') return undefined;
+  // A real kubelet's workers cannot be read, so its node is left alone.
+  if (component === 'kubelet' && cluster.provider !== 'sim') return undefined;
   const machine = ifReadable(await facts?.pods(node));
   if (component === 'kubelet') {
     const pods = ifReadable(machine?.workers);

@@ -82,6 +82,16 @@ it('reads a set-up that is healthy, then edited, then failing', async () => {
   expect(failing.error).toMatch(/^failed to construct .*root.crt: no such file or directory$/);
 });
 
+it.each([
+  ['failing', '17:13:21'],
+  ['running', '17:13:30'],
+])('takes a kubelet that systemd started again at 17:13:21 for %s at %s', async (activity, time) => {
+  const { setup, execute } = nodeWith('setup');
+  const restarted = sample('setup').replace('MainPID', 'NRestarts=4\nMainPID');
+  execute.mockResolvedValue({ output: `${restarted}@@ now\n${Date.parse(`2026-12-31T${time}Z`) / 1_000}\n` });
+  expect(await setup(NODE)).toMatchObject({ kubelet: { activity } });
+});
+
 it('reads rules and routes', async () => {
   const network = ifReadable(await nodeWith('network').network(NODE))!;
   const rulesOf = (name: string) => ifReadable(network.rules)!.filter(({ service }) => service === name);

@@ -23,8 +23,9 @@ ctr() { timeout 10 ctr -n k8s.io "$@"; }`;
 const UNITS = String.raw`
 for unit in kubelet containerd; do
   section "unit $unit"
-  systemctl show $unit --timestamp=us+utc -p LoadState,ActiveState,SubState,UnitFileState,MainPID,NeedDaemonReload,ExecMainStartTimestamp
+  systemctl show $unit --timestamp=us+utc -p LoadState,ActiveState,SubState,UnitFileState,MainPID,NRestarts,NeedDaemonReload,ExecMainStartTimestamp
 done
+section now; date +%s
 section cri
 systemctl -q is-active containerd && ctr plugins ls | grep -E 'grpc.v1 +cri .* ok'
 section connections
@@ -73,7 +74,7 @@ for unit in kubelet containerd; do
   version $unit "$(command -v $unit)" --version
   version "running $unit" /proc/$(systemctl show $unit -p MainPID --value)/exe --version
   section "error $unit"
-  systemctl -q is-active $unit || journalctl -u $unit -n 20 -o cat | grep -E 'command failed|^containerd: |^Error: |Failed at step' | tail -n 1
+  journalctl -u $unit -n 30 -o cat | grep -E 'command failed|^containerd: |^Error: |Failed at step' | tail -n 1
 done
 version kubeadm "$(command -v kubeadm)" version -o short
 export KUBECONFIG=${KUBECONFIG}

@@ -20,6 +20,8 @@ import type {
 import { KUBECONFIG, KUBELET_CONFIG, RUNTIME_CONFIG } from './scripts.ts';
 import type { Sections } from './sections.ts';
 
+/** A program that keeps exiting runs for a moment at each try. */
+const SETTLES_MS = 3_000;
 const SET_BY_ENGINE = { unreadable: 'A kind node is a container, and gets this setting from outside.' };
 const OVERWRITTEN = { unreadable: 'The file has changed since the program read it.' };
 const NOT_ASKED = { unreadable: 'On kind, only the certificate in the file is read.' };
@@ -55,9 +57,17 @@ export function connectionsOf(sections: Sections): Pick<NodeSetup, 'servesCri' |
 
 export function activityOf(sections: Sections, unit: UnitName): UnitActivity {
   const state = sections.value(`unit ${unit}`, 'SubState') ?? '';
+  const isNew = Number(sections.text('now')) * 1_000 - startOf(sections, unit) < SETTLES_MS;
+  const isAnotherTry = state.startsWith('start') || (state === 'running' && isNew);
+  if (isAnotherTry && Number(sections.value(`unit ${unit}`, 'NRestarts')) > 1) return 'failing';
   if (state === 'running') return 'running';
   if (sections.value(`unit ${unit}`, 'LoadState') === 'not-found') return 'not-installed';
   return /^(failed|auto-restart)/.test(state) ? 'failing' : 'stopped';
+}
+
+function startOf(sections: Sections, unit: UnitName): number {
+  const [, day, time] = sections.value(`unit ${unit}`, 'ExecMainStartTimestamp')?.split(' ') ?? [];
+  return parseTime(`${day}T${time}Z`);
 }
 
 function versionOf(sections: Sections, program: string): string | undefined {
@@ -68,8 +78,7 @@ function unitFacts(sections: Sections, unit: UnitName): UnitFacts {
   const property = (name: string): string => sections.value(`unit ${unit}`, name) ?? '';
   const activity = activityOf(sections, unit);
   const isRunning = activity === 'running';
-  const [, day, time] = property('ExecMainStartTimestamp').split(' ');
-  const startedAt = parseTime(`${day}T${time}Z`);
+  const startedAt = startOf(sections, unit);
   const lastWords = sections
     .text(`error ${unit}`)
     .replace(/.* err="(.*)"$/, '$1')

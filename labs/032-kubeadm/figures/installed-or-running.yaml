@@ -16,7 +16,7 @@ run:
   - { as: reported, cel: "nodes.filter(n, n.metadata.name == 'worker-1')[0].status.nodeInfo.kubeletVersion" }
   - { as: worker, inside: { node: worker-1, part: setup } }
 draw:
-  - node: { of: worker, details: [kubelet] }
+  - node: { of: worker }
 outcomes:
   - for: { THEN: only installed }
     claim: reported == 'v${SIMULATED_VERSION}'

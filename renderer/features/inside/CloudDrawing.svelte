@@ -5,4 +5,9 @@
   const { inside, cluster, isStopped }: DrawingProps = $props();
 </script>
 
-<ControllerDrawing inside={{ ...inside, ...inside.cloud }} {cluster} {isStopped} isCloud />
+<ControllerDrawing
+  inside={{ ...inside, reconciles: inside.cloud?.reconciles ?? [], loops: inside.cloud?.loops }}
+  {cluster}
+  {isStopped}
+  isCloud
+/>

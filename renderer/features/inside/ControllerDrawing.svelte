@@ -93,7 +93,7 @@
       The API server reports each write as a watch event
     </span>
   </div>
-  {#if present}
+  {#if present && !props.isCloud}
     <div class="in-row present">
       <HealthIcon health={HEALTH[present.state]} />
       <span><b>Now:</b> {present.ref.kind} {present.ref.name} {present.wanted}, {present.actual}</span>

@@ -54,12 +54,7 @@
     {/snippet}
     {#if scene && chosen}
       {@const status = chosen.state === 'running' ? '' : chosen.status}
-      <PodSettings
-        {scene}
-        container={chosen.name}
-        status={isSimulated ? status : 'values not read'}
-        bind:isUnfolded
-      />
+      <PodSettings {scene} container={chosen.name} status={isSimulated ? status : 'values not read'} bind:isUnfolded />
     {:else}
       <PodContainers {pod} {inside} {containers} />
     {/if}

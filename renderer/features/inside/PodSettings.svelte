@@ -13,7 +13,7 @@
 </script>
 
 {#snippet value(text: string | undefined, note: string, tone: string)}
-  {#if text !== undefined}<b class="nd-line value" title={text}>{text || '""'}</b>{/if}
+  {#if text !== undefined}<b class="in-line value" title={text}>{text || '""'}</b>{/if}
   {#if note}<span class="note nd-{tone === 'plain' ? 'quiet' : tone}">{note}</span>{/if}
 {/snippet}
 
@@ -21,7 +21,7 @@
   <div class="settings">
     <div class="nd-card container" class:absent={status}>
       <div class="nd-row">
-        <b class="nd-line in-hue">Container {container}</b><span class="nd-quiet nd-end">{status}</span>
+        <b class="in-line in-hue">Container {container}</b><span class="nd-quiet nd-end">{status}</span>
       </div>
     </div>
     {#each scene.sources as { title, kind, rows } (title)}
@@ -33,13 +33,13 @@
           {#each rows as row, index (index)}
             <li data-tone={row.tone}>
               <span class="nd-row">
-                <span class="nd-line key">{row.key || 'all keys'}</span>
+                <span class="in-line key" title={row.key}>{row.key || 'all keys'}</span>
                 {@render value(row.asked, row.askedNote, row.missing ? row.tone : 'plain')}
               </span>
               <span class="nd-arrow nd-{row.tone}" role="img" aria-label="becomes"></span>
               <span class="nd-row" class:wraps={row.type === 'dns'}>
                 <span class="nd-quiet label">{row.label}</span>
-                {#if row.name}<span class="nd-line name" title={row.name}><bdi>{row.name}</bdi></span>{/if}
+                {#if row.name}<span class="in-line name" title={row.name}><bdi>{row.name}</bdi></span>{/if}
                 {@render value(row.actual, row.actualNote, row.tone)}
               </span>
             </li>
@@ -57,8 +57,8 @@
 
 <style>
   .settings {
-    --left: 36%;
-    --arrow: 36px;
+    --left: max(36%, 200px);
+    --arrow: 5%;
     position: relative;
     display: grid;
     gap: calc(var(--pad) + 2px);
@@ -116,7 +116,7 @@
   .key,
   .note {
     flex: none;
-    max-width: 80%;
+    max-width: 72%;
   }
   .label {
     flex: 0 0 70px;
@@ -127,7 +127,7 @@
   }
   .name + .value {
     flex: none;
-    max-width: 35%;
+    max-width: 30%;
   }
   button {
     margin: 4px 10px 0;

@@ -20,6 +20,7 @@ export function reconcileSentence(
 ): string {
   if (isCloud && isStopped)
     return 'It is not running, so nothing compares Services and Nodes with what the provider has.';
+  if (isCloud && !reconcile && !inside.loops) return 'Orrery has seen no cloud controller at work in this cluster.';
   if (isCloud && !reconcile) return 'Create a Service of type LoadBalancer to see a controller run this loop.';
   if (isStopped) return 'The controller manager is not running, so nothing compares what is wanted with what is there.';
   if (!reconcile)

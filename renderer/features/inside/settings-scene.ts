@@ -16,7 +16,12 @@ const LABELS: Readonly<Record<SettingType, string>> = {
 };
 
 /** A step that is about one type of row also shows those that belong with it. */
-const TOPICS: readonly (readonly string[])[] = [['variable', 'file'], ['command', 'arguments'], ['user', 'filesystem', 'account'], ['dns']];
+const TOPICS: readonly (readonly string[])[] = [
+  ['variable', 'file'],
+  ['command', 'arguments'],
+  ['user', 'filesystem', 'account'],
+  ['dns'],
+];
 
 type Tone = 'failed' | 'differs' | 'plain';
 

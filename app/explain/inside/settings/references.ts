@@ -79,14 +79,17 @@ export class References {
     const encoded = kind === 'Secret' ? object?.data : withBinary && object?.binaryData;
     const values = new Map(kind === 'Secret' ? [] : Object.entries(object?.data ?? {}));
     for (const [key, value] of Object.entries(encoded || {})) values.set(key, Buffer.from(value, 'base64').toString());
-    const items = selector.items ?? (object ? [...values.keys()] : ['']).map((key) => ({ key, path: key }));
+    // A real cluster's Secrets are watched without their data, but the server counts their keys.
+    const isWithheld = object && !object.data && kind === 'Secret' && this.#objects.cells(object)['Data'] !== '0';
+    const isKnown = this.#objects.knows(kind) && !isWithheld;
+    const items = selector.items ?? (object && isKnown ? [...values.keys()] : ['']).map((key) => ({ key, path: key }));
     return items.map(({ key, path: name }) => ({
       source,
       key,
       name,
       value: values.get(key),
       isOptional: selector.optional,
-      ...(!values.has(key) && this.#objects.knows(kind) && { missing: object ? 'key' : 'object' }),
+      ...(!values.has(key) && isKnown && { missing: object ? 'key' : 'object' }),
     }));
   }
 }

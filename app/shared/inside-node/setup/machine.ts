@@ -12,7 +12,7 @@ export function kernelGroup({ forwarding, swap, kubelet }: NodeSetup): SetupGrou
     id: 'kernel',
     head: {
       name: 'Kernel',
-      disk: plain(files.join(', ') || 'defaults'),
+      disk: isUnreadable(forwarding.isOnAfterBoot) ? UNKNOWN : plain(files.join(', ') || 'defaults'),
       effect: plain(`forwarding ${onOrOff(forwarding.isOn)}, swap ${onOrOff(swap.isOn)}`),
       about: 'The running kernel agrees with the files that the next boot reads.',
       isSummary: true,

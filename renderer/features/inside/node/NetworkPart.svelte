@@ -23,7 +23,7 @@
         {#if moreEndpoints > 0}<div class="nd-quiet">and {moreEndpoints} more</div>{/if}
       </div>
     </div>
-    <div class="name"><b>kube-proxy</b><Said words={proxy.state} /></div>
+    <div class="label"><b>kube-proxy</b><Said words={proxy.state} /></div>
     <div class="proxy">
       <Emblem of="kube-proxy" size={34} isSolid={proxy.isRunning === true} />
       <i class="writes" class:stopped={isStopped}></i>
@@ -69,7 +69,7 @@
   .service b {
     color: var(--part-apiserver);
   }
-  .name,
+  .label,
   .written {
     display: grid;
     grid-area: name;
@@ -141,7 +141,7 @@
     .top {
       grid-template: 'service service service' auto '. proxy name' 34px '. proxy written' 26px / 16px var(--rule) 1fr;
     }
-    .name,
+    .label,
     .written {
       padding-left: 4px;
       text-align: left;

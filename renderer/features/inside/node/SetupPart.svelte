@@ -34,7 +34,7 @@
   {@const { name, disk, effect, was, isNew, parent, error } = row}
   {@const isMarked = was !== undefined || isNew || (!group && pointedAt.includes(name))}
   <div class="columns line {effect.tone}" class:head={group} class:marked={isMarked} role="row">
-    <div class="name" class:nd-line={!group} class:setting={parent} title={name} role="rowheader">
+    <div class="label" class:nd-line={!group} class:setting={parent} title={name} role="rowheader">
       {#if group}{@render title(group)}{:else}{name.replace(/^authentication\./, '')}{/if}
     </div>
     {@render cell(disk, was?.disk, isNew)}
@@ -47,7 +47,7 @@
 {#if groups.length > 0}
   <div class="setup" class:fills={folded.length + omitted === 0} role="table" aria-label="Set-up">
     <div class="columns nd-heading headings" role="row">
-      <span class="name" role="columnheader" aria-label="Name"></span>
+      <span class="label" role="columnheader" aria-label="Name"></span>
       <span role="columnheader">On disk</span><i aria-hidden="true"></i><span role="columnheader">In effect</span>
     </div>
     {#each groups as group (group.id)}
@@ -104,10 +104,10 @@
   .head {
     padding-block: 4px;
   }
-  .line:not(.head) .name {
+  .line:not(.head) .label {
     padding-left: 26px;
   }
-  .line .name.setting {
+  .line .label.setting {
     margin-left: 27px;
     padding-left: 6px;
     border-left: 2px solid var(--edge);
@@ -151,10 +151,10 @@
     .columns {
       grid-template-columns: minmax(0, 1fr) 18px minmax(0, 1fr);
     }
-    .name {
+    .label {
       grid-column: 1 / -1;
     }
-    .line:not(.head) .name {
+    .line:not(.head) .label {
       margin: 0;
       padding: 0;
       border: 0;
