@@ -4,6 +4,7 @@
   import { isInFocus } from '../../../app/shared/diagram/focus.ts';
   import { boxStyle } from '../../../app/shared/diagram/geometry.ts';
   import type { OwnerColors } from '../../../app/shared/diagram/workloads.ts';
+  import { textMeasurer } from '../../diagram/measure-text.ts';
   import { useSession } from '../../workspace/session.svelte.ts';
   import MapGlyph from '../map/MapGlyph.svelte';
   import type { DrawnNode } from './apps.ts';
@@ -24,7 +25,9 @@
 
   /** Many Pods overlap, like a hand of cards, and the status counts them. */
   const SLOT = { size: 15, pitch: 16, most: 8, room: 48 };
-  const { ref, health } = $derived(app.workload);
+  /** The card's border and padding, and the gap after the slots. */
+  const CHROME = 22;
+  const { ref, health, briefStatus } = $derived(app.workload);
   const status = $derived(statusWords(app.workload));
   const failure = $derived(failureOf(app));
   const pods = $derived(
@@ -34,6 +37,8 @@
       .slice(-SLOT.most),
   );
   const pitch = $derived(Math.min(SLOT.pitch, (SLOT.room - SLOT.size) / Math.max(1, pods.length - 1)));
+  const slotsWidth = $derived((pods.length - 1) * pitch + SLOT.size);
+  const fits = $derived(textMeasurer()(status.text, 'caption') <= block.width - slotsWidth - CHROME);
   const label = $derived(
     [`App of ${ref.kind} ${ref.name}`, status.text, failure ?? appText(app).map(({ text }) => text)].flat().join(', '),
   );
@@ -59,7 +64,7 @@
   </span>
   <span class="card-row status">
     {#if pods.length > 0}
-      <span class="slots" style:width="{(pods.length - 1) * pitch + SLOT.size}px">
+      <span class="slots" style:width="{slotsWidth}px">
         {#each pods as pod, index (index)}
           <MapGlyph
             glyph={{ kind: 'slot', state: pod.health, x: index * pitch, y: 0, width: SLOT.size, height: SLOT.size }}
@@ -69,7 +74,7 @@
         {/each}
       </span>
     {/if}
-    <span class="view-caption" data-tone={status.tone}>{status.text}</span>
+    <span class="view-caption" data-tone={status.tone}>{fits ? status.text : (briefStatus ?? status.text)}</span>
   </span>
   {#each block.lines as { text, tone }, index (index)}<span class="view-caption" data-tone={tone}>
       {`${text} `}

@@ -72,6 +72,7 @@
         height: size.height / (isCompact ? COMPACT.scale : 1),
         isCompact,
         choices,
+        showsLabels: stage.showsLabels,
         selected: stage.inspector.selectedObject,
         nameAllPods: viewOptions.nameAllPods,
         labelKeys: commandKeys ?? (stage.showsLabels ? [] : undefined),

@@ -24,7 +24,16 @@ export interface SizedBlock extends Block, Size {
 }
 
 /** These follow the styles of cards.css. */
-const CARD = { chrome: 18, icon: 16, minWidth: 120, maxWidth: 336, height: 39, appHeight: 42, textWidth: 176 };
+const CARD = {
+  chrome: 18,
+  icon: 16,
+  minWidth: 120,
+  maxWidth: 336,
+  height: 39,
+  appHeight: 42,
+  textWidth: 176,
+  chipWidth: 210,
+};
 const MAX_LINES = { card: 6, failure: 3 };
 const STACK = { padding: 4, header: 19, minWidth: 150, maxWidth: 340 };
 /** Widths change in steps, so that a new status or random suffix rarely moves anything. */
@@ -119,7 +128,7 @@ function cardFace(
     measure(heading, 'caption') + 2 * CARD.icon,
     measure(ref.name, 'title'),
     ...text.map((words) => Math.min(CARD.textWidth, measure(words.text, 'caption'))),
-    ...chips.map((chip) => Math.min(CARD.textWidth, chipWidth(chip, measure))),
+    ...chips.map((chip) => Math.min(CARD.chipWidth, chipWidth(chip, measure))),
   );
   const width = cellWidth ?? Math.max(minWidth, roundUp(clamp(wanted + CARD.chrome, CARD.minWidth, CARD.maxWidth)));
   const inner = width - CARD.chrome;

@@ -140,6 +140,15 @@ test('the app that a step is about does not fold', () => {
   expect(ids.filter((id) => id.startsWith('app '))).toHaveLength(9);
 });
 
+test('a selector from kubectl redraws no folded card, and the Labels switch adds their labels', () => {
+  const { nodes, edges } = tenServices();
+  const graph = { edges, nodes: nodes.map((node) => ({ ...node, labels: { tier: 'web' } })) };
+  const layouter = new GraphLayouter();
+  const firstCard = (more: object) => layouter.layOut(graph, { ...LAPTOP, ...more }).islands[0]!.content;
+  expect(firstCard({})).toBe(firstCard({ labelKeys: ['tier'] }));
+  expect(firstCard({ labelKeys: [], showsLabels: true }).blocks[0]!.chips).toHaveLength(1);
+});
+
 test('apps that a rollout has folded stay folded after it', () => {
   const layouter = new GraphLayouter();
   const isFolded = (revisions: number[]) =>

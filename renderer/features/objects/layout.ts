@@ -26,6 +26,8 @@ export interface ObjectsLayout extends Packing {
 export interface LayoutOptions extends BlockOptions, Size {
   /** Apps with these objects never fold. */
   readonly subject?: readonly string[];
+  /** The Labels switch is on. */
+  readonly showsLabels?: boolean;
   readonly selected?: ObjectRef | undefined;
   /** Whether the learner has opened or closed an app, by its id. */
   readonly choices?: ReadonlyMap<string, boolean>;
@@ -53,7 +55,7 @@ export class GraphLayouter {
       apps.length,
       options.width,
       options.height,
-      options.labelKeys,
+      options.showsLabels,
       options.nameAllPods,
     ]);
     const layout = this.#whole(graph, apps, situation, options) ?? this.#folded(graph, apps, options);
@@ -112,11 +114,16 @@ export class GraphLayouter {
   /** @param widths receives those of its blocks */
   #arrange(island: Island, options: LayoutOptions, widths: Map<string, number>): { key: string; layout: IslandLayout } {
     const cellWidth = island.blocks.length === 1 ? options.cellWidth : undefined;
-    const sized = island.blocks.map((block) => sizeBlock(block, { ...options, cellWidth }, this.#widths.get(block.id)));
+    // A selector from kubectl only lights folded cards. Labels on each would move the whole grid.
+    const ofFoldedCards = options.showsLabels ? [] : undefined;
+    const labelKeys = island.blocks[0]!.members[0]!.app ? ofFoldedCards : options.labelKeys;
+    const sized = island.blocks.map((block) =>
+      sizeBlock(block, { ...options, cellWidth, labelKeys }, this.#widths.get(block.id)),
+    );
     if (!cellWidth) for (const { id, width } of sized) widths.set(id, width);
     const shape = shapeOf(island, sized);
     const shapeKey = JSON.stringify(shape);
-    const key = shapeKey + JSON.stringify([options.labelKeys, island.blocks, island.bundles.map(({ edges }) => edges)]);
+    const key = shapeKey + JSON.stringify([labelKeys, island.blocks, island.bundles.map(({ edges }) => edges)]);
     const { id } = sized[0]!;
     const known = this.#islands.get(id);
     if (known?.key === key) return known;

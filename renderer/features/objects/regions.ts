@@ -148,6 +148,7 @@ function packAround(
 function inOrder(used: readonly (string | undefined)[], empty: readonly string[]): (string | undefined)[] {
   const names = used.flatMap((name) => name ?? []).sort();
   const own = names.filter((name) => !isSystemNamespace(name));
+  if (own.length === 0) return [...names, ...used.filter((name) => !name), ...empty];
   return [...own, ...used.filter((name) => !name), ...empty, ...names.filter(isSystemNamespace)];
 }
 
