@@ -8,6 +8,7 @@ import { expect, test } from 'vitest';
 
 const ROOT = path.join(import.meta.dirname, '../..');
 const MAX_GUIDE_WORDS = 10_000;
+const MAX_MANUAL_WORDS = 50_000;
 
 /** @param {string} page relative to the repository @returns {string} */
 const read = (page) => readFileSync(path.join(ROOT, page), 'utf8');
@@ -66,4 +67,9 @@ test('the guide stays short', () => {
   const guide = docs.filter((page) => path.posix.dirname(page) === 'docs');
   const words = guide.flatMap((page) => read(page).trim().split(/\s+/));
   expect(words.length, 'Move details to docs/reference').toBeLessThanOrEqual(MAX_GUIDE_WORDS);
+});
+
+test('the whole manual stays short', () => {
+  const words = docs.flatMap((page) => read(page).trim().split(/\s+/));
+  expect(words.length, 'Cut what repeats the screen, a test or another page').toBeLessThan(MAX_MANUAL_WORDS);
 });
