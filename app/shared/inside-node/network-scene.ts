@@ -228,8 +228,8 @@ function sentenceOf(
 ): string {
   if (isUnreadable(machine)) return machine.unreadable;
   if (isUnreadable(machine.rules)) return machine.rules.unreadable;
-  if (direct?.outcome === 'connected' && direct.at >= (machine.writtenAt ?? 0))
-    return `The request to ${direct.dialled.address} needed no rule, only a route.`;
+  if (pair?.difference && direct?.outcome === 'connected')
+    return `The rule for ${lastPart(pair.name)} is ${pair.rule ? 'out of date' : 'missing'}, but ${direct.dialled.address} needed only a route.`;
   if (pair?.difference) return pair.difference;
   if (!pair?.rule) return 'This node has no rules for Services.';
   if (!machine.isProxyRunning) return 'kube-proxy is stopped, but the kernel goes on applying the rule that it wrote.';

@@ -29,7 +29,8 @@ function compared(row: SetupRow, old: SetupRow): SetupRow {
   if (old.disk.tone === 'quiet') return { ...row, isNew: row.disk.tone !== 'quiet' };
   if (row.isSummary) return row;
   const disk = old.disk.text === row.disk.text ? undefined : old.disk.text;
+  const isRepaired = isTrouble(old.effect) && !isTrouble(row.effect) && !old.isUnderway && !row.parent;
   // What follows a comma said what was wrong with that state.
-  const effect = isTrouble(old.effect) && !isTrouble(row.effect) ? old.effect.text.split(',')[0] : undefined;
+  const effect = isRepaired ? old.effect.text.split(',')[0] : undefined;
   return disk === undefined && effect === undefined ? row : { ...row, was: { disk, effect } };
 }

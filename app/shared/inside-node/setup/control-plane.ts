@@ -41,14 +41,14 @@ function manifestRows(manifest: ManifestFile, { sandboxes }: NodePods): SetupRow
     .find(({ state }) => state === 'running');
   const flags = settingRows(name, flagsOf(manifest.command), running?.process && flagsOf(running.process.command));
   const disk = plain(tagOf(manifest.image));
-  const rows = (rest: Pick<SetupRow, 'effect' | 'problem'>): SetupRow[] => [{ name, disk, ...rest }, ...flags];
+  const rows = (rest: Pick<SetupRow, 'effect' | 'problem' | 'isUnderway'>): SetupRow[] => [{ name, disk, ...rest }, ...flags];
   if (isUnreadable(sandboxes)) return rows({ effect: UNKNOWN });
   if (!running) return rows({ effect: failed('not running'), problem: `${name} has a manifest, but does not run.` });
   const tag = tagOf(running.image);
   if (tag === disk.text && flags.every(({ effect }) => effect.tone !== 'differs'))
     return rows({ effect: good(`running ${tag}`) });
   const problem = `${manifest.name} has changed, and the kubelet has not yet replaced its container.`;
-  return rows({ effect: differs(`old container, ${tag}`), problem });
+  return rows({ effect: differs(`old container, ${tag}`), problem, isUnderway: true });
 }
 
 function flagsOf(command: readonly string[] = []): FileSettings {

@@ -16,6 +16,8 @@ export interface SetupRow {
   readonly parent?: string | undefined;
   /** It only sums up the rows below it. */
   readonly isSummary?: boolean;
+  /** Its difference ends by itself, and is no earlier state worth showing. */
+  readonly isUnderway?: boolean;
   /** What has changed since the step began, as it was then. */
   readonly was?: { readonly disk?: string | undefined; readonly effect?: string | undefined } | undefined;
   readonly isNew?: boolean;
