@@ -38,11 +38,13 @@ function nodeOfPod(start: string, pods: readonly PodView[]): string | undefined 
   return placed.find(({ name, namespace }) => name === found?.name && namespace === found.namespace)?.node;
 }
 
-/** The Pods that a step names, or whose workload it names. */
+/** The Pods that a step names, whether or not they exist, and those of its workloads. */
 export function subjectPods(subject: readonly string[], { pods }: ClusterSnapshot): string[] {
-  return pods
-    .filter(({ name, workload = '' }) => subject.includes(`Pod/${name}`) || subject.includes(workload))
+  const named = subject.flatMap((entry) => /^Pod\/(.+)/.exec(entry)?.[1] ?? []);
+  const owned = pods
+    .filter(({ workload = '' }) => subject.includes(workload))
     .map(({ namespace, name }) => `${namespace}/${name}`);
+  return [...named, ...owned];
 }
 
 /** A Pod on the node's network shares the node's address, which then names the node. */

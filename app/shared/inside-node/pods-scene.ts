@@ -40,6 +40,8 @@ const MAX_IMAGES = 2;
 const UNKNOWN_ACTOR: Actor = { isRunning: undefined, state: quiet('not known') };
 
 const isSystem = ({ pod }: PodRow): boolean => isSystemNamespace(namespaceOf(pod));
+const isAmong = (subject: readonly string[], { pod }: PodRow): boolean =>
+  subject.includes(pod) || subject.includes(lastPart(pod));
 const hasTrouble = ({ status, note }: PodRow): boolean => isTrouble(status) || note !== undefined;
 const showsMirror = (row: PodRow): boolean => row.source === 'file' && row.isAsked && row.pod !== '' && !isSystem(row);
 
@@ -85,9 +87,9 @@ export function podsScene(facts: NodeFacts<'pods'>, focus: NodeFocus): PodsScene
 
 /** The step's Pods, those in trouble, and the learner's own unless the step is about others. */
 function featuredOf(rows: readonly PodRow[], subject: readonly string[]): PodRow[] {
-  const named = rows.filter(({ pod }) => subject.includes(pod));
+  const named = rows.filter((row) => isAmong(subject, row));
   const own = rows.filter((row) => !isSystem(row));
-  const others = named.length > 0 ? [] : [...own.filter(showsMirror), ...own];
+  const others = subject.length > 0 ? [] : [...own.filter(showsMirror), ...own];
   return [...new Set([...named, ...own.filter(hasTrouble), ...rows.filter(hasTrouble), ...others])];
 }
 
@@ -102,7 +104,7 @@ function fitted(rows: readonly PodRow[], featured: readonly PodRow[], focus: Nod
     room -= more;
     shown.set(row, isOpen);
   }
-  for (const row of featured.filter(({ pod }) => focus.subject.includes(pod))) place(row, true);
+  for (const row of featured.filter((one) => isAmong(focus.subject, one))) place(row, true);
   for (const row of featured) place(row, false);
   for (const row of rows.filter((one) => one.source === 'file' || !isSystem(one))) place(row, false);
   for (const row of featured) place(row, true);

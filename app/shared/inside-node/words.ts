@@ -37,7 +37,7 @@ export interface Actor {
 export interface NodeFocus {
   /** What is unfolded: a Pod, groups and rows of the set-up, or a Service. */
   readonly details: readonly string[];
-  /** The Pods that a step is about, as `namespace/name`. */
+  /** The Pods that a step is about, as `name` or `namespace/name`. */
   readonly subject: readonly string[];
   /** Of Pods and nodes, by their address. */
   readonly names: Readonly<Record<string, string>>;

@@ -41,7 +41,10 @@ function manifestRows(manifest: ManifestFile, { sandboxes }: NodePods): SetupRow
     .find(({ state }) => state === 'running');
   const flags = settingRows(name, flagsOf(manifest.command), running?.process && flagsOf(running.process.command));
   const disk = plain(tagOf(manifest.image));
-  const rows = (rest: Pick<SetupRow, 'effect' | 'problem' | 'isUnderway'>): SetupRow[] => [{ name, disk, ...rest }, ...flags];
+  const rows = (rest: Pick<SetupRow, 'effect' | 'problem' | 'isUnderway'>): SetupRow[] => [
+    { name, disk, ...rest },
+    ...flags,
+  ];
   if (isUnreadable(sandboxes)) return rows({ effect: UNKNOWN });
   if (!running) return rows({ effect: failed('not running'), problem: `${name} has a manifest, but does not run.` });
   const tag = tagOf(running.image);
@@ -67,6 +70,6 @@ function certificateRow({ path, notAfter, servedNotAfter }: CertificateFacts, no
   if (servedNotAfter === undefined) return { ...row, effect: NOTHING };
   if (isUnreadable(servedNotAfter)) return { ...row, effect: UNKNOWN };
   if (servedNotAfter === notAfter) return { ...row, effect: plain('presented to clients') };
-  const problem = 'A new certificate is on disk, but the API server still presents the old one.';
+  const problem = 'The simulated API server keeps the old certificate until it restarts. A real one reloads this file.';
   return { ...row, effect: differs('still the old one'), problem };
 }

@@ -88,7 +88,8 @@ function fitted(all: readonly DrawnGroup[], focus: NodeFocus): Pick<SetupScene, 
     rows.length === 0 && !hasTrouble(head) && !head.was && head.disk.tone === 'plain' && !focus.details.includes(id);
   let groups = all;
   const fits = (): boolean => heightOf(groups) + HEIGHT.head <= focus.height;
-  for (const group of all.filter(isBeside)) if (!fits()) groups = groups.filter((one) => one !== group);
+  const kubeletLast = all.filter(isBeside).sort((a, b) => Number(a.id === 'kubelet') - Number(b.id === 'kubelet'));
+  for (const group of kubeletLast) if (!fits()) groups = groups.filter((one) => one !== group);
   const folded = all.filter((group) => !groups.includes(group)).map(({ id, head }) => ({ id, name: head.name }));
 
   const rows = groups.flatMap((group) => group.rows);

@@ -35,7 +35,7 @@ function unitGroup(name: UnitName, unit: UnitFacts, setup: NodeSetup): SetupGrou
   const installed = setup.packages.find((one) => one.name === name);
   const disk = packageWords(installed);
   if (unit.activity === 'not-installed') return { id: name, head: { name, disk, effect: NOTHING }, rows: [] };
-  const about = `${SUBJECTS[name]} is started by systemd, and reads its files only then.`;
+  const about = `${SUBJECTS[name]} is a package, not a Pod. systemd starts it, and it reads its configuration only then.`;
   return {
     id: name,
     head: { name, disk, about, ...processOf(name, unit, installed?.version) },

@@ -136,7 +136,7 @@
     .network {
       --client: 0px;
       --dialled: 16px;
-      --target: 104px;
+      --target: 92px;
     }
     .top {
       grid-template: 'service service service' auto '. proxy name' 34px '. proxy written' 26px / 16px var(--rule) 1fr;

@@ -77,7 +77,9 @@
   {/if}
 </div>
 {#if process}<Process {process} />{/if}
-{#if isUnfolded && onunfold}<button class="nd-link back" onclick={() => onunfold([])}>Back to the overview</button>{/if}
+{#if isUnfolded && onunfold}<button class="nd-link back" class:beside={process} onclick={() => onunfold([])}>
+    Back to the overview
+  </button>{/if}
 
 <style>
   /* Each Pod's arrow crosses two lanes: the kubelet's and containerd's. */
@@ -205,6 +207,14 @@
   }
   .back {
     margin-top: 4px;
+  }
+  /* It takes no line of its own, which a low pane would lack. */
+  .back.beside {
+    position: absolute;
+    top: 0;
+    right: 0;
+    z-index: 2;
+    margin: 0;
   }
   @container node (width < 500px) {
     .pods {

@@ -45,7 +45,12 @@
 {/snippet}
 
 {#if groups.length > 0}
-  <div class="setup" class:fills={folded.length + omitted === 0} role="table" aria-label="Set-up">
+  <div
+    class="setup"
+    class:fills={folded.length + omitted === 0 && groups.some(({ isOpen }) => isOpen !== undefined)}
+    role="table"
+    aria-label="Set-up"
+  >
     <div class="columns nd-heading headings" role="row">
       <span class="label" role="columnheader" aria-label="Name"></span>
       <span role="columnheader">On disk</span><i aria-hidden="true"></i><span role="columnheader">In effect</span>
