@@ -4,13 +4,16 @@ import { isSystemNamespace } from '../namespaces.ts';
 
 /**
  * What a step's `inside` means now. `Pod/web` is the Pod of that name, or else the newest whose name begins so.
- * Undefined while there is none.
+ * Of several with that name, it is the one in `default`. Undefined while there is none.
  */
 export function openedBy(inside: string, pods: readonly PodView[]): ObjectRef | string | undefined {
   const [kind, start = ''] = inside.split('/');
   if (kind !== 'Pod') return inside;
   const rankOf = ({ name, deleting, namespace }: PodView): number =>
-    4 * Number(isSystemNamespace(namespace)) + 2 * Number(name !== start) + Number(deleting);
+    8 * Number(isSystemNamespace(namespace)) +
+    4 * Number(name !== start) +
+    2 * Number(deleting) +
+    Number(name === start && namespace !== 'default');
   const [pod] = pods
     .filter(({ name }) => name.startsWith(start))
     .sort((a, b) => rankOf(a) - rankOf(b) || (b.createdAt ?? '').localeCompare(a.createdAt ?? ''));
