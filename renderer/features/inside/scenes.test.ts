@@ -15,13 +15,12 @@ function propsOf(inside: Partial<ControlPlaneInside>, pods: readonly Partial<Pod
   };
 }
 
-test('Pods and four components can be opened', () => {
-  const ids = ['etcd/member-2', 'kube-scheduler', 'kubelet/worker-1'];
-  expect(ids.map((id) => canLookInside({ type: 'component', id }))).toEqual([true, true, false]);
-  expect(['Pod', 'Node'].map((kind) => canLookInside({ type: 'object', ref: { kind, name: 'a' } }))).toEqual([
-    true,
-    false,
-  ]);
+test('Pods, nodes and components can be opened', () => {
+  const ids = ['etcd/member-2', 'kube-scheduler', 'kubelet/worker-1', 'cloud-controller-manager', 'program'];
+  expect(ids.map((id) => canLookInside({ type: 'component', id }))).toEqual([true, true, true, true, false]);
+  expect(['Pod', 'Node', 'Service'].map((kind) => canLookInside({ type: 'object', ref: { kind, name: 'a' } }))).toEqual(
+    [true, true, false],
+  );
 });
 
 test('sidecars start before the app and stop after it, in reverse', () => {
