@@ -146,3 +146,10 @@ test('any half-typed text gives positions inside it', async () => {
   });
   await fc.assert(property, { seed: 1, numRuns: 100 });
 });
+
+test('a field that leaves an unindented list lines up with the key of that list', async () => {
+  const text = `${POD.split('spec:')[0]}spec:\n  containers:\n  - name: web\n    image: nginx\n    groups:\n    - a\n`;
+  expect((await firstError(text))?.message).toBe(
+    'Remove 2 spaces before "groups", so that it lines up with "containers".',
+  );
+});

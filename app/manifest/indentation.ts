@@ -199,7 +199,9 @@ function describeDash(rows: readonly Row[], move: Move): string {
 /** Names the row's sibling, or else its parent. */
 function placeOf(rows: readonly Row[], index: number): string {
   const row = rows[index]!;
-  const outer = rows.slice(0, index).findLast(({ indent }) => indent <= row.indent);
+  // A list may start in the column of its key, so a field is placed by the keys above it, not by their dashes.
+  const columnOf = (above: Row): number => (row.text.startsWith('-') ? above.indent : keyColumn(above));
+  const outer = rows.slice(0, index).findLast((above) => columnOf(above) <= row.indent);
   if (!outer) return '';
   const isSibling = row.text.startsWith('-')
     ? outer.text.startsWith('-') && outer.indent === row.indent

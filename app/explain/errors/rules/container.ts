@@ -12,7 +12,7 @@ const MISSING_FILE =
 const SHELL_NEVER_STARTED = /OCI runtime exec failed/;
 const OUTSIDE = /^(kubectl|k|helm|lab|docker)$/;
 
-function notRunning(command: Command): Advice {
+async function notRunning(command: Command): Promise<Advice> {
   const [pod] = podsOf(command, targetObject(command));
   if (!pod) return undefined;
   const { name } = pod.metadata;
@@ -24,10 +24,12 @@ function notRunning(command: Command): Advice {
     return { explanation: `${said} Time is paused, so it cannot start.`, fix: 'lab clock resume' };
   if (status === 'Running') return `The container of Pod ${name} was not running at that moment. Try again.`;
   const logs = `kubectl logs ${name}${container ? ` -c ${command.quote(container)}` : ''}${command.namespaceFlag()}`;
+  const cause = await faultIn(command, pod);
   if (/^(Completed|Error|CrashLoopBackOff)$/.test(status))
-    return { explanation: `${said} Its log shows what it printed before it exited.`, fix: logs, topic };
+    return { explanation: `${said} Its log shows what it printed before it exited.`, cause, fix: logs, topic };
   return {
     explanation: `${said} Its events say what it is waiting for.`,
+    cause,
     fix: `kubectl describe ${mention(command, 'Pod', name)}`,
     topic,
   };
