@@ -84,6 +84,10 @@
     layout &&
       frameOf(layout, stage.step.subject, { width: size.width / COMPACT.scale, height: size.height / COMPACT.scale }),
   );
+  // A new subject must not change the scale of a picture that is legible as a whole.
+  const fitsWhole = $derived(
+    layout && Math.min(size.width / layout.width, size.height / layout.height) >= LEGIBLE_SCALE,
+  );
   let drawnIds: ReadonlySet<string> | undefined;
   let drawnCommand: string | undefined;
   /** The app that was just unfolded, or the island with the objects of the hop or of a new selector, or without a subject, with one that has just appeared. */
@@ -132,7 +136,7 @@
       content={layout}
       maxScale={clamp(size.width / NATURAL_WIDTH, 1.1, MAX_SCALE)}
       minScale={layout.isFolded && !isCompact && !subjectFrame ? LEGIBLE_SCALE : undefined}
-      frames={subjectFrame}
+      frames={fitsWhole ? undefined : subjectFrame}
       follows={followed}
       overflowScale={isCompact ? COMPACT.scale : 1}
       bind:this={zoom}
