@@ -52,7 +52,7 @@
     aria-label="Set-up"
   >
     <div class="columns nd-heading headings" role="row">
-      <span class="label" role="columnheader" aria-label="Name"></span>
+      <span class="label" role="columnheader"><span class="visually-hidden">Name</span></span>
       <span role="columnheader">On disk</span><i aria-hidden="true"></i><span role="columnheader">In effect</span>
     </div>
     {#each groups as group (group.id)}
