@@ -31,6 +31,7 @@ test(
     await learner.answer('open-page', 'hello');
     await expect(learner.step('open-page')).toContainText('Not quite');
     await learner.takeHint('open-page');
+    await learner.page.getByRole('tab', { name: 'Preview' }).click();
     const heading = learner.page.getByTitle('Page preview').contentFrame().getByRole('heading');
     await learner.answer('open-page', await heading.innerText());
     await learner.isAt('delete-pod');
