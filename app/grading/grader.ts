@@ -133,8 +133,7 @@ export class Grader {
     };
     const isConstraint = step.constraints.includes(check);
     const outcome = await this.#run(key, check, { ...context, memory, reportProgress, isConstraint });
-    const needsNoApi = check.answer ?? check.component ?? check.machine ?? check.requested;
-    const outage = outcome.passed || needsNoApi ? undefined : outageOf(context);
+    const outage = outcome.passed || !needsControlPlane(check) ? undefined : outageOf(context);
     const result = outage ? { ...outcome, outage } : outcome;
     const hint = result.passed ? undefined : await nearMiss(check, { ...context, memory });
     if (context.signal.aborted) return { ...result, hint };
@@ -165,6 +164,11 @@ export class Grader {
     }
     return { ...result, needsReset: isBroken };
   }
+}
+
+function needsControlPlane({ answer, component, machine, requested, loaded, onNode }: Check): boolean {
+  if (onNode) return /\b(kubectl|etcdctl|crictl|curl|openssl) /.test(onNode.run);
+  return !(answer ?? component ?? machine ?? requested ?? loaded);
 }
 
 function outageOf({ cluster }: CheckContext): Grade['outage'] {

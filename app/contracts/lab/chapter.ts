@@ -94,6 +94,8 @@ export const checkSpecs = {
   }),
   /** The learner has sent a request to one of these hosts, after the step's other checks passed. `from` names a node. */
   requested: z.strictObject({ to: z.array(z.string()).min(1), from: z.string().optional() }),
+  /** The running program has loaded this value from its configuration, as a node's Set-up shows it. */
+  loaded: z.strictObject({ node: z.string(), by: z.enum(['kubelet', 'runtime']), setting: z.string(), is: z.string() }),
   /** A part with a power switch runs or does not: for what the API cannot show, above all its own absence. */
   component: z.strictObject({ id: z.string(), running: z.boolean() }),
   /** What is true of a node's machine, or of all in `zone/NAME`. `cutOff`: from the control plane. */

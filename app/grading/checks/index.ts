@@ -16,6 +16,7 @@ import { hang } from './hang.ts';
 import { http } from './http.ts';
 import { inPod } from './in-pod.ts';
 import { intact } from './intact.ts';
+import { loaded } from './loaded.ts';
 import { logs } from './logs.ts';
 import { machine } from './machine.ts';
 import { networkPolicy } from './network-policy.ts';
@@ -50,6 +51,7 @@ export const checkTypes: { readonly [K in CheckKind]: CheckType<K> } = {
   http,
   inPod,
   intact,
+  loaded,
   logs,
   machine,
   networkPolicy,

@@ -73,4 +73,8 @@ it('a static Pod starts from its file, and not from a watch event', async () => 
   await run('advance 30s');
   expect(summaries(store)[0]).toBe('The kubelet on worker-1 created Pod hello-worker-1 as the mirror of a static Pod.');
   expect(summaries(store).join()).not.toContain('watch event');
+
+  await run('delete pod hello-worker-1', 'advance 90s');
+  expect(store.get(store.list()[0]?.id)?.beats.at(-1)?.summary).toContain('mirror');
+  expect(store.get(store.list().at(-1)?.id)?.beats.at(-1)?.summary).toContain('mirror');
 });

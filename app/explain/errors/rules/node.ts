@@ -76,11 +76,10 @@ export const NODE: Rules = group(
           /ERROR FileContent.*ip_forward/.test(output) &&
             'IP forwarding is off: set net.ipv4.ip_forward to 1 with sysctl.',
           /ERROR KubeletVersion/.test(output) && 'The kubelet is not installed.',
-          /ERROR (FileAvailable|Port)/.test(output) &&
-            'kubeadm has already run on this node, so check that it is the right one.',
         ];
-        const explanation =
-          'kubeadm changed nothing, because the node is not ready for it. Each [ERROR] line is a check that failed.';
+        const explanation = /ERROR (FileAvailable|Port)/.test(output)
+          ? 'kubeadm changed nothing, because its files or ports are in use here. Check the prompt: is this the right node?'
+          : 'kubeadm changed nothing, because the node is not ready for it. Each [ERROR] line is a check that failed.';
         return { explanation, cause: remedies.filter(Boolean).join(' ') || undefined };
       },
     },

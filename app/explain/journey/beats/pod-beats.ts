@@ -27,6 +27,12 @@ export const ready: Teller = (fact, story) => {
       title: 'Mirrored again',
       summary: `${nodesOf(fact)} put the mirror ${pods} back. Deleting it stopped no container.`,
     };
+  // A mirror also appears for a static Pod that has run all along, so nothing may have started.
+  if (story.at(-1)?.type === 'created' && story.at(-1)?.component.startsWith('kubelet/'))
+    return {
+      title: 'Ready',
+      summary: `${nodesOf(fact)} runs a Pod from a file, and reports it as the mirror ${pods}.`,
+    };
   const origin = story.some(isByOperator) ? `, which the operator of ${named(subject)} created` : '';
   if (story.at(-1)?.type === 'backoff' || story.at(-1)?.type === 'restarted')
     return {

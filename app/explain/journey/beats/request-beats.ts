@@ -107,7 +107,9 @@ export const power: Teller = (fact) => {
   if (nodeOfInstance(component)) return { title: 'Down', summary: `${who} went down.`, failed: true };
   const isOneOfSeveral = instance !== undefined && program.endsWith('-manager');
   const outage = (!isOneOfSeveral && OUTAGES[program]) || 'its work is left undone';
-  return { title: 'Down', summary: `${who} went down, so ${outage}.`, failed: true };
+  // A runtime without its CRI plugin still runs.
+  const failure = program === 'container-runtime' ? 'stopped answering' : 'went down';
+  return { title: 'Down', summary: `${who} ${failure}, so ${outage}.`, failed: true };
 };
 
 export const gone: Teller = (fact, story) => {

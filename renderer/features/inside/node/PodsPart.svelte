@@ -206,15 +206,21 @@
     padding: 3px 8px;
   }
   .back {
+    position: sticky;
+    bottom: 0;
+    z-index: 2;
     margin-top: 4px;
+    padding: 2px 8px;
+    border-radius: 8px;
+    background: var(--surface);
   }
   /* It takes no line of its own, which a low pane would lack. */
   .back.beside {
     position: absolute;
-    top: 0;
-    right: 0;
-    z-index: 2;
+    inset: 0 0 auto auto;
     margin: 0;
+    padding: 0;
+    background: none;
   }
   @container node (width < 500px) {
     .pods {

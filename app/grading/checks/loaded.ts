@@ -1,0 +1,13 @@
+import { ifReadable } from '../../contracts/inspection/node-facts.ts';
+import type { CheckType } from './check.ts';
+
+/** A setting is in effect. Its file cannot show that, because the program reads it only when it starts. */
+export const loaded: CheckType<'loaded'> = {
+  kind: 'loaded',
+  async run({ node, by, setting, is }, { cluster }) {
+    const setup = ifReadable(await cluster.capability('nodeFacts')?.setup(node));
+    const file = setup?.[by].files.find(({ role }) => role === 'config');
+    const value = ifReadable(file?.loaded)?.[setting];
+    return { passed: value === is, expected: `${setting} is ${is}`, observed: value ?? 'no such setting is loaded' };
+  },
+};
