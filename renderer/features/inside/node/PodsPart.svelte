@@ -212,7 +212,7 @@
     margin-top: 4px;
     padding: 2px 8px;
     border-radius: 8px;
-    background: var(--surface);
+    background: var(--panel);
   }
   /* It takes no line of its own, which a low pane would lack. */
   .back.beside {
