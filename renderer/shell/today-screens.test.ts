@@ -148,7 +148,7 @@ test.each([
   const { container } = renderInApp(Hero, { chapters, last, exams, today, onopen() {}, onchangegoal() {} }, app);
   expect(screen.getByRole('heading').textContent).toBe(title);
   const shown = [...container.querySelectorAll('.links button')].map(({ textContent }) => textContent);
-  expect(shown).toEqual([...links, 'Your skills', 'Read the book']);
+  expect(shown).toEqual([...links, 'Your skills', 'Read the book', 'Architecture diagram']);
 });
 
 test.each([

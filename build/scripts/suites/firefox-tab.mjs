@@ -5,7 +5,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
-import { WebSocket } from 'ws';
+
+/** @import { WebSocket } from 'ws' */
 
 /**
  * The part of Playwright's Page that tests for both browsers may use.
@@ -31,7 +32,9 @@ async function connect(input) {
   for await (const [line] of on(createInterface({ input }), 'line', { ...inTime(), close: ['close'] })) {
     const address = /listening on (ws:\S+)/.exec(line)?.[1];
     if (!address) continue;
-    const socket = new WebSocket(`${address}/session`);
+    // A fresh clone has no packages yet when this module is loaded.
+    const ws = await import('ws');
+    const socket = new ws.WebSocket(`${address}/session`);
     await once(socket, 'open', inTime());
     return socket;
   }

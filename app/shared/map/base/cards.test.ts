@@ -39,7 +39,7 @@ it('shows what a new cluster lacks, and the system Pods that wait for it', () =>
 });
 
 it("shows the control plane's versions during an upgrade", () => {
-  const marks = ['kubelet v1.35.0', 'kube-apiserver v1.36.2'];
+  const marks = ['kubelet v1.29.0', 'kube-apiserver v1.30.2'];
   expect(cardsOf(sceneOf(changed(withPods(), { marks })))[0]).toContain(marks.join(' '));
 });
 
