@@ -5,6 +5,7 @@ import type { Explanations } from '../explain/explanations.ts';
 import { followRequest } from '../explain/request/follow.ts';
 import { findEntry } from '../explain/traffic/entry.ts';
 import { LatestRequest } from '../explain/traffic/latest-request.ts';
+import { SentRequests } from '../explain/traffic/sent-requests.ts';
 import { mapTraffic } from '../explain/traffic/traffic-map.ts';
 import { objectOf, podOf, whyOver } from '../explain/why/testing.ts';
 import { clusterOf, replica, sceneOf, trafficTo } from '../shared/map/testing.ts';
@@ -40,7 +41,10 @@ function kindCluster() {
   const context = why.lastKnown();
   const journeys = { noteRequest() {} };
   const sources = { cluster: context.cluster, why, journeys, visitors: { state: 'unavailable' } } as Explanations;
-  const explanations = Object.assign(sources, { latestRequest: new LatestRequest(sources) });
+  const explanations = Object.assign(sources, {
+    latestRequest: new LatestRequest(sources),
+    sentRequests: new SentRequests(context.cluster),
+  });
   opened = explanations.latestRequest;
   const linesOf = (request: Pick<Visit, 'path' | 'failure'> | undefined): string[] => {
     const cluster = clusterOf(1, [pod]);
@@ -63,6 +67,7 @@ test('on kind, a refused lab http breaks the paths until one succeeds', async ()
   const { app, context, explanations, linesOf } = kindCluster();
   const send = () => httpCommand.run([to, from], { cluster: explanations.cluster, explanations } as LabContext);
   await expect(send()).rejects.toThrow('refused');
+  expect(explanations.sentRequests.latest).toEqual([{ host: '10.96.0.9', node: from }]);
   expect(linesOf(explanations.latestRequest.draw(context)?.request)).toEqual(['failed', 'failed']);
   app.refuses = false;
   await send();

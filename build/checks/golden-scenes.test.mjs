@@ -102,7 +102,7 @@ it('acts out kubectl apply without its sentences', async () => {
       "kube-apiserver | [Pod web: allowed and valid]",
       "etcd | [Pod web: stored]",
       "kube-scheduler | [Pod web: no node yet] | web at scheduler: Pending",
-      "kube-scheduler | [Pod web: chose worker-1] | web at scheduler: Pending | control-plane: Taint not tolerated | worker-1: Fits, won the tie | worker-2: Fits, lost the tie",
+      "kube-scheduler | [Pod web: best node: worker-1] | web at scheduler: Pending | control-plane: Taint not tolerated | worker-1: Fits, won the tie | worker-2: Fits, lost the tie",
       "kube-scheduler | [Pod web: node: worker-1] | web at scheduler: Pending",
       "kubelet/worker-1 | [Pod web: Assigned to this node] | web at worker-1: Pending",
       "kubelet/worker-1 | [Pod web: Setting up the network] | web at worker-1: ContainerCreating",

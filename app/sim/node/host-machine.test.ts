@@ -298,7 +298,7 @@ iptables: No chain/target/match by that name.
     expect((await on('worker-1', 'systemctl stop containerd; crictl ps')).text).toMatch(
       /^FATA\[0000\] validate service connection: .*code = Unavailable/,
     );
-    await cluster.clock.advance(15_000);
+    await cluster.clock.advance(45_000);
     expect(await ready('worker-1')).toBe('False');
   });
 

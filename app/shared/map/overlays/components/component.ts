@@ -41,7 +41,8 @@ export function componentItem(id: string, box: Box, arrangement: Arrangement, pl
   block.line(titlesOf(id, isAgent || arrangement.lines > 1 ? { ...state, captions: [] } : state, label));
   if (!isAgent) block.caption(captionOf(state));
   const face = block.face({ kind: kindOf(id) === 'etcd' ? 'disk' : 'sphere', state: item.state });
-  const isMarked = (item.state === 'stopped' || state.isOpen) && face.figure.width >= 20;
+  const failsWithoutCaption = isAgent && item.state === 'failed';
+  const isMarked = failsWithoutCaption || ((item.state === 'stopped' || state.isOpen) && face.figure.width >= 20);
   const badges = isMarked ? [badgeOn(face.figure, state.isOpen ? 'waiting' : 'failed')] : [];
   return { ...item, box, ...face, glyphs: [...face.glyphs, ...badges] };
 }
