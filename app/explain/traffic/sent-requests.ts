@@ -16,7 +16,7 @@ export class SentRequests implements Disposable {
   latest: readonly SentRequest[] = [];
   readonly #subscription: Disposable | undefined;
 
-  constructor(cluster: Cluster) {
+  constructor(cluster: Pick<Cluster, 'capability'>) {
     this.#subscription = cluster.capability('visitors')?.onOwnRequest(({ host, node, client, isOver }) => {
       if (isOver) this.add({ host, node: node ?? client?.spec?.nodeName });
     });
