@@ -240,6 +240,13 @@ export class Bench {
     }
   }
 
+  /** Runs one command, which may fail. */
+  async runLine(line: string): Promise<{ code: number; output: string }> {
+    await this.pass(this.#ground.time ? TYPING_MS : REAL_TYPING_MS);
+    const code = await this.#type(line, async () => {});
+    return { code, output: this.output.replaceAll('\r', '') };
+  }
+
   /** Presses Catch up. As in the app, each command gets a shell of its own, and no check runs beside it. */
   async catchUp(): Promise<void> {
     await this.run.catchUp(async (line, cwd = this.files) => {

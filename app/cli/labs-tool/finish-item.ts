@@ -1,6 +1,7 @@
 import type { Attempt } from '../../contracts/practice/index.ts';
 import type { Goal, GoalItem } from '../../shared/goals/goal.ts';
 import type { Records } from '../../shared/goals/plan.ts';
+import { plannedRound } from '../../shared/goals/what-if-rounds.ts';
 
 /** The records of a learner who has now finished the item, without a mistake. Placement finds nothing to skip. */
 export function afterFinishing({ kind, id }: GoalItem, { exam }: Goal, records: Records): Records {
@@ -20,6 +21,8 @@ export function afterFinishing({ kind, id }: GoalItem, { exam }: Goal, records: 
     }
     case 'placement':
       return { ...records, placement: 'finished' };
+    case 'what-if':
+      return { ...records, predicted: { ...records.predicted, [id]: plannedRound(id)?.pairs.length ?? 0 } };
     case 'exam': {
       const score = { percent: 100, hasPassed: true, domains: [] };
       return { ...records, exams: exam ? [{ exam, score, tasks: [] }, ...records.exams] : records.exams };

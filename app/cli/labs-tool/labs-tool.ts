@@ -40,6 +40,9 @@ import { courseProblems, textProofs } from './text-proofs.ts';
 import { untaughtProblems } from './taught-proof.ts';
 import { tryChapter, tryTask } from './try.ts';
 import { whyIsRight } from './why-proof.ts';
+import { SituationLibrary } from '../../practice/what-if/situation-library.ts';
+import { situationJobs } from './what-if/situation-jobs.ts';
+import { situationTextJobs } from './what-if/situation-proofs.ts';
 import { hostJobs } from './host-proof.ts';
 
 const USAGE = `npm run labs -- check [CHAPTER|TASK|REP...] prove every chapter, task and rep, or the named ones
@@ -47,6 +50,7 @@ const USAGE = `npm run labs -- check [CHAPTER|TASK|REP...] prove every chapter, 
                   --tasks [cka|ckad|cks]    only the practice tasks
                   --reps [CHAPTER...]       only the reps, or those of these chapters
                   --challenges              only the challenges; build-scheduler names one, and --step a stage
+                  --what-if                 only the situations of What if, which can also be named
                   --variant ID              only one variant of a task or rep
                   --exam-conditions         only that the tasks' solutions pass when typed on their host
                   --text                    only the proofs that need no cluster
@@ -60,10 +64,11 @@ const USAGE = `npm run labs -- check [CHAPTER|TASK|REP...] prove every chapter, 
                   --course                  with --kind: the solutions in course order, with no cleaning but Orrery's own
                   --routes                  with --course: also the faults, alternative and wrong solutions of each step
 npm run labs -- record [CHAPTER|FIGURE...]  record all figures, or the named ones
+                  --what-if, SITUATION...   record situations instead, with --kind NAME those that kind can play
 npm run labs -- grade FILE [CHAPTER|ID...]  play the grading cases in a JSON file
 npm run labs -- mutate [TASK...]            list the mutants of the solutions that still get full points
                   --changed COMMIT          of the tasks that differ from that commit
-npm run labs -- list [--json]               list the chapters, tasks, skills and reps; the JSON also has the goals
+npm run labs -- list [--json]               list the chapters, tasks, skills, reps and situations; the JSON also has the goals
 npm run labs -- new NAME                    create a small, passing chapter
 npm run labs -- try CHAPTER|TASK|REP        open its cluster and a shell in this terminal
 
@@ -86,6 +91,7 @@ const OPTIONS = {
   chapters: { type: 'boolean' },
   challenges: { type: 'boolean' },
   'exam-conditions': { type: 'boolean' },
+  'what-if': { type: 'boolean' },
   text: { type: 'boolean' },
   why: { type: 'boolean' },
   course: { type: 'boolean' },
@@ -313,14 +319,25 @@ function buildJobs(names: readonly string[], flags: Flags): Job[] {
     .filter((job) => !flags.text || 'read' in job);
 }
 
+/** @param names of situations; none means all */
+function whatIfJobs(library: SituationLibrary, names: readonly string[], { kind, text }: Flags): Job[] {
+  const ids = names.length > 0 ? names : library.ids;
+  const played = text ? [] : situationJobs(ids, { library, kind, records: false });
+  return [...situationTextJobs(ids, library, scanChapters(labs).chapters), ...played];
+}
+
 async function check(allNames: readonly string[], flags: Flags): Promise<void> {
   const challengeNames = allNames.filter((name) => CHALLENGE_IDS.some((id) => workspaceIdOf(id) === name));
-  const names = allNames.filter((name) => !challengeNames.includes(name));
-  const isOnlyChallenges = names.length === 0 && (flags.challenges || challengeNames.length > 0);
+  const situations = new SituationLibrary(labs);
+  const situationNames = allNames.filter((name) => flags.folder === undefined && situations.has(name));
+  const names = allNames.filter((name) => !challengeNames.includes(name) && !situationNames.includes(name));
+  const leavesCourseOut = names.length === 0 && (flags.challenges || flags['what-if'] || allNames.length > 0);
   const isEverything = allNames.length === 0 && Object.keys(flags).every((flag) => GENERAL_FLAGS.includes(flag));
   const hasChallenges = flags.challenges || challengeNames.length > 0 || isEverything;
+  const hasSituations = flags['what-if'] || situationNames.length > 0 || isEverything;
   const jobs = [
-    ...(isOnlyChallenges ? [] : courseJobs(names, flags)),
+    ...(leavesCourseOut ? [] : courseJobs(names, flags)),
+    ...(hasSituations ? whatIfJobs(situations, situationNames, flags) : []),
     ...(hasChallenges ? buildJobs(challengeNames, flags) : []),
   ].filter(({ title }) => new RegExp(flags.match ?? '').test(title));
   if (flags.match && jobs.length === 0) throw new Error(`no proof's title matches ${flags.match}`);
@@ -400,7 +417,14 @@ async function grade(file: string, names: readonly string[], flags: Flags): Prom
 async function record(names: readonly string[], flags: Flags): Promise<void> {
   const { chapters, broken } = scanChapters(folderOf(flags));
   for (const problem of broken.flatMap((one) => one.problems)) console.error(formatProblem(problem));
-  await runJobs(recordingJobs(chapters, names, tools), lanesFor(flags, names), tools, report);
+  const library = new SituationLibrary(folderOf(flags));
+  const isWhatIf = flags['what-if'] || names.some((name) => library.has(name));
+  const unknown = isWhatIf && names.find((name) => !library.has(name));
+  if (unknown) throw new Error(`there is no situation ${unknown}`);
+  const jobs = isWhatIf
+    ? situationJobs(names.length > 0 ? names : library.ids, { library, kind: flags.kind, records: true })
+    : recordingJobs(chapters, names, tools);
+  await runJobs(jobs, lanesFor(flags, names), tools, report);
   if (!isLane) console.log(`${total.passed} passed, ${total.failed} failed`);
 }
 
@@ -421,6 +445,15 @@ function listedGoals(chapters: readonly LoadedChapter[], tasks: TaskLibrary): ob
     title: goal.title,
     items: planOf(goal, records).items.map(({ kind, id, minutes }) => ({ kind, id, minutes })),
   }));
+}
+
+function listedSituations(library: SituationLibrary): { id: string; title: string }[] {
+  return library.pairs.flatMap(({ id: pair, situations }) =>
+    situations.map((id) => {
+      const { title, needs, whyNotCompared } = library.read(id).spec;
+      return { id, title, pair, needs, whyNotCompared };
+    }),
+  );
 }
 
 function list(flags: Flags): void {
@@ -444,12 +477,14 @@ function list(flags: Flags): void {
   const reps = skills.flatMap(({ rep }) => repLibrary.summaries.filter(({ id }) => id === rep));
   // A teacher's folder has no goals.
   const goals = flags.json && flags.folder === undefined ? listedGoals(scanned.chapters, library) : [];
-  if (flags.json) console.log(JSON.stringify({ chapters, tasks, skills, reps, goals }));
+  const situations = listedSituations(new SituationLibrary(folderOf(flags)));
+  if (flags.json) console.log(JSON.stringify({ chapters, tasks, skills, reps, situations, goals }));
   else {
     for (const { number, id, title } of chapters)
       console.log(`${String(number).padStart(3)}  ${id.padEnd(28)}${title}`);
     for (const { exam, id, title } of tasks) console.log(`${exam.padEnd(5)}${id.padEnd(27)} ${title}`);
     for (const { rep, name } of skills) console.log(`     ${rep.padEnd(27)} ${name}`);
+    for (const { id, title } of situations) console.log(`     ${id.padEnd(27)} ${title}`);
   }
   const problems = [...scanned.broken.flatMap((one) => one.problems), ...library.problems, ...repLibrary.problems];
   for (const problem of problems) console.error(formatProblem(problem));

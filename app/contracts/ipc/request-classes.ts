@@ -160,6 +160,8 @@ export const REQUEST_CLASSES: { readonly [C in RequestChannel]: ClassOf<C> } = {
   'today:help': 'tool',
   'today:next': 'tool',
   'today:overview': 'tool',
+  'today:predict': 'tool',
+  'today:repair': 'tool',
   'today:replay': 'tool',
   'today:retry': 'tool',
   'today:round': 'tool',

@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import { EXAM_IDS } from '../practice/exams.ts';
-import type { Answer, RoundRequest, RoundView, TodayOverview } from '../practice/index.ts';
+import type { Answer, Prediction, RoundRequest, RoundView, TodayOverview } from '../practice/index.ts';
 import { WORKSPACE_ID } from './workspace-validators.ts';
 
 /** A request names its rep, because it may arrive after the next has begun. */
@@ -20,8 +20,11 @@ export interface TodayRequests {
   'today:give-up': [RepKey, RoundView | undefined];
   /** Plays the solution of a rep that has ended, on its cluster as that is. */
   'today:replay': [RepKey, void];
-  /** Sets a rep that has ended up again, to be tried without a result. */
+  /** Sets a situation or an ended rep up again. Its result stays. */
   'today:retry': [RepKey, void];
+  /** Commits to a situation's outcomes, and plays it. */
+  'today:predict': [RepKey & { readonly prediction: Prediction }, void];
+  'today:repair': [RepKey, void];
   'today:next': [RepKey, RoundView | undefined];
 }
 
@@ -37,6 +40,7 @@ export const todayValidators: Readonly<Record<keyof TodayRequests, z.ZodType>> =
   'today:start': z.union([
     z.strictObject({ mode: z.literal('daily') }),
     z.strictObject({ mode: z.literal('placement'), exam: z.enum(EXAM_IDS).optional() }),
+    z.strictObject({ mode: z.literal('what-if'), planned: z.string().regex(WORKSPACE_ID).optional() }),
     z.strictObject({ mode: z.literal('skill'), skill: z.string().regex(WORKSPACE_ID) }),
   ]),
   'today:round': z.undefined(),
@@ -46,5 +50,7 @@ export const todayValidators: Readonly<Record<keyof TodayRequests, z.ZodType>> =
   'today:give-up': rep,
   'today:replay': rep,
   'today:retry': rep,
+  'today:predict': rep.extend({ prediction: z.array(text.nullable()).max(50) }),
+  'today:repair': rep,
   'today:next': rep,
 };

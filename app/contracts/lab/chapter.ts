@@ -22,7 +22,7 @@ import { MAX_CONTROL_PLANES, MAX_ZONES, PLAYGROUND_ADDONS } from '../ipc/workspa
 
 /** The front matter of a chapter, version `lab/v1alpha1` (see docs/contributing/writing-chapters.md). */
 export const id = z.string().regex(/^[a-z0-9][a-z0-9-]{0,62}$/, 'lower-case letters, digits and dashes');
-const duration = z.string().regex(/^\d+(ms|s|m)$/, 'a number with ms, s or m');
+export const duration = z.string().regex(/^\d+(ms|s|m)$/, 'a number with ms, s or m');
 
 export const relativePath = z
   .string()
@@ -339,7 +339,7 @@ const visitors = z.union([
   z.strictObject({ to: z.string().min(1), from: z.string().min(1).optional() }),
 ]);
 
-const stepFocus = z.strictObject({
+export const stepFocus = z.strictObject({
   /** What the step opens with Look inside: a component, a part of a node, or a Pod by its name or the start of its name. */
   inside: z
     .string()

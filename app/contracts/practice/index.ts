@@ -4,3 +4,4 @@ export * from './overview.ts';
 export * from './exam-conditions.ts';
 export * from './skills.ts';
 export * from './today.ts';
+export * from './what-if.ts';

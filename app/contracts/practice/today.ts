@@ -3,6 +3,7 @@ import type { QuestionView, SolutionPart } from '../lab/view.ts';
 import type { ExamId } from './exams.ts';
 import type { RepSort, Skill } from './skills.ts';
 import type { TaskSolution } from './view.ts';
+import type { PredictionResult, SituationView } from './what-if.ts';
 
 /** The one workspace in which all reps are played. Its shell stays while its cluster is replaced. */
 export const TODAY = 'today';
@@ -15,11 +16,13 @@ export type SkillState = (typeof SKILL_STATES)[number];
 export const SUPPORT_LEVELS = ['command', 'blanks', 'goal'] as const;
 export type Support = (typeof SUPPORT_LEVELS)[number];
 
+/** As they are saved. A round of What if is saved as `skill`, so older releases can read its results. */
 export const ROUND_MODES = ['daily', 'placement', 'skill'] as const;
-export type RoundMode = (typeof ROUND_MODES)[number];
+export type RoundMode = (typeof ROUND_MODES)[number] | 'what-if';
 export type RoundRequest =
   | { readonly mode: 'daily' }
   | { readonly mode: 'placement'; readonly exam?: ExamId | undefined }
+  | { readonly mode: 'what-if'; readonly planned?: string | undefined }
   | { readonly mode: 'skill'; readonly skill: string };
 
 export interface SkillView extends Skill {
@@ -55,6 +58,10 @@ export interface TodayOverview {
   }[];
   /** The chapters that placement has asked about. */
   readonly askedChapters: readonly string[];
+  /** How many situations were played, by the id of a plan's round of What if. */
+  readonly predicted?: Readonly<Record<string, number>> | undefined;
+  /** The daily round has the twin of a missed situation. */
+  readonly hasTwins?: boolean;
 }
 
 export interface RepOutcome {
@@ -115,7 +122,10 @@ export interface RoundView {
   /** At most this many reps. */
   readonly size: number;
   readonly results: readonly { readonly skill: SkillView; readonly result: RepOutcome['result'] }[];
-  /** Undefined: the round is over. */
+  /** Of its situations, which come before its other reps. */
+  readonly predictions?: readonly PredictionResult[];
+  /** The round is over when it has neither of these. */
   readonly rep: RepView | undefined;
+  readonly situation?: SituationView | undefined;
   readonly hasNext: boolean;
 }

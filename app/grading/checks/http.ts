@@ -3,7 +3,7 @@ import type { CheckType } from './check.ts';
 import { fillExpressions } from './expression.ts';
 
 /** The providers' errors for a request that never left its sender. */
-const NOT_SENT = ['unknown-pod', 'unknown-node', 'machine-off', 'no-http-client', 'not-sent'];
+export const NOT_SENT = ['unknown-pod', 'unknown-node', 'machine-off', 'no-http-client', 'not-sent'];
 
 /** A request from inside the cluster, and what must come back. */
 export const http: CheckType<'http'> = {

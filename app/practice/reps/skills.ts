@@ -19,7 +19,7 @@ export function inCourseOrder(skills: readonly Skill[], chapters: readonly Pick<
   });
 }
 
-function hasHeading({ blocks }: CourseChapter, heading: string): boolean {
+export function hasHeading({ blocks }: CourseChapter, heading: string): boolean {
   const tags = ['h2', 'h3'].map((tag) => `<${tag}>${inlineHtml(heading)}</${tag}>`);
   return blocks.some((block) => block.type === 'html' && tags.some((tag) => block.html.includes(tag)));
 }

@@ -1,4 +1,5 @@
 import type { SkillView, TodayOverview } from '../../contracts/practice/index.ts';
+import { PLANNED_ROUNDS } from '../../shared/goals/what-if-rounds.ts';
 import { cardsOf, dueDay, isProbeMiss, stateOf } from './cards.ts';
 import { metChapters } from './daily.ts';
 import { weekOf } from './days.ts';
@@ -79,5 +80,7 @@ export function todayOverview(learner: Learner): TodayOverview {
     knownChapters,
     sincePlacement: sincePlacement(knownChapters, learner),
     askedChapters: [...verdictsIn(placements, learner).keys()],
+    predicted: Object.fromEntries(PLANNED_ROUNDS.map((round) => [round.id, resultsOf(round, evidence).length])),
+    hasTwins: rest.some(({ sort }) => sort === 'what-if'),
   };
 }

@@ -6,6 +6,9 @@ import type { UnsavedCluster } from '../../providers/simulator.ts';
 import type { OwnCluster, SimulatedShape } from '../../workspaces/workspace-kind.ts';
 import type { DrawnRep } from '../reps/draw-rep.ts';
 import { TaskRun } from '../tasks/task-run.ts';
+import type { Situation } from '../what-if/situation-file.ts';
+
+export type Drawn = DrawnRep | Situation;
 
 export interface PreparationOptions {
   readonly simulator: { createUnsaved(shape: SimulatedShape, kubeconfigPath: string): UnsavedCluster };
@@ -16,7 +19,7 @@ export interface PreparationOptions {
 
 /** A rep's cluster, in memory only. It is set up out of the terminal's reach, and its clock stands until it is shown. */
 export class PreparedRep implements OwnCluster {
-  readonly drawn: DrawnRep;
+  readonly drawn: Drawn;
   readonly cluster: OwnCluster['cluster'];
   readonly containersHeld = false;
   /** As the cluster wrote it, whatever the learner does to their own. */
@@ -31,7 +34,7 @@ export class PreparedRep implements OwnCluster {
   #stopping: Promise<void> | undefined;
 
   /** @param folder its own, which it deletes */
-  constructor(drawn: DrawnRep, folder: string, { simulator, ...options }: PreparationOptions) {
+  constructor(drawn: Drawn, folder: string, { simulator, ...options }: PreparationOptions) {
     mkdirSync(folder, { recursive: true, mode: 0o700 });
     this.drawn = drawn;
     this.#folder = folder;

@@ -19,10 +19,13 @@ import type {
 } from '../../workspaces/workspace-kind.ts';
 import type { Workspaces } from '../../workspaces/workspaces.ts';
 import type { RepLibrary } from '../reps/rep-library.ts';
+import { SituationActivity } from '../what-if/situation-activity.ts';
+import { SituationAttempt } from '../what-if/situation-attempt.ts';
+import type { SituationLibrary } from '../what-if/situation-library.ts';
 import { emptyKubectlCache, forgetLastRep } from './leftovers.ts';
 import type { PreparationOptions, PreparedRep } from './prepared-rep.ts';
 import { RepActivity } from './rep-activity.ts';
-import type { RepAttempt } from './rep-attempt.ts';
+import { RepAttempt } from './rep-attempt.ts';
 import { RepStock } from './rep-stock.ts';
 import { RoundRun } from './round-run.ts';
 import { roundFor } from './rounds.ts';
@@ -31,13 +34,16 @@ import type { SkillMemory } from './skill-memory.ts';
 export interface RepKindOptions extends PreparationOptions {
   readonly memory: SkillMemory;
   readonly reps: RepLibrary;
+  readonly situations: SituationLibrary;
   readonly store: WorkspaceStore;
   readonly workspaces: Pick<Workspaces, 'current' | 'renew' | 'onDidChange'>;
   readonly shellTools: ShellTools;
   readonly push: Push;
 }
 
-const TITLES: Readonly<Record<RoundMode, string>> = { daily: 'Today', placement: 'Placement', skill: 'One skill' };
+const TITLES: Readonly<Record<RoundMode, string>> = { daily: 'Today', placement: 'Placement', skill: 'One skill', 'what-if': 'What if' };
+
+const notOpen = (): Error => new OrreryError('rep-not-open', 'That rep is no longer open.');
 
 /**
  * Reps as a workspace. There is only one, which is renewed with the next rep's cluster while its shell keeps running.
@@ -55,7 +61,7 @@ export class RepKind implements WorkspaceKind {
   /** For the next start of the workspace. */
   #arriving: PreparedRep | undefined;
   #shown: PreparedRep | undefined;
-  #activity: RepActivity | undefined;
+  #activity: RepActivity | SituationActivity | undefined;
   #isRenewing = false;
   #version = 0;
 
@@ -106,9 +112,17 @@ export class RepKind implements WorkspaceKind {
 
   /** @throws `rep-not-open` if the request is for a rep that has been left */
   open(key: string): { readonly attempt: RepAttempt; readonly activity: RepActivity } {
-    const attempt = this.#run?.attempt;
-    if (attempt?.key === key && this.#activity && !this.#isRenewing) return { attempt, activity: this.#activity };
-    throw new OrreryError('rep-not-open', 'That rep is no longer open.');
+    const attempt = this.#openAttempt(key);
+    const activity = this.#activity;
+    if (attempt instanceof RepAttempt && activity instanceof RepActivity) return { attempt, activity };
+    throw notOpen();
+  }
+
+  /** @throws `rep-not-open` */
+  openSituation(key: string): SituationActivity {
+    this.#openAttempt(key);
+    if (this.#activity instanceof SituationActivity) return this.#activity;
+    throw notOpen();
   }
 
   async start(request: RoundRequest): Promise<void> {
@@ -119,7 +133,7 @@ export class RepKind implements WorkspaceKind {
 
   async next(key: string): Promise<void> {
     const run = this.#run!;
-    if (!this.open(key).attempt.hasEnded) throw new OrreryError('rep-not-ended', 'This rep has no result yet.');
+    if (!this.#openAttempt(key).hasEnded) throw new OrreryError('rep-not-ended', 'This rep has no result yet.');
     const rep = run.nextRep;
     if (rep !== undefined) return this.#renew(this.#stock.take(rep, run.draw), () => run.endAttempt());
     run.endAttempt();
@@ -128,7 +142,8 @@ export class RepKind implements WorkspaceKind {
 
   /** Gives the attempt a cluster as it was at its start. */
   async setUpAgain(key: string): Promise<void> {
-    const { attempt } = this.open(key);
+    const attempt = this.#openAttempt(key);
+    if (attempt instanceof SituationAttempt) return this.#renew(this.#stock.create(attempt.drawn), () => {});
     if (!attempt.hasEnded) throw new OrreryError('rep-not-ended', 'This rep has no result yet.');
     await this.#renew(this.#stock.create(attempt.drawn), () => attempt.setReplay(undefined));
   }
@@ -139,12 +154,18 @@ export class RepKind implements WorkspaceKind {
     await this.#stock.clear();
   }
 
+  #openAttempt(key: string): RepAttempt | SituationAttempt {
+    const attempt = this.#run?.attempt;
+    if (attempt?.key === key && this.#activity && !this.#isRenewing) return attempt;
+    throw notOpen();
+  }
+
   #roundFor(request: RoundRequest): RoundRun {
-    const { memory, reps, clock } = this.#options;
+    const { memory, reps, situations, clock } = this.#options;
     const round = roundFor(request, memory.learner, randomUUID().slice(0, 13));
     const random = new SeededRandom(clock.now() % 2 ** 31);
     const onChange = (): void => this.#announce();
-    const run = new RoundRun(round, { memory, reps, clock, random, onChange, broken: this.#broken });
+    const run = new RoundRun(round, { memory, reps, situations, clock, random, onChange, broken: this.#broken });
     if (run.nextRep !== undefined) return run;
     if (request.mode === 'skill') throw new OrreryError('no-rep', `There is no rep for the skill "${request.skill}".`);
     throw new OrreryError('no-round', 'There is nothing to recall right now.', {
@@ -175,6 +196,7 @@ export class RepKind implements WorkspaceKind {
     this.#shown = prepared;
     forgetLastRep(this.#options.store);
     if (run.attempt?.drawn !== drawn) run.begin(drawn);
+    else if (run.attempt instanceof SituationAttempt) run.attempt.startOver();
     return {
       cluster: prepared.cluster,
       containersHeld: false,
@@ -208,7 +230,12 @@ export class RepKind implements WorkspaceKind {
     const { cluster, plainKubeconfig: kubeconfig } = this.#shown!;
     const { socket } = accessTo(store.dataFolder, process.platform);
     const shell = { folders: shellTools, kubeconfig, socket, cwd: store.folders(TODAY).files };
-    this.#activity = new RepActivity({ attempt: run.attempt, cluster, shell, clock, notify });
+    const { attempt } = run;
+    const surroundings = { cluster, shell, clock, notify };
+    this.#activity =
+      attempt instanceof RepAttempt
+        ? new RepActivity({ ...surroundings, attempt })
+        : new SituationActivity({ ...surroundings, attempt });
     this.#announce();
     return this.#activity;
   }

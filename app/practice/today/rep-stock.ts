@@ -1,8 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import path from 'node:path';
 import type { Disposable } from '../../base/lifecycle/index.ts';
-import type { DrawnRep } from '../reps/draw-rep.ts';
-import { PreparedRep, type PreparationOptions } from './prepared-rep.ts';
+import { PreparedRep, type Drawn, type PreparationOptions } from './prepared-rep.ts';
 
 /** The rep that has just begun is drawn first. */
 const QUIET_MS = 700;
@@ -22,12 +21,12 @@ export class RepStock {
     this.#options = options;
   }
 
-  create(drawn: DrawnRep): PreparedRep {
+  create(drawn: Drawn): PreparedRep {
     return new PreparedRep(drawn, path.join(this.#folder, randomUUID()), this.#options);
   }
 
   /** The caller owns it from now on. */
-  take(rep: string, draw: (rep: string) => DrawnRep): PreparedRep {
+  take(rep: string, draw: (rep: string) => Drawn): PreparedRep {
     this.#cancel();
     const prepared = this.#waiting.get(rep) ?? this.create(draw(rep));
     this.#waiting.delete(rep);
@@ -40,7 +39,7 @@ export class RepStock {
   }
 
   /** Soon has exactly these reps ready, one after the other. */
-  wish(reps: () => readonly string[], draw: (rep: string) => DrawnRep): void {
+  wish(reps: () => readonly string[], draw: (rep: string) => Drawn): void {
     this.#cancel();
     const count = this.#wishCount;
     const restock = async (): Promise<void> => {

@@ -1,11 +1,16 @@
 import type { Clock, Random } from '../../base/clock/index.ts';
-import type { RoundView } from '../../contracts/practice/index.ts';
+import type { PredictionResult, RoundView } from '../../contracts/practice/index.ts';
 import { drawRep, type DrawnRep } from '../reps/draw-rep.ts';
 import type { RepLibrary } from '../reps/rep-library.ts';
 import { nextSeed } from '../tasks/next-seed.ts';
+import { isTwinDue, skillOfPair, wasPlayed } from '../what-if/choose.ts';
+import { SituationAttempt } from '../what-if/situation-attempt.ts';
+import { isSituation, type Situation } from '../what-if/situation-file.ts';
+import type { SituationLibrary } from '../what-if/situation-library.ts';
 import { dayOf } from './days.ts';
 import type { Evidence } from './evidence.ts';
 import { skillViews } from './overview.ts';
+import type { Drawn } from './prepared-rep.ts';
 import { RepAttempt } from './rep-attempt.ts';
 import { restOf, resultsOf, type Learner, type Round } from './rounds.ts';
 import type { SkillMemory } from './skill-memory.ts';
@@ -13,6 +18,7 @@ import type { SkillMemory } from './skill-memory.ts';
 interface RoundRunOptions {
   readonly memory: SkillMemory;
   readonly reps: RepLibrary;
+  readonly situations: SituationLibrary;
   /** The ids of reps that could not be set up. They are left out. */
   readonly broken: ReadonlySet<string>;
   readonly clock: Clock;
@@ -25,7 +31,7 @@ export class RoundRun {
   readonly round: Round;
   readonly #options: RoundRunOptions;
   readonly #day: number;
-  #attempt: RepAttempt | undefined;
+  #attempt: RepAttempt | SituationAttempt | undefined;
 
   constructor(round: Round, options: RoundRunOptions) {
     this.round = round;
@@ -34,7 +40,7 @@ export class RoundRun {
   }
 
   /** Undefined before the first rep and after the last. */
-  get attempt(): RepAttempt | undefined {
+  get attempt(): RepAttempt | SituationAttempt | undefined {
     return this.#attempt;
   }
 
@@ -48,26 +54,47 @@ export class RoundRun {
     const attempt = this.#attempt;
     if (!attempt || attempt.hasEnded) return [this.nextRep ?? []].flat();
     const learner = this.#learner;
+    const support = attempt instanceof RepAttempt ? attempt.support : undefined;
     const reps = (['pass', 'miss'] as const).flatMap((result) => {
-      const evidence = [...learner.evidence, this.#evidenceOf(attempt.drawn, { result, support: attempt.support })];
+      const evidence = [...learner.evidence, this.#evidenceOf(attempt.drawn, { result, support })];
       return restOf(this.round, { ...learner, evidence })[0]?.rep ?? [];
     });
     return [...new Set(reps)];
   }
 
   /** With other values than the last time. */
-  readonly draw = (rep: string): DrawnRep => {
-    const { memory, reps, random } = this.#options;
+  readonly draw = (rep: string): Drawn => {
+    const { memory, reps, situations, random } = this.#options;
+    if (situations.has(rep)) return situations.read(rep);
     const file = reps.find(rep);
     const last = memory.learner.evidence.findLast(({ skill, seed }) => skill === file.skill.id && seed !== undefined);
     return drawRep(file, nextSeed(file, last?.seed, random));
   };
 
-  begin(drawn: DrawnRep): RepAttempt {
+  begin(drawn: Drawn): void {
+    this.#attempt = isSituation(drawn) ? this.#situationAttempt(drawn) : this.#repAttempt(drawn);
+  }
+
+  #situationAttempt(drawn: Situation): SituationAttempt {
+    const { memory, situations, onChange } = this.#options;
+    const { evidence } = memory.learner;
+    const lesson = situations.lessonOf(drawn);
+    return new SituationAttempt({
+      drawn,
+      lesson,
+      onChange,
+      round: this.round.id,
+      number: resultsOf(this.round, evidence).length + 1,
+      isRepeated: wasPlayed(drawn.spec.id, lesson.pair, evidence),
+      onEnd: (result) => memory.record(this.round, this.#evidenceOf(drawn, { result })),
+    });
+  }
+
+  #repAttempt(drawn: DrawnRep): RepAttempt {
     const { memory, onChange } = this.#options;
     const { evidence } = memory.learner;
     const offersHelp = this.round.mode !== 'placement';
-    this.#attempt = new RepAttempt({
+    return new RepAttempt({
       drawn,
       offersHelp,
       onChange,
@@ -75,7 +102,6 @@ export class RoundRun {
       support: offersHelp ? memory.supportFor(drawn.summary.skill) : 'goal',
       onEnd: (result) => memory.record(this.round, this.#evidenceOf(drawn, result)),
     });
-    return this.#attempt;
   }
 
   endAttempt(): void {
@@ -89,30 +115,47 @@ export class RoundRun {
       const skill = skills.get(id);
       return skill && result !== 'met' ? [{ skill, result }] : [];
     });
-    const rep = this.#attempt?.view(skills.get(this.#attempt.drawn.summary.skill)!);
+    const attempt = this.#attempt;
+    const rep = attempt instanceof RepAttempt ? attempt.view(skills.get(attempt.drawn.summary.skill)!) : undefined;
+    const situation = attempt instanceof SituationAttempt ? attempt.view() : undefined;
+    const predictions = this.#predictions(learner);
     const { mode, size, exam } = this.round;
     const isOutdated = mode === 'daily' && this.#day !== learner.today;
-    return { mode, size, exam, isOutdated, results, rep, hasNext: this.nextRep !== undefined };
+    return { mode, size, exam, isOutdated, results, predictions, rep, situation, hasNext: this.nextRep !== undefined };
+  }
+
+  #predictions({ pairs = [], evidence }: Learner): PredictionResult[] {
+    return resultsOf(this.round, evidence).flatMap(({ skill, result }) => {
+      const pair = pairs.find((one) => skillOfPair(one) === skill);
+      return pair && result !== 'helped' ? [{ pair, result, isTwinDue: isTwinDue(pair, evidence) }] : [];
+    });
   }
 
   get #learner(): Learner {
     const { memory, broken } = this.#options;
     const { learner } = memory;
     if (broken.size === 0) return learner;
-    return { ...learner, skills: learner.skills.filter(({ rep }) => !broken.has(rep)) };
+    const pairs = learner.pairs?.filter(({ situations }) => !situations.some((id) => broken.has(id)));
+    return { ...learner, pairs, skills: learner.skills.filter(({ rep }) => !broken.has(rep)) };
   }
 
-  #evidenceOf({ summary, seed }: DrawnRep, result: Pick<Evidence, 'result' | 'support' | 'seconds'>): Evidence {
+  #subjectOf(drawn: Drawn): Pick<Evidence, 'skill' | 'seed'> {
+    if (!isSituation(drawn)) return { skill: drawn.summary.skill, seed: drawn.seed };
+    const pair = this.#options.situations.pairOf(drawn.spec.id);
+    return { skill: skillOfPair(pair), seed: pair.situations.indexOf(drawn.spec.id) };
+  }
+
+  #evidenceOf(drawn: Drawn, result: Pick<Evidence, 'result' | 'support' | 'seconds'>): Evidence {
     const { id, mode, size, exam } = this.round;
     const at = this.#options.clock.now();
-    const { skill } = summary;
+    const { skill, seed } = this.#subjectOf(drawn);
     return {
       ...result,
       id: `${id}/${skill}`,
       skill,
       at,
       day: dayOf(at),
-      source: mode,
+      source: mode === 'what-if' ? 'skill' : mode,
       seed,
       round: id,
       roundSize: size,

@@ -1,8 +1,10 @@
 // A round keeps no state of its own: its results are evidence, and its next rep follows from all evidence.
-import type { ExamId, RepSort, RoundMode, RoundRequest } from '../../contracts/practice/index.ts';
+import type { ExamId, Pair, RepSort, RoundMode, RoundRequest } from '../../contracts/practice/index.ts';
+import { plannedRound, SITUATION_MINUTES } from '../../shared/goals/what-if-rounds.ts';
+import { inFreeOrder, isTwinDue, nextOf, recordsOf, skillOfPair } from '../what-if/choose.ts';
 import { cardsOf } from './cards.ts';
 import type { CourseSkill } from './course-skills.ts';
-import { planDaily } from './daily.ts';
+import { DAILY_REPS, metChapters, planDaily } from './daily.ts';
 import type { Evidence } from './evidence.ts';
 import { EXAM_PLACEMENT_REPS, nextExamProbe } from './exam-placement.ts';
 import { nextProbe, PLACEMENT_REPS, verdictsOf, type Probe, type Verdicts } from './placement.ts';
@@ -16,19 +18,27 @@ export interface Round {
   readonly skill?: string;
   /** Of a placement for an exam. */
   readonly exam?: ExamId | undefined;
+  /** The ids of the pairs that a plan's round of What if asks. */
+  readonly pairs?: readonly string[];
 }
+
+/** A skill with its rep, or a pair with one of its situations. */
+type RoundItem = Pick<CourseSkill, 'id' | 'rep' | 'chapter'> & { readonly sort: RepSort | 'what-if' };
 
 export interface Learner {
   readonly skills: readonly CourseSkill[];
+  readonly pairs?: readonly Pair[] | undefined;
   /** Oldest first. */
   readonly evidence: readonly Evidence[];
   readonly today: number;
 }
 
 /** What a rep is meant to take. It only tells the learner how long a round is. */
-export const USUAL_SECONDS: Readonly<Record<RepSort, number>> = { do: 75, repair: 90, read: 60, predict: 45 };
+export const USUAL_SECONDS: Readonly<Record<RoundItem['sort'], number>> = { do: 75, repair: 90, read: 60, predict: 45, 'what-if': SITUATION_MINUTES * 60 };
+const FREE_SITUATIONS = 3;
+const DAILY_TWINS = 2;
 
-export const resultsOf = ({ id }: Round, evidence: readonly Evidence[]): Evidence[] =>
+export const resultsOf = ({ id }: Pick<Round, 'id'>, evidence: readonly Evidence[]): Evidence[] =>
   evidence.filter(({ round }) => round === id);
 
 function probesOf(round: Round, { skills, evidence }: Learner): Probe[] {
@@ -44,8 +54,27 @@ function wasConcluded(results: readonly Evidence[], evidence: readonly Evidence[
   return last !== undefined && evidence[evidence.indexOf(last) + 1]?.source === 'assumed';
 }
 
+function pairsLeft(round: Round, { pairs = [], skills, evidence }: Learner): Pair[] {
+  const results = resultsOf(round, evidence);
+  const unasked = pairs.filter((pair) => recordsOf(pair, results).length === 0);
+  if (round.pairs) return unasked.filter(({ id }) => round.pairs?.includes(id));
+  if (round.mode === 'what-if') return inFreeOrder(unasked, evidence, metChapters(skills, cardsOf(evidence, skills)));
+  // Twins open a daily round.
+  const hasHadReps = results.length > pairs.length - unasked.length;
+  const room = hasHadReps ? 0 : Math.max(0, DAILY_TWINS - results.length);
+  return unasked.filter((pair) => isTwinDue(pair, evidence)).slice(0, room);
+}
+
+const situationsLeft = (round: Round, learner: Learner): RoundItem[] =>
+  pairsLeft(round, learner).map((pair) => ({
+    id: skillOfPair(pair),
+    rep: nextOf(pair, learner.evidence),
+    chapter: pair.chapter,
+    sort: 'what-if',
+  }));
+
 /** The skills that are still to come, as far as they are known. Empty: the round is over. */
-export function restOf(round: Round, learner: Learner): CourseSkill[] {
+export function restOf(round: Round, learner: Learner): RoundItem[] {
   const { skills, evidence, today } = learner;
   const results = resultsOf(round, evidence);
   if (results.length >= round.size) return [];
@@ -57,8 +86,12 @@ export function restOf(round: Round, learner: Learner): CourseSkill[] {
     const next = round.exam ? nextExamProbe(round.exam, skills, probes, earlier) : nextProbe(skills, probes, earlier);
     return next ? [next] : [];
   }
+  const room = round.size - results.length;
+  const situations = situationsLeft(round, learner).slice(0, room);
+  if (round.mode === 'what-if') return situations;
   const done = probes.map(({ skill }) => skill);
-  return planDaily({ skills, today, cards: cardsOf(evidence, skills) }, done, round.size);
+  const repCount = done.length + room - situations.length;
+  return [...situations, ...planDaily({ skills, today, cards: cardsOf(evidence, skills) }, done, repCount)];
 }
 
 /** Of this mode, newest first. Daily rounds that began on other days are left out: there is no backlog. */
@@ -69,17 +102,25 @@ export function roundsOf(mode: RoundMode, { evidence, today }: Learner): Round[]
   return [...begun.values()].flatMap(({ round, day }) => (mode !== 'daily' || day === today ? [round] : [])).reverse();
 }
 
+/** The first time, a plan's round has its own id, under which it goes on after a break. */
+function whatIfRound(planned: string | undefined, learner: Learner, newId: string): Round {
+  const found = plannedRound(planned);
+  if (!found) return { id: newId, mode: 'what-if', size: FREE_SITUATIONS };
+  const round: Round = { id: found.id, mode: 'what-if', size: found.pairs.length, pairs: found.pairs };
+  return restOf(round, learner).length > 0 ? round : { ...round, id: newId };
+}
+
 /** The unfinished round of that mode and exam, or else a new one. A daily round has size 0 while there is nothing to recall. */
 export function roundFor(request: RoundRequest, learner: Learner, newId: string): Round {
   if (request.mode === 'skill') return { ...request, id: newId, size: 1 };
-  const { skills, evidence, today } = learner;
+  if (request.mode === 'what-if') return whatIfRound(request.planned, learner, newId);
   const [last] = roundsOf(request.mode, learner);
   const exam = request.mode === 'placement' ? request.exam : undefined;
   if (last && last.exam === exam && restOf(last, learner).length > 0) return last;
   if (exam) return { ...request, id: newId, size: EXAM_PLACEMENT_REPS };
-  const size =
-    request.mode === 'daily' ? planDaily({ skills, today, cards: cardsOf(evidence, skills) }).length : PLACEMENT_REPS;
-  return { ...request, id: newId, size };
+  if (request.mode === 'placement') return { ...request, id: newId, size: PLACEMENT_REPS };
+  const longest = { ...request, id: newId, size: DAILY_REPS };
+  return { ...longest, size: restOf(longest, learner).length };
 }
 
 /** What these placements found. Of two that asked about a chapter, the newer counts. @param rounds newest first */

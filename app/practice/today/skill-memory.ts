@@ -8,6 +8,7 @@ import type { WorkspaceStore } from '../../workspaces/store.ts';
 import type { PracticeHistory } from '../history.ts';
 import type { RepLibrary } from '../reps/rep-library.ts';
 import type { TaskLibrary } from '../tasks/library.ts';
+import type { SituationLibrary } from '../what-if/situation-library.ts';
 import { cardsOf } from './cards.ts';
 import { courseSkills, type CourseSkill } from './course-skills.ts';
 import { dayOf } from './days.ts';
@@ -23,6 +24,7 @@ const LOAD_AFTER_TICK_MS = 250;
 
 export interface SkillMemoryOptions {
   readonly reps: RepLibrary;
+  readonly situations: SituationLibrary;
   readonly library: TaskLibrary;
   readonly course: Course;
   readonly progress: Progress;
@@ -57,10 +59,10 @@ export class SkillMemory implements Disposable {
 
   get learner(): Learner {
     const skills = this.#skills ?? this.#load();
-    const { library, clock } = this.#options;
+    const { library, situations, clock } = this.#options;
     const stored = this.#log.all;
     if (this.#judged?.stored !== stored) this.#judged = { stored, evidence: judgedEvidence(stored, library.summaries) };
-    return { skills, evidence: this.#judged.evidence, today: dayOf(clock.now()) };
+    return { skills, pairs: situations.pairs, evidence: this.#judged.evidence, today: dayOf(clock.now()) };
   }
 
   /** What a skill's next rep shows. Until it has had one, that depends on the help that its chapter's steps took. */

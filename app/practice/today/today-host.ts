@@ -1,10 +1,11 @@
 import type { Handlers } from '../../contracts/ipc/host.ts';
 import { RepLibrary } from '../reps/rep-library.ts';
+import { SituationLibrary } from '../what-if/situation-library.ts';
 import { todayOverview } from './overview.ts';
 import { RepKind, type RepKindOptions } from './rep-kind.ts';
 import { SkillMemory, type SkillMemoryOptions } from './skill-memory.ts';
 
-type TodayOptions = Omit<RepKindOptions & SkillMemoryOptions, 'memory' | 'reps'> & { readonly labs: string };
+type TodayOptions = Omit<RepKindOptions & SkillMemoryOptions, 'memory' | 'reps' | 'situations'> & { readonly labs: string };
 
 interface TodayHost {
   readonly kind: RepKind;
@@ -16,8 +17,9 @@ interface TodayHost {
 /** Connects skills and rounds to the workspaces and the window. */
 export function serveToday(options: TodayOptions): TodayHost {
   const reps = new RepLibrary(options.labs);
-  const memory = new SkillMemory({ ...options, reps });
-  const kind = new RepKind({ ...options, reps, memory });
+  const situations = new SituationLibrary(options.labs);
+  const memory = new SkillMemory({ ...options, reps, situations });
+  const kind = new RepKind({ ...options, reps, situations, memory });
   return {
     kind,
     memory,
@@ -35,6 +37,8 @@ export function serveToday(options: TodayOptions): TodayHost {
           .then(() => kind.view()),
       'today:retry': ({ key }) => kind.setUpAgain(key),
       'today:replay': ({ key }) => kind.open(key).activity.playSolution(),
+      'today:predict': ({ key, prediction }) => kind.openSituation(key).play(prediction),
+      'today:repair': ({ key }) => kind.openSituation(key).repair(),
       'today:next': ({ key }) => kind.next(key).then(() => kind.view()),
     },
     dispose() {

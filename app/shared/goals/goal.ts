@@ -2,7 +2,7 @@ import type { GoalId } from '../../contracts/lab/goals.ts';
 import type { ExamId } from '../../contracts/practice/exams.ts';
 
 export interface GoalItem {
-  readonly kind: 'chapter' | 'task' | 'challenge' | 'placement' | 'exam';
+  readonly kind: 'chapter' | 'task' | 'challenge' | 'placement' | 'exam' | 'what-if';
   /** Of its workspace, if it has one. It is unique in a goal. */
   readonly id: string;
 }
@@ -31,6 +31,7 @@ export const LAST_MOCK_EXAM: GoalItem = { kind: 'exam', id: 'last-mock-exam' };
 
 export const task = (id: string): GoalItem => ({ kind: 'task', id });
 export const challenge = (id: string): GoalItem => ({ kind: 'challenge', id });
+export const whatIf = (id: string): GoalItem => ({ kind: 'what-if', id });
 
 /** @param items a string is the id of a chapter */
 export const stage = (title: string, outcome: string, items: readonly (string | GoalItem)[]): Stage => ({

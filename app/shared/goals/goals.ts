@@ -1,7 +1,7 @@
 // The order of the course. A chapter may assume what its `needs` name: `npm run labs -- check --text` proves
 // that those, and every term that it uses, come before it in each goal that has it.
 import type { GoalId } from '../../contracts/lab/goals.ts';
-import { challenge, FIRST_MOCK_EXAM, LAST_MOCK_EXAM, PLACEMENT, stage, task, type Goal } from './goal.ts';
+import { challenge, FIRST_MOCK_EXAM, LAST_MOCK_EXAM, PLACEMENT, stage, task, whatIf, type Goal } from './goal.ts';
 
 /** Every goal begins with it, so it can be opened before one is chosen. */
 export const FIRST_CHAPTER = 'first-app';
@@ -75,12 +75,14 @@ const ARCHITECTURE: Goal = {
       'the-only-memory',
       'scheduler',
       'controllers',
+      whatIf('what-if-control-plane'),
     ]),
     stage('Go down to the nodes', 'follow a Pod to its process, and a request to its Pod', [
       'heartbeats',
       'kubelet-and-runtime',
       'packet-rules',
       'the-cloud',
+      whatIf('what-if-nodes'),
     ]),
     stage('Follow names and data', 'explain how a Pod finds a Service, and where its files are kept', [
       'pods-and-debugging',
@@ -88,6 +90,7 @@ const ARCHITECTURE: Goal = {
       'names',
       'init-and-sidecars',
       'storage',
+      whatIf('what-if-names-and-data'),
     ]),
     stage('See who calls whom', 'explain how the API server reaches a Pod, and what a Pod may ask of it', [
       'the-other-direction',
@@ -102,6 +105,7 @@ const ARCHITECTURE: Goal = {
     stage('Survive failures', 'build a control plane that survives the loss of a zone', [
       'when-machines-fail',
       'a-control-plane-that-survives',
+      whatIf('what-if-everything'),
     ]),
     stage('Build it yourself', 'replace a component with your own program', [
       challenge('build-scheduler'),

@@ -3,10 +3,11 @@ import { EXAM_MINUTES, type AttemptView } from '../../contracts/ipc/exams.ts';
 import type { ChallengeSummary } from '../../contracts/ipc/challenges.ts';
 import type { ChapterSummary } from '../../contracts/lab/view.ts';
 import type { Skill, TaskProgress, TodayOverview } from '../../contracts/practice/index.ts';
-import { chapterIdsOf, FIRST_MOCK_EXAM, type Goal, type GoalItem, type Stage } from './goal.ts';
+import { chapterIdsOf, FIRST_MOCK_EXAM, itemsOf, type Goal, type GoalItem, type Stage } from './goal.ts';
 import { FIRST_CHAPTER, GOALS } from './goals.ts';
 import { chaptersToSkip, missSincePlacement, type Miss } from './known-chapters.ts';
 import { lostTasks, resultInExam, withLostTasks } from './lost-tasks.ts';
+import { plannedRound, SITUATION_MINUTES } from './what-if-rounds.ts';
 
 const PLACEMENT_MINUTES = 20;
 
@@ -31,13 +32,14 @@ export interface Records {
   readonly knownChapters: readonly string[];
   readonly sincePlacement?: TodayOverview['sincePlacement'];
   readonly skills?: readonly SkillRecord[] | undefined;
+  readonly predicted?: TodayOverview['predicted'];
   readonly now: number;
 }
 
 /**
  * `later`: the learner skipped some of its steps, or has just missed it, so it follows all open items.
  * `skipped`: the plan goes on without it. `known`: placement or a mock exam says that it may, and no miss says otherwise.
- * `optional`: it is not done, but a passed mock exam has ended the plan.
+ * `optional`: it is not done, but the plan has ended, with a passed mock exam or with only rounds of What if left.
  */
 export type ItemState = 'open' | 'later' | 'done' | 'known' | 'skipped' | 'optional';
 
@@ -121,6 +123,14 @@ function examStanding(id: string, graded: readonly ExamRecord[]): Standing {
   return { title, minutes: EXAM_MINUTES, state: isDone ? 'done' : 'open', progress: 0 };
 }
 
+function whatIfStanding(id: string, { predicted }: Records): Standing | undefined {
+  const round = plannedRound(id);
+  if (!round) return undefined;
+  const { title, pairs } = round;
+  const progress = Math.min(1, (predicted?.[id] ?? 0) / pairs.length);
+  return { title, minutes: pairs.length * SITUATION_MINUTES, state: progress === 1 ? 'done' : 'open', progress };
+}
+
 /** Undefined: the course does not have the item, or has not listed it yet. */
 function standingOf({ kind, id }: GoalItem, records: Records, graded: readonly ExamRecord[]): Standing | undefined {
   switch (kind) {
@@ -147,6 +157,8 @@ function standingOf({ kind, id }: GoalItem, records: Records, graded: readonly E
       };
     case 'exam':
       return examStanding(id, graded);
+    case 'what-if':
+      return whatIfStanding(id, records);
   }
 }
 
@@ -164,10 +176,14 @@ export function planOf(goal: Goal, records: Records): Plan {
   const hasEnded = hasPassedAgain(graded);
   const lost = hasEnded ? [] : lostTasks(goal.exam, records.tasks, graded[0]);
   const isLearned = (chapter: string): boolean => !isLeft(chapterStanding(chapter, records) ?? { state: 'open' });
+  const hasOtherWork = itemsOf(goal).some(
+    (item) => item.kind !== 'what-if' && isLeft(standingOf(item, records, graded) ?? { state: 'done' }),
+  );
   const filledIn = (item: GoalItem): PlanItem[] => {
     const standing = standingOf(item, records, graded);
     if (!standing) return [];
-    if (hasEnded && isLeft(standing)) return [{ ...item, ...standing, state: 'optional', returnedBy: undefined }];
+    const isOptional = hasEnded || (item.kind === 'what-if' && !hasOtherWork);
+    if (isOptional && isLeft(standing)) return [{ ...item, ...standing, state: 'optional', returnedBy: undefined }];
     const task = item.kind === 'task' ? lost.find(({ id }) => id === item.id) : undefined;
     return [{ ...item, ...standing, ...(task && { wasLost: true, inExam: resultInExam(task, graded) }) }];
   };
