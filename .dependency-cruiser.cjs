@@ -39,6 +39,7 @@ const FEATURE_LAYERS = [
   'challenge',
   'reference',
   'practice',
+  'what-if',
   'today',
   'exam',
   'help',

@@ -10,6 +10,7 @@
   import TaskPane from '../features/practice/TaskPane.svelte';
   import EditorTab from '../features/editor/EditorTab.svelte';
   import RepPane from '../features/today/RepPane.svelte';
+  import SituationPane from '../features/today/SituationPane.svelte';
   import Stage from './stage/Stage.svelte';
   import HeldBanner from '../features/workspace/HeldBanner.svelte';
   import type { AppState } from '../state/app.svelte.ts';
@@ -70,6 +71,10 @@
       <!-- Unlike a key block, this leaves the pane its last rep until its commands are unregistered. -->
       {#each today.round?.rep ? [{ round: today.round, rep: today.round.rep }] : [] as { round, rep } (rep.key)}
         <RepPane {today} {round} {rep} chapters={app.chapters} isLive={workspaces.isLive} />
+      {/each}
+    {:else if today.round?.situation}
+      {#each today.round?.situation ? [{ round: today.round, situation: today.round.situation }] : [] as open (open.situation.key)}
+        <SituationPane {today} {...open} chapters={app.chapters} isLive={workspaces.isLive} />
       {/each}
     {:else if session.task}
       {#key `${session.id}/${session.task.seed}`}

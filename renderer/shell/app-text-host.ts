@@ -1,3 +1,4 @@
+import { WHAT_IF_PAGE } from '../../app/shared/book/anchors.ts';
 import { appOutlet } from '../diagram/export/app-outlet.ts';
 import type { AppState } from '../state/app.svelte.ts';
 import { reference } from '../state/reference.svelte.ts';
@@ -16,6 +17,7 @@ export function appTextHost(app: AppState): Partial<TextHost> {
     pictures: appOutlet(bridge),
     follow(link) {
       if (link.startsWith(REFERENCE)) reference.open(link.slice(REFERENCE.length));
+      else if (link === WHAT_IF_PAGE) void app.today.start({ mode: 'what-if' }).then(() => (reference.isOpen = false));
       else void app.attempt(() => bridge.request('shell:openExternal', { url: link }));
     },
     showPart(part) {

@@ -33,6 +33,7 @@ export function createApp(bridge: Bridge): AppState {
       knownChapters: today.overview?.knownChapters ?? [],
       sincePlacement: today.overview?.sincePlacement,
       skills: today.overview?.skills,
+      predicted: today.overview?.predicted,
       now: practice.overview?.now ?? 0,
     }),
     refreshTasks: () => practice.refresh(),
@@ -41,6 +42,7 @@ export function createApp(bridge: Bridge): AppState {
     change: (settings) => app.change(settings),
     openWorkspace: (id) => workspaces.open(id),
     startPlacement: () => today.startPlacement(),
+    startWhatIf: (planned) => today.start({ mode: 'what-if', planned }),
     showExam: (exam) => exams.show({ exam }),
   });
   const app: AppState = new AppState(bridge, { workspaces, exams, playgrounds, terminals, editor, today, plan });

@@ -30,7 +30,7 @@ export function screenOf({ ready, hosts, workspaces, exams, today }: ScreenSourc
     return exams.page ? { name: 'exam-page', page: exams.page } : { name: today.showsMap ? 'skill-map' : 'home' };
   const workspace = workspaces.current;
   if (workspace?.phase === 'crashed' || workspace?.phase === 'failed') return { name: 'recovery', workspace };
-  if (today.round && !today.round.rep) return { name: 'round-end', round: today.round };
+  if (today.round && !today.round.rep && !today.round.situation) return { name: 'round-end', round: today.round };
   const { open } = exams;
   return open && open.attempt.state !== 'finished' ? { name: 'exam', open } : { name: 'workbench' };
 }

@@ -57,7 +57,7 @@ export class AppState {
 
   /** Only a chapter hides any. Reps hide what all chapters so far did. */
   readonly #untaught = $derived.by(() => {
-    const isRep = this.workspaces.current?.kind === 'rep';
+    const isRep = this.workspaces.current?.kind === 'rep' && !this.today.round?.situation;
     const open = this.chapters.find(({ id, stepsDone }) => (isRep ? stepsDone > 0 : id === this.session.id));
     if (!open || this.settings.controls !== 'gradual' || this.workspaces.atHome) return [];
     return hiddenControls(open, this.chapter?.steps ?? [], this.chapters);

@@ -19,6 +19,7 @@ interface PlanHost {
   change(settings: Partial<Settings>): Promise<void>;
   openWorkspace(id: string): unknown;
   startPlacement(): unknown;
+  startWhatIf(round: string): unknown;
   showExam(exam: ExamId): unknown;
 }
 
@@ -64,6 +65,7 @@ export class PlanState {
   open({ kind, id }: GoalItem): unknown {
     const { exam } = this.current.goal;
     if (kind === 'placement') return this.#host.startPlacement();
+    if (kind === 'what-if') return this.#host.startWhatIf(id);
     return kind === 'exam' && exam ? this.#host.showExam(exam) : this.#host.openWorkspace(id);
   }
 

@@ -17,6 +17,8 @@ export class StepPictureState {
   setUps = $state(0);
   /** Counts the steps that the reader has arrived at. */
   arrivals = $state(0);
+  /** Counts the results that the lesson has told. They are about the present, so a slowed replay must catch up. */
+  results = $state(0);
   /** The question or prediction that the next selection in the diagram answers. */
   pointing = $state.raw<{ readonly id: string; readonly kind: PointKind }>();
 }

@@ -11,6 +11,7 @@ import { minutesLeftIn, planOf } from '../../shared/goals/plan.ts';
 import { blankRecords } from '../labs-tool/blank-records.ts';
 import { referencePages } from './reference-pages.ts';
 import type { LinkedDocument } from './site-search.ts';
+import { whatIfPage } from './what-if-page.ts';
 
 /** The index shows this chapter's first figure. */
 const SAMPLE_CHAPTER = 'a-service-is-a-query';
@@ -29,7 +30,8 @@ export function siteOf(labs: string, homepage: string | undefined): Site {
   if (problems.length > 0) throw new Error(problems.map(formatProblem).join('\n'));
 
   const plans = plansOf(labs, course);
-  const { featured, others, linkOf } = referencePages(course);
+  const { featured: entries, others, linkOf } = referencePages(course);
+  const featured = [...entries, whatIfPage(labs)];
   const chapters = course.chapters.map((loaded) => {
     const { id, title, summary, track } = summaryOf(loaded, emptyChapter(), true);
     return { id, title, summary, track };

@@ -1,4 +1,5 @@
 // The book's website. `app/cli/book` makes these, and `renderer/book` shows them.
+import type { RecordedSituation } from '../practice/what-if.ts';
 import type { GlossaryEntry } from './glossary.ts';
 import type { GoalId } from './goals.ts';
 import type { Heading, Reading } from './reading.ts';
@@ -25,6 +26,7 @@ export type PageContent =
   | { readonly type: 'index'; readonly plans: readonly SitePlan[]; readonly sample: Block | undefined }
   | { readonly type: 'chapter'; readonly reading: Reading }
   | { readonly type: 'plan'; readonly plan: SitePlan }
+  | { readonly type: 'what-if'; readonly rounds: readonly (Heading & { readonly situations: readonly RecordedSituation[] })[] }
   | { readonly type: 'topics'; readonly topics: readonly (PageLink & { readonly entries: readonly PageLink[] })[] }
   | { readonly type: 'entries'; readonly entries: readonly (Heading & { readonly blocks: readonly Block[] })[] }
   | { readonly type: 'entry'; readonly blocks: readonly Block[] }
@@ -39,7 +41,7 @@ export interface SitePage extends PageLink {
 /** What every page knows of the others. */
 export interface SiteMap {
   readonly chapters: readonly Pick<ChapterSummary, 'id' | 'title' | 'summary' | 'track'>[];
-  /** Entries of the reference that have a page of their own. */
+  /** What if, and the entries of the reference that have a page of their own. */
   readonly featured: readonly PageLink[];
   readonly plans: readonly PageLink[];
   readonly reference: readonly PageLink[];

@@ -117,6 +117,8 @@ export interface RoundView {
   readonly mode: RoundMode;
   /** Of a placement for an exam. */
   readonly exam?: ExamId | undefined;
+  /** The id of a plan's round of What if. */
+  readonly planned?: string | undefined;
   /** A daily round that was left open on another day. */
   readonly isOutdated: boolean;
   /** At most this many reps. */

@@ -23,11 +23,11 @@ const skills = reps.skills.map((skill): CourseSkill => {
 function place(exam: ExamId, passes: (skill: CourseSkill) => boolean, evidence: Evidence[] = []) {
   const learner = { skills, evidence, today: 1 };
   const round = roundFor({ mode: 'placement', exam }, learner, `round-${evidence.length}`);
-  const details = { source: round.mode, round: round.id, roundSize: round.size, exam };
+  const details = { source: 'placement' as const, round: round.id, roundSize: round.size, exam };
   const asked: CourseSkill[] = [];
   for (let [skill] = restOf(round, learner); skill; [skill] = restOf(round, learner)) {
-    asked.push(skill);
-    evidence.push(repOf(skill.id, 1, passes(skill) ? 'pass' : 'miss', details));
+    asked.push(skill as CourseSkill);
+    evidence.push(repOf(skill.id, 1, passes(skill as CourseSkill) ? 'pass' : 'miss', details));
   }
   return { asked, evidence, known: placedBy(round, learner) };
 }

@@ -28,7 +28,7 @@ class Script {
   }
 
   play(
-    request: RoundRequest,
+    request: Exclude<RoundRequest, { mode: 'what-if' }>,
     passes: (skill: CourseSkill) => boolean,
     seconds = 60,
   ): { round: Round; played: Evidence[] } {
@@ -36,8 +36,8 @@ class Script {
     const played: Evidence[] = [];
     for (let [skill] = restOf(round, this.learner); skill; [skill] = restOf(round, this.learner)) {
       const earned = round.mode === 'daily' ? cardsOf(this.evidence, SKILLS).get(skill.id)?.support : 'goal';
-      const details = { source: round.mode, round: round.id, roundSize: round.size, support: earned, seconds };
-      played.push(repOf(skill.id, this.today, passes(skill) ? 'pass' : 'miss', details));
+      const details = { source: request.mode, round: round.id, roundSize: round.size, support: earned, seconds };
+      played.push(repOf(skill.id, this.today, passes(skill as CourseSkill) ? 'pass' : 'miss', details));
       this.evidence.push(played.at(-1)!);
     }
     return { round, played };

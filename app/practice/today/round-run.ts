@@ -119,9 +119,9 @@ export class RoundRun {
     const rep = attempt instanceof RepAttempt ? attempt.view(skills.get(attempt.drawn.summary.skill)!) : undefined;
     const situation = attempt instanceof SituationAttempt ? attempt.view() : undefined;
     const predictions = this.#predictions(learner);
-    const { mode, size, exam } = this.round;
+    const { mode, size, exam, planned } = this.round;
     const isOutdated = mode === 'daily' && this.#day !== learner.today;
-    return { mode, size, exam, isOutdated, results, predictions, rep, situation, hasNext: this.nextRep !== undefined };
+    return { mode, size, exam, planned, isOutdated, results, predictions, rep, situation, hasNext: this.nextRep !== undefined };
   }
 
   #predictions({ pairs = [], evidence }: Learner): PredictionResult[] {

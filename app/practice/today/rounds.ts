@@ -18,8 +18,8 @@ export interface Round {
   readonly skill?: string;
   /** Of a placement for an exam. */
   readonly exam?: ExamId | undefined;
-  /** The ids of the pairs that a plan's round of What if asks. */
-  readonly pairs?: readonly string[];
+  /** The id of a plan's round of What if. */
+  readonly planned?: string | undefined;
 }
 
 /** A skill with its rep, or a pair with one of its situations. */
@@ -57,7 +57,7 @@ function wasConcluded(results: readonly Evidence[], evidence: readonly Evidence[
 function pairsLeft(round: Round, { pairs = [], skills, evidence }: Learner): Pair[] {
   const results = resultsOf(round, evidence);
   const unasked = pairs.filter((pair) => recordsOf(pair, results).length === 0);
-  if (round.pairs) return unasked.filter(({ id }) => round.pairs?.includes(id));
+  if (round.planned) return unasked.filter(({ id }) => plannedRound(round.planned)?.pairs.includes(id));
   if (round.mode === 'what-if') return inFreeOrder(unasked, evidence, metChapters(skills, cardsOf(evidence, skills)));
   // Twins open a daily round.
   const hasHadReps = results.length > pairs.length - unasked.length;
@@ -106,7 +106,7 @@ export function roundsOf(mode: RoundMode, { evidence, today }: Learner): Round[]
 function whatIfRound(planned: string | undefined, learner: Learner, newId: string): Round {
   const found = plannedRound(planned);
   if (!found) return { id: newId, mode: 'what-if', size: FREE_SITUATIONS };
-  const round: Round = { id: found.id, mode: 'what-if', size: found.pairs.length, pairs: found.pairs };
+  const round: Round = { id: found.id, mode: 'what-if', size: found.pairs.length, planned };
   return restOf(round, learner).length > 0 ? round : { ...round, id: newId };
 }
 

@@ -16,3 +16,6 @@ export const figureAnchor = (id: string): string => `figure-${id}`;
 export const chapterLink = (id: string): string => `reference:chapter/${id}/0`;
 
 export const linkedChapter = (link: string): string | undefined => /^reference:chapter\/([^/]+)/.exec(link)?.[1];
+
+/** In the app, a link to this page starts a round. */
+export const WHAT_IF_PAGE = 'what-if.html';

@@ -5,11 +5,12 @@
   import GlossaryPage from './GlossaryPage.svelte';
   import IndexPage from './IndexPage.svelte';
   import PlanPage from './PlanPage.svelte';
+  import Situation from './Situation.svelte';
 
   /** Any page but a chapter. */
   const { map, page }: { map: SiteMap; page: SitePage } = $props();
   const { content } = $derived(page);
-  const EYEBROWS: Readonly<Record<string, string>> = { index: 'The Orrery book', plan: 'Plan' };
+  const EYEBROWS: Readonly<Record<string, string>> = { index: 'The Orrery book', plan: 'Plan', 'what-if': 'Practice' };
 </script>
 
 <article data-page={content.type} aria-label={page.title}>
@@ -25,6 +26,11 @@
     {#each content.entries as { title, anchor, blocks } (anchor)}
       <h2 id={anchor}><Prose text={title} /></h2>
       {#each blocks as block, index (index)}<TextBlock {block} />{/each}
+    {/each}
+  {:else if content.type === 'what-if'}
+    {#each content.rounds as { title, anchor, situations } (anchor)}
+      <h2 id={anchor}>{title}</h2>
+      {#each situations as situation (situation.id)}<Situation {situation} />{/each}
     {/each}
   {:else if content.type === 'topics'}
     {#each content.topics as topic (topic.link)}

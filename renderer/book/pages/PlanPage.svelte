@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { SiteMap, SitePlan } from '../../../app/contracts/lab/site.ts';
+  import { WHAT_IF_PAGE } from '../../../app/shared/book/anchors.ts';
   import { KIND_WORDS } from '../../features/plan/words.ts';
   import { preferences } from '../preferences.svelte.ts';
   import { planSize } from './plan-size.ts';
@@ -9,6 +10,7 @@
   const words: Readonly<Record<string, string>> = KIND_WORDS;
 
   function rowOf({ kind, id, title }: { kind: string; id: string; title: string }) {
+    if (kind === 'what-if') return { title, summary: 'Predict what a cluster does.', link: `${WHAT_IF_PAGE}#${id}` };
     const chapter = kind === 'chapter' && chapters.find((one) => one.id === id);
     return chapter ? { ...chapter, link: `${id}.html` } : { title, summary: `A ${words[kind]} in the app.` };
   }

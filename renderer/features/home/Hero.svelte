@@ -38,7 +38,8 @@
   const offersPlacement = $derived(
     !isPlacementNext && (overview?.placement === 'begun' || (!hasRounds && overview?.placement !== 'finished')),
   );
-  const [main, ...links] = $derived(invitationsFor({ plan, exams, today, last, onopen }, hasRounds || hasExamMisses));
+  const hasMisses = $derived(hasExamMisses || (overview?.hasTwins ?? false));
+  const [main, ...links] = $derived(invitationsFor({ plan, exams, today, last, onopen }, hasRounds || hasMisses));
   const WELCOME = {
     eyebrow: '',
     title: 'See how Kubernetes really works',

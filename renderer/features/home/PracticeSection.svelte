@@ -1,4 +1,5 @@
 <script lang="ts">
+  import FlaskConical from '@lucide/svelte/icons/flask-conical';
   import List from '@lucide/svelte/icons/list';
   import Siren from '@lucide/svelte/icons/siren';
   import { onMount } from 'svelte';
@@ -47,6 +48,9 @@
       {#snippet icon()}<List size={18} />{/snippet}
     </HomeRow>
   {/if}
+  <HomeRow title="What if" description="Predict what a broken cluster does, then watch it." onclick={() => today.start({ mode: 'what-if' })}>
+    {#snippet icon()}<FlaskConical size={19} color="var(--accent)" />{/snippet}
+  </HomeRow>
   <HomeRow
     title="Troubleshooting drill"
     description="Find and fix incidents drawn at random."

@@ -4,6 +4,7 @@
   import Check from '@lucide/svelte/icons/check';
   import Code from '@lucide/svelte/icons/code';
   import Compass from '@lucide/svelte/icons/compass';
+  import FlaskConical from '@lucide/svelte/icons/flask-conical';
   import SquareTerminal from '@lucide/svelte/icons/square-terminal';
   import Timer from '@lucide/svelte/icons/timer';
   import { isLeft, minutesLeftIn, type PlanItem, type PlanStage } from '../../../app/shared/goals/plan.ts';
@@ -14,8 +15,8 @@
 
   let { stage, number }: { stage: PlanStage; number: number } = $props();
   const plan = usePlan();
-  const ICONS = { chapter: BookOpen, task: SquareTerminal, challenge: Code, placement: Compass, exam: Timer };
-  const isDone = $derived(!stage.items.some((item) => isLeft(item) || item.state === 'optional'));
+  const ICONS = { chapter: BookOpen, task: SquareTerminal, challenge: Code, placement: Compass, exam: Timer, 'what-if': FlaskConical };
+  const isDone = $derived(!stage.items.some((item) => isLeft(item) || (item.state === 'optional' && item.kind !== 'what-if')));
 
   function standingOf(item: PlanItem): string {
     const { kind, state, progress } = item;
@@ -33,7 +34,7 @@
       {@const isNext = item.id === plan.next?.id}
       {@const isBehind = item.state === 'done' || item.state === 'known'}
       {@const Icon = isNext ? ArrowRight : isBehind ? Check : ICONS[item.kind]}
-      {@const isWorkspace = item.kind !== 'placement' && item.kind !== 'exam'}
+      {@const isWorkspace = ['chapter', 'task', 'challenge'].includes(item.kind)}
       <li>
         <button
           type="button"

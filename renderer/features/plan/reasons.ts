@@ -12,6 +12,8 @@ function ownReason({ kind, id, state, inExam }: PlanItem, { chapters, tasks, cha
       return challenges.find((one) => one.id === id)?.summary ?? '';
     case 'placement':
       return 'Short exercises show which chapters you can skip.';
+    case 'what-if':
+      return 'Predict what a cluster does in situations that no chapter has shown, and then watch it.';
     case 'exam':
       return id === FIRST_MOCK_EXAM.id
         ? 'It shows where you stand. The tasks that lose points come back into your plan.'

@@ -7,6 +7,7 @@ export const KIND_WORDS: Readonly<Record<GoalItem['kind'], string>> = {
   challenge: 'challenge',
   placement: 'round',
   exam: 'mock exam',
+  'what-if': 'round',
 };
 
 /** A sum of estimates is no more exact than this. */

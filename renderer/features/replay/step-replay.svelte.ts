@@ -30,6 +30,9 @@ export function followStepReplay({ bridge, stage, journeys, pictures, cuts }: Te
   $effect(() => {
     if (stage.step.arrivals > 0) untrack(() => journeys.noteArrival());
   });
+  $effect(() => {
+    if (stage.step.results > 0) untrack(() => pictures.catchUp());
+  });
   // The next command's output is about the present, so the map has to be too.
   $effect(() =>
     bridge.on('terminal:command', ({ endedAt }) => {

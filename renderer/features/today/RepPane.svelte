@@ -12,12 +12,15 @@
   import { CANDIDATES } from '../lab/pointing.ts';
   import Question from '../lab/Question.svelte';
   import { useTerminals } from '../terminal/terminals.svelte.ts';
+  import RepFrame from './RepFrame.svelte';
   import RepHelp from './RepHelp.svelte';
   import RepRemarks from './RepRemarks.svelte';
   import RepResult from './RepResult.svelte';
-  import RoundBar from './RoundBar.svelte';
   import type { TodayState } from './today.svelte.ts';
   import { GIVE_UP_SHORTCUT, HELP_SHORTCUT, NEXT_SHORTCUT, SORT_TITLES, verdictOf } from './words.ts';
+
+  const PLACEMENT_INTRO =
+    'A rep is a one-minute exercise. These reps find the chapters that you can skip. Say “I don’t know” freely: nothing gets locked.';
 
   /** One instance shows one rep: key it by the rep's key. */
   interface Props {
@@ -31,7 +34,7 @@
   const { stage } = $derived.by(useSession());
   const terminals = useTerminals();
   const editor = useEditor();
-  let scroller: HTMLElement;
+  let scroller = $state<HTMLElement>();
   const { outcome, question } = $derived(rep);
   const hasEnded = $derived(outcome !== undefined);
   const point = $derived(question?.point);
@@ -66,7 +69,7 @@
   function goToAnswer(): void {
     const diagram =
       stage.step.pointing && document.querySelector<HTMLElement>('#stage-view [role=group][tabindex="0"]');
-    (diagram ?? scroller.querySelector<HTMLElement>('.question :is(input, button)'))?.focus();
+    (diagram ?? scroller?.querySelector<HTMLElement>('.question :is(input, button)'))?.focus();
   }
 
   $effect(() => {
@@ -125,17 +128,7 @@
 
 <svelte:window onkeydown={chooseByNumber} />
 
-<article aria-label="Rep" data-rep={rep.number}>
-  {#if round.size > 1}<RoundBar {round} number={rep.number} />{/if}
-  <div class="scroller" bind:this={scroller}>
-    {#if round.mode === 'placement' && rep.number === 1}
-      <p class="note intro">
-        A rep is a one-minute exercise. These reps find the chapters that you can skip. Say “I don’t know” freely:
-        nothing gets locked.
-      </p>
-    {/if}
-    <p class="sort">{SORT_TITLES[rep.sort]}</p>
-    <h1>{rep.title}</h1>
+<RepFrame label="Rep" {round} number={rep.number} sort={SORT_TITLES[rep.sort]} title={rep.title} status={outcome ? verdictOf(outcome, question !== undefined) : ''} intro={round.mode === 'placement' && rep.number === 1 ? PLACEMENT_INTRO : undefined} bind:scroller>
     <div class="statement" class:ended={hasEnded}>
       <Html html={rep.statement} files={rep.files} onedit={edit} />
       {#if question && hasEnded}<p><Html inline html={question.prompt} /></p>{/if}
@@ -170,9 +163,7 @@
       {/if}
       {#if !question}<p class="note">The rep ends by itself as soon as you have solved it.</p>{/if}
     {/if}
-  </div>
-  <p class="visually-hidden" role="status">{outcome ? verdictOf(outcome, question !== undefined) : ''}</p>
-  <footer>
+  {#snippet footer()}
     {#if hasEnded}
       <Button kind="primary" disabled={!canAct} onclick={onFirstClick(() => today.next())}>{nextLabel}</Button>
       <Keys shortcut={NEXT_SHORTCUT} />
@@ -186,49 +177,10 @@
         </span>
       {/if}
     {/if}
-  </footer>
-</article>
+  {/snippet}
+</RepFrame>
 
 <style>
-  article {
-    display: flex;
-    flex: 1;
-    flex-direction: column;
-    min-width: 0;
-    min-height: 0;
-  }
-  .scroller {
-    position: relative;
-    flex: 1;
-    min-height: 0;
-    padding: 20px calc(var(--gutter) - 8px) 20px var(--gutter);
-    overflow: hidden auto;
-    scrollbar-gutter: stable;
-    counter-reset: option;
-  }
-  /* `lab answer` takes these numbers. */
-  .scroller :global(.question li > button::after) {
-    content: counter(option);
-    counter-increment: option;
-    margin-left: auto;
-    color: var(--muted);
-    font-size: var(--size-2);
-  }
-  .sort {
-    margin: 0;
-    color: var(--accent);
-    font-size: var(--size-2);
-    font-weight: 600;
-  }
-  h1 {
-    margin: 4px 0 14px;
-    font-size: var(--size-5);
-    font-weight: 680;
-    letter-spacing: -0.015em;
-    line-height: 1.2;
-    overflow-wrap: break-word;
-    text-wrap: balance;
-  }
   .ended {
     color: var(--muted);
   }
@@ -245,22 +197,10 @@
     color: var(--ink);
     white-space: nowrap;
   }
-  footer,
   .help {
     display: flex;
     align-items: center;
-    gap: 8px;
-  }
-  footer {
-    flex-wrap: wrap;
-    padding: 10px var(--gutter);
-    border-top: 1px solid var(--hairline);
-  }
-  .help {
     gap: 2px;
     margin-left: auto;
-  }
-  .note.intro {
-    margin: 0 0 16px;
   }
 </style>

@@ -2,13 +2,15 @@
   import type { RoundView } from '../../../app/contracts/practice/index.ts';
 
   let { round, number }: { round: RoundView; number: number } = $props();
-  const label = $derived(`Rep ${number} of ${round.mode === 'placement' ? 'at most ' : ''}${round.size}`);
+  const results = $derived([...(round.predictions ?? []), ...round.results]);
+  const noun = $derived(round.mode === 'what-if' ? 'Situation' : 'Rep');
+  const label = $derived(`${noun} ${number} of ${round.mode === 'placement' ? 'at most ' : ''}${round.size}`);
 </script>
 
 <header>
   <span class="steps" aria-hidden="true">
     {#each { length: round.size }, index}
-      <span class={round.results[index]?.result ?? (index === number - 1 ? 'current' : '')}></span>
+      <span class={results[index]?.result ?? (index === number - 1 ? 'current' : '')}></span>
     {/each}
   </span>
   {label}
@@ -43,6 +45,9 @@
   }
   .steps :is(.pass, .helped) {
     background: var(--good);
+  }
+  .steps .met {
+    background: var(--edge);
   }
   .steps .miss {
     background: repeating-linear-gradient(120deg, var(--warn) 0 1.5px, var(--warn-tint) 1.5px 4px);

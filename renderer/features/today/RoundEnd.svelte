@@ -10,7 +10,9 @@
   import HomeRow from '../../ui/HomeRow.svelte';
   import MainAction from '../../ui/MainAction.svelte';
   import { KIND_WORDS } from '../plan/words.ts';
+  import Predictions from './Predictions.svelte';
   import ResultIcon from './ResultIcon.svelte';
+  import { roundSummary } from './situation-words.ts';
   import type { TodayState } from './today.svelte.ts';
   import Week from './Week.svelte';
   import { returnText } from './words.ts';
@@ -23,6 +25,8 @@
   }
   let { today, round, overview, chapters }: Props = $props();
   const isPlacement = $derived(round.mode === 'placement');
+  const isWhatIf = $derived(round.mode === 'what-if');
+  const { predictions = [] } = $derived(round);
   const misses = $derived(round.results.filter(({ result }) => result === 'miss').length);
   const plan = usePlan();
   const skippable = $derived(chaptersToSkip(plan.records));
@@ -43,7 +47,7 @@
 <div class="scroller">
   <div class="page">
     <div>
-      <p class="eyebrow">{isPlacement ? 'Placement' : 'Today'}</p>
+      <p class="eyebrow">{isPlacement ? 'Placement' : isWhatIf ? 'What if' : 'Today'}</p>
       {#if isPlacement}
         <h1>
           {start ? `Start with “${start.title}”` : 'You seem to know all of your plan'}
@@ -58,10 +62,15 @@
           {:else}Placement found no chapter for you to skip.{/if}
           Every chapter stays open.
         </p>
+      {:else if isWhatIf}
+        {@const { title, text } = roundSummary(predictions)}
+        <h1>{title}</h1>
+        <p class="text">{text}</p>
       {:else}
         <h1>That is today’s round</h1>
         <p class="text">
-          {#if misses === 0}You got through all of it. Each skill comes back before you are likely to forget it.
+          {#if round.results.length === 0}{roundSummary(predictions).text}
+          {:else if misses === 0}You got through all of it. Each skill comes back before you are likely to forget it.
           {:else if misses === 1}The one that you missed comes back with other values. Missing is part of learning it.
           {:else}Those that you missed come back with other values. Missing is part of learning them.{/if}
         </p>
@@ -75,13 +84,13 @@
           <Button kind="quiet" onclick={() => today.leave()}>Go to Home</Button>
         {:else}
           <MainAction onclick={() => today.leave()}>Done</MainAction>
-          {#if overview.daily.left > 0}
-            <Button kind="quiet" onclick={() => today.start({ mode: 'daily' })}>Another round</Button>
+          {#if isWhatIf || overview.daily.left > 0}
+            <Button kind="quiet" onclick={() => today.start({ mode: isWhatIf ? 'what-if' : 'daily' })}>Another round</Button>
           {/if}
         {/if}
-        <Button kind="quiet" onclick={() => today.leave({ toMap: true })}>Map of skills</Button>
+        {#if !isWhatIf}<Button kind="quiet" onclick={() => today.leave({ toMap: true })}>Map of skills</Button>{/if}
       </div>
-      {#if !isPlacement}<Week week={overview.week} />{/if}
+      {#if !isPlacement && !isWhatIf}<Week week={overview.week} />{/if}
     </div>
     <section aria-label="Results">
       {#each round.results as { skill, result } (skill.id)}
@@ -92,6 +101,7 @@
           {/snippet}
         </HomeRow>
       {/each}
+      <Predictions {predictions} {titleOf} />
     </section>
   </div>
 </div>

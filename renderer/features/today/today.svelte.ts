@@ -2,6 +2,7 @@ import { CLEAR_INPUT_KEY } from '../../../app/contracts/ipc/terminals.ts';
 import {
   TODAY,
   type Answer,
+  type Prediction,
   type RepView,
   type RoundRequest,
   type RoundView,
@@ -51,6 +52,11 @@ export class TodayState {
     return this.round?.rep;
   }
 
+  /** Of the open rep or situation. */
+  get #key(): string | undefined {
+    return (this.rep ?? this.round?.situation)?.key;
+  }
+
   /** The diagram would show what is to be read off the cluster, or the fault to find. */
   get hidesDiagram(): boolean {
     const { rep } = this;
@@ -90,9 +96,9 @@ export class TodayState {
 
   /** The key may be pressed while a replay is being set up. */
   async next(): Promise<void> {
-    const key = this.rep?.key;
+    const key = this.#key;
     await this.#work;
-    if (this.rep?.key === key) await this.#alone(() => this.#next());
+    if (this.#key === key) await this.#alone(() => this.#next());
   }
 
   /** Placement goes straight on: it is not there to teach. */
@@ -115,7 +121,17 @@ export class TodayState {
     return notices.attempt(() => this.#bridge.request('today:answer', { key, answer }));
   }
 
-  ask(what: 'help'): Promise<void> {
+  /** Plays the situation, on a fresh cluster if this one has changed. */
+  async predict(prediction: Prediction): Promise<void> {
+    if (this.round?.situation?.isChanged) await this.retry().then(() => this.rejoin());
+    const situation = this.round?.situation;
+    // The learner may have chosen to keep a command running.
+    if (!situation || situation.isChanged) return;
+    const request = { key: situation.key, prediction };
+    await notices.attempt(() => this.#bridge.request('today:predict', request), 'The situation could not be played');
+  }
+
+  ask(what: 'help' | 'repair'): Promise<void> {
     return notices.attempt(() => this.#send(what));
   }
 
@@ -166,7 +182,8 @@ export class TodayState {
     const { mode } = request;
     await this.rejoin();
     if (mode === 'placement' && request.exam !== this.round?.exam) return false;
-    return this.rep !== undefined && this.round?.mode === mode && mode !== 'skill' && !this.round.isOutdated;
+    if (mode === 'what-if' && request.planned !== this.round?.planned) return false;
+    return this.#key !== undefined && this.round?.mode === mode && mode !== 'skill' && !this.round.isOutdated;
   }
 
   async #next(): Promise<void> {
@@ -193,8 +210,8 @@ export class TodayState {
     return phase === 'prompt' && !login && kubeconfig === undefined && cwd?.split(/[\\/]/).at(-1) === TODAY;
   }
 
-  async #send(verb: 'help' | 'give-up' | 'next' | 'retry' | 'replay'): Promise<void> {
-    const round = await this.#bridge.request(`today:${verb}`, { key: this.rep?.key ?? '' });
+  async #send(verb: 'help' | 'give-up' | 'next' | 'retry' | 'replay' | 'repair'): Promise<void> {
+    const round = await this.#bridge.request(`today:${verb}`, { key: this.#key ?? '' });
     if (round && this.round) this.#show(round);
   }
 

@@ -1,6 +1,8 @@
 <script lang="ts">
+  import { WHAT_IF_PAGE } from '../../../../app/shared/book/anchors.ts';
   import { printPicture } from '../../../diagram/export/print.ts';
   import { browserOutlet, waysToTake } from '../../../diagram/export/take-away.ts';
+  import Link from '../../../ui/Link.svelte';
   import { useTextHost } from '../../../ui/text-host.ts';
   import type { Poster, Subject } from './poster.ts';
   import { sheetPicture } from './sheet-picture.ts';
@@ -48,6 +50,7 @@
     {/each}
   </div>
   <div class="actions">
+    <Link to={WHAT_IF_PAGE} title="Predict what a broken cluster does">What if?</Link>
     {#each ACTIONS as action (action.word)}
       <button type="button" title={action.label} aria-label={action.label} onclick={() => take(action)}>
         {action.run === ways.copy.run && copied === subject ? 'Copied' : action.word}
@@ -61,6 +64,13 @@
 </div>
 
 <style>
+  .actions > :global(a) {
+    align-self: center;
+    padding: 3px 8px;
+    color: var(--accent);
+    font-weight: 560;
+    white-space: nowrap;
+  }
   .toolbar {
     display: flex;
     flex: auto;
