@@ -24,12 +24,14 @@ test('every chapter is in a goal', () => {
   expect(chapters.map(({ chapter }) => chapter.id).filter((id) => !planned.has(id))).toEqual([]);
 });
 
-test('the architecture plan starts with two short stages, and takes at most 15 hours', () => {
-  const { stages, minutesLeft } = planOf(GOALS.architecture, records);
+test('the architecture plan starts with two short stages, and takes at most 15 hours and half an hour of What if', () => {
+  const { stages, items, minutesLeft } = planOf(GOALS.architecture, records);
+  const whatIfMinutes = minutesLeftIn(items.filter(({ kind }) => kind === 'what-if'));
   expect(minutesLeftIn(stages[0]!.items)).toBeLessThanOrEqual(60);
-  expect(minutesLeftIn(stages[1]!.items)).toBeLessThanOrEqual(100);
+  expect(minutesLeftIn(stages[1]!.items.filter(({ kind }) => kind !== 'what-if'))).toBeLessThanOrEqual(100);
   expect([...goalProblems(GOALS.architecture, course)]).toEqual([]);
-  expect(minutesLeft).toBeLessThanOrEqual(15 * 60);
+  expect(minutesLeft - whatIfMinutes).toBeLessThanOrEqual(15 * 60);
+  expect(whatIfMinutes).toBeLessThanOrEqual(30);
 });
 
 test('the architecture plan leaves nothing essential out, and points on to backups and outages', () => {

@@ -4,6 +4,7 @@ import { builtInChapters } from '../../course/loader/testing.ts';
 import { blocksOf } from '../../course/loader/text.ts';
 import { RepLibrary } from '../../practice/reps/rep-library.ts';
 import { TaskLibrary } from '../../practice/tasks/library.ts';
+import { SituationLibrary } from '../../practice/what-if/situation-library.ts';
 import { installedShells } from '../../terminal/shell.ts';
 import { DIALECTS, recordArguments, type Call } from './record-arguments.ts';
 import { shownCommands } from './shown-commands.ts';
@@ -22,7 +23,12 @@ function variantsOf(library: TaskLibrary | RepLibrary, id: string) {
 }
 
 const drawn = libraries.flatMap((library) => library.summaries.flatMap(({ id }) => variantsOf(library, id)));
-const course = [...builtInChapters(), ...drawn];
+const situations = new SituationLibrary(LABS);
+const played = situations.ids.map((id) => {
+  const { play, repair } = situations.read(id).spec;
+  return { chapter: { id, solve: [...play, ...repair] } };
+});
+const course = [...builtInChapters(), ...drawn, ...played];
 /** Each command, and a chapter, task or rep that shows it. */
 const sources = new Map(course.flatMap((one) => shownCommands(one).map((line) => [line, one.chapter.id] as const)));
 const located = (line: string): string => `${sources.get(line)}: ${line}`;

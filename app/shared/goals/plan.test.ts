@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Attempt, TaskProgress } from '../../contracts/practice/index.ts';
-import { FIRST_MOCK_EXAM, LAST_MOCK_EXAM, PLACEMENT, stage, task, type Goal } from './goal.ts';
+import { FIRST_MOCK_EXAM, LAST_MOCK_EXAM, PLACEMENT, stage, task, whatIf, type Goal } from './goal.ts';
 import { itemsAfter, likelyGoal, nextIn, planOf, type ChapterRecord, type ExamRecord, type Records } from './plan.ts';
 
 const GOAL: Goal = {
@@ -163,4 +163,13 @@ test('a chapter’s end offers the gap and the way on, and a teacher’s chapter
 test('without a choice, the goal is the one that the learner has been following', () => {
   const goalAfter = (id: string) => likelyGoal(records({ chapters: [chapter('first-app', 4), chapter(id, 1)] })).id;
   expect(['manifests', 'roll-out', 'the-only-door'].map(goalAfter)).toEqual(['ship', 'ship', 'architecture']);
+});
+
+test('a round of What if follows its chapters, and leaves a finished plan finished', () => {
+  const round = whatIf('what-if-control-plane');
+  const goal: Goal = { id: 'architecture', title: '', stages: [stage('One', '', ['first-app', round, 'pods'])] };
+  const next = (change: Partial<Records>) => nextIn(planOf(goal, records(change)).items)?.id;
+  expect(next({ chapters: chapters(4), predicted: { [round.id]: 2 } })).toBe(round.id);
+  expect(next({ chapters: chapters(4), predicted: { [round.id]: 3 } })).toBe('pods');
+  expect(next({ chapters: chapters(4, 4) })).toBeUndefined();
 });
