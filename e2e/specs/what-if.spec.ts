@@ -1,13 +1,14 @@
 import { expect, test } from '../fixtures/app.ts';
 import { accessibilityProblems } from '../pages/accessibility.ts';
 import { Layout } from '../pages/layout.ts';
+import { Learner } from '../pages/learner.ts';
 
 const PLAYED = { timeout: 90_000 };
 
 test('a missed situation is explained and repaired, and returns as its twin', { tag: '@landing' }, async ({ orrery }) => {
   test.slow();
   const { app, window } = await orrery.startAtHome();
-  const { page, terminal } = window;
+  const { page } = window;
   const pane = page.getByRole('article', { name: 'Situation' });
   const result = pane.getByRole('region', { name: 'Result' });
   const press = (name: string | RegExp) => page.getByRole('button', { name, exact: true }).click();
@@ -34,7 +35,7 @@ test('a missed situation is explained and repaired, and returns as its twin', { 
   await page.keyboard.press('ControlOrMeta+Shift+H');
   await press(/^Review 1 skill/);
   await expect(pane.getByRole('heading', { name: 'Two crashes' })).toBeVisible();
-  await terminal.run('kubectl delete deployment shop');
+  await new Learner(window).run('kubectl delete deployment shop', 'deleted');
   await expect(pane).toContainText('will play on a fresh one');
   await predict('Running', '2', 'all');
   await expect(result.getByRole('img', { name: 'right' })).toHaveCount(3);
