@@ -139,3 +139,31 @@ test('110 Pods fold, and without the machine only the API server speaks', async 
   });
   expect(text).toMatch(/^p0 .* last reported as Running$[^]*^10\d more Pods[^]*^Off.$/m);
 });
+
+test('without its runtime, a machine says itself what runs', async () => {
+  const running = () => {
+    const machine = lab.cluster.capability('machines').list().find(({ name }) => name === WORKER);
+    return machine?.running?.filter(({ name }) => name.startsWith('web-')).length;
+  };
+  await run('systemctl stop containerd', 1);
+  expect(running()).toBe(2);
+  await run('pkill -9 nginx', 1);
+  expect(running()).toBe(0);
+  await run('systemctl start containerd', 30);
+  expect(running()).toBeUndefined();
+}, 60_000);
+
+test('a kubelet that is cut off hears of no deletion, and forgets its Pods in a restart', async () => {
+  const { client } = lab.cluster;
+  const evicted = () =>
+    lab.cluster.capability('timers').read().countdowns.flatMap(({ end, object }) => (end === 'eviction' ? object.name : []));
+  await lab.run(`network cut ${WORKER} control-plane`);
+  await lab.advance(70);
+  expect(evicted()).toContain('deaf');
+  await client.delete({ ...(await client.resolveKind(undefined, 'Pod')), namespace: 'default' }, 'deaf');
+  await lab.advance(1);
+  expect(evicted()).not.toContain('deaf');
+  await shows('pods', /deaf is marked for deletion on the API server, which the kubelet cannot reach/);
+  await run('systemctl restart kubelet', 5);
+  await shows('pods', /has no list of Pods/);
+}, 60_000);

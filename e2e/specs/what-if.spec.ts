@@ -36,7 +36,7 @@ test('a missed situation is explained and repaired, and returns as its twin', { 
   await press(/^Review 1 skill/);
   await expect(pane.getByRole('heading', { name: 'Two crashes' })).toBeVisible();
   await new Learner(window).run('kubectl delete deployment shop', 'deleted');
-  await expect(pane).toContainText('will play on a fresh one');
+  await expect(pane).toContainText('will play on a fresh cluster');
   await predict('Running', '2', 'all');
   await expect(result.getByRole('img', { name: 'right' })).toHaveCount(3);
   await press('Finish');

@@ -18,7 +18,7 @@
 - id: reported-or-running
   name: What a Pod’s status says about its container
   chapter: kubelet-and-runtime
-  section: Docker, containerd and CRI-O
+  section: A node looks after itself
   situations: [no-runtime-delete, no-runtime-crash]
 - id: connections
   name: When a Service chooses a Pod
@@ -53,7 +53,7 @@
 - id: long-outage
   name: What a node can do without the API server
   chapter: when-machines-fail
-  section: A reboot
+  section: Without the control plane
   situations: [no-api-reboot, no-api-kubelet-restart]
 - id: cut-off
   name: What a node that is cut off still believes

@@ -54,7 +54,7 @@ export const situationSchema = z.strictObject({
   claim: z.string().optional(),
   /** Where the chain stopped. */
   shows: stepFocus.pick({ subject: true, inside: true }),
-  repair: z.array(z.string()).default([]),
+  repair: z.array(playedLine).default([]),
 });
 export type SituationSpec = z.infer<typeof situationSchema>;
 

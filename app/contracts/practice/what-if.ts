@@ -53,7 +53,6 @@ export interface SituationAnswer {
 export type UncountedReason = 'repeated' | 'tried' | 'diverged';
 
 export interface SituationResult extends SituationAnswer {
-  readonly uncounted: UncountedReason | undefined;
   readonly shows: { readonly subject?: readonly string[] | undefined; readonly inside?: string | undefined };
   readonly hasRepair: boolean;
 }
@@ -66,6 +65,9 @@ export interface SituationView extends SituationText {
   readonly phase: SituationPhase;
   /** The cluster is no longer as the text says, so it is set up again before a play. */
   readonly isChanged: boolean;
+  readonly uncounted: UncountedReason | undefined;
+  /** Where visitors go after a repair, if their old address is gone. */
+  readonly newAddress?: string | undefined;
   readonly hasVisitors: boolean;
   readonly prediction: Prediction | undefined;
   readonly lines: readonly ShownLine[];

@@ -79,7 +79,7 @@ function failureOf(outcome: Outcome, code: number | undefined, context: Investig
       if (lacksRule) return { label: 'no rule', summary: `Node ${ruleNode} has no rule for ${address}:${port}.` };
       if (last.outcome === 'refused')
         return { label: `refuses port ${port}`, summary: `${server} refuses connections on port ${port}.` };
-      return lacksHost(address, context);
+      return lacksHost(last, context);
     case 'connected':
       if (code === undefined) return { label: 'no response', summary: `${server} does not respond.` };
       return {
@@ -97,8 +97,9 @@ export function dialledService(
   return objects.list<Service>('Service').find(({ spec }) => spec?.clusterIP === dialled);
 }
 
-function lacksHost(address: string, context: Investigation): VisitFailure {
+function lacksHost({ address, ruleNode }: ObservedConnection, context: Investigation): VisitFailure {
   const node = context.objects.list<Pod>('Pod').find(({ status }) => status?.podIP === address)?.spec?.nodeName;
+  if (!node && !ruleNode) return { label: 'leads nowhere', summary: `Requests go to ${address}, which leads to no Pod.` };
   return node && poweredOffNodes(context).has(node)
     ? { label: 'node is off', summary: `Requests still go to a Pod on ${node}, which has no power.` }
     : { label: 'no such Pod', summary: `Requests go to ${address}, which no Pod has.` };

@@ -97,10 +97,13 @@ export class SituationActivity implements Activity {
     await this.#perform('not-repaired', async () => {
       await this.#play.repair();
       const hasRecovered = await this.#recovers();
+      const oldAddress = this.#visits?.[0]?.to;
       if (hasRecovered) this.#visits = await this.#play.findVisits();
       this.#abort.signal.throwIfAborted();
       this.#sendVisitors();
-      attempt.update({ phase: hasRecovered ? 'repaired' : 'not-repaired' });
+      const address = this.#visits?.[0]?.to;
+      const newAddress = address === oldAddress ? undefined : address;
+      attempt.update({ phase: hasRecovered ? 'repaired' : 'not-repaired', newAddress });
     });
   }
 

@@ -26,7 +26,7 @@ test.each([
   expect(JSON.stringify(attempt.view())).not.toContain('needs no scheduler');
   attempt.judge(observing(observed));
   expect(saved).toEqual([result]);
-  expect(attempt.view().result).toMatchObject({ uncounted, observed: observing(observed) });
+  expect(attempt.view()).toMatchObject({ uncounted, result: { observed: observing(observed) } });
   expect(attempt.view().result?.explanation).toContain('needs no scheduler');
 });
 

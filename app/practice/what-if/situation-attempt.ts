@@ -21,7 +21,7 @@ interface SituationAttemptOptions {
 }
 
 /** What belongs to one cluster. */
-type Run = Pick<SituationView, 'phase' | 'isChanged' | 'lines' | 'repairLines' | 'result'>;
+type Run = Pick<SituationView, 'phase' | 'isChanged' | 'lines' | 'repairLines' | 'result' | 'newAddress'>;
 
 const FRESH: Run = { phase: 'asking', isChanged: false, lines: [], repairLines: [], result: undefined };
 
@@ -64,13 +64,16 @@ export class SituationAttempt {
 
   /** It has a new cluster. */
   startOver(): void {
-    this.update(FRESH);
+    this.#run = FRESH;
+    if (this.#uncounted === 'diverged') this.#uncounted = 'repeated';
+    this.#options.onChange();
   }
 
   /** @param isCertain false for a command on a node, which may only have looked */
   noteChange(isCertain: boolean): void {
+    if (this.phase !== 'asking') return;
     if (isCertain && !this.#prediction) this.#uncounted ??= 'tried';
-    if (!this.#run.isChanged) this.update({ isChanged: true });
+    this.update({ isChanged: true });
   }
 
   commit(prediction: Prediction): void {
@@ -89,14 +92,13 @@ export class SituationAttempt {
   judge(observed: readonly Observed[]): void {
     const { outcomes, shows, repair } = this.drawn.spec;
     const matches = (values: Prediction = []): boolean => observed.every(({ value }, index) => value === values[index]);
-    const uncounted = matches(outcomes.map(({ is }) => is)) ? this.#uncounted : 'diverged';
+    if (!matches(outcomes.map(({ is }) => is))) this.#uncounted = 'diverged';
     if (!this.#hasEnded) {
       const verdict = matches(this.#prediction) ? 'pass' : 'miss';
       this.#hasEnded = true;
-      this.#options.onEnd(uncounted ? 'met' : verdict);
-      if (uncounted) this.#uncounted ??= 'repeated';
+      this.#options.onEnd(this.#uncounted ? 'met' : verdict);
     }
-    const result = { ...this.#options.lesson, observed, uncounted, shows, hasRepair: repair.length > 0 };
+    const result = { ...this.#options.lesson, observed, shows, hasRepair: repair.length > 0 };
     this.update({ phase: 'played', result });
   }
 
@@ -104,6 +106,6 @@ export class SituationAttempt {
     const { text, spec } = this.drawn;
     const hasVisitors = spec.outcomes.some(({ observe }) => 'visitors' in observe);
     const { number } = this.#options;
-    return { ...text, ...this.#run, key: this.key, number, hasVisitors, prediction: this.#prediction };
+    return { ...text, ...this.#run, key: this.key, number, hasVisitors, uncounted: this.#uncounted, prediction: this.#prediction };
   }
 }

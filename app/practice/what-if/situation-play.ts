@@ -96,7 +96,7 @@ export class SituationPlay {
     return this.#player.task.context().cluster;
   }
 
-  async #playLines(lines: readonly PlayedLine[], mayFail: readonly string[]): Promise<void> {
+  async #playLines(lines: readonly PlayedLine[], mayFail: readonly PlayedLine[]): Promise<void> {
     const player = this.#player;
     let shown: readonly ShownLine[] = [];
     for (const line of lines) {

@@ -180,12 +180,14 @@ function serviceLane(
   const all = rule.endpoints.map((endpoint): Branch => {
     const address = socket(endpoint);
     const listed = service?.endpoints.find((one) => socket(one) === address);
-    const name = listed?.pod ?? names[endpoint.address] ?? 'endpoint';
+    const pod = listed?.pod ?? names[endpoint.address];
+    // A Pod that still exists may well answer, although the Service no longer wants it to.
+    const asStale = pod ? differs : failed;
     return {
       address,
       share: rule.endpoints.length > 1 ? `${Math.round(100 / rule.endpoints.length)} %` : undefined,
       route: routeTo(endpoint.address, machine.routes, names),
-      target: stale.includes(address) ? failed(listed ? 'not ready' : 'no longer listed') : plain(name),
+      target: stale.includes(address) ? asStale(listed ? 'not ready' : 'no longer listed') : plain(pod ?? 'endpoint'),
       outcome: request && socket(request.destination) === address ? outcomeOf(request) : undefined,
     };
   });

@@ -16,6 +16,7 @@ export function podsSentence(facts: NodeFacts<'pods'>, rows: readonly PodRow[], 
   const running = rows.filter(({ containers }) => containers.some(({ isRunning }) => isRunning));
   const notable =
     aboutOutage(machine, running.length > 0) ??
+    (machine.reachesApiServer === false ? aboutUnheard(machine, rows, featured) : undefined) ??
     featured.map(aboutTrouble).find(Boolean) ??
     (machine.reachesApiServer === false ? aboutIsolation(featured) : undefined) ??
     featured.map((row) => aboutRestart(row) ?? aboutFile(row, !isUnreadable(facts.api))).find(Boolean);
@@ -36,6 +37,15 @@ function aboutOutage({ kubelet, runtime, servesCri, sandboxes }: NodePods, hasCo
   if (runtime !== 'running') return `containerd does not run. ${effect}`;
   if (!servesCri) return `containerd runs, but does not answer the kubelet. ${effect}`;
   return isUnreadable(sandboxes) ? sandboxes.unreadable : undefined;
+}
+
+/** What a kubelet without an API server has not been told. */
+function aboutUnheard({ workers }: NodePods, rows: readonly PodRow[], featured: readonly PodRow[]): string | undefined {
+  // The files of a control plane node say more about why there is no API server.
+  if (ifReadable(workers)?.length === 0 && !rows.some(({ source }) => source === 'file'))
+    return 'The kubelet has no list of Pods from the API server, so it starts, restarts and stops none.';
+  const deleted = featured.find(({ source, bound, sandbox }) => source === 'api' && bound?.isDeleting && sandbox?.isReady);
+  return deleted && `${lastPart(deleted.pod)} is marked for deletion on the API server, which the kubelet cannot reach.`;
 }
 
 function aboutIsolation(featured: readonly PodRow[]): string {

@@ -53,7 +53,8 @@ export class SimMachines implements Disposable {
     return this.#sim.presentNodes.map((node) => {
       const { name, role } = node.config;
       const zone = node.config.zone ?? this.#sim.cloud?.account.instances.get(name)?.zone;
-      const canReport = node.kubelet.running && this.#sim.controlPlane.routes.works(name, node.kubelet.id);
+      const seesContainers = node.kubelet.running && node.engine.running;
+      const canReport = seesContainers && this.#sim.controlPlane.routes.works(name, node.kubelet.id);
       return {
         name,
         role,

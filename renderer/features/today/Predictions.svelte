@@ -16,7 +16,7 @@
 {#each Object.entries(GROUPS) as [group, heading] (group)}
   {#each predictions.filter(({ result }) => result === group) as { pair, result }, index (pair.id)}
     {#if index === 0}<h2>{heading}</h2>{/if}
-    <HomeRow title={pair.name} description="“{pair.section}”, in {titleOf(pair.chapter)}" onclick={() => readPassage(pair)}>
+    <HomeRow title={pair.name} description="{titleOf(pair.chapter)} · {pair.section}" onclick={() => readPassage(pair)}>
       {#snippet icon()}{#if result === 'met'}<Eye size={18} />{:else}<ResultIcon {result} />{/if}{/snippet}
       {#snippet detail()}{result === 'miss' ? 'Read it' : ''}{/snippet}
     </HomeRow>

@@ -4,13 +4,14 @@
   import Play from '@lucide/svelte/icons/play';
   import { untrack } from 'svelte';
   import type { ChapterSummary } from '../../../app/contracts/lab/index.ts';
+  import { passageId } from '../../../app/contracts/lab/reference.ts';
   import type { RepOutcome, RepView } from '../../../app/contracts/practice/index.ts';
   import { commands } from '../../state/commands.svelte.ts';
+  import { reference } from '../../state/reference.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import Prose from '../../ui/Prose.svelte';
   import Html from '../lab/Html.svelte';
   import TaskSolution from '../practice/TaskSolution.svelte';
-  import { readPassage } from './read-passage.ts';
   import RepRemarks from './RepRemarks.svelte';
   import ResultIcon from './ResultIcon.svelte';
   import type { TodayState } from './today.svelte.ts';
@@ -48,6 +49,11 @@
     box.scrollTo(left, mark.offsetTop - box.clientHeight / 2);
   }
 
+  /** Beside the rep, so that the round goes on. */
+  function readPassage(): void {
+    reference.open(skill.section ? passageId(skill.chapter, skill.section) : `chapter/${skill.chapter}/0`);
+  }
+
   function watch(): void {
     if (isPlayed) commands.run('view.replay');
     else void today.replay();
@@ -73,7 +79,7 @@
       </div>
       <p>Skill: <Prose text={skill.name} /></p>
       {#if chapter && isMiss}
-        <button type="button" class="link" onclick={() => readPassage(skill)}>
+        <button type="button" class="link" onclick={readPassage}>
           <BookOpen size={14} /><span>
             Read it in the chapter: <Prose text={skill.section ?? chapter.title} />
           </span>

@@ -27,7 +27,7 @@
   }
   const { today, round, situation, chapters, isLive }: Props = $props();
   const { stage } = $derived.by(useSession());
-  const { phase, questions, prediction, result, hasVisitors } = $derived(situation);
+  const { phase, questions, prediction, result, hasVisitors, uncounted, newAddress } = $derived(situation);
   let chosen = $state<(string | null | undefined)[]>([]);
   let scroller = $state<HTMLElement>();
   let outcomes = $state<HTMLElement>();
@@ -37,6 +37,11 @@
 
   function play(): Promise<void> {
     return today.predict(prediction ?? chosen.map((option) => option ?? null));
+  }
+
+  function repair(): Promise<void> {
+    stage.opened = undefined;
+    return today.ask('repair');
   }
 
   function goOn(): unknown {
@@ -81,15 +86,17 @@
     <section aria-label={result ? 'Result' : 'Play'} bind:this={outcomes}>
       {#if result}<h2>{scoreText(situation)}</h2>{/if}
       <Outcomes {questions} {prediction} observed={result?.observed} />
-      {#if result?.uncounted}<p class="note">{UNCOUNTED_WORDS[result.uncounted]}</p>{/if}
+      {#if uncounted}<p class="note">{UNCOUNTED_WORDS[uncounted]}</p>{/if}
       {#if result}<SituationResult {situation} {result} />{/if}
       <Transcript lines={result ? situation.repairLines : situation.lines} />
-      <p class="note" class:good={phase === 'repaired'}><Prose text={PHASE_WORDS[phase]} /></p>
+      <p class="note" class:good={phase === 'repaired'}><Prose text={PHASE_WORDS[phase]} />
+{#if newAddress}Their old address is gone for good, so they now use the Service’s, {newAddress}.{/if}</p>
     </section>
   {:else}
     <Questions {questions} bind:chosen />
     <p class="note">
-      {#if situation.isChanged}You have worked on this cluster, so the situation will play on a fresh one.
+      {#if uncounted}{UNCOUNTED_WORDS[uncounted]}{/if}
+      {#if situation.isChanged}The situation will play on a fresh cluster.
       {:else}The map shows the cluster before all this.{/if}
       {#if unread.length > 0}
         It helps to have read {new Intl.ListFormat('en').format(unread.map(({ title }) => `“${title}”`))}.
@@ -100,7 +107,7 @@
     {#if result}
       <Button kind="primary" disabled={!canAct} onclick={goOn}>{round.hasNext ? 'Next' : 'Finish'}</Button>
       {#if result.hasRepair}
-        <Button disabled={!canAct || phase !== 'played'} onclick={() => today.ask('repair')}>Repair it and watch</Button>
+        <Button disabled={!canAct || phase !== 'played'} onclick={repair}>Repair it and watch</Button>
       {/if}
       <Button kind="quiet" disabled={!canAct} onclick={play}>Play again</Button>
     {:else}

@@ -13,7 +13,7 @@
   const { situation, result }: { situation: SituationView; result: SituationResult } = $props();
   const { stage } = $derived.by(useSession());
   const { inside } = $derived(result.shows);
-  const hasDiverged = $derived(result.uncounted === 'diverged');
+  const hasDiverged = $derived(situation.uncounted === 'diverged');
 
   function toggleInside(): void {
     stage.show('architecture');
@@ -30,7 +30,8 @@
     <Button onclick={() => readPassage(result.pair)}><BookOpen size={14} />Read the passage</Button>
   </div>
 {/if}
-<Fold label="What was run and observed">
+<!-- Without visitors on the map, this is the only evidence. -->
+<Fold label="What was run and observed" open={!situation.hasVisitors}>
   <Transcript lines={situation.lines} observed={result.observed} />
 </Fold>
 {#if !hasDiverged}<p>{result.comparison}</p>{/if}

@@ -1,8 +1,8 @@
-import { passageId } from '../../../app/contracts/lab/reference.ts';
-import type { Skill } from '../../../app/contracts/practice/index.ts';
-import { reference } from '../../state/reference.svelte.ts';
+import type { Pair } from '../../../app/contracts/practice/index.ts';
+import { anchorOf } from '../../../app/shared/book/anchors.ts';
+import { reader } from '../../state/reader.svelte.ts';
 
-/** Beside the rep, so that the round goes on. */
-export function readPassage({ chapter, section }: Pick<Skill, 'chapter' | 'section'>): void {
-  reference.open(section ? passageId(chapter, section) : `chapter/${chapter}/0`);
+/** In the book, because the reference leaves out what a chapter explains only after a step. */
+export function readPassage({ chapter, section }: Pair): void {
+  reader.open(chapter, { anchor: anchorOf(section) });
 }

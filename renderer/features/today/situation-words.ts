@@ -28,11 +28,11 @@ export const insideLabel = (place: string): string => `Look inside ${place.split
 export function roundSummary(predictions: readonly PredictionResult[]): { title: string; text: string } {
   const counted = predictions.filter(({ result }) => result !== 'met');
   const right = counted.filter(({ result }) => result === 'pass').length;
-  const twins = predictions.filter(({ isTwinDue }) => isTwinDue).length;
+  const hasTwins = predictions.some(({ isTwinDue }) => isTwinDue);
   if (counted.length === 0)
     return { title: 'That was a round for practice', text: 'A prediction counts only for a situation that is new to you.' };
   const title = `You predicted ${right} of ${count(counted.length, 'new situation')}`;
   if (right === counted.length) return { title, text: 'The cluster did everything that you said it would.' };
-  const returns = ` Today’s round on Home will ask you ${twins === 1 ? 'a situation that differs' : 'situations that differ'} in one thing.`;
-  return { title, text: `Reread the passages on what you missed.${twins > 0 ? returns : ''}` };
+  const returns = ' The daily review on Home will ask again with one thing changed, for two misses at a time.';
+  return { title, text: `Reread the passages on what you missed.${hasTwins ? returns : ''}` };
 }

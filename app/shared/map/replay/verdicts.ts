@@ -18,7 +18,7 @@ const REFUSALS: Readonly<Record<string, string>> = {
   NodePorts: 'Host port in use',
   InterPodAffinity: 'Breaks a Pod affinity rule',
   PodTopologySpread: 'Breaks the spread rule',
-  VolumeBinding: 'Its volume is not available',
+  VolumeBinding: "Lacks the Pod's volume",
   VolumeZone: 'Its volume is in another zone',
   VolumeRestrictions: 'Its volume is in use',
   NodeVolumeLimits: 'Too many volumes',

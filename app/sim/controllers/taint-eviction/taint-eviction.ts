@@ -39,6 +39,8 @@ export const taintEvictionController: Controller = {
       onUpdate(pod, previous, cause) {
         if (
           pod.spec?.nodeName !== previous.spec?.nodeName ||
+          // Its countdown ends.
+          pod.metadata.deletionTimestamp !== previous.metadata.deletionTimestamp ||
           !deepEqual(pod.spec?.tolerations, previous.spec?.tolerations)
         )
           loop.queue.add(keyOf(pod), cause);

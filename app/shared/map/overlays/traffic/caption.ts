@@ -78,7 +78,7 @@ function exampleOf(visits: readonly Visit[]): string {
   const failures = visits.flatMap(({ failure }) => failure ?? []);
   const alike = failures.filter(({ label }) => label === failures.at(-1)!.label);
   const [first, ...others] = [...new Set(alike.map(({ summary }) => summary))].sort();
-  return others.length > 0 ? `For example: ${first}` : first!;
+  return others.length > 0 || alike.length < failures.length ? `For example: ${first}` : first!;
 }
 
 /** For the one request of the Request tool. */
