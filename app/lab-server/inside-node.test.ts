@@ -142,7 +142,10 @@ test('110 Pods fold, and without the machine only the API server speaks', async 
 
 test('without its runtime, a machine says itself what runs', async () => {
   const running = () => {
-    const machine = lab.cluster.capability('machines').list().find(({ name }) => name === WORKER);
+    const machine = lab.cluster
+      .capability('machines')
+      .list()
+      .find(({ name }) => name === WORKER);
     return machine?.running?.filter(({ name }) => name.startsWith('web-')).length;
   };
   await run('systemctl stop containerd', 1);
@@ -156,7 +159,10 @@ test('without its runtime, a machine says itself what runs', async () => {
 test('a kubelet that is cut off hears of no deletion, and forgets its Pods in a restart', async () => {
   const { client } = lab.cluster;
   const evicted = () =>
-    lab.cluster.capability('timers').read().countdowns.flatMap(({ end, object }) => (end === 'eviction' ? object.name : []));
+    lab.cluster
+      .capability('timers')
+      .read()
+      .countdowns.flatMap(({ end, object }) => (end === 'eviction' ? object.name : []));
   await lab.run(`network cut ${WORKER} control-plane`);
   await lab.advance(70);
   expect(evicted()).toContain('deaf');

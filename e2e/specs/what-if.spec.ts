@@ -5,40 +5,44 @@ import { Learner } from '../pages/learner.ts';
 
 const PLAYED = { timeout: 90_000 };
 
-test('a missed situation is explained and repaired, and returns as its twin', { tag: '@landing' }, async ({ orrery }) => {
-  test.slow();
-  const { app, window } = await orrery.startAtHome();
-  const { page } = window;
-  const pane = page.getByRole('article', { name: 'Situation' });
-  const result = pane.getByRole('region', { name: 'Result' });
-  const press = (name: string | RegExp) => page.getByRole('button', { name, exact: true }).click();
-  async function predict(...options: string[]) {
-    await expect(pane.getByRole('button', { name: 'Play it' })).toBeDisabled();
-    for (const [index, name] of options.entries())
-      await pane.getByRole('group').nth(index).getByRole('radio', { name }).check();
-    await press('Play it');
-    await expect(result).toBeVisible(PLAYED);
-  }
+test(
+  'a missed situation is explained and repaired, and returns as its twin',
+  { tag: '@landing' },
+  async ({ orrery }) => {
+    test.slow();
+    const { app, window } = await orrery.startAtHome();
+    const { page } = window;
+    const pane = page.getByRole('article', { name: 'Situation' });
+    const result = pane.getByRole('region', { name: 'Result' });
+    const press = (name: string | RegExp) => page.getByRole('button', { name, exact: true }).click();
+    async function predict(...options: string[]) {
+      await expect(pane.getByRole('button', { name: 'Play it' })).toBeDisabled();
+      for (const [index, name] of options.entries())
+        await pane.getByRole('group').nth(index).getByRole('radio', { name }).check();
+      await press('Play it');
+      await expect(result).toBeVisible(PLAYED);
+    }
 
-  await press('Architecture diagram');
-  await page.getByRole('link', { name: 'What if?' }).click();
-  await expect(page.getByRole('button', { name: /^Pod shop.*Running/ })).toHaveCount(2);
-  expect.soft(await accessibilityProblems(page, 'article')).toEqual([]);
-  await predict('Pending', '2', 'I don’t know');
-  await expect(result.locator('td.observed')).toHaveText(['Pending', '0', 'none']);
-  await expect(result.getByRole('img', { name: 'wrong' })).toHaveCount(1);
-  await expect(page.getByRole('button', { name: /^Pod shop.*Pending/ })).toHaveCount(2);
-  expect.soft(await new Layout(app, page).inspect('what-if', { ignore: '#stage-view' })).toEqual([]);
-  await press('Repair it and watch');
-  await expect(result).toContainText('It has recovered', PLAYED);
+    await press('Architecture diagram');
+    await page.getByRole('link', { name: 'What if?' }).click();
+    await expect(page.getByRole('button', { name: /^Pod shop.*Running/ })).toHaveCount(2);
+    expect.soft(await accessibilityProblems(page, 'article')).toEqual([]);
+    await predict('Pending', '2', 'I don’t know');
+    await expect(result.locator('td.observed')).toHaveText(['Pending', '0', 'none']);
+    await expect(result.getByRole('img', { name: 'wrong' })).toHaveCount(1);
+    await expect(page.getByRole('button', { name: /^Pod shop.*Pending/ })).toHaveCount(2);
+    expect.soft(await new Layout(app, page).inspect('what-if', { ignore: '#stage-view' })).toEqual([]);
+    await press('Repair it and watch');
+    await expect(result).toContainText('It has recovered', PLAYED);
 
-  await page.keyboard.press('ControlOrMeta+Shift+H');
-  await press(/^Review 1 skill/);
-  await expect(pane.getByRole('heading', { name: 'Two crashes' })).toBeVisible();
-  await new Learner(window).run('kubectl delete deployment shop', 'deleted');
-  await expect(pane).toContainText('will play on a fresh cluster');
-  await predict('Running', '2', 'all');
-  await expect(result.getByRole('img', { name: 'right' })).toHaveCount(3);
-  await press('Finish');
-  await expect(page.getByRole('region', { name: 'Results' })).toContainText('not counted');
-});
+    await page.keyboard.press('ControlOrMeta+Shift+H');
+    await press(/^Review 1 skill/);
+    await expect(pane.getByRole('heading', { name: 'Two crashes' })).toBeVisible();
+    await new Learner(window).run('kubectl delete deployment shop', 'deleted');
+    await expect(pane).toContainText('will play on a fresh cluster');
+    await predict('Running', '2', 'all');
+    await expect(result.getByRole('img', { name: 'right' })).toHaveCount(3);
+    await press('Finish');
+    await expect(page.getByRole('region', { name: 'Results' })).toContainText('not counted');
+  },
+);

@@ -24,7 +24,9 @@ export function whatIfPage(labs: string): SitePage {
   const planned = PLANNED_ROUNDS.map(({ id, title, pairs }) => ({
     title,
     anchor: id,
-    situations: library.pairs.filter((pair) => pairs.includes(pair.id)).map((pair) => recorded(pair.situations[0], library)),
+    situations: library.pairs
+      .filter((pair) => pairs.includes(pair.id))
+      .map((pair) => recorded(pair.situations[0], library)),
   }));
   const twins = library.pairs.map((pair) => recorded(pair.situations[1], library));
   const rounds = [...planned, { title: 'What if one thing were different?', anchor: 'twins', situations: twins }];

@@ -26,7 +26,10 @@ export type PageContent =
   | { readonly type: 'index'; readonly plans: readonly SitePlan[]; readonly sample: Block | undefined }
   | { readonly type: 'chapter'; readonly reading: Reading }
   | { readonly type: 'plan'; readonly plan: SitePlan }
-  | { readonly type: 'what-if'; readonly rounds: readonly (Heading & { readonly situations: readonly RecordedSituation[] })[] }
+  | {
+      readonly type: 'what-if';
+      readonly rounds: readonly (Heading & { readonly situations: readonly RecordedSituation[] })[];
+    }
   | { readonly type: 'topics'; readonly topics: readonly (PageLink & { readonly entries: readonly PageLink[] })[] }
   | { readonly type: 'entries'; readonly entries: readonly (Heading & { readonly blocks: readonly Block[] })[] }
   | { readonly type: 'entry'; readonly blocks: readonly Block[] }

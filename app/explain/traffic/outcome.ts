@@ -99,7 +99,8 @@ export function dialledService(
 
 function lacksHost({ address, ruleNode }: ObservedConnection, context: Investigation): VisitFailure {
   const node = context.objects.list<Pod>('Pod').find(({ status }) => status?.podIP === address)?.spec?.nodeName;
-  if (!node && !ruleNode) return { label: 'leads nowhere', summary: `Requests go to ${address}, which leads to no Pod.` };
+  if (!node && !ruleNode)
+    return { label: 'leads nowhere', summary: `Requests go to ${address}, which leads to no Pod.` };
   return node && poweredOffNodes(context).has(node)
     ? { label: 'node is off', summary: `Requests still go to a Pod on ${node}, which has no power.` }
     : { label: 'no such Pod', summary: `Requests go to ${address}, which no Pod has.` };

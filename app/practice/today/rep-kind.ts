@@ -41,7 +41,12 @@ export interface RepKindOptions extends PreparationOptions {
   readonly push: Push;
 }
 
-const TITLES: Readonly<Record<RoundMode, string>> = { daily: 'Today', placement: 'Placement', skill: 'One skill', 'what-if': 'What if' };
+const TITLES: Readonly<Record<RoundMode, string>> = {
+  daily: 'Today',
+  placement: 'Placement',
+  skill: 'One skill',
+  'what-if': 'What if',
+};
 
 const notOpen = (): Error => new OrreryError('rep-not-open', 'That rep is no longer open.');
 

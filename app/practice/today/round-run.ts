@@ -121,7 +121,18 @@ export class RoundRun {
     const predictions = this.#predictions(learner);
     const { mode, size, exam, planned } = this.round;
     const isOutdated = mode === 'daily' && this.#day !== learner.today;
-    return { mode, size, exam, planned, isOutdated, results, predictions, rep, situation, hasNext: this.nextRep !== undefined };
+    return {
+      mode,
+      size,
+      exam,
+      planned,
+      isOutdated,
+      results,
+      predictions,
+      rep,
+      situation,
+      hasNext: this.nextRep !== undefined,
+    };
   }
 
   #predictions({ pairs = [], evidence }: Learner): PredictionResult[] {

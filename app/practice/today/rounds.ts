@@ -34,7 +34,13 @@ export interface Learner {
 }
 
 /** What a rep is meant to take. It only tells the learner how long a round is. */
-export const USUAL_SECONDS: Readonly<Record<RoundItem['sort'], number>> = { do: 75, repair: 90, read: 60, predict: 45, 'what-if': SITUATION_MINUTES * 60 };
+export const USUAL_SECONDS: Readonly<Record<RoundItem['sort'], number>> = {
+  do: 75,
+  repair: 90,
+  read: 60,
+  predict: 45,
+  'what-if': SITUATION_MINUTES * 60,
+};
 const FREE_SITUATIONS = 3;
 const DAILY_TWINS = 2;
 

@@ -5,7 +5,9 @@ import { todayOverview } from './overview.ts';
 import { RepKind, type RepKindOptions } from './rep-kind.ts';
 import { SkillMemory, type SkillMemoryOptions } from './skill-memory.ts';
 
-type TodayOptions = Omit<RepKindOptions & SkillMemoryOptions, 'memory' | 'reps' | 'situations'> & { readonly labs: string };
+type TodayOptions = Omit<RepKindOptions & SkillMemoryOptions, 'memory' | 'reps' | 'situations'> & {
+  readonly labs: string;
+};
 
 interface TodayHost {
   readonly kind: RepKind;

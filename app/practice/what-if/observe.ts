@@ -49,7 +49,9 @@ async function isAnswered(cluster: Cluster, host: string, from: string): Promise
 export async function observeVisitors(cluster: Cluster, host: string, from: string | undefined): Promise<Observed> {
   const origins = from === undefined ? poweredWorkers(cluster) : [from];
   if (origins.length === 0) throw new Error('No worker has power, so no visitor can be sent.');
-  const visits = Array.from({ length: VISITS }, (_, turn) => isAnswered(cluster, host, origins[turn % origins.length]!));
+  const visits = Array.from({ length: VISITS }, (_, turn) =>
+    isAnswered(cluster, host, origins[turn % origins.length]!),
+  );
   const answered = (await Promise.all(visits)).filter(Boolean).length;
   return {
     value: { 0: 'none', [VISITS]: 'all' }[answered] ?? 'some',

@@ -106,6 +106,14 @@ export class SituationAttempt {
     const { text, spec } = this.drawn;
     const hasVisitors = spec.outcomes.some(({ observe }) => 'visitors' in observe);
     const { number } = this.#options;
-    return { ...text, ...this.#run, key: this.key, number, hasVisitors, uncounted: this.#uncounted, prediction: this.#prediction };
+    return {
+      ...text,
+      ...this.#run,
+      key: this.key,
+      number,
+      hasVisitors,
+      uncounted: this.#uncounted,
+      prediction: this.#prediction,
+    };
   }
 }

@@ -44,8 +44,12 @@ function aboutUnheard({ workers }: NodePods, rows: readonly PodRow[], featured: 
   // The files of a control plane node say more about why there is no API server.
   if (ifReadable(workers)?.length === 0 && !rows.some(({ source }) => source === 'file'))
     return 'The kubelet has no list of Pods from the API server, so it starts, restarts and stops none.';
-  const deleted = featured.find(({ source, bound, sandbox }) => source === 'api' && bound?.isDeleting && sandbox?.isReady);
-  return deleted && `${lastPart(deleted.pod)} is marked for deletion on the API server, which the kubelet cannot reach.`;
+  const deleted = featured.find(
+    ({ source, bound, sandbox }) => source === 'api' && bound?.isDeleting && sandbox?.isReady,
+  );
+  return (
+    deleted && `${lastPart(deleted.pod)} is marked for deletion on the API server, which the kubelet cannot reach.`
+  );
 }
 
 function aboutIsolation(featured: readonly PodRow[]): string {

@@ -20,6 +20,9 @@
     <Outcomes {questions} prediction={chosen} {observed} />
     <Html html={situation.explanation} />
     <Transcript lines={situation.lines} {observed} />
-    <p>{situation.comparison} To read more, see <a href="{pair.chapter}.html#{anchorOf(pair.section)}">{pair.section}</a>.</p>
+    <p>
+      {situation.comparison} To read more, see
+      <a href="{pair.chapter}.html#{anchorOf(pair.section)}">{pair.section}</a>.
+    </p>
   </Fold>
 </section>

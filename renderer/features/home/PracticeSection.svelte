@@ -48,7 +48,11 @@
       {#snippet icon()}<List size={18} />{/snippet}
     </HomeRow>
   {/if}
-  <HomeRow title="What if" description="Predict what a broken cluster does, then watch it." onclick={() => today.start({ mode: 'what-if' })}>
+  <HomeRow
+    title="What if"
+    description="Predict what a broken cluster does, then watch it."
+    onclick={() => today.start({ mode: 'what-if' })}
+  >
     {#snippet icon()}<FlaskConical size={19} color="var(--accent)" />{/snippet}
   </HomeRow>
   <HomeRow

@@ -15,8 +15,17 @@
 
   let { stage, number }: { stage: PlanStage; number: number } = $props();
   const plan = usePlan();
-  const ICONS = { chapter: BookOpen, task: SquareTerminal, challenge: Code, placement: Compass, exam: Timer, 'what-if': FlaskConical };
-  const isDone = $derived(!stage.items.some((item) => isLeft(item) || (item.state === 'optional' && item.kind !== 'what-if')));
+  const ICONS = {
+    chapter: BookOpen,
+    task: SquareTerminal,
+    challenge: Code,
+    placement: Compass,
+    exam: Timer,
+    'what-if': FlaskConical,
+  };
+  const isDone = $derived(
+    !stage.items.some((item) => isLeft(item) || (item.state === 'optional' && item.kind !== 'what-if')),
+  );
 
   function standingOf(item: PlanItem): string {
     const { kind, state, progress } = item;

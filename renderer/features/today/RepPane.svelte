@@ -128,41 +128,50 @@
 
 <svelte:window onkeydown={chooseByNumber} />
 
-<RepFrame label="Rep" {round} number={rep.number} sort={SORT_TITLES[rep.sort]} title={rep.title} status={outcome ? verdictOf(outcome, question !== undefined) : ''} intro={round.mode === 'placement' && rep.number === 1 ? PLACEMENT_INTRO : undefined} bind:scroller>
-    <div class="statement" class:ended={hasEnded}>
-      <Html html={rep.statement} files={rep.files} onedit={edit} />
-      {#if question && hasEnded}<p><Html inline html={question.prompt} /></p>{/if}
-    </div>
-    {#if outcome}
-      <RepResult {today} {rep} {outcome} chapter={chapters.find(({ id }) => id === outcome.skill.chapter)} />
-    {:else}
-      {#if question}
-        <!-- The rep can arrive before its stage. -->
-        {#key stage}<Question
-            {question}
-            draftKey={rep.key}
-            isLocked={!isLive}
-            pointsAtOnce
-            onanswer={(answer) => today.answer(answer)}
-          />{/key}
-        <p class="note">
-          The first answer counts. In the terminal, type
-          <code>
-            lab answer {question.kind === 'text' ? 'TEXT' : question.kind === 'choice' ? 'NUMBER' : 'NUMBERS'}
-          </code>, or come here with <Keys shortcut={NEXT_SHORTCUT} />
-          {#if question.kind === 'choice'}and press the number.{/if}
-        </p>
-      {/if}
-      <RepRemarks remarks={rep.remarks} />
-      <RepHelp {rep} />
-      {#if !question && rep.files.length > 0}
-        <p class="note">
-          To open the editor, {#if rep.files.some((file) => rep.statement.includes(`>${file}<`))}click the file’s name
-            or{/if} type <code>lab edit {rep.files.length === 1 ? rep.files[0] : 'FILE'}</code>.
-        </p>
-      {/if}
-      {#if !question}<p class="note">The rep ends by itself as soon as you have solved it.</p>{/if}
+<RepFrame
+  label="Rep"
+  {round}
+  number={rep.number}
+  sort={SORT_TITLES[rep.sort]}
+  title={rep.title}
+  status={outcome ? verdictOf(outcome, question !== undefined) : ''}
+  intro={round.mode === 'placement' && rep.number === 1 ? PLACEMENT_INTRO : undefined}
+  bind:scroller
+>
+  <div class="statement" class:ended={hasEnded}>
+    <Html html={rep.statement} files={rep.files} onedit={edit} />
+    {#if question && hasEnded}<p><Html inline html={question.prompt} /></p>{/if}
+  </div>
+  {#if outcome}
+    <RepResult {today} {rep} {outcome} chapter={chapters.find(({ id }) => id === outcome.skill.chapter)} />
+  {:else}
+    {#if question}
+      <!-- The rep can arrive before its stage. -->
+      {#key stage}<Question
+          {question}
+          draftKey={rep.key}
+          isLocked={!isLive}
+          pointsAtOnce
+          onanswer={(answer) => today.answer(answer)}
+        />{/key}
+      <p class="note">
+        The first answer counts. In the terminal, type
+        <code>
+          lab answer {question.kind === 'text' ? 'TEXT' : question.kind === 'choice' ? 'NUMBER' : 'NUMBERS'}
+        </code>, or come here with <Keys shortcut={NEXT_SHORTCUT} />
+        {#if question.kind === 'choice'}and press the number.{/if}
+      </p>
     {/if}
+    <RepRemarks remarks={rep.remarks} />
+    <RepHelp {rep} />
+    {#if !question && rep.files.length > 0}
+      <p class="note">
+        To open the editor, {#if rep.files.some((file) => rep.statement.includes(`>${file}<`))}click the file’s name or{/if}
+        type <code>lab edit {rep.files.length === 1 ? rep.files[0] : 'FILE'}</code>.
+      </p>
+    {/if}
+    {#if !question}<p class="note">The rep ends by itself as soon as you have solved it.</p>{/if}
+  {/if}
   {#snippet footer()}
     {#if hasEnded}
       <Button kind="primary" disabled={!canAct} onclick={onFirstClick(() => today.next())}>{nextLabel}</Button>

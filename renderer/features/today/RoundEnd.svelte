@@ -85,7 +85,9 @@
         {:else}
           <MainAction onclick={() => today.leave()}>Done</MainAction>
           {#if isWhatIf || overview.daily.left > 0}
-            <Button kind="quiet" onclick={() => today.start({ mode: isWhatIf ? 'what-if' : 'daily' })}>Another round</Button>
+            <Button kind="quiet" onclick={() => today.start({ mode: isWhatIf ? 'what-if' : 'daily' })}>
+              Another round
+            </Button>
           {/if}
         {/if}
         {#if !isWhatIf}<Button kind="quiet" onclick={() => today.leave({ toMap: true })}>Map of skills</Button>{/if}

@@ -46,7 +46,9 @@
 
   function goOn(): unknown {
     if (result) return today.next();
-    return unanswered < 0 ? play() : scroller?.querySelectorAll('fieldset')[unanswered]?.querySelector('input')?.focus();
+    return unanswered < 0
+      ? play()
+      : scroller?.querySelectorAll('fieldset')[unanswered]?.querySelector('input')?.focus();
   }
 
   $effect(() => {
@@ -66,7 +68,13 @@
   $effect(() =>
     commands.register(
       ...inGroup('What if', [
-        { id: 'situation.go-on', title: 'Answer, play or go on', shortcut: NEXT_SHORTCUT, enabled: () => canAct, run: goOn },
+        {
+          id: 'situation.go-on',
+          title: 'Answer, play or go on',
+          shortcut: NEXT_SHORTCUT,
+          enabled: () => canAct,
+          run: goOn,
+        },
       ]),
     ),
   );
@@ -89,8 +97,10 @@
       {#if uncounted}<p class="note">{UNCOUNTED_WORDS[uncounted]}</p>{/if}
       {#if result}<SituationResult {situation} {result} />{/if}
       <Transcript lines={result ? situation.repairLines : situation.lines} />
-      <p class="note" class:good={phase === 'repaired'}><Prose text={PHASE_WORDS[phase]} />
-{#if newAddress}Their old address is gone for good, so they now use the Service’s, {newAddress}.{/if}</p>
+      <p class="note" class:good={phase === 'repaired'}>
+        <Prose text={PHASE_WORDS[phase]} />
+        {#if newAddress}Their old address is gone for good, so they now use the Service’s, {newAddress}.{/if}
+      </p>
     </section>
   {:else}
     <Questions {questions} bind:chosen />

@@ -25,7 +25,9 @@
   <Html html={result.explanation} />
   <div class="actions">
     {#if inside}
-      <Button pressed={stage.opened === inside} onclick={toggleInside}><ZoomIn size={14} />{insideLabel(inside)}</Button>
+      <Button pressed={stage.opened === inside} onclick={toggleInside}>
+        <ZoomIn size={14} />{insideLabel(inside)}
+      </Button>
     {/if}
     <Button onclick={() => readPassage(result.pair)}><BookOpen size={14} />Read the passage</Button>
   </div>

@@ -1,10 +1,16 @@
-import type { PredictionResult, SituationPhase, SituationView, UncountedReason } from '../../../app/contracts/practice/index.ts';
+import type {
+  PredictionResult,
+  SituationPhase,
+  SituationView,
+  UncountedReason,
+} from '../../../app/contracts/practice/index.ts';
 import { count } from '../../ui/format.ts';
 
 export const UNCOUNTED_WORDS: Readonly<Record<UncountedReason, string>> = {
   repeated: 'You have seen this situation before, so it does not count.',
   tried: 'You changed the cluster before you predicted, so this one does not count.',
-  diverged: 'This run did not go as the situation usually does, so it does not count. Play it again on a fresh cluster.',
+  diverged:
+    'This run did not go as the situation usually does, so it does not count. Play it again on a fresh cluster.',
 };
 
 export const PHASE_WORDS: Readonly<Record<SituationPhase, string>> = {
@@ -30,7 +36,10 @@ export function roundSummary(predictions: readonly PredictionResult[]): { title:
   const right = counted.filter(({ result }) => result === 'pass').length;
   const hasTwins = predictions.some(({ isTwinDue }) => isTwinDue);
   if (counted.length === 0)
-    return { title: 'That was a round for practice', text: 'A prediction counts only for a situation that is new to you.' };
+    return {
+      title: 'That was a round for practice',
+      text: 'A prediction counts only for a situation that is new to you.',
+    };
   const title = `You predicted ${right} of ${count(counted.length, 'new situation')}`;
   if (right === counted.length) return { title, text: 'The cluster did everything that you said it would.' };
   const returns = ' The daily review on Home will ask again with one thing changed, for two misses at a time.';

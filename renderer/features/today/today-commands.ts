@@ -9,7 +9,12 @@ export const todayCommands = (today: TodayState): Command[] =>
       keywords: 'reps recall review practice',
       run: () => today.start({ mode: 'daily' }),
     },
-    { id: 'today.what-if', title: 'What if', keywords: 'predict situations outage architecture', run: () => today.start({ mode: 'what-if' }) },
+    {
+      id: 'today.what-if',
+      title: 'What if',
+      keywords: 'predict situations outage architecture',
+      run: () => today.start({ mode: 'what-if' }),
+    },
     { id: 'today.map', title: 'Map of skills', keywords: 'progress mastery competencies', run: () => today.openMap() },
     {
       id: 'today.placement',

@@ -48,7 +48,8 @@ async function* playSituation(id: string, bench: Bench, options: SituationJobOpt
   await play.play();
   const observed = await play.observe();
   yield* disagreements(spec, observed, kind ? 'on kind' : 'on the simulator');
-  if (spec.claim && (await evaluateOver(spec.claim, task.context())) !== true) yield `the claim is false: ${spec.claim}`;
+  if (spec.claim && (await evaluateOver(spec.claim, task.context())) !== true)
+    yield `the claim is false: ${spec.claim}`;
   if (!kind) {
     await bench.pass(LATE_LOOK_MS);
     yield* disagreements(spec, await play.observe(), `${LATE_LOOK_MS / 1_000} s later`);
