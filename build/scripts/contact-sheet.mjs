@@ -59,7 +59,7 @@ async function playChapters({ size = '1366x768', theme = 'light', steps = 'Infin
           data,
           steps: Number(steps),
           selector: window ? 'body' : '#stage-view',
-        });
+        }).catch((/** @type {Error} */ error) => [{ title: chapter.id, pictures: [], problem: error.message }]);
         const sheets = await writeSheets(page, rows, path.join(folder, `${chapter.id}-${size}-${theme}`));
         console.log(sheets.join('\n'));
         for (const { title, problem } of rows.filter((row) => row.problem)) {

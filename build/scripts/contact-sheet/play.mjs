@@ -18,12 +18,15 @@ const { loadChapter, numberOf } = await source('app/course/loader/loader.ts');
 const { withCalls } = await source('app/course/drills.ts');
 const { playLine, shownLine } = await source('app/course/run/solution.ts');
 const { fill } = await source('app/grading/fill.ts');
-const { RESULT_STAYS_MS } = await source('renderer/features/lab/arrival.ts');
 
-const TRANSITION_MS = 800;
+const POLL_MS = 100;
+/** The map has shown the present for this long before its picture is taken. */
+const SETTLED_MS = 1_100;
+/** A cluster that never rests is taken as it is. */
+const SETTLING_LIMIT_MS = 8_000;
 const COMMAND_LIMIT_MS = 120_000;
 /** A command that takes longer waits for the cluster, whose clock is then hurried. */
-const HURRY_AFTER_MS = 2_000;
+const HURRY_AFTER_MS = 1_500;
 /** The cluster's seconds that pass between two looks at a step. */
 const STRIDES = [1, 1, 2, 2, 4, 5, 5, 10, 10, 20, ...Array(14).fill(30)];
 
@@ -75,10 +78,10 @@ async function type(page, line) {
   const input = page.locator('.pane:not(.hidden) .xterm-helper-textarea');
   const result = await input.evaluateHandle(paste, shownLine(line).trim());
   await input.press('Enter');
-  for (const start = Date.now(); Date.now() - start < COMMAND_LIMIT_MS; await page.waitForTimeout(250)) {
+  for (const start = Date.now(); Date.now() - start < COMMAND_LIMIT_MS; await page.waitForTimeout(POLL_MS)) {
     const { exitCode } = await result.jsonValue();
     if (exitCode !== undefined) return exitCode;
-    if (Date.now() - start > HURRY_AFTER_MS && !/lab (back|snapshot)/.test(line)) await letTimePass(page, 1_000);
+    if (Date.now() - start > HURRY_AFTER_MS && !/lab (back|snapshot)/.test(line)) await letTimePass(page, 500);
   }
   await input.press('Control+C');
   throw new Error(`${line} did not end`);
@@ -107,11 +110,36 @@ async function solve(page, chapter, step, files) {
   throw new Error('the solution did not complete the step');
 }
 
-/** A question whose answer is read from the cluster stays open. @param {Page} page @param {string} chapter @param {Step} step */
+/** Where the answer is read from the cluster, opening the solution ends the holding back instead. @param {Page} page @param {string} chapter @param {Step} step */
 async function answerQuestion(page, chapter, step) {
   const { kind, correct } = step.checks.find(({ answer }) => answer)?.answer ?? {};
   if (correct?.length)
     await request(page, 'lab:answer', { chapter, step: step.id, answer: kind === 'order' ? correct : correct[0] });
+  else if (kind) await request(page, 'lab:solution', { chapter, step: step.id });
+}
+
+/** Runs in the page. @param {string[]} waysBack the buttons to press @returns {boolean} whether it was there already */
+function returnToPresent(waysBack) {
+  const { document } = /** @type {PageGlobals} */ (globalThis);
+  const buttons = [...document.querySelectorAll('button')].filter(
+    (button) => waysBack.includes(button.ariaLabel ?? button.textContent.trim()) && button.checkVisibility(),
+  );
+  for (const button of buttons) button.click();
+  return buttons.length === 0 && !document.querySelector('[data-source="told"]');
+}
+
+/** The map acts a command out before it shows the result. @param {Page} page @param {string} selector */
+async function capture(page, selector) {
+  // The whole window is shown as the step arranged it. Of the map alone, the band would say little.
+  const waysBack = selector === 'body' ? ['Show live'] : ['Show live', 'Show map'];
+  const limit = Date.now() + SETTLING_LIMIT_MS;
+  let liveSince = Date.now();
+  while (Date.now() < Math.min(limit, liveSince + SETTLED_MS)) {
+    await page.waitForTimeout(POLL_MS);
+    if (!(await page.evaluate(returnToPresent, waysBack))) liveSince = Date.now();
+  }
+  const clip = await page.locator(selector).boundingBox();
+  return page.screenshot(clip ? { clip } : {});
 }
 
 /**
@@ -131,41 +159,27 @@ export async function playChapter(page, written, { data, steps, selector }) {
   const { vars, drawn } = JSON.parse(readFileSync(path.join(data, 'progress.json'), 'utf8')).chapters[chapter];
   /** @type {Step[]} */
   const played = withCalls(fill(written, vars), drawn).steps.slice(0, steps);
-  /** @param {number} afterMs */
-  async function capture(afterMs) {
-    await page.waitForTimeout(afterMs);
-    // The whole window is shown as the step arranged it. Of the map alone, the band would say little.
-    const wayBack = page.getByRole('button', { name: selector === 'body' ? /^Show live$/ : /^Show (live|map)$/ });
-    if ((await wayBack.count()) > 0) {
-      await wayBack.evaluateAll((buttons) => buttons.forEach((button) => /** @type {HTMLElement} */ (button).click()));
-      await page.waitForTimeout(TRANSITION_MS);
-    }
-    // The map acts a command out before it shows the result.
-    const told = page.locator('[data-source="told"]');
-    for (let waits = 0; waits < 10 && (await told.count()) > 0; waits++) await page.waitForTimeout(400);
-    const clip = await page.locator(selector).boundingBox();
-    return page.screenshot(clip ? { clip } : {});
-  }
 
   /** @type {Row[]} */
   const rows = [];
   for (const [index, step] of played.entries()) {
     await request(page, 'lab:reach', { chapter, step: step.id });
-    // Scrolling counts as reading on only after the last card has folded.
-    await page.waitForTimeout(TRANSITION_MS);
-    await page
-      .locator(`#step-${step.id}`)
-      .evaluate((/** @type {HTMLElement} */ card) => card.closest('.scroller')?.scrollTo(0, card.offsetTop - 16));
+    // A click in the card says at once that the reader has arrived.
+    await page.waitForTimeout(2 * POLL_MS);
+    await page.locator(`#step-${step.id}`).evaluate((/** @type {HTMLElement} */ card) => {
+      card.closest('.scroller')?.scrollTo(0, card.offsetTop - 16);
+      card.click();
+    });
     /** @type {Row} */
     const row = {
       title: `${index + 1}. ${step.title ?? step.id}`,
-      pictures: [await capture(RESULT_STAYS_MS)],
+      pictures: [await capture(page, selector)],
     };
     // With the next card in view, the next step would take the picture over.
     await page.locator('article .scroller').evaluate((scroller) => (scroller.scrollTop = 0));
     await solve(page, chapter, step, workspace).catch((/** @type {Error} */ error) => (row.problem = error.message));
     await answerQuestion(page, chapter, step);
-    row.pictures.push(await capture(TRANSITION_MS));
+    row.pictures.push(await capture(page, selector));
     await request(page, 'lab:skip', { chapter, step: step.id });
     rows.push(row);
   }
