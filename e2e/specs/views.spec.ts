@@ -27,7 +27,7 @@ test('both views show where an app is and what is wrong with it', async ({ orrer
   await test.step('a wrong selector is drawn broken until it is fixed', async () => {
     await terminal.type('kubectl create deploy web --image=nginx:1.27 -r 2; kubectl create svc clusterip wep --tcp=80');
     await page.getByRole('tab', { name: 'Objects' }).click();
-    await window.settle(expect(page.getByRole('group', { name: 'Your apps' })).toContainText('2 of 2 Pods ready'));
+    await window.settle(expect(page.getByRole('group', { name: 'Your apps' })).toContainText(/wants 2, has 2(?!,)/));
     await expect(card(/selector app=wep matches no Pod/)).toBeVisible();
     expect(await violations()).toEqual([]);
     await terminal.type('kubectl set selector svc wep app=web; kubectl set image deploy/web nginx=nginx:1.99-none');

@@ -171,7 +171,7 @@ export class ClusterMap implements Disposable {
       pods: podViews(this.#pods),
       namespaces: [...this.#namespaces.values()].map(({ object }) => object.metadata.name),
       nodes: nodeViews(this.#nodes, this.#pods),
-      services: serviceViews(this.#services, this.#slices, this.#pods),
+      services: serviceViews(this.#services, this.#slices),
       wanted: wantedViews((kind) => this.#list(kind)),
     };
   }

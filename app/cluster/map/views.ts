@@ -1,4 +1,3 @@
-import { hasLabels } from '../../base/k8s/label-selector.ts';
 import type {
   ContainerRole,
   ContainerView,
@@ -233,7 +232,7 @@ function amount(quantity: unknown): number {
   return match ? Number(match[1]) * (SUFFIXES[match[2]!] ?? 1) : 0;
 }
 
-export function serviceViews(rows: Rows<Service>, slices: Rows<EndpointSlice>, pods: Rows<Pod>): ServiceView[] {
+export function serviceViews(rows: Rows<Service>, slices: Rows<EndpointSlice>): ServiceView[] {
   const slicesOf = groupBy(
     slices.values(),
     ({ object: { metadata } }) => `${metadata?.namespace}/${metadata?.labels?.['kubernetes.io/service-name']}`,
@@ -246,8 +245,6 @@ export function serviceViews(rows: Rows<Service>, slices: Rows<EndpointSlice>, p
         .filter(({ conditions }) => conditions?.ready !== false)
         .flatMap(({ targetRef }) => (targetRef?.kind === 'Pod' && targetRef.uid ? [targetRef.uid] : [])),
     );
-    const isSelected = ({ object: pod }: TableRow<Pod>): boolean =>
-      pod.metadata?.namespace === metadata?.namespace && hasLabels(pod.metadata?.labels, spec?.selector);
     return {
       uid,
       namespace: metadata?.namespace ?? '',
@@ -255,9 +252,7 @@ export function serviceViews(rows: Rows<Service>, slices: Rows<EndpointSlice>, p
       type: spec?.type ?? 'ClusterIP',
       clusterIP: spec?.clusterIP ?? '',
       ports: (cells['Port(s)'] ?? '').split(',').filter(Boolean),
-      hasSelector: spec?.type !== 'ExternalName' && Object.keys(spec?.selector ?? {}).length > 0,
       podUids: [...new Set(podUids)],
-      selectsPods: podUids.length > 0 || [...pods.values()].some(isSelected),
     };
   });
 }

@@ -193,9 +193,6 @@ export interface ServiceView {
   readonly type: string;
   readonly clusterIP: string;
   readonly ports: readonly string[];
-  readonly hasSelector?: boolean;
-  /** Its selector matches a Pod, ready or not. */
-  readonly selectsPods?: boolean;
   /** UIDs of the Pods behind it now. */
   readonly podUids: readonly string[];
 }

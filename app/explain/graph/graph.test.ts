@@ -192,7 +192,7 @@ test('marks what Why reports, and draws what a NetworkPolicy blocks', () => {
     { namespace: undefined },
   );
   const diagnosed = {
-    problems: [ingress(80), node].map((object) => ({ object: refOf(object), summary: 'It is broken.' })),
+    problems: [ingress(80), node].map((object) => ({ object: refOf(object), summary: 'It is broken.', cause: 'A fault.' })),
     blocked: [{ from: refOf(ingress(80)), to: refOf(service()) }, { from: refOf(service()) }],
   };
   const { nodes, edges } = graphOf(
@@ -202,10 +202,20 @@ test('marks what Why reports, and draws what a NetworkPolicy blocks', () => {
     diagnosed,
   );
   expect(edges).toEqual(['in routes svc: blocked', 'svc routes p: blocked']);
-  expect(nodes.filter(({ health }) => health === 'failed').map(({ ref, status }) => `${ref.name}: ${status}`)).toEqual([
-    'in: has no address',
-    'worker-1: It is broken.',
+  expect(nodes.filter(({ cause }) => cause).map(({ ref, health, status }) => `${ref.name} ${health}: ${status}`)).toEqual([
+    'in waiting: has no address',
+    'worker-1 failed: It is broken.',
   ]);
   expect(nodes.find(({ ref }) => ref.kind === 'Pod')?.isolation).toEqual(['ingress', 'egress']);
   expect(nodes.find(({ ref }) => ref.name === 'deny')?.rules).toEqual(['allows no ingress', 'allows no egress']);
+});
+
+test('draws the cluster-scoped objects that have a card on the map', () => {
+  const madeBy = (manager: string) => ({ namespace: undefined, managedFields: [{ manager }] });
+  const { nodes } = graphOf([
+    make('PriorityClass.scheduling.k8s.io', 'urgent', { value: 9 }, madeBy('kubectl-create')),
+    make('PriorityClass.scheduling.k8s.io', 'system-node-critical', { value: 99 }, madeBy('kube-apiserver')),
+    make('Node', 'labelled', {}, madeBy('kubectl-label')),
+  ]);
+  expect(nodes.map(({ ref }) => ref.name)).toEqual(['urgent']);
 });

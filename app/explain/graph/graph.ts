@@ -24,7 +24,7 @@ const collator = new Intl.Collator('en', { numeric: true });
  * 1. Both ends of every edge are nodes. A dangling reference ends at a placeholder that gives the reason.
  * 2. An object is reported missing only if its kind could be listed.
  * 3. No Secret's value is part of the graph.
- * 4. Each object in `diagnosed.problems` is drawn as failed, unless the scope is another namespace.
+ * 4. Each object in `diagnosed.problems` is drawn as waiting or failed, unless the scope is another namespace.
  */
 export function buildGraph(source: ObjectSource, scope: Scope, diagnosed?: Diagnosed): ObjectGraph {
   const objects = source
@@ -66,9 +66,9 @@ export function buildGraph(source: ObjectSource, scope: Scope, diagnosed?: Diagn
   for (const { object: ref, summary, cause } of diagnosed?.problems ?? []) {
     const object = source.get(ref);
     const node = nodes.get(idOf(ref)) ?? (object && !scope.namespace ? objectNode(object, source, members) : undefined);
-    // A status that looks fine would contradict the mark.
+    // A description that admits the trouble keeps the words and the colour that it has on the map.
     const saysSo = node?.health === 'failed' || node?.health === 'waiting';
-    if (node) nodes.set(node.id, { ...node, health: 'failed', status: saysSo ? node.status : summary, cause });
+    if (node) nodes.set(node.id, { ...node, ...(!saysSo && { health: 'failed', status: summary }), cause });
   }
   const used = new Set([...nodes.values()].map(({ ref }) => ref.namespace));
   const emptyNamespaces = source

@@ -2,6 +2,7 @@ import type { Scope } from '../../contracts/explain/scope.ts';
 import { isInScope } from '../../shared/namespaces.ts';
 import type { ClusterRoleBinding, KubeObject, PersistentVolume, Secret, Stored } from '../../contracts/k8s/index.ts';
 import { qualifiedKind } from '../../base/k8s/qualified-kind.ts';
+import { wasAskedFor } from '../objects/records.ts';
 
 const BOOKKEEPING_KINDS = new Set([
   'Event',
@@ -10,6 +11,7 @@ const BOOKKEEPING_KINDS = new Set([
   'ControllerRevision.apps',
   'PodMetrics.metrics.k8s.io',
 ]);
+const PLACES = new Set(['Namespace', 'Node']);
 const BUILT_IN_SUBJECT = /^(system:|kubeadm:|kube-apiserver)/;
 
 /** Whether an object is drawn for its own sake. Others appear only when one of these refers to them. */
@@ -33,7 +35,9 @@ export function isShown(object: Stored<KubeObject>, scope: Scope): boolean {
     );
   }
   const isCustomResource = kind.includes('.') && !kind.endsWith('.k8s.io');
-  return isCustomResource && !scope.namespace;
+  // The map sends the learner here for the cards that it has no room for.
+  const hasCard = !PLACES.has(kind) && wasAskedFor(object, scope);
+  return (isCustomResource || hasCard) && !scope.namespace;
 }
 
 /** What Kubernetes or Helm puts into the learner's namespaces unasked. */

@@ -66,7 +66,8 @@ function ageKey({ kind, metadata }: Stored<KubeObject>): string {
   return [metadata.creationTimestamp, kind, metadata.namespace, metadata.name].join(' ');
 }
 
-function wasAskedFor(object: Stored<KubeObject>, scope: Scope): boolean {
+/** Whether a person made it, as opposed to Kubernetes or the cluster's installer. */
+export function wasAskedFor(object: Stored<KubeObject>, scope: Scope): boolean {
   const { kind, metadata } = object;
   if (metadata.ownerReferences?.length) return false;
   // Helm's history would crowd out what the chart made.

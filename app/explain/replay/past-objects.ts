@@ -57,7 +57,7 @@ export class PastObjects implements ObjectSource {
     return {
       pods: podViews(pods),
       nodes: nodeViews(this.#rows<Node>('Node'), pods),
-      services: serviceViews(this.#rows<Service>('Service'), this.#rows<EndpointSlice>('EndpointSlice'), pods),
+      services: serviceViews(this.#rows<Service>('Service'), this.#rows<EndpointSlice>('EndpointSlice')),
       wanted: wantedViews((kind) => this.list(kind)),
     };
   }

@@ -1,41 +1,32 @@
 import { expect, test } from 'vitest';
-import type { PodView } from '../../contracts/ipc/index.ts';
 import { podView } from './testing.ts';
 import { drawnPods, summarizeApps } from './workloads.ts';
 
-const draw = (...pods: PodView[]) => drawnPods({ pods, parts: [{ id: 'node/off', running: false, now: '' }] });
+const card = (kind: string, name: string, wanted: string, actual: string, state: 'met' | 'gap') => ({
+  uid: name, ref: { kind, namespace: 'default', name }, wanted, actual, state, rows: [], createdAt: '' });
 
-test('summarizes the learner’s apps, the worst first', () => {
-  const web = { workload: 'Deployment/web' };
-  const pods = draw(
+test('summarizes the learner’s apps as their cards do, the worst first', () => {
+  const pods = [
     podView('fine'),
     podView('coredns', { namespace: 'kube-system' }),
-    podView('probing', { ready: false }),
-    podView('web-1', web),
-    podView('web-2', { ...web, ready: false, status: 'ErrImagePull' }),
-    podView('web-3', { ...web, deleting: true }),
-    podView('lost', { node: 'off' }),
-  );
-  const service = { uid: 's', namespace: 'default', name: 'shop', type: '', clusterIP: '', ports: [], podUids: [] };
-  const apps = summarizeApps(pods, [
-    { ...service, hasSelector: true },
-    { ...service, name: 'typo', hasSelector: true, selectsPods: false },
-    { ...service, name: 'kubernetes' },
+    podView('typo', { ready: false, status: 'ErrImagePull' }),
+    podView('web-1', { workload: 'Deployment/web' }),
+  ];
+  const wanted = [
+    card('Deployment', 'web', 'wants 2', 'has 1', 'gap'),
+    card('Service', 'web', 'selects app=web', 'leads to 1 Pod', 'met'),
+    card('Service', 'shop', 'selects app=shopp', 'matches no Pod', 'gap'),
+  ];
+  expect(summarizeApps({ pods, wanted }).map(({ ref, health, status }) => `${ref.name} ${health}: ${status}`)).toEqual([
+    'typo failed: ErrImagePull',
+    'web waiting: wants 2, has 1',
+    'shop waiting: matches no Pod',
+    'fine ready: Running',
   ]);
-  expect(apps.map(({ ref, status }) => `${ref.name}: ${status}`)).toEqual([
-    'web: 1 of 2 ready, 1 failing',
-    'lost: Node is powered off',
-    'shop: Service has no ready Pods',
-    'typo: Service selects no Pods',
-    'probing: Running, not ready',
-    'fine: Running',
-  ]);
-  expect(summarizeApps(pods, [], 'kube-system').map(({ ref }) => ref.name)).toEqual(['coredns']);
+  expect(summarizeApps({ pods, wanted }, 'kube-system').map(({ ref }) => ref.name)).toEqual(['coredns']);
 });
 
-test('a workload that misses a Pod says so, even without any', () => {
-  const ref = { kind: 'Deployment', namespace: 'default', name: 'web' };
-  const rows = [{ label: 'nginx', podUids: [], missing: 1 }];
-  const card = { uid: 'w', ref, wanted: 'wants 1', actual: 'has 0', state: 'gap', rows, createdAt: '' } as const;
-  expect(summarizeApps([], [], undefined, [card])).toMatchObject([{ ref, status: 'wants 1, has 0' }]);
+test('a Pod on a node without power is not drawn as running', () => {
+  const parts = [{ id: 'node/off', running: false, now: '' }];
+  expect(drawnPods({ pods: [podView('lost', { node: 'off' })], parts })).toMatchObject([{ status: 'Node is powered off' }]);
 });

@@ -3,7 +3,7 @@ import { podStatus } from '../pod-status.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import { isInScope, isSystemNamespace } from '../namespaces.ts';
 import type { ClusterSnapshot, PodView } from '../../contracts/ipc/index.ts';
-import { groupBy } from './group-by.ts';
+import { wantedStatus } from './wanted-status.ts';
 
 /** A Pod as the views draw it. Its `workload` is `NAMESPACE/KIND/NAME`. */
 export interface DrawnPod extends PodView, ObjectStatus {
@@ -21,6 +21,7 @@ export interface AppSummary extends ObjectStatus {
 /** By version, and by workload for its newest version: the number of a `data-owner` colour in views.css. */
 export type OwnerColors = ReadonlyMap<string, number>;
 
+const WORKLOADS = new Set(['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet', 'CronJob', 'Job']);
 const WORST_FIRST: readonly Health[] = ['failed', 'waiting', 'ready', 'terminating', 'done'];
 
 /** kind lists a node's power as a component; the simulator marks the components on it. */
@@ -58,50 +59,22 @@ function asReported(pod: PodView): DrawnPod {
   return reported;
 }
 
-/** One line for each of the learner's workloads and for each Service without endpoints, the worst first. */
+/** The learner's workloads, bare Pods and troubled Services, in the words of their cards. The worst come first. */
 export function summarizeApps(
-  pods: readonly DrawnPod[],
-  services: ClusterSnapshot['services'],
+  { pods, wanted = [] }: Pick<ClusterSnapshot, 'pods' | 'wanted'>,
   namespace?: string,
-  wanted: ClusterSnapshot['wanted'] = [],
 ): AppSummary[] {
-  const isShown = (object: { namespace: string }): boolean =>
-    isInScope(object.namespace, { namespace, showSystem: false });
-  const statuses = new Map(
-    [...groupBy(pods.filter(isShown), ({ workload }) => workload)].map(([key, own]) => [key, workloadStatus(own)]),
-  );
-  // The Pods that exist cannot tell that one is missing.
-  for (const { ref, rows, wanted: wants, actual } of wanted) {
-    const key = `${ref.namespace}/${ref.kind}/${ref.name}`;
-    const isShort = isShown(ref) && rows.some(({ label, missing }) => label !== '' && missing > 0);
-    if (isShort && statuses.get(key)?.health !== 'failed')
-      statuses.set(key, { health: 'waiting', status: `${wants}, ${actual}` });
-  }
-  const workloads = [...statuses].map(([key, status]) => {
-    const [ownNamespace, kind = '', name = ''] = key.split('/');
-    return { key, ref: { kind, namespace: ownNamespace, name }, ...status };
-  });
-  const brokenServices = services
-    .filter((service) => isShown(service) && service.hasSelector && service.podUids.length === 0)
-    .map((service): AppSummary => ({
-      key: service.uid,
-      ref: { kind: 'Service', namespace: service.namespace, name: service.name },
-      health: 'failed',
-      status: service.selectsPods === false ? 'Service selects no Pods' : 'Service has no ready Pods',
-    }));
-  return [...workloads, ...brokenServices].sort(
-    (a, b) => WORST_FIRST.indexOf(a.health) - WORST_FIRST.indexOf(b.health),
-  );
-}
-
-export function workloadStatus(pods: readonly ObjectStatus[]): ObjectStatus {
-  const active = pods.filter(({ health }) => health !== 'terminating' && health !== 'done');
-  const { health, status } = active[0] ?? pods[0]!;
-  if (active.length <= 1) return { health, status };
-  const ready = active.filter((pod) => pod.health === 'ready').length;
-  const failing = active.filter((pod) => pod.health === 'failed').length;
-  if (failing > 0) return { health: 'failed', status: `${ready} of ${active.length} ready, ${failing} failing` };
-  return { health: ready === active.length ? 'ready' : 'waiting', status: `${ready} of ${active.length} Pods ready` };
+  const cards = wanted
+    .filter(({ ref, state }) => (ref.kind === 'Service' ? state !== 'met' : WORKLOADS.has(ref.kind)))
+    .map((card) => ({ ref: card.ref, ...wantedStatus(card.ref.kind, card) }));
+  const ownerKind = (pod: PodView): string => pod.workload?.split('/')[0] ?? '';
+  const bare = pods
+    .filter((pod) => !WORKLOADS.has(ownerKind(pod)))
+    .map((pod) => ({ ref: { kind: 'Pod', namespace: pod.namespace, name: pod.name }, ...podStatus(pod) }));
+  return [...cards, ...bare]
+    .filter(({ ref }) => isInScope(ref.namespace ?? '', { namespace, showSystem: false }))
+    .map((app) => ({ key: `${app.ref.namespace}/${app.ref.kind}/${app.ref.name}`, ...app }))
+    .sort((a, b) => WORST_FIRST.indexOf(a.health) - WORST_FIRST.indexOf(b.health));
 }
 
 const collator = new Intl.Collator('en', { numeric: true });

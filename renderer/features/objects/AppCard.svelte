@@ -8,7 +8,7 @@
   import { useSession } from '../../workspace/session.svelte.ts';
   import MapGlyph from '../map/MapGlyph.svelte';
   import type { DrawnNode } from './apps.ts';
-  import { appText, failureOf, statusWords } from './card-text.ts';
+  import { appText, failureOf, statusWords, troubleOf } from './card-text.ts';
   import type { PlacedBlock } from './connectors.ts';
   import LabelChips from './LabelChips.svelte';
   import type { LitMatches } from './lit-matches.ts';
@@ -46,7 +46,7 @@
 </script>
 
 <button
-  class="view-item object-card {failure ? 'failed' : health}"
+  class="view-item object-card {failure ? troubleOf(app) : health}"
   class:featured={app.isOpen}
   class:highlighted={!app.isOpen && app.members.some((member) => isInFocus(stage.focus, member.ref))}
   class:match={!app.isOpen && lit}

@@ -1,8 +1,8 @@
 import type { GraphNode } from '../../../app/contracts/explain/graph.ts';
 import { clamp, type MeasureText, type Size } from '../../../app/shared/diagram/geometry.ts';
-import { LINE, quiet, Typesetter, type Words } from '../../../app/shared/map/typesetter.ts';
+import { LINE, Typesetter, type Words } from '../../../app/shared/map/typesetter.ts';
 import type { DrawnNode } from './apps.ts';
-import { appText, failureOf, objectText } from './card-text.ts';
+import { appText, failureOf, objectText, statusWords, troubleOf } from './card-text.ts';
 import { CARDS, CELLS, placePods, ROWS, SMALL_CELLS, tileWidth, type Density, type PlacedPod } from './pod-grid.ts';
 import type { Block } from './grouping.ts';
 import { chipsHeight, chipsOf, chipWidth, type Chip } from './labels.ts';
@@ -140,7 +140,7 @@ function cardFace(
   };
   const failure = app && failureOf(app);
   const whileWorking = app ? appText(app) : wrapped(text, MAX_LINES.card);
-  const lines = failure ? wrapped([quiet(failure, 'bad')], MAX_LINES.failure) : whileWorking;
+  const lines = failure ? wrapped([statusWords({ status: failure, health: troubleOf(app) })], MAX_LINES.failure) : whileWorking;
   const height = (app ? CARD.appHeight : CARD.height) + lines.length * LINE + chipsHeight(chips, inner, measure);
   return { width, height, heading, lines };
 }

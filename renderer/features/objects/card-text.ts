@@ -7,7 +7,7 @@ import type { App } from './apps.ts';
 
 const TONES: Partial<Record<Health, Tone>> = { ready: 'ink', waiting: 'warn', failed: 'bad' };
 
-export const statusWords = ({ status, health }: GraphNode): Words => quiet(status, TONES[health]);
+export const statusWords = ({ status, health }: Pick<GraphNode, 'status' | 'health'>): Words => quiet(status, TONES[health]);
 
 export function objectText(node: GraphNode): Words[] {
   const { status, image = '', rules = [] } = node;
@@ -27,6 +27,11 @@ export function failureOf({ workload, members, needs, isBlocked }: App): string 
   const symptom = pod ?? failed.find(({ ref }) => ref.kind !== 'Pod' && (ref.kind !== 'Job' || ref === workload.ref));
   if (symptom) return `${symptom.ref.kind}: ${symptom.status}`;
   return isBlocked ? 'A NetworkPolicy blocks its traffic' : undefined;
+}
+
+/** An app in trouble is red only if something in it is red when it is unfolded. */
+export function troubleOf({ members, needs, isBlocked }: App): Health {
+  return isBlocked || [...members, ...needs].some(({ health }) => health === 'failed') ? 'failed' : 'waiting';
 }
 
 /** Its Services, and what it uses. */

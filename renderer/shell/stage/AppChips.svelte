@@ -10,12 +10,14 @@
 
   const CHIP_CHROME = 44;
   const MENU_WIDTH = 40;
+  /** A Service often has the name of its workload. */
+  const titleOf = ({ kind, name }: AppSummary['ref']): string => (kind === 'Service' ? `Service ${name}` : name);
   let width = $state(0);
   const fitting = $derived.by(() => {
     const measure = textMeasurer();
     let used = 0;
     for (const [index, { ref, status }] of apps.entries()) {
-      used += measure(ref.name, 'title') + measure(status, 'caption') + CHIP_CHROME;
+      used += measure(titleOf(ref), 'title') + measure(status, 'caption') + CHIP_CHROME;
       const isLast = index === apps.length - 1;
       if (used + (isLast ? 0 : MENU_WIDTH) > width) return Math.max(1, index);
     }
@@ -36,7 +38,7 @@
       onclick={() => stage.inspector.select(app.ref)}
     >
       <HealthIcon health={app.health} />
-      <span class="view-title">{app.ref.name}</span>
+      <span class="view-title">{titleOf(app.ref)}</span>
       <span class="view-caption">{app.status}</span>
     </button>
   {:else}

@@ -84,7 +84,7 @@
     return context.savedColors.of(thenAndNow);
   });
   const colors = $derived(ownerColors.value);
-  const apps = $derived(summarizeApps(pods, cluster.services, stage.namespace, cluster.wanted));
+  const apps = $derived(summarizeApps(cluster, stage.namespace));
   const isRunning = $derived(cluster.state === 'running' || cluster.state === 'degraded');
   const unavailable = $derived(unavailableComponent(app.cluster.parts));
   const isBare = $derived(app.cluster.parts.some(({ id, absence }) => id === unavailable && absence));
