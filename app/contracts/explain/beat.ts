@@ -2,9 +2,9 @@ import type { StoppedComponent } from './frame.ts';
 import type { ObjectRef } from './object-ref.ts';
 import type { Refusal } from './refusal.ts';
 
-/** A sentence holds while all of these objects or components are `healthy`, or while one is `unhealthy` or `refused`. */
+/** A sentence holds while all of these objects or components are `healthy` or `gone`, or while one is `unhealthy` or `refused`. */
 export interface Claim {
-  readonly state: 'healthy' | 'unhealthy' | 'refused';
+  readonly state: 'healthy' | 'gone' | 'unhealthy' | 'refused';
   /** Where a Pod is stuck. Once it is past that, it can only be unhealthy for another reason. */
   readonly stuckAt?: 'scheduling' | 'starting' | undefined;
   readonly of: readonly (ObjectRef | string)[];

@@ -25,6 +25,7 @@ it('names the field, and says that a mirror Pod stops nothing', async () => {
   expect(lastWord()).toBe('You changed metadata.labels.disk in Node worker-1.');
   await run('delete pod kube-system/etcd-control-plane', 'advance 5s');
   expect(lastWord()).toContain('only a mirror Pod, so no container stops');
+  expect(store.lastChange()?.beats.at(-1)?.claim).toBeUndefined();
 });
 
 it("takes Helm's record for no change, and keeps a late failure of a large app", async () => {

@@ -4,7 +4,7 @@ import type { ClusterSnapshot } from '../../contracts/ipc/index.ts';
 import { podView } from '../diagram/testing.ts';
 import { mainWait, stepWait } from './wait-sentence.ts';
 
-const cluster = { pods: [podView('web'), podView('db')], services: [], parts: [] } as unknown as ClusterSnapshot;
+const cluster = { pods: [podView('web'), podView('db'), podView('ended', { phase: 'Succeeded' })], services: [], parts: [] } as unknown as ClusterSnapshot;
 const ofPod = (end: Countdown['end'], name: string, namespace = 'default'): Countdown => ({
   end,
   object: { kind: 'Pod', namespace, name },
@@ -37,6 +37,11 @@ test('on a real cluster, only a CronJob that the step is about is counted down',
   const about = (...subject: string[]) => mainWait(timers, cluster, subject, { showSystem: false })?.sentence;
   expect([about(), about('Pod/web')]).toEqual([undefined, undefined]);
   expect(about('CronJob/nightly')).toContain('creates its next Job');
+});
+
+test('a Pod whose containers have ended is not said to run', () => {
+  expect(told(5_000, [ofPod('kill', 'web')])).toContain('still runs');
+  expect(told(5_000, [ofPod('kill', 'ended')])).toBeUndefined();
 });
 
 test('a wait that has begun again says why', () => {

@@ -59,7 +59,10 @@ export function mainWait(
   const podsById = new Map(pods.flatMap((pod) => [pod.id, pod.uid].map((key) => [key, pod] as const)));
   const podOf = ({ kind, namespace, name }: ObjectRef): DrawnPod | undefined =>
     kind === 'Pod' ? podsById.get(`pod/${namespace}/${name}`) : undefined;
-  const isNotable = ({ end, since }: Countdown): boolean => end !== 'kill' || timers.now - since >= NOTABLE_MS;
+  // The timers are read less often than the Pods, so a grace period can seem to outlast its containers.
+  const hasEnded = (object: ObjectRef): boolean => ['Succeeded', 'Failed'].includes(podOf(object)?.phase ?? '');
+  const isNotable = ({ end, since, object }: Countdown): boolean =>
+    end !== 'kill' || (timers.now - since >= NOTABLE_MS && !hasEnded(object));
 
   const countdowns = runningCountdowns(timers)
     .filter(isNotable)

@@ -34,7 +34,7 @@
   /** A shorter wait since the command is not worth a mention. */
   const NOTABLE_MS = 1_000;
   /** Of the larger text, with some to spare. A sentence that needs two lines is set smaller. */
-  const LETTER_WIDTH = 7;
+  const LETTER_WIDTH = 7.4;
   let width = $state(0);
   const { journey, unit } = $derived(journeys);
   const told = $derived(toldBy(picture));

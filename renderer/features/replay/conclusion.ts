@@ -41,7 +41,7 @@ function holds({ claim, effects }: Beat, later: readonly Beat[], present: Presen
   }
   const states = claim.of.map((one) => stateOf(one, claim, present)).filter((state) => state !== 'unknown');
   if (states.length === 0) return undefined;
-  return claim.state === 'healthy' ? states.every((state) => state === 'healthy') : states.includes('unhealthy');
+  return claim.state === 'unhealthy' ? states.includes('unhealthy') : states.every((state) => state === claim.state);
 }
 
 const healthyIf = (isHealthy: boolean): State => (isHealthy ? 'healthy' : 'unhealthy');

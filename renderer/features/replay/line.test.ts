@@ -10,6 +10,7 @@ const beat = (summary: string, state: string, of: unknown) => ({
 });
 const ready = (name: string) => beat(`${name} is ready`, 'healthy', pod(name));
 const fails = (name: string) => beat(`${name} fails`, 'unhealthy', pod(name));
+const gone = (name: string) => ({ ...beat(`${name} is gone`, 'gone', pod(name)), failed: false });
 const down = (id: string) => beat(`${id} is down`, 'unhealthy', id);
 const refused = beat('refused', 'refused', pod('good'));
 const noNode = { ...fails('bad'), claim: { ...fails('bad').claim, stuckAt: 'scheduling' } };
@@ -36,6 +37,8 @@ const CASES: Record<string, [object[], object, string]> = {
   'a failure that something else ended': [[fails('good')], {}, ''],
   'a Pod that has found a node, and is not ready yet': [[noNode], {}, ''],
   'a failure of a Pod that is gone': [[fails('gone')], {}, ''],
+  'a deleted Pod': [[gone('old')], {}, 'old is gone'],
+  'a deleted Pod that somebody has created again': [[gone('good')], {}, ''],
   'a Pod that is no longer ready': [[ready('bad')], {}, ''],
   'a ready Pod whose probe fails': [[fails('probed'), ready('probed')], {}, 'probed fails'],
   'a component that runs again': [[down('etcd')], {}, ''],

@@ -14,3 +14,8 @@ test("a refusal stays the last word when Helm records it, but not after a change
   expect(lastWord('sh.helm.release.v1.shop.v2')).toContain('refused to change Deployment shop');
   expect(lastWord('password')).toBe('You changed Secret password.');
 });
+
+test("what kubeadm writes by itself is not called the learner's change", () => {
+  const fact = { ...change('asked', 'Node', 'second'), tool: 'kubeadm', fields: ['metadata.labels.a', 'metadata.labels.b'] };
+  expect(beatsOf([fact], [], [])[0]?.summary).toBe('kubeadm changed the labels in Node second.');
+});

@@ -25,6 +25,9 @@ export function claimOf(fact: FoldedFact): Claim | undefined {
     case 'settled':
     case 'nodeReady':
       return { state: 'healthy', of: objects };
+    case 'gone':
+      // What is said of a mirror Pod stays true when it is back.
+      return fact.isMirror ? undefined : { state: 'gone', of: objects };
     case 'unmatched':
       return { state: 'unhealthy', of: subjects };
     default:

@@ -60,7 +60,8 @@ export class FactReader {
     // An eviction first adds a condition to the Pod, then deletes it.
     if (variant === 'evict' && change.action === 'updated') return [];
     const subject = object.kind === 'Pod' ? subjectOf(object, change) : object;
-    const details = { fields: variant === 'change' ? change.fields : undefined, isMirror: isMirror(object, change) };
+    const tool = request.client?.program === 'kubeadm' ? 'kubeadm' : undefined;
+    const details = { tool, fields: variant === 'change' ? change.fields : undefined, isMirror: isMirror(object, change) };
     return [
       { type: 'asked', component: 'you', variant, subject, object, ...details, ...change.scaled, ...change.template },
     ];
@@ -102,7 +103,7 @@ export class FactReader {
     if (change.action !== 'updated') {
       const wasDeletedBefore = change.action === 'deleted' && (write.isTerminating || isUpdate(request));
       const isConfirmation = change.action === 'deleted' && request.from.startsWith('kubelet/');
-      return [{ type: wasDeletedBefore || isConfirmation ? 'gone' : 'deleted' }];
+      return [{ type: wasDeletedBefore || isConfirmation ? 'gone' : 'deleted', isMirror: isMirror(object, change) }];
     }
     if (object.kind === 'Pod') return write.isTerminating ? [] : this.#podFacts(object, change);
     return object.kind === 'Node' ? nodeFacts(change) : statusFacts(object, change);

@@ -60,6 +60,8 @@ const fact = z.object({
   image: z.string().optional(),
   /** The paths of the first few fields that the learner changed. */
   fields: z.array(z.string()).optional(),
+  /** The learner's program, if it decided by itself what to write. */
+  tool: z.string().optional(),
   /** The Pod is only the record of a static Pod. */
   isMirror: z.boolean().optional(),
   /** Kubernetes' own message. */

@@ -56,8 +56,9 @@ export function quoting(message: string | undefined): string {
 export const hasDeletedMirror = (story: readonly FoldedFact[]): boolean =>
   story.some(({ isMirror, variant }) => isMirror && variant === 'delete');
 
-/** "spec.paused", "a and b", or "a and other fields". */
+/** "spec.paused", "a and b", "a and other fields", or "the labels". */
 export function fieldsOf({ fields = [] }: FoldedFact): string {
+  if (fields.length > 1 && fields.every((path) => path.startsWith('metadata.labels.'))) return 'the labels';
   const names = fields.map((path) => path.replace(/^spec\.template\.spec\./, ''));
   return names.length > 2 ? `${names[0]} and other fields` : names.join(' and ');
 }

@@ -22,7 +22,8 @@ const CONSEQUENCES: Readonly<Record<string, string>> = {
 
 export const asked: Teller = (fact) => {
   const { component, variant = 'change', object, rollout, image, from, to = 0 } = fact;
-  const who = component === 'you' ? 'You' : actorOf(component);
+  const sender = fact.tool ?? 'You';
+  const who = component === 'you' ? sender : actorOf(component);
   const cause = component;
   const fields = fieldsOf(fact);
   if (rollout) {
@@ -38,7 +39,7 @@ export const asked: Teller = (fact) => {
   const article = /^([AEIOU]|[FHLMNRSX][A-Z])/.test(object?.kind ?? '') ? 'an' : 'a';
   const what = fact.count > 1 ? objectsOf(fact) : `${article} ${object?.kind}`;
   const summary = `${who} ${PAST[variant]} ${fields && `${fields} in `}${objectsOf(fact)}${CONSEQUENCES[variant] ?? ''}.`;
-  return { cause, title: `You ${PAST[variant]} ${what}`, summary };
+  return { cause, title: `${sender} ${PAST[variant]} ${what}`, summary };
 };
 
 export const git: Teller = ({ variant = '', message = '', object }) => ({
@@ -94,7 +95,9 @@ export const power: Teller = (fact) => {
   const { component, variant } = fact;
   const [program = '', instance] = component.split('/');
   const who = actorOf(component);
-  if (variant === 'started') return { title: 'Started', summary: `${who} runs again.` };
+  // A runtime without its CRI plugin still runs.
+  const [failure, recovery] = program === 'container-runtime' ? ['stopped answering', 'answers'] : ['went down', 'runs'];
+  if (variant === 'started') return { title: 'Started', summary: `${who} ${recovery} again.` };
   if (variant === 'no quorum')
     return { title: 'No quorum', summary: `etcd has lost its majority, so ${OUTAGES['etcd']}.`, failed: true };
   if (program === 'kubelet') {
@@ -107,8 +110,6 @@ export const power: Teller = (fact) => {
   if (nodeOfInstance(component)) return { title: 'Down', summary: `${who} went down.`, failed: true };
   const isOneOfSeveral = instance !== undefined && program.endsWith('-manager');
   const outage = (!isOneOfSeveral && OUTAGES[program]) || 'its work is left undone';
-  // A runtime without its CRI plugin still runs.
-  const failure = program === 'container-runtime' ? 'stopped answering' : 'went down';
   return { title: 'Down', summary: `${who} ${failure}, so ${outage}.`, failed: true };
 };
 
