@@ -53,6 +53,12 @@ it.each([
   expect(help?.fix).toBe(fix);
 });
 
+it('does not say that kubectl waits when it was told not to', async () => {
+  const typed = 'kubectl delete configmap leaving -n kube-public --wait=false; sleep 60';
+  const output = 'configmap "leaving" deleted from kube-public namespace';
+  expect(await explain(typed, output, { isRunning: true })).toBeUndefined();
+});
+
 describe('the sample mistakes', () => {
   const answers: ((typeof commands)[number] & { help: CommandHelp | undefined })[] = [];
   beforeAll(async () => {

@@ -105,10 +105,13 @@ export const NOBODY_REFUSED: Rules = group(
   },
 );
 
+/** What still runs is then another command of the same line. */
+const returnsAtOnce = (command: Command): boolean => command.flag('wait')?.value === 'false';
+
 function slowDeletion(command: Command): Advice {
   const candidates = command.flag('filename') ? objectsHere(command, 'Pod') : [targetObject(command)];
   const object = candidates.find((one) => one?.metadata.deletionTimestamp);
-  if (!object) return undefined;
+  if (!object || returnsAtOnce(command)) return undefined;
   const { name, finalizers = [] } = object.metadata;
   const node = object.kind === 'Pod' && (object as Pod).spec?.nodeName;
   const reason = [
@@ -132,9 +135,10 @@ export const STILL_RUNNING: Rules = group(
         `${command.name} is still running, so what you type is not run. Press Ctrl+C first.`,
     },
     'time-paused': {
-      say: ({ verb, around }) =>
-        around.isTimePaused &&
-        /^(delete|wait|rollout status|drain|run)$/.test(verb) &&
+      say: (command) =>
+        command.around.isTimePaused &&
+        !returnsAtOnce(command) &&
+        /^(delete|wait|rollout status|drain|run)$/.test(command.verb) &&
         'This command waits for the cluster, and time is paused. Resume time, or press Ctrl+C.',
     },
     'slow-deletion': { typed: / delete /, say: slowDeletion },
