@@ -13,12 +13,12 @@ export function holdBackAnswers(lab: LabState, stage: () => StageState): void {
   const step = $derived(steps[index]);
   // The fault must be hidden before its set-up shows it.
   const isStarting = $derived(step !== undefined && lab.startedStep === step.id);
-  let searchedIn: string | undefined;
-  const isSearching = $derived.by(() => {
-    const goesOn = searchedIn === step?.id && isSearch(steps[index + 1]);
-    searchedIn = (isStarting || !step?.waitsForReader) && (isSearch(step) || goesOn) ? step?.id : undefined;
-    return searchedIn !== undefined;
-  });
+  const hasBegun = $derived(isStarting || !step?.waitsForReader);
+  // A step that has given its answer away holds nothing back, but the search goes on if the next step continues it.
+  let searchedIn = $state<string>();
+  const goesOn = $derived(searchedIn !== undefined && searchedIn === step?.id && isSearch(steps[index + 1]));
+  const isSearching = $derived(hasBegun && (isSearch(step) || goesOn));
+  $effect(() => void (searchedIn = isSearching ? step?.id : undefined));
   // As text, because every round of checks brings an equal chapter.
   const heldBack = $derived.by(() => {
     const held = heldBackIn(lab.chapter, isSearching || isStarting || lab.approachedStep === undefined);
