@@ -78,7 +78,12 @@
     </div>
   {:else}<div class="notice">{answer.error ?? 'Loading…'}</div>{/if}
 </div>
-{#if scene}<p>{scene.sentence}</p>{/if}
+{#if scene}
+  <div class="words">
+    <p>{scene.sentence}</p>
+    {#if scene.part === 'pods' && scene.isUnfolded}<button onclick={() => unfold([])}>Back to the overview</button>{/if}
+  </div>
+{/if}
 
 <style>
   .room {
@@ -105,13 +110,29 @@
     height: 100%;
     color: var(--muted);
   }
-  p {
+  .words {
+    display: flex;
     grid-area: words;
-    margin: 0;
+    align-items: center;
+    gap: 12px;
     padding: 5px 12px;
     border-top: 1px solid var(--hairline);
     background: var(--raised);
     font-size: var(--size-2);
     line-height: 15px;
+  }
+  p {
+    flex: 1;
+    margin: 0;
+  }
+  button {
+    padding: 0;
+    border: 0;
+    background: none;
+    color: var(--accent);
+    font: inherit;
+  }
+  button:hover {
+    text-decoration: underline;
   }
 </style>

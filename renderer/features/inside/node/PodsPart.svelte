@@ -77,9 +77,6 @@
   {/if}
 </div>
 {#if process}<Process {process} />{/if}
-{#if isUnfolded && onunfold}<button class="nd-link back" class:beside={process} onclick={() => onunfold([])}>
-    Back to the overview
-  </button>{/if}
 
 <style>
   /* Each Pod's arrow crosses two lanes: the kubelet's and containerd's. */
@@ -204,23 +201,6 @@
     max-width: 100%;
     margin-left: -15px;
     padding: 3px 8px;
-  }
-  .back {
-    position: sticky;
-    bottom: 0;
-    z-index: 2;
-    margin-top: 4px;
-    padding: 2px 8px;
-    border-radius: 8px;
-    background: var(--panel);
-  }
-  /* It takes no line of its own, which a low pane would lack. */
-  .back.beside {
-    position: absolute;
-    inset: 0 0 auto auto;
-    margin: 0;
-    padding: 0;
-    background: none;
   }
   @container node (width < 500px) {
     .pods {
