@@ -7,7 +7,7 @@ import { describeBinding, describeRole, describeSigningRequest } from './access.
 import { describeByConditions } from './conditions.ts';
 import { describeConfigMap, describeLease, describeSecret } from './configuration.ts';
 import { describeFluxObject } from './flux.ts';
-import { describeLimitRange, describeNamespace, describePriorityClass, describeQuota } from './limits.ts';
+import { describeLimitRange, describeNamespace, describePriorityClass, describeQuota, describeRuntimeClass } from './limits.ts';
 import type { Members } from './members.ts';
 import { describeIngress, describeNetworkPolicy } from './network.ts';
 import { describeNode } from './node.ts';
@@ -35,6 +35,7 @@ const DESCRIPTIONS = new Map<string, Describe>([
   ['PersistentVolume', describeVolume],
   ['StorageClass.storage.k8s.io', describeStorageClass],
   ['PriorityClass.scheduling.k8s.io', describePriorityClass],
+  ['RuntimeClass.node.k8s.io', describeRuntimeClass],
   ['Lease.coordination.k8s.io', describeLease],
   ['Ingress.networking.k8s.io', describeIngress],
   ['NetworkPolicy.networking.k8s.io', describeNetworkPolicy],

@@ -1,6 +1,6 @@
 // What the admission of a Pod depends on.
 import type { ObjectDescription } from '../../contracts/explain/health.ts';
-import type { LimitRange, LimitRangeItem, Namespace, PriorityClass, ResourceQuota } from '../../contracts/k8s/index.ts';
+import type { LimitRange, LimitRangeItem, Namespace, PriorityClass, ResourceQuota, RuntimeClass } from '../../contracts/k8s/index.ts';
 import { amounts, firstFew, stateless } from './words.ts';
 
 /** The generated type calls this field `_default`. */
@@ -28,6 +28,10 @@ export function describeQuota({ status }: ResourceQuota): ObjectDescription {
 
 export function describePriorityClass({ value, globalDefault }: PriorityClass): ObjectDescription {
   return stateless(`${globalDefault ? 'default, ' : ''}priority ${value}`);
+}
+
+export function describeRuntimeClass({ handler }: RuntimeClass): ObjectDescription {
+  return stateless(`handler ${handler}`);
 }
 
 export function describeNamespace({ metadata }: Namespace): ObjectDescription {

@@ -26,7 +26,7 @@ export function describePod(pod: Stored<Pod>, members: Members): ObjectDescripti
   return { ...podStatus({ status, phase, ready: isReady(pod), deleting: false }), rules: podRules(pod.spec) };
 }
 
-/** Where and as whom a Pod runs, as far as that differs from the defaults. */
+/** Where, as whom and how confined a Pod runs, as far as that differs from the defaults. */
 export function podRules(spec: PodSpec | undefined): readonly string[] {
   if (!spec) return [];
   const { affinity, topologySpreadConstraints = [], tolerations = [], priorityClassName, serviceAccountName } = spec;
@@ -41,7 +41,23 @@ export function podRules(spec: PodSpec | undefined): readonly string[] {
     ...tolerations.filter((toleration) => !isDefault(toleration)).map(tolerationRule),
     ...(priorityClassName ? [`PriorityClass ${priorityClassName}`] : []),
     ...(serviceAccountName && serviceAccountName !== 'default' ? [`runs as ServiceAccount ${serviceAccountName}`] : []),
+    ...confinementRules(spec),
   ]);
+}
+
+function confinementRules(spec: PodSpec): string[] {
+  const profiles = (spec.containers ?? []).flatMap(({ securityContext }) => {
+    const { appArmorProfile, seccompProfile } = { ...spec.securityContext, ...securityContext };
+    return [
+      appArmorProfile?.localhostProfile && `AppArmor profile ${appArmorProfile.localhostProfile}`,
+      seccompProfile?.localhostProfile && `seccomp profile ${seccompProfile.localhostProfile}`,
+    ];
+  });
+  return [
+    spec.automountServiceAccountToken === false && 'no token is automounted',
+    spec.runtimeClassName && `RuntimeClass ${spec.runtimeClassName}`,
+    ...new Set(profiles),
+  ].flatMap((rule) => rule || []);
 }
 
 /** Read from a Pod and not from a template, because a LimitRange adds its defaults only to the Pod. */

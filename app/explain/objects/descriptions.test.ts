@@ -59,6 +59,16 @@ it.each<[string, Fixture[]]>([
     'waiting; Pending; prefers to spread by node, maxSkew 1',
     [pod({ topologySpreadConstraints: [{ ...term, maxSkew: 1, whenUnsatisfiable: 'ScheduleAnyway' }] })],
   ],
+  [
+    'waiting; Pending; RuntimeClass gvisor; AppArmor profile own',
+    [
+      pod({
+        runtimeClassName: 'gvisor',
+        securityContext: { appArmorProfile: { localhostProfile: 'overridden' } },
+        containers: [{ securityContext: { appArmorProfile: { localhostProfile: 'own' } } }],
+      }),
+    ],
+  ],
   ['waiting; wants 1, has 0; cannot create Pods', [make('apps/v1', 'ReplicaSet', 'web', refused)]],
   ['waiting; wants 1, has 0', [make('apps/v1', 'Deployment', 'repaired', refused)]],
   ['none', [make('example.com/v1', 'Deployment', 'custom', { status: { conditions: 7 } })]],

@@ -155,6 +155,8 @@ export async function playChapter(page, written, { data, steps, selector }) {
   await page.keyboard.press('ControlOrMeta+Shift+H');
   await page.locator(`[data-workspace="${chapter}"]`).first().dispatchEvent('click');
   await page.locator(`main[data-live="${chapter}"]`).waitFor();
+  // The pointer starts in the middle of the screen, where it would hover over the map.
+  await page.mouse.move(0, 0);
   const { workspace } = await request(page, 'lab:open', { chapter });
   const { vars, drawn } = JSON.parse(readFileSync(path.join(data, 'progress.json'), 'utf8')).chapters[chapter];
   /** @type {Step[]} */

@@ -141,7 +141,7 @@ function podCards({ contents, input, layout }: Sheet): Card[] {
       ref: podRef(pod),
       isRepeat: notes.length === 0 && layout.pods.has(pod.id) && !contents.told.has(pod.id),
       notes,
-      status: { wordings: pod.node ? [`node: ${pod.node}`, pod.node] : ['no node yet', 'no node'], tone: 'muted' },
+      status: { wordings: pod.node ? [`on ${pod.node}`, pod.node] : ['no node yet', 'no node'], tone: 'muted' },
     };
   });
 }

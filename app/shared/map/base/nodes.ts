@@ -39,7 +39,9 @@ function drawEmptySeat({ node, form, podArea }: PlacedNode, sheet: Sheet): void 
   if (pods.size > 0 || form !== 'row' || sheet.input.story || !isUpright(box) || !sheet.isFree(box)) return;
   const block = new TextBlock(arrangeSeat(box), sheet.type);
   block.caption({ wordings: ['Your Pods will run here'], tone: 'muted' });
-  sheet.add({ id: `no-pods/${node.name}`, shape: 'label', box, ...block.face({ kind: 'pod', state: 'missing' }) });
+  const face = block.face({ kind: 'pod', state: 'missing' });
+  // Without its words, the outline would pass for a Pod.
+  if (face.texts?.length) sheet.add({ id: `no-pods/${node.name}`, shape: 'label', box, ...face });
 }
 
 function drawNode({ node, box, power, form }: PlacedNode, status: NodeStatus, isOff: boolean, sheet: Sheet): void {

@@ -42,7 +42,7 @@ function hop(more: Partial<Frame>): MapScene {
 it('cuts a node off from its peers and the load balancer, and leaves the workers connected', () => {
   const scene = sceneOf({ ...changed({ [`etcd/${THIRD}`]: { role: 'alone' } }), cuts: [{ nodes: [THIRD] }] });
   expect(statesOf(scene, 'etcd')).toEqual(['leader', 'follower', 'no leader']);
-  expect(wordsOf(itemIn(scene, 'etcd'))).toBe('etcd on 2 members');
+  expect(wordsOf(itemIn(scene, 'etcd'))).toBe('etcd on 2 of 3');
   expect(itemIn(scene, 'kube-apiserver')!.label).toBe('load balancer, 2 of 3 API servers ready');
   expect(linesOf(scene, 'failed')).toEqual([
     `kube-apiserver on ${THIRD} is cut off from the load balancer`,

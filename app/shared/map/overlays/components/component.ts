@@ -61,9 +61,12 @@ export function etcdItem(sheet: Sheet): Item {
 }
 
 function usualEtcdCaptions({ contents }: Sheet): string[] {
-  const members = contents.instances.filter(({ kind }) => kind === 'etcd');
+  const members = contents.instances.filter(({ kind, status }) => kind === 'etcd' && status !== 'absent');
   const copies = members.filter(({ status }) => status === 'leader' || status === 'follower').length;
   if (copies === 0) return ['keeps what you asked for', 'what you asked for'];
+  // A member that is down still counts towards the majority.
+  const share = `on ${copies} of ${members.length}`;
+  if (copies < members.length) return [`stored ${share} members`, `${share} members`, share];
   const where = copies === 1 ? 'on 1 member' : `on ${copies} members`;
   return [`stored ${where}`, where];
 }
