@@ -7,7 +7,13 @@ import { describeBinding, describeRole, describeSigningRequest } from './access.
 import { describeByConditions } from './conditions.ts';
 import { describeConfigMap, describeLease, describeSecret } from './configuration.ts';
 import { describeFluxObject } from './flux.ts';
-import { describeLimitRange, describeNamespace, describePriorityClass, describeQuota, describeRuntimeClass } from './limits.ts';
+import {
+  describeLimitRange,
+  describeNamespace,
+  describePriorityClass,
+  describeQuota,
+  describeRuntimeClass,
+} from './limits.ts';
 import type { Members } from './members.ts';
 import { describeIngress, describeNetworkPolicy } from './network.ts';
 import { describeNode } from './node.ts';

@@ -1,6 +1,13 @@
 // What the admission of a Pod depends on.
 import type { ObjectDescription } from '../../contracts/explain/health.ts';
-import type { LimitRange, LimitRangeItem, Namespace, PriorityClass, ResourceQuota, RuntimeClass } from '../../contracts/k8s/index.ts';
+import type {
+  LimitRange,
+  LimitRangeItem,
+  Namespace,
+  PriorityClass,
+  ResourceQuota,
+  RuntimeClass,
+} from '../../contracts/k8s/index.ts';
 import { amounts, firstFew, stateless } from './words.ts';
 
 /** The generated type calls this field `_default`. */

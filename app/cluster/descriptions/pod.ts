@@ -34,9 +34,10 @@ export function podRules(spec: PodSpec | undefined): readonly string[] {
     ...nodeRules(spec),
     ...neighbourRules(affinity?.podAffinity, 'must', 'prefers to'),
     ...neighbourRules(affinity?.podAntiAffinity, 'must not', 'prefers not to'),
-    ...topologySpreadConstraints.map(({ topologyKey, maxSkew, whenUnsatisfiable }) => {
+    ...topologySpreadConstraints.map(({ topologyKey, maxSkew, whenUnsatisfiable, nodeTaintsPolicy }) => {
       const force = whenUnsatisfiable === 'DoNotSchedule' ? 'must' : 'prefers to';
-      return `${force} spread by ${topologyOf(topologyKey)}, maxSkew ${maxSkew}`;
+      const among = nodeTaintsPolicy === 'Honor' ? ', among nodes that accept it' : '';
+      return `${force} spread by ${topologyOf(topologyKey)}, maxSkew ${maxSkew}${among}`;
     }),
     ...tolerations.filter((toleration) => !isDefault(toleration)).map(tolerationRule),
     ...(priorityClassName ? [`PriorityClass ${priorityClassName}`] : []),

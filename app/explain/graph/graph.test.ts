@@ -192,7 +192,11 @@ test('marks what Why reports, and draws what a NetworkPolicy blocks', () => {
     { namespace: undefined },
   );
   const diagnosed = {
-    problems: [ingress(80), node].map((object) => ({ object: refOf(object), summary: 'It is broken.', cause: 'A fault.' })),
+    problems: [ingress(80), node].map((object) => ({
+      object: refOf(object),
+      summary: 'It is broken.',
+      cause: 'A fault.',
+    })),
     blocked: [{ from: refOf(ingress(80)), to: refOf(service()) }, { from: refOf(service()) }],
   };
   const { nodes, edges } = graphOf(
@@ -202,10 +206,9 @@ test('marks what Why reports, and draws what a NetworkPolicy blocks', () => {
     diagnosed,
   );
   expect(edges).toEqual(['in routes svc: blocked', 'svc routes p: blocked']);
-  expect(nodes.filter(({ cause }) => cause).map(({ ref, health, status }) => `${ref.name} ${health}: ${status}`)).toEqual([
-    'in waiting: has no address',
-    'worker-1 failed: It is broken.',
-  ]);
+  expect(
+    nodes.filter(({ cause }) => cause).map(({ ref, health, status }) => `${ref.name} ${health}: ${status}`),
+  ).toEqual(['in waiting: has no address', 'worker-1 failed: It is broken.']);
   expect(nodes.find(({ ref }) => ref.kind === 'Pod')?.isolation).toEqual(['ingress', 'egress']);
   expect(nodes.find(({ ref }) => ref.name === 'deny')?.rules).toEqual(['allows no ingress', 'allows no egress']);
 });

@@ -56,8 +56,14 @@ it.each<[string, Fixture[]]>([
     [pod({ affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } } })],
   ],
   [
-    'waiting; Pending; prefers to spread by node, maxSkew 1',
-    [pod({ topologySpreadConstraints: [{ ...term, maxSkew: 1, whenUnsatisfiable: 'ScheduleAnyway' }] })],
+    'waiting; Pending; prefers to spread by node, maxSkew 1, among nodes that accept it',
+    [
+      pod({
+        topologySpreadConstraints: [
+          { ...term, maxSkew: 1, whenUnsatisfiable: 'ScheduleAnyway', nodeTaintsPolicy: 'Honor' },
+        ],
+      }),
+    ],
   ],
   [
     'waiting; Pending; RuntimeClass gvisor; AppArmor profile own',

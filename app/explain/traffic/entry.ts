@@ -46,6 +46,8 @@ export interface Entry {
   /** An Ingress or Gateway controller has this address. */
   readonly hasProxy: boolean;
   readonly rule?: HttpRule | undefined;
+  /** Its host and path were not seen, as with TLS, so a rule may match although none was found. */
+  readonly isOpaque?: boolean;
   /** Visitors take turns. */
   readonly clients: readonly Client[];
   /** Why no request can be sent, although there is a path to draw. */
@@ -151,7 +153,7 @@ export function entryOfRequest(request: OwnRequest, context: Investigation): Ent
   const client = clientOfRequest(request);
   const destination = destinationAt(new URL(text), connections[0]?.dialled, named, context);
   if (client.origin.type === INTERNET && destination.via === 'cluster-ip') return undefined;
-  return { ...destination, clients: [client], looksUpName: lookup !== undefined };
+  return { ...destination, clients: [client], looksUpName: lookup !== undefined, isOpaque: !http };
 }
 
 function clientOfRequest({ client: pod, node }: OwnRequest): Client {

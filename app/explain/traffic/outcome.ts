@@ -103,7 +103,7 @@ function lacksHost({ address, ruleNode }: ObservedConnection, context: Investiga
     return { label: 'leads nowhere', summary: `Requests go to ${address}, which leads to no Pod.` };
   return node && poweredOffNodes(context).has(node)
     ? { label: 'node is off', summary: `Requests still go to a Pod on ${node}, which has no power.` }
-    : { label: 'no such Pod', summary: `Requests go to ${address}, which no Pod has.` };
+    : { label: 'no such Pod', summary: `A request went to ${address}, which no Pod had.` };
 }
 
 function lacksBackend(app: Stored<Pod>, call: ObservedConnection, context: Investigation): VisitFailure {

@@ -85,7 +85,8 @@ export function stationOfPod(pod: Stored<Pod>, isNodeOff: boolean, context: Inve
 }
 
 /** The controller's Pod. An Ingress or a Gateway is only the rules that it follows. */
-export function asProxy(station: Station, { metadata }: Stored<Pod>, { rule }: Entry): Station {
+export function asProxy(station: Station, { metadata }: Stored<Pod>, { rule, isOpaque }: Entry): Station {
+  const withoutRule = isOpaque ? '' : 'no rule matches';
   const serves = rule && (rule.gateway ?? rule.owner);
   const stem = metadata.generateName?.replace(`${metadata.labels?.['pod-template-hash']}-`, '').replace(/-$/, '');
   return {
@@ -94,7 +95,7 @@ export function asProxy(station: Station, { metadata }: Stored<Pod>, { rule }: E
     serves: serves && refOf(serves),
     title: `Pod ${metadata.name}`,
     app: stem ?? metadata.name,
-    detail: station.detail || (serves ? `follows ${named(serves)}` : 'no rule matches'),
+    detail: station.detail || (serves ? `follows ${named(serves)}` : withoutRule),
     health: station.health === 'ready' ? 'none' : station.health,
     version: undefined,
   };

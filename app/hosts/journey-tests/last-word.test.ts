@@ -41,3 +41,15 @@ it("takes Helm's record for no change, and keeps a late failure of a large app",
   expect(effects).toEqual(['read', 'change']);
   expect(store.lastChange()?.beats.at(-1)?.claim?.state).toBe('unhealthy');
 });
+
+it('does not give the deletion of a machine to the command that stopped it', async () => {
+  const { sim, store } = await pausedCluster(1, { cloud: true });
+  for (const state of ['stopped', 'deleted'] as const) {
+    store.during(state, () => sim.cloud!.setMachine('worker-2', state));
+    await sim.clock.advance(state === 'stopped' ? 70_000 : 6_000);
+  }
+  const telling = store
+    .list()
+    .filter(({ id }) => store.get(id)?.beats.some(({ title }) => title === 'The machine is gone'));
+  expect(telling.map(({ command }) => command)).toEqual(['The machine of Node worker-2 was gone']);
+});

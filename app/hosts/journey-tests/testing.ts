@@ -13,7 +13,10 @@ export async function closeClusters(): Promise<void> {
 }
 
 /** A paused simulated cluster without a socket, with the journey store on it. */
-export async function pausedCluster(controlPlanes = 1): Promise<{
+export async function pausedCluster(
+  controlPlanes = 1,
+  { cloud = false } = {},
+): Promise<{
   sim: SimCluster;
   store: JourneyStore;
   nodeShell: NodeShellCapability;
@@ -22,7 +25,7 @@ export async function pausedCluster(controlPlanes = 1): Promise<{
   text: (id: number | undefined) => string;
 }> {
   const startAt = Date.UTC(2026, 0, 1);
-  const sim = await SimCluster.create({ workers: 2, controlPlanes, seed: 1, speed: 1, startAt, paused: true });
+  const sim = await SimCluster.create({ workers: 2, controlPlanes, cloud, seed: 1, speed: 1, startAt, paused: true });
   await sim.clock.advance(10_000);
   const { trace } = sim;
   const nodeShell = simNodeShells(

@@ -3,7 +3,14 @@ import { podView } from './testing.ts';
 import { drawnPods, summarizeApps } from './workloads.ts';
 
 const card = (kind: string, name: string, wanted: string, actual: string, state: 'met' | 'gap') => ({
-  uid: name, ref: { kind, namespace: 'default', name }, wanted, actual, state, rows: [], createdAt: '' });
+  uid: name,
+  ref: { kind, namespace: 'default', name },
+  wanted,
+  actual,
+  state,
+  rows: [],
+  createdAt: '',
+});
 
 test('summarizes the learner’s apps as their cards do, the worst first', () => {
   const pods = [
@@ -28,5 +35,7 @@ test('summarizes the learner’s apps as their cards do, the worst first', () =>
 
 test('a Pod on a node without power is not drawn as running', () => {
   const parts = [{ id: 'node/off', running: false, now: '' }];
-  expect(drawnPods({ pods: [podView('lost', { node: 'off' })], parts })).toMatchObject([{ status: 'Node is powered off' }]);
+  expect(drawnPods({ pods: [podView('lost', { node: 'off' })], parts })).toMatchObject([
+    { status: 'Node is powered off' },
+  ]);
 });

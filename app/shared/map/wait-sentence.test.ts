@@ -4,7 +4,11 @@ import type { ClusterSnapshot } from '../../contracts/ipc/index.ts';
 import { podView } from '../diagram/testing.ts';
 import { mainWait, stepWait } from './wait-sentence.ts';
 
-const cluster = { pods: [podView('web'), podView('db'), podView('ended', { phase: 'Succeeded' })], services: [], parts: [] } as unknown as ClusterSnapshot;
+const cluster = {
+  pods: [podView('web'), podView('db'), podView('ended', { phase: 'Succeeded' })],
+  services: [],
+  parts: [],
+} as unknown as ClusterSnapshot;
 const ofPod = (end: Countdown['end'], name: string, namespace = 'default'): Countdown => ({
   end,
   object: { kind: 'Pod', namespace, name },

@@ -36,7 +36,7 @@
     {@const color = colors.get(node.version ?? '') ?? colors.get(node.workload ?? '')}
     {#if node.app}<AppCard {block} app={node.app} {colors} {lit} {ontoggle} />
     {:else if block.isPods}<PodBlock {block} {color} {lit} />
-    {:else}<ObjectCard {block} {color} {lit} isNew={newest.has(node.id)} />{/if}
+    {:else}<ObjectCard {block} {color} {lit} isNew={newest.has(node.id) && node.health !== 'idle'} />{/if}
   {/each}
   <Arrows connectors={content.connectors} />
 </div>

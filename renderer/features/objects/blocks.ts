@@ -140,7 +140,9 @@ function cardFace(
   };
   const failure = app && failureOf(app);
   const whileWorking = app ? appText(app) : wrapped(text, MAX_LINES.card);
-  const lines = failure ? wrapped([statusWords({ status: failure, health: troubleOf(app) })], MAX_LINES.failure) : whileWorking;
+  const lines = failure
+    ? wrapped([statusWords({ status: failure, health: troubleOf(app) })], MAX_LINES.failure)
+    : whileWorking;
   const height = (app ? CARD.appHeight : CARD.height) + lines.length * LINE + chipsHeight(chips, inner, measure);
   return { width, height, heading, lines };
 }

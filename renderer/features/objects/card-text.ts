@@ -7,7 +7,8 @@ import type { App } from './apps.ts';
 
 const TONES: Partial<Record<Health, Tone>> = { ready: 'ink', waiting: 'warn', failed: 'bad' };
 
-export const statusWords = ({ status, health }: Pick<GraphNode, 'status' | 'health'>): Words => quiet(status, TONES[health]);
+export const statusWords = ({ status, health }: Pick<GraphNode, 'status' | 'health'>): Words =>
+  quiet(status, TONES[health]);
 
 export function objectText(node: GraphNode): Words[] {
   const { status, image = '', rules = [] } = node;

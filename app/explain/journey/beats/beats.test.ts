@@ -16,6 +16,10 @@ test("a refusal stays the last word when Helm records it, but not after a change
 });
 
 test("what kubeadm writes by itself is not called the learner's change", () => {
-  const fact = { ...change('asked', 'Node', 'second'), tool: 'kubeadm', fields: ['metadata.labels.a', 'metadata.labels.b'] };
+  const fact = {
+    ...change('asked', 'Node', 'second'),
+    tool: 'kubeadm',
+    fields: ['metadata.labels.a', 'metadata.labels.b'],
+  };
   expect(beatsOf([fact], [], [])[0]?.summary).toBe('kubeadm changed the labels in Node second.');
 });

@@ -61,7 +61,11 @@ export class FactReader {
     if (variant === 'evict' && change.action === 'updated') return [];
     const subject = object.kind === 'Pod' ? subjectOf(object, change) : object;
     const tool = request.client?.program === 'kubeadm' ? 'kubeadm' : undefined;
-    const details = { tool, fields: variant === 'change' ? change.fields : undefined, isMirror: isMirror(object, change) };
+    const details = {
+      tool,
+      fields: variant === 'change' ? change.fields : undefined,
+      isMirror: isMirror(object, change),
+    };
     return [
       { type: 'asked', component: 'you', variant, subject, object, ...details, ...change.scaled, ...change.template },
     ];

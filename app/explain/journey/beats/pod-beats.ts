@@ -156,5 +156,8 @@ const WARNINGS = new Map<string, readonly [string, string]>([
 
 export const warning: Teller = ({ variant = '', message, object, subject }) => {
   const [title, trouble] = WARNINGS.get(variant) ?? ['A warning', 'has a problem'];
-  return { title, summary: `${named(object?.kind === 'Pod' ? object : subject)} ${trouble}${quoting(message)}` };
+  // The learner will look for the event on the object that the sentence names.
+  const isOfPart = object && object.kind !== 'Pod' && subject && object.kind !== subject.kind;
+  const who = isOfPart ? `The ${object.kind} of ${named(subject)}` : named(object ?? subject);
+  return { title, summary: `${who} ${trouble}${quoting(message)}` };
 };

@@ -96,7 +96,8 @@ export const power: Teller = (fact) => {
   const [program = '', instance] = component.split('/');
   const who = actorOf(component);
   // A runtime without its CRI plugin still runs.
-  const [failure, recovery] = program === 'container-runtime' ? ['stopped answering', 'answers'] : ['went down', 'runs'];
+  const [failure, recovery] =
+    program === 'container-runtime' ? ['stopped answering', 'answers'] : ['went down', 'runs'];
   if (variant === 'started') return { title: 'Started', summary: `${who} ${recovery} again.` };
   if (variant === 'no quorum')
     return { title: 'No quorum', summary: `etcd has lost its majority, so ${OUTAGES['etcd']}.`, failed: true };

@@ -24,7 +24,7 @@ export function drawNodes(sheet: Sheet): void {
     const { name } = placed.node;
     const status = statusOf(placed.node, sheet);
     // The Pod objects of a removed node stay until they are collected, and nothing has failed.
-    const hasLeft = placed.node.isUnlisted && sheet.input.cluster.nodes.length > 0;
+    const hasLeft = (placed.node.isUnlisted ?? placed.node.isMissing) && sheet.input.cluster.nodes.length > 0;
     if (!off.has(name) && !hasLeft) drawSystemPods(name, systemPods.get(name) ?? [], status, sheet);
     drawNode(placed, status, off.has(name), sheet);
     if (areSeatsFree && status.tone === 'muted') drawEmptySeat(placed, sheet);

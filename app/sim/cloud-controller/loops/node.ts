@@ -21,7 +21,7 @@ export const nodeLoop: CloudLoop = {
     /** The polling acts on a node's last change. */
     const causes = new Map<string, Cause>();
     const loop = new ControlLoop('cloud-node-lifecycle-controller', context.clock, {
-      reconcile: (name, cause) => lookAt(name, context, causes.get(name) ?? cause),
+      reconcile: (name, cause) => lookAt(name, context, causes.get(name) ?? cause, cause),
     });
     context.nodes.handle({
       onAdd: ({ metadata }, cause) => loop.queue.add(metadata.name, cause),
@@ -36,26 +36,29 @@ async function lookAt(
   name: string,
   { account, client, nodes: known, events }: CloudLoopContext,
   cause: Cause,
+  poll: Cause,
 ): Promise<{ requeueAfterMs: number } | void> {
   const node = known.get(name);
   const id = instanceIdOf(node?.spec?.providerID);
   if (!node || id === undefined) return;
   const isReady = node.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True');
   const instance = account.instances.get(id);
+  const isTainted = node.spec?.taints?.some(({ key }) => key === SHUTDOWN.key) ?? false;
   if (!isReady && !instance) {
+    // The last change of a stopped machine's node came from the stop, which deletes nothing.
+    const grounds = isTainted ? poll : cause;
     events.event(
       { kind: 'Node', apiVersion: 'v1', metadata: node.metadata },
       'Normal',
       'DeletingNode',
       `Deleting node ${name} because it does not exist in the cloud provider`,
-      cause,
+      grounds,
     );
-    await client.delete(nodes, undefined, name, undefined, cause).catch((error: unknown) => {
+    await client.delete(nodes, undefined, name, undefined, grounds).catch((error: unknown) => {
       if (!isNotFound(error)) throw error;
     });
     return;
   }
-  const isTainted = node.spec?.taints?.some(({ key }) => key === SHUTDOWN.key) ?? false;
   if (isTainted ? isReady : !isReady && instance?.state === 'stopped') {
     const others = (node.spec?.taints ?? []).filter(({ key }) => key !== SHUTDOWN.key);
     await client.patch(
