@@ -64,9 +64,12 @@
 </div>
 
 <style>
+  .actions {
+    flex-wrap: wrap;
+  }
   .actions > :global(a) {
     align-self: center;
-    padding: 3px 8px;
+    padding: 4px 6px;
     color: var(--accent);
     font-weight: 560;
     white-space: nowrap;
