@@ -4,6 +4,7 @@
   import { openFileCommand } from '../features/editor/file-commands.ts';
   import Terminals from '../features/terminal/Terminals.svelte';
   import { useTerminals } from '../features/terminal/terminals.svelte.ts';
+  import TypeAhead from '../features/terminal/TypeAhead.svelte';
   import type { WorkspacesState } from '../features/workspace/workspaces.svelte.ts';
   import { commands } from '../state/commands.svelte.ts';
 
@@ -28,6 +29,10 @@
   });
 </script>
 
+<!-- A rep may be a question, whose keys are no command. -->
+{#if workspaces.current?.kind !== 'rep'}
+  {#key workspaces.current?.id}<TypeAhead isLive={workspaces.isLive} canRunShell={workspaces.canRunShell} />{/key}
+{/if}
 {#if workspaces.current && canStart}
   <div class:starting={!workspaces.isLive} inert={!workspaces.isLive}>
     <Terminals

@@ -84,6 +84,9 @@
     if (model.pending && model.exitCode !== undefined) void untrack(() => connection?.join());
   });
   $effect(() => connection?.typePending());
+  $effect(() => {
+    if (connection && model.typedAhead) untrack(() => connection?.sendTypedAhead());
+  });
 </script>
 
 <div

@@ -43,6 +43,8 @@ export class TerminalConnection {
   /** How many characters the replay stood for. Undefined while joining, when output waits in `#early`. */
   #replayed: number | undefined;
   #early: Output[] = [];
+  /** Typed while joining, when there may be no shell to write to. */
+  #earlyKeys: string[] = [];
   #quietTimer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(
@@ -94,6 +96,7 @@ export class TerminalConnection {
     const turn = ++this.#joinCount;
     this.problem = model.exitCode = model.unreachedNode = this.#replayed = undefined;
     this.#early = [];
+    this.#earlyKeys = [];
     this.#input.discard();
     await this.view.loadFont();
     if (turn !== this.#joinCount) return;
@@ -119,6 +122,7 @@ export class TerminalConnection {
       });
       this.#replayed = joined.sent;
       for (const output of this.#early.splice(0)) this.#paint(output);
+      for (const keys of this.#earlyKeys.splice(0)) this.#send(keys);
       this.#typeWhenQuiet();
       this.view.joined();
     } catch (error) {
@@ -135,6 +139,13 @@ export class TerminalConnection {
     if (!this.hasWaitingCommand) return;
     this.#input.release();
     this.#typeWhenQuiet();
+  }
+
+  /** Line by line, so that a step's set-up can hold each command back. */
+  sendTypedAhead(): void {
+    const lines = this.#model.typedAhead?.split(/(?<=\n)/) ?? [];
+    this.#model.typedAhead = undefined;
+    for (const line of lines) this.#send(line.replace('\n', '\r'));
   }
 
   /** Types the model's pending text if a prompt is waiting. */
@@ -182,7 +193,8 @@ export class TerminalConnection {
   }
 
   #send(data: string): void {
-    this.#input.send(data, this.#holdsCommands());
+    if (this.#replayed === undefined) this.#earlyKeys.push(data);
+    else this.#input.send(data, this.#holdsCommands());
   }
 
   #write(data: string): void {

@@ -21,6 +21,8 @@ export class TerminalModel {
   exitCode = $state<number>();
   /** Text to type as soon as there is a prompt. */
   pending = $state.raw<PendingInput>();
+  /** What the learner typed before this terminal was shown. */
+  typedAhead = $state<string>();
   /** The node for which text was waiting when the shell ended. */
   unreachedNode = $state<string>();
   isFinding = $state(false);
