@@ -88,3 +88,8 @@ it('judges recovery by the order of sending, because timeouts end late', () => {
   expect(repaired).toBe('20 of the last 40 requests failed. Requests succeed again.');
   expect(halfStillHang).toBe('20 of the last 40 requests failed. It timed out.');
 });
+
+it('takes its example from a Pod that is still there', () => {
+  const visits = [visit(7, { ...REFUSED, summary: 'A gone Pod refuses.' }), visit(0, REFUSED)];
+  expect(captionOf(viewOf(shop(2), visits))).toContain(REFUSED.summary);
+});

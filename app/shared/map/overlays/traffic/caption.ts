@@ -22,7 +22,7 @@ export function captionOf(view: TrafficView): string {
   return state === 'paused' ? 'Time is paused, so no visitors arrive.' : `Visitors are requesting ${map?.url}`;
 }
 
-function results({ visits, versions, responseMs, hanging = 0 }: TrafficView, stillBlocked: string): string {
+function results({ map, visits, versions, responseMs, hanging = 0 }: TrafficView, stillBlocked: string): string {
   const failures = visits.flatMap(({ failure }) => failure ?? []);
   const last = visits.length === 1 ? "The first visitor's request" : `All of the last ${visits.length} requests`;
   const waiting = hanging > 0 && `${counted(hanging, 'request')} ${hanging === 1 ? 'has' : 'have'} had no answer yet.`;
@@ -35,7 +35,9 @@ function results({ visits, versions, responseMs, hanging = 0 }: TrafficView, sti
     const current = visits.filter(({ failure, isBeforeRepair }) => failure && !isBeforeRepair);
     if (current.length === 0) return waiting ? `${share} failed. ${waiting}` : `${share} failed before the repair.`;
     const recent = visits.slice(-RECOVERED_AFTER).filter((visit) => current.includes(visit));
-    return `${share} failed. ${exampleOf(recent.length > 0 ? recent : current)}`;
+    // A Pod that has left the map is a poor example.
+    const drawn = recent.filter(({ path }) => map?.stations.some(({ id }) => id === path.at(-1)));
+    return `${share} failed. ${exampleOf([drawn, recent].find(({ length }) => length > 0) ?? current)}`;
   }
   if (waiting) return `${waiting} A request counts as failed when it times out.`;
   const answered = `${last} ${visits.length === 1 ? 'was' : 'were'} answered`;
