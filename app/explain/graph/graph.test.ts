@@ -216,9 +216,10 @@ test('marks what Why reports, and draws what a NetworkPolicy blocks', () => {
 test('draws the cluster-scoped objects that have a card on the map', () => {
   const madeBy = (manager: string) => ({ namespace: undefined, managedFields: [{ manager }] });
   const { nodes } = graphOf([
-    make('PriorityClass.scheduling.k8s.io', 'urgent', { value: 9 }, madeBy('kubectl-create')),
+    make('PriorityClass.scheduling.k8s.io', 'standard', { value: 9 }, madeBy('kubectl-create')),
     make('PriorityClass.scheduling.k8s.io', 'system-node-critical', { value: 99 }, madeBy('kube-apiserver')),
+    make('StorageClass.storage.k8s.io', 'standard', {}, madeBy('kubectl-client-side-apply')),
     make('Node', 'labelled', {}, madeBy('kubectl-label')),
   ]);
-  expect(nodes.map(({ ref }) => ref.name)).toEqual(['urgent']);
+  expect(nodes.map(({ ref }) => ref.name)).toEqual(['standard']);
 });

@@ -18,7 +18,7 @@ const MADE_BY_KUBERNETES = new Set([
   'ServiceAccount/default',
 ]);
 /** kind installs its network and storage with kubectl, as a person would. */
-const INSTALLED_BY_KIND = /^(kindnet|standard|local-path-.*)$/;
+const INSTALLED_BY_KIND = /^StorageClass\/standard$|\/(kindnet|local-path-.*)$/;
 const LEASE_NAMESPACES = ['kube-system', 'kube-node-lease'];
 
 /**
@@ -75,7 +75,7 @@ export function wasAskedFor(object: Stored<KubeObject>, scope: Scope): boolean {
     return false;
   if (MADE_BY_KUBERNETES.has(kind) || MADE_BY_KUBERNETES.has(`${kind}/${metadata.name}`)) return false;
   if (metadata.namespace) return isInScope(metadata.namespace, scope, kind);
-  if (INSTALLED_BY_KIND.test(metadata.name)) return false;
+  if (INSTALLED_BY_KIND.test(`${kind}/${metadata.name}`)) return false;
   // A request names who made it, and may have no managed fields.
   const requester = kind === 'CertificateSigningRequest' && (object as CertificateSigningRequest).spec?.username;
   if (requester && !/^system:(node|bootstrap):/.test(requester)) return true;

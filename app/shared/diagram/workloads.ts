@@ -65,7 +65,9 @@ export function summarizeApps(
   namespace?: string,
 ): AppSummary[] {
   const cards = wanted
-    .filter(({ ref, state }) => (ref.kind === 'Service' ? state !== 'met' : WORKLOADS.has(ref.kind)))
+    .filter(({ ref, state, replicas }) =>
+      ref.kind === 'Service' ? state !== 'met' : WORKLOADS.has(ref.kind) && replicas !== 0,
+    )
     .map((card) => ({ ref: card.ref, ...wantedStatus(card.ref.kind, card) }));
   const ownerKind = (pod: PodView): string => pod.workload?.split('/')[0] ?? '';
   const bare = pods

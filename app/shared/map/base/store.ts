@@ -1,4 +1,5 @@
 // The place of the cards. Until the components are drawn, a plain store and one controller stand for them.
+import { unavailableComponent } from '../../diagram/nodes.ts';
 import { bottom, center, type Box } from '../../diagram/geometry.ts';
 import { textBelow, textBeside, TextBlock, type Face } from '../figure.ts';
 import { PLACES, type Item } from '../item.ts';
@@ -49,7 +50,8 @@ function drawController(store: Box, sheet: Sheet): void {
   const box = { ...store, y: bottom(store) + CONTROLLER_SIZE.gap, height: CONTROLLER_SIZE.height };
   const state = sheet.input.cluster.parts.some(({ id, running }) => id === hue && !running) ? 'stopped' : undefined;
   const block = new TextBlock(textBelow(box, 2, 56), sheet.type);
-  const does = state ?? 'compares and corrects';
+  const does =
+    state ?? (unavailableComponent(sheet.input.cluster.parts) ? 'waits for the API' : 'compares and corrects');
   block.line([[heading('a controller', 'hue')]]);
   block.caption({ wordings: [does], tone: state ? 'bad' : 'muted' });
   const name = 'A controller';
