@@ -120,6 +120,11 @@ export class JourneyStore implements Disposable {
     return this.#history.latestCall?.call;
   }
 
+  /** Takes the API server's latest call off the map. */
+  forgetCall(): void {
+    this.#forgetCallBefore(Infinity);
+  }
+
   #forgetCallBefore(time: number): void {
     if ((this.#history.latestCall?.at ?? Infinity) >= time) return;
     this.#history.latestCall = undefined;

@@ -84,8 +84,11 @@ export class SituationActivity implements Activity {
       await this.#play.play();
       // The map then counts the visitors of the moment in question, without those of the wait.
       this.#sendVisitors();
+      await this.#skip(SKIP.stepMs);
       const observed = await this.#play.observe();
       this.#abort.signal.throwIfAborted();
+      // Reading a log is no part of what happened.
+      this.#explanations?.journeys.forgetCall();
       attempt.judge(observed);
     });
   }

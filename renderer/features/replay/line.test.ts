@@ -49,6 +49,7 @@ const CASES: Record<string, [object[], object, string]> = {
   'a hidden fault': [[fails('bad')], { sentences: { symptom: 'symptom', wait } }, 'symptom'],
   'a replay': [[fails('bad')], { told: { summary: 'hop' } }, 'hop'],
   'a countdown': [[fails('bad')], { sentences: { wait } }, 'wait'],
+  'another command during a countdown': [[created('good')], { sentences: { wait } }, 'created wait'],
   'a refusal during a countdown': [[refused], { sentences: { wait }, gates: { isRefused: true } }, 'refused'],
   'a later request at the gates': [[ready('good')], { gates: { sentence: 'later' } }, 'later'],
   'a request': [[fails('bad')], { sentences: { wait, ...overlay('request') } }, 'overlay'],

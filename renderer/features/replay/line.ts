@@ -49,12 +49,14 @@ export function lineOf(input: LineInput): Line {
     inferred: conclusion.inferred,
   };
   const failure = conclusion?.failed ? ofCommand : undefined;
+  // A command that set nothing off is not what the cluster waits for, so the line tells both.
+  const aside = journey?.beats.every(({ cause }) => cause === 'you') && journey.ghosts.length === 0 && ofCommand?.text;
   const byImportance: (Line | false | undefined)[] = [
     !gates?.isRefused && remark(takeover),
     overlay?.weight === 'urgent' && remark(overlay.text),
     gates?.isRefused && (remark(gates.sentence) ?? failure),
     overlay?.weight === 'request' && remark(overlay.text),
-    wait && { source: 'wait', text: wait.sentence },
+    wait && { source: 'wait', text: withAside(wait.sentence, aside || undefined) },
     overlay?.weight === 'running' && remark(endingOn(overlay.text, conclusion?.remains ? failure : undefined)),
     failure,
     overlay?.weight === 'fault' && remark(overlay.text),
@@ -69,6 +71,9 @@ export function lineOf(input: LineInput): Line {
 }
 
 const remark = (text: string | undefined): Line | undefined => (text ? { source: 'remark', text } : undefined);
+
+const withAside = (text: string, aside: string | undefined): string =>
+  aside && aside.length + text.length < MOST_BESIDE_CHART ? `${aside} ${text}` : text;
 
 /** That visitors are answered in spite of a failure is often the lesson. */
 function endingOn(text: string, failure: Line | undefined): string {

@@ -99,7 +99,7 @@
       <Transcript lines={result ? situation.repairLines : situation.lines} />
       <p class="note" class:good={phase === 'repaired'}>
         <Prose text={PHASE_WORDS[phase]} />
-        {#if newAddress}Their old address is gone for good, so they now use the Service’s, {newAddress}.{/if}
+        {#if newAddress}Their old address is gone for good, so Orrery now sends them to the Service at {newAddress}.{/if}
       </p>
     </section>
   {:else}

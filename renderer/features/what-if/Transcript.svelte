@@ -16,7 +16,7 @@
       {:else if line.command === undefined}{line.output}
       {:else}
         <kbd>$ {line.command}</kbd>
-        {#if 'value' in line}
+        {#if line.output?.startsWith('NAME ')}
           <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
           <samp class="table" role="group" aria-label="Output" tabindex="0">{line.output}</samp>
         {:else if line.output}<samp>{line.output}</samp>{/if}

@@ -28,7 +28,9 @@
       <Emblem of="kube-proxy" size={34} isSolid={proxy.isRunning === true} />
       <i class="writes" class:stopped={isStopped}></i>
     </div>
-    <div class="watches"><span>watches</span><i class="nd-arrow" class:nd-differs={isStopped}></i></div>
+    <div class="watches">
+      <span>{isStopped ? 'no watch' : 'watches'}</span><i class="nd-arrow" class:nd-differs={isStopped}></i>
+    </div>
     <div class="written"><Said words={written} /></div>
   </div>
   <div class="kernel" role="group" aria-label="In this node's kernel">
