@@ -18,7 +18,7 @@ import {
 const SWAPS = ['First swap', 'Second swap', 'Third swap'];
 
 function versionOf(story: readonly FoldedFact[]): string {
-  return story.findLast(({ rollout }) => rollout)?.image ?? 'the new version';
+  return story.findLast(({ rollout }) => rollout)?.image ?? 'the new Pod template';
 }
 
 const newPodsAreReady = (count: number): string => (count === 1 ? 'A new Pod is ready' : 'More new Pods are ready');
