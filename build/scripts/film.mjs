@@ -38,9 +38,10 @@ await withDisplay(async (env) => {
       '--force-renderer-accessibility',
       ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
     ],
-    env: { ...env, HOME: folder, SHELL: '/bin/bash', ORRERY_DATA: path.join(folder, 'data') },
+    env: { ...env, HOME: folder, SHELL: '/bin/bash', ORRERY_WARM_UP: 'off', ORRERY_DATA: path.join(folder, 'data') },
   });
   const page = await app.firstWindow();
+  page.setDefaultTimeout(120_000);
   await frame(app, WIDTH, HEIGHT);
   await page.getByRole('heading', { level: 1 }).waitFor();
   // Nobody types before there is a prompt, and the start-up's own messages have ended.

@@ -84,7 +84,7 @@ async function takePictures(page) {
   await press('Play it');
   await page.getByRole('region', { name: 'Result' }).waitFor({ timeout: 90_000 });
   await page.mouse.move(0, 0);
-  await sentence.getByText(/^All of the last [2-6]\d requests failed/).waitFor();
+  await page.waitForTimeout(SETTLE_MS);
   await page.screenshot({ path: path.join(root, 'build/resources/readme/what-if.png') });
 
   await page.keyboard.press('ControlOrMeta+Shift+H');
@@ -107,10 +107,11 @@ await withDisplay(async (/** @type {Record<string, string>} */ env) => {
   const app = await _electron.launch({
     executablePath: executable,
     args: [root, '--open', 'playground', '--force-renderer-accessibility', ...asRoot],
-    env: { ...env, HOME: home, SHELL: '/bin/bash', ORRERY_DATA: path.join(home, 'data') },
+    env: { ...env, HOME: home, SHELL: '/bin/bash', ORRERY_WARM_UP: 'off', ORRERY_DATA: path.join(home, 'data') },
   });
   try {
     const page = await app.firstWindow();
+    page.setDefaultTimeout(120_000);
     await page.setViewportSize({ width: 1366, height: 768 });
     await takePictures(page);
   } finally {
