@@ -4,7 +4,7 @@ import { TestLab } from './testing.ts';
 
 let lab: TestLab;
 beforeEach(async () => {
-  lab = await TestLab.start(1);
+  lab = await TestLab.fromTemplate(1);
   lab.cluster.sim.clock.pause();
 }, 30_000);
 afterEach(() => lab.close());

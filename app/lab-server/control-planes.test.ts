@@ -5,7 +5,7 @@ import { DELIVERY, deployment, TestLab } from './testing.ts';
 const DEPLOYMENT = '/apis/apps/v1/namespaces/shop/deployments/web';
 let lab: TestLab;
 beforeEach(async () => {
-  lab = await TestLab.start(1, { controlPlanes: 3 });
+  lab = await TestLab.fromTemplate(1, { controlPlanes: 3 });
 });
 afterEach(() => lab.close());
 

@@ -3,7 +3,7 @@ import { faultDifferences } from '../cluster/past/fault-changes.ts';
 import { deployment, TestLab } from './testing.ts';
 
 let lab: TestLab;
-beforeEach(async () => void (lab = await TestLab.start()));
+beforeEach(async () => void (lab = await TestLab.fromTemplate()));
 afterEach(() => lab.close());
 
 it('lists cuts and power in the history, and knows which there were at each moment', async () => {

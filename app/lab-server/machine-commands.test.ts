@@ -4,7 +4,7 @@ import { denyAll, deployment, manifest, service, TestLab } from './testing.ts';
 
 let lab: TestLab;
 beforeEach(async () => {
-  lab = await TestLab.start(3);
+  lab = await TestLab.fromTemplate(3);
   await lab.run('snapshot save fresh');
 });
 afterEach(() => lab.close());

@@ -21,7 +21,7 @@ const namespace = 'app';
 let lab: TestLab;
 
 beforeEach(async () => {
-  lab = await TestLab.start();
+  lab = await TestLab.fromTemplate();
   await lab.run('clock pause');
 });
 afterEach(() => lab.close());

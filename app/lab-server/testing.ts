@@ -3,6 +3,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { RealClock } from '../base/clock/index.ts';
 import type { Diagnosis } from '../contracts/explain/diagnosis.ts';
+import { HEAD_START_MS } from '../grading/settle.ts';
+import { ClusterTemplates } from '../sim/assembly/cluster-templates.ts';
 import { SimProvider } from '../sim/provider/sim-provider.ts';
 import type { LabContext } from './command.ts';
 import { runLabCommand, standaloneContext } from './lab-command.ts';
@@ -16,24 +18,34 @@ export interface Manifest {
 /** For `expect.poll`: watch events reach the object cache over a real socket. */
 export const DELIVERY = { timeout: 10_000 };
 
+const TEMPLATES = new ClusterTemplates(new RealClock(), 1);
+
 /** A simulated cluster with all add-ons, and the `lab` command against it. */
 export class TestLab {
   readonly folder = mkdtempSync(path.join(tmpdir(), 'orrery-lab-'));
   readonly cluster: SimProvider;
   context!: LabContext;
 
-  private constructor(workers: number, setup?: Setup) {
+  private constructor(workers: number, setup?: Setup, templates?: ClusterTemplates) {
     const kubeconfigPath = path.join(this.folder, 'kubeconfig');
-    this.cluster = new SimProvider({ kubeconfigPath, workers, setup, seed: 1, clock: new RealClock() });
+    this.cluster = new SimProvider({ kubeconfigPath, workers, setup, templates, seed: 1, clock: new RealClock() });
   }
 
-  static async start(workers = 2, setup?: Setup): Promise<TestLab> {
-    const lab = new TestLab(workers, setup);
-    await lab.cluster.start({ report() {} }, new AbortController().signal);
-    await lab.advance(30);
-    lab.context = standaloneContext(lab.cluster);
-    await lab.context.explanations.objects.sync();
-    return lab;
+  static start(workers = 2, setup?: Setup): Promise<TestLab> {
+    return new TestLab(workers, setup).#started(30);
+  }
+
+  /** As the app does it, without an install. For a file in which each test needs a cluster of its own. */
+  static fromTemplate(workers = 2, setup?: Setup): Promise<TestLab> {
+    return new TestLab(workers, setup, TEMPLATES).#started(HEAD_START_MS / 1000);
+  }
+
+  async #started(seconds: number): Promise<TestLab> {
+    await this.cluster.start({ report() {} }, new AbortController().signal);
+    await this.advance(seconds);
+    this.context = standaloneContext(this.cluster);
+    await this.context.explanations.objects.sync();
+    return this;
   }
 
   advance(seconds: number): Promise<void> {

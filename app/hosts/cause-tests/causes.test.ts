@@ -90,7 +90,7 @@ describe.each(SEEDS)('with the look-alikes of seed %i', (seed) => {
   }));
 
   test.each(outages)('$name is named, and the advice brings the control plane back', async ({ fault, app }) => {
-    const own = await TestLab.start();
+    const own = await TestLab.fromTemplate();
     onTestFinished(() => own.close());
     await own.run('clock pause');
     if (fault.error) await own.apply('default', ...app);

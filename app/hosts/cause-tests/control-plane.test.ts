@@ -11,7 +11,7 @@ const TIMEOUT = 'Unable to connect to the server: net/http: TLS handshake timeou
 
 let lab: TestLab;
 beforeEach(async () => {
-  lab = await TestLab.start();
+  lab = await TestLab.fromTemplate();
   await lab.run('clock pause');
 });
 afterEach(() => lab.close());

@@ -7,7 +7,7 @@ import { LEAVES_SOON, manifestsOf, onNode, preStop, READY, type Change } from '.
 
 let lab: TestLab;
 beforeEach(async () => {
-  lab = await TestLab.start();
+  lab = await TestLab.fromTemplate();
   await lab.run('clock pause');
 });
 afterEach(() => lab.close());

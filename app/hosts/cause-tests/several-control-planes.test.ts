@@ -13,7 +13,7 @@ const TIMEOUT = 'Unable to connect to the server: context deadline exceeded';
 
 let lab: TestLab;
 beforeEach(async () => {
-  lab = await TestLab.start(2, { controlPlanes: 3, zones: 3 });
+  lab = await TestLab.fromTemplate(2, { controlPlanes: 3, zones: 3 });
   await lab.run('clock pause');
 });
 afterEach(async () => {

@@ -14,8 +14,8 @@ const PODS = { ...SYSTEM, resource: 'pods' };
 const UNABLE = 'Unable to connect to the server:';
 
 let lab: TestLab;
-async function start(...options: Parameters<typeof TestLab.start>): Promise<void> {
-  lab = await TestLab.start(...options);
+async function start(...options: Parameters<typeof TestLab.fromTemplate>): Promise<void> {
+  lab = await TestLab.fromTemplate(...options);
   await lab.run('clock pause');
 }
 afterEach(async () => {

@@ -7,7 +7,7 @@ let lab: TestLab;
 let terminal = 0;
 
 beforeEach(async () => {
-  lab = await TestLab.start();
+  lab = await TestLab.fromTemplate();
   await lab.apply('default', manifest('Pod', 'web', { spec: podSpec({}, { nodeName: 'worker-1' }) }));
   await lab.advance(40);
 });

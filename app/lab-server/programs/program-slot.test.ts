@@ -39,7 +39,7 @@ const PODS = '/api/v1/namespaces/default/pods';
 let lab: TestLab;
 let slot: ProgramSlot;
 beforeEach(async () => {
-  lab = await TestLab.start(1);
+  lab = await TestLab.fromTemplate(1);
 });
 afterEach(async () => {
   await slot.close();
