@@ -13,7 +13,7 @@ const EXEMPT = [
   /\/(recordings|transcripts|samples|generated|node_modules)\//,
   /^labs\/.*\/figures\/.*\.json$/,
   /^renderer\/gallery\/scenes\//,
-  /\/record(ed|ing)\.jsonl?$/,
+  /[/.]record(ed|ing)\.jsonl?$/,
   // BusyBox has the same numbers.
   /busybox/,
 ];
