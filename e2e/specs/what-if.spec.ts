@@ -27,7 +27,12 @@ test(
     await page.getByRole('link', { name: 'What if?' }).click();
     await expect(page.getByRole('button', { name: /^Pod shop.*Running/ })).toHaveCount(2);
     expect.soft(await accessibilityProblems(page, 'article')).toEqual([]);
+    const showMap = page.getByRole('button', { name: 'Show map' });
+    await page.setViewportSize({ width: 1366, height: 768 });
+    await page.getByText('Terminal', { exact: true }).first().click();
+    await expect(showMap).toBeVisible();
     await predict('Pending', '2', 'I don’t know');
+    await expect(showMap).toBeHidden();
     await expect(result.locator('td.observed')).toHaveText(['Pending', '0', 'none']);
     await expect(result.getByRole('img', { name: 'wrong' })).toHaveCount(1);
     await expect(page.getByRole('button', { name: /^Pod shop.*Pending/ })).toHaveCount(2);

@@ -35,12 +35,18 @@
   const canAct = $derived(isLive && !today.isBusy && phase !== 'playing');
   const unread = $derived(chapters.filter(({ id, stepsDone }) => situation.needs.includes(id) && stepsDone === 0));
 
+  function showMap(): void {
+    stage.opened = undefined;
+    stage.show('architecture');
+  }
+
   function play(): Promise<void> {
+    showMap();
     return today.predict(prediction ?? chosen.map((option) => option ?? null));
   }
 
   function repair(): Promise<void> {
-    stage.opened = undefined;
+    showMap();
     return today.ask('repair');
   }
 
