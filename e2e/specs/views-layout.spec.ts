@@ -52,8 +52,15 @@ test('the views and their panels fit a small window at 150 %', async ({ orrery }
 
 test('a workspace that opens with the API server down draws its nodes', async ({ orrery }) => {
   const { window } = await orrery.start();
+  await window.page.setViewportSize({ width: 1366, height: 768 });
+  await window.terminal.type('kubectl create service clusterip web --tcp=80; lab traffic start service/web');
+  await expect(window.page.getByRole('switch', { name: 'Visitors' })).toBeChecked();
   await window.terminal.type('lab component stop kube-apiserver');
   await window.terminal.shows('kube-apiserver stopped');
+  const notice = window.page.getByText('Objects may be stale');
+  const cutOff = await notice.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth);
+  expect(cutOff, 'the notice fits beside the visitors’ controls').toBe(0);
+
   await window.openChapter('first-app');
   await window.openChapter('two-halves');
   await window.part('Node worker-1, Status unknown').click();

@@ -41,6 +41,7 @@
 
   /** With the visitors' controls in the toolbar, the namespace filter moves into its menu sooner. */
   const VISITOR_CONTROLS_WIDTH = 240;
+  const STALE_NOTICE_WIDTH = 160;
 
   const size = $state({ width: 0, height: 0 });
   let width = $state(0);
@@ -88,6 +89,8 @@
   const isRunning = $derived(cluster.state === 'running' || cluster.state === 'degraded');
   const unavailable = $derived(unavailableComponent(app.cluster.parts));
   const isBare = $derived(app.cluster.parts.some(({ id, absence }) => id === unavailable && absence));
+  const mayBeStale = $derived(unavailable !== undefined && !isBare && cluster.nodes.length > 0);
+  const widthForControls = $derived(mayBeStale ? width - STALE_NOTICE_WIDTH : width);
   const emptyText = $derived.by(() => {
     if (!isRunning) return cluster.message;
     if (unavailable) return isBare ? 'There is no cluster yet' : '';
@@ -124,17 +127,19 @@
     {#if !isObjects && shows('layers')}<OverlaySwitches
         shown={overlays}
         withheld={overlaysHeldBy(stage.step.heldBack)}
-        isCompact={width < (map.state.traffic ? 860 : 680)}
+        isCompact={widthForControls < (map.state.traffic ? 860 : 680)}
         ontoggle={toggleOverlay}
       />{/if}
     {#if map.state.traffic && !stage.playback.scene}<VisitorControls
         {bridge}
         view={map.state.traffic}
-        isCompact={width < 760}
+        isCompact={widthForControls < 760}
       />{/if}
-    {#if unavailable && !isBare}
-      {@const notice = `${unavailable} is unavailable.${cluster.nodes.length > 0 ? ' Objects are shown as last reported.' : ''}`}
-      <p class="view-notice" role="status" title={notice}>{notice}</p>
+    {#if mayBeStale}
+      <!-- The title bar names the outage, and the toolbar has no room to repeat it. -->
+      <p class="view-notice" role="status" title="{unavailable} is unavailable. Objects are shown as last reported.">
+        Objects may be stale
+      </p>
     {/if}
     <!-- The map's cards say the same. -->
     <AppChips apps={isObjects ? apps : []} {colors} {emptyText} />
@@ -145,7 +150,7 @@
   <ViewControls
     namespaces={cluster.namespaces ?? []}
     {zoom}
-    width={map.state.traffic ? width - VISITOR_CONTROLS_WIDTH : width}
+    width={map.state.traffic ? widthForControls - VISITOR_CONTROLS_WIDTH : widthForControls}
     {isObjects}
     exports={[...Object.values(ways), ...(picture.mode === 'replay' ? [animation] : [])]}
   />
