@@ -1,5 +1,6 @@
 // The scheduler alone on 1,000 nodes that exist as objects only: Pods bound per second, without wishes, spread over zones and
 // over hosts, and keeping apart from each other.
+import type { SchedulerDetail } from '../../app/contracts/inspection/index.ts';
 import type { Pod } from '../../app/contracts/k8s/index.ts';
 import { createTestApiServer } from '../../app/sim/apiserver/testing.ts';
 import { ApiClient } from '../../app/sim/client/api-client.ts';
@@ -29,6 +30,11 @@ const SHAPES: Readonly<Record<string, (name: string) => object>> = {
     },
   }),
 };
+
+function hasEmptiedItsQueues(scheduler: Scheduler): boolean {
+  const { queues, decisions } = scheduler.inspect().detail as SchedulerDetail;
+  return decisions.length > 0 && Object.values(queues ?? {}).every(({ length }) => length === 0);
+}
 
 async function measure(shape: string, spec: object): Promise<Figures> {
   const api = await createTestApiServer();
@@ -74,7 +80,7 @@ async function measure(shape: string, spec: object): Promise<Figures> {
   const run = await timed(async () => {
     scheduler.start();
     do await api.clock.advance(STEP_MS);
-    while (scheduler.inspect().now !== 'waiting for Pods without a node');
+    while (!hasEmptiedItsQueues(scheduler));
   });
   const bound = (await client.list<Pod>(pods, 'default')).items.filter(
     ({ spec }) => spec?.nodeName !== undefined,

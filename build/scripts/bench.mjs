@@ -43,6 +43,9 @@ const BENCHES = {
   today: 'app',
 };
 
+/** A benchmark that waits for something that never comes must not hold up the others. */
+const LIMIT_MINUTES = 15;
+
 const { values } = readArguments(import.meta.url, {
   options: { only: { type: 'string' }, app: { type: 'string' }, json: { type: 'boolean', default: false } },
 });
@@ -82,10 +85,12 @@ async function measure(name, environment) {
     cwd: root,
     env: { ...process.env, ...environment, ...own, ORRERY_HEADLESS_BUNDLE: headlessBundle, ORRERY_KUBECTL: kubectl },
     stdio: ['ignore', 'pipe', 'inherit'],
+    timeout: LIMIT_MINUTES * 60_000,
   });
   let output = '';
   child.stdout.on('data', (data) => (output += data));
   const code = await new Promise((resolve) => child.once('exit', resolve));
+  if (child.killed) throw new Error(`the benchmark ${name} did not end within ${LIMIT_MINUTES} minutes`);
   if (code !== 0) throw new Error(`the benchmark ${name} ended with exit ${code}`);
   return JSON.parse(output.trim().split('\n').at(-1));
 }
