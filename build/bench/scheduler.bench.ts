@@ -32,7 +32,7 @@ const SHAPES: Readonly<Record<string, (name: string) => object>> = {
 };
 
 function hasEmptiedItsQueues(scheduler: Scheduler): boolean {
-  const { queues, decisions } = scheduler.inspect().detail as SchedulerDetail;
+  const { queues, decisions = [] } = scheduler.inspect().detail as Partial<SchedulerDetail>;
   return decisions.length > 0 && Object.values(queues ?? {}).every(({ length }) => length === 0);
 }
 
