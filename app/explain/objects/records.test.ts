@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { buildGraph } from '../graph/graph.ts';
 import { PastObjects } from '../replay/past-objects.ts';
 import { storedRecords } from './records.ts';
 
@@ -47,4 +48,22 @@ it("lists a person's certificate request, and not a kubelet's", () => {
     spec: { username },
   }));
   expect(storedRecords(new PastObjects(requests), { showSystem: false }).map(({ ref }) => ref.name)).toEqual(['jane']);
+});
+
+it.each([
+  [undefined, ['reader', 'menu', 'posts', 'blog', 'shop']],
+  ['shop', ['menu', 'shop']],
+])('lists only what Objects also shows when the namespace filter is %s', (namespace, names) => {
+  const byHand = { managedFields: [{ manager: 'kubectl-create' }] };
+  const source = new PastObjects([
+    object('Namespace', 'shop', byHand),
+    object('Namespace', 'blog', byHand),
+    object('ConfigMap', 'menu', { namespace: 'shop' }),
+    object('ConfigMap', 'posts', { namespace: 'blog' }),
+    object('ClusterRole', 'reader', byHand),
+  ]);
+  const scope = { namespace, showSystem: false };
+  const inObjects = buildGraph(source, scope).nodes.flatMap(({ ref }) => [ref.name, ref.namespace ?? []].flat());
+  expect(new Set(inObjects)).toEqual(new Set(names));
+  expect(new Set(storedRecords(source, scope).map(({ ref }) => ref.name))).toEqual(new Set(names));
 });
