@@ -37,7 +37,7 @@ export function isShown(object: Stored<KubeObject>, scope: Scope): boolean {
   const isCustomResource = kind.includes('.') && !kind.endsWith('.k8s.io');
   // The map sends the learner here for the cards that it has no room for.
   const hasCard = !PLACES.has(kind) && wasAskedFor(object, scope);
-  return (isCustomResource || hasCard) && !scope.namespace;
+  return hasCard || (isCustomResource && !scope.namespace);
 }
 
 /** What Kubernetes or Helm puts into the learner's namespaces unasked. */

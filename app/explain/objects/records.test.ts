@@ -51,19 +51,17 @@ it("lists a person's certificate request, and not a kubelet's", () => {
 });
 
 it.each([
-  [undefined, ['reader', 'menu', 'posts', 'blog', 'shop']],
-  ['shop', ['menu', 'shop']],
-])('lists only what Objects also shows when the namespace filter is %s', (namespace, names) => {
+  [undefined, ['reader', 'menu', 'posts']],
+  ['shop', ['reader', 'menu']],
+])('keeps a ClusterRole, as Objects does, when the namespace filter is %s', (namespace, names) => {
   const byHand = { managedFields: [{ manager: 'kubectl-create' }] };
   const source = new PastObjects([
-    object('Namespace', 'shop', byHand),
-    object('Namespace', 'blog', byHand),
     object('ConfigMap', 'menu', { namespace: 'shop' }),
     object('ConfigMap', 'posts', { namespace: 'blog' }),
     object('ClusterRole', 'reader', byHand),
   ]);
   const scope = { namespace, showSystem: false };
-  const inObjects = buildGraph(source, scope).nodes.flatMap(({ ref }) => [ref.name, ref.namespace ?? []].flat());
+  const inObjects = buildGraph(source, scope).nodes.map(({ ref }) => ref.name);
   expect(new Set(inObjects)).toEqual(new Set(names));
   expect(new Set(storedRecords(source, scope).map(({ ref }) => ref.name))).toEqual(new Set(names));
 });

@@ -66,7 +66,7 @@ function ageKey({ kind, metadata }: Stored<KubeObject>): string {
   return [metadata.creationTimestamp, kind, metadata.namespace, metadata.name].join(' ');
 }
 
-/** Whether it is in scope and a person made it, as opposed to Kubernetes or the cluster's installer. */
+/** Whether a person made it, as opposed to Kubernetes or the cluster's installer. */
 export function wasAskedFor(object: Stored<KubeObject>, scope: Scope): boolean {
   const { kind, metadata } = object;
   if (metadata.ownerReferences?.length) return false;
@@ -75,8 +75,6 @@ export function wasAskedFor(object: Stored<KubeObject>, scope: Scope): boolean {
     return false;
   if (MADE_BY_KUBERNETES.has(kind) || MADE_BY_KUBERNETES.has(`${kind}/${metadata.name}`)) return false;
   if (metadata.namespace) return isInScope(metadata.namespace, scope, kind);
-  // The namespace filter hides these in Objects, where the map sends the learner for the cards that it only counts.
-  if (scope.namespace && !(kind === 'Namespace' && metadata.name === scope.namespace)) return false;
   if (INSTALLED_BY_KIND.test(`${kind}/${metadata.name}`)) return false;
   // A request names who made it, and may have no managed fields.
   const requester = kind === 'CertificateSigningRequest' && (object as CertificateSigningRequest).spec?.username;
