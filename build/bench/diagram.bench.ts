@@ -1,5 +1,7 @@
 // Both views with 500 objects and 100 or 300 messages a second, alone and beside other things, and the map with 20 nodes
 // and 1,000 Pods: frames a second, the longest one, and what a frame costs the window's main thread, in processor time.
+//
+// A cluster's events are recorded first, and then played to the window at a fixed rate.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';

@@ -1,4 +1,6 @@
 // What figures add to opening a chapter. Copies of the chapter with the most figures are opened in turn, with them and without.
+//
+// It compares the medians of nine openings each, and also prints the processor time within both waits.
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';

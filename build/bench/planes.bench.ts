@@ -1,4 +1,6 @@
 // Three control plane nodes against one: installing, opening from a template as the app does, and idling.
+//
+// The figures are the medians of seven runs, and cover the simulator without the window.
 import { RealClock } from '../../app/base/clock/index.ts';
 import { ClusterTemplates, fullShape } from '../../app/sim/assembly/cluster-templates.ts';
 import { SimCluster } from '../../app/sim/assembly/sim-cluster.ts';

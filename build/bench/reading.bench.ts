@@ -1,4 +1,7 @@
 // An open chapter: how soon a step ticks, and what reading costs a battery, with the window shown and hidden.
+//
+// It waits as a reader would before it times the tick. Then it opens `two-halves` again, waits until the templates and figures
+// are built, and samples it for 30 s shown and 30 s hidden. The cluster keeps running while the window is hidden.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { withBareApp, type AskMain } from './bare-app.ts';
 import { cpuSeconds, main, now, rounded } from './measure.ts';

@@ -1,5 +1,9 @@
 // What a learner waits for in the real window: opening a chapter or task, returning, and a tick. And whether memory stays
 // flat while every chapter is opened.
+//
+// It first waits on Home while the templates of new clusters are built, without which a chapter opens about a second later.
+// It also names the three slowest chapters and tasks. `lastWindowMb` is taken right after the last chapter, when up to four
+// closed chapters have not been freed yet, and `restedWindowMb` a few seconds later.
 import { readdirSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { TaskLibrary } from '../../app/practice/tasks/library.ts';
