@@ -28,3 +28,14 @@ test('printing asks for landscape, and cancelling it is no failure', async () =>
   print.mockImplementation((_, done) => done?.(false, 'Print job failed'));
   await expect(printInLandscape({ print })).rejects.toThrow('Print job failed');
 });
+
+test.each(['No printers available on the network', 'Failed to enumerate printers'])(
+  'after "%s", the dialog still opens',
+  async (reason) => {
+    const print = vi.fn<WebContents['print']>((options = {}, done) =>
+      Object.keys(options).length > 0 ? done?.(false, reason) : done?.(true, ''),
+    );
+    await printInLandscape({ print });
+    expect(print.mock.calls.map(([options]) => options)).toEqual([{ landscape: true }, {}]);
+  },
+);
