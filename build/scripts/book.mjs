@@ -7,7 +7,7 @@
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { readArguments } from './arguments.mjs';
-import { ensureGenerated, ensurePackages } from './bootstrap.mjs';
+import { checkBundler, ensureGenerated, ensurePackages } from './bootstrap.mjs';
 import { fail } from './fail.mjs';
 import { root } from './paths.mjs';
 
@@ -18,6 +18,7 @@ async function main({ out }) {
   if (out === '') throw new Error('--out takes the name of a folder.');
   const folder = out ? path.resolve(process.env['INIT_CWD'] ?? '', out) : path.join(root, 'dist/book');
   await ensurePackages();
+  checkBundler();
   await ensureGenerated();
   const { writeBook } = await import('./bundle/book.mjs');
   const pages = await writeBook(folder);

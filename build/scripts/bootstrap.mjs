@@ -8,6 +8,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import path from 'node:path';
 import { readArguments } from './arguments.mjs';
+import { bundlerProblem } from './setup/bundler-library.mjs';
 import { ensureElectron } from './setup/electron.mjs';
 import { ensureKubectl } from './setup/programs.mjs';
 import { npmInstallCommand } from './setup/npm.mjs';
@@ -22,6 +23,12 @@ function nativeBundler() {
   const prefix = `binding-${process.platform}-${process.arch}`;
   const installed = existsSync(scope) ? readdirSync(scope) : [];
   return `node_modules/@rolldown/${installed.find((name) => name.startsWith(prefix)) ?? prefix}`;
+}
+
+/** Call it before anything loads Vite. @throws if the system blocks the bundler */
+export function checkBundler() {
+  const problem = bundlerProblem(path.join(root, nativeBundler()));
+  if (problem) throw new Error(problem);
 }
 
 export async function ensurePackages() {
@@ -75,7 +82,10 @@ async function ensureWindow() {
     'window',
     ['renderer', 'app/contracts', 'app/manifest', 'app/shared', 'build/scripts/bundle/window.mjs', 'package-lock.json'],
     ['out/renderer/index.html'],
-    () => run(process.execPath, [path.join(root, 'build/scripts/bundle/window.mjs')]),
+    () => {
+      checkBundler();
+      return run(process.execPath, [path.join(root, 'build/scripts/bundle/window.mjs')]);
+    },
   );
 }
 

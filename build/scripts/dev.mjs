@@ -5,7 +5,7 @@
 // --port N  the first of five ports on 127.0.0.1 (default 9222): the debuggers of the window, the main process, the
 //           cluster host and the pty host, then Vite
 import { readArguments } from './arguments.mjs';
-import { bootstrap, ensureRuntime } from './bootstrap.mjs';
+import { bootstrap, checkBundler, ensureRuntime } from './bootstrap.mjs';
 import { withDisplay } from './display.mjs';
 import { fail } from './fail.mjs';
 import { electronCommand } from './open-app.mjs';
@@ -23,6 +23,7 @@ async function develop() {
     throw new Error('--port takes a number from 1024 to 65531.');
   const ports = { window: first, main: first + 1, cluster: first + 2, terminal: first + 3, vite: first + 4 };
   await bootstrap({ withTools: true });
+  checkBundler();
   await ensureRuntime({ display: true });
   const command = await electronCommand(values['no-sandbox'] ? ['--no-sandbox'] : []);
   // A fresh clone has no packages until here.

@@ -26,6 +26,6 @@ if (!hasDisplay()) {
   );
   await import('./cluster.mjs');
 } else {
-  await ensureApp();
+  await ensureApp().catch(fail);
   await openApp(process.argv.slice(2)).catch(fail);
 }
