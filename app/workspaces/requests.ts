@@ -22,7 +22,14 @@ export async function answerRequest(
   if (!find() && !clusterHandlers()) await workspaces.idle;
   const handler = find() as ((payload: unknown) => unknown) | undefined;
   if (!handler && !clusterHandlers()) throw nothingOpen();
-  if (!handler) throw new OrreryError('no-capability', 'This cannot be done in the open workspace.');
+  if (!handler) throw new OrreryError('workspace-not-open', 'This cannot be done in the open workspace.');
   const assistance = classify(REQUEST_CLASSES[channel] as Classifier<unknown>, payload);
-  return (workspaces.session?.gate ?? OPEN_GATE).run(assistance, () => handler(payload));
+  const connection = handler === appHandlers[channel] ? undefined : workspaces.session?.connection;
+  try {
+    return await (workspaces.session?.gate ?? OPEN_GATE).run(assistance, () => handler(payload));
+  } catch (cause) {
+    if (!connection || connection === workspaces.session?.connection) throw cause;
+    // Its cluster was stopped under it, so the failure says nothing.
+    throw new OrreryError('workspace-not-open', 'The workspace was closed before it could answer.', { cause });
+  }
 }

@@ -17,6 +17,7 @@ import type { TerminalsState } from '../features/terminal/terminals.svelte.ts';
 import type { TodayState } from '../features/today/today.svelte.ts';
 import type { WorkspacesState } from '../features/workspace/workspaces.svelte.ts';
 import { firstControlsSetting, hiddenControls } from './calm-start.ts';
+import { screenChoice } from './cancellation.ts';
 import { screenCollector } from './collect-garbage.ts';
 import { commands } from './commands.svelte.ts';
 import { goal } from './goal.svelte.ts';
@@ -186,6 +187,7 @@ export class AppState {
 
   async #showFirstScreen(): Promise<void> {
     const { bridge, workspaces, settings } = this;
+    const choice = screenChoice.signal;
     const [requested] = await Promise.all([
       bridge.request('app:take-open-request'),
       this.refreshChapters(),
@@ -205,7 +207,7 @@ export class AppState {
     if (requested === undefined) await Promise.all([hasBegun && this.today.refresh(), needsPlan && this.plan.load()]);
     const last = !current && !this.exams.page && settings.startOn === 'last' ? lastSaved?.id : undefined;
     const wanted = requested ?? (current ? undefined : this.exams.runningWorkspace) ?? last;
-    if (wanted !== undefined) void workspaces.open(wanted);
+    if (wanted !== undefined) void workspaces.open(wanted, choice);
   }
 
   #workspaceChanged(workspace: OpenWorkspace | undefined): void {
@@ -213,7 +215,7 @@ export class AppState {
     this.workspaces.current = workspace;
     const isRenewed = workspace?.id === before?.id && workspace?.renewals !== before?.renewals;
     if (workspace?.id !== before?.id || isRenewed) this.#replaceSession(workspace?.id);
-    if (!workspace) return this.workspaces.goHome();
+    if (!workspace) return this.workspaces.fallBackToHome();
     if (workspace.phase !== 'open') {
       this.session.clearCluster(workspace.phase);
       if (workspace.phase === 'crashed') notices.dismiss('host-cluster');

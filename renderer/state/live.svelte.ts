@@ -1,3 +1,5 @@
+import { getAbortSignal } from 'svelte';
+
 export interface Live<T> {
   /** Undefined until the first answer, and after an error. */
   readonly value: T | undefined;
@@ -18,11 +20,11 @@ export function live<T>(
   let error = $state<string>();
   $effect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined;
-    let isCurrent = true;
+    const signal = getAbortSignal();
     async function refresh(): Promise<void> {
       const request = load();
       const [result] = await Promise.allSettled([request]);
-      if (!isCurrent) return;
+      if (signal.aborted) return;
       const next = result.status === 'fulfilled' ? result.value : undefined;
       if (JSON.stringify(next) !== JSON.stringify(value)) value = next;
       error = result.status === 'rejected' ? (result.reason as Error).message : undefined;
@@ -35,7 +37,6 @@ export function live<T>(
     if (firstDelayMs > 0) timer = setTimeout(() => void refresh(), firstDelayMs);
     else void refresh();
     return () => {
-      isCurrent = false;
       clearTimeout(timer);
       document.removeEventListener('visibilitychange', refreshWhenVisible);
     };

@@ -1,4 +1,6 @@
-import type { Notice, NoticeAction } from '../../app/contracts/ipc/index.ts';
+import type { ErrorData, Notice, NoticeAction } from '../../app/contracts/ipc/index.ts';
+import { isDefect } from '../../app/shared/defect.ts';
+import { isCancellation } from './cancellation.ts';
 
 /** A button of a notice that the window made itself. */
 export interface LocalAction {
@@ -19,6 +21,16 @@ export const RECEIPT_MS = 15_000;
 export const INTERRUPTED_NOTICE = 'request-interrupted';
 /** What the learner asked for has failed. */
 export const FAILED_NOTICE = 'request';
+const DEFECT_MESSAGE = 'This is a fault in Orrery. Help → Copy diagnostics has the details for a report.';
+/** The headings of refusals that are no failure, by their code. */
+const ORDINARY_CONDITIONS: Readonly<Record<string, string>> = {
+  'no-round': 'Nothing to practise',
+  'no-undo': 'Nothing to undo',
+  'incident-open': 'One incident at a time',
+  'exam-running': 'Your exam is still running',
+  'exam-over': 'The exam has ended',
+  'exam-conditions': 'Exam conditions apply',
+};
 
 class Notices {
   shown = $state.raw<readonly ShownNotice[]>([]);
@@ -48,15 +60,26 @@ class Notices {
     this.#set(this.#latest.filter(({ isAboutObjects }) => !isAboutObjects));
   }
 
-  /** Runs an action and shows its failure as a notice. */
-  async attempt(action: () => unknown, title = 'That did not work'): Promise<void> {
+  /**
+   * Runs an action and shows its failure as a notice, unless it was cancelled. A defect goes to the log.
+   * @param title what did not happen, if the learner must know that even after a defect
+   */
+  async attempt(action: () => unknown, title?: string): Promise<void> {
     try {
       await action();
     } catch (error) {
-      const { code, message, remedy } = error as { code?: unknown; message: string; remedy?: string };
-      const id = String(code).startsWith('host-') ? INTERRUPTED_NOTICE : FAILED_NOTICE;
-      this.show({ id, severity: 'warning', title, message, ...(remedy ? { remedy } : {}) });
+      if (isCancellation(error)) return;
+      if (!isDefect(error)) return this.#showRefusal(error as ErrorData, title);
+      console.error((error as Error).stack);
+      if (title) this.show({ id: FAILED_NOTICE, severity: 'warning', title, message: DEFECT_MESSAGE });
     }
+  }
+
+  #showRefusal({ code, message, remedy }: ErrorData, title = 'That did not work'): void {
+    const id = String(code).startsWith('host-') ? INTERRUPTED_NOTICE : FAILED_NOTICE;
+    const condition = ORDINARY_CONDITIONS[code];
+    const severity = condition ? 'info' : 'warning';
+    this.show({ id, severity, title: condition ?? title, message, ...(remedy ? { remedy } : {}) });
   }
 
   #set(list: readonly ShownNotice[]): void {

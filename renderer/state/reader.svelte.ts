@@ -1,4 +1,5 @@
 import type { Passage } from '../../app/contracts/lab/reading.ts';
+import { screenChoice } from './cancellation.ts';
 
 /** What the reader shows. It covers Home or the open workspace, which go on as they were. */
 class ReaderState {
@@ -8,6 +9,7 @@ class ReaderState {
   #lastChapter: string | undefined;
 
   open(chapter: string, passage: Passage = {}): void {
+    screenChoice.begin();
     this.place = { chapter, passage };
     this.#lastChapter = chapter;
   }

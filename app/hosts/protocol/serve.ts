@@ -3,6 +3,7 @@ import { stderrLog } from '../../base/log/index.ts';
 import { logUnhandled } from '../../base/log/unhandled.ts';
 import type { Handlers, Push } from '../../contracts/ipc/host.ts';
 import type { Notice, RequestChannel } from '../../contracts/ipc/index.ts';
+import { DEFECT_CODE, isDefect } from '../../shared/defect.ts';
 import type { HostPort, ToHost } from './messages.ts';
 
 export interface Served {
@@ -34,7 +35,8 @@ export function serve<Config>(
       port.postMessage({ type: 'answer', id, answer: { ok: true, value: await handler(payload) } });
     } catch (error) {
       if (!(error instanceof OrreryError)) stderrLog.error(`${channel} failed:`, error);
-      port.postMessage({ type: 'answer', id, answer: { ok: false, error: toErrorData(error) } });
+      const data = { ...toErrorData(error), ...(isDefect(error) && { code: DEFECT_CODE }) };
+      port.postMessage({ type: 'answer', id, answer: { ok: false, error: data } });
     }
   };
   port.on('message', ({ data }) => {

@@ -2,6 +2,7 @@
   import { onMount } from 'svelte';
   import type { AttemptView, ExamScore } from '../../../app/contracts/ipc/exams.ts';
   import { EXAMS } from '../../../app/contracts/practice/index.ts';
+  import { screenChoice } from '../../state/cancellation.ts';
   import { goal } from '../../state/goal.svelte.ts';
   import { usePlan } from '../../state/plan.svelte.ts';
   import Button from '../../ui/Button.svelte';
@@ -43,8 +44,9 @@
   const summary = $derived(planSummary(attempt.exam, plan.records));
 
   async function showPlan(): Promise<void> {
+    const choice = screenChoice.begin();
     await plan.choose(attempt.exam);
-    exams.show(undefined);
+    if (!choice.aborted) exams.show(undefined);
   }
 
   onMount(() => {

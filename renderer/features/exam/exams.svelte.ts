@@ -2,6 +2,7 @@ import type { AttemptView, ExamTaskDetail, ExamTaskRef, ExamTaskView } from '../
 import { examWorkspaceId, parseExamWorkspaceId } from '../../../app/shared/exam-workspace-id.ts';
 import type { Answer, ExamId } from '../../../app/contracts/practice/index.ts';
 import type { Bridge } from '../../bridge/bridge.ts';
+import { screenChoice } from '../../state/cancellation.ts';
 import { notices } from '../../state/notices.svelte.ts';
 import { confirm } from '../../ui/confirm.svelte.ts';
 import type { WorkspacesState } from '../workspace/workspaces.svelte.ts';
@@ -65,10 +66,11 @@ export class ExamsState {
   }
 
   async start(exam: ExamId, examConditions: boolean): Promise<void> {
+    const choice = screenChoice.begin();
     this.isStarting = true;
     await notices.attempt(async () => {
       const { id } = await this.bridge.request('exam:start', { exam, examConditions });
-      await this.openTask({ attempt: id, number: 1 });
+      await this.#workspaces.open(examWorkspaceId({ attempt: id, number: 1 }), choice);
     }, 'The exam could not be started');
     this.isStarting = false;
   }

@@ -1,5 +1,6 @@
 import type { OpenWorkspace, PlaygroundSpec, SampleApp, WorkspaceSummary } from '../../../app/contracts/ipc/index.ts';
 import type { Bridge } from '../../bridge/bridge.ts';
+import { screenChoice } from '../../state/cancellation.ts';
 import { notices, RECEIPT_MS } from '../../state/notices.svelte.ts';
 import { confirm } from '../../ui/confirm.svelte.ts';
 import type { WorkspacesState } from '../workspace/workspaces.svelte.ts';
@@ -23,8 +24,9 @@ export class PlaygroundActions {
 
   /** Creates it and begins to open it. Throws when it is refused, so that the form can say why. */
   async create(spec: PlaygroundSpec): Promise<void> {
+    const choice = screenChoice.begin();
     const { id } = await this.#bridge.request('playground:create', spec);
-    void this.#workspaces.open(id);
+    void this.#workspaces.open(id, choice);
   }
 
   rename(id: string, name: string): Promise<void> {
@@ -90,8 +92,9 @@ export class PlaygroundActions {
         extension: 'zip',
       });
       if (!file) return;
+      const choice = screenChoice.begin();
       const { id } = await this.#bridge.request('playground:import', { file });
-      await this.#workspaces.open(id);
+      await this.#workspaces.open(id, choice);
     }, 'The playground could not be imported');
   }
 }

@@ -1,6 +1,6 @@
 <script lang="ts">
   import ArrowLeft from '@lucide/svelte/icons/arrow-left';
-  import { onMount, tick } from 'svelte';
+  import { getAbortSignal, onMount, tick } from 'svelte';
   import type { Passage, Reading } from '../../../app/contracts/lab/reading.ts';
   import type { ChapterSummary } from '../../../app/contracts/lab/view.ts';
   import { chapterLink, linkedChapter } from '../../../app/shared/book/anchors.ts';
@@ -50,8 +50,9 @@
   }
 
   async function show(place: { chapter: string; passage: Passage }): Promise<void> {
+    const signal = getAbortSignal();
     const answer = await bridge.request('lab:read', { chapter: place.chapter }).catch((error: Error) => error);
-    if (place !== reader.place) return;
+    if (signal.aborted) return;
     reading = answer instanceof Error ? undefined : answer;
     problem = answer instanceof Error ? answer.message : undefined;
     await tick();

@@ -1,8 +1,10 @@
 <script lang="ts">
   import Undo2 from '@lucide/svelte/icons/undo-2';
   import X from '@lucide/svelte/icons/x';
+  import { getAbortSignal } from 'svelte';
   import type { LookView, PastView } from '../../../app/contracts/ipc/index.ts';
   import type { AppState } from '../../state/app.svelte.ts';
+  import { unlessCancelled } from '../../state/cancellation.ts';
   import Button from '../../ui/Button.svelte';
   import type { PictureState } from '../replay/picture.svelte.ts';
   import { stopsIn, type Stop } from './moments.ts';
@@ -29,7 +31,8 @@
   const place = $derived(placeOf(stops.indexOf(stop!) + (isAtStop ? 0 : 0.5)));
 
   async function load(): Promise<void> {
-    const [view, commands] = await Promise.all([app.bridge.request('past:view'), app.bridge.request('replay:moments')]);
+    const answers = Promise.all([app.bridge.request('past:view'), app.bridge.request('replay:moments')]);
+    const [view, commands] = await unlessCancelled(getAbortSignal(), answers);
     past = view;
     stops = stopsIn(view, commands);
     // Most come to undo what they did last.
@@ -41,13 +44,12 @@
   $effect(() => {
     const revision = chosen;
     if (revision === 0) return;
+    const signal = getAbortSignal();
     // Whoever drags passes many moments.
     const timer = setTimeout(
       () =>
         void app.attempt(async () => {
-          const seen = await app.bridge.request('past:look', { revision });
-          if (revision !== chosen) return;
-          look = seen;
+          look = await unlessCancelled(signal, app.bridge.request('past:look', { revision }));
           pictures.moment = isAtStop ? stop : { revision };
         }),
       120,

@@ -10,6 +10,7 @@ import {
   type TodayOverview,
 } from '../../../app/contracts/practice/index.ts';
 import type { Bridge } from '../../bridge/bridge.ts';
+import { screenChoice, unlessCancelled } from '../../state/cancellation.ts';
 import { goal } from '../../state/goal.svelte.ts';
 import { notices } from '../../state/notices.svelte.ts';
 import type { StageState } from '../../state/stage.svelte.ts';
@@ -79,13 +80,17 @@ export class TodayState {
     this.#show(await this.#bridge.request('today:round'));
   }
 
-  start(request: RoundRequest): Promise<void> {
+  async start(request: RoundRequest): Promise<void> {
     const workspaces = this.#workspaces;
-    const start = (): Promise<void> => this.#bridge.request('today:start', request);
-    return this.#alone(async () => {
+    const choice = screenChoice.begin();
+    const start = (): Promise<void> => unlessCancelled(choice, this.#bridge.request('today:start', request));
+    while (this.isBusy) await this.#work;
+    if (choice.aborted) return;
+    await this.#alone(async () => {
+      await unlessCancelled(choice, workspaces.idle);
       if (workspaces.current?.id !== TODAY) await start();
-      else if (!(await this.#isUnderway(request))) await workspaces.transition(start);
-      await workspaces.open(TODAY);
+      else if (!(await unlessCancelled(choice, this.#isUnderway(request)))) await workspaces.transition(start);
+      await workspaces.open(TODAY, choice);
       if (!workspaces.atHome) this.showsMap = false;
     });
   }
@@ -97,8 +102,9 @@ export class TodayState {
   /** The key may be pressed while a replay is being set up. */
   async next(): Promise<void> {
     const key = this.#key;
+    const { signal } = screenChoice;
     await this.#work;
-    if (this.#key === key) await this.#alone(() => this.#next());
+    if (this.#key === key && !signal.aborted) await this.#alone(() => this.#next());
   }
 
   /** Placement goes straight on: it is not there to teach. */
@@ -189,7 +195,7 @@ export class TodayState {
   async #next(): Promise<void> {
     if (this.round?.hasNext) return this.#changeCluster('next');
     if (this.round?.mode === 'skill') return this.leave({ toMap: true });
-    await this.refresh();
+    await unlessCancelled(screenChoice.signal, this.refresh());
     await this.#workspaces.transition(() => this.#send('next'));
   }
 

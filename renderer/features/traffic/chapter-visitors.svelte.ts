@@ -1,3 +1,4 @@
+import { getAbortSignal } from 'svelte';
 import type { TrafficTarget } from '../../../app/contracts/explain/traffic.ts';
 import type { ChapterView } from '../../../app/contracts/lab/index.ts';
 import type { Bridge } from '../../bridge/bridge.ts';
@@ -20,16 +21,15 @@ export function followChapterVisitors(
     if (wanted === undefined) return;
     const wish = JSON.parse(wanted) as { target: TrafficTarget; isOn: boolean };
     let timer: ReturnType<typeof setTimeout> | undefined;
-    let isCurrent = true;
+    const signal = getAbortSignal();
     async function apply(): Promise<void> {
       const mustWait = wish.isOn && (await isYetToBeCreated(bridge, wish.target));
-      if (!isCurrent) return;
+      if (signal.aborted) return;
       if (mustWait) timer = setTimeout(() => void notices.attempt(apply), RETRY_MS);
       else await bridge.request('traffic:set', wish);
     }
     void notices.attempt(apply);
     return () => {
-      isCurrent = false;
       clearTimeout(timer);
     };
   });

@@ -2,6 +2,7 @@ import { tick } from 'svelte';
 import { parseExamWorkspaceId } from '../../../app/shared/exam-workspace-id.ts';
 import type { OpenWorkspace, Recovery, WorkspaceSummary } from '../../../app/contracts/ipc/index.ts';
 import type { Bridge } from '../../bridge/bridge.ts';
+import { screenChoice, throwIfCancelled, unlessCancelled } from '../../state/cancellation.ts';
 import { commands } from '../../state/commands.svelte.ts';
 import { FAILED_NOTICE, INTERRUPTED_NOTICE, notices } from '../../state/notices.svelte.ts';
 import { reader } from '../../state/reader.svelte.ts';
@@ -33,6 +34,9 @@ export class WorkspacesState {
   /** Set while the latest transition is an `open` whose terminals have ended. */
   #opening = $state.raw<{ readonly leftId: string | undefined }>();
   #commandCount = 0;
+  /** The terminals of all transitions so far have ended. Waiting for it keeps their requests in order. */
+  #terminalsEnded: Promise<unknown> = Promise.resolve();
+  #idle: Promise<void> = Promise.resolve();
   /** The workspace has its cluster, so its views and terminals can be shown. */
   readonly isLive = $derived(this.current?.phase === 'open' && this.#transitions === 0);
 
@@ -69,9 +73,21 @@ export class WorkspacesState {
     this.#warmUp.schedule({ isUrgent: !this.atHome });
   }
 
+  /** Resolves when the transitions that were begun so far have ended, so that `current` is true. */
+  get idle(): Promise<void> {
+    return this.#idle;
+  }
+
   goHome(): void {
+    screenChoice.begin();
+    reader.close();
+    this.fallBackToHome();
+  }
+
+  /** For when no workspace is left to show. That is no choice of the learner's, so it cancels nothing. */
+  fallBackToHome(): void {
     notices.dismiss(UNDO_NOTICE);
-    this.atHome = true;
+    this.#atHome = true;
     // From here the next workspace may be opened at any moment.
     this.#warmUp.schedule({ isUrgent: true });
   }
@@ -82,34 +98,16 @@ export class WorkspacesState {
     if (this.isLive) this.#bridge.request('workspace:prepare', { id }).catch(() => {});
   }
 
-  async open(id: string): Promise<void> {
+  /** @param choice from `screenChoice`, if the learner's act was followed by a wait */
+  async open(id: string, choice = screenChoice.begin()): Promise<void> {
+    if (choice.aborted) return;
     if (this.current?.id === id && this.isLive) return void (this.atHome = false);
     if (this.current && !(await this.#terminals.confirmLeaving())) return;
-    // Home stays until the other workspace is announced, so that the one being left does not flash up.
-    if (!this.current) this.atHome = false;
-    const stopListening = this.#bridge.on('workspace:changed', () => {
-      stopListening();
-      this.atHome = false;
-    });
-    await notices.attempt(async () => {
-      try {
-        const before = this.current;
-        await this.transition(() => {
-          this.#opening = { leftId: this.current?.id };
-          return this.#bridge.request('workspace:open', { id });
-        });
-        if (this.current === before) this.atHome = false;
-      } catch (error) {
-        // When the process fails, the workspace stays in front: that is where recovery is offered.
-        if (this.current && (error as { code?: string }).code === 'host-ended') return;
-        if (!this.current) this.goHome();
-        throw error;
-      }
-    }, 'That could not be opened');
-    stopListening();
+    await notices.attempt(() => unlessCancelled(choice, this.#open(id, choice)), 'That could not be opened');
   }
 
   async close(): Promise<void> {
+    screenChoice.begin();
     if (await this.#terminals.confirmLeaving()) await this.transition(() => this.#bridge.request('workspace:close'));
   }
 
@@ -118,6 +116,7 @@ export class WorkspacesState {
     const workspace = this.current;
     if (!workspace || !(await this.#confirmReset(workspace, step, purpose))) return;
     if (step === undefined && !(await this.#terminals.confirmLeaving())) return;
+    if (!(await this.#isStillOpen(workspace.id))) return;
     notices.dismissAboutObjects();
     await notices.attempt(async () => {
       if (step === undefined) await this.transition(() => this.#resetCluster(workspace.id, workspace.kind));
@@ -125,7 +124,8 @@ export class WorkspacesState {
       if (step !== undefined) commands.run('terminal.focus');
       const commandsAtReset = this.#commandCount;
       // With new work to lose, Undo asks first.
-      const undo = (): Promise<void> => (this.#commandCount > commandsAtReset ? this.undoReset() : this.#undoReset());
+      const undo = (): Promise<void> =>
+        this.#commandCount > commandsAtReset ? this.undoReset() : this.#undoReset(workspace.id);
       notices.show({
         id: UNDO_NOTICE,
         severity: 'info',
@@ -138,12 +138,13 @@ export class WorkspacesState {
   }
 
   async undoReset(): Promise<void> {
+    const id = this.current?.id;
     const agreed = await confirm({
       title: 'Undo the last reset?',
       message: 'Everything that the reset replaced is restored. Changes that you made to it since then are lost.',
       action: 'Undo reset',
     });
-    if (agreed) await notices.attempt(() => this.#undoReset());
+    if (agreed) await notices.attempt(() => this.#undoReset(id));
   }
 
   recover(how: Recovery): Promise<void> {
@@ -161,6 +162,13 @@ export class WorkspacesState {
 
   /** Takes the views and terminals down, so that nothing meant for this cluster reaches the next one. */
   async transition(request: () => Promise<unknown>): Promise<void> {
+    const work = this.#transition(request);
+    this.#idle = Promise.allSettled([this.#idle, work]).then(() => {});
+    await work;
+    await this.refresh();
+  }
+
+  async #transition(request: () => Promise<unknown>): Promise<void> {
     for (const id of [UNDO_NOTICE, INTERRUPTED_NOTICE, FAILED_NOTICE]) notices.dismiss(id);
     notices.dismissAboutObjects();
     this.#warmUp.cancel();
@@ -168,12 +176,44 @@ export class WorkspacesState {
     this.#transitions++;
     try {
       await tick();
-      await notices.attempt(() => this.#terminals.leave(), 'The terminals could not be saved');
+      const ending = notices.attempt(() => this.#terminals.leave(), 'The terminals could not be saved');
+      await (this.#terminalsEnded = this.#terminalsEnded.then(() => ending));
       await request();
     } finally {
       this.#transitions--;
     }
-    await this.refresh();
+  }
+
+  async #open(id: string, choice: AbortSignal): Promise<void> {
+    throwIfCancelled(choice);
+    // Home stays until the other workspace is announced, so that the one being left does not flash up.
+    if (!this.current) this.atHome = false;
+    const stopListening = this.#bridge.on('workspace:changed', (workspace) => {
+      // During an earlier transition, this may be about an earlier choice.
+      const isChosen = workspace?.id === id || (workspace !== undefined && this.#transitions === 1);
+      if (isChosen && !choice.aborted) this.atHome = false;
+    });
+    try {
+      await this.transition(() => {
+        throwIfCancelled(choice);
+        this.#opening = { leftId: this.current?.id };
+        return this.#bridge.request('workspace:open', { id });
+      });
+      if (this.current && !choice.aborted) this.atHome = false;
+    } catch (error) {
+      // When the process fails, the workspace stays in front: that is where recovery is offered.
+      if (this.current && (error as { code?: string }).code === 'host-ended') return;
+      if (!this.current && this.#transitions === 0) this.fallBackToHome();
+      throw error;
+    } finally {
+      stopListening();
+    }
+  }
+
+  /** An earlier choice can still replace the workspace while a question about it is on screen. */
+  async #isStillOpen(id: string | undefined): Promise<boolean> {
+    await this.idle;
+    return this.current?.id === id;
   }
 
   /** On a real cluster, nothing is deleted that was not listed first. */
@@ -194,8 +234,8 @@ export class WorkspacesState {
     if (kind === 'task') await this.#bridge.request('terminal:forget', { workspace });
   }
 
-  async #undoReset(): Promise<void> {
-    if (!(await this.#terminals.confirmLeaving())) return;
+  async #undoReset(id: string | undefined): Promise<void> {
+    if (!(await this.#terminals.confirmLeaving()) || !(await this.#isStillOpen(id))) return;
     await this.transition(() => this.#bridge.request('workspace:undo-reset'));
     this.resetCount++;
   }
