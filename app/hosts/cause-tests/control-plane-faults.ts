@@ -28,6 +28,12 @@ export const CONTROL_PLANE_FAULTS: Readonly<Record<string, ControlPlaneFault>> =
     says: /container runtime on control-plane is stopped.*systemctl enable --now containerd/,
     cure: 'systemctl enable --now containerd',
   },
+  'a container runtime without its CRI plugin': {
+    inject: [`echo 'disabled_plugins = ["cri"]' > /etc/containerd/config.toml; reboot`],
+    error: REFUSED,
+    says: /container runtime on control-plane runs, but .*disabled_plugins/,
+    cure: 'rm /etc/containerd/config.toml; systemctl restart containerd',
+  },
   'a kubelet that cannot start after a reboot': {
     inject: [`mv ${KUBELET_CONFIG} /root; reboot`],
     error: REFUSED,

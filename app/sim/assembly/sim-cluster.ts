@@ -355,6 +355,7 @@ export class SimCluster {
     for (const node of this.nodes) node.start();
     if (options.diskClock) this.#saveEverySecond(options.diskClock);
     for (const id of stopped?.parts ?? []) this.component(id)?.stop();
+    for (const node of this.nodes) node.resumeUnits();
     // Restoring the power must not turn a switch that was off into a process that ended.
     for (const id of stopped?.parts ?? []) if (!stopped?.ended.includes(id)) this.#ended.delete(id);
     this.#isUp = true;
@@ -373,7 +374,7 @@ export class SimCluster {
 
   /** Writes down all files of all machines as they are now. */
   save(all = true): void {
-    for (const { engine } of this.nodes) engine.save(all);
+    for (const node of this.nodes) node.save(all);
     this.#sharedVolumes.save(all);
     this.#baseHost?.save(all);
     this.machines.lastKnown.save();

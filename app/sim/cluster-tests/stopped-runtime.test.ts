@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { typeOnNode } from '../addons/control-plane/testing.ts';
 import { nodes, pods } from '../client/resource-types.ts';
 import { ClusterBench } from '../testing.ts';
 
@@ -42,4 +43,37 @@ it('keeps a node Ready, and taking Pods, for half a minute after its runtime sto
   await bench.pass(15);
   expect(await readiness()).toBe('True');
   expect(await states()).toEqual(['Running', 'Running', 'Running']);
+});
+
+const onWorker = (line: string) => typeOnNode(bench.cluster, line, 1, 1_000);
+const isKubeletUp = () => bench.cluster.component('kubelet/worker-1')!.running;
+
+it('restarts a kubelet that has no runtime until one answers, also after the cluster is reopened', async () => {
+  await onWorker('systemctl stop containerd; systemctl restart kubelet');
+  expect(isKubeletUp()).toBe(false);
+  expect(await onWorker('journalctl -u kubelet -n 5')).toMatch(
+    /failed to run Kubelet: validate service connection: .*code = Unavailable/,
+  );
+  await bench.reopen();
+  await bench.pass(60);
+  expect(isKubeletUp()).toBe(false);
+
+  await onWorker('systemctl start containerd');
+  await bench.pass(10);
+  expect(isKubeletUp()).toBe(true);
+  expect(await readiness()).toBe('True');
+});
+
+it('runs containerd without its CRI plugin, whose clients then find no such service', async () => {
+  const UNKNOWN = 'code = Unimplemented desc = unknown service runtime.v1.RuntimeService';
+  await onWorker(`echo 'disabled_plugins = ["cri"]' > /etc/containerd/config.toml; systemctl restart containerd`);
+  expect(await onWorker('systemctl restart kubelet; journalctl -u kubelet -n 5')).toContain(UNKNOWN);
+  await bench.reopen();
+  expect(await onWorker('systemctl is-active containerd')).toMatch(/^active/m);
+  expect(await onWorker('crictl ps')).toContain(UNKNOWN);
+  expect(
+    await onWorker(
+      'kubeadm join 172.18.0.2:6443 --token abcdef.0123456789abcdef --discovery-token-unsafe-skip-ca-verification',
+    ),
+  ).toContain(UNKNOWN);
 });

@@ -309,6 +309,7 @@ export type RuntimeErrorCode =
   | 'DeadlineExceeded'
   | 'FailedPrecondition'
   | 'Unavailable'
+  | 'Unimplemented'
   | 'ResourceExhausted';
 
 export class RuntimeError extends Error {
@@ -322,6 +323,16 @@ export class RuntimeError extends Error {
     this.code = code;
     this.desc = desc;
   }
+
+  /** No call works, because the runtime is stopped or serves no CRI. */
+  get isRuntimeDown(): boolean {
+    return this.code === 'Unavailable' || this.code === 'Unimplemented';
+  }
+}
+
+/** What a client prints when its first call fails. models k8s.io/cri-client: validateServiceConnection */
+export function connectionFailure({ message }: RuntimeError, socket = '/run/containerd/containerd.sock'): string {
+  return `validate service connection: validate CRI v1 runtime API for endpoint "unix://${socket}": ${message}`;
 }
 
 export const CONTAINERD_VERSION = '2.2.0';

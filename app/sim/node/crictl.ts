@@ -1,5 +1,6 @@
 import { rfc3339 } from '../../base/clock/index.ts';
 import {
+  connectionFailure,
   RuntimeError,
   type ContainerRuntime,
   type ContainerStatus,
@@ -67,10 +68,7 @@ export function crictl(runtime: ContainerRuntime): Program {
       return (await command(call)) ?? 0;
     } catch (error) {
       if (!(error instanceof Fatal || error instanceof RuntimeError)) throw error;
-      const text =
-        error instanceof RuntimeError && error.code === 'Unavailable'
-          ? `validate service connection: validate CRI v1 runtime API for endpoint "${ENDPOINT}": ${error.message}`
-          : error.message;
+      const text = error instanceof RuntimeError && error.isRuntimeDown ? connectionFailure(error) : error.message;
       process.error(`FATA[0000] ${text} \n`);
       return 1;
     }

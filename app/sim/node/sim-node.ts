@@ -5,6 +5,7 @@ import { OrreryError } from '../../base/errors/index.ts';
 import { DisposableStore, type Disposable } from '../../base/lifecycle/index.ts';
 import { kubeadm } from '../addons/control-plane/kubeadm/kubeadm.ts';
 import type { HostedPrograms } from '../linux/processes/hosted.ts';
+import { connectionFailure } from '../container-runtime/cri.ts';
 import { Engine } from '../container-runtime/engine/engine.ts';
 import { imageLayer } from '../linux/filesystem/image-layer.ts';
 import { iptablesTools } from './iptables/iptables.ts';
@@ -94,6 +95,8 @@ const manifestYaml = remembered(32, (json) => stringify(JSON.parse(json), KUBEAD
 const REBOOT_MS = 5_000;
 /** A cluster that is saved in the middle of a reboot finishes it when it opens. */
 const REBOOTING = 'rebooting';
+/** Units that were started while the runtime did not answer. Their components are saved as stopped. */
+const STARTED_UNITS = 'started-units';
 const PULL_LOGINS = 'pull-logins';
 
 /** What an administrator installs beside kubeadm, to save and restore the database. */
@@ -180,6 +183,7 @@ export class SimNode {
       machine,
       pids,
       records,
+      hasDaemon: () => this.machine.services.find('containerd')?.process !== undefined,
     });
     const findPeer = (host: string): SimNode | undefined =>
       options.peers().find((peer) => peer.config.name === host || peer.config.address === host);
@@ -349,7 +353,7 @@ export class SimNode {
       release: () => installedPackage(this.machine.files, 'kubeadm').release,
       joinFiles: () => ({ ...files, ...KUBEADM_FLAGS, ...kubeletCertificates(authority, config.name, clock.now()) }),
       isKubeletRunning: () => this.kubelet.running,
-      isRuntimeRunning: () => this.engine.running,
+      runtimeRefusal: () => this.engine.refusal,
       stopKubelet: () => this.#kubeletUnit && this.machine.services.stop(this.#kubeletUnit),
       restartKubelet: () => {
         const { services } = this.machine;
@@ -401,10 +405,12 @@ export class SimNode {
     this.#life.add(component.onDidChange(() => this.machine.services.changed(name)));
   }
 
-  /** What the kubelet's files keep it from: running at all, or reaching the API server. */
+  /** What the kubelet's files or its runtime keep it from: running at all, or reaching the API server. */
   #findingOf(argv: readonly string[], api: ApiAccess): Finding | undefined {
     const { problem, server } = startUp(argv, this.#readFile);
     if (problem !== undefined) return { lastWords: problem };
+    const { refusal } = this.engine;
+    if (refusal) return { lastWords: `failed to run Kubelet: ${connectionFailure(refusal)}` };
     return api.connect(this.kubelet.id, server!) ? undefined : { complaints: unreachable(server!, this.config.name) };
   }
 
@@ -419,6 +425,31 @@ export class SimNode {
     if (!this.hasPower) return;
     for (const component of this.components) component.start();
     if (this.#wasOn) this.machine.resume();
+  }
+
+  /** The systemd unit of the kubelet or the runtime, if it is installed. */
+  unitOf(component: Component): UnitState | undefined {
+    if (component === this.kubelet) return this.#kubeletUnit;
+    return component === this.engine ? this.machine.services.find('containerd') : undefined;
+  }
+
+  save(all: boolean): void {
+    this.engine.save(all);
+    const { records } = this.#options;
+    const units = this.engine.running ? [] : [this.unitOf(this.engine), this.#kubeletUnit];
+    const names = units.flatMap((state) => (state?.error === undefined ? [] : state.unit.name));
+    if (String(names) !== String(this.#savedUnits)) records.put(STARTED_UNITS, { names });
+  }
+
+  get #savedUnits(): readonly string[] {
+    return this.#options.records.get<{ names: string[] }>(STARTED_UNITS)?.names ?? [];
+  }
+
+  /** After the switches are restored: a kubelet that was waiting for its runtime goes on trying. */
+  resumeUnits(): void {
+    const { services } = this.machine;
+    for (const state of this.#savedUnits.map((name) => services.find(name)))
+      if (state && this.hasPower) services.start(state);
   }
 
   get hasPower(): boolean {

@@ -82,11 +82,21 @@ export function simComponents(
       const part = component(id);
       machineOf(part)?.expectPower();
       expectContainer(current(), part);
+      // systemd reads the runtime's file first. A kubelet does that by itself.
+      const unit = id.startsWith('container-runtime/') ? machineOf(part)?.unitOf(part) : undefined;
+      if (unit) return machineOf(part)!.machine.services.start(unit);
       if (!part.instances) return part.start();
       for (const instance of part.instances)
         if (machineOf(instance)?.hasPower && !current().endedWithContainer(instance.id)) instance.start();
     },
-    stop: (id) => component(id).stop(),
+    stop: (id) => {
+      const part = component(id);
+      const node = machineOf(part);
+      const unit = node?.unitOf(part);
+      // Through systemd, which would otherwise go on restarting a unit that fails.
+      if (node && unit) node.machine.services.stop(unit);
+      else part.stop();
+    },
     inspect: (id) => {
       const part = ifStarted()?.component(id);
       return part && inspect(part);

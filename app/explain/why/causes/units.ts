@@ -29,6 +29,18 @@ export function unitDown(name: keyof typeof UNITS, node: string, context: Invest
       const summary = `The kubelet on ${node} runs, but no API server answers at the address in its kubeconfig: ${error}`;
       return { summary, component: id, commands };
     }
+    if (context.components.some((part) => part.id === id && part.lacksCri)) {
+      const setting = error?.includes('skip loading')
+        ? 'disabled_plugins lists its CRI plugin'
+        : 'default_runtime_name names no runtime';
+      const summary = `${title} on ${node} runs, but does not answer the kubelet: in the /etc/containerd/config.toml that it started with, ${setting}. Correct that, and restart containerd.`;
+      return { summary, component: id, commands };
+    }
+    const runtime = error?.includes('rpc error') ? unitDown('container-runtime', node, context) : undefined;
+    if (runtime) {
+      const summary = `The kubelet on ${node} exits at each start, because its container runtime does not answer. systemd keeps restarting it.`;
+      return { summary, component: id, commands, because: runtime };
+    }
     return {
       summary: `${title} on ${node} is stopped, so ${consequence}.${atBoot}`,
       component: id,

@@ -78,6 +78,8 @@ export interface EngineOptions {
   readonly records: NodeRecords;
   /** All processes of the machine. */
   readonly pids?: PidNamespace;
+  /** Whether containerd's process exists. It does without its CRI plugin too, which is all that this class is. */
+  readonly hasDaemon?: () => boolean;
 }
 
 interface Sandbox {
@@ -137,6 +139,17 @@ export class Engine implements ContainerRuntime, Component {
 
   get running(): boolean {
     return this.#running;
+  }
+
+  /** What every call fails with at present. */
+  get refusal(): RuntimeError | undefined {
+    if (this.#running) return undefined;
+    if (this.#options.hasDaemon?.())
+      return new RuntimeError('Unimplemented', 'unknown service runtime.v1.RuntimeService');
+    return new RuntimeError(
+      'Unavailable',
+      'connection error: desc = "transport: Error while dialing: dial unix /run/containerd/containerd.sock: connect: connection refused"',
+    );
   }
 
   start(): void {
@@ -691,11 +704,8 @@ export class Engine implements ContainerRuntime, Component {
   }
 
   #check(): void {
-    if (!this.#running)
-      throw new RuntimeError(
-        'Unavailable',
-        'connection error: desc = "transport: Error while dialing: dial unix /run/containerd/containerd.sock: connect: connection refused"',
-      );
+    const { refusal } = this;
+    if (refusal) throw refusal;
   }
 
   #sandbox(id: string): Sandbox {

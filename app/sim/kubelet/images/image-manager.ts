@@ -164,7 +164,7 @@ async function pull({ container, state, runtime, clock, pulls, keyring, cause, e
     );
     return imageRef;
   } catch (error) {
-    if (!(error instanceof RuntimeError) || error.code === 'Unavailable') throw error;
+    if (!(error instanceof RuntimeError) || error.isRuntimeDown) throw error;
     state.failedAt = clock.now();
     state.retryAt = clock.now() + Math.min(FIRST_BACKOFF_MS * 2 ** state.failures, LAST_BACKOFF_MS);
     state.failures++;

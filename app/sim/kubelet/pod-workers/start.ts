@@ -72,7 +72,7 @@ export async function startContainer(options: StartOptions): Promise<void> {
   try {
     await runtime.startContainer(containerId, cause);
   } catch (error) {
-    if (!(error instanceof RuntimeError) || error.code === 'Unavailable') throw error;
+    if (!(error instanceof RuntimeError) || error.isRuntimeDown) throw error;
     const text = withoutCode(error);
     event('Warning', 'Failed', `Error: ${text}`);
     throw new StartFailed('RunContainerError', text);
@@ -179,7 +179,7 @@ async function create(
       event('Warning', 'Failed', `Error: ${error.message}`);
       throw new StartFailed('CreateContainerConfigError', error.message);
     }
-    if (!(error instanceof RuntimeError) || error.code === 'Unavailable') throw error;
+    if (!(error instanceof RuntimeError) || error.isRuntimeDown) throw error;
     event('Warning', 'Failed', `Error: ${withoutCode(error)}`);
     throw new StartFailed('CreateContainerError', withoutCode(error));
   }

@@ -1,3 +1,4 @@
+import type { RuntimeError } from '../../../container-runtime/cri.ts';
 import { posix } from 'node:path';
 import type { ApiClient } from '../../../client/api-client.ts';
 import type { Members } from '../../../etcd/members.ts';
@@ -31,7 +32,8 @@ export interface KubeadmNode {
   /** The kubeconfig, certificates and flags of a joined node, by path. */
   joinFiles(): Readonly<Record<string, string>>;
   isKubeletRunning(): boolean;
-  isRuntimeRunning(): boolean;
+  /** Undefined: the runtime answers. */
+  runtimeRefusal(): RuntimeError | undefined;
   stopKubelet(): void;
   restartKubelet(): void;
   pullImage(image: string): void;

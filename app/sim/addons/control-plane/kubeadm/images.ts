@@ -21,7 +21,7 @@ export function listImages(call: Call): void {
 
 /** `kubeadm config images pull` */
 export function pullImages(call: Call): void {
-  if (!call.node.isRuntimeRunning()) throw new KubeadmError('failed to create new CRI runtime service');
+  if (call.node.runtimeRefusal()) throw new KubeadmError('failed to create new CRI runtime service');
   for (const image of neededImages(call)) {
     call.node.pullImage(image);
     call.say(`[config/images] Pulled ${image}`);

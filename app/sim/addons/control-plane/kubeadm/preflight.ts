@@ -1,12 +1,18 @@
+import { connectionFailure, RuntimeError } from '../../../container-runtime/cri.ts';
 import { preflight, type Call } from './call.ts';
 
 const IP_FORWARD = '/proc/sys/net/ipv4/ip_forward';
 const CONTROL_PLANE_PORTS = [6443, 10259, 10257, 2379, 2380];
 const SOCKET = '/var/run/containerd/containerd.sock';
-const NO_RUNTIME =
-  'could not connect to the container runtime: failed to create new CRI runtime service: validate service connection: ' +
-  `validate CRI v1 runtime API for endpoint "unix://${SOCKET}": rpc error: code = Unavailable desc = connection error: ` +
-  `desc = "transport: Error while dialing: dial unix ${SOCKET}: connect: no such file or directory"`;
+const NO_SOCKET = new RuntimeError(
+  'Unavailable',
+  `connection error: desc = "transport: Error while dialing: dial unix ${SOCKET}: connect: no such file or directory"`,
+);
+
+function runtimeFailure(refusal: RuntimeError): string {
+  const failure = connectionFailure(refusal.code === 'Unavailable' ? NO_SOCKET : refusal, SOCKET);
+  return `could not connect to the container runtime: failed to create new CRI runtime service: ${failure}`;
+}
 
 export const isListening = ({ process }: Call, port: number): boolean =>
   process.world.network.sockets.some(({ state, local }) => state === 'LISTEN' && local.port === port);
@@ -30,7 +36,8 @@ export function checkHost(call: Call, paths: readonly string[], more: ReadonlyMa
     );
   if (!files.exists('/etc/systemd/system/multi-user.target.wants/kubelet.service'))
     say("\t[WARNING Service-kubelet]: kubelet service is not enabled, please run 'systemctl enable kubelet.service'");
-  if (!node.isRuntimeRunning()) for (const check of ['CRI', 'ContainerRuntimeVersion']) failures.set(check, NO_RUNTIME);
+  const refusal = node.runtimeRefusal();
+  if (refusal) for (const check of ['CRI', 'ContainerRuntimeVersion']) failures.set(check, runtimeFailure(refusal));
   for (const [check, message] of existingFileFailures(call, paths)) failures.set(check, message);
   if (files.readText(IP_FORWARD).trim() !== '1')
     failures.set(`FileContent-${IP_FORWARD.replaceAll('/', '-')}`, `${IP_FORWARD} contents are not set to 1`);
