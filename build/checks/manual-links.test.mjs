@@ -37,7 +37,9 @@ function outlineOf(markdown) {
 const docs = readdirSync(path.join(ROOT, 'docs'), { recursive: true, encoding: 'utf8' })
   .filter((file) => file.endsWith('.md'))
   .map((file) => `docs/${file.replaceAll(path.sep, '/')}`);
-const outlines = new Map(['README.md', 'labs/README.md', ...docs].map((page) => [page, outlineOf(read(page))]));
+const outlines = new Map(
+  ['README.md', 'CONTRIBUTING.md', 'labs/README.md', ...docs].map((page) => [page, outlineOf(read(page))]),
+);
 
 /** @param {string} page @param {string} link @returns {boolean} */
 function leadsSomewhere(page, link) {
