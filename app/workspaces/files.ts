@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readdirSync } from 'node:fs';
 import { lstat, readdir } from 'node:fs/promises';
 import path from 'node:path';
-import { replacePaths, type Move } from '../base/files/replace.ts';
+import { asideOf, discard, replacePaths, type Move } from '../base/files/replace.ts';
 
 /** The regular files below a folder, as relative paths with forward slashes. Links are not followed. */
 export function listFiles(folder: string): string[] {
@@ -29,4 +29,5 @@ export function moveOver(moves: readonly Move[]): void {
   const possible = moves.filter(([from]) => existsSync(from));
   for (const [, to] of possible) mkdirSync(path.dirname(to), { recursive: true, mode: 0o700 });
   replacePaths(possible);
+  for (const [, to] of moves) if (existsSync(to)) discard(asideOf(to));
 }

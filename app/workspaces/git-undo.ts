@@ -1,12 +1,12 @@
 // The Git repositories' share of a workspace's undo copy.
 import { cpSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import type { Move } from '../base/files/replace.ts';
+import { isAside, type Move } from '../base/files/replace.ts';
 import type { WorkspaceFolders } from './store.ts';
 
 export const REMOTES = 'cluster/git';
 const WORKING_COPY = 'working-copy';
-const WHOLE = { recursive: true, verbatimSymlinks: true };
+const WHOLE = { recursive: true, verbatimSymlinks: true, filter: (file: string) => !isAside(file) };
 
 /** A repository that the learner made in the folder has no such section, and is left alone. */
 function isChaptersWorkingCopy(files: string): boolean {

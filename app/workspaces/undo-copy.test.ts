@@ -71,6 +71,19 @@ test('an undo succeeds although what it replaced cannot be deleted', () => {
   vi.spyOn(fs, 'rmSync').mockImplementation(busy);
   copy.restore(() => {});
   expect(contents()).toEqual(expect.arrayContaining(before));
+  expect(copy.read(), 'what is still offered').toBeUndefined();
+});
+
+test.each([
+  ['a reset', 'state/a/undo/working-copy'],
+  ['an undo', 'workspaces/a'],
+])('the history that %s had set aside when it was killed does not stay among the files', (_, folder) => {
+  const before = contents();
+  reset();
+  writeWhole(path.join(data, folder, '..git.replaced/HEAD'), '');
+  if (folder === 'workspaces/a') fs.rmSync(path.join(data, folder, '.git'), { recursive: true });
+  copy.restore(() => {});
+  expect(contents()).toEqual(before);
 });
 
 test('a file never replaces a folder', () => {

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, statSync, truncateSync } from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
 import { writeWhole } from '../base/files/index.ts';
@@ -65,8 +65,16 @@ export class UndoCopy {
     restoreWorkingFiles(this.#folders);
     const savedFiles = path.join(undo, 'files');
     copyFiles(listFiles(savedFiles), savedFiles, files);
-    // Without its note, a half-deleted copy is not offered again.
-    discard(path.join(undo, 'undo.json'));
+    this.#spend();
+  }
+
+  /** A busy copy may not be deleted, but it must never be offered again: it would overwrite later work. */
+  #spend(): void {
+    const { undo } = this.#folders;
+    const note = path.join(undo, 'undo.json');
+    discard(note);
+    // A scanner that keeps a file from being deleted or renamed still lets it be written.
+    if (existsSync(note)) truncateSync(note);
     discard(undo);
   }
 }

@@ -24,7 +24,7 @@ export function replacePaths(moves: readonly Move[]): void {
   try {
     for (const [index, [from, to]] of moves.entries()) {
       if (mustStepAside(from, to, index === moves.length - 1)) {
-        const aside = path.join(path.dirname(to), `.${path.basename(to)}.replaced`);
+        const aside = asideOf(to);
         discard(aside);
         move(to, aside);
         replaced.push(aside);
@@ -37,6 +37,12 @@ export function replacePaths(moves: readonly Move[]): void {
   }
   for (const aside of replaced) discard(aside);
 }
+
+/** Where a file or folder waits while it is being replaced. A kill leaves it there. */
+export const asideOf = (target: string): string =>
+  path.join(path.dirname(target), `.${path.basename(target)}.replaced`);
+
+export const isAside = (file: string): boolean => /^\..+\.replaced$/.test(path.basename(file));
 
 export const replacePath = (from: string, to: string): void => replacePaths([[from, to]]);
 
