@@ -1,6 +1,7 @@
 import { lstat, readdir, readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
 import { parseDockerIgnore } from '../base/files/docker-ignore.ts';
+import { decodeTextFile } from '../base/text/text-format.ts';
 import type { BuildRequest, ContextFile } from '../cluster/own-images.ts';
 
 const MAX_ENTRIES = 20_000;
@@ -41,7 +42,5 @@ async function readText(file: string): Promise<string | undefined> {
   const stats = await stat(file).catch(() => undefined);
   if (!stats?.isFile()) return undefined;
   if (stats.size > MAX_TEXT_BYTES) throw new Error(`${file} is larger than 256 KiB`);
-  const bytes = await readFile(file);
-  // Windows PowerShell writes UTF-16.
-  return new TextDecoder(bytes[0] === 0xff ? 'utf-16le' : 'utf-8').decode(bytes).replaceAll('\r\n', '\n');
+  return decodeTextFile(path.basename(file), await readFile(file)).text;
 }

@@ -46,6 +46,22 @@ describe('lab image build', { timeout: 60_000 }, () => {
     expect(await build('-q -t quiet:v2', { Dockerfile: 'FROM busybox\nRUN false' })).toContain('Step 2/2');
   });
 
+  it('reads a Dockerfile in UTF-16 of either byte order, and names an encoding that it would garble', async () => {
+    const text = 'FROM busybox\nRUN echo Grüße';
+    const littleEndian = Buffer.from(`\uFEFF${text}`, 'utf16le');
+    for (const Dockerfile of [littleEndian, Buffer.from(littleEndian).swap16()])
+      expect(await build('-t wide:v1', { Dockerfile })).toContain('\nGrüße\n');
+    expect(await build('-t old:v1', { Dockerfile: Buffer.from(text, 'latin1') })).toMatch(
+      /Dockerfile is not UTF-8 text: line 2 .* Windows-1252[^]*Save it as UTF-8/,
+    );
+    expect(await build('-t bare:v1', { Dockerfile: Buffer.from(text, 'utf16le') })).toContain('byte order mark');
+  });
+
+  it('ends a step that writes without end at a stated limit', async () => {
+    const output = await build('-t endless:v1', { Dockerfile: 'FROM busybox\nRUN yes > /f' });
+    expect(output).toContain('a RUN step longer than 120 seconds');
+  });
+
   it('runs stages, arguments, packages and users from a file with CRLF and a BOM', async () => {
     const Dockerfile = `\uFEFFARG BASE=alpine
 FROM busybox AS make

@@ -1,3 +1,4 @@
+import { OrreryError } from '../errors/index.ts';
 import { withLineEndsOf } from './line-ends.ts';
 
 /** How a text file is stored. Saving keeps it. */
@@ -25,6 +26,22 @@ export function decodeText(bytes: Buffer): { text: string; format: TextFormat } 
   const hasBom = raw.startsWith(BOM);
   const stored = raw.slice(hasBom ? 1 : 0);
   return { text: stored.replaceAll(/\r\n?/g, '\n'), format: { encoding, hasBom, stored } };
+}
+
+/** As `decodeText`. @throws `not-text`, naming the file and what its encoding seems to be */
+export function decodeTextFile(name: string, bytes: Buffer): { text: string; format: TextFormat } {
+  const decoded = decodeText(bytes);
+  if (decoded) return decoded;
+  throw new OrreryError('not-text', `${name} is not UTF-8 text: ${otherEncoding(bytes)}.`, {
+    remedy: 'Save it as UTF-8, and try again.',
+  });
+}
+
+function otherEncoding(bytes: Buffer): string {
+  if (bytes.includes(0)) return 'it is binary, UTF-32, or UTF-16 without a byte order mark';
+  const garbled = bytes.toString();
+  const line = garbled.slice(0, garbled.indexOf('\uFFFD')).split('\n').length;
+  return `line ${line} has a character in another encoding, such as Windows-1252`;
 }
 
 export function encodeText(text: string, format: TextFormat | undefined): Buffer {

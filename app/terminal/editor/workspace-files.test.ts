@@ -62,7 +62,7 @@ test.skipIf(process.platform === 'win32')('saving keeps links and permissions', 
 test('binary, huge and outside files are refused', () => {
   writeFileSync(onDisk('binary'), Buffer.of(0x89, 0, 1));
   writeFileSync(onDisk('huge'), 'x'.repeat(3_000_000));
-  expect(() => files.read(ref('binary'))).toThrow('not a UTF-8');
+  expect(() => files.read(ref('binary'))).toThrow('not UTF-8');
   expect(() => files.read(ref('huge'))).toThrow('2 MiB');
   expect(() => files.read(ref('sub/../../a'))).toThrow('outside');
   expect(() => files.read(ref(onDisk('a')))).toThrow('outside');

@@ -26,7 +26,7 @@ import {
 } from '../../contracts/ipc/editor.ts';
 import type { WorkspaceFolder } from '../../contracts/ipc/index.ts';
 import { workspaceFolder } from '../workspace-folder.ts';
-import { decodeText, encodeText, type TextFormat } from '../../base/text/text-format.ts';
+import { decodeText, decodeTextFile, encodeText, type TextFormat } from '../../base/text/text-format.ts';
 
 const MAX_LISTED = 1_000;
 const HIDDEN = /^(\.git|\.DS_Store|node_modules|\..*\.sw[a-p])$/;
@@ -70,8 +70,7 @@ export class WorkspaceFiles {
   read(ref: FileRef): DiskContent {
     const bytes = readBytes(this.#resolve(ref));
     if (!bytes) return { text: '' };
-    const decoded = decodeText(bytes);
-    if (!decoded) throw new OrreryError('not-text', `${ref.path} is not a UTF-8 or UTF-16 text file.`);
+    const decoded = decodeTextFile(ref.path, bytes);
     return { text: decoded.text, version: versionOf(bytes), ...loneCrIn(decoded.format) };
   }
 

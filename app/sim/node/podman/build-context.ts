@@ -1,5 +1,6 @@
 import path from 'node:path';
 import { parseDockerIgnore } from '../../../base/files/docker-ignore.ts';
+import { decodeTextFile } from '../../../base/text/text-format.ts';
 import type { BuildRequest, ContextFile } from '../../../cluster/own-images.ts';
 import type { FileSystem } from '../../linux/filesystem/filesystem.ts';
 import { NotSimulatedError } from '../../linux/processes/not-simulated.ts';
@@ -32,6 +33,6 @@ export function readBuildContext(
     if (type === 'file' && isIncluded)
       files.push({ path: relative, mode: mode & 0o777, sizeBytes: size, read: () => Promise.resolve(disk.read(file)) });
   }
-  const text = disk.readText(source).replaceAll('\r\n', '\n');
+  const { text } = decodeTextFile(path.posix.basename(source), Buffer.from(disk.read(source)));
   return { folder, files, dockerfile: { path: path.posix.relative(folder, source), text } };
 }
