@@ -32,6 +32,16 @@ const present = {
 /** The latest command's beats, what else there is to say, and the line. */
 const CASES: Record<string, [object[], object, string]> = {
   'the last word': [[created('good'), ready('good')], {}, 'good is ready'],
+  'an object that the filter hides': [
+    [created('good'), ready('good')],
+    { scope: { namespace: 'shop' } },
+    'You changed Pod good in the namespace default, but the namespace filter shows only shop.',
+  ],
+  'an object that the filter shows': [
+    [created('good'), ready('good')],
+    { scope: { namespace: 'default' } },
+    'good is ready',
+  ],
   'a failure that remains': [[fails('bad'), ready('good')], {}, 'bad fails'],
   'a failure that has passed': [[fails('good'), ready('good')], {}, 'good is ready'],
   'a failure that something else ended': [[fails('good')], {}, ''],
@@ -70,6 +80,6 @@ const CASES: Record<string, [object[], object, string]> = {
 };
 
 test.each(Object.entries(CASES))('%s', (_name, [beats, rest, text]) => {
-  const journey = { command: 'kubectl apply', beats, ghosts: 'ghosts' in rest ? rest.ghosts : [] };
+  const journey = { command: 'kubectl apply', effect: 'changed', beats, ghosts: 'ghosts' in rest ? rest.ghosts : [] };
   expect(lineOf({ present, sentences: {}, journey, ...rest } as unknown as LineInput).text).toBe(text);
 });

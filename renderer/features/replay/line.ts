@@ -1,6 +1,8 @@
 // What the line under the map says. It belongs to the latest command, and is true now.
 import type { JourneyView } from '../../../app/contracts/explain/journey.ts';
+import type { Scope } from '../../../app/contracts/explain/scope.ts';
 import type { Sentences } from '../../../app/shared/map/sentences.ts';
+import { isInScope } from '../../../app/shared/namespaces.ts';
 import { commandWithoutValues } from './command-title.ts';
 import { conclusionOf, type Conclusion, type Present } from './conclusion.ts';
 
@@ -12,7 +14,9 @@ export interface LineInput {
   /** The beat or hop that the picture shows. */
   readonly told?: Pick<Conclusion, 'summary' | 'inferred'> | undefined;
   /** The latest command, unless it is still being told or a step's set-up has outdated it. */
-  readonly journey?: Pick<JourneyView, 'command' | 'beats' | 'ghosts'> | undefined;
+  readonly journey?: Pick<JourneyView, 'command' | 'effect' | 'beats' | 'ghosts'> | undefined;
+  /** The namespaces that the views show. */
+  readonly scope?: Scope | undefined;
   /** A command on a node has followed it. */
   readonly isSuperseded?: boolean;
   readonly showsHops?: boolean;
@@ -56,6 +60,7 @@ export function lineOf(input: LineInput): Line {
     overlay?.weight === 'urgent' && remark(overlay.text),
     gates?.isRefused && (remark(gates.sentence) ?? failure),
     overlay?.weight === 'request' && remark(overlay.text),
+    remark(journey && input.scope && filteredOut(journey, input.scope)),
     wait && { source: 'wait', text: withAside(wait.sentence, aside || undefined) },
     overlay?.weight === 'running' && remark(endingOn(overlay.text, conclusion?.remains ? failure : undefined)),
     failure,
@@ -68,6 +73,19 @@ export function lineOf(input: LineInput): Line {
     remark(overlay?.text),
   ];
   return byImportance.find((line): line is Line => Boolean(line)) ?? { source: 'remark', text: '' };
+}
+
+/** Otherwise the command would seem to have done nothing. */
+function filteredOut({ effect, beats }: Pick<JourneyView, 'effect' | 'beats'>, scope: Scope): string | undefined {
+  if (effect !== 'changed' || scope.namespace === undefined) return undefined;
+  const hidden = beats
+    .filter(({ cause, failed }) => cause === 'you' && !failed)
+    .flatMap(({ effects }) => effects)
+    .find(({ kind, namespace }) => namespace && !isInScope(namespace, scope, kind));
+  return (
+    hidden &&
+    `You changed ${hidden.kind} ${hidden.name} in the namespace ${hidden.namespace}, but the namespace filter shows only ${scope.namespace}.`
+  );
 }
 
 const remark = (text: string | undefined): Line | undefined => (text ? { source: 'remark', text } : undefined);

@@ -63,6 +63,7 @@
       problem: picture.problem ?? journeys.message,
       told: toldBy(picture),
       journey: isOffered && !journeys.isOutdated && !picture.isBehind ? journey : undefined,
+      scope: map.scope,
       isSuperseded: (journey?.id ?? 0) <= beforeNodeCommand,
       showsHops: journeys.unit === 'hop',
       // An overlay with nothing to draw has to say why.
