@@ -25,6 +25,7 @@ const DEFECT_MESSAGE = 'This is a fault in Orrery. Help → Copy diagnostics has
 /** The headings of refusals that are no failure, by their code. */
 const ORDINARY_CONDITIONS: Readonly<Record<string, string>> = {
   'no-round': 'Nothing to practise',
+  'no-service': 'Visitors have nowhere to go',
   'no-undo': 'Nothing to undo',
   'incident-open': 'One incident at a time',
   'exam-running': 'Your exam is still running',

@@ -1,5 +1,5 @@
 import type { TrafficTarget, TrafficView } from '../../../app/contracts/explain/traffic.ts';
-import type { Bridge } from '../../bridge/bridge.ts';
+import { RequestError, type Bridge } from '../../bridge/bridge.ts';
 import { inGroup, type Command } from '../../state/commands.svelte.ts';
 import { notices } from '../../state/notices.svelte.ts';
 import type { WorkspaceSession } from '../../workspace/session.svelte.ts';
@@ -10,7 +10,7 @@ export function visitorCommands(bridge: Bridge, { stage, rehearsal }: WorkspaceS
   const withTarget = (act: (target: TrafficTarget, state: TrafficView['state']) => unknown) => () =>
     notices.attempt(async () => {
       const { target, state } = await bridge.request('traffic:view', {});
-      if (!target) throw new Error('Visitors have nowhere to go. Create a Service first.');
+      if (!target) throw new RequestError({ code: 'no-service', message: 'Create a Service first.' });
       stage.showOverlay('traffic');
       await act(target, state);
     });
