@@ -1,3 +1,4 @@
+import { OrreryError } from '../base/errors/index.ts';
 import type { Notice } from '../contracts/ipc/index.ts';
 import type { Chapter, Step, StepState } from '../contracts/lab/index.ts';
 import { evaluateOver, withoutBigInts } from './checks/expression.ts';
@@ -49,6 +50,21 @@ function stepsMoved(steps: readonly string[], laterHalves: readonly LaterHalf[])
   };
 }
 
+/** An action was aimed at an object or a component that does not exist. */
+const lacksSubject = (error: unknown): error is OrreryError =>
+  error instanceof OrreryError && ['missing-object', 'unknown-part', 'no-container'].includes(error.code);
+
+function notSetUp(reason: string): Notice {
+  return {
+    id: 'step-not-set-up',
+    severity: 'info',
+    title: 'This step builds on steps that you skipped',
+    message: `It could not be set up: ${reason}`,
+    remedy: 'Go back and choose Resume step on each of them, or skip this step too.',
+    isAboutObjects: true,
+  };
+}
+
 export const isActive = (step: Step, stateOf: StateOf): boolean =>
   stateOf(step.id) === 'open' && step.needs.every((id) => stateOf(id) !== 'open');
 
@@ -58,6 +74,8 @@ export class Scene {
   readonly #context: () => ActionContext & CheckContext;
   readonly #notify: (notice: Notice) => void;
   readonly #laterHalves: readonly LaterHalf[];
+  /** The steps that lacked what a skipped one would have made. Each is tried again only while it is open. */
+  readonly #lacking = new Set<string>();
   note: ChapterNote;
 
   constructor(
@@ -120,22 +138,27 @@ export class Scene {
       await this.#revert(id, last !== undefined && stateOf(last.id) === 'done');
     }
     const begun = active.filter(({ id }) => !waiting.has(id));
-    const unprepared = this.#withNeeded(begun).filter(({ id, setup }) => setup && !note.prepared.includes(id));
+    const unprepared = this.#withNeeded(begun)
+      .filter(({ id, setup }) => setup && !note.prepared.includes(id))
+      .filter(({ id }) => !this.#lacking.has(id) || stateOf(id) === 'open');
     const missing = [...new Set(begun.flatMap((step) => step.faults))].filter((id) => !note.injected.includes(id));
     const moved = this.#movedSteps();
     if (moved.length > 0) this.#notify(stepsMoved(moved, this.#laterHalves));
     note.states = Object.fromEntries(steps.map(({ id }) => [id, stateOf(id)]));
     try {
-      for (const { id, setup = [] } of unprepared) {
-        await act(setup, this.#context());
-        note.prepared.push(id);
+      for (const step of unprepared) {
+        await this.#prepare(step, stateOf, async () => {
+          await act(step.setup ?? [], this.#context());
+          note.prepared.push(step.id);
+        });
       }
       for (const id of missing) {
-        note.footprints[id] = await injectFault(
-          faults.find((fault) => fault.id === id)!,
-          this.#context(),
-        );
-        note.injected.push(id);
+        const step = begun.find((one) => one.faults.includes(id))!;
+        const fault = faults.find((one) => one.id === id)!;
+        await this.#prepare(step, stateOf, async () => {
+          note.footprints[id] = await injectFault(fault, this.#context());
+          note.injected.push(id);
+        });
       }
     } finally {
       this.save();
@@ -172,6 +195,18 @@ export class Scene {
     this.note.latched = this.note.latched.filter((key) => !isOfSteps(key));
     for (const key of Object.keys(this.note.firstHints).filter(isOfSteps)) delete this.note.firstHints[key];
     for (const id of steps) delete this.note.captured[id];
+  }
+
+  /** What a skipped step would have made can be missing. The chapter then goes on, and the next `follow` tries again. */
+  async #prepare(step: Step, stateOf: StateOf, work: () => Promise<void>): Promise<void> {
+    try {
+      await work();
+    } catch (error) {
+      const followsSkip = this.#withNeeded([step]).some(({ id }) => stateOf(id) !== 'done' && id !== step.id);
+      if (!followsSkip || !lacksSubject(error)) throw error;
+      this.#lacking.add(step.id);
+      if (stateOf(step.id) === 'open') this.#notify(notSetUp(error.message));
+    }
   }
 
   async #revert(id: string, isSolved: boolean): Promise<void> {

@@ -119,7 +119,8 @@ async function patch({ ref, name, object }: Target, { cluster, signal }: ActionC
   const strategic = await send('strategic-merge-patch');
   // Custom resources take no strategic merge patch.
   const { code, body } = strategic.code === 415 ? await send('merge-patch') : strategic;
-  if (code === 404) throw new Error(`${object.kind} ${name} is needed here, but does not exist.`);
+  if (code === 404)
+    throw new OrreryError('missing-object', `${object.kind} ${name} is needed here, but does not exist.`);
   if (code >= 300) throw new Error(`${object.kind} ${name} could not be patched: ${body}`);
 }
 
