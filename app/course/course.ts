@@ -10,6 +10,7 @@ import { figureProblems } from './figures/figures.ts';
 import { formatProblem } from './loader/front-matter.ts';
 import { loadGlossary } from './loader/glossary.ts';
 import {
+  inListedOrder,
   loadChapter,
   numberOf,
   scanChapters,
@@ -109,8 +110,11 @@ export class Course implements Disposable {
       const links = (this.#links ??= docsLinks(this.#root)).get(loaded.chapter.id);
       return { ...summaryOf(loaded, known, !cluster || whyElsewhere(loaded.chapter, cluster) === undefined), links };
     };
-    const builtIn = [...this.#builtIn.chapters.map(summarize), ...this.#builtIn.broken.map(brokenSummary)];
-    return [...builtIn.sort((a, b) => a.number - b.number), ...this.#custom.map(summarize)];
+    const builtIn = [
+      ...this.#builtIn.chapters.map((loaded) => ({ ...loaded, summary: summarize(loaded) })),
+      ...this.#builtIn.broken.map(brokenSummary).map((summary) => ({ number: summary.number, summary })),
+    ];
+    return [...inListedOrder(builtIn).map(({ summary }) => summary), ...this.#custom.map(summarize)];
   }
 
   /** Adds the chapters of a folder, and reloads them whenever one is saved. Undefined closes the folder. */
@@ -151,7 +155,7 @@ export class Course implements Disposable {
     const isOther = (one: { folder: string }): boolean => one.folder !== folder;
     try {
       this.#builtIn = {
-        chapters: [...this.#builtIn.chapters.filter(isOther), loadChapter(folder)].sort((a, b) => a.number - b.number),
+        chapters: inListedOrder([...this.#builtIn.chapters.filter(isOther), loadChapter(folder)]),
         broken: this.#builtIn.broken.filter(isOther),
       };
     } catch (error) {
@@ -173,7 +177,7 @@ export class Course implements Disposable {
       const lastGood = this.#custom.filter((old) => broken.some((one) => one.folder === old.folder));
       const taken = new Set(this.#builtIn.chapters.map(({ chapter }) => chapter.id));
       const custom: LoadedChapter[] = [];
-      for (const loaded of [...chapters, ...lastGood].sort((a, b) => a.number - b.number)) {
+      for (const loaded of inListedOrder([...chapters, ...lastGood])) {
         const { id } = loaded.chapter;
         if (taken.has(id) || /^playground(-|$)/.test(id)) {
           problems.push({

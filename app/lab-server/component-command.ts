@@ -1,14 +1,15 @@
+import { componentsNamed } from '../cluster/component-groups.ts';
 import type { LabCommand } from './command.ts';
 
 export const componentCommand: LabCommand = {
   section: 'control',
   usage: [
     'lab component list                 List the components and their state',
-    'lab component stop|start NAME      Stop or start one, such as kube-scheduler',
+    'lab component stop|start NAME...   Stop or start them, such as kube-scheduler, kubelet or control-plane',
   ],
   needs: 'components',
   assistance: ([verb]) => (verb === 'list' ? 'tool' : verb === 'start' ? 'repair' : 'power'),
-  async run([verb, name], { cluster, explanations, gate }) {
+  async run([verb, ...names], { cluster, explanations, gate }) {
     const components = cluster.capability('components');
     if (!components) throw new Error('the components of this cluster cannot be stopped or started');
     if (verb === 'list') {
@@ -22,10 +23,29 @@ export const componentCommand: LabCommand = {
         )
         .join('\n');
     }
-    if ((verb !== 'start' && verb !== 'stop') || name === undefined)
+    if ((verb !== 'start' && verb !== 'stop') || names.length === 0)
       throw new Error(`usage: lab component list, start NAME or stop NAME`);
-    explanations.journeys.during(`lab component ${verb} ${name}`, () => components[verb](name));
-    await components.settled?.();
-    return `${name} ${verb === 'start' ? 'started' : 'stopped'}`;
+    const ids = [...new Set(names.flatMap((name) => componentsNamed(name, cluster)))];
+    const switched: string[] = [];
+    const outcomes: Promise<void>[] = [];
+    const switchAll = (): void => {
+      for (const id of ids) {
+        components[verb](id);
+        switched.push(`${id} ${verb === 'start' ? 'started' : 'stopped'}`);
+        outcomes.push(components.settled?.() ?? Promise.resolve());
+      }
+    };
+    const stopped = components.list().flatMap(({ id, running }) => (running ? [] : id));
+    const late = verb === 'start' && ids.includes('etcd') && stopped.includes('etcd') ? ['etcd'] : [];
+    try {
+      explanations.journeys.during(`lab component ${verb} ${names.join(' ')}`, switchAll, late);
+    } catch (error) {
+      // The learner must know of the switches that did work.
+      if (switched.length > 0) (error as Error).message += ` Before that: ${switched.join(', ')}.`;
+      throw error;
+    } finally {
+      await Promise.all(outcomes);
+    }
+    return switched.join('\n');
   },
 };

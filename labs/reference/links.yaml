@@ -1,6 +1,7 @@
 # Pages under https://kubernetes.io/docs/ on each chapter's topic. A task shows them when none are derived from its solution.
 first-app: { Deployments: concepts/workloads/controllers/deployment, Services: concepts/services-networking/service }
 manifests: { Objects: concepts/overview/working-with-objects, Labels and selectors: concepts/overview/working-with-objects/labels, Namespaces: concepts/overview/working-with-objects/namespaces }
+switch-it-on: { Components: concepts/overview/components }
 two-halves: { Components: concepts/overview/components, Cluster architecture: concepts/architecture }
 the-only-door: { The Kubernetes API: concepts/overview/kubernetes-api, Controlling access: concepts/security/controlling-access }
 the-only-memory: { Operating etcd: tasks/administer-cluster/configure-upgrade-etcd }

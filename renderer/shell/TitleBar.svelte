@@ -81,6 +81,7 @@
       hosts={app.hosts}
       paused={app.time.paused}
       isLive={app.workspaces.isLive}
+      switches={app.chapter?.switches}
       discreetText={hasMap ? undefined : whyNoMap}
     />
   {/if}

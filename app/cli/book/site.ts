@@ -1,9 +1,8 @@
 // The pages of the book's website, as data.
-import type { Block } from '../../contracts/lab/index.ts';
 import type { PageLink, SiteMap, SitePage, SitePlan } from '../../contracts/lab/site.ts';
 import { Course, emptyChapter } from '../../course/index.ts';
 import { formatProblem } from '../../course/loader/front-matter.ts';
-import { figureProblems } from '../../course/figures/figures.ts';
+import { figureProblems, withFigures } from '../../course/figures/figures.ts';
 import { summaryOf } from '../../course/run/views.ts';
 import { TaskLibrary } from '../../practice/index.ts';
 import { GOALS } from '../../shared/goals/goals.ts';
@@ -14,7 +13,7 @@ import type { LinkedDocument } from './site-search.ts';
 import { whatIfPage } from './what-if-page.ts';
 
 /** The index shows this chapter's first figure. */
-const SAMPLE_CHAPTER = 'a-service-is-a-query';
+const SAMPLE_CHAPTER = 'switch-it-on';
 
 interface Site {
   readonly map: SiteMap;
@@ -61,7 +60,9 @@ const withLinks = (page: SitePage, linkOf: (id: string) => string): SitePage =>
   ) as SitePage;
 
 function indexPage(course: Course, plans: readonly SitePlan[]): SitePage {
-  const sample = course.reading(SAMPLE_CHAPTER).blocks.find((block): block is Block => block.type === 'figure');
+  const { blocks, folder } = course.find(SAMPLE_CHAPTER);
+  const figures = blocks.flatMap((block) => (block.type === 'figure' ? { type: block.type, id: block.id } : []));
+  const [sample] = withFigures(figures.slice(0, 1), folder);
   return {
     link: 'index.html',
     title: 'See how Kubernetes really works',

@@ -19,7 +19,7 @@ export async function mapStateAt(
   bench: Bench,
   heldBack: HeldBack = [],
 ): Promise<MapState> {
-  const { steps: all, enlarges } = bench.run.view();
+  const { steps: all, enlarges, switches } = bench.run.view();
   const index = all.findIndex(({ id }) => id === stepId);
   const steps = all.map((step, position): StepView => ({ ...step, state: position < index ? 'done' : 'open' }));
   const reached = steps.slice(0, index + 1);
@@ -27,7 +27,7 @@ export async function mapStateAt(
   const asked = withOverlaysFor(details, reached.map(overlaysOf).findLast((overlays) => overlays !== undefined) ?? []);
   const taught = componentsInQuestion(steps, [...subject, inside]);
   const query: MapQuery = {
-    overlays: taught.length > 0 ? ['components', ...asked] : asked,
+    overlays: taught.length > 0 || switches ? ['components', ...asked] : asked,
     scope: SCOPE,
     subject,
     details,
@@ -40,7 +40,7 @@ export async function mapStateAt(
   const cluster = { ...snapshotOf(bench.cluster, new PastObjects(objects.all()).cluster()), version: '', revision: 0 };
   return mapStateOf(
     query,
-    { cluster, heldBack, enlarges, taught: taught.length > 0 ? taught : undefined },
+    { cluster, heldBack, enlarges, switches, taught: taught.length > 0 ? taught : undefined },
     await answersTo(query, bench),
   );
 }

@@ -1,6 +1,6 @@
 // Nothing is needed that was not taught: the flags and manifest fields of each solution, in each goal's order.
 import type { Block, SolutionLine } from '../../contracts/lab/index.ts';
-import { loadFigure } from '../../course/figures/figures.ts';
+import { folderOfFigure, loadFigure } from '../../course/figures/figures.ts';
 import type { LoadedChapter } from '../../course/index.ts';
 import { chapterIdsOf, type Goal } from '../../shared/goals/goal.ts';
 
@@ -16,7 +16,7 @@ function codeOf(block: Block, folder: string): string[] {
   if (block.type === 'command') return [block.command];
   if ('html' in block) return block.html.match(/(?<=<code[^>]*>)[^<]+/g) ?? [];
   if (block.type !== 'figure') return [];
-  const { slots = [], choices = [] } = loadFigure(folder, block.id).figure ?? {};
+  const { slots = [], choices = [] } = loadFigure(folderOfFigure(folder, block), block.id).figure ?? {};
   const drawn = slots.flat().flatMap((drawing) => {
     if (drawing.type !== 'text') return JSON.stringify(drawing).match(/(?<=`)[^`]+(?=`)|(?<="detail":\[)[^\]]+/g) ?? [];
     return drawing.lines.map(({ pieces }) => pieces.map(({ text }) => text).join(''));

@@ -86,10 +86,12 @@ async function isNamed({ inject }: Fault, bench: Bench): Promise<boolean> {
   return false;
 }
 
-/** A chapter may leave something broken on purpose. An alarm is false unless Kubernetes' own status confirms it. */
+/** A chapter may leave something broken on purpose. An alarm is false unless a status or a switch confirms it. */
 async function falseAlarms(bench: Bench): Promise<string[]> {
   const context = await bench.explanations.why.investigation();
-  const isConfirmed = ({ object: ref }: Finding): boolean => {
+  const parts = bench.run.chapter.switches ? (bench.cluster.capability('components')?.list() ?? []) : [];
+  const isConfirmed = ({ object: ref, component }: Finding): boolean => {
+    if (parts.some(({ id, running }) => id === component && !running)) return true;
     const object = ref && context.objects.get(ref);
     if (!object) return false;
     const hasFailed = ['Failed', 'ReplicaFailure'].some((type) => conditionOf(object, type)?.status === 'True');

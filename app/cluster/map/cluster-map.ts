@@ -3,7 +3,9 @@ import { DisposableStore, Emitter, type Disposable } from '../../base/lifecycle/
 import type { ClusterSnapshot } from '../../contracts/ipc/map.ts';
 import type { EndpointSlice, KubeObject, Node, Pod, Service, Stored } from '../../contracts/k8s/index.ts';
 import type { Cluster, ResourceRef, TableRow } from '../cluster.ts';
+import { lastStoredObjects } from '../last-stored.ts';
 import { Leaders } from './leaders.ts';
+import { drawnCells } from './printed-status.ts';
 import { snapshotOf, type DrawnObjects } from './snapshot.ts';
 import { nodeViews, podViews, serviceViews } from './views.ts';
 import { WANTED_KINDS, wantedViews } from '../descriptions/wanted.ts';
@@ -61,7 +63,14 @@ export class ClusterMap implements Disposable {
     this.#cluster = cluster;
     this.#clock = clock;
     this.#leaders = this.#life.add(new Leaders(cluster, () => this.#changed()));
-    this.#life.add(cluster.onDidChangeStatus(() => this.#changed()));
+    let wasStarting = false;
+    const statusListener = cluster.onDidChangeStatus(({ state }) => {
+      // A reset or a rewind can also lead to a cluster without an API server.
+      if (wasStarting && state !== 'starting') this.#startFromStored();
+      wasStarting = state === 'starting';
+      this.#changed();
+    });
+    this.#life.add(statusListener);
     const components = cluster.capability('components');
     if (components) this.#life.add(components.onDidChange(() => this.#changed()));
     const machines = cluster.capability('machines');
@@ -78,6 +87,7 @@ export class ClusterMap implements Disposable {
   async start(): Promise<void> {
     if (this.#isDisposed) return;
     this.#watchCaptions();
+    this.#startFromStored();
     const { client } = this.#cluster;
     const firstAnswers: Promise<void>[] = [];
     const keep = <T>(ref: ResourceRef, take: (rows: Rows<T>) => void): void => {
@@ -118,6 +128,24 @@ export class ClusterMap implements Disposable {
       this.#life.add({ dispose: finish });
       void Promise.all(firstAnswers).then(finish);
     });
+  }
+
+  /** Without an API server, no list will come. */
+  #startFromStored(): void {
+    const stored = lastStoredObjects(this.#cluster) as readonly Stored<KubeObject>[] | undefined;
+    if (!stored) return;
+    const rowsOf = <T>(kind: string): Rows<T> =>
+      new Map(
+        stored
+          .filter((object) => object.kind === kind)
+          .map((object) => [object.metadata.uid, { object: object as T, cells: drawnCells(object) }]),
+      );
+    this.#nodes = rowsOf('Node');
+    this.#pods = rowsOf('Pod');
+    this.#services = rowsOf('Service');
+    this.#slices = rowsOf('EndpointSlice');
+    this.#namespaces = rowsOf('Namespace');
+    for (const { kind } of WANTED_KINDS) this.#wanted.set(kind, rowsOf(kind));
   }
 
   /** The first snapshot does not wait for these. */

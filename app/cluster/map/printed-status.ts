@@ -1,6 +1,6 @@
 // The STATUS columns of kubectl get, for the simulator's tables and for objects that no server prints any more.
 import { parseTime } from '../../base/clock/index.ts';
-import type { ContainerStatus, Node, Pod } from '../../contracts/k8s/index.ts';
+import type { ContainerStatus, KubeObject, Node, Pod } from '../../contracts/k8s/index.ts';
 
 export interface Tally {
   reason: string;
@@ -11,6 +11,12 @@ export interface Tally {
   lastRestart: number;
   lastSidecarRestart: number;
   initializing: boolean;
+}
+
+/** Only the columns that the views draw. */
+export function drawnCells(object: KubeObject): Readonly<Record<string, string>> {
+  if (object.kind === 'Pod') return { Status: tallyPod(object as Pod).reason };
+  return object.kind === 'Node' ? { Status: nodeStatusText(object as Node) } : {};
 }
 
 /** `Ready`, `NotReady`, `Ready,SchedulingDisabled`, `Unknown`: models printers: printNode */

@@ -92,8 +92,17 @@ export const checkSpecs = {
     /** With `fails`: text that the error must contain, to tell a dropped connection from a failed lookup. */
     error: z.string().optional(),
   }),
-  /** The learner has sent a request to one of these hosts, after the step's other checks passed. `from` names a node. */
-  requested: z.strictObject({ to: z.array(z.string()).min(1), from: z.string().optional() }),
+  /**
+   * After the step's other checks passed, the learner has sent a request to one of these hosts, or has read a resource
+   * such as `pods` from the API server. `from` names a node.
+   */
+  requested: z
+    .strictObject({
+      to: z.array(z.string()).min(1).optional(),
+      from: z.string().optional(),
+      reads: z.array(z.string()).min(1).optional(),
+    })
+    .refine(({ to, reads }) => to ?? reads, 'needs to or reads'),
   /** The running program has loaded this value from its configuration, as a node's Set-up shows it. */
   loaded: z.strictObject({ node: z.string(), by: z.enum(['kubelet', 'runtime']), setting: z.string(), is: z.string() }),
   /** A part with a power switch runs or does not: for what the API cannot show, above all its own absence. */
@@ -451,6 +460,10 @@ export const chapterSchema = z.strictObject({
   hides: z.array(z.enum(CONTROL_GROUPS)).optional(),
   /** The side of the map that gets the room. Default: the workers. */
   enlarges: z.enum(MAP_SIDES).optional(),
+  /** The learner switches the components on and off, so the map draws one that is off in grey, with its switch. */
+  switches: z.boolean().optional(),
+  /** Lists show it after this chapter, whatever its number. */
+  listedAfter: id.optional(),
   backends: z.array(z.enum(['sim', 'kind', 'context'])).default(['sim']),
   /** One sentence, shown on any other cluster. */
   whySimulatorOnly: z.string().optional(),

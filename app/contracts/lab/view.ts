@@ -120,6 +120,8 @@ export interface ChapterSummary {
   /** Controls that have not been taught when it begins. */
   readonly hides?: readonly ControlGroup[];
   readonly enlarges?: MapSide;
+  /** The learner switches its components on and off. */
+  readonly switches?: boolean;
   /** The learner's folder is a working copy, whose files are released with a push. */
   readonly usesGit?: boolean;
   /** It can be done on the cluster that is shown. */
@@ -267,6 +269,8 @@ type BlockContent =
   | { readonly type: 'aside'; readonly kind: AsideKind; readonly html: string }
   | {
       readonly type: 'figure';
+      /** The folder of the neighbouring chapter that has it. */
+      readonly from?: string;
       readonly id: string;
       /** It stands in a spoiler for this step. */
       readonly spoils?: string;
@@ -285,6 +289,8 @@ type BlockContent =
       readonly answer: string;
       /** The guess is made on the diagram, and this is the right one: `kubelet`, `Node/worker-1` or `Pod/web`. */
       readonly point?: string;
+      /** The guess is one of these, which are in alphabetical order. */
+      readonly choice?: { readonly options: readonly string[]; readonly right: string };
       /** Until the learner has guessed, or the step is closed. */
       readonly holdsBack?: readonly HeldTopic[];
     }

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { parse } from 'yaml';
 import { nextTurn } from '../../base/clock/index.ts';
@@ -42,7 +43,7 @@ export function loadFigure(folder: string, id: string): { figure?: FigureView; p
     return { figure: viewOf(folder, id), problems: [] };
   } catch (error) {
     if (error instanceof ChapterError) return { problems: error.problems };
-    const line = readInside(folder, 'chapter.md')
+    const line = (existsSync(path.join(folder, 'chapter.md')) ? readInside(folder, 'chapter.md') : '')
       .split('\n')
       .findIndex((text) => text.includes(`::figure{#${id}`));
     return { problems: [{ file: path.join(folder, 'chapter.md'), line: line + 1, message: (error as Error).message }] };
@@ -60,11 +61,15 @@ export function figureTitle(folder: string, id: string): string {
   }
 }
 
+/** The chapter's own folder, unless it borrows the figure. */
+export const folderOfFigure = (folder: string, { from }: { readonly from?: string }): string =>
+  from ? path.join(folder, '..', from) : folder;
+
 /** Gives each figure's block its drawings. A broken figure says why, and the rest of the chapter still works. */
 export function withFigures(blocks: readonly Block[], folder: string): Block[] {
   return blocks.map((block) => {
     if (block.type !== 'figure') return block;
-    const { figure, problems } = loadFigure(folder, block.id);
+    const { figure, problems } = loadFigure(folderOfFigure(folder, block), block.id);
     return figure ? { ...block, figure } : { ...block, problem: problems.map(formatProblem).join('\n') };
   });
 }
@@ -73,7 +78,7 @@ export function withFigures(blocks: readonly Block[], folder: string): Block[] {
 export async function warmUpFigures(chapters: readonly { folder: string; blocks: readonly Block[] }[]): Promise<void> {
   for (const { folder, blocks } of chapters) {
     for (const block of blocks) {
-      if (block.type !== 'figure' || views.has(path.join(folder, block.id))) continue;
+      if (block.type !== 'figure' || block.from || views.has(path.join(folder, block.id))) continue;
       await nextTurn();
       loadFigure(folder, block.id);
     }
@@ -81,7 +86,9 @@ export async function warmUpFigures(chapters: readonly { folder: string; blocks:
 }
 
 export const figureProblems = (blocks: readonly Block[], folder: string): ChapterProblem[] =>
-  blocks.flatMap((block) => (block.type === 'figure' ? loadFigure(folder, block.id).problems : []));
+  blocks.flatMap((block) =>
+    block.type === 'figure' ? loadFigure(folderOfFigure(folder, block), block.id).problems : [],
+  );
 
 /** For the gallery, which the build scripts fill. @public */
 export const figuresOf = (folder: string): ({ name: string } & ReturnType<typeof loadFigure>)[] =>

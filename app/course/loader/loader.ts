@@ -52,7 +52,18 @@ export function scanChapters(
       broken.push({ folder, problems });
     }
   }
-  return { chapters, broken };
+  return { chapters: inListedOrder(chapters), broken };
+}
+
+/** By number, except for a chapter that names the one that it follows. */
+export function inListedOrder<T extends { number: number; chapter?: LoadedChapter['chapter'] }>(
+  chapters: readonly T[],
+): T[] {
+  const placeOf = ({ chapter, number }: T): number => {
+    const before = chapter?.listedAfter && chapters.find((other) => other.chapter?.id === chapter.listedAfter);
+    return before ? before.number + 0.5 : number;
+  };
+  return chapters.toSorted((a, b) => placeOf(a) - placeOf(b));
 }
 
 /** @throws ChapterError */

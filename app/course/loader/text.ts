@@ -34,6 +34,9 @@ const DIRECTIVES: Readonly<
     html,
     answer: attributes['answer'] ?? '',
     ...(attributes['point'] ? { point: attributes['point'] } : {}),
+    ...((attributes['right'] ?? attributes['wrong'])
+      ? { choice: choiceOf(attributes['right'], attributes['wrong']) }
+      : {}),
     ...(attributes['holdsBack'] ? { holdsBack: heldTopicsIn(attributes['holdsBack']) } : {}),
   }),
   diagram: (attributes, html) => ({
@@ -122,7 +125,9 @@ const isFigure = (node: Nodes): node is LeafDirective => node.type === 'leafDire
 
 function figureOf({ attributes, position }: LeafDirective): Extract<Block, { type: 'figure' }> {
   const id = attributes?.['id'] ?? '';
-  if (/^[a-z0-9][a-z0-9-]*$/.test(id)) return { type: 'figure', id };
+  const from = attributes?.['from'];
+  const isName = (name: string): boolean => /^[a-z0-9][a-z0-9-]*$/.test(name);
+  if (isName(id) && isName(from ?? id)) return { type: 'figure', id, ...(from && { from }) };
   throw new Error(`line ${position?.start.line}: a figure needs the name of its file, as in ::figure{#selectors}`);
 }
 
@@ -156,6 +161,15 @@ function blockOf(node: ContainerDirective, index: number): Block {
   } catch (error) {
     throw new Error(`line ${node.position?.start.line}: ${(error as Error).message}`, { cause: error });
   }
+}
+
+/** Sorted, so that the place of an option says nothing. */
+function choiceOf(
+  right: string | null | undefined,
+  wrong: string | null | undefined,
+): { options: string[]; right: string } {
+  if (!right || !wrong) throw new Error('a prediction with options needs both right="…" and wrong="… | …"');
+  return { options: [right, ...wrong.split('|').map((option) => option.trim())].sort(), right };
 }
 
 function heldTopicsIn(list: string): HeldTopic[] {

@@ -6,7 +6,7 @@ import type { Heading } from '../../contracts/lab/reading.ts';
 import { passageId, type DocsLink, type ReferenceEntry } from '../../contracts/lab/reference.ts';
 import { STARTERS } from '../../manifest/starters.ts';
 import { anchorOf, figureAnchor, SUMMARY_TITLE } from '../../shared/book/anchors.ts';
-import { figureTitle } from '../figures/figures.ts';
+import { figureTitle, folderOfFigure } from '../figures/figures.ts';
 import { withoutLabOnly } from '../loader/lab-only.ts';
 import type { LoadedChapter } from '../loader/loader.ts';
 import { blocksOf } from '../loader/text.ts';
@@ -51,7 +51,8 @@ export function writtenEntries(root: string): ReferenceDocument[] {
 export function withFigureFolder(entry: ReferenceDocument, chapters: readonly LoadedChapter[]): ReferenceDocument {
   const figure = entry.blocks.find((block) => block.type === 'figure');
   const owner =
-    figure && chapters.find(({ blocks }) => blocks.some((one) => one.type === 'figure' && one.id === figure.id));
+    figure &&
+    chapters.find(({ blocks }) => blocks.some((one) => one.type === 'figure' && !one.from && one.id === figure.id));
   return owner ? { ...entry, folder: owner.folder } : entry;
 }
 
@@ -141,7 +142,7 @@ export function chapterSections({ chapter, blocks, folder }: LoadedChapter): Ref
 export function landmarksOf({ blocks, folder }: ReferenceDocument): Heading[] {
   return blocks.flatMap((block) => {
     if (block.type === 'figure' && folder)
-      return { title: figureTitle(folder, block.id), anchor: figureAnchor(block.id) };
+      return { title: figureTitle(folderOfFigure(folder, block), block.id), anchor: figureAnchor(block.id) };
     const subheadings = block.type === 'html' ? (block.html.match(/<h3>.*?<\/h3>/g) ?? []) : [];
     return subheadings
       .map((html) => plainText([{ type: 'html', html }]))

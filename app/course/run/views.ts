@@ -53,6 +53,7 @@ export function summaryOf(
     stepsTotal: states.length,
     stepsNew: all.length - states.length,
     ...(chapter.enlarges ? { enlarges: chapter.enlarges } : {}),
+    ...(chapter.switches ? { switches: true } : {}),
     ...(chapter.setup.some((action) => action['git.create']) ? { usesGit: true } : {}),
     ...(chapter.hides ? { hides: chapter.hides } : {}),
   };

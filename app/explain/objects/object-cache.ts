@@ -1,7 +1,9 @@
 import { Emitter, type Disposable } from '../../base/lifecycle/index.ts';
 import type { Cluster, KubeClient } from '../../cluster/cluster.ts';
+import { lastStoredObjects } from '../../cluster/last-stored.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import type { KubeObject, Stored } from '../../contracts/k8s/index.ts';
+import { PastObjects } from '../replay/past-objects.ts';
 import { KindStore, type ObjectChange } from './kind-store.ts';
 import { discoverKinds, groupOf, type ServedKind } from './kinds.ts';
 import type { ObjectSource } from './object-source.ts';
@@ -40,10 +42,13 @@ export class ObjectCache implements ObjectSource, Disposable {
   readonly #statusListener: Disposable;
   #stores: readonly KindStore[] = [];
   #kinds: readonly ServedKind[] = [];
+  /** Stands in until the first lists, if the cluster opened with its API server down. */
+  #lastStored: PastObjects | undefined;
   #client: KubeClient | undefined;
   #discovery: Promise<void> = Promise.resolve();
   #needsDiscovery = true;
   #needsRelist = false;
+  #isReplaced = false;
   #isDisposed = false;
   #version = 0;
 
@@ -52,7 +57,7 @@ export class ObjectCache implements ObjectSource, Disposable {
     this.#cluster = cluster;
     this.#statusListener = cluster.onDidChangeStatus(({ state }) => {
       // After a reset or a rewind, resource versions of the old watches mean something else.
-      if (state === 'starting') this.#needsRelist = true;
+      if (state === 'starting') this.#needsRelist = this.#isReplaced = true;
       else void this.sync();
     });
     if (cluster.status.state !== 'starting') void this.sync();
@@ -82,23 +87,28 @@ export class ObjectCache implements ObjectSource, Disposable {
     this.#discovery = this.#discovery.then(() => this.#connect());
     await this.#discovery;
     await Promise.all(this.#stores.map(({ answered }) => answered));
+    if (!this.#lastStored || !this.#store('Pod')?.hasListed) return;
+    this.#lastStored = undefined;
+    this.#version++;
   }
 
   all(): readonly Stored<KubeObject>[] {
-    return this.#stores.flatMap(({ objects }) => objects);
+    return this.#lastStored?.all() ?? this.#stores.flatMap(({ objects }) => objects);
   }
 
   list<T = KubeObject>(kind: string, namespace?: string): readonly Stored<T>[] {
+    if (this.#lastStored) return this.#lastStored.list(kind, namespace);
     const objects = (this.#store(kind)?.objects ?? []) as readonly Stored<T>[];
     return namespace ? objects.filter(({ metadata }) => metadata.namespace === namespace) : objects;
   }
 
   get<T = KubeObject>({ apiVersion, kind, namespace, name }: ObjectRef): Stored<T> | undefined {
+    if (this.#lastStored) return this.#lastStored.get({ apiVersion, kind, namespace, name });
     return this.#store(kind, apiVersion)?.row(namespace, name)?.object as Stored<T> | undefined;
   }
 
   knows(kind: string): boolean {
-    return this.#store(kind)?.hasListed ?? false;
+    return this.#lastStored !== undefined || (this.#store(kind)?.hasListed ?? false);
   }
 
   /** Whether a change to an object of this kind will raise `version`. */
@@ -107,7 +117,9 @@ export class ObjectCache implements ObjectSource, Disposable {
     return store !== undefined && store.hasListed && !store.isFailing && !this.#needsRelist && !this.#isDisposed;
   }
 
-  cells({ apiVersion, kind = '', metadata }: KubeObject): Readonly<Record<string, string>> {
+  cells(object: KubeObject): Readonly<Record<string, string>> {
+    if (this.#lastStored) return this.#lastStored.cells(object);
+    const { apiVersion, kind = '', metadata } = object;
     return this.#store(kind, apiVersion)?.row(metadata.namespace, metadata.name)?.cells ?? {};
   }
 
@@ -146,7 +158,19 @@ export class ObjectCache implements ObjectSource, Disposable {
     } catch {
       // The cluster has not started or its API server is down. `isStale` reports it, and the next sync tries again.
       this.#needsDiscovery = true;
+      this.#startFromStored();
     }
+  }
+
+  /** A reset or a rewind replaces the cluster, and what was known of the old one is then wrong. */
+  #startFromStored(): void {
+    const isKnown = this.#lastStored !== undefined || this.#store('Pod')?.hasListed;
+    if (this.#cluster.status.state === 'starting' || (isKnown && !this.#isReplaced)) return;
+    const stored = lastStoredObjects(this.#cluster);
+    if (!stored) return;
+    this.#lastStored = new PastObjects(stored);
+    this.#isReplaced = false;
+    this.#version++;
   }
 
   #watchKinds(client: KubeClient): void {
@@ -160,7 +184,7 @@ export class ObjectCache implements ObjectSource, Disposable {
       if (!known || known.isFailing || this.#needsRelist) store.watch(client);
       return store;
     });
-    this.#needsRelist = false;
+    this.#needsRelist = this.#isReplaced = false;
     for (const store of earlier.filter((one) => !this.#stores.includes(one))) {
       store.stop();
       this.#changed(

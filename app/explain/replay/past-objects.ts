@@ -1,5 +1,5 @@
 import type { TableRow } from '../../cluster/cluster.ts';
-import { nodeStatusText, tallyPod } from '../../cluster/map/printed-status.ts';
+import { drawnCells } from '../../cluster/map/printed-status.ts';
 import { nodeViews, podViews, serviceViews } from '../../cluster/map/views.ts';
 import { wantedViews } from '../../cluster/descriptions/wanted.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
@@ -45,10 +45,8 @@ export class PastObjects implements ObjectSource {
     return true;
   }
 
-  /** Only the columns that the views draw. */
   cells(object: KubeObject): Readonly<Record<string, string>> {
-    if (object.kind === 'Pod') return { Status: tallyPod(object as Pod).reason };
-    return object.kind === 'Node' ? { Status: nodeStatusText(object as Node) } : {};
+    return drawnCells(object);
   }
 
   /** What the Architecture view draws of them. */

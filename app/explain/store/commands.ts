@@ -47,6 +47,8 @@ export class Commands {
   #lines: Line[] = [];
   readonly #runs = new RecentMap<string, Run>(100);
   #action: Journey | undefined;
+  /** By component: the command that started it. etcd reports only once it has a leader. */
+  readonly #starting = new Map<string, Journey>();
 
   /** Returns the journeys that began before their mark arrived, and now have their command line. */
   mark(mark: TerminalCommand): Journey[] {
@@ -93,7 +95,9 @@ export class Commands {
 
   /** Undefined unless the learner did it: a journey of a chapter's fault would give the puzzle away. */
   forPower({ to, at }: TraceEvent): Journey | undefined {
-    if (this.#action) return this.#action;
+    const starter = this.#starting.get(to);
+    this.#starting.delete(to);
+    if (this.#action ?? starter) return this.#action ?? starter;
     const node = to.includes('/') ? nodeOf(to) : 'control-plane';
     const command = this.#running((mark) => mark.node === node);
     const isOfCommand = command && (UNIT.test(to) || command.journey?.effect === 'changed');
@@ -109,8 +113,11 @@ export class Commands {
     return this.#lines.findLast(({ mark }) => mark.endedAt === undefined && isWanted(mark));
   }
 
-  during<T>(command: string, action: () => T): T {
+  /** @param late the components that the action starts, and that report only after it has ended */
+  during<T>(command: string, action: () => T, late: readonly string[] = []): T {
     this.#action = new Journey(clipText(command), 0);
+    this.#starting.clear();
+    for (const id of late) this.#starting.set(id, this.#action);
     try {
       return action();
     } finally {

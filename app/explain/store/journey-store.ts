@@ -137,9 +137,9 @@ export class JourneyStore implements Disposable {
   }
 
   /** Gives a journey to the components that `action` stops or starts before it returns. */
-  during<T>(command: string, action: () => T): T {
+  during<T>(command: string, action: () => T, late?: readonly string[]): T {
     this.#forgetCallBefore(Infinity);
-    const result = this.#history.commands.during(command, action);
+    const result = this.#history.commands.during(command, action, late);
     // A cut has no journey, and neither has a fault on a real cluster.
     this.#onEffect.fire('change');
     return result;

@@ -1,18 +1,22 @@
+import { componentsNamed } from '../../cluster/component-groups.ts';
 import type { CheckType } from './check.ts';
 
 /** A part of the cluster runs, or is stopped. For what nobody can see through the API: that the API itself is gone. */
 export const component: CheckType<'component'> = {
   kind: 'component',
   async run({ id, running }, { cluster }) {
-    const part = cluster
-      .capability('components')
-      ?.list()
-      .find((candidate) => candidate.id === id);
+    const ids = componentsNamed(id, cluster);
+    const parts =
+      cluster
+        .capability('components')
+        ?.list()
+        .filter((candidate) => ids.includes(candidate.id)) ?? [];
+    const part = parts.find((member) => member.running !== running) ?? parts[0];
     const word = (is: boolean): string => (is ? 'running' : 'stopped');
     return {
       passed: part?.running === running,
       expected: `${id} ${word(running)}`,
-      observed: part ? `${id} ${word(part.running)}` : `no component named ${id}`,
+      observed: part ? `${part.id} ${word(part.running)}` : `no component named ${id}`,
     };
   },
 };

@@ -5,8 +5,11 @@ import { fillExpressions } from './expression.ts';
 /** The learner has tried it out. The grader leaves out the requests from before the step's work was done. */
 export const requested: CheckType<'requested'> = {
   kind: 'requested',
-  async run({ to, from }, context) {
-    const sent = (context.requests ?? []).filter(({ node }) => from === undefined || node === from);
+  async run({ to = [], from, reads = [] }, context) {
+    const all = context.requests ?? [];
+    if (all.some(({ resource }) => resource && reads.includes(resource)))
+      return { passed: true, expected: '', observed: '' };
+    const sent = all.filter(({ node, resource }) => !resource && (from === undefined || node === from));
     for (const written of sent.length > 0 ? to : []) {
       const wanted = await fillExpressions(written, context);
       const passed = sent.some(({ host }) => host === wanted || host.startsWith(`${wanted}.`));

@@ -1,6 +1,7 @@
 import { parseAllDocuments } from 'yaml';
 import { RealClock, type Clock } from '../../base/clock/index.ts';
 import type { Cluster, ResourceRef } from '../../cluster/cluster.ts';
+import { componentsNamed } from '../../cluster/component-groups.ts';
 import type { Action } from '../../contracts/lab/index.ts';
 import { OrreryError } from '../../base/errors/index.ts';
 import { recordStartingState } from '../changes/state.ts';
@@ -50,11 +51,12 @@ async function actOne(action: Action, context: ActionContext): Promise<void> {
       remedy: 'Open it on the simulated cluster.',
     });
   };
-  if (action['component.stop'])
-    need(cluster.capability('components'), 'components can be stopped').stop(action['component.stop']);
-  if (action['component.start'])
-    need(cluster.capability('components'), 'components can be stopped').start(action['component.start']);
-  if (action['component.stop'] ?? action['component.start']) await cluster.capability('components')!.settled?.();
+  const switched = action['component.stop'] ?? action['component.start'];
+  for (const id of switched ? componentsNamed(switched, cluster) : []) {
+    const components = need(cluster.capability('components'), 'components can be stopped');
+    components[action['component.stop'] ? 'stop' : 'start'](id);
+    await components.settled?.();
+  }
   if (action['network.fault'])
     need(cluster.capability('wires'), 'network links can be made slow or lossy').add(action['network.fault']);
   if (action['network.heal'] === true)

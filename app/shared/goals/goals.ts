@@ -69,7 +69,10 @@ const ARCHITECTURE: Goal = {
   id: 'architecture',
   title: 'Understand the architecture',
   stages: [
-    stage('Follow a command', 'name every component that a command passes through', [...BASICS, 'path-of-apply']),
+    stage('Follow a command', 'name every component that a command passes through', [
+      ...BASICS.toSpliced(1, 0, 'switch-it-on'),
+      'path-of-apply',
+    ]),
     stage('Open the control plane', 'explain how the cluster stores, decides and repairs', [
       'the-only-door',
       'the-only-memory',

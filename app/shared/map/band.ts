@@ -210,7 +210,7 @@ function foldPod(pod: Item): Item {
   const { state = 'ready' } = pod;
   const figure = { x: 1, y: 1, width: POD_SIZE - 2, height: POD_SIZE - 2 };
   const glyphs = isPod(pod)
-    ? podGlyphs(figure, state === 'stopped' || state === 'missing' ? 'terminating' : state)
+    ? podGlyphs(figure, state === 'stopped' || state === 'off' || state === 'missing' ? 'terminating' : state)
     : (pod.glyphs ?? []).map((glyph) =>
         glyph.kind === 'health' ? badgeOn(figure, glyph.state) : { ...glyph, ...figure },
       );

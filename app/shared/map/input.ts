@@ -20,6 +20,8 @@ export interface MapState {
   readonly scope: Scope;
   /** The side that the chapter is about. */
   readonly enlarges?: MapSide | undefined;
+  /** The chapter's learner switches the components on and off. */
+  readonly switches?: boolean | undefined;
   readonly timers?: Timers | undefined;
   readonly marks?: readonly FaultMark[] | undefined;
   readonly traffic?: TrafficView | undefined;

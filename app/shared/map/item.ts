@@ -65,7 +65,7 @@ export interface Item {
   readonly aliases?: readonly string[] | undefined;
   readonly texts?: readonly TextRun[];
   readonly glyphs?: readonly Glyph[];
-  readonly state?: Health | 'stopped' | 'missing' | undefined;
+  readonly state?: Health | 'stopped' | 'off' | 'missing' | undefined;
   /** The kind of component whose colour it takes. */
   readonly hue?: string | undefined;
   /** The version of an app whose colour it takes. */

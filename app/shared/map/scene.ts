@@ -16,6 +16,7 @@ import { drawHop } from './replay/hop.ts';
 import { drawVerdicts } from './replay/verdicts.ts';
 import { drawReplicatedPlane } from './replicated/draw.ts';
 import { Sheet } from './sheet.ts';
+import { awaitsSwitch, calmed } from './switched-off.ts';
 import { placeTags } from './tags.ts';
 import { spokenName } from '../diagram/parts.ts';
 import { drawZones } from './base/zones.ts';
@@ -50,7 +51,8 @@ export function buildScene(input: SceneInput): MapScene {
   drawBeat(sheet);
   drawCall(sheet);
   placeTags(sheet);
-  const items = [...sheet.items.values()].map((item) => {
+  const drawn = [...sheet.items.values()];
+  const items = (awaitsSwitch(input) ? drawn.map(calmed) : drawn).map((item) => {
     const emphasis = emphasisOf(item, sheet);
     return emphasis === item.emphasis ? item : { ...item, emphasis };
   });

@@ -9,6 +9,7 @@ import { machineFaultsSentence } from './machine-faults.ts';
 import { OVERLAYS } from './overlays/index.ts';
 import type { Remark } from './overlays/overlay.ts';
 import { takeoverSentence } from './replicated/takeover.ts';
+import { switchRemark } from './switched-off.ts';
 import { mainWait, type Wait } from './wait-sentence.ts';
 
 const ONLY_REPORTED = 'In this step, the map shows only what the API server knows.';
@@ -42,6 +43,8 @@ function remarkOf(state: MapState): Remark | undefined {
     const text = sentence?.(state);
     return text ? [{ text, weight: weight?.(state) ?? 'state' }] : [];
   });
+  const ofSwitches = switchRemark(state);
+  if (ofSwitches) remarks.unshift(ofSwitches);
   const ofMark = markSentence(state);
   if (ofMark) remarks.push({ text: ofMark, weight: 'fault' });
   return remarks.find(({ weight }) => weight !== 'hint') ?? remarks[0];

@@ -5,6 +5,7 @@ import { isWaiting } from '../diagram/waits.ts';
 import { namedRecords, showsDetail } from './details.ts';
 import { filterMap } from './held-back/filter.ts';
 import type { MapState } from './input.ts';
+import { withoutAlarms } from './switched-off.ts';
 
 /** What is to be drawn. */
 export interface MapQuery extends Pick<MapState, 'overlays' | 'scope' | 'subject' | 'details'> {
@@ -89,7 +90,7 @@ export function mapStateOf(query: MapQuery, known: Known, answers: readonly unkn
   const loaded: Loaded = Object.fromEntries(
     Object.entries(SOURCES).map(([field, source], index) => [field, source.request(query) && answers[index]]),
   );
-  return filterMap({
+  const state = filterMap({
     ...known,
     ...loaded,
     overlays,
@@ -99,4 +100,5 @@ export function mapStateOf(query: MapQuery, known: Known, answers: readonly unkn
     timers: isLive || revision === undefined ? loaded.timers : known.cluster.timers,
     request: SOURCES.traffic.request(query) && known.request,
   });
+  return withoutAlarms(state);
 }

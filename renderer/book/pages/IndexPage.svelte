@@ -18,7 +18,8 @@
 </p>
 <p>
   Many of its figures let you change something and see what follows. Their outcomes were recorded on a simulator of
-  Kubernetes {KUBERNETES_MINOR}, so you need no cluster to try them. Here is one:
+  Kubernetes {KUBERNETES_MINOR}, so you need no cluster to try them. This one asks a cluster for an app while all of its
+  components are off:
 </p>
 {#if sample}<TextBlock block={sample} />{/if}
 

@@ -6,6 +6,7 @@ import type { ShownCall } from '../../../app/contracts/trace/calls.ts';
 import type { Bridge } from '../../bridge/bridge.ts';
 import type { StageState } from '../../state/stage.svelte.ts';
 import { storyFrames, type Story, type StoryFrame } from '../../../app/shared/diagram/story.ts';
+import { workOnly } from '../../../app/shared/map/switched-off.ts';
 import { stopsOf, type Taught } from './stops.ts';
 
 export const JOURNEY_PANEL = 'journey';
@@ -52,6 +53,7 @@ export class JourneyState {
   readonly #bridge: Bridge;
   readonly #stage: StageState;
   readonly #taught: () => Taught;
+  readonly #hasSwitches: () => boolean;
   /** An earlier command that the learner picked. The next write ends the choice. */
   #chosen: number | undefined;
   #version: string | undefined;
@@ -59,7 +61,8 @@ export class JourneyState {
   #refreshing: Promise<void> = Promise.resolve();
   #nextRefresh: Promise<void> | undefined;
 
-  constructor(bridge: Bridge, stage: StageState, taught: () => Taught) {
+  constructor(bridge: Bridge, stage: StageState, taught: () => Taught, hasSwitches = (): boolean => false) {
+    this.#hasSwitches = hasSwitches;
     this.#bridge = bridge;
     this.#stage = stage;
     this.#taught = taught;
@@ -259,7 +262,7 @@ export class JourneyState {
     if (!isSame || journey.hops.length < this.hops.length) this.goTo(undefined);
     else if (journey.hops.length > this.hops.length) this.message = '';
     this.isLoaded = true;
-    this.journey = journey;
+    this.journey = journey && this.#hasSwitches() ? workOnly(journey) : journey;
     if (this.#place && !this.isReplaying) this.goTo(undefined);
   }
 

@@ -6,6 +6,7 @@
   import Button from '../../ui/Button.svelte';
   import Prose from '../../ui/Prose.svelte';
   import { useSession } from '../../workspace/session.svelte.ts';
+  import Choices from './Choices.svelte';
   import Html from './Html.svelte';
   import { useLab } from './lab.svelte.ts';
   import PointAt from './PointAt.svelte';
@@ -58,6 +59,8 @@
   <Html html={block.html} />
   {#if guess === undefined && stepState === 'open' && block.point}
     <PointAt kind={pointKindOf(block.point)} onpick={save} />
+  {:else if guess === undefined && stepState === 'open' && block.choice}
+    <Choices options={block.choice.options} given={undefined} verdict={undefined} isLocked={false} onchoose={save} />
   {:else if guess === undefined && stepState === 'open'}
     <form onsubmit={submit}>
       <input
@@ -79,7 +82,10 @@
         </dd>
       {:else if guess !== undefined}
         <dt>You said</dt>
-        <dd>{guess}</dd>
+        <dd>
+          {guess}{#if isRevealed && guess === block.choice?.right}. <span class="right">Correct.</span>
+          {:else if isRevealed && block.choice}. <span class="wrong">Not quite.</span>{/if}
+        </dd>
       {/if}
       <dt>Result</dt>
       <dd>

@@ -3,11 +3,20 @@
   import type { Snippet } from 'svelte';
   import { right } from '../../../app/shared/diagram/geometry.ts';
   import type { Item } from '../../../app/shared/map/item.ts';
+  import type { MapState } from '../../../app/shared/map/input.ts';
+  import { switchOf } from '../../../app/shared/map/switches.ts';
   import { useSession } from '../../workspace/session.svelte.ts';
   import { activate, selectionOf } from './activate.ts';
+  import MapSwitch from './MapSwitch.svelte';
 
   /** The mouse and the keys for all items inside it. */
-  const { items, children }: { items: readonly Item[]; children: Snippet } = $props();
+  interface Props {
+    items: readonly Item[];
+    /** What the components' switches go by. Undefined: there are none. */
+    switchable: Pick<MapState, 'cluster' | 'subject'> | undefined;
+    children: Snippet;
+  }
+  const { items, switchable, children }: Props = $props();
   const { stage } = $derived.by(useSession());
 
   /** The item under the pointer or with the focus. It carries the button of its menu. */
@@ -18,7 +27,15 @@
     (target as Element).closest<HTMLElement>('.view-item') ?? undefined;
   const handled = $derived.by(() => {
     const item = stage.offersActions && !stage.step.pointing ? itemOf(current) : undefined;
-    return item?.target && !item.does && item.id !== 'you' && item.box.width > 20 ? item : undefined;
+    const hasSwitch = switches.some((one) => one.item === item?.id);
+    return item?.target && !item.does && item.id !== 'you' && item.box.width > 20 && !hasSwitch ? item : undefined;
+  });
+  const switches = $derived.by(() => {
+    if (!switchable || !stage.offersActions || stage.step.pointing) return [];
+    const pointed = itemOf(current);
+    return items
+      .filter((item) => item.state === 'off' || item === pointed)
+      .flatMap((item) => switchOf(item, switchable) ?? []);
   });
 
   function press(event: Event): void {
@@ -43,7 +60,12 @@
   }
 
   function follow(event: Event): void {
-    if (!(event.target as Element).closest('.handle')) current = elementAt(event);
+    if (!(event.target as Element).closest('.handle, .map-switch')) current = elementAt(event);
+  }
+
+  function leave({ currentTarget, relatedTarget }: FocusEvent & { currentTarget: HTMLElement }): void {
+    const staysInside = relatedTarget instanceof Node && currentTarget.contains(relatedTarget);
+    if (!staysInside && !currentTarget.matches(':hover')) current = undefined;
   }
 </script>
 
@@ -54,10 +76,11 @@
   {onkeydown}
   onpointerover={follow}
   onfocusin={follow}
-  onfocusout={({ currentTarget }) => currentTarget.matches(':hover') || (current = undefined)}
+  onfocusout={leave}
   onpointerleave={() => (current = undefined)}
 >
   {@render children()}
+  {#each switches as one (one.item)}<MapSwitch {...one} />{/each}
   {#if handled}
     <button
       class="handle"

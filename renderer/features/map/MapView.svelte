@@ -74,7 +74,7 @@
       frames={subject && grown(subject, 8)}
       bind:this={zoom}
     >
-      <MapControls items={scene.items}>
+      <MapControls items={scene.items} switchable={isLive && !isFolded ? map : undefined}>
         <MapDrawing
           {scene}
           {colors}

@@ -36,18 +36,25 @@
     { title: 'Run all unknown images as stand-ins', command: 'lab image add --all' },
   ];
 
+  const COMPONENT_STEPS: readonly Suggestion[] = [
+    { title: 'Stop the scheduler, then delete a Pod', command: 'lab component stop kube-scheduler' },
+    { title: 'Start it again', command: 'lab component start kube-scheduler' },
+  ];
+
   let samples = $state.raw<readonly SampleApp[]>([]);
   const spec = $derived(workspace.playground);
   const sample = $derived(samples.find(({ id }) => id === spec?.sample));
   const isSimulated = $derived(workspace.clusterId === 'sim');
   const isKind = $derived(workspace.clusterId.startsWith('kind/'));
-  const suggestions = $derived.by(() => {
+  const suggestions = $derived([...ownSuggestions(), ...(isSimulated || isKind ? COMPONENT_STEPS : [])]);
+
+  function ownSuggestions(): readonly Suggestion[] {
     if (spec?.folder) return [...FOLDER_STEPS, ...(isSimulated ? SIMULATOR_STEPS : [])];
     if (!sample && isSimulated)
-      return [...FIRST_STEPS, { title: 'Stop components, rewind time and more', command: 'lab help' }];
+      return [...FIRST_STEPS, { title: 'Cut the network, rewind time and more', command: 'lab help' }];
     if (!sample) return [...FIRST_STEPS, FORWARD_STEP, { title: 'See what else works here', command: 'lab help' }];
     return [...sample.suggestions, { title: 'Apply the manifest', command: `kubectl apply -f ${sample.id}.yaml` }];
-  });
+  }
 
   onMount(() => void notices.attempt(async () => (samples = await playgrounds.samples())));
 </script>

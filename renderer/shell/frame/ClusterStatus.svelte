@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { ClusterSnapshot, HostState } from '../../../app/contracts/ipc/index.ts';
+  import { awaitsSwitch, switchedOnText } from '../../../app/shared/map/switched-off.ts';
   import type { Bridge } from '../../bridge/bridge.ts';
   import Problems from '../../features/inspector/Problems.svelte';
   import { clusterWarnings, hostWarnings } from '../../state/status.ts';
@@ -13,12 +14,16 @@
     isLive: boolean;
     /** Said instead, where the state of the cluster is for the learner to find out. */
     discreetText: string | undefined;
+    /** The chapter's learner switches the components on and off. */
+    switches?: boolean | undefined;
   }
-  const { bridge, cluster, hosts, paused, isLive, discreetText }: Props = $props();
+  const { bridge, cluster, hosts, paused, isLive, discreetText, switches }: Props = $props();
 
   const hung = $derived(hosts.find(({ state }) => state === 'unresponsive'));
   const isKnown = $derived(isLive && cluster.state !== 'starting' && hung?.name !== 'cluster');
-  const isTold = $derived(isKnown && discreetText === undefined);
+  const progress = $derived(isKnown && awaitsSwitch({ switches, cluster }) ? switchedOnText(cluster.parts) : undefined);
+  const calmText = $derived(discreetText ?? progress);
+  const isTold = $derived(isKnown && calmText === undefined);
   const warnings = $derived([
     ...hostWarnings(hosts),
     ...(isTold ? clusterWarnings(cluster) : []),
@@ -28,7 +33,7 @@
 
 <div role="status" aria-label="State of the cluster">
   {#if warnings.length > 0}<span class="warning" title={warnings.join('\n')}>{warnings.join(' · ')}</span>
-  {:else if discreetText}<span title={discreetText}>{discreetText}</span>
+  {:else if calmText}<span title={calmText}>{calmText}</span>
   {:else}<span class="visually-hidden">{isKnown ? 'Cluster is up' : 'Starting the cluster…'}</span>{/if}
   {#if hung}
     <button type="button" class="ui-trigger" onclick={() => bridge.request('hosts:restart', { name: hung.name })}>

@@ -26,10 +26,19 @@
   const workspace = $derived(app.workspaces.current);
   const choice: OverlayChoice = new OverlayChoice(
     stage,
-    () => ({ steps: app.chapter?.steps ?? [], isPlayground: workspace?.kind === 'playground' }),
+    () => ({
+      steps: app.chapter?.steps ?? [],
+      isPlayground: workspace?.kind === 'playground',
+      switches: app.chapter?.switches,
+    }),
     () => pictures.shown.story !== undefined,
   );
-  export const journeys = new JourneyState(bridge, stage, () => choice.hopsBetween);
+  export const journeys = new JourneyState(
+    bridge,
+    stage,
+    () => choice.hopsBetween,
+    () => app.chapter?.switches === true,
+  );
   const pictures = new PictureState(bridge, journeys, firstSnapshot);
   // A step about a component draws it, whatever was chosen for the step before.
   $effect(() => {

@@ -20,6 +20,7 @@ export function followMap(context: () => DiagramContext, shown: () => Picture, i
   const { cluster, story, beat, revision, mode, isSlowed } = $derived.by(shown);
   const { bridge } = $derived(app);
   const enlarges = $derived(chapter?.enlarges);
+  const switches = $derived(chapter?.switches);
   const scope = $derived({ namespace: stage.namespace, showSystem: stage.showSystem });
   const isRunning = $derived([app.cluster, cluster].every(({ state }) => state === 'running' || state === 'degraded'));
   const isLive = $derived(mode === 'live' && !isSlowed);
@@ -60,6 +61,7 @@ export function followMap(context: () => DiagramContext, shown: () => Picture, i
       cluster,
       taught,
       enlarges,
+      switches,
       standIns,
       story,
       beat,

@@ -7,6 +7,8 @@ import type { StageState } from '../../state/stage.svelte.ts';
 interface Situation {
   readonly steps: readonly Pick<StepView, 'components' | 'state' | 'subject'>[];
   readonly isPlayground: boolean;
+  /** The chapter's learner switches the components on. All are drawn, and a replay tells their work in beats. */
+  readonly switches?: boolean | undefined;
 }
 
 const setOf = (kinds: readonly string[] | undefined): Taught => kinds && new Set(kinds);
@@ -24,14 +26,16 @@ export class OverlayChoice {
   });
   readonly #wantsHops: boolean = $derived.by(() => {
     const { panel, wantsHops, wantsComponents } = this.#stage;
-    return panel === JOURNEY_PANEL || (wantsHops ?? (this.#inQuestion !== '' && wantsComponents !== false));
+    return (
+      panel === JOURNEY_PANEL ||
+      (wantsHops ?? (this.#inQuestion !== '' && wantsComponents !== false && !this.#situation().switches))
+    );
   });
   readonly #showsComponents: boolean = $derived.by(() => {
     const { wantsComponents, overlays } = this.#stage;
     if (this.#wantsHops || this.#isHopShown()) return true;
-    return (
-      wantsComponents ?? (overlays.includes('components') || this.#inQuestion !== '' || this.#situation().isPlayground)
-    );
+    const { isPlayground, switches = false } = this.#situation();
+    return wantsComponents ?? (overlays.includes('components') || this.#inQuestion !== '' || isPlayground || switches);
   });
   /** The kinds of component that Components draws. Undefined: all. */
   readonly taught: readonly string[] | undefined = $derived.by(() => {

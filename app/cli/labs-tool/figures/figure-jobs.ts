@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { diffLines } from 'diff';
 import { figureIdsIn, readFigure, type FigureFile } from '../../../course/figures/figure-file.ts';
-import { loadFigure } from '../../../course/figures/figures.ts';
+import { folderOfFigure, loadFigure } from '../../../course/figures/figures.ts';
 import { fitProblems } from '../../../course/figures/fit.ts';
 import { currentRecording, formatRecording, needsRecording, recordingPath } from '../../../course/figures/recording.ts';
 import type { LoadedChapter } from '../../../course/index.ts';
@@ -21,7 +21,9 @@ function drawingProblems(folder: string, id: string): string[] {
 
 /** What needs no cluster: marks, claims, room for the text, and a recording of this very set-up. */
 export function* figuresAreRight({ blocks, folder }: LoadedChapter): Iterable<string> {
-  const shown = blocks.flatMap((block) => (block.type === 'figure' ? [block.id] : []));
+  const figures = blocks.filter((block) => block.type === 'figure');
+  const shown = figures.flatMap(({ id, from }) => (from ? [] : id));
+  for (const block of figures) if (block.from) yield* drawingProblems(folderOfFigure(folder, block), block.id);
   for (const id of new Set(shown)) yield* drawingProblems(folder, id);
   for (const id of figureIdsIn(folder))
     if (!shown.includes(id)) yield `figures/${id}.yaml is not shown; add ::figure{#${id}} to the text`;

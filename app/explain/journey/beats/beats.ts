@@ -1,6 +1,7 @@
 import type { Beat } from '../../../contracts/explain/beat.ts';
 import type { Frame } from '../../../contracts/explain/frame.ts';
 import type { Ghost } from '../../../contracts/explain/journey.ts';
+import { kindOf } from '../../../shared/diagram/parts.ts';
 import { isHelmRecord } from '../words.ts';
 import * as calls from './call-beats.ts';
 import { claimOf } from './claims.ts';
@@ -60,10 +61,20 @@ function firstRelated(frames: readonly Frame[], from: number, telling: number): 
 
 function tell(fact: FoldedFact, facts: readonly FoldedFact[]): Unplaced[] {
   const story = facts.filter(({ subject }) => isSame(subject, fact.subject));
-  const beat = beatOf(fact, TELLERS[fact.type](fact, story.slice(0, story.indexOf(fact))));
+  const beat = beatOf(fact, credited(TELLERS[fact.type](fact, story.slice(0, story.indexOf(fact))), fact, facts));
   const isLastWord = fact === story.findLast(({ type }) => type !== 'gaveUp');
   if (!isLastWord || !isRollingOut(story) || !(isFailure(fact) || fact.type === 'restarted')) return [beat];
   return [beat, { ...beatOf(fact, pause(story)), id: PAUSE_IDS + fact.id }];
+}
+
+/** Beats say "Kubernetes" for whichever component acted. One that the learner has just started is named. */
+function credited(wording: Wording, { component }: FoldedFact, [first]: readonly FoldedFact[]): Wording {
+  if (first?.type !== 'power' || first.variant !== 'started' || first.component !== kindOf(component)) return wording;
+  return {
+    ...wording,
+    summary: wording.summary.replace('so Kubernetes ', `so ${first.component} `),
+    cause: first.component,
+  };
 }
 
 function beatOf(fact: FoldedFact, { title, summary, cause, isBefore, failed }: Wording): Unplaced {

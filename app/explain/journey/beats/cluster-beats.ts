@@ -21,7 +21,7 @@ export const unmatched: Teller = ({ subject }) => ({
 
 export const addressed: Teller = ({ subject, message }) => ({
   title: 'It gets an address',
-  summary: `${named(subject)} asks for a load balancer, so it gets the address ${message}.`,
+  summary: `${named(subject)} asks for a load balancer, so Kubernetes gives it the address ${message}.`,
 });
 
 export const bound: Teller = ({ subject }) => ({

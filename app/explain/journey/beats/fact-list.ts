@@ -1,4 +1,5 @@
 import type { ObjectRef } from '../../../contracts/explain/object-ref.ts';
+import { kindOf } from '../../../shared/diagram/parts.ts';
 import { LISTED, type Occurrence } from '../frames.ts';
 import { keyOf } from '../words.ts';
 import { isFailure, type Fact, type FactType, type FoldedFact } from './fact.ts';
@@ -186,6 +187,8 @@ export class FactList {
       else if (folded.component.startsWith(`${fact.component}/`) && fact.variant === 'stopped')
         Object.assign(folded, { component: fact.component });
       folded.stopped = position.stopped;
+      if (fact.node && kindOf(fact.component) === kindOf(folded.component))
+        folded.nodes = [...new Set([...folded.nodes, fact.node])].slice(0, LISTED);
     }
     if (fact.fields) folded.fields = [...new Set([...(folded.fields ?? []), ...fact.fields])].slice(0, LISTED);
     if (!fact.object || includes(folded, fact.object)) return;

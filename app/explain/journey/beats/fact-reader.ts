@@ -2,6 +2,7 @@ import type { ObjectRef } from '../../../contracts/explain/object-ref.ts';
 import type { Grounds } from '../../../contracts/trace/grounds.ts';
 import type { TraceEvent } from '../../../contracts/trace/index.ts';
 import type { ContainerChange, ObjectChange } from '../../../contracts/trace/object-change.ts';
+import { nodeOfAgent } from '../../../shared/diagram/parts.ts';
 import { RecentMap } from '../../store/recent-map.ts';
 import { isRead, parseRequest } from '../client-hops.ts';
 import { API_SERVER } from '../hop-draft.ts';
@@ -84,7 +85,9 @@ export class FactReader {
 
   ofPower({ to, detail }: TraceEvent): Fact[] {
     if (to === 'etcd' && detail?.['role'] === 'alone') return [{ type: 'power', variant: 'no quorum', component: to }];
-    return [{ type: 'power', variant: detail?.['running'] ? 'started' : 'stopped', component: to }];
+    return [
+      { type: 'power', variant: detail?.['running'] ? 'started' : 'stopped', component: to, node: nodeOfAgent(to) },
+    ];
   }
 
   ofWrite(write: StoredWrite): Fact[] {

@@ -1,9 +1,9 @@
 // What the learner did, and what the API server answered.
-import { nodeOfInstance } from '../../../shared/diagram/parts.ts';
+import { nodeOfAgent, nodeOfInstance } from '../../../shared/diagram/parts.ts';
 import { refusalSentence } from '../refusal.ts';
-import { actorOf, counted, nodeOf } from '../words.ts';
+import { actorOf, counted, nameOf, nodeOf } from '../words.ts';
 import type { FoldedFact } from './fact.ts';
-import { agree, fieldsOf, hasDeletedMirror, named, objectsOf, quoting, type Teller } from './phrases.ts';
+import { agree, fieldsOf, hasDeletedMirror, named, nodesOf, objectsOf, quoting, type Teller } from './phrases.ts';
 import { GIT_TITLES } from '../git-steps.ts';
 
 const PAST: Readonly<Record<string, string>> = {
@@ -90,15 +90,37 @@ const OUTAGES: Readonly<Record<string, string>> = {
   'container-runtime': 'that node cannot start or stop containers',
 };
 
+/** What a program does once it runs, and whom it needs for that. */
+const DUTIES: Readonly<Record<string, readonly [duty: string, ...needs: string[]]>> = {
+  etcd: ['keeps the objects that the API server stores'],
+  'kube-apiserver': ['answers kubectl and the other components', 'etcd'],
+  'kube-controller-manager': ['compares what is wanted with what is there', 'kube-apiserver', 'etcd'],
+  'kube-scheduler': ['looks for Pods without a node', 'kube-apiserver', 'etcd'],
+  'cloud-controller-manager': ['looks for Services that ask for a load balancer', 'kube-apiserver', 'etcd'],
+  'container-runtime': ['waits for the kubelet to ask for containers'],
+  kubelet: ['looks for the Pods that are assigned to its node', 'kube-apiserver', 'etcd'],
+  'kube-proxy': ['writes a rule for each Service', 'kube-apiserver', 'etcd'],
+};
+
+function startSentence(fact: FoldedFact): string {
+  const { component, nodes, stopped } = fact;
+  const [program = ''] = component.split('/');
+  // An instance may only stand by, and a single controller does not do all of its manager's work.
+  const [duty, ...needs] = (component === program || nodeOfAgent(component) ? DUTIES[program] : undefined) ?? [];
+  const who = nodes.length > 1 ? `On ${nodesOf(fact)}, ${nameOf(component).replace(/ on .*/, '')}` : actorOf(component);
+  const lacked = needs.find((need) => stopped.some(({ id }) => id === need));
+  if (lacked) return `${who} runs, but can do nothing until ${lacked} does.`;
+  return duty ? `${who} runs, and ${duty}.` : `${who} runs again.`;
+}
+
 /** The event does not tell whether a component was stopped or crashed. */
 export const power: Teller = (fact) => {
   const { component, variant } = fact;
   const [program = '', instance] = component.split('/');
   const who = actorOf(component);
   // A runtime without its CRI plugin still runs.
-  const [failure, recovery] =
-    program === 'container-runtime' ? ['stopped answering', 'answers'] : ['went down', 'runs'];
-  if (variant === 'started') return { title: 'Started', summary: `${who} ${recovery} again.` };
+  const failure = program === 'container-runtime' ? 'stopped answering' : 'went down';
+  if (variant === 'started') return { title: 'Started', summary: startSentence(fact) };
   if (variant === 'no quorum')
     return { title: 'No quorum', summary: `etcd has lost its majority, so ${OUTAGES['etcd']}.`, failed: true };
   if (program === 'kubelet') {

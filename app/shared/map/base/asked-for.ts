@@ -72,7 +72,10 @@ function wantedCards({ contents, input, captions }: Sheet): Card[] {
     const ready = rows.flatMap(({ podUids }) => podUids).filter((one) => pods.get(one)?.health === 'ready').length;
     const counts = replicas !== undefined && rows.length > 0 && state !== 'met' ? [`${ready}/${replicas} ready`] : [];
     const own = wantedStatus(ref.kind, view);
-    const ofService = address && [address === 'None' ? 'headless' : address, view.wanted].join(' · ');
+    // A chapter with switches comes before selectors and node ports.
+    const isPlain = input.switches === true;
+    const reachedAt = address === 'None' ? 'headless' : address;
+    const ofService = reachedAt && (isPlain ? `address ${reachedAt}` : `${reachedAt} · ${view.wanted}`);
     const isFeatured = featured.has(uid) || said !== undefined;
     return {
       id,
@@ -83,7 +86,7 @@ function wantedCards({ contents, input, captions }: Sheet): Card[] {
       notes: [
         ofService,
         waits.get(id)?.[0] ?? note,
-        featured.has(uid) && rulesShown(input, details, resources),
+        featured.has(uid) && !isPlain && rulesShown(input, details, resources),
         areControllersStopped && staleStatus,
       ].flatMap((text) => text || []),
       aliases: ref.kind === 'Deployment' ? ['ReplicaSet'] : undefined,

@@ -49,6 +49,8 @@ function faultOf(name: string, { contents, input }: Sheet): string[] | undefined
 }
 
 function stoppedOn(name: string, { input, items, layout, contents }: Sheet): string[] {
+  // The components say so themselves.
+  if (input.switches && input.overlays.includes('components')) return [];
   const { parts, program } = input.cluster;
   const isInstance = (id: string): boolean => contents.instances.some((one) => one.id === id);
   const agent = parts.find(

@@ -97,7 +97,8 @@ function drawNode({ node, box, power, form }: PlacedNode, status: NodeStatus, is
 function drawSystemPods(node: string, pods: readonly DrawnPod[], status: Caption, sheet: Sheet): void {
   const { type, input } = sheet;
   const failing = pods.filter(({ health }) => health === 'failed').length;
-  if (pods.length === 0 || !(failing > 0 || input.scope.showSystem || sheet.items.has(`kubelet/${node}`))) return;
+  const comesWithKubelet = sheet.items.has(`kubelet/${node}`) && !input.switches;
+  if (pods.length === 0 || !(failing > 0 || input.scope.showSystem || comesWithKubelet)) return;
   const label = `${pods.length} system ${pods.length === 1 ? 'Pod' : 'Pods'}${failing > 0 ? `, ${failing} failing` : ''}`;
   const forStatus = status.tone === 'muted' ? 0 : type.width(quiet(status.wordings[0]!));
   const caption: Caption =

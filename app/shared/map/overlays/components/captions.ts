@@ -1,8 +1,9 @@
 import type { ClusterSnapshot, PartView } from '../../../../contracts/ipc/index.ts';
+import { unavailableComponent } from '../../../diagram/nodes.ts';
 import { etcdLacks } from '../../../diagram/parts.ts';
 
 export interface ComponentState {
-  readonly presence: 'running' | 'stopped' | 'failing' | 'absent' | 'unknown';
+  readonly presence: 'running' | 'stopped' | 'off' | 'failing' | 'absent' | 'unknown';
   /** For screen readers, after its name. */
   readonly spoken: string;
   /** Longest first. Its box shows the first that fits. */
@@ -43,6 +44,9 @@ export function componentState(
   if (id === 'kube-apiserver' && !part.running)
     return { presence, spoken: 'unavailable', captions: ['refuses connections', 'unavailable'] };
   if (id === 'kube-apiserver') return { presence, spoken: presence, captions: [] };
+  // It has lost its Lease, but that is only a symptom.
+  if (part.running && /^[\w-]+(scheduler|manager)$/.test(id) && unavailableComponent([...parts.values()]))
+    return { presence, spoken: presence, captions: ['waits for the API server', 'waits'] };
   return { presence, spoken: presence, captions: part.running ? [part.now] : [part.now, 'stopped'] };
 }
 

@@ -4,6 +4,7 @@ import { API_SERVER, itemIdOf, SCHEDULER } from '../../identity.ts';
 import { PLACES, type Item, type TextRun } from '../../item.ts';
 import { API_WIDTH } from '../../layout/plane.ts';
 import type { Sheet } from '../../sheet.ts';
+import { awaitsRuntime, isSwitchedOff } from '../../switched-off.ts';
 import { label, LINE, quiet, strong, type Caption, type Words } from '../../typesetter.ts';
 import { componentState, type ComponentState } from './captions.ts';
 import { PROGRAM, programOf, programState } from './program.ts';
@@ -15,6 +16,7 @@ const STATES = {
   running: undefined,
   unknown: undefined,
   stopped: 'stopped',
+  off: 'off',
   failing: 'failed',
   absent: 'missing',
 } as const;
@@ -106,11 +108,17 @@ export function stateOf(id: string, { input, layout, contents }: Sheet): Compone
   const { cluster, story } = input;
   const program = id === PROGRAM && programOf(cluster, story);
   if (program) return programState(program);
+  const switched = input.switches ? cluster.parts.find((part) => part.id === id) : undefined;
+  if (switched && isSwitchedOff(switched)) return { presence: 'off', spoken: 'off', captions: ['off'] };
+  if (switched && awaitsRuntime(switched, cluster.parts))
+    return { presence: 'off', spoken: 'waits for the container runtime', captions: [] };
   const state = componentState(id, new Map(cluster.parts.map((part) => [part.id, part])), cluster.provider);
   // kind cannot ask the components of a machine without power.
   if (!STATES[state.presence] && nodeOfAgent(id) && contents.off.has(nodeOfAgent(id)))
     return { presence: 'stopped', spoken: 'stopped', captions: ['stopped'] };
   if (STATES[state.presence] || state.isOpen) return state;
+  // What a component does now is told in terms that such a chapter has not taught.
+  if (input.switches) return { ...state, captions: ['on'] };
   // Captions tell what a component does now, which need not be what it did at this hop.
   const frame = story?.frames[story.index];
   if (frame) {

@@ -9,7 +9,7 @@ export function connect(from: string, to: string, points: readonly Point[], shee
   if (ends.includes(undefined)) return undefined;
   const link = { id: `${from} ${to}`, from, to, points };
   sheet.wires.set(link.id, points);
-  if (ends.some((end) => end?.state === 'stopped' || end?.state === 'missing'))
+  if (ends.some((end) => end?.state === 'stopped' || end?.state === 'off' || end?.state === 'missing'))
     sheet.link({ ...link, verb: 'has no connection to', state: 'cut' });
   else sheet.link({ ...link, verb: 'is connected to', state: 'wire', hue: kindOf(from) });
   return sheet.links.get(link.id);

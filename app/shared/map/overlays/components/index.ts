@@ -28,7 +28,8 @@ export const components: Overlay = {
     if (sheet.layout.isReplicated) drawManagers(sheet);
     else drawSinglePlane(sheet);
     for (const placed of sheet.layout.nodes.values()) {
-      if (placed.node.isMissing) continue;
+      // The control plane's own kubelet has to run throughout, which would spoil the order of the switches.
+      if (placed.node.isMissing || (sheet.input.switches && placed.node.name === sheet.layout.host)) continue;
       drawAgents(placed, sheet);
       drawMember(placed.node.name, sheet);
       if (placed.instances) connectAgentsBesideInstances(placed, sheet);

@@ -62,7 +62,9 @@ export function apiServerProgram(places: ApiServerPlaces): HostedProgram {
     if (ending) return ending;
     etcd.useEndpoints(flags.list('etcd-servers')!.flatMap((url) => memberAt(url, pod.node, database)?.name ?? []));
     const wasServing = process.world.isResumed && apiServer.running;
-    if (!etcd.hasQuorum && !wasServing) {
+    // A server that is switched off does not look for etcd.
+    const isSwitchedOff = !apiServer.running && !ended.has(instance.id);
+    if (!etcd.hasQuorum && !wasServing && !isSwitchedOff) {
       stop();
       const exitCode = await awaitEtcd(process, flags, database, etcd);
       if (exitCode !== undefined) return exitCode;
@@ -76,7 +78,7 @@ export function apiServerProgram(places: ApiServerPlaces): HostedProgram {
       const lost = apiServer.running && missEtcd(process, pod, flags, database, stop);
       if (lost) process.contain(lost.then((code) => process.end(code)));
     });
-    const liveness = endWithoutEtcd(process, etcd);
+    const liveness = endWithoutEtcd(process, etcd, apiServer);
     try {
       return await part(process, pod);
     } finally {
