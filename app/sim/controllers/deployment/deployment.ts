@@ -28,7 +28,7 @@ import {
   REVISION_HISTORY,
   type ScaleStep,
 } from './rolling.ts';
-import { calculateStatus, condition, find, setCondition, trackProgress } from './status.ts';
+import { calculateStatus, condition, find, hasProgressDeadline, setCondition, trackProgress } from './status.ts';
 import { sameTemplate } from './template.ts';
 
 /** Rolls a Deployment's template out over ReplicaSets, one for each version. models pkg/controller/deployment */
@@ -110,7 +110,7 @@ class DeploymentWorker {
 
   /** The Progressing condition says when a roll-out was paused and resumed. models checkPausedConditions */
   async #checkPaused(deployment: Stored<Deployment>, cause: Cause): Promise<boolean> {
-    if (deployment.spec?.progressDeadlineSeconds === undefined) return false;
+    if (!hasProgressDeadline(deployment)) return false;
     const current = find(deployment.status, 'Progressing');
     if (current?.reason === 'ProgressDeadlineExceeded') return false;
     const isMarked = current?.reason === 'DeploymentPaused';
@@ -338,7 +338,7 @@ class DeploymentWorker {
   async #failedCreate(deployment: Stored<Deployment>, name: string, error: Error, cause: Cause): Promise<never> {
     if (isNamespaceTerminating(error)) throw error;
     const message = `Failed to create new replica set ${JSON.stringify(name)}: ${error.message}`;
-    if (deployment.spec?.progressDeadlineSeconds !== undefined) {
+    if (hasProgressDeadline(deployment)) {
       await this.#updateLatest(
         deployment,
         (copy) =>
@@ -424,7 +424,8 @@ class DeploymentWorker {
     progress?: ReturnType<typeof condition>,
   ): Promise<void> {
     const isCurrent = deployment.metadata.annotations?.[REVISION] === revision;
-    if (isCurrent && !progress && find(deployment.status, 'Progressing')) return;
+    const tracksProgress = hasProgressDeadline(deployment);
+    if (isCurrent && !progress && (!tracksProgress || find(deployment.status, 'Progressing'))) return;
     const found = condition(
       'Progressing',
       'True',
@@ -437,6 +438,7 @@ class DeploymentWorker {
       deployment,
       (copy) => {
         copy.metadata.annotations = { ...copy.metadata.annotations, [REVISION]: revision };
+        if (!tracksProgress) return;
         if (progress) setCondition((copy.status ??= {}), progress);
         else if (!find(copy.status, 'Progressing')) setCondition((copy.status ??= {}), found);
       },

@@ -64,8 +64,7 @@ export function trackProgress(
   next: Stored<ReplicaSet> | undefined,
   now: number,
 ): void {
-  const deadline = deployment.spec?.progressDeadlineSeconds;
-  if (deadline === undefined || deadline === 2_147_483_647) {
+  if (!hasProgressDeadline(deployment)) {
     status.conditions = (status.conditions ?? []).filter((candidate) => candidate.type !== 'Progressing');
     return;
   }
@@ -140,4 +139,9 @@ export function setCondition(status: DeploymentStatus, next: DeploymentCondition
   if (current?.status === next.status && current.reason === next.reason) return;
   if (current?.status === next.status) next.lastTransitionTime = current.lastTransitionTime!;
   status.conditions = [...(status.conditions ?? []).filter((candidate) => candidate.type !== next.type), next];
+}
+
+/** The largest value means none. models deployment/util: HasProgressDeadline */
+export function hasProgressDeadline({ spec }: Stored<Deployment>): boolean {
+  return spec?.progressDeadlineSeconds !== undefined && spec.progressDeadlineSeconds !== 2_147_483_647;
 }
