@@ -3,6 +3,7 @@ import path from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { SeededRandom } from '../../base/clock/index.ts';
 import { ClusterMap } from '../../cluster/map/cluster-map.ts';
+import type { Deployment } from '../../contracts/k8s/index.ts';
 import { loadChapter } from '../../course/loader/loader.ts';
 import { ObjectCache } from '../../explain/objects/object-cache.ts';
 import { runCheck } from '../../grading/checks/index.ts';
@@ -30,10 +31,11 @@ beforeEach(async () => {
 });
 afterEach(() => bench.dispose());
 
-const lab = async (line) => (await runLabCommand(line.split(' '), bench.labContext)).output;
+const lab = async (line: string) => (await runLabCommand(line.split(' '), bench.labContext)).output;
 const applyApp = () => act([{ apply: 'files/app.yaml' }], bench.run.context());
 const isServed = async () => (await runCheck({ http: PAGE }, bench.run.context())).passed;
-const beats = async () => JSON.parse(await lab('trace --json')).beats.map(({ summary }) => summary);
+const beats = async () =>
+  JSON.parse(await lab('trace --json')).beats.map(({ summary }: { summary: string }) => summary);
 const reopen = async () => {
   const snapshots = bench.cluster.capability('snapshots')!;
   await snapshots.goTo({ snapshot: (await snapshots.save('now')).id }, new AbortController().signal);
@@ -41,18 +43,20 @@ const reopen = async () => {
 
 async function alarms() {
   const state = await mapStateAt({ ...bench.run.step('scheduler') }, bench);
-  const measure = (text) => text.length * 6;
+  const measure = (text: string) => text.length * 6;
   const { items } = buildScene({ ...state, size: LAPTOP_VIEW, measure, seats: new Seats() });
   const alarming = items.filter(
-    (item) => ['failed', 'stopped'].includes(item.state!) || item.texts?.some(({ tone }) => tone === 'bad' || tone === 'warn'),
+    (item) =>
+      ['failed', 'stopped'].includes(item.state!) || item.texts?.some(({ tone }) => tone === 'bad' || tone === 'warn'),
   );
   return [...alarming.map(({ label, id }) => label ?? id), ...[sentencesOf(state).wait?.sentence ?? []].flat()];
 }
 
 test('in order and with long rests, each switch tells its work and nothing alarms', async () => {
-  const told = {};
+  const told: Record<string, string> = {};
   for (const name of IN_ORDER) {
-    await bench.pass(600_000);
+    // Longer than a Deployment's usual deadline once, and otherwise than a node's usual grace period.
+    await bench.pass(name === 'kube-scheduler' ? 620_000 : 60_000);
     expect(await alarms(), `before ${name}`).toEqual([]);
     expect(await isServed(), `before ${name}`).toBe(false);
     await lab(`component start ${name}`);
@@ -61,6 +65,15 @@ test('in order and with long rests, each switch tells its work and nothing alarm
     if (name === 'kube-apiserver') await applyApp();
   }
   expect(await isServed()).toBe(true);
+  // The app has no progress deadline, and its controller must then leave it alone.
+  await bench.explanations.objects.sync();
+  const { metadata, status } = bench.explanations.objects.get<Deployment>({
+    kind: 'Deployment',
+    namespace: 'default',
+    name: 'hello',
+  })!;
+  expect(status!.conditions!.map(({ type }) => type)).toEqual(['Available']);
+  expect(Number(metadata.resourceVersion)).toBeLessThan(10_000);
   expect(told).toMatchObject({
     etcd: expect.stringContaining('etcd runs, and keeps'),
     'kube-apiserver': expect.stringContaining('kube-apiserver runs, and answers kubectl'),
@@ -72,20 +85,27 @@ test('in order and with long rests, each switch tells its work and nothing alarm
   });
 });
 
-test.each([1, 2, 3])('in any order, with rests and restarts, visitors get the page in the end (seed %i)', async (seed) => {
-  const random = new SeededRandom(seed);
-  const left = [...IN_ORDER];
-  while (left.length > 0) {
-    const [name] = left.splice(random.int(left.length), 1);
-    expect(await lab(`component start ${name}`)).toContain('started');
-    await bench.pass([1_000, 20_000, 200_000][random.int(3)]!);
-    if (random.int(4) === 0) await reopen();
-  }
-  const isApplied = () => applyApp().then(() => true, () => false);
-  // An API server that was left without etcd is restarted after a back-off.
-  expect(await bench.eventually(isApplied, 310_000)).toBe(true);
-  expect(await bench.eventually(isServed, 60_000)).toBe(true);
-});
+test.each([1, 2, 3])(
+  'in any order, with rests and restarts, visitors get the page in the end (seed %i)',
+  async (seed) => {
+    const random = new SeededRandom(seed);
+    const left = [...IN_ORDER];
+    while (left.length > 0) {
+      const [name] = left.splice(random.int(left.length), 1);
+      expect(await lab(`component start ${name!}`)).toContain('started');
+      await bench.pass([1_000, 20_000, 200_000][random.int(3)]!);
+      if (random.int(4) === 0) await reopen();
+    }
+    const isApplied = () =>
+      applyApp().then(
+        () => true,
+        () => false,
+      );
+    // An API server that was left without etcd is restarted after a back-off.
+    expect(await bench.eventually(isApplied, 310_000)).toBe(true);
+    expect(await bench.eventually(isServed, 60_000)).toBe(true);
+  },
+);
 
 test('a cluster that opens without its control plane still has its objects drawn, and serves', async () => {
   await lab('component start control-plane container-runtime kubelet kube-proxy');
@@ -101,7 +121,10 @@ test('a cluster that opens without its control plane still has its objects drawn
   await Promise.all([map.start(), cache.sync()]);
   const { nodes, pods, wanted } = map.snapshot();
   expect(nodes.map(({ status }) => status)).toEqual(['Ready', 'Ready', 'Ready']);
-  expect(pods.filter(({ namespace }) => namespace === 'default').map(({ status }) => status)).toEqual(['Running', 'Running']);
+  expect(pods.filter(({ namespace }) => namespace === 'default').map(({ status }) => status)).toEqual([
+    'Running',
+    'Running',
+  ]);
   expect(wanted!.filter(({ ref }) => ref.name === 'hello')).toHaveLength(2);
   expect([cache.list('Pod', 'default').length, cache.isStale]).toEqual([2, true]);
   expect(await isServed()).toBe(true);

@@ -9,7 +9,8 @@ import type { Item, TextRun } from './item.ts';
 import type { Remark } from './overlays/overlay.ts';
 
 const HOW_TO_SWITCH = 'A grey component is off. Click its switch, then press Enter in the terminal.';
-const API_EXITS = 'kube-apiserver has exited, as it does without etcd. It is restarted within five minutes. Reset step is quicker.';
+const API_EXITS =
+  'kube-apiserver has exited, as it does without etcd. It is restarted within five minutes. Reset step is quicker.';
 const KUBELET_EXITS =
   'The kubelet exits, because the container runtime is off. It is restarted every few seconds until that is on.';
 
@@ -28,7 +29,8 @@ export function switchRemark({ switches, cluster }: Pick<MapState, 'switches' | 
   if (!switches) return undefined;
   const { parts } = cluster;
   if (parts.some((part) => awaitsRuntime(part, parts))) return { text: KUBELET_EXITS, weight: 'request' };
-  if (parts.some(({ id, isCrashing }) => id === 'kube-apiserver' && isCrashing)) return { text: API_EXITS, weight: 'request' };
+  if (parts.some(({ id, isCrashing }) => id === 'kube-apiserver' && isCrashing))
+    return { text: API_EXITS, weight: 'request' };
   return parts.some(isSwitchedOff) ? { text: HOW_TO_SWITCH, weight: 'hint' } : undefined;
 }
 
