@@ -116,9 +116,9 @@ class DeploymentWorker {
     const isMarked = current?.reason === 'DeploymentPaused';
     const now = this.#context.clock.now();
     const next =
-      deployment.spec.paused && !isMarked
+      deployment.spec?.paused && !isMarked
         ? condition('Progressing', 'Unknown', 'DeploymentPaused', 'Deployment is paused', now)
-        : !deployment.spec.paused && isMarked
+        : !deployment.spec?.paused && isMarked
           ? condition('Progressing', 'Unknown', 'DeploymentResumed', 'Deployment is resumed', now)
           : undefined;
     if (!next) return false;
