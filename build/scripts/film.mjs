@@ -11,7 +11,16 @@ import { run } from './run.mjs';
 
 const FRAMES_A_SECOND = 15;
 const [WIDTH, HEIGHT] = [1366, 768];
-const BEAT_MS = 2_600;
+const BEAT_MS = 2_000;
+/** The chapter's steps, each with its component and the command that confirms its work. */
+const SWITCHES = [
+  ['controllers', 'kube-controller-manager', 'kubectl get pods -o wide'],
+  ['scheduler', 'kube-scheduler', 'kubectl get pods -o wide'],
+  ['runtime', 'container runtime', 'kubectl get pods -o wide'],
+  ['kubelet', 'kubelet', 'kubectl get pods -o wide'],
+  ['proxy', 'kube-proxy', 'lab http hello.default'],
+  ['cloud', 'cloud-controller-manager', 'kubectl get services'],
+];
 const target = path.join(root, 'build/resources/readme');
 
 /** The window in the corner of the screen, its content as large as said: what the camera looks at. */
@@ -34,7 +43,7 @@ await withDisplay(async (env) => {
     args: [
       root,
       '--open',
-      'playground',
+      'switch-it-on',
       '--force-renderer-accessibility',
       ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
     ],
@@ -49,24 +58,25 @@ await withDisplay(async (env) => {
     .locator('.xterm-accessibility-tree')
     .filter({ hasText: /\$\s*$/ })
     .waitFor();
-  await page.locator('.xterm-helper-textarea').focus();
-  await page.keyboard.type('k create deploy web --image=nginx:1.26 -r 3; k expose deploy web --port 80; clear\n');
-  await page.waitForTimeout(8_000);
-  await page.getByRole('button', { name: /^Deployment web.*wants 3, has 3$/ }).waitFor();
-  /** Runs a command, and then goes through its beats. */
-  async function show(command, waitMs) {
+  await page.getByRole('status', { name: 'State of the cluster' }).getByText('0 of 8').waitFor();
+  async function type(command) {
     await page.locator('.xterm-helper-textarea').focus();
     await page.keyboard.type(`${command}\n`, { delay: 35 });
-    await page.waitForTimeout(waitMs);
-    const replay = page.getByRole('region', { name: 'Replay' });
-    await replay.getByRole('button', { name: 'Replay' }).click();
-    await replay.getByRole('button', { name: 'Pause' }).click();
-    const beats = Number(await page.getByRole('slider', { name: 'Beat' }).getAttribute('aria-valuemax'));
     await page.waitForTimeout(BEAT_MS);
-    for (let beat = 1; beat < beats; beat++) {
-      await replay.getByRole('button', { name: 'Next' }).click();
-      await page.waitForTimeout(BEAT_MS);
-    }
+  }
+  /** Presses a component's switch, and waits until the map has told its work. */
+  async function start(component) {
+    await page.locator(`.map-switch[aria-label^="Start ${component}"]`).first().click();
+    await page.mouse.move(WIDTH - 40, HEIGHT - 40);
+    await page.waitForTimeout(BEAT_MS / 2);
+    await page.keyboard.press('Enter');
+    await page.getByText('Slowed down').waitFor();
+    await page.getByText('Slowed down').waitFor({ state: 'hidden' });
+  }
+  async function arriveAt(step) {
+    const card = page.locator(`#step-${step}[aria-current]`);
+    await card.evaluate((element) => element.scrollIntoView({ block: 'center' }));
+    await card.getByText('Your turn').click();
   }
   const raw = path.join(folder, 'film.mkv');
   const camera = spawn(
@@ -97,22 +107,28 @@ await withDisplay(async (env) => {
   );
   const filmed = new Promise((resolve) => camera.once('exit', resolve));
   await page.waitForTimeout(1_500);
-  const pod = await page
-    .getByRole('button', { name: /^Pod web/ })
-    .first()
-    .getAttribute('aria-label');
-  await show(`kubectl delete pod ${pod.split(/[ ,]/)[1]}`, 6_000);
-  await page.getByRole('button', { name: 'Show live' }).click();
-  await page.getByRole('button', { name: 'Traffic', exact: true }).click();
-  await page.getByRole('switch', { name: 'Visitors' }).click();
-  await page.locator('.xterm-helper-textarea').focus();
-  await page.keyboard.type('kubectl set image deployment/web nginx=nginx:1.27\n', { delay: 70 });
-  await page.waitForTimeout(12_000);
+  await arriveAt('api');
+  await start('etcd');
+  await start('kube-apiserver');
+  await type('kubectl get nodes');
+  await arriveAt('apply');
+  await type('kubectl apply -f app.yaml');
+  await type('kubectl get deployments');
+  for (const [step, component, check] of SWITCHES) {
+    await arriveAt(step);
+    await start(component);
+    await type(check);
+  }
+  await arriveAt('stop');
+  await page.waitForTimeout(2 * BEAT_MS);
+  await type('clear; lab component stop control-plane');
+  await type('kubectl get pods');
+  await page.waitForTimeout(4 * BEAT_MS);
   camera.stdin.end('q');
   await filmed;
 
   await app.close();
-  // Frames that are like the one before are left out: the film is as long as life, and small.
+  // It plays twice as fast, and frames that are like the one before are left out.
   await run('ffmpeg', [
     '-loglevel',
     'error',
@@ -120,7 +136,7 @@ await withDisplay(async (env) => {
     '-i',
     raw,
     '-vf',
-    'mpdecimate=max=15,scale=1100:-1:flags=lanczos',
+    'setpts=PTS/2,fps=10,mpdecimate=max=15,scale=1100:-1:flags=lanczos',
     '-fps_mode',
     'vfr',
     '-c:v',
