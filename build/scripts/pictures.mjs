@@ -79,15 +79,6 @@ async function takePictures(page) {
   await save('why');
 
   await page.keyboard.press('ControlOrMeta+Shift+H');
-  await press(/^What if/);
-  for (const name of ['Pending', '2', 'all']) await page.getByRole('radio', { name, exact: true }).check();
-  await press('Play it');
-  await page.getByRole('region', { name: 'Result' }).waitFor({ timeout: 90_000 });
-  await page.mouse.move(0, 0);
-  await page.waitForTimeout(SETTLE_MS);
-  await page.screenshot({ path: path.join(root, 'build/resources/readme/what-if.png') });
-
-  await page.keyboard.press('ControlOrMeta+Shift+H');
   await press(/^Pass the CKA$/);
   await press(/CKA mock exam/);
   await press('Start the exam');
