@@ -7,6 +7,7 @@ import { flushSync, hydrate } from 'svelte';
 import type { SiteMap, SitePage } from '../../app/contracts/lab/site.ts';
 import { showPassage } from '../ui/find/passage.ts';
 import { carryChoices } from './carry-choices.ts';
+import { keepNames } from './keep-names.ts';
 import { preferences } from './preferences.svelte.ts';
 import Site from './Site.svelte';
 
@@ -27,6 +28,7 @@ hydrate(Site, { target: document.querySelector('#site')!, props });
 // Only now, because the page was written without them.
 preferences.load();
 flushSync();
+keepNames(document.body);
 addEventListener('beforeprint', unfoldForPrint);
 for (const type of ['click', 'auxclick', 'contextmenu']) addEventListener(type, carryChoices);
 

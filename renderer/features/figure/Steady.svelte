@@ -13,7 +13,8 @@
 
 <div class="steady">
   <div aria-live={isLive ? 'polite' : undefined} aria-atomic={isLive ? 'true' : undefined}>
-    {@render children(variants[shown]!)}
+    <!-- A new element, because a browser's translator has replaced the text that Svelte would update. -->
+    {#key isLive && shown}<div data-variant>{@render children(variants[shown]!)}</div>{/key}
   </div>
   {#if variants.length > 1}
     {#each variants as variant, index (index)}
