@@ -204,4 +204,17 @@
     padding: 0 8px;
     font-size: var(--size-2);
   }
+  /* As at 200 % zoom. What does not fit gets a second row. */
+  @media (width < 800px) {
+    .has-panes {
+      flex-wrap: wrap;
+      height: auto;
+      padding: 0 4px;
+    }
+    .has-panes .place {
+      flex: 1 0 124px;
+      height: 39px;
+      padding-right: 0;
+    }
+  }
 </style>

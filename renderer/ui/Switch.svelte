@@ -63,4 +63,9 @@
       transition: none;
     }
   }
+  @media (forced-colors: active) {
+    .knob {
+      border: 6px solid;
+    }
+  }
 </style>

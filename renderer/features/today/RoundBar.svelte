@@ -52,4 +52,9 @@
   .steps .miss {
     background: repeating-linear-gradient(120deg, var(--warn) 0 1.5px, var(--warn-tint) 1.5px 4px);
   }
+  @media (forced-colors: active) {
+    .steps {
+      forced-color-adjust: none;
+    }
+  }
 </style>

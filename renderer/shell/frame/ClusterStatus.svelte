@@ -70,4 +70,16 @@
     flex: none;
     color: var(--accent);
   }
+  @media (width < 800px) {
+    div {
+      min-width: 48px;
+      margin: 0;
+    }
+    div:has(> span:not(.visually-hidden)) {
+      flex-basis: 100%;
+      justify-content: center;
+      order: 1;
+      white-space: normal;
+    }
+  }
 </style>

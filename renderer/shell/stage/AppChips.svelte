@@ -57,7 +57,7 @@
     gap: 4px;
     min-width: 0;
     /* Its size decides its content. If the content decided its height, the resize observer would loop. */
-    height: 100%;
+    height: 26px;
   }
   .apps > :global(.ui-trigger) {
     flex: none;

@@ -253,4 +253,12 @@
       height: 28px;
     }
   }
+  @container views (width < 560px) {
+    .toolbar {
+      flex-wrap: wrap;
+      gap: 0 4px;
+      height: auto;
+      min-height: 28px;
+    }
+  }
 </style>

@@ -68,3 +68,11 @@ it.each([3, 6, 7, 8, 9, 12])('draws or counts every card beside %i Deployments',
   const counted = Number.parseInt(scene.items.find(({ id }) => id === 'more-cards')?.label ?? '0');
   expect(cardsOf(scene).length + counted).toBe(count + 3);
 });
+
+it('never draws etcd empty for lack of room, as in a zoomed window', () => {
+  const scene = sceneOf(withPods(bare('a'), bare('b')), {
+    overlays: ['components'],
+    size: { width: 440, height: 150 },
+  });
+  expect(wordsOf(scene.items.find(({ id }) => id === 'more-cards'))).toBe('2 more in Objects');
+});

@@ -11,7 +11,8 @@ const HEADER = 28;
 const AGENTS_HEIGHT = 20;
 /** The larger one holds the name without turning it. */
 export const API_WIDTH = { bar: 24, large: 104 } as const;
-const LEAST_BODY = 100;
+/** Under etcd's title, at least the count of its objects fits. */
+const LEAST_BODY = 114;
 /** A DaemonSet's Pod and its replacement have the same size. */
 const LEAST_SEATS = 2;
 
