@@ -35,6 +35,7 @@ import { setMenu } from './window/menu.ts';
 import { lockDown } from './window/lock-down.ts';
 import { ORIGIN } from './window/pages.ts';
 import { servePages } from './window/protocol.ts';
+import { watchScreenReader } from './window/screen-reader.ts';
 import { createWindow } from './window/window.ts';
 import { KUBERNETES_MINOR } from '../contracts/kubernetes.ts';
 
@@ -128,7 +129,7 @@ export class Application {
     this.#life.add(this.#terminal.onDidChange(() => this.#unsaved.forgetTerminals()));
     this.#cluster.start();
     if (process.env['ORRERY_FALLBACK_ELECTRON']) this.#notify(FALLBACK_ELECTRON_NOTICE);
-    app.on('accessibility-support-changed', (_event, enabled) => this.#push('app:screen-reader', enabled));
+    watchScreenReader(app, (isOn) => this.#push('app:screen-reader', isOn));
     serveWindow(ORIGIN, (channel, payload) => this.#handle(channel, payload));
     this.#development?.attach(this, [this.#cluster, this.#terminal]);
     this.openWindow();

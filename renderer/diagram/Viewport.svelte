@@ -47,6 +47,7 @@
   /** The last move was not caused by new content, and must not be animated. */
   let isManual = $state(true);
   let isPlaced = false;
+  let lastFocused: EventTarget | null = null;
   const { width, height } = $derived(content);
   const viewWidth = $derived(size.width);
   const fittingScale = $derived(Math.min(maxScale, size.width / width, size.height / height));
@@ -187,7 +188,12 @@
     const items = [...element.querySelectorAll<HTMLElement>('.view-item:not([inert])')];
     if (key === 'Home') return items[0];
     if (key === 'End') return items.at(-1);
-    if (current === element) return items.find((item) => item.ariaPressed === 'true') ?? items[0];
+    if (current === element)
+      return (
+        items.find((item) => item === lastFocused) ?? items.find((item) => item.ariaPressed === 'true') ?? items[0]
+      );
+    // Without sight of the picture, only an order makes sure that nothing is missed.
+    if (key.startsWith('Page')) return items[items.indexOf(current) + (key === 'PageDown' ? 1 : -1)];
     const boxes = items.map((item) => item.getBoundingClientRect());
     return items[nextInDirection(current.getBoundingClientRect(), boxes, key)];
   }
@@ -198,7 +204,7 @@
     if (key === '+' || key === '=') zoomBy(ZOOM_STEP);
     else if (key === '-') zoomBy(1 / ZOOM_STEP);
     else if (key === '0') fit();
-    else if (/^(Arrow|Home|End)/.test(key)) {
+    else if (/^(Arrow|Home|End|Page)/.test(key)) {
       const item = itemAfter(event.target as HTMLElement, key);
       item?.focus({ preventScroll: true });
       if (item) reveal(item);
@@ -208,35 +214,39 @@
 
   /** Keeps the keyboard in the view when the focused Pod is deleted. */
   function onfocusout({ target }: FocusEvent): void {
+    if (target !== element) lastFocused = target;
     queueMicrotask(() => {
       if (!(target as Element).isConnected && document.activeElement === document.body) element?.focus();
     });
   }
 </script>
 
-<!-- The whole view is one tab stop; the arrow keys move between its buttons. -->
-<!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions -->
-<div
-  class="viewport"
-  class:pannable={isCutOff()}
-  bind:this={element}
-  role="group"
-  aria-label="{label}. Use the arrow keys to move."
-  tabindex="0"
-  {onkeydown}
-  {onwheel}
-  {onfocusout}
->
+<!-- Only inside an application does a screen reader pass the arrow keys on. Orca is silent if that itself has the focus. -->
+<div role="application" aria-label="Map" style:display="contents">
+  <!-- The whole view is one tab stop; the arrow keys move between its buttons. -->
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions -->
   <div
-    class="content"
-    class:manual={isManual}
-    style:width="{width}px"
-    style:height="{height}px"
-    style:transform="translate({Math.round(transform.x)}px, {Math.round(transform.y)}px) scale({transform.k})"
+    class="viewport"
+    class:pannable={isCutOff()}
+    bind:this={element}
+    role="group"
+    aria-label="{label}. Use the arrow keys to move."
+    tabindex="0"
+    {onkeydown}
+    {onwheel}
+    {onfocusout}
   >
-    {@render children()}
+    <div
+      class="content"
+      class:manual={isManual}
+      style:width="{width}px"
+      style:height="{height}px"
+      style:transform="translate({Math.round(transform.x)}px, {Math.round(transform.y)}px) scale({transform.k})"
+    >
+      {@render children()}
+    </div>
+    {#each cutSides as side (side)}<div class="fade {side}"></div>{/each}
   </div>
-  {#each cutSides as side (side)}<div class="fade {side}"></div>{/each}
 </div>
 
 <style>
@@ -246,8 +256,16 @@
     overflow: clip;
     contain: strict;
     background: var(--view-ground, var(--paper));
-    outline-offset: -2px;
+    outline: none;
     user-select: none;
+  }
+  /* An outline would lie under the content. */
+  .viewport:focus-visible::after {
+    content: '';
+    position: absolute;
+    inset: 0;
+    border: 2px solid var(--accent);
+    pointer-events: none;
   }
   .content {
     position: absolute;

@@ -4,7 +4,7 @@
   import type { Settings } from '../../app/contracts/ipc/index.ts';
   import type { LeadPane } from '../../app/contracts/lab/view.ts';
   import { commands } from '../state/commands.svelte.ts';
-
+  import { WORK_SHORTCUT, workIn } from '../ui/focus.ts';
   import { PANE_KEYS } from '../ui/pane-keys.ts';
   import { useSession } from '../workspace/session.svelte.ts';
   import { leaderAmong } from './frame/arrangement.ts';
@@ -67,18 +67,32 @@
   }
 
   /** Tab stays inside a terminal, so this is the keyboard's way out of it. */
-  function focusPane(offset: number): void {
+  function focusPane(offset: number, { keepsScroll = false } = {}): void {
     const panes = [...(root?.querySelectorAll<HTMLElement>('.pane-content') ?? [])].filter((pane) =>
       pane.checkVisibility(),
     );
     const current = panes.findIndex((pane) => pane.contains(document.activeElement));
-    focusInside(panes.at((current + offset) % panes.length));
+    focusInside(panes.at((current + offset) % panes.length), { keepsScroll });
   }
 
-  function focusInside(pane: HTMLElement | undefined): void {
+  function focusInside(pane: HTMLElement | undefined, { keepsScroll = false } = {}): void {
     const inputs = [...(pane?.querySelectorAll<HTMLElement>('.xterm-helper-textarea, .cm-content') ?? [])];
     const typedIn = inputs.find((input) => input.checkVisibility({ visibilityProperty: true }));
-    (typedIn ?? pane?.querySelector<HTMLElement>('.viewport') ?? pane)?.focus({ preventScroll: true });
+    const work = !keepsScroll && pane?.matches('.text') ? workIn(pane) : undefined;
+    (typedIn ?? work ?? pane?.querySelector<HTMLElement>('.viewport') ?? pane)?.focus({ preventScroll: true });
+    // The whole step if it fits, and in any case the control.
+    work?.closest('section')?.scrollIntoView({ block: 'nearest' });
+    work?.scrollIntoView({ block: 'nearest' });
+  }
+
+  async function switchWork(): Promise<void> {
+    if (!document.activeElement?.closest('.xterm')) return commands.run('terminal.focus');
+    maximized = undefined;
+    await tick();
+    const side = [...(root?.querySelectorAll<HTMLElement>('.side-pane .pane-content') ?? [])];
+    const shown = side.find((pane) => pane.checkVisibility());
+    if (shown) focusInside(shown);
+    else focusPane(1);
   }
 
   /** A control loses the focus when its pane is hidden, and gets it back with the pane. */
@@ -94,12 +108,19 @@
     await tick();
     if (!(focused instanceof HTMLElement) || !focused.isConnected) return;
     hiddenFocus = focused.checkVisibility() ? undefined : focused;
-    if (hiddenFocus) focusPane(1);
+    if (hiddenFocus) focusPane(1, { keepsScroll: true });
     else focused.focus({ preventScroll: true });
   }
 
   $effect(() =>
     commands.register(
+      {
+        id: 'pane.work',
+        title: 'Go to the terminal, or from there to the step',
+        group: 'View',
+        shortcut: WORK_SHORTCUT,
+        run: switchWork,
+      },
       { id: 'pane.next', title: 'Focus the next pane', group: 'View', shortcut: 'F6', run: () => focusPane(1) },
       {
         id: 'pane.previous',

@@ -15,6 +15,7 @@
   import HeldBanner from '../features/workspace/HeldBanner.svelte';
   import type { AppState } from '../state/app.svelte.ts';
   import Panes from './Panes.svelte';
+  import Announcer from './speech/Announcer.svelte';
   import Waiting from './Waiting.svelte';
   import WorkspaceTerminals from './WorkspaceTerminals.svelte';
 
@@ -49,6 +50,7 @@
 
 {#if workspaces.isLive}<ClusterBanner {app} />{/if}
 {#if workspace?.containersHeld}<HeldBanner onrelease={() => workspaces.recover('retry')} />{/if}
+{#if app.screenReader}{#key session}<Announcer {app} />{/key}{/if}
 <Panes
   layout={app.settings.layout}
   onlayout={(layout) => app.change({ layout })}

@@ -8,6 +8,7 @@ import { InspectorState, type Selection } from './inspector.svelte.ts';
 import { PlaybackState } from './playback.svelte.ts';
 import { RoomState } from './room/room.svelte.ts';
 import { StepPictureState } from './step-picture.svelte.ts';
+import { VoiceState } from './voice.svelte.ts';
 
 /** Saved layouts hold these ids. */
 export type StageTab = 'architecture' | 'objects' | 'preview';
@@ -18,6 +19,7 @@ export class StageState {
   readonly step = new StepPictureState();
   readonly playback = new PlaybackState();
   readonly inspector = new InspectorState();
+  readonly voice = new VoiceState();
 
   /** The view in the map's pane. */
   tab = $state<StageTab>('architecture');

@@ -47,7 +47,7 @@
       {stepsDone} of {steps.length} steps done{stepsSkipped > 0 ? `, ${stepsSkipped} skipped` : ''}
       <Button onclick={() => onselect(unfinished.id)}>Back to step {steps.indexOf(unfinished) + 1}</Button>
     </p>
-  {:else}<p class="complete"><CircleCheck size={18} /> Chapter complete</p>
+  {:else}<p class="complete" tabindex="-1" data-chapter-end><CircleCheck size={18} /> Chapter complete</p>
     {#if firstNew}
       <p class="left">
         This chapter has grown since you took it.

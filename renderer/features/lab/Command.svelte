@@ -39,7 +39,7 @@
   }
 </script>
 
-<div class="command" class:for-node={isForNode}>
+<div class="command" class:for-node={isForNode} role="group" aria-label={machine ? command : undefined}>
   {#if machine}
     <div class="machine" class:needed={isForNode || copied || host.hasNodeTerminal()} aria-live="polite">
       {#if isForNode}<Server size={12} />{/if}

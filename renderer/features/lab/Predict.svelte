@@ -54,7 +54,14 @@
   });
 </script>
 
-<div bind:this={card} class="predict" role="group" aria-label="Prediction" tabindex="-1">
+<div
+  bind:this={card}
+  class="predict"
+  role="group"
+  aria-label="Prediction"
+  tabindex="-1"
+  data-predicts={guess === undefined ? `step-${block.step}` : undefined}
+>
   <p class="label">Predict</p>
   <Html html={block.html} />
   {#if guess === undefined && stepState === 'open' && block.point}

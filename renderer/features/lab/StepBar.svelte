@@ -12,7 +12,7 @@
 </script>
 
 <div class="bar">
-  <span role="status">
+  <span role="status" aria-live="off">
     {#if setup.state === 'pending'}{setup.message ?? 'Getting its cluster ready'}…
     {:else if current >= 0}Step {current + 1} of {steps.length}
     {:else}{stepsDone} of {steps.length} done{/if}
@@ -90,6 +90,16 @@
     }
     button[data-step='skipped']::before {
       background: repeating-linear-gradient(90deg, var(--muted) 0 2px, transparent 2px 5px);
+    }
+  }
+  @media (forced-colors: active) {
+    .bar :global(.segments button::before) {
+      forced-color-adjust: none;
+      background: none;
+      border: 1px solid CanvasText;
+    }
+    .bar :global(.segments button[data-step='done']::before) {
+      background: CanvasText;
     }
   }
 </style>

@@ -14,6 +14,7 @@
   import StepFiles from './StepFiles.svelte';
   import { takeOverOnArrival } from './take-over.svelte.ts';
   import TaskBody from './TaskBody.svelte';
+  import WayBack from './WayBack.svelte';
 
   const WORDS = { current: 'Your turn', done: 'Done', skipped: 'Skipped', later: '' };
 
@@ -87,7 +88,9 @@
   <span class="mark" aria-hidden="true">
     {#if phase === 'done'}<Check size={12} strokeWidth={3.5} />{:else}{number}{/if}
   </span>
+  {#if title ?? step.title}<span class="visually-hidden">Step {number}:&nbsp;</span>{/if}
   <span class="title">{title ?? step.title ?? `Step ${number}`}</span>
+  <span class="visually-hidden">.&nbsp;</span>
   <span class="word">{step.isNew && isClosed ? 'New' : WORDS[phase]}</span>
 {/snippet}
 
@@ -99,11 +102,14 @@
   aria-current={phase === 'current' ? 'step' : undefined}
   tabindex="-1"
 >
-  {#if isClosed}
-    <button type="button" class="heading" aria-expanded={isExpanded} onclick={() => (isExpanded = !isExpanded)}>
-      {@render heading()}<ChevronDown size={14} />
-    </button>
-  {:else}<div class="heading">{@render heading()}</div>{/if}
+  <h3>
+    {#if isClosed}
+      <button type="button" class="heading" aria-expanded={isExpanded} onclick={() => (isExpanded = !isExpanded)}>
+        {@render heading()}<ChevronDown size={14} />
+      </button>
+    {:else}<span class="heading">{@render heading()}</span>{/if}
+  </h3>
+  {#if isCurrent}<WayBack />{/if}
   {#if phase === 'skipped'}
     <p class="lesson resume">
       {step.isNew ? 'This step was added after you had passed this point.' : 'Later steps may build on this one.'}
@@ -148,6 +154,7 @@
 <style>
   section {
     --tone: var(--muted);
+    position: relative;
     margin: 16px 0 20px;
     border: 1px solid var(--hairline);
     border-radius: var(--radius-l);
@@ -168,7 +175,13 @@
   .skipped {
     border-style: dashed;
   }
+  h3 {
+    margin: 0;
+    border-radius: inherit;
+    font: inherit;
+  }
   .heading {
+    position: relative;
     display: flex;
     align-items: center;
     gap: 8px;

@@ -6,6 +6,7 @@
   import { useControls } from '../../state/calm-start.ts';
   import { dialogs } from '../../state/dialogs.svelte.ts';
   import Button from '../../ui/Button.svelte';
+  import { useSession } from '../../workspace/session.svelte.ts';
   import CheckRow from './CheckRow.svelte';
   import CopyStep from './CopyStep.svelte';
   import Html from './Html.svelte';
@@ -16,6 +17,7 @@
 
   let { step, isCurrent, onfocuslost }: { step: StepView; isCurrent: boolean; onfocuslost: () => void } = $props();
   const lab = useLab();
+  const { stage } = $derived.by(useSession());
   const shows = useControls();
   const isClosed = $derived(step.state !== 'open');
   const checks = $derived(step.checks.filter(({ role }) => role !== 'answer'));
@@ -38,6 +40,7 @@
     await lab.send('lab:check', { step: step.id });
     isChecking = false;
     wasChecked = true;
+    stage.voice.checksAsked++;
     await tick();
     checkList?.scrollIntoView({ block: 'nearest' });
   }
@@ -53,7 +56,7 @@
 </script>
 
 {#if checks.length > 0}
-  <ul bind:this={checkList} aria-label="Checks" aria-live="polite">
+  <ul bind:this={checkList} aria-label="Checks">
     {#each checks as one, index (index)}<CheckRow
         step={step.id}
         check={one}
@@ -74,7 +77,7 @@
   />
   {#if isAnswered && !isClosed && !step.isActive}<p class="note">This step completes after the ones before it.</p>{/if}
 {/if}
-<div bind:this={help} aria-live="polite">
+<div bind:this={help} aria-live={isCurrent || isClosed ? 'polite' : undefined}>
   {#if step.hints.length > 0}
     <ol aria-label="Hints">
       {#each step.hints as html, index (index)}<li><Lightbulb size={14} /><Html inline {html} /></li>{/each}

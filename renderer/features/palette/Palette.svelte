@@ -19,6 +19,8 @@
   let { placeholder, entries, loadFiles, search, onclose }: Props = $props();
   const MAX_FILES_SHOWN = 50;
   let query = $state('');
+  /** Orca takes the keys for itself if an entry, and not the field, is the first thing to have the focus. */
+  let hasBegun = $state(false);
   let files = $state.raw<readonly PaletteCommand[]>();
 
   onMount(() => void notices.attempt(async () => (files = (await loadFiles?.()) ?? []), 'Files could not be listed'));
@@ -58,21 +60,31 @@
           <Command.Root label={placeholder} shouldFilter={false} vimBindings={false} loop>
             <div class="input">
               <Search size={16} />
-              <Command.Input bind:value={query} {placeholder} aria-controls="palette-results" />
+              <Command.Input bind:value={query} {placeholder} aria-controls="palette-results">
+                {#snippet child({ props })}<input
+                    {...props}
+                    {...hasBegun ? {} : { 'aria-activedescendant': undefined }}
+                    bind:value={query}
+                    onkeydown={() => (hasBegun = true)}
+                  />{/snippet}
+              </Command.Input>
             </div>
             <Command.List id="palette-results" aria-label="Results">
-              {#each groups as [group, members] (group)}
-                <Command.Group value={group}>
-                  <Command.GroupHeading>{group}</Command.GroupHeading>
-                  <Command.GroupItems>
-                    {#each members as { id, title, shortcut, run } (id)}
-                      <Command.Item class="ui-option" value={id} onSelect={() => choose(run)}>
-                        {title}{#if shortcut}<Keys {shortcut} />{/if}
-                      </Command.Item>
-                    {/each}
-                  </Command.GroupItems>
-                </Command.Group>
-              {/each}
+              <!-- Without it, the input does not tell a screen reader which entry is highlighted. -->
+              <Command.Viewport>
+                {#each groups as [group, members] (group)}
+                  <Command.Group value={group}>
+                    <Command.GroupHeading>{group}</Command.GroupHeading>
+                    <Command.GroupItems>
+                      {#each members as { id, title, shortcut, run } (id)}
+                        <Command.Item class="ui-option" value={id} onSelect={() => choose(run)}>
+                          {title}{#if shortcut}<Keys {shortcut} />{/if}
+                        </Command.Item>
+                      {/each}
+                    </Command.GroupItems>
+                  </Command.Group>
+                {/each}
+              </Command.Viewport>
             </Command.List>
             {#if files && groups.length === 0}
               <p role="status">{query ? `Nothing matches “${query}”.` : 'This workspace has no files yet.'}</p>

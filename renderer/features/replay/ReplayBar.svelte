@@ -63,11 +63,11 @@
 <section aria-label="Replay" {onkeydown}>
   <div class="line">
     {#if wait && source === 'wait'}<WaitLine {wait} {onskip} />{:else}
-      <!-- A running command changes it too quickly to be read aloud. -->
+      <!-- The announcer decides when it is read aloud. -->
       <p
         role="status"
         data-source={source}
-        aria-live={(source === 'told' || source === 'remark') && !isReplay && !picture.isSlowed ? 'off' : 'polite'}
+        aria-live="off"
         bind:clientWidth={null, inNextFrame((pixels) => (width = pixels))}
         class:long={(sentence.length + origin.length) * LETTER_WIDTH > width}
         title={sentence}
@@ -185,5 +185,22 @@
   .time {
     margin-left: auto;
     overflow: hidden;
+  }
+  /* As in a zoomed window. A sentence that is cut off can lose its verb, so here the bar grows instead. */
+  @container views (width < 700px) {
+    section {
+      height: auto;
+      min-height: 40px;
+      padding-left: 8px;
+    }
+    section .line :global(.sentence) {
+      display: block;
+      max-height: none;
+    }
+  }
+  @container views (width < 560px) {
+    .strip {
+      display: none;
+    }
   }
 </style>

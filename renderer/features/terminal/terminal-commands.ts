@@ -18,7 +18,7 @@ export function terminalCommands(terminals: TerminalsState, fontSize: () => numb
     shortcut,
   });
   return [
-    command('focus', 'Focus the terminal', () => terminals.focus(), 'Ctrl+`'),
+    command('focus', 'Focus the terminal', () => terminals.focus()),
     command('read', 'Show all of the last output', readOutput, READ_SHORTCUT),
     command('new', 'New terminal', () => terminals.add(), 'Mod+Shift+T'),
     command('split', 'Split terminal', () => terminals.split(), 'Mod+Shift+D'),

@@ -78,6 +78,8 @@ export function openTerminal(element: HTMLElement, fontSize: number, bridge: Bri
   ])
     terminal.loadAddon(addon);
   terminal.open(element);
+  // Tab and Escape belong to the shell, so a screen reader has to name the way out.
+  terminal.textarea?.setAttribute('aria-description', 'Control+backtick goes to the lesson and back.');
   terminal.attachCustomKeyEventHandler((event) => keys(event, terminal, gutter, bridge));
   let stopGpu: (() => void) | undefined;
   return {

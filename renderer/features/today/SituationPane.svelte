@@ -71,6 +71,11 @@
     if (phase === 'played') outcomes?.scrollIntoView({ block: 'nearest' });
     else if (phase !== 'asking') scroller?.scrollTo({ top: scroller.scrollHeight });
   });
+  // The button that started it is disabled or gone.
+  $effect(() => {
+    if (phase !== 'asking' && document.activeElement?.matches('body, :disabled'))
+      outcomes?.focus({ preventScroll: true });
+  });
   $effect(() =>
     commands.register(
       ...inGroup('What if', [
@@ -97,7 +102,7 @@
 >
   <Html html={situation.statement} />
   {#if prediction}
-    <section aria-label={result ? 'Result' : 'Play'} bind:this={outcomes}>
+    <section aria-label={result ? 'Result' : 'Play'} tabindex="-1" bind:this={outcomes}>
       {#if result}<h2>{scoreText(situation)}</h2>{/if}
       <Outcomes {questions} {prediction} observed={result?.observed} />
       {#if uncounted}<p class="note">{UNCOUNTED_WORDS[uncounted]}</p>{/if}

@@ -1,5 +1,7 @@
 <script lang="ts">
   import { tick, untrack, type Snippet } from 'svelte';
+  import { commands } from '../../state/commands.svelte.ts';
+  import { returnsFocus } from '../../ui/focus.ts';
 
   /** The chapter or task, and under it the inspector or the Journey, so that neither takes room from the map. */
   interface Props {
@@ -44,7 +46,13 @@
 <div class="pane-content text reading" tabindex="-1" hidden={hasDetails && !keepsText} bind:this={textPane}>
   {@render text()}
 </div>
-{#if details}<div class="pane-content details" class:under-text={keepsText} class:brief={isBrief} tabindex="-1">
+{#if details}<div
+    class="pane-content details"
+    class:under-text={keepsText}
+    class:brief={isBrief}
+    tabindex="-1"
+    {@attach returnsFocus(() => commands.run('terminal.focus'))}
+  >
     {#if !keepsText}<h1 class="visually-hidden">Details</h1>{/if}
     {@render details()}
   </div>{/if}

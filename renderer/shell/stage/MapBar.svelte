@@ -14,6 +14,7 @@
   import { useControls } from '../../state/calm-start.ts';
   import { notices } from '../../state/notices.svelte.ts';
   import { useSession } from '../../workspace/session.svelte.ts';
+  import type { MapLine } from '../../state/voice.svelte.ts';
   import type { DiagramContext } from './diagram-context.ts';
 
   /** One sentence and one strip under the picture. Its height never changes, so nothing above it moves. */
@@ -71,6 +72,17 @@
       gates: gates && { isRefused, sentence: gates.sentence },
     }),
   );
+  const kind = $derived.by((): MapLine['kind'] => {
+    if (picture.mode === 'replay') return 'replayed';
+    if (picture.isSlowed) return 'paced';
+    if (line.source === 'told' || picture.isBehind) return 'passing';
+    return line.source === 'command' ? 'outcome' : 'state';
+  });
+  $effect(() => {
+    const { voice } = stage;
+    voice.line = { kind, text: toldBy(picture)?.ghost ? `Not yet: ${line.text}` : line.text };
+    return () => (voice.line = undefined);
+  });
   const hasRoomForGates = $derived(
     width >= Math.max(ROOM_FOR_GATES, GATES_WIDTH + line.text.length * WIDTH_PER_LETTER),
   );
