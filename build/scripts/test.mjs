@@ -24,6 +24,7 @@ import { bookBuilds } from './suites/book.mjs';
 import { labProofs } from './suites/chapters.mjs';
 import { chromiumSmoke, installChromium } from './suites/chromium.mjs';
 import { bookInFirefox, installFirefox } from './suites/firefox.mjs';
+import { installOrca } from './suites/orca.mjs';
 import { kindSuite } from './suites/kind.mjs';
 import { npmInstalls } from './suites/npm-installs.mjs';
 import { packagedApp } from './suites/packaged-app.mjs';
@@ -147,6 +148,7 @@ await build();
 await runtime;
 if (suites.some(({ name }) => name === 'chromium')) await installChromium();
 if (suites.some(({ name }) => name === 'firefox')) await installFirefox();
+if (run === 'full' && suites.some(({ name }) => name === 'e2e')) await installOrca();
 if (run === 'full' && suites.some(({ name }) => name === 'host'))
   process.env['ORRERY_FLUX'] ??= await ensureFluxClient();
 const needsShippedNode = suites.some(({ name }) => ['host', 'chromium'].includes(name));

@@ -6,6 +6,7 @@ import { findLayoutProblems } from './layout-problems.ts';
 const SIZES = {
   '1080': { width: 1920, height: 1080, zoom: 1 },
   zoom: { width: 1280, height: 720, zoom: 1.5 },
+  double: { width: 1366, height: 768, zoom: 2 },
   '720': { width: 1280, height: 720, zoom: 1 },
 };
 export type Size = keyof typeof SIZES;
