@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import type { LookView, PastView } from '../../../app/contracts/ipc/index.ts';
 import { FakeHosts, renderInApp } from '../../testing.ts';
 import type { PictureState } from '../replay/picture.svelte.ts';
@@ -14,7 +14,10 @@ test.each([
 ])('a moment of the past %s', async (_, isClosed) => {
   const hosts = new FakeHosts();
   const app = await hosts.startApp();
-  const pictures = {} as PictureState;
+  const log = vi.spyOn(console, 'error');
+  onTestFinished(() => log.mockRestore());
+  const draw = vi.fn();
+  const pictures = Object.defineProperty({}, 'moment', { set: draw }) as PictureState;
   const attempt = vi.spyOn(app, 'attempt');
   const look = vi.fn(() => {
     if (isClosed) unmount();
@@ -24,5 +27,7 @@ test.each([
   const { unmount } = renderInApp(Past, { app, pictures, onclose() {} }, app);
   await vi.waitFor(() => expect(look).toHaveBeenCalled(), 10_000);
   await attempt.mock.results.at(-1)!.value;
-  expect(pictures.moment?.revision).toBe(isClosed ? undefined : 9);
+  expect(log).not.toHaveBeenCalled();
+  // Closing returns the picture to the present, and nothing may follow that.
+  expect(draw.mock.calls).toEqual([[isClosed ? undefined : { revision: 9, label: 'now' }]]);
 });
