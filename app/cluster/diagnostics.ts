@@ -1,6 +1,5 @@
 import type { RunningContainer } from '../contracts/explain/inside.ts';
-import type { NodeNetwork } from '../contracts/inspection/node-facts.ts';
-import type { KubeObject, Pod } from '../contracts/k8s/index.ts';
+import type { KubeObject } from '../contracts/k8s/index.ts';
 import type { CheckSpecs } from '../contracts/lab/index.ts';
 import type { SettingsByComponent } from './component-settings.ts';
 
@@ -45,17 +44,6 @@ export interface ObjectVersion {
   readonly isCreation: boolean;
 }
 
-/** A file in a kubelet's folder of static Pods. */
-export interface StaticManifest {
-  readonly path: string;
-  /** Its name ends in the node's. */
-  readonly pod?: Pod | undefined;
-  /** Why the kubelet rejects the file. */
-  readonly error?: string | undefined;
-  /** False also while another file's Pod has its name. */
-  readonly isInUse: boolean;
-}
-
 /** What explanations and checks need and the Kubernetes API does not tell. */
 export interface DiagnosticsCapability {
   /** The open ports at the address of a Pod or node; undefined if nothing has that address. */
@@ -70,22 +58,12 @@ export interface DiagnosticsCapability {
   etcdAlarm(): { readonly databaseBytes: number; readonly quotaBytes: number } | undefined;
   /** A stopped component that ended with its container, and was not switched off. */
   endedWithContainer(component: string): boolean;
-  /** The error with which the API server, etcd, or a node's kubelet or container runtime fails to start. */
+  /** The error with which the API server or etcd fails to start. */
   startError(component: string): string | undefined;
-  /** As `nodeFacts.network` gives them, for a caller that cannot wait. */
-  nodeRules?(node: string): Pick<NodeNetwork, 'rules' | 'writtenAt'> | undefined;
   /** Why a running kubelet turns the API server's calls away. */
   kubeletRefusal?(node: string): 'no-ca' | 'other-ca' | undefined;
-  /** The unit exists, and systemd does not start it at boot. */
-  isUnitDisabled(node: string, unit: string): boolean;
-  /** What a node's kubelet has read. Undefined while it does not run. */
-  staticManifests(node: string): { readonly folder: string; readonly manifests: readonly StaticManifest[] } | undefined;
   /** Present while kubernetes-admin is refused because etcd lacks its ClusterRoleBinding. */
   lostAdminBinding(): 'alone' | 'with-all-objects' | undefined;
-  /** When the certificate of this node's running API server expires, and when the one in its file does. */
-  servingCertificate?(
-    node: string,
-  ): { readonly notAfter: number; readonly fileNotAfter?: number | undefined } | undefined;
   /** The text of a node's file, or of every file below a directory, by path. Links to files are followed. */
   nodeFiles(node: string, path: string): ReadonlyMap<string, string>;
   /** The permission bits of a node's file. Undefined: there is no such file. */

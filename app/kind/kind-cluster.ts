@@ -102,6 +102,7 @@ export class KindCluster implements Cluster {
     this.#nodeFacts = kindNodeFacts({
       clock,
       nodes: () => this.#containers,
+      cuts: () => this.#machines.cuts(),
       execute: (node, command) => execute(kind.container(node), command),
     });
     this.#machines = new KindMachines({

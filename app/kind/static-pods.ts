@@ -1,12 +1,11 @@
 // Shell scripts that find, stop and start the static Pods of a kind node.
+import { CONTROL_PLANE_PODS, MANIFESTS } from '../contracts/inspection/node-facts.ts';
 
-export const MANIFESTS = '/etc/kubernetes/manifests';
+export { CONTROL_PLANE_PODS, MANIFESTS };
 /** On the node's own disk, so that a stopped component is found again after any restart. */
-const SWITCHED_OFF = '/etc/kubernetes/orrery-switched-off';
+export const SWITCHED_OFF = '/etc/kubernetes/orrery-switched-off';
 /** A copy of each control plane manifest as it last ran, for one that is moved or deleted by hand. */
 const LAST_RUN = '/etc/kubernetes/orrery-last-run';
-/** Their processes have the same names. */
-export const CONTROL_PLANE_PODS = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
 
 /** The kernel keeps 15 characters of a process name. Only a control plane node has admin.conf. */
 export const SURVEY_STATIC_PODS = `

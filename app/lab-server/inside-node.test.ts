@@ -10,6 +10,7 @@ import { DELIVERY, deployment, manifest, podSpec, service, TestLab } from './tes
 
 const WORKER = 'worker-1';
 const HERE = { nodeName: WORKER };
+const CONFIG = '/var/lib/kubelet/config.yaml';
 const MANIFESTS = '/etc/kubernetes/manifests';
 
 let lab: TestLab;
@@ -45,7 +46,7 @@ async function run(line: string, seconds = 0, node = WORKER): Promise<string> {
 test.each([WORKER, 'control-plane'])('nothing is marked on the healthy node %s', async (node) => {
   for (const part of ['pods', 'setup', 'network'] as const) {
     const read = async () => JSON.stringify(nodeScene(await look(part, node), { details: ['*'] }));
-    await expect.poll(read, DELIVERY).not.toMatch(/"tone":"(differs|failed)"/);
+    await expect.poll(read, DELIVERY).not.toMatch(/"tone":"(differs|failed)"|"verdict":"(?!agrees)/);
   }
 });
 
@@ -121,6 +122,27 @@ test('a changed flag of the control plane stands beside its running value', asyn
   await shows('setup', /--leader-elect \| false, was true \| false/, ['control-plane'], before);
 }, 60_000);
 
+test.each([
+  ['a missing manifest', `mv ${MANIFESTS}/kube-scheduler.yaml /root`, `mv /root/kube-scheduler.yaml ${MANIFESTS}`, /kube-scheduler \| no manifest \| not running[^]*needs kube-scheduler/],
+  ['an unknown key', `echo 'maxPodz: 5' >> ${CONFIG}; systemctl restart kubelet`, `sed -i /maxPodz/d ${CONFIG}; systemctl restart kubelet`, /maxPodz \| 5 \| unknown key/],
+  ['a syntax error', `echo 'maxPods: [5' >> ${CONFIG}`, `sed -i '$d' ${CONFIG}`, /config.yaml \| cannot be parsed \| .*line \d+/],
+  ['a bad CNI file', 'echo junk > /etc/cni/net.d/05-bad.conflist', 'rm /etc/cni/net.d/05-bad.conflist', /That is 05-bad.conflist/],
+])('%s is read from the machine', async (_, fault, repair, text) => {
+  const before = await look('setup', 'control-plane');
+  await run(fault, 30, 'control-plane');
+  await shows('setup', text, [], before);
+  await run(repair, 30, 'control-plane');
+  expect(nodeScene(await look('setup', 'control-plane')).verdict).toBe('agrees');
+}, 60_000);
+
+test.each(['etcd', 'kube-scheduler', 'kube-proxy/control-plane'])('Pods says that %s is switched off', async (id) => {
+  const before = await look('pods', 'control-plane');
+  await lab.run(`component stop ${id}`);
+  await shows('pods', new RegExp(`${id.split('/')[0]} is switched off`), [], before);
+  await lab.run(`component start ${id}`);
+  await lab.advance(30);
+}, 60_000);
+
 test('failing probes add up', async () => {
   const livenessProbe = { tcpSocket: { port: 81 }, failureThreshold: 10 };
   await lab.apply('default', manifest('Pod', 'deaf', { spec: podSpec({ livenessProbe }, HERE) }));
@@ -170,6 +192,7 @@ test('a kubelet that is cut off hears of no deletion, and forgets its Pods in a 
   await lab.advance(1);
   expect(evicted()).not.toContain('deaf');
   await shows('pods', /deaf is marked for deletion on the API server, which the kubelet cannot reach/);
+  await shows('network', /kube-proxy \|  \| running, no answer, last wrote/);
   await run('systemctl restart kubelet', 5);
   await shows('pods', /has no list of Pods/);
 }, 60_000);

@@ -33,6 +33,22 @@ function valuesIn(text: string, parse: (text: string) => unknown): [string, stri
 
 const written = (value: unknown): string => (typeof value === 'string' ? value : JSON.stringify(value));
 
+/** Undefined: the file can be parsed, or does not exist. */
+export function syntaxErrorIn(path: string, text = ''): string | undefined {
+  try {
+    (path.endsWith('.toml') ? parseToml : parseYaml)(text);
+    return undefined;
+  } catch (error) {
+    // The later lines quote the file, which may hold a password.
+    return (error as Error).message.split('\n')[0];
+  }
+}
+
+/** The keys in a kubelet's warning about its file: `unknown field "maxPodz"`. */
+export function unknownKeysIn(warning: string): string[] {
+  return [...warning.matchAll(/unknown field \\?"([^"\\]+)/g)].map(([, key]) => key!);
+}
+
 export function kubeletSettings(text: string): FileSettings {
   // These headers may hold a token.
   return Object.fromEntries(valuesIn(text, parseYaml).filter(([path]) => !path.startsWith('staticPodURLHeader')));
@@ -75,11 +91,6 @@ export function manifestFile(name: string, text: string, node: string): Manifest
   } catch (error) {
     return { name, error: (error as Error).message.split('\n')[0] };
   }
-}
-
-/** Arguments may hold a Secret's value, except in a static Pod. The kubelet gives those a hash as their UID. */
-export function isStaticPodUid(podUid: string): boolean {
-  return /^[0-9a-f]{32}$/.test(podUid);
 }
 
 /** Undefined: the text holds no certificate. */

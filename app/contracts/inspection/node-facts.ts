@@ -30,7 +30,16 @@ export interface ManifestFile {
   /** These two are of its first container. The command includes the arguments. */
   readonly image?: string | undefined;
   readonly command?: readonly string[] | undefined;
+  /** The kubelet has started this file's Pod, and not that of a copy. Absent: the kubelet does not tell. */
+  readonly isInUse?: boolean | undefined;
 }
+
+export const MANIFESTS = '/etc/kubernetes/manifests';
+/** What kubeadm runs as static Pods. Their processes have the same names. */
+export const CONTROL_PLANE_PODS = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
+
+/** The kubelet gives a static Pod a hash as its UID. */
+export const isStaticPodUid = (podUid: string): boolean => /^[0-9a-f]{32}$/.test(podUid);
 
 export interface LinuxNamespace {
   /** `net`, `pid`, `mnt`, `uts`, `ipc` or `user` */
@@ -101,6 +110,10 @@ export interface NodePods {
   readonly reachesApiServer: Readable<boolean>;
   readonly manifestFolder: string;
   readonly manifests: readonly ManifestFile[];
+  /** The components that kubeadm has set up here, and that the node therefore needs. */
+  readonly controlPlane?: readonly string[] | undefined;
+  /** Those of them, and `kube-proxy`, that Orrery's own switch holds. The runtime may still list their containers. */
+  readonly switchedOff?: readonly string[] | undefined;
   /** What the kubelet has in memory: why a container waits, and its probes' results. */
   readonly workers: Readable<readonly WorkerView[]>;
   /** Oldest first. */
@@ -124,6 +137,10 @@ export interface ConfigFile {
   readonly path: string;
   /** Absent: there is no such file. */
   readonly onDisk?: FileSettings | undefined;
+  /** Why the file cannot be parsed. It then has no settings. */
+  readonly error?: string | undefined;
+  /** The keys that the running program did not know, and dropped. */
+  readonly unknownKeys?: readonly string[] | undefined;
   /** Absent: the program does not run. */
   readonly loaded?: Readable<FileSettings> | undefined;
   readonly isChangedSinceStart: boolean;
@@ -159,6 +176,8 @@ export interface PodNetworkFacts {
   readonly files: readonly string[];
   /** The one that a runtime loads, if that is valid. */
   readonly usedFile?: string | undefined;
+  /** That same file, if it is not. */
+  readonly invalidFile?: string | undefined;
   /** The addresses that this node gives to Pods. */
   readonly range?: string | undefined;
 }
@@ -208,6 +227,8 @@ export interface NodeRequest {
 
 export interface NodeNetwork {
   readonly isProxyRunning: boolean;
+  /** Of kube-proxy. Absent: that is not known. */
+  readonly reachesApiServer?: boolean | undefined;
   /** When kube-proxy last wrote the rules, if that is known. */
   readonly writtenAt?: number | undefined;
   readonly rules: Readable<readonly RuleView[]>;
@@ -230,6 +251,8 @@ export interface BoundPod {
   readonly containers: readonly {
     readonly name: string;
     readonly image: string;
+    /** It must finish before the next one starts, which a sidecar need not. */
+    readonly isInit?: boolean | undefined;
     readonly waiting?: string | undefined;
     readonly probes: readonly ('startup' | 'liveness' | 'readiness')[];
   }[];
@@ -242,7 +265,9 @@ export interface ServiceFacts {
   readonly protocol: string;
   readonly address: string;
   readonly port: number;
-  readonly createdAt: number;
+  readonly nodePort?: number | undefined;
+  /** The latest write to the Service or one of its EndpointSlices. */
+  readonly changedAt?: number | undefined;
   readonly hasAffinity: boolean;
   /** A traffic policy or hints may leave ready endpoints out of a node's rule. */
   readonly prefersNearEndpoints: boolean;
@@ -250,6 +275,8 @@ export interface ServiceFacts {
     readonly address: string;
     readonly port: number;
     readonly isReady: boolean;
+    /** It still serves while it terminates. */
+    readonly isDraining?: boolean | undefined;
     /** Its name. */
     readonly pod?: string | undefined;
     readonly node?: string | undefined;
@@ -264,6 +291,8 @@ export interface NodeInApi {
     | undefined;
   readonly pods: readonly BoundPod[];
   readonly services: readonly ServiceFacts[];
+  /** When the Pod of its kube-proxy last became ready, or ceased to be. */
+  readonly proxyReadyAt?: number | undefined;
 }
 
 export interface NodeParts {

@@ -1,8 +1,10 @@
 import { parseTime } from '../../base/clock/index.ts';
-import type { BoundPod, NodeFacts, NodeInApi, NodeParts, ServiceFacts } from '../../contracts/inspection/node-facts.ts';
+import type { NodeReaders } from '../../cluster/node-facts/capability.ts';
+import type { BoundPod, NodeFacts, NodeInApi, NodeParts } from '../../contracts/inspection/node-facts.ts';
 import type { EndpointSlice, Node, Pod, Service, Stored } from '../../contracts/k8s/index.ts';
 import type { Explanations } from '../explanations.ts';
 import type { ObjectSource } from '../objects/object-source.ts';
+import { portsOf, proxyReadyAt } from '../objects/service-facts.ts';
 import { clusterTime } from '../why/why.ts';
 
 const PROBES = ['startup', 'liveness', 'readiness'] as const;
@@ -15,7 +17,8 @@ export async function nodeFacts<Part extends keyof NodeParts>(
   node: string,
   part: Part,
 ): Promise<NodeFacts<Part>> {
-  const [machine] = await Promise.all([cluster.capability('nodeFacts')?.[part](node), objects.sync()]);
+  const readers: NodeReaders | undefined = cluster.capability('nodeFacts');
+  const [machine] = await Promise.all([readers?.[part](node), objects.sync()]);
   return {
     node,
     at: clusterTime(cluster),
@@ -28,7 +31,7 @@ function nodeInApi(objects: ObjectSource, name: string): NodeInApi {
   const node = objects.get<Node>({ kind: 'Node', name });
   const { kubeletVersion = '', containerRuntimeVersion = '' } = node?.status?.nodeInfo ?? {};
   const pods = objects.list<Pod>('Pod').filter(({ spec }) => spec?.nodeName === name);
-  const slicesOf = ({ metadata }: Stored<Service>): EndpointSlice[] =>
+  const slicesOf = ({ metadata }: Stored<Service>): Stored<EndpointSlice>[] =>
     objects
       .list<EndpointSlice>('EndpointSlice', metadata.namespace)
       .filter((slice) => slice.metadata.labels?.['kubernetes.io/service-name'] === metadata.name);
@@ -40,11 +43,8 @@ function nodeInApi(objects: ObjectSource, name: string): NodeInApi {
     },
     pods: pods.map(boundPod),
     services: objects.list<Service>('Service').flatMap((service) => portsOf(service, slicesOf(service))),
+    proxyReadyAt: proxyReadyAt(pods),
   };
-}
-
-function keyOf({ metadata }: Stored<Pod> | Stored<Service>): string {
-  return `${metadata.namespace}/${metadata.name}`;
 }
 
 function boundPod(pod: Stored<Pod>): BoundPod {
@@ -52,7 +52,7 @@ function boundPod(pod: Stored<Pod>): BoundPod {
   const staticUid = metadata.annotations?.['kubernetes.io/config.mirror'];
   const statuses = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
   return {
-    pod: keyOf(pod),
+    pod: `${metadata.namespace}/${metadata.name}`,
     podUid: staticUid ?? metadata.uid,
     createdAt: parseTime(metadata.creationTimestamp),
     isMirror: staticUid !== undefined,
@@ -62,37 +62,9 @@ function boundPod(pod: Stored<Pod>): BoundPod {
     containers: [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])].map((container) => ({
       name: container.name,
       image: container.image ?? '',
+      isInit: spec?.initContainers?.includes(container) && container.restartPolicy !== 'Always',
       waiting: statuses.find(({ name }) => name === container.name)?.state?.waiting?.reason,
       probes: PROBES.filter((kind) => container[`${kind}Probe`]),
     })),
   };
-}
-
-function portsOf(service: Stored<Service>, allSlices: readonly EndpointSlice[]): ServiceFacts[] {
-  const { clusterIP: address, ports = [], sessionAffinity, internalTrafficPolicy } = service.spec ?? {};
-  if (!address || address === 'None') return [];
-  const slices = allSlices.filter(({ addressType }) => addressType === (address.includes(':') ? 'IPv6' : 'IPv4'));
-  const hasHints = slices.some(({ endpoints }) => endpoints?.some(({ hints }) => hints));
-  return ports.map(({ name = '', port, protocol = 'TCP' }) => ({
-    service: name ? `${keyOf(service)}:${name}` : keyOf(service),
-    protocol,
-    address,
-    port,
-    createdAt: parseTime(service.metadata.creationTimestamp),
-    hasAffinity: sessionAffinity === 'ClientIP',
-    prefersNearEndpoints: internalTrafficPolicy === 'Local' || hasHints,
-    endpoints: slices.flatMap((slice) => endpointsOf(slice, name)),
-  }));
-}
-
-function endpointsOf({ ports, endpoints }: EndpointSlice, portName: string): ServiceFacts['endpoints'] {
-  const port = ports?.find(({ name = '' }) => name === portName)?.port;
-  if (port === undefined) return [];
-  return (endpoints ?? []).map(({ addresses, conditions, targetRef, nodeName }) => ({
-    address: addresses[0] ?? '',
-    port,
-    isReady: conditions?.ready ?? true,
-    pod: targetRef?.name,
-    node: nodeName,
-  }));
 }

@@ -3,6 +3,7 @@ import type { ObjectVersion } from '../../cluster/diagnostics.ts';
 import { kindWord, namespaceFlag } from '../../shared/kubectl.ts';
 import type { LogQuery } from '../../contracts/explain/object-details.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
+import { ifReadable, type NodeParts } from '../../contracts/inspection/node-facts.ts';
 import type { MachineView, NetworkCut, PartView } from '../../contracts/ipc/map.ts';
 import type { KubeObject, Stored } from '../../contracts/k8s/index.ts';
 import { ObjectIndex } from '../objects/object-index.ts';
@@ -47,6 +48,7 @@ export class Investigation extends ObjectIndex {
   #machines: readonly MachineView[] | undefined;
   readonly #analyzers: readonly Analyzer[];
   readonly #findings = new Map<string, Finding | undefined>();
+  readonly #nodeParts = new Map<string, unknown>();
   /** The objects whose diagnoses are under way, the first asked first. */
   readonly #path: KubeObject[] = [];
 
@@ -76,6 +78,18 @@ export class Investigation extends ObjectIndex {
 
   get machines(): readonly MachineView[] {
     return (this.#machines ??= this.cluster.capability('machines')?.list() ?? []);
+  }
+
+  /** The facts that Look inside draws. Undefined: they cannot be read, or have not been yet. */
+  onNode<Part extends keyof NodeParts>(part: Part, node: string): NodeParts[Part] | undefined {
+    const facts = this.cluster.capability('nodeFacts');
+    const key = `${part} ${node}`;
+    if (facts && !this.#nodeParts.has(key))
+      this.#nodeParts.set(
+        key,
+        ifReadable(facts.now?.(part, node) ?? this.lookUp<unknown>(key, () => facts[part](node))),
+      );
+    return this.#nodeParts.get(key) as NodeParts[Part] | undefined;
   }
 
   /** Computes a finding once. A question that leads back to itself gets no answer, which ends the cycle. */

@@ -56,7 +56,7 @@ export class Why {
   async diagnose(ref: ObjectRef): Promise<Diagnosis> {
     const cache = this.#sources.objects;
     const first = await this.investigation();
-    const unreachable = this.outage(first);
+    const unreachable = this.outage(first) && (await this.examineOutage());
     if (unreachable) return { ...this.#report(outdated(ref, 'read', unreachable, first), first), isStale: true };
     const full = etcdFull(first);
     if (full) return this.#report(outdated(ref, 'stored', full, first), first);
@@ -76,6 +76,14 @@ export class Why {
     const { summary = '' } =
       (await this.examine((context) => ({ summary: healthySummary(object, context) }), lookUps)) ?? {};
     return { healthy: true, verdict: 'healthy', summary, causes: [], commands: [] };
+  }
+
+  /** Like {@link outage}, with the causes that only a real node's own files show. */
+  async examineOutage(): Promise<Finding | undefined> {
+    const lookUps = new LookUps();
+    this.outage(this.lastKnown(undefined, lookUps.get));
+    await lookUps.read();
+    return this.outage(this.lastKnown(undefined, lookUps.get));
   }
 
   /** Why the cluster's objects cannot be read. */

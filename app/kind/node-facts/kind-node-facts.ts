@@ -1,6 +1,8 @@
 import type { Clock } from '../../base/clock/index.ts';
 import type { NodeFactsCapability } from '../../cluster/node-facts/capability.ts';
-import type { NodeParts, Readable } from '../../contracts/inspection/node-facts.ts';
+import { ifReadable, type NodeParts, type Readable } from '../../contracts/inspection/node-facts.ts';
+import type { NetworkCut } from '../../contracts/ipc/map.ts';
+import { isCut } from '../../shared/network-cuts.ts';
 import type { KindNode } from '../provider.ts';
 import { readNetwork } from './network.ts';
 import { readPods } from './pods.ts';
@@ -13,9 +15,12 @@ const FRESH_MS = 2_000;
 /** Pausing a node freezes a script that is running on it. */
 const TIMEOUT_MS = 20_000;
 
+const UNSURE = { unreadable: 'A control plane node is frozen or cut off, and a connection to it stays open.' };
+
 export interface KindNodeFactsOptions {
   readonly clock: Clock;
-  readonly nodes: () => readonly Pick<KindNode, 'name' | 'state'>[];
+  readonly nodes: () => readonly Pick<KindNode, 'name' | 'role' | 'state'>[];
+  readonly cuts: () => readonly NetworkCut[];
   readonly execute: (node: string, command: readonly string[]) => Promise<{ output: string }>;
 }
 
@@ -27,10 +32,19 @@ interface Reading<Facts> {
 
 /** A node is read only when somebody asks. */
 export function kindNodeFacts(options: KindNodeFactsOptions): NodeFactsCapability {
+  /** The kernel keeps a connection open to a frozen or unreachable server, so an open one proves nothing then. */
+  function reach(node: string): { reachesApiServer?: Readable<boolean> } {
+    const servers = options.nodes().filter(({ role }) => role === 'control-plane');
+    const away = servers.filter(({ name, state }) => state !== 'running' || isCut(options.cuts(), node, name));
+    return away.length === 0 ? {} : { reachesApiServer: away.length === servers.length ? false : UNSURE };
+  }
   return {
-    pods: partReader(options, 'pods', readPods),
-    setup: partReader(options, 'setup', readSetup),
-    network: partReader(options, 'network', readNetwork),
+    pods: partReader(options, 'pods', (sections, node) => ({ ...readPods(sections, node), ...reach(node) })),
+    setup: partReader(options, 'setup', (sections, node) => ({ ...readSetup(sections), ...reach(node) })),
+    network: partReader(options, 'network', (sections, node) => ({
+      ...readNetwork(sections),
+      reachesApiServer: ifReadable(reach(node).reachesApiServer),
+    })),
   };
 }
 

@@ -5,6 +5,7 @@ import path from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { VirtualClock } from '../../base/clock/index.ts';
 import { ifReadable, isUnreadable } from '../../contracts/inspection/node-facts.ts';
+import type { NetworkCut } from '../../contracts/ipc/map.ts';
 import { kindNodeFacts, type KindNodeFactsOptions } from './kind-node-facts.ts';
 
 const NODE = 'dev-worker';
@@ -13,7 +14,9 @@ const sample = (name: string) => readFileSync(path.join(import.meta.dirname, 'sa
 function nodeWith(name: string, state: 'running' | 'paused' = 'running') {
   const clock = new VirtualClock({ start: 0, paused: true });
   const execute = vi.fn<KindNodeFactsOptions['execute']>().mockResolvedValue({ output: sample(name) });
-  return { clock, execute, ...kindNodeFacts({ clock, execute, nodes: () => [{ name: NODE, state }] }) };
+  const nodes: ReturnType<KindNodeFactsOptions['nodes']>[number][] = [{ name: NODE, role: 'worker', state }];
+  const cuts: NetworkCut[] = [];
+  return { clock, execute, nodes, cuts, ...kindNodeFacts({ clock, execute, nodes: () => nodes, cuts: () => cuts }) };
 }
 
 it('finds a restarted container in its old sandbox', async () => {
@@ -90,6 +93,18 @@ it.each([
   const restarted = sample('setup').replace('MainPID', 'NRestarts=4\nMainPID');
   execute.mockResolvedValue({ output: `${restarted}@@ now\n${Date.parse(`2026-12-31T${time}Z`) / 1_000}\n` });
   expect(await setup(NODE)).toMatchObject({ kubelet: { activity } });
+});
+
+it.each([
+  [['running'], [], true],
+  [['paused'], [], false],
+  [['running'], [{ nodes: [NODE] }], false],
+  [['running', 'paused'], [], 'not known'],
+] as const)('with control planes that are %j and the cuts %j, an open connection means %s', async (states, made, reaches) => {
+  const { pods, nodes, cuts } = nodeWith('pods');
+  nodes.push(...states.map((state, index) => ({ name: `cp-${index}`, role: 'control-plane' as const, state })));
+  cuts.push(...made);
+  expect(ifReadable(ifReadable(await pods(NODE))!.reachesApiServer) ?? 'not known').toBe(reaches);
 });
 
 it('reads rules and routes', async () => {

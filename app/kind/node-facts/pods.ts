@@ -33,12 +33,19 @@ interface StatusFile {
 
 export function readPods(sections: Sections, node: string): NodePods {
   const hasAnswered = sections.has('images');
+  const manifests = sections.namesOf('manifest');
+  const moved = sections.lines('switched-off').filter((name) => !manifests.includes(name));
   return {
     kubelet: activityOf(sections, 'kubelet'),
     runtime: activityOf(sections, 'containerd'),
     ...connectionsOf(sections),
     manifestFolder: sections.text('manifests'),
-    manifests: sections.namesOf('manifest').map((name) => manifestFile(name, sections.text(`manifest ${name}`), node)),
+    manifests: manifests.map((name) => manifestFile(name, sections.text(`manifest ${name}`), node)),
+    controlPlane: sections.lines('control-plane'),
+    switchedOff: [
+      ...moved.map((name) => name.replace(/\.yaml$/, '')),
+      ...(sections.text('proxy') === 'T' ? ['kube-proxy'] : []),
+    ],
     workers: NO_WORKERS,
     sandboxes: hasAnswered ? sandboxesOf(sections) : NO_RUNTIME,
     images: hasAnswered ? sections.lines('images').map((name) => ({ name })) : NO_RUNTIME,

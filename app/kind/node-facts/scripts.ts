@@ -2,7 +2,7 @@
 import { CNI_FOLDER } from '../../cluster/node-facts/cni.ts';
 import { CERTIFICATE_FILES, NAMESPACE_TYPES } from '../../cluster/node-facts/files.ts';
 import type { NodeParts } from '../../contracts/inspection/node-facts.ts';
-import { MANIFESTS } from '../static-pods.ts';
+import { CONTROL_PLANE_PODS, MANIFESTS, SWITCHED_OFF } from '../static-pods.ts';
 
 export const KUBELET_CONFIG = '/var/lib/kubelet/config.yaml';
 export const KUBECONFIG = '/etc/kubernetes/kubelet.conf';
@@ -31,6 +31,10 @@ systemctl -q is-active containerd && ctr plugins ls | grep -E 'grpc.v1 +cri .* o
 section connections
 ss -Htnp state established '( dport = :6443 )' | grep '"kubelet"'`;
 
+/** The state of kube-proxy's process. Orrery's switch stops it with a signal. */
+const PROXY = String.raw`
+section proxy; grep -h '(kube-proxy)' /proc/[0-9]*/stat | cut -d' ' -f3`;
+
 /** Variables never leave the node, and arguments only for a static Pod: both may hold a Secret's value. */
 const CONTAINER_FIELDS = String.raw`{
   createdAt: .CreatedAt,
@@ -46,11 +50,13 @@ const CONTAINER_FIELDS = String.raw`{
   cpuPeriod: .Spec.linux.resources.cpu.period
 }`;
 
-const PODS = String.raw`${UNITS}
+const PODS = String.raw`${UNITS}${PROXY}
 manifests=$(sed -n 's/^staticPodPath: *//p' ${KUBELET_CONFIG} | tr -d "\"'\r")
 [ -n "$manifests" ] || manifests=${MANIFESTS}
 section manifests; echo "$manifests"
 folder manifest "$manifests"
+section control-plane; [ -e /etc/kubernetes/admin.conf ] && printf '%s\n' ${CONTROL_PLANE_PODS.join(' ')}
+section switched-off; ls ${SWITCHED_OFF}
 systemctl -q is-active containerd && ids=$(ctr containers ls -q) && tasks=$(ctr tasks ls) || exit
 section images; ctr images ls -q | grep -v sha256:
 for id in $ids; do
@@ -76,6 +82,8 @@ for unit in kubelet containerd; do
   section "error $unit"
   journalctl -u $unit -n 30 -o cat | grep -E 'command failed|^containerd: |^Error: |Failed at step' | tail -n 1
 done
+section unknown-keys
+journalctl -u kubelet _PID=$(systemctl show kubelet -p MainPID --value) -o cat | head -n 20 | grep 'unknown field'
 version kubeadm "$(command -v kubeadm)" version -o short
 export KUBECONFIG=${KUBECONFIG}
 version kubectl "$(command -v kubectl)" version --client
@@ -90,8 +98,7 @@ folder cni ${CNI_FOLDER}
 section forwarding; cat /proc/sys/net/ipv4/ip_forward
 section swaps; tail -n +2 /proc/swaps`;
 
-const NETWORK = String.raw`
-section proxy; grep -h '(kube-proxy)' /proc/[0-9]*/stat | cut -d' ' -f3
+const NETWORK = String.raw`${PROXY}
 section iptables; iptables-save | grep '^-A KUBE-'
 section routes; ip -4 route`;
 

@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { parseTime } from '../../base/clock/index.ts';
-import { usedCniFile } from '../../cluster/node-facts/cni.ts';
+import { podNetworkIn } from '../../cluster/node-facts/cni.ts';
 import {
   CERTIFICATE_FILES,
   certificateIn,
@@ -8,6 +8,8 @@ import {
   kubeletSettings,
   PACKAGE_NAMES,
   runtimeSettings,
+  syntaxErrorIn,
+  unknownKeysIn,
 } from '../../cluster/node-facts/files.ts';
 import type {
   CertificateFacts,
@@ -91,10 +93,15 @@ function unitFacts(sections: Sections, unit: UnitName): UnitFacts {
     needsReload: property('NeedDaemonReload') === 'yes',
     files: UNIT_FILES[unit].map(({ role, file, read, ownWriteMs }): ConfigFile => {
       const onDisk = sections.has(`file ${file}`) ? read(sections.text(`file ${file}`)) : undefined;
-      if (!isRunning) return { role, path: file, onDisk, isChangedSinceStart: false };
+      // Of the other files, the script prints only some lines.
+      const isWhole = file === KUBELET_CONFIG;
+      const error = isWhole ? syntaxErrorIn(file, sections.text(`file ${file}`)) : undefined;
+      const facts = { role, path: file, onDisk, error };
+      if (!isRunning) return { ...facts, isChangedSinceStart: false };
       // A process does not show what it has read, but a file that is older than the process is what it read.
       const isChangedSinceStart = !onDisk || Number(sections.text(`changed ${file}`)) * 1_000 > startedAt + ownWriteMs;
-      return { role, path: file, onDisk, loaded: isChangedSinceStart ? OVERWRITTEN : onDisk, isChangedSinceStart };
+      const unknownKeys = isWhole ? unknownKeysIn(sections.text('unknown-keys')) : undefined;
+      return { ...facts, unknownKeys, loaded: isChangedSinceStart ? OVERWRITTEN : onDisk, isChangedSinceStart };
     }),
   };
 }
@@ -111,6 +118,6 @@ function certificatesOf(sections: Sections): CertificateFacts[] {
 function podNetworkOf(sections: Sections): PodNetworkFacts {
   const files = sections.namesOf('cni');
   const read = (file: string): string => sections.text(`cni ${path.posix.basename(file)}`);
-  const usedFile = usedCniFile(files, read);
-  return { files, usedFile, range: usedFile && /"subnet":\s*"([^"]+)"/.exec(read(usedFile))?.[1] };
+  const facts = podNetworkIn(files, read);
+  return { ...facts, range: facts.usedFile && /"subnet":\s*"([^"]+)"/.exec(read(facts.usedFile))?.[1] };
 }

@@ -31,9 +31,9 @@ function podsLines({ kubelet, runtime, sources, images, process }: PodsScene): L
 function podLines({ label, note, sandbox, status, containers }: DrawnPod, source: string): Line[] {
   return [
     [label, listed(source, note?.text), listed(sandbox, status.text)],
-    ...containers.map(({ name, id, state, probes }): Line => {
+    ...containers.map(({ name, id, state, probes, isInit }): Line => {
       const results = probes.map(({ kind, result }) => `${kind} probe ${result.text}`);
-      return [`Container ${name}`, '', listed(id, state.text, ...results)];
+      return [`${isInit ? 'Init container' : 'Container'} ${name}`, '', listed(id, state.text, ...results)];
     }),
   ];
 }
@@ -60,11 +60,20 @@ function setupLines({ groups }: SetupScene): Line[] {
   );
 }
 
-function networkLines({ title, address, endpoints, moreEndpoints, proxy, written, lanes }: NetworkScene): Line[] {
+function networkLines({
+  title,
+  address,
+  endpoints,
+  moreEndpoints,
+  proxy,
+  watch,
+  written,
+  lanes,
+}: NetworkScene): Line[] {
   return [
     [title, listed(address.text, moreEndpoints > 0 && `${endpoints.length + moreEndpoints} endpoints`), ''],
     ...endpoints.map((one): Line => ['Endpoint', listed(one.address, one.state.text), '']),
-    ['kube-proxy', '', listed(proxy.state.text, written.text)],
+    ['kube-proxy', '', listed(proxy.state.text, watch.text, written.text)],
     ...lanes.flatMap(({ dialled, rule, branches, rest }): Line[] => [
       [`To ${dialled}`, '', listed(rule.text, rest?.text)],
       ...branches.map(({ address: to, share, route, target, outcome }): Line => {

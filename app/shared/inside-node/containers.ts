@@ -1,6 +1,7 @@
 // The containers in one sandbox, with the kubelet's probes of them.
 import type { ProbeView, WorkerContainerView } from '../../contracts/inspection/index.ts';
 import type { BoundPod, NodeContainer, NodeSandbox } from '../../contracts/inspection/node-facts.ts';
+import { ORDINARY_WAITS } from './compare/static-pod.ts';
 import { differs, failed, good, quiet, roughly, type Words } from './words.ts';
 
 /** As `crictl ps` prints it. */
@@ -21,12 +22,11 @@ export interface DrawnContainer {
   readonly image: string;
   readonly state: Words;
   readonly isRunning: boolean;
+  readonly isInit?: boolean | undefined;
   /** Another has taken its place, or is about to. */
   readonly isReplaced: boolean;
   readonly probes: readonly DrawnProbe[];
 }
-
-const ORDINARY_WAITS = ['ContainerCreating', 'PodInitializing'];
 
 /** Each container's present run, after the one that it replaced. @param known what the kubelet has in memory */
 export function drawnContainers(
@@ -41,7 +41,7 @@ export function drawnContainers(
     const worker = known?.find((one) => one.name === name);
     const runs = sandbox?.containers.filter((one) => one.name === name) ?? [];
     const probes = worker?.probes.map(drawnProbe) ?? asked?.probes.map(unknownProbe) ?? [];
-    const drawn = runs.map((run) => drawnRun(run, probes, now));
+    const drawn = runs.map((run): DrawnContainer => ({ ...drawnRun(run, probes, now), isInit: asked?.isInit }));
     const waiting = worker ? worker.waiting : asked?.waiting;
     if (runs.length === 0 || (waiting && runs.at(-1)?.state === 'exited')) {
       const state = waiting && !ORDINARY_WAITS.includes(waiting) ? failed(waiting) : differs('not started');

@@ -1,11 +1,12 @@
 // The part Network: one Service's endpoints beside this node's rule, and the latest request through rule and route.
-import type { RuleView } from '../../contracts/inspection/index.ts';
 import { ifReadable, isUnreadable } from '../../contracts/inspection/node-facts.ts';
 import type { NodeFacts, NodeNetwork, NodeRequest, ServiceFacts } from '../../contracts/inspection/node-facts.ts';
 import { isSystemNamespace } from '../namespaces.ts';
+import { canUpdateRules, compareLeftover, compareRule, isRuleOf, type RuleComparison } from './compare/rule.ts';
+import { judgementOf, type Judgement } from './compare/verdict.ts';
 import { routeTo } from './routes.ts';
 import { counted, differs, failed, good, lastPart, namespaceOf, plain, quiet, roughly, UNKNOWN } from './words.ts';
-import type { Actor, NodeFocus, Words } from './words.ts';
+import { socket, type Actor, type NodeFocus, type Words } from './words.ts';
 
 /** One way out of the kernel. */
 export interface Branch {
@@ -30,7 +31,7 @@ export interface Lane {
   readonly rest?: Words | undefined;
 }
 
-export interface NetworkScene {
+export interface NetworkScene extends Judgement {
   readonly part: 'network';
   readonly sentence: string;
   /** All that could be drawn, and the one that is. */
@@ -41,19 +42,15 @@ export interface NetworkScene {
   readonly endpoints: readonly { readonly address: string; readonly state: Words }[];
   readonly moreEndpoints: number;
   readonly proxy: Actor;
+  /** On the arrows from the API server, and to the kernel. */
+  readonly watch: Words;
   readonly written: Words;
   readonly lanes: readonly Lane[];
 }
 
-interface Pair {
+interface Pair extends RuleComparison {
   readonly name: string;
-  readonly service: ServiceFacts | undefined;
-  readonly rule: RuleView | undefined;
-  /** Addresses that only the rule has, and those that it lacks. */
-  readonly stale: readonly string[];
-  readonly missing: readonly string[];
-  /** A sentence. */
-  readonly difference: string | undefined;
+  readonly service?: ServiceFacts;
 }
 
 const MAX_ENDPOINTS = 3;
@@ -65,24 +62,26 @@ const OUTCOMES: Readonly<Record<string, Words>> = {
   'egress-denied': failed('denied by a policy'),
 };
 
-const socket = ({ address, port }: NodeRequest['dialled']): string => (port ? `${address}:${port}` : address);
 const addressOf = ({ service, rule }: Pair): string => socket((service ?? rule)!);
 const outcomeOf = ({ outcome }: NodeRequest): Words => OUTCOMES[outcome] ?? failed('no answer');
 const clientOf = ({ clientPod }: NodeRequest): Lane['client'] =>
   clientPod ? { name: lastPart(clientPod), isPod: true } : { name: 'request', isPod: false };
 
-export function networkScene(facts: NodeFacts<'network'>, focus: NodeFocus): NetworkScene {
+/** @param openedAt when the reader first looked */
+export function networkScene(facts: NodeFacts<'network'>, focus: NodeFocus, openedAt = 0): NetworkScene {
   const machine = ifReadable(facts.machine);
   const latest = ifReadable(machine?.latestRequest);
-  const pairs = pairsOf(ifReadable(facts.api)?.services, ifReadable(machine?.rules));
+  const pairs = pairsOf(facts);
   const requested = latest && pairs.find((one) => addressOf(one) === socket(latest.dialled));
   const pair =
     pairs.find(({ name }) => focus.details.some((one) => one === name || one === lastPart(name).split(':')[0])) ??
     requested ??
-    pairs.find(({ difference }) => difference) ??
+    pairs.find(({ verdict }) => verdict === 'differs') ??
     pairs[0];
   const request = requested && pair === requested && isCurrent(latest, requested) ? latest : undefined;
-  const direct = latest && !requested && !latest.metRule ? latest : undefined;
+  // A step that points at a working Service is not about an earlier request to something else.
+  const isBeside = latest && latest.at < openedAt && focus.details.length > 0 && !pair?.difference;
+  const direct = latest && !requested && !latest.metRule && !isBeside ? latest : undefined;
 
   const endpoints = pair ? endpointsOf(pair) : [];
   const lanes = [
@@ -92,6 +91,13 @@ export function networkScene(facts: NodeFacts<'network'>, focus: NodeFocus): Net
   const absence = isUnreadable(facts.api) ? failed('no answer') : differs(pair ? 'deleted' : '');
   return {
     part: 'network',
+    ...judgementOf(
+      [
+        ...pairs.map(({ name, verdict }) => ({ subject: name, verdict })),
+        ...(machine && !canUpdateRules(machine) ? [{ subject: 'kube-proxy', verdict: 'differs' } as const] : []),
+      ],
+      machine !== undefined && !isUnreadable(facts.api),
+    ),
     sentence: sentenceOf(facts.machine, pair, request, direct),
     services: pairs.map(({ name }) => name),
     service: pair?.name,
@@ -99,7 +105,7 @@ export function networkScene(facts: NodeFacts<'network'>, focus: NodeFocus): Net
     address: pair?.service ? plain(socket(pair.service)) : absence,
     endpoints: endpoints.slice(0, MAX_ENDPOINTS),
     moreEndpoints: Math.max(0, endpoints.length - MAX_ENDPOINTS),
-    ...proxyOf(machine, facts.at),
+    ...proxyOf(facts),
     lanes,
   };
 }
@@ -112,45 +118,35 @@ function isCurrent({ metRule, destination, outcome }: NodeRequest, { rule, stale
   return rule.endpoints.map(socket).includes(address) && !(outcome === 'connected' && stale.includes(address));
 }
 
-/** The learner's Services first. Either side is undefined if it cannot be read. */
-function pairsOf(services: readonly ServiceFacts[] | undefined, allRules: readonly RuleView[] | undefined): Pair[] {
-  const rules = allRules?.filter(({ address }) => address !== '') ?? [];
-  const names = new Set([...(services ?? []), ...rules].map(({ service }) => service));
-  const isBuiltIn = (name: string): boolean =>
-    isSystemNamespace(namespaceOf(name)) || name.startsWith('default/kubernetes:');
-  return [...names]
-    .sort((a, b) => Number(isBuiltIn(a)) - Number(isBuiltIn(b)) || a.localeCompare(b))
-    .map((name) => {
-      const service = services?.find((one) => one.service === name);
-      const rule = rules.find((one) => one.service === name && (!service || socket(one) === socket(service)));
-      const pair = { name, service, rule, stale: [], missing: [], difference: undefined };
-      return services && allRules ? compared(pair) : pair;
-    });
+/** The learner's Services first. */
+function pairsOf({ api, machine, at }: NodeFacts<'network'>): Pair[] {
+  const node = ifReadable(machine);
+  const { services, proxyReadyAt } = ifReadable(api) ?? {};
+  const pairs = new Map<string, Pair>();
+  for (const service of services ?? [])
+    pairs.set(service.service, { name: service.service, service, ...compareRule(service, node, at, proxyReadyAt) });
+  for (const rule of ifReadable(node?.rules) ?? []) {
+    if (rule.address === '' || pairs.has(rule.service) || services?.some((one) => isRuleOf(one, rule))) continue;
+    const alone = { rule, verdict: 'not-known', stale: [], missing: [] } as const;
+    pairs.set(rule.service, { name: rule.service, ...(services ? compareLeftover(rule, node!) : alone) });
+  }
+  const isBuiltIn = ({ name }: Pair): number =>
+    Number(isSystemNamespace(namespaceOf(name)) || name.startsWith('default/kubernetes:'));
+  return [...pairs.values()].sort((a, b) => isBuiltIn(a) - isBuiltIn(b) || a.name.localeCompare(b.name));
 }
 
-function compared(pair: Pair): Pair {
-  const { service, rule } = pair;
-  const name = lastPart(pair.name);
-  if (!service) return { ...pair, difference: `Service ${name} is gone, but this node still has its rule.` };
-  if (!rule)
-    return { ...pair, difference: `This node has no rule for ${name}, so its address leads nowhere from here.` };
-  const ready = service.endpoints.filter(({ isReady }) => isReady).map(socket);
-  const usable = new Set([...ready, ...fallbacksOf(service)]);
-  const targets = new Set(rule.endpoints.map(socket));
-  const stale = [...targets].filter((address) => !usable.has(address));
-  const missing = service.prefersNearEndpoints ? [] : ready.filter((address) => !targets.has(address));
-  const share = stale.length === targets.size ? 'all' : `${stale.length} in ${targets.size}`;
-  const [difference] = [
-    stale.length > 0 && `it sends ${share} new connections to what is no longer a ready endpoint`,
-    missing.length > 0 && `it lacks ${counted(missing.length, 'ready endpoint')}`,
-    service.hasAffinity !== Boolean(rule.sessionAffinitySeconds) && 'it has the old session affinity',
-  ].filter((text) => text !== false);
-  return { ...pair, stale, missing, difference: difference && `The rule is out of date: ${difference}.` };
-}
-
-/** Without a ready endpoint, kube-proxy may use those that are shutting down. */
-function fallbacksOf({ endpoints }: ServiceFacts): string[] {
-  return endpoints.some(({ isReady }) => isReady) ? [] : endpoints.map(socket);
+function differenceOf({ name, verdict, difference, rule, stale, missing }: Pair): string {
+  if (verdict === 'on-its-way') return `${lastPart(name)} has changed, and kube-proxy is about to update the rules.`;
+  if (difference === 'no-service') return `Service ${lastPart(name)} is gone, but this node still has its rule.`;
+  if (!rule) return `This node has no rule for ${lastPart(name)}, so its address leads nowhere from here.`;
+  const share = stale.length === rule.endpoints.length ? 'all' : `${stale.length} in ${rule.endpoints.length}`;
+  const how = {
+    stale: `it sends ${share} new connections to what is no longer a ready endpoint`,
+    missing: `it lacks ${counted(missing.length, 'ready endpoint')}`,
+    'no-node-port': 'it lacks the node port',
+    affinity: 'it has the old session affinity',
+  };
+  return `The rule is out of date: ${how[difference as keyof typeof how]}.`;
 }
 
 /** Those that differ first. */
@@ -213,13 +209,16 @@ function directLane(request: NodeRequest, { routes }: NodeNetwork, { names }: No
   return { client: clientOf(request), dialled, hasRule: false, rule: quiet('not rewritten'), branches: [branch] };
 }
 
-function proxyOf(machine: NodeNetwork | undefined, now: number): Pick<NetworkScene, 'proxy' | 'written'> {
-  const written = quiet('writes the rules');
-  if (!machine) return { proxy: { isRunning: undefined, state: quiet('not known') }, written };
-  if (machine.isProxyRunning) return { proxy: { isRunning: true, state: quiet('running') }, written };
-  const last =
-    machine.writtenAt === undefined ? 'writes nothing' : `last wrote ${roughly(now - machine.writtenAt)} ago`;
-  return { proxy: { isRunning: false, state: failed('stopped') }, written: differs(last) };
+function proxyOf(facts: NodeFacts<'network'>): Pick<NetworkScene, 'proxy' | 'watch' | 'written'> {
+  const machine = ifReadable(facts.machine);
+  const isUnsure = !machine || (machine.reachesApiServer === undefined && isUnreadable(facts.api));
+  const working = { watch: quiet(isUnsure ? 'not known' : 'watches'), written: quiet('writes the rules') };
+  if (!machine) return { ...working, proxy: { isRunning: undefined, state: quiet('not known') } };
+  const { isProxyRunning: isRunning, writtenAt } = machine;
+  const proxy = { isRunning, state: isRunning ? quiet('running') : failed('stopped') };
+  if (canUpdateRules(machine)) return { ...working, proxy };
+  const last = writtenAt === undefined ? 'writes nothing' : `last wrote ${roughly(facts.at - writtenAt)} ago`;
+  return { proxy, watch: isRunning ? failed('no answer') : differs('no watch'), written: differs(last) };
 }
 
 function sentenceOf(
@@ -232,13 +231,15 @@ function sentenceOf(
   if (isUnreadable(machine.rules)) return machine.rules.unreadable;
   if (pair?.difference && direct?.outcome === 'connected')
     return `The rule for ${lastPart(pair.name)} is ${pair.rule ? 'out of date' : 'missing'}, but ${direct.dialled.address} needed only a route.`;
-  if (pair?.difference) return pair.difference;
+  if (pair?.difference) return differenceOf(pair);
   if (!pair?.rule) return 'This node has no rules for Services.';
   if (!machine.isProxyRunning) return 'kube-proxy is stopped, but the kernel goes on applying the rule that it wrote.';
+  if (!canUpdateRules(machine)) return 'kube-proxy cannot reach the API server, so the kernel keeps the last rule.';
   if (pair.rule.endpoints.length === 0) return 'The rule has no ready endpoint to send a connection to.';
   if (pair.rule.sessionAffinitySeconds) return "The rule remembers each client's Pod, and sends it there again.";
   if (request)
     return `The kernel rewrote ${socket(request.dialled)} to ${socket(request.destination)} in the latest request.`;
   const limit = isUnreadable(machine.latestRequest) ? ` ${machine.latestRequest.unreadable}` : '';
-  return `The kernel rewrites each new connection's address to that of a ready endpoint.${limit}`;
+  const target = pair.service?.endpoints.some(({ isReady }) => isReady) ? 'a ready endpoint' : 'an endpoint';
+  return `The kernel rewrites each new connection's address to that of ${target}.${limit}`;
 }

@@ -1,8 +1,10 @@
 // Pairs each Pod that should run on a node with the sandbox that does.
-import { ifReadable, isUnreadable } from '../../contracts/inspection/node-facts.ts';
+import { ifReadable, isStaticPodUid, isUnreadable } from '../../contracts/inspection/node-facts.ts';
 import type { BoundPod, ManifestFile, NodeFacts, NodeSandbox } from '../../contracts/inspection/node-facts.ts';
+import { canStartPods, compareStaticPod } from './compare/static-pod.ts';
+import type { Verdict } from './compare/verdict.ts';
 import { drawnContainers, type DrawnContainer } from './containers.ts';
-import { differs, failed, good, isTrouble, lastPart, quiet, UNKNOWN, type Words } from './words.ts';
+import { differs, failed, good, isTrouble, lastPart, plain, quiet, UNKNOWN, type Words } from './words.ts';
 
 export interface PodRow {
   readonly key: string;
@@ -14,7 +16,12 @@ export interface PodRow {
   readonly note?: Words | undefined;
   /** False: only the runtime still has it. */
   readonly isAsked: boolean;
+  /** Of two files for one Pod, this one has no effect. */
+  readonly isUnused?: boolean;
+  /** The component in it, if that is switched off. */
+  readonly switchedOff?: string | undefined;
   readonly status: Words;
+  readonly verdict: Verdict;
   readonly error?: string | undefined;
   readonly sandbox?: NodeSandbox | undefined;
   readonly containers: readonly DrawnContainer[];
@@ -23,7 +30,10 @@ export interface PodRow {
 }
 
 type Facts = NodeFacts<'pods'>;
-type Pair = Omit<PodRow, 'status' | 'containers'>;
+type Pair = Omit<PodRow, 'status' | 'verdict' | 'containers'>;
+
+/** How long a working kubelet may take over a new Pod. */
+const USUAL_START_MS = 90_000;
 
 export function podRows(facts: Facts): PodRow[] {
   const machine = ifReadable(facts.machine);
@@ -42,8 +52,10 @@ export function podRows(facts: Facts): PodRow[] {
     bound: one,
   });
   const ofFile = ({ name, pod = '', error }: ManifestFile, index: number, all: readonly ManifestFile[]): Pair => {
-    const twin = all.find((other, at) => at !== index && other.pod === pod);
-    const own = sandboxes.filter((one) => one.pod === pod);
+    const twin = all.find((other, at) => at !== index && other.pod === pod && pod !== '');
+    const { manifest, copy: used = manifest } = twin ? compareStaticPod(pod, facts.node, machine!) : {};
+    const isUnused = used !== undefined && used.name !== name;
+    const own = sandboxes.filter((one) => one.pod === pod && !isUnused);
     return {
       key: name,
       pod,
@@ -52,13 +64,13 @@ export function podRows(facts: Facts): PodRow[] {
       label: name,
       note: twin && differs(`same Pod as ${twin.name}`),
       isAsked: true,
+      isUnused,
       sandbox: own.findLast(({ isReady }) => isReady) ?? own.at(-1),
       bound: mirrorOf(pod),
     };
   };
   const ofLeftover = (sandbox: NodeSandbox): Pair => {
-    // The kubelet gives a static Pod a hash as its UID.
-    const isStatic = mirrorOf(sandbox.pod) !== undefined || /^[0-9a-f]{32}$/.test(sandbox.podUid);
+    const isStatic = mirrorOf(sandbox.pod) !== undefined || isStaticPodUid(sandbox.podUid);
     const isAsked = !isStatic && isUnreadable(facts.api);
     return {
       key: sandbox.id,
@@ -81,17 +93,33 @@ export function podRows(facts: Facts): PodRow[] {
 }
 
 function compared(pair: Pair, { machine, at }: Facts): PodRow {
-  const { bound, sandbox } = pair;
-  if (pair.pod === '') return { ...pair, containers: [], status: failed('not a valid Pod') };
+  const { pod, bound, sandbox, isAsked } = pair;
+  const bare = (verdict: Verdict, status: Words): PodRow => ({ ...pair, containers: [], status, verdict });
+  if (pod === '') return bare('differs', failed('not a valid Pod'));
+  if (pair.isUnused) return bare('differs', quiet('not used'));
   if (isUnreadable(machine) || isUnreadable(machine.sandboxes))
-    return { ...pair, containers: [], status: bound ? quiet(`last reported as ${bound.phase}`) : UNKNOWN };
+    return bare('not-known', bound ? quiet(`last reported as ${bound.phase}`) : UNKNOWN);
   if (!sandbox?.isReady && (bound?.phase === 'Succeeded' || bound?.phase === 'Failed'))
-    return { ...pair, containers: drawnContainers(sandbox, undefined, undefined, at), status: quiet('finished') };
-  if (!sandbox) return { ...pair, containers: [], status: differs('no sandbox') };
+    return { ...bare('agrees', quiet('finished')), containers: drawnContainers(sandbox, undefined, undefined, at) };
 
-  const known = ifReadable(machine.workers)?.find(({ pod }) => pod === pair.pod)?.containers;
+  const isAtWork = canStartPods(machine) && (pair.source === 'file' || machine.reachesApiServer !== false);
+  const isEnding = !isAsked || bound?.isDeleting;
+  const underway = isAtWork && (isEnding || !bound || at - bound.createdAt < USUAL_START_MS) ? 'on-its-way' : 'differs';
+  if (!sandbox) return bare(underway, differs('no sandbox'));
+  const known = ifReadable(machine.workers)?.find((one) => one.pod === pod)?.containers;
   const containers = drawnContainers(sandbox, bound, known, at);
-  return { ...pair, containers, status: statusOf(containers, pair.isAsked) };
+  const switchedOff = machine.switchedOff?.find((name) => pod.startsWith(`kube-system/${name}-`));
+  if (switchedOff) return { ...bare('differs', failed('switched off')), containers, switchedOff };
+  if (isAsked && containers.some(({ isInit, isRunning }) => isInit && isRunning))
+    return { ...bare(isAtWork ? 'on-its-way' : 'differs', plain('init container runs')), containers };
+  const status = statusOf(containers, isAsked);
+  const hasFailed = !isEnding && containers.some(({ state }) => state.tone === 'failed');
+  return {
+    ...pair,
+    containers,
+    status,
+    verdict: hasFailed ? 'differs' : isEnding || isTrouble(status) ? underway : 'agrees',
+  };
 }
 
 function statusOf(containers: readonly DrawnContainer[], isAsked: boolean): Words {

@@ -1,13 +1,15 @@
 // The part Pods: which rows are drawn, and in how much detail.
 import { ifReadable, isUnreadable, type NodeFacts, type NodePods } from '../../contracts/inspection/node-facts.ts';
 import { isSystemNamespace } from '../namespaces.ts';
+import { compareStaticPod } from './compare/static-pod.ts';
+import { judgementOf, type Judgement } from './compare/verdict.ts';
 import { podRows, type PodRow } from './pod-rows.ts';
 import { podsSentence } from './pods-sentence.ts';
 import { drawnProcess, type DrawnProcess } from './process.ts';
 import { ACTIVITY, counted, differs, EVERYTHING, failed, isTrouble, lastPart, namespaceOf } from './words.ts';
 import { plain, quiet, roughly, type Actor, type NodeFocus, type Words } from './words.ts';
 
-export interface DrawnPod extends Omit<PodRow, 'sandbox' | 'bound' | 'error'> {
+export interface DrawnPod extends Omit<PodRow, 'sandbox' | 'bound' | 'error' | 'verdict'> {
   /** `sandbox 10.244.1.6` */
   readonly sandbox?: string | undefined;
 }
@@ -22,7 +24,7 @@ export interface PodSource {
   readonly folded?: { readonly label: string; readonly status: Words } | undefined;
 }
 
-export interface PodsScene {
+export interface PodsScene extends Judgement {
   readonly part: 'pods';
   readonly sentence: string;
   readonly kubelet: Actor;
@@ -43,18 +45,19 @@ const isSystem = ({ pod }: PodRow): boolean => isSystemNamespace(namespaceOf(pod
 const isAmong = (subject: readonly string[], { pod }: PodRow): boolean =>
   subject.includes(pod) || subject.includes(lastPart(pod));
 const hasTrouble = ({ status, note }: PodRow): boolean => isTrouble(status) || note !== undefined;
-const showsMirror = (row: PodRow): boolean => row.source === 'file' && row.isAsked && row.pod !== '' && !isSystem(row);
+const showsMirror = (row: PodRow): boolean =>
+  row.source === 'file' && row.isAsked && !row.isUnused && row.pod !== '' && !isSystem(row);
 
 export function podsScene(facts: NodeFacts<'pods'>, focus: NodeFocus): PodsScene {
   const machine = ifReadable(facts.machine);
   const rows = podRows(facts);
-  const [wanted, container] = focus.details;
+  const [wanted, container, only] = focus.details;
   const chosen = wanted
     ? (rows.find(({ pod }) => pod === wanted) ?? rows.find(({ pod }) => lastPart(pod).startsWith(wanted)))
     : undefined;
   const featured = chosen ? [chosen] : featuredOf(rows, focus.subject);
   const shown = chosen ? new Map([[chosen, true]]) : fitted(rows, featured, focus);
-  const process = chosen && processOf(chosen, container);
+  const process = chosen && processOf(chosen, container, only);
 
   function source(id: PodSource['id'], title: string, note: Words | undefined): PodSource {
     const own = rows.filter((row) => row.source === id);
@@ -68,12 +71,22 @@ export function podsScene(facts: NodeFacts<'pods'>, focus: NodeFocus): PodsScene
       folded: chosen ? undefined : foldedOf(own.filter((row) => !shown.has(row))),
     };
   }
+  const missing = (machine?.controlPlane ?? []).filter(
+    (name) => !compareStaticPod(`kube-system/${name}-${facts.node}`, facts.node, machine!).manifest,
+  );
   const isCutOff = isUnreadable(facts.api) || (machine?.kubelet === 'running' && machine.reachesApiServer === false);
   return {
     part: 'pods',
+    ...judgementOf(
+      [
+        ...rows.map(({ pod, label, verdict }) => ({ subject: pod || label, verdict })),
+        ...[...missing, ...idleUnitsOf(machine)].map((subject) => ({ subject, verdict: 'differs' }) as const),
+      ],
+      machine !== undefined && !isUnreadable(facts.api),
+    ),
     sentence: process
       ? 'A container is a process. Linux namespaces limit what it sees, and a cgroup what it uses.'
-      : podsSentence(facts, rows, featured),
+      : podsSentence(facts, rows, featured, missing),
     ...actorsOf(machine),
     sources: [
       source('api', 'API server', isCutOff ? failed('no answer') : undefined),
@@ -83,6 +96,12 @@ export function podsScene(facts: NodeFacts<'pods'>, focus: NodeFocus): PodsScene
     process,
     isUnfolded: chosen !== undefined || wanted === EVERYTHING,
   };
+}
+
+function idleUnitsOf(machine: NodePods | undefined): string[] {
+  if (!machine) return [];
+  const isKubeletIdle = machine.kubelet !== 'running' || machine.reachesApiServer === false;
+  return [...(isKubeletIdle ? ['kubelet'] : []), ...(machine.servesCri ? [] : ['containerd'])];
 }
 
 /** The step's Pods, those in trouble, and the learner's own unless the step is about others. */
@@ -143,7 +162,7 @@ function mirrorOf({ pod, bound }: PodRow, now: number): PodSource['mirrors'][num
 
 function foldedOf(rows: readonly PodRow[]): PodSource['folded'] {
   if (rows.length === 0) return undefined;
-  const troubled = rows.filter(({ status }) => isTrouble(status)).length;
+  const troubled = rows.filter(({ status, isUnused }) => isTrouble(status) || isUnused).length;
   const running = rows.filter(({ status }) => status.tone === 'good').length;
   return {
     label: counted(rows.length, rows.every(isSystem) ? 'system Pod' : 'more Pod'),
@@ -151,9 +170,9 @@ function foldedOf(rows: readonly PodRow[]): PodSource['folded'] {
   };
 }
 
-function processOf({ sandbox }: PodRow, name: string | undefined): DrawnProcess | undefined {
+function processOf({ sandbox }: PodRow, name?: string, only?: string): DrawnProcess | undefined {
   const running = sandbox?.containers.find((one) => one.process && (name === undefined || one.name === name));
-  return running?.process && drawnProcess(running.name, running.process);
+  return running?.process && drawnProcess(running.name, running.process, only !== 'namespaces');
 }
 
 function actorsOf(machine: NodePods | undefined): Pick<PodsScene, 'kubelet' | 'runtime'> {

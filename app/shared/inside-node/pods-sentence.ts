@@ -8,14 +8,25 @@ const PULL_FAILURES = ['ErrImagePull', 'ImagePullBackOff', 'InvalidImageName', '
 /** A first mirror Pod is created as its container starts. */
 const MIRROR_DELAY_MS = 3_000;
 
-/** @param featured the rows that the reader cares about, the most important first */
-export function podsSentence(facts: NodeFacts<'pods'>, rows: readonly PodRow[], featured: readonly PodRow[]): string {
+/**
+ * @param featured the rows that the reader cares about, the most important first
+ * @param missing the control plane's components that have no manifest
+ */
+export function podsSentence(
+  facts: NodeFacts<'pods'>,
+  rows: readonly PodRow[],
+  featured: readonly PodRow[],
+  missing: readonly string[],
+): string {
   const { machine } = facts;
   if (isUnreadable(machine)) return machine.unreadable;
   const files = rows.filter(({ source }) => source === 'file');
   const running = rows.filter(({ containers }) => containers.some(({ isRunning }) => isRunning));
   const notable =
     aboutOutage(machine, running.length > 0) ??
+    (missing.length > 0
+      ? `The control plane lacks ${missing.join(' and ')}, which no file here defines.`
+      : undefined) ??
     (machine.reachesApiServer === false ? aboutUnheard(machine, rows, featured) : undefined) ??
     featured.map(aboutTrouble).find(Boolean) ??
     (machine.reachesApiServer === false ? aboutIsolation(featured) : undefined) ??
@@ -59,12 +70,17 @@ function aboutIsolation(featured: readonly PodRow[]): string {
     : 'The kubelet cannot reach the API server, and keeps running the Pods that it knows.';
 }
 
-function aboutTrouble({ pod, label, error, status, containers, isAsked, sandbox, bound }: PodRow): string | undefined {
+function aboutTrouble(row: PodRow): string | undefined {
+  const { pod, label, error, status, containers, isAsked, sandbox, bound, switchedOff } = row;
   const name = lastPart(pod);
   if (pod === '') return `The kubelet cannot read ${label} as a Pod${error ? `: ${error}` : '.'}`;
+  if (row.isUnused) return `${label} has no effect. The kubelet runs one Pod of each name.`;
+  if (switchedOff) return `${switchedOff} is switched off. Its container is still listed, but does no work.`;
   if (!isAsked) return `Nothing asks for ${name} any more, but it is still on this node.`;
   if (bound?.isDeleting && !bound.isMirror)
     return `${name} is being deleted. It stays until the kubelet has stopped it.`;
+  if (containers.some(({ isInit, isRunning }) => isInit && isRunning))
+    return `An init container of ${name} runs. The next container starts when it has finished.`;
   if (!isTrouble(status)) return undefined;
   if (!sandbox) return `${name} should run here, and has no sandbox yet.`;
   const unpulled = containers.find(({ state }) => PULL_FAILURES.includes(state.text));
@@ -76,7 +92,7 @@ function aboutTrouble({ pod, label, error, status, containers, isAsked, sandbox,
 }
 
 function aboutProbe({ kind, threshold }: DrawnProbe): string {
-  if (kind === 'readiness') return 'The readiness probe fails. That keeps traffic from the Pod, and restarts nothing.';
+  if (kind === 'readiness') return 'The readiness probe fails. That marks the Pod as not ready, and restarts nothing.';
   return `The ${kind} probe fails. After ${counted(threshold, 'failure')} in a row, the kubelet stops the container.`;
 }
 

@@ -7,7 +7,7 @@ export interface DrawnProcess {
   readonly program: string;
   readonly pid: number;
   readonly namespaces: readonly { readonly type: string; readonly holds: string; readonly isNodes: boolean }[];
-  /** From the outermost to the container's own. */
+  /** From the outermost to the container's own. Empty while they are the next question. */
   readonly cgroups: readonly { readonly of: string; readonly name: string }[];
   readonly limits: readonly string[];
 }
@@ -21,7 +21,7 @@ const NAMESPACES = {
   user: 'user IDs',
 };
 
-export function drawnProcess(container: string, process: ContainerProcess): DrawnProcess {
+export function drawnProcess(container: string, process: ContainerProcess, hasCgroups: boolean): DrawnProcess {
   const { pid, command, memoryBytes, memoryLimitBytes, cpuLimitMillis } = process;
   const path = process.cgroup.split('/').filter(Boolean);
   const used = memoryBytes === undefined ? 'memory' : `memory ${memoryText(memoryBytes)}`;
@@ -36,7 +36,7 @@ export function drawnProcess(container: string, process: ContainerProcess): Draw
     cgroups: [
       { of: 'Pod', name: path.at(-2) ?? '' },
       { of: 'container', name: path.at(-1) ?? '' },
-    ],
+    ].filter(() => hasCgroups),
     limits: [
       `${used}, ${memoryLimitBytes ? `limit ${memoryText(memoryLimitBytes)}` : 'no limit'}`,
       ...(cpuLimitMillis ? [`CPU limit ${cpuText(cpuLimitMillis / 1_000)}`] : []),

@@ -13,6 +13,6 @@ const ON_A_LAPTOP: NodeFocus = { details: [], subject: [], names: {}, height: 33
 export function nodeScene(inside: NodeInside, wishes: Partial<NodeFocus> = {}, earlier?: NodeInside): NodeScene {
   const focus = { ...ON_A_LAPTOP, ...wishes };
   if (inside.part === 'pods') return podsScene(inside.facts, focus);
-  if (inside.part === 'network') return networkScene(inside.facts, focus);
+  if (inside.part === 'network') return networkScene(inside.facts, focus, earlier?.facts.at);
   return setupScene(inside, focus, earlier?.part === 'setup' ? earlier : undefined);
 }

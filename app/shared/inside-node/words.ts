@@ -51,6 +51,9 @@ export const EVERYTHING = '*';
 /** Of a path, an image or `namespace/name`. */
 export const lastPart = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 
+export const socket = ({ address, port }: { address: string; port?: number | undefined }): string =>
+  port ? `${address}:${port}` : address;
+
 export const namespaceOf = (key: string): string => key.slice(0, key.indexOf('/'));
 
 export const counted = (amount: number, noun: string): string => `${amount} ${noun}${amount === 1 ? '' : 's'}`;

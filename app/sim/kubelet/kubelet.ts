@@ -1,5 +1,4 @@
 import type { ComponentTimers } from '../../contracts/explain/timers.ts';
-import type { StaticManifest } from '../../cluster/diagnostics.ts';
 import type { WorkerView } from '../../contracts/inspection/index.ts';
 import type { Clock, Ids } from '../../base/clock/index.ts';
 import { DisposableStore, Emitter, toDisposable, type Disposable } from '../../base/lifecycle/index.ts';
@@ -31,7 +30,7 @@ import { PodWorker } from './pod-workers/pod-worker.ts';
 import { Server } from './server/server.ts';
 import type { KubeletAccess } from './server/access.ts';
 import { DEFAULT_SETTINGS, type KubeletSettings } from './configuration/settings.ts';
-import { StaticPods } from './static-pods/static-pods.ts';
+import { StaticPods, type StaticManifest } from './static-pods/static-pods.ts';
 import { TokenManager } from './token/token-manager.ts';
 import { AttachableVolumes } from './volumes/attachable-volumes.ts';
 import { StoragePlugins } from './volumes/storage-plugins.ts';

@@ -1,8 +1,8 @@
-import { CNI_FOLDER, usedCniFile } from '../../cluster/node-facts/cni.ts';
+import { CNI_FOLDER, podNetworkIn } from '../../cluster/node-facts/cni.ts';
 import type { PodNetworkFacts } from '../../contracts/inspection/node-facts.ts';
 import type { FileSystem } from '../linux/filesystem/filesystem.ts';
 
 export function cniConfig(files: FileSystem): PodNetworkFacts {
   const names = files.isDirectory(CNI_FOLDER) ? files.list(CNI_FOLDER) : [];
-  return { files: names, usedFile: usedCniFile(names, (path) => files.readText(path)) };
+  return podNetworkIn(names, (path) => files.readText(path));
 }

@@ -10,7 +10,6 @@ import type { ProgramControls } from '../linux/processes/controls.ts';
 import { openBytes } from '../machinery/credentials/sealed-bytes.ts';
 import { resolveBy } from '../network/dns/resolver.ts';
 import { DialError } from '../network/network.ts';
-import { certificatesIn, expiryOf } from '../network/tls.ts';
 import type { SimNode } from '../node/sim-node.ts';
 import type { SimCluster } from '../assembly/sim-cluster.ts';
 import { componentSettings, joinedServers } from './component-settings.ts';
@@ -45,14 +44,11 @@ export function simDiagnostics(sim: () => SimCluster, controls?: ProgramControls
       const { switches } = sim().etcd;
       return sim().endedWithContainer(id === 'etcd' && switches.length === 1 ? switches[0]!.id : id);
     },
-    nodeRules: (name) => nodeNamed(name) && sim().network.rulesOf(name),
     kubeletRefusal(name) {
       const kubelet = nodeNamed(name)?.kubelet;
       if (!kubelet?.running || !kubelet.server.refusal?.('/containerLogs')) return undefined;
       return kubelet.access?.clientCa ? 'other-ca' : 'no-ca';
     },
-    isUnitDisabled: (name, unit) => nodeNamed(name)?.machine.services.find(unit)?.enabled === false,
-    staticManifests: (name) => nodeNamed(name)?.kubelet.staticManifests(),
     lostAdminBinding() {
       const has = (key: string): boolean => sim().etcd.disk.range(`/registry/${key}`).items.length > 0;
       if (has('clusterrolebindings/kubeadm:cluster-admins')) return undefined;
@@ -63,18 +59,8 @@ export function simDiagnostics(sim: () => SimCluster, controls?: ProgramControls
     },
     startError(id) {
       const [name = '', nodeName] = id.split('/');
-      if (name === 'kube-apiserver' || name === 'etcd')
-        return sim().endedWithContainer(id) || id === 'etcd' ? staticPodError(sim(), name, nodeName) : undefined;
-      const node = sim().nodes.find(({ config }) => config.name === nodeName);
-      return node?.machine.services.find(name === 'container-runtime' ? 'containerd' : name)?.error;
-    },
-    servingCertificate(name) {
-      const server = sim().controlPlane.nodes.find((node) => node.name === name)?.apiServer.component;
-      const serving = server?.running ? server.settings?.serving : undefined;
-      const files = sim().presentNodes.find(({ config }) => config.name === name)?.machine.files;
-      if (!serving || !files) return undefined;
-      const [onDisk] = files.isFile(serving.path) ? certificatesIn(files.readText(serving.path)) : [];
-      return { notAfter: serving.notAfter, fileNotAfter: onDisk && expiryOf(onDisk) };
+      if (name !== 'kube-apiserver' && name !== 'etcd') return undefined;
+      return sim().endedWithContainer(id) || id === 'etcd' ? staticPodError(sim(), name, nodeName) : undefined;
     },
     nodeFiles(name, path) {
       if (name === BASE_HOST) return new Map(filesBelow(sim().baseHost.files, path));

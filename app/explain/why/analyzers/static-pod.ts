@@ -9,7 +9,7 @@ export const staticPodAnalyzer: Analyzer<Pod> = {
   analyze(pod, context) {
     const node = pod.spec?.nodeName;
     if (!node || !pod.metadata.annotations?.['kubernetes.io/config.mirror']) return undefined;
-    const because = shadowedManifest(pod.metadata.name, node, context);
+    const because = shadowedManifest(`${pod.metadata.namespace}/${pod.metadata.name}`, node, context);
     return resultOf(because, pod, `${named(pod)} is a static Pod, and does not follow its manifest.`);
   },
 };

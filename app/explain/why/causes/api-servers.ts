@@ -1,4 +1,5 @@
 // Why clients get no answer from the API server, or from one of several.
+import { certificateDifference } from '../../../shared/inside-node/compare/certificate.ts';
 import { OUTSIDE } from '../../../shared/network-cuts.ts';
 import { firstFinding, rootOf, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
@@ -41,11 +42,12 @@ function noServerLeft(context: Investigation): Finding | undefined {
 export const outOfService = (node: string, context: Investigation): Finding | undefined =>
   serverDown(node, context) ?? cutBetween(node, OUTSIDE, context);
 
-export function certificateExpired(node: string, { cluster, now }: Investigation): Finding | undefined {
-  const certificate = cluster.capability('diagnostics')?.servingCertificate?.(node);
-  if (!certificate || certificate.notAfter > now) return undefined;
+export function certificateExpired(node: string, context: Investigation): Finding | undefined {
+  const certificate = context.onNode('setup', node)?.certificates.find(({ servedNotAfter }) => servedNotAfter);
+  const difference = certificate && certificateDifference(certificate, context.now);
+  if (!difference || difference === 'renewed') return undefined;
   const cure =
-    (certificate.fileNotAfter ?? 0) > now
+    difference === 'expired-but-renewed'
       ? 'Its file has been renewed, but the server has not been restarted since.'
       : 'Renew it on that node, and restart the server.';
   return {

@@ -1,4 +1,5 @@
 import type { CloudDetail, LoopsDetail } from '../../../contracts/inspection/index.ts';
+import { CONTROL_PLANE_PODS } from '../../../contracts/inspection/node-facts.ts';
 import type { Pod, Stored } from '../../../contracts/k8s/index.ts';
 import { nameOf } from '../../journey/words.ts';
 import { conditionOf } from '../../objects/conditions.ts';
@@ -29,7 +30,6 @@ const OF_ONE_INSTANCE: Readonly<Record<string, string>> = {
 
 /** Of their instances, only the holder of a Lease acts. */
 export const ELECTED = ['kube-scheduler', 'kube-controller-manager'];
-const STATIC_PODS = ['etcd', 'kube-apiserver', ...ELECTED];
 
 /** Why a component such as `kube-scheduler` or `kubelet/worker-1` does not run; undefined if it does. */
 export function componentDown(id: string, context: Investigation): Finding | undefined {
@@ -114,10 +114,11 @@ function startFailure(
 ): Finding | undefined {
   const diagnostics = context.cluster.capability('diagnostics');
   const [name = '', node] = id.split('/');
-  const shell = `lab shell ${node ?? 'control-plane'}`;
-  const hasEnded = STATIC_PODS.includes(name) && diagnostics?.endedWithContainer(id);
+  const machine = node ?? context.machines.find(({ role }) => role === 'control-plane')?.name ?? 'control-plane';
+  const shell = `lab shell ${machine}`;
+  const hasEnded = CONTROL_PLANE_PODS.includes(name) && diagnostics?.endedWithContainer(id) !== false;
   // An error in the log is only the cause if something would start the container again.
-  const launch = hasEnded ? notLaunched(name, node ?? 'control-plane', context) : undefined;
+  const launch = hasEnded ? notLaunched(name, machine, context) : undefined;
   if (launch) return launch;
   const error = diagnostics?.startError(id);
   if (error) return { summary: `${title} fails to start: ${error}`, component: id, commands: [shell, 'crictl ps -a'] };

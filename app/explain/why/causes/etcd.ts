@@ -38,7 +38,8 @@ function noQuorum(summary: string, context: Investigation): Finding {
     evidence: membersOf(context).map(({ name }) => diagnostics?.startError(`etcd/${name}`)),
     commands: ['lab component list', ...(context.cuts.length > 0 ? ['lab network'] : [])],
     because: firstFinding(membersOf(context), ({ name, running }) => {
-      const hasEnded = !running && !poweredOff(name, context) && diagnostics?.endedWithContainer(`etcd/${name}`);
+      const hasEnded =
+        !running && !poweredOff(name, context) && diagnostics?.endedWithContainer(`etcd/${name}`) !== false;
       return hasEnded ? (notLaunched('etcd', name, context) ?? memberFails(name, context)) : undefined;
     }),
   };

@@ -1,9 +1,11 @@
 // The API server answers, but refuses the administrator, whose rights come from an object in etcd.
 import { posix } from 'node:path';
+import { readYaml } from '../../../base/yaml/read-yaml.ts';
+import type { Pod } from '../../../contracts/k8s/index.ts';
 import type { Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { apiServerNode } from './machines.ts';
-import { manifestInUse } from './static-pods.ts';
+import { staticPodOn } from './static-pods.ts';
 
 const BINDING = 'kubeadm:cluster-admins';
 
@@ -36,7 +38,12 @@ function emptyEtcd(node: string, context: Investigation): Finding {
 }
 
 function dataDirectoryProblem(node: string, context: Investigation): string {
-  const { containers: [etcd] = [], volumes = [] } = manifestInUse(`etcd-${node}`, node, context)?.pod?.spec ?? {};
+  const { manifest, copy: file = manifest, folder } = staticPodOn(node, `kube-system/etcd-${node}`, context);
+  const texts = file?.pod
+    ? context.cluster.capability('diagnostics')?.nodeFiles(node, `${folder}/${file.name}`)
+    : undefined;
+  const pod = readYaml([...(texts?.values() ?? [])].join('')).value as Pod | undefined;
+  const { containers: [etcd] = [], volumes = [] } = pod?.spec ?? {};
   const words = [...(etcd?.command ?? []), ...(etcd?.args ?? [])];
   const directory = words.findLast((word) => word.startsWith('--data-dir='))?.split('=')[1];
   if (!directory) return 'Check its --data-dir and the volume that holds that directory, or restore a snapshot.';

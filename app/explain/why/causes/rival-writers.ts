@@ -12,7 +12,7 @@ import { about, firstFinding, type Finding } from '../finding.ts';
 import { applierOf, type FluxObject } from '../flux/objects.ts';
 import type { Investigation } from '../investigation.ts';
 import { named, plainText } from '../words.ts';
-import { lastWriteOf } from './last-write.ts';
+import { lastWriteOf } from '../../objects/last-write.ts';
 
 const SAME_WRITE_MS = 2_000;
 const MAX_VERSIONS = 150;

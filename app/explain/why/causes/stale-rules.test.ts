@@ -18,6 +18,6 @@ test.each([
     objectOf('EndpointSlice', 'web', slice, { labels: { 'kubernetes.io/service-name': 'web' }, managedFields }),
     podOf('kube-proxy', { metadata: { namespace: 'kube-system', labels: { 'k8s-app': 'kube-proxy' } } }),
   ];
-  const capabilities = { nodeFacts: { network: () => Promise.resolve({ rules }) } as never };
+  const capabilities = { nodeFacts: { network: () => Promise.resolve({ rules, isProxyRunning: true }) } as never };
   expect(await whyAbout(objects, { provider: 'kind', capabilities })).toMatchObject({ verdict });
 });

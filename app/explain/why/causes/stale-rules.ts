@@ -1,20 +1,14 @@
-import { ifReadable, type NodeNetwork } from '../../../contracts/inspection/node-facts.ts';
-import type { RuleView } from '../../../contracts/inspection/index.ts';
+import type { ServiceFacts } from '../../../contracts/inspection/node-facts.ts';
 import type { Service, Stored } from '../../../contracts/k8s/index.ts';
+import { compareRule, type RuleComparison } from '../../../shared/inside-node/compare/rule.ts';
 import { kubectlLogs } from '../../../shared/kubectl.ts';
-import { conditionOf } from '../../objects/conditions.ts';
 import { refOf } from '../../objects/object-source.ts';
+import { portsOf, proxyReadyAt } from '../../objects/service-facts.ts';
 import { about, faultOnly, firstFinding, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { listed, named } from '../words.ts';
 import { componentDown, componentPods, instanceDown } from './components.ts';
-import { lastWriteOf } from './last-write.ts';
 import { cutFromApiServer } from './machines.ts';
-
-/** A working kube-proxy needs about a second. */
-const USUAL_LAG_MS = 15_000;
-/** Objects' times are rounded down to seconds. */
-const ROUNDING_MS = 1_000;
 
 /** The first of these nodes whose rules differ from the Service's endpoints, and are not about to catch up. */
 export function staleRules(
@@ -22,18 +16,26 @@ export function staleRules(
   nodes: readonly string[],
   context: Investigation,
 ): Finding | undefined {
-  const { clusterIP } = service.spec ?? {};
-  if (!clusterIP || clusterIP === 'None') return undefined;
-  const differenceIn = comparisonWith(service, context);
+  const ports = portsOf(service, context.slices(service));
   return firstFinding(nodes, (node) => {
-    const table = tableOf(node, context);
-    const rules = table && ifReadable(table.rules);
-    const difference = rules && differenceIn(rules);
-    if (!difference || instanceDown(node, context)) return undefined;
-    const because = cannotUpdate(node, context) ?? hasNotUpdated(service, node, table.writtenAt, context);
-    const summary = `Node ${node} has no current rule for ${named(service)}: ${difference}.`;
-    return because && about(service, summary, { because, onlyFrom: node });
+    const readyAt = proxyReadyAt(componentPods('kube-proxy', node, context));
+    return firstFinding(ports, (port) => {
+      const comparison = compareRule(port, context.onNode('network', node), context.now, readyAt);
+      if (comparison.verdict !== 'differs' || instanceDown(node, context)) return undefined;
+      const because = cannotUpdate(node, context) ?? hasNotUpdated(node, context);
+      const summary = `Node ${node} has no current rule for ${named(service)}: ${worded(port, comparison)}.`;
+      const stillServes = comparison.difference === 'affinity';
+      return because && about(service, summary, { because, onlyFrom: node, stillServes });
+    });
   });
+}
+
+function worded({ port, nodePort }: ServiceFacts, { difference, stale, missing }: RuleComparison): string {
+  if (difference === 'stale')
+    return `it still sends connections to ${listed(stale)}, no longer among the ready endpoints`;
+  if (difference === 'missing') return `it sends no connections to ${listed(missing)}`;
+  if (difference === 'affinity') return 'it has the old session affinity';
+  return `it does not forward ${difference === 'no-node-port' ? `the node port ${nodePort}` : `port ${port}`}`;
 }
 
 /** What is wrong with a Service for a client on this node, which another node's rules cannot stop. */
@@ -47,44 +49,6 @@ export function serviceProblemFrom(
   return problem?.onlyFrom && node ? staleRules(service, [node], context) : problem;
 }
 
-function tableOf(node: string, context: Investigation): Pick<NodeNetwork, 'rules' | 'writtenAt'> | undefined {
-  const simulated = context.cluster.capability('diagnostics')?.nodeRules?.(node);
-  const facts = context.cluster.capability('nodeFacts');
-  return simulated ?? (facts && ifReadable(context.lookUp(`network ${node}`, () => facts.network(node))));
-}
-
-function comparisonWith(
-  service: Stored<Service>,
-  context: Investigation,
-): (rules: readonly RuleView[]) => string | undefined {
-  const { clusterIP = '', ports = [], internalTrafficPolicy } = service.spec ?? {};
-  const all = context.slices(service).flatMap(({ endpoints }) => endpoints ?? []);
-  // Such a rule rightly leaves out ready endpoints, and may fall back on terminating ones.
-  const prefersNear = internalTrafficPolicy === 'Local' || all.some(({ hints }) => hints);
-  const fallbacks = prefersNear ? all.filter(({ conditions }) => conditions?.terminating) : [];
-  const isSameFamily = (target: string): boolean => target.includes('.') === clusterIP.includes('.');
-  const wanted = ports
-    .map((port) => ({ ...port, ready: new Set(context.endpoints(service, port.name).filter(isSameFamily)) }))
-    .filter(({ ready }) => ready.size > 0);
-  return (rules) => {
-    for (const { port, nodePort, protocol = 'TCP', ready } of wanted) {
-      const ruleFor = (address: string, number: number): RuleView | undefined =>
-        rules.find((rule) => rule.address === address && rule.port === number && rule.protocol === protocol);
-      const targets = ruleFor(clusterIP, port)
-        ?.endpoints.filter(({ address }) => !fallbacks.some(({ addresses }) => addresses[0] === address))
-        .map((target) => `${target.address}:${target.port}`);
-      if (!targets) return `it does not forward port ${port}`;
-      const former = targets.filter((target) => !ready.has(target));
-      if (former.length > 0)
-        return `it still sends connections to ${listed(former)}, no longer among the ready endpoints`;
-      if (targets.length < ready.size && !prefersNear)
-        return `it sends no connections to ${listed([...ready].filter((target) => !targets.includes(target)))}`;
-      if (nodePort && !ruleFor('', nodePort)) return `it does not forward the node port ${nodePort}`;
-    }
-    return undefined;
-  };
-}
-
 function cannotUpdate(node: string, context: Investigation): Finding | undefined {
   const component = `kube-proxy/${node}`;
   const cut = cutFromApiServer(node, context);
@@ -92,25 +56,13 @@ function cannotUpdate(node: string, context: Investigation): Finding | undefined
   return componentDown(component, context) ?? (cut && { summary, component, because: cut });
 }
 
-/** Without a known cause, a difference counts only once kube-proxy has had time to remove it. */
-function hasNotUpdated(
-  service: Stored<Service>,
-  node: string,
-  writtenAt: number | undefined,
-  context: Investigation,
-): Finding | undefined {
+function hasNotUpdated(node: string, context: Investigation): Finding | undefined {
   const [pod] = componentPods('kube-proxy', node, context);
-  const changedAt = Math.max(...[service, ...context.slices(service)].map(lastWriteOf));
-  // Then it is Orrery's own copy of the endpoints that is behind.
-  const isNewer = writtenAt !== undefined && writtenAt > changedAt + ROUNDING_MS;
-  if (!pod || isNewer) return undefined;
-  const lastedMs = Math.min(context.now - changedAt, context.ageMs(conditionOf(pod, 'Ready')?.lastTransitionTime));
-  if (lastedMs < USUAL_LAG_MS) return undefined;
-  return (
-    faultOnly(context.diagnose(pod)) ??
-    about(pod, `kube-proxy on ${node} has not caught up, and Orrery does not know why.`, {
-      state: 'unknown',
-      commands: [kubectlLogs(refOf(pod), 'kube-proxy', false)],
-    })
-  );
+  const fault = pod && faultOnly(context.diagnose(pod));
+  // On a new node, its first Pod is still starting.
+  if (!pod || fault || !context.onNode('network', node)?.isProxyRunning) return fault;
+  return about(pod, `kube-proxy on ${node} has not caught up, and Orrery does not know why.`, {
+    state: 'unknown',
+    commands: [kubectlLogs(refOf(pod), 'kube-proxy', false)],
+  });
 }

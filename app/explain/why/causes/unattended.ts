@@ -23,13 +23,11 @@ export function stoppedControllerNote({ kind }: Stored<KubeObject>, context: Inv
 
 /** Deleting a Pod by force frees its name, but only its kubelet can stop its containers. */
 export function secondCopyNote(pods: readonly Stored<Pod>[], context: Investigation): string | undefined {
-  const facts = context.cluster.capability('nodeFacts');
   const stateful = pods.filter(({ metadata }) => metadata.ownerReferences?.[0]?.kind === 'StatefulSet');
-  if (!facts || stateful.length === 0) return undefined;
+  if (stateful.length === 0) return undefined;
   for (const node of context.objects.list('Node').map(({ metadata }) => metadata.name)) {
     if (!nodeDown(node, context) || instanceDown(node, context)) continue;
-    const onNode = ifReadable(context.lookUp(`pods ${node}`, () => facts.pods(node)));
-    const running = ifReadable(onNode?.sandboxes)?.filter(({ containers }) =>
+    const running = ifReadable(context.onNode('pods', node)?.sandboxes)?.filter(({ containers }) =>
       containers.some(({ state }) => state === 'running'),
     );
     const twin = stateful.find(({ metadata: { namespace, name, uid } }) =>

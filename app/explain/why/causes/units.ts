@@ -19,11 +19,12 @@ export function unitDown(name: keyof typeof UNITS, node: string, context: Invest
   if (!context.stoppedComponents.has(id)) return undefined;
   return context.once(`unit ${id}`, () => {
     const { unit, title, consequence } = UNITS[name];
-    const diagnostics = context.cluster.capability('diagnostics');
-    const error = diagnostics?.startError(id);
-    const atBoot = diagnostics?.isUnitDisabled(node, unit)
-      ? ` Its unit is disabled, so a boot does not start it. On that node, run: systemctl enable --now ${unit}`
-      : '';
+    const facts = context.onNode('setup', node)?.[name === 'kubelet' ? 'kubelet' : 'runtime'];
+    const error = facts?.error;
+    const atBoot =
+      facts && facts.activity !== 'not-installed' && !facts.startsAtBoot
+        ? ` Its unit is disabled, so a boot does not start it. On that node, run: systemctl enable --now ${unit}`
+        : '';
     const commands = [`lab shell ${node}`, `systemctl status ${unit}`, `journalctl -u ${unit} -n 20`];
     if (error?.includes('Unable to register node')) {
       const summary = `The kubelet on ${node} runs, but no API server answers at the address in its kubeconfig: ${error}`;

@@ -1,8 +1,9 @@
-// The control plane as files: each manifest's image and flags, beside those of its running container.
-import { ifReadable, isUnreadable } from '../../../contracts/inspection/node-facts.ts';
-import type { CertificateFacts, FileSettings, ManifestFile } from '../../../contracts/inspection/node-facts.ts';
-import type { NodePods, NodeSetup } from '../../../contracts/inspection/node-facts.ts';
-import { counted, differs, failed, good, lastPart, plain, UNKNOWN } from '../words.ts';
+// The control plane as files: each component that the node needs, with its manifest beside its running container.
+import { isUnreadable } from '../../../contracts/inspection/node-facts.ts';
+import type { CertificateFacts, FileSettings, NodePods, NodeSetup } from '../../../contracts/inspection/node-facts.ts';
+import { certificateDifference } from '../compare/certificate.ts';
+import { compareStaticPod, type StaticPodComparison } from '../compare/static-pod.ts';
+import { counted, differs, failed, good, lastPart, plain, quiet, UNKNOWN } from '../words.ts';
 import { NOTHING, settingRows, validity, type SetupGroup, type SetupRow } from './row.ts';
 
 const COMPONENT = /^(etcd|kube-apiserver|kube-scheduler|(kube|cloud)-controller-manager)\b/;
@@ -10,19 +11,22 @@ const COMPONENT = /^(etcd|kube-apiserver|kube-scheduler|(kube|cloud)-controller-
 const tagOf = (image = ''): string => image.slice(image.lastIndexOf(':') + 1);
 
 /** Undefined on a worker. */
-export function controlPlaneGroup(setup: NodeSetup, pods: NodePods, now: number): SetupGroup | undefined {
-  const manifests = pods.manifests.filter(({ name, pod }) => COMPONENT.test(lastPart(pod ?? name)));
-  if (manifests.length === 0) return undefined;
-  const rows = manifests.flatMap((manifest) => manifestRows(manifest, pods));
-  const running = rows.filter(({ effect }) => effect.tone === 'good').length;
+export function controlPlaneGroup(node: string, setup: NodeSetup, pods: NodePods, now: number): SetupGroup | undefined {
+  const present = pods.manifests.flatMap(({ name, pod }) => COMPONENT.exec(lastPart(pod ?? name))?.[1] ?? []);
+  const names = [...new Set([...(pods.controlPlane ?? []), ...present])].sort();
+  if (names.length === 0) return undefined;
+  const rows = names.flatMap((name) =>
+    componentRows(name, compareStaticPod(`kube-system/${name}-${node}`, node, pods)),
+  );
+  const running = rows.filter(({ verdict, parent }) => !parent && verdict === 'agrees').length;
   const certificate = setup.certificates.find(({ role }) => role === 'api-server');
-  const tone = running === manifests.length ? good : differs;
+  const tone = running === names.length ? good : differs;
   return {
     id: 'control-plane',
     head: {
       name: 'Control plane',
-      disk: plain(counted(manifests.length, 'manifest')),
-      effect: isUnreadable(pods.sandboxes) ? UNKNOWN : tone(`${running} running as written`),
+      disk: plain(counted(present.length, 'manifest')),
+      effect: isUnreadable(pods.sandboxes) ? UNKNOWN : tone(`${running} of ${names.length} run as written`),
       about: 'Each component runs with the image and the flags that its manifest names.',
       isSummary: true,
     },
@@ -30,28 +34,27 @@ export function controlPlaneGroup(setup: NodeSetup, pods: NodePods, now: number)
   };
 }
 
-function manifestRows(manifest: ManifestFile, { sandboxes }: NodePods): SetupRow[] {
-  const name = manifest.name.replace(/\.yaml$/, '');
-  if (!manifest.pod) {
-    const problem = `The kubelet cannot read ${manifest.name} as a Pod.`;
-    return [{ name, disk: failed('not a valid Pod'), effect: NOTHING, error: manifest.error, problem }];
-  }
-  const running = ifReadable(sandboxes)
-    ?.flatMap(({ pod, containers }) => (pod === manifest.pod ? containers : []))
-    .find(({ state }) => state === 'running');
-  const flags = settingRows(name, flagsOf(manifest.command), running?.process && flagsOf(running.process.command));
-  const disk = plain(tagOf(manifest.image));
-  const rows = (rest: Pick<SetupRow, 'effect' | 'problem' | 'isUnderway'>): SetupRow[] => [
-    { name, disk, ...rest },
-    ...flags,
-  ];
-  if (isUnreadable(sandboxes)) return rows({ effect: UNKNOWN });
-  if (!running) return rows({ effect: failed('not running'), problem: `${name} has a manifest, but does not run.` });
-  const tag = tagOf(running.image);
-  if (tag === disk.text && flags.every(({ effect }) => effect.tone !== 'differs'))
-    return rows({ effect: good(`running ${tag}`) });
-  const problem = `${manifest.name} has changed, and the kubelet has not yet replaced its container.`;
-  return rows({ effect: differs(`old container, ${tag}`), problem, isUnderway: true });
+function componentRows(name: string, comparison: StaticPodComparison): SetupRow[] {
+  const { verdict, manifest, container } = comparison;
+  const loaded = container?.process && flagsOf(container.process.command);
+  const flags = manifest?.pod ? settingRows(name, flagsOf(manifest.command), loaded) : [];
+  const disk = manifest?.pod ? plain(tagOf(manifest.image)) : failed(manifest ? 'not a valid Pod' : 'no manifest');
+  return [{ name, disk, verdict, error: manifest?.error, ...wordsFor(name, comparison) }, ...flags];
+}
+
+function wordsFor(name: string, comparison: StaticPodComparison): Pick<SetupRow, 'effect' | 'problem'> {
+  const { verdict, difference, manifest, copy, container } = comparison;
+  const tag = tagOf(container?.image);
+  const left = container ? differs('still running') : failed('not running');
+  if (!difference) return { effect: verdict === 'agrees' ? good(`running ${tag}`) : UNKNOWN };
+  const file = manifest?.name;
+  if (difference === 'switched-off') return { effect: failed('switched off'), problem: `${name} is switched off.` };
+  if (difference === 'no-manifest') return { effect: left, problem: `The control plane needs ${name}, which has no manifest.` };
+  if (difference === 'rejected') return { effect: left, problem: `The kubelet cannot read ${file} as a Pod.` };
+  if (copy) return { effect: differs('runs from a copy'), problem: `The kubelet runs ${copy.name} instead of ${file}.` };
+  if (container) return { effect: differs(`old container, ${tag}`), problem: `${file} is newer than its container.` };
+  if (verdict === 'on-its-way') return { effect: differs('starting'), problem: `The kubelet is starting ${name}.` };
+  return { effect: left, problem: `${name} has a manifest, but does not run.` };
 }
 
 function flagsOf(command: readonly string[] = []): FileSettings {
@@ -63,13 +66,15 @@ function flagsOf(command: readonly string[] = []): FileSettings {
   return Object.fromEntries(flags);
 }
 
-function certificateRow({ path, notAfter, servedNotAfter }: CertificateFacts, now: number): SetupRow {
+function certificateRow(certificate: CertificateFacts, now: number): SetupRow {
+  const { path, notAfter, servedNotAfter } = certificate;
   const about = 'The API server presents this certificate to its clients.';
   const row = { name: lastPart(path), disk: validity(notAfter, now), about };
-  if (notAfter <= now) return { ...row, effect: NOTHING, problem: "The API server's certificate has expired." };
-  if (servedNotAfter === undefined) return { ...row, effect: NOTHING };
-  if (isUnreadable(servedNotAfter)) return { ...row, effect: UNKNOWN };
-  if (servedNotAfter === notAfter) return { ...row, effect: plain('presented to clients') };
+  const difference = certificateDifference(certificate, now);
+  if (difference === 'expired')
+    return { ...row, effect: NOTHING, problem: "The API server's certificate has expired." };
+  if (isUnreadable(servedNotAfter)) return { ...row, effect: UNKNOWN, verdict: 'not-known' };
+  if (!difference) return { ...row, effect: servedNotAfter === undefined ? NOTHING : plain('presented to clients') };
   const problem = 'The simulated API server keeps the old certificate until it restarts. A real one reloads this file.';
-  return { ...row, effect: differs('still the old one'), problem };
+  return { ...row, effect: (difference === 'renewed' ? quiet : failed)('still the old one'), problem };
 }

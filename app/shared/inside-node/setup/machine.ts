@@ -6,7 +6,9 @@ import { NOTHING, packageWords, type SetupGroup, type SetupRow } from './row.ts'
 const onOrOff = (isOn: boolean): string => (isOn ? 'on' : 'off');
 
 export function kernelGroup({ forwarding, swap, kubelet }: NodeSetup): SetupGroup {
-  const allowsSwap = kubelet.files.some(({ onDisk }) => onDisk?.['failSwapOn'] === 'false');
+  const config = kubelet.files.find(({ role }) => role === 'config');
+  // A file that cannot be parsed may well allow it.
+  const allowsSwap = config?.error !== undefined || config?.onDisk?.['failSwapOn'] === 'false';
   const files = [forwarding.file, swap.file].flatMap((file) => (file ? lastPart(file) : []));
   return {
     id: 'kernel',
@@ -37,6 +39,7 @@ function kernelRow(name: string, { isOn, isOnAfterBoot }: KernelSetting, objecti
       name,
       disk,
       effect: differs(`${now}, must be ${onOrOff(!isOn)}`),
+      state: now,
       problem: `${name} is ${now}, and ${objection}.`,
     };
   if (isOnAfterBoot !== !isOn) return { name, disk, effect: plain(now) };
@@ -45,17 +48,20 @@ function kernelRow(name: string, { isOn, isOnAfterBoot }: KernelSetting, objecti
 }
 
 export function podNetworkGroup({ podNetwork, kubelet }: NodeSetup): SetupGroup {
-  const { files, usedFile, range } = podNetwork;
+  const { files, usedFile, invalidFile, range } = podNetwork;
   const name = 'Pod network';
   const group = (head: SetupRow): SetupGroup => ({ id: 'pod-network', head, rows: [] });
   if (usedFile) {
     const about = 'A file in /etc/cni/net.d tells containerd how to give each Pod an address.';
     return group({ name, about, disk: plain(lastPart(usedFile)), effect: good(range ? `Pods get ${range}` : 'valid') });
   }
-  const disk = files.length > 0 ? plain(files.join(', ')) : quiet('no file in /etc/cni/net.d');
-  if (kubelet.activity !== 'running') return group({ name, disk, effect: NOTHING });
-  const problem = '/etc/cni/net.d has no usable file, so containerd cannot give a Pod an address.';
-  return group({ name, disk, effect: failed('no addresses for Pods'), problem });
+  const present = invalidFile ? failed(`${invalidFile}, not valid`) : plain(files.join(', '));
+  const row = { name, disk: files.length > 0 ? present : quiet('no file in /etc/cni/net.d'), isAbsent: !files.length };
+  if (kubelet.activity !== 'running') return group({ ...row, effect: NOTHING });
+  const problem = invalidFile
+    ? `containerd reads only the first file in /etc/cni/net.d. That is ${invalidFile}, which is not valid.`
+    : '/etc/cni/net.d has no usable file, so containerd cannot give a Pod an address.';
+  return group({ ...row, effect: failed('no addresses for Pods'), problem });
 }
 
 export function toolsGroup({ packages }: NodeSetup): SetupGroup {
@@ -72,8 +78,11 @@ export function toolsGroup({ packages }: NodeSetup): SetupGroup {
           : quiet('no kubeadm or kubectl'),
       effect: installed.length > 0 ? quiet('run only when you call them') : NOTHING,
       isSummary: true,
+      isAbsent: installed.length === 0,
     },
     rows:
-      installed.length > 0 ? tools.map((one) => ({ name: one.name, disk: packageWords(one), effect: NOTHING })) : [],
+      installed.length > 0
+        ? tools.map((one) => ({ name: one.name, disk: packageWords(one), effect: NOTHING, isAbsent: !one.version }))
+        : [],
   };
 }

@@ -1,4 +1,5 @@
 import type { CertificateFacts, FileSettings, PackageFacts } from '../../../contracts/inspection/node-facts.ts';
+import type { Verdict } from '../compare/verdict.ts';
 import { differs, failed, plain, quiet, roughly, type Words } from '../words.ts';
 
 /** One thing on a node's disk, beside what it has brought about. */
@@ -16,8 +17,12 @@ export interface SetupRow {
   readonly parent?: string | undefined;
   /** It only sums up the rows below it. */
   readonly isSummary?: boolean;
-  /** Its difference ends by itself, and is no earlier state worth showing. */
-  readonly isUnderway?: boolean;
+  /** Absent: it differs if it has a problem, and otherwise agrees. */
+  readonly verdict?: Verdict;
+  /** There is no such thing on the disk. */
+  readonly isAbsent?: boolean;
+  /** What `effect` should say as an earlier state, if that is shorter. */
+  readonly state?: string;
   /** What has changed since the step began, as it was then. */
   readonly was?: { readonly disk?: string | undefined; readonly effect?: string | undefined } | undefined;
   readonly isNew?: boolean;
@@ -32,6 +37,8 @@ export interface SetupGroup {
 
 export const NOTHING = quiet('');
 export const NOT_SET = 'not set';
+
+export const verdictOf = ({ verdict, problem }: SetupRow): Verdict => verdict ?? (problem ? 'differs' : 'agrees');
 
 export function packageWords(installed: PackageFacts | undefined): Words {
   if (!installed?.version) return quiet('not installed');

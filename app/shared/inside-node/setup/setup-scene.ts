@@ -1,11 +1,12 @@
 // The part Set-up: which groups and rows are drawn, and its sentence.
 import type { SetupInside } from '../../../contracts/explain/inside-node.ts';
 import { ifReadable, isUnreadable } from '../../../contracts/inspection/node-facts.ts';
+import { judgementOf, type Judgement, type Verdict } from '../compare/verdict.ts';
 import { EVERYTHING, isTrouble, plain, UNKNOWN, type NodeFocus } from '../words.ts';
 import { withChanges } from './changes.ts';
 import { controlPlaneGroup } from './control-plane.ts';
 import { kernelGroup, podNetworkGroup, toolsGroup } from './machine.ts';
-import type { SetupGroup, SetupRow } from './row.ts';
+import { verdictOf, type SetupGroup, type SetupRow } from './row.ts';
 import { kubeletGroup, runtimeGroup } from './units.ts';
 
 export interface DrawnGroup extends SetupGroup {
@@ -13,7 +14,7 @@ export interface DrawnGroup extends SetupGroup {
   readonly isOpen: boolean | undefined;
 }
 
-export interface SetupScene {
+export interface SetupScene extends Judgement {
   readonly part: 'setup';
   readonly sentence: string;
   readonly groups: readonly DrawnGroup[];
@@ -30,6 +31,7 @@ const HEIGHT = { headings: 20, head: 34, row: 22, line: 16, error: 38 };
 const CHARACTERS_IN_A_CELL = 32;
 const CHARACTERS_IN_A_NAME = 24;
 const MAX_NAMED_CHANGES = 2;
+const API_PARTS = ['etcd', 'kube-apiserver'];
 
 const hasTrouble = ({ disk, effect }: SetupRow): boolean => isTrouble(disk) || isTrouble(effect);
 const linesOf = ({ head, rows }: SetupGroup): SetupRow[] => [head, ...rows];
@@ -48,24 +50,39 @@ export function setupScene(inside: SetupInside, focus: NodeFocus, earlier?: Setu
     const rows = group.rows.filter((row) => isNotable(row) || files.includes(row.name) || (isOpen && !row.parent));
     return { ...group, rows, isOpen: group.rows.length > 0 ? isOpen : undefined };
   });
+  const judged = all.flatMap(linesOf).filter(({ parent, problem, isSummary }) => (!parent || problem) && !isSummary);
+  const judgement = judgementOf(
+    judged.map((row) => ({ subject: row.name, verdict: isUnreadable(machine) ? 'not-known' : verdictOf(row) })),
+    !isUnreadable(machine) && !isUnreadable(inside.pods),
+  );
   return {
     part: 'setup',
-    sentence: isUnreadable(machine) ? machine.unreadable : sentenceOf(groups, details),
+    ...judgement,
+    sentence: isUnreadable(machine)
+      ? machine.unreadable
+      : (sentenceOf(groups, details) ?? problemOf(judged) ?? summaryOf(judgement.verdict)),
     pointedAt: details,
     ...fitted(groups, focus),
   };
+}
+
+/** What a step can point at. */
+export function setupNames(inside: SetupInside): string[] {
+  return groupsOf(inside, inside.facts.at).flatMap(({ id, rows }) => [id, ...rows.map(({ name }) => name)]);
 }
 
 /** From the bottom up, in the order in which a node is built. */
 function groupsOf({ facts, pods }: SetupInside, now: number): SetupGroup[] {
   const setup = facts.machine;
   if (isUnreadable(setup)) return reportedGroups(facts);
+  const controlPlane = isUnreadable(pods) ? undefined : controlPlaneGroup(facts.node, setup, pods, now);
+  const isApiDownHere = controlPlane?.rows.some((row) => API_PARTS.includes(row.name) && row.problem) ?? false;
   return [
     kernelGroup(setup),
     toolsGroup(setup),
     runtimeGroup(setup),
-    kubeletGroup(setup, now),
-    isUnreadable(pods) ? undefined : controlPlaneGroup(setup, pods, now),
+    kubeletGroup(setup, now, isApiDownHere),
+    controlPlane,
     podNetworkGroup(setup),
   ].filter((group) => group !== undefined);
 }
@@ -85,7 +102,13 @@ function fitted(all: readonly DrawnGroup[], focus: NodeFocus): Pick<SetupScene, 
   if (focus.details.includes(EVERYTHING) || heightOf(all) <= focus.height)
     return { groups: all, folded: [], omitted: 0 };
   const isBeside = ({ id, head, rows }: DrawnGroup): boolean =>
-    rows.length === 0 && !hasTrouble(head) && !head.was && head.disk.tone === 'plain' && !focus.details.includes(id);
+    rows.length === 0 &&
+    !hasTrouble(head) &&
+    !head.was &&
+    head.effect !== UNKNOWN &&
+    head.disk !== UNKNOWN &&
+    !head.isAbsent &&
+    !focus.details.includes(id);
   let groups = all;
   const fits = (): boolean => heightOf(groups) + HEIGHT.head <= focus.height;
   const kubeletLast = all.filter(isBeside).sort((a, b) => Number(a.id === 'kubelet') - Number(b.id === 'kubelet'));
@@ -117,12 +140,12 @@ function heightOf(groups: readonly SetupGroup[]): number {
     .reduce((sum, height) => sum + height, HEIGHT.headings);
 }
 
-function sentenceOf(groups: readonly DrawnGroup[], details: readonly string[]): string {
+function sentenceOf(groups: readonly DrawnGroup[], details: readonly string[]): string | undefined {
   const asked = groups.filter(
     ({ id, rows }) => details.includes(id) || rows.some(({ name }) => details.includes(name)),
   );
   const rows = groups.flatMap(linesOf);
-  const missing = groups.filter(({ id, head }) => id === head.name && head.disk.tone === 'quiet').map(({ id }) => id);
+  const missing = groups.filter(({ id, head }) => id === head.name && head.isAbsent).map(({ id }) => id);
   const pointedAt = asked.flatMap((group) => group.rows).filter(({ name }) => details.includes(name));
   return (
     problemOf(asked.flatMap(linesOf)) ??
@@ -130,18 +153,23 @@ function sentenceOf(groups: readonly DrawnGroup[], details: readonly string[]): 
     changeOf(rows) ??
     [...pointedAt, ...asked.map(({ head }) => head)].find(({ about }) => about)?.about ??
     problemOf(rows) ??
-    (missing.length > 0 ? `To run Pods, this machine still needs ${missing.join(' and ')}.` : undefined) ??
-    'What runs on this node agrees with what is on its disk.'
+    (missing.length > 0 ? `To run Pods, this machine still needs ${missing.join(' and ')}.` : undefined)
   );
+}
+
+function summaryOf(verdict: Verdict): string {
+  if (verdict === 'agrees') return 'What runs on this node agrees with what is on its disk.';
+  return verdict === 'not-known' ? 'What can be read of this node agrees with its disk.' : 'The marked rows differ.';
 }
 
 function problemOf(rows: readonly SetupRow[]): string | undefined {
   const problems = rows.filter(({ problem }) => problem);
-  return (problems.find(({ effect }) => effect.tone === 'failed') ?? problems[0])?.problem;
+  return (problems.find(({ disk, effect }) => disk.tone === 'failed' || effect.tone === 'failed') ?? problems[0])
+    ?.problem;
 }
 
 function changeOf(rows: readonly SetupRow[]): string | undefined {
-  if (rows.some(hasTrouble)) return undefined;
+  if (rows.some((row) => row.problem ?? hasTrouble(row))) return undefined;
   const changed = rows.filter(({ was }) => was?.disk !== undefined).map(({ name }) => name);
   if (changed.length === 0)
     return rows.some(({ was }) => was) ? 'The marked rows have changed, and nothing differs any more.' : undefined;

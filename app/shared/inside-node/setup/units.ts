@@ -1,24 +1,35 @@
 // The two systemd units of a node: the kubelet and containerd.
 import { ifReadable, isUnreadable } from '../../../contracts/inspection/node-facts.ts';
 import type { ConfigFile, NodeSetup, UnitFacts } from '../../../contracts/inspection/node-facts.ts';
-import { ACTIVITY, differs, failed, good, lastPart, plain, quiet, UNKNOWN } from '../words.ts';
+import { ACTIVITY, differs, failed, good, lastPart, plain, quiet } from '../words.ts';
 import { NOTHING, packageWords, settingRows, validity, type SetupGroup, type SetupRow } from './row.ts';
 
 type UnitName = 'kubelet' | 'containerd';
 
 const SUBJECTS: Readonly<Record<UnitName, string>> = { kubelet: 'The kubelet', containerd: 'containerd' };
+const NOT_THE_FILE = { unreadable: 'Without an API server, nothing shows whether the file is right.' };
 
 export function runtimeGroup(setup: NodeSetup): SetupGroup {
   const { runtime, servesCri } = setup;
-  const group = unitGroup('containerd', runtime, setup);
+  const { head, rows } = unitGroup('containerd', runtime, setup);
+  const group: SetupGroup = { id: 'containerd', head, rows: rows.map((row) => withCgroupDriver(row, setup)) };
   if (runtime.activity !== 'running' || servesCri) return group;
   const isEdited = runtime.files.some(({ isChangedSinceStart }) => isChangedSinceStart);
   const problem = isEdited ? undefined : 'containerd runs, but without its CRI plugin it cannot answer the kubelet.';
-  return { ...group, head: { ...group.head, effect: failed('running without CRI'), problem, error: undefined } };
+  return { ...group, head: { ...group.head, effect: failed('running without CRI'), problem, verdict: 'differs' } };
 }
 
-export function kubeletGroup(setup: NodeSetup, now: number): SetupGroup {
-  const group = unitGroup('kubelet', setup.kubelet, setup);
+function withCgroupDriver(row: SetupRow, { kubelet }: NodeSetup): SetupRow {
+  const wantsSystemd = kubelet.files.some(({ onDisk }) => onDisk?.['cgroupDriver'] === 'systemd');
+  if (row.name !== 'SystemdCgroup' || row.disk.text !== 'false' || !wantsSystemd) return row;
+  const problem = 'On a machine with systemd, SystemdCgroup should be true, so that only systemd manages cgroups.';
+  return { ...row, disk: differs('false, should be true'), problem };
+}
+
+/** @param isApiDownHere a row of the node's own control plane says why there is no API server */
+export function kubeletGroup(setup: NodeSetup, now: number, isApiDownHere: boolean): SetupGroup {
+  const reachesApiServer = setup.reachesApiServer === false && isApiDownHere ? NOT_THE_FILE : setup.reachesApiServer;
+  const group = unitGroup('kubelet', setup.kubelet, { ...setup, reachesApiServer });
   const certificate = setup.certificates.find(({ role }) => role === 'kubelet-client');
   if (!certificate) return group;
   const row: SetupRow = {
@@ -34,7 +45,8 @@ export function kubeletGroup(setup: NodeSetup, now: number): SetupGroup {
 function unitGroup(name: UnitName, unit: UnitFacts, setup: NodeSetup): SetupGroup {
   const installed = setup.packages.find((one) => one.name === name);
   const disk = packageWords(installed);
-  if (unit.activity === 'not-installed') return { id: name, head: { name, disk, effect: NOTHING }, rows: [] };
+  if (unit.activity === 'not-installed')
+    return { id: name, head: { name, disk, effect: NOTHING, isAbsent: true, verdict: 'differs' }, rows: [] };
   const about = `${SUBJECTS[name]} is a package, not a Pod. systemd starts it, and it reads its configuration only then.`;
   return {
     id: name,
@@ -73,24 +85,32 @@ function unitRow(unit: UnitName, { activity, startsAtBoot, needsReload, hasChang
   }
   if (startsAtBoot) return { name, disk: plain('enabled'), effect: plain('starts at boot') };
   const problem = activity === 'running' ? `${SUBJECTS[unit]} runs, but will not after a reboot.` : undefined;
-  return { name, disk: plain('disabled'), effect: differs('does not start at boot'), problem };
+  return { name, disk: plain('disabled'), effect: differs('does not start at boot'), problem, verdict: 'differs' };
 }
 
 function fileRows(unit: UnitName, file: ConfigFile, setup: NodeSetup): SetupRow[] {
   const name = lastPart(file.path);
-  const disk = file.onDisk ? plain(file.path) : quiet('no file');
-  const settings = file.onDisk ? settingRows(name, file.onDisk, ifReadable(file.loaded)) : [];
-  return [{ name, disk, ...effectOf(unit, file, setup) }, ...settings];
+  const { path, onDisk, error } = file;
+  const effect = effectOf(unit, file, setup);
+  if (!onDisk) return [{ name, disk: quiet('no file'), isAbsent: true, ...effect }];
+  const problem = `${name} has a syntax error, so ${unit} cannot start with it.`;
+  if (error) return [{ name, disk: failed('cannot be parsed'), ...effect, error, problem }];
+  const settings = settingRows(name, onDisk, ifReadable(file.loaded)).map((row) => {
+    const isDropped = row.name in onDisk && file.unknownKeys?.some((key) => `${row.name}.`.startsWith(`${key}.`));
+    const problem = `${SUBJECTS[unit]} does not know the key ${row.name}, and ignores it.`;
+    return isDropped ? { ...row, effect: failed('unknown key, ignored'), problem } : row;
+  });
+  return [{ name, disk: plain(path), ...effect }, ...settings];
 }
 
-function effectOf(unit: UnitName, file: ConfigFile, setup: NodeSetup): Pick<SetupRow, 'effect' | 'problem'> {
+function effectOf(unit: UnitName, file: ConfigFile, setup: NodeSetup): Omit<SetupRow, 'name' | 'disk'> {
   if (!file.loaded) return { effect: file.onDisk ? quiet('not loaded') : NOTHING };
   if (file.isChangedSinceStart) {
     const problem = `${SUBJECTS[unit]} keeps the old ${lastPart(file.path)} until you restart it.`;
-    return { effect: differs('edited, but not restarted'), problem };
+    return { effect: differs('edited, but not restarted'), state: 'not restarted', problem };
   }
   if (file.role === 'config') return { effect: file.onDisk ? plain('loaded') : quiet('defaults') };
-  if (isUnreadable(setup.reachesApiServer)) return { effect: UNKNOWN };
+  if (isUnreadable(setup.reachesApiServer)) return { effect: plain('loaded'), verdict: 'not-known' };
   if (setup.reachesApiServer) return { effect: plain('reaches the API server') };
   return { effect: differs('no API server'), problem: 'The kubelet runs, but cannot use the API server.' };
 }

@@ -1,4 +1,5 @@
-import { isStaticPodUid, NAMESPACE_TYPES } from '../../../cluster/node-facts/files.ts';
+import { NAMESPACE_TYPES } from '../../../cluster/node-facts/files.ts';
+import { isStaticPodUid } from '../../../contracts/inspection/node-facts.ts';
 import type { ContainerProcess, NodeContainer } from '../../../contracts/inspection/node-facts.ts';
 import { namespaceNumber } from '../../linux/filesystem/special.ts';
 import type { PidNamespace } from '../../linux/processes/pid-namespace.ts';
@@ -23,6 +24,7 @@ function firstProcess({ id, main, sandbox, cgroup }: Container, nodePids: PidNam
   if (!main || main.ended || !init) return undefined;
   return {
     pid: nodePids.pidOf(main),
+    // Arguments may hold a Secret's value, except in a static Pod.
     command: isStaticPodUid(sandbox.podUid) ? main.argv : [main.name],
     namespaces: NAMESPACE_TYPES.map((type) => ({
       type,

@@ -173,6 +173,16 @@ const decode = remembered(4, (text): DecodedConfig<Fields> => {
   return decoded;
 });
 
+/** What a kubelet says about the keys that it drops from this file. Empty if there are none, or it refuses the file. */
+export function strictErrorIn(text: string): string {
+  try {
+    return decode(text).strictError ?? '';
+  } catch (error) {
+    if (error instanceof StartUpError) return '';
+    throw error;
+  }
+}
+
 function readConfiguration(path: string, read: ReadFile): DecodedConfig<Fields> {
   const text = read(path);
   const loading = `failed to load kubelet config file, path: ${path}, error: failed to load Kubelet config file ${path}, error `;

@@ -1,7 +1,6 @@
 import { rfc3339 } from '../../../base/clock/index.ts';
 import type { Clock } from '../../../base/clock/index.ts';
 import { remembered } from '../../../base/collections/index.ts';
-import type { StaticManifest } from '../../../cluster/diagnostics.ts';
 import type { Pod, Stored } from '../../../contracts/k8s/index.ts';
 import type { ApiClient } from '../../client/api-client.ts';
 import { nodes, pods } from '../../client/resource-types.ts';
@@ -18,6 +17,15 @@ const MIRROR = 'kubernetes.io/config.mirror';
 
 /** Every cluster starts from the same few manifests, and parsing YAML is a large share of its start. */
 const parseManifest = remembered(32, (text) => readYaml(text).value);
+
+/** A file that the kubelet has read. */
+export interface StaticManifest {
+  readonly path: string;
+  /** Why the kubelet rejects the file. */
+  readonly error?: string | undefined;
+  /** False also while another file's Pod has its name. */
+  readonly isInUse: boolean;
+}
 
 export interface StaticPodsOptions {
   readonly node: NodeConfig;

@@ -7,11 +7,12 @@ import type { SimNode } from '../../node/sim-node.ts';
 /** A reset or a rewind makes new nodes, which have seen no request. */
 const latestRequests = new WeakMap<SimNode, NodeRequest>();
 
-export function readNetwork({ network }: SimCluster, node: SimNode): NodeNetwork {
+export function readNetwork({ network, controlPlane }: SimCluster, node: SimNode): NodeNetwork {
   const { name } = node.config;
   const { rules, writtenAt } = network.rulesOf(name);
   return {
     isProxyRunning: node.kubeProxy.isWatching,
+    reachesApiServer: controlPlane.routes.works(name, node.kubeProxy.id),
     writtenAt,
     rules,
     routes: network.nodeNamespace(name).podRoutes(),

@@ -1,6 +1,8 @@
 import { kubeconfigSettings, kubeletSettings, runtimeSettings } from '../../../cluster/node-facts/files.ts';
+import { syntaxErrorIn, unknownKeysIn } from '../../../cluster/node-facts/files.ts';
 import type { ConfigFile, UnitActivity, UnitFacts } from '../../../contracts/inspection/node-facts.ts';
 import type { SimCluster } from '../../assembly/sim-cluster.ts';
+import { strictErrorIn } from '../../kubelet/configuration/start-up.ts';
 import type { SimNode } from '../../node/sim-node.ts';
 import { unitInputs } from '../../node/unit-inputs.ts';
 
@@ -34,10 +36,13 @@ export function unitFacts(node: SimNode, name: UnitName): UnitFacts {
     hasChangedFlags: started && started.argv.join(' ') !== onDisk.argv.join(' '),
     files: onDisk.files.map(({ role, path, text }): ConfigFile => {
       const loadedText = started?.files.find((file) => file.role === role)?.text;
+      const isKubeletConfig = name === 'kubelet' && role === 'config';
       return {
         role,
         path,
         onDisk: text === undefined ? undefined : readers[role](text),
+        error: syntaxErrorIn(path, text),
+        unknownKeys: isKubeletConfig && loadedText ? unknownKeysIn(strictErrorIn(loadedText)) : undefined,
         loaded: started && readers[role](loadedText ?? ''),
         isChangedSinceStart: started !== undefined && loadedText !== text,
       };

@@ -5,8 +5,8 @@
   import Said from './Said.svelte';
 
   const { scene }: { scene: NetworkScene } = $props();
-  const { title, address, endpoints, moreEndpoints, proxy, written, lanes } = $derived(scene);
-  const isStopped = $derived(proxy.isRunning === false);
+  const { title, address, endpoints, moreEndpoints, proxy, watch, written, lanes } = $derived(scene);
+  const isStopped = $derived(written.tone === 'differs');
 </script>
 
 <div class="network">
@@ -29,7 +29,7 @@
       <i class="writes" class:stopped={isStopped}></i>
     </div>
     <div class="watches">
-      <span>{isStopped ? 'no watch' : 'watches'}</span><i class="nd-arrow" class:nd-differs={isStopped}></i>
+      <Said words={watch} /><i class="nd-arrow" class:nd-differs={isStopped}></i>
     </div>
     <div class="written"><Said words={written} /></div>
   </div>

@@ -36,10 +36,12 @@
     {@render list("apart from the node's", separate, false)}
     {@render list('shared with the node', shared, true)}
   </div>
-  <div class="column">
-    <span class="nd-heading">What it uses: cgroups</span>
-    {@render cgroup(0)}
-  </div>
+  {#if cgroups.length > 0}
+    <div class="column">
+      <span class="nd-heading">What it uses: cgroups</span>
+      {@render cgroup(0)}
+    </div>
+  {/if}
 </div>
 
 <style>

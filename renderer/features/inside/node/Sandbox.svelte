@@ -25,7 +25,7 @@
     </button>
   {:else}
     <div class="nd-row head address">{sandbox}</div>
-    {#each containers as { name, id, image, state, isRunning, probes } (id ?? name)}
+    {#each containers as { name, id, image, state, isRunning, isInit, probes } (id ?? name)}
       {@const isOpen = isRunning && name === unfolded}
       <button
         class="nd-row container"
@@ -36,6 +36,7 @@
         onclick={() => onunfold?.(isOpen ? [] : [pod.pod, name])}
       >
         <Box size={13} aria-hidden="true" /><b class="nd-line">{name}</b>
+        {#if isInit}<span class="nd-quiet">init</span>{/if}
         <span class="nd-mono nd-quiet">{id}</span><Said words={state} atEnd />
       </button>
       {#each probes as { kind, result, failures, threshold } (kind)}

@@ -24,7 +24,7 @@
   {@const Chevron = isOpen ? ChevronDown : ChevronRight}
   {@const canUnfold = onunfold !== undefined && isOpen !== undefined}
   <button class="nd-row" disabled={!canUnfold} aria-expanded={isOpen} onclick={() => onunfold?.(isOpen ? [] : [id])}>
-    <Emblem of={id} size={20} isSolid={head.disk.tone !== 'quiet' && head.effect.tone !== 'failed'} />
+    <Emblem of={id} size={20} isSolid={!head.isAbsent && head.effect.tone !== 'failed'} />
     <b>{head.name}</b>
     {#if canUnfold}<Chevron size={13} color="var(--muted)" aria-hidden="true" />{/if}
   </button>
@@ -56,7 +56,7 @@
       <span role="columnheader">On disk</span><i aria-hidden="true"></i><span role="columnheader">In effect</span>
     </div>
     {#each groups as group (group.id)}
-      <div class="nd-card group" class:absent={group.head.disk.tone === 'quiet'} role="rowgroup">
+      <div class="nd-card group" class:absent={group.head.isAbsent} role="rowgroup">
         {@render line(group.head, group)}
         {#each group.rows as row, index (index)}{@render line(row)}{/each}
       </div>

@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../../contracts/k8s/index.ts';
+import type { KubeObject } from '../../contracts/k8s/index.ts';
 
 /** When anything but an object's status last changed, to the second. */
 export function lastWriteOf({ metadata: { creationTimestamp, managedFields = [] } }: KubeObject): number {
