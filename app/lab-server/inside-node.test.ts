@@ -123,25 +123,53 @@ test('a changed flag of the control plane stands beside its running value', asyn
 }, 60_000);
 
 test.each([
-  ['a missing manifest', `mv ${MANIFESTS}/kube-scheduler.yaml /root`, `mv /root/kube-scheduler.yaml ${MANIFESTS}`, /kube-scheduler \| no manifest \| not running[^]*needs kube-scheduler/],
-  ['an unknown key', `echo 'maxPodz: 5' >> ${CONFIG}; systemctl restart kubelet`, `sed -i /maxPodz/d ${CONFIG}; systemctl restart kubelet`, /maxPodz \| 5 \| unknown key/],
-  ['a syntax error', `echo 'maxPods: [5' >> ${CONFIG}`, `sed -i '$d' ${CONFIG}`, /config.yaml \| cannot be parsed \| .*line \d+/],
-  ['a bad CNI file', 'echo junk > /etc/cni/net.d/05-bad.conflist', 'rm /etc/cni/net.d/05-bad.conflist', /That is 05-bad.conflist/],
-])('%s is read from the machine', async (_, fault, repair, text) => {
-  const before = await look('setup', 'control-plane');
-  await run(fault, 30, 'control-plane');
-  await shows('setup', text, [], before);
-  await run(repair, 30, 'control-plane');
-  expect(nodeScene(await look('setup', 'control-plane')).verdict).toBe('agrees');
-}, 60_000);
+  [
+    'a missing manifest',
+    `mv ${MANIFESTS}/kube-scheduler.yaml /root`,
+    `mv /root/kube-scheduler.yaml ${MANIFESTS}`,
+    /kube-scheduler \| no manifest, was v.* \| not running[^]*needs kube-scheduler/,
+  ],
+  [
+    'an unknown key',
+    `echo 'maxPodz: 5' >> ${CONFIG}; systemctl restart kubelet`,
+    `sed -i /maxPodz/d ${CONFIG}; systemctl restart kubelet`,
+    /maxPodz \| 5, was not set \| unknown key/,
+  ],
+  [
+    'a syntax error',
+    `echo 'maxPods: [5' >> ${CONFIG}`,
+    `sed -i '$d' ${CONFIG}`,
+    /config.yaml \| cannot be parsed.*line \d+/,
+  ],
+  [
+    'a bad CNI file',
+    'echo junk > /etc/cni/net.d/05-bad.conflist',
+    'rm /etc/cni/net.d/05-bad.conflist',
+    /That is 05-bad.conflist/,
+  ],
+])(
+  '%s is read from the machine',
+  async (_, fault, repair, text) => {
+    const before = await look('setup', 'control-plane');
+    await run(fault, 30, 'control-plane');
+    await shows('setup', text, [], before);
+    await run(repair, 30, 'control-plane');
+    expect(nodeScene(await look('setup', 'control-plane')).verdict).toBe('agrees');
+  },
+  60_000,
+);
 
-test.each(['etcd', 'kube-scheduler', 'kube-proxy/control-plane'])('Pods says that %s is switched off', async (id) => {
-  const before = await look('pods', 'control-plane');
-  await lab.run(`component stop ${id}`);
-  await shows('pods', new RegExp(`${id.split('/')[0]} is switched off`), [], before);
-  await lab.run(`component start ${id}`);
-  await lab.advance(30);
-}, 60_000);
+test.each(['etcd', 'kube-scheduler', 'kube-proxy/control-plane'])(
+  'Pods says that %s is switched off',
+  async (id) => {
+    const before = await look('pods', 'control-plane');
+    await lab.run(`component stop ${id}`);
+    await shows('pods', new RegExp(`${id.split('/')[0]} is switched off`), [], before);
+    await lab.run(`component start ${id}`);
+    await lab.advance(30);
+  },
+  60_000,
+);
 
 test('failing probes add up', async () => {
   const livenessProbe = { tcpSocket: { port: 81 }, failureThreshold: 10 };

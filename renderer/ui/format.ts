@@ -1,4 +1,6 @@
-export const count = (amount: number, noun: string): string => `${amount} ${noun}${amount === 1 ? '' : 's'}`;
+import { counted as count } from '../../app/shared/counted.ts';
+
+export { count };
 
 export function formatMinutes(minutes: number): string {
   if (minutes < 60) return `${minutes} min`;

@@ -48,6 +48,15 @@ it('fails a step that holds something back and still shows the answer, unless it
   expect(await problemsOf('ask-2')).toBe('');
 });
 
+it('fails a step that points at a row which the set-up does not have', async () => {
+  await open(
+    { inside: 'Node/worker-1/setup/kernel,Swap,cgroupDriver' },
+    { inside: 'Node/worker-1/setup/Swop', afterwards: { inside: 'Node/worker-1/setup/etcd' } },
+  );
+  expect(await problemsOf('ask-0')).toBe('');
+  expect(await problemsOf('ask-1')).toMatch(/points at Swop, which is no row.*points at etcd/);
+});
+
 it('reads the band of a step that folds the map', async () => {
   const checks = [{ id: 'node', answer: { question: 'Which node is tainted?', correct: ['worker-1'] } }];
   await open({ holdsBack: ['map'] }, { holdsBack: ['map'], checks }, { holdsBack: ['band'], checks });

@@ -1,7 +1,10 @@
 // Proves that a step's picture is legible, draws its subject, and does not show an answer that it holds back.
 import type { HeldBack, Step } from '../../contracts/lab/index.ts';
 import { buildGraph } from '../../explain/graph/graph.ts';
+import { nodeInside } from '../../explain/inside/node.ts';
 import { rightAnswers } from '../../grading/checks/answer.ts';
+import { placeOfStep } from '../../shared/inside-node/place.ts';
+import { setupNames } from '../../shared/inside-node/setup/setup-scene.ts';
 import { heldBackBy } from '../../shared/map/held-back/open-questions.ts';
 import { isNamedBy } from '../../shared/map/identity.ts';
 import type { Bench } from './bench.ts';
@@ -33,6 +36,7 @@ export async function* solveWithPictures(step: Step, bench: Bench, playing: Play
   };
 
   const missingBefore = await missingOf(step.subject);
+  const unknownBefore = looks ? await unknownRows(step.inside, bench) : [];
   const shownBefore = await shownAnswers();
   bench.tell(`${step.id}: the solution`);
   await bench.play(step.solve, playing.watch);
@@ -44,7 +48,20 @@ export async function* solveWithPictures(step: Step, bench: Bench, playing: Play
     : [];
   for (const entry of [...(await missingOf(missingBefore)), ...missingAfterwards])
     yield `the subject ${entry} of step ${step.id} is not in the picture, before or after the solution`;
+  const neverThere = unknownBefore.length > 0 ? await unknownRows(step.inside, bench) : [];
+  const unknownAfterwards = looks ? await unknownRows(step.afterwards?.inside, bench) : [];
+  for (const name of [...neverThere.filter((one) => unknownBefore.includes(one)), ...unknownAfterwards])
+    yield `step ${step.id} points at ${name}, which is no row or group of that node's set-up`;
   for (const fault of illegible) yield `in the picture of step ${step.id}, ${fault}`;
+}
+
+/** What a step's `inside` names in a node's set-up, and is not there now. */
+async function unknownRows(inside: string | undefined, bench: Bench): Promise<string[]> {
+  const place = placeOfStep(inside ?? '', []);
+  if (place?.part !== 'setup' || place.details.length === 0) return [];
+  const look = await nodeInside(bench.explanations, place.node, place.part);
+  const names = look.part === 'setup' ? setupNames(look) : [];
+  return place.details.filter((name) => !names.includes(name));
 }
 
 async function answersIn(step: Step, bench: Bench): Promise<string[]> {

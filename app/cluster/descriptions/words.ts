@@ -2,7 +2,7 @@ import type { ObjectDescription } from '../../contracts/explain/health.ts';
 
 const MAX_ENTRIES = 3;
 
-export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
+export { counted } from '../../shared/counted.ts';
 
 /** The first few entries, and how many follow. */
 export function firstFew(entries: readonly string[]): readonly string[] {

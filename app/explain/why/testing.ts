@@ -58,7 +58,7 @@ export function whyOver(
       client: { raw: () => Promise.resolve({ code: 200, body: log }) },
     },
     objects: { all: () => all, list, get, read: get, knows, cells: () => ({}), sync() {} },
-    journeys: { commandFor() {} },
+    journeys: { commandFor() {}, commandForComponent() {} },
   };
   return new Why(sources as unknown as ConstructorParameters<typeof Why>[0]);
 }

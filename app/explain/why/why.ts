@@ -55,8 +55,9 @@ export class Why {
   /** @throws `not-found` */
   async diagnose(ref: ObjectRef): Promise<Diagnosis> {
     const cache = this.#sources.objects;
-    const first = await this.investigation();
-    const unreachable = this.outage(first) && (await this.examineOutage());
+    const cached = await this.investigation();
+    const first = this.outage(cached) ? await this.#withFactsOfOutage() : cached;
+    const unreachable = this.outage(first);
     if (unreachable) return { ...this.#report(outdated(ref, 'read', unreachable, first), first), isStale: true };
     const full = etcdFull(first);
     if (full) return this.#report(outdated(ref, 'stored', full, first), first);
@@ -78,12 +79,12 @@ export class Why {
     return { healthy: true, verdict: 'healthy', summary, causes: [], commands: [] };
   }
 
-  /** Like {@link outage}, with the causes that only a real node's own files show. */
-  async examineOutage(): Promise<Finding | undefined> {
+  /** On a real cluster, only the nodes' own files show why the control plane is down. */
+  async #withFactsOfOutage(): Promise<Investigation> {
     const lookUps = new LookUps();
     this.outage(this.lastKnown(undefined, lookUps.get));
     await lookUps.read();
-    return this.outage(this.lastKnown(undefined, lookUps.get));
+    return this.lastKnown(undefined, lookUps.get);
   }
 
   /** Why the cluster's objects cannot be read. */

@@ -4,7 +4,7 @@ import type { KubeObject } from '../../contracts/k8s/index.ts';
 /** `Pod web` */
 export const named = ({ kind, metadata }: KubeObject): string => `${kind} ${metadata.name}`;
 
-export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
+export { counted } from '../../shared/counted.ts';
 
 export function listed(items: readonly (string | number)[], limit = 5): string {
   const unique = [...new Set(items)];

@@ -100,11 +100,25 @@ it.each([
   [['paused'], [], false],
   [['running'], [{ nodes: [NODE] }], false],
   [['running', 'paused'], [], 'not known'],
-] as const)('with control planes that are %j and the cuts %j, an open connection means %s', async (states, made, reaches) => {
-  const { pods, nodes, cuts } = nodeWith('pods');
-  nodes.push(...states.map((state, index) => ({ name: `cp-${index}`, role: 'control-plane' as const, state })));
-  cuts.push(...made);
-  expect(ifReadable(ifReadable(await pods(NODE))!.reachesApiServer) ?? 'not known').toBe(reaches);
+] as const)(
+  'with control planes that are %j and the cuts %j, an open connection means %s',
+  async (states, made, reaches) => {
+    const { pods, nodes, cuts } = nodeWith('pods');
+    nodes.push(...states.map((state, index) => ({ name: `cp-${index}`, role: 'control-plane' as const, state })));
+    cuts.push(...made);
+    expect(ifReadable(ifReadable(await pods(NODE))!.reachesApiServer) ?? 'not known').toBe(reaches);
+  },
+);
+
+it('reads what is wrong with the files', async () => {
+  const { setup, execute } = nodeWith('setup');
+  const warning = String.raw`"Using lenient decoding as strict decoding failed" err="strict decoding error: unknown field \"maxPodz\""`;
+  const broken = sample('setup').replace('cgroupDriver:', 'maxPods: [5\ncgroupDriver:');
+  execute.mockResolvedValue({ output: `${broken}@@ unknown-keys\n${warning}\n@@ cni 05-bad.conflist\njunk\n` });
+  const { kubelet, podNetwork } = ifReadable(await setup(NODE))!;
+  expect(kubelet.files[0]!.unknownKeys).toEqual(['maxPodz']);
+  expect(kubelet.files[0]!.error).toMatch(/^line \d+: /);
+  expect(podNetwork.invalidFile).toBe('05-bad.conflist');
 });
 
 it('reads rules and routes', async () => {

@@ -24,9 +24,7 @@ export function podsSentence(
   const running = rows.filter(({ containers }) => containers.some(({ isRunning }) => isRunning));
   const notable =
     aboutOutage(machine, running.length > 0) ??
-    (missing.length > 0
-      ? `The control plane lacks ${missing.join(' and ')}, which no file here defines.`
-      : undefined) ??
+    (missing.length > 0 ? `The control plane lacks ${missing.join(', ')}, which no file here defines.` : undefined) ??
     (machine.reachesApiServer === false ? aboutUnheard(machine, rows, featured) : undefined) ??
     featured.map(aboutTrouble).find(Boolean) ??
     (machine.reachesApiServer === false ? aboutIsolation(featured) : undefined) ??

@@ -56,7 +56,7 @@ export const socket = ({ address, port }: { address: string; port?: number | und
 
 export const namespaceOf = (key: string): string => key.slice(0, key.indexOf('/'));
 
-export const counted = (amount: number, noun: string): string => `${amount} ${noun}${amount === 1 ? '' : 's'}`;
+export { counted } from '../counted.ts';
 
 /** In its largest unit only, so that the text seldom changes. */
 export function roughly(milliseconds: number): string {

@@ -30,7 +30,7 @@ export function withChanges(group: SetupGroup, earlier: SetupGroup | undefined):
 function compared(row: SetupRow, old: SetupRow): SetupRow {
   if (old.isAbsent) return { ...row, isNew: !row.isAbsent };
   if (row.isSummary) return row;
-  const disk = old.disk.text === row.disk.text ? undefined : old.disk.text;
+  const disk = old.disk.text === row.disk.text || row.error ? undefined : old.disk.text;
   const isRepaired = verdictOf(old) === 'differs' && verdictOf(row) === 'agrees' && !row.parent;
   const effect = (isRepaired && (old.state ?? old.effect.text)) || undefined;
   return disk === undefined && effect === undefined ? row : { ...row, was: { disk, effect } };

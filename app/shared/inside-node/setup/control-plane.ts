@@ -49,9 +49,11 @@ function wordsFor(name: string, comparison: StaticPodComparison): Pick<SetupRow,
   if (!difference) return { effect: verdict === 'agrees' ? good(`running ${tag}`) : UNKNOWN };
   const file = manifest?.name;
   if (difference === 'switched-off') return { effect: failed('switched off'), problem: `${name} is switched off.` };
-  if (difference === 'no-manifest') return { effect: left, problem: `The control plane needs ${name}, which has no manifest.` };
+  if (difference === 'no-manifest')
+    return { effect: left, problem: `The control plane needs ${name}, which has no manifest.` };
   if (difference === 'rejected') return { effect: left, problem: `The kubelet cannot read ${file} as a Pod.` };
-  if (copy) return { effect: differs('runs from a copy'), problem: `The kubelet runs ${copy.name} instead of ${file}.` };
+  if (copy)
+    return { effect: differs('runs from a copy'), problem: `The kubelet runs ${copy.name} instead of ${file}.` };
   if (container) return { effect: differs(`old container, ${tag}`), problem: `${file} is newer than its container.` };
   if (verdict === 'on-its-way') return { effect: differs('starting'), problem: `The kubelet is starting ${name}.` };
   return { effect: left, problem: `${name} has a manifest, but does not run.` };

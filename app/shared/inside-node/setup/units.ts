@@ -93,7 +93,7 @@ function fileRows(unit: UnitName, file: ConfigFile, setup: NodeSetup): SetupRow[
   const { path, onDisk, error } = file;
   const effect = effectOf(unit, file, setup);
   if (!onDisk) return [{ name, disk: quiet('no file'), isAbsent: true, ...effect }];
-  const problem = `${name} has a syntax error, so ${unit} cannot start with it.`;
+  const problem = `${SUBJECTS[unit]} cannot start with ${name}, which has a syntax error.`;
   if (error) return [{ name, disk: failed('cannot be parsed'), ...effect, error, problem }];
   const settings = settingRows(name, onDisk, ifReadable(file.loaded)).map((row) => {
     const isDropped = row.name in onDisk && file.unknownKeys?.some((key) => `${row.name}.`.startsWith(`${key}.`));

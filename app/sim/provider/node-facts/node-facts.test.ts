@@ -145,7 +145,7 @@ it('tells what is on disk from what is in effect, as systemctl does', async () =
     await setupAfter('dpkg -P containerd; rm /etc/sysctl.d/*; touch /swap /etc/cni/net.d/0.conf; swapon /swap'),
   ).toMatchObject({
     runtime: { activity: 'not-installed' },
-    podNetwork: { usedFile: undefined, range: undefined },
+    podNetwork: { invalidFile: '0.conf', range: undefined },
     forwarding: { isOn: true, isOnAfterBoot: false },
     swap: { isOn: true, isOnAfterBoot: false },
   });

@@ -1,3 +1,4 @@
+import { counted } from '../../../counted.ts';
 import type { TrafficView, Visit } from '../../../../contracts/explain/traffic.ts';
 import { inOrderSent } from './travels.ts';
 
@@ -5,8 +6,6 @@ import { inOrderSent } from './travels.ts';
 const RECOVERED_AFTER = 16;
 /** Fewer are enough after an outage, in which at least half of as many requests failed. */
 const RECOVERED_FROM_OUTAGE_AFTER = 8;
-
-export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
 /** The one sentence under the picture. */
 export function captionOf(view: TrafficView): string {

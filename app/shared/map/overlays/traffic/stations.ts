@@ -6,7 +6,7 @@ import { PLACES, type Glyph } from '../../item.ts';
 import type { Sheet } from '../../sheet.ts';
 import { arrange, badgeOn, TextBlock, type Face } from '../../figure.ts';
 import { label, type Caption, type Typesetter } from '../../typesetter.ts';
-import { counted } from './caption.ts';
+import { counted } from '../../../counted.ts';
 import { failureAt, type Flow } from './travels.ts';
 import { proxyColumn } from './proxy-column.ts';
 

@@ -1,0 +1,2 @@
+/** `1 Pod`, `2 Pods` */
+export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
