@@ -12,7 +12,9 @@ import { RealClock } from '../../base/clock/index.ts';
 import { accessTo } from '../../cluster/access.ts';
 import { editorSession, terminalLayout } from '../../contracts/ipc/terminal-validators.ts';
 import { validators } from '../../contracts/ipc/requests.ts';
+import type { RoundRequest } from '../../contracts/practice/index.ts';
 import { hasGit } from '../../lab-server/git-testing.ts';
+import { dayOf } from '../../practice/today/days.ts';
 import { SavedState } from '../../terminal/saved-state.ts';
 import { TerminalSessions } from '../../terminal/sessions.ts';
 import { TestHost } from './testing.ts';
@@ -765,6 +767,71 @@ describe('the data folder of d682f23', () => {
     expect(git('rev-parse HEAD')).toMatch(/^b69ad36/);
     expect(git('show before-reset-1:deploy/db.yaml')).toContain('# uncommitted edit: naïve ☃');
     expect(read(`workspaces/${chapter}/NOTES.md`)).toBe('my notes: grüße 世界\n');
+  });
+});
+
+describe('the data folder of cf838ac', () => {
+  beforeEach(() => extract('cf838ac'));
+
+  async function roundAfter(request: RoundRequest) {
+    await host.ask('today:start', request);
+    await open('today');
+    return host.ask('today:round');
+  }
+
+  test('keeps its goal, and opens its first chapters with their answers and notes', async () => {
+    const settings = { goal: 'architecture', exam: 'all', chapter: 'two-halves' };
+    expect(validators['settings:set'].parse(JSON.parse(read('settings.json')))).toMatchObject(settings);
+    const firstApp = await host.ask('lab:open', { chapter: 'first-app' });
+    expect(firstApp).toMatchObject({ setup: { state: 'ready' }, stepsDone: 7 });
+    expect(await find('Deployment', 'blog')).toMatchObject({ status: { readyReplicas: 2 } });
+    expect(await host.lab('http', 'blog.default')).toContain('It works!');
+
+    const twoHalves = await host.ask('lab:open', { chapter: 'two-halves' });
+    expect(twoHalves).toMatchObject({ setup: { state: 'ready' }, stepsDone: 2 });
+    expect(twoHalves.steps[2]).toMatchObject({ isActive: true });
+    expect(await find('ConfigMap', 'gruss')).toMatchObject({ data: { text: 'grüße 世界' } });
+    expect(read('workspaces/two-halves/notizen/größe/naïve.md')).toBe('my notes: grüße 世界 ☃\n');
+    expect(await host.ask('why:problems')).toEqual([]);
+  });
+
+  test.skipIf(!hasGit)('pushes its waiting commit to Flux', async () => {
+    expect(await host.ask('lab:open', { chapter: 'let-git-drive' })).toMatchObject({ stepsDone: 1 });
+    const env = { PATH: process.env['PATH'], HOME: host.data };
+    execFileSync('git', ['push', '-q'], { cwd: host.path('workspaces/let-git-drive'), env });
+    await host.lab('clock', 'skip', '70');
+    expect(await host.kubectl('get', 'gitrepositories', '-A')).toContain('main@sha1:7a8f1437');
+  });
+
+  test.each<RoundRequest>([{ mode: 'what-if', planned: 'what-if-control-plane' }, { mode: 'what-if' }])(
+    'goes on with its round of What if, asked for as %o',
+    async (request) => {
+      expect((await host.ask('today:overview')).openWhatIf).toEqual({ planned: 'what-if-control-plane', left: 1 });
+      expect(await roundAfter(request)).toMatchObject({
+        size: 3,
+        situation: { number: 3, title: 'The wrong Service' },
+        predictions: [
+          { title: 'A restart by hand', result: 'miss' },
+          { title: 'Closing time', result: 'miss' },
+        ],
+      });
+    },
+  );
+
+  test('ticks what was played, and goes on with its daily round at the twin that is due', async () => {
+    const stored = JSON.parse(read('skills.json')) as { evidence: object[] };
+    const evidence = stored.evidence.map((one) => ({ ...one, day: dayOf(Date.now()) }));
+    writeFileSync(host.path('skills.json'), JSON.stringify({ ...stored, evidence }));
+    const played = (await host.ask('today:situations')).filter(({ result }) => result);
+    expect(played.map(({ title, result }) => `${title}: ${result}`)).toEqual([
+      'A restart by hand: miss',
+      'Two crashes: pass',
+      'Closing time: miss',
+    ]);
+    expect(await roundAfter({ mode: 'daily' })).toMatchObject({
+      size: 6,
+      situation: { number: 2, title: 'The end of the day' },
+    });
   });
 });
 

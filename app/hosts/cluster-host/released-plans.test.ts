@@ -5,7 +5,7 @@ import { brotliDecompressSync } from 'node:zlib';
 import { afterEach, expect, test } from 'vitest';
 import { GOAL_OF_ROUTE } from '../../contracts/lab/goals.ts';
 import { GOALS } from '../../shared/goals/goals.ts';
-import { likelyGoal, nextIn, planOf, type Records } from '../../shared/goals/plan.ts';
+import { likelyGoal, minutesLeftIn, nextIn, planOf, type Records } from '../../shared/goals/plan.ts';
 import { TestHost } from './testing.ts';
 
 let host: TestHost;
@@ -20,7 +20,7 @@ async function opened(release: string): Promise<{ records: Records; route: unkno
     rmSync(host.path(`exams/${running}`), { recursive: true });
   const { route } = JSON.parse(readFileSync(host.path('settings.json'), 'utf8')) as { route?: unknown };
   const { now, exams } = await host.ask('practice:overview');
-  const { placement, knownChapters } = await host.ask('today:overview');
+  const { placement, knownChapters, predicted } = await host.ask('today:overview');
   const records: Records = {
     chapters: await host.ask('lab:chapters'),
     tasks: Object.values(exams).flatMap(({ tasks }) => tasks),
@@ -28,6 +28,7 @@ async function opened(release: string): Promise<{ records: Records; route: unkno
     exams: await host.ask('exam:list'),
     placement,
     knownChapters,
+    predicted,
     now,
   };
   return { records, route };
@@ -47,6 +48,20 @@ test.each([
   const { goal: found, items } = planOf(saved ? GOALS[saved] : likelyGoal(records), records);
   expect([found.id, nextIn(items)?.id]).toEqual([goal, next]);
   expect(items.filter(({ progress }) => progress > 0).map(({ id }) => id)).toEqual(counted);
+});
+
+test('the learner of cf838ac is not sent back to the first hour, and keeps their stage and round', async () => {
+  const { stages, items } = planOf(GOALS.architecture, (await opened('cf838ac')).records);
+  expect(nextIn(items)?.id).toBe('manifests');
+  expect(stages[0]?.items.map(({ id, state }) => `${id} ${state}`)).toEqual([
+    'first-app done',
+    'switch-it-on optional',
+    'what-if-first-hour optional',
+    'manifests open',
+    'two-halves open',
+    'path-of-apply open',
+  ]);
+  expect(minutesLeftIn(items.filter(({ id }) => id === 'what-if-control-plane'))).toBe(2);
 });
 
 test('the mock exam that 7a645c2 graded brings its lost tasks into the plan', async () => {
