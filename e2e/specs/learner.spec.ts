@@ -56,9 +56,8 @@ test(
     await learner.isCorrected('remove', 'a separate object');
     await learner.run('kubectl delete service hello', 'deleted');
     await learner.hasFinished();
-    await learner.press(/^Ship my app/);
     await learner.press('Next chapter');
-    await learner.window.isOpen('manifests');
+    await learner.window.isOpen('switch-it-on');
   },
 );
 

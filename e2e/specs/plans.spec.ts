@@ -30,10 +30,12 @@ test('a newcomer says what they came for, and Home becomes the plan', { tag: '@l
   const { page } = window;
   await expect(button(page, 'Start learning')).toBeFocused();
   await expect(page.getByRole('region', { name: 'Mock exams' })).toBeHidden();
+  await expect(page.getByRole('region', { name: 'Your first hour' }).getByRole('button')).toHaveCount(3);
+  await expectAccessible(page);
 
   await button(page, /^Ship my app/).click();
   await expect(page.getByRole('region', { name: 'Your goal' })).toContainText(
-    /Stage 1 of \d+\s*About [\d.]+ hours left/,
+    /Stage 1 of \d+\s*About [\d.]+ \w+ left\s*Whole plan [\d.]+ hours/,
   );
   await expect(page.getByRole('region', { name: 'Run your own image' })).toContainText('Build an image');
   await expect(button(page, /^Start$/)).toBeFocused();

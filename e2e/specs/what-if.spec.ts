@@ -23,8 +23,13 @@ test(
       await expect(result).toBeVisible(PLAYED);
     }
 
-    await press('Architecture diagram');
-    await page.getByRole('link', { name: 'What if?' }).click();
+    await press(/^What if Predict/);
+    await press('Read them in the book');
+    await page.getByRole('region', { name: 'A busy day' }).getByText('See what happened').click();
+    await expect(page.getByRole('region', { name: 'A busy day' })).toContainText('Recorded on a real cluster');
+    await press('Back');
+    expect.soft(await accessibilityProblems(page, 'main')).toEqual([]);
+    await press(/^A restart by hand Needs/);
     await expect(page.getByRole('button', { name: /^Pod shop.*Running/ })).toHaveCount(2);
     expect.soft(await accessibilityProblems(page, 'article')).toEqual([]);
     const showMap = page.getByRole('button', { name: 'Show map' });
@@ -40,6 +45,8 @@ test(
     await press('Repair it and watch');
     await expect(result).toContainText('It has recovered', PLAYED);
 
+    await press('Finish');
+    await expect(page.getByRole('button', { name: /^Played A restart by hand/ })).toContainText('1 of 3 right');
     await page.keyboard.press('ControlOrMeta+Shift+H');
     await press(/^Review 1 skill/);
     await expect(pane.getByRole('heading', { name: 'Two crashes' })).toBeVisible();
@@ -49,5 +56,10 @@ test(
     await expect(result.getByRole('img', { name: 'right' })).toHaveCount(3);
     await press('Finish');
     await expect(page.getByRole('region', { name: 'Results' })).toContainText('not counted');
+
+    await press('Done');
+    await press('Architecture diagram');
+    await page.getByRole('link', { name: 'What if?' }).click();
+    await expect(pane.getByRole('heading', { name: 'A busy day' })).toBeVisible();
   },
 );

@@ -1,5 +1,20 @@
 # Each pair differs in one thing. A round asks the first situation, and a miss brings its twin.
 # Saved results hold the pair’s id and the situation’s place in it, so keep both.
+- id: from-number-to-container
+  name: Who turns a number into running Pods
+  chapter: switch-it-on
+  section: From one record to more
+  situations: [no-scheduler-scale-up, no-controllers-scale-up]
+- id: rule-and-pods
+  name: Who keeps a Service’s rule up to date
+  chapter: switch-it-on
+  section: Let requests in
+  situations: [no-proxy-new-pods, no-proxy-more-pods]
+- id: serve-or-repair
+  name: What the control plane is for
+  chapter: switch-it-on
+  section: Pull the plug
+  situations: [no-control-plane-power-loss, power-loss]
 - id: restart-or-replace
   name: Which repairs need the scheduler
   chapter: scheduler
@@ -12,8 +27,8 @@
   situations: [no-controllers-scale-down, no-scheduler-scale-down]
 - id: what-a-change-needs
   name: Which outages keep a change from taking effect
-  chapter: path-of-apply
-  section: "Stage 5: Route"
+  chapter: two-halves
+  section: Why does everything go through the API server?
   situations: [no-controllers-delete-service, no-etcd-delete-service]
 - id: reported-or-running
   name: What a Pod’s status says about its container

@@ -1,7 +1,7 @@
 <script lang="ts">
   import SunMoon from '@lucide/svelte/icons/sun-moon';
   import type { SiteMap, SitePage } from '../../app/contracts/lab/site.ts';
-  import { chapterLink, linkedChapter } from '../../app/shared/book/anchors.ts';
+  import { chapterLink, linkedAnchor, linkedChapter } from '../../app/shared/book/anchors.ts';
   import { goalAround, outlineOf } from '../../app/shared/book/outline.ts';
   import BookFrame from '../features/reader/BookFrame.svelte';
   import ChapterPage from '../features/reader/ChapterPage.svelte';
@@ -16,7 +16,7 @@
   import SiteSearch from './SiteSearch.svelte';
 
   const { map, page }: { map: SiteMap; page: SitePage } = $props();
-  provideTextHost({ isPrintable: true, addressOf: (link) => linkedChapter(link)?.concat('.html') ?? link });
+  provideTextHost({ isPrintable: true, addressOf });
   const reading = $derived(page.content.type === 'chapter' ? page.content.reading : undefined);
   const plan = $derived(goalAround(reading?.id, preferences.plan));
   const outline = $derived(outlineOf(map.chapters, plan));
@@ -26,6 +26,11 @@
     { title: 'Plans', pages: map.plans },
     { title: 'Reference', pages: map.reference },
   ]);
+
+  function addressOf(link: string): string {
+    const anchor = linkedAnchor(link);
+    return linkedChapter(link)?.concat('.html', anchor ? `#${anchor}` : '') ?? link;
+  }
 
   function switchTheme(): void {
     const { dataset } = document.documentElement;

@@ -11,6 +11,7 @@
   import { reference } from '../state/reference.svelte.ts';
   import ReferencePane from '../features/reference/ReferencePane.svelte';
   import RoundEnd from '../features/today/RoundEnd.svelte';
+  import SituationList from '../features/today/SituationList.svelte';
   import SkillMap from '../features/today/SkillMap.svelte';
   import Recovery from '../features/workspace/Recovery.svelte';
   import Trouble from '../features/workspace/Trouble.svelte';
@@ -97,6 +98,8 @@
           <ExamPage {exams} page={screen.page} onopen={(id) => workspaces.open(id)} />
         {:else if screen.name === 'skill-map'}
           <SkillMap {today} chapters={app.chapters} onopen={(id) => workspaces.open(id)} />
+        {:else if screen.name === 'situations'}
+          <SituationList {bridge} {today} chapters={app.chapters} />
         {:else if screen.name === 'round-end'}
           {#if today.overview}
             <RoundEnd {today} round={screen.round} overview={today.overview} chapters={app.chapters} />

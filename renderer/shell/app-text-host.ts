@@ -17,7 +17,8 @@ export function appTextHost(app: AppState): Partial<TextHost> {
     pictures: appOutlet(bridge),
     follow(link) {
       if (link.startsWith(REFERENCE)) reference.open(link.slice(REFERENCE.length));
-      else if (link === WHAT_IF_PAGE) void app.today.start({ mode: 'what-if' }).then(() => (reference.isOpen = false));
+      else if (link === WHAT_IF_PAGE.link)
+        void app.today.start({ mode: 'what-if' }).then(() => (reference.isOpen = false));
       else void app.attempt(() => bridge.request('shell:openExternal', { url: link }));
     },
     showPart(part) {

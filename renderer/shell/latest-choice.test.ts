@@ -39,7 +39,7 @@ const SLOW_CHOICES: [string, RequestChannel, unknown, (app: AppState) => Promise
 const LATER_CHOICES: [string, (app: AppState) => unknown][] = [
   ['later', (app) => app.workspaces.open('later')],
   ['home', (app) => app.workspaces.goHome()],
-  ['skill-map', (app) => app.today.openMap()],
+  ['skill-map', (app) => app.today.openPage('skill-map')],
   ['reader', () => reader.open('first-app')],
 ];
 

@@ -15,7 +15,7 @@ export const PALETTE_SHORTCUT = 'Mod+Shift+P';
 export function shellCommands(app: AppState): Command[] {
   const { bridge, workspaces, playgrounds } = app;
   const goHome = (): void => {
-    app.today.showsMap = false;
+    app.today.page = undefined;
     app.exams.show(undefined);
   };
   const help = (tab: HelpTab) => () => dialogs.open({ name: 'help', tab });
@@ -149,7 +149,11 @@ export function workspaceCommands({ workspaces, playgrounds }: AppState): Comman
       enabled: () => current.canUndoReset,
       run: () => workspaces.undoReset(),
     },
-    { id: 'workspace.close', title: `Close ${current.kind}`, run: () => notices.attempt(() => workspaces.close()) },
+    {
+      id: 'workspace.close',
+      title: current.kind === 'rep' ? 'Leave this round' : `Close ${current.kind}`,
+      run: () => notices.attempt(() => workspaces.close()),
+    },
     {
       id: 'playground.delete',
       title: 'Delete playground…',

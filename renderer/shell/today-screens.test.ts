@@ -114,7 +114,7 @@ test('a replay says what became of the cluster, and where to look', async () => 
   expect(screen.queryByText(/started afresh.*plays on the map/)).not.toBeNull();
 });
 
-const chapters = Object.entries({ 'first-app': 'Known', manifests: 'Unknown' }).map(
+const chapters = Object.entries({ 'first-app': 'Known', manifests: 'Known too', 'two-halves': 'Unknown' }).map(
   ([id, title]) =>
     ({ id, title, summary: '', minutes: 10, stepsDone: 0, stepsSkipped: 0, stepsTotal: 4 }) as ChapterSummary,
 );
@@ -132,6 +132,13 @@ test.each([
   ],
   ['with a goal', 'ship', {}, 'Unknown', ['Review 6 skills · 7 min', 'Back to “playground”']],
   [
+    'in a round of What if',
+    'ship',
+    { openWhatIf: { planned: undefined, left: 1 } },
+    'Unknown',
+    ['Review 6 skills · 7 min', 'Back to “playground”', 'Finish your round of What if · 1 left'],
+  ],
+  [
     'in a round',
     'ship',
     { daily: { ...ROUND, done: 1 } },
@@ -143,7 +150,12 @@ test.each([
   const { today, exams } = app;
   if (goal) await app.change({ goal });
   app.chapters = chapters;
-  today.overview = overviewOf({ knownChapters: ['first-app'], daily: ROUND, placement: 'finished', ...change });
+  today.overview = overviewOf({
+    knownChapters: ['first-app', 'manifests'],
+    daily: ROUND,
+    placement: 'finished',
+    ...change,
+  });
   const last = workspaceOf('playground', { openedAt: 1 });
   const { container } = renderInApp(Hero, { chapters, last, exams, today, onopen() {}, onchangegoal() {} }, app);
   expect(screen.getByRole('heading').textContent).toBe(title);
@@ -166,6 +178,29 @@ test.each([
     app,
   );
   expect(/you\s+can\s+skip/.test(container.textContent)).toBe(offers);
+});
+
+test.each([
+  ['asks a newcomer for a goal', 4, undefined, 'You know how a cluster works', true],
+  ['leads on with a chosen goal', 4, 'architecture', 'You know how a cluster works', false],
+  ['claims nothing before its chapters', 0, undefined, 'You got 4 of 5 answers right', false],
+] as const)('the end of the first hour’s round %s', async (_, stepsDone, goal, title, asks) => {
+  const app = await new FakeHosts().startApp();
+  if (goal) await app.change({ goal });
+  app.chapters = [...chapters, { ...chapters[0]!, id: 'switch-it-on', stepsDone }];
+  const pair = { id: '', name: '', chapter: 'first-app', section: 'Scale it', situations: ['a', 'b'] } as const;
+  const played = { pair, title: 'A busy day', unread: [], isTwinDue: false };
+  const predictions = [
+    { ...played, id: 'a', result: 'miss', score: { right: 2, asked: 3 } },
+    { ...played, id: 'b', result: 'pass', score: { right: 2, asked: 2 } },
+  ] as const;
+  const round = { ...roundOf(1, 'first'), mode: 'what-if', planned: 'what-if-first-hour', predictions } as const;
+  const props = { today: app.today, round, overview: overviewOf(), chapters: app.chapters };
+  const { container } = renderInApp(RoundEnd, props, app);
+  expect(screen.getByRole('heading', { level: 1 }).textContent.trim()).toBe(title);
+  expect(screen.queryByRole('region', { name: 'What did you come for?' }) !== null).toBe(asks);
+  expect(container.textContent).toContain('You got 4 of 5 answers right');
+  expect(container.textContent.match(/Reread “Scale it”/g)).toHaveLength(1);
 });
 
 test('one choice of exam filters Home’s card and the map, and is kept', async () => {

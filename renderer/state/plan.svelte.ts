@@ -4,7 +4,7 @@ import type { Settings } from '../../app/contracts/ipc/index.ts';
 import type { GoalId } from '../../app/contracts/lab/goals.ts';
 import type { ExamId } from '../../app/contracts/practice/index.ts';
 import type { GoalItem } from '../../app/shared/goals/goal.ts';
-import { GOALS } from '../../app/shared/goals/goals.ts';
+import { FIRST_HOUR, GOALS } from '../../app/shared/goals/goals.ts';
 import { likelyGoal, nextIn, planOf, type Plan, type PlanStage, type Records } from '../../app/shared/goals/plan.ts';
 import type { Bridge } from '../bridge/bridge.ts';
 import { goal } from './goal.svelte.ts';
@@ -31,6 +31,12 @@ export class PlanState {
   readonly current: Plan = $derived(planOf(goal.chosen ?? likelyGoal(this.records), this.records));
   readonly next = $derived(nextIn(this.current.items));
 
+  /** Its stage, while it leads a learner who has chosen no goal. */
+  readonly firstHour: PlanStage | undefined = $derived.by(() => {
+    const stage = goal.chosen ? undefined : this.stageOf(this.next?.id);
+    return stage?.title === FIRST_HOUR.title ? stage : undefined;
+  });
+
   constructor(host: PlanHost) {
     this.#host = host;
   }
@@ -39,10 +45,11 @@ export class PlanState {
     return this.current.stages.find(({ items }) => items.some((item) => item.id === id));
   }
 
-  /** "Open the shop, 2 of 5". Undefined: no goal is chosen, or it does not have the item. */
+  /** "Open the shop, 2 of 5". Undefined: the learner follows no plan that has the item. */
   placeOf(id: string): string | undefined {
-    const stage = goal.chosen && this.stageOf(id);
-    return stage && `${stage.title}, ${stage.items.findIndex((item) => item.id === id) + 1} of ${stage.items.length}`;
+    const stage = goal.chosen ? this.stageOf(id) : this.firstHour;
+    const index = stage?.items.findIndex((item) => item.id === id) ?? -1;
+    return stage && index >= 0 ? `${stage.title}, ${index + 1} of ${stage.items.length}` : undefined;
   }
 
   /** The lists of tasks and skills follow an exam's goal. */

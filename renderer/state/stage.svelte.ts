@@ -28,6 +28,8 @@ export class StageState {
   #withCommandsTraffic: readonly LayerName[] | undefined;
   /** The details that the step or the learner has switched on. */
   details = $state.raw<readonly DetailName[]>([]);
+  /** What a situation's outcome says under a Pod, by the Pod's name. */
+  podNotes = $state.raw<Readonly<Record<string, string>>>();
   /** The learner's choice: every component, or none. Without one, the step decides. */
   wantsComponents = $state<boolean>();
   /** The learner's choice: a replay in hops, or in beats. Without one, the step decides. */

@@ -161,11 +161,13 @@ export const REQUEST_CLASSES: { readonly [C in RequestChannel]: ClassOf<C> } = {
   'today:next': 'tool',
   'today:overview': 'tool',
   'today:predict': 'tool',
+  'today:recordings': 'insight',
   'today:repair': 'tool',
   'today:replay': 'tool',
   'today:retry': 'tool',
   'today:round': 'tool',
   'today:second': 'tool',
+  'today:situations': 'tool',
   'today:start': 'tool',
   // Empty where insight is refused.
   'trace:since': 'tool',

@@ -1,6 +1,14 @@
 import * as z from 'zod';
 import { EXAM_IDS } from '../practice/exams.ts';
-import type { Answer, Prediction, RoundRequest, RoundView, TodayOverview } from '../practice/index.ts';
+import type {
+  Answer,
+  ListedSituation,
+  Prediction,
+  RecordedRound,
+  RoundRequest,
+  RoundView,
+  TodayOverview,
+} from '../practice/index.ts';
 import { WORKSPACE_ID } from './workspace-validators.ts';
 
 /** A request names its rep, because it may arrive after the next has begun. */
@@ -10,6 +18,10 @@ interface RepKey {
 
 export interface TodayRequests {
   'today:overview': [void, TodayOverview];
+  /** All of What if, in the order of the course. */
+  'today:situations': [void, readonly ListedSituation[]];
+  /** The same as the book has them, with their outcomes. */
+  'today:recordings': [void, readonly RecordedRound[]];
   /** Chooses the round that the workspace plays. An unfinished one of that mode goes on. */
   'today:start': [RoundRequest, void];
   'today:round': [void, RoundView | undefined];
@@ -37,10 +49,13 @@ const text = z.string().max(10_000);
 
 export const todayValidators: Readonly<Record<keyof TodayRequests, z.ZodType>> = {
   'today:overview': z.undefined(),
+  'today:situations': z.undefined(),
+  'today:recordings': z.undefined(),
   'today:start': z.union([
     z.strictObject({ mode: z.literal('daily') }),
     z.strictObject({ mode: z.literal('placement'), exam: z.enum(EXAM_IDS).optional() }),
     z.strictObject({ mode: z.literal('what-if'), planned: z.string().regex(WORKSPACE_ID).optional() }),
+    z.strictObject({ mode: z.literal('what-if'), situation: z.string().regex(WORKSPACE_ID) }),
     z.strictObject({ mode: z.literal('skill'), skill: z.string().regex(WORKSPACE_ID) }),
   ]),
   'today:round': z.undefined(),

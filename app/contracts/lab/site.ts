@@ -1,5 +1,5 @@
 // The book's website. `app/cli/book` makes these, and `renderer/book` shows them.
-import type { RecordedSituation } from '../practice/what-if.ts';
+import type { RecordedRound } from '../practice/what-if.ts';
 import type { GlossaryEntry } from './glossary.ts';
 import type { GoalId } from './goals.ts';
 import type { Heading, Reading } from './reading.ts';
@@ -26,10 +26,7 @@ export type PageContent =
   | { readonly type: 'index'; readonly plans: readonly SitePlan[]; readonly sample: Block | undefined }
   | { readonly type: 'chapter'; readonly reading: Reading }
   | { readonly type: 'plan'; readonly plan: SitePlan }
-  | {
-      readonly type: 'what-if';
-      readonly rounds: readonly (Heading & { readonly situations: readonly RecordedSituation[] })[];
-    }
+  | { readonly type: 'what-if'; readonly rounds: readonly RecordedRound[] }
   | { readonly type: 'topics'; readonly topics: readonly (PageLink & { readonly entries: readonly PageLink[] })[] }
   | { readonly type: 'entries'; readonly entries: readonly (Heading & { readonly blocks: readonly Block[] })[] }
   | { readonly type: 'entry'; readonly blocks: readonly Block[] }

@@ -53,7 +53,10 @@ export const situationSchema = z.strictObject({
   /** CEL for what else the explanation says about the objects. */
   claim: z.string().optional(),
   /** Where the chain stopped. */
-  shows: stepFocus.pick({ subject: true, inside: true }),
+  shows: stepFocus.pick({ subject: true, inside: true }).extend({
+    /** A number under each Pod. The first group names the Pod. The second adds its number, or 1 for other text. */
+    counts: output.extend({ noun: z.string() }).optional(),
+  }),
   repair: z.array(playedLine).default([]),
 });
 export type SituationSpec = z.infer<typeof situationSchema>;

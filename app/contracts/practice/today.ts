@@ -22,7 +22,7 @@ export type RoundMode = (typeof ROUND_MODES)[number] | 'what-if';
 export type RoundRequest =
   | { readonly mode: 'daily' }
   | { readonly mode: 'placement'; readonly exam?: ExamId | undefined }
-  | { readonly mode: 'what-if'; readonly planned?: string | undefined }
+  | { readonly mode: 'what-if'; readonly planned?: string | undefined; readonly situation?: string | undefined }
   | { readonly mode: 'skill'; readonly skill: string };
 
 export interface SkillView extends Skill {
@@ -60,6 +60,8 @@ export interface TodayOverview {
   readonly askedChapters: readonly string[];
   /** How many situations were played, by the id of a plan's round of What if. */
   readonly predicted?: Readonly<Record<string, number>> | undefined;
+  /** The last round of What if, while it is unfinished. */
+  readonly openWhatIf?: { readonly planned: string | undefined; readonly left: number } | undefined;
   /** The daily round has the twin of a missed situation. */
   readonly hasTwins?: boolean;
 }
@@ -119,6 +121,8 @@ export interface RoundView {
   readonly exam?: ExamId | undefined;
   /** The id of a plan's round of What if. */
   readonly planned?: string | undefined;
+  /** The one situation that the learner chose. */
+  readonly chosen?: string | undefined;
   /** A daily round that was left open on another day. */
   readonly isOutdated: boolean;
   /** At most this many reps. */

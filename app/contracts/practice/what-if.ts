@@ -54,6 +54,8 @@ export type UncountedReason = 'repeated' | 'tried' | 'diverged';
 
 export interface SituationResult extends SituationAnswer {
   readonly shows: { readonly subject?: readonly string[] | undefined; readonly inside?: string | undefined };
+  /** What the map says under a Pod, by the Pod's name. */
+  readonly podNotes: Readonly<Record<string, string>>;
   readonly hasRepair: boolean;
 }
 
@@ -75,12 +77,35 @@ export interface SituationView extends SituationText {
   readonly result: SituationResult | undefined;
 }
 
-export interface PredictionResult {
+export interface Score {
+  readonly right: number;
+  readonly asked: number;
+}
+
+/** A situation in the list of all. */
+export interface ListedSituation {
+  readonly id: string;
+  readonly title: string;
   readonly pair: Pair;
-  /** `met`: it does not count. */
+  /** The chapters that it needs, and that the learner has neither begun nor been told to skip. */
+  readonly unread: readonly string[];
+  /** Of its first play. `met`: it did not count. */
+  readonly result: 'pass' | 'miss' | 'met' | undefined;
+  /** Earlier releases did not save it. */
+  readonly score: Score | undefined;
+}
+
+export interface PredictionResult extends ListedSituation {
+  /** Of this round's play. */
   readonly result: 'pass' | 'miss' | 'met';
   readonly isTwinDue: boolean;
 }
 
 /** A situation in the book. */
 export type RecordedSituation = SituationText & SituationAnswer & { readonly lines: readonly ShownLine[] };
+
+export interface RecordedRound {
+  readonly title: string;
+  readonly anchor: string;
+  readonly situations: readonly RecordedSituation[];
+}

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { COMPETENCIES, type Attempt, type TaskSummary } from '../../contracts/practice/index.ts';
 import { taskEvidence } from '../today/other-evidence.ts';
 import { skillViews } from '../today/overview.ts';
-import type { Learner } from '../today/rounds.ts';
+import type { Learner } from '../today/learner.ts';
 import { repOf, SKILLS } from '../today/testing.ts';
 import { overviewOf } from './overview.ts';
 import { DAY_MS, scheduledStanding } from './standing.ts';

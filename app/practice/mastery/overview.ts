@@ -10,7 +10,7 @@ import {
   type TaskProgress,
   type TaskSummary,
 } from '../../contracts/practice/index.ts';
-import type { Learner } from '../today/rounds.ts';
+import type { Learner } from '../today/learner.ts';
 import { scheduledStanding } from './standing.ts';
 import { suggest, type SuggestionContext } from './suggestions.ts';
 

@@ -1,6 +1,6 @@
 import type { Attempt, Standing } from '../../contracts/practice/index.ts';
 import { dayOf } from '../today/days.ts';
-import type { Learner } from '../today/rounds.ts';
+import type { Learner } from '../today/learner.ts';
 import { taskDueDay } from '../today/task-due.ts';
 
 export const DAY_MS = 86_400_000;

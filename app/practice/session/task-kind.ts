@@ -19,7 +19,7 @@ import { drawFromSource } from '../tasks/draw.ts';
 import type { TaskLibrary } from '../tasks/library.ts';
 import { nextSeed } from '../tasks/next-seed.ts';
 import { TaskRun } from '../tasks/task-run.ts';
-import type { Learner } from '../today/rounds.ts';
+import type { Learner } from '../today/learner.ts';
 import { practiceRules } from './practice-rules.ts';
 import { newSession, readSession, storedConditions, writeSession } from './saved-session.ts';
 import { isRecorded, TaskSession } from './task-session.ts';

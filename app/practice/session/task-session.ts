@@ -5,7 +5,7 @@ import { mostHelp } from '../most-help.ts';
 import type { PracticeHistory } from '../history.ts';
 import { canMaster, isDue, scheduledStanding } from '../mastery/standing.ts';
 import type { TaskRun } from '../tasks/task-run.ts';
-import type { Learner } from '../today/rounds.ts';
+import type { Learner } from '../today/learner.ts';
 import { writeSession, type SavedSession } from './saved-session.ts';
 import { candidateSolution } from '../candidate-solution.ts';
 

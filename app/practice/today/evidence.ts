@@ -23,6 +23,8 @@ const evidenceSchema = z.object({
   roundSize: z.number().int().optional(),
   /** Of a placement for an exam. */
   exam: z.enum(EXAM_IDS).optional(),
+  /** Of a situation: how many of its questions were answered correctly. */
+  score: z.object({ right: z.number().int(), asked: z.number().int() }).optional(),
 });
 
 /** One thing that was observed about one skill. */

@@ -5,7 +5,7 @@ import { TaskLibrary } from '../tasks/library.ts';
 import { judgedEvidence } from './judged-evidence.ts';
 import { taskEvidence } from './other-evidence.ts';
 import { skillViews, todayOverview } from './overview.ts';
-import type { Learner } from './rounds.ts';
+import type { Learner } from './learner.ts';
 import { SKILLS, stepOf } from './testing.ts';
 
 const DAY_MS = 86_400_000;

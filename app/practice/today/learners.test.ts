@@ -9,7 +9,8 @@ import type { Evidence } from './evidence.ts';
 import { judgedEvidence } from './judged-evidence.ts';
 import { todayOverview } from './overview.ts';
 import { nextProbe, PLACEMENT_REPS, verdictsOf } from './placement.ts';
-import { placedBy, restOf, roundFor, type Learner, type Round } from './rounds.ts';
+import type { Learner } from './learner.ts';
+import { placedBy, restOf, roundFor, type Round } from './rounds.ts';
 import { repOf, SKILLS, stepOf, TRACK_LENGTHS } from './testing.ts';
 
 const CHAPTERS = [...new Set(SKILLS.map(({ chapter }) => chapter))];

@@ -4,7 +4,9 @@ import { cardsOf, dueDay, isProbeMiss, stateOf } from './cards.ts';
 import { metChapters } from './daily.ts';
 import { weekOf } from './days.ts';
 import type { Evidence } from './evidence.ts';
+import type { Learner } from './learner.ts';
 import {
+  openWhatIf,
   placedBy,
   restOf,
   resultsOf,
@@ -12,7 +14,6 @@ import {
   roundsOf,
   USUAL_SECONDS,
   verdictsIn,
-  type Learner,
   type Round,
 } from './rounds.ts';
 
@@ -66,6 +67,7 @@ export function todayOverview(learner: Learner): TodayOverview {
   const lastProbe = placed && resultsOf(placed, evidence).at(-1);
   const knownChapters = placed ? placedBy(placed, learner) : [];
   const lastPlacement = placements[0] === placed ? 'finished' : 'begun';
+  const whatIf = openWhatIf(learner);
   return {
     skills: skillViews(learner),
     week: weekOf(today).map((day) => ({
@@ -81,6 +83,7 @@ export function todayOverview(learner: Learner): TodayOverview {
     sincePlacement: sincePlacement(knownChapters, learner),
     askedChapters: [...verdictsIn(placements, learner).keys()],
     predicted: Object.fromEntries(PLANNED_ROUNDS.map((round) => [round.id, resultsOf(round, evidence).length])),
+    openWhatIf: whatIf && { planned: whatIf.planned, left: restOf(whatIf, learner).length },
     hasTwins: rest.some(({ sort }) => sort === 'what-if'),
   };
 }

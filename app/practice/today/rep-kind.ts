@@ -173,6 +173,7 @@ export class RepKind implements WorkspaceKind {
     const run = new RoundRun(round, { memory, reps, situations, clock, random, onChange, broken: this.#broken });
     if (run.nextRep !== undefined) return run;
     if (request.mode === 'skill') throw new OrreryError('no-rep', `There is no rep for the skill "${request.skill}".`);
+    if (round.chosen) throw new OrreryError('no-situation', `There is no situation "${round.chosen}".`);
     throw new OrreryError('no-round', 'There is nothing to recall right now.', {
       remedy: 'Rounds ask for the skills of the chapters that you have begun, each once a day.',
     });

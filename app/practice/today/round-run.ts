@@ -1,18 +1,20 @@
 import type { Clock, Random } from '../../base/clock/index.ts';
-import type { PredictionResult, RoundView } from '../../contracts/practice/index.ts';
+import type { RoundView } from '../../contracts/practice/index.ts';
 import { drawRep, type DrawnRep } from '../reps/draw-rep.ts';
 import type { RepLibrary } from '../reps/rep-library.ts';
 import { nextSeed } from '../tasks/next-seed.ts';
-import { isTwinDue, skillOfPair, wasPlayed } from '../what-if/choose.ts';
+import { skillOfPair, wasPlayed } from '../what-if/choose.ts';
+import { predictionsIn } from '../what-if/listed-situations.ts';
 import { SituationAttempt } from '../what-if/situation-attempt.ts';
 import { isSituation, type Situation } from '../what-if/situation-file.ts';
 import type { SituationLibrary } from '../what-if/situation-library.ts';
 import { dayOf } from './days.ts';
 import type { Evidence } from './evidence.ts';
+import type { Learner } from './learner.ts';
 import { skillViews } from './overview.ts';
 import type { Drawn } from './prepared-rep.ts';
 import { RepAttempt } from './rep-attempt.ts';
-import { restOf, resultsOf, type Learner, type Round } from './rounds.ts';
+import { restOf, resultsOf, type Round } from './rounds.ts';
 import type { SkillMemory } from './skill-memory.ts';
 
 interface RoundRunOptions {
@@ -86,7 +88,7 @@ export class RoundRun {
       round: this.round.id,
       number: resultsOf(this.round, evidence).length + 1,
       isRepeated: wasPlayed(drawn.spec.id, lesson.pair, evidence),
-      onEnd: (result) => memory.record(this.round, this.#evidenceOf(drawn, { result })),
+      onEnd: (result, score) => memory.record(this.round, this.#evidenceOf(drawn, { result, score })),
     });
   }
 
@@ -118,14 +120,15 @@ export class RoundRun {
     const attempt = this.#attempt;
     const rep = attempt instanceof RepAttempt ? attempt.view(skills.get(attempt.drawn.summary.skill)!) : undefined;
     const situation = attempt instanceof SituationAttempt ? attempt.view() : undefined;
-    const predictions = this.#predictions(learner);
-    const { mode, size, exam, planned } = this.round;
+    const predictions = predictionsIn(resultsOf(this.round, learner.evidence), learner);
+    const { mode, size, exam, planned, chosen } = this.round;
     const isOutdated = mode === 'daily' && this.#day !== learner.today;
     return {
       mode,
       size,
       exam,
       planned,
+      chosen,
       isOutdated,
       results,
       predictions,
@@ -133,13 +136,6 @@ export class RoundRun {
       situation,
       hasNext: this.nextRep !== undefined,
     };
-  }
-
-  #predictions({ pairs = [], evidence }: Learner): PredictionResult[] {
-    return resultsOf(this.round, evidence).flatMap(({ skill, result }) => {
-      const pair = pairs.find((one) => skillOfPair(one) === skill);
-      return pair && result !== 'helped' ? [{ pair, result, isTwinDue: isTwinDue(pair, evidence) }] : [];
-    });
   }
 
   get #learner(): Learner {
@@ -156,7 +152,7 @@ export class RoundRun {
     return { skill: skillOfPair(pair), seed: pair.situations.indexOf(drawn.spec.id) };
   }
 
-  #evidenceOf(drawn: Drawn, result: Pick<Evidence, 'result' | 'support' | 'seconds'>): Evidence {
+  #evidenceOf(drawn: Drawn, result: Pick<Evidence, 'result' | 'support' | 'seconds' | 'score'>): Evidence {
     const { id, mode, size, exam } = this.round;
     const at = this.#options.clock.now();
     const { skill, seed } = this.#subjectOf(drawn);

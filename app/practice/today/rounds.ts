@@ -1,12 +1,14 @@
 // A round keeps no state of its own: its results are evidence, and its next rep follows from all evidence.
 import type { ExamId, Pair, RepSort, RoundMode, RoundRequest } from '../../contracts/practice/index.ts';
 import { plannedRound, SITUATION_MINUTES } from '../../shared/goals/what-if-rounds.ts';
-import { inFreeOrder, isTwinDue, nextOf, recordsOf, skillOfPair } from '../what-if/choose.ts';
+import { inFreeOrder, isOfSituation, isTwinDue, nextOf, recordsOf, skillOfPair } from '../what-if/choose.ts';
+import { listSituations } from '../what-if/listed-situations.ts';
 import { cardsOf } from './cards.ts';
 import type { CourseSkill } from './course-skills.ts';
-import { DAILY_REPS, metChapters, planDaily } from './daily.ts';
+import { DAILY_REPS, planDaily } from './daily.ts';
 import type { Evidence } from './evidence.ts';
 import { EXAM_PLACEMENT_REPS, nextExamProbe } from './exam-placement.ts';
+import type { Learner } from './learner.ts';
 import { nextProbe, PLACEMENT_REPS, verdictsOf, type Probe, type Verdicts } from './placement.ts';
 
 export interface Round {
@@ -20,18 +22,14 @@ export interface Round {
   readonly exam?: ExamId | undefined;
   /** The id of a plan's round of What if. */
   readonly planned?: string | undefined;
+  /** The one situation that the learner chose. */
+  readonly chosen?: string;
 }
+
+type WhatIfRequest = Extract<RoundRequest, { mode: 'what-if' }>;
 
 /** A skill with its rep, or a pair with one of its situations. */
 type RoundItem = Pick<CourseSkill, 'id' | 'rep' | 'chapter'> & { readonly sort: RepSort | 'what-if' };
-
-export interface Learner {
-  readonly skills: readonly CourseSkill[];
-  readonly pairs?: readonly Pair[] | undefined;
-  /** Oldest first. */
-  readonly evidence: readonly Evidence[];
-  readonly today: number;
-}
 
 /** What a rep is meant to take. It only tells the learner how long a round is. */
 export const USUAL_SECONDS: Readonly<Record<RoundItem['sort'], number>> = {
@@ -60,11 +58,13 @@ function wasConcluded(results: readonly Evidence[], evidence: readonly Evidence[
   return last !== undefined && evidence[evidence.indexOf(last) + 1]?.source === 'assumed';
 }
 
-function pairsLeft(round: Round, { pairs = [], skills, evidence }: Learner): Pair[] {
+function pairsLeft(round: Round, learner: Learner): Pair[] {
+  const { pairs = [], evidence } = learner;
   const results = resultsOf(round, evidence);
   const unasked = pairs.filter((pair) => recordsOf(pair, results).length === 0);
+  if (round.chosen) return unasked.filter(({ situations }) => situations.includes(round.chosen!));
   if (round.planned) return unasked.filter(({ id }) => plannedRound(round.planned)?.pairs.includes(id));
-  if (round.mode === 'what-if') return inFreeOrder(unasked, evidence, metChapters(skills, cardsOf(evidence, skills)));
+  if (round.mode === 'what-if') return inFreeOrder(unasked, evidence, listSituations(learner));
   // Twins open a daily round.
   const hasHadReps = results.length > pairs.length - unasked.length;
   const room = hasHadReps ? 0 : Math.max(0, DAILY_TWINS - results.length);
@@ -74,7 +74,7 @@ function pairsLeft(round: Round, { pairs = [], skills, evidence }: Learner): Pai
 const situationsLeft = (round: Round, learner: Learner): RoundItem[] =>
   pairsLeft(round, learner).map((pair) => ({
     id: skillOfPair(pair),
-    rep: nextOf(pair, learner.evidence),
+    rep: round.chosen ?? nextOf(pair, learner.evidence),
     chapter: pair.chapter,
     sort: 'what-if',
   }));
@@ -108,18 +108,30 @@ export function roundsOf(mode: RoundMode, { evidence, today }: Learner): Round[]
   return [...begun.values()].flatMap(({ round, day }) => (mode !== 'daily' || day === today ? [round] : [])).reverse();
 }
 
-/** The first time, a plan's round has its own id, under which it goes on after a break. */
-function whatIfRound(planned: string | undefined, learner: Learner, newId: string): Round {
+/** The round of What if that was played last, while it is unfinished. A single situation is no round. */
+export function openWhatIf(learner: Learner): Round | undefined {
+  const last = learner.evidence.findLast((one) => isOfSituation(one) && one.source === 'skill' && one.roundSize !== 1);
+  if (!last?.round || !last.roundSize) return undefined;
+  const planned = plannedRound(last.round.split('/')[0])?.id;
+  const round: Round = { id: last.round, mode: 'what-if', size: last.roundSize, planned };
+  return restOf(round, learner).length > 0 ? round : undefined;
+}
+
+/** The first time, a plan's round is saved under its own id. Later, that id and a slash begin a new one. */
+function whatIfRound({ planned, situation }: WhatIfRequest, learner: Learner, newId: string): Round {
+  if (situation) return { id: newId, mode: 'what-if', size: 1, chosen: situation };
+  const open = openWhatIf(learner);
   const found = plannedRound(planned);
-  if (!found) return { id: newId, mode: 'what-if', size: FREE_SITUATIONS };
+  if (!found) return open ?? { id: newId, mode: 'what-if', size: FREE_SITUATIONS };
   const round: Round = { id: found.id, mode: 'what-if', size: found.pairs.length, planned };
-  return restOf(round, learner).length > 0 ? round : { ...round, id: newId };
+  if (restOf(round, learner).length > 0) return round;
+  return open?.planned === found.id ? open : { ...round, id: `${found.id}/${newId}` };
 }
 
 /** The unfinished round of that mode and exam, or else a new one. A daily round has size 0 while there is nothing to recall. */
 export function roundFor(request: RoundRequest, learner: Learner, newId: string): Round {
   if (request.mode === 'skill') return { ...request, id: newId, size: 1 };
-  if (request.mode === 'what-if') return whatIfRound(request.planned, learner, newId);
+  if (request.mode === 'what-if') return whatIfRound(request, learner, newId);
   const [last] = roundsOf(request.mode, learner);
   const exam = request.mode === 'placement' ? request.exam : undefined;
   if (last && last.exam === exam && restOf(last, learner).length > 0) return last;

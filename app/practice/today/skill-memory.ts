@@ -14,8 +14,9 @@ import { courseSkills, type CourseSkill } from './course-skills.ts';
 import { dayOf } from './days.ts';
 import { EvidenceLog, type Evidence } from './evidence.ts';
 import { judgedEvidence } from './judged-evidence.ts';
+import type { Learner } from './learner.ts';
 import { chapterFindings, dated, taskEvidence, wasDoneUnaided } from './other-evidence.ts';
-import { placedBy, restOf, type Learner, type Round } from './rounds.ts';
+import { placedBy, restOf, type Round } from './rounds.ts';
 
 /** An attempt that is further from now was imported, or made before skills were kept. */
 const PRESENT_MS = 60_000;
@@ -62,7 +63,8 @@ export class SkillMemory implements Disposable {
     const { library, situations, clock } = this.#options;
     const stored = this.#log.all;
     if (this.#judged?.stored !== stored) this.#judged = { stored, evidence: judgedEvidence(stored, library.summaries) };
-    return { skills, pairs: situations.pairs, evidence: this.#judged.evidence, today: dayOf(clock.now()) };
+    const { pairs, headerOf } = situations;
+    return { skills, pairs, headerOf, evidence: this.#judged.evidence, today: dayOf(clock.now()) };
   }
 
   /** What a skill's next rep shows. Until it has had one, that depends on the help that its chapter's steps took. */

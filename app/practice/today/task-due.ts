@@ -1,7 +1,7 @@
 import type { Attempt } from '../../contracts/practice/index.ts';
 import { cardsOf, dueDay } from './cards.ts';
 import { taskEvidence } from './other-evidence.ts';
-import type { Learner } from './rounds.ts';
+import type { Learner } from './learner.ts';
 
 /** The day on which the first of a task's skills is due. A task that credits none counts as a skill of its own. */
 export function taskDueDay(task: string, attempts: readonly Attempt[], { skills, evidence, today }: Learner): number {

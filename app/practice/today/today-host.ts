@@ -1,5 +1,7 @@
 import type { Handlers } from '../../contracts/ipc/host.ts';
 import { RepLibrary } from '../reps/rep-library.ts';
+import { listSituations } from '../what-if/listed-situations.ts';
+import { recordedRounds } from '../what-if/recorded-rounds.ts';
 import { SituationLibrary } from '../what-if/situation-library.ts';
 import { todayOverview } from './overview.ts';
 import { RepKind, type RepKindOptions } from './rep-kind.ts';
@@ -27,6 +29,8 @@ export function serveToday(options: TodayOptions): TodayHost {
     memory,
     handlers: {
       'today:overview': () => todayOverview(memory.learner),
+      'today:situations': () => listSituations(memory.learner),
+      'today:recordings': () => recordedRounds(situations),
       'today:start': (request) => kind.start(request),
       'today:round': () => kind.view(),
       'today:second': ({ key }) => kind.open(key).attempt.countSecond(),

@@ -67,3 +67,13 @@ export function textIn(output: string, pattern: string): string {
   const values = [...output.matchAll(new RegExp(pattern, 'gm'))].map(([whole, group = whole]) => group);
   return [...new Set(values)].sort().join(', ') || 'not listed';
 }
+
+/** By the pattern's first group, what its second adds up to: the number that it is, or else 1 if it matched. */
+export function tallyIn(output: string, pattern: string): Map<string, number> {
+  const tally = new Map<string, number>();
+  for (const [, name = '', found] of output.matchAll(new RegExp(pattern, 'gm'))) {
+    const amount = found === undefined ? 0 : /^\d+$/.test(found) ? Number(found) : 1;
+    tally.set(name, (tally.get(name) ?? 0) + amount);
+  }
+  return tally;
+}

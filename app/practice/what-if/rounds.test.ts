@@ -5,15 +5,19 @@ import type { Evidence } from '../today/evidence.ts';
 import { todayOverview } from '../today/overview.ts';
 import { restOf, roundFor } from '../today/rounds.ts';
 import { repOf, SKILLS, stepOf } from '../today/testing.ts';
+import { listSituations } from './listed-situations.ts';
 import { SituationLibrary } from './situation-library.ts';
 
 const library = new SituationLibrary('labs');
-const FIRST = { mode: 'what-if', planned: 'what-if-control-plane' } as const;
+const FIRST = { mode: 'what-if', planned: 'what-if-first-hour' } as const;
 const firsts = library.pairs.map(({ situations }) => situations[0]);
 const twins = library.pairs.map(({ situations }) => situations[1]);
 
-function newLearner(evidence: Evidence[] = []) {
-  const learner = { skills: SKILLS, pairs: library.pairs, evidence, today: 9 };
+/** @param read chapters, each of which gets one skill */
+function newLearner(evidence: Evidence[] = [], read: readonly string[] = []) {
+  const skills = [...SKILLS, ...read.map((chapter) => ({ ...SKILLS[0]!, id: chapter, chapter }))];
+  evidence.push(...read.map((chapter) => stepOf(chapter, 9)));
+  const learner = { skills, pairs: library.pairs, headerOf: library.headerOf, evidence, today: 9 };
   function play(request: RoundRequest, result: Evidence['result'], most = Infinity): string[] {
     const round = roundFor(request, learner, `round-${evidence.length}`);
     const source = request.mode === 'what-if' ? 'skill' : request.mode;
@@ -25,13 +29,12 @@ function newLearner(evidence: Evidence[] = []) {
     }
     return played;
   }
-  return { play, overview: () => todayOverview(learner) };
+  return { play, overview: () => todayOverview(learner), list: () => listSituations(learner) };
 }
 
 test('the plan asks one of each pair', () => {
   const { play } = newLearner();
   expect(PLANNED_ROUNDS.flatMap(({ id }) => play({ mode: 'what-if', planned: id }, 'pass'))).toEqual(firsts);
-  expect(firsts).toHaveLength(12);
   expect(play({ mode: 'daily' }, 'pass')).toEqual([]);
 });
 
@@ -44,11 +47,43 @@ test("a plan's round goes on after a break, and asks the twins the second time",
   expect(overview().predicted?.[FIRST.planned]).toBe(3);
 });
 
-test('rounds outside the plan repeat nothing before all 24 were played', () => {
+test('rounds outside the plan repeat nothing before all were played', () => {
   const { play } = newLearner();
-  const played = Array.from({ length: 8 }).flatMap(() => play({ mode: 'what-if' }, 'miss'));
-  expect(played).toEqual([...firsts, ...twins]);
-  expect(play({ mode: 'what-if' }, 'met')).toHaveLength(3);
+  const played = library.ids.flatMap(() => play({ mode: 'what-if' }, 'miss', 1));
+  expect(played.toSorted()).toEqual(library.ids.toSorted());
+  expect(play({ mode: 'what-if' }, 'met')).not.toEqual([]);
+});
+
+test('a round outside the plan asks what is fair first, and then what is nearest', () => {
+  const { play, list } = newLearner([], ['first-app', 'switch-it-on', 'packet-rules', 'names']);
+  const fair = list().flatMap(({ id, unread }) => (unread.length === 0 ? id : []));
+  expect(fair).toEqual(expect.arrayContaining(['power-loss', 'new-dns-proxy-far']));
+  const played = library.ids.flatMap(() => play({ mode: 'what-if' }, 'pass', 1));
+  expect(played.slice(0, fair.length).toSorted()).toEqual(fair.toSorted());
+  expect(played[fair.length]).toBe('no-scheduler-delete');
+});
+
+test.each<[string, RoundRequest, RoundRequest]>([
+  ['a round outside the plan', { mode: 'what-if' }, { mode: 'what-if' }],
+  ['a plan’s round that is played again', FIRST, FIRST],
+  ['a plan’s round, also from What if', FIRST, { mode: 'what-if' }],
+])('%s goes on after a restart', (_, begun, resumed) => {
+  const { play, overview } = newLearner();
+  play(FIRST, 'pass');
+  play(begun, 'pass', 2);
+  play({ mode: 'what-if', situation: 'no-api-reboot' }, 'pass');
+  expect(overview().openWhatIf).toEqual({ planned: 'planned' in begun ? begun.planned : undefined, left: 1 });
+  expect(play(resumed, 'pass')).toEqual([twins[2]]);
+  expect(overview().openWhatIf).toBeUndefined();
+});
+
+test('any situation can be chosen, and the list ticks only that one', () => {
+  const { play, list } = newLearner();
+  expect(play({ mode: 'what-if', situation: 'power-loss' }, 'miss')).toEqual(['power-loss']);
+  expect(play({ mode: 'what-if', situation: 'nothing' }, 'miss')).toEqual([]);
+  expect(list().filter(({ result }) => result)).toMatchObject([
+    { id: 'power-loss', result: 'miss', unread: ['first-app', 'switch-it-on'] },
+  ]);
 });
 
 test('a miss comes back once, as its twin, and the daily round grows no longer', () => {

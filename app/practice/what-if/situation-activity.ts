@@ -86,10 +86,11 @@ export class SituationActivity implements Activity {
       this.#sendVisitors();
       await this.#skip(SKIP.stepMs);
       const observed = await this.#play.observe();
+      const podNotes = await this.#play.podNotes();
       this.#abort.signal.throwIfAborted();
       // Reading a log is no part of what happened.
       this.#explanations?.journeys.forgetCall();
-      attempt.judge(observed);
+      attempt.judge(observed, podNotes);
     });
   }
 

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { SituationAttempt } from './situation-attempt.ts';
 import { SituationLibrary } from './situation-library.ts';
 
@@ -28,6 +28,15 @@ test.each([
   expect(saved).toEqual([result]);
   expect(attempt.view()).toMatchObject({ uncounted, result: { observed: observing(observed) } });
   expect(attempt.view().result?.explanation).toContain('needs no scheduler');
+});
+
+test('the result counts the right answers', () => {
+  const onEnd = vi.fn();
+  const options = { drawn, isRepeated: false, lesson: library.lessonOf(drawn), round: 'one', number: 1, onChange() {} };
+  const attempt = new SituationAttempt({ ...options, onEnd });
+  attempt.commit(['Pending', null, 'none']);
+  attempt.judge(observing(RIGHT));
+  expect(onEnd.mock.calls).toEqual([['miss', { right: 2, asked: 3 }]]);
 });
 
 test('playing it again changes neither the prediction nor the result', () => {

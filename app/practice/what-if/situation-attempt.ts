@@ -3,6 +3,7 @@ import type {
   Observed,
   Prediction,
   PredictionResult,
+  Score,
   SituationAnswer,
   SituationView,
   UncountedReason,
@@ -16,7 +17,7 @@ interface SituationAttemptOptions {
   readonly number: number;
   readonly isRepeated: boolean;
   /** Saves the result. */
-  readonly onEnd: (result: PredictionResult['result']) => void;
+  readonly onEnd: (result: PredictionResult['result'], score: Score) => void;
   readonly onChange: () => void;
 }
 
@@ -89,16 +90,16 @@ export class SituationAttempt {
     this.update({ phase: 'playing', isChanged: true });
   }
 
-  judge(observed: readonly Observed[]): void {
+  judge(observed: readonly Observed[], podNotes: Readonly<Record<string, string>> = {}): void {
     const { outcomes, shows, repair } = this.drawn.spec;
-    const matches = (values: Prediction = []): boolean => observed.every(({ value }, index) => value === values[index]);
-    if (!matches(outcomes.map(({ is }) => is))) this.#uncounted = 'diverged';
+    if (observed.some(({ value }, index) => value !== outcomes[index]?.is)) this.#uncounted = 'diverged';
     if (!this.#hasEnded) {
-      const verdict = matches(this.#prediction) ? 'pass' : 'miss';
+      const right = observed.filter(({ value }, index) => value === this.#prediction?.[index]).length;
+      const verdict = right === observed.length ? 'pass' : 'miss';
       this.#hasEnded = true;
-      this.#options.onEnd(this.#uncounted ? 'met' : verdict);
+      this.#options.onEnd(this.#uncounted ? 'met' : verdict, { right, asked: observed.length });
     }
-    const result = { ...this.#options.lesson, observed, shows, hasRepair: repair.length > 0 };
+    const result = { ...this.#options.lesson, observed, shows, podNotes, hasRepair: repair.length > 0 };
     this.update({ phase: 'played', result });
   }
 

@@ -43,6 +43,14 @@ function manifestsBeside(file: string): Record<string, string> {
   return Object.fromEntries(readdirSync(folder).map((name) => [name, readTaskFile(path.join(folder, name))]));
 }
 
+export type SituationHeader = Pick<SituationSpec, 'title' | 'needs'>;
+
+/** Much quicker than reading it whole. @throws ChapterError */
+export function readSituationHeader(file: string): SituationHeader {
+  const { parse, data } = readFrontMatter(readTaskFile(file), file);
+  return parse(situationSchema.pick({ title: true, needs: true }).strip(), data);
+}
+
 /** @param nodes the cluster's names for `${WORKER_1}` and the like @throws ChapterError */
 export function readSituation(file: string, nodes: Readonly<Record<string, string>>): Situation {
   const source = fill(readTaskFile(file), nodes);

@@ -5,11 +5,12 @@ import type { Pair, SituationAnswer } from '../../contracts/practice/index.ts';
 import { readYaml } from '../../course/loader/front-matter.ts';
 import { SIMULATED_NODES } from '../../course/place.ts';
 import { readTaskFile } from '../tasks/folder.ts';
-import { readSituation, type Situation } from './situation-file.ts';
+import { readSituation, readSituationHeader, type Situation, type SituationHeader } from './situation-file.ts';
 
-/** The situations in `what-if/ID.md`. Planning a round reads only their list, `pairs.yaml`. */
+/** The situations in `what-if/ID.md`. Planning a round reads only their list, `pairs.yaml`, and their headers. */
 export class SituationLibrary {
   readonly folder: string;
+  readonly #headers = new Map<string, SituationHeader>();
   #pairs: readonly Pair[] | undefined;
 
   constructor(labsFolder: string) {
@@ -45,6 +46,12 @@ export class SituationLibrary {
   read(id: string, nodes: Readonly<Record<string, string>> = SIMULATED_NODES): Situation {
     return readSituation(this.fileOf(id), nodes);
   }
+
+  /** @throws ChapterError */
+  readonly headerOf = (id: string): SituationHeader => {
+    if (!this.#headers.has(id)) this.#headers.set(id, readSituationHeader(this.fileOf(id)));
+    return this.#headers.get(id)!;
+  };
 
   recordingOf(id: string): SituationRecording | undefined {
     const file = this.recordingFileOf(id);

@@ -5,7 +5,7 @@ import type { Observed, ShownLine } from '../../contracts/practice/index.ts';
 import { milliseconds } from '../../grading/checks/duration.ts';
 import { fillExpressions } from '../../grading/checks/expression.ts';
 import type { TaskRun } from '../tasks/task-run.ts';
-import { countIn, observeContainers, observeVisitors, textIn } from './observe.ts';
+import { countIn, observeContainers, observeVisitors, tallyIn, textIn } from './observe.ts';
 import type { Situation } from './situation-file.ts';
 
 const CLUSTER_IP = "{{ services.filter(s, named(s, 'default', 'shop'))[0].spec.clusterIP }}";
@@ -90,6 +90,16 @@ export class SituationPlay {
     const observed: Observed[] = [];
     for (const observation of this.#observations) observed.push(await this.#observe(observation));
     return observed;
+  }
+
+  /** What the map is to say under each Pod, by its name. */
+  async podNotes(): Promise<Record<string, string>> {
+    const { counts } = this.#situation.spec.shows;
+    if (!counts) return {};
+    const result = await this.#player.run(counts.of);
+    expectSuccess(counts.of, result);
+    const tally = [...tallyIn(result.output, counts.pattern)];
+    return Object.fromEntries(tally.map(([pod, sum]) => [pod, `${sum} ${counts.noun}${sum === 1 ? '' : 's'}`]));
   }
 
   get #cluster(): Cluster {

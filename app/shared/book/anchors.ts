@@ -17,5 +17,12 @@ export const chapterLink = (id: string): string => `reference:chapter/${id}/0`;
 
 export const linkedChapter = (link: string): string | undefined => /^reference:chapter\/([^/]+)/.exec(link)?.[1];
 
-/** In the app, a link to this page starts a round. */
-export const WHAT_IF_PAGE = 'what-if.html';
+/** A link to a chapter may end with an anchor. */
+export const linkedAnchor = (link: string): string | undefined => link.split('#')[1];
+
+/** The recordings of What if. In the app, outside the reader, a link to it starts a round. */
+export const WHAT_IF_PAGE = {
+  link: 'what-if.html',
+  title: 'What if',
+  description: 'Say what a cluster will do in a situation that no chapter has shown, and then see what it did.',
+};

@@ -2,10 +2,18 @@
 // that those, and every term that it uses, come before it in each goal that has it.
 import type { GoalId } from '../../contracts/lab/goals.ts';
 import { challenge, FIRST_MOCK_EXAM, LAST_MOCK_EXAM, PLACEMENT, stage, task, whatIf, type Goal } from './goal.ts';
+import { FIRST_HOUR_ROUND } from './what-if-rounds.ts';
 
 /** Every goal begins with it, so it can be opened before one is chosen. */
 export const FIRST_CHAPTER = 'first-app';
 export const BASICS = [FIRST_CHAPTER, 'manifests', 'two-halves'];
+export const SWITCH_ON_CHAPTER = 'switch-it-on';
+/** The way in for a learner who has chosen no goal. */
+export const FIRST_HOUR = stage(
+  'Your first hour',
+  'say what each component of a cluster does, and what stops without it',
+  [FIRST_CHAPTER, SWITCH_ON_CHAPTER, whatIf(FIRST_HOUR_ROUND)],
+);
 const EXAM_START = stage('Find your level', 'run an app from a manifest, and skip what you already know', [
   PLACEMENT,
   ...BASICS,
@@ -69,8 +77,10 @@ const ARCHITECTURE: Goal = {
   id: 'architecture',
   title: 'Understand the architecture',
   stages: [
+    FIRST_HOUR,
     stage('Follow a command', 'name every component that a command passes through', [
-      ...BASICS.toSpliced(1, 0, 'switch-it-on'),
+      'manifests',
+      'two-halves',
       'path-of-apply',
     ]),
     stage('Open the control plane', 'explain how the cluster stores, decides and repairs', [

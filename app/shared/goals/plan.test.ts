@@ -1,6 +1,7 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { Attempt, TaskProgress } from '../../contracts/practice/index.ts';
-import { FIRST_MOCK_EXAM, LAST_MOCK_EXAM, PLACEMENT, stage, task, whatIf, type Goal } from './goal.ts';
+import { chapterIdsOf, FIRST_MOCK_EXAM, LAST_MOCK_EXAM, PLACEMENT, stage, task, whatIf, type Goal } from './goal.ts';
+import { FIRST_HOUR, GOALS } from './goals.ts';
 import { itemsAfter, likelyGoal, nextIn, planOf, type ChapterRecord, type ExamRecord, type Records } from './plan.ts';
 
 const GOAL: Goal = {
@@ -172,4 +173,66 @@ test('a round of What if follows its chapters, and leaves a finished plan finish
   expect(next({ chapters: chapters(4), predicted: { [round.id]: 2 } })).toBe(round.id);
   expect(next({ chapters: chapters(4), predicted: { [round.id]: 3 } })).toBe('pods');
   expect(next({ chapters: chapters(4, 4) })).toBeUndefined();
+});
+
+describe('the first hour', () => {
+  const ROUND = 'what-if-first-hour';
+  const BOTH = { 'first-app': 4, 'switch-it-on': 4 };
+  const course = [...new Set(Object.values(GOALS).flatMap(chapterIdsOf))];
+  const learner = (steps: Record<string, number>, change: Partial<Records> = {}): Records =>
+    records({ chapters: course.map((id) => chapter(id, steps[id])), tasks: [], placement: 'untried', ...change });
+  const nextFor = (one: Records, goal = likelyGoal(one)) => nextIn(planOf(goal, one).items)?.id;
+
+  test.each<[string, Records, string]>([
+    ['at the start', learner({}), 'first-app'],
+    ['after the first chapter', learner({ 'first-app': 4 }), 'switch-it-on'],
+    ['after both chapters', learner(BOTH), ROUND],
+    ['in the middle of the round', learner(BOTH, { predicted: { [ROUND]: 2 } }), ROUND],
+    ['after the round', learner(BOTH, { predicted: { [ROUND]: 3 } }), 'manifests'],
+    ['once another chapter is begun', learner({ 'first-app': 4, manifests: 1 }), 'manifests'],
+    ['once it was left for another chapter', learner({ 'first-app': 4, 'switch-it-on': 1, storage: 1 }), 'manifests'],
+  ])('%s, with no goal or with the architecture', (_, one, next) => {
+    expect([nextFor(one), nextFor(one, GOALS.architecture)]).toEqual([next, next]);
+  });
+
+  test('is not the way in for a learner whom placement has moved on', () => {
+    expect(nextFor(learner({}, { knownChapters: ['first-app', 'manifests'] }))).toBe('two-halves');
+  });
+
+  test('is no vote for a goal', () => {
+    expect(likelyGoal(learner({ ...BOTH, manifests: 4 })).id).toBe('ship');
+  });
+
+  test('opens only the architecture plan', () => {
+    const having = Object.values(GOALS).filter((goal) => chapterIdsOf(goal).includes('switch-it-on'));
+    expect(idsOf(having)).toEqual(['architecture']);
+    expect(idsOf(planOf(GOALS.architecture, learner({})).stages[0]!.items)).toEqual([...Object.keys(BOTH), ROUND]);
+  });
+
+  test('adds no stage and no time for a learner who passed it by', () => {
+    const one = learner({ 'first-app': 4, manifests: 1 });
+    const { stages, minutesLeft } = planOf(GOALS.architecture, one);
+    const without = planOf({ ...GOALS.architecture, stages: GOALS.architecture.stages.slice(1) }, one);
+    expect([stages.length, minutesLeft]).toEqual([without.stages.length, without.minutesLeft]);
+    expect(stages[0]!.items.slice(0, 4).map(({ state }) => state)).toEqual(['done', 'optional', 'optional', 'open']);
+  });
+
+  test.each([0, 1, 4])('leaves a finished plan finished, with %i steps of its second chapter', (steps) => {
+    const finished = Object.fromEntries(course.map((id) => [id, 4]));
+    expect(nextFor(learner({ ...finished, 'switch-it-on': steps }), GOALS.architecture)).toBeUndefined();
+  });
+
+  test('does not decline an exam’s placement', () => {
+    expect(nextFor(learner(BOTH, { predicted: { [ROUND]: 3 } }), GOALS.cka)).toBe(PLACEMENT.id);
+  });
+
+  test('keeps its round on offer when that is the last item', () => {
+    expect(nextFor(learner(BOTH), { ...GOALS.architecture, stages: [FIRST_HOUR] })).toBe(ROUND);
+  });
+
+  test.each(Object.values(GOALS))('leads from its second chapter to its round, also in the plan $id', (goal) => {
+    const after = (one: Records) => idsOf(itemsAfter('switch-it-on', planOf(goal, one), one));
+    expect(after(learner({ ...BOTH, manifests: 1 }))).toEqual([ROUND]);
+    expect(after(learner({ ...BOTH, manifests: 1 }, { predicted: { [ROUND]: 3 } }))).toEqual(['manifests']);
+  });
 });

@@ -3,11 +3,11 @@ import { EXAM_MINUTES, type AttemptView } from '../../contracts/ipc/exams.ts';
 import type { ChallengeSummary } from '../../contracts/ipc/challenges.ts';
 import type { ChapterSummary } from '../../contracts/lab/view.ts';
 import type { Skill, TaskProgress, TodayOverview } from '../../contracts/practice/index.ts';
-import { chapterIdsOf, FIRST_MOCK_EXAM, itemsOf, type Goal, type GoalItem, type Stage } from './goal.ts';
-import { FIRST_CHAPTER, GOALS } from './goals.ts';
+import { chapterIdsOf, FIRST_MOCK_EXAM, itemsOf, whatIf, type Goal, type GoalItem, type Stage } from './goal.ts';
+import { FIRST_CHAPTER, FIRST_HOUR, GOALS, SWITCH_ON_CHAPTER } from './goals.ts';
 import { chaptersToSkip, missSincePlacement, type Miss } from './known-chapters.ts';
 import { lostTasks, resultInExam, withLostTasks } from './lost-tasks.ts';
-import { plannedRound, SITUATION_MINUTES } from './what-if-rounds.ts';
+import { FIRST_HOUR_ROUND, plannedRound, SITUATION_MINUTES } from './what-if-rounds.ts';
 
 const PLACEMENT_MINUTES = 20;
 
@@ -40,6 +40,7 @@ export interface Records {
  * `later`: the learner skipped some of its steps, or has just missed it, so it follows all open items.
  * `skipped`: the plan goes on without it. `known`: placement or a mock exam says that it may, and no miss says otherwise.
  * `optional`: it is not done, but the plan has ended, with a passed mock exam or with only rounds of What if left.
+ * So is the rest of the first hour, for a learner who has begun another chapter.
  */
 export type ItemState = 'open' | 'later' | 'done' | 'known' | 'skipped' | 'optional';
 
@@ -82,6 +83,11 @@ export const minutesLeftIn = (items: readonly PlanItem[]): number =>
 
 const isBegun = ({ stepsDone, stepsSkipped }: ChapterRecord): boolean => stepsDone + stepsSkipped > 0;
 
+const isOfFirstHour = (id: string): boolean => FIRST_HOUR.items.some((item) => item.id === id);
+
+const hasGoneFurther = ({ chapters }: Records): boolean =>
+  chapters.some((chapter) => isBegun(chapter) && !isOfFirstHour(chapter.id));
+
 function chapterState(chapter: ChapterRecord, records: Records): ItemState {
   const { id, problem, stepsDone, stepsSkipped, stepsTotal } = chapter;
   if (problem) return 'skipped';
@@ -105,10 +111,10 @@ function taskState({ last, dueAt = 0, wasSolved }: TaskProgress, now: number): I
   return last?.source === 'practice' && dueAt > now ? 'later' : 'open';
 }
 
-function placementState({ placement, chapters }: Records): ItemState {
-  if (placement === 'finished') return 'done';
-  // The goal may be chosen at the end of the first chapter. Whoever goes further has declined the placement.
-  return chapters.some((chapter) => chapter.id !== FIRST_CHAPTER && isBegun(chapter)) ? 'skipped' : 'open';
+function placementState(records: Records): ItemState {
+  if (records.placement === 'finished') return 'done';
+  // The goal may be chosen at the end of the first hour. Whoever goes further has declined the placement.
+  return hasGoneFurther(records) ? 'skipped' : 'open';
 }
 
 /** Any but the first counts, whatever came after it. @param graded newest first */
@@ -126,9 +132,9 @@ function examStanding(id: string, graded: readonly ExamRecord[]): Standing {
 function whatIfStanding(id: string, { predicted }: Records): Standing | undefined {
   const round = plannedRound(id);
   if (!round) return undefined;
-  const { title, pairs } = round;
+  const { title, pairs, minutes = pairs.length * SITUATION_MINUTES } = round;
   const progress = Math.min(1, (predicted?.[id] ?? 0) / pairs.length);
-  return { title, minutes: pairs.length * SITUATION_MINUTES, state: progress === 1 ? 'done' : 'open', progress };
+  return { title, minutes, state: progress === 1 ? 'done' : 'open', progress };
 }
 
 /** Undefined: the course does not have the item, or has not listed it yet. */
@@ -171,24 +177,41 @@ export function plannedItem(item: GoalItem, records: Records): PlanItem | undefi
 export const furtherReadingOf = ({ furtherReading = [] }: Goal, records: Records): PlanItem[] =>
   furtherReading.flatMap((id) => plannedItem({ kind: 'chapter', id }, records) ?? []);
 
+/** For a learner who passed the first hour by, it is no stage of its own, but opens the next one. */
+function stagesFor({ stages }: Goal, records: Records): readonly Stage[] {
+  const [first, second, ...later] = stages;
+  const hasSwitchedOn = records.chapters.some((chapter) => chapter.id === SWITCH_ON_CHAPTER && isBegun(chapter));
+  if (first !== FIRST_HOUR || !second || hasSwitchedOn || !hasGoneFurther(records)) return stages;
+  return [{ ...second, items: [...first.items, ...second.items] }, ...later];
+}
+
 export function planOf(goal: Goal, records: Records): Plan {
   const graded = records.exams.filter(({ exam, score }) => exam === goal.exam && score);
   const hasEnded = hasPassedAgain(graded);
   const lost = hasEnded ? [] : lostTasks(goal.exam, records.tasks, graded[0]);
   const isLearned = (chapter: string): boolean => !isLeft(chapterStanding(chapter, records) ?? { state: 'open' });
   const hasOtherWork = itemsOf(goal).some(
-    (item) => item.kind !== 'what-if' && isLeft(standingOf(item, records, graded) ?? { state: 'done' }),
+    (item) =>
+      item.kind !== 'what-if' &&
+      item.id !== SWITCH_ON_CHAPTER &&
+      isLeft(standingOf(item, records, graded) ?? { state: 'done' }),
   );
+  const isOptional = ({ kind, id }: GoalItem): boolean => {
+    if (hasEnded) return true;
+    // Every later chapter builds on the first, so that one stays due.
+    if (isOfFirstHour(id) && id !== FIRST_CHAPTER) return hasGoneFurther(records);
+    return kind === 'what-if' && !hasOtherWork;
+  };
   const filledIn = (item: GoalItem): PlanItem[] => {
     const standing = standingOf(item, records, graded);
     if (!standing) return [];
-    const isOptional = hasEnded || (item.kind === 'what-if' && !hasOtherWork);
-    if (isOptional && isLeft(standing)) return [{ ...item, ...standing, state: 'optional', returnedBy: undefined }];
+    if (isOptional(item) && isLeft(standing))
+      return [{ ...item, ...standing, state: 'optional', returnedBy: undefined }];
     const task = item.kind === 'task' ? lost.find(({ id }) => id === item.id) : undefined;
     return [{ ...item, ...standing, ...(task && { wasLost: true, inExam: resultInExam(task, graded) }) }];
   };
   const filled = (stage: Stage): PlanStage => ({ ...stage, items: stage.items.flatMap(filledIn) });
-  const { again, rest } = withLostTasks(goal.stages, lost, isLearned);
+  const { again, rest } = withLostTasks(stagesFor(goal, records), lost, isLearned);
   const own = rest.map(filled);
   const lostElsewhere = lostAndLeft(own.flatMap(({ items }) => items)).length;
   // The lost tasks stand where the learner is.
@@ -206,7 +229,7 @@ export const nextIn = (items: readonly PlanItem[]): PlanItem | undefined =>
 
 /**
  * What to offer at the end of an item: the plan's next one, and the way on from here if that lies further back.
- * A teacher's chapters, which no goal has, follow each other.
+ * A teacher's chapters, which no goal has, follow each other. So do the last two items of the first hour, in any plan.
  */
 export function itemsAfter(id: string, { items }: Plan, records: Records): PlanItem[] {
   const own = records.chapters.filter(({ track }) => track === 'custom');
@@ -217,15 +240,21 @@ export function itemsAfter(id: string, { items }: Plan, records: Records): PlanI
       .filter(isLeft)
       .slice(0, 1);
   }
+  const ending = id === SWITCH_ON_CHAPTER ? plannedItem(whatIf(FIRST_HOUR_ROUND), records) : undefined;
+  if (ending && isLeft(ending)) return [ending];
   const position = items.findIndex((item) => item.id === id);
   const next = nextIn(items.filter((item) => item.id !== id));
   const onward = items.slice(position + 1).find(({ state }) => state === 'open');
   return [...new Set([next, onward])].filter((item) => item !== undefined);
 }
 
-/** For a learner who has chosen none: of the two goals without an exam, the one with more of their chapters. */
-export function likelyGoal({ chapters }: Records): Goal {
-  const begunIn = (goal: Goal): number =>
-    chapters.filter((one) => isBegun(one) && chapterIdsOf(goal).includes(one.id)).length;
+/**
+ * For a learner who has chosen none. A newcomer gets the one that opens with the first hour.
+ * Anyone else gets, of the two goals without an exam, the one with more of their other chapters.
+ */
+export function likelyGoal(records: Records): Goal {
+  if (!hasGoneFurther(records) && chaptersToSkip(records).every(isOfFirstHour)) return GOALS.architecture;
+  const begun = records.chapters.filter((one) => isBegun(one) && !isOfFirstHour(one.id));
+  const begunIn = (goal: Goal): number => begun.filter(({ id }) => chapterIdsOf(goal).includes(id)).length;
   return begunIn(GOALS.architecture) > begunIn(GOALS.ship) ? GOALS.architecture : GOALS.ship;
 }

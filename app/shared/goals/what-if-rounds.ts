@@ -7,9 +7,20 @@ export interface PlannedRound {
   readonly id: string;
   readonly title: string;
   readonly pairs: readonly string[];
+  /** By default, those of its situations. */
+  readonly minutes?: number;
 }
 
+export const FIRST_HOUR_ROUND = 'what-if-first-hour';
+
 export const PLANNED_ROUNDS: readonly PlannedRound[] = [
+  {
+    id: FIRST_HOUR_ROUND,
+    title: 'What if something is switched off?',
+    pairs: ['from-number-to-container', 'rule-and-pods', 'serve-or-repair'],
+    // A beginner reads more slowly, and the round has an ending.
+    minutes: 10,
+  },
   {
     id: 'what-if-control-plane',
     title: 'What if a component stops?',

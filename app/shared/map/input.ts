@@ -38,6 +38,8 @@ export interface MapState {
   readonly call?: ShownCall | undefined;
   /** What the step is about. */
   readonly subject?: readonly string[] | undefined;
+  /** What a situation's outcome says under a Pod, by the Pod's name. */
+  readonly podNotes?: Readonly<Record<string, string>> | undefined;
   /** What an open step holds back. `mapStateOf` has left it out already. */
   readonly heldBack?: HeldBack | undefined;
   /** What is selected or highlighted, written like `subject`. It is drawn whatever the scope and the room. */

@@ -1,11 +1,11 @@
 <script lang="ts">
   import type { SiteMap, SitePage } from '../../../app/contracts/lab/site.ts';
   import TextBlock from '../../features/lab/TextBlock.svelte';
+  import RecordedRounds from '../../features/what-if/RecordedRounds.svelte';
   import Prose from '../../ui/Prose.svelte';
   import GlossaryPage from './GlossaryPage.svelte';
   import IndexPage from './IndexPage.svelte';
   import PlanPage from './PlanPage.svelte';
-  import Situation from './Situation.svelte';
 
   /** Any page but a chapter. */
   const { map, page }: { map: SiteMap; page: SitePage } = $props();
@@ -27,11 +27,7 @@
       <h2 id={anchor}><Prose text={title} /></h2>
       {#each blocks as block, index (index)}<TextBlock {block} />{/each}
     {/each}
-  {:else if content.type === 'what-if'}
-    {#each content.rounds as { title, anchor, situations } (anchor)}
-      <h2 id={anchor}>{title}</h2>
-      {#each situations as situation (situation.id)}<Situation {situation} />{/each}
-    {/each}
+  {:else if content.type === 'what-if'}<RecordedRounds rounds={content.rounds} />
   {:else if content.type === 'topics'}
     {#each content.topics as topic (topic.link)}
       <h2>{topic.title}</h2>

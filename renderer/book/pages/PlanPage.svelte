@@ -10,7 +10,8 @@
   const words: Readonly<Record<string, string>> = KIND_WORDS;
 
   function rowOf({ kind, id, title }: { kind: string; id: string; title: string }) {
-    if (kind === 'what-if') return { title, summary: 'Predict what a cluster does.', link: `${WHAT_IF_PAGE}#${id}` };
+    if (kind === 'what-if')
+      return { title, summary: 'Predict what a cluster does.', link: `${WHAT_IF_PAGE.link}#${id}` };
     const chapter = kind === 'chapter' && chapters.find((one) => one.id === id);
     return chapter ? { ...chapter, link: `${id}.html` } : { title, summary: `A ${words[kind]} in the app.` };
   }

@@ -67,7 +67,7 @@
       {#if isPlacementNext && isNew}
         <TextButton onclick={() => onopen(FIRST_CHAPTER)}>I am new to Kubernetes</TextButton>
       {/if}
-      {#if hasRounds}<TextButton onclick={() => today.openMap()}>Your skills</TextButton>{/if}
+      {#if hasRounds}<TextButton onclick={() => today.openPage('skill-map')}>Your skills</TextButton>{/if}
       {#if offersPlacement}
         <TextButton onclick={() => today.startPlacement()}>
           {overview?.placement === 'begun' ? 'Continue the placement' : 'I know some Kubernetes'}
@@ -93,7 +93,7 @@
   }
   .first {
     grid-template-columns: minmax(0, 1fr) 50%;
-    min-height: min(54vh, 520px);
+    min-height: min(44vh, 480px);
     padding: 16px 0;
   }
   .planned {

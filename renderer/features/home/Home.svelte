@@ -21,6 +21,7 @@
   import PracticeSection from './PracticeSection.svelte';
   import { whenRestingOnWorkspace } from './resting.ts';
   import SearchResults from './SearchResults.svelte';
+  import StageCard from './StageCard.svelte';
 
   interface Props {
     chapters: readonly ChapterSummary[];
@@ -85,6 +86,7 @@
       <Hero {chapters} {exams} {today} {last} {onopen} onchangegoal={() => (isChangingGoal = !isChangingGoal)} />
     </div>
   </div>
+  {#if plan.firstHour}<div class="page first-hour"><StageCard stage={plan.firstHour} /></div>{/if}
   <div class="page goal">
     {#if !goal.chosen || isChangingGoal}<GoalChoice onchosen={showPlan} />{:else}<PlanSection onbrowse={browse} />{/if}
   </div>
@@ -140,6 +142,9 @@
     grid-template-columns: minmax(0, 1fr) minmax(240px, 31%);
     gap: 24px 32px;
     padding-bottom: 32px;
+  }
+  .first-hour {
+    padding-bottom: 20px;
   }
   .goal {
     padding-bottom: 32px;

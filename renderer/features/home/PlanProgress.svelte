@@ -24,9 +24,12 @@
   <p class="left">
     {#if current}
       <span>Stage {stages.indexOf(current) + 1} of {stages.length}</span>
-      <span>About {roughTime(minutesLeft)} left</span>
+      <span class="stage-time">About {roughTime(minutesLeftIn(current.items))} left</span>
     {:else}Your plan is finished{/if}
   </p>
+  {#if current && minutesLeft > minutesLeftIn(current.items)}
+    <p class="left"><span>Whole plan</span> <span>{roughTime(minutesLeft)}</span></p>
+  {/if}
   {#if goal.exam && current}{#key goal.exam}<ExamDate exam={goal.exam} />{/key}{/if}
 </section>
 
@@ -45,6 +48,10 @@
   }
   .left {
     color: var(--muted);
+  }
+  .stage-time {
+    color: var(--ink);
+    font-weight: 600;
   }
   .bar {
     display: flex;

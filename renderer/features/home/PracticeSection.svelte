@@ -28,7 +28,7 @@
 <HomeSection title="Practice">
   {#snippet control()}{#if wantsExams}<ExamSwitch offersAll />{/if}{/snippet}
   {#if today.overview && (hasSkills || wantsExams)}
-    <SkillsCard skills={practice.ofChosenExam(today.overview.skills)} onclick={() => today.openMap()} />
+    <SkillsCard skills={practice.ofChosenExam(today.overview.skills)} onclick={() => today.openPage('skill-map')} />
     <hr />
   {/if}
   {#if exam}
@@ -51,7 +51,7 @@
   <HomeRow
     title="What if"
     description="Predict what a broken cluster does, then watch it."
-    onclick={() => today.start({ mode: 'what-if' })}
+    onclick={() => today.openPage('situations')}
   >
     {#snippet icon()}<FlaskConical size={19} color="var(--accent)" />{/snippet}
   </HomeRow>

@@ -11,9 +11,10 @@
   import { usePlan } from '../../state/plan.svelte.ts';
   import { formatMinutes } from '../../ui/format.ts';
   import { taskStatus } from '../exam/words.ts';
-  import { KIND_WORDS } from '../plan/words.ts';
+  import { KIND_WORDS, roughTime } from '../plan/words.ts';
 
-  let { stage, number }: { stage: PlanStage; number: number } = $props();
+  /** Without a number it stands alone, with its items in a row. */
+  let { stage, number }: { stage: PlanStage; number?: number } = $props();
   const plan = usePlan();
   const ICONS = {
     chapter: BookOpen,
@@ -23,9 +24,12 @@
     exam: Timer,
     'what-if': FlaskConical,
   };
-  const isDone = $derived(
-    !stage.items.some((item) => isLeft(item) || (item.state === 'optional' && item.kind !== 'what-if')),
-  );
+  /** Its outcome is not claimed for a learner who left an item halfway, or passed an exam without it. */
+  const isMissing = ({ kind, state, progress }: PlanItem): boolean =>
+    state === 'optional' && kind !== 'what-if' && (progress > 0 || plan.current.goal.exam !== undefined);
+  const isDone = $derived(!stage.items.some((item) => isLeft(item) || isMissing(item)));
+
+  const isBegun = $derived(stage.items.some(({ progress }) => progress > 0));
 
   function standingOf(item: PlanItem): string {
     const { kind, state, progress } = item;
@@ -35,8 +39,12 @@
   }
 </script>
 
-<section aria-label={stage.title}>
-  <h2><span>{number}</span> {stage.title}</h2>
+<section aria-label={stage.title} class:alone={number === undefined}>
+  <h2>
+    {#if number}<span>{number}</span>{/if}
+    {stage.title}
+    {#if !number}<span>· about {roughTime(minutesLeftIn(stage.items))}{isBegun ? ' left' : ' in all'}</span>{/if}
+  </h2>
   <p>{isDone ? 'You can now' : 'You will be able to'} {stage.outcome}.</p>
   <ol>
     {#each stage.items as item (item.id)}
@@ -129,6 +137,17 @@
     background: none;
     line-height: 1.3;
     text-align: start;
+  }
+  @media (width >= 760px) {
+    .alone ol {
+      display: grid;
+      grid-auto-columns: minmax(0, 1fr);
+      grid-auto-flow: column;
+      gap: 16px;
+    }
+    .alone .title {
+      flex: 0 1 auto;
+    }
   }
   button:hover {
     background: var(--panel);

@@ -108,6 +108,19 @@ function roundInvitation(today: TodayState): Invitation | undefined {
   };
 }
 
+/** A round that was left halfway, unless it is the plan's next item anyway. */
+function whatIfInvitation({ today, plan }: Situation): Invitation | undefined {
+  const open = today.overview?.openWhatIf;
+  if (!open || (open.planned !== undefined && open.planned === plan.next?.id)) return undefined;
+  return {
+    open: () => today.start({ mode: 'what-if', planned: open.planned }),
+    title: 'What if',
+    text: '',
+    action: 'Continue the round',
+    link: `Finish your round of What if · ${open.left} left`,
+  };
+}
+
 /** The first is the next action. The others are links. @param hasRounds there is something to recall */
 export function invitationsFor(situation: Situation, hasRounds: boolean): [Invitation, ...Invitation[]] {
   const { plan, exams, today, last } = situation;
@@ -123,13 +136,14 @@ export function invitationsFor(situation: Situation, hasRounds: boolean): [Invit
   // Placement was that day's practice.
   const isRoundTooSoon = placedAt > 0 || today.overview?.isRoundTooSoon;
   const candidates = [
-    { invitation: round, leads: !plan.next || isRoundBegun || (!goal.chosen && !isRoundTooSoon) },
+    { invitation: round, leads: !plan.next || isRoundBegun || (!goal.chosen && !plan.firstHour && !isRoundTooSoon) },
     {
       invitation: attempt && examInvitation(attempt, exams),
       leads: !attempt?.isResultSeen || !goal.chosen,
     },
     work,
     { invitation: next, leads: true },
+    { invitation: whatIfInvitation(situation), leads: false },
   ].flatMap((one) => (one?.invitation ? { invitation: one.invitation, leads: one.leads } : []));
   const main = candidates.find(({ leads }) => leads)!.invitation;
   const links = new Map(candidates.map(({ invitation }) => [invitation.link, invitation]));

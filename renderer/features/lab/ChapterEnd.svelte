@@ -3,12 +3,10 @@
   import CircleCheck from '@lucide/svelte/icons/circle-check';
   import { untrack } from 'svelte';
   import type { ChapterSummary } from '../../../app/contracts/lab/index.ts';
-  import { FIRST_CHAPTER } from '../../../app/shared/goals/goals.ts';
   import { isLeft, itemsAfter } from '../../../app/shared/goals/plan.ts';
   import { goal } from '../../state/goal.svelte.ts';
   import { usePlan } from '../../state/plan.svelte.ts';
   import Button from '../../ui/Button.svelte';
-  import GoalChoice from '../plan/GoalChoice.svelte';
   import { reasonFor } from '../plan/reasons.ts';
   import { KIND_WORDS } from '../plan/words.ts';
   import DocsLinks from './DocsLinks.svelte';
@@ -30,8 +28,6 @@
   const plan = usePlan();
   const choices = $derived(itemsAfter(lab.chapter.id, plan.current, plan.records));
   const stage = $derived(goal.chosen && plan.stageOf(lab.chapter.id));
-  // The question stays after it is answered, so that the answer can be changed.
-  const asksForGoal = lab.chapter.id === FIRST_CHAPTER && !goal.chosen;
   const isFinished = $derived(lab.currentStep === undefined);
 
   const wayOf = (index: number): string =>
@@ -59,7 +55,6 @@
   {#if !unfinished && stage && !stage.items.some(isLeft)}
     <p class="stage"><strong>That completes the stage “{stage.title}”.</strong> You can now {stage.outcome}.</p>
   {/if}
-  {#if asksForGoal && isFinished}<div class="question"><GoalChoice /></div>{/if}
   {#each choices as next, index (next.id)}
     <button type="button" class="next" class:due={index === 0 && isFinished} onclick={() => plan.open(next)}>
       <span>
@@ -107,9 +102,6 @@
     padding: 12px 16px;
     border-radius: var(--radius-l);
     background: var(--good-tint);
-  }
-  .question {
-    margin: 12px 0 4px;
   }
   .next {
     display: grid;

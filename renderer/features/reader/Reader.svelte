@@ -3,7 +3,8 @@
   import { getAbortSignal, onMount, tick } from 'svelte';
   import type { Passage, Reading } from '../../../app/contracts/lab/reading.ts';
   import type { ChapterSummary } from '../../../app/contracts/lab/view.ts';
-  import { chapterLink, linkedChapter } from '../../../app/shared/book/anchors.ts';
+  import type { RecordedRound } from '../../../app/contracts/practice/index.ts';
+  import { chapterLink, linkedAnchor, linkedChapter, WHAT_IF_PAGE } from '../../../app/shared/book/anchors.ts';
   import { goalAround, outlineOf } from '../../../app/shared/book/outline.ts';
   import type { Bridge } from '../../bridge/bridge.ts';
   import { commands, FIND } from '../../state/commands.svelte.ts';
@@ -14,6 +15,7 @@
   import { showPassage } from '../../ui/find/passage.ts';
   import Loading from '../../ui/Loading.svelte';
   import { provideTextHost, useTextHost } from '../../ui/text-host.ts';
+  import RecordedRounds from '../what-if/RecordedRounds.svelte';
   import BookFrame from './BookFrame.svelte';
   import ChapterPage from './ChapterPage.svelte';
   import { contentsOf } from './contents-parts.ts';
@@ -32,6 +34,8 @@
   provideTextHost({ type: undefined, showPart: undefined, follow });
   const formerFocus = document.activeElement;
   let reading = $state.raw<Reading>();
+  /** The page on What if, which is no chapter. */
+  let rounds = $state.raw<readonly RecordedRound[]>();
   let problem = $state<string>();
   let scroller = $state<HTMLElement>();
   let height = $state(0);
@@ -44,17 +48,25 @@
 
   function follow(link: string): void {
     const chapter = linkedChapter(link);
-    if (chapter) reader.open(chapter);
+    const anchor = linkedAnchor(link);
+    if (chapter) reader.open(chapter, anchor ? { anchor } : {});
+    else if (link === WHAT_IF_PAGE.link) reader.open(link);
     else if (link.startsWith('#')) showPassage(page!, { anchor: link.slice(1) });
     else outer.follow?.(link);
   }
 
+  type Loaded = { reading?: Reading; rounds?: readonly RecordedRound[]; problem?: string };
+
+  async function load(chapter: string): Promise<Loaded> {
+    if (chapter === WHAT_IF_PAGE.link) return { rounds: await bridge.request('today:recordings') };
+    return { reading: await bridge.request('lab:read', { chapter }) };
+  }
+
   async function show(place: { chapter: string; passage: Passage }): Promise<void> {
     const signal = getAbortSignal();
-    const answer = await bridge.request('lab:read', { chapter: place.chapter }).catch((error: Error) => error);
+    const loaded = await load(place.chapter).catch((error: Error): Loaded => ({ problem: error.message }));
     if (signal.aborted) return;
-    reading = answer instanceof Error ? undefined : answer;
-    problem = answer instanceof Error ? answer.message : undefined;
+    ({ reading, rounds, problem } = loaded);
     await tick();
     if (!scroller || !page) return;
     scroller.scrollTop = 0;
@@ -99,15 +111,22 @@
     {#snippet contents()}
       <PlanChoice chosen={order} applies={plan !== undefined} onchoose={(chosen) => (order = chosen)} />
       <Contents
-        parts={contentsOf(outline)}
-        current={chapterLink(reading?.id ?? '')}
-        sections={reading?.sections ?? []}
+        parts={[...contentsOf(outline), { title: 'Practice', pages: [WHAT_IF_PAGE] }]}
+        current={rounds ? WHAT_IF_PAGE.link : chapterLink(reading?.id ?? '')}
+        sections={reading?.sections ?? rounds ?? []}
       />
     {/snippet}
     {#if reading}
       {#key reading}
         <ChapterPage {reading} {outline} unfoldsAll={reader.unfoldsAll} showsExamTips={order?.exam !== undefined} />
       {/key}
+    {:else if rounds}
+      <article aria-label={WHAT_IF_PAGE.title}>
+        <p class="eyebrow">Practice</p>
+        <h1>{WHAT_IF_PAGE.title}</h1>
+        <p>{WHAT_IF_PAGE.description}</p>
+        <RecordedRounds {rounds} />
+      </article>
     {:else if problem}<p role="alert">{problem}</p>
     {:else}<Loading />{/if}
   </BookFrame>

@@ -1,33 +1,34 @@
 <script lang="ts">
-  import Eye from '@lucide/svelte/icons/eye';
   import type { PredictionResult } from '../../../app/contracts/practice/index.ts';
+  import { reader } from '../../state/reader.svelte.ts';
   import HomeRow from '../../ui/HomeRow.svelte';
   import { readPassage } from './read-passage.ts';
-  import ResultIcon from './ResultIcon.svelte';
+  import { scoreWords } from './situation-words.ts';
+  import SituationIcon from './SituationIcon.svelte';
 
   interface Props {
     predictions: readonly PredictionResult[];
     titleOf: (chapter: string) => string;
   }
   const { predictions, titleOf }: Props = $props();
-  const GROUPS = { pass: 'You predicted well', miss: 'Worth rereading', met: 'Played, but not counted' };
+
+  /** A passage helps only after a miss, and only someone who has come as far as its chapter. */
+  function descriptionOf({ pair, result, unread }: PredictionResult): string {
+    if (result !== 'miss') return pair.name;
+    if (unread.length > 0) return `It needs “${titleOf(unread.at(-1)!)}”, which you have not read yet.`;
+    return `Reread “${pair.section}” in “${titleOf(pair.chapter)}”.`;
+  }
 </script>
 
-{#each Object.entries(GROUPS) as [group, heading] (group)}
-  {#each predictions.filter(({ result }) => result === group) as { pair, result }, index (pair.id)}
-    {#if index === 0}<h2>{heading}</h2>{/if}
-    <HomeRow title={pair.name} description="{titleOf(pair.chapter)} · {pair.section}" onclick={() => readPassage(pair)}>
-      {#snippet icon()}{#if result === 'met'}<Eye size={18} />{:else}<ResultIcon {result} />{/if}{/snippet}
-      {#snippet detail()}{result === 'miss' ? 'Read it' : ''}{/snippet}
-    </HomeRow>
-  {/each}
+{#each predictions as prediction (prediction.id)}
+  {@const { title, pair, result, score, unread } = prediction}
+  {@const chapter = result === 'miss' ? unread.at(-1) : undefined}
+  <HomeRow
+    {title}
+    description={descriptionOf(prediction)}
+    onclick={() => (chapter ? reader.open(chapter) : readPassage(pair))}
+  >
+    {#snippet icon()}<SituationIcon {result} />{/snippet}
+    {#snippet detail()}{result === 'met' ? 'not counted' : score && scoreWords(score)}{/snippet}
+  </HomeRow>
 {/each}
-
-<style>
-  h2 {
-    margin: 10px 10px 2px;
-    color: var(--muted);
-    font-size: var(--size-2);
-    font-weight: 600;
-  }
-</style>

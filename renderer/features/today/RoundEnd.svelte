@@ -2,14 +2,18 @@
   import type { ChapterSummary } from '../../../app/contracts/lab/index.ts';
   import type { RoundView, TodayOverview } from '../../../app/contracts/practice/index.ts';
   import { chapterIdsOf } from '../../../app/shared/goals/goal.ts';
-  import { GOALS } from '../../../app/shared/goals/goals.ts';
+  import { GOALS, SWITCH_ON_CHAPTER } from '../../../app/shared/goals/goals.ts';
   import { chaptersToSkip } from '../../../app/shared/goals/known-chapters.ts';
+  import { FIRST_HOUR_ROUND } from '../../../app/shared/goals/what-if-rounds.ts';
+  import { goal } from '../../state/goal.svelte.ts';
   import { usePlan } from '../../state/plan.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import { count } from '../../ui/format.ts';
   import HomeRow from '../../ui/HomeRow.svelte';
   import MainAction from '../../ui/MainAction.svelte';
+  import GoalChoice from '../plan/GoalChoice.svelte';
   import { KIND_WORDS } from '../plan/words.ts';
+  import FirstHourLessons from './FirstHourLessons.svelte';
   import Predictions from './Predictions.svelte';
   import ResultIcon from './ResultIcon.svelte';
   import { roundSummary } from './situation-words.ts';
@@ -38,6 +42,13 @@
     ),
   );
   const start = $derived(plan.next);
+  const summary = $derived(roundSummary(predictions));
+  // The round can also be played before its chapters.
+  const endsFirstHour = $derived(
+    round.planned === FIRST_HOUR_ROUND &&
+      chapters.some((one) => one.id === SWITCH_ON_CHAPTER && one.stepsDone + one.stepsSkipped === one.stepsTotal),
+  );
+  const asksForGoal = $derived(endsFirstHour && !goal.chosen);
 
   function titleOf(id: string): string {
     return chapters.find((chapter) => chapter.id === id)?.title ?? '';
@@ -45,10 +56,15 @@
 </script>
 
 <div class="scroller">
-  <div class="page">
+  <div class="page" class:asking={asksForGoal}>
     <div>
-      <p class="eyebrow">{isPlacement ? 'Placement' : isWhatIf ? 'What if' : 'Today'}</p>
-      {#if isPlacement}
+      <p class="eyebrow">
+        {endsFirstHour ? 'Your first hour is complete' : isPlacement ? 'Placement' : isWhatIf ? 'What if' : 'Today'}
+      </p>
+      {#if endsFirstHour}
+        <h1 tabindex="-1" {@attach (heading) => void (asksForGoal && heading.focus())}>You know how a cluster works</h1>
+        <FirstHourLessons />
+      {:else if isPlacement}
         <h1>
           {start ? `Start with “${start.title}”` : 'You seem to know all of your plan'}
         </h1>
@@ -63,13 +79,12 @@
           Every chapter stays open.
         </p>
       {:else if isWhatIf}
-        {@const { title, text } = roundSummary(predictions)}
-        <h1>{title}</h1>
-        <p class="text">{text}</p>
+        <h1>{summary.title}</h1>
+        <p class="text">{summary.text}</p>
       {:else}
         <h1>That is today’s round</h1>
         <p class="text">
-          {#if round.results.length === 0}{roundSummary(predictions).text}
+          {#if round.results.length === 0}{summary.text}
           {:else if misses === 0}You got through all of it. Each skill comes back before you are likely to forget it.
           {:else if misses === 1}The one that you missed comes back with other values. Missing is part of learning it.
           {:else}Those that you missed come back with other values. Missing is part of learning them.{/if}
@@ -82,6 +97,11 @@
               Test more chapters
             </Button>{/if}
           <Button kind="quiet" onclick={() => today.leave()}>Go to Home</Button>
+        {:else if asksForGoal}
+          <Button onclick={() => today.leave()}>That is enough for today</Button>
+        {:else if round.planned && goal.chosen && start}
+          <MainAction onclick={() => plan.open(start)}>Go on with your plan</MainAction>
+          <Button kind="quiet" onclick={() => today.leave()}>Go to Home</Button>
         {:else}
           <MainAction onclick={() => today.leave()}>Done</MainAction>
           {#if isWhatIf || overview.daily.left > 0}
@@ -90,11 +110,13 @@
             </Button>
           {/if}
         {/if}
-        {#if !isWhatIf}<Button kind="quiet" onclick={() => today.leave({ toMap: true })}>Map of skills</Button>{/if}
+        {#if isWhatIf}<Button kind="quiet" onclick={() => today.leave('situations')}>All situations</Button>
+        {:else}<Button kind="quiet" onclick={() => today.leave('skill-map')}>Map of skills</Button>{/if}
       </div>
       {#if !isPlacement && !isWhatIf}<Week week={overview.week} />{/if}
     </div>
     <section aria-label="Results">
+      {#if endsFirstHour}<h2>{summary.title}</h2>{/if}
       {#each round.results as { skill, result } (skill.id)}
         <HomeRow title={skill.name} description={titleOf(skill.chapter)} onclick={() => today.readSection(skill)}>
           {#snippet icon()}<ResultIcon {result} />{/snippet}
@@ -105,6 +127,7 @@
       {/each}
       <Predictions {predictions} {titleOf} />
     </section>
+    {#if asksForGoal}<div class="question"><GoalChoice onchosen={() => today.leave()} /></div>{/if}
   </div>
 </div>
 
@@ -126,6 +149,18 @@
     margin: auto;
     padding: 32px 40px 56px;
   }
+  .asking {
+    row-gap: 0;
+    padding-block: 24px;
+  }
+  .question {
+    grid-column: 1 / -1;
+  }
+  h2 {
+    margin: 10px 12px 4px;
+    font-size: var(--size-3);
+    font-weight: 620;
+  }
   .eyebrow {
     margin: 0 0 8px;
     color: var(--accent);
@@ -134,6 +169,7 @@
   }
   h1 {
     margin: 0;
+    outline: none;
     font-size: clamp(24px, 2.6vw, 34px);
     font-weight: 650;
     letter-spacing: -0.03em;

@@ -67,6 +67,10 @@
     untrack(() => stage.step.results++);
   });
   $effect(() => {
+    stage.podNotes = phase === 'played' ? untrack(() => result?.podNotes) : undefined;
+    return () => (stage.podNotes = undefined);
+  });
+  $effect(() => {
     void situation;
     if (phase === 'played') outcomes?.scrollIntoView({ block: 'nearest' });
     else if (phase !== 'asking') scroller?.scrollTo({ top: scroller.scrollHeight });

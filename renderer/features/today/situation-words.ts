@@ -1,5 +1,6 @@
 import type {
   PredictionResult,
+  Score,
   SituationPhase,
   SituationView,
   UncountedReason,
@@ -25,23 +26,36 @@ export const PHASE_WORDS: Readonly<Record<SituationPhase, string>> = {
 export function scoreText({ prediction = [], result }: SituationView): string {
   const right = prediction.filter((said, index) => said === result?.observed[index]?.value).length;
   if (right === prediction.length) return 'You predicted it';
-  return right === 0 ? 'Here is what happened' : `You predicted ${right} of ${prediction.length}`;
+  return right === 0 ? 'Here is what happened' : `You got ${right} of ${prediction.length} right`;
 }
 
 /** @param place as a step's `inside` names it */
 export const insideLabel = (place: string): string => `Look inside ${place.split('/')[1] ?? place}`;
 
+export const scoreWords = ({ right, asked }: Score): string => `${right} of ${asked} right`;
+
+/** It counts answers, because a situation with one slip is mostly right. */
+function summaryTitle(counted: readonly PredictionResult[]): string {
+  const scores = counted.flatMap(({ score }) => score ?? []);
+  // An earlier release began the round, and saved no answers.
+  if (scores.length < counted.length) return `You played ${count(counted.length, 'new situation')}`;
+  const right = scores.reduce((sum, score) => sum + score.right, 0);
+  const asked = scores.reduce((sum, score) => sum + score.asked, 0);
+  if (right === 0) return 'The cluster had some surprises for you';
+  return right === asked ? `You got all ${asked} answers right` : `You got ${right} of ${asked} answers right`;
+}
+
 export function roundSummary(predictions: readonly PredictionResult[]): { title: string; text: string } {
   const counted = predictions.filter(({ result }) => result !== 'met');
-  const right = counted.filter(({ result }) => result === 'pass').length;
-  const hasTwins = predictions.some(({ isTwinDue }) => isTwinDue);
   if (counted.length === 0)
     return {
       title: 'That was a round for practice',
       text: 'A prediction counts only for a situation that is new to you.',
     };
-  const title = `You predicted ${right} of ${count(counted.length, 'new situation')}`;
-  if (right === counted.length) return { title, text: 'The cluster did everything that you said it would.' };
-  const returns = ' The daily review on Home will ask again with one thing changed, for two misses at a time.';
-  return { title, text: `Reread the passages on what you missed.${hasTwins ? returns : ''}` };
+  const title = summaryTitle(counted);
+  if (counted.every(({ result }) => result === 'pass'))
+    return { title, text: 'The cluster did everything that you said it would.' };
+  const hasTwins = predictions.some(({ isTwinDue }) => isTwinDue);
+  const returns = ' What you missed comes back in your daily review, with one thing changed.';
+  return { title, text: `A wrong guess is a good way to learn.${hasTwins ? returns : ''}` };
 }

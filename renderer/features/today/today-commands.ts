@@ -13,9 +13,14 @@ export const todayCommands = (today: TodayState): Command[] =>
       id: 'today.what-if',
       title: 'What if',
       keywords: 'predict situations outage architecture',
-      run: () => today.start({ mode: 'what-if' }),
+      run: () => today.openPage('situations'),
     },
-    { id: 'today.map', title: 'Map of skills', keywords: 'progress mastery competencies', run: () => today.openMap() },
+    {
+      id: 'today.map',
+      title: 'Map of skills',
+      keywords: 'progress mastery competencies',
+      run: () => today.openPage('skill-map'),
+    },
     {
       id: 'today.placement',
       title: 'I know some Kubernetes',

@@ -20,12 +20,14 @@ import type { WorkspacesState } from '../workspace/workspaces.svelte.ts';
 
 const CLEAR_SCREEN_KEY = '\x0c';
 
+export type TodayPage = 'skill-map' | 'situations';
+
 /** The skills, and the round that is being played. */
 export class TodayState {
   overview = $state.raw<TodayOverview>();
   round = $state.raw<RoundView>();
-  /** The map of skills takes the place of Home. */
-  showsMap = $state(false);
+  /** It takes the place of Home. */
+  page = $state<TodayPage>();
   /** The cluster is being replaced, or the rep is being ended. */
   isBusy = $state(false);
   readonly #bridge: Bridge;
@@ -91,7 +93,7 @@ export class TodayState {
       if (workspaces.current?.id !== TODAY) await start();
       else if (!(await unlessCancelled(choice, this.#isUnderway(request)))) await workspaces.transition(start);
       await workspaces.open(TODAY, choice);
-      if (!workspaces.atHome) this.showsMap = false;
+      if (!workspaces.atHome) this.page = undefined;
     });
   }
 
@@ -168,14 +170,14 @@ export class TodayState {
     return this.#alone(() => this.#changeCluster('retry'));
   }
 
-  /** Ends the workspace, and shows Home or the map. */
-  leave({ toMap = false } = {}): Promise<void> {
-    this.showsMap = toMap;
+  /** Ends the workspace, and shows Home or a page. */
+  leave(page?: TodayPage): Promise<void> {
+    this.page = page;
     return notices.attempt(() => this.#workspaces.close());
   }
 
-  openMap(): void {
-    this.showsMap = true;
+  openPage(page: TodayPage): void {
+    this.page = page;
     this.#workspaces.goHome();
   }
 
@@ -188,13 +190,15 @@ export class TodayState {
     const { mode } = request;
     await this.rejoin();
     if (mode === 'placement' && request.exam !== this.round?.exam) return false;
-    if (mode === 'what-if' && request.planned !== this.round?.planned) return false;
+    if (mode === 'what-if' && request.situation !== this.round?.chosen) return false;
+    if (mode === 'what-if' && request.planned && request.planned !== this.round?.planned) return false;
     return this.#key !== undefined && this.round?.mode === mode && mode !== 'skill' && !this.round.isOutdated;
   }
 
   async #next(): Promise<void> {
     if (this.round?.hasNext) return this.#changeCluster('next');
-    if (this.round?.mode === 'skill') return this.leave({ toMap: true });
+    if (this.round?.mode === 'skill') return this.leave('skill-map');
+    if (this.round?.chosen) return this.leave('situations');
     await unlessCancelled(screenChoice.signal, this.refresh());
     await this.#workspaces.transition(() => this.#send('next'));
   }

@@ -72,6 +72,7 @@ export function followMap(context: () => DiagramContext, shown: () => Picture, i
         : stage.step.heldBack.filter((one) => one !== 'map' && one !== 'band'),
       pinned: [...stage.focus, ...(selected ? [`${selected.kind}/${selected.name}`] : [])],
       request: stage.request?.route,
+      podNotes: isLive ? stage.podNotes : undefined,
     };
     const latest = answers.map(({ value }) => value);
     return mapStateOf(query, known, latest);

@@ -38,7 +38,8 @@ export function drawPods(sheet: Sheet): void {
     const wait = pod.isUnlisted ? undefined : contents.waits.get(objectKey(podRef(pod)));
     const mark = pod.isUnlisted ? undefined : contents.marks.get(objectKey(podRef(pod)));
     const state = (wait ?? mark) && pod.health === 'ready' ? 'waiting' : pod.health;
-    const own = notes.get(pod.id)!;
+    const told = input.podNotes?.[pod.name];
+    const own = told ? { ...notes.get(pod.id)!, first: [told], usual: [] } : notes.get(pod.id)!;
     const captions = captionsOf(pod, { wait, mark }, isStandIn ? { ...own, usual: ['stand-in'] } : own, sheet);
     const hasNamesake = byName.get(pod.name)!.some(({ namespace }) => namespace !== pod.namespace);
     const spoken = captions.filter(({ wordings }) => wordings !== own.namespace).map(({ wordings }) => wordings[0]);

@@ -50,7 +50,7 @@
     {/each}
   </div>
   <div class="actions">
-    <Link to={WHAT_IF_PAGE} title="Predict what a broken cluster does">What if?</Link>
+    <Link to={WHAT_IF_PAGE.link} title="Predict what a broken cluster does">What if?</Link>
     {#each ACTIONS as action (action.word)}
       <button type="button" title={action.label} aria-label={action.label} onclick={() => take(action)}>
         {action.run === ways.copy.run && copied === subject ? 'Copied' : action.word}

@@ -1,11 +1,12 @@
 <script lang="ts">
   import type { RecordedSituation } from '../../../app/contracts/practice/index.ts';
-  import { anchorOf } from '../../../app/shared/book/anchors.ts';
-  import Html from '../../features/lab/Html.svelte';
-  import Outcomes from '../../features/what-if/Outcomes.svelte';
-  import Questions from '../../features/what-if/Questions.svelte';
-  import Transcript from '../../features/what-if/Transcript.svelte';
+  import { anchorOf, chapterLink } from '../../../app/shared/book/anchors.ts';
   import Fold from '../../ui/Fold.svelte';
+  import Link from '../../ui/Link.svelte';
+  import Html from '../lab/Html.svelte';
+  import Outcomes from './Outcomes.svelte';
+  import Questions from './Questions.svelte';
+  import Transcript from './Transcript.svelte';
 
   const { situation }: { situation: RecordedSituation } = $props();
   const { id, title, questions, observed, pair } = $derived(situation);
@@ -22,7 +23,7 @@
     <Transcript lines={situation.lines} {observed} />
     <p>
       {situation.comparison} To read more, see
-      <a href="{pair.chapter}.html#{anchorOf(pair.section)}">{pair.section}</a>.
+      <Link to="{chapterLink(pair.chapter)}#{anchorOf(pair.section)}">{pair.section}</Link>.
     </p>
   </Fold>
 </section>
