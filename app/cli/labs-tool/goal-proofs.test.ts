@@ -24,14 +24,15 @@ test('every chapter is in a goal', () => {
   expect(chapters.map(({ chapter }) => chapter.id).filter((id) => !planned.has(id))).toEqual([]);
 });
 
-test('the architecture plan starts with two short stages, and takes at most 15 hours and half an hour of What if', () => {
+test('the architecture plan starts with 40 minutes and two short stages, and takes at most 16 hours, with little What if', () => {
   const { stages, items, minutesLeft } = planOf(GOALS.architecture, records);
   const whatIfMinutes = minutesLeftIn(items.filter(({ kind }) => kind === 'what-if'));
-  expect(minutesLeftIn(stages[0]!.items)).toBeLessThanOrEqual(60);
-  expect(minutesLeftIn(stages[1]!.items.filter(({ kind }) => kind !== 'what-if'))).toBeLessThanOrEqual(100);
+  expect(minutesLeftIn(stages[0]!.items)).toBeLessThanOrEqual(40);
+  for (const { items: own } of stages.slice(1, 3))
+    expect(minutesLeftIn(own.filter(({ kind }) => kind !== 'what-if'))).toBeLessThanOrEqual(100);
   expect([...goalProblems(GOALS.architecture, course)]).toEqual([]);
-  expect(minutesLeft - whatIfMinutes).toBeLessThanOrEqual(15 * 60);
-  expect(whatIfMinutes).toBeLessThanOrEqual(30);
+  expect(minutesLeft).toBeLessThanOrEqual(16 * 60);
+  expect(whatIfMinutes).toBeLessThanOrEqual(40);
 });
 
 test('the architecture plan leaves nothing essential out, and points on to backups and outages', () => {

@@ -16,7 +16,7 @@
     },
     {
       id: 'architecture',
-      text: 'Follow a command through every component, look inside each one, and repair a broken cluster.',
+      text: 'Follow a command through every component, then break each one and see what stops.',
       note: 'Leads to a control plane that survives',
     },
   ] as const;
