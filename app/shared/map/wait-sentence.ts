@@ -20,6 +20,8 @@ export interface Wait {
   readonly dueAt: number;
   /** How much of it has passed, 0 to 1. */
   readonly progress: number;
+  /** What waits, and the workload of a Pod. Absent if the open step is about it. */
+  readonly about?: readonly Pick<ObjectRef, 'kind' | 'name'>[];
 }
 
 interface Words {
@@ -74,16 +76,22 @@ export function mainWait(
     const wait = pod && probeWait(probe, pod, timers.now);
     return wait ? [{ type: 'probe', object: podRef(pod), wait }] : [];
   });
-  const isOther = (object: ObjectRef): number =>
-    Number(object.kind !== 'Node' && !isInFocus(subject, object) && !ofSubject.has(podOf(object)?.uid ?? ''));
-  return [...countdowns, ...probes]
+  const isOfStep = (object: ObjectRef): boolean =>
+    isInFocus(subject, object) || ofSubject.has(podOf(object)?.uid ?? '');
+  const isOther = (object: ObjectRef): number => Number(object.kind !== 'Node' && !isOfStep(object));
+  const [main] = [...countdowns, ...probes]
     .filter(({ object: { namespace } }) => namespace === undefined || isInScope(namespace, scope))
     .sort(
       (a, b) =>
         isOther(a.object) - isOther(b.object) ||
         ORDER.indexOf(a.type) - ORDER.indexOf(b.type) ||
         a.wait.dueAt - b.wait.dueAt,
-    )[0]?.wait;
+    );
+  if (!main || isOfStep(main.object)) return main?.wait;
+  const pod = podOf(main.object);
+  const [, kind = '', name = ''] = pod?.workload.split('/') ?? [];
+  const node = main.type === 'eviction' && pod?.node ? [{ kind: 'Node', name: pod.node }] : [];
+  return { ...main.wait, about: [main.object, { kind, name }, ...node] };
 }
 
 /** For a step that lacks nothing but time. */

@@ -18,6 +18,8 @@ const created = (name: string) => ({ summary: 'created', cause: 'you', effects: 
 const overlay = (weight: string) => ({ overlay: { weight, text: 'overlay' } });
 const wait = { sentence: 'wait' };
 
+const waitOf = (about: object) => ({ sentences: { wait: { ...wait, about: [about] } } });
+
 const present = {
   cluster: {
     pods: ['good', 'bad', 'probed'].map((name) => ({ ...pod(name), uid: name, node: 'a', ready: name !== 'bad' })),
@@ -59,6 +61,11 @@ const CASES: Record<string, [object[], object, string]> = {
   'a hidden fault': [[fails('bad')], { sentences: { symptom: 'symptom', wait } }, 'symptom'],
   'a replay': [[fails('bad')], { told: { summary: 'hop' } }, 'hop'],
   'a countdown': [[fails('bad')], { sentences: { wait } }, 'wait'],
+  "a countdown of the command's Pod": [[fails('bad')], waitOf(pod('bad')), 'wait'],
+  'a countdown of another Pod': [[fails('bad')], waitOf(pod('probed')), 'bad fails'],
+  'a countdown beside a success': [[ready('good')], waitOf(pod('bad')), 'good is ready'],
+  'a countdown after the command is over': [[fails('good')], waitOf(pod('bad')), 'wait'],
+  'the silence of a stopped kubelet': [[down('kubelet/a')], waitOf({ kind: 'Node', name: 'a' }), 'wait'],
   'another command during a countdown': [[created('good')], { sentences: { wait } }, 'created wait'],
   'a refusal during a countdown': [[refused], { sentences: { wait }, gates: { isRefused: true } }, 'refused'],
   'a later request at the gates': [[ready('good')], { gates: { sentence: 'later' } }, 'later'],

@@ -2,6 +2,7 @@
 import type { JourneyView } from '../../../app/contracts/explain/journey.ts';
 import type { Scope } from '../../../app/contracts/explain/scope.ts';
 import type { Sentences } from '../../../app/shared/map/sentences.ts';
+import type { Wait } from '../../../app/shared/map/wait-sentence.ts';
 import { isInScope } from '../../../app/shared/namespaces.ts';
 import { commandWithoutValues } from './command-title.ts';
 import { conclusionOf, type Conclusion, type Present } from './conclusion.ts';
@@ -55,13 +56,15 @@ export function lineOf(input: LineInput): Line {
   const failure = conclusion?.failed ? ofCommand : undefined;
   // A command that set nothing off is not what the cluster waits for, so the line tells both.
   const aside = journey?.beats.every(({ cause }) => cause === 'you') && journey.ghosts.length === 0 && ofCommand?.text;
+  const isWaitBeside = wait && ofCommand && !follows(wait, journey!.beats);
+  const ofWait: Line | undefined = wait && { source: 'wait', text: withAside(wait.sentence, aside || undefined) };
   const byImportance: (Line | false | undefined)[] = [
     !gates?.isRefused && remark(takeover),
     overlay?.weight === 'urgent' && remark(overlay.text),
     gates?.isRefused && (remark(gates.sentence) ?? failure),
     overlay?.weight === 'request' && remark(overlay.text),
     remark(journey && input.scope && filteredOut(journey, input.scope)),
-    wait && { source: 'wait', text: withAside(wait.sentence, aside || undefined) },
+    (!isWaitBeside || ofWait?.text !== wait.sentence) && ofWait,
     overlay?.weight === 'running' && remark(endingOn(overlay.text, conclusion?.remains ? failure : undefined)),
     failure,
     overlay?.weight === 'fault' && remark(overlay.text),
@@ -86,6 +89,15 @@ function filteredOut({ effect, beats }: Pick<JourneyView, 'effect' | 'beats'>, s
     hidden &&
     `You changed ${hidden.kind} ${hidden.name} in the namespace ${hidden.namespace}, but the namespace filter shows only ${scope.namespace}.`
   );
+}
+
+/** A command that went past the API server, such as a cut, may be why a node has fallen silent. */
+function follows({ about }: Wait, beats: JourneyView['beats']): boolean {
+  const touched = beats.flatMap(({ effects, claim }) => [...effects, ...(claim?.of ?? [])]);
+  const isTouched = ({ kind, name }: NonNullable<Wait['about']>[number]): boolean =>
+    (kind === 'Node' && beats.every(({ cause }) => cause !== 'you')) ||
+    touched.some((one) => typeof one !== 'string' && one.kind === kind && one.name === name);
+  return about?.some(isTouched) ?? true;
 }
 
 const remark = (text: string | undefined): Line | undefined => (text ? { source: 'remark', text } : undefined);
