@@ -38,6 +38,15 @@ it('shows what a new cluster lacks, and the system Pods that wait for it', () =>
   expect(sceneOf(waiting).layout.pods.size).toBe(0);
 });
 
+it('never captions a NotReady node with its stopped kube-proxy', () => {
+  const cluster = { ...withPods(), parts: [{ id: 'kube-proxy/control-plane', running: false, now: 'stopped' }] };
+  const captionOf = (one: ClusterSnapshot) => sceneOf(one).items.find(({ id }) => id === 'node/control-plane')?.label;
+  expect(captionOf(cluster)).toContain('kube-proxy is stopped');
+  expect(captionOf(changed(cluster, { ready: false, status: 'NotReady', lack: 'has no Pod network' }))).toBe(
+    'Node control-plane, NotReady, has no Pod network',
+  );
+});
+
 it("shows the control plane's versions during an upgrade", () => {
   const marks = ['kubelet v1.29.0', 'kube-apiserver v1.30.2'];
   expect(cardsOf(sceneOf(changed(withPods(), { marks })))[0]).toContain(marks.join(' '));

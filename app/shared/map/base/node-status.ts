@@ -22,7 +22,7 @@ export function statusOf(node: DrawnNode, sheet: Sheet): NodeStatus {
   const { input, contents } = sheet;
   const { name, status, marks = [] } = node;
   const fault = faultOf(name, sheet);
-  const [cause, ...shorterCauses] = fault ?? stoppedOn(name, sheet);
+  const [cause, ...shorterCauses] = fault ?? stoppedOn(node, sheet);
   const conditions = status.split(',').filter((condition) => condition !== 'Ready');
   const reported = conditions.map((condition) => (condition === 'SchedulingDisabled' ? 'cordoned' : condition));
   const known = contents.waits.get(objectKey({ kind: 'Node', name }))?.[0] ?? reported.join(', ');
@@ -48,14 +48,15 @@ function faultOf(name: string, { contents, input }: Sheet): string[] | undefined
   return peers.length > 0 ? [`cut off from ${peers.join(', ')}`, 'partly cut off'] : undefined;
 }
 
-function stoppedOn(name: string, { input, items, layout, contents }: Sheet): string[] {
+function stoppedOn({ name, ready }: DrawnNode, { input, items, layout, contents }: Sheet): string[] {
   // The components say so themselves.
   if (input.switches && input.overlays.includes('components')) return [];
   const { parts, program } = input.cluster;
   const isInstance = (id: string): boolean => contents.instances.some((one) => one.id === id);
-  const agent = parts.find(
-    ({ id, running, absence }) => id.endsWith(`/${name}`) && !running && !absence && !isInstance(id),
-  );
+  const agent = parts
+    // Beside NotReady it would read as the cause, which it never is.
+    .filter(({ id }) => ready || !id.startsWith('kube-proxy/'))
+    .find(({ id, running, absence }) => id.endsWith(`/${name}`) && !running && !absence && !isInstance(id));
   if (agent?.lacksCri) return ['container runtime runs, but does not answer', 'runtime does not answer'];
   if (agent) return [`${partInfo(agent.id).title} is ${downWord(agent)}`, `${shortTitle(agent.id)} ${downWord(agent)}`];
   // A component that is drawn says so itself.
