@@ -50,6 +50,8 @@ export interface VisitorResult {
   readonly code?: number;
   /** From the client to the last server. Empty if the name did not resolve. */
   readonly connections: readonly ObservedConnection[];
+  /** A visitor's is kept only if the name did not resolve, and only with its connection. */
+  readonly lookup?: NameLookup | undefined;
 }
 
 /** A question to a DNS server. */
@@ -76,7 +78,6 @@ export interface OwnRequest extends VisitorResult {
   readonly host: string;
   /** Undefined until it dials. */
   readonly port?: number;
-  readonly lookup?: NameLookup | undefined;
   /** From its request, if that is plain HTTP. */
   readonly http?: { readonly host: string; readonly path: string };
   /** The program has ended. */

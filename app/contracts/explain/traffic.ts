@@ -90,6 +90,8 @@ export interface VisitFailure {
   readonly label: string;
   /** Only the client saw it fail, so the path ends there and every way onward is in doubt. */
   readonly isUnlocated?: boolean;
+  /** The path is that of the lookup, which never reached DNS. */
+  readonly isOfLookup?: boolean;
   /** What was observed, as a sentence. */
   readonly summary: string;
 }

@@ -1,9 +1,10 @@
-import type { ObservedConnection, VisitorResult } from '../../cluster/visitors.ts';
+import type { ConnectionAttempt, ObservedConnection, VisitorResult } from '../../cluster/visitors.ts';
 import { BALANCER_STATION, DNS_STATION, type VisitFailure } from '../../contracts/explain/traffic.ts';
 import { rulesStation, visitorsStation } from './station-ids.ts';
 import type { Pod, Service, Stored } from '../../contracts/k8s/index.ts';
+import { isReady } from '../objects/pods.ts';
 import { nodeAt, placeOfPod } from '../request/hops.ts';
-import { policyBlocksDns } from '../why/causes/dns.ts';
+import { DNS_SERVICE, policyBlocksDns } from '../why/causes/dns.ts';
 import type { Investigation } from '../why/investigation.ts';
 import { poweredOffNodes, type Client, type Entry } from './entry.ts';
 
@@ -19,6 +20,8 @@ export interface Outcome {
   readonly pod?: Stored<Pod> | undefined;
   /** The node whose Service rules it met last. */
   readonly ruleNode?: string | undefined;
+  /** A lookup that the rules of the client's node led past every DNS server. */
+  readonly strayLookup?: ConnectionAttempt | undefined;
   /** The response's status, if there was one. */
   readonly code?: number | undefined;
   readonly failure?: VisitFailure | undefined;
@@ -31,6 +34,13 @@ export const clientStation = ({ via }: Entry, { node }: Client): string =>
 export function outcomeOf(entry: Entry, client: Client, result: VisitorResult, context: Investigation): Outcome {
   const { connections } = result;
   const path = [clientStation(entry, client)];
+  const strayLookup = connections.length === 0 && strayOf(result, context);
+  if (strayLookup && client.node) {
+    const target = strayLookup.address === strayLookup.dialled ? 'nowhere' : `to ${strayLookup.address}`;
+    const summary = `The rules on ${client.node} send the lookup ${target}, and not to a ready DNS Pod.`;
+    const failure = { label: 'lookup misses DNS', summary, isOfLookup: true };
+    return { entry, client, connections, path: [...path, rulesStation(client.node)], strayLookup, failure };
+  }
   if (entry.looksUpName && connections.length === 0) path.push(DNS_STATION);
   let ruleNode: string | undefined;
   for (const [index, connection] of connections.entries()) {
@@ -51,6 +61,15 @@ export function outcomeOf(entry: Entry, client: Client, result: VisitorResult, c
   if (outcome.pod && connections.at(-1)?.outcome === 'connected' && (result.code ?? 0) >= FIRST_ERROR_CODE)
     path.length = path.indexOf(placeOfPod(outcome.pod)) + 1;
   return { ...outcome, code: result.code, failure: failureOf(outcome, result.code, context) };
+}
+
+function strayOf({ lookup }: VisitorResult, context: Investigation): ConnectionAttempt | undefined {
+  const service = context.objects.get<Service>(DNS_SERVICE);
+  if (!service || !lookup || lookup.connection.dialled !== service.spec?.clusterIP) return undefined;
+  const { address, outcome } = lookup.connection;
+  const servers = context.podsBehind(service).filter(isReady);
+  const isStray = outcome !== 'connected' && !outcome.endsWith('-denied') && servers.length > 0;
+  return isStray && servers.every(({ status }) => status?.podIP !== address) ? lookup.connection : undefined;
 }
 
 function failureOf(outcome: Outcome, code: number | undefined, context: Investigation): VisitFailure | undefined {

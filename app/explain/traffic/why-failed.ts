@@ -2,13 +2,15 @@ import type { ObservedConnection } from '../../cluster/visitors.ts';
 import type { Pod, Service, Stored } from '../../contracts/k8s/index.ts';
 import { OUTSIDE } from '../../shared/network-cuts.ts';
 import { refOf } from '../objects/object-source.ts';
+import { apiDown } from '../why/causes/api-servers.ts';
 import { endpointsProblem } from '../why/causes/backends.ts';
 import { instanceDown } from '../why/causes/components.ts';
-import { nameUnresolved } from '../why/causes/dns.ts';
+import { DNS_SERVICE, nameUnresolved } from '../why/causes/dns.ts';
 import { cutBetween } from '../why/causes/machines.ts';
 import { misrouted } from '../why/causes/misrouted.ts';
 import { policyDenial } from '../why/causes/network-policies.ts';
 import { lossyLink, nodeDown } from '../why/causes/node-down.ts';
+import { outdatedBalancer } from '../why/causes/outdated-balancer.ts';
 import { listeningOn } from '../why/causes/ports.ts';
 import { serviceProblemFrom } from '../why/causes/stale-rules.ts';
 import { about, faultOnly, firstFinding, type Finding } from '../why/finding.ts';
@@ -19,8 +21,8 @@ import { lookupFailed } from '../why/recorded/outage.ts';
 import { named } from '../why/words.ts';
 import { dialledService, type Outcome } from './outcome.ts';
 
-const NO_FAULT_NOW: Finding = {
-  summary: 'Orrery finds no fault on this path now. The cause may have passed.',
+const NOT_KNOWN: Finding = {
+  summary: 'Orrery does not know why this request failed.',
   state: 'unknown',
 };
 
@@ -36,7 +38,7 @@ export function whyFailed(
   const { failure, pod } = outcome;
   if (!failure) return undefined;
   const because = causeOf(outcome, context, recorded && { ...recorded, context });
-  return { summary: failure.summary, object: pod && refOf(pod), because: because ?? NO_FAULT_NOW };
+  return { summary: failure.summary, object: pod && refOf(pod), because: because ?? NOT_KNOWN };
 }
 
 function causeOf(outcome: Outcome, context: Investigation, inquiry: Inquiry | undefined): Finding | undefined {
@@ -45,8 +47,10 @@ function causeOf(outcome: Outcome, context: Investigation, inquiry: Inquiry | un
   const last = connections.at(-1);
   const deleted = entry.service && context.missing(refOf(entry.service));
   if (deleted) return deleted;
+  const dns = context.objects.get<Service>(DNS_SERVICE);
   if (!last)
     return (
+      (outcome.strayLookup && dns && misrouted(dns, outcome.strayLookup, client.node, context)) ??
       (inquiry && lookupFailed(hostname, undefined, inquiry)) ??
       nameUnresolved(hostname, client.pod, context, client.node)
     );
@@ -61,6 +65,9 @@ function causeOf(outcome: Outcome, context: Investigation, inquiry: Inquiry | un
   // A proxy sends straight to a Pod, past the rules that the request met earlier.
   const node = last.ruleNode ?? (connections.length === 1 ? ruleNode : undefined);
   const cause =
+    (entry.via === 'balancer' && entry.service && !last.ruleNode
+      ? outdatedBalancer(entry.service, context)
+      : undefined) ??
     firstFinding(services, (service) => misrouted(service, last, node, context)) ??
     (inquiry && recordedCause(last, code, services, inquiry));
   if (cause) return cause;
@@ -77,7 +84,21 @@ function causeOf(outcome: Outcome, context: Investigation, inquiry: Inquiry | un
     );
   }
   // The path of a rehearsal worked before, so a fault that its history does not show is not the cause.
-  return inquiry ? undefined : lastingFault(outcome, last, pod, context);
+  if (inquiry) return undefined;
+  return firstFinding([lastingFault(outcome, last, pod, context), deadEnd(outcome, last, context)], (one) => one);
+}
+
+/** Why a request was sent to where there is nothing, although the objects show no fault. */
+function deadEnd({ entry }: Outcome, last: ObservedConnection, context: Investigation): Finding | undefined {
+  const { outcome, ruleNode, pod, dialled } = last;
+  if (outcome !== 'no-host' && outcome !== 'no-endpoints') return undefined;
+  if (ruleNode) {
+    const summary = `The rules on ${ruleNode} lead to no running Pod, and nothing can update them or start one.`;
+    const because = apiDown(context);
+    return because ? { summary, because } : nodeDown(pod?.spec?.nodeName, context);
+  }
+  if (pod || entry.via !== 'direct' || entry.service || !context.objects.knows('Service')) return undefined;
+  return { summary: `No Service has the address ${dialled}, so no rule leads from it to a Pod.` };
 }
 
 /** The Services through which the last connection went, or to which a proxy should have passed it on. */

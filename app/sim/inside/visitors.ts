@@ -39,10 +39,12 @@ export function simVisitors(current: () => SimCluster, onPodRequest: Event<PodRe
       const sim = current();
       const place = await placeOfOrigin(sim, request.origin);
       const capture = new Capture();
-      const code = await statusOf(sim, place, request, capture);
+      const ofLookup = new Capture();
+      const code = await statusOf(sim, place, request, capture, ofLookup);
       const pods = sim.apiServer.cache.list('pods') as readonly Stored<Pod>[];
       const connections = withPods(capture.attempts, pods);
-      return code === undefined ? { connections } : { code, connections };
+      const [connection] = connections.length === 0 ? ofLookup.attempts : [];
+      return { connections, ...(code !== undefined && { code }), ...(connection && { lookup: { connection } }) };
     },
   };
 }
@@ -69,6 +71,7 @@ async function statusOf(
   { namespace, resolver }: Place,
   request: VisitorRequest,
   capture: Capture,
+  ofLookup: Capture,
 ): Promise<number | undefined> {
   const url = new URL(request.url);
   const leave = new AbortController();
@@ -76,8 +79,10 @@ async function statusOf(
   const deadline = clock.schedule(REQUEST_TIMEOUT_MS, () => leave.abort());
 
   async function exchange(): Promise<number> {
+    const dial: typeof namespace.dial = (host, port, signal, protocol) =>
+      namespace.dial(host, port, signal, protocol, ofLookup);
     const address =
-      request.address ?? (resolver ? await resolveBy(namespace, clock, resolver, url.hostname) : url.hostname);
+      request.address ?? (resolver ? await resolveBy({ dial }, clock, resolver, url.hostname) : url.hostname);
     leave.signal.throwIfAborted();
     const connecting = clock.schedule(CONNECT_TIMEOUT_MS, () => leave.abort());
     const connection = await namespace

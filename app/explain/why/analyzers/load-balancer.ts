@@ -2,6 +2,7 @@ import type { Service, Stored } from '../../../contracts/k8s/index.ts';
 import { kubectl } from '../../../shared/kubectl.ts';
 import { refOf } from '../../objects/object-source.ts';
 import { cloudAccount, controllerDown } from '../causes/components.ts';
+import { outdatedBalancer } from '../causes/outdated-balancer.ts';
 import { portForwardTo } from '../causes/way-in.ts';
 import { about, resultOf, type Analyzer, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
@@ -10,7 +11,8 @@ import { counted, named } from '../words.ts';
 export const loadBalancerAnalyzer: Analyzer<Service> = {
   kinds: ['Service'],
   analyze(service, context) {
-    if (service.spec?.type !== 'LoadBalancer' || service.status?.loadBalancer?.ingress?.length) return undefined;
+    if (service.spec?.type !== 'LoadBalancer') return undefined;
+    if (service.status?.loadBalancer?.ingress?.length) return outdatedBalancer(service, context);
     return resultOf(notProvisioned(service, context), service, `The external IP of ${named(service)} is pending.`);
   },
 };

@@ -3,7 +3,7 @@ import { DialError, type NetworkNamespace } from '../network.ts';
 
 /** One datagram and its answer. Rejects with {@link DialError} when none comes in time or the port is closed. */
 export async function exchange(
-  network: NetworkNamespace,
+  network: Pick<NetworkNamespace, 'dial'>,
   clock: Clock,
   host: string,
   port: number,

@@ -39,7 +39,7 @@ let lastId = 0;
 
 /** One question to one server. Rejects with {@link DialError} when there is no answer. */
 export async function ask(
-  network: NetworkNamespace,
+  network: Pick<NetworkNamespace, 'dial'>,
   clock: Clock,
   server: { host: string; port?: number },
   question: { name: string; type: RecordType },
@@ -53,7 +53,7 @@ export async function ask(
 
 /** A resolver with a configuration of its own, for those who have no files. */
 export async function resolveBy(
-  network: NetworkNamespace,
+  network: Pick<NetworkNamespace, 'dial'>,
   clock: Clock,
   config: ResolverConfig,
   name: string,
@@ -68,7 +68,7 @@ export async function resolveBy(
 
 /** Addresses of a name as getaddrinfo(3) finds them: /etc/hosts, then the servers. Rejects with ENOTFOUND. */
 export async function resolveName(
-  network: NetworkNamespace,
+  network: Pick<NetworkNamespace, 'dial'>,
   clock: Clock,
   files: { hosts: string; resolvConf: string },
   name: string,
@@ -78,7 +78,7 @@ export async function resolveName(
 
 /** The same with the name that the answer is about: where a search list helped, it is longer. */
 export async function lookUp(
-  network: NetworkNamespace,
+  network: Pick<NetworkNamespace, 'dial'>,
   clock: Clock,
   files: { hosts: string; resolvConf: string },
   name: string,
@@ -106,7 +106,7 @@ export function fromHosts(hosts: string, name: string): string[] {
 }
 
 async function tryServers(
-  network: NetworkNamespace,
+  network: Pick<NetworkNamespace, 'dial'>,
   clock: Clock,
   config: ResolverConfig,
   name: string,

@@ -93,3 +93,9 @@ it('takes its example from a Pod that is still there', () => {
   const visits = [visit(7, { ...REFUSED, summary: 'A gone Pod refuses.' }), visit(0, REFUSED)];
   expect(captionOf(viewOf(shop(2), visits))).toContain(REFUSED.summary);
 });
+
+it('tells the failure of the request that was sent last, although an earlier one timed out later', () => {
+  const timeout = { ...visit(0, { label: 'no answer', summary: 'Packets are lost.' }), turn: 1 };
+  const visits = [{ ...visit(7, REFUSED), turn: 5 }, timeout];
+  expect(captionOf(viewOf(shop(2), visits))).toContain(REFUSED.summary);
+});

@@ -34,9 +34,7 @@ function results({ map, visits, versions, responseMs, hanging = 0 }: TrafficView
     const current = visits.filter(({ failure, isBeforeRepair }) => failure && !isBeforeRepair);
     if (current.length === 0) return waiting ? `${share} failed. ${waiting}` : `${share} failed before the repair.`;
     const recent = visits.slice(-RECOVERED_AFTER).filter((visit) => current.includes(visit));
-    // A Pod that has left the map is a poor example.
-    const drawn = recent.filter(({ path }) => map?.stations.some(({ id }) => id === path.at(-1)));
-    return `${share} failed. ${exampleOf([drawn, recent].find(({ length }) => length > 0) ?? current)}`;
+    return `${share} failed. ${exampleOf(inOrderSent(recent.length > 0 ? recent : current), map)}`;
   }
   if (waiting) return `${waiting} A request counts as failed when it times out.`;
   const answered = `${last} ${visits.length === 1 ? 'was' : 'were'} answered`;
@@ -74,12 +72,16 @@ function isOutageEnding(ended: readonly Visit[]): boolean {
   return wasTotal && answered > 0 && answered < RECOVERED_FROM_OUTAGE_AFTER;
 }
 
-/** Of failures that differ only in their Pod or node, always the same one, so that the sentence stands still. */
-function exampleOf(visits: readonly Visit[]): string {
-  const failures = visits.flatMap(({ failure }) => failure ?? []);
-  const alike = failures.filter(({ label }) => label === failures.at(-1)!.label);
-  const [first, ...others] = [...new Set(alike.map(({ summary }) => summary))].sort();
-  return others.length > 0 || alike.length < failures.length ? `For example: ${first}` : first!;
+/**
+ * The kind of failure that the request sent last has met, because a timeout ends after its cause may have changed. Of
+ * failures that differ only in their Pod or node, it is always the same one, so that the sentence stands still.
+ */
+function exampleOf(failed: readonly Pick<Visit, 'path' | 'failure'>[], map: TrafficView['map']): string {
+  const alike = failed.filter(({ failure }) => failure!.label === failed.at(-1)!.failure!.label);
+  // A Pod that has left the map is a poor example.
+  const drawn = alike.filter(({ path }) => map?.stations.some(({ id }) => id === path.at(-1)));
+  const [first, ...others] = [...new Set((drawn.length > 0 ? drawn : alike).map((one) => one.failure!.summary))].sort();
+  return others.length > 0 || alike.length < failed.length ? `For example: ${first}` : first!;
 }
 
 /** For the one request of the Request tool. */

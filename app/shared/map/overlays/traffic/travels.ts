@@ -78,7 +78,7 @@ function asFarAsSent(travel: Travel): Travel {
 /** A request that got beyond DNS was preceded by a lookup that succeeded. */
 function withLookup(travel: Travel): Travel[] {
   const [client = '', next] = travel.path;
-  return next === DNS_STATION || travel.failure?.isUnlocated
+  return next === DNS_STATION || travel.failure?.isUnlocated || travel.failure?.isOfLookup
     ? [travel]
     : [{ ...travel, path: [client, DNS_STATION], failure: undefined }, travel];
 }
