@@ -4,12 +4,12 @@ import { readYaml } from '../base/yaml/read-yaml.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Diagnosis, DiagnosisCause, Problem } from '../contracts/explain/diagnosis.ts';
 import { kindWord, namespaceFlag } from '../shared/kubectl.ts';
+import { groupedByCause } from '../shared/problem-groups.ts';
 import type { ObjectRef } from '../contracts/explain/object-ref.ts';
 import type { Explanations } from '../explain/explanations.ts';
 import { findKind } from '../explain/objects/kinds.ts';
 import { apiDown } from '../explain/why/causes/api-servers.ts';
 import { adminLockedOut } from '../explain/why/causes/lost-data.ts';
-import { balancedServers } from '../explain/why/causes/machines.ts';
 import { rootOf } from '../explain/why/finding.ts';
 import type { LabCommand, LabContext } from './command.ts';
 import { parseFlags } from './flags.ts';
@@ -21,7 +21,7 @@ export const whyCommand: LabCommand = {
   section: 'understand',
   usage: [
     'lab why KIND/NAME [-n NAMESPACE] [--json]  Explain why an object is unhealthy',
-    'lab why                            List the unhealthy objects',
+    'lab why                            List the unhealthy objects by root cause',
   ],
   assistance: 'diagnosis',
   run: explain,
@@ -37,11 +37,11 @@ async function explain(args: readonly string[], { explanations, gate }: LabConte
   if (positionals.length === 0) {
     const problems = await why.problemsWithLogs(namespace || undefined);
     const context = why.lastKnown();
-    // Orrery's own watches may outlast the load balancer or the quorum.
+    // Orrery's own watches may outlast the load balancer or etcd.
     const down = apiDown(context);
     const isLockedOut = !down && adminLockedOut(context) !== undefined;
     const { isStale, refusal } = explanations.objects;
-    if (isStale || isLockedOut || (balancedServers(context).length > 0 && down)) {
+    if (isStale || isLockedOut || down) {
       // An error counts as no hint, so it may give none.
       const outage = hint ? undefined : why.outage(context);
       const root = outage && rootOf(outage);
@@ -93,11 +93,15 @@ async function defaultNamespace({ kubeconfigPath }: Cluster): Promise<string> {
 }
 
 function formatProblems(problems: readonly Problem[]): string {
-  const entries = problems.map(
-    ({ object: { kind, name, namespace }, summary }) =>
-      `${summary}\n  lab why ${kindWord(kind)}/${name}${namespaceFlag(namespace)}`,
-  );
-  return entries.join('\n') || 'No unhealthy nodes, workloads, Services, routes or claims found.';
+  const linesOf = ({ object: { kind, name, namespace }, summary }: Problem): string[] => [
+    summary,
+    `  lab why ${kindWord(kind)}/${name}${namespaceFlag(namespace)}`,
+  ];
+  const sections = groupedByCause(problems).map((group) => {
+    const lines = group.problems.flatMap(linesOf);
+    return (group.cause ? [`Root cause: ${group.cause}`, ...lines.map((line) => `  ${line}`)] : lines).join('\n');
+  });
+  return sections.join('\n\n') || 'No unhealthy nodes, workloads, Services, routes or claims found.';
 }
 
 export function formatCauses(causes: readonly DiagnosisCause[], lastLabel: string): string {

@@ -21,6 +21,7 @@
     <DropdownMenu.Content class="ui-popup" {align} sideOffset={4} collisionPadding={8} preventScroll={false}>
       {#each items as item, index (index)}
         {#if item.separated}<DropdownMenu.Separator class="ui-separator" />{/if}
+        {#if item.heading}<div class="ui-menu-heading" role="presentation">{item.heading}</div>{/if}
         <DropdownMenu.Item
           class={['ui-option', { danger: item.danger }]}
           disabled={item.disabled ?? false}

@@ -5,4 +5,6 @@ export interface MenuItem {
   readonly danger?: boolean;
   /** Draws a line above the item. */
   readonly separated?: boolean;
+  /** Text above the item, for it and those that follow. */
+  readonly heading?: string | undefined;
 }

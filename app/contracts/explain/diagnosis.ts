@@ -26,10 +26,12 @@ export interface Diagnosis {
   readonly isStale?: boolean;
 }
 
-/** An unhealthy object with its symptom. It never gives the cause away. */
+/** An unhealthy object with its symptom. In a list, those with the same cause stand together. */
 export interface Problem {
   readonly object: ObjectRef;
   readonly summary: string;
+  /** The root cause, if one is known. */
+  readonly cause?: DiagnosisCause;
 }
 
 /** `hint`: asking counts as a hint, as in a drill. `off`: as in an exam. */

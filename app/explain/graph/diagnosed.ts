@@ -14,7 +14,7 @@ import { plainText } from '../why/why.ts';
 /** What Why knows and an object's own status does not say. */
 export interface Diagnosed {
   /** As the title bar counts them. */
-  readonly problems: readonly (Problem & { readonly cause?: string })[];
+  readonly problems: readonly (Omit<Problem, 'cause'> & { readonly cause?: string })[];
   /** Traffic that NetworkPolicies stop. Without `to`: to all of a Service's Pods. */
   readonly blocked: readonly { readonly from: ObjectRef; readonly to?: ObjectRef }[];
 }

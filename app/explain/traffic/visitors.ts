@@ -260,7 +260,13 @@ export class Visitors implements Disposable {
   #investigation(): Investigation {
     const cluster = this.#cluster;
     const { objects } = this.#sources;
-    return new Investigation({ cluster, objects, analyzers: ANALYZERS, now: clusterTime(cluster), log: () => [] });
+    return new Investigation({
+      cluster,
+      objects,
+      analyzers: ANALYZERS,
+      now: clusterTime(cluster),
+      log: () => undefined,
+    });
   }
 }
 

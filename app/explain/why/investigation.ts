@@ -22,8 +22,8 @@ export interface InvestigationOptions {
   readonly analyzers: readonly Analyzer[];
   /** On the cluster's clock. */
   readonly now: number;
-  /** The last lines of a log; none if it has not been read. */
-  readonly log: (query: LogQuery) => readonly string[];
+  /** The last lines of a log; undefined if it has not been read. */
+  readonly log: (query: LogQuery) => readonly string[] | undefined;
   /** Absent: nothing is read. */
   readonly lookUp?: LookUp | undefined;
   /** For `lookUp`: an object of a kind that is not watched. */
@@ -35,7 +35,7 @@ export interface InvestigationOptions {
 /** What analyzers see of a cluster at one moment. Each object is analyzed once. */
 export class Investigation extends ObjectIndex {
   readonly cluster: InvestigationOptions['cluster'];
-  readonly log: InvestigationOptions['log'];
+  readonly logIfRead: InvestigationOptions['log'];
   readonly lookUp: LookUp;
   readonly read: NonNullable<InvestigationOptions['read']>;
   readonly versions: NonNullable<InvestigationOptions['versions']>;
@@ -64,7 +64,7 @@ export class Investigation extends ObjectIndex {
   }: InvestigationOptions) {
     super(objects);
     this.cluster = cluster;
-    this.log = log;
+    this.logIfRead = log;
     this.lookUp = lookUp;
     this.read = read ?? (() => Promise.resolve(undefined));
     this.versions = versions ?? (() => []);
@@ -75,6 +75,9 @@ export class Investigation extends ObjectIndex {
     this.components = cluster.capability('components')?.list() ?? [];
     this.stoppedComponents = new Set(this.components.filter(({ running }) => !running).map(({ id }) => id));
   }
+
+  /** No lines prove nothing: the log may not have been read. */
+  readonly log = (query: LogQuery): readonly string[] => this.logIfRead(query) ?? [];
 
   get machines(): readonly MachineView[] {
     return (this.#machines ??= this.cluster.capability('machines')?.list() ?? []);

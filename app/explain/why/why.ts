@@ -4,6 +4,7 @@ import type { Diagnosis, DiagnosisCause, Problem } from '../../contracts/explain
 import type { LogQuery } from '../../contracts/explain/object-details.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import type { KubeObject } from '../../contracts/k8s/index.ts';
+import { groupedByCause } from '../../shared/problem-groups.ts';
 import { readLog } from '../objects/logs.ts';
 import type { ObjectCache } from '../objects/object-cache.ts';
 import { refOf } from '../objects/object-source.ts';
@@ -100,7 +101,13 @@ export class Why {
 
   /** The unhealthy objects. Sends no request while the cache is current, so the window can poll it. */
   async problems(): Promise<Problem[]> {
-    return listProblems(await this.investigation()).map(problemOf);
+    const context = await this.investigation();
+    const outage = apiDown(context);
+    const node = apiServerNode(context);
+    if (!outage || !node) return byCause(listProblems(context).map(problemOf));
+    // The objects are as they were when the outage began, and their faults may have been repaired since.
+    const object = { apiVersion: 'v1', kind: 'Node', name: node };
+    return [{ object, summary: 'The current state of the objects cannot be read.', cause: causeOf(rootOf(outage)) }];
   }
 
   /** Also finds what shows only in logs, by reading those of one Pod of each workload. */
@@ -112,7 +119,7 @@ export class Why {
       const key = `${metadata?.ownerReferences?.[0]?.uid ?? metadata?.uid}/${query.container}`;
       const isWanted = namespace !== undefined || query.pod.namespace !== 'kube-system';
       if (isWanted && !samples.has(key)) samples.set(key, query);
-      return [];
+      return undefined;
     }, lookUps.get);
     listProblems(first, namespace);
     await lookUps.read();
@@ -120,21 +127,21 @@ export class Why {
     const logs = new Map(
       await Promise.all(reads.map(async (query) => [keyOf(query), await this.#logLines(query)] as const)),
     );
-    const context = await this.investigation((query) => logs.get(keyOf(query)) ?? [], lookUps.get);
+    const context = await this.investigation((query) => logs.get(keyOf(query)), lookUps.get);
     const members = [...(namespace === undefined ? leftoverMembers(context) : [])];
     return [
       ...members.map(([name, { summary }]) => ({ object: { apiVersion: 'v1', kind: 'Node', name }, summary })),
-      ...listProblems(context, namespace).map(problemOf),
+      ...byCause(listProblems(context, namespace).map(problemOf)),
     ];
   }
 
-  async investigation(log?: Investigation['log'], lookUp?: LookUp): Promise<Investigation> {
+  async investigation(log?: Investigation['logIfRead'], lookUp?: LookUp): Promise<Investigation> {
     await this.#sources.objects.sync();
     return this.lastKnown(log, lookUp);
   }
 
   /** Without waiting for the API server. */
-  lastKnown(log: Investigation['log'] = () => [], lookUp?: LookUp): Investigation {
+  lastKnown(log: Investigation['logIfRead'] = () => undefined, lookUp?: LookUp): Investigation {
     const cluster = this.#cluster;
     const { objects, versions } = this.#sources;
     // What the window polls reads nothing but the cache.
@@ -147,13 +154,13 @@ export class Why {
     question: (context: Investigation) => Finding | undefined,
     lookUps = new LookUps(),
   ): Promise<Finding | undefined> {
-    const logs = new Map<string, readonly string[]>();
+    const logs = new Map<string, readonly string[] | undefined>();
     for (let round = 0; ; round++) {
       const wanted = new Map<string, LogQuery>();
       const context = await this.investigation((query) => {
         const key = keyOf(query);
         if (!logs.has(key)) wanted.set(key, query);
-        return logs.get(key) ?? [];
+        return logs.get(key);
       }, lookUps.get);
       const finding = question(context);
       const inChain = [...wanted].filter(([, { pod }]) =>
@@ -168,10 +175,9 @@ export class Why {
     }
   }
 
-  async #logLines(query: LogQuery): Promise<string[]> {
+  async #logLines(query: LogQuery): Promise<string[] | undefined> {
     // A log that cannot be read only makes the diagnosis less specific.
-    const text = await readLog(this.#cluster.client, query, LOG_LINES).catch(() => '');
-    return logLinesOf(text);
+    return readLog(this.#cluster.client, query, LOG_LINES).then(logLinesOf, () => undefined);
   }
 
   #report(finding: Finding, context: Investigation): Diagnosis {
@@ -218,9 +224,14 @@ function outdated(ref: ObjectRef, verb: 'read' | 'stored', because: Finding, con
 const keyOf = ({ pod, container, previous }: LogQuery): string =>
   `${pod.namespace}/${pod.name}/${container}/${previous}`;
 
-function problemOf([object, { summary }]: readonly [KubeObject, Finding]): Problem {
-  return { object: refOf(object), summary: plainText(summary) };
+function problemOf([object, finding]: readonly [KubeObject, Finding]): Problem {
+  const root = rootOf(finding);
+  const cause = root !== finding && !root.state && causeOf({ ...root, evidence: [] });
+  return { object: refOf(object), summary: plainText(finding.summary), ...(cause && { cause }) };
 }
+
+const byCause = (problems: readonly Problem[]): Problem[] =>
+  groupedByCause(problems).flatMap((group) => group.problems);
 
 const UNREACHABLE: Finding = {
   summary: 'The API server does not answer, and Orrery does not know why.',

@@ -1,6 +1,7 @@
 <script lang="ts">
   import CircleAlert from '@lucide/svelte/icons/circle-alert';
   import { isSystemNamespace } from '../../../app/shared/namespaces.ts';
+  import { groupedByCause } from '../../../app/shared/problem-groups.ts';
   import { bridge } from '../../bridge/bridge.ts';
   import Menu from '../../ui/Menu.svelte';
   import { live } from '../../state/live.svelte.ts';
@@ -23,10 +24,20 @@
   const label = $derived(
     `${problems.length} unhealthy object${problems.length === 1 ? '' : 's'}${inSystem > 0 ? ` (${inSystem} system)` : ''}`,
   );
+  const groups = $derived(
+    stage.step.heldBack.includes('explanations') ? [{ cause: undefined, problems }] : groupedByCause(problems),
+  );
   const items = $derived(
-    problems
-      .slice(0, MAX_ITEMS)
-      .map(({ object, summary }) => ({ label: summary, run: () => stage.inspector.explain(object) })),
+    groups
+      .flatMap((group, position) =>
+        group.problems.map(({ object, summary }, index) => ({
+          label: summary,
+          heading: index === 0 && group.cause ? `Root cause: ${group.cause}` : undefined,
+          separated: index === 0 && position > 0,
+          run: () => stage.inspector.explain(object),
+        })),
+      )
+      .slice(0, MAX_ITEMS),
   );
 </script>
 

@@ -1,11 +1,11 @@
 import type { KubeObject, Pod, Stored } from '../../../contracts/k8s/index.ts';
 import { isReady } from '../../objects/pods.ts';
 import { certificateExpired } from '../causes/api-servers.ts';
-import { componentDown, ELECTED, serverDown } from '../causes/components.ts';
+import { componentDown, componentPods, ELECTED, serverDown } from '../causes/components.ts';
 import { inMinority } from '../causes/etcd.ts';
-import { balancedServers } from '../causes/machines.ts';
+import { apiServerNode, balancedServers } from '../causes/machines.ts';
 import { nodeDown } from '../causes/node-down.ts';
-import { firstFinding, resultOf, type Analyzer, type Finding } from '../finding.ts';
+import { faultOnly, firstFinding, resultOf, type Analyzer, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { named } from '../words.ts';
 
@@ -19,14 +19,23 @@ export const controlPlaneNodeAnalyzer: Analyzer = {
   kinds: ['Node'],
   analyze(object, context) {
     const node = object.metadata.name;
-    if (!balancedServers(context).includes(node) || nodeDown(node, context)) return undefined;
-    const because =
-      serverDown(node, context) ??
-      certificateExpired(node, context) ??
-      firstFinding(ELECTED, (name) => componentDown(`${name}/${node}`, context));
+    const isOneOfSeveral = balancedServers(context).includes(node);
+    if (!(isOneOfSeveral || node === apiServerNode(context)) || nodeDown(node, context)) return undefined;
+    const because = isOneOfSeveral
+      ? (serverDown(node, context) ??
+        certificateExpired(node, context) ??
+        firstFinding(ELECTED, (name) => componentDown(`${name}/${node}`, context)))
+      : firstFinding([...ELECTED, 'cloud-controller-manager'], (name) => downUnreported(name, context));
     return resultOf(because, object, `A control plane component on ${node} is not doing its work.`);
   },
 };
+
+/** A component whose manifest is gone has no Pod that could show its fault. */
+function downUnreported(name: string, context: Investigation): Finding | undefined {
+  const down = componentDown(name, context);
+  if (!down || down.component === 'program') return undefined;
+  return componentPods(name, undefined, context).some((pod) => faultOnly(context.diagnose(pod))) ? undefined : down;
+}
 
 function instanceOf(pod: KubeObject): { component: string; node: string } | undefined {
   const { metadata, spec } = pod as Pod;

@@ -38,7 +38,8 @@ export function crashCause(
   const killer = killedBySeccomp(pod, container, end.exitCode) ?? killingProbe(pod, container, end.exitCode, context);
   if (killer) return killer;
   const previous = status.state?.running !== undefined;
-  const lines = context.log({ pod: refOf(pod), container: name, previous });
+  const read = context.logIfRead({ pod: refOf(pod), container: name, previous });
+  const lines = read ?? [];
   const details = {
     evidence: [lastState, ...lines.slice(-3)],
     // While the container is terminated, --previous names the run before it, whose log is already deleted.
@@ -82,12 +83,16 @@ export function crashCause(
     return withWaitingHook(logged, pod, context);
   }
   const command = [...(container.command ?? []), ...(container.args ?? [])].join(' ');
-  const silent = about(pod, `${exit}, and no log says why.${splitScript}${caveat}`, {
-    ...details,
-    // A command in the manifest is there to be read. The image's own is not.
-    state: command ? undefined : 'unknown',
-    evidence: [lastState, command && `Command: ${command}`],
-  });
+  const silent = about(
+    pod,
+    `${exit}${read ? ', and no log says why' : '. Its log may say why'}.${splitScript}${caveat}`,
+    {
+      ...details,
+      // A command in the manifest is there to be read. The image's own is not.
+      state: command ? undefined : 'unknown',
+      evidence: [lastState, command && `Command: ${command}`],
+    },
+  );
   return withWaitingHook(silent, pod, context);
 }
 
