@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { RealClock, SeededRandom, type Clock } from '../../base/clock/index.ts';
 import { accessTo } from '../../cluster/access.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
+import type { Cluster, ClusterShape } from '../../cluster/cluster.ts';
 import type { SolutionLine, Step, StepView } from '../../contracts/lab/index.ts';
 import { Explanations } from '../../explain/explanations.ts';
 import { rightAnswers } from '../../grading/checks/answer.ts';
@@ -139,6 +139,12 @@ export class Bench {
     const { setup } = await this.run.start();
     if (setup.state === 'failed' || setup.state === 'elsewhere') throw new Error(`set-up failed: ${setup.message}`);
     return this.run;
+  }
+
+  /** A fresh, settled cluster with nothing open on it. */
+  async openCluster(shape: ClusterShape): Promise<void> {
+    await this.#clear(shape);
+    this.#open = undefined;
   }
 
   /** The task on a fresh, settled cluster. */

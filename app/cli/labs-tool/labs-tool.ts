@@ -43,6 +43,7 @@ import { whyIsRight } from './why-proof.ts';
 import { SituationLibrary } from '../../practice/what-if/situation-library.ts';
 import { situationJobs } from './what-if/situation-jobs.ts';
 import { situationTextJobs } from './what-if/situation-proofs.ts';
+import { sweepJobs } from './sweep/sweep-jobs.ts';
 import { hostJobs } from './host-proof.ts';
 
 const USAGE = `npm run labs -- check [CHAPTER|TASK|REP...] prove every chapter, task and rep, or the named ones
@@ -55,6 +56,7 @@ const USAGE = `npm run labs -- check [CHAPTER|TASK|REP...] prove every chapter, 
                   --exam-conditions         only that the tasks' solutions pass when typed on their host
                   --text                    only the proofs that need no cluster
                   --why                     only that Why finds each fault and raises no false alarm
+                  --sweep N                 only that nothing false is said of N combinations of faults, which --seed draws
                   --step ID                 only the faults, alternative and wrong solutions of one step, drill or incident
                   --changed COMMIT          every solution, all routes of what differs from that commit, and a tenth of the others
                   --match PATTERN           only the proofs whose title matches this regular expression
@@ -78,6 +80,7 @@ npm run labs -- try CHAPTER|TASK|REP        open its cluster and a shell in this
 
 const OPTIONS = {
   kind: { type: 'string' },
+  sweep: { type: 'string' },
   step: { type: 'string' },
   folder: { type: 'string' },
   jobs: { type: 'string' },
@@ -326,12 +329,20 @@ function whatIfJobs(library: SituationLibrary, names: readonly string[], { kind,
   return [...situationTextJobs(ids, library, scanChapters(labs).chapters), ...played];
 }
 
+function combinationsOf({ sweep = '', kind }: Flags): number {
+  if (kind !== undefined) throw new Error('--kind does not apply to the sweep');
+  if (!/^\d{1,5}$/.test(sweep)) throw new Error('--sweep takes a whole number');
+  return Number(sweep);
+}
+
 async function check(allNames: readonly string[], flags: Flags): Promise<void> {
   const challengeNames = allNames.filter((name) => CHALLENGE_IDS.some((id) => workspaceIdOf(id) === name));
   const situations = new SituationLibrary(labs);
   const situationNames = allNames.filter((name) => flags.folder === undefined && situations.has(name));
   const names = allNames.filter((name) => !challengeNames.includes(name) && !situationNames.includes(name));
-  const leavesCourseOut = names.length === 0 && (flags.challenges || flags['what-if'] || allNames.length > 0);
+  const hasSweep = flags.sweep !== undefined;
+  const leavesCourseOut =
+    names.length === 0 && (hasSweep || flags.challenges || flags['what-if'] || allNames.length > 0);
   const isEverything = allNames.length === 0 && Object.keys(flags).every((flag) => GENERAL_FLAGS.includes(flag));
   const hasChallenges = flags.challenges || challengeNames.length > 0 || isEverything;
   const hasSituations = flags['what-if'] || situationNames.length > 0 || isEverything;
@@ -339,6 +350,7 @@ async function check(allNames: readonly string[], flags: Flags): Promise<void> {
     ...(leavesCourseOut ? [] : courseJobs(names, flags)),
     ...(hasSituations ? whatIfJobs(situations, situationNames, flags) : []),
     ...(hasChallenges ? buildJobs(challengeNames, flags) : []),
+    ...(hasSweep ? sweepJobs(seedOf(flags), combinationsOf(flags), situations) : []),
   ].filter(({ title }) => new RegExp(flags.match ?? '').test(title));
   if (flags.match && jobs.length === 0) throw new Error(`no proof's title matches ${flags.match}`);
   const change = flags.changed === undefined ? undefined : changeSince(folderOf(flags), flags.changed);

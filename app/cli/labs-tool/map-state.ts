@@ -36,13 +36,17 @@ export async function mapStateAt(
     isLive: true,
     preview: reached.flatMap(({ visitors }) => visitors || []).at(-1),
   };
+  return mapStateFor(query, { heldBack, enlarges, switches, taught: taught.length > 0 ? taught : undefined }, bench);
+}
+
+export async function mapStateFor(
+  query: MapQuery,
+  known: Pick<MapState, 'heldBack' | 'enlarges' | 'switches' | 'taught'>,
+  bench: Bench,
+): Promise<MapState> {
   const { objects } = await bench.explanations.why.investigation();
   const cluster = { ...snapshotOf(bench.cluster, new PastObjects(objects.all()).cluster()), version: '', revision: 0 };
-  return mapStateOf(
-    query,
-    { cluster, heldBack, enlarges, switches, taught: taught.length > 0 ? taught : undefined },
-    await answersTo(query, bench),
-  );
+  return mapStateOf(query, { ...known, cluster }, await answersTo(query, bench));
 }
 
 async function answersTo(query: MapQuery, { labContext, clock }: Bench): Promise<unknown[]> {

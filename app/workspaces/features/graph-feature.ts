@@ -3,13 +3,13 @@ import type { GraphView } from '../../contracts/explain/graph.ts';
 import { blockedTraffic, problemsWithCauses, type Diagnosed } from '../../explain/graph/diagnosed.ts';
 import { buildGraph } from '../../explain/graph/graph.ts';
 import { CommandSelector, matchesOfObject } from '../../explain/graph/selector-use.ts';
-import type { FeatureFactory } from './feature.ts';
+import type { MapFeatureFactory } from './feature.ts';
 
 /** Diagnosing every object costs more than building the graph, and its result can change without any object. */
 const DIAGNOSIS_KEPT_MS = 1_000;
 
 /** Serves the Objects view. The graph is built only while the window asks for it, and only after a change. */
-export const graphFeature: FeatureFactory = ({ cluster, explanations, gate, clock }) => {
+export const graphFeature: MapFeatureFactory = ({ cluster, explanations, gate, clock }) => {
   // The caches of two clusters can be at the same version.
   const instance = randomUUID();
   const commandSelector = new CommandSelector(cluster.capability('trace'));

@@ -1,0 +1,140 @@
+// Holds the speakers' statements against what was injected and what became of real requests. It asks no speaker's code.
+import type { DiagnosisCause, FaultMark } from '../../../contracts/explain/diagnosis.ts';
+import { DNS_STATION } from '../../../contracts/explain/traffic.ts';
+import type { Words } from '../../../shared/inside-node/words.ts';
+import type { Fault } from './faults.ts';
+import type { Answers, Route } from './requests.ts';
+import type { Statements } from './speakers.ts';
+
+export interface Truth {
+  readonly faults: readonly Omit<Fault, 'lines'>[];
+  /** What an ordinary action has asked for, such as a cordon. */
+  readonly intended: RegExp | undefined;
+  readonly route: Route;
+  /** Of requests before and after the speakers were asked. */
+  readonly answers: readonly Answers[];
+  /** The faults have had time to take effect, and the cluster to react. */
+  readonly isSettled: boolean;
+}
+
+type Rule = (said: Statements, truth: Truth) => Iterable<string>;
+
+const identityOf = ({ component = '', object, summary }: DiagnosisCause): string =>
+  `${component}|${object ? `${object.kind}/${object.name}` : ''}|${summary}`;
+const told = (causes: readonly DiagnosisCause[]): string => causes.map(({ summary }) => summary).join(' ← ');
+
+const isInjected = (cause: DiagnosisCause, { faults, intended }: Truth): boolean =>
+  [intended, ...faults.map(({ blames }) => blames)].some((pattern) => pattern?.test(identityOf(cause)));
+const keepFailing = ({ answers }: Truth): boolean => answers.every(({ failed }) => failed > 0);
+const allFail = ({ answers }: Truth): boolean => answers.every(({ sent, failed }) => sent > 0 && failed === sent);
+const allSucceed = ({ answers }: Truth): boolean => answers.every(({ sent, failed }) => sent > 0 && failed === 0);
+const isBroken = (truth: Truth): boolean => truth.isSettled && truth.faults.length > 0 && keepFailing(truth);
+const stoppedBy = ({ faults }: Truth): string[] => faults.flatMap(({ stops }) => stops ?? []);
+const mayBeStopped = (id: string, { faults }: Truth): boolean =>
+  faults.some(({ stops, mayStop }) => stops === id || mayStop?.test(id));
+
+function* why({ diagnoses }: Statements, truth: Truth): Iterable<string> {
+  for (const { object, diagnosis } of diagnoses) {
+    const { verdict, causes, summary } = diagnosis;
+    const name = `${object.kind}/${object.name}`;
+    if (verdict === 'broken' && !isInjected(causes.at(-1)!, truth))
+      yield `blames what works, for ${name}: ${told(causes)}`;
+    if (verdict === 'unknown' && truth.faults.length === 0) yield `calls progress a fault of ${name}: ${told(causes)}`;
+    if (verdict !== 'healthy' || !truth.isSettled) continue;
+    // A client that asks by name also needs DNS, of which a Service knows nothing.
+    if (name === 'Service/shop' && isBroken(truth) && !truth.route.from?.includes('/'))
+      yield `reassures while requests fail: ${summary}`;
+    if (object.kind === 'Node' && stoppedBy(truth).some((id) => id.endsWith(`/${object.name}`)))
+      yield `reassures about a node with a stopped component: ${summary}`;
+  }
+}
+
+function* list({ problems, cards }: Statements, truth: Truth): Iterable<string> {
+  if (truth.faults.length === 0 && !truth.intended)
+    for (const { summary } of problems) yield `calls progress a fault: ${summary}`;
+  for (const { cause, summary } of problems)
+    if (cause && !isInjected(cause, truth)) yield `blames what works: ${summary} ← ${cause.summary}`;
+  if (!truth.isSettled || problems.some(({ cause }) => cause)) return;
+  if (stoppedBy(truth).length > 0) yield `names no cause while ${stoppedBy(truth).join(' and ')} is down`;
+  else if (
+    isBroken(truth) &&
+    problems.length === 0 &&
+    cards.some(({ ref }) => ref.kind === 'Service' && ref.name === 'shop')
+  )
+    yield 'is empty while requests fail';
+}
+
+function* visitorsWhy({ visitorsWhy: causes }: Statements, truth: Truth): Iterable<string> {
+  const root = causes.at(-1);
+  if (root && isBroken(truth) && !isInjected(root, truth))
+    yield `misses the fault while requests fail: ${told(causes)}`;
+}
+
+function* map({ items, map: { cluster, marks = [], traffic } }: Statements, truth: Truth): Iterable<string> {
+  for (const { id, state, label } of items.filter((item) => item.shape === 'component' || item.id === 'etcd')) {
+    const isDown = state === 'stopped' || state === 'failed';
+    if (isDown && !mayBeStopped(id, truth)) yield `blames what works: ${label}`;
+    if (!isDown && truth.isSettled && stoppedBy(truth).includes(id)) yield `reassures about ${id}: ${label}`;
+  }
+  for (const { name } of cluster.nodes.filter(({ ready }) => !ready)) {
+    const label = items.find(({ id }) => id === `node/${name}`)?.label;
+    if (label?.includes('kube-proxy')) yield `blames kube-proxy, which cannot make a node NotReady: ${label}`;
+  }
+  // A probe does fail while its program starts.
+  const isUnready = ({ object }: FaultMark): boolean =>
+    cluster.pods.some(({ name, ready }) => name === object.name && !ready);
+  for (const mark of marks) if (!isInjected(mark, truth) && !isUnready(mark)) yield `marks what works: ${mark.summary}`;
+  const atDns = traffic?.visits.slice(-4).find(({ path, failure }) => failure && path.at(-1) === DNS_STATION);
+  const hasOnlyProxyFaults = truth.faults.every(({ stops }) => stops?.startsWith('kube-proxy/'));
+  if (atDns && isBroken(truth) && hasOnlyProxyFaults) yield `marks DNS, which works: ${atDns.failure!.summary}`;
+}
+
+function* line({ sentences: { overlay } }: Statements, truth: Truth): Iterable<string> {
+  const text = overlay?.text ?? '';
+  if (!truth.isSettled) return;
+  if (allFail(truth) && /were answered|succeed again/.test(text)) yield `reassures while all requests fail: ${text}`;
+  if (allSucceed(truth) && /^All of .* failed\./.test(text)) yield `says that requests fail, which succeed: ${text}`;
+}
+
+function* objectCards({ cards: all }: Statements, truth: Truth): Iterable<string> {
+  for (const { ref, health, status, cause } of all) {
+    if (truth.faults.length === 0 && ref.kind !== 'Node' && (health === 'failed' || cause))
+      yield `call progress a fault of ${ref.kind}/${ref.name}: ${status}. ${cause ?? ''}`;
+    if (cause?.includes('no log says') && truth.faults.some(({ isLogged }) => isLogged))
+      yield `deny a log that gives the reason: ${cause}`;
+  }
+}
+
+function wordsIn(value: unknown): Words[] {
+  if (typeof value !== 'object' || value === null) return [];
+  return 'tone' in value && 'text' in value ? [value as Words] : Object.values(value).flatMap(wordsIn);
+}
+
+function* insides({ insides: all }: Statements, { faults, isSettled }: Truth): Iterable<string> {
+  for (const { node, part, scene } of all) {
+    const troubles = wordsIn(scene).filter(({ tone, text }) => text && (tone === 'failed' || tone === 'differs'));
+    const failure = troubles.find(({ tone }) => tone === 'failed');
+    const isDue = faults.some(({ shownIn }) => shownIn?.node === node && shownIn.part === part);
+    if (isDue && isSettled && troubles.length === 0) yield `${node}/${part} shows no fault: ${scene.sentence}`;
+    const isSpared = part === 'setup' ? !faults.some(({ places }) => places.includes(node)) : faults.length === 0;
+    // A probe that fails while a program starts is what happens, and the drawing says so.
+    if (failure && isSpared && (part === 'setup' || isSettled))
+      yield `${node}/${part} blames what works: "${failure.text}". ${scene.sentence}`;
+  }
+}
+
+const RULES: Readonly<Record<string, Rule>> = {
+  Why: why,
+  'the list': list,
+  "the visitors' Why": visitorsWhy,
+  'the map': map,
+  'the line': line,
+  'the cards': objectCards,
+  'Look inside': insides,
+};
+
+/** Yields the false statements. */
+export function* judge(said: Statements, truth: Truth): Iterable<string> {
+  for (const [speaker, rule] of Object.entries(RULES))
+    for (const complaint of rule(said, truth)) yield `${speaker} ${complaint}`;
+}
