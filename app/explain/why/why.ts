@@ -102,7 +102,9 @@ export class Why {
   /** The unhealthy objects. Sends no request while the cache is current, so the window can poll it. */
   async problems(): Promise<Problem[]> {
     const context = await this.investigation();
-    const outage = apiDown(context);
+    // Bare machines have no cluster that could be down.
+    const isSetUp = !context.components.some(({ id, absence }) => id === 'kube-apiserver' && absence);
+    const outage = isSetUp && apiDown(context);
     const node = apiServerNode(context);
     if (!outage || !node) return byCause(listProblems(context).map(problemOf));
     // The objects are as they were when the outage began, and their faults may have been repaired since.
