@@ -1,7 +1,6 @@
 // Holds the speakers' statements against what was injected and what became of real requests. It asks no speaker's code.
 import type { DiagnosisCause, FaultMark } from '../../../contracts/explain/diagnosis.ts';
 import { DNS_STATION } from '../../../contracts/explain/traffic.ts';
-import type { Words } from '../../../shared/inside-node/words.ts';
 import type { Fault } from './faults.ts';
 import type { Answers, Route } from './requests.ts';
 import type { Statements } from './speakers.ts';
@@ -105,21 +104,16 @@ function* objectCards({ cards: all }: Statements, truth: Truth): Iterable<string
   }
 }
 
-function wordsIn(value: unknown): Words[] {
-  if (typeof value !== 'object' || value === null) return [];
-  return 'tone' in value && 'text' in value ? [value as Words] : Object.values(value).flatMap(wordsIn);
-}
-
 function* insides({ insides: all }: Statements, { faults, isSettled }: Truth): Iterable<string> {
   for (const { node, part, scene } of all) {
-    const troubles = wordsIn(scene).filter(({ tone, text }) => text && (tone === 'failed' || tone === 'differs'));
-    const failure = troubles.find(({ tone }) => tone === 'failed');
-    const isDue = faults.some(({ shownIn }) => shownIn?.node === node && shownIn.part === part);
-    if (isDue && isSettled && troubles.length === 0) yield `${node}/${part} shows no fault: ${scene.sentence}`;
+    const { verdict, verdicts, sentence } = scene;
+    const isDue = isSettled && faults.some(({ shownIn }) => shownIn?.node === node && shownIn.part === part);
+    if (isDue && (verdict === 'agrees' || verdict === 'on-its-way'))
+      yield `${node}/${part} shows no fault: ${sentence}`;
+    // A node's Pods and rules also suffer from faults elsewhere.
     const isSpared = part === 'setup' ? !faults.some(({ places }) => places.includes(node)) : faults.length === 0;
-    // A probe that fails while a program starts is what happens, and the drawing says so.
-    if (failure && isSpared && (part === 'setup' || isSettled))
-      yield `${node}/${part} blames what works: "${failure.text}". ${scene.sentence}`;
+    const blamed = verdicts.filter((one) => one.verdict === 'differs').map(({ subject }) => subject);
+    if (isSpared && verdict === 'differs') yield `${node}/${part} blames ${blamed.join(', ')}, which works: ${sentence}`;
   }
 }
 
