@@ -27,7 +27,8 @@ export interface Fault {
 export const CONTROL_PLANE = 'control-plane';
 export const WORKERS = ['worker-1', 'worker-2'] as const;
 
-const STATIC_PODS = ['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager'];
+export const AGENTS = ['kubelet', 'container-runtime', 'kube-proxy'];
+export const STATIC_PODS = ['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager'];
 /** Without a store there is no API server, and without that the elected components lose their Leases and exit. */
 const NEEDS_API = /^(kube-apiserver|kube-scheduler|(kube|cloud)-controller-manager)$/;
 const KUBELET_CONFIG = '/var/lib/kubelet/config.yaml';
@@ -140,7 +141,7 @@ const APP_FAULTS: readonly Fault[] = [
 export const FAULT_KINDS: readonly (readonly Fault[])[] = [
   [...STATIC_PODS, 'cloud-controller-manager'].map(switchedOff),
   WORKERS.flatMap((node) =>
-    ['kubelet', 'container-runtime', 'kube-proxy'].map((name) => switchedOff(`${name}/${node}`)),
+    AGENTS.map((name) => switchedOff(`${name}/${node}`)),
   ),
   [CONTROL_PLANE, ...WORKERS].map(poweredOff),
   [cut('worker-1'), cut('worker-2'), cut(...WORKERS), ...WORKERS.map((node) => cut(node, CONTROL_PLANE))],

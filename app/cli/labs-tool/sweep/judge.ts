@@ -105,6 +105,8 @@ function* objectCards({ cards: all }: Statements, truth: Truth): Iterable<string
 }
 
 function* insides({ insides: all }: Statements, { faults, isSettled }: Truth): Iterable<string> {
+  // The row of kubelet.conf tells whether the kubelet reaches the API server.
+  const mayLackApi = faults.some(({ endsCommands, places }) => endsCommands ?? places.includes('network'));
   for (const { node, part, scene } of all) {
     const { verdict, verdicts, sentence } = scene;
     const isDue = isSettled && faults.some(({ shownIn }) => shownIn?.node === node && shownIn.part === part);
@@ -112,8 +114,10 @@ function* insides({ insides: all }: Statements, { faults, isSettled }: Truth): I
       yield `${node}/${part} shows no fault: ${sentence}`;
     // A node's Pods and rules also suffer from faults elsewhere.
     const isSpared = part === 'setup' ? !faults.some(({ places }) => places.includes(node)) : faults.length === 0;
-    const blamed = verdicts.filter((one) => one.verdict === 'differs').map(({ subject }) => subject);
-    if (isSpared && verdict === 'differs') yield `${node}/${part} blames ${blamed.join(', ')}, which works: ${sentence}`;
+    const blamed = verdicts
+      .filter((one) => one.verdict === 'differs' && !(mayLackApi && one.subject === 'kubelet.conf'))
+      .map(({ subject }) => subject);
+    if (isSpared && blamed.length > 0) yield `${node}/${part} blames ${blamed.join(', ')}, which works: ${sentence}`;
   }
 }
 

@@ -12,7 +12,7 @@ import { simulated } from '../ground.ts';
 import type { ClusterJob } from '../jobs.ts';
 import { installApp } from './app.ts';
 import { drawCombination, HEALTHY_CHANGES, type Combination } from './combinations.ts';
-import { cut, poweredOff, switchedOff, type Fault, type Line } from './faults.ts';
+import { AGENTS, cut, poweredOff, STATIC_PODS, switchedOff, WORKERS, type Fault, type Line } from './faults.ts';
 import { judge, type Truth } from './judge.ts';
 import { PATIENCE_MS, sendRequests, type Answers, type Route } from './requests.ts';
 import { askEveryone, catchUp } from './speakers.ts';
@@ -21,6 +21,11 @@ import { askEveryone, catchUp } from './speakers.ts';
 const WAITS_MS = { faulty: [0, 60_000], healthy: [0, 10_000, 25_000, 90_000], cured: [150_000] };
 const VISITORS_A_SECOND = 8;
 const SHAPE = { etcdMembers: 1, ...addonShape(['dns', 'cloud']) };
+
+const GROUPS: Readonly<Record<string, readonly string[]>> = {
+  'control-plane': STATIC_PODS,
+  ...Object.fromEntries(AGENTS.map((name) => [name, WORKERS.map((node) => `${name}/${node}`)])),
+};
 
 type Scenario = Pick<Truth, 'faults' | 'intended' | 'route'>;
 
@@ -79,9 +84,9 @@ async function* playCombination({ faults, intended, lines, route }: Combination,
 
 /** A situation's faults are the switches in its play, and what its kubectl commands do to the app. */
 function faultsOf(line: string): Omit<Fault, 'lines'>[] {
-  const cutOf = (nodes: string): Fault => cut(...nodes.split(' '));
   const [, verb, target = ''] = /^lab (component stop|node stop|network cut) (.+)/.exec(line) ?? [];
-  if (verb) return [{ 'component stop': switchedOff, 'node stop': poweredOff, 'network cut': cutOf }[verb]!(target)];
+  if (verb === 'component stop') return (GROUPS[target] ?? [target]).map(switchedOff);
+  if (verb) return [verb === 'node stop' ? poweredOff(target) : cut(...target.split(' '))];
   if (/ service shop|--replicas=0/.test(line))
     return [{ blames: /\|(Service|Deployment)\/shop\||No Service has/, places: [] }];
   return line.includes('pkill') ? [{ blames: /\|Pod\/shop-/, places: [] }] : [];
