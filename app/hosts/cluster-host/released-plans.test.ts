@@ -36,7 +36,7 @@ async function opened(release: string): Promise<{ records: Records; route: unkno
 
 test.each([
   ['7a645c2', 'ship', 'first-app', ['first-app', 'roll-out']],
-  ['c92cd49', 'ship', 'first-app', ['first-app']],
+  ['c92cd49', 'architecture', 'first-app', ['first-app']],
   ['0c1f1e7', 'ship', 'first-app', ['first-app', 'roll-out']],
   ['c8609df', 'ship', 'first-app', ['run-the-shop', 'change-the-shop', 'keep-the-shop-up']],
   ['b071380', 'architecture', 'manifests', ['first-app']],

@@ -4,7 +4,7 @@
   const LESSONS = [
     'You ask for an app by storing objects, which the API server keeps in etcd.',
     'The controller manager turns them into Pods, and the scheduler gives each a node.',
-    'There the kubelet has the runtime start it, and kube-proxy’s rules bring it visitors.',
+    'That node’s kubelet has the runtime start the Pod. kube-proxy’s rules bring it visitors.',
     'The workers keep an app running. The control plane changes and repairs it.',
   ];
 </script>

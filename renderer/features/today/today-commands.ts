@@ -13,8 +13,9 @@ export const todayCommands = (today: TodayState): Command[] =>
       id: 'today.what-if',
       title: 'What if',
       keywords: 'predict situations outage architecture',
-      run: () => today.openPage('situations'),
+      run: () => today.start({ mode: 'what-if' }),
     },
+    { id: 'today.situations', title: 'All situations', keywords: 'predict', run: () => today.openPage('situations') },
     {
       id: 'today.map',
       title: 'Map of skills',
