@@ -7,7 +7,8 @@ test('the first two steps of the course, by ear', async ({ orrery }, testInfo) =
   await using orca = new Orca();
   await orca.start();
   // No flag tells the app of the screen reader: it has to notice.
-  await using _app = await launch(orrery.data, { ORRERY_WARM_UP: 'off', ...orca.environment });
+  await using app = await launch(orrery.data, { ORRERY_WARM_UP: 'off', ...orca.environment });
+  await app.firstWindow();
   const timesSaid = (text: string): number => orca.speech.split(text).length - 1;
 
   async function runCommandOfStep(command: string): Promise<void> {

@@ -37,6 +37,11 @@
       .filter((item) => item.state === 'off' || item === pointed)
       .flatMap((item) => switchOf(item, switchable) ?? []);
   });
+  /** Tab leads to the switch of the component with the focus, or else to those that the step asks for. */
+  const tabStops = $derived.by(() => {
+    const own = switches.filter(({ item }) => item === itemOf(current)?.id);
+    return [own, switches.filter(({ isNext }) => isNext)].find(({ length }) => length > 0) ?? switches;
+  });
 
   function press(event: Event): void {
     const element = elementAt(event);
@@ -80,7 +85,7 @@
   onpointerleave={() => (current = undefined)}
 >
   {@render children()}
-  {#each switches as one (one.item)}<MapSwitch {...one} />{/each}
+  {#each switches as one (one.item)}<MapSwitch {...one} isTabStop={tabStops.includes(one)} />{/each}
   {#if handled}
     <button
       class="handle"

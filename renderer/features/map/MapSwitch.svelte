@@ -5,7 +5,7 @@
   import { useTypeAction } from '../actions/type-action.ts';
 
   /** Types a component's command, and leaves Enter to the learner. */
-  const { at, label, action, isNext }: Switch = $props();
+  const { at, label, action, isNext, isTabStop }: Switch & { isTabStop: boolean } = $props();
   const type = useTypeAction();
 </script>
 
@@ -14,6 +14,7 @@
   class={['map-switch', { next: isNext }]}
   style:left="{at.x}px"
   style:top="{at.y}px"
+  tabindex={isTabStop ? 0 : -1}
   aria-label={label}
   title="{label}. Types: {commandOf(action)}"
   data-not-in-picture
@@ -51,5 +52,10 @@
     border-color: var(--accent);
     background: var(--accent);
     color: var(--paper);
+  }
+  @media (forced-colors: active) {
+    .next span {
+      border: 3px solid Highlight;
+    }
   }
 </style>

@@ -3,6 +3,8 @@ import type { Block, ChapterView, CheckView, StepView } from '../../../app/contr
 import { trusted } from '../../features/lab/trusted.ts';
 import type { Lesson, SpokenCheck } from './next-speech.ts';
 
+const TO_THE_SWITCH = 'From the terminal, Shift+F6 and Tab lead to the switch.';
+
 /** Plain text in which each paragraph ends as a sentence, so that the voice pauses there. */
 function sentences(html: string | undefined): string {
   const template = document.createElement('template');
@@ -30,7 +32,7 @@ export function lessonOfChapter(chapter: ChapterView): Lesson {
   return { id: chapter.id, title: `${chapter.title}.`, steps };
 }
 
-function taskOf(step: StepView, { steps, blocks, drills, predictions }: ChapterView): string {
+function taskOf(step: StepView, { steps, blocks, drills, predictions, switches }: ChapterView): string {
   const place = blocks.findIndex((block) => block.type === 'task' && block.step === step.id);
   const card = blocks[place];
   const incident = drills.flatMap(({ calls }) => calls).find((call) => call.step === step.id);
@@ -43,6 +45,7 @@ function taskOf(step: StepView, { steps, blocks, drills, predictions }: ChapterV
     ...since.map((block) => isOpenPrediction(block) && 'html' in block && `First predict: ${sentences(block.html)}`),
     sentences(card?.type === 'task' ? card.html : incident?.report),
     sentences(step.question?.prompt),
+    switches && card?.type === 'task' && card.html.includes('data-part') && TO_THE_SWITCH,
     step.waitsForReader && 'It begins with the button “Start this step”.',
   ]
     .filter(Boolean)
