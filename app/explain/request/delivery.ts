@@ -16,9 +16,10 @@ export function deliveryHops(source: RequestSource, to: Destination, context: In
   const pod = podAt(to.address, context);
   const node = pod?.spec?.nodeName ?? nodeAt(to.address, context);
   if (!node) return [{ stage: 'Network', summary: `No Pod or node has the address ${to.address}.`, isDropped: true }];
-  const steps = context.cluster.capability('network')?.explain(source.node ? source.name : node, to);
+  const steps = context.cluster.capability('network')?.explain(source.name, to);
   const sourceNode = context.objects.get<Node>({ kind: 'Node', name: source.node ?? '' });
-  const from = source.pod ?? (sourceNode && nodeAddress(sourceNode)) ?? source.name;
+  const sent = steps?.find((step) => step.kind === 'sent');
+  const from = source.pod ?? (sourceNode && nodeAddress(sourceNode)) ?? sent?.source ?? source.name;
   const flow = { from, to: pod ?? to.address, port: to.port, protocol: 'TCP' };
   const isFromOwnNode = source.node === node && (!source.pod || source.pod.spec?.hostNetwork);
   const hops = [
@@ -60,7 +61,7 @@ function policyHop(
     };
   const policies = policiesFor(pod, direction, context);
   if (policies.length === 0) return { ...hop, summary: `No NetworkPolicy restricts ${way}.` };
-  if (isFromOwnNode) return { ...hop, summary: "Traffic from the Pod's own node is always allowed." };
+  if (isFromOwnNode) return { ...hop, summary: "No policy blocks the programs of the Pod's own node." };
   const allowing = policies.find((policy) => policyAllows(policy, direction, flow, context));
   if (!allowing) return { ...hop, summary: `No policy allows this ${way}, but the node does not enforce that.` };
   return { ...hop, summary: `${named(allowing)} allows this ${way}.`, object: refOf(allowing) };

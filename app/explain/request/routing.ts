@@ -8,7 +8,7 @@ import type { Finding } from '../why/finding.ts';
 import type { Investigation } from '../why/investigation.ts';
 import { counted, named } from '../why/words.ts';
 import { deliveryHops } from './delivery.ts';
-import { destinationOf, nodeAddress, nodeAt, type Destination, type Hop } from './hops.ts';
+import { destinationOf, nodeAddress, nodeAt, podAt, type Destination, type Hop } from './hops.ts';
 import { areRulesUnknown } from './unknown-rules.ts';
 import { INTERNET, sourceNodes, type RequestSource } from './source.ts';
 
@@ -121,8 +121,11 @@ function proxyHops(
   if (rule?.drop) return dropped(`The traffic policy is Local, and node ${node} has no endpoint.`);
   const targets = rule?.endpoints ?? endpoints;
   if (targets.length === 0) return dropped(`The rule on ${node} has no endpoints and rejects the connection.`);
-  // Behind a node port, the Pod sees the node as the client.
-  const client = rule?.masquerade && nodeAt(to.address, context) ? { name: node, node } : source;
+  // A node port hides the client only from the policies on other nodes.
+  const isElsewhere = (endpoint: string): boolean =>
+    podAt(destinationOf(endpoint).address, context)?.spec?.nodeName !== node;
+  const client = (endpoint: string): RequestSource =>
+    rule?.masquerade && nodeAt(to.address, context) && isElsewhere(endpoint) ? { name: node, node } : source;
   const choice = targets.length > 1 ? `, one of ${targets.length} endpoints` : '';
   return choose(targets, (endpoint) => [
     {
@@ -131,7 +134,7 @@ function proxyHops(
       station,
       summary: `The rule on ${node} rewrites ${to.address}:${to.port} to ${endpoint}${choice}.`,
     },
-    ...deliveryHops(client, destinationOf(endpoint), context).map((hop) =>
+    ...deliveryHops(client(endpoint), destinationOf(endpoint), context).map((hop) =>
       hop.stage === 'NetworkPolicy'
         ? hop
         : { ...hop, explain: (fresh: Investigation) => explain(fresh) ?? hop.explain?.(fresh) },

@@ -114,7 +114,7 @@ class TrafficMapper {
       return;
     }
     const node = entry.via === 'node-port' ? nodeAt(entry.address!, this.#context)! : client.node!;
-    const endpoints = this.#addRules(node, entry.via === 'cluster-ip' ? source : undefined);
+    const endpoints = this.#addRules(node, source);
     const isDenied = (endpoint: string): boolean => this.#isDenied('egress', source, endpoint);
     const isBlocked = endpoints.length > 0 && endpoints.every(isDenied);
     this.#links.push({ from, to: rulesStation(node), blocked: isBlocked ? 'egress' : undefined });
@@ -152,28 +152,31 @@ class TrafficMapper {
     const hasHealthy = targets.some(({ trouble }) => !trouble);
     if (address) this.#links.push({ from: client, to: BALANCER_STATION });
     for (const { instance, trouble } of targets.slice(0, MAX_NODES)) {
-      this.#addRules(instance, undefined);
+      this.#addRules(instance, address ?? '');
       if (address && (!trouble || !hasHealthy))
         this.#links.push({ from: BALANCER_STATION, to: rulesStation(instance) });
     }
   }
 
-  /** @param client undefined: it comes through the node port, and Pods see the node's address. @returns the endpoints */
-  #addRules(name: string, client: Flow['from'] | undefined): readonly string[] {
-    const { service, port } = this.#entry;
+  /** @returns the endpoints */
+  #addRules(name: string, client: Flow['from']): readonly string[] {
+    const { service, port, via } = this.#entry;
     const node = this.#node(name);
-    const to = client
-      ? { address: service?.spec?.clusterIP ?? '', port: port?.port ?? 0 }
-      : { address: (node && nodeAddress(node)) ?? '', port: port?.nodePort ?? 0 };
+    const to =
+      via === 'cluster-ip'
+        ? { address: service?.spec?.clusterIP ?? '', port: port?.port ?? 0 }
+        : { address: (node && nodeAddress(node)) ?? '', port: port?.nodePort ?? 0 };
     const isOn = node !== undefined && !this.#offNodes.has(name);
     const steps = isOn ? this.#context.cluster.capability('network')?.explain(name, to) : undefined;
     const rule = steps?.find((step) => step.kind === 'rule');
     const inferred = steps || areRulesUnknown(name, this.#context) ? [] : this.#endpoints();
     const endpoints = rule?.endpoints ?? inferred;
     this.#stations.set(rulesStation(name), stationOfRules(name, !steps || rule !== undefined, this.#context));
-    const keepsSource = service?.spec?.externalTrafficPolicy === 'Local';
-    const source = client ?? (keepsSource ? (this.#entry.address ?? '') : to.address);
-    if (isOn) for (const endpoint of endpoints) this.#link(rulesStation(name), source, endpoint);
+    for (const endpoint of isOn ? endpoints : []) {
+      // A node port hides the client only from the policies on other nodes.
+      const isLocal = this.#podsByAddress.get(destinationOf(endpoint).address)?.spec?.nodeName === name;
+      this.#link(rulesStation(name), via === 'cluster-ip' || isLocal ? client : to.address, endpoint);
+    }
     return endpoints;
   }
 

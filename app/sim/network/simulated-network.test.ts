@@ -63,6 +63,18 @@ describe('the packet path', () => {
     expect(await dial('172.18.0.2', 30_080)).toBe('ECONNREFUSED');
   });
 
+  it("shows the caller of a node port to the policies of that node's Pods, and exempts only the node itself", async () => {
+    const rule = service({ port: 30_080, masquerade: true }, '');
+    for (const node of ['a', 'b']) network.rulesOf(node).replace([rule]);
+    const judged: string[] = [];
+    network.setFilter('b', { allows: (_, { source }) => (judged.push(source), false) });
+    expect(await dial('172.18.0.3', 30_080, network.nodeNamespace('a'))).toBe('ETIMEDOUT');
+    expect(new Set(judged)).toEqual(new Set(['172.18.0.2']));
+    expect(network.explain(client, '172.18.0.3', 30_080, 'tcp').at(-1)?.kind).toBe('lost');
+    expect(await dial('172.18.0.2', 30_080, network.nodeNamespace('b'))).toBe('ETIMEDOUT');
+    expect(await dial('172.18.0.3', 30_080, network.nodeNamespace('b'))).toBe('172.18.0.3');
+  });
+
   it('leads a host port into its Pod, from everywhere, until the Pod goes', async () => {
     network.attach('b', 'mapped', {
       hostNetwork: false,

@@ -348,7 +348,7 @@ export class SimulatedNetwork implements ClusterNetwork, Wires {
     if (!target)
       return [...steps, { kind: 'lost', node: from.node, reason: `no node or Pod has the address ${to.address}` }];
     const seenAs = rule?.masquerade && owner ? this.#nodes.get(owner)!.namespace.addresses[0]! : own;
-    const isLocalHost = this.#isHost(target) || seenAs === this.#nodes.get(target.node)!.namespace.addresses[0];
+    const judged = this.#judgedSource(from, target, seenAs, table);
     const outgoing = {
       source: own,
       target: owner && owner !== from.node ? address : to.address,
@@ -370,7 +370,7 @@ export class SimulatedNetwork implements ClusterNetwork, Wires {
       lossPercent: this.faults.lossPercent(from.node, target.node),
       up: this.links.between(from.node, target.node, table).isUp,
     });
-    if (from !== target && !isLocalHost)
+    if (from !== target && judged !== undefined)
       steps.push({
         kind: 'policy',
         node: target.node,
@@ -378,7 +378,7 @@ export class SimulatedNetwork implements ClusterNetwork, Wires {
         allowed:
           this.#nodes
             .get(target.node)!
-            .filter?.allows('ingress', { source: seenAs, target: to.address, port: to.port, protocol }) !== false,
+            .filter?.allows('ingress', { source: judged, target: to.address, port: to.port, protocol }) !== false,
       });
     const stop = steps.find((step) => (step.kind === 'policy' && !step.allowed) || (step.kind === 'wire' && !step.up));
     if (stop)
@@ -466,9 +466,20 @@ export class SimulatedNetwork implements ClusterNetwork, Wires {
     };
     if (!this.#isHost(from) && here.filter?.allows('egress', outgoing) === false) return 'egress-denied';
     if (!this.links.reaches(via, target.node)) return 'lost';
-    // A node always reaches its own Pods: the kubelet probes them, and a node port of its own comes from it.
-    if (packet.source === there.namespace.addresses[0] || this.#isHost(target)) return undefined;
-    return there.filter?.allows('ingress', packet) === false ? 'ingress-denied' : undefined;
+    const source = this.#judgedSource(from, target, packet.source, via);
+    if (source === undefined) return undefined;
+    return there.filter?.allows('ingress', { ...packet, source }) === false ? 'ingress-denied' : undefined;
+  }
+
+  /**
+   * The source that ingress policies see. Undefined: none applies, as to a node's own programs and its Pods. A node filters
+   * before it masquerades, so its node port hides no client from its own Pods' policies.
+   * models kube-network-policies: syncNFTablesRules
+   */
+  #judgedSource(from: Namespace, target: Namespace, masqueraded: string, via: string): string | undefined {
+    if (this.#isHost(target)) return undefined;
+    if (via !== target.node) return masqueraded;
+    return this.#isHost(from) && from.node === target.node ? undefined : from.addresses[0];
   }
 
   async #join(

@@ -2,7 +2,7 @@ import { OrreryError } from '../../base/errors/index.ts';
 import type { NetworkCapability } from '../../cluster/cluster.ts';
 import type { Pod } from '../../contracts/k8s/index.ts';
 import type { NetworkNamespace } from '../network/network.ts';
-import type { SimCluster } from '../assembly/sim-cluster.ts';
+import { INTERNET, type SimCluster } from '../assembly/sim-cluster.ts';
 
 export function simNetwork(current: () => SimCluster): NetworkCapability {
   return {
@@ -25,7 +25,7 @@ export function simNetwork(current: () => SimCluster): NetworkCapability {
 }
 
 function namespaceOf(sim: SimCluster, from: string): NetworkNamespace {
-  if (sim.nodes.some(({ config }) => config.name === from)) return sim.network.nodeNamespace(from);
+  if (from === INTERNET || sim.nodes.some(({ config }) => config.name === from)) return sim.network.nodeNamespace(from);
   const pod = (sim.apiServer.cache.list('pods') as readonly Pod[]).find(
     ({ metadata }) => `${metadata?.namespace}/${metadata?.name}` === from,
   );

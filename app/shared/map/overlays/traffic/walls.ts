@@ -65,7 +65,7 @@ function openingsOf({ id, role, boundary }: Station, { links }: Flow): string {
   const openings = boundary!.openings.join('; ');
   if (role === 'visitors') return openings ? `Out to ${openings}` : 'Lets nothing out';
   if (openings) return `In from ${openings}`;
-  // No policy blocks a Pod's own node, and a request from outside takes the address of the node that it entered.
+  // No policy blocks the programs of a Pod's own node.
   return links.some(({ to, blocked }) => to === id && !blocked)
     ? "In only from each Pod's own node"
     : 'Lets nothing in';
