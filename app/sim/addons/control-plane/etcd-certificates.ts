@@ -28,7 +28,10 @@ function derivedKey(secret: string, name: string): { key: string; publicKey: Buf
   };
 }
 
-const filesFor = remembered(4, (json): Readonly<Record<string, string>> => {
+/** By path. */
+type Files = Readonly<Record<string, string>>;
+
+const filesFor = remembered(4, (json): { etcd: Files; apiServer: Files } => {
   const cluster = JSON.parse(json) as Authority;
   const { notBefore, notAfter } = new x509.X509Certificate(cluster.certificate);
   let serialNumber = 0n;
@@ -56,17 +59,33 @@ const filesFor = remembered(4, (json): Readonly<Record<string, string>> => {
     ([name, [subject, usages]]) =>
       [name, issue(authority, subject, [new x509.ExtendedKeyUsageExtension(usages)])] as const,
   );
+  const forClient = [new x509.ExtendedKeyUsageExtension([clientAuth])];
+  const frontProxy = issue(issue(cluster, 'CN=front-proxy-ca', isCa), 'CN=front-proxy-ca', isCa);
+  return {
+    etcd: asFiles({ 'etcd/ca': authority, ...Object.fromEntries(issued) }),
+    apiServer: asFiles({
+      'front-proxy-ca': frontProxy,
+      'front-proxy-client': issue(frontProxy, 'CN=front-proxy-client', forClient),
+      // In no group: a ClusterRoleBinding gives this user the kubelet's API, and nothing else.
+      'apiserver-kubelet-client': issue(cluster, 'CN=kube-apiserver-kubelet-client', forClient),
+    }),
+  };
+});
+
+function asFiles(pairs: Readonly<Record<string, Authority>>): Files {
   return Object.fromEntries(
-    [['etcd/ca', authority] as const, ...issued].flatMap(([name, { key, certificate }]) => [
+    Object.entries(pairs).flatMap(([name, { key, certificate }]) => [
       [`${PKI}/${name}.crt`, certificate],
       [`${PKI}/${name}.key`, key],
     ]),
   );
-});
+}
 
-/** etcd's own CA and the certificates that it signs, by path. */
-export const etcdCertificateFiles = (cluster: Authority): Readonly<Record<string, string>> =>
-  filesFor(JSON.stringify(cluster));
+/** etcd's own CA and the certificates that it signs. */
+export const etcdCertificateFiles = (cluster: Authority): Files => filesFor(JSON.stringify(cluster)).etcd;
+
+/** What the API server shows to kubelets and to extension servers. */
+export const apiServerClientFiles = (cluster: Authority): Files => filesFor(JSON.stringify(cluster)).apiServer;
 
 /** A certificate for localhost that is the same at every start of a cluster. */
 export function selfSigned(cluster: Authority, name: string): string {

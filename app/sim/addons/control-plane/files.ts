@@ -3,7 +3,7 @@ import { kubeconfigText } from '../../apiserver/pki/kubeconfig.ts';
 import type { ClusterCertificates } from '../../apiserver/pki/pki.ts';
 import type { NodeRole } from '../../kubelet/node-status/node-status.ts';
 import { API_LOAD_BALANCER } from '../../machinery/network/api-endpoint.ts';
-import { etcdCertificateFiles } from './etcd-certificates.ts';
+import { apiServerClientFiles, etcdCertificateFiles } from './etcd-certificates.ts';
 import { certificateAlsoFor } from './kubeadm/issue.ts';
 
 const PKI = '/etc/kubernetes/pki';
@@ -55,23 +55,12 @@ export function installedFiles({
     [`${PKI}/ca.key`]: authority.key,
     [`${PKI}/sa.key`]: tokenKey,
     [`${PKI}/sa.pub`]: createPublicKey(tokenKey).export({ type: 'spki', format: 'pem' }).toString(),
-    // Nobody shows these: each is one of the others under the name that kubeadm gives it.
-    ...Object.fromEntries(
-      Object.entries({
-        'front-proxy-ca': authority,
-        'front-proxy-client': admin,
-      }).flatMap(([name, { key, certificate }]) => [
-        [`${PKI}/${name}.crt`, certificate],
-        [`${PKI}/${name}.key`, key],
-      ]),
-    ),
+    ...apiServerClientFiles(authority),
     [`${PKI}/apiserver.crt`]:
       endpoint === API_LOAD_BALANCER.name
         ? certificateAlsoFor(authority, server.certificate, [config, API_LOAD_BALANCER])
         : server.certificate,
     [`${PKI}/apiserver.key`]: server.key,
-    [`${PKI}/apiserver-kubelet-client.crt`]: admin.certificate,
-    [`${PKI}/apiserver-kubelet-client.key`]: admin.key,
   };
 }
 

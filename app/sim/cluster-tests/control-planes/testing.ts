@@ -5,7 +5,7 @@ import { MachinesBench } from '../machines/testing.ts';
 
 export const CONTROL_PLANES = ['control-plane', 'control-plane-2', 'control-plane-3'] as const;
 const ADMIN = { part: 'you', user: { name: 'admin', groups: ['system:masters'] }, userAgent: 'test/1' } as const;
-const CLIENT_FILES = '/etc/kubernetes/pki/apiserver-kubelet-client';
+const ADMIN_PEM = `for data in $(awk '/client-.*-data/ {print $2}' /etc/kubernetes/admin.conf); do echo $data | base64 -d; echo; done`;
 
 export class ControlPlanesBench extends MachinesBench {
   /** A client of one node's API server, or of the load balancer. */
@@ -17,7 +17,7 @@ export class ControlPlanesBench extends MachinesBench {
 
   /** As the administrator, with a limit of 15 seconds. */
   curl(node: string, url: string, options = '', seconds = 1): Promise<string> {
-    const identity = `--cert ${CLIENT_FILES}.crt --key ${CLIENT_FILES}.key`;
+    const identity = `-E <(${ADMIN_PEM})`;
     return this.type(node, `curl -sSk -m 15 ${identity} ${options} '${url}'`, seconds);
   }
 

@@ -35,6 +35,21 @@ it('says how long each certificate lasts, by the files', async () => {
   ]);
 });
 
+it.each([
+  ['apiserver-kubelet-client', 'kube-apiserver-kubelet-client', 'kubernetes', '403'],
+  ['front-proxy-client', 'front-proxy-client', 'front-proxy-ca', '401'],
+])('issues %s to its own user, who is no administrator, also when it is renewed', async (name, user, issuer, code) => {
+  const file = `/etc/kubernetes/pki/${name}`;
+  const names = `openssl x509 -noout -subject -issuer -in ${file}.crt`;
+  const expected = `subject=CN = ${user}\nissuer=CN = ${issuer}\n`;
+  expect(await on(0, names)).toBe(expected);
+  const identity = `--cert ${file}.crt --key ${file}.key`;
+  expect(await on(0, `curl -sk -o /dev/null -w '%{http_code}' ${identity} https://localhost:6443/api/v1/secrets`)).toBe(
+    code,
+  );
+  expect(await on(0, `kubeadm certs renew ${name} >/dev/null; ${names}`)).toBe(expected);
+});
+
 it('makes tokens for machines that join, with the whole command', async () => {
   expect(await on(0, 'kubeadm token create abcdef.0123456789abcdef --ttl 2h --print-join-command')).toMatch(
     /^kubeadm join 172\.18\.0\.2:6443 --token abcdef\.0123456789abcdef --discovery-token-ca-cert-hash sha256:[0-9a-f]{64} \n$/,

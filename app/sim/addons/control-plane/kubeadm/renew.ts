@@ -24,7 +24,8 @@ export function renewFile(call: Call, file: string): boolean {
   if (old === undefined) return false;
   // A disk from before etcd had its own CA has no key for one.
   const isEtcds = file.includes('etcd') && files.isFile(`${DIRECTORY}/pki/etcd/ca.key`);
-  const signer = `${DIRECTORY}/pki/${isEtcds ? 'etcd/ca' : 'ca'}`;
+  const otherwise = file.includes('front-proxy') ? 'front-proxy-ca' : 'ca';
+  const signer = `${DIRECTORY}/pki/${isEtcds ? 'etcd/ca' : otherwise}`;
   const authority = {
     certificate: readFile(call, `${signer}.crt`, 'failed to load the CA certificate'),
     key: readFile(call, `${signer}.key`, 'failed to load the CA key'),
