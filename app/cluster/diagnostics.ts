@@ -31,6 +31,8 @@ export interface ContainerInputs {
   readonly uid: number;
   readonly isRootReadOnly: boolean;
   readonly mountPaths: readonly string[];
+  /** The path of the mount that covers this program of the image, or its interpreter. */
+  readonly mountHiding: (program: string) => string | undefined;
   readonly searchDomains: readonly string[];
   readonly readVariable: (name: string) => string | undefined;
   /** Only while the container runs. */

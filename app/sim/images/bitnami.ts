@@ -2,7 +2,7 @@ import { rfc3339Micro } from '../../base/clock/index.ts';
 import type { Process } from '../linux/processes/process.ts';
 import { image, PATH, type Image } from './image.ts';
 import { nginx } from './nginx.ts';
-import { postgres } from './postgres/image.ts';
+import { postgres, POSTGRES_BIN } from './postgres/image.ts';
 import { redis } from './redis/image.ts';
 import { releases } from './releases.ts';
 import { bitnamiLibraries } from './bitnami-libraries.ts';
@@ -162,7 +162,7 @@ export const bitnamiImages: readonly Image[] = [
     ),
     latest: '17.6',
     env: {
-      PATH: `${PATH}:/opt/bitnami/postgresql/bin`,
+      PATH: `${PATH}:/opt/bitnami/postgresql/bin:${POSTGRES_BIN}`,
       PGDATA: '/bitnami/postgresql/data',
     },
     files: { '/bitnami/postgresql/data/': '', '/var/run/postgresql/': '' },

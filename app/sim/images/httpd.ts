@@ -1,6 +1,7 @@
 import type { Process } from '../linux/processes/process.ts';
 import { errorDate, httpDate, logDate } from '../userland/dates.ts';
 import { serveHttp } from '../userland/http-server.ts';
+import { findsServer } from './entrypoint-text.ts';
 import { image, PATH, tags } from './image.ts';
 import { releases } from './releases.ts';
 import { debianFiles, DEBIAN_LINKS, SHARED_MODES } from './userlands.ts';
@@ -128,5 +129,9 @@ export const httpdImage = image({
   links: DEBIAN_LINKS,
   modes: SHARED_MODES,
   userland: 'debian',
-  programs: { 'httpd-foreground': httpd, '/usr/local/apache2/bin/httpd': httpd },
+  programs: {
+    'httpd-foreground': (process) =>
+      findsServer(process, '/usr/local/bin/httpd-foreground', 'httpd') ? httpd(process) : 127,
+    '/usr/local/apache2/bin/httpd': httpd,
+  },
 });

@@ -2,7 +2,7 @@ import { DirectoryNode } from '../linux/filesystem/inode.ts';
 import type { Process, Program } from '../linux/processes/process.ts';
 import { Shell } from '../userland/shell/interpreter.ts';
 import { substituteVariables } from '../userland/tools/envsubst.ts';
-import { entrypointText } from './entrypoint-text.ts';
+import { entrypointText, findsServer } from './entrypoint-text.ts';
 import { BoundedRegExp } from '../userland/patterns/bounded-regexp.ts';
 
 const FOLDER = '/docker-entrypoint.d';
@@ -80,6 +80,7 @@ export function nginxEntrypoint(serve: Program, site: string): Program {
       }
       say('/docker-entrypoint.sh: Configuration complete; ready for start up');
     }
+    if (!findsServer(process, '/docker-entrypoint.sh', 'nginx')) return 127;
     process.argv = ['nginx:', 'master', 'process', ...command];
     return serve(process);
   };

@@ -36,6 +36,7 @@ import { Terminal } from '../../linux/processes/terminal.ts';
 import { processEnvironment } from './process-environment.ts';
 import { ContainerNetwork } from './container-network.ts';
 import { LogSink, LogStore } from './log-store.ts';
+import { mountHiding } from './hidden-programs.ts';
 import { imageFiles, writableLayer, type SandboxFiles } from './root-filesystem.ts';
 import { mountWhenLookedAt } from './late-mounts.ts';
 import { confinementOf } from './profiles.ts';
@@ -195,6 +196,13 @@ export class Container {
   get exited(): Promise<void> {
     if (this.state === 'exited') return Promise.resolve();
     return (this.#exited ??= new Promise((resolve) => (this.#markExited = resolve)));
+  }
+
+  mountHiding(program: string): string | undefined {
+    const { image } = this.#options;
+    const searchPath = this.config.env.find(({ name }) => name === 'PATH')?.value ?? image.env['PATH'] ?? '';
+    const mountPaths = this.config.mounts.map(({ containerPath }) => containerPath);
+    return mountHiding(program, imageFiles(image), searchPath, mountPaths);
   }
 
   get imageDefaults(): ContainerInputs['image'] {

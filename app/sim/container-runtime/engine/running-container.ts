@@ -33,6 +33,7 @@ export function containerInputs(container: Container): ContainerInputs {
     uid: user.uid,
     isRootReadOnly: config.securityContext.readonlyRootfs,
     mountPaths: config.mounts.map(({ containerPath }) => containerPath),
+    mountHiding: (program) => container.mountHiding(program),
     searchDomains: sandbox.dns.searches,
     readVariable: (name) => config.env.find((variable) => variable.name === name)?.value,
     readFile: state === 'running' ? readFile : undefined,

@@ -1,7 +1,7 @@
 import type { Process } from '../../linux/processes/process.ts';
 import { dateParts } from '../../userland/dates.ts';
 import { observed } from '../../userland/tools/network/observed.ts';
-import { ENTRYPOINT, entrypointText } from '../entrypoint-text.ts';
+import { ENTRYPOINT, entrypointText, findsServer } from '../entrypoint-text.ts';
 import { image, PATH, tags, type Image } from '../image.ts';
 import { releases } from '../releases.ts';
 import { InitScripts } from '../sql/init-script.ts';
@@ -30,6 +30,7 @@ const entrypoint =
     if (command[0] !== server && !command[0]?.startsWith('-')) return process.become(command, process);
     const note = (text: string): void => process.print(`${stamp(process)} [Note] [Entrypoint]: ${text}\n`);
     note(`Entrypoint script for ${title} Server ${versionOf(process)} started.`);
+    if (!findsServer(process, ENTRYPOINT, server)) return 127;
     if (!readFileVariables(process)) return 1;
     const store = storeOf(process);
     const given = (name: string): string | undefined => variableOf(process, name);
@@ -176,7 +177,7 @@ export const mysqlImage = image({
   userland: 'debian',
   programs: {
     'docker-entrypoint.sh': entrypoint('mysqld', 'MySQL'),
-    mysqld: serve,
+    '/usr/sbin/mysqld': serve,
     mysql: observed(mysql),
     mysqladmin,
     mysqldump,
@@ -210,7 +211,7 @@ export const mariadb: Image = {
   command: ['mariadbd'],
   programs: {
     'docker-entrypoint.sh': entrypoint('mariadbd', 'MariaDB'),
-    mariadbd: serve,
+    '/usr/sbin/mariadbd': serve,
     'healthcheck.sh': healthCheck,
     mariadb: observed(mysql),
     mysql: observed(mysql),

@@ -1,7 +1,7 @@
 import type { Process } from '../../linux/processes/process.ts';
 import { dateParts } from '../../userland/dates.ts';
 import { observed } from '../../userland/tools/network/observed.ts';
-import { ENTRYPOINT, entrypointText } from '../entrypoint-text.ts';
+import { ENTRYPOINT, entrypointText, findsServer } from '../entrypoint-text.ts';
 import { image, PATH, tags } from '../image.ts';
 import { releases } from '../releases.ts';
 import { InitScripts } from '../sql/init-script.ts';
@@ -14,6 +14,7 @@ import { buildOf, knownTo, serveClient, storeOf, versionOf, wordsOf } from './se
 import { postgresTools } from './tools.ts';
 import { readFileVariables } from '../file-variables.ts';
 
+export const POSTGRES_BIN = '/usr/lib/postgresql/17/bin';
 const SCRIPTS = '/docker-entrypoint-initdb.d';
 
 /** How the server was left, and when. models pg_control: DBState */
@@ -56,6 +57,7 @@ function log(process: Process, pid: number, text: string): void {
 async function entrypoint(process: Process): Promise<number> {
   const command = process.argv.slice(1);
   if (command[0] !== 'postgres' && !command[0]?.startsWith('-')) return process.become(command, process);
+  if (!findsServer(process, ENTRYPOINT, 'postgres')) return 127;
   if (!readFileVariables(process)) return 1;
   const store = storeOf(process);
   if (!store.isNew)
@@ -185,7 +187,7 @@ export const postgres = image({
   },
   entrypoint: ['docker-entrypoint.sh'],
   command: ['postgres'],
-  env: { PATH: `${PATH}:/usr/lib/postgresql/17/bin`, PGDATA: DATA, PG_VERSION: '17.6-1.pgdg12+1', LANG: 'en_US.utf8' },
+  env: { PATH: `${PATH}:${POSTGRES_BIN}`, PGDATA: DATA, PG_VERSION: '17.6-1.pgdg12+1', LANG: 'en_US.utf8' },
   stopSignal: 'SIGINT',
   files: {
     ...debianFiles([['postgres', 999, '/var/lib/postgresql']]),
@@ -201,8 +203,13 @@ export const postgres = image({
   modes: SHARED_MODES,
   userland: 'debian',
   packages: ['bash'],
-  programs: { 'docker-entrypoint.sh': entrypoint, psql: observed(psql), postgres: serverCommand, ...postgresTools },
+  programs: {
+    'docker-entrypoint.sh': entrypoint,
+    psql: observed(psql),
+    [`${POSTGRES_BIN}/postgres`]: serverCommand,
+    ...postgresTools,
+  },
   withVersion: (version) => ({
-    env: { PATH: `${PATH}:/usr/lib/postgresql/17/bin`, PGDATA: DATA, PG_VERSION: version, LANG: 'en_US.utf8' },
+    env: { PATH: `${PATH}:${POSTGRES_BIN}`, PGDATA: DATA, PG_VERSION: version, LANG: 'en_US.utf8' },
   }),
 });

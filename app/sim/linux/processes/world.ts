@@ -64,13 +64,15 @@ function findInFiles(
   // The runtime starts its program before the profile applies.
   if (depth === 0 && !byRuntime && world.machine.security?.mayExecute(world, path) === false)
     throw new CommandNotFound(command, 'denied');
-  if (node.program) return { program: node.program, argv };
+  if (node.program && !byRuntime) return { program: node.program, argv };
   const text = new TextDecoder('utf-8', { ignoreBOM: true }).decode(node.content.chunks()[0]?.subarray(0, 256));
-  if (text.startsWith('\x7fELF')) return { program: world.image.missingProgram ?? realBinary, argv };
   // As in Linux, a carriage return is part of the line's last word.
   const interpreter = /^#![ \t]*([^ \t\n]+)(?:[ \t]+([^\n]*[^ \t\n]))?/.exec(text);
   if (interpreter && depth < 4 && !world.files.exists(interpreter[1]!))
     throw new CommandNotFound(command, 'interpreter', interpreter[1]);
+  // An entrypoint that is a script in the real image needs its shell too, which a mount may hide.
+  if (node.program) return { program: node.program, argv };
+  if (text.startsWith('\x7fELF')) return { program: world.image.missingProgram ?? realBinary, argv };
   if (interpreter && depth < 4)
     return findInFiles(
       world,
