@@ -12,9 +12,15 @@ export function describeRole({ rules }: Role): ObjectDescription {
   return rules.length > MAX_RULES ? stateless(counted(rules.length, 'rule')) : stateless(...rules.map(allowedBy));
 }
 
-function allowedBy({ verbs, resources, nonResourceURLs, resourceNames }: PolicyRule): string {
+function allowedBy({ verbs, apiGroups, resources, nonResourceURLs, resourceNames }: PolicyRule): string {
   const names = resourceNames?.length ? ` named ${listed(resourceNames)}` : '';
-  return `allows ${verbs.join(', ')} on ${listed(resources ?? nonResourceURLs ?? [])}${names}`;
+  const groups = apiGroups?.length ? ` in ${apiGroups.map(groupName).join(' or ')}` : '';
+  return `allows ${verbs.join(', ')} on ${listed(resources ?? nonResourceURLs ?? [])}${names}${groups}`;
+}
+
+function groupName(group: string): string {
+  if (group === '*') return 'any group';
+  return group === '' ? 'the core group' : `group ${group}`;
 }
 
 /** RBAC accepts a binding whose role or ServiceAccount does not exist. */
@@ -27,7 +33,12 @@ export function describeBinding(
     members.isMissing(kind, namespace, name)
       ? [`no ${kind} ${name}${namespace ? ` in ${placeOf(namespace)}` : ''}`]
       : [];
-  const grant = `grants ${roleRef.name} to ${listed(subjects.map(({ name }) => name)) || 'nobody'}`;
+  const grantees = subjects.map(({ kind, name, namespace = metadata.namespace }) =>
+    kind === 'ServiceAccount' && namespace !== metadata.namespace
+      ? `${kind} ${name} in ${namespace}`
+      : `${kind} ${name}`,
+  );
+  const grant = `grants ${roleRef.kind} ${roleRef.name} to ${listed(grantees) || 'nobody'}`;
   // The built-in bindings also name controllers that a cluster does not run.
   if (/^(system|kubeadm):/.test(metadata.name)) return stateless(grant);
   const noRole = absence(roleRef.kind, roleRef.kind === 'Role' ? metadata.namespace : undefined, roleRef.name);

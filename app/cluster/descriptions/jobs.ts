@@ -2,7 +2,7 @@ import type { CronJob, Job, Pod, Stored } from '../../contracts/k8s/index.ts';
 import { imageTagOf, versionOf } from '../map/version.ts';
 import { isActive, uidsOf, type Comparison, type Members } from './members.ts';
 import { podRules } from './pod.ts';
-import { counted } from './words.ts';
+import { counted, present } from './words.ts';
 
 function endOf({ status }: Stored<Job>): { type: string; reason?: string | undefined } | undefined {
   return status?.conditions?.find((one) => one.status === 'True' && ['Complete', 'Failed'].includes(one.type));
@@ -15,7 +15,14 @@ export function isJobHistory(job: Stored<Job>): boolean {
 
 export function compareJob(job: Stored<Job>, members: Members): Comparison {
   const end = endOf(job);
-  const { completions = 1, backoffLimit = 6, template, suspend } = job.spec!;
+  const {
+    completions = 1,
+    backoffLimit = 6,
+    template,
+    suspend,
+    parallelism = 1,
+    activeDeadlineSeconds: deadline,
+  } = job.spec!;
   const pods = members.ownedBy<Pod>('Pod', job);
   const succeeded = pods.filter(({ status }) => status?.phase === 'Succeeded');
   const active = pods.filter(isActive);
@@ -39,12 +46,17 @@ export function compareJob(job: Stored<Job>, members: Members): Comparison {
     state: end?.type === 'Failed' ? 'failed' : end || done >= completions ? 'met' : 'gap',
     rows: [row],
     note: noteOf(),
-    details: podRules(template.spec),
+    details: present(
+      parallelism !== 1 && `${parallelism} at a time`,
+      deadline !== undefined && `gives up after ${deadline} s`,
+      ...podRules(template.spec),
+    ),
   };
 }
 
 export function compareCronJob(cronJob: Stored<CronJob>, members: Members): Comparison {
   const jobs = members.ownedBy<Job>('Job', cronJob);
+  const { timeZone, concurrencyPolicy = 'Allow', startingDeadlineSeconds: deadline } = cronJob.spec ?? {};
   const running = jobs.filter((job) => !endOf(job)).length;
   return {
     wanted: 'repeats',
@@ -52,5 +64,10 @@ export function compareCronJob(cronJob: Stored<CronJob>, members: Members): Comp
     state: 'met',
     rows: [],
     note: cronJob.spec?.suspend ? 'suspended' : `at ${cronJob.spec?.schedule} · ${running} running`,
+    details: present(
+      timeZone && `time zone ${timeZone}`,
+      concurrencyPolicy !== 'Allow' && `concurrencyPolicy ${concurrencyPolicy}`,
+      deadline !== undefined && `starts at most ${deadline} s late`,
+    ),
   };
 }

@@ -8,7 +8,7 @@ import type {
   ResourceQuota,
   RuntimeClass,
 } from '../../contracts/k8s/index.ts';
-import { amounts, firstFew, stateless } from './words.ts';
+import { amounts, firstFew, listed, present, stateless } from './words.ts';
 
 /** The generated type calls this field `_default`. */
 type Limit = LimitRangeItem & { readonly default?: LimitRangeItem['max'] };
@@ -18,6 +18,7 @@ const BOUNDS = [
   ['default', 'default limit'],
   ['min', 'min'],
   ['max', 'max'],
+  ['maxLimitRequestRatio', 'max ratio of limit to request'],
 ] as const;
 
 export function describeLimitRange({ spec }: LimitRange): ObjectDescription {
@@ -28,13 +29,21 @@ export function describeLimitRange({ spec }: LimitRange): ObjectDescription {
   return stateless(...firstFew(rules));
 }
 
-export function describeQuota({ status }: ResourceQuota): ObjectDescription {
+export function describeQuota({ spec, status }: ResourceQuota): ObjectDescription {
   const limits = Object.entries(status?.hard ?? {});
-  return stateless(...firstFew(limits.map(([name, hard]) => `${name} ${status?.used?.[name] ?? 0} of ${hard}`)));
+  const selected = (spec?.scopeSelector?.matchExpressions ?? []).map(({ scopeName, operator, values = [] }) =>
+    [scopeName, operator, ...values].join(' '),
+  );
+  const scopes = listed([...(spec?.scopes ?? []), ...selected]);
+  const usage = limits.map(([name, hard]) => `${name} ${status?.used?.[name] ?? 0} of ${hard}`);
+  return stateless(...firstFew(usage), ...present(scopes && `only in scope ${scopes}`));
 }
 
-export function describePriorityClass({ value, globalDefault }: PriorityClass): ObjectDescription {
-  return stateless(`${globalDefault ? 'default, ' : ''}priority ${value}`);
+export function describePriorityClass({ value, globalDefault, preemptionPolicy }: PriorityClass): ObjectDescription {
+  return stateless(
+    `${globalDefault ? 'default, ' : ''}priority ${value}`,
+    ...present(preemptionPolicy === 'Never' && 'never preempts'),
+  );
 }
 
 export function describeRuntimeClass({ handler }: RuntimeClass): ObjectDescription {

@@ -2,20 +2,38 @@ import { formatSelector } from '../../base/k8s/label-selector.ts';
 import type { ObjectDescription } from '../../contracts/explain/health.ts';
 import type {
   Ingress,
+  IngressBackend,
   NetworkPolicy,
   NetworkPolicyPeer,
   NetworkPolicyPort,
   Stored,
 } from '../../contracts/k8s/index.ts';
-import { listed, stateless } from './words.ts';
+import { firstFew, listed, present, stateless } from './words.ts';
 
 const NAMESPACE_NAME = 'kubernetes.io/metadata.name';
 
-export function describeIngress({ spec, status }: Ingress): ObjectDescription {
-  const hosts = listed([...new Set((spec?.rules ?? [{}]).map(({ host }) => host ?? 'any host'))]);
-  const rule = spec?.tls?.length ? `${hosts}, asks for TLS` : hosts;
-  if (status?.loadBalancer?.ingress?.length) return stateless(rule);
-  return { health: 'waiting', status: 'has no address', rules: [rule] };
+export function describeIngress({ spec = {}, status }: Ingress): ObjectDescription {
+  const routes = (spec.rules ?? []).flatMap(({ host = 'any host', http }) =>
+    (http?.paths ?? []).map(
+      ({ path = '/', pathType, backend }) =>
+        `${host} ${pathType === 'Exact' ? 'exactly ' : ''}${path} to ${backendName(backend)}`,
+    ),
+  );
+  const secrets = spec.tls?.map(({ secretName }) => secretName ?? 'the default certificate');
+  const rules = present(
+    ...firstFew(routes),
+    spec.defaultBackend && `anything else to ${backendName(spec.defaultBackend)}`,
+    spec.ingressClassName && `class ${spec.ingressClassName}`,
+    secrets?.[0] && `asks for TLS with ${listed(secrets)}`,
+  );
+  if (status?.loadBalancer?.ingress?.length) return stateless(...rules);
+  return { health: 'waiting', status: 'has no address', rules };
+}
+
+function backendName({ service, resource }: IngressBackend): string {
+  return service
+    ? `${service.name}:${service.port?.number ?? service.port?.name}`
+    : `${resource?.kind} ${resource?.name}`;
 }
 
 /** Policies add up, so one of them can only be said to allow, never to block. */
@@ -25,10 +43,10 @@ export function describeNetworkPolicy(policy: Stored<NetworkPolicy>): ObjectDesc
     const openings = openingsOf(policy, direction);
     return openings.length > 0 ? `allows ${direction} ${toward} ${openings.join('; ')}` : `allows no ${direction}`;
   });
-  return stateless(...rules);
+  return stateless(`selects ${formatSelector(policy.spec?.podSelector) || 'all Pods here'}`, ...rules);
 }
 
-/** What a policy's rules allow, in a few words each: `app=client on port 80`. */
+/** What a policy's rules allow, in a few words each: `app=client on 80/TCP`. */
 export function openingsOf({ spec }: Stored<NetworkPolicy>, direction: 'ingress' | 'egress'): string[] {
   const rules =
     direction === 'ingress'
@@ -50,7 +68,7 @@ function describePeer({ ipBlock, podSelector, namespaceSelector }: NetworkPolicy
 
 function onPorts(ports: readonly NetworkPolicyPort[]): string {
   const names = ports.map(({ port, endPort, protocol = 'TCP' }) =>
-    port === undefined ? `any (${protocol})` : [port, endPort].filter(Boolean).join('–'),
+    port === undefined ? `any ${protocol} port` : `${[port, endPort].filter(Boolean).join('–')}/${protocol}`,
   );
-  return names.length > 0 ? ` on port ${[...new Set(names)].join(', ')}` : '';
+  return names.length > 0 ? ` on ${[...new Set(names)].join(', ')}` : '';
 }

@@ -11,7 +11,7 @@ import type {
 } from '../../contracts/k8s/index.ts';
 import { podStatus } from '../../shared/pod-status.ts';
 import { isReady, type Members } from './members.ts';
-import { amounts, firstFew } from './words.ts';
+import { amounts, firstFew, present } from './words.ts';
 
 const TOPOLOGIES = new Map([
   ['kubernetes.io/hostname', 'node'],
@@ -34,10 +34,11 @@ export function podRules(spec: PodSpec | undefined): readonly string[] {
     ...nodeRules(spec),
     ...neighbourRules(affinity?.podAffinity, 'must', 'prefers to'),
     ...neighbourRules(affinity?.podAntiAffinity, 'must not', 'prefers not to'),
-    ...topologySpreadConstraints.map(({ topologyKey, maxSkew, whenUnsatisfiable, nodeTaintsPolicy }) => {
+    ...topologySpreadConstraints.map(({ topologyKey, maxSkew, whenUnsatisfiable, nodeTaintsPolicy, labelSelector }) => {
       const force = whenUnsatisfiable === 'DoNotSchedule' ? 'must' : 'prefers to';
       const among = nodeTaintsPolicy === 'Honor' ? ', among nodes that accept it' : '';
-      return `${force} spread by ${topologyOf(topologyKey)}, maxSkew ${maxSkew}${among}`;
+      const pods = labelSelector ? formatSelector(labelSelector) || 'all Pods' : 'no Pod';
+      return `${force} spread ${pods} by ${topologyOf(topologyKey)}, maxSkew ${maxSkew}${among}`;
     }),
     ...tolerations.filter((toleration) => !isDefault(toleration)).map(tolerationRule),
     ...(priorityClassName ? [`PriorityClass ${priorityClassName}`] : []),
@@ -90,9 +91,14 @@ function neighbourRules(affinity: PodAffinity | undefined, must: string, prefers
   const required = affinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
   const preferred = affinity?.preferredDuringSchedulingIgnoredDuringExecution ?? [];
   // A term without a selector matches no Pod.
-  const ruleOf = (force: string, { topologyKey, labelSelector }: PodAffinityTerm): string[] =>
+  const ruleOf = (
+    force: string,
+    { topologyKey, labelSelector, namespaces, namespaceSelector }: PodAffinityTerm,
+  ): string[] =>
     labelSelector
-      ? [`${force} share a ${topologyOf(topologyKey)} with ${formatSelector(labelSelector) || 'any Pod'}`]
+      ? [
+          `${force} share a ${topologyOf(topologyKey)} with ${formatSelector(labelSelector) || 'any Pod'}${inNamespaces(namespaces, namespaceSelector)}`,
+        ]
       : [];
   return [
     ...required.flatMap((term) => ruleOf(must, term)),
@@ -100,12 +106,21 @@ function neighbourRules(affinity: PodAffinity | undefined, must: string, prefers
   ];
 }
 
+function inNamespaces(names: readonly string[] = [], selector: PodAffinityTerm['namespaceSelector']): string {
+  const labels = formatSelector(selector);
+  const places = present(...names, selector && (labels ? `namespaces with ${labels}` : 'any namespace'));
+  return places.length > 0 ? ` in ${places.join(' or ')}` : '';
+}
+
 function isDefault({ key = '', tolerationSeconds }: Toleration): boolean {
   return key.startsWith('node.kubernetes.io/') && tolerationSeconds === DEFAULT_TOLERATION_SECONDS;
 }
 
-function tolerationRule({ key, value, effect, tolerationSeconds }: Toleration): string {
-  const taint = key ? `${key.split('/').at(-1)}${value ? `=${value}` : ''}` : 'every taint';
+function tolerationRule({ key, operator, value = '', effect, tolerationSeconds }: Toleration): string {
+  // Only Kubernetes' own prefixes go without saying.
+  const name = key?.replace(/^node(-role)?\.kubernetes\.io\//, '');
+  const isAnyValue = operator === 'Exists' && name === key;
+  const taint = name ? `${name}${value && `=${value}`}${isAnyValue ? '=*' : ''}` : 'every taint';
   if (tolerationSeconds !== undefined) return `tolerates ${taint} for ${tolerationSeconds} s`;
   return `tolerates ${taint}${effect ? `:${effect}` : ''}`;
 }

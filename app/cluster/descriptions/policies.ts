@@ -1,15 +1,18 @@
 // Objects that want something of Pods that they do not own.
 import { amountOf } from '../../base/k8s/amount.ts';
+import { formatSelector } from '../../base/k8s/label-selector.ts';
 import type {
   EndpointSlice,
   PersistentVolumeClaim,
   PodDisruptionBudget,
   Service,
+  ServiceSpec,
   Stored,
   V2HorizontalPodAutoscaler,
 } from '../../contracts/k8s/index.ts';
 import { isReady, uidsOf, type Comparison, type Members } from './members.ts';
-import { counted } from './words.ts';
+import { storageTerms } from './storage.ts';
+import { counted, firstFew, present } from './words.ts';
 
 export const isApiService = ({ metadata }: Stored<Service>): boolean =>
   metadata.namespace === 'default' && metadata.name === 'kubernetes';
@@ -49,11 +52,28 @@ export function compareService({ metadata, spec, status }: Stored<Service>, memb
     state,
     rows: [],
     note: notes.find((note) => note !== false),
-    details: [
-      ...(spec?.ports ?? []).flatMap(({ nodePort }) => (nodePort ? `node port ${nodePort}` : [])),
-      ...(spec?.sessionAffinity === 'ClientIP' ? ['each client stays with one Pod'] : []),
-    ],
+    details: serviceRules(spec!),
   };
+}
+
+function serviceRules(spec: ServiceSpec): string[] {
+  const ports = (spec.ports ?? []).flatMap(({ port, targetPort = port, protocol = 'TCP', nodePort }) => {
+    const own = protocol === 'TCP' ? `port ${port}` : `port ${port}/${protocol}`;
+    // A headless Service maps no ports.
+    const isMapped = targetPort !== port && spec.clusterIP !== 'None';
+    return present(
+      isMapped ? `${own} to targetPort ${targetPort}` : own,
+      nodePort !== undefined && `node port ${nodePort}`,
+    ).join(', ');
+  });
+  return present(
+    // A URL implies this port.
+    ...(String(ports) === 'port 80' ? [] : firstFew(ports)),
+    spec.sessionAffinity === 'ClientIP' && 'each client stays with one Pod',
+    spec.externalTrafficPolicy === 'Local' && 'externalTrafficPolicy Local',
+    spec.internalTrafficPolicy === 'Local' && 'internalTrafficPolicy Local',
+    spec.publishNotReadyAddresses && 'also lists Pods that are not ready',
+  );
 }
 
 export function compareBudget({ metadata, spec, status }: Stored<PodDisruptionBudget>, members: Members): Comparison {
@@ -67,6 +87,7 @@ export function compareBudget({ metadata, spec, status }: Stored<PodDisruptionBu
     state: ready >= wants ? 'met' : 'gap',
     rows: [{ label: '', podUids: uidsOf(pods), missing: Math.max(0, wants - pods.length) }],
     note: allowed === 0 ? 'no Pod may be evicted' : `${counted(allowed, 'Pod')} may be evicted`,
+    details: [`selects ${spec?.selector ? formatSelector(spec.selector) || 'all Pods here' : 'nothing'}`],
   };
 }
 
@@ -79,6 +100,7 @@ export function compareClaim({ spec, status }: Stored<PersistentVolumeClaim>): C
     actual: has ? `has ${has}` : 'has no volume',
     state: status?.phase === 'Lost' ? 'failed' : isMet ? 'met' : 'gap',
     rows: [],
+    details: storageTerms(spec),
   };
 }
 

@@ -15,8 +15,9 @@ import { imageTagOf, versionOf } from '../map/version.ts';
 import { hasCondition } from './conditions.ts';
 import { isReady, uidsOf, type Comparison, type Members } from './members.ts';
 import { podRules, resourceRules } from './pod.ts';
-import { counted } from './words.ts';
+import { counted, present } from './words.ts';
 
+const ON_DELETE = 'updates a Pod only when it is deleted';
 const REVISION = 'deployment.kubernetes.io/revision';
 
 interface Version {
@@ -159,26 +160,38 @@ function compareByPods(
   const old = pods.filter((pod) => !isCurrent(pod));
   const current = versionWith('new', imageTagOf(template.spec), pods.filter(isCurrent));
   const older = old[0] ? [versionWith('old', imageTagOf(old[0].spec), old)] : [];
-  return { ...compareVersions(wants, current, older), details: podRules(template.spec) };
+  return compareVersions(wants, current, older);
 }
 
 export function compareStatefulSet(set: Stored<StatefulSet>, members: Members): Comparison {
-  const { replicas = 1, selector, template, podManagementPolicy } = set.spec!;
+  const { replicas = 1, selector, template, podManagementPolicy, updateStrategy } = set.spec!;
   const revision = set.status?.updateRevision;
   const isCurrent = ({ metadata }: Stored<Pod>): boolean =>
     !revision || metadata.labels?.['controller-revision-hash'] === revision;
   const comparison = compareByPods(replicas, template, members.activePods(set, selector), isCurrent);
   const isOrdered = comparison.state === 'gap' && podManagementPolicy !== 'Parallel';
-  return { ...comparison, note: isOrdered ? 'one Pod at a time, in order' : undefined };
+  const partition = updateStrategy?.rollingUpdate?.partition;
+  return {
+    ...comparison,
+    note: isOrdered ? 'one Pod at a time, in order' : undefined,
+    details: present(
+      updateStrategy?.type === 'OnDelete' && ON_DELETE,
+      !!partition && `updates only from ordinal ${partition}`,
+      ...podRules(template.spec),
+    ),
+  };
 }
 
 export function compareDaemonSet(set: Stored<DaemonSet>, members: Members): Comparison {
-  const { selector, template } = set.spec!;
+  const { selector, template, updateStrategy } = set.spec!;
   const pods = members.activePods(set, selector);
   // A DaemonSet's status does not name its revision, so the images stand for it.
   const imagesOf = ({ spec }: PodTemplateSpec): string => (spec?.containers ?? []).map(({ image }) => image).join(' ');
   const isCurrent = (pod: Stored<Pod>): boolean => imagesOf(pod).startsWith(imagesOf(template));
-  const comparison = compareByPods(set.status?.desiredNumberScheduled ?? 0, template, pods, isCurrent);
+  const comparison = {
+    ...compareByPods(set.status?.desiredNumberScheduled ?? 0, template, pods, isCurrent),
+    details: present(updateStrategy?.type === 'OnDelete' && ON_DELETE, ...podRules(template.spec)),
+  };
   const note = 'one Pod on each eligible node';
   // Until its controller has counted the nodes, the number is not known.
   return set.status?.observedGeneration

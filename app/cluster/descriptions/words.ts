@@ -17,5 +17,8 @@ export function amounts(quantities: Readonly<Record<string, string | number>> = 
   return listed(Object.entries(quantities).map(([resource, quantity]) => `${resource} ${quantity}`));
 }
 
+/** The rules whose conditions hold. A field that has its default is left out this way. */
+export const present = (...rules: (string | false | undefined)[]): string[] => rules.flatMap((rule) => rule || []);
+
 /** For an object that neither works nor fails. */
 export const stateless = (...rules: string[]): ObjectDescription => ({ health: 'none', status: '', rules });

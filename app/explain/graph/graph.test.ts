@@ -210,7 +210,11 @@ test('marks what Why reports, and draws what a NetworkPolicy blocks', () => {
     nodes.filter(({ cause }) => cause).map(({ ref, health, status }) => `${ref.name} ${health}: ${status}`),
   ).toEqual(['in waiting: has no address', 'worker-1 failed: It is broken.']);
   expect(nodes.find(({ ref }) => ref.kind === 'Pod')?.isolation).toEqual(['ingress', 'egress']);
-  expect(nodes.find(({ ref }) => ref.name === 'deny')?.rules).toEqual(['allows no ingress', 'allows no egress']);
+  expect(nodes.find(({ ref }) => ref.name === 'deny')?.rules).toEqual([
+    'selects all Pods here',
+    'allows no ingress',
+    'allows no egress',
+  ]);
 });
 
 test('draws the cluster-scoped objects that have a card on the map', () => {

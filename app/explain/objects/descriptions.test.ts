@@ -14,7 +14,7 @@ const make = (apiVersion: string, kind: string, name: string, body = {}, namespa
   ...body,
 });
 type Fixture = ReturnType<typeof make>;
-const rules = [{ verbs: ['get', 'list'], resources: ['pods'] }];
+const rules = [{ verbs: ['get', 'list'], apiGroups: [''], resources: ['pods'] }];
 const role = (namespace?: string) => make(RBAC, 'Role', 'reader', { rules }, namespace);
 const robot = make('v1', 'ServiceAccount', 'robot');
 const binding = make(RBAC, 'RoleBinding', 'reads', {
@@ -29,10 +29,19 @@ const pod = (spec: object) => make('v1', 'Pod', 'p', { spec: { containers: [], .
 const refused = { spec: { template: {} }, status: { conditions: [{ type: 'ReplicaFailure', status: 'True' }] } };
 const preference = { matchExpressions: [{ key: 'disk', operator: 'In', values: ['nvme'] }] };
 const term = { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: { app: 'front' } } };
+const NETWORKING = 'networking.k8s.io/v1';
+const policy = (port: object) =>
+  make(NETWORKING, 'NetworkPolicy', 'dns', {
+    spec: { podSelector: { matchLabels: { app: 'db' } }, policyTypes: ['Egress'], egress: [{ ports: [port] }] },
+  });
+const cart = { path: '/cart', pathType: 'Exact', backend: { service: { name: 'web', port: { number: 80 } } } };
+const ingress = make(NETWORKING, 'Ingress', 'shop', {
+  spec: { ingressClassName: 'edge', rules: [{ host: 'shop.test', http: { paths: [cart] } }] },
+});
 
 it.each<[string, Fixture[]]>([
-  ['none; allows get, list on pods', [role()]],
-  ['none; grants reader to robot', [binding, role(), robot]],
+  ['none; allows get, list on pods in the core group', [role()]],
+  ['none; grants Role reader to ServiceAccount robot', [binding, role(), robot]],
   ['failed; grants nothing; no Role reader in its namespace', [binding, role('team'), robot]],
   ['failed; subject is missing; no ServiceAccount robot in its namespace', [binding, role()]],
   ['waiting; Approved; waits for its signer', [request('Approved')]],
@@ -56,7 +65,7 @@ it.each<[string, Fixture[]]>([
     [pod({ affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } } })],
   ],
   [
-    'waiting; Pending; prefers to spread by node, maxSkew 1, among nodes that accept it',
+    'waiting; Pending; prefers to spread app=front by node, maxSkew 1, among nodes that accept it',
     [
       pod({
         topologySpreadConstraints: [
@@ -75,12 +84,72 @@ it.each<[string, Fixture[]]>([
       }),
     ],
   ],
+  ['none; selects app=db; allows egress to anyone on 53/TCP', [policy({ port: 53 })]],
+  ['none; selects app=db; allows egress to anyone on 53/UDP', [policy({ port: 53, protocol: 'UDP' })]],
+  ['waiting; has no address; shop.test exactly /cart to web:80; class edge', [ingress]],
+  [
+    'waiting; Pending; tolerates team.test/gpu=*',
+    [pod({ tolerations: [{ key: 'team.test/gpu', operator: 'Exists' }] })],
+  ],
   ['waiting; wants 1, has 0; cannot create Pods', [make('apps/v1', 'ReplicaSet', 'web', refused)]],
   ['waiting; wants 1, has 0', [make('apps/v1', 'Deployment', 'repaired', refused)]],
   ['none', [make('example.com/v1', 'Deployment', 'custom', { status: { conditions: 7 } })]],
 ])('says %s', (expected, objects) => {
   const { health, status, rules = [] } = describeObject(objects[0]!, new Members(new PastObjects(objects)));
   expect([health, status, ...rules].filter(Boolean).join('; ')).toBe(expected);
+});
+
+const selector = { app: 'web' };
+const template = { spec: { containers: [] } };
+
+it.each<[kind: string, base: object, ...variants: object[]]>([
+  [`${RBAC} Role`, { rules }, { rules: [{ ...rules[0], apiGroups: ['apps'] }] }],
+  [
+    `${RBAC} RoleBinding`,
+    { roleRef: { kind: 'Role', name: 'reader' }, subjects: [{ kind: 'User', name: 'robot' }] },
+    { subjects: [{ kind: 'Group', name: 'robot' }] },
+    { roleRef: { kind: 'ClusterRole', name: 'reader' } },
+  ],
+  [
+    'v1 Service',
+    { spec: { selector, ports: [{ port: 80 }] } },
+    { spec: { selector, ports: [{ port: 81 }] } },
+    { spec: { selector, ports: [{ port: 80, targetPort: 81 }] } },
+    { spec: { selector, ports: [{ port: 80, protocol: 'UDP' }] } },
+    { spec: { selector, ports: [{ port: 80 }], internalTrafficPolicy: 'Local' } },
+  ],
+  [
+    'v1 PersistentVolumeClaim',
+    { spec: {} },
+    { spec: { accessModes: ['ReadWriteMany'] } },
+    { spec: { storageClassName: 'fast' } },
+  ],
+  [
+    'v1 PersistentVolume',
+    { spec: {} },
+    { spec: { volumeMode: 'Block' } },
+    { spec: { persistentVolumeReclaimPolicy: 'Retain' } },
+  ],
+  ['storage.k8s.io/v1 StorageClass', {}, { provisioner: 'nfs' }, { volumeBindingMode: 'WaitForFirstConsumer' }],
+  ['v1 ResourceQuota', { spec: {} }, { spec: { scopes: ['BestEffort'] } }],
+  ['v1 Secret', {}, { type: 'kubernetes.io/tls' }, { immutable: true }],
+  ['scheduling.k8s.io/v1 PriorityClass', { value: 1 }, { preemptionPolicy: 'Never' }],
+  ['policy/v1 PodDisruptionBudget', { spec: {} }, { spec: { selector: { matchLabels: selector } } }],
+  ['batch/v1 Job', { spec: { template } }, { spec: { template, parallelism: 0 } }],
+  ['batch/v1 CronJob', { spec: {} }, { spec: { concurrencyPolicy: 'Forbid' } }, { spec: { timeZone: 'Asia/Tokyo' } }],
+  [
+    'apps/v1 StatefulSet',
+    { spec: { template } },
+    { spec: { template, updateStrategy: { rollingUpdate: { partition: 2 } } } },
+  ],
+  ['apps/v1 DaemonSet', { spec: { template } }, { spec: { template, updateStrategy: { type: 'OnDelete' } } }],
+])('gives each %s that behaves differently its own words', (type, base, ...variants) => {
+  const [apiVersion = '', kind = ''] = type.split(' ');
+  const members = new Members(new PastObjects([role(), make(RBAC, 'ClusterRole', 'reader', {}, '')]));
+  const cards = [{}, ...variants].map((variant) =>
+    describeObject(make(apiVersion, kind, 'one', { ...base, ...variant }), members),
+  );
+  expect(new Set(cards.map(({ rules }) => String(rules))).size).toBe(cards.length);
 });
 
 it('does not take a role that cannot be listed for a missing one', () => {
