@@ -1,4 +1,5 @@
 // Says at which gate of the API server a request stopped, and why.
+import { shortenMessage } from '../../base/text/shorten.ts';
 import type { Refusal } from '../../contracts/explain/refusal.ts';
 import type { GateStop } from '../../contracts/trace/gates.ts';
 import type { TraceEvent } from '../../contracts/trace/index.ts';
@@ -68,5 +69,5 @@ function admissionReason(message: string): string {
   const line = message.trim().split('\n')[0] ?? '';
   const plain = ADMISSION_WORDING.reduce((text, [pattern, words]) => text.replace(pattern, words), line);
   const reason = plain.replace(/[.\s]+$/, '') || 'no reason was given';
-  return reason.length > MAX_REASON_LENGTH ? `${reason.slice(0, MAX_REASON_LENGTH)}…` : reason;
+  return shortenMessage(reason, MAX_REASON_LENGTH);
 }

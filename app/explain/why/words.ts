@@ -1,4 +1,5 @@
 import { diffChars } from 'diff';
+import { shortenMessage } from '../../base/text/shorten.ts';
 import type { KubeObject } from '../../contracts/k8s/index.ts';
 
 /** `Pod web` */
@@ -22,6 +23,7 @@ const MAX_TEXT_LENGTH = 500;
 
 /** Logs and events can hold escape sequences, and this text is printed in a terminal. */
 export function plainText(text: string): string {
-  const shortened = text.length > MAX_TEXT_LENGTH ? `${text.slice(0, MAX_TEXT_LENGTH)}…` : text;
-  return shortened.replace(/\p{Cc}(\[[\d;]*m)?/gu, ' ').trim();
+  return shortenMessage(text, MAX_TEXT_LENGTH)
+    .replace(/\p{Cc}(\[[\d;]*m)?/gu, ' ')
+    .trim();
 }

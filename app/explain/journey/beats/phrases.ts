@@ -1,4 +1,5 @@
 // The parts that the sentences of beats share.
+import { shortenMessage } from '../../../base/text/shorten.ts';
 import type { ObjectRef } from '../../../contracts/explain/object-ref.ts';
 import { LISTED } from '../frames.ts';
 import { counted, isInPod } from '../words.ts';
@@ -49,7 +50,7 @@ export const capitalized = (text: string): string => text.charAt(0).toUpperCase(
 export function quoting(message: string | undefined): string {
   const line = (message?.trim().split('\n')[0] ?? '').replace(/[.\s]+$/, '');
   if (line === '') return '.';
-  return line.length > MAX_QUOTE_LENGTH ? `: ${line.slice(0, MAX_QUOTE_LENGTH)}…` : `: ${line}.`;
+  return `: ${shortenMessage(line, MAX_QUOTE_LENGTH)}.`;
 }
 
 /** Deleting a mirror Pod leaves its containers alone. */
