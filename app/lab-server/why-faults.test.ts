@@ -35,6 +35,15 @@ const autoscaler = withSpec('HorizontalPodAutoscaler', {
 });
 const mounted = (volume: object): Manifest =>
   deployment({ volumeMounts: [{ name: 'v', mountPath: '/v' }] }, { volumes: [{ name: 'v', ...volume }] });
+const covering = (mountPath: string, container: object = {}): Manifest =>
+  deployment({ volumeMounts: [{ name: 'v', mountPath }], ...container }, { volumes: [{ name: 'v', emptyDir: {} }] });
+const PASSWORDS = ['POSTGRES_PASSWORD', 'MYSQL_ROOT_PASSWORD'].map((name) => ({ name, value: 'a' }));
+const admitting = (rule: object): Manifest[] => [
+  deployment(),
+  service({ ports: [{ port: 8080, targetPort: 80 }] }),
+  withSpec('NetworkPolicy', { podSelector: {}, ingress: [rule] }),
+];
+const byName = { matchExpressions: [{ key: 'name', operator: 'In', values: ['default'] }] };
 const gateway = (gatewayClassName: string): Manifest =>
   withSpec('Gateway', { gatewayClassName, listeners: [{ name: 'http', port: 80, protocol: 'HTTP' }] });
 const route = withSpec('HTTPRoute', {
@@ -117,6 +126,57 @@ const CASES: Record<string, [target: string, rootCause: string, ...Manifest[]]> 
     'has no key url',
     manifest('ConfigMap', 'web'),
     deployment({ env: [{ name: 'URL', valueFrom: { configMapKeyRef: { name: 'web', key: 'url' } } }] }),
+  ],
+  'hidden-nginx': ['deploy/web', 'cannot run nginx. The mount of volume v at /usr/sbin hides', covering('/usr/sbin')],
+  'hidden-shell': [
+    'deploy/web',
+    'cannot run /docker-entrypoint.sh. The mount of volume v at /usr/bin',
+    covering('/usr/bin'),
+  ],
+  'hidden-httpd': ['deploy/web', 'cannot run httpd. The mount', covering('/usr/local/apache2', { image: 'httpd:2.4' })],
+  'hidden-postgres': [
+    'deploy/web',
+    'cannot run postgres. The mount',
+    covering('/usr/lib/postgresql', { image: 'postgres:17', env: PASSWORDS }),
+  ],
+  'hidden-mysql': [
+    'deploy/web',
+    'cannot run mysqld. The mount',
+    covering('/usr/sbin', { image: 'mysql:8.4', env: PASSWORDS }),
+  ],
+  'hidden-entrypoint': [
+    'deploy/web',
+    'cannot run docker-entrypoint.sh. The mount',
+    covering('/usr/local/bin', { image: 'memcached:1.6' }),
+  ],
+  'hidden-busybox': ['deploy/web', 'cannot run sh. The mount', covering('/bin', script('sleep 1d'))],
+  'nothing-hidden': [
+    'deploy/web',
+    'ngnix of container app does not exist',
+    covering('/usr/sbin', { command: ['ngnix'] }),
+  ],
+  'namespace-name': [
+    'svc/web',
+    'its name is in the label kubernetes.io/metadata.name',
+    ...admitting({ from: [{ namespaceSelector: byName }] }),
+  ],
+  'lone-selector': [
+    'svc/web',
+    'A podSelector without a namespaceSelector',
+    ...admitting({ from: [{ podSelector: { matchLabels: { 'k8s-app': 'kube-dns' } } }] }),
+  ],
+  'policy-protocol': [
+    'svc/web',
+    'does not list protocol TCP',
+    ...admitting({ ports: [{ port: 80, protocol: 'UDP' }] }),
+  ],
+  'policy-service-port': ['svc/web', 'a policy sees only the targetPort', ...admitting({ ports: [{ port: 8080 }] })],
+  headless: [
+    'pod/client',
+    'nothing maps its port 8080 to targetPort 80',
+    deployment(),
+    service({ clusterIP: 'None', ports: [{ port: 8080, targetPort: 80 }] }),
+    client('wget -q -T 2 -O /dev/null web:8080'),
   ],
   'never-pull': ['deploy/web', 'imagePullPolicy: Never', deployment({ image: 'redis:7', imagePullPolicy: 'Never' })],
   'image-typo': ['deploy/web', 'ngnix does not exist in the simulated', deployment({ image: 'ngnix' })],

@@ -9,7 +9,7 @@ import { reusedTagNote } from './causes/builds.ts';
 import { scaledToZero } from './causes/empty-selector.ts';
 import { failedReleaseNote } from './causes/helm.ts';
 import { policiesFor } from './causes/network-policies.ts';
-import { listeningNote } from './causes/ports.ts';
+import { listeningNote, unmappedPort } from './causes/ports.ts';
 import { pathNotServed, staleConfiguration } from './causes/reservations.ts';
 import { undoneEditNote } from './causes/rival-writers.ts';
 import { leaseNote } from './causes/schedulers.ts';
@@ -17,6 +17,7 @@ import { ignoredSettingsNote, podsServing, standInNote } from './causes/simulato
 import { secondCopyNote, stoppedControllerNote } from './causes/unattended.ts';
 import { unreconciledNote } from './causes/unreconciled.ts';
 import { overlookedVolume } from './causes/volume-fit.ts';
+import { firstFinding } from './finding.ts';
 import { deliveryNote } from './flux/origin.ts';
 import type { Investigation } from './investigation.ts';
 import { counted, listed, named } from './words.ts';
@@ -57,6 +58,10 @@ function reservationAbout(object: Stored<KubeObject>, context: Investigation): s
         .list('PersistentVolumeClaim')
         .map((claim) => overlookedVolume(claim, context))
         .find((found) => found?.volume === object)?.summary;
+    case 'Service': {
+      const unmapped = firstFinding((object as Service).spec?.ports, ({ port }) => unmappedPort(object, port, context));
+      return unmapped && `But ${unmapped.summary}`;
+    }
     case 'Ingress':
       return pathNotServed(object, context);
     case 'StatefulSet': {

@@ -19,6 +19,19 @@ function foreignObject({ output }: Command, kind: string, name: string): Advice 
   return `The ${kind} ${name} belongs to ${owner}. ${leaveOut} Use --take-ownership only to take it away from that release. ${risk}`;
 }
 
+function templateMistake(output: string): string {
+  const [, path, root, next] =
+    /at <(\.(Values|Release|Chart|Files|Capabilities|Template)\.(\w+)[\w.]*)>:/.exec(output) ?? [];
+  if (path && new RegExp(`evaluate field ${root} |evaluating interface {}\\.${next}$`, 'm').test(output))
+    return `uses ${path} where the dot is not the chart's root, as inside range or with. Write $${path}, and pass $ to include`;
+  const [, parent, key] = /at <\.Values\.([\w.]+)(\.\w+)>:\s*nil pointer/.exec(output) ?? [];
+  if (parent) return `uses .Values.${parent}${key}, but the values have no ${parent}`;
+  const hasStrayDash = /parse error at .*: "-[a-z]*"$/m.test(output);
+  return hasStrayDash
+    ? 'has a misplaced dash. It touches the braces, with a space on its other side: {{- if … -}}'
+    : 'cannot be rendered';
+}
+
 /** Helm refused. */
 export const HELM: Rules = group(
   { program: 'helm', topic: 'helm' },
@@ -75,10 +88,9 @@ export const HELM: Rules = group(
     'template-error': {
       when: /[\w.-]+\/(templates\/[\w./-]+):(\d+)/,
       say({ output, args, around: { files } }, template, line) {
-        const [, parent, key] = /at <\.Values\.([\w.]+)(\.\w+)>:\s*nil pointer/.exec(output) ?? [];
         const file = `${args.at(-1)?.text}/${template}`;
         return {
-          explanation: `Line ${line} of ${template} ${parent ? `uses .Values.${parent}${key}, but the values have no ${parent}` : 'cannot be rendered'}.`,
+          explanation: `Line ${line} of ${template} ${templateMistake(output)}.`,
           location: files.exists(file) ? { file: files.absolute(file), line: Number(line) } : undefined,
         };
       },

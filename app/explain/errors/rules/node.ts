@@ -11,6 +11,11 @@ const kubeletCause = (output: string): string | undefined =>
     ? 'Swap is on, and by default the kubelet does not start with it. swapoff -a turns it off.'
     : undefined;
 
+const runtimeCause = (output: string): string =>
+  output.includes('unknown service runtime.v1')
+    ? 'containerd runs without its CRI plugin: check disabled_plugins in /etc/containerd/config.toml, and restart it.'
+    : 'The container runtime is not running: start containerd with systemctl.';
+
 const stillOnNode = ({ around }: Command, reason: string): Advice => ({
   explanation: `You are still on ${around.node}, ${reason}, so type exit first.`,
   fix: 'exit',
@@ -27,7 +32,7 @@ export const NODE: Rules = group(
     'node-program': {
       when: NO_SUCH_PROGRAM,
       say(command, name) {
-        if (command.program.text !== name) return undefined;
+        if (command.program.text !== name || !command.around.node) return undefined;
         const said = `${command.around.node} has no program ${name}.`;
         if (/^(lab|git|flux)$/.test(name)) return stillOnNode(command, `and ${name} runs on your own computer`);
         if (/^kube(adm|let|ctl)$/.test(name)) return `${said} It comes in the package ${name}, which apt-get installs.`;
@@ -41,7 +46,8 @@ export const NODE: Rules = group(
       when: /the path "(.+?)" does not exist|['‘ ]([^\s:'‘’]+)['’]?: No such file or directory$/m,
       say(command, path) {
         const { words, others, rest, around } = command;
-        if (![...words, ...others].some((word) => word.text === path && !rest.includes(word))) return undefined;
+        if (!around.node || ![...words, ...others].some((word) => word.text === path && !rest.includes(word)))
+          return undefined;
         if (!path.startsWith('/') && around.ownFiles.exists(path))
           return stillOnNode(command, `and ${path} is on your own computer`);
         return `${around.node} has no ${path}. Each node has its own files, apart from your computer's.`;
@@ -59,6 +65,14 @@ export const NODE: Rules = group(
       when: /^(?:Failed to .*: )?Unit (\S+) (?:could not be|not) found/m,
       say: 'This node has no unit $1. The usual ones are kubelet and containerd.',
     },
+    'crictl-runtime': {
+      when: /validate service connection: .*rpc error/,
+      typed: /^(?:sudo )?crictl /,
+      say: ({ output }) => ({
+        explanation: 'crictl got no answer from the container runtime.',
+        cause: runtimeCause(output),
+      }),
+    },
     'kubeadm-command': {
       when: /unknown command "(.+?)" for "kubeadm"/,
       say({ line }, typed) {
@@ -72,7 +86,7 @@ export const NODE: Rules = group(
       typed: /kubeadm /,
       say({ output }) {
         const remedies = [
-          /ERROR CRI/.test(output) && 'The container runtime is not running: start containerd with systemctl.',
+          /ERROR CRI/.test(output) && runtimeCause(output),
           /ERROR FileContent.*ip_forward/.test(output) &&
             'IP forwarding is off: set net.ipv4.ip_forward to 1 with sysctl.',
           /ERROR KubeletVersion/.test(output) && 'The kubelet is not installed.',

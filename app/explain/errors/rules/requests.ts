@@ -3,7 +3,7 @@ import { closest } from '../../../base/text/similar.ts';
 import type { Pod, Service, Stored } from '../../../contracts/k8s/index.ts';
 import { refOf } from '../../objects/object-source.ts';
 import { serviceRefOf } from '../../why/causes/dns.ts';
-import { listeningOn } from '../../why/causes/ports.ts';
+import { listeningOn, unmappedPort } from '../../why/causes/ports.ts';
 import { replace, type Command } from '../command/command.ts';
 import { askWhy, faultIn, namesOf, objectsOf, podsOf, targetObject } from '../command/targets.ts';
 import { listOf } from '../wording.ts';
@@ -117,7 +117,12 @@ export function wrongDestination(command: Command, attempt: Attempt): Advice {
   const service = serviceAt(command, attempt);
   if (symptom === 'lookup') return service ? incompleteName(command, attempt, service) : unknownName(command, attempt);
   const { clusterIP = 'None' } = service?.spec ?? {};
-  if (!service || clusterIP === 'None' || symptom === 'status') return undefined;
+  if (!service || symptom === 'status') return undefined;
+  if (clusterIP === 'None') {
+    const context = command.around.investigate();
+    const cause = context && unmappedPort(service, port, context)?.summary;
+    return cause && { explanation: symptomSentence(attempt), cause };
+  }
   if (command.output.includes('100% packet loss'))
     return `Service ${service.metadata.name} forwards only its own ports, so it does not answer ping even when it works. Test it with wget, curl or nc.`;
   return wrongPort(command, service, host, port);

@@ -42,7 +42,8 @@ export const group = (
 export function isAbout({ program = 'any', isFor }: Rule, command: Command): boolean {
   if (isFor) return isFor(command);
   const { tool, around } = command;
-  if (program === 'node') return around.node !== undefined;
+  // `lab error --command` is not told the node.
+  if (program === 'node') return around.node !== undefined || /^(sudo )?(kubeadm|crictl) /.test(command.line);
   if (program === 'other') return !tool && !around.node;
   return program === 'any' || program === (tool ?? command.program.text) || (program === 'tool' && !!tool);
 }

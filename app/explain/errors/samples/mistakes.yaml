@@ -3134,6 +3134,15 @@ commands:
       Error: INSTALLATION FAILED: broken/templates/cm.yaml:6:17
         executing "broken/templates/cm.yaml" at <.Values.image.tag>:
           nil pointer evaluating interface {}.tag
+  - command: "helm install y ./broken"
+    output: "Error: INSTALLATION FAILED: broken/templates/cm.yaml:1:36\n  executing \"broken/templates/cm.yaml\" at <.Release.Name>:\n    nil pointer evaluating interface {}.Name"
+    exitCode: 1
+  - command: "helm install z ./broken"
+    output: "Error: INSTALLATION FAILED: broken/templates/cm.yaml:1:34\n  executing \"broken/templates/cm.yaml\" at <.Values.image.tag>:\n    nil pointer evaluating interface {}.image"
+    exitCode: 1
+  - command: "helm template ./broken"
+    output: "Error: parse error at (broken/templates/cm.yaml:1): \"-\""
+    exitCode: 1
   - command: helm install ./chart x
     exitCode: 1
     output: "Error: INSTALLATION FAILED: non-absolute URLs should be in form of repo_name/path_to_chart, got: x"
@@ -6125,6 +6134,12 @@ commands:
   - command: "kubeadm init"
     output: "[preflight] Some fatal errors occurred:\n\t[ERROR FileContent--proc-sys-net-ipv4-ip_forward]: /proc/sys/net/ipv4/ip_forward contents are not set to 1\nerror: error execution phase preflight: preflight checks failed"
     node: "worker-1"
+  - command: "crictl ps"
+    output: "FATA[0000] validate service connection: validate CRI v1 runtime API for endpoint \"unix:///run/containerd/containerd.sock\": rpc error: code = Unimplemented desc = unknown service runtime.v1.RuntimeService"
+    node: "worker-1"
+  - command: "kubeadm join control-plane:6443 --token abcdef.0123456789abcdef"
+    output: "error: error execution phase preflight: couldn't validate the identity of the API Server: could not find a JWS signature in the cluster-info ConfigMap for token ID \"abcdef\""
+    exitCode: 1
   - command: "kubeadm join control-plane:6443"
     output: "error: discovery: Invalid value: \"\": bootstrapToken or file must be set"
     node: "worker-1"

@@ -1,7 +1,7 @@
 import type { PodDisruptionBudget } from '../../../contracts/k8s/index.ts';
 import { controllerDown } from '../causes/components.ts';
 import { selectorWithoutPods } from '../causes/empty-selector.ts';
-import { about, firstFinding, resultOf, type Analyzer } from '../finding.ts';
+import { about, faultOnly, firstFinding, resultOf, type Analyzer } from '../finding.ts';
 import { counted, named } from '../words.ts';
 
 export const disruptionBudgetAnalyzer: Analyzer<PodDisruptionBudget> = {
@@ -14,12 +14,13 @@ export const disruptionBudgetAnalyzer: Analyzer<PodDisruptionBudget> = {
       return resultOf(selectorWithoutPods(budget, selector, context), budget, `${named(budget)} protects no Pod.`);
     if (budget.status?.disruptionsAllowed) return undefined;
     const rule = minAvailable === undefined ? `maxUnavailable: ${maxUnavailable}` : `minAvailable: ${minAvailable}`;
-    const isTooStrict = (budget.status?.desiredHealthy ?? 0) >= pods.length;
+    const isTooStrict = (budget.status?.desiredHealthy ?? 0) >= Math.max(pods.length, budget.status?.expectedPods ?? 0);
     const cause = isTooStrict
       ? about(budget, `With ${rule} and ${counted(pods.length, 'Pod')}, ${named(budget)} can spare none.`)
       : (firstFinding(pods, context.diagnose) ??
         controllerDown('disruption', context) ??
-        context.inProgress(budget, 'Its Pods are being counted.'));
-    return resultOf(cause, budget, `${named(budget)} allows no evictions, which blocks kubectl drain.`);
+        context.inProgress(budget, 'Its Pods are being replaced or counted.'));
+    const effect = faultOnly(cause) ? ', which blocks kubectl drain' : ' until more of its Pods are ready';
+    return resultOf(cause, budget, `${named(budget)} allows no evictions${effect}.`);
   },
 };

@@ -4,7 +4,7 @@ import { componentDown } from '../causes/components.ts';
 import { etcdFull, quorumLost } from '../causes/etcd.ts';
 import { apiServerNode, ownCut } from '../causes/machines.ts';
 import { lossyLink, nodeDown } from '../causes/node-down.ts';
-import { about, firstFinding, resultOf, type Analyzer, type Finding } from '../finding.ts';
+import { about, faultOnly, firstFinding, resultOf, type Analyzer, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { named } from '../words.ts';
 
@@ -34,9 +34,7 @@ export const nodeAnalyzer: Analyzer<Node> = {
         node,
         `${named(node)} is Ready, but kubectl logs, exec and port-forward fail for its Pods.`,
       ) ??
-      (cordoned &&
-        (resultOf(drainBlocked(name, context), node, `${named(node)} is cordoned and cannot be drained.`) ??
-          resultOf(cordoned, node, `${named(node)} takes no new Pods.`)))
+      (cordoned && (drainBlocked(node, context) ?? resultOf(cordoned, node, `${named(node)} takes no new Pods.`)))
     );
   },
 };
@@ -61,13 +59,15 @@ function storeProblem(node: Stored<Node>, context: Investigation): Finding | und
   );
 }
 
-function drainBlocked(node: string, context: Investigation): Finding | undefined {
+function drainBlocked(node: Stored<Node>, context: Investigation): Finding | undefined {
   const budgets = context.objects
     .list<PodDisruptionBudget>('PodDisruptionBudget')
     .filter(
       ({ metadata, spec }) =>
         spec?.selector &&
-        context.activePods(metadata.namespace, spec.selector).some((pod) => pod.spec?.nodeName === node),
+        context.activePods(metadata.namespace, spec.selector).some((pod) => pod.spec?.nodeName === node.metadata.name),
     );
-  return firstFinding(budgets, context.diagnose);
+  const because = firstFinding(budgets, context.diagnose);
+  const effect = faultOnly(because) ? ' and cannot be drained' : ', and a drain has to wait until more Pods are ready';
+  return resultOf(because, node, `${named(node)} is cordoned${effect}.`);
 }

@@ -12,10 +12,11 @@ import { withWaitingHook } from '../causes/helm.ts';
 import { imageUnavailable } from '../causes/images.ts';
 import { causeInLog } from '../causes/log-causes.ts';
 import { nodeDown } from '../causes/node-down.ts';
-import { allowanceSeconds, failingProbe } from '../causes/probes.ts';
+import { allowanceSeconds, failingProbe, mayBeStarting } from '../causes/probes.ts';
 import { unusableProfile } from '../causes/profiles.ts';
 import { notScheduled } from '../causes/scheduling.ts';
 import { outlivesWork } from '../causes/sidecars.ts';
+import { runningSeconds, untilDeadline, wasReady } from '../causes/start-up.ts';
 import { about, faultOnly, firstFinding, resultOf, type Analyzer, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { named } from '../words.ts';
@@ -65,7 +66,7 @@ function containerProblem(pod: Stored<Pod>, status: ContainerStatus, context: In
   if (terminated?.exitCode === 0 && (isInit || pod.spec?.restartPolicy !== 'Always')) return undefined;
   if (running) {
     if (isFlapping(status, context)) return crashCause(pod, container, status, context);
-    if (isInit) return withWaitingHook(initRunning(pod, container, status, context), pod, context);
+    if (isInit) return withWaitingHook(initRunning(pod, container, context), pod, context);
     return status.ready ? undefined : withWaitingHook(notReady(pod, container, status, context), pod, context);
   }
   if (/^Create|Hook/.test(waiting?.reason ?? ''))
@@ -101,19 +102,18 @@ function isFlapping({ state, lastState, restartCount, ready }: ContainerStatus, 
   return context.ageMs(state?.running?.startedAt) < recoveryMs;
 }
 
-function initRunning(
-  pod: Stored<Pod>,
-  container: Container,
-  { state }: ContainerStatus,
-  context: Investigation,
-): Finding {
+function initRunning(pod: Stored<Pod>, container: Container, context: Investigation): Finding {
   const lines = context.log({ pod: refOf(pod), container: container.name, previous: false });
-  return about(pod, `Init container ${container.name} has not finished, and the other containers wait for it.`, {
-    evidence: lines.slice(-3),
-    commands: [kubectlLogs(refOf(pod), container.name, false)],
-    because: causeInLog(pod, container, lines, context) ?? nextConnection(pod, container, context),
-    state: context.ageMs(state?.running?.startedAt) < RECOVERY_MS ? 'waiting' : undefined,
-  });
+  const finding = about(
+    pod,
+    `Init container ${container.name} has not finished, and the other containers wait for it.`,
+    {
+      evidence: lines.slice(-3),
+      commands: [kubectlLogs(refOf(pod), container.name, false)],
+      because: causeInLog(pod, container, lines, context) ?? nextConnection(pod, container, context),
+    },
+  );
+  return finding.because ? finding : untilDeadline(finding, pod, container, context);
 }
 
 function notReady(
@@ -125,22 +125,21 @@ function notReady(
   const type = container.startupProbe && !status.started ? 'startup' : 'readiness';
   const probe = container[`${type}Probe`];
   if (!probe) return undefined;
-  const isEarly = context.ageMs(status.state?.running?.startedAt) < allowanceSeconds(probe) * 1000;
-  const failure = failingProbe(pod, container, type, context);
-  if (!failure)
-    return isEarly
-      ? about(
-          pod,
-          `Container ${container.name} has not passed its ${type} probe yet (initialDelaySeconds: ${probe.initialDelaySeconds ?? 0}).`,
-          { state: 'waiting' },
-        )
-      : undefined;
+  const left = allowanceSeconds(probe) - runningSeconds(pod, container, context);
+  const reported = failingProbe(pod, container, type, context);
+  if (!reported) {
+    const summary = `Container ${container.name} has not passed its ${type} probe yet (initialDelaySeconds: ${probe.initialDelaySeconds ?? 0}).`;
+    return left > 0 ? about(pod, summary, { state: 'waiting' }) : undefined;
+  }
   const lines = context.log({ pod: refOf(pod), container: container.name, previous: false });
-  // A program that is still starting refuses connections or answers 5xx. It does not answer 4xx.
-  const mayRecover = isEarly && !/HTTP 4\d\d/.test(failure.summary);
   const output = context.warning(pod, /^Unhealthy$/) ?? '';
-  const because = failure.because ?? causeInLog(pod, container, probe.exec ? [...lines, output] : lines, context);
-  return { ...failure, because, state: mayRecover ? 'waiting' : failure.state };
+  const because = reported.because ?? causeInLog(pod, container, probe.exec ? [...lines, output] : lines, context);
+  const failure = { ...reported, because };
+  if (type === 'readiness' && mayBeStarting(failure, pod, container, context) && !wasReady(pod, container, context))
+    return untilDeadline(failure, pod, container, context);
+  if (left <= 0 || because || /HTTP 4\d\d/.test(failure.summary)) return failure;
+  const limit = type === 'startup' ? ` It may still be starting: the kubelet waits about ${left} s more.` : '';
+  return { ...failure, summary: failure.summary + limit, state: 'waiting' };
 }
 
 function notStarted(pod: Stored<Pod>, context: Investigation): Finding {

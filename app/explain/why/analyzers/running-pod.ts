@@ -5,7 +5,8 @@ import { isActive, isReady } from '../../objects/pods.ts';
 import { missingConfiguration } from '../causes/configuration.ts';
 import { policyBlocksDns } from '../causes/dns.ts';
 import { causeInLog } from '../causes/log-causes.ts';
-import { failingProbe } from '../causes/probes.ts';
+import { allowanceSeconds, failingProbe, mayBeStarting } from '../causes/probes.ts';
+import { runningSeconds } from '../causes/start-up.ts';
 import { about, firstFinding, resultOf, type Analyzer, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { named } from '../words.ts';
@@ -36,8 +37,16 @@ function aboutToRestart(pod: Stored<Pod>, container: Container, context: Investi
   const { periodSeconds = 10, timeoutSeconds = 1, failureThreshold = 3 } = probe;
   // Times of events are rounded to seconds.
   const since = Math.max(Date.parse(startedAt), context.now - (periodSeconds + timeoutSeconds + 2) * 1_000);
+  const failure = failingProbe(pod, container, 'liveness', context, new Date(since).toISOString());
+  const left = allowanceSeconds(probe) - runningSeconds(pod, container, context);
+  if (failure && left > 0 && mayBeStarting(failure, pod, container, context))
+    return {
+      ...failure,
+      summary: `${failure.summary} It may still be starting: the kubelet waits about ${left} s more.`,
+      state: 'waiting',
+    };
   return resultOf(
-    failingProbe(pod, container, 'liveness', context, new Date(since).toISOString()),
+    failure,
     pod,
     `${named(pod)} is running, but container ${name} will be restarted after ${failureThreshold} failed probes in a row.`,
   );

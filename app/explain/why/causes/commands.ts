@@ -1,7 +1,7 @@
 import type { Container, Pod, Stored } from '../../../contracts/k8s/index.ts';
 import { about, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
-import { fileNotMounted, missingInterpreter, mountAt } from './mounts.ts';
+import { fileNotMounted, hiddenProgram, missingInterpreter, mountAt } from './mounts.ts';
 import { notExecutable } from './permissions.ts';
 
 /** Why the container runtime could not start a container's command. */
@@ -37,6 +37,7 @@ function explain(pod: Stored<Pod>, container: Container, message: string, contex
   }
   return (
     (mounted && (missingInterpreter(mounted, pod) ?? fileNotMounted(mounted, pod))) ??
+    hiddenProgram(program, pod, container, context) ??
     about(pod, `The command ${program} of container ${name} does not exist in image ${image}.`)
   );
 }

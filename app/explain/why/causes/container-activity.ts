@@ -8,6 +8,7 @@ import type { Investigation } from '../investigation.ts';
 import { named } from '../words.ts';
 import { missingServicePort } from './backends.ts';
 import { policyBlocksService } from './network-policies.ts';
+import { unmappedPort } from './ports.ts';
 import { serviceProblemFrom } from './stale-rules.ts';
 
 export function activityOf(
@@ -57,6 +58,7 @@ export function cannotConnect(
 ): Finding | undefined {
   const cause =
     (port ? missingServicePort(service, Number(port)) : undefined) ??
+    unmappedPort(service, Number(port), context) ??
     faultOnly(serviceProblemFrom(pod.spec?.nodeName, service, context)) ??
     policyBlocksService(pod, service, context);
   return resultOf(cause, pod, `It cannot connect to ${named(service)}.`);

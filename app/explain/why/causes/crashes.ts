@@ -1,5 +1,11 @@
 import { kubectlLogs } from '../../../shared/kubectl.ts';
-import type { Container, ContainerStatus, Pod, Stored } from '../../../contracts/k8s/index.ts';
+import type {
+  Container,
+  ContainerStateTerminated,
+  ContainerStatus,
+  Pod,
+  Stored,
+} from '../../../contracts/k8s/index.ts';
 import { refOf } from '../../objects/object-source.ts';
 import { about, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
@@ -8,7 +14,7 @@ import { nextConnection } from './container-activity.ts';
 import { fileAsOneKey, serviceLink } from './environment.ts';
 import { withWaitingHook } from './helm.ts';
 import { causeInLog, ERROR_LINE, isNotice } from './log-causes.ts';
-import { failingProbe } from './probes.ts';
+import { allowanceSeconds, failingProbe, mayBeStarting } from './probes.ts';
 import { killedBySeccomp, unusableProfile } from './profiles.ts';
 import { runsStandIn, toldTo } from './simulator-limits.ts';
 
@@ -35,7 +41,7 @@ export function crashCause(
   }
   if (end.reason === 'StartError' || end.reason === 'ContainerCannotRun')
     return unusableProfile(pod, container, end.message) ?? startError(pod, container, end.message ?? '', context);
-  const killer = killedBySeccomp(pod, container, end.exitCode) ?? killingProbe(pod, container, end.exitCode, context);
+  const killer = killedBySeccomp(pod, container, end.exitCode) ?? killingProbe(pod, container, end, context);
   if (killer) return killer;
   const previous = status.state?.running !== undefined;
   const read = context.logIfRead({ pod: refOf(pod), container: name, previous });
@@ -99,7 +105,7 @@ export function crashCause(
 function killingProbe(
   pod: Stored<Pod>,
   container: Container,
-  exitCode: number,
+  { exitCode, startedAt, finishedAt }: ContainerStateTerminated,
   context: Investigation,
 ): Finding | undefined {
   // Events are rate-limited, so their times do not say which run they belong to. Exit code 1 is the program's own.
@@ -107,5 +113,15 @@ function killingProbe(
   const wasKilledBy = (type: string): boolean =>
     context.events(pod).some(({ message }) => message?.startsWith(`Container ${container.name} failed ${type} probe`));
   const type = (['liveness', 'startup'] as const).find(wasKilledBy);
-  return type && failingProbe(pod, container, type, context);
+  const failure = type && failingProbe(pod, container, type, context);
+  if (!failure || !mayBeStarting(failure, pod, container, context)) return failure;
+  const seconds = allowanceSeconds(container[`${type}Probe`] ?? {});
+  // A longer run has passed the probe at first.
+  const longestMs = (seconds + (pod.spec?.terminationGracePeriodSeconds ?? 30) + 5) * 1_000;
+  if (context.ageMs(startedAt) - context.ageMs(finishedAt) > longestMs) return failure;
+  const cure = type === 'startup' ? 'raise its failureThreshold' : 'add a startupProbe, or raise initialDelaySeconds';
+  return {
+    ...failure,
+    summary: `${failure.summary} If the program needs about ${seconds} s or more to start, ${cure}.`,
+  };
 }

@@ -8,7 +8,15 @@ import { cannotConnect } from './container-activity.ts';
 import { nameUnresolved, serviceRefOf } from './dns.ts';
 import { LOGIN_FAILED, trailingNewline, unexpandedVariable } from './environment.ts';
 import { windowsLineEnds } from './line-ends.ts';
-import { fileNotMounted, lostAndFound, missingInterpreter, mountAt, noIndexPage, pathsIn } from './mounts.ts';
+import {
+  fileNotMounted,
+  hiddenProgram,
+  lostAndFound,
+  missingInterpreter,
+  mountAt,
+  noIndexPage,
+  pathsIn,
+} from './mounts.ts';
 import { permissionDenied } from './permissions.ts';
 import { portTaken, wrongLocalhost } from './ports.ts';
 import { deniedByProfile } from './profiles.ts';
@@ -24,6 +32,7 @@ export const isNotice = (line: string): boolean => NOTICE.test(line);
 
 const NETWORK_ERROR =
   /bad address|could not resolve|can't resolve|can't find|no such host|host not found|not known|translate host name|unknown \w+ server host|refused|timed out|unreachable|(?:can't|could not|failed to|unable to) connect/i;
+const NO_PROGRAM = /([^\s":]+)"?: (?:command |executable file )?not found/;
 const UNRESOLVED_NAME =
   /(?:bad address|resolve host:?|can't resolve|can't find|lookup|not found in upstream|translate host name|server host) ['"]?([a-z][\w.-]*)/i;
 
@@ -49,6 +58,9 @@ export function causeInLog(
     if (/contains a lost\+found|data directory has files in it/.test(line)) return lostAndFound(pod);
     if (line.startsWith('"root" execution of the PostgreSQL')) return entrypointReplaced(pod, container);
     if (/^exec \S+: exec format error/.test(line)) return noInterpreterLine(pod, line);
+    const program = NO_PROGRAM.exec(line)?.[1];
+    const hidden = program && hiddenProgram(program, pod, container, context);
+    if (hidden) return hidden;
     if (/no such file|is a directory|can't open|directory index of/i.test(line))
       return missingFile(pod, container, line, context);
     if (/read-only file system/i.test(line)) return readOnlyMount(pod, container, line);
@@ -69,7 +81,8 @@ function missingFile(
   // A line may begin with the path of the program that prints it.
   const [path] = pathsIn(line.replace(/^\/\S+: (?=.*\/)/, ''));
   const mounted = path === undefined ? undefined : mountAt(path, pod, container, context);
-  if (!mounted) return /^exec \S+: no such file/.test(line) ? interpreterNotFound(pod, path) : undefined;
+  if (!mounted && !/^exec \S+: no such file/.test(line)) return undefined;
+  if (!mounted) return hiddenProgram(path ?? '', pod, container, context) ?? interpreterNotFound(pod, path);
   const neighbour = mounted.volume.emptyDir && standInNeighbour(pod, container, context);
   if (neighbour) return neighbour;
   if (line.includes('directory index of')) return noIndexPage(mounted, pod);

@@ -7,6 +7,7 @@ type VolumeMount = NonNullable<Container['volumeMounts']>[number];
 type Volume = NonNullable<NonNullable<Pod['spec']>['volumes']>[number];
 
 const DEFAULT_MODE = 0o644;
+const PROGRAM_FOLDER = /^(?=\/.)(\/usr(\/local)?)?(\/s?bin)?\/?$/;
 
 /** A path inside one of a container's volumes. */
 export interface MountedPath {
@@ -73,6 +74,30 @@ export function fileNotMounted({ path, mount, source, files }: MountedPath, pod:
   if (!files || has(file)) return undefined;
   const summary = `${source} has no file ${file}, and its mount hides whatever the image has in ${mountPath}.`;
   return about(pod, summary, { evidence: [...evidence, 'A mount with subPath adds one file and hides nothing else.'] });
+}
+
+/** A program that was not found, because a mount covers it. Only the simulator knows an image's files. */
+export function hiddenProgram(
+  program: string,
+  pod: Stored<Pod>,
+  container: Container,
+  context: Investigation,
+): Finding | undefined {
+  const { name, volumeMounts } = container;
+  if (!volumeMounts) return undefined;
+  const inputs = context.cluster
+    .capability('diagnostics')
+    ?.containerInputs(pod.spec?.nodeName ?? '', pod.metadata.uid, name);
+  const path = inputs
+    ? inputs.mountHiding(program)
+    : volumeMounts.find(({ mountPath }) => PROGRAM_FOLDER.test(mountPath))?.mountPath;
+  const mounted = path && mountAt(withoutSlash(path), pod, container, context);
+  if (!mounted) return undefined;
+  const effect = inputs
+    ? 'hides what the image needs to run it'
+    : 'hides whatever the image has there, which may be the cause';
+  const summary = `Container ${name} cannot run ${program}. The mount of ${mounted.source} at ${path} ${effect}. Choose another mountPath, or add single files with subPath.`;
+  return about(pod, summary, { state: inputs ? undefined : 'unknown' });
 }
 
 /** Linux says "no such file" of a script whose interpreter is missing. */

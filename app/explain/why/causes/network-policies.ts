@@ -1,4 +1,5 @@
 import { BlockList, isIPv4 } from 'node:net';
+import { openingsOf } from '../../../cluster/descriptions/network.ts';
 import type {
   KubeObject,
   NetworkPolicy,
@@ -10,7 +11,7 @@ import type {
 } from '../../../contracts/k8s/index.ts';
 import type { ObjectIndex } from '../../objects/object-index.ts';
 import { isReady, portNumber } from '../../objects/pods.ts';
-import { formatSelector, matchesSelector } from '../../objects/selectors.ts';
+import { matchesSelector } from '../../objects/selectors.ts';
 import { about, firstFinding, type Finding } from '../finding.ts';
 import { listed, named } from '../words.ts';
 
@@ -111,39 +112,66 @@ export function policyDenial(
   const traffic = `${direction === 'ingress' ? 'ingress from' : 'egress to'} ${otherEnd ?? nameOfEnd(other)}`;
   // A ping has no port.
   const port = flow.port === 0 ? 'for every protocol' : `on ${flow.protocol} port ${flow.port}`;
+  const [hint] = policies.flatMap((policy) =>
+    rulesOf(policy, direction).flatMap((rule) => nearMiss(rule, policy, other, flow, context) ?? []),
+  );
   return about(
     blamed,
-    `${subject} ${nameOfEnd(own)}, and no rule allows ${traffic} ${port}.${namespaceByName(blamed, direction, context)}`,
+    `${subject} ${nameOfEnd(own)}, and no rule allows ${traffic} ${port}.${hint ? ` ${hint}` : ''}`,
     {
       evidence: policies.flatMap((policy) =>
-        rulesOf(policy, direction).map((rule) => `${policy.metadata.name} allows ${formatRule(rule)}`),
+        openingsOf(policy, direction).map((rule) => `${policy.metadata.name} allows ${rule}`),
       ),
     },
   );
 }
 
+/** The field that keeps a rule from allowing a flow that its author probably meant. `other` is empty for any client. */
+function nearMiss(
+  rule: Rule,
+  policy: KubeObject,
+  other: Flow['from'],
+  flow: Flow,
+  context: ObjectIndex,
+): string | undefined {
+  const { peers, ports } = rule;
+  const ends = other === '' ? context.objects.list<Pod>('Pod') : [other];
+  const admitted = (some: Rule['peers']): Flow['from'] | undefined =>
+    ends.find((end) => some.length === 0 || some.some((peer) => matchesPeer(peer, end, policy, context)));
+  if (!admitted(peers)) {
+    const stranger = admitted(peers.map((peer) => ({ namespaceSelector: {}, ...peer })));
+    if (!stranger || !coversPort(rule, flow)) return namespaceByName(peers, context);
+    return `A podSelector without a namespaceSelector matches only in the policy's namespace, and ${nameOfEnd(stranger)} is in another.`;
+  }
+  if (coversPort({ peers, ports: ports.map((one) => ({ ...one, protocol: flow.protocol })) }, flow))
+    return `The rule for that port does not list protocol ${flow.protocol}.`;
+  const { to } = flow;
+  if (typeof to === 'string') return undefined;
+  const mapped = context.objects
+    .list<Service>('Service', to.metadata.namespace)
+    .flatMap((service) => (context.podsBehind(service).includes(to) ? (service.spec?.ports ?? []) : []))
+    .find(
+      ({ port, targetPort = port }) => portNumber(to, targetPort) === flow.port && coversPort(rule, { ...flow, port }),
+    );
+  return mapped && `A rule allows the Service's port ${mapped.port}, but a policy sees only the targetPort.`;
+}
+
 /** A namespaceSelector that takes a namespace's name for one of its labels. */
-function namespaceByName(policy: Stored<NetworkPolicy>, direction: Direction, { objects }: ObjectIndex): string {
-  const labels = rulesOf(policy, direction)
-    .flatMap(({ peers }) => peers)
-    .flatMap(({ namespaceSelector }) => Object.entries(namespaceSelector?.matchLabels ?? {}));
+function namespaceByName(peers: Rule['peers'], { objects }: ObjectIndex): string | undefined {
+  const labels = peers.flatMap(({ namespaceSelector: { matchLabels = {}, matchExpressions = [] } = {} }) => [
+    ...Object.entries(matchLabels),
+    ...matchExpressions.flatMap(({ key, operator, values = [] }) =>
+      operator === 'In' ? values.map((name) => [key, name] as const) : [],
+    ),
+  ]);
   const mistaken = labels.find(([key, name]) => {
     const namespace = objects.get({ kind: 'Namespace', name });
     return namespace && namespace.metadata.labels?.[key] === undefined;
   });
-  if (!mistaken) return '';
-  return ` Namespace ${mistaken[1]} has no label ${mistaken[0]}: its name is in the label kubernetes.io/metadata.name.`;
-}
-
-function formatRule({ peers, ports }: Rule): string {
-  const peerNames = peers.map(({ ipBlock, podSelector, namespaceSelector }) => {
-    const where = namespaceSelector
-      ? `namespaces (${formatSelector(namespaceSelector) || 'all'})`
-      : 'its own namespace';
-    return ipBlock?.cidr ?? `Pods (${formatSelector(podSelector) || 'all'}) in ${where}`;
-  });
-  const portNames = ports.map(({ port = 'any', protocol = 'TCP' }) => `${port}/${protocol}`);
-  return `${peerNames.join(' or ') || 'anyone'} on ${portNames.join(', ') || 'any port'}`;
+  return (
+    mistaken &&
+    `Namespace ${mistaken[1]} has no label ${mistaken[0]}: its name is in the label kubernetes.io/metadata.name.`
+  );
 }
 
 /** A finding if `deny` has one for every port of the Service. */

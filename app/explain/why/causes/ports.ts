@@ -50,6 +50,12 @@ export function listeningOn(pod: Stored<Pod>, context: Investigation): string | 
   return shown?.length ? `The Pod listens on port ${listed(shown)}.` : undefined;
 }
 
+/** The containers share their sockets, so a port that another one declares does not count. */
+export function servesAPort(pod: Stored<Pod>, container: Container, context: Investigation): boolean {
+  const others = containersOf(pod.spec).flatMap((one) => (one === container ? [] : (one.ports ?? [])));
+  return socketsOf(pod, context)?.some(({ port }) => !others.some((one) => one.containerPort === port)) ?? false;
+}
+
 /** Probes, like other Pods, connect to the Pod's IP address. */
 export function loopbackOnly(pod: Stored<Pod>, port: number | string, context: Investigation): Finding | undefined {
   const number = portNumber(pod, port);
@@ -143,4 +149,20 @@ export function wrongTargetPort(
     ...(sockets.length > 0 && { mark: [`nothing listens on targetPort ${number}`, 'wrong targetPort'] }),
     state: isStarting ? 'waiting' : undefined,
   });
+}
+
+/** A client that dials the port of a headless Service, whose Pods listen on another. */
+export function unmappedPort(
+  service: Stored<Service>,
+  port: number | undefined,
+  context: Investigation,
+): Finding | undefined {
+  const target = service.spec?.ports?.find((one) => one.port === port)?.targetPort;
+  const pod = service.spec?.clusterIP === 'None' && context.podsBehind(service).find(isReady);
+  const number = pod && target && portNumber(pod, target);
+  if (!number || number === port || socketsOf(pod, context)?.some((socket) => socket.port === port)) return undefined;
+  return about(
+    service,
+    `${named(service)} is headless (clusterIP: None), so nothing maps its port ${port} to targetPort ${number}. Clients must use port ${number}.`,
+  );
 }

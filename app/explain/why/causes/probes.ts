@@ -5,7 +5,7 @@ import { about, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { nextConnection, throttled } from './container-activity.ts';
 import { causeInLog } from './log-causes.ts';
-import { listeningOn, loopbackOnly } from './ports.ts';
+import { listeningOn, loopbackOnly, servesAPort } from './ports.ts';
 import { ignoredSetting, standInBehindProbe } from './simulator-limits.ts';
 
 type ProbeType = 'readiness' | 'liveness' | 'startup';
@@ -59,6 +59,19 @@ export function failingProbe(
       ],
     },
   );
+}
+
+/** Whether a slow start explains this failure. A program that is starting answers at most 502 or 503, and serves no other port. */
+export function mayBeStarting(
+  failure: Finding,
+  pod: Stored<Pod>,
+  container: Container,
+  context: Investigation,
+): boolean {
+  const message = failure.evidence?.[0] ?? '';
+  if (failure.because || /statuscode: (?!50[23])|not found|no such file or directory"?: unknown|errored/.test(message))
+    return false;
+  return !/refused/.test(message) || !servesAPort(pod, container, context);
 }
 
 /** A probe that asks the wrong host, or speaks the wrong protocol. */

@@ -2,7 +2,7 @@ import { kubectl } from '../../../shared/kubectl.ts';
 import type { KubeObject, Pod, ReplicaSet, Stored } from '../../../contracts/k8s/index.ts';
 import { refOf } from '../../objects/object-source.ts';
 import { isActive, isFinished, isReady } from '../../objects/pods.ts';
-import { about, firstFinding, type Finding } from '../finding.ts';
+import { about, faultOnly, firstFinding, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { counted, named } from '../words.ts';
 import { creationRefused } from './admission.ts';
@@ -41,7 +41,8 @@ export function workloadSymptom(
 ): Finding {
   const ready = pods.filter((pod) => isActive(pod) && isReady(pod)).length;
   const shortfall = `has ${ready} of ${counted(wanted, 'Pod')} ready`;
-  const rest = because.object?.kind === 'Pod' ? 'has a Pod with a problem' : 'is not in its desired state';
+  const hasFaultyPod = faultOnly(because)?.object?.kind === 'Pod';
+  const rest = hasFaultyPod ? 'has a Pod with a problem' : 'is not in its desired state';
   return about(workload, `${named(workload)} ${ready < wanted ? shortfall : rest}.`, {
     because,
     commands: [kubectl('get', refOf(workload))],
