@@ -12,7 +12,7 @@ import {
   type Point,
 } from '../../../app/shared/diagram/geometry.ts';
 import { VERB_HEIGHT, type Connector } from './connectors.ts';
-import { GAP, type BlockBox } from './regions.ts';
+import { GAP, type BlockBox, type PlacedIsland } from './regions.ts';
 
 export interface Crossing extends Pick<Connector, 'id' | 'relation' | 'state'> {
   readonly from: BlockBox;
@@ -28,14 +28,27 @@ const COST = { bend: 24, poorEnd: 90 };
 /** Only so many gaps near each end are tried, so that a large graph costs little more for each arrow. */
 const NEAREST_LANES = 5;
 
+/** Where the verbs of the arrows within the islands stand. */
+export function verbBoxes(islands: readonly PlacedIsland[], measure: MeasureText): Box[] {
+  return islands.flatMap(({ x, y, content }) =>
+    content.connectors.flatMap(({ label }) => {
+      if (!label) return [];
+      const width = Math.max(...label.verbs.map((verb) => measure(verb, 'caption')));
+      const height = VERB_HEIGHT * label.verbs.length;
+      return { x: x + label.x - width / 2, y: y + label.y - height / 2, width, height };
+    }),
+  );
+}
+
 export function routeCrossings(
   crossings: readonly Crossing[],
   obstacles: readonly Box[],
+  verbsInIslands: readonly Box[],
   measure: MeasureText,
 ): Connector[] {
-  const taken = [...obstacles];
+  const taken = [...obstacles, ...verbsInIslands];
   const said = new Set<string>();
-  const routes = crossings.map(({ from, to }) => route(from, to, obstacles));
+  const routes = crossings.map(({ from, to }) => route(from, to, obstacles, verbsInIslands));
   return crossings.map(({ id, relation, state, from, verbs }, index) => {
     const points = routes[index]!;
     const text = verbs.join(', ');
@@ -50,8 +63,8 @@ export function routeCrossings(
   });
 }
 
-/** The shortest way with few bends that passes through no obstacle. Without one, the shortest. */
-export function route(from: BlockBox, to: BlockBox, obstacles: readonly Box[]): Point[] {
+/** The shortest way with few bends that passes through no obstacle and, if it can, no verb. Without one, the shortest. */
+export function route(from: BlockBox, to: BlockBox, obstacles: readonly Box[], verbs: readonly Box[] = []): Point[] {
   const ends = [center(from), center(to)];
   const lanes = (axis: 'x' | 'y', farEdge: (box: Box) => number): number[] => {
     const all = [...new Set(obstacles.flatMap((box) => [box[axis] - CLEARANCE, farEdge(box) + CLEARANCE]))];
@@ -73,8 +86,11 @@ export function route(from: BlockBox, to: BlockBox, obstacles: readonly Box[]): 
     .map(corners)
     .map((points) => ({ points, cost: costOf(points, from, to) }))
     .sort((a, b) => a.cost - b.cost);
-  const isFree = (segment: Segment): boolean => !obstacles.some((box) => passesThrough(segment, box));
-  return (ranked.find(({ points }) => segmentsOf(points).every(isFree)) ?? ranked[0]!).points;
+  const firstClearOf = (boxes: readonly Box[]): (typeof ranked)[number] | undefined =>
+    ranked.find(
+      ({ points }) => !segmentsOf(points).some((segment) => boxes.some((box) => passesThrough(segment, box))),
+    );
+  return (firstClearOf([...obstacles, ...verbs]) ?? firstClearOf(obstacles) ?? ranked[0]!).points;
 }
 
 /** The middle of each side, and a point just outside it. */

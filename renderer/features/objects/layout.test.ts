@@ -182,6 +182,13 @@ test('an arrow between islands goes around a card in its way', () => {
   expect(route(cards[0]!, cards[2]!, cards).some(({ y }) => y < 0 || y > 50)).toBe(true);
 });
 
+test('it also goes around the verb of another arrow, unless no way is left', () => {
+  const cards = [0, 156].map((x) => ({ x, y: 0, width: 100, height: 50 }));
+  const verb = { x: 112, y: 19, width: 32, height: 12 };
+  expect(route(cards[0]!, cards[1]!, cards, [verb]).some(({ y }) => y < 0 || y > 50)).toBe(true);
+  expect(route(cards[0]!, cards[1]!, cards, [{ ...verb, y: -500, height: 1_000 }])).toHaveLength(2);
+});
+
 test('an old object that enters the graph is not new', () => {
   const { nodes } = graphOf(['Role/old uses Role/known', 'Role/new uses Pod/new']);
   const dated = nodes.map((node, index) => ({ ...node, createdAt: String(index) }));

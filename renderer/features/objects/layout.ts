@@ -7,7 +7,7 @@ import { findApps, foldApps, type App, type DrawnGraph } from './apps.ts';
 import { arrange, type Arrangement, type Shape } from './arrange.ts';
 import { sizeBlock, type BlockOptions } from './blocks.ts';
 import { connect, leadingEdge, pointsLeft, verbsOf, withVerbsApart, type Connector } from './connectors.ts';
-import { routeCrossings, type Crossing } from './crossings.ts';
+import { routeCrossings, verbBoxes, type Crossing } from './crossings.ts';
 import { groupGraph, type Bundle, type Island } from './grouping.ts';
 import { blockBoxes, cellWidthFor, pack, titleBox, type IslandLayout, type Packing } from './regions.ts';
 
@@ -154,9 +154,10 @@ export class GraphLayouter {
         to: boxes.get(to.id)!,
       };
     });
-    const key = JSON.stringify([crossings, obstacles]);
+    const verbs = crossings.length > 0 ? verbBoxes(islands, measure) : [];
+    const key = JSON.stringify([crossings, obstacles, verbs]);
     if (key !== this.#crossings.key)
-      this.#crossings = { key, connectors: routeCrossings(crossings, obstacles, measure) };
+      this.#crossings = { key, connectors: routeCrossings(crossings, obstacles, verbs, measure) };
     return this.#crossings.connectors;
   }
 }
