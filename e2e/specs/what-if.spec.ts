@@ -29,6 +29,7 @@ test(
     await expect(page.getByRole('region', { name: 'A busy day' })).toContainText('Recorded on a real cluster');
     await press('Back');
     expect.soft(await accessibilityProblems(page, 'main')).toEqual([]);
+    expect.soft(await new Layout(app, page).inspect('situations')).toEqual([]);
     await press(/^A restart by hand Needs/);
     await expect(page.getByRole('button', { name: /^Pod shop.*Running/ })).toHaveCount(2);
     expect.soft(await accessibilityProblems(page, 'article')).toEqual([]);

@@ -27,7 +27,12 @@ import { COMMANDS } from '../../lab-server/commands.ts';
 import { listenForLab, standaloneContext, type ServerContext } from '../../lab-server/lab-command.ts';
 import { TaskRun, type DrawnTask } from '../../practice/index.ts';
 import type { Ground, GroundOptions } from './ground.ts';
-import { ScriptShell, type ScriptShellOptions, type ShellTools } from '../../course/solution-shell/script-shell.ts';
+import {
+  KEPT_OUTPUT,
+  ScriptShell,
+  type ScriptShellOptions,
+  type ShellTools,
+} from '../../course/solution-shell/script-shell.ts';
 import { solutionRunner } from '../../course/solution-shell/solution-runner.ts';
 import { HostShell } from './host-shell.ts';
 
@@ -83,7 +88,7 @@ export class Bench {
 
   /** The end of what the last command printed. */
   get output(): string {
-    return this.#shell?.output ?? '';
+    return this.#shell?.output.slice(-KEPT_OUTPUT) ?? '';
   }
 
   get shellOptions(): ScriptShellOptions {
@@ -250,7 +255,7 @@ export class Bench {
   async runLine(line: string): Promise<{ code: number; output: string }> {
     await this.pass(this.#ground.time ? TYPING_MS : REAL_TYPING_MS);
     const code = await this.#type(line, async () => {});
-    return { code, output: this.output.replaceAll('\r', '') };
+    return { code, output: (this.#shell?.output ?? '').replaceAll('\r', '') };
   }
 
   /** Presses Catch up. As in the app, each command gets a shell of its own, and no check runs beside it. */
@@ -328,7 +333,10 @@ export class Bench {
 
   async #type(line: string, watch: () => Promise<unknown>): Promise<number> {
     const isOnHost = this.#open instanceof TaskRun && this.#open.host !== undefined;
-    const shell = (this.#shell ??= new (isOnHost ? HostShell : ScriptShell)(this.shellOptions));
+    const shell = (this.#shell ??= new (isOnHost ? HostShell : ScriptShell)({
+      ...this.shellOptions,
+      keepsLongOutput: true,
+    }));
     const exited = shell.run(line);
     const { pace } = this.#ground;
     if (pace) return pace.follow({ pid: shell.pid, exited, check: watch });

@@ -24,10 +24,13 @@ export interface ScriptShellOptions {
   readonly cwd: string;
   /** kubectl's discovery cache, if it should outlive the shell. */
   readonly cache?: string;
+  /** Keeps enough of an output to count in it, and not only its end. */
+  readonly keepsLongOutput?: boolean;
 }
 
 export const COMMAND_LIMIT_MS = 240_000;
-const KEPT_OUTPUT = 2_000;
+export const KEPT_OUTPUT = 2_000;
+const LONG_OUTPUT = 200_000;
 /** Enter runs the command in the file. No prompt or line editor is involved, so any version of bash will do. */
 const LOOP = 'while read -r _; do . "$HOME/command"; printf "\\n[orrery exit %s]\\n" $?; done';
 
@@ -112,7 +115,7 @@ export class ScriptShell {
       const listeners = [
         pty.onExit(() => finish('ended the shell')),
         pty.onData((data) => {
-          this.#output = (this.#output + data).slice(-KEPT_OUTPUT);
+          this.#output = (this.#output + data).slice(this.#options.keepsLongOutput ? -LONG_OUTPUT : -KEPT_OUTPUT);
           const [, code] = /\[orrery exit (\d+)\]/.exec(this.#output) ?? [];
           if (code !== undefined) finish(Number(code));
         }),

@@ -154,7 +154,9 @@ export class SituationActivity implements Activity {
     const mark = { terminal: attempt.key, commandLine, startedAt: clock.now() };
     let output = '';
     this.#explanations?.journeys.mark(mark);
-    const code = await solutionRunner({ ...shell, onOutput: (text) => (output = text) })(commandLine);
+    const code = await solutionRunner({ ...shell, keepsLongOutput: true, onOutput: (text) => (output = text) })(
+      commandLine,
+    );
     this.#explanations?.journeys.mark({ ...mark, endedAt: clock.now() });
     return { code, output: output.replaceAll('\r', '') };
   }

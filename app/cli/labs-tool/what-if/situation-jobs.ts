@@ -50,8 +50,15 @@ async function* playSituation(id: string, bench: Bench, options: SituationJobOpt
   yield* disagreements(spec, observed, kind ? 'on kind' : 'on the simulator');
   if (spec.claim && (await evaluateOver(spec.claim, task.context())) !== true)
     yield `the claim is false: ${spec.claim}`;
-  if (spec.shows.counts && Object.values(await play.podNotes()).every((note) => note.startsWith('0 ')))
-    yield 'shows.counts finds nothing to count';
+  if (spec.shows.counts) {
+    const notes = Object.values(await play.podNotes());
+    const hasAll = await evaluateOver(
+      `pods.filter(p, labelled(p, 'app', 'shop')).size() == ${notes.length}`,
+      task.context(),
+    );
+    if (hasAll !== true) yield 'shows.counts does not name each Pod of shop';
+    if (notes.every((note) => note.startsWith('0 '))) yield 'shows.counts finds nothing to count';
+  }
   if (!kind) {
     await bench.pass(LATE_LOOK_MS);
     yield* disagreements(spec, await play.observe(), `${LATE_LOOK_MS / 1_000} s later`);
