@@ -220,7 +220,7 @@ test('a kubelet that is cut off hears of no deletion, and forgets its Pods in a 
   await lab.advance(1);
   expect(evicted()).not.toContain('deaf');
   await shows('pods', /deaf is marked for deletion on the API server, which the kubelet cannot reach/);
-  await shows('network', /kube-proxy \|  \| running, no answer, last wrote/);
+  await shows('network', /kube-proxy \| {2}\| running, no answer, last wrote/);
   await run('systemctl restart kubelet', 5);
   await shows('pods', /has no list of Pods/);
 }, 60_000);
