@@ -9,7 +9,7 @@ import { machineFaultsSentence } from './machine-faults.ts';
 import { OVERLAYS } from './overlays/index.ts';
 import type { Remark } from './overlays/overlay.ts';
 import { takeoverSentence } from './replicated/takeover.ts';
-import { switchRemark } from './switched-off.ts';
+import { awaitsSwitch, switchRemark } from './switched-off.ts';
 import { mainWait, type Wait } from './wait-sentence.ts';
 
 const ONLY_REPORTED = 'In this step, the map shows only what the API server knows.';
@@ -41,7 +41,9 @@ export function sentencesOf(state: MapState): Sentences {
 function remarkOf(state: MapState): Remark | undefined {
   const remarks = OVERLAYS.filter(({ id }) => state.overlays.includes(id)).flatMap(({ sentence, weight }): Remark[] => {
     const text = sentence?.(state);
-    return text ? [{ text, weight: weight?.(state) ?? 'state' }] : [];
+    const remark: Remark | undefined = text ? { text, weight: weight?.(state) ?? 'state' } : undefined;
+    // What a later switch will bring is not yet the learner's concern.
+    return remark && !(remark.weight === 'state' && awaitsSwitch(state)) ? [remark] : [];
   });
   const ofSwitches = switchRemark(state);
   if (ofSwitches) remarks.unshift(ofSwitches);

@@ -11,6 +11,7 @@ import type { Remark } from './overlays/overlay.ts';
 const HOW_TO_SWITCH = 'A grey component is off. Click its switch, then press Enter in the terminal.';
 const API_EXITS =
   'kube-apiserver has exited, as it does without etcd. It is restarted within five minutes. Reset step is quicker.';
+const KUBELET_RESTARTS = 'The kubelet has exited, and is restarted every few seconds.';
 const KUBELET_EXITS =
   'The kubelet exits, because the container runtime is off. It is restarted every few seconds until that is on.';
 
@@ -18,17 +19,20 @@ const KUBELET_EXITS =
 export const isSwitchedOff = ({ running, isNodeOff, isCrashing, absence }: PartView): boolean =>
   !running && !isNodeOff && !isCrashing && !absence;
 
-/** A kubelet that was switched on too early. It exits, and is restarted until its runtime answers. */
-export function awaitsRuntime({ id, isCrashing }: PartView, parts: readonly PartView[]): boolean {
-  const runtime = parts.find((other) => other.id === `container-runtime/${nodeOfAgent(id)}`);
-  return kindOf(id) === 'kubelet' && isCrashing === true && runtime !== undefined && isSwitchedOff(runtime);
-}
+/** A kubelet that was switched on before its runtime. It exits, and is restarted until that answers. */
+export const awaitsRuntime = ({ id, isCrashing }: PartView): boolean => kindOf(id) === 'kubelet' && isCrashing === true;
 
 /** What stands under the map about the switches. */
 export function switchRemark({ switches, cluster }: Pick<MapState, 'switches' | 'cluster'>): Remark | undefined {
   if (!switches) return undefined;
   const { parts } = cluster;
-  if (parts.some((part) => awaitsRuntime(part, parts))) return { text: KUBELET_EXITS, weight: 'request' };
+  const early = parts.find(awaitsRuntime);
+  if (early) {
+    const lacksRuntime = parts.some(
+      (part) => part.id === `container-runtime/${nodeOfAgent(early.id)}` && !part.running,
+    );
+    return { text: lacksRuntime ? KUBELET_EXITS : KUBELET_RESTARTS, weight: 'request' };
+  }
   if (parts.some(({ id, isCrashing }) => id === 'kube-apiserver' && isCrashing))
     return { text: API_EXITS, weight: 'request' };
   return parts.some(isSwitchedOff) ? { text: HOW_TO_SWITCH, weight: 'hint' } : undefined;

@@ -89,9 +89,7 @@
   const isRunning = $derived(cluster.state === 'running' || cluster.state === 'degraded');
   const unavailable = $derived(unavailableComponent(app.cluster.parts));
   const isBare = $derived(app.cluster.parts.some(({ id, absence }) => id === unavailable && absence));
-  /** A cluster that is being switched on has nothing yet that could be stale. */
-  const isYetToStart = $derived(chapter?.switches === true && apps.length === 0);
-  const mayBeStale = $derived(unavailable !== undefined && !isBare && cluster.nodes.length > 0 && !isYetToStart);
+  const mayBeStale = $derived(unavailable !== undefined && !isBare && cluster.nodes.length > 0 && !chapter?.switches);
   const widthForControls = $derived(mayBeStale ? width - STALE_NOTICE_WIDTH : width);
   const emptyText = $derived.by(() => {
     if (!isRunning) return cluster.message;

@@ -15,8 +15,15 @@ const addressOf = (url: string | undefined): string | undefined => /\/\/(?:[^/@]
 const hostOf = (address: string | undefined): string | undefined => address?.replace(/:\d+$/, '');
 
 export function stoppedComponent({ around }: Command, ids: readonly string[]): Advice {
-  const [stopped] = ids.flatMap((id) => around.components.filter((one) => one.id === id && !one.running));
+  const all = ids.flatMap((id) => around.components.filter((one) => one.id === id && !one.running));
+  const [stopped] = all;
   if (!stopped) return undefined;
+  // Starting only one of them would not help.
+  if (all.length > 1 && all.every(({ isNodeOff, hasEnded }) => !isNodeOff && !hasEnded)) {
+    const names = all.map(({ id }) => id);
+    const explanation = `${names.join(' and ')} are not running, so nothing answers kubectl.`;
+    return { explanation, fix: `lab component start ${names.join(' ')}` };
+  }
   const effect =
     stopped.id === 'kube-apiserver' ? 'nothing answers kubectl' : 'the API server cannot read or store objects';
   const said = `${stopped.id} is not running, so ${effect}.`;
