@@ -140,9 +140,7 @@ const APP_FAULTS: readonly Fault[] = [
 /** A kind is drawn first, so that the many faults of files do not crowd out the few of power. */
 export const FAULT_KINDS: readonly (readonly Fault[])[] = [
   [...STATIC_PODS, 'cloud-controller-manager'].map(switchedOff),
-  WORKERS.flatMap((node) =>
-    AGENTS.map((name) => switchedOff(`${name}/${node}`)),
-  ),
+  WORKERS.flatMap((node) => AGENTS.map((name) => switchedOff(`${name}/${node}`))),
   [CONTROL_PLANE, ...WORKERS].map(poweredOff),
   [cut('worker-1'), cut('worker-2'), cut(...WORKERS), ...WORKERS.map((node) => cut(node, CONTROL_PLANE))],
   STATIC_PODS.flatMap(manifestFaults),
