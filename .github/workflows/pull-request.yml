@@ -21,8 +21,8 @@ jobs:
           - { name: unit on Windows, runner: windows-2025, flags: --only unit }
           - { name: hosts and transcripts, runner: ubuntu-24.04, flags: '--only host,api-conformance,conformance' }
           - { name: window, runner: ubuntu-24.04, flags: --landing --only e2e }
-          - { name: proofs 1, runner: ubuntu-24.04, flags: --landing --only chapters --shard 1/2 }
-          - { name: proofs 2, runner: ubuntu-24.04, flags: --landing --only chapters --shard 2/2 }
+          - { name: proofs 1, runner: ubuntu-24.04, flags: '--landing --only chapters,sweep --shard 1/2' }
+          - { name: proofs 2, runner: ubuntu-24.04, flags: '--landing --only chapters,sweep --shard 2/2' }
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 90
     defaults:

@@ -12,7 +12,8 @@
 //                 These run only when named: why, installer-smoke, npm-installs, wine
 //   --no-cache    also run what has passed before with the same inputs. ORRERY_TEST_CACHE names the cache's folder
 //   --shard I/N   of the proofs, only the I-th of N parts
-//   --seed N      draws other values for the proofs of tasks, reps and challenges
+//   --seed N      draws other values for the proofs of tasks, reps and challenges, and for the sweep
+import { randomInt } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { readArguments } from './arguments.mjs';
 import { audit } from './audit.mjs';
@@ -70,6 +71,9 @@ const proofs = (name, ...args) => ({
   run: () => labProofs(name, [...args, ...proofFlags], FROZEN),
 });
 
+/** The landing run plays the same few combinations each time, and the full run many of a new seed. */
+const sweepFlags = values.all ? ['--sweep', '200', '--seed', String(randomInt(1, 1e6))] : ['--sweep', '12'];
+
 /** These need the cores at once and often wait, so they run one at a time, and all suites that compute give way to them. */
 const inRealTime = (name, run) => ({ name, run: limitSecondTries(run), lane: 'real time' });
 
@@ -99,6 +103,7 @@ const LONG = [
   inRealTime('firefox', bookInFirefox),
   // Proofs have no limits in real time, so they can do with what the other suites leave of the cores.
   { ...proofs('chapters'), lane: 'proofs', after: ['unit', 'host'] },
+  { ...proofs('sweep', ...sweepFlags), lane: 'proofs', after: ['unit', 'host'] },
   {
     name: 'kind',
     run: () => kindSuite(values.only !== undefined, cache),
