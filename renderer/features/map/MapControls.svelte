@@ -21,6 +21,8 @@
 
   /** The item under the pointer or with the focus. It carries the button of its menu. */
   let current = $state.raw<HTMLElement>();
+  /** A pointer that rests on the map must not change where Tab leads. */
+  let focusedId = $state<string>();
   const itemOf = (element: HTMLElement | undefined): Item | undefined =>
     element && items.find(({ id }) => id === element.dataset['item']);
   const elementAt = ({ target }: Event): HTMLElement | undefined =>
@@ -33,13 +35,15 @@
   const switches = $derived.by(() => {
     if (!switchable || !stage.offersActions || stage.step.pointing) return [];
     const pointed = itemOf(current);
+    // Tab comes to etcd first, because the API server exits without it.
     return items
       .filter((item) => item.state === 'off' || item === pointed)
-      .flatMap((item) => switchOf(item, switchable) ?? []);
+      .flatMap((item) => switchOf(item, switchable) ?? [])
+      .toSorted((a, b) => Number(b.item === 'etcd') - Number(a.item === 'etcd'));
   });
   /** Tab leads to the switch of the component with the focus, or else to those that the step asks for. */
   const tabStops = $derived.by(() => {
-    const own = switches.filter(({ item }) => item === itemOf(current)?.id);
+    const own = switches.filter(({ item }) => item === focusedId);
     return [own, switches.filter(({ isNext }) => isNext)].find(({ length }) => length > 0) ?? switches;
   });
 
@@ -65,11 +69,14 @@
   }
 
   function follow(event: Event): void {
-    if (!(event.target as Element).closest('.handle, .map-switch')) current = elementAt(event);
+    if ((event.target as Element).closest('.handle, .map-switch')) return;
+    current = elementAt(event);
+    if (event.type === 'focusin') focusedId = itemOf(current)?.id;
   }
 
   function leave({ currentTarget, relatedTarget }: FocusEvent & { currentTarget: HTMLElement }): void {
     const staysInside = relatedTarget instanceof Node && currentTarget.contains(relatedTarget);
+    if (!staysInside) focusedId = undefined;
     if (!staysInside && !currentTarget.matches(':hover')) current = undefined;
   }
 </script>
