@@ -26,3 +26,17 @@ test.each(['kube-apiserver', 'kube-scheduler', 'etcd'])(
   },
   30_000,
 );
+
+test('a bare name means every worker, and a kubelet without its runtime says that it exits', async () => {
+  expect(await lab.run('component stop kubelet container-runtime')).toBe(
+    'kubelet/worker-1 stopped\ncontainer-runtime/worker-1 stopped\n',
+  );
+  expect(lab.cluster.sim.component('kubelet/control-plane')?.running).toBe(true);
+  expect(await lab.run('component start kubelet')).toBe('kubelet/worker-1 started, but exited at once\n');
+});
+
+test('an unknown name is an error that also tells what was switched before it', async () => {
+  expect(await lab.run('component stop kube-scheduler kublet')).toMatch(
+    /no component named kublet.*kube-scheduler stopped/,
+  );
+});

@@ -31,7 +31,8 @@ export const componentCommand: LabCommand = {
     const switchAll = (): void => {
       for (const id of ids) {
         components[verb](id);
-        switched.push(`${id} ${verb === 'start' ? 'started' : 'stopped'}`);
+        const hasExited = components.list().some((part) => part.id === id && part.isCrashing);
+        switched.push(verb === 'stop' ? `${id} stopped` : `${id} started${hasExited ? ', but exited at once' : ''}`);
         outcomes.push(components.settled?.() ?? Promise.resolve());
       }
     };

@@ -50,7 +50,7 @@ await withDisplay(async (env) => {
     env: { ...env, HOME: folder, SHELL: '/bin/bash', ORRERY_WARM_UP: 'off', ORRERY_DATA: path.join(folder, 'data') },
   });
   const page = await app.firstWindow();
-  page.setDefaultTimeout(120_000);
+  page.setDefaultTimeout(60_000);
   await frame(app, WIDTH, HEIGHT);
   await page.getByRole('heading', { level: 1 }).waitFor();
   // Nobody types before there is a prompt, and the start-up's own messages have ended.
@@ -105,6 +105,8 @@ await withDisplay(async (env) => {
     ],
     { stdio: ['pipe', 'inherit', 'inherit'] },
   );
+  // A take that fails must not leave the camera running.
+  process.once('exit', () => camera.kill('SIGKILL'));
   const filmed = new Promise((resolve) => camera.once('exit', resolve));
   await page.waitForTimeout(1_500);
   await arriveAt('api');

@@ -69,7 +69,9 @@
     () => view.id === 'architecture',
   );
   $effect(() => {
-    if (picture.mode === 'live') hasVisitors = map.state.traffic?.state === 'on';
+    const { traffic, switches } = map.state;
+    // Visitors who still wait for a switch send no requests, so its work can be told.
+    if (picture.mode === 'live') hasVisitors = traffic?.state === 'on' && !(switches && traffic.map?.obstacle);
   });
   // A change ends the drawn request. Traffic that came only for it would then hide what the step is about.
   $effect(() =>
