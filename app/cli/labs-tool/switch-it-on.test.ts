@@ -16,6 +16,7 @@ import { Seats } from '../../shared/map/layout/seats.ts';
 import { LAPTOP_VIEW } from '../../shared/map/layout/layout.ts';
 import { buildScene } from '../../shared/map/scene.ts';
 import { sentencesOf } from '../../shared/map/sentences.ts';
+import { workOnly } from '../../shared/map/switched-off.ts';
 
 const CHAPTER = loadChapter(path.resolve('labs/054-switch-it-on'));
 const IN_ORDER = [
@@ -34,8 +35,7 @@ afterEach(() => bench.dispose());
 const lab = async (line: string) => (await runLabCommand(line.split(' '), bench.labContext)).output;
 const applyApp = () => act([{ apply: 'files/app.yaml' }], bench.run.context());
 const isServed = async () => (await runCheck({ http: PAGE }, bench.run.context())).passed;
-const beats = async () =>
-  JSON.parse(await lab('trace --json')).beats.map(({ summary }: { summary: string }) => summary);
+const beats = () => workOnly(bench.explanations.journeys.lastChange()!).beats.map(({ summary }) => summary);
 const reopen = async () => {
   const snapshots = bench.cluster.capability('snapshots')!;
   await snapshots.goTo({ snapshot: (await snapshots.save('now')).id }, new AbortController().signal);
@@ -61,7 +61,7 @@ test('in order and with long rests, each switch tells its work and nothing alarm
     expect(await isServed(), `before ${name}`).toBe(false);
     await lab(`component start ${name}`);
     await bench.pass(15_000);
-    told[name] = (await beats()).join(' ');
+    told[name] = beats().join(' ');
     if (name === 'kube-apiserver') await applyApp();
   }
   expect(await isServed()).toBe(true);
@@ -74,6 +74,7 @@ test('in order and with long rests, each switch tells its work and nothing alarm
   })!;
   expect(status!.conditions!.map(({ type }) => type)).toEqual(['Available']);
   expect(Number(metadata.resourceVersion)).toBeLessThan(10_000);
+  expect(Object.values(told).join(' ')).not.toMatch(/is stopped|nowhere to send/);
   expect(told).toMatchObject({
     etcd: expect.stringContaining('etcd runs, and keeps'),
     'kube-apiserver': expect.stringContaining('kube-apiserver runs, and answers kubectl'),

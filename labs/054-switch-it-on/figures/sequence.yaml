@@ -1,5 +1,5 @@
 title: Switch a cluster on
-try: Go through the switches in order, and see how far the app gets.
+try: This is a recording. Go through its switches in order, and see how far the app gets.
 choices:
   STARTED:
     label: Switch on

@@ -90,6 +90,10 @@ export class CommandHelpState {
         this.dismiss();
         void this.#explain(id, result);
       }),
+      // Repair in What if starts components without a command in the terminal.
+      bridge.on('command:effect', (effect) => {
+        if (effect === 'change' && this.shown?.fix?.startsWith('lab component start ')) this.dismiss();
+      }),
       // In a container's shell, a request that hangs prints nothing.
       bridge.on('traffic:requested', () => this.#running && this.#watchForHang()),
       bridge.on('terminal:data', ({ id, data }) => this.#onData(id, data)),

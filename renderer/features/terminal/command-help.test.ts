@@ -27,7 +27,7 @@ function start(commandLine = 'kubectl exec -it web -- sh') {
     listeners.get('terminal:data')!({ id, data });
     await vi.advanceTimersByTimeAsync(200);
   };
-  return { help, request, print };
+  return { help, request, print, listeners };
 }
 
 test('an error in an open shell is explained until newer output follows it', async () => {
@@ -51,4 +51,15 @@ test('ordinary output, and that of another terminal, asks the host nothing', asy
   await print('GET / 200\r\n');
   await print('sh: bash: not found\r\n', 'two');
   expect(request).not.toHaveBeenCalled();
+});
+
+test('advice to start a component goes when something else has changed the cluster', () => {
+  const { help, listeners } = start();
+  const afterChange = (fix: string) => {
+    help.shown = { terminal: 'one', explanation: 'It failed.', fix };
+    listeners.get('command:effect')!('change');
+    return help.shown?.fix;
+  };
+  expect(afterChange('lab component start etcd')).toBeUndefined();
+  expect(afterChange('kubectl get pods')).toBe('kubectl get pods');
 });

@@ -20,6 +20,8 @@ const TELLERS: Readonly<Record<FactType, Teller>> = { ...requests, ...calls, ...
 const PAUSE_IDS = 100_000;
 const GHOST_IDS = 200_000;
 
+const ANY_ACTOR = 'so Kubernetes ';
+
 type Unplaced = Omit<Beat, 'firstFrame'>;
 
 /** The beats of a journey: what happened, and then what holds it up. */
@@ -69,10 +71,11 @@ function tell(fact: FoldedFact, facts: readonly FoldedFact[]): Unplaced[] {
 
 /** Beats say "Kubernetes" for whichever component acted. One that the learner has just started is named. */
 function credited(wording: Wording, { component }: FoldedFact, [first]: readonly FoldedFact[]): Wording {
+  if (!wording.summary.includes(ANY_ACTOR)) return wording;
   if (first?.type !== 'power' || first.variant !== 'started' || first.component !== kindOf(component)) return wording;
   return {
     ...wording,
-    summary: wording.summary.replace('so Kubernetes ', `so ${first.component} `),
+    summary: wording.summary.replace(ANY_ACTOR, `so ${first.component} `),
     cause: first.component,
   };
 }

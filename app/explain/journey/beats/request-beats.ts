@@ -97,7 +97,7 @@ const DUTIES: Readonly<Record<string, readonly [duty: string, ...needs: string[]
   'kube-controller-manager': ['compares what is wanted with what is there', 'kube-apiserver', 'etcd'],
   'kube-scheduler': ['looks for Pods without a node', 'kube-apiserver', 'etcd'],
   'cloud-controller-manager': ['looks for Services that ask for a load balancer', 'kube-apiserver', 'etcd'],
-  'container-runtime': ['waits for the kubelet to ask for containers'],
+  'container-runtime': ['starts a container only when the kubelet asks'],
   kubelet: ['looks for the Pods that are assigned to its node', 'kube-apiserver', 'etcd'],
   'kube-proxy': ['writes a rule for each Service', 'kube-apiserver', 'etcd'],
 };
