@@ -60,10 +60,11 @@
           <Command.Root label={placeholder} shouldFilter={false} vimBindings={false} loop>
             <div class="input">
               <Search size={16} />
-              <Command.Input bind:value={query} {placeholder} aria-controls="palette-results">
+              <Command.Input bind:value={query} {placeholder}>
                 {#snippet child({ props })}<input
                     {...props}
                     {...hasBegun ? {} : { 'aria-activedescendant': undefined }}
+                    aria-controls="palette-results"
                     bind:value={query}
                     onkeydown={() => (hasBegun = true)}
                   />{/snippet}
