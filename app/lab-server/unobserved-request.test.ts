@@ -29,8 +29,8 @@ const OBJECTS = [
   podOf(pod.name, { spec: { nodeName: from } }),
 ];
 
-let opened: LatestRequest;
-afterEach(() => opened.dispose());
+let opened: { dispose(): void }[];
+afterEach(() => opened.forEach((one) => one.dispose()));
 
 /** Its objects are sound, as they are when the app listens on 127.0.0.1. */
 function kindCluster() {
@@ -45,7 +45,7 @@ function kindCluster() {
     latestRequest: new LatestRequest(sources),
     sentRequests: new SentRequests(context.cluster),
   });
-  opened = explanations.latestRequest;
+  opened = [explanations.latestRequest, explanations.sentRequests];
   const linesOf = (request: Pick<Visit, 'path' | 'failure'> | undefined): string[] => {
     const cluster = clusterOf(1, [pod]);
     const traffic = { ...trafficTo(cluster), map: mapTraffic(findEntry({ to, from }, context), context).map };

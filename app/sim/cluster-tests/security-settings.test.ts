@@ -56,7 +56,9 @@ it('knows which settings a component ignores now, and why one does not start', a
   await bench.addFlags('etcd', '--client-auth');
   expect(startError('etcd')).toBe('flag provided but not defined: -client-auth');
   await node('echo "[plugins" >> /etc/containerd/config.toml; systemctl restart containerd');
-  expect(startError('container-runtime/control-plane')).toContain('failed to unmarshal TOML at row');
+  expect(bench.cluster.nodes[0]!.machine.services.find('containerd')?.error).toContain(
+    'failed to unmarshal TOML at row',
+  );
 });
 
 it('says which components are open, once they run with such settings', async () => {
