@@ -63,6 +63,7 @@ await withDisplay(async (env) => {
     await page.locator('.xterm-helper-textarea').focus();
     await page.keyboard.type(`${command}\n`, { delay: 35 });
     await page.waitForTimeout(BEAT_MS);
+    await page.locator('.xterm-accessibility-tree', { hasText: /\$\s*$/ }).waitFor();
   }
   /** Presses a component's switch, and waits until the map has told its work. */
   async function start(component) {
@@ -123,7 +124,7 @@ await withDisplay(async (env) => {
   }
   await arriveAt('stop');
   await page.waitForTimeout(2 * BEAT_MS);
-  await type('clear; lab component stop control-plane');
+  await type('lab component stop control-plane');
   await type('kubectl get pods');
   await page.waitForTimeout(4 * BEAT_MS);
   camera.stdin.end('q');
