@@ -34,10 +34,12 @@ test('a cluster is switched on from the map, and its visitors outlast a restart 
   await learner.run('kubectl apply -f app.yaml', 'service/hello created');
   await learner.run('lab component start control-plane container-runtime kube-proxy', 'kube-proxy/worker-2 started');
   await window.settle(expect(window.part('Deployment hello')).toHaveAccessibleName(/wants 2, has 2$/));
-  await learner.run('kubectl get pods,services', 'LoadBalancer');
+  await learner.run('kubectl get pods', 'Running');
   await learner.isAt('proxy');
   await learner.run('lab http hello.default', 'HTTP 200');
   await learner.isAt('cloud');
+  // A listing counts only once the cloud has done its work.
+  await learner.run('kubectl wait service/hello --for=jsonpath={.status.loadBalancer.ingress}', 'condition met');
   await learner.run('kubectl get services', 'LoadBalancer');
   await learner.isAt('stop');
 
