@@ -25,7 +25,7 @@ function fingerprint(inputs) {
   const visit = (file) => {
     const stat = statSync(file, { throwIfNoEntry: false });
     if (!stat) return;
-    if (!stat.isDirectory()) return void hash.update(`${file} ${stat.size} ${stat.mtimeMs}\n`);
+    if (!stat.isDirectory()) return void hash.update(`${path.relative(root, file)} ${stat.size} ${stat.mtimeMs}\n`);
     for (const entry of readdirSync(file).sort()) if (entry !== 'node_modules') visit(path.join(file, entry));
   };
   for (const input of inputs) visit(path.join(root, input));
