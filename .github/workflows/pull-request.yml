@@ -33,7 +33,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          # The proofs compare the content with the commit of the last full run.
+          # The proofs compare the content with the commit in .ci/every-route-passed.
           fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-node@v5

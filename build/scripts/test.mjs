@@ -6,7 +6,7 @@
 // A suite that fails does not stop the others.
 //
 //   --landing     what a change must pass: also host, the book, all transcripts, the main window tests, every figure and
-//                 solution, all routes of the content that differs from .ci/last-full-run, and a sample of the others
+//                 solution, all routes of the content that differs from .ci/every-route-passed, and a sample of the others
 //   --all         the full run: also every route and window test, and the suites packaged, chromium, firefox and kind
 //   --only LIST   only these suites, by the names that a run prints: lint,unit
 //                 These run only when named: why, installer-smoke, npm-installs, wine
@@ -58,12 +58,12 @@ const { values } = readArguments(import.meta.url, {
 const FROZEN = { KUBE_CACHE_MUTATION_DETECTOR: 'true' };
 const run = values.all ? 'full' : values.landing ? 'landing' : 'quick';
 const isLanding = run === 'landing';
-const lastFullRun = () => readFileSync(new URL('../../.ci/last-full-run', import.meta.url), 'utf8').trim();
+const provenCommit = () => readFileSync(new URL('../../.ci/every-route-passed', import.meta.url), 'utf8').trim();
 const seedFlags = values.seed ? ['--seed', values.seed] : [];
 const proofFlags = [
   ...(values['no-cache'] ? [] : ['--cache']),
   ...(values.shard ? ['--shard', values.shard] : []),
-  ...(isLanding ? ['--changed', lastFullRun()] : []),
+  ...(isLanding ? ['--changed', provenCommit()] : []),
   ...seedFlags,
 ];
 const proofs = (name, ...args) => ({

@@ -16,7 +16,7 @@ const LOCATIONS = /^ORRERY_(TEST_CACHE|RECORDINGS|KIND_RIG|ROOT|NODE|FLUX)$/;
 
 /** Each file belongs to the first input that matches. Without a name, the match is the name. @type {[RegExp, string?][]} */
 const FILE_GROUPS = [
-  [/^(docs\/|(README|CONTRIBUTING)\.md$|build\/resources\/readme\/|\.ci\/last-full-run$)/, 'manual'],
+  [/^(docs\/|(README|CONTRIBUTING)\.md$|build\/resources\/readme\/|\.ci\/every-route-passed$)/, 'manual'],
   [/\.test\.(ts|mjs)$/, 'unit tests'],
   [/^labs\/.*\.([cm]?js|ts)$/, 'source'],
   [/^labs\/\d+-[^/]+/],
