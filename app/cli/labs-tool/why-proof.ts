@@ -4,7 +4,7 @@ import type { LoadedChapter } from '../../course/index.ts';
 import type { Bench } from './bench.ts';
 import { failsWhenFresh } from './fresh-proof.ts';
 import { solveWithPictures } from './picture-proof.ts';
-import type { Pod } from '../../contracts/k8s/index.ts';
+import type { Node, Pod } from '../../contracts/k8s/index.ts';
 import { conditionOf } from '../../explain/objects/conditions.ts';
 import { isReady } from '../../explain/objects/pods.ts';
 import { chainOf, faultOnly, type Finding } from '../../explain/why/finding.ts';
@@ -80,6 +80,8 @@ async function isNamed({ inject }: Fault, bench: Bench): Promise<boolean> {
       ref,
     } of targetsOf(action, bench.run.context())) {
       if (action.delete && context.missing({ kind, name, namespace: ref.namespace })) return true;
+      // A cordon is no fault, and Why blames it only for a Pod that finds no node.
+      if (kind === 'Node' && context.objects.get<Node>({ kind, name })?.spec?.unschedulable) return true;
       if (blamed.some((one) => one.kind === kind && one.metadata.name === name)) return true;
     }
   }

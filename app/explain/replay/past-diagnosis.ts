@@ -11,7 +11,6 @@ export function diagnosePast(objects: PastObjects, provider: Cluster['provider']
     objects,
     analyzers: ANALYZERS,
     now: lastWrite(objects),
-    log: () => undefined,
   });
   return { problems: problemsWithCauses(context), blocked: blockedTraffic(context) };
 }

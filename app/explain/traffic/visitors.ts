@@ -260,13 +260,7 @@ export class Visitors implements Disposable {
   #investigation(): Investigation {
     const cluster = this.#cluster;
     const { objects } = this.#sources;
-    return new Investigation({
-      cluster,
-      objects,
-      analyzers: ANALYZERS,
-      now: clusterTime(cluster),
-      log: () => undefined,
-    });
+    return new Investigation({ cluster, objects, analyzers: ANALYZERS, now: clusterTime(cluster) });
   }
 }
 

@@ -1,4 +1,5 @@
-import type { Job, KubeObject, Pod, Service, StatefulSet, Stored } from '../../contracts/k8s/index.ts';
+import type { Job, KubeObject, Node, Pod, Service, StatefulSet, Stored } from '../../contracts/k8s/index.ts';
+import { setupProblem } from '../../shared/inside-node/setup/setup-scene.ts';
 import { refOf } from '../objects/object-source.ts';
 import { isActive, isReady } from '../objects/pods.ts';
 import { replicasConflict } from './analyzers/applied-replicas.ts';
@@ -62,6 +63,10 @@ function reservationAbout(object: Stored<KubeObject>, context: Investigation): s
       const unmapped = firstFinding((object as Service).spec?.ports, ({ port }) => unmappedPort(object, port, context));
       return unmapped && `But ${unmapped.summary}`;
     }
+    case 'Node': {
+      const setup = context.onNode('setup', object.metadata.name);
+      return setup && setupProblem(setup, context.now);
+    }
     case 'Ingress':
       return pathNotServed(object, context);
     case 'StatefulSet': {
@@ -90,7 +95,7 @@ function stateOf(object: Stored<KubeObject>, context: Investigation): string {
     case 'Job':
       return `${name} ${(object as Job).status?.active ? 'is running' : 'has completed'}.`;
     case 'Node':
-      return `${name} is Ready.`;
+      return `${name} is Ready${(object as Node).spec?.unschedulable ? ', but cordoned, so it takes no new Pods' : ''}.`;
     case 'Service':
       return serviceSummary(object, context);
     case 'PersistentVolumeClaim':

@@ -1,5 +1,6 @@
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { ObjectVersion } from '../../cluster/diagnostics.ts';
+import { USUAL_WAIT_MS } from '../../shared/inside-node/compare/verdict.ts';
 import { kindWord, namespaceFlag } from '../../shared/kubectl.ts';
 import type { LogQuery } from '../../contracts/explain/object-details.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
@@ -13,9 +14,6 @@ import { about, firstFinding, type Analyzer, type Finding } from './finding.ts';
 import type { LookUp } from './look-ups.ts';
 import { isSimilar, listed, named } from './words.ts';
 
-/** How long work may take before "in progress" stops being an explanation. */
-const USUAL_WAIT_MS = 90_000;
-
 export interface InvestigationOptions {
   readonly cluster: Pick<Cluster, 'capability' | 'provider'>;
   readonly objects: ObjectSource;
@@ -23,7 +21,7 @@ export interface InvestigationOptions {
   /** On the cluster's clock. */
   readonly now: number;
   /** The last lines of a log; undefined if it has not been read. */
-  readonly log: (query: LogQuery) => readonly string[] | undefined;
+  readonly log?: (query: LogQuery) => readonly string[] | undefined;
   /** Absent: nothing is read. */
   readonly lookUp?: LookUp | undefined;
   /** For `lookUp`: an object of a kind that is not watched. */
@@ -35,7 +33,7 @@ export interface InvestigationOptions {
 /** What analyzers see of a cluster at one moment. Each object is analyzed once. */
 export class Investigation extends ObjectIndex {
   readonly cluster: InvestigationOptions['cluster'];
-  readonly logIfRead: InvestigationOptions['log'];
+  readonly logIfRead: NonNullable<InvestigationOptions['log']>;
   readonly lookUp: LookUp;
   readonly read: NonNullable<InvestigationOptions['read']>;
   readonly versions: NonNullable<InvestigationOptions['versions']>;
@@ -57,7 +55,7 @@ export class Investigation extends ObjectIndex {
     objects,
     analyzers,
     now,
-    log,
+    log = () => undefined,
     lookUp = () => undefined,
     read,
     versions,

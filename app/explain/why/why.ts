@@ -143,7 +143,7 @@ export class Why {
   }
 
   /** Without waiting for the API server. */
-  lastKnown(log: Investigation['logIfRead'] = () => undefined, lookUp?: LookUp): Investigation {
+  lastKnown(log?: Investigation['logIfRead'], lookUp?: LookUp): Investigation {
     const cluster = this.#cluster;
     const { objects, versions } = this.#sources;
     // What the window polls reads nothing but the cache.
@@ -204,6 +204,8 @@ export class Why {
   #commandBehind(chain: readonly Finding[], context: Investigation): string | undefined {
     const { journeys } = this.#sources;
     const [root, referrer] = chain.toReversed();
+    // The command that started a component that still runs did not break it.
+    if (context.components.some(({ id, running }) => id === root?.component && running)) return undefined;
     if (root?.component) return journeys.commandForComponent(root.component)?.command;
     if (!root?.object) return undefined;
     // An object that never existed was asked for by the command behind the object that refers to it.

@@ -2,7 +2,7 @@
 import { ifReadable, isStaticPodUid, isUnreadable } from '../../contracts/inspection/node-facts.ts';
 import type { BoundPod, ManifestFile, NodeFacts, NodeSandbox } from '../../contracts/inspection/node-facts.ts';
 import { canStartPods, compareStaticPod } from './compare/static-pod.ts';
-import type { Verdict } from './compare/verdict.ts';
+import { USUAL_WAIT_MS, type Verdict } from './compare/verdict.ts';
 import { drawnContainers, type DrawnContainer } from './containers.ts';
 import { differs, failed, good, isTrouble, lastPart, plain, quiet, UNKNOWN, type Words } from './words.ts';
 
@@ -31,9 +31,6 @@ export interface PodRow {
 
 type Facts = NodeFacts<'pods'>;
 type Pair = Omit<PodRow, 'status' | 'verdict' | 'containers'>;
-
-/** How long a working kubelet may take over a new Pod. */
-const USUAL_START_MS = 90_000;
 
 export function podRows(facts: Facts): PodRow[] {
   const machine = ifReadable(facts.machine);
@@ -104,7 +101,7 @@ function compared(pair: Pair, { machine, at }: Facts): PodRow {
 
   const isAtWork = canStartPods(machine) && (pair.source === 'file' || machine.reachesApiServer !== false);
   const isEnding = !isAsked || bound?.isDeleting;
-  const underway = isAtWork && (isEnding || !bound || at - bound.createdAt < USUAL_START_MS) ? 'on-its-way' : 'differs';
+  const underway = isAtWork && (isEnding || !bound || at - bound.createdAt < USUAL_WAIT_MS) ? 'on-its-way' : 'differs';
   if (!sandbox) return bare(underway, differs('no sandbox'));
   const known = ifReadable(machine.workers)?.find((one) => one.pod === pod)?.containers;
   const containers = drawnContainers(sandbox, bound, known, at);

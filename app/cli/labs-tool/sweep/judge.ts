@@ -49,8 +49,7 @@ function* why({ diagnoses }: Statements, truth: Truth): Iterable<string> {
 }
 
 function* list({ problems, cards }: Statements, truth: Truth): Iterable<string> {
-  if (truth.faults.length === 0 && !truth.intended)
-    for (const { summary } of problems) yield `calls progress a fault: ${summary}`;
+  if (truth.faults.length === 0) for (const { summary } of problems) yield `calls progress a fault: ${summary}`;
   for (const { cause, summary } of problems)
     if (cause && !isInjected(cause, truth)) yield `blames what works: ${summary} ← ${cause.summary}`;
   if (!truth.isSettled || problems.some(({ cause }) => cause)) return;

@@ -15,7 +15,6 @@ export const nodeAnalyzer: Analyzer<Node> = {
     const pressure = conditionsOf(node).find(
       ({ type, status }) => status === 'True' && /Pressure$|Unavailable$/.test(type),
     );
-    const cordoned = node.spec?.unschedulable ? about(node, `${named(node)} is cordoned (unschedulable).`) : undefined;
     return (
       nodeDown(name, context) ??
       (name === apiServerNode(context) ? storeProblem(node, context) : undefined) ??
@@ -34,7 +33,7 @@ export const nodeAnalyzer: Analyzer<Node> = {
         node,
         `${named(node)} is Ready, but kubectl logs, exec and port-forward fail for its Pods.`,
       ) ??
-      (cordoned && (drainBlocked(node, context) ?? resultOf(cordoned, node, `${named(node)} takes no new Pods.`)))
+      (node.spec?.unschedulable ? drainBlocked(node, context) : undefined)
     );
   },
 };

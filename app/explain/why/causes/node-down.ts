@@ -1,4 +1,5 @@
 import type { Node } from '../../../contracts/k8s/index.ts';
+import { podNetworkGroup } from '../../../shared/inside-node/setup/machine.ts';
 import { conditionOf, formatCondition } from '../../objects/conditions.ts';
 import { about, resultOf, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
@@ -29,10 +30,17 @@ export function nodeDown(name: string | undefined, context: Investigation): Find
         (ready?.status === 'Unknown' ? ownServerDown(name, context) : undefined) ?? {
           summary: reported,
           component: `kubelet/${name}`,
-          because: lossyLink(name, context),
+          because: noPodNetwork(name, ready?.message, context) ?? lossyLink(name, context),
         },
     });
   });
+}
+
+function noPodNetwork(node: string, report: string | undefined, context: Investigation): Finding | undefined {
+  const setup = report?.includes('NetworkPluginNotReady') && context.onNode('setup', node);
+  const problem = setup && podNetworkGroup(setup).head.problem;
+  if (!problem) return undefined;
+  return { summary: `On ${node}, ${problem}`, commands: [`lab shell ${node}`, 'ls /etc/cni/net.d'] };
 }
 
 /** Containers go on serving without their kubelet or runtime, so this is {@link nodeDown} for any other cause. */

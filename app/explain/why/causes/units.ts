@@ -1,3 +1,4 @@
+import { compareUnit } from '../../../shared/inside-node/compare/unit.ts';
 import type { Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 
@@ -11,6 +12,12 @@ const UNITS = {
   },
 } as const;
 
+const STATES: Readonly<Record<string, string>> = {
+  'not-installed': 'is not installed',
+  'no-files': 'cannot run until kubeadm has written its files',
+  failing: 'keeps exiting',
+};
+
 export const isUnit = (name: string): name is keyof typeof UNITS => Object.hasOwn(UNITS, name);
 
 /** Why the kubelet or the container runtime does not run on a machine that has power. */
@@ -19,22 +26,24 @@ export function unitDown(name: keyof typeof UNITS, node: string, context: Invest
   if (!context.stoppedComponents.has(id)) return undefined;
   return context.once(`unit ${id}`, () => {
     const { unit, title, consequence } = UNITS[name];
-    const facts = context.onNode('setup', node)?.[name === 'kubelet' ? 'kubelet' : 'runtime'];
+    const setup = context.onNode('setup', node);
+    const { unit: facts, difference = 'stopped', isEdited } = (setup && compareUnit(unit, setup)) ?? {};
+    const cure = isEdited ? `Its files have been edited since: restart ${unit}.` : `Correct that, and restart ${unit}.`;
     const error = facts?.error;
     const atBoot =
-      facts && facts.activity !== 'not-installed' && !facts.startsAtBoot
+      facts && difference !== 'not-installed' && !facts.startsAtBoot
         ? ` Its unit is disabled, so a boot does not start it. On that node, run: systemctl enable --now ${unit}`
         : '';
     const commands = [`lab shell ${node}`, `systemctl status ${unit}`, `journalctl -u ${unit} -n 20`];
     if (error?.includes('Unable to register node')) {
-      const summary = `The kubelet on ${node} runs, but no API server answers at the address in its kubeconfig: ${error}`;
-      return { summary, component: id, commands };
+      const summary = `The kubelet on ${node} runs, but no API server answers at the address in the kubeconfig that it started with: ${error}`;
+      return { summary: `${summary}. ${cure}`, component: id, commands };
     }
-    if (context.components.some((part) => part.id === id && part.lacksCri)) {
+    if (difference === 'no-cri') {
       const setting = error?.includes('skip loading')
         ? 'disabled_plugins lists its CRI plugin'
         : 'default_runtime_name names no runtime';
-      const summary = `${title} on ${node} runs, but does not answer the kubelet: in the /etc/containerd/config.toml that it started with, ${setting}. Correct that, and restart containerd.`;
+      const summary = `${title} on ${node} runs, but does not answer the kubelet: in the /etc/containerd/config.toml that it started with, ${setting}. ${cure}`;
       return { summary, component: id, commands };
     }
     const runtime = error?.includes('rpc error') ? unitDown('container-runtime', node, context) : undefined;
@@ -43,7 +52,7 @@ export function unitDown(name: keyof typeof UNITS, node: string, context: Invest
       return { summary, component: id, commands, because: runtime };
     }
     return {
-      summary: `${title} on ${node} is stopped, so ${consequence}.${atBoot}`,
+      summary: `${title} on ${node} ${STATES[difference] ?? 'is stopped'}, so ${consequence}.${atBoot}`,
       component: id,
       commands,
       because: error ? { summary: `${title} on ${node} fails to start: ${error}`, component: id } : undefined,

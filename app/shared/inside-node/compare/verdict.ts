@@ -4,6 +4,9 @@
 const VERDICTS = ['differs', 'not-known', 'on-its-way', 'agrees'] as const;
 export type Verdict = (typeof VERDICTS)[number];
 
+/** How long work may take before it no longer counts as on its way. */
+export const USUAL_WAIT_MS = 90_000;
+
 export interface Judgement {
   readonly verdict: Verdict;
   /** Also of what is folded away. */

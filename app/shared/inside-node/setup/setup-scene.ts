@@ -1,6 +1,6 @@
 // The part Set-up: which groups and rows are drawn, and its sentence.
 import type { SetupInside } from '../../../contracts/explain/inside-node.ts';
-import { ifReadable, isUnreadable } from '../../../contracts/inspection/node-facts.ts';
+import { ifReadable, isUnreadable, type NodeSetup } from '../../../contracts/inspection/node-facts.ts';
 import { judgementOf, type Judgement, type Verdict } from '../compare/verdict.ts';
 import { EVERYTHING, isTrouble, plain, UNKNOWN, type NodeFocus } from '../words.ts';
 import { withChanges } from './changes.ts';
@@ -64,6 +64,11 @@ export function setupScene(inside: SetupInside, focus: NodeFocus, earlier?: Setu
     pointedAt: details,
     ...fitted(groups, focus),
   };
+}
+
+/** The drawing's sentence about a kernel setting or a unit, for Why to quote. Why has its own causes for a lost API server. */
+export function setupProblem(setup: NodeSetup, now: number): string | undefined {
+  return problemOf([kernelGroup(setup), runtimeGroup(setup), kubeletGroup(setup, now, true)].flatMap(linesOf));
 }
 
 /** What a step can point at. */

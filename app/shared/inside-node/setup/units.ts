@@ -1,22 +1,16 @@
 // The two systemd units of a node: the kubelet and containerd.
 import { ifReadable, isUnreadable } from '../../../contracts/inspection/node-facts.ts';
 import type { ConfigFile, NodeSetup, UnitFacts } from '../../../contracts/inspection/node-facts.ts';
+import { compareUnit, type UnitComparison, type UnitName } from '../compare/unit.ts';
 import { ACTIVITY, differs, failed, good, lastPart, plain, quiet } from '../words.ts';
 import { NOTHING, packageWords, settingRows, validity, type SetupGroup, type SetupRow } from './row.ts';
-
-type UnitName = 'kubelet' | 'containerd';
 
 const SUBJECTS: Readonly<Record<UnitName, string>> = { kubelet: 'The kubelet', containerd: 'containerd' };
 const NOT_THE_FILE = { unreadable: 'Without an API server, nothing shows whether the file is right.' };
 
 export function runtimeGroup(setup: NodeSetup): SetupGroup {
-  const { runtime, servesCri } = setup;
-  const { head, rows } = unitGroup('containerd', runtime, setup);
-  const group: SetupGroup = { id: 'containerd', head, rows: rows.map((row) => withCgroupDriver(row, setup)) };
-  if (runtime.activity !== 'running' || servesCri) return group;
-  const isEdited = runtime.files.some(({ isChangedSinceStart }) => isChangedSinceStart);
-  const problem = isEdited ? undefined : 'containerd runs, but without its CRI plugin it cannot answer the kubelet.';
-  return { ...group, head: { ...group.head, effect: failed('running without CRI'), problem, verdict: 'differs' } };
+  const group = unitGroup('containerd', setup);
+  return { ...group, rows: group.rows.map((row) => withCgroupDriver(row, setup)) };
 }
 
 function withCgroupDriver(row: SetupRow, { kubelet }: NodeSetup): SetupRow {
@@ -29,7 +23,7 @@ function withCgroupDriver(row: SetupRow, { kubelet }: NodeSetup): SetupRow {
 /** @param isApiDownHere a row of the node's own control plane says why there is no API server */
 export function kubeletGroup(setup: NodeSetup, now: number, isApiDownHere: boolean): SetupGroup {
   const reachesApiServer = setup.reachesApiServer === false && isApiDownHere ? NOT_THE_FILE : setup.reachesApiServer;
-  const group = unitGroup('kubelet', setup.kubelet, { ...setup, reachesApiServer });
+  const group = unitGroup('kubelet', { ...setup, reachesApiServer });
   const certificate = setup.certificates.find(({ role }) => role === 'kubelet-client');
   if (!certificate) return group;
   const row: SetupRow = {
@@ -42,35 +36,37 @@ export function kubeletGroup(setup: NodeSetup, now: number, isApiDownHere: boole
   return { ...group, rows: [...group.rows, row] };
 }
 
-function unitGroup(name: UnitName, unit: UnitFacts, setup: NodeSetup): SetupGroup {
+function unitGroup(name: UnitName, setup: NodeSetup): SetupGroup {
+  const comparison = compareUnit(name, setup);
+  const { unit, difference } = comparison;
   const installed = setup.packages.find((one) => one.name === name);
   const disk = packageWords(installed);
-  if (unit.activity === 'not-installed')
+  if (difference === 'not-installed')
     return { id: name, head: { name, disk, effect: NOTHING, isAbsent: true, verdict: 'differs' }, rows: [] };
   const about = `${SUBJECTS[name]} is a package, not a Pod. systemd starts it, and it reads its configuration only then.`;
   return {
     id: name,
-    head: { name, disk, about, ...processOf(name, unit, installed?.version) },
+    head: { name, disk, about, ...processOf(name, comparison, installed?.version) },
     rows: [unitRow(name, unit), ...unit.files.flatMap((file) => fileRows(name, file, setup))],
   };
 }
 
-function processOf(
-  name: UnitName,
-  unit: UnitFacts,
-  installed?: string,
-): Pick<SetupRow, 'effect' | 'problem' | 'error'> {
+function processOf(name: UnitName, comparison: UnitComparison, installed?: string): Omit<SetupRow, 'name' | 'disk'> {
+  const { unit, difference, isEdited } = comparison;
   const { activity, version, error } = unit;
-  if (activity === 'running') {
-    if (!version || version === installed) return { effect: good(`running ${version ?? ''}`.trim()) };
-    const problem = `The package has changed, but ${name} ${version} runs until you restart it.`;
-    return { effect: differs(`still running ${version}`), problem };
-  }
   const effect = ACTIVITY[activity];
-  if (name === 'kubelet' && unit.files.every(({ onDisk }) => !onDisk))
+  if (difference === 'no-files')
     return { effect: differs(effect.text), problem: 'The kubelet cannot run until kubeadm has written its files.' };
-  if (activity === 'stopped') return { effect, problem: `${SUBJECTS[name]} is installed, but stopped.` };
-  return { effect, error, problem: `${SUBJECTS[name]} exits each time that systemd starts it.` };
+  if (difference === 'stopped') return { effect, problem: `${SUBJECTS[name]} is installed, but stopped.` };
+  if (difference === 'failing')
+    return { effect, error, problem: `${SUBJECTS[name]} exits each time that systemd starts it.` };
+  if (difference === 'no-cri') {
+    const problem = isEdited ? undefined : 'containerd runs, but without its CRI plugin it cannot answer the kubelet.';
+    return { effect: failed('running without CRI'), problem, verdict: 'differs' };
+  }
+  if (!version || version === installed) return { effect: good(`running ${version ?? ''}`.trim()) };
+  const problem = `The package has changed, but ${name} ${version} runs until you restart it.`;
+  return { effect: differs(`still running ${version}`), problem };
 }
 
 function unitRow(unit: UnitName, { activity, startsAtBoot, needsReload, hasChangedFlags }: UnitFacts): SetupRow {
