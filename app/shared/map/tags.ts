@@ -68,11 +68,20 @@ export function placeTags(sheet: Sheet): void {
 }
 
 function tie({ id, hue }: Pick<Tag, 'id' | 'hue'>, box: Box, to: string, sheet: Sheet): void {
-  const { box: other, texts = [] } = sheet.items.get(to)!;
-  const { x } = center(other);
-  const y = box.y < other.y ? other.y : other.y + Math.max(0, ...texts.map(bottom)) + 1;
-  const points = [center(box), { x, y: center(box).y }, { x, y }];
+  const points = tieFrom(center(box), sheet.items.get(to)!);
   sheet.link({ id: `tie/${id}`, from: id, verb: 'applies to', to, points, state: 'used', hue });
+}
+
+/** From above or below, it ends at the middle of the item. From the side, it goes around the labels to the figure. */
+export function tieFrom(start: Point, { box, figure, texts = [] }: Pick<Item, 'box' | 'figure' | 'texts'>): Point[] {
+  const { x } = center(box);
+  const underLabels = box.y + Math.max(0, ...texts.map(bottom)) + 1;
+  if (start.y <= box.y || start.y >= underLabels)
+    return [start, { x, y: start.y }, { x, y: start.y <= box.y ? box.y : underLabels }];
+  const target = figure ? { ...figure, x: box.x + figure.x, y: box.y + figure.y } : box;
+  const sideOf = (one: Box): number => (start.x < x ? one.x : right(one));
+  const { y } = center(target);
+  return [start, { x: sideOf(box), y: start.y }, { x: sideOf(box), y }, { x: sideOf(target), y }];
 }
 
 function solidsOn({ items }: Sheet): Box[] {
@@ -88,7 +97,7 @@ function linesOn({ links }: Sheet): Box[] {
   return [...links.values()].filter(({ state }) => state !== 'wire' && state !== 'cut').flatMap(segmentsOf);
 }
 
-function segmentsOf({ points }: Link): Box[] {
+export function segmentsOf({ points }: Pick<Link, 'points'>): Box[] {
   return points.slice(1).map((to, index) => {
     const from = points[index]!;
     const corner = { x: Math.min(from.x, to.x), y: Math.min(from.y, to.y) };
