@@ -75,7 +75,24 @@ const webhook = manifest('ValidatingWebhookConfiguration', 'guard', {
   ],
 });
 
+const TWO_PORTS = service({
+  ports: [
+    { name: 'metrics', port: 9090 },
+    { name: 'http', port: 80 },
+  ],
+});
+
 const CASES: Record<string, [target: string, rootCause: string, ...Manifest[]]> = {
+  'other-port': ['ing/web', 'healthy', deployment(), TWO_PORTS, ingress(80)],
+  'same-port': ['ing/web', 'targetPort of Service web is 9090', deployment(), TWO_PORTS, ingress(9090)],
+  'other-port-of-client': [
+    'pod/client',
+    'NetworkPolicy',
+    deployment(),
+    TWO_PORTS,
+    denyAll('Ingress'),
+    client('wget -T 2 -qO- web:80'),
+  ],
   apparmor: [
     'deploy/web',
     'AppArmor profile strict, which is not loaded on node',
@@ -342,6 +359,10 @@ afterAll(() => lab.close());
 
 it.each(Object.entries(CASES))('diagnoses the case %s', async (namespace, [target, rootCause]) => {
   await expect.poll(() => lab.rootCause(`${target} -n ${namespace}`), DELIVERY).toContain(rootCause);
+});
+
+it('names the one port of a Service that fails', async () => {
+  expect((await lab.why('svc/web -n other-port')).summary).toMatch(/^Connections to port 9090 of Service web fail/);
 });
 
 it('gives the chain from the symptom to the root cause, with the commands that show it', async () => {

@@ -132,8 +132,10 @@ function lastingFault(
     if (!outcome.pod && entry.hasProxy) return entry.rule ? route : noRule(outcome);
     return pod && (faultOnly(context.diagnose(pod)) ?? appError(pod));
   }
-  const ofService = route ?? (service && endpointsProblem(service, context));
-  if (last.outcome !== 'refused') return ofService ?? (service && serviceProblemFrom(last.ruleNode, service, context));
+  const port = needed ? undefined : entry.port?.port;
+  const ofService = route ?? (service && endpointsProblem(service, context, port));
+  if (last.outcome !== 'refused')
+    return ofService ?? (service && serviceProblemFrom(last.ruleNode, service, context, port));
   if (!pod) return ofService;
   const ports = listeningOn(pod, context);
   return faultOnly(context.diagnose(pod)) ?? ofService ?? (ports ? about(pod, ports) : undefined);

@@ -30,6 +30,8 @@ export interface Finding {
   readonly isLimit?: boolean;
   /** It affects only connections that pass through this node's rules. */
   readonly onlyFrom?: string;
+  /** It affects only this one of a Service's ports. */
+  readonly onlyPort?: number | undefined;
   /** It is the cause of no failed connection yet. */
   readonly stillServes?: boolean;
   /** A few words for the map, the longest wording first. */

@@ -28,11 +28,16 @@ export function backendProblem(
 ): Finding | undefined {
   const ref = { apiVersion: 'v1', kind: 'Service', namespace, name };
   const service = context.objects.get<Service>(ref);
-  return service ? (missingServicePort(service, port) ?? endpointsProblem(service, context)) : context.missing(ref);
+  if (!service) return context.missing(ref);
+  return missingServicePort(service, port) ?? endpointsProblem(service, context, port);
 }
 
-/** Why a Service has no endpoints that accept connections. */
-export function endpointsProblem(service: Stored<Service>, context: Investigation): Finding | undefined {
+/** Why a Service has no endpoints that accept connections. @param wanted the client's port; the others do not concern it */
+export function endpointsProblem(
+  service: Stored<Service>,
+  context: Investigation,
+  wanted?: number | string,
+): Finding | undefined {
   const { type, ports = [], selector, clusterIP } = service.spec ?? {};
   if (type === 'ExternalName' || !context.objects.knows('EndpointSlice')) return undefined;
   const endpoints = context.slices(service).flatMap((slice) => slice.endpoints ?? []);
@@ -40,24 +45,28 @@ export function endpointsProblem(service: Stored<Service>, context: Investigatio
   const pods = context.podsBehind(service);
   const readyPods = pods.filter(isReady);
   // A headless Service only publishes names; its ports forward nothing.
-  const portProblem = firstFinding(clusterIP === 'None' ? [] : ports, (port) =>
+  const used = ports.filter(({ port, name }) => clusterIP !== 'None' && [port, name].includes(wanted ?? port));
+  const problems = used.map((port) =>
     firstFinding(
       readyPods,
       (pod) => nodeSilent(pod.spec?.nodeName, context) ?? portRefused(service, port, pod, context),
     ),
   );
+  const portProblem = firstFinding(problems, (problem) => problem);
   const { name, namespace } = service.metadata;
   if (ready.length === 0)
     return about(service, `${named(service)} has no ready endpoints.`, {
       commands: [`kubectl get endpointslices${namespaceFlag(namespace)} -l kubernetes.io/service-name=${name}`],
       because: portProblem ?? noReadyPods(service, pods, context),
     });
-  if (portProblem)
-    return resultOf(
-      portProblem,
-      service,
-      `Connections to ${named(service)} ${rootOf(portProblem).object?.kind === 'Service' && !rootOf(portProblem).state ? 'fail' : 'may fail'}.`,
-    );
+  if (portProblem) {
+    const { object, state } = rootOf(portProblem);
+    const onlyPort =
+      problems.filter(Boolean).length < ports.length ? used[problems.indexOf(portProblem)]?.port : undefined;
+    const target = onlyPort ? `port ${onlyPort} of ${named(service)}` : named(service);
+    const summary = `Connections to ${target} ${object?.kind === 'Service' && !state ? 'fail' : 'may fail'}.`;
+    return about(service, summary, { because: portProblem, onlyPort });
+  }
   const addresses = new Set(ready.map((endpoint) => endpoint.addresses[0]));
   const isOutdated =
     selector && (addresses.size !== readyPods.length || readyPods.some(({ status }) => !addresses.has(status?.podIP)));

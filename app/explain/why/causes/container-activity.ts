@@ -59,7 +59,7 @@ export function cannotConnect(
   const cause =
     (port ? missingServicePort(service, Number(port)) : undefined) ??
     unmappedPort(service, Number(port), context) ??
-    faultOnly(serviceProblemFrom(pod.spec?.nodeName, service, context)) ??
+    faultOnly(serviceProblemFrom(pod.spec?.nodeName, service, context, Number(port) || undefined)) ??
     policyBlocksService(pod, service, context);
   return resultOf(cause, pod, `It cannot connect to ${named(service)}.`);
 }

@@ -7,6 +7,7 @@ import { portsOf, proxyReadyAt } from '../../objects/service-facts.ts';
 import { about, faultOnly, firstFinding, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { listed, named } from '../words.ts';
+import { endpointsProblem } from './backends.ts';
 import { componentDown, componentPods, instanceDown } from './components.ts';
 import { cutFromApiServer } from './machines.ts';
 
@@ -38,13 +39,16 @@ function worded({ port, nodePort }: ServiceFacts, { difference, stale, missing }
   return `it does not forward ${difference === 'no-node-port' ? `the node port ${nodePort}` : `port ${port}`}`;
 }
 
-/** What is wrong with a Service for a client on this node, which another node's rules cannot stop. */
+/** What is wrong with a Service for a client on this node, whom neither another node's rules nor another port can stop. */
 export function serviceProblemFrom(
   node: string | undefined,
   service: Stored<Service>,
   context: Investigation,
+  port?: number,
 ): Finding | undefined {
   const problem = context.waitsFor(service);
+  if (port && problem?.onlyPort)
+    return endpointsProblem(service, context, port) ?? staleRules(service, node ? [node] : [], context);
   if (problem?.stillServes) return undefined;
   return problem?.onlyFrom && node ? staleRules(service, [node], context) : problem;
 }
