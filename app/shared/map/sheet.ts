@@ -93,7 +93,11 @@ export class Sheet {
 
   /** A wire to the API server, ended at the edge of whatever stands for it. */
   upToPlane(wire: readonly Point[]): readonly Point[] {
-    return this.items.has(API_SERVER) ? wire : wire.with(-1, { x: this.layout.lane.x, y: wire.at(-1)!.y });
+    if (this.items.has(API_SERVER)) return wire;
+    const { lane, nodes, host = '' } = this.layout;
+    // A cluster's only node is drawn around the lane, so its frame has no edge there.
+    const isAround = nodes.size === 1 && nodes.has(host) && right(nodes.get(host)!.box) > right(lane);
+    return wire.with(-1, { x: isAround ? right(this.store) : lane.x, y: wire.at(-1)!.y });
   }
 
   isFree(box: Box): boolean {

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
-import { sharedArea } from '../diagram/geometry.ts';
 import type { TextRun } from './item.ts';
-import { segmentsOf, tieFrom } from './tags.ts';
+import { crosses, tieFrom } from './tags.ts';
 
 const label = { x: 10, y: 44, width: 80, height: 26 };
 const pod = {
@@ -17,5 +16,11 @@ it.each([
 ])('ties a note %s a Pod to it, and crosses no label', (_, start, end) => {
   const points = tieFrom(start, pod);
   expect(points.at(-1)).toEqual(end);
-  expect(segmentsOf({ points }).filter((segment) => sharedArea(segment, label) > 0)).toEqual([]);
+  expect(crosses(points, { box: pod.box, texts: pod.texts })).toBe(false);
+});
+
+it('notices a Pod that stands between a note and its subject', () => {
+  const points = tieFrom({ x: 50, y: 200 }, pod);
+  expect(crosses(points, { ...pod, box: { ...pod.box, y: 90 } })).toBe(true);
+  expect(crosses(points, { ...pod, box: { ...pod.box, x: 100, y: 90 } })).toBe(false);
 });

@@ -6,8 +6,8 @@ import type { Words } from './typesetter.ts';
 
 export interface Tag extends Pick<Item, 'id' | 'target' | 'hue' | 'state' | 'origin' | 'aliases' | 'place'> {
   readonly near: Point;
-  /** The id of an item, to which a line leads from wherever the note finds room. */
-  readonly tiedTo?: string;
+  /** The ids of items. A line leads to the first that it can reach without crossing a label or a figure. */
+  readonly tiedTo?: readonly string[];
   readonly keepsOff?: readonly Box[];
   readonly lines: readonly Words[];
 }
@@ -67,18 +67,31 @@ export function placeTags(sheet: Sheet): void {
   }
 }
 
-function tie({ id, hue }: Pick<Tag, 'id' | 'hue'>, box: Box, to: string, sheet: Sheet): void {
-  const points = tieFrom(center(box), sheet.items.get(to)!);
-  sheet.link({ id: `tie/${id}`, from: id, verb: 'applies to', to, points, state: 'used', hue });
+function tie({ id, hue }: Pick<Tag, 'id' | 'hue'>, box: Box, targets: readonly string[], sheet: Sheet): void {
+  const items = [...sheet.items.values()];
+  for (const to of targets) {
+    const points = tieFrom(center(box), sheet.items.get(to)!);
+    if (items.some((item) => item.id !== to && crosses(points, item))) continue;
+    return sheet.link({ id: `tie/${id}`, from: id, verb: 'applies to', to, points, state: 'used', hue });
+  }
 }
 
+type Face = Pick<Item, 'box' | 'figure' | 'texts'>;
+
+export function crosses(points: readonly Point[], { box, figure, texts = [] }: Face): boolean {
+  const parts = [...texts, ...(figure ? [figure] : [])].map((part) => within(box, part));
+  return segmentsOf({ points }).some((segment) => parts.some((part) => sharedArea(segment, part) > 0));
+}
+
+const within = (outer: Box, part: Box): Box => ({ ...part, x: outer.x + part.x, y: outer.y + part.y });
+
 /** From above or below, it ends at the middle of the item. From the side, it goes around the labels to the figure. */
-export function tieFrom(start: Point, { box, figure, texts = [] }: Pick<Item, 'box' | 'figure' | 'texts'>): Point[] {
+export function tieFrom(start: Point, { box, figure, texts = [] }: Face): Point[] {
   const { x } = center(box);
   const underLabels = box.y + Math.max(0, ...texts.map(bottom)) + 1;
   if (start.y <= box.y || start.y >= underLabels)
     return [start, { x, y: start.y }, { x, y: start.y <= box.y ? box.y : underLabels }];
-  const target = figure ? { ...figure, x: box.x + figure.x, y: box.y + figure.y } : box;
+  const target = figure ? within(box, figure) : box;
   const sideOf = (one: Box): number => (start.x < x ? one.x : right(one));
   const { y } = center(target);
   return [start, { x: sideOf(box), y: start.y }, { x: sideOf(box), y }, { x: sideOf(target), y }];
@@ -87,7 +100,7 @@ export function tieFrom(start: Point, { box, figure, texts = [] }: Pick<Item, 'b
 function solidsOn({ items }: Sheet): Box[] {
   const boxes = [...items.values()].flatMap((item): Box[] => {
     if (isSolid(item)) return [item.box];
-    return (item.texts ?? []).map((text) => ({ ...text, x: item.box.x + text.x, y: item.box.y + text.y }));
+    return (item.texts ?? []).map((text) => within(item.box, text));
   });
   // Objects of one shape are several times faster to search.
   return boxes.map(({ x, y, width, height }) => ({ x, y, width, height }));
@@ -97,7 +110,7 @@ function linesOn({ links }: Sheet): Box[] {
   return [...links.values()].filter(({ state }) => state !== 'wire' && state !== 'cut').flatMap(segmentsOf);
 }
 
-export function segmentsOf({ points }: Pick<Link, 'points'>): Box[] {
+function segmentsOf({ points }: Pick<Link, 'points'>): Box[] {
   return points.slice(1).map((to, index) => {
     const from = points[index]!;
     const corner = { x: Math.min(from.x, to.x), y: Math.min(from.y, to.y) };

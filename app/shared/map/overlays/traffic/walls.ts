@@ -41,7 +41,7 @@ export function drawWalls(flow: Flow, sheet: Sheet): void {
     sheet.tags.push({
       id: `policies/${index}`,
       near: { x: center(box).x, y: bottom(box) + 17 },
-      tiedTo: itemOfStation(station, sheet),
+      tiedTo: [station, ...group.map((one) => one.station)].map((one) => itemOfStation(one, sheet)),
       place: PLACES.asked,
       target: policies.at(-1),
       aliases: names.map((name) => `NetworkPolicy/${name}`),
