@@ -34,7 +34,7 @@ const CARD = {
   textWidth: 176,
   chipWidth: 210,
 };
-const MAX_LINES = { card: 6, failure: 3 };
+const MAX_LINES = { card: 9, failure: 3 };
 const STACK = { padding: 4, header: 19, minWidth: 150, maxWidth: 340 };
 /** Widths change in steps, so that a new status or random suffix rarely moves anything. */
 const WIDTH_STEP = 8;

@@ -37,7 +37,7 @@ const CASES: Record<string, [object[], object, string]> = {
   'an object that the filter hides': [
     [created('good'), ready('good')],
     { scope: { namespace: 'shop' } },
-    'You changed Pod good in the namespace default, but the namespace filter shows only shop.',
+    'Your command was about Pod good in the namespace default, but the namespace filter shows only shop.',
   ],
   'an object that the filter shows': [
     [created('good'), ready('good')],

@@ -87,7 +87,7 @@ function filteredOut({ effect, beats }: Pick<JourneyView, 'effect' | 'beats'>, s
     .find(({ kind, namespace }) => namespace && !isInScope(namespace, scope, kind));
   return (
     hidden &&
-    `You changed ${hidden.kind} ${hidden.name} in the namespace ${hidden.namespace}, but the namespace filter shows only ${scope.namespace}.`
+    `Your command was about ${hidden.kind} ${hidden.name} in the namespace ${hidden.namespace}, but the namespace filter shows only ${scope.namespace}.`
   );
 }
 
