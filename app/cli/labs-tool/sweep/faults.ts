@@ -99,7 +99,7 @@ function fileFaults(node: string): Fault[] {
   const ofUnit = (name: string, run: string): Fault =>
     inSetup(run, { blames: new RegExp(`^${name}/${node}\\|`), stops: `${name}/${node}` });
   const ofKubelet = (run: string): Fault => ofUnit('kubelet', `${run}; systemctl restart kubelet`);
-  const ofNetwork = (run: string): Fault => inSetup(run, { blames: /network plugin|cni |CNI /i });
+  const ofNetwork = (run: string): Fault => inSetup(run, { blames: /network plugin|\bcni\b/i });
   return [
     ofKubelet(`mv ${KUBELET_CONFIG} /root/`),
     ofKubelet(`echo 'maxPods: [5' >> ${KUBELET_CONFIG}`),
