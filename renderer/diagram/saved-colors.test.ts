@@ -51,3 +51,9 @@ test('more workloads than colours share them evenly', () => {
   const colors = new SavedColors(storage()).of(pods);
   expect(pods.map(({ version }) => colors.get(version)).sort()).toEqual([0, 0, 1, 1, 2, 2, 3, 3, 4, 4, 5, 5]);
 });
+
+test('an app of the same name in another workspace is no rollout', () => {
+  const kept = storage();
+  const first = new SavedColors(kept).of(web('1')).get(`${WEB}#1`);
+  expect(new SavedColors(kept).of(web('2')).get(`${WEB}#2`)).toBe(first);
+});

@@ -19,6 +19,8 @@ export class SavedColors {
   /** The most recently drawn first. */
   #saved: OwnerColors;
   #shown: OwnerColors = new Map();
+  /** The versions of this cluster. Another workspace's app of the same name is no earlier version. */
+  readonly #met = new Set<string>();
 
   constructor(storage: Pick<Storage, 'getItem' | 'setItem'>) {
     this.#storage = storage;
@@ -30,6 +32,7 @@ export class SavedColors {
     const versions = new Set(own.map(({ version }) => version));
     if (versions.size === this.#shown.size && [...versions].every((key) => this.#shown.has(key))) return this.#saved;
 
+    for (const version of versions) this.#met.add(version);
     const workloads = new Map(own.toSorted(byPlaceOnNode).map(({ version, workload }) => [version, workload]));
     const shown = new Map([...this.#shown].filter(([version]) => versions.has(version)));
     for (const version of workloads.keys()) {
@@ -50,7 +53,9 @@ export class SavedColors {
 
   /** The colour that was saved for the workload, else the next that is free, else the least used. */
   #freeColor(version: string, workload: string, taken: readonly number[]): number {
-    const siblings = [...this.#saved].filter(([key]) => key !== version && key.startsWith(`${workload}#`));
+    const siblings = [...this.#saved].filter(
+      ([key]) => key !== version && this.#met.has(key) && key.startsWith(`${workload}#`),
+    );
     const recent = siblings.slice(0, RECENT_VERSIONS).map(([, color]) => color);
     const candidates = [this.#saved.get(workload) ?? [], recent.length > 0 ? CONTRAST : [], COLORS].flat();
     const uses = (color: number): number => taken.filter((other) => other === color).length;
