@@ -10,6 +10,8 @@ import { confirmEnding } from './confirm-ending.ts';
 import type { PendingInput } from './typing.ts';
 
 const MAX_SPLITS = 3;
+/** A command that runs for longer is taken for one that stays, such as `kubectl get -w`. */
+const SHORT_COMMAND_MS = 5_000;
 const NODE_NAME = /^[a-z\d]([a-z\d.-]{0,251}[a-z\d])?$/;
 
 /** What the window knows about one terminal. */
@@ -28,6 +30,9 @@ export class TerminalModel {
   isFinding = $state(false);
   /** What should take the keyboard focus next; cleared by whoever takes it. */
   focusRequest = $state<'terminal' | 'find'>();
+
+  /** When the shell last left its prompt. */
+  busySince = 0;
 
   constructor(where: TerminalModel['where']) {
     this.where = where;
@@ -60,6 +65,7 @@ export class TerminalModel {
   setStatus(status: ShellStatus): void {
     // Text for a node must not turn up at some later login.
     if (this.status.login && !status.login && this.pending?.machine === this.node) this.pending = undefined;
+    if (this.status.phase === 'prompt' && status.phase !== 'prompt') this.busySince = Date.now();
     this.status = status;
   }
 
@@ -196,14 +202,27 @@ export class TerminalsState {
     this.focus(terminal);
   }
 
-  /** Types a command without Enter, in an idle terminal that reaches the window's cluster, or else in a new one. */
+  /**
+   * Types a command without Enter, in an idle terminal that reaches the window's cluster. It waits for a command that has just
+   * begun, and otherwise opens a new terminal.
+   */
   propose(command: (terminal: TerminalModel) => string): void {
     const isSuitable = ({ isOwnShell, node, status }: TerminalModel): boolean =>
-      isOwnShell && !node && status.phase === 'prompt' && status.kubeconfig === undefined;
-    const terminal = this.#firstMatching(isSuitable) ?? this.add();
+      isOwnShell && !node && !status.isFullScreen && status.kubeconfig === undefined;
+    const waitMs = ({ busySince }: TerminalModel): number => busySince + SHORT_COMMAND_MS - Date.now();
+    const idle = this.#firstMatching((one) => isSuitable(one) && one.status.phase === 'prompt');
+    const busy = idle ? undefined : this.#firstMatching((one) => isSuitable(one) && waitMs(one) > 0);
+    const terminal = idle ?? busy ?? this.add();
     if (!terminal) return;
-    terminal.pending = { text: () => command(terminal), machine: LOCAL, run: false };
+    const pending = { text: () => command(terminal), machine: LOCAL, run: false };
+    terminal.pending = pending;
     this.focus(terminal);
+    if (!busy) return;
+    setTimeout(() => {
+      if (busy.pending !== pending || !this.all.includes(busy)) return;
+      busy.pending = undefined;
+      this.propose(command);
+    }, waitMs(busy));
   }
 
   /** Runs a command in an idle terminal that uses the window's cluster, or else in a new one. */

@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-import { beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import type { ShellStatus } from '../../../app/contracts/ipc/terminals.ts';
 import { notices } from '../../state/notices.svelte.ts';
 import { StageState } from '../../state/stage.svelte.ts';
@@ -65,4 +65,16 @@ test("under exam conditions, kubectl belongs on the task's host and ssh on the b
   terminals.type('kubectl get pods');
   terminals.type('ssh control-plane', 'base');
   expect(waiting(terminals)).toEqual({ Terminal: 'base', 'control-plane': 'control-plane' });
+});
+
+test('a proposed command waits for one that has just begun, but not for one that stays', async () => {
+  const terminals = await terminalsAt({ phase: 'prompt' });
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  terminals.active!.setStatus({ phase: 'running' });
+  vi.advanceTimersByTime(1_000);
+  terminals.propose(() => 'lab component start etcd');
+  expect(waiting(terminals)).toEqual({ Terminal: 'local' });
+  vi.advanceTimersByTime(4_000);
+  expect(waiting(terminals)).toEqual({ Terminal: undefined, 'Terminal 2': 'local' });
 });
