@@ -8,6 +8,7 @@
   import { TerminalConnection } from './connection.svelte.ts';
   import FindBar from './FindBar.svelte';
   import { followPointedNames } from './pointed-names.ts';
+  import { speakOutput } from './spoken-output.ts';
   import { terminalMenu } from './terminal-menu.ts';
   import { themeOf } from './terminal.ts';
   import { useTerminals, type TerminalModel } from './terminals.svelte.ts';
@@ -66,6 +67,11 @@
   $effect(() => {
     if (!connection) return;
     connection.view.terminal.options.screenReaderMode = screenReader;
+    const speech = screenReader ? speakOutput(connection.view.terminal) : undefined;
+    return () => speech?.dispose();
+  });
+  $effect(() => {
+    if (!connection) return;
     connection.view.terminal.options.fontSize = settings.terminalFontSize;
     connection.view.fit();
   });

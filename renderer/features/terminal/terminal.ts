@@ -25,6 +25,8 @@ export interface OpenTerminal {
 const FONT = '"JetBrains Mono Variable", monospace';
 const GPU_AFTER_MS = 5_000;
 
+Terminal.strings.tooMuchOutput = ' Only the start of this output is read. F3 opens all of it. ';
+
 /** The theme from the page's own colours, so that light and dark have one source. */
 export function themeOf(element: Element): ITheme {
   const style = getComputedStyle(element);
