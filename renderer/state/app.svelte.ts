@@ -8,6 +8,8 @@ import type {
 } from '../../app/contracts/ipc/index.ts';
 import type { ControlGroup } from '../../app/contracts/lab/controls.ts';
 import type { ChapterSummary, ChapterView } from '../../app/contracts/lab/index.ts';
+import { SWITCH_ON_CHAPTER } from '../../app/shared/goals/goals.ts';
+import { FIRST_HOUR_ROUND } from '../../app/shared/goals/what-if-rounds.ts';
 import type { Bridge } from '../bridge/bridge.ts';
 import type { Editor } from '../features/editor/editor.ts';
 import type { ExamsState } from '../features/exam/exams.svelte.ts';
@@ -56,10 +58,12 @@ export class AppState {
   dark = $state(false);
   ready = $state(false);
 
-  /** Only a chapter hides any. Reps hide what all chapters so far did. */
+  /** Only a chapter hides any. Reps hide what all chapters so far did, and the first hour's round what its last one did. */
   readonly #untaught = $derived.by(() => {
     const isRep = this.workspaces.current?.kind === 'rep' && !this.today.round?.situation;
-    const open = this.chapters.find(({ id, stepsDone }) => (isRep ? stepsDone > 0 : id === this.session.id));
+    const endsFirstHour = this.workspaces.current?.kind === 'rep' && this.today.round?.planned === FIRST_HOUR_ROUND;
+    const chapterId = endsFirstHour ? SWITCH_ON_CHAPTER : this.session.id;
+    const open = this.chapters.find(({ id, stepsDone }) => (isRep ? stepsDone > 0 : id === chapterId));
     if (!open || this.settings.controls !== 'gradual' || this.workspaces.atHome) return [];
     return hiddenControls(open, this.chapter?.steps ?? [], this.chapters);
   });

@@ -30,6 +30,8 @@ export class StageState {
   details = $state.raw<readonly DetailName[]>([]);
   /** What a situation's outcome says under a Pod, by the Pod's name. */
   podNotes = $state.raw<Readonly<Record<string, string>>>();
+  /** The first hour's round of What if uses only the words of the two chapters before it. */
+  isPlain = $state(false);
   /** The learner's choice: every component, or none. Without one, the step decides. */
   wantsComponents = $state<boolean>();
   /** The learner's choice: a replay in hops, or in beats. Without one, the step decides. */

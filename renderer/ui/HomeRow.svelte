@@ -5,6 +5,8 @@
   interface Props {
     title: string;
     description?: string;
+    /** The description says what a click does, and looks like a link. */
+    isInvitation?: boolean;
     /** The workspace that the row opens. */
     workspace?: string;
     onclick: () => void;
@@ -14,7 +16,7 @@
     /** A control beside the row. */
     menu?: Snippet;
   }
-  let { title, description, workspace, onclick, icon, detail, menu }: Props = $props();
+  let { title, description, isInvitation = false, workspace, onclick, icon, detail, menu }: Props = $props();
 </script>
 
 <div class="row">
@@ -22,7 +24,7 @@
     <span class="icon">{@render icon()}</span>
     <span class="text">
       {title}
-      {#if description}<small><Prose text={description} /></small>{/if}
+      {#if description}<small class:invitation={isInvitation}><Prose text={description} /></small>{/if}
     </span>
     {#if detail}<small class="detail">{@render detail()}</small>{/if}
   </button>
@@ -69,6 +71,11 @@
     color: var(--muted);
     font-size: var(--size-2);
     font-weight: 400;
+  }
+  .invitation {
+    color: var(--accent);
+    text-decoration: underline;
+    text-underline-offset: 2px;
   }
   .detail {
     text-align: right;

@@ -238,7 +238,9 @@ export function serviceViews(rows: Rows<Service>, slices: Rows<EndpointSlice>): 
     ({ object: { metadata } }) => `${metadata?.namespace}/${metadata?.labels?.['kubernetes.io/service-name']}`,
   );
   return [...rows].map(([uid, { object, cells }]) => {
-    const { metadata, spec } = object;
+    const { metadata, spec, status } = object;
+    const [entrance] = status?.loadBalancer?.ingress ?? [];
+    const externalAddress = entrance?.ip ?? entrance?.hostname;
     const own = slicesOf.get(`${metadata?.namespace}/${metadata?.name}`) ?? [];
     const podUids = own.flatMap(({ object: slice }) =>
       (slice.endpoints ?? [])
@@ -251,6 +253,7 @@ export function serviceViews(rows: Rows<Service>, slices: Rows<EndpointSlice>): 
       name: metadata?.name ?? '',
       type: spec?.type ?? 'ClusterIP',
       clusterIP: spec?.clusterIP ?? '',
+      ...(externalAddress && { externalAddress }),
       ports: (cells['Port(s)'] ?? '').split(',').filter(Boolean),
       podUids: [...new Set(podUids)],
     };

@@ -192,6 +192,8 @@ export interface ServiceView {
   readonly name: string;
   readonly type: string;
   readonly clusterIP: string;
+  /** Of its load balancer, once it has one. */
+  readonly externalAddress?: string;
   readonly ports: readonly string[];
   /** UIDs of the Pods behind it now. */
   readonly podUids: readonly string[];

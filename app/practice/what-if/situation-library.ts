@@ -63,7 +63,7 @@ export class SituationLibrary {
     const recording = this.recordingOf(spec.id);
     const comparison =
       recording?.cluster === 'kind'
-        ? `A real cluster (kind, Kubernetes ${recording.kubernetes}) gave these outcomes too.`
+        ? `A real cluster with Kubernetes ${recording.kubernetes} gave these outcomes too.`
         : `This was not compared with a real cluster. ${spec.whyNotCompared ?? ''}`.trim();
     return { explanation: solution.explanation, pair: this.pairOf(spec.id), comparison };
   }

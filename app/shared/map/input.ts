@@ -22,6 +22,8 @@ export interface MapState {
   readonly enlarges?: MapSide | undefined;
   /** The chapter's learner switches the components on and off. */
   readonly switches?: boolean | undefined;
+  /** The learner has not met selectors, system Pods or the control plane's own kubelet yet. */
+  readonly isPlain?: boolean | undefined;
   readonly timers?: Timers | undefined;
   readonly marks?: readonly FaultMark[] | undefined;
   readonly traffic?: TrafficView | undefined;
@@ -58,3 +60,7 @@ export interface SceneInput extends MapState {
   /** The map grows beyond the view rather than drop Pods' names. */
   readonly nameAllPods?: boolean;
 }
+
+/** A chapter with switches comes before those too. */
+export const isPlainMap = ({ isPlain, switches }: Pick<MapState, 'isPlain' | 'switches'>): boolean =>
+  isPlain === true || switches === true;

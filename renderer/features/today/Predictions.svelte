@@ -26,6 +26,7 @@
   <HomeRow
     {title}
     description={descriptionOf(prediction)}
+    isInvitation={result === 'miss'}
     onclick={() => (chapter ? reader.open(chapter) : readPassage(pair))}
   >
     {#snippet icon()}<SituationIcon {result} />{/snippet}

@@ -62,6 +62,7 @@ export function followMap(context: () => DiagramContext, shown: () => Picture, i
       taught,
       enlarges,
       switches,
+      isPlain: stage.isPlain,
       standIns,
       story,
       beat,

@@ -25,10 +25,10 @@ export class OverlayChoice {
     return componentsInQuestion(this.#situation().steps, named).join(' ');
   });
   readonly #wantsHops: boolean = $derived.by(() => {
-    const { panel, wantsHops, wantsComponents } = this.#stage;
+    const { panel, wantsHops, wantsComponents, isPlain } = this.#stage;
     return (
       panel === JOURNEY_PANEL ||
-      (wantsHops ?? (this.#inQuestion !== '' && wantsComponents !== false && !this.#situation().switches))
+      (wantsHops ?? (this.#inQuestion !== '' && wantsComponents !== false && !isPlain && !this.#situation().switches))
     );
   });
   readonly #showsComponents: boolean = $derived.by(() => {

@@ -13,6 +13,7 @@ import type { Tone } from '../item.ts';
 import type { Sheet } from '../sheet.ts';
 import type { Caption } from '../typesetter.ts';
 import type { Card, Slot } from './card.ts';
+import { isPlainMap } from '../input.ts';
 
 const SLOT_ORDER: readonly Slot['state'][] = ['done', 'ready', 'waiting', 'failed', 'missing'];
 const MAX_SLOTS = 10_000;
@@ -57,7 +58,7 @@ function wantedCards({ contents, input, captions }: Sheet): Card[] {
   const { wanted, featured, waits, marks } = contents;
   // etcd knows nothing of power or cuts, only what was last reported.
   const pods = new Map(drawnPods({ pods: input.cluster.pods, parts: [] }).map((pod) => [pod.uid, pod]));
-  const addresses = new Map(input.cluster.services.map(({ uid, clusterIP }) => [uid, clusterIP]));
+  const services = new Map(input.cluster.services.map((service) => [service.uid, service]));
 
   // Otherwise a status is stale for a moment only.
   const areControllersStopped = input.cluster.parts.some(
@@ -66,14 +67,13 @@ function wantedCards({ contents, input, captions }: Sheet): Card[] {
   return wanted.map((view): Card => {
     const { uid, ref, state, rows, note, details, resources, staleStatus, replicas } = view;
     const id = objectKey(ref);
-    const address = addresses.get(uid);
+    const { clusterIP: address, externalAddress } = services.get(uid) ?? {};
     const mark = marks.get(id);
     const said = mark ? { wordings: mark, tone: 'bad' as const } : captions.get(id);
     const ready = rows.flatMap(({ podUids }) => podUids).filter((one) => pods.get(one)?.health === 'ready').length;
     const counts = replicas !== undefined && rows.length > 0 && state !== 'met' ? [`${ready}/${replicas} ready`] : [];
     const own = wantedStatus(ref.kind, view);
-    // A chapter with switches comes before selectors and node ports.
-    const isPlain = input.switches === true;
+    const isPlain = isPlainMap(input);
     const reachedAt = address === 'None' ? 'headless' : address;
     const ofService = reachedAt && (isPlain ? `address ${reachedAt}` : `${reachedAt} · ${view.wanted}`);
     const isFeatured = featured.has(uid) || said !== undefined;
@@ -85,6 +85,7 @@ function wantedCards({ contents, input, captions }: Sheet): Card[] {
       rows: cardRows(rows, pods),
       notes: [
         ofService,
+        externalAddress && `external address ${externalAddress}`,
         waits.get(id)?.[0] ?? note,
         featured.has(uid) && !isPlain && rulesShown(input, details, resources),
         areControllersStopped && staleStatus,

@@ -85,3 +85,22 @@ it('never draws etcd empty for lack of room, as in a zoomed window', () => {
   });
   expect(wordsOf(scene.items.find(({ id }) => id === 'more-cards'))).toBe('2 more in Objects');
 });
+
+it('keeps a plain map to the words of the first hour', () => {
+  const cluster = withPods(replica('kube-proxy', 1, 1, system));
+  const idsOf = (isPlain: boolean) => sceneOf(cluster, { overlays: ['components'], isPlain }).items.map(({ id }) => id);
+  const untaught = ['system/worker-1', 'kubelet/control-plane'];
+  expect(untaught.filter((id) => idsOf(false).includes(id))).toEqual(untaught);
+  expect(untaught.filter((id) => idsOf(true).includes(id))).toEqual([]);
+});
+
+it("gives a Service's external address on its card", () => {
+  const service = { uid: 's', namespace: 'default', name: 'web', type: 'LoadBalancer', ports: [], podUids: [] };
+  const ref = { kind: 'Service', namespace: 'default', name: 'web' };
+  const cluster: ClusterSnapshot = {
+    ...withPods(),
+    services: [{ ...service, clusterIP: '10.96.0.9', externalAddress: '172.18.255.201' }],
+    wanted: [{ uid: 's', ref, state: 'met', wanted: 'selects app=web', actual: '', rows: [] }],
+  };
+  expect(cardsOf(sceneOf(cluster))).toEqual([expect.stringContaining('external address 172.18.255.201')]);
+});

@@ -11,6 +11,7 @@ import { heading, LINE, quiet, strong, type Caption } from '../typesetter.ts';
 import { drawConnection } from './connection.ts';
 import { drawCutLines } from './cut-lines.ts';
 import { statusOf, type NodeStatus } from './node-status.ts';
+import { isPlainMap } from '../input.ts';
 
 export function drawNodes(sheet: Sheet): void {
   const { off, allPods } = sheet.contents;
@@ -97,7 +98,7 @@ function drawNode({ node, box, power, form }: PlacedNode, status: NodeStatus, is
 function drawSystemPods(node: string, pods: readonly DrawnPod[], status: Caption, sheet: Sheet): void {
   const { type, input } = sheet;
   const failing = pods.filter(({ health }) => health === 'failed').length;
-  const comesWithKubelet = sheet.items.has(`kubelet/${node}`) && !input.switches;
+  const comesWithKubelet = sheet.items.has(`kubelet/${node}`) && !isPlainMap(input);
   if (pods.length === 0 || !(failing > 0 || input.scope.showSystem || comesWithKubelet)) return;
   const label = `${pods.length} system ${pods.length === 1 ? 'Pod' : 'Pods'}${failing > 0 ? `, ${failing} failing` : ''}`;
   const forStatus = status.tone === 'muted' ? 0 : type.width(quiet(status.wordings[0]!));

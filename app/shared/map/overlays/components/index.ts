@@ -17,6 +17,7 @@ import type { Overlay } from '../overlay.ts';
 import { apiServerItem, componentItem, etcdItem, stateOf } from './component.ts';
 import { connect } from './connect.ts';
 import { managersWith, PROGRAM, programOf } from './program.ts';
+import { isPlainMap } from '../../input.ts';
 
 const MANAGER_WIDTH = 180;
 const MEMBER_WIDTHS = [104, 98, 50, 18];
@@ -29,7 +30,7 @@ export const components: Overlay = {
     else drawSinglePlane(sheet);
     for (const placed of sheet.layout.nodes.values()) {
       // The control plane's own kubelet has to run throughout, which would spoil the order of the switches.
-      if (placed.node.isMissing || (sheet.input.switches && placed.node.name === sheet.layout.host)) continue;
+      if (placed.node.isMissing || (isPlainMap(sheet.input) && placed.node.name === sheet.layout.host)) continue;
       drawAgents(placed, sheet);
       drawMember(placed.node.name, sheet);
       if (placed.instances) connectAgentsBesideInstances(placed, sheet);
