@@ -16,8 +16,9 @@
     align-items: center;
     gap: 8px;
     height: 42px;
-    padding: 0 18px 0 20px;
-    border: 0;
+    padding: 0 17px 0 19px;
+    /* Forced colours draw it. */
+    border: 1px solid transparent;
     border-radius: var(--radius-m);
     background: var(--accent);
     color: var(--paper);

@@ -18,4 +18,10 @@
   button:hover {
     text-decoration: underline;
   }
+  @media (forced-colors: active) {
+    button {
+      color: LinkText;
+      text-decoration: underline;
+    }
+  }
 </style>
