@@ -1,7 +1,7 @@
 import { expect, launch, test } from '../fixtures/app.ts';
-import { hasOrca, Orca } from '../fixtures/orca.ts';
+import { canRunOrca, Orca } from '../fixtures/orca.ts';
 
-test.skip(!hasOrca, 'needs the screen reader Orca');
+test.skip(!canRunOrca, 'needs the screen reader Orca, and no other Orca running');
 
 test('the first two steps of the course, by ear', async ({ orrery }, testInfo) => {
   await using orca = new Orca();
@@ -33,6 +33,7 @@ test('the first two steps of the course, by ear', async ({ orrery }, testInfo) =
     'Start the web server nginx',
     'Step 1 is done',
     'Create a Service',
+    'service/hello exposed',
     'matches Service',
     'Step 2 is done',
   ];

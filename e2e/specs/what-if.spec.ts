@@ -3,6 +3,8 @@ import { accessibilityProblems } from '../pages/accessibility.ts';
 import { Layout } from '../pages/layout.ts';
 import { Learner } from '../pages/learner.ts';
 
+test.use({ hasScreenReader: true });
+
 const PLAYED = { timeout: 90_000 };
 
 test(
@@ -16,11 +18,12 @@ test(
     const result = pane.getByRole('region', { name: 'Result' });
     const press = (name: string | RegExp) => page.getByRole('button', { name, exact: true }).click();
     async function predict(...options: string[]) {
-      await expect(pane.getByRole('button', { name: 'Play it' })).toBeDisabled();
+      await press('Play it');
+      await expect(pane.getByRole('radio').first()).toBeFocused();
       for (const [index, name] of options.entries())
         await pane.getByRole('group').nth(index).getByRole('radio', { name }).check();
       await press('Play it');
-      await expect(result).toBeVisible(PLAYED);
+      await expect(result).toBeFocused(PLAYED);
     }
 
     await press(/^What if Predict/);
@@ -32,6 +35,7 @@ test(
     expect.soft(await new Layout(app, page).inspect('situations')).toEqual([]);
     await press(/^A restart by hand Needs/);
     await expect(page.getByRole('button', { name: /^Pod shop.*Running/ })).toHaveCount(2);
+    await expect(pane.getByRole('radio').first()).toBeFocused();
     expect.soft(await accessibilityProblems(page, 'article')).toEqual([]);
     const showMap = page.getByRole('button', { name: 'Show map' });
     await page.setViewportSize({ width: 1366, height: 768 });
@@ -41,6 +45,9 @@ test(
     await expect(showMap).toBeHidden();
     await expect(result.locator('td.observed')).toHaveText(['Pending', '0', 'none']);
     await expect(result.getByRole('img', { name: 'wrong' })).toHaveCount(1);
+    await expect(page.locator('[data-announcer]')).toContainText(
+      /You got 1 of 3 right\. .*Pending, as you said\. .*0\. You said 2\. .*finishes the round/,
+    );
     await expect(page.getByRole('button', { name: /^Pod shop.*Pending/ })).toHaveCount(2);
     expect.soft(await new Layout(app, page).inspect('what-if', { ignore: '#stage-view' })).toEqual([]);
     await press('Repair it and watch');

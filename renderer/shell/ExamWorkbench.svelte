@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import type { LeadPane } from '../../app/contracts/lab/view.ts';
   import EditorTab from '../features/editor/EditorTab.svelte';
   import type { OpenExamTask } from '../features/exam/exams.svelte.ts';
@@ -6,6 +7,8 @@
   import HeldBanner from '../features/workspace/HeldBanner.svelte';
   import type { AppState } from '../state/app.svelte.ts';
   import Panes from './Panes.svelte';
+  import Announcer from './speech/Announcer.svelte';
+  import { lessonOfExamTask } from './speech/exercise.ts';
   import Waiting from './Waiting.svelte';
   import WorkspaceTerminals from './WorkspaceTerminals.svelte';
 
@@ -15,9 +18,17 @@
   const id = $derived(workspaces.current?.id);
   const examConditions = $derived(workspaces.current?.examConditions ?? false);
   const links = $derived(app.chapters.find((chapter) => chapter.id === open.task.chapter)?.links);
+  const title = $derived(`Task ${open.task.number} of ${open.attempt.tasks.length}: ${open.task.title}`);
 </script>
 
 {#if workspaces.current?.containersHeld}<HeldBanner onrelease={() => workspaces.recover('retry')} />{/if}
+{#if app.screenReader}
+  {#key id}
+    {#await untrack(() => exams.detail(open.ref)) then { statement }}
+      {#if statement}<Announcer {app} examTask={lessonOfExamTask(title, statement)} />{/if}
+    {/await}
+  {/key}
+{/if}
 <Panes layout={app.settings.layout} onlayout={(layout) => app.change({ layout })} {offered}>
   {#snippet chapter()}
     {#key id}<ExamTaskPane {exams} {open} {examConditions} {links} />{/key}

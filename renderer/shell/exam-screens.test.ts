@@ -36,6 +36,11 @@ test('an exam starts from Home, keeps running there, and can be abandoned', asyn
   await screen.findByText('This mock exam is unofficial.', { exact: false });
   await press('Start the exam');
   await screen.findByText('Scale the Deployment.', {}, SLOW);
+  hosts.bridge.push('app:screen-reader', true);
+  await expect
+    .poll(() => document.querySelector('[data-announcer]')?.textContent, SLOW)
+    .toMatch(/^Task 1 of 16: .*Scale the Deployment\./);
+  hosts.bridge.push('app:screen-reader', false);
   expect(hosts.bridge.payloadsOf('exam:start')).toEqual([{ exam: 'ckad', examConditions: true }]);
   expect(within(screen.getByRole('navigation', { name: 'Exam tasks' })).getAllByRole('button')).toHaveLength(16);
   await fireEvent.keyDown(document.body, { key: 'M', code: 'KeyM', ctrlKey: true, shiftKey: true });

@@ -4,9 +4,10 @@ export interface MapLine {
   /**
    * `passing`: the map is acting a command out, too quickly to be read aloud. `paced`: it does so with time to read.
    * `replayed`: the learner has asked for this beat or hop. `outcome`: what the latest command did.
+   * `hint`: how to use the map, when there is nothing to tell.
    * `state`: anything else, such as a countdown or the visitors' results.
    */
-  readonly kind: 'passing' | 'paced' | 'replayed' | 'outcome' | 'state';
+  readonly kind: 'passing' | 'paced' | 'replayed' | 'outcome' | 'hint' | 'state';
 }
 
 /** What features report to the announcer, which alone decides what a screen reader says about the work. */

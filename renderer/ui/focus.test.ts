@@ -14,6 +14,8 @@ test.each([
   ['command', `<div data-predicts="step-three"><button>guess</button></div>${step(COMMAND)}`],
   ['only text', step('only text')],
   ['complete', `${COMMAND}<p data-chapter-end>complete</p>`],
+  ['quiz', '<fieldset data-unanswered><button>quiz</button></fieldset><p data-chapter-end>complete</p>'],
+  ['next', '<footer><p data-chapter-end>complete</p><button class="due">next</button></footer>'],
   ['next', '<footer><button class="primary">next</button></footer>'],
   [undefined, '<footer><button class="primary" disabled>playing</button></footer>'],
 ])('the work goes on at %s', (expected, html) => {

@@ -12,14 +12,24 @@ const WORK = [
   'footer .primary',
 ];
 
-/** The control at which the learner goes on in this pane: an open prediction, the answer, or the first command. */
+/** In a chapter whose steps are all closed, by precedence. */
+const AFTER_THE_STEPS = ['[data-unanswered] button', 'footer .due', '[data-chapter-end]'];
+
+/** The control at which the learner goes on in this pane: an open prediction, the answer, the first command, or the way on. */
 export function workIn(pane: Element): HTMLElement | undefined {
   const step = pane.querySelector<HTMLElement>('section[aria-current=step]');
-  const end = pane.querySelector<HTMLElement>('[data-chapter-end]');
   const prediction = step && pane.querySelector<HTMLElement>(`[data-predicts="${step.id}"] :is(input, button)`);
-  if (prediction ?? end) return prediction ?? end ?? undefined;
-  const controls = WORK.flatMap((selector) => [...(step ?? pane).querySelectorAll<HTMLElement>(selector)]);
+  if (prediction) return prediction;
+  const selectors = pane.querySelector('[data-chapter-end]') ? AFTER_THE_STEPS : WORK;
+  const controls = selectors.flatMap((selector) => [...(step ?? pane).querySelectorAll<HTMLElement>(selector)]);
   return controls.find((control) => !control.matches(':disabled')) ?? step ?? undefined;
+}
+
+/** A screen reader's arrow keys go on from the caret, which otherwise stays where removed text has left it. */
+export function focusWithCaret(element: HTMLElement | null | undefined): void {
+  if (!element) return;
+  getSelection()?.collapse(element.closest('label') ?? element.querySelector('h2') ?? element);
+  element.focus({ preventScroll: true });
 }
 
 /**

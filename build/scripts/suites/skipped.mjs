@@ -13,7 +13,10 @@ const NEEDS = [
   [/^app\/sim\/facts\/requests\.test\.ts:/, 'audit logs in ORRERY_RECORDINGS'],
   [/\.cluster\.test\.ts:|^kind[\w-]*\.spec\.ts:/, 'ORRERY_KIND_CLUSTER, the name of a kind cluster on this computer'],
   [/\.docker\.test\.ts:|\/offline-bundle\.test\.mjs:/, 'root on Linux, dockerd and busybox-static'],
-  [/^orca\.spec\.ts:/, 'the screen reader Orca on Linux, which the full run installs as root'],
+  [
+    /^orca\.spec\.ts:/,
+    'the screen reader Orca on Linux, which the full run installs as root, and no other Orca running',
+  ],
   [/^(faults|hardening)\.spec\.ts:/, 'root on Linux'],
   [/^app\/(terminal\/integration|cli\/portability|course\/solution-shell)\//, 'more shells: zsh, fish and pwsh'],
   [/\/python-client\.test\.ts:/, 'the package python3-kubernetes'],

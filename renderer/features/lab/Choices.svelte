@@ -17,6 +17,16 @@
   }
   let { options, given, verdict, explanations = {}, isLocked, onchoose }: Props = $props();
   const ICONS = { right: CircleCheck, wrong: CircleX, pending: Circle };
+
+  /** They look like radio buttons, so the arrow keys move between them. Only Enter or Space answers. */
+  function move(event: KeyboardEvent & { currentTarget: HTMLElement }): void {
+    if (event.key !== 'ArrowDown' && event.key !== 'ArrowUp') return;
+    const row = event.currentTarget.parentElement;
+    const neighbor = event.key === 'ArrowDown' ? row?.nextElementSibling : row?.previousElementSibling;
+    if (!neighbor) return;
+    event.preventDefault();
+    neighbor.querySelector('button')?.focus();
+  }
 </script>
 
 <ul>
@@ -28,6 +38,7 @@
         type="button"
         aria-pressed={option === given}
         aria-disabled={isLocked}
+        onkeydown={move}
         onclick={() => isLocked || onchoose(option)}
       >
         <Icon size={15} /><span><Prose text={option} /></span>

@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-import { screen } from '@testing-library/svelte/pure';
+import { fireEvent, screen } from '@testing-library/svelte/pure';
 import { beforeEach, expect, test } from 'vitest';
 import { renderInApp, useFakeBridge } from '../../testing.ts';
 import Choices from './Choices.svelte';
@@ -18,4 +18,13 @@ test('an answer that is no longer an option stays in view', () => {
 test('a current answer is marked among the options', () => {
   expect(show('One').textContent).not.toContain('has changed');
   expect(screen.getByRole('button', { pressed: true }).textContent).toContain('One');
+});
+
+test('the arrow keys move between the options', async () => {
+  show('One');
+  const [one, four] = screen.getAllByRole('button');
+  await fireEvent.keyDown(one!, { key: 'ArrowDown' });
+  expect(document.activeElement).toBe(four);
+  await fireEvent.keyDown(four!, { key: 'ArrowUp' });
+  expect(document.activeElement).toBe(one);
 });

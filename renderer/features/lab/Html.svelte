@@ -67,8 +67,10 @@
   }
 </script>
 
+<!-- With its listeners it would count as an object of its own, which a live region reads a second time. -->
 <svelte:element
   this={inline ? 'span' : 'div'}
+  role={inline ? 'none' : undefined}
   class="prose"
   class:inline
   class:has-map={host.showPart}

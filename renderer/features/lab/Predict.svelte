@@ -1,6 +1,6 @@
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
-  import { untrack } from 'svelte';
+  import { tick, untrack } from 'svelte';
   import type { Block } from '../../../app/contracts/lab/index.ts';
   import { commands } from '../../state/commands.svelte.ts';
   import Button from '../../ui/Button.svelte';
@@ -35,12 +35,17 @@
 
   function submit(event?: Event): void {
     event?.preventDefault();
-    if (text.trim() !== '') save(text);
+    if (text.trim() !== '') void save(text);
   }
 
-  function save(said: string): void {
+  async function save(said: string): Promise<void> {
     card.focus({ preventScroll: true });
-    void lab.send('lab:predict', { id: block.id, text: said });
+    await lab.send('lab:predict', { id: block.id, text: said });
+    await tick();
+    // The keyboard's next stop is the terminal, from where the step cannot be scrolled to.
+    if (block.point || !card?.matches(':focus-visible')) return;
+    document.getElementById(`step-${block.step}`)?.scrollIntoView({ block: 'nearest' });
+    card.scrollIntoView({ block: 'nearest' });
   }
 
   function replay(): void {

@@ -10,7 +10,7 @@
 <section aria-label="Quiz">
   <h2>{QUIZ_TITLE}</h2>
   {#each lab.chapter.quiz as { question, options, given, verdict, explanations, hints }, index (index)}
-    <fieldset>
+    <fieldset data-unanswered={given === undefined ? '' : undefined}>
       <legend><Prose text={question} /></legend>
       <Choices
         {options}

@@ -42,6 +42,8 @@
     wasChecked = true;
     stage.voice.checksAsked++;
     await tick();
+    // The explanations push the button, which has the focus, down.
+    actions?.scrollIntoView({ block: 'nearest' });
     checkList?.scrollIntoView({ block: 'nearest' });
   }
 

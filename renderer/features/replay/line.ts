@@ -28,7 +28,7 @@ export interface LineInput {
 }
 
 export interface Line {
-  readonly source: 'symptom' | 'problem' | 'told' | 'remark' | 'wait' | 'command';
+  readonly source: 'symptom' | 'problem' | 'told' | 'remark' | 'hint' | 'wait' | 'command';
   readonly text: string;
   /** The command that the text is about. */
   readonly origin?: string;
@@ -73,7 +73,7 @@ export function lineOf(input: LineInput): Line {
     remark(gates?.sentence),
     ofCommand,
     remark(ofMachines),
-    remark(overlay?.text),
+    overlay?.text ? { source: 'hint', text: overlay.text } : undefined,
   ];
   return byImportance.find((line): line is Line => Boolean(line)) ?? { source: 'remark', text: '' };
 }

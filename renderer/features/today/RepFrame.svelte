@@ -10,14 +10,12 @@
     number: number;
     sort: string;
     title: string;
-    /** For screen readers. */
-    status: string;
     intro?: string | undefined;
     scroller?: HTMLElement | undefined;
     children: Snippet;
     footer: Snippet;
   }
-  let { label, round, number, sort, title, status, intro, scroller = $bindable(), children, footer }: Props = $props();
+  let { label, round, number, sort, title, intro, scroller = $bindable(), children, footer }: Props = $props();
 </script>
 
 <article aria-label={label} data-rep={number}>
@@ -28,7 +26,6 @@
     <h1>{title}</h1>
     {@render children()}
   </div>
-  <p class="visually-hidden" role="status">{status}</p>
   <footer>{@render footer()}</footer>
 </article>
 

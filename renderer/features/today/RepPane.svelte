@@ -17,7 +17,7 @@
   import RepRemarks from './RepRemarks.svelte';
   import RepResult from './RepResult.svelte';
   import type { TodayState } from './today.svelte.ts';
-  import { GIVE_UP_SHORTCUT, HELP_SHORTCUT, NEXT_SHORTCUT, SORT_TITLES, verdictOf } from './words.ts';
+  import { GIVE_UP_SHORTCUT, HELP_SHORTCUT, NEXT_SHORTCUT, SORT_TITLES } from './words.ts';
 
   const PLACEMENT_INTRO =
     'A rep is a one-minute exercise. These reps find the chapters that you can skip. Say “I don’t know” freely: nothing gets locked.';
@@ -134,7 +134,6 @@
   number={rep.number}
   sort={SORT_TITLES[rep.sort]}
   title={rep.title}
-  status={outcome ? verdictOf(outcome, question !== undefined) : ''}
   intro={round.mode === 'placement' && rep.number === 1 ? PLACEMENT_INTRO : undefined}
   bind:scroller
 >

@@ -1,9 +1,11 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
+  import { onMount, untrack } from 'svelte';
   import type { ChapterSummary } from '../../../app/contracts/lab/index.ts';
   import type { RoundView, SituationView } from '../../../app/contracts/practice/index.ts';
+  import { FIRST_HOUR_ROUND } from '../../../app/shared/goals/what-if-rounds.ts';
   import { commands, inGroup } from '../../state/commands.svelte.ts';
   import Button from '../../ui/Button.svelte';
+  import { focusWithCaret } from '../../ui/focus.ts';
   import Keys from '../../ui/Keys.svelte';
   import Prose from '../../ui/Prose.svelte';
   import { useSession } from '../../workspace/session.svelte.ts';
@@ -52,11 +54,19 @@
 
   function goOn(): unknown {
     if (result) return today.next();
-    return unanswered < 0
-      ? play()
-      : scroller?.querySelectorAll('fieldset')[unanswered]?.querySelector('input')?.focus();
+    return unanswered < 0 ? play() : openQuestion()?.focus();
   }
 
+  function openQuestion(): HTMLElement | null | undefined {
+    return scroller?.querySelectorAll('fieldset')[unanswered]?.querySelector('input');
+  }
+
+  // The work is here, and not in the terminal, which takes the focus only if nothing has it.
+  onMount(() => focusWithCaret(openQuestion()));
+
+  $effect(() => {
+    stage.isPlain = round.planned === FIRST_HOUR_ROUND;
+  });
   $effect(() => {
     stage.wantsComponents = true;
     stage.overlays = hasVisitors ? ['traffic'] : [];
@@ -77,8 +87,8 @@
   });
   // The button that started it is disabled or gone.
   $effect(() => {
-    if (phase !== 'asking' && document.activeElement?.matches('body, :disabled'))
-      outcomes?.focus({ preventScroll: true });
+    const focused = document.activeElement;
+    if (phase !== 'asking' && (focused === outcomes || focused?.matches('body, :disabled'))) focusWithCaret(outcomes);
   });
   $effect(() =>
     commands.register(
@@ -101,7 +111,6 @@
   number={situation.number}
   sort="What if? Predict, then watch"
   title={situation.title}
-  status={phase === 'played' ? scoreText(situation) : PHASE_WORDS[phase]}
   bind:scroller
 >
   <Html html={situation.statement} />
@@ -136,7 +145,7 @@
       {/if}
       <Button kind="quiet" disabled={!canAct} onclick={play}>Play again</Button>
     {:else}
-      <Button kind="primary" disabled={!canAct || unanswered >= 0} onclick={play}>
+      <Button kind="primary" disabled={!canAct} onclick={goOn}>
         {phase === 'playing' ? 'Playing…' : 'Play it'}
       </Button>
       {#if unanswered >= 0}<small>Answer each question first.</small>
@@ -152,6 +161,7 @@
     font-weight: 650;
   }
   section {
+    outline-offset: 6px;
     scroll-margin: 12px;
   }
   .note,

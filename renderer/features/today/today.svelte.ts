@@ -209,7 +209,8 @@ export class TodayState {
     if (!terminal || !this.#isShellIdle) return this.#workspaces.transition(() => this.#send(verb));
     if (keys) await this.#bridge.request('terminal:write', { id: terminal.id, data: keys });
     await this.#send(verb);
-    this.#terminals.focus();
+    // A situation begins at its first question.
+    if (!this.round?.situation) this.#terminals.focus();
   }
 
   get #isShellIdle(): boolean {

@@ -20,6 +20,7 @@
           type="radio"
           name="{id}-{index}"
           checked={chosen[index] === option}
+          onkeydown={({ key }) => key === 'Enter' && (chosen[index] = option)}
           onchange={() => (chosen[index] = option)}
         />{option ?? 'I don’t know'}
       </label>

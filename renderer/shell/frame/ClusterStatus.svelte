@@ -32,7 +32,7 @@
 </script>
 
 <div role="status" aria-label="State of the cluster">
-  {#if warnings.length > 0}<span class="warning" title={warnings.join('\n')}>{warnings.join(' · ')}</span>
+  {#if warnings.length > 0}<span class="warning" role="none" title={warnings.join('\n')}>{warnings.join(' · ')}</span>
   {:else if calmText}<span title={calmText}>{calmText}</span>
   {:else}<span class="visually-hidden">{isKnown ? 'Cluster is up' : 'Starting the cluster…'}</span>{/if}
   {#if hung}

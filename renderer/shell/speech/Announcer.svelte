@@ -1,11 +1,17 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import type { AppState } from '../../state/app.svelte.ts';
-  import { lessonOfChapter, lessonOfTask } from './lesson.ts';
+  import { lessonOfRep, lessonOfSituation, lessonOfTask } from './exercise.ts';
+  import { lessonOfChapter } from './lesson.ts';
   import { gistOf, nextSpeech, NOTHING_HEARD, type Lesson, type Moment } from './next-speech.ts';
 
   /** The one live region for the work. One instance follows one session: key it by the session. */
-  const { app }: { app: Pick<AppState, 'bridge' | 'session' | 'today' | 'workspaces'> } = $props();
+  interface Props {
+    app: Pick<AppState, 'bridge' | 'session' | 'today' | 'workspaces'>;
+    /** A mock exam's task, which the session does not hold. */
+    examTask?: Lesson;
+  }
+  const { app, examTask }: Props = $props();
   const { session, bridge } = untrack(() => app);
   const { voice } = session.stage;
 
@@ -26,12 +32,13 @@
 
   const lesson = $derived.by((): Lesson | undefined => {
     const { chapter, task } = session;
-    const { rep, situation } = app.today.round ?? {};
+    const { round } = app.today;
     if (!app.workspaces.isLive) return undefined;
+    if (examTask) return examTask;
     if (chapter) return chapter.setup.state === 'pending' ? undefined : lessonOfChapter(chapter);
-    if (task) return lessonOfTask(task.id, task.title, task.statement.html, task.statement.question?.prompt);
-    if (rep) return lessonOfTask(rep.key, rep.title, rep.statement, rep.question?.prompt);
-    return situation && lessonOfTask(situation.key, situation.title, situation.statement);
+    if (task) return lessonOfTask(task);
+    if (round?.rep) return lessonOfRep(round.rep, round);
+    return round?.situation && lessonOfSituation(round.situation, round);
   });
   const moment: Moment = $derived({ lesson, line: voice.line, acts, checksAsked: voice.checksAsked });
   // As text, because every round of checks brings an equal lesson, and a countdown a new line.

@@ -1,26 +1,11 @@
-// Words a chapter, rep, situation or practice task for the ear.
-import type { Block, ChapterView, CheckView, StepView } from '../../../app/contracts/lab/index.ts';
-import { trusted } from '../../features/lab/trusted.ts';
+// Words a chapter for the ear.
+import type { ChapterView, CheckView, StepView } from '../../../app/contracts/lab/index.ts';
+import { titleOf } from '../../features/lab/pointing.ts';
 import type { Lesson, SpokenCheck } from './next-speech.ts';
+import { joined, sentenceOf, sentences } from './sentences.ts';
 
+const TO_THE_PREDICTION = 'Control+backtick leads from the terminal to your answer.';
 const TO_THE_SWITCH = 'From the terminal, Shift+F6 and Tab lead to the switch.';
-
-/** Plain text in which each paragraph ends as a sentence, so that the voice pauses there. */
-function sentences(html: string | undefined): string {
-  const template = document.createElement('template');
-  template.innerHTML = trusted((html ?? '').replaceAll(/<\/(p|li|pre|tr)>/g, '¶$&'));
-  return template.content.textContent
-    .split('¶')
-    .map((part) => part.replaceAll(/\s+/g, ' ').trim())
-    .filter(Boolean)
-    .map((part) => (/[.:?!]$/.test(part) ? part : `${part}.`))
-    .join(' ');
-}
-
-export function lessonOfTask(id: string, title: string, statement: string, question?: string): Lesson {
-  const task = `${sentences(statement)} ${sentences(question)}`.trim();
-  return { id, title: `${title}.`, steps: [{ id, state: 'open', work: { task, checks: [] } }] };
-}
 
 export function lessonOfChapter(chapter: ChapterView): Lesson {
   const current = chapter.steps.find(({ isActive }) => isActive);
@@ -29,7 +14,24 @@ export function lessonOfChapter(chapter: ChapterView): Lesson {
     state: step.state,
     work: step === current ? { task: taskOf(step, chapter), checks: step.checks.flatMap(spokenCheck) } : undefined,
   }));
-  return { id: chapter.id, title: `${chapter.title}.`, steps };
+  const isQuizOpen = chapter.quiz.some(({ given }) => given === undefined);
+  const wayOn = `There is text to read after the last step. Control+backtick leads from the terminal to ${isQuizOpen ? 'the quiz' : 'what comes next'}.`;
+  return { id: chapter.id, title: `${chapter.title}.`, steps, results: resultsOf(chapter), wayOn };
+}
+
+function resultsOf({ blocks, steps, predictions }: ChapterView): string[] {
+  return blocks.flatMap((block) => {
+    if (block.type !== 'predict') return [];
+    const guess = predictions[block.id];
+    if (guess === undefined || !steps.some(({ id, state }) => id === block.step && state === 'done')) return [];
+    const right = block.point ?? block.choice?.right;
+    const verdict = right !== undefined && (guess === right ? 'Correct.' : 'Not quite.');
+    return joined([
+      `You predicted: ${sentenceOf(block.point ? titleOf(guess) : guess)}`,
+      verdict,
+      sentenceOf(block.answer),
+    ]);
+  });
 }
 
 function taskOf(step: StepView, { steps, blocks, drills, predictions, switches }: ChapterView): string {
@@ -38,18 +40,19 @@ function taskOf(step: StepView, { steps, blocks, drills, predictions, switches }
   const incident = drills.flatMap(({ calls }) => calls).find((call) => call.step === step.id);
   const before = blocks.slice(0, Math.max(0, place));
   const since = before.slice(before.findLastIndex(({ type }) => type === 'task') + 1);
-  const isOpenPrediction = (block: Block): boolean => block.type === 'predict' && !(block.id in predictions);
-  return [
-    `Step ${steps.indexOf(step) + 1} of ${steps.length}${step.title ? `: ${step.title}` : ''}.`,
-    since.some(({ type }) => type === 'html') && 'There is text to read above it.',
-    ...since.map((block) => isOpenPrediction(block) && 'html' in block && `First predict: ${sentences(block.html)}`),
+  const asked = since.filter((block) => block.type === 'predict');
+  const open = asked.find(({ id }) => !(id in predictions));
+  const heading = `Step ${steps.indexOf(step) + 1} of ${steps.length}${step.title ? `: ${step.title}` : ''}.`;
+  const toRead = since.some(({ type }) => type === 'html') && 'There is text to read above it.';
+  if (open) return joined([heading, toRead, `First predict: ${sentences(open.html)}`, TO_THE_PREDICTION]);
+  return joined([
+    heading,
+    asked.length === 0 && toRead,
     sentences(card?.type === 'task' ? card.html : incident?.report),
     sentences(step.question?.prompt),
     switches && card?.type === 'task' && card.html.includes('data-part') && TO_THE_SWITCH,
     step.waitsForReader && 'It begins with the button “Start this step”.',
-  ]
-    .filter(Boolean)
-    .join(' ');
+  ]);
 }
 
 /** A question gives its own verdict. */

@@ -11,6 +11,12 @@ function after(closed: number, checks: SpokenCheck[] = [], as: 'done' | 'skipped
   }));
   return { lesson: { id: 'first', title: 'First app.', steps } };
 }
+const withResults = ({ lesson }: { lesson: Lesson }, ...results: string[]): { lesson: Lesson } => ({
+  lesson: { ...lesson, results },
+});
+const asking = (task: string): { lesson: Lesson } => ({
+  lesson: { id: 'one', title: 'One.', steps: [{ id: 'one', state: 'open', work: { task, checks: [] } }] },
+});
 const line = (kind: MapLine['kind'], text: string): { line: MapLine } => ({ line: { kind, text } });
 const ready = line('outcome', 'Pod is ready.');
 const failing = { name: 'It runs.', isPassed: false, reason: 'No Pod is ready.' };
@@ -71,6 +77,7 @@ const CASES: Record<string, Row[]> = {
     [line('state', 'worker-1 has 9 s left.'), ''],
     [line('state', 'worker-2 has 9 s left.'), 'worker-2 has 9 s left.'],
   ],
+  'a hint about the map is no outcome': [[{ acts: 1, ...line('hint', 'Click a switch.') }, '']],
   'a replay says each beat that the learner goes to': [
     [line('replayed', 'One.'), 'One.'],
     [line('replayed', 'Two.'), 'Two.'],
@@ -82,6 +89,26 @@ const CASES: Record<string, Row[]> = {
     [{ checksAsked: 1 }, 'Not yet: It runs. No Pod is ready.'],
     [{}, ''],
     [after(0, [passed]), 'Passed: It runs.'],
+    [{}, ''],
+  ],
+  'a result comes after done and before the next task, once': [
+    OPENED,
+    [withResults(after(1), 'Not quite.'), 'Step 1 is done. Not quite. Expose it.'],
+    [withResults(after(2), 'Not quite.', 'Correct.'), 'Step 2 is done. Correct. Chapter complete.'],
+  ],
+  'results of an earlier sitting are no news': [
+    [withResults(after(1), 'Not quite.'), 'First app. Expose it.'],
+    [{}, ''],
+  ],
+  'a result that has gone and come back is said again': [
+    [asking('Guess.'), 'One. Guess.'],
+    [withResults(asking('Guess.'), 'Two run.'), 'Two run.'],
+    [withResults(asking('Guess.'), 'It plays.'), 'It plays.'],
+    [withResults(asking('Guess.'), 'Two run.'), 'Two run.'],
+  ],
+  'the task follows its prediction': [
+    [asking('First predict.'), 'One. First predict.'],
+    [asking('Run it.'), 'Run it.'],
     [{}, ''],
   ],
   'a remark on a mistake is said once': [

@@ -15,7 +15,13 @@ export interface SpokenStep {
   readonly id: string;
   readonly state: StepState;
   /** Only the current step has one. */
-  readonly work?: { readonly task: string; readonly checks: readonly SpokenCheck[] } | undefined;
+  readonly work?: SpokenWork | undefined;
+}
+
+interface SpokenWork {
+  /** What to do next. It is said again when it changes, as after a prediction. */
+  readonly task: string;
+  readonly checks: readonly SpokenCheck[];
 }
 
 /** A chapter, or a rep, situation or practice task as a lesson of one step. */
@@ -23,6 +29,10 @@ export interface Lesson {
   readonly id: string;
   readonly title: string;
   readonly steps: readonly SpokenStep[];
+  /** What the lesson shows of how the work went, such as whether a prediction was right. Each is said when it appears. */
+  readonly results?: readonly string[];
+  /** Where to go on when all steps are done. */
+  readonly wayOn?: string;
 }
 
 export interface Moment {
@@ -63,7 +73,7 @@ export function nextSpeech(heard: Heard, now: Moment): readonly [Heard, ...strin
 }
 
 function isNews(line: MapLine, known: readonly string[], heard: Heard, now: Moment): boolean {
-  if (line.text === '' || line.kind === 'passing') return false;
+  if (line.text === '' || line.kind === 'passing' || line.kind === 'hint') return false;
   if (line.kind === 'replayed') return line.text !== heard.line?.text;
   // Until the learner has done something, the line only describes the set-up.
   return now.acts > 0 && !known.includes(gistOf(line));
@@ -80,11 +90,13 @@ function progress(before: Lesson, lesson: Lesson, wasAsked: boolean): string[] {
     const wasOpen = before.steps.some((step) => step.id === id && step.state === 'open');
     return wasOpen && state !== 'open' ? [`Step ${index + 1} is ${state}.`] : [];
   });
+  const past = [...closed, ...(lesson.results ?? []).filter((result) => !before.results?.includes(result))];
   const [last, current] = [currentOf(before), currentOf(lesson)];
-  if (!current?.work) return closed.length > 0 ? [...closed, tally(lesson)] : [];
-  if (current.id !== last?.id) return [...closed, current.work.task];
-  const { checks } = current.work;
-  return [...closed, ...checks.flatMap((check, index) => newsOfCheck(check, last.work?.checks[index], wasAsked))];
+  if (!current?.work) return closed.length > 0 ? [...past, tally(lesson)] : past;
+  if (current.id !== last?.id) return [...past, current.work.task];
+  const { checks, task } = current.work;
+  const ofChecks = checks.flatMap((check, index) => newsOfCheck(check, last.work?.checks[index], wasAsked));
+  return [...past, ...ofChecks, ...(task === last.work?.task ? [] : [task])];
 }
 
 function newsOfCheck(check: SpokenCheck, before: SpokenCheck | undefined, wasAsked: boolean): string[] {
@@ -94,7 +106,7 @@ function newsOfCheck(check: SpokenCheck, before: SpokenCheck | undefined, wasAsk
   return remark && remark !== before?.remark ? [remark] : [];
 }
 
-function tally({ steps }: Lesson): string {
+function tally({ steps, wayOn = '' }: Lesson): string {
   const done = steps.filter(({ state }) => state === 'done').length;
-  return done === steps.length ? 'Chapter complete.' : `${done} of ${steps.length} steps are done.`;
+  return done === steps.length ? `Chapter complete. ${wayOn}`.trim() : `${done} of ${steps.length} steps are done.`;
 }

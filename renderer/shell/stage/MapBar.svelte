@@ -76,6 +76,7 @@
     if (picture.mode === 'replay') return 'replayed';
     if (picture.isSlowed) return 'paced';
     if (line.source === 'told' || picture.isBehind) return 'passing';
+    if (line.source === 'hint') return 'hint';
     return line.source === 'command' ? 'outcome' : 'state';
   });
   $effect(() => {
