@@ -100,7 +100,7 @@ it("gives a Service's external address on its card", () => {
   const cluster: ClusterSnapshot = {
     ...withPods(),
     services: [{ ...service, clusterIP: '10.96.0.9', externalAddress: '172.18.255.201' }],
-    wanted: [{ uid: 's', ref, state: 'met', wanted: 'selects app=web', actual: '', rows: [] }],
+    wanted: [{ uid: 's', createdAt: '', ref, state: 'met', wanted: 'selects app=web', actual: '', rows: [] }],
   };
   expect(cardsOf(sceneOf(cluster))).toEqual([expect.stringContaining('external address 172.18.255.201')]);
 });
