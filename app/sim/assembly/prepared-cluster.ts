@@ -75,7 +75,6 @@ export class PreparedCluster implements StartedCluster {
       startAt: Math.max(this.#startedAt, timeline.last.at),
       timeline,
       controls,
-      diskClock: clock,
       outsideClock: clock,
     });
     await sim.clock.advance(wakeUpMs);

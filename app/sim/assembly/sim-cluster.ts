@@ -71,8 +71,6 @@ export interface SimClusterOptions {
   readonly storage?: boolean;
   /** What the cluster is made of, and all that happens to it. One that holds a cluster already goes on with it. Absent: a new one, in memory. */
   readonly timeline?: Timeline;
-  /** The real clock, by which simulated disks are written down. Absent: only {@link SimCluster.save} does it. */
-  readonly diskClock?: Clock;
   /** The clock of people outside: kubectl reckons ages by it. Absent: they live by the cluster's. */
   readonly outsideClock?: Pick<Clock, 'now'>;
   /** What moves its clock. Default: real time. */
@@ -353,7 +351,6 @@ export class SimCluster {
       );
     for (const { config } of this.nodes) restoreRules(timeline, config.name, this.network.rulesOf(config.name));
     for (const node of this.nodes) node.start();
-    if (options.diskClock) this.#saveEverySecond(options.diskClock);
     for (const id of stopped?.parts ?? []) this.component(id)?.stop();
     for (const node of this.nodes) node.resumeUnits();
     // Restoring the power must not turn a switch that was off into a process that ended.
@@ -390,12 +387,13 @@ export class SimCluster {
     if (JSON.stringify(known) !== JSON.stringify(wires)) this.timeline.put(WIRES, wires);
   }
 
-  #saveEverySecond(clock: Clock): void {
+  /** @param clock the real one, because files also change while the cluster's clock is paused */
+  saveEverySecond(clock: Clock): void {
     const timer = this.#life.add(
       clock.schedule(DISK_SYNC_MS, () => {
         this.#life.release(timer);
         this.save(false);
-        this.#saveEverySecond(clock);
+        this.saveEverySecond(clock);
       }),
     );
   }

@@ -17,10 +17,12 @@ export interface SpareOptions {
   readonly clock: Clock;
 }
 
+/** It runs this long, so that the components finish their start. The last is metrics-server, which needs two samples. */
+const START_MS = 20_000;
+/** Nobody sees a spare's heartbeats. It then waits paused, and leaps ahead this often, firing each timer only once. */
+const LEAP_MS = 60_000;
 /** Further behind than this, the computer has slept. */
-const MAX_DRIFT_MS = 15_000;
-/** Waking the process for each timer costs far more than the timers' work, so a waiting spare does it in batches. */
-const BATCH_MS = 5_000;
+const MAX_DRIFT_MS = LEAP_MS + 15_000;
 
 /**
  * A new cluster that already runs, in memory and without a port. Starting the components is half the time that a
@@ -33,8 +35,8 @@ export class SpareCluster implements StartedCluster {
   readonly ready: Promise<SimCluster>;
   readonly #options: SpareOptions;
   #sim: SimCluster | undefined;
-  #nextBatch: Disposable | undefined;
-  #batch: Promise<void> | undefined;
+  #nextLeap: Disposable | undefined;
+  #leap: Promise<void> | undefined;
 
   constructor(options: SpareOptions) {
     this.#options = options;
@@ -57,33 +59,33 @@ export class SpareCluster implements StartedCluster {
   }
 
   async take(): Promise<SimCluster> {
-    const sim = await this.#stopBatches();
+    const sim = await this.#stopLeaps();
     if (sim.clock.state.paused) await this.#catchUp(sim);
     sim.clock.resume();
     return sim;
   }
 
   async close(): Promise<void> {
-    await this.#stopBatches().catch(() => {});
+    await this.#stopLeaps().catch(() => {});
     await this.#sim?.close();
   }
 
-  #scheduleBatch(sim: SimCluster): void {
-    this.#nextBatch = this.#options.clock.schedule(BATCH_MS, () => {
+  #scheduleLeap(sim: SimCluster, delayMs: number): void {
+    this.#nextLeap = this.#options.clock.schedule(delayMs, () => {
       sim.clock.pause();
-      if (this.isOnTime) this.#batch = this.#catchUp(sim).then(() => this.#scheduleBatch(sim));
+      if (this.isOnTime) this.#leap = this.#catchUp(sim).then(() => this.#scheduleLeap(sim, LEAP_MS));
     });
   }
 
-  async #stopBatches(): Promise<SimCluster> {
+  async #stopLeaps(): Promise<SimCluster> {
     const sim = await this.ready;
-    await this.#batch;
-    this.#nextBatch?.dispose();
+    await this.#leap;
+    this.#nextLeap?.dispose();
     return sim;
   }
 
   #catchUp({ clock }: SimCluster): Promise<void> {
-    return clock.advance(Math.max(0, this.#dueTime() - clock.now()));
+    return clock.jump(Math.max(0, this.#dueTime() - clock.now()));
   }
 
   #dueTime(): number {
@@ -101,10 +103,9 @@ export class SpareCluster implements StartedCluster {
       startAt: Math.max(this.#dueTime(), timeline.last.at),
       timeline,
       controls,
-      diskClock: clock,
       outsideClock: clock,
     });
-    this.#scheduleBatch(this.#sim);
+    this.#scheduleLeap(this.#sim, START_MS);
     return this.#sim;
   }
 }

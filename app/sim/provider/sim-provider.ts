@@ -371,7 +371,6 @@ export class SimProvider implements Cluster {
         addons: ['all'],
         ...this.#options.setup,
         timeline: this.#timeline,
-        diskClock: clock,
         controls: this.controls,
         outsideClock: clock,
         clockHost: this.#options.holdClock && heldHost,
@@ -388,6 +387,7 @@ export class SimProvider implements Cluster {
     this.#spare = undefined;
     const sim = await (spare?.take() ?? this.#create(startAt, time));
     this.#sim = sim;
+    sim.saveEverySecond(clock);
     for (const { component } of sim.apiServer.instances) {
       component.portFilter = this.#programs.filter;
       component.calls.programAt = (url) => this.#programs.webhooks.programAt(url);
