@@ -51,7 +51,7 @@ export class Connection {
     mkdirSync(workspace.dataFolder, { recursive: true, mode: 0o700 });
     // The features list every kind. Started together with the map, they would delay its first snapshot.
     await map.start();
-    const watchCluster: FeatureFactory = () => map.onDidChange(() => activity.onClusterChange?.());
+    const watchCluster: FeatureFactory = () => map.onDidChange(({ isCalm }) => isCalm || activity.onClusterChange?.());
     const ownCommands: FeatureFactory = () => ({ commands: activity.commands ?? {} });
     const step = stepFeature((id) => activity.openStep?.(id));
     this.#explanations = new Explanations(cluster);

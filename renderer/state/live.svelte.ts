@@ -14,7 +14,6 @@ export interface Live<T> {
 export function live<T>(
   load: () => Promise<T> | undefined,
   periodMs: number | ((last: T | undefined) => number) = 1_000,
-  firstDelayMs = 0,
 ): Live<T> {
   let value = $state.raw<T>();
   let error = $state<string>();
@@ -34,8 +33,7 @@ export function live<T>(
       if (document.hidden) document.addEventListener('visibilitychange', refreshWhenVisible, { once: true });
       else void refresh();
     }
-    if (firstDelayMs > 0) timer = setTimeout(() => void refresh(), firstDelayMs);
-    else void refresh();
+    void refresh();
     return () => {
       clearTimeout(timer);
       document.removeEventListener('visibilitychange', refreshWhenVisible);

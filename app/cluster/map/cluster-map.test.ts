@@ -34,7 +34,7 @@ test('sends a caption that changed without a watch event, and nothing while idle
   expect(await clock.step()).toBe(false);
 });
 
-test('reads captions rarely while only Leases change, and soon after any other write', async () => {
+test('is calm while only Leases change, and says at once when another write ends that', async () => {
   const list = vi.fn(() => []);
   const silent = () => ({ dispose() {} });
   const onDidAppend = vi.fn((_listener: (event: object) => void) => silent());
@@ -52,10 +52,17 @@ test('reads captions rarely while only Leases change, and soon after any other w
     await clock.advance(withinMs);
     return list.mock.calls.length;
   }
+  const calms: boolean[] = [];
+  const listener = map.onDidChange(({ isCalm }) => calms.push(isCalm ?? false));
   void map.start();
   await clock.advance(21_000);
-  expect(await readsAfterWriting('leases', 10_000)).toBe(2);
+  expect(await readsAfterWriting('leases', 30_000)).toBe(2);
+  expect(calms).toEqual([false, true]);
+
+  await readsAfterWriting('configmaps', 10);
+  expect(calms).toEqual([false, true, false]);
   expect(await readsAfterWriting('configmaps', 1_000)).toBe(2);
+  listener.dispose();
   map.dispose();
 });
 

@@ -22,8 +22,9 @@ const CAPTION_PERIOD_MS = 400;
 /** Reading a caption inspects its component, so large clusters are read less often. */
 const CAPTION_PERIOD_PER_COMPONENT_MS = 5;
 /** Leases alone change etcd's caption, and each change is drawn. That would cost a reader's battery. */
-const CALM_CAPTION_PERIOD_MS = 5_000;
-const CALM_AFTER_MS = 10_000;
+const CALM_CAPTION_PERIOD_MS = 15_000;
+/** By then, a heartbeat that the last change has stopped is late, and the window has seen that. */
+const CALM_AFTER_MS = 16_000;
 
 type Rows<T> = ReadonlyMap<string, TableRow<T>>;
 
@@ -56,6 +57,7 @@ export class ClusterMap implements Disposable {
   #timer: Disposable | undefined;
   #nextPushAt = 0;
   #calmAt = 0;
+  #isResting = false;
 
   /** @param name of a kind cluster or a context */
   constructor(cluster: Cluster, clock: Clock, name?: string) {
@@ -77,6 +79,8 @@ export class ClusterMap implements Disposable {
     if (machines) this.#life.add(machines.onDidChange(() => this.#changed()));
     const programs = cluster.capability('programs');
     if (programs) this.#life.add(programs.onDidChange(() => this.#changed()));
+    const time = cluster.capability('time');
+    if (time) this.#life.add(time.onDidChange(() => this.#endCalm()));
     const writes = cluster.capability('trace')?.onDidAppend(({ kind, object, label }) => {
       if (kind === 'store' && object?.resource !== 'leases' && !label.includes('leases/')) this.#endCalm();
     });
@@ -86,6 +90,7 @@ export class ClusterMap implements Disposable {
   /** Starts watching. Resolves when the first snapshot is complete, or when the API server fails or is slow. */
   async start(): Promise<void> {
     if (this.#isDisposed) return;
+    this.#endCalm();
     this.#watchCaptions();
     this.#startFromStored();
     const { client } = this.#cluster;
@@ -216,8 +221,10 @@ export class ClusterMap implements Disposable {
   #watchCaptions(): void {
     const parts = this.#cluster.capability('components')?.list();
     if (!parts) return;
-    if (JSON.stringify(parts) !== this.#sentCaptions) this.#pushSoon();
-    const least = this.#clock.now() < this.#calmAt ? CAPTION_PERIOD_MS : CALM_CAPTION_PERIOD_MS;
+    const isCalm = this.#isCalm;
+    if (isCalm !== this.#isResting || JSON.stringify(parts) !== this.#sentCaptions) this.#pushSoon();
+    this.#isResting = isCalm;
+    const least = isCalm ? CALM_CAPTION_PERIOD_MS : CAPTION_PERIOD_MS;
     this.#watchCaptionsAfter(Math.max(least, parts.length * CAPTION_PERIOD_PER_COMPONENT_MS));
   }
 
@@ -226,10 +233,18 @@ export class ClusterMap implements Disposable {
     this.#captionTimer = this.#clock.schedule(period, () => this.#watchCaptions());
   }
 
+  /** At another speed, a heartbeat or a deadline is late at another time, and without a write. */
+  get #isCalm(): boolean {
+    const { speed = 1 } = this.#cluster.capability('time')?.state ?? {};
+    return speed === 1 && this.#clock.now() >= this.#calmAt;
+  }
+
   #endCalm(): void {
-    const now = this.#clock.now();
-    if (now >= this.#calmAt && this.#captionTimer && !this.#isDisposed) this.#watchCaptionsAfter(CAPTION_PERIOD_MS);
-    this.#calmAt = now + CALM_AFTER_MS;
+    this.#calmAt = this.#clock.now() + CALM_AFTER_MS;
+    if (!this.#isResting || this.#isDisposed) return;
+    this.#isResting = false;
+    this.#watchCaptionsAfter(CAPTION_PERIOD_MS);
+    this.#pushSoon();
   }
 
   #changed(): void {
@@ -245,7 +260,7 @@ export class ClusterMap implements Disposable {
       const startedAt = this.#clock.now();
       const snapshot = this.snapshot();
       this.#sentCaptions = JSON.stringify(snapshot.parts);
-      this.#onDidChange.fire(snapshot);
+      this.#onDidChange.fire(this.#isResting ? { ...snapshot, isCalm: true } : snapshot);
       const affordable = (this.#clock.now() - startedAt) * PUSH_PERIOD_PER_COST;
       this.#nextPushAt = startedAt + Math.min(LONGEST_PUSH_PERIOD_MS, Math.max(PUSH_PERIOD_MS, affordable));
     });

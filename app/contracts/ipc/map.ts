@@ -210,6 +210,8 @@ export interface ClusterSnapshot {
   /** Kubernetes version, `v1.30.2`. */
   readonly version: string;
   readonly revision: number;
+  /** Nothing but heartbeats has happened for a while. The next change brings a snapshot without this. */
+  readonly isCalm?: true;
   readonly namespaces?: readonly string[];
   readonly nodes: readonly NodeView[];
   readonly pods: readonly PodView[];

@@ -14,6 +14,8 @@ export interface MapQuery extends Pick<MapState, 'overlays' | 'scope' | 'subject
   /** The band shows visitors, whichever overlays are on. */
   readonly isBand?: boolean;
   readonly isRunning: boolean;
+  /** See `ClusterSnapshot.isCalm`. */
+  readonly isCalm?: boolean;
   /** It keeps up with the cluster, unlike a replay or a slowed chain. */
   readonly isLive: boolean;
   /** Undefined: the present. */
@@ -37,13 +39,17 @@ interface Source<Answer> {
   readonly isEssential?: boolean;
 }
 
+/** How often the window asks about a calm cluster. It asks again at once when the calm ends. */
+export const CALM_REFRESH_MS = 15_000;
+const unlessCalm = ({ isCalm }: MapQuery, periodMs: number): number => (isCalm ? CALM_REFRESH_MS : periodMs);
+
 /** By the field of `MapState` that each fills. */
 const SOURCES = {
   timers: {
     request: ({ isRunning }) => (isRunning ? { channel: 'timers:view', payload: undefined } : undefined),
     refreshMs(query, last) {
       if (last && isWaiting(last)) return 500;
-      return showsDetail(query, 'heartbeats') ? 1_000 : 2_000;
+      return showsDetail(query, 'heartbeats') ? 1_000 : unlessCalm(query, 2_000);
     },
   },
   traffic: {
@@ -67,13 +73,13 @@ const SOURCES = {
       const payload = { ...scope, revision, named: namedRecords({ subject, details }) };
       return isDrawn && isRunning ? { channel: 'records:view', payload } : undefined;
     },
-    refreshMs: () => 3_000,
+    refreshMs: (query) => unlessCalm(query, 3_000),
     followsCommands: true,
   },
   marks: {
     request: ({ isDrawn, isRunning, isLive }) =>
       isDrawn && isRunning && isLive ? { channel: 'why:marks', payload: undefined } : undefined,
-    refreshMs: (_, last) => (last?.length ? 1_000 : 3_000),
+    refreshMs: (query, last) => (last?.length ? 1_000 : unlessCalm(query, 3_000)),
   },
 } satisfies { [Field in keyof MapState]?: Source<NonNullable<MapState[Field]>> };
 

@@ -1,5 +1,6 @@
 <script lang="ts">
   import CircleAlert from '@lucide/svelte/icons/circle-alert';
+  import { CALM_REFRESH_MS } from '../../../app/shared/map/sources.ts';
   import { isSystemNamespace } from '../../../app/shared/namespaces.ts';
   import { groupedByCause } from '../../../app/shared/problem-groups.ts';
   import { bridge } from '../../bridge/bridge.ts';
@@ -9,14 +10,26 @@
 
   /** `isCompact`: only the number is written, to leave room for what else is broken. */
   const { isCompact }: { isCompact: boolean } = $props();
-  const { stage } = $derived.by(useSession());
+  const { stage, cluster } = $derived.by(useSession());
+  const isCalm = $derived(cluster.isCalm);
 
   const MAX_ITEMS = 20;
   const POLL_MS = 2_000;
   /** The first answer lists every kind, which would slow down the opening of a workspace. */
   const FIRST_POLL_MS = 700;
 
-  const answer = live(() => bridge.request('why:problems'), POLL_MS, FIRST_POLL_MS);
+  let hasOpened = $state(false);
+  $effect(() => {
+    const timer = setTimeout(() => (hasOpened = true), FIRST_POLL_MS);
+    return () => clearTimeout(timer);
+  });
+  const answer = live(
+    () => {
+      void isCalm;
+      return hasOpened ? bridge.request('why:problems') : undefined;
+    },
+    (last) => (isCalm && !last?.length ? CALM_REFRESH_MS : POLL_MS),
+  );
   // The count includes what the API server does not know yet.
   const problems = $derived(stage.step.heldBack.includes('unreported') ? [] : (answer.value ?? []));
   // The views fold these away, so the count would seem to contradict them.

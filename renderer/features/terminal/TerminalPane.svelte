@@ -152,6 +152,10 @@
     position: absolute;
     inset: 4px 4px 2px 20px;
   }
+  /* Nobody sees this field's caret, but each blink would cost several frames. */
+  .screen :global(.xterm-helper-textarea) {
+    caret-animation: manual;
+  }
   /* xterm.js sets its size, so new rows need no layout of the window around it. */
   .screen :global(.xterm-screen) {
     contain: size layout;

@@ -23,6 +23,7 @@ export function followMap(context: () => DiagramContext, shown: () => Picture, i
   const switches = $derived(chapter?.switches);
   const scope = $derived({ namespace: stage.namespace, showSystem: stage.showSystem });
   const isRunning = $derived([app.cluster, cluster].every(({ state }) => state === 'running' || state === 'degraded'));
+  const isCalm = $derived(app.cluster.isCalm ?? false);
   const isLive = $derived(mode === 'live' && !isSlowed);
   const query: MapQuery = $derived({
     overlays,
@@ -32,6 +33,7 @@ export function followMap(context: () => DiagramContext, shown: () => Picture, i
     isDrawn: isDrawn(),
     isBand: stage.room.isFolded,
     isRunning,
+    isCalm,
     isLive,
     revision,
     preview: stage.request && { to: stage.request.url, from: stage.request.from },
@@ -40,7 +42,7 @@ export function followMap(context: () => DiagramContext, shown: () => Picture, i
 
   function follow(source: MapSource): Live<unknown> {
     // As text, so that only another request starts it again.
-    const asked = $derived(JSON.stringify([source.request(query), source.followsCommands && command]));
+    const asked = $derived(JSON.stringify([source.request(query), isCalm, source.followsCommands && command]));
     return live<unknown>(
       () => {
         void asked;
