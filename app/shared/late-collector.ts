@@ -1,5 +1,7 @@
-/** By then the new workspace is drawn, and the learner is reading. */
-const COLLECT_AFTER_MS = 1_500;
+/** After the next workspace has opened. By then it is drawn, and the learner is reading. */
+const AFTER_OPENING_MS = 1_000;
+/** For when no other workspace opens. The slowest takes far less to open. */
+const AFTER_CLOSING_MS = 15_000;
 /** Bounds the memory of someone who never stays that long. */
 const MAX_UNCOLLECTED = 4;
 
@@ -22,13 +24,24 @@ export class LateCollector {
 
   /** A workspace was closed. */
   closed(): void {
-    const count = ++this.#closed;
-    const collectIfLatest = (): void => {
-      if (count !== this.#closed) return;
-      this.#collected = count;
-      this.#collect();
-    };
-    if (count - this.#collected > MAX_UNCOLLECTED) collectIfLatest();
-    else this.#schedule(collectIfLatest, COLLECT_AFTER_MS);
+    this.#closed++;
+    if (this.#closed - this.#collected > MAX_UNCOLLECTED) this.#collectClosed();
+    else this.#collectIfUndisturbed(AFTER_CLOSING_MS);
+  }
+
+  /** The next workspace has opened. */
+  opened(): void {
+    this.#collectIfUndisturbed(AFTER_OPENING_MS);
+  }
+
+  #collectIfUndisturbed(delayMs: number): void {
+    const count = this.#closed;
+    this.#schedule(() => count === this.#closed && this.#collectClosed(), delayMs);
+  }
+
+  #collectClosed(): void {
+    if (this.#collected === this.#closed) return;
+    this.#collected = this.#closed;
+    this.#collect();
   }
 }

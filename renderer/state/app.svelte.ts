@@ -230,6 +230,7 @@ export class AppState {
           this.refreshChapters(),
           this.change({ chapter: workspace.id }),
         ]);
+        screenCollector.opened();
       });
     } else if (isRenewed) void this.attempt(() => this.session.load(workspace));
   }

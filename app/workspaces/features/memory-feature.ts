@@ -19,4 +19,7 @@ const collector = new LateCollector(
 );
 
 /** Frees closed clusters. */
-export const memoryFeature: FeatureFactory = () => ({ dispose: () => collector.closed() });
+export const memoryFeature: FeatureFactory = () => {
+  collector.opened();
+  return { dispose: () => collector.closed() };
+};
