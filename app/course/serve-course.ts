@@ -1,3 +1,4 @@
+import { nextTurn } from '../base/clock/index.ts';
 import type { Disposable } from '../base/lifecycle/index.ts';
 import type { Handlers } from '../contracts/ipc/host.ts';
 import type { Workspaces } from '../workspaces/workspaces.ts';
@@ -33,7 +34,11 @@ export function serveCourse(
     },
     'lab:read': ({ chapter }) => course.reading(chapter),
     'reference:contents': () => course.reference.contents(),
-    'reference:search': ({ query }) => course.reference.search(query),
+    async 'reference:search'({ query }) {
+      // Home's search also finds chapters and tasks. One that is chosen meanwhile opens first.
+      while (course.reference.indexNext()) await nextTurn().then(() => workspaces.idle);
+      return course.reference.search(query);
+    },
     'reference:entry': ({ id }) => course.reference.entry(id),
     async 'lab:open'({ chapter }) {
       await workspaces.open(course.find(chapter).chapter.id);

@@ -45,7 +45,7 @@ beforeAll(async () => {
 beforeEach(() => void setDisposableTracker(undefined));
 afterAll(() => lab.close());
 
-const examples = writtenEntries(path.resolve('labs')).map(({ id, blocks }) => ({
+const examples = [...writtenEntries(path.resolve('labs'))].map(({ id, blocks }) => ({
   id,
   // In a table, inline code is an example too. In a sentence it only names a command.
   commands: blocks.flatMap((block) => {

@@ -26,15 +26,15 @@ export interface ReferenceDocument extends ReferenceEntry {
 const ENTRY = /^## (.+)\n<!-- (.+?) \| (.*) -->\n([^]*?)(?=^## |(?![^]))/gm;
 
 /** The pages in `labs/reference`, each a section with its entries. */
-export function writtenEntries(root: string): ReferenceDocument[] {
+export function* writtenEntries(root: string): Generator<ReferenceDocument> {
   const folder = path.join(root, 'reference');
   const names = existsSync(folder) ? readdirSync(folder).filter((name) => name.endsWith('.md')) : [];
-  return names.sort().flatMap((name) => {
+  for (const name of names.sort()) {
     const text = readFileSync(path.join(folder, name), 'utf8').replaceAll('\r\n', '\n');
     const section = /^# (.+)/.exec(text)?.[1] ?? name;
-    return [...text.matchAll(ENTRY)].map(([, title = '', ids = '', keywords, body = '']) => {
+    for (const [, title = '', ids = '', keywords, body = ''] of text.matchAll(ENTRY)) {
       const [id = '', ...aliases] = ids.split(' ');
-      return {
+      yield {
         source: 'reference',
         id,
         aliases: [...aliases, passageId('reference', title)],
@@ -43,8 +43,8 @@ export function writtenEntries(root: string): ReferenceDocument[] {
         keywords,
         blocks: blocksOf(body).flatMap(oneCommandEach),
       };
-    });
-  });
+    }
+  }
 }
 
 /** A written entry has no figures of its own, and shows those of one chapter. */

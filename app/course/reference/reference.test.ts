@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { Course } from '../course.ts';
 import { parsedChapters } from '../loader/testing.ts';
 import { docsLinks, writtenEntries } from './documents.ts';
+import { Reference } from './reference.ts';
 
 const root = path.resolve('labs');
 const course = new Course(root, parsedChapters());
@@ -85,16 +86,23 @@ it('has every entry that a chapter links to, and a link to every primer', () => 
   const text = JSON.stringify(course.chapters.map(({ blocks }) => blocks));
   const linked = [...text.matchAll(/"reference:([\w/-]+)/g)].map(([, id = '']) => id);
   expect(linked.filter((id) => !reference.entry(id))).toEqual([]);
-  const primers = writtenEntries(root).filter(({ section }) => section === 'Primers');
+  const primers = [...writtenEntries(root)].filter(({ section }) => section === 'Primers');
   expect(primers).not.toEqual([]);
   expect(primers.filter(({ id }) => !linked.includes(id))).toEqual([]);
 });
 
 it('gives each entry an id and a title of its own, and has all that they link to', () => {
-  const entries = writtenEntries(root);
+  const entries = [...writtenEntries(root)];
   const names = entries.flatMap(({ id, aliases = [] }) => [id, ...aliases]);
   expect(names.filter((name, index) => names.indexOf(name) !== index)).toEqual([]);
   const linked = [...JSON.stringify(entries).matchAll(/"reference:([\w/-]+)/g)].map(([, id = '']) => id);
   expect(linked).not.toEqual([]);
   expect(linked.filter((id) => !reference.entry(id))).toEqual([]);
+});
+
+it('answers the same when a part of it was indexed ahead', () => {
+  const other = new Reference(root, course.chapters, course.glossary);
+  expect([other.indexNext(), other.indexNext()]).toEqual([true, true]);
+  expect(other.search('crashlopbackoff')).toEqual(reference.search('crashlopbackoff'));
+  expect(other.indexNext()).toBe(false);
 });

@@ -46,28 +46,36 @@ function titleWeight(title: readonly string[], asked: readonly string[]): number
 }
 
 export class Search {
-  readonly #documents: ReadonlyMap<string, IndexedDocument>;
+  readonly #documents = new Map<string, IndexedDocument>();
   readonly #index = new MiniSearch({
     fields: ['title', 'subtitles', 'keywords', 'text'],
     tokenize: wordsOf,
     processTerm: indexedTermsOf,
   });
-  readonly #spelling: Spelling;
+  #spelling: Spelling | undefined;
 
-  constructor(documents: readonly SearchDocument[]) {
-    const indexed = documents.map((one) => ({
-      ...one,
-      subtitles: one.landmarks.map(({ title }) => title).join('\n'),
-      titleTerms: [one, ...one.landmarks].map(({ title }) => termsOf(title)),
-    }));
-    this.#documents = new Map(indexed.map((one) => [one.id, one]));
-    this.#index.addAll([...this.#documents.values()]);
-    this.#spelling = new Spelling(indexed.flatMap((one) => [one.title, one.subtitles, one.keywords, one.text]));
+  constructor(documents: readonly SearchDocument[] = []) {
+    for (const document of documents) this.add(document);
+  }
+
+  add(document: SearchDocument): void {
+    const indexed = {
+      ...document,
+      subtitles: document.landmarks.map(({ title }) => title).join('\n'),
+      titleTerms: [document, ...document.landmarks].map(({ title }) => termsOf(title)),
+    };
+    if (this.#documents.has(document.id)) this.#index.replace(indexed);
+    else this.#index.add(indexed);
+    this.#documents.set(document.id, indexed);
+    this.#spelling = undefined;
   }
 
   find(query: string): ReferenceHit[] {
+    const spelling = (this.#spelling ??= new Spelling(
+      [...this.#documents.values()].flatMap((one) => [one.title, one.subtitles, one.keywords, one.text]),
+    ));
     const question = wordsOf(query)
-      .map((word) => this.#spelling.correct(word))
+      .map((word) => spelling.correct(word))
       .join(' ');
     const asked = termsOf(question);
     const boostDocument = (id: string): number => {
