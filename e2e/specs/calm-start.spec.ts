@@ -50,7 +50,7 @@ test('chapter 1 opens with at most 20 controls, and adds them as they are taught
     await window.command('Pause or resume time');
     await page.getByRole('button', { name: 'Resume time' }).first().click();
     await expect(page.getByRole('button', { name: 'Pause time' })).toBeVisible();
-    await window.command('Give the editor the room');
+    await window.command('Make the editor large');
     await window.isLedBy('Editor');
     await window.lead('Map');
     await expect(window.paneButton('Editor')).toBeVisible();

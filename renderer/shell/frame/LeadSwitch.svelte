@@ -33,7 +33,7 @@
     shown.map((pane) => ({
       value: pane,
       label: LABELS[pane],
-      title: `Give the ${pane} the room (F7 or ${keyCaps(SHORTCUTS[pane], isMac()).join('+')})`,
+      title: `Make the ${pane} large (F7 or ${keyCaps(SHORTCUTS[pane], isMac()).join('+')})`,
     })),
   );
 
@@ -79,10 +79,10 @@
           shortcut: 'Shift+F7',
           run: () => chooseNeighbor(-1),
         },
-        { id: 'lead.pin', title: 'Pin or unpin the pane that has the room', keywords: 'keep lock', run: togglePin },
+        { id: 'lead.pin', title: 'Pin or unpin the large pane', keywords: 'keep lock', run: togglePin },
         ...LEAD_PANES.map((pane) => ({
           id: `lead.${pane}`,
-          title: `Give the ${pane} the room`,
+          title: `Make the ${pane} large`,
           keywords: 'show lead larger',
           shortcut: SHORTCUTS[pane],
           enabled: () => offered.includes(pane),
