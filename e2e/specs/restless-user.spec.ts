@@ -19,15 +19,23 @@ async function slowHost(app: ElectronApplication) {
     ({ app: electron }) =>
       electron.getAppMetrics().find(({ name, serviceName }) => [name, serviceName].includes('Orrery cluster'))!.pid,
   );
+  // If the host has ended, its notice and the log fail the test, and say why.
+  const signal = (name: NodeJS.Signals): void => {
+    try {
+      process.kill(pid, name);
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'ESRCH') throw error;
+    }
+  };
   let thawing: NodeJS.Timeout | undefined;
   const thaw = (): void => {
     clearTimeout(thawing);
     thawing = undefined;
-    process.kill(pid, 'SIGCONT');
+    signal('SIGCONT');
   };
   const freezeFor = (ms: number): void => {
     if (thawing || ms === 0) return;
-    process.kill(pid, 'SIGSTOP');
+    signal('SIGSTOP');
     thawing = setTimeout(thaw, ms);
   };
   return { freezeFor, thaw };
