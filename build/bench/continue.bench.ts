@@ -1,7 +1,7 @@
 // Continuing a chapter after a start, and returning to it from another: the wait, and the processor time within it.
 //
 // Before it returns, it rests on the chapter's row on Home, which makes Orrery prepare that cluster; `workspaces` does not.
-// The figures are the medians of five starts. With `--app FOLDER` it measures another checkout's built app.
+// The figures are the medians of five starts.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';

@@ -6,7 +6,7 @@
 //
 //   --only NAME   one of start, api, pods, scheduler, clock, planes, store, saved, journey, why, rehearsal, runaway, diagram, app, workspaces, continue, figures, reading, today
 //   --json        one JSON object as the last line instead of the table
-//   --app FOLDER  with --only continue: measures the built app of another checkout, to compare two versions
+//   --app FOLDER  with --only and a benchmark of the window: measures the built app of another checkout, to compare two versions
 import path from 'node:path';
 import { spawn } from 'node:child_process';
 import { readArguments } from './arguments.mjs';
@@ -55,8 +55,8 @@ if (values.only !== undefined && !(values.only in BENCHES)) {
   );
   process.exit(1);
 }
-if (values.app !== undefined && values.only !== 'continue') {
-  process.stderr.write('error: --app needs --only continue.\n');
+if (values.app !== undefined && BENCHES[values.only] !== 'app') {
+  process.stderr.write('error: --app needs --only with a benchmark of the window, such as reading.\n');
   process.exit(1);
 }
 await bootstrap({ withTools: true });
