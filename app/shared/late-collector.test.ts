@@ -1,5 +1,4 @@
 import { expect, it, vi } from 'vitest';
-import { VirtualClock } from '../base/clock/index.ts';
 import { LateCollector } from './late-collector.ts';
 
 it('collects once the learner stays, and now and then if they never do', () => {
@@ -15,16 +14,15 @@ it('collects once the learner stays, and now and then if they never do', () => {
   expect(Array.from({ length: 6 }, close)).toEqual([1, 1, 1, 1, 2, 2]);
 });
 
-it('leaves a slow opening alone, and collects once soon after it', async () => {
+it('leaves a slow opening alone, and collects once soon after it', () => {
   const collect = vi.fn();
-  const clock = new VirtualClock({ start: 0, paused: true });
-  const collector = new LateCollector(collect, (callback, delayMs) => clock.schedule(delayMs, callback));
+  const timers: { callback: () => void; delayMs: number }[] = [];
+  const collector = new LateCollector(collect, (callback, delayMs) => timers.push({ callback, delayMs }));
   collector.closed();
-  await clock.advance(5_000);
+  expect(timers.filter(({ delayMs }) => delayMs < 10_000)).toEqual([]);
   collector.opened();
-  expect(collect).toHaveBeenCalledTimes(0);
-  await clock.advance(1_000);
+  timers.find(({ delayMs }) => delayMs < 2_000)!.callback();
   expect(collect).toHaveBeenCalledTimes(1);
-  await clock.advance(60_000);
+  for (const { callback } of timers) callback();
   expect(collect).toHaveBeenCalledTimes(1);
 });
