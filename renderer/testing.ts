@@ -8,6 +8,7 @@ import type { ClusterSnapshot, OpenWorkspace, Settings } from '../app/contracts/
 import type { TaskView, TodayOverview } from '../app/contracts/practice/index.ts';
 import { bridge } from './bridge/bridge.ts';
 import { FakeBridge } from './bridge/fake.ts';
+import { practice } from './features/practice/practice.svelte.ts';
 import { createApp, provideApp } from './shell/create-app.ts';
 import type { AppState } from './state/app.svelte.ts';
 import { notices } from './state/notices.svelte.ts';
@@ -36,6 +37,7 @@ export function useFakeBridge(): FakeBridge {
     while (currentConfirmation()) currentConfirmation()?.answer(false);
     for (const { id } of notices.shown) notices.dismiss(id);
     Object.assign(reference, { isOpen: false, query: '', entry: undefined });
+    practice.chosenExam = 'all';
     vi.unstubAllGlobals();
     expect(fake.faults).toEqual([]);
   });
