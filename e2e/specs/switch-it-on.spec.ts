@@ -37,7 +37,8 @@ test('a cluster is switched on from the map, and its visitors outlast a restart 
   await learner.run('kubectl get pods', 'Running');
   await learner.isAt('proxy');
   await learner.run('lab http hello.default', 'HTTP 200');
-  await learner.isAt('cloud');
+  // If the load balancer is ready by then, the next step closes with this one.
+  await window.settle(expect(learner.step('proxy')).toHaveClass(/done/));
   // A listing counts only once the cloud has done its work.
   await learner.run('kubectl wait service/hello --for=jsonpath={.status.loadBalancer.ingress}', 'condition met');
   await learner.run('kubectl get services', 'LoadBalancer');
