@@ -41,7 +41,8 @@ test('is calm while only Leases change, and says at once when another write ends
   const cluster = {
     status: { state: 'running' },
     onDidChangeStatus: silent,
-    capability: (name: string) => (name === 'machines' ? undefined : { onDidChange: silent, onDidAppend, list }),
+    capability: (name: string) =>
+      ['machines', 'time'].includes(name) ? undefined : { onDidChange: silent, onDidAppend, list },
     client: { watchRows: silent, raw: () => Promise.resolve({ body: '{}' }) },
   } as unknown as Cluster;
   const clock = new VirtualClock({ start: 0, paused: true });
@@ -64,6 +65,37 @@ test('is calm while only Leases change, and says at once when another write ends
   expect(await readsAfterWriting('configmaps', 1_000)).toBe(2);
   listener.dispose();
   map.dispose();
+});
+
+test.each([
+  ['starting', undefined, false],
+  ['running', 10, false],
+  ['running', 1, true],
+])('with the cluster %s at speed %s, calm is %s', async (state, speed, isCalm) => {
+  const silent = () => ({ dispose() {} });
+  const time = {
+    onDidChange: silent,
+    get state() {
+      if (speed === undefined) throw new Error('The cluster has not started yet.');
+      return { speed };
+    },
+  };
+  const capabilities: Record<string, object> = { time, components: { onDidChange: silent, list: () => [] } };
+  const cluster = {
+    status: { state },
+    onDidChangeStatus: silent,
+    capability: (name: string) => capabilities[name],
+    client: { watchRows: silent, raw: () => Promise.resolve({ body: '{}' }) },
+  } as unknown as Cluster;
+  const clock = new VirtualClock({ start: 0, paused: true });
+  const map = new ClusterMap(cluster, clock);
+  const calms: unknown[] = [];
+  const listener = map.onDidChange((snapshot) => calms.push(snapshot.isCalm));
+  void map.start();
+  await clock.advance(60_000);
+  listener.dispose();
+  map.dispose();
+  expect(calms.includes(true)).toBe(isCalm);
 });
 
 function startMap() {

@@ -233,10 +233,12 @@ export class ClusterMap implements Disposable {
     this.#captionTimer = this.#clock.schedule(period, () => this.#watchCaptions());
   }
 
-  /** At another speed, a heartbeat or a deadline is late at another time, and without a write. */
   get #isCalm(): boolean {
-    const { speed = 1 } = this.#cluster.capability('time')?.state ?? {};
-    return speed === 1 && this.#clock.now() >= this.#calmAt;
+    // A cluster that is being replaced has no clock to ask.
+    const isUp = ['running', 'degraded'].includes(this.#cluster.status.state);
+    if (!isUp || this.#clock.now() < this.#calmAt) return false;
+    // At another speed, a heartbeat or a deadline is late at another time, and without a write.
+    return (this.#cluster.capability('time')?.state.speed ?? 1) === 1;
   }
 
   #endCalm(): void {
