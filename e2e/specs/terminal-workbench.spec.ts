@@ -117,5 +117,10 @@ test('the keyboard moves between the terminal, the editor and its files', async 
   await page.getByRole('button', { name: 'Reset playground' }).click();
   await expect(window.notice('The playground was reset')).toBeVisible();
   await expect(prompt).toBeFocused();
+
+  await page.keyboard.press('F10');
+  await expect(page.getByRole('button', { name: 'Show all panes' })).toBeVisible();
+  await window.openChapter('first-app');
+  await expect(page.getByRole('article', { name: 'Chapter' })).toBeVisible();
   expect(orrery.loggedErrors()).toEqual([]);
 });

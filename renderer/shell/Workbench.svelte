@@ -37,6 +37,12 @@
     if (isAtChapterEnd && !today.overview) void today.refresh();
   });
 
+  // A pane that filled the window would hide what the next chapter, task or situation asks.
+  $effect(() => {
+    void session;
+    maximized = undefined;
+  });
+
   function type(text: string, machine?: string): void {
     maximized = undefined;
     app.type(text, machine);
