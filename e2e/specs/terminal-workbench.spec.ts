@@ -120,7 +120,10 @@ test('the keyboard moves between the terminal, the editor and its files', async 
 
   await page.keyboard.press('F10');
   await expect(page.getByRole('button', { name: 'Show all panes' })).toBeVisible();
-  await window.openChapter('first-app');
+  await page.keyboard.press('ControlOrMeta+Shift+P');
+  await page.getByRole('dialog').getByRole('combobox').fill('open first-app');
+  await page.locator('[role=option][data-value="open.first-app"]').click();
+  await window.isOpen('first-app');
   await expect(page.getByRole('article', { name: 'Chapter' })).toBeVisible();
   expect(orrery.loggedErrors()).toEqual([]);
 });
