@@ -151,35 +151,31 @@ it.each([
   '013-pods-and-debugging/manifests/api.yaml',
   '013-pods-and-debugging/manifests/mailer.yaml',
   'shop.yaml',
-])(
-  'blames no other line when one line of %s is shifted',
-  async (name) => {
-    const text =
-      name === 'shop.yaml'
-        ? files['flat-replicas.yaml']!.replace('replicas', '  replicas')
-        : readFileSync(path.join(LABS, name), 'utf8');
-    const { schemas } = await surroundingsOf(lab.context.explanations, { commandLine: '', output: '' }, true);
-    const lines = text.trimEnd().split('\n');
-    const wrong: string[] = [];
-    let [broken, named] = [0, 0];
-    for (const [index, line] of lines.entries()) {
-      for (const indent of [-2, -1, 1, 2].map((shift) => line.search(/\S/) + shift).filter((one) => one >= 0)) {
-        const shifted = `${lines.with(index, ' '.repeat(indent) + line.trim()).join('\n')}\n`;
-        const error = (await findProblems(shifted, schemas)).find(({ severity }) => severity === 'error');
-        if (!error) continue;
-        writeFileSync(path.join(cwd, 'shifted.yaml'), shifted);
-        const parses = parseAllDocuments(shifted).every(({ errors }) => errors.length === 0);
-        const help = await explain('kubectl apply -f shifted.yaml', parses ? 'unknown field' : 'error parsing');
-        broken++;
-        if (help?.location?.line === index + 1) named++;
-        else if (help?.location) wrong.push(`line ${index + 1} at column ${indent}: ${help.explanation}`);
-      }
+])('blames no other line when one line of %s is shifted', async (name) => {
+  const text =
+    name === 'shop.yaml'
+      ? files['flat-replicas.yaml']!.replace('replicas', '  replicas')
+      : readFileSync(path.join(LABS, name), 'utf8');
+  const { schemas } = await surroundingsOf(lab.context.explanations, { commandLine: '', output: '' }, true);
+  const lines = text.trimEnd().split('\n');
+  const wrong: string[] = [];
+  let [broken, named] = [0, 0];
+  for (const [index, line] of lines.entries()) {
+    for (const indent of [-2, -1, 1, 2].map((shift) => line.search(/\S/) + shift).filter((one) => one >= 0)) {
+      const shifted = `${lines.with(index, ' '.repeat(indent) + line.trim()).join('\n')}\n`;
+      const error = (await findProblems(shifted, schemas)).find(({ severity }) => severity === 'error');
+      if (!error) continue;
+      writeFileSync(path.join(cwd, 'shifted.yaml'), shifted);
+      const parses = parseAllDocuments(shifted).every(({ errors }) => errors.length === 0);
+      const help = await explain('kubectl apply -f shifted.yaml', parses ? 'unknown field' : 'error parsing');
+      broken++;
+      if (help?.location?.line === index + 1) named++;
+      else if (help?.location) wrong.push(`line ${index + 1} at column ${indent}: ${help.explanation}`);
     }
-    expect(wrong).toEqual([]);
-    expect(named / broken).toBeGreaterThan(0.7);
-  },
-  60_000,
-);
+  }
+  expect(wrong).toEqual([]);
+  expect(named / broken).toBeGreaterThan(0.7);
+});
 
 it('opens the apiVersion line when the kind has another version', async () => {
   const help = await explain('kubectl apply -f core-version.yaml', 'no matches for kind "Deployment" in version "v1"');
