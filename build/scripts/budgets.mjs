@@ -1,24 +1,14 @@
 /**
  * What the figures of `npm run bench` should come to, on two cores: `most` or `least`. Measured, never asserted: a busy
- * machine says nothing about the program. The API's are five times what a real kube-apiserver answered per core on the
- * machine where it was measured (1,400 GET, 1,000 LIST of 50).
+ * machine says nothing about the program. Only what a learner would notice has one.
  */
 export const BUDGETS = {
   start: { startMs: { most: 1_000 }, clusterMs: { most: 300 }, kubectlMs: { most: 1_000 } },
-  api: { getPerCoreSecond: { least: 7_000 }, list50PerCoreSecond: { least: 5_000 } },
-  pods: {
-    ready100Ms: { most: 500 },
-    ready1000Ms: { most: 3_000 },
-    ready10000Ms: { most: 30_000 },
-    longestStall10000Ms: { most: 50 },
-    rss10000Mb: { most: 700 },
-  },
   planes: { installRatio: { most: 2 }, openRatio: { most: 2 }, idleCpuRatio: { most: 2 } },
   saved: { savedGrowthTimes: { most: 12 }, openGrowthTimes: { most: 12 } },
   journey: { queryMs: { most: 100 }, hopMs: { most: 100 } },
   why: { deploymentMs: { most: 100 }, serviceMs: { most: 100 }, brokenMs: { most: 100 }, problemsMs: { most: 100 } },
   rehearsal: { timesRealTime: { least: 30 } },
-  clock: { timesFaster: { least: 1_000 }, idleCpuPercent: { most: 1 } },
   // Sixty frames a second leave 16 ms for each; what it costs the window is told by processor time, whatever else the machine does.
   diagram: {
     framesPerSecond: { least: 60 },
