@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { closeSync, openSync, readFileSync, readdirSync, rmSync, writeFileSync, writeSync } from 'node:fs';
+import { closeSync, existsSync, openSync, readFileSync, readdirSync, rmSync, writeFileSync, writeSync } from 'node:fs';
 import path from 'node:path';
 import type { ElectronApplication } from '@playwright/test';
 import { expect, launch, test } from '../fixtures/app.ts';
@@ -117,8 +117,10 @@ test('a full disk: what could not be saved is told, nothing is lost, and the nex
     await window.terminal.type('kubectl create configmap afterwards');
     await window.terminal.shows('configmap/afterwards created');
     await window.page.getByRole('button', { name: 'Skip', exact: true }).first().click();
+    // The full disk took no earlier version of this file.
+    const progress = path.join(orrery.data, 'progress.json');
     await expect
-      .poll(() => readFileSync(path.join(orrery.data, 'progress.json'), 'utf8'))
+      .poll(() => (existsSync(progress) ? readFileSync(progress, 'utf8') : ''))
       .toMatch(/"state": "skipped"[^]*"state": "skipped"/);
   } finally {
     await orrery.stop();

@@ -10,14 +10,14 @@
 </script>
 
 <div class="week">
-  <span class="days" role="img" aria-label="Practiced on: {practiced.join(', ') || 'no day yet'}">
+  <span class="days" role="img" aria-label="Practised on: {practiced.join(', ') || 'no day yet'}">
     {#each week as { isPracticed, isToday }, index (index)}
       <span class="day" class:practiced={isPracticed} class:today={isToday} title={DAYS[index]}>
         {#if isPracticed}<Check size={13} strokeWidth={3} />{:else}{DAYS[index]?.[0]}{/if}
       </span>
     {/each}
   </span>
-  {practiced.length > 0 ? `Practiced on ${count(practiced.length, 'day')} this week` : 'This week'}
+  {practiced.length > 0 ? `Practised on ${count(practiced.length, 'day')} this week` : 'This week'}
 </div>
 
 <style>
