@@ -50,7 +50,7 @@ test('the views and their panels fit a small window at 150 %', async ({ orrery }
   expect(orrery.loggedErrors()).toEqual([]);
 });
 
-test('a workspace that opens with the API server down draws its nodes', async ({ orrery }) => {
+test('a workspace that opens with the API server down draws what was last stored', async ({ orrery }) => {
   const { window } = await orrery.start();
   await window.page.setViewportSize({ width: 1366, height: 768 });
   await window.terminal.type('kubectl create service clusterip web --tcp=80; lab traffic start service/web');
@@ -63,10 +63,13 @@ test('a workspace that opens with the API server down draws its nodes', async ({
 
   await window.openChapter('first-app');
   await window.openChapter('two-halves');
-  await window.part('Node worker-1, Status unknown').click();
-  await expect(window.page.getByRole('complementary', { name: /^Inspector/ })).toContainText('cannot be read');
+  await expect(window.part('Node worker-1, Ready')).toBeVisible();
+  await expect(notice).toBeVisible();
+  const silence = window.page.getByRole('img', { name: 'Node worker-1 does not report' });
+  await expect(silence).toBeAttached();
 
   await window.terminal.type('lab component start kube-apiserver');
-  await window.settle(expect(window.part('Node worker-1, Ready')).toBeVisible({ timeout: 30_000 }));
+  await window.settle(expect(silence).not.toBeAttached());
+  await expect(notice).toBeHidden();
   await expect(window.page.getByRole('button', { name: /^Choose a cluster: / })).toHaveAccessibleName(/v1\.\d+/);
 });
