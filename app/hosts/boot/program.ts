@@ -19,31 +19,33 @@ export interface StartedProgram {
  */
 export function startProgram(file: string, compiled: string, scope: NodeModule): StartedProgram {
   const source = readFileSync(file);
-  const cachedData = readCompiled(compiled, source);
+  // `keep` needs only the checksum, so the source's megabytes can be freed.
+  const sourceChecksum = crc32(source);
+  const cachedData = readCompiled(compiled, sourceChecksum);
   const script = new Script(source.toString('latin1'), { filename: file, ...(cachedData ? { cachedData } : {}) });
   const run = script.runInThisContext() as (...names: unknown[]) => void;
   run(scope.exports, scope.require, scope, file, path.dirname(file));
   return {
     reused: cachedData !== undefined && !script.cachedDataRejected,
-    keep: () => keepCompiled(compiled, source, script),
+    keep: () => keepCompiled(compiled, sourceChecksum, script),
   };
 }
 
 /** V8 refuses what another version or other options compiled, and believes the rest: so a checksum over source and code stands first. */
-function readCompiled(file: string, source: Buffer): Buffer | undefined {
+function readCompiled(file: string, sourceChecksum: number): Buffer | undefined {
   try {
     const bytes = readFileSync(file);
     const compiled = bytes.subarray(4);
-    return bytes.readUInt32LE(0) === crc32(compiled, crc32(source)) ? compiled : undefined;
+    return bytes.readUInt32LE(0) === crc32(compiled, sourceChecksum) ? compiled : undefined;
   } catch {
     return undefined;
   }
 }
 
-function keepCompiled(file: string, source: Buffer, script: Script): void {
+function keepCompiled(file: string, sourceChecksum: number, script: Script): void {
   const compiled = script.createCachedData();
   const checksum = Buffer.alloc(4);
-  checksum.writeUInt32LE(crc32(compiled, crc32(source)));
+  checksum.writeUInt32LE(crc32(compiled, sourceChecksum));
   try {
     writeWhole(file, Buffer.concat([checksum, compiled]));
   } catch {
