@@ -87,3 +87,6 @@ function mainThreadMs(): number {
   schedstat ??= openSync(`/proc/self/task/${process.pid}/schedstat`, 'r');
   return Number.parseInt(line.toString('latin1', 0, readSync(schedstat, line, 0, line.length, 0)), 10) / 1e6;
 }
+
+/** Within this time after a burst of work, V8 compacts its heaps and returns memory, which takes a second of processor time. */
+export const RESTED_AFTER_MS = 60_000;

@@ -1,16 +1,13 @@
 // An open chapter: how soon a step ticks, and what reading costs a battery, with the window shown and hidden.
 //
 // It waits as a reader would before it times the tick. Then it opens `two-halves` again, waits until the templates and figures
-// are built, and samples it for 30 s shown and 30 s hidden. The cluster keeps running while the window is hidden.
+// are built and their garbage is freed, and samples it for 30 s shown and 30 s hidden, while its cluster keeps running.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { withBareApp, type AskMain } from './bare-app.ts';
-import { cpuSeconds, main, now, rounded } from './measure.ts';
+import { cpuSeconds, main, now, RESTED_AFTER_MS, rounded } from './measure.ts';
 import { READING_MS, timeTick } from './tick.ts';
 import { withApp } from './window.ts';
 
-/** By then the work of the start is over. */
-const CALM_AFTER_MS = 20_000;
-/** On a slow machine, the templates and figures are still being built then. */
 const AWAIT_WARM_UP = `electron.BrowserWindow.getAllWindows()[0].webContents
   .executeJavaScript("orrery.request('workspace:warm-up', { scope: 'all' })")`;
 /** Nodes report every ten seconds. */
@@ -34,8 +31,8 @@ main(async () => {
   const tickMs = await withApp((open) => sleep(READING_MS).then(() => timeTick(open)));
   // Under Playwright, a page always takes itself for visible.
   return withBareApp(async (_pids, askMain) => {
-    await sleep(CALM_AFTER_MS);
     await askMain(AWAIT_WARM_UP);
+    await sleep(RESTED_AFTER_MS);
     const shown = await sampleCpu(askMain);
     await askMain('electron.BrowserWindow.getAllWindows()[0].hide()');
     const hidden = await sampleCpu(askMain);

@@ -2,13 +2,14 @@
 // flat while every chapter is opened.
 //
 // It first waits on Home while the templates of new clusters are built, without which a chapter opens about a second later.
-// It also names the three slowest chapters and tasks. `lastWindowMb` is taken right after the last chapter, when up to four
-// closed chapters have not been freed yet, and `restedWindowMb` a few seconds later.
+// It also names the three slowest chapters and tasks. Memory is the resident size of all processes, against that right after
+// the first chapter opened. `memoryGrowthPercent` is taken as the last chapter opens, when up to four closed ones have not
+// been freed yet. `restedGrowthPercent` is taken after some reading, and shows what the closed chapters really left.
 import { readdirSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { TaskLibrary } from '../../app/practice/tasks/library.ts';
 import { timeFirstOpenings } from './first-open.ts';
-import { main, median, rounded, rssMb } from './measure.ts';
+import { main, median, RESTED_AFTER_MS, rounded, rssMb } from './measure.ts';
 import { timeOpening } from './opening.ts';
 import { READING_MS, timeTick } from './tick.ts';
 import { withApp, type OpenApp } from './window.ts';
@@ -16,8 +17,6 @@ import { withApp, type OpenApp } from './window.ts';
 const FIRST_CHAPTER = 'two-halves';
 const CHALLENGES = readdirSync('labs/challenges').map((name) => `build-${name}`);
 const RETURNS = 5;
-/** By then the window has freed the closed chapters. */
-const RESTED_AFTER_MS = 4_000;
 
 async function memoryMb({ app }: OpenApp, only?: string): Promise<number> {
   const processes = await app.evaluate((electron) => electron.app.getAppMetrics());
@@ -49,6 +48,7 @@ main(async () => {
     const clusterMb = await memoryMb(open, 'Orrery cluster');
     const windowMb = await memoryMb(open, 'Tab');
     await sleep(RESTED_AFTER_MS);
+    const restedMb = await memoryMb(open);
     const restedWindowMb = await memoryMb(open, 'Tab');
     const returns: number[] = [];
     for (const id of others.slice(0, RETURNS)) returns.push(await timeOpening(open, id));
@@ -70,6 +70,7 @@ main(async () => {
       lastWindowMb: rounded(windowMb, 0),
       restedWindowMb: rounded(restedWindowMb, 0),
       memoryGrowthPercent: rounded((lastMb / firstMb - 1) * 100, 0),
+      restedGrowthPercent: rounded((restedMb / firstMb - 1) * 100, 0),
     };
   });
 });

@@ -33,7 +33,7 @@ export const BUDGETS = {
     slowestTaskOpenMs: { most: 1_000 },
     returnMs: { most: 1_000 },
     tickMs: { most: 200 },
-    memoryGrowthPercent: { most: 25 },
+    restedGrowthPercent: { most: 25 },
   },
   figures: { addedPercent: { most: 10 } },
   reading: { tickMs: { most: 200 }, idleCpuPercent: { most: 5 } },
