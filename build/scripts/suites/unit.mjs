@@ -60,7 +60,7 @@ async function runVitest(suite, selection, node) {
   await ensureOlderClients();
   if (process.platform === 'linux') {
     // Tests that need one of these skip themselves, and are counted.
-    await ensurePackages(OPTIONAL_PACKAGES, 'A few tests').catch((error) => console.log(error.message));
+    await ensurePackages(OPTIONAL_PACKAGES, 'Part of the suite').catch((error) => console.log(error.message));
   }
   const file = path.join(cache, 'vitest.json');
   mkdirSync(cache, { recursive: true });
