@@ -12,7 +12,7 @@ import { layOut, type Layout } from './layout/layout.ts';
 import { OVERLAYS } from './overlays/index.ts';
 import { drawBeat } from './replay/beat.ts';
 import { drawCall } from './replay/call.ts';
-import { drawHop } from './replay/hop.ts';
+import { clearRuleLines, drawHop } from './replay/hop.ts';
 import { drawVerdicts } from './replay/verdicts.ts';
 import { drawReplicatedPlane } from './replicated/draw.ts';
 import { Sheet } from './sheet.ts';
@@ -35,6 +35,7 @@ export function buildScene(input: SceneInput): MapScene {
   const layout = layOut(contents, input);
   const sheet = new Sheet(input, contents, layout);
   const overlays = OVERLAYS.filter(({ id }) => input.overlays.includes(id));
+  clearRuleLines(sheet);
   drawVerdicts(sheet);
   drawReplicatedPlane(sheet);
   for (const overlay of overlays) overlay.draw(sheet);

@@ -116,6 +116,12 @@ export class Sheet {
     return this.headerOf(node).width - this.type.width(heading(node)) - NAME_CHROME;
   }
 
+  /** An upright line at `x` crosses the header, so nothing is written from there on. */
+  clearHeaderFrom(node: string, x: number): void {
+    const width = right(this.headerOf(node)) - x;
+    if (width > 0) this.takeFromHeader(node, width);
+  }
+
   takeFromHeader(node: string, width: number): Box | undefined {
     if (width > this.roomInHeader(node)) return undefined;
     const header = this.headerOf(node);

@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
-import { sharedArea } from '../../diagram/geometry.ts';
+import { right, sharedArea } from '../../diagram/geometry.ts';
 import type { StoryFrame } from '../../diagram/story.ts';
 import { legibilityProblems } from '../legibility.ts';
-import { clusterOf, itemIn, replica, sceneOf, wordsOf } from '../testing.ts';
+import { isSolid } from '../sheet.ts';
+import { clusterOf, itemIn, replica, sceneOf, trafficTo, wordsOf } from '../testing.ts';
 
 const API = 'kube-apiserver';
 const HOPS = [
@@ -48,6 +49,31 @@ it.each([
       act,
     ).toEqual([]);
     expect(wordsOf(itemIn(scene, 'kube-proxy/worker-1'))).toContain('proxy');
+    expect(legibilityProblems(scene)).toEqual([]);
+  }
+});
+
+it.each([910, 1300])('at a width of %i, the lines of a Service’s rules cross no header', (width) => {
+  const workers = ['worker-1', 'worker-2'];
+  const pods = [replica('web', 1, 1), replica('web', 2, 2)];
+  const system = workers.map((_, index) => replica('kube-proxy', index, index + 1, { namespace: 'kube-system' }));
+  const service = { kind: 'Service', namespace: 'default', name: 'web' };
+  const podUids = pods.map(({ uid }) => uid);
+  const services = [{ ...service, uid: 'service', type: 'ClusterIP', clusterIP: '10.96.0.9', ports: ['80'], podUids }];
+  const proxy = 'kube-proxy/worker-1';
+  const frame = { act: 'route', from: proxy, to: proxy, component: proxy, objects: [service], count: 1 };
+  const story = { frames: [{ ...frame, nodes: workers, badge: 'rule' } as unknown as StoryFrame], index: 0 };
+  const cluster = { ...clusterOf(2, [...pods, ...system]), services };
+
+  for (const overlays of [['components'], ['components', 'resources'], ['components', 'traffic']] as const) {
+    const scene = sceneOf(cluster, { size: { width, height: 408 }, story, overlays, traffic: trafficTo(cluster) });
+    const { header } = scene.layout.nodes.get('worker-2')!;
+    const written = scene.items.filter((item) => isSolid(item) && sharedArea(item.box, header) > 0);
+    const { points } = scene.links.find(({ from, to }) => from === proxy && to.includes(pods[1]!.name))!;
+    const upright = points.find((point, index) => point.y < header.y && points[index + 1]!.y > header.y)!;
+
+    expect(written.map(({ id }) => id)).toContain('node/worker-2');
+    expect(written.filter(({ box }) => box.x < upright.x && right(box) > upright.x).map(({ id }) => id)).toEqual([]);
     expect(legibilityProblems(scene)).toEqual([]);
   }
 });

@@ -12,6 +12,17 @@ import { otherMachines } from './other-machines.ts';
 
 /** More lines than this to Pods say less than none. */
 const MAX_LINES = 6;
+/** From kube-proxy to the upright line that its rules share. */
+const RULES_GAP = 7;
+
+/** The lines of a Service's rules cross the workers' headers. This comes before anything is written there. */
+export function clearRuleLines(sheet: Sheet): void {
+  const { story } = sheet.input;
+  const frame = story?.frames[story.index];
+  if (frame?.act !== 'route' || frame.ghost || !sheet.layout.isWide) return;
+  for (const { node, form, agents } of sheet.layout.nodes.values())
+    if (form === 'row') sheet.clearHeaderFrom(node.name, agents['kube-proxy'].x - RULES_GAP);
+}
 
 export function drawHop(sheet: Sheet): void {
   const { story } = sheet.input;
@@ -109,7 +120,7 @@ function drawToPods(
       const to = sheet.boxOf(pod.id);
       if (node?.form !== 'row' || !to || !sheet.items.has(`${agent}/${name}`)) continue;
       const from = sheet.boxOf(`${agent}/${name}`)!;
-      const points = routeVia(sheet, from, isProxy ? from.x - 7 : right(from) + 1, to);
+      const points = routeVia(sheet, from, isProxy ? from.x - RULES_GAP : right(from) + 1, to);
       sheet.link({
         id: `told/${agent}/${name} ${pod.id}`,
         from: `${agent}/${name}`,

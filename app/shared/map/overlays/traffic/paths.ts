@@ -42,10 +42,8 @@ function trunkOffset(trunk: number, { map }: Flow, { layout }: Sheet): number {
 export function clearTrunks(flow: Flow, sheet: Sheet): void {
   const taken = TRUNK_WIDTH - trunkOffset(0, flow, sheet);
   const proxyX = proxyColumn(flow, sheet)?.x;
-  for (const { node, stations } of sheet.layout.nodes.values()) {
-    const width = stations ? right(sheet.headerOf(node.name)) - (proxyX ?? stations.x) + taken : 0;
-    if (width > 0) sheet.takeFromHeader(node.name, width);
-  }
+  for (const { node, stations } of sheet.layout.nodes.values())
+    if (stations) sheet.clearHeaderFrom(node.name, (proxyX ?? stations.x) - taken);
 }
 
 export function drawPaths(flow: Flow, sheet: Sheet): void {
