@@ -8,6 +8,7 @@ import type { TaskView } from '../../app/contracts/practice/index.ts';
 import { filterCluster } from '../../app/shared/map/held-back/filter.ts';
 import type { Bridge } from '../bridge/bridge.ts';
 import { onSnapshot } from '../bridge/snapshots.ts';
+import { unlessCancelled } from '../state/cancellation.ts';
 import { RehearsalState } from '../state/rehearsal.svelte.ts';
 import { StageState } from '../state/stage.svelte.ts';
 import { TraceState } from '../state/trace.svelte.ts';
@@ -53,6 +54,7 @@ export class WorkspaceSession {
   lastCommands: readonly Pick<FinishedCommand, 'commandLine' | 'exitCode' | 'node'>[] = [];
   readonly #bridge: Bridge;
   readonly #unsubscribe: readonly (() => void)[];
+  readonly #left = new AbortController();
 
   constructor(bridge: Bridge, id?: string) {
     this.#bridge = bridge;
@@ -99,6 +101,7 @@ export class WorkspaceSession {
   }
 
   dispose(): void {
+    this.#left.abort();
     for (const unsubscribe of this.#unsubscribe) unsubscribe();
   }
 
@@ -112,8 +115,9 @@ export class WorkspaceSession {
 
   /** Puts what `lab step` prints on the clipboard. */
   async copyStep(step?: string): Promise<void> {
-    await this.#tellCommands();
-    const text = await this.#bridge.request('step:text', { step });
+    // Whichever workspace is open answers, so no wait may come between the two requests.
+    const answers = Promise.all([this.#tellCommands(), this.#bridge.request('step:text', { step })]);
+    const [, text] = await unlessCancelled(this.#left.signal, answers);
     await this.#bridge.request('clipboard:write', { text });
   }
 
