@@ -42,7 +42,7 @@ async function playChapters({ size = '1366x768', theme = 'light', steps = 'Infin
     const data = mkdtempSync(path.join(tmpdir(), 'orrery-sheet-'));
     writeFileSync(path.join(data, 'settings.json'), JSON.stringify({ theme }));
     const app = await _electron.launch({
-      args: [root, '--disable-webgl2', ...(process.getuid?.() === 0 ? ['--no-sandbox'] : [])],
+      args: [root, ...(process.getuid?.() === 0 ? ['--no-sandbox'] : [])],
       env: { ...env, HOME: data, SHELL: '/bin/bash', ORRERY_DATA: data, ORRERY_WARM_UP: 'off' },
     });
     try {

@@ -9,7 +9,7 @@ document.createElement = ((name: string, options?: ElementCreationOptions) => {
   return element;
 }) as typeof document.createElement;
 
-// Without a GPU, xterm.js sets 24-bit and selection colours as style attributes on spans. The policy refuses the attribute
+// xterm.js sets 24-bit and selection colours as style attributes on spans. The policy refuses the attribute
 // but allows the same declarations through the CSS object model.
 HTMLSpanElement.prototype.setAttribute = function (this: HTMLSpanElement, name: string, value: string): void {
   if (name === 'style') this.style.cssText = value;

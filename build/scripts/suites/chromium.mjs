@@ -127,7 +127,7 @@ export async function chromiumSmoke(node, only = '') {
   const { chromium } = await import('@playwright/test');
   const browser = await chromium.launch({
     executablePath,
-    args: ['--disable-gpu', '--disable-webgl2', '--disable-quic'],
+    args: ['--disable-gpu', '--disable-quic'],
   });
   /** @type {string[]} */
   const failures = [];

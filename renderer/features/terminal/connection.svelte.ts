@@ -124,7 +124,6 @@ export class TerminalConnection {
       for (const output of this.#early.splice(0)) this.#paint(output);
       for (const keys of this.#earlyKeys.splice(0)) this.#send(keys);
       this.#typeWhenQuiet();
-      this.view.joined();
     } catch (error) {
       const { message, remedy = '' } = error as { message: string; remedy?: string };
       if (turn === this.#joinCount) this.problem = `${message} ${remedy}`;

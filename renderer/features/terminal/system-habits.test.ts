@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { Terminal } from '@xterm/xterm';
-import { expect, it, vi } from 'vitest';
-import { conptyOptions, macWordMove, redrawOnReturn } from './system-habits.ts';
+import { expect, it } from 'vitest';
+import { conptyOptions, macWordMove } from './system-habits.ts';
 
 it.each([
   ['MacIntel', { key: 'ArrowLeft', altKey: true }, '\x1bb'],
@@ -20,13 +20,4 @@ it('keeps a half-typed command when a terminal on ConPTY gets narrower', async (
   terminal.resize(12, 24);
   expect(terminal.buffer.active.getLine(1)?.translateToString(true)).toBe('pods');
   terminal.dispose();
-});
-
-it('draws the glyphs again when the learner returns, until the terminal is closed', () => {
-  const clearTextureAtlas = vi.fn();
-  const stop = redrawOnReturn({ clearTextureAtlas });
-  window.dispatchEvent(new Event('focus'));
-  stop();
-  window.dispatchEvent(new Event('focus'));
-  expect(clearTextureAtlas).toHaveBeenCalledOnce();
 });

@@ -1,5 +1,5 @@
 // What xterm.js leaves to its host on each operating system.
-import type { ITerminalOptions, Terminal } from '@xterm/xterm';
+import type { ITerminalOptions } from '@xterm/xterm';
 
 const WORD_MOVES: Partial<Record<string, string>> = { ArrowLeft: '\x1bb', ArrowRight: '\x1bf' };
 
@@ -12,15 +12,4 @@ export function macWordMove(event: KeyboardEvent, platform: string): string | un
 /** The bundled ConPTY rewraps the cursor's line at a resize and does not repaint it, so the window must rewrap it too. */
 export function conptyOptions(buildNumber: number): ITerminalOptions {
   return { windowsPty: { backend: 'conpty', buildNumber }, reflowCursorLine: true };
-}
-
-/** A GPU can lose its glyphs during sleep without reporting it, so they are drawn again when the learner returns. */
-export function redrawOnReturn(terminal: Pick<Terminal, 'clearTextureAtlas'>): () => void {
-  const redraw = (): void => terminal.clearTextureAtlas();
-  window.addEventListener('focus', redraw);
-  document.addEventListener('visibilitychange', redraw);
-  return () => {
-    window.removeEventListener('focus', redraw);
-    document.removeEventListener('visibilitychange', redraw);
-  };
 }

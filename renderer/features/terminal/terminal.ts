@@ -8,7 +8,7 @@ import type { Bridge } from '../../bridge/bridge.ts';
 import { PANE_KEYS } from '../../ui/pane-keys.ts';
 import { isKey } from '../../ui/shortcuts.ts';
 import { CommandGutter } from './command-gutter.ts';
-import { macWordMove, redrawOnReturn } from './system-habits.ts';
+import { macWordMove } from './system-habits.ts';
 
 export interface OpenTerminal {
   readonly terminal: Terminal;
@@ -17,13 +17,10 @@ export interface OpenTerminal {
   /** xterm.js measures a font when it is set, so it must have loaded by then. */
   loadFont(): Promise<void>;
   fit(): void;
-  /** Its shell is there: what can come later may come now. */
-  joined(): void;
   dispose(): void;
 }
 
 const FONT = '"JetBrains Mono Variable", monospace';
-const GPU_AFTER_MS = 5_000;
 
 Terminal.strings.tooMuchOutput = ' Only the start of this output is read. F3 opens all of it. ';
 
@@ -83,7 +80,6 @@ export function openTerminal(element: HTMLElement, fontSize: number, bridge: Bri
   // Tab and Escape belong to the shell, so a screen reader has to name the way out.
   terminal.textarea?.setAttribute('aria-description', 'Control+backtick goes to the lesson and back.');
   terminal.attachCustomKeyEventHandler((event) => keys(event, terminal, gutter, bridge));
-  let stopGpu: (() => void) | undefined;
   return {
     terminal,
     search,
@@ -96,37 +92,7 @@ export function openTerminal(element: HTMLElement, fontSize: number, bridge: Bri
       // A collapsed pane must not squeeze its shell into one row.
       if (element.clientHeight >= 20 && element.clientWidth >= 40) fit.fit();
     },
-    joined: () => void (stopGpu ??= useGpu(terminal)),
-    dispose() {
-      stopGpu?.();
-      terminal.dispose();
-    },
-  };
-}
-
-/**
- * Drawing on the GPU, where there is a real one: imitated by the processor it would cost more than xterm.js's own way. It comes
- * when the prompt stands and nothing else is to be done.
- */
-function useGpu(terminal: Terminal): () => void {
-  const load = async (): Promise<void> => {
-    const probe = document.createElement('canvas').getContext('webgl2', { failIfMajorPerformanceCaveat: true });
-    if (!probe || isGone) return;
-    probe.getExtension('WEBGL_lose_context')?.loseContext();
-    const { WebglAddon } = await import('@xterm/addon-webgl');
-    if (isGone) return;
-    const webgl = new WebglAddon();
-    webgl.onContextLoss(() => webgl.dispose());
-    terminal.loadAddon(webgl);
-    stopRedrawing = redrawOnReturn(terminal);
-  };
-  let stopRedrawing: (() => void) | undefined;
-  let isGone = false;
-  const waiting = requestIdleCallback(() => void load().catch(() => {}), { timeout: GPU_AFTER_MS });
-  return () => {
-    isGone = true;
-    stopRedrawing?.();
-    cancelIdleCallback(waiting);
+    dispose: () => terminal.dispose(),
   };
 }
 

@@ -11,7 +11,7 @@ const ENTER = 13;
 /** Types into the window's terminal, and waits for what a learner would wait for. */
 export class Driver {
   readonly #app: AppState;
-  /** Read from the stream, because with a GPU the terminal draws on a canvas. */
+  /** Read from the stream, because the page holds only the rows that are in view. */
   #output = '';
   #failedCommand: string | undefined;
 
