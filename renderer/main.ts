@@ -9,6 +9,7 @@ import { bridge } from './bridge/bridge.ts';
 import App from './shell/App.svelte';
 import { createApp } from './shell/create-app.ts';
 import { warmWindow } from './shell/warm-window.ts';
+import { leaveKeysToInputMethod } from './ui/composition.ts';
 
 if (window.orrery) {
   // A fresh window may find the page half alive after a reload: everything is read again.
@@ -19,6 +20,7 @@ if (window.orrery) {
     const { playSelfTest } = await import('./shell/self-test/stages.ts');
     await playSelfTest(app, run);
   });
+  leaveKeysToInputMethod(window);
   mount(App, { target: document.body, props: { app } });
   warmWindow();
 } else {

@@ -37,6 +37,7 @@ import { ORIGIN } from './window/pages.ts';
 import { servePages } from './window/protocol.ts';
 import { watchScreenReader } from './window/screen-reader.ts';
 import { createWindow } from './window/window.ts';
+import { zoom } from './window/zoom.ts';
 import { KUBERNETES_MINOR } from '../contracts/kubernetes.ts';
 
 type Own = {
@@ -136,10 +137,7 @@ export class Application {
   }
 
   openWindow(): void {
-    const window = (this.#window = createWindow(
-      path.join(this.#root, 'out/preload/preload.cjs'),
-      this.#settings.value.theme,
-    ));
+    const window = (this.#window = createWindow(this.#root, this.#settings.value.theme));
     window.on('close', (event) => this.stopped || this.quitGuard.allows(event, () => app.quit()));
     window.on('closed', () => (this.#window = undefined));
     window.webContents.on('render-process-gone', (_event, { reason }) => {
@@ -226,6 +224,7 @@ export class Application {
         return writeWhole(file, content, { mode: 0o644 });
       },
       'app:print': () => this.#window && printInLandscape(this.#window.webContents),
+      'app:zoom': ({ to }) => this.#window && zoom(this.#window.webContents, to),
       'hosts:restart': ({ name }) => (name === 'cluster' ? this.#cluster : this.#terminal).restart(),
       'settings:get': () => this.#settings.value,
       'settings:set': (part) => this.#change(part),

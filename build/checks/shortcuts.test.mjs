@@ -32,3 +32,26 @@ test('no keys are given out twice', () => {
 test('no command has keys that an input method takes', () => {
   expect(declared.filter(({ keys }) => INPUT_METHOD_KEYS.map(normalized).includes(keys))).toEqual([]);
 });
+
+/** German, French and Japanese keyboards all type these without AltGr or a dead key. */
+const ON_EVERY_KEYBOARD = /^([a-z\d,/-]|[A-Z]\w*)$/;
+/** Such as `Ctrl+S` or `Mod+Shift+P`. Its group is the last key. */
+const NAMED_KEYS = /\b(?:(?:Mod|Ctrl|Control|Cmd|CmdOrCtrl|Alt|Shift)\+)+(\w+|[^\s$<{])/g;
+
+/** @param {string} text @returns {string[]} */
+const missingOnSomeKeyboards = (text) =>
+  [...text.matchAll(NAMED_KEYS)].filter(([, key = '']) => !ON_EVERY_KEYBOARD.test(key)).map(([keys]) => keys);
+
+test('the window, the course and the manual name only keys that every keyboard has', () => {
+  expect(missingOnSomeKeyboards('Ctrl+backtick, Mod+=, Ctrl+Shift+X')).toEqual(['Ctrl+backtick', 'Mod+=']);
+  const named = ['renderer', 'labs', 'docs'].flatMap((folder) =>
+    readdirSync(path.join(RENDERER, '..', folder), { recursive: true, encoding: 'utf8' })
+      .map((file) => path.posix.join(folder, file.replaceAll('\\', '/')))
+      // That file lists the keys that work without being named.
+      .filter((file) => /(?<!\.test)\.(ts|svelte|md)$/.test(file) && file !== 'renderer/ui/shortcuts.ts')
+      .flatMap((file) =>
+        missingOnSomeKeyboards(readFileSync(path.join(RENDERER, '..', file), 'utf8')).map((keys) => `${file}: ${keys}`),
+      ),
+  );
+  expect(named).toEqual([]);
+});

@@ -70,9 +70,9 @@ test('the keyboard and the announcer follow the work, also zoomed', { tag: '@lan
     await expect(announcer).toContainText(/^\s*Your first app\. Step 1 of 7.*Start the web server nginx/);
     await expect(window.step(1).getByRole('heading')).toContainText('Start a web server');
     await expect(window.step(1)).toContainText('to this step and back');
-    await page.keyboard.press('Control+`');
+    await page.keyboard.press('ControlOrMeta+Shift+X');
     await expect(window.step(1).getByRole('button', { name: /^kubectl create/ })).toBeFocused();
-    await page.keyboard.press('Control+`');
+    await page.keyboard.press('ControlOrMeta+Shift+X');
     await expect(prompt).toBeFocused();
     await window.terminal.type('kubectl create deployment hello --image=nginx:1.27');
     await window.settle(

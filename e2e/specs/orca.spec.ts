@@ -20,7 +20,7 @@ test('the first two steps of the course, by ear', async ({ orrery }, testInfo) =
   try {
     await orca.says('Start learning');
     await orca.press('Return', 'Your first app. Step 1 of 7: Start a web server.');
-    await orca.says('Control+backtick goes to the lesson and back');
+    await orca.says('Control+Shift+X goes to the lesson and back');
     await runCommandOfStep('kubectl create deployment hello');
     await orca.says('Step 2 of 7: Give it an address.');
     await runCommandOfStep('kubectl expose deployment hello');

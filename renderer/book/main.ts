@@ -5,6 +5,7 @@ import '../styles/overlays.css';
 import './site.css';
 import { flushSync, hydrate } from 'svelte';
 import type { SiteMap, SitePage } from '../../app/contracts/lab/site.ts';
+import { leaveKeysToInputMethod } from '../ui/composition.ts';
 import { showPassage } from '../ui/find/passage.ts';
 import { carryChoices } from './carry-choices.ts';
 import { keepNames } from './keep-names.ts';
@@ -24,6 +25,7 @@ function unfoldForPrint(): void {
 }
 
 const props = JSON.parse(document.querySelector('#page-data')!.textContent) as { map: SiteMap; page: SitePage };
+leaveKeysToInputMethod(window);
 hydrate(Site, { target: document.querySelector('#site')!, props });
 // Only now, because the page was written without them.
 preferences.load();

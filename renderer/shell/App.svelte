@@ -54,8 +54,9 @@
 
   function onkeydown(event: KeyboardEvent): void {
     const target = event.target as Element;
-    if (target.closest('[aria-modal="true"], [role="menu"]')) return;
-    commands.handleKey(event);
+    const isInDialog = target.closest('[aria-modal="true"], [role="menu"]') !== null;
+    commands.handleKey(event, isInDialog);
+    if (isInDialog) return;
     if (
       event.key === 'Escape' &&
       !target.closest('.xterm, .cm-editor, [role="dialog"], [aria-haspopup][aria-expanded="true"]')

@@ -1,4 +1,5 @@
 import { FIRST_CHAPTER } from '../../app/shared/goals/goals.ts';
+import type { ZoomChange } from '../../app/contracts/ipc/channels.ts';
 import { DEFAULT_PLAYGROUND } from '../../app/contracts/ipc/workspaces.ts';
 import { practice } from '../features/practice/practice.svelte.ts';
 import { taskKeywords } from '../features/practice/words.ts';
@@ -19,6 +20,14 @@ export function shellCommands(app: AppState): Command[] {
     app.exams.show(undefined);
   };
   const help = (tab: HelpTab) => () => dialogs.open({ name: 'help', tab });
+  const zoom = (to: ZoomChange, title: string, shortcut: string): Omit<Command, 'group'> => ({
+    id: `zoom.${to}`,
+    title,
+    keywords: 'window size scale larger smaller',
+    shortcut,
+    worksInDialogs: true,
+    run: () => notices.attempt(() => bridge.request('app:zoom', { to })),
+  });
   const copyDiagnostics = async (): Promise<void> => {
     await bridge.request('app:copy-diagnostics');
     notices.show({
@@ -77,6 +86,9 @@ export function shellCommands(app: AppState): Command[] {
       },
     ]),
     ...inGroup('View', [
+      zoom('in', 'Zoom in', 'Mod+Plus'),
+      zoom('out', 'Zoom out', 'Mod+-'),
+      zoom('reset', 'Reset the zoom', 'Mod+0'),
       {
         id: 'theme',
         title: 'Switch between light and dark',

@@ -7,6 +7,8 @@ export interface Command {
   readonly group: string;
   /** Such as `Mod+Shift+P`. It works everywhere, so do not take a key that shells use. */
   readonly shortcut?: string;
+  /** Its shortcut works in a dialog and a menu too. */
+  readonly worksInDialogs?: boolean;
   /** More words that find it in the palette. */
   readonly keywords?: string;
   readonly enabled?: () => boolean;
@@ -57,10 +59,10 @@ class CommandRegistry {
   }
 
   /** Runs the command that has this shortcut, and keeps the key from the terminal. */
-  handleKey(event: KeyboardEvent): void {
-    const [command, rival] = this.available.filter(
-      ({ shortcut }) => shortcut && matchesShortcut(shortcut, event, isMac()),
-    );
+  handleKey(event: KeyboardEvent, isInDialog = false): void {
+    const [command, rival] = this.available
+      .filter(({ worksInDialogs }) => worksInDialogs === true || !isInDialog)
+      .filter(({ shortcut }) => shortcut && matchesShortcut(shortcut, event, isMac()));
     if (!command) return;
     event.preventDefault();
     event.stopPropagation();

@@ -1,7 +1,7 @@
 // Where the keyboard's focus goes, so that it follows the work.
 
 /** It leads from the terminal to the current step, and from anywhere else to the terminal. */
-export const WORK_SHORTCUT = 'Ctrl+`';
+export const WORK_SHORTCUT = 'Mod+Shift+X';
 
 /** Within a step, rep, situation or task, by precedence. */
 const WORK = [

@@ -51,6 +51,8 @@ export interface Settings extends TerminalSettings {
   readonly layout: Readonly<Record<string, readonly number[]>>;
 }
 
+export type ZoomChange = 'in' | 'out' | 'reset';
+
 export interface AppInfo {
   readonly version: string;
   readonly platform: string;
@@ -190,6 +192,7 @@ export interface Requests
   /** To the file that `app:choose-path` last gave for saving. */
   'app:save-picture': [{ readonly file: string; readonly content: Uint8Array<ArrayBuffer> }, void];
   'app:print': [void, void];
+  'app:zoom': [{ readonly to: ZoomChange }, void];
   'clipboard:read': [void, string];
   'shell:openExternal': [{ readonly url: string }, void];
 }

@@ -9,6 +9,7 @@ export const REQUEST_CLASSES: { readonly [C in RequestChannel]: ClassOf<C> } = {
   'app:choose-path': 'tool',
   'app:copy-diagnostics': 'tool',
   'app:print': 'tool',
+  'app:zoom': 'tool',
   'app:save-picture': 'tool',
   'app:self-test': 'tool',
   'app:self-test-event': 'tool',

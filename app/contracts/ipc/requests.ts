@@ -119,6 +119,7 @@ export const validators: Readonly<Record<RequestChannel, z.ZodType>> = {
   'lab:quiz': z.strictObject({ chapter: name, index: z.number().int().min(0).max(100), answer: text }),
   'lab:predict': z.strictObject({ chapter: name, id: name, text }),
   'lab:reset': z.strictObject({ chapter: name, step: name.optional() }),
+  'app:zoom': z.strictObject({ to: z.enum(['in', 'out', 'reset']) }),
   'clipboard:write': z.strictObject({ text: z.string().max(10_000_000) }),
   'clipboard:write-picture': z.strictObject({ png: picture }),
   'app:print': nothing,

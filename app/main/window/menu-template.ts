@@ -14,6 +14,12 @@ export interface MenuActions {
 
 const SEPARATOR: MenuItem = { type: 'separator' };
 
+/** For keys that work but are not shown: on many keyboards, Ctrl+Alt types a character. */
+const withUnnamedKeys = (item: MenuItem, accelerator: string): MenuItem[] => [
+  item,
+  { ...item, accelerator, visible: false, acceleratorWorksWhenHidden: true },
+];
+
 /** The menu bar, with each item where users of this system look for it. */
 export function menuTemplate(platform: string, actions: MenuActions): MenuItem[] {
   const { settings, change, run, look, reload, diagnostics } = actions;
@@ -80,14 +86,12 @@ export function menuTemplate(platform: string, actions: MenuActions): MenuItem[]
       submenu: [
         command('Command palette', 'palette', 'CmdOrCtrl+Shift+P'),
         SEPARATOR,
-        { role: 'resetZoom' },
-        { role: 'zoomIn' },
-        { role: 'zoomOut' },
-        // The same key without Shift, where + needs it.
-        { role: 'zoomIn', accelerator: 'CmdOrCtrl+=', visible: false, acceleratorWorksWhenHidden: true },
+        command('Zoom in', 'zoom.in', 'CmdOrCtrl+Plus'),
+        command('Zoom out', 'zoom.out', 'CmdOrCtrl+-'),
+        command('Reset the zoom', 'zoom.reset', 'CmdOrCtrl+0'),
         SEPARATOR,
-        { label: 'Larger terminal text', accelerator: 'CmdOrCtrl+Alt+=', click: resizeText(1) },
-        { label: 'Smaller terminal text', accelerator: 'CmdOrCtrl+Alt+-', click: resizeText(-1) },
+        ...withUnnamedKeys({ label: 'Larger terminal text', click: resizeText(1) }, 'CmdOrCtrl+Alt+='),
+        ...withUnnamedKeys({ label: 'Smaller terminal text', click: resizeText(-1) }, 'CmdOrCtrl+Alt+-'),
         SEPARATOR,
         { label: 'Use the system theme', click: () => change({ theme: 'system' }) },
         { role: 'togglefullscreen' },

@@ -2,9 +2,11 @@ import type { App } from 'electron';
 
 const LOOK_EVERY_MS = 2_000;
 
-/** Electron has an event for this only on macOS and Windows. On Linux, a screen reader is noticed after the window has opened. */
-export function watchScreenReader(app: App, onChange: (isOn: boolean) => void): void {
-  if (process.platform !== 'linux') return void app.on('accessibility-support-changed', (_, isOn) => onChange(isOn));
+/** Electron's event for this does not exist on Linux. On macOS it comes before the change, or not at all. */
+export function watchScreenReader(
+  app: Pick<App, 'isAccessibilitySupportEnabled'>,
+  onChange: (isOn: boolean) => void,
+): void {
   let wasOn = false;
   setInterval(() => {
     if (app.isAccessibilitySupportEnabled() !== wasOn) onChange((wasOn = !wasOn));

@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { app, BrowserWindow, nativeTheme, screen } from 'electron';
+import { app, BrowserWindow, nativeImage, nativeTheme, screen } from 'electron';
 import { writeWhole } from '../../base/files/index.ts';
 import type { Theme } from '../../contracts/ipc/index.ts';
 import { appLog } from '../log/app-log.ts';
@@ -8,21 +8,27 @@ import { ORIGIN } from './pages.ts';
 import { fitToDisplays, minimumSize, readPlacement, type Placement } from './placement.ts';
 import { whenShowable } from './reveal.ts';
 
+const ICON = 'build/resources/icons/256x256.png';
+
 export const PAPER = { light: '#fbfaf7', dark: '#15161a' } as const;
 
-export function createWindow(preload: string, theme: Theme): BrowserWindow {
+export function createWindow(root: string, theme: Theme): BrowserWindow {
   nativeTheme.themeSource = theme;
   const placementFile = path.join(app.getPath('userData'), 'window.json');
   const saved = readPlacement(placementFile);
   const displays = screen.getAllDisplays().map(({ workArea }) => workArea);
+  // An installer gives the app its icon.
+  const icon = app.isPackaged ? undefined : nativeImage.createFromPath(path.resolve(root, ICON));
+  if (icon) app.dock?.setIcon(icon);
   const window = new BrowserWindow({
     ...fitToDisplays(saved?.bounds, screen.getPrimaryDisplay().workArea, displays),
     ...minimumSize(displays),
     show: false,
     title: 'Orrery',
+    ...(icon && { icon }),
     autoHideMenuBar: true,
     backgroundColor: nativeTheme.shouldUseDarkColors ? PAPER.dark : PAPER.light,
-    webPreferences: { ...WEB_PREFERENCES, preload: path.resolve(preload) },
+    webPreferences: { ...WEB_PREFERENCES, preload: path.resolve(root, 'out/preload/preload.cjs') },
   });
   whenShowable(window, () => {
     if (saved) window.webContents.setZoomLevel(saved.zoomLevel);

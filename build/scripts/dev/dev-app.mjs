@@ -33,8 +33,11 @@ export class DevApp {
     mkdirSync(path.join(FOLDER, 'signals'), { recursive: true });
     for (const name of ['cluster', 'terminal', 'quit']) signal(name);
     copyFileSync(path.join(root, 'package.json'), path.join(FOLDER, 'package.json'));
-    rmSync(path.join(FOLDER, 'labs'), { recursive: true, force: true });
-    symlinkSync(path.join(root, 'labs'), path.join(FOLDER, 'labs'), 'junction');
+    mkdirSync(path.join(FOLDER, 'build'), { recursive: true });
+    for (const linked of ['labs', 'build/resources']) {
+      rmSync(path.join(FOLDER, linked), { recursive: true, force: true });
+      symlinkSync(path.join(root, linked), path.join(FOLDER, linked), 'junction');
+    }
   }
 
   /** @param {string | undefined} open @param {string | undefined} display @returns {Promise<number>} the exit code */

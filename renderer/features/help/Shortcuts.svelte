@@ -23,10 +23,9 @@
   {/each}
 </div>
 <p>
-  These are the shortcuts of the screen behind this dialog. The command palette lists every command. Zoom the window
-  with <Keys shortcut="Mod+=" /> and <Keys shortcut="Mod+-" />. In a terminal, copy and paste with <Keys
-    shortcut="{clipboardModifier}+C"
-  /> and <Keys shortcut="{clipboardModifier}+V" />; the keys that open and save a file go to the shell there.
+  These are the shortcuts of the screen behind this dialog. The command palette lists every command. In a terminal, copy
+  and paste with <Keys shortcut="{clipboardModifier}+C" /> and <Keys shortcut="{clipboardModifier}+V" />; the keys that
+  open and save a file go to the shell there.
 </p>
 
 <style>

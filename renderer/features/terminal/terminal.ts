@@ -6,7 +6,8 @@ import { Terminal, type ITheme } from '@xterm/xterm';
 import { TERMINAL_SCROLLBACK } from '../../../app/contracts/ipc/terminals.ts';
 import type { Bridge } from '../../bridge/bridge.ts';
 import { PANE_KEYS } from '../../ui/pane-keys.ts';
-import { isKey } from '../../ui/shortcuts.ts';
+import { WORK_SHORTCUT } from '../../ui/focus.ts';
+import { isKey, spokenKeys } from '../../ui/shortcuts.ts';
 import { CommandGutter } from './command-gutter.ts';
 import { macWordMove } from './system-habits.ts';
 
@@ -78,7 +79,7 @@ export function openTerminal(element: HTMLElement, fontSize: number, bridge: Bri
     terminal.loadAddon(addon);
   terminal.open(element);
   // Tab and Escape belong to the shell, so a screen reader has to name the way out.
-  terminal.textarea?.setAttribute('aria-description', 'Control+backtick goes to the lesson and back.');
+  terminal.textarea?.setAttribute('aria-description', `${spokenKeys(WORK_SHORTCUT)} goes to the lesson and back.`);
   terminal.attachCustomKeyEventHandler((event) => keys(event, terminal, gutter, bridge));
   return {
     terminal,

@@ -1,10 +1,12 @@
 // Words a chapter for the ear.
 import type { ChapterView, CheckView, StepView } from '../../../app/contracts/lab/index.ts';
 import { titleOf } from '../../features/lab/pointing.ts';
+import { WORK_SHORTCUT } from '../../ui/focus.ts';
+import { spokenKeys } from '../../ui/shortcuts.ts';
 import type { Lesson, SpokenCheck } from './next-speech.ts';
 import { joined, sentenceOf, sentences } from './sentences.ts';
 
-const TO_THE_PREDICTION = 'Control+backtick leads from the terminal to your answer.';
+const fromTerminalTo = (place: string): string => `${spokenKeys(WORK_SHORTCUT)} leads from the terminal to ${place}.`;
 const TO_THE_SWITCH = 'From the terminal, Shift+F6 and Tab lead to the switch.';
 
 export function lessonOfChapter(chapter: ChapterView): Lesson {
@@ -15,7 +17,7 @@ export function lessonOfChapter(chapter: ChapterView): Lesson {
     work: step === current ? { task: taskOf(step, chapter), checks: step.checks.flatMap(spokenCheck) } : undefined,
   }));
   const isQuizOpen = chapter.quiz.some(({ given }) => given === undefined);
-  const wayOn = `There is text to read after the last step. Control+backtick leads from the terminal to ${isQuizOpen ? 'the quiz' : 'what comes next'}.`;
+  const wayOn = `There is text to read after the last step. ${fromTerminalTo(isQuizOpen ? 'the quiz' : 'what comes next')}`;
   return { id: chapter.id, title: `${chapter.title}.`, steps, results: resultsOf(chapter), wayOn };
 }
 
@@ -44,7 +46,7 @@ function taskOf(step: StepView, { steps, blocks, drills, predictions, switches }
   const open = asked.find(({ id }) => !(id in predictions));
   const heading = `Step ${steps.indexOf(step) + 1} of ${steps.length}${step.title ? `: ${step.title}` : ''}.`;
   const toRead = since.some(({ type }) => type === 'html') && 'There is text to read above it.';
-  if (open) return joined([heading, toRead, `First predict: ${sentences(open.html)}`, TO_THE_PREDICTION]);
+  if (open) return joined([heading, toRead, `First predict: ${sentences(open.html)}`, fromTerminalTo('your answer')]);
   return joined([
     heading,
     asked.length === 0 && toRead,
