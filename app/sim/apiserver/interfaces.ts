@@ -9,6 +9,7 @@ import type { AdmissionSettings } from './admission/settings.ts';
 import type { CallTracer } from './outbound/call-tracer.ts';
 import type { OutboundGate } from './outbound/outbound-gate.ts';
 import type { ServerNetwork } from './outbound/server-network.ts';
+import type { Log } from '../machinery/logging/log.ts';
 
 /**
  * If a stand-in image is behind the Service, reports that `what` is not simulated and returns the message.
@@ -104,6 +105,7 @@ export interface ObjectReader {
 
 export interface AdmissionContext {
   readonly calls?: CallTracer;
+  readonly log?: Log;
   readonly settings?: AdmissionSettings | undefined;
   readonly outbound: OutboundGate;
   readonly network?: ServerNetwork | undefined;

@@ -57,6 +57,7 @@ import type { TlsLimits } from '../settings/tls-settings.ts';
 import type { ServerNetwork } from './outbound/server-network.ts';
 import type { Upstream } from './transport/route.ts';
 import { INITIAL_RELEASE } from '../../contracts/kubernetes.ts';
+import { Log } from '../machinery/logging/log.ts';
 
 export interface ApiServerOptions {
   /** Its node, where there are several. */
@@ -130,6 +131,7 @@ const FLOW_KEYS = [FLOW_SCHEMAS, PRIORITY_LEVELS].map((storage) => `/registry/${
  */
 export class ApiServer implements Component {
   readonly id: PartId = 'kube-apiserver';
+  readonly log = new Log();
   readonly cache: WatchCache;
   readonly tokens: ServiceAccountTokens;
   /** What an audit log would show. */
@@ -231,6 +233,7 @@ export class ApiServer implements Component {
       limits: this.#disposables.add(new StorageLimits(store, this.cache, this.notices)),
       admission: (this.#admission = new AdmissionChain(options.admission, {
         ...calling,
+        log: this.log,
         clock,
         ids,
         schemas,
@@ -291,6 +294,7 @@ export class ApiServer implements Component {
       flowControl,
     });
     this.#frontDoor = new FrontDoor({
+      log: this.log,
       serving: () => this.#settings?.serving,
       handle: (request) => this.portFilter(request, (filtered) => this.#handle(filtered)),
       turnedAway: (request, error) => this.#handler.turnedAway(request, error),

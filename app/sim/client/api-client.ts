@@ -2,6 +2,7 @@ import type { KubeObject, Stored } from '../../contracts/k8s/index.ts';
 import type { Grounds } from '../../contracts/trace/grounds.ts';
 import type { Cause } from '../../contracts/trace/index.ts';
 import type { Transport, TransportRequest, Verb } from '../machinery/transport.ts';
+import { Log } from '../machinery/logging/log.ts';
 
 /** A resource to talk about: `{ group: 'apps', version: 'v1', resource: 'deployments', kind: 'Deployment' }`. */
 export interface ResourceType<T> {
@@ -40,9 +41,12 @@ interface Place {
 /** Typed requests of one component. Refusals are thrown as StatusErrors. What it returns is the server's own: copy before changing. */
 export class ApiClient {
   readonly transport: Transport;
+  /** Of the component that calls. */
+  readonly log: Log;
 
-  constructor(transport: Transport) {
+  constructor(transport: Transport, log = new Log()) {
     this.transport = transport;
+    this.log = log;
   }
 
   /** Records why a controller is about to act on an object ("wants 3 Pods, has 2"). Returns the cause of that action. */

@@ -15,6 +15,9 @@ export interface Reconciled {
   readonly countdowns?: readonly Countdown[];
 }
 
+/** An informer has not caught up yet. The key is tried again, and nothing has failed. */
+export class CacheBehindError extends Error {}
+
 export interface LoopReport {
   readonly name: string;
   readonly running: boolean;
@@ -30,6 +33,8 @@ export interface LoopReport {
 export class ControlLoop implements Disposable {
   readonly name: string;
   readonly queue: WorkQueue;
+  /** For its manager's log. */
+  onFailure: ((key: string, error: Error) => void) | undefined;
   readonly #clock: Clock;
   readonly #reconciler: Reconciler;
   readonly #disposables = new DisposableStore();
@@ -80,6 +85,8 @@ export class ControlLoop implements Disposable {
         if (result?.requeueAfterMs !== undefined) this.queue.addAfter(key, result.requeueAfterMs, cause);
       } catch (error) {
         this.#lastError = error instanceof Error ? error.message : String(error);
+        const isReported = error instanceof Error && !(error instanceof CacheBehindError);
+        if (isReported && !this.#disposables.isDisposed) this.onFailure?.(key, error);
         this.#countdowns.delete(key);
         this.queue.addRateLimited(key, cause);
       }

@@ -4,6 +4,7 @@ import type { Stored } from '../../contracts/k8s/index.ts';
 import type { Cause } from '../../contracts/trace/index.ts';
 import { keyOf } from '../machinery/objects.ts';
 import { pathOf, type ApiClient, type ResourceType } from './api-client.ts';
+import { logWatchFailure } from './log-lines.ts';
 
 export interface InformerHandler<T> {
   onAdd?(object: Stored<T>, cause: Cause): void;
@@ -145,12 +146,15 @@ export class Informer<T> implements Disposable {
     }
     let backoff = BACKOFF_FIRST_MS;
     while (!signal.aborted) {
+      let isListed = false;
       try {
         const revision = await this.#relist();
+        isListed = true;
         backoff = BACKOFF_FIRST_MS;
         await this.#follow(revision);
-      } catch {
+      } catch (error) {
         if (signal.aborted) return;
+        if (!isListed) logWatchFailure(this.#client.log, this.type, error);
         await this.#clock.sleep(backoff, signal).catch(() => {});
         backoff = Math.min(backoff * 2, BACKOFF_LAST_MS);
       }

@@ -74,6 +74,14 @@ export class LeaderElector implements Disposable {
     return this.#leading;
   }
 
+  get #lock(): string {
+    return `${this.#options.namespace}/${this.#options.lease}`;
+  }
+
+  #logFailure(place: string, message: string, err: unknown): void {
+    if (!this.#abort.signal.aborted) this.#options.client.log.error(place, message, { err, lock: this.#lock });
+  }
+
   dispose(): void {
     if (this.#abort.signal.aborted) return;
     this.#abort.abort();
@@ -84,6 +92,9 @@ export class LeaderElector implements Disposable {
   async #run(): Promise<void> {
     const { clock, random } = this.#options;
     const { signal } = this.#abort;
+    this.#options.client.log.info('leaderelection.go:258', 'Attempting to acquire leader lease...', {
+      lock: this.#lock,
+    });
     while (!signal.aborted) {
       if (await this.#try()) await this.#lead();
       if (signal.aborted) return;
@@ -96,6 +107,7 @@ export class LeaderElector implements Disposable {
     const { signal } = this.#abort;
     if (signal.aborted) return;
     this.#leading = true;
+    this.#options.client.log.info('leaderelection.go:272', 'Successfully acquired lease', { lock: this.#lock });
     this.#callbacks.onStartedLeading();
     let renewedAt = clock.now();
     let renewal = 'succeeded' as 'succeeded' | 'failed' | 'pending';
@@ -120,8 +132,10 @@ export class LeaderElector implements Disposable {
   /** Takes or renews the Lease. models tryAcquireOrRenew */
   async #try(): Promise<boolean> {
     const { client, clock, lease: name, namespace } = this.#options;
+    let isRead = false;
     try {
       const known = this.#leading ? this.#seen?.lease : await this.#read();
+      isRead = true;
       const now = clock.now();
       if (!known) {
         this.#seen = {
@@ -150,7 +164,8 @@ export class LeaderElector implements Disposable {
           [],
         );
       return true;
-    } catch {
+    } catch (error) {
+      if (isRead) this.#logFailure('leaderelection.go:488', 'Failed to update lease', error);
       // Somebody was faster, or nobody answers: look at it afresh the next time.
       if (this.#leading) await this.#read().catch(() => {});
       return false;
@@ -166,6 +181,7 @@ export class LeaderElector implements Disposable {
       return lease;
     } catch (error) {
       if (isNotFound(error)) return undefined;
+      this.#logFailure('leaderelection.go:452', 'Error retrieving lease lock', error);
       throw error;
     }
   }

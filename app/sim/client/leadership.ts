@@ -43,6 +43,7 @@ export class Leadership<Work> {
   }
 
   start(): void {
+    this.#candidate?.client.log.holdUntilConnected();
     if (!this.#candidate || !this.#election) return this.#lead();
     this.#elector = new LeaderElector(
       { ...this.#candidate, ...this.#election, identity: this.#identity },

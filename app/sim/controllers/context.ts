@@ -10,6 +10,7 @@ import type { TransportFactory } from '../machinery/transport.ts';
 import type { FeatureGate } from '../machinery/feature-gates.ts';
 import type { ControllerSettings } from './settings.ts';
 import { INITIAL_RELEASE } from '../../contracts/kubernetes.ts';
+import type { Log } from '../machinery/logging/log.ts';
 
 /** What a loop gets to work with. It talks to the API as its own service account. */
 export interface ControllerContext {
@@ -107,6 +108,7 @@ export class SharedInformers {
 export function loopCaller(
   controller: Pick<Controller, 'name' | 'serviceAccount'>,
   transport: TransportFactory,
+  log?: Log,
 ): ApiClient {
   const { serviceAccount } = controller;
   const user = serviceAccount
@@ -122,5 +124,6 @@ export function loopCaller(
       userAgent: `kube-controller-manager/${INITIAL_RELEASE}`,
       loop: controller.name,
     }),
+    log,
   );
 }

@@ -12,6 +12,8 @@ import { controllers } from './index.ts';
 import { LoopAccounts } from './loop-accounts.ts';
 import { USUAL_SETTINGS, type ControllerSettings } from './settings.ts';
 import { INITIAL_RELEASE } from '../../contracts/kubernetes.ts';
+import type { Log } from '../machinery/logging/log.ts';
+import { logLeftOut, logLoop } from './log-lines.ts';
 
 export interface ControllerManagerOptions {
   readonly transport: TransportFactory;
@@ -31,6 +33,7 @@ const ID = 'kube-controller-manager';
 
 /** kube-controller-manager: all loops in one process, each with its own switch. Stopped, nothing heals itself. */
 export class ControllerManager extends LoopManager<Controller> {
+  readonly log: Log;
   readonly #options: ControllerManagerOptions;
   readonly #client: ApiClient;
   #settings = USUAL_SETTINGS;
@@ -52,6 +55,7 @@ export class ControllerManager extends LoopManager<Controller> {
     );
     this.#options = options;
     this.#client = client;
+    this.log = client.log;
   }
 
   /** What its command line says. When that is news, loops that run begin anew. */
@@ -97,15 +101,17 @@ export class ControllerManager extends LoopManager<Controller> {
     const { clock, ids, random, transport, rootCertificate, signer, signToken } = this.#options;
     const informers = new SharedInformers(this.#client, clock, term);
     const accounts = term.add(new LoopAccounts(this.#client, clock, informers));
+    for (const controller of controllers)
+      if (this.leftOut(controller.name)) logLeftOut(this.log, controller, this.#settings);
     return (controller, life) => {
       if (controller.serviceAccount) accounts.ensure(controller.serviceAccount);
-      const client = loopCaller(controller, transport);
+      const client = loopCaller(controller, transport, this.log);
       const events = new EventRecorder(
         client,
         clock,
         EVENT_SOURCES[controller.name] ?? controller.serviceAccount ?? controller.name,
       );
-      return controller.start({
+      const loop = controller.start({
         clock,
         ids,
         random,
@@ -118,6 +124,8 @@ export class ControllerManager extends LoopManager<Controller> {
         signer,
         signToken,
       });
+      logLoop(this.log, controller, loop);
+      return loop;
     };
   }
 }

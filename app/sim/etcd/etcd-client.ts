@@ -33,6 +33,9 @@ export class EtcdClient implements Store, Disposable {
   readonly #onDidChange = this.#life.add(new Emitter<void>());
   /** Fires when `isServed` or `hasQuorum` may have changed. */
   readonly onDidChange = this.#onDidChange.event;
+  readonly #onDidFail = this.#life.add(new Emitter<Error>());
+  /** A call found no member with a leader. */
+  readonly onDidFail = this.#onDidFail.event;
   #endpoints: readonly string[];
   #missed: WatchBatch[] = [];
 
@@ -108,8 +111,10 @@ export class EtcdClient implements Store, Disposable {
   }
 
   #reached(): Etcd {
-    if (!this.isServed) throw new UnavailableError();
-    return this.#etcd;
+    if (this.isServed) return this.#etcd;
+    const error = new UnavailableError();
+    this.#onDidFail.fire(error);
+    throw error;
   }
 
   #receive(batch: WatchBatch): void {

@@ -55,6 +55,8 @@ export class Etcd implements Store, Component {
   readonly #onDidChange = new Emitter<boolean>();
   readonly onDidChange = this.#onDidChange.event;
   readonly #disposables = new DisposableStore();
+  readonly #onDidRaiseAlarm = this.#disposables.add(new Emitter<void>());
+  readonly onDidRaiseAlarm = this.#onDidRaiseAlarm.event;
 
   constructor(options: {
     members: readonly string[];
@@ -145,7 +147,10 @@ export class Etcd implements Store, Component {
   txn(txn: Txn, cause: Cause): TxnResult {
     this.#check();
     if ([...txn.success, ...(txn.failure ?? [])].some(({ type }) => type === 'put')) {
-      if (this.databaseBytes > this.quotaBytes) this.alarm = 'NOSPACE';
+      if (this.databaseBytes > this.quotaBytes && !this.alarm) {
+        this.alarm = 'NOSPACE';
+        this.#onDidRaiseAlarm.fire();
+      }
       if (this.alarm || this.#isFull()) throw new NoSpaceError();
     }
     return this.disk.txn(txn, cause);

@@ -1,5 +1,5 @@
 import { rfc3339 } from '../../base/clock/index.ts';
-import { klog } from '../machinery/klog.ts';
+import { logOf } from '../linux/processes/process-log.ts';
 import { CODES, RpcError, serveHealth } from '../network/grpc/health.ts';
 import type { Process } from '../linux/processes/process.ts';
 import { DialError } from '../network/network.ts';
@@ -11,10 +11,10 @@ import { image, tags } from './image.ts';
 import { flag, httpUntilTold, plain } from './until-told.ts';
 
 /** What its programs log goes through klog. models component-base/logs: KlogWriter */
-const logOf =
+const writerOf =
   (process: Process) =>
   (text: string): void =>
-    process.error(`${klog(process.world.clock.now(), 'I', process.pid, `log.go:245] ${text}`)}\n`);
+    logOf(process).plain('info', 'log.go:245', text);
 
 /** A gRPC server that says how it is, and an HTTP server to say how it shall be. models test/images/agnhost/grpc-health-checking */
 function grpcHealthChecking(process: Process): Promise<number> {
@@ -30,7 +30,7 @@ function grpcHealthChecking(process: Process): Promise<number> {
     value('service') ?? '',
   ];
   const started = clock.now();
-  const log = logOf(process);
+  const log = writerOf(process);
   let forced: boolean | undefined;
   log(`Http server starting to listen on :${httpPort}`);
   log(`gRPC server starting to listen on :${port}`);
@@ -100,11 +100,11 @@ export const agnhost = image({
       const [, command = 'pause'] = process.argv;
       const { world, argv } = process;
       if (command === 'serve-hostname') {
-        const [port, log] = [Number(flag(argv, '--port') ?? 9376), logOf(process)];
+        const [port, log] = [Number(flag(argv, '--port') ?? 9376), writerOf(process)];
         log(`Serving on port ${port}.`);
         return httpUntilTold(process, port, (_, remote) => (log(`HTTP request from ${remote}`), plain(world.hostname)));
       }
-      if (command === 'netexec') return netexec(process, logOf(process));
+      if (command === 'netexec') return netexec(process, writerOf(process));
       if (command === 'liveness') return liveness(process);
       if (command === 'connect') return connect(process);
       if (command === 'grpc-health-checking') return grpcHealthChecking(process);

@@ -13,6 +13,7 @@ import { RuleTrace } from './rule-trace.ts';
 import { healthCheckOf, rulesOf, type ServiceHealth } from './service-rules.ts';
 import { SyncRunner } from './sync-runner.ts';
 import { INITIAL_RELEASE } from '../../contracts/kubernetes.ts';
+import { Log } from '../machinery/logging/log.ts';
 
 export interface KubeProxyOptions {
   readonly node: string;
@@ -41,6 +42,7 @@ interface Run {
  */
 export class KubeProxy implements Component {
   readonly id: PartId;
+  readonly log = new Log();
   readonly #options: KubeProxyOptions;
   readonly #onDidChange = new Emitter<boolean>();
   readonly onDidChange = this.#onDidChange.event;
@@ -121,7 +123,10 @@ export class KubeProxy implements Component {
         'system:authenticated',
       ],
     };
-    const client = new ApiClient(transport({ part: this.id, user, userAgent: `kube-proxy/${INITIAL_RELEASE}` }));
+    const client = new ApiClient(
+      transport({ part: this.id, user, userAgent: `kube-proxy/${INITIAL_RELEASE}` }),
+      this.log,
+    );
     const life = new DisposableStore();
     const run: Run = {
       life,
@@ -136,6 +141,8 @@ export class KubeProxy implements Component {
       ),
     };
     this.#run = run;
+    run.services.whenSynced(() => this.#logSynced('service config'));
+    run.slices.whenSynced(() => this.#logSynced('endpoint slice config'));
     const changed = (): void => run.runner.request();
     run.services.handle(this.#handler<Service>(run, keyOf));
     const ofSlices = this.#handler<EndpointSlice>(run, serviceOf);
@@ -161,6 +168,10 @@ export class KubeProxy implements Component {
       run.runner.request();
     };
     return { onAdd: changed, onUpdate: (object, _, cause) => changed(object, cause), onDelete: changed };
+  }
+
+  #logSynced(controller: string): void {
+    this.log.info('shared_informer.go:356', 'Caches are synced', { controller });
   }
 
   #halt(): void {
@@ -194,6 +205,10 @@ export class KubeProxy implements Component {
     const view = { node: this.#options.node, zone: node.list()[0]?.metadata.labels?.['topology.kubernetes.io/zone'] };
     this.#options.rules.replace(all.list().flatMap((service) => rulesOf(service, slicesOf(service), view)));
     trace.written(before, this.#options.rules.rules);
+    this.log.v(2)?.info('proxier.go:1418', 'Reloading service iptables data', {
+      ipFamily: 'IPv4',
+      numServices: this.#options.rules.rules.length,
+    });
     this.#onDidWrite.fire(
       all
         .list()

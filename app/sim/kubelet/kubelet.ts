@@ -11,7 +11,7 @@ import { leases, nodes, pods, services } from '../client/resource-types.ts';
 import type { ContainerRuntime, VolumeStore } from '../container-runtime/cri.ts';
 import { parseQuantity } from '../machinery/quantity.ts';
 import type { Component, Inspection } from '../machinery/component.ts';
-import type { LogLevel } from '../machinery/klog.ts';
+import { Log } from '../machinery/logging/log.ts';
 import type { KubeletServer } from '../machinery/nodes/kubelet-server.ts';
 import { isAlreadyExists, isNotFound } from '../machinery/status.ts';
 import type { TransportFactory } from '../machinery/transport.ts';
@@ -46,8 +46,9 @@ const FILE_SETTLES_MS = 100;
 /** Until the worker of a static Pod has come to what happened to its mirror: by then whoever deleted it watches it go. */
 const MIRROR_SYNC_MS = 100;
 const MIRROR_RETRY_MS = 1_000;
-const NO_CNI =
-  'container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized';
+const NETWORK_NOT_READY =
+  'NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized';
+const NO_CNI = `container runtime network not ready: ${NETWORK_NOT_READY}`;
 /** models kubelet: housekeepingPeriod */
 const HOUSEKEEPING_MS = 2_000;
 
@@ -70,8 +71,6 @@ export interface KubeletOptions {
   readonly volumes: VolumeStore;
   readonly pullRecords: PullRecords;
   readonly network: NetworkNamespace;
-  /** Where its log goes. */
-  readonly log?: (level: LogLevel, text: string) => void;
 }
 
 /** What exists between a start and a stop. */
@@ -92,6 +91,7 @@ interface Run {
  */
 export class Kubelet implements Component {
   readonly id: PartId;
+  readonly log = new Log();
   readonly server: KubeletServer;
   /** Where storage drivers of this node register. */
   readonly plugins: StoragePlugins;
@@ -120,17 +120,17 @@ export class Kubelet implements Component {
     this.id = `kubelet/${name}`;
     const user = { name: `system:node:${name}`, groups: ['system:nodes', 'system:authenticated'] };
     const caller = { part: this.id, user, userAgent: `kubelet/${INITIAL_RELEASE}` };
-    this.#client = new ApiClient(options.transport(caller));
+    this.#client = new ApiClient(options.transport(caller), this.log);
     this.#heartbeatClient = new ApiClient(options.transport({ ...caller, timeoutMs: STATUS_PERIOD_MS }));
     this.#workerClient = new ApiClient(options.transport({ ...caller, timeoutMs: 0 }));
-    this.#runtimeState = new RuntimeState(options.runtime, options.clock);
+    this.#runtimeState = new RuntimeState(options.runtime, options.clock, this.log);
     this.#tokens = new TokenManager(this.#workerClient, options.clock);
     this.#events = new EventRecorder(this.#client, options.clock, 'kubelet', name);
     this.plugins = new StoragePlugins({
       client: this.#client,
       clock: options.clock,
       node: name,
-      log: (level, text) => this.#log(level, text),
+      log: this.log,
     });
     this.#attachables = new AttachableVolumes({
       client: this.#workerClient,
@@ -165,6 +165,7 @@ export class Kubelet implements Component {
     const launch = this.#options.launch();
     if (!launch) return;
     this.#launch = launch;
+    this.#logStart(launch);
     const { clock, node, runtime, volumes } = this.#options;
     const life = new DisposableStore();
     const workers = new Map<string, PodWorker>();
@@ -198,17 +199,15 @@ export class Kubelet implements Component {
           const refusal = staticPodRefusal(pod, node);
           const name = `${pod.metadata.namespace}/${pod.metadata.name}`;
           if (refusal)
-            this.#log(
-              'E',
-              `kubelet.go:2330] "Pod admission denied" pod="${name}" reason="${refusal.reason}" message="${refusal.message}"`,
-            );
+            this.log.error('kubelet.go:2330', 'Pod admission denied', {
+              pod: name,
+              reason: refusal.reason,
+              message: refusal.message,
+            });
           return refusal?.message;
         },
         unreadable: (path, reason) =>
-          this.#log(
-            'E',
-            `file.go:187] "Could not process manifest file" path=${JSON.stringify(path)} err=${JSON.stringify(reason)}`,
-          ),
+          this.log.error('file.go:187', 'Could not process manifest file', { path, err: reason }),
       }),
       evictions: new EvictionManager({
         runtime,
@@ -240,10 +239,12 @@ export class Kubelet implements Component {
       runtime.onContainerEvent((event) => {
         const pod = workers.get(event.podUid)?.pod;
         if (pod && PLEG_TYPES[event.type])
-          this.#log(
-            'I',
-            `kubelet.go:2520] "SyncLoop (PLEG): event for pod" pod="${keyOf(pod)}" event={"ID":"${event.podUid}","Type":"${PLEG_TYPES[event.type]}","Data":"${event.containerId}"}`,
-          );
+          this.log
+            .v(2)
+            ?.info('kubelet.go:2520', 'SyncLoop (PLEG): event for pod', {
+              pod: keyOf(pod),
+              event: { ID: event.podUid, Type: PLEG_TYPES[event.type], Data: event.containerId },
+            });
         // models isSyncPodWorthy: that a dead container is removed changes nothing
         if (event.type !== 'deleted') this.#poke(event.podUid, event.cause);
       }),
@@ -253,34 +254,26 @@ export class Kubelet implements Component {
     run.services.start();
     run.pods.start();
     void this.#register(run);
-    this.#every(life, LEASE_PERIOD_MS, () => this.#renewLease(), 'controller.go:195] "Failed to update lease"');
-    this.#every(
-      life,
-      STATUS_PERIOD_MS,
-      () => this.#updateStatus(),
-      'kubelet_node_status.go:540] "Error updating node status, will retry"',
-    );
-    this.#every(
-      life,
-      MONITORING_MS,
-      () => run.evictions.check(),
-      'eviction_manager.go:292] "Eviction manager: failed to get summary stats"',
-    );
-    this.#every(
-      life,
-      IMAGE_PERIOD_MS,
-      () => images.check(),
-      'kubelet.go:1580] "Image garbage collection failed once. Stats initialization may not have completed yet"',
-    );
-    this.#every(
-      life,
-      CONTAINER_PERIOD_MS,
-      () => removeDeadContainers(runtime),
-      'kubelet.go:1550] "Container garbage collection failed"',
-    );
+    this.#every(life, LEASE_PERIOD_MS, () => this.#renewLease(), ['controller.go:195', 'Failed to update lease']);
+    this.#every(life, STATUS_PERIOD_MS, () => this.#updateStatus(), [
+      'kubelet_node_status.go:540',
+      'Error updating node status, will retry',
+    ]);
+    this.#every(life, MONITORING_MS, () => run.evictions.check(), [
+      'eviction_manager.go:292',
+      'Eviction manager: failed to get summary stats',
+    ]);
+    this.#every(life, IMAGE_PERIOD_MS, () => images.check(), [
+      'kubelet.go:1580',
+      'Image garbage collection failed once. Stats initialization may not have completed yet',
+    ]);
+    this.#every(life, CONTAINER_PERIOD_MS, () => removeDeadContainers(runtime), [
+      'kubelet.go:1550',
+      'Container garbage collection failed',
+    ]);
     this.#syncStaticPods(run);
     removeStaticOrphans(runtime, volumes, (uid) => workers.has(uid)).catch((error: Error) =>
-      this.#log('E', `kubelet.go:2610] "Failed cleaning pods" err=${JSON.stringify(error.message)}`),
+      this.log.error('kubelet.go:2610', 'Failed cleaning pods', { err: error }),
     );
     let waiting: Disposable | undefined;
     life.add(toDisposable(() => watching.dispose()));
@@ -295,8 +288,9 @@ export class Kubelet implements Component {
       );
     });
     this.#onDidChange.fire(true);
-    this.#log('I', 'server.go:213] "Starting to listen" address="0.0.0.0" port=10250');
-    this.#log('I', 'kubelet.go:2400] "Starting kubelet main sync loop"');
+    this.log.info('server.go:1262', 'Started kubelet');
+    this.log.info('server.go:213', 'Starting to listen', { address: '0.0.0.0', port: 10250 });
+    this.log.info('kubelet.go:2400', 'Starting kubelet main sync loop');
   }
 
   stop(): void {
@@ -344,6 +338,18 @@ export class Kubelet implements Component {
     this.#onDidChange.dispose();
   }
 
+  #logStart({ release, settings }: KubeletLaunch): void {
+    this.log.info('server.go:529', 'Kubelet version', { kubeletVersion: release });
+    if (settings.staticPodPath)
+      this.log.info('kubelet.go:387', 'Adding static pod path', { path: settings.staticPodPath });
+    const { runtimeName, runtimeVersion, runtimeApiVersion } = this.#options.runtime.version();
+    this.log.info('kuberuntime_manager.go:291', 'Container runtime initialized', {
+      containerRuntime: runtimeName,
+      version: `v${runtimeVersion}`,
+      apiVersion: runtimeApiVersion,
+    });
+  }
+
   #makeContext(): WorkerContext {
     const { node, clock, ids, runtime, volumes, network } = this.#options;
     const room = (): NodeRoom => ({
@@ -378,7 +384,7 @@ export class Kubelet implements Component {
       released: (pod) => this.#released(pod),
       serviceLinks: this.#serviceLinks,
       poke: (uid, cause) => this.#poke(uid, cause),
-      log: (level, text) => this.#log(level, text),
+      log: this.log,
     };
   }
 
@@ -434,7 +440,7 @@ export class Kubelet implements Component {
       try {
         return await removeOrphans(runtime, volumes, (uid) => workers.has(uid) || leaving.has(uid));
       } catch (error) {
-        this.#log('E', `kubelet.go:2610] "Failed cleaning pods" err=${JSON.stringify((error as Error).message)}`);
+        this.log.error('kubelet.go:2610', 'Failed cleaning pods', { err: error });
         await clock.sleep(HOUSEKEEPING_MS);
       }
     }
@@ -481,10 +487,10 @@ export class Kubelet implements Component {
     let worker = run.workers.get(pod.metadata.uid);
     if (worker) {
       if (pod.metadata.deletionTimestamp && !worker.pod.metadata.deletionTimestamp)
-        this.#log('I', `kubelet.go:2489] "SyncLoop DELETE" source="api" pods=["${keyOf(pod)}"]`);
+        this.log.v(2)?.info('kubelet.go:2489', 'SyncLoop DELETE', { source: 'api', pods: [keyOf(pod)] });
       return worker.update(pod, cause);
     }
-    this.#log('I', `kubelet.go:2473] "SyncLoop ADD" source="api" pods=["${keyOf(pod)}"]`);
+    this.log.v(2)?.info('kubelet.go:2473', 'SyncLoop ADD', { source: 'api', pods: [keyOf(pod)] });
     worker = new PodWorker(this.#context, pod);
     run.workers.set(pod.metadata.uid, worker);
     worker.poke(cause);
@@ -494,7 +500,7 @@ export class Kubelet implements Component {
     const run = this.#run!;
     const staticUid = run.statics.uidOf(pod);
     if (staticUid) return void run.statics.ensureMirror(staticUid).catch(() => this.#renewMirrors(run));
-    this.#log('I', `kubelet.go:2483] "SyncLoop REMOVE" source="api" pods=["${keyOf(pod)}"]`);
+    this.log.v(2)?.info('kubelet.go:2483', 'SyncLoop REMOVE', { source: 'api', pods: [keyOf(pod)] });
     for (const [uid, { isDisposed }] of run.leaving) if (isDisposed) run.leaving.delete(uid);
     const worker = run.workers.get(pod.metadata.uid);
     if (worker) run.leaving.set(pod.metadata.uid, worker);
@@ -516,22 +522,23 @@ export class Kubelet implements Component {
     );
   }
 
-  #log(level: LogLevel, text: string): void {
-    this.#options.log?.(level, text);
-  }
-
   #poke(uid: string, cause: Cause): void {
     this.#run?.workers.get(uid)?.poke(cause);
   }
 
-  #every(life: DisposableStore, periodMs: number, action: () => Promise<void>, trouble: string): void {
+  #every(
+    life: DisposableStore,
+    periodMs: number,
+    action: () => Promise<void>,
+    [place, trouble]: readonly [string, string],
+  ): void {
     const { clock } = this.#options;
     const again = (): void => {
       const timer = life.add(
         clock.schedule(periodMs, () => {
           life.release(timer);
           void action()
-            .catch((error: unknown) => this.#log('E', `${trouble} err=${JSON.stringify((error as Error).message)}`))
+            .catch((error: unknown) => this.log.error(place, trouble, { err: error }))
             .finally(() => {
               if (!life.isDisposed) again();
             });
@@ -548,23 +555,26 @@ export class Kubelet implements Component {
         const status = await this.#status(undefined);
         // A reopened cluster starts every kubelet, then stops those that were off. They must not report.
         if (run.life.isDisposed) return;
+        const attempt = { level: 'info', place: 'kubelet_node_status.go:75', fields: { node: node.name } } as const;
+        this.log.write({ ...attempt, message: 'Attempting to register node' }, 'register');
         await this.#client
           .create(nodes, undefined, { ...initialNode(node, this.#launch.settings.nodeLabels), status }, [])
           .catch((error: unknown) => {
             if (!isAlreadyExists(error)) throw error;
+            this.log.info('kubelet_node_status.go:124', 'Node was previously registered', { node: node.name });
             this.#nodeEvent('Normal', 'Starting', 'Starting kubelet.');
           });
         await this.plugins.start();
         await this.#updateStatus(true);
         await this.#renewLease();
-        this.#log('I', `kubelet_node_status.go:78] "Successfully registered node" node="${node.name}"`);
+        this.log.info('kubelet_node_status.go:78', 'Successfully registered node', { node: node.name });
         await run.statics.ensureMirrors();
         return;
       } catch (error) {
-        this.#log(
-          'E',
-          `kubelet_node_status.go:110] "Unable to register node with API server" err=${JSON.stringify((error as Error).message)} node="${node.name}"`,
-        );
+        this.log.error('kubelet_node_status.go:110', 'Unable to register node with API server', {
+          err: error,
+          node: node.name,
+        });
         await clock.sleep(1_000);
       }
     }
@@ -582,7 +592,10 @@ export class Kubelet implements Component {
     const [memory, disk] = (['MemoryPressure', 'DiskPressure'] as const).map(
       (type) => this.#run?.evictions.has(type) ?? false,
     );
+    if (!isUp) this.log.error('kubelet.go:2451', 'Skipping pod synchronization', { err: health.message });
     const readiness = health.ok && !this.#options.hasCniConfig() ? { ok: false, message: NO_CNI } : health;
+    if (readiness.message === NO_CNI)
+      this.log.error('kubelet.go:3011', 'Container runtime network not ready', { networkReady: NETWORK_NOT_READY });
     const { release, settings } = this.#launch;
     const volumesInUse = this.#attachables.inUse();
     return {

@@ -106,8 +106,8 @@ export type TransportFactory = (caller: Caller) => Transport;
 
 /** Nobody listens on the API server's port. */
 export class ConnectionRefusedError extends Error {
-  constructor() {
-    super('dial tcp: connect: connection refused');
+  constructor(message = 'dial tcp: connect: connection refused') {
+    super(message);
     this.name = 'ConnectionRefusedError';
   }
 }

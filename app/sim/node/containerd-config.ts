@@ -1,11 +1,22 @@
 import { parse, TomlError } from 'smol-toml';
 import { isRecord } from '../machinery/objects.ts';
 import type { SettingState } from '../settings/flag-table.ts';
+import type { LogEntry } from '../machinery/logging/formats.ts';
 
 export const CONTAINERD_CONFIG_FILE = '/etc/containerd/config.toml';
 const RUNTIME_PLUGIN = 'io.containerd.cri.v1.runtime';
 /** Up to version 2 of the file, this plug-in had all settings of the CRI. */
 const GRPC_PLUGIN = 'io.containerd.grpc.v1.cri';
+const MISPLACED_RUNTIMES: LogEntry = {
+  level: 'warning',
+  place: '',
+  message: 'Ignoring unknown key in TOML for plugin',
+  fields: {
+    error: 'strict mode: fields in the document are missing in the target struct',
+    key: 'containerd runtimes',
+    plugin: GRPC_PLUGIN,
+  },
+};
 const RUNC = 'io.containerd.runc.v2';
 
 /** By the path of a value. The first that matches decides, and one that none matches is not simulated. */
@@ -26,9 +37,9 @@ export interface ContainerdConfig {
   /** The `runtime_type` by handler; the empty name is the default. */
   readonly runtimes: ReadonlyMap<string, string>;
   /** It runs, but serves no CRI, and logs this. */
-  readonly criProblem?: string | undefined;
+  readonly criProblem?: LogEntry | undefined;
   /** What a real one logs about mistakes that it overlooks. */
-  readonly warnings: readonly string[];
+  readonly warnings: readonly LogEntry[];
   /** Paths of values that are not simulated. */
   readonly ignored: readonly string[];
 }
@@ -59,11 +70,7 @@ export function readContainerdConfig(text = ''): ContainerdConfig {
   return {
     runtimes: new Map([['', runtimes.get(defaultName) ?? RUNC], ...runtimes]),
     criProblem: criProblem(disabled, runtimes.has(defaultName) ? undefined : defaultName),
-    warnings: isMisplaced
-      ? [
-          `level=warning msg="Ignoring unknown key in TOML for plugin" error="strict mode: fields in the document are missing in the target struct" key="containerd runtimes" plugin=${GRPC_PLUGIN}`,
-        ]
-      : [],
+    warnings: isMisplaced ? [MISPLACED_RUNTIMES] : [],
     ignored: [...valuesIn(file)].filter((value) => !STATES.some(([pattern]) => pattern.test(value))),
   };
 }
@@ -92,12 +99,12 @@ function checkPluginNames(version: number, disabled: readonly string[], configur
   if (key) throw refuse(`invalid plugin key URI "${key}" expect io.containerd.x.vx`);
 }
 
-function criProblem(disabled: readonly string[], missingDefault: string | undefined): string | undefined {
+function criProblem(disabled: readonly string[], missingDefault: string | undefined): LogEntry | undefined {
   const off = disabled.find((name) => /^cri$|\.cri$|\.cri\./.test(name));
-  if (off) return `level=info msg="skip loading plugin" id=${off}`;
+  if (off) return { level: 'info', place: '', message: 'skip loading plugin', fields: { id: off } };
   if (missingDefault === undefined) return undefined;
   const error = `invalid plugin config: no corresponding runtime configured in \`containerd.runtimes\` for \`containerd\` \`default_runtime_name = "${missingDefault}"`;
-  return `level=warning msg="failed to load plugin" error=${JSON.stringify(error)} id=${RUNTIME_PLUGIN}`;
+  return { level: 'warning', place: '', message: 'failed to load plugin', fields: { error, id: RUNTIME_PLUGIN } };
 }
 
 /** `path.of.key=value` */

@@ -100,7 +100,7 @@ describe('a shell on a node', () => {
     expect((await on('worker-1', 'systemctl start kubelet && ps aux | grep -c "[k]ubelet --"')).text).toBe('1\n');
     expect(await ready('worker-1')).toBe('True');
     expect((await on('worker-1', 'journalctl -u kubelet --no-pager')).text).toMatch(
-      /Jan 01 00:00:\d\d worker-1 kubelet\[\d+\]: I0101 00:00:\d\d\.\d{6} +\d+ kubelet.go:2473\] "SyncLoop ADD" source="api" pods=\["default\/web"\]\n/,
+      /Jan 01 00:00:\d\d worker-1 kubelet\[\d+\]: I0101 00:00:\d\d\.\d{6} +\d+ kubelet_node_status.go:78\] "Successfully registered node" node="worker-1"\n/,
     );
     for (const [flag, count] of Object.entries({ '-n 0': 0, '-n1': 1, '--lines=2': 2 })) {
       const { text } = await on('worker-1', `systemctl status kubelet ${flag} | grep -c '^Jan 01'`);

@@ -1,4 +1,5 @@
 import { rfc3339, type Clock } from '../../base/clock/index.ts';
+import type { SavedJournal } from './saved-journal.ts';
 
 export class JournalLine {
   readonly at: number;
@@ -34,19 +35,33 @@ const MAX_LINES = 5_000;
 /** What the services of a machine say. models systemd-journald */
 export class Journal {
   readonly #clock: Clock;
-  readonly #lines: JournalLine[] = [];
+  readonly #saved: SavedJournal;
+  readonly #lines: JournalLine[];
+  /** A reopened cluster starts its services again. What they say at that moment, they have said before. */
+  readonly #reopenedAt: number | undefined;
+  #unsaved = 0;
   readonly #followers = new Set<(line: JournalLine) => void>();
 
-  constructor(clock: Clock) {
+  constructor(clock: Clock, saved: SavedJournal) {
     this.#clock = clock;
+    this.#saved = saved;
+    this.#lines = saved.read().map((line) => new JournalLine(...line));
+    this.#reopenedAt = this.#lines.length > 0 ? clock.now() : undefined;
   }
 
   /** @param text or what puts it together when somebody reads it */
   add(unit: string, source: string, text: string | (() => string)): void {
+    if (this.#clock.now() === this.#reopenedAt) return;
+    this.#unsaved++;
     const line = new JournalLine(this.#clock.now(), unit, source, text);
     this.#lines.push(line);
     if (this.#lines.length > MAX_LINES) this.#lines.splice(0, MAX_LINES / 10);
     for (const follower of this.#followers) follower(line);
+  }
+
+  save(): void {
+    if (this.#unsaved > 0) this.#saved.append(this.#lines.slice(-this.#unsaved));
+    this.#unsaved = 0;
   }
 
   of(unit: string | undefined): readonly JournalLine[] {

@@ -2,7 +2,7 @@ import { answersQuestion } from '../images/component-command.ts';
 import { startUp } from '../kubelet/configuration/start-up.ts';
 import { NotSimulatedError } from '../linux/processes/not-simulated.ts';
 import type { Program } from '../linux/processes/process.ts';
-import { klog } from '../machinery/klog.ts';
+import { logOf } from '../linux/processes/process-log.ts';
 import { installedPackage } from './packages/installed.ts';
 
 /** The kubelet's own program, as far as people call it by hand: systemd runs it. */
@@ -13,7 +13,6 @@ export const kubelet: Program = (process) => {
   const { problem } = process.argv.length > 1 ? startUp(process.argv, read) : {};
   if (!problem)
     throw new NotSimulatedError('tool', 'running the kubelet by hand', 'It is a service: systemctl status kubelet');
-  const line = `run.go:72] "command failed" err=${JSON.stringify(problem)}`;
-  process.error(`${klog(process.world.clock.now(), 'E', process.pid, line)}\n`);
+  logOf(process).error('run.go:72', 'command failed', { err: problem });
   return 1;
 };

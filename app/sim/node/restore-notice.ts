@@ -1,6 +1,7 @@
 import type { Disposable } from '../../base/lifecycle/index.ts';
 import { notSimulatedMessage } from '../../shared/not-simulated-message.ts';
 import type { Members } from '../etcd/members.ts';
+import type { Log } from '../machinery/logging/log.ts';
 
 const NOTICE = notSimulatedMessage({
   kind: 'field',
@@ -9,11 +10,11 @@ const NOTICE = notSimulatedMessage({
 });
 
 /** Writes a line for a kubelet's log whenever etcd begins to serve another database. */
-export function noteRestores(members: Members, log: (text: string) => void): Disposable {
+export function noteRestores(members: Members, log: Log): Disposable {
   let served = members.cluster;
   return members.onDidChange(() => {
     const { cluster = served } = members;
-    if (served !== undefined && cluster !== served) log(`orrery.go:1] ${NOTICE}`);
+    if (served !== undefined && cluster !== served) log.plain('warning', 'orrery.go:1', NOTICE);
     served = cluster;
   });
 }

@@ -1,4 +1,3 @@
-import { rfc3339Micro, type Clock } from '../../base/clock/index.ts';
 import { remembered } from '../../base/collections/index.ts';
 import type { NotSimulated } from '../../contracts/explain/not-simulated.ts';
 import type { Runtimes } from '../container-runtime/engine/runtimes.ts';
@@ -9,6 +8,7 @@ import {
   type ContainerdConfig,
 } from './containerd-config.ts';
 import type { Finding, ReadText } from './units.ts';
+import type { LogEntry } from '../machinery/logging/formats.ts';
 
 const PROGRAM_FOLDERS = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin'];
 
@@ -23,15 +23,17 @@ const configOf = remembered(4, (text): ContainerdConfig | string => {
 });
 
 /** What its file keeps containerd from: running at all, or serving the kubelet. */
-export function runtimeFinding(read: ReadText, clock: Clock): Finding | undefined {
+export function runtimeFinding(read: ReadText): Finding | undefined {
   const config = configOf(read(CONTAINERD_CONFIG_FILE) ?? '');
   if (typeof config === 'string') return { lastWords: config, format: (words) => `containerd: ${words}` };
-  if (!config.criProblem) return undefined;
-  return { complaints: [config.criProblem], format: (line) => `time="${rfc3339Micro(clock.now())}" ${line}` };
+  return config.criProblem && { complaints: [config.criProblem] };
 }
 
 /** containerd has started, and reads its file. @returns what it overlooks, and what is not simulated */
-export function configureRuntime(runtimes: Runtimes, read: ReadText): { warnings: string[]; ignored: NotSimulated[] } {
+export function configureRuntime(
+  runtimes: Runtimes,
+  read: ReadText,
+): { warnings: LogEntry[]; ignored: NotSimulated[] } {
   const config = configOf(read(CONTAINERD_CONFIG_FILE) ?? '');
   if (typeof config === 'string') return { warnings: [], ignored: [] };
   runtimes.use(config.runtimes, (program) =>

@@ -1,5 +1,5 @@
 import type { Clock } from '../../base/clock/index.ts';
-import { klog } from '../machinery/klog.ts';
+import { klog } from '../machinery/logging/formats.ts';
 import { openHealthPorts } from '../images/health-ports.ts';
 import type { Process } from '../linux/processes/process.ts';
 import type { Journal } from './journal.ts';
@@ -106,7 +106,8 @@ export class Services {
         `${unit.name}.service: Failed at step EXEC spawning ${program}: No such file or directory`,
       );
     const finding = unit.prepare?.(argv);
-    state.error = finding?.complaints?.[0];
+    const [complaint] = finding?.complaints ?? [];
+    state.error = complaint && unit.log?.format(complaint);
     if (!finding) {
       state.failure = undefined;
       if (unit.argv.length > 0) state.restarts = 0;
@@ -188,6 +189,11 @@ export class Services {
     state.startedWith = unit.inputs?.(argv);
     state.ports = [openHealthPorts(state.process, unit.name, unit.ports ?? []), unit.listen?.(state.process)];
     this.#say(state, `Started ${unit.name}.service - ${unit.description}.`);
+    unit.log?.connect({
+      clock: this.#options.clock,
+      pid: () => state.process?.pid,
+      write: (line) => this.log(unit.name, line),
+    });
   }
 
   #down(state: UnitState): void {
@@ -214,7 +220,11 @@ export class Services {
       journal.add(
         `${name}.service`,
         `${name}[${pid}]`,
-        format?.(words) ?? klog(clock.now(), 'E', pid, `run.go:72] "command failed" err=${JSON.stringify(words)}`),
+        format?.(words) ??
+          klog(
+            { level: 'error', place: 'run.go:72', message: 'command failed', fields: { err: words } },
+            { at: clock.now(), pid },
+          ),
       );
     this.#reportFailure(state, exitCode);
     state.since = clock.now();
@@ -240,8 +250,7 @@ export class Services {
 
   #complain(state: UnitState, finding: Finding): void {
     const { clock } = this.#options;
-    for (const text of finding.complaints ?? [])
-      this.log(state.unit.name, finding.format?.(text) ?? klog(clock.now(), 'E', this.pidOf(state.unit.name), text));
+    for (const complaint of finding.complaints ?? []) state.unit.log?.write(complaint, complaint.message);
     state.timer = clock.schedule(COMPLAINT_MS, () => this.#complain(state, finding));
   }
 }

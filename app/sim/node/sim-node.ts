@@ -12,6 +12,7 @@ import { iptablesTools } from './iptables/iptables.ts';
 import { HostMachine } from './host-machine.ts';
 import type { Finding, Unit, UnitState } from './units.ts';
 import { Journal } from './journal.ts';
+import { SavedJournal } from './saved-journal.ts';
 import { KUBEADM_FLAGS, KUBELET_ARGV, nodeImage } from './node-image.ts';
 import type { Program } from '../linux/processes/process.ts';
 import { PidNamespace } from '../linux/processes/pid-namespace.ts';
@@ -32,7 +33,7 @@ import { MANIFESTS } from '../kubelet/static-pods/static-pods.ts';
 import { controlPlaneManifests, etcdManifest, type EtcdMachine } from '../kubelet/static-pods/control-plane.ts';
 import type { Component } from '../machinery/component.ts';
 import { API_LOAD_BALANCER, type ApiAccess } from '../machinery/network/api-endpoint.ts';
-import { klog } from '../machinery/klog.ts';
+import type { Log } from '../machinery/logging/log.ts';
 import type { TraceRecorder } from '../machinery/recorder.ts';
 import type { TransportFactory } from '../machinery/transport.ts';
 import type { SimulatedNetwork } from '../network/simulated-network.ts';
@@ -158,7 +159,7 @@ export class SimNode {
     for (const [name, text] of Object.entries(manifestTexts(config, options.etcdMachines)))
       volumes.host.file(`${MANIFESTS}/${name}.yaml`, text, { mode: 0o600 });
     recordInitialPackages(FileSystem.over(volumes.host, false));
-    const journal = new Journal(clock);
+    const journal = new Journal(clock, new SavedJournal(records));
     const appArmor = new AppArmor(FileSystem.over(volumes.host, false), (source) => new BoundedRegExp(source));
     const security = new NodeSecurity(appArmor, (text) => journal.add('kernel', 'kernel', text));
     const machine = {
@@ -242,10 +243,6 @@ export class SimNode {
       transport,
       clock,
       ids,
-      log: (level, text) => {
-        const [now, pid] = [clock.now(), this.machine.services.pidOf('kubelet')];
-        this.machine.services.log('kubelet', () => klog(now, level, pid, text));
-      },
       runtime: this.engine,
       volumes,
       pullRecords: { read: () => records.get(PULL_LOGINS) ?? {}, write: (logins) => records.put(PULL_LOGINS, logins) },
@@ -257,7 +254,7 @@ export class SimNode {
       'https://containerd.io',
       ['/usr/bin/containerd'],
       this.engine,
-      { prepare: () => runtimeFinding(this.#readFile, clock) },
+      { prepare: () => runtimeFinding(this.#readFile) },
     );
     this.#life.add(this.engine.onDidChange((running) => running && this.#configureRuntime()));
     const user = { name: `system:node:${config.name}`, groups: ['system:nodes', 'system:authenticated'] };
@@ -277,11 +274,7 @@ export class SimNode {
         prepare: (argv) => this.#findingOf(argv, options.api),
       },
     );
-    this.#life.add(
-      noteRestores(options.etcdMembers, (text) => {
-        if (this.kubelet.running) this.machine.services.log('kubelet', klog(clock.now(), 'W', 0, text));
-      }),
-    );
+    this.#life.add(noteRestores(options.etcdMembers, this.kubelet.log));
     this.kubeProxy = new KubeProxy({ node: config.name, transport, clock, rules, hosted: options.kubeProxyInPod });
   }
 
@@ -312,27 +305,30 @@ export class SimNode {
     const { services, files } = this.machine;
     const argv = this.#kubeletUnit && services.admit(this.#kubeletUnit);
     if (!argv) return undefined;
-    const { settings, access, warning, kubeconfig, ignored = [] } = startUp(argv, this.#readFile);
+    const { settings, access, strictError, verbosity = 0, kubeconfig, ignored = [] } = startUp(argv, this.#readFile);
     const certificates = [kubeconfig, `${KUBELET_PKI}/kubelet.crt`];
     const expiries = ignoredExpiries(certificates, this.#readFile, this.#options.clock.now());
-    if (warning) services.log('kubelet', klog(this.#options.clock.now(), 'W', 0, `codec.go:62] ${warning}`));
+    const { log } = this.kubelet;
+    log.holdUntilConnected();
+    log.verbosity = verbosity;
+    if (strictError) log.warning('codec.go:62', 'Lenient decoding of KubeletConfiguration', { err: strictError });
     const notices = expiries.map((what): NotSimulated => ({ kind: 'field', what, remedy: 'It has no effect.' }));
-    this.#reportIgnored(this.kubelet, 'kubelet', [...ignored, ...notices]);
+    this.#reportIgnored(this.kubelet, [...ignored, ...notices]);
     return settings && { settings, access, release: installedPackage(files, 'kubelet').release };
   }
 
   #configureRuntime(): void {
     const { warnings, ignored } = configureRuntime(this.engine.runtimes, this.#readFile);
-    for (const warning of warnings) this.machine.services.log('containerd', warning);
-    this.#reportIgnored(this.engine, 'containerd', ignored);
+    this.engine.log.starting(warnings);
+    this.#reportIgnored(this.engine, ignored);
   }
 
-  #reportIgnored({ id }: Component, unit: string, ignored: readonly NotSimulated[]): void {
-    const { controls, clock } = this.#options;
+  #reportIgnored({ id, log }: Pick<Kubelet, 'id' | 'log'>, ignored: readonly NotSimulated[]): void {
+    const { controls } = this.#options;
     controls?.notSimulated.forgetSettings(id);
     for (const notice of ignored) {
       controls?.notSimulated.reportSetting(id, notice);
-      this.machine.services.log(unit, klog(clock.now(), 'W', 0, `orrery.go:1] ${notSimulatedMessage(notice)}`));
+      log.plain('warning', 'orrery.go:1', notSimulatedMessage(notice));
     }
   }
 
@@ -386,7 +382,7 @@ export class SimNode {
     description: string,
     documentation: string,
     argv: readonly string[],
-    component: Component,
+    component: Component & { readonly log: Log },
     more: Pick<Unit, 'ports' | 'listen' | 'prepare'> = {},
   ): void {
     this.machine.services.add({
@@ -395,6 +391,7 @@ export class SimNode {
       documentation,
       argv,
       ...more,
+      log: component.log,
       inputs: (command) => unitInputs(this.machine, name, command),
       get running() {
         return component.running;
@@ -435,6 +432,7 @@ export class SimNode {
 
   save(all: boolean): void {
     this.engine.save(all);
+    this.machine.journal.save();
     const { records } = this.#options;
     const units = this.engine.running ? [] : [this.unitOf(this.engine), this.#kubeletUnit];
     const names = units.flatMap((state) => (state?.error === undefined ? [] : state.unit.name));

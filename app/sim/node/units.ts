@@ -1,6 +1,8 @@
 import type { HealthPort } from '../images/health-ports.ts';
 import type { Process } from '../linux/processes/process.ts';
 import type { UnitInputs } from './unit-inputs.ts';
+import type { LogEntry } from '../machinery/logging/formats.ts';
+import type { Log } from '../machinery/logging/log.ts';
 
 /** A part of the machine that systemd looks after. */
 export interface Unit {
@@ -18,6 +20,8 @@ export interface Unit {
   /** What its program finds when it starts, besides what {@link start} does. Undefined: all is well. */
   prepare?(argv: readonly string[]): Finding | undefined;
   inputs?(argv: readonly string[]): UnitInputs;
+  /** It goes to the journal while the unit has a process. */
+  readonly log?: Log;
   start(): void;
   stop(): void;
 }
@@ -30,8 +34,8 @@ export interface Finding {
   /** It ends at once, with these last words. */
   readonly lastWords?: string;
   /** It runs, and can do nothing but say this every few seconds. */
-  readonly complaints?: readonly string[];
-  /** Makes a line of its log. Absent: as klog does. */
+  readonly complaints?: readonly LogEntry[];
+  /** Makes the line of its last words. Absent: as klog does. */
   readonly format?: (text: string) => string;
 }
 

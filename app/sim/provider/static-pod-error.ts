@@ -1,15 +1,15 @@
 import type { SimCluster } from '../assembly/sim-cluster.ts';
 
 const LOGS = '/var/log/containers';
-/** The part of a line that says why a component ended. */
+/** The part of a line that says why a component ended. A failure that it survived is no such reason. */
 const REASONS = [
-  /"command failed" err=(".*")$/,
-  /Err: connection error: desc = (".*")$/,
-  /"error":("(?:[^"\\]|\\.)*")/,
-  /"level":"panic".*"msg":("(?:[^"\\]|\\.)*")/,
-  /^Error: (.*)/,
-  /^F\d{4} .*?\] (.*)/,
-  /^((?:flag|invalid) .*)/,
+  /"command failed" err=(".*")$/m,
+  /Err: connection error: desc = (".*")\nF\d{4} /m,
+  /^(?!.*"remote-peer-id").*"error":("(?:[^"\\]|\\.)*")/m,
+  /"level":"panic".*"msg":("(?:[^"\\]|\\.)*")/m,
+  /^Error: (.*)/m,
+  /^F\d{4} .*?\] (.*)/m,
+  /^((?:flag|invalid) .*)/m,
 ];
 /** An API server that gives up on etcd says why in the line before its last. */
 const LINES = 2;
@@ -24,7 +24,7 @@ export function staticPodError(sim: SimCluster, name: string, node = 'control-pl
     .map((file) => files.readText(`${LOGS}/${file}`).trimEnd().split('\n').slice(-LINES));
   // Each line starts with its time, its stream and a mark.
   const newest = logs.toSorted((one, other) => (one.at(-1)! < other.at(-1)! ? -1 : 1)).at(-1) ?? [];
-  const lines = newest.map((line) => line.split(' ').slice(3).join(' '));
-  const reason = REASONS.flatMap((pattern) => lines.flatMap((line) => pattern.exec(line)?.[1] ?? []))[0];
+  const text = newest.map((line) => line.split(' ').slice(3).join(' ')).join('\n');
+  const reason = REASONS.flatMap((pattern) => pattern.exec(text)?.[1] ?? [])[0];
   return reason?.replace(/^"(.*)"$/, (_, quoted: string) => quoted.replaceAll(/\\(["\\])/g, '$1'));
 }

@@ -8,7 +8,7 @@ import { Informer } from '../client/informer.ts';
 import { Leadership } from '../client/leadership.ts';
 import { nodes, pods } from '../client/resource-types.ts';
 import type { Component, Inspection } from '../machinery/component.ts';
-import { deepEqual } from '../machinery/objects.ts';
+import { deepEqual, keyOf } from '../machinery/objects.ts';
 import type { TraceRecorder } from '../machinery/recorder.ts';
 import { isNotFound } from '../machinery/status.ts';
 import type { TransportFactory } from '../machinery/transport.ts';
@@ -22,6 +22,7 @@ import { profileOf, type ProfileSettings } from './profiles/profile.ts';
 import { SchedulingQueue, type QueuedPod } from './queue/scheduling-queue.ts';
 import { USUAL_SETTINGS, type SchedulerSettings } from './settings.ts';
 import { INITIAL_RELEASE } from '../../contracts/kubernetes.ts';
+import { Log } from '../machinery/logging/log.ts';
 
 const NAME = 'default-scheduler';
 const KEPT_DECISIONS = 20;
@@ -66,6 +67,7 @@ interface Run {
  */
 export class Scheduler implements Component {
   readonly id: PartId;
+  readonly log = new Log();
   readonly #onDidChange = new Emitter<boolean>();
   readonly onDidChange = this.#onDidChange.event;
   readonly #options: SchedulerOptions;
@@ -84,6 +86,7 @@ export class Scheduler implements Component {
         user: { name: 'system:kube-scheduler', groups: ['system:authenticated'] },
         userAgent: `kube-scheduler/${INITIAL_RELEASE}`,
       }),
+      this.log,
     ));
     this.#leadership = new Leadership(
       ids && { client, clock, ids, random, host, component: NAME, identity },
@@ -159,6 +162,7 @@ export class Scheduler implements Component {
     nodeInformer.start();
     // Nodes and volumes first: a Pod must not be judged against a half-known cluster.
     nodeInformer.whenSynced(() => void whenSynced.then(() => podInformer.start()));
+    podInformer.whenSynced(() => this.log.info('shared_informer.go:377', 'Caches are synced'));
     podInformer.whenSynced(() => void this.#work(run));
     return run;
   }
@@ -305,6 +309,8 @@ export class Scheduler implements Component {
     const decision = schedulePod(state, framework, run.rotation);
     const seq = this.#remember(decision, cause);
     if (decision.chosen === undefined) {
+      const fields = { pod: decision.pod, err: decision.message };
+      this.log.v(2)?.info('schedule_one.go:1138', 'Unable to schedule pod; no fit; waiting', fields);
       queue.giveBack(entry, { refusedBy: decision.refusedBy, failed: false });
       return this.#refused(pod, decision, [seq], run);
     }
@@ -381,6 +387,7 @@ export class Scheduler implements Component {
             throw new Error(`running PreBind plugin ${JSON.stringify(plugin.name)}: ${(error as Error).message}`);
           });
       await at.bind[0]!.bind!(state, node, cause);
+      this.log.v(2)?.info('schedule_one.go:352', 'Successfully bound pod to node', { pod: keyOf(pod), node: nodeName });
       const { namespace, name } = pod.metadata;
       record(pod, 'Normal', 'Scheduled', 'Binding', `Successfully assigned ${namespace}/${name} to ${nodeName}`, cause);
     } catch (error) {
@@ -388,7 +395,9 @@ export class Scheduler implements Component {
       for (const plugin of at.reserve) plugin.unreserve?.(state);
       cluster.cache.removePod(pod);
       queue.giveBack(entry, { refusedBy: [], failed: true });
-      if (!isNotFound(error)) await this.#report(pod, record, 'SchedulerError', (error as Error).message, '', cause);
+      if (isNotFound(error)) return;
+      this.log.error('schedule_one.go:1140', 'Error scheduling pod; retrying', { err: error, pod: keyOf(pod) });
+      await this.#report(pod, record, 'SchedulerError', (error as Error).message, '', cause);
     }
   }
 

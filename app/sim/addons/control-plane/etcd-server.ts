@@ -8,11 +8,12 @@ import { NotSimulatedError } from '../../linux/processes/not-simulated.ts';
 import { openClientPorts } from './etcd-client-ports.ts';
 import { readEtcdSettings, type EtcdSettings } from './etcd-settings.ts';
 import type { EtcdPlaces } from './etcdctl/call.ts';
-import { jsonLog } from './json-log.ts';
+import { etcdLogOf } from '../../linux/processes/process-log.ts';
 import { memberId } from './member-id.ts';
 import { partProgram, passingOver } from './part.ts';
 import { adoptRestoredMembers } from './restored-members.ts';
 import { readSnapshot, snapshotBytes, sumIn } from './snapshot-file.ts';
+import { logMember } from './logging/etcd-member.ts';
 
 const DATABASE = 'member/snap/db';
 /** For other members, who must show a certificate, and for metrics. */
@@ -81,8 +82,10 @@ export function etcdProgram(
       ended.add(member.id);
       process.end(removed(process));
     });
+    const logging = logMember(process, places, pod.node, settings);
     const ending = await partProgram(() => member, ended, PORTS)(process, pod);
     membership.dispose();
+    logging.dispose();
     ports.dispose();
     const written = snapshotBytes(etcd.contentOf(pod.node), members.clusterOf(pod.node).split('#')[0]);
     files.write(file, written);
@@ -119,10 +122,10 @@ function resume(process: Process, settings: EtcdSettings, etcd: Etcd, node: stri
 }
 
 function removed(process: Process): number {
-  jsonLog(process, 'warn', 'etcdserver/server.go:1133', 'server error', {
+  etcdLogOf(process).warning('etcdserver/server.go:1133', 'server error', {
     error: 'the member has been permanently removed from the cluster',
   });
-  jsonLog(process, 'warn', 'etcdserver/server.go:1134', 'data-dir used by this member must be removed');
+  etcdLogOf(process).warning('etcdserver/server.go:1134', 'data-dir used by this member must be removed');
   return 0;
 }
 
@@ -136,9 +139,14 @@ function mount(
 ): number | undefined {
   const { members } = etcd;
   if (!directory) {
-    jsonLog(process, 'panic', 'etcdserver/storage.go:80', 'failed to open database', {
-      path: `${settings.dataDirectory}/${DATABASE}`,
-      error: 'invalid database',
+    etcdLogOf(process).write({
+      level: 'panic',
+      place: 'etcdserver/storage.go:80',
+      message: 'failed to open database',
+      fields: {
+        path: `${settings.dataDirectory}/${DATABASE}`,
+        error: 'invalid database',
+      },
     });
     return 2;
   }
@@ -151,17 +159,21 @@ function mount(
   const hasLostItsData = members.clusterOf(node) === members.cluster;
   if (directory !== NOTHING || (hasLostItsData && settings.isJoining)) {
     // Ids come from names and addresses: the others take it for the member that it was, and it lacks what that one had.
-    jsonLog(
-      process,
-      'panic',
-      'etcdserver/zap_raft.go:101',
-      `tocommit(${etcd.revision}) is out of range [lastIndex(${directory.content.revision})]. Was the raft log corrupted, truncated, or lost?`,
-    );
+    etcdLogOf(process).write({
+      level: 'panic',
+      place: 'etcdserver/zap_raft.go:101',
+      message: `tocommit(${etcd.revision}) is out of range [lastIndex(${directory.content.revision})]. Was the raft log corrupted, truncated, or lost?`,
+    });
     return 2;
   }
   if (hasLostItsData) {
-    jsonLog(process, 'fatal', 'etcdmain/etcd.go:204', 'discovery failed', {
-      error: `member ${memberId(node)} has already been bootstrapped`,
+    etcdLogOf(process).write({
+      level: 'fatal',
+      place: 'etcdmain/etcd.go:204',
+      message: 'discovery failed',
+      fields: {
+        error: `member ${memberId(node)} has already been bootstrapped`,
+      },
     });
     return 1;
   }

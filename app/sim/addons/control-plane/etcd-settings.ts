@@ -7,7 +7,7 @@ import { ETCD_FLAGS } from '../../settings/flags/etcd.ts';
 import { CIPHER_SUITES, tlsLimits, type TlsLimits } from '../../settings/tls-settings.ts';
 import { resolvePath } from '../../userland/tools/input.ts';
 import type { EtcdListener, EtcdTls } from './etcd-listeners.ts';
-import { jsonLog } from './json-log.ts';
+import { etcdLogOf } from '../../linux/processes/process-log.ts';
 import { passingOver, reportExpiries } from './part.ts';
 import { readFile } from './read-file.ts';
 
@@ -31,10 +31,15 @@ export function readEtcdSettings(process: Process, node: string): EtcdSettings |
     return settingsOf(process, node);
   } catch (error) {
     if (error instanceof StartUpError)
-      jsonLog(process, 'fatal', 'etcdmain/etcd.go:204', 'discovery failed', { error: error.message });
+      etcdLogOf(process).write({
+        level: 'fatal',
+        place: 'etcdmain/etcd.go:204',
+        message: 'discovery failed',
+        fields: { error: error.message },
+      });
     else if (!(error instanceof FlagError)) throw error;
     else if (/^(flag|invalid) /.test(error.message)) process.error(`${error.message}\n`);
-    else jsonLog(process, 'warn', 'etcdmain/etcd.go:75', 'failed to verify flags', { error: error.message });
+    else etcdLogOf(process).warning('etcdmain/etcd.go:75', 'failed to verify flags', { error: error.message });
     return undefined;
   }
 }

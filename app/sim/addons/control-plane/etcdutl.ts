@@ -4,7 +4,7 @@ import type { Process } from '../../linux/processes/process.ts';
 import { StoredBytes } from '../../durability/image.ts';
 import type { StoreContent } from '../../etcd/memory-store.ts';
 import { table } from './etcdctl/print.ts';
-import { jsonLog } from './json-log.ts';
+import { etcdLogOf } from '../../linux/processes/process-log.ts';
 import { memberId } from './member-id.ts';
 import { bootstrapProblem, FIRST_WAL, initialClusterOf, peersIn } from './restored-members.ts';
 import { readSnapshot, snapshotBytes } from './snapshot-file.ts';
@@ -85,7 +85,7 @@ function restore(call: Call): number {
     'data-dir': folder,
     'snap-dir': `${folder}/member/snap`,
   };
-  jsonLog(process, 'info', 'snapshot/v3_snapshot.go:305', 'restoring snapshot', places);
+  etcdLogOf(process).info('snapshot/v3_snapshot.go:305', 'restoring snapshot', places);
   const found = read(call);
   if (!found) return 1;
   const { revision, items } = found.content;
@@ -93,16 +93,16 @@ function restore(call: Call): number {
   files.makeDirectories(`${folder}/member/snap`);
   files.write(`${folder}/${FIRST_WAL}`, initialClusterOf(flags));
   files.write(`${folder}/member/snap/db`, snapshotBytes({ revision: revision + bump, items }));
-  jsonLog(process, 'info', 'membership/store.go:138', 'Trimming membership information from the backend...');
+  etcdLogOf(process).info('membership/store.go:138', 'Trimming membership information from the backend...');
   for (const [name, urls] of peersIn(initialClusterOf(flags)))
-    jsonLog(process, 'info', 'membership/cluster.go:424', 'added member', {
+    etcdLogOf(process).info('membership/cluster.go:424', 'added member', {
       'cluster-id': 'cdf818194e3a8c32',
       'local-member-id': '0',
       'added-peer-id': name === 'default' ? '8e9e05c52164694d' : memberId(name),
       'added-peer-peer-urls': urls,
       'added-peer-is-learner': false,
     });
-  jsonLog(process, 'info', 'snapshot/v3_snapshot.go:333', 'restored snapshot', places);
+  etcdLogOf(process).info('snapshot/v3_snapshot.go:333', 'restored snapshot', places);
   return 0;
 }
 

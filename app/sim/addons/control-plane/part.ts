@@ -3,8 +3,9 @@ import { openHealthPorts, type HealthPort } from '../../images/health-ports.ts';
 import type { Component } from '../../machinery/component.ts';
 import type { Process } from '../../linux/processes/process.ts';
 import { ignoredExpiries } from '../../settings/expired-certificates.ts';
-import { klog } from '../klog.ts';
+import { logOf } from '../../linux/processes/process-log.ts';
 import { isSecondInstance } from '../../linux/processes/instances.ts';
+import { exitOnSigterm } from './logging/start-and-exit.ts';
 
 /**
  * A part of the control plane in its container: it runs as long as the container does. Taking its manifest away stops it,
@@ -25,7 +26,7 @@ export function partProgram(
       part.forgetIdentity?.();
       part.start();
     }
-    process.onSignal('SIGTERM', () => process.end(0));
+    exitOnSigterm(process, part.id.split('/')[0]!);
     const open = openHealthPorts(process, process.argv[0]!.split('/').pop()!, ports);
     await process.exited;
     open.dispose();
@@ -43,7 +44,7 @@ export function passingOver(process: Process): (what: string) => void {
     const notice = { kind, what: `the ${process.argv[0]} setting ${what}`, ...(pod ? { pod } : {}) } as const;
     if (!isSecondInstance(process))
       machine.controls?.notSimulated.reportSetting(`Pod ${pod?.namespace}/${pod?.name}`, notice);
-    klog(process)('W', 'orrery.go:1', `"Not simulated, and so without effect" setting=${JSON.stringify(what)}`);
+    logOf(process).warning('orrery.go:1', 'Not simulated, and so without effect', { setting: what });
   };
 }
 

@@ -94,7 +94,7 @@ class Attacher {
         cause,
         'status',
       );
-      log('I', 'csi_handler.go:275', `"Attached" VolumeAttachment="${name}"`);
+      log.info('csi_handler.go:275', 'Attached', { VolumeAttachment: name });
     } catch (error) {
       await this.#complain(name, 'attachError', error, cause);
     }
@@ -118,7 +118,7 @@ class Attacher {
         { metadata: { finalizers: finalizers.filter((other) => other !== FINALIZER) } },
         cause,
       );
-      log('I', 'csi_handler.go:594', `"Detached" VolumeAttachment="${name}"`);
+      log.info('csi_handler.go:594', 'Detached', { VolumeAttachment: name });
     } catch (error) {
       if (!isNotFound(error)) await this.#complain(name, 'detachError', error, cause);
     }

@@ -11,7 +11,7 @@ import {
   type Topology,
   type VolumeRequest,
 } from '../../machinery/storage/csi.ts';
-import { klog } from '../klog.ts';
+import { logOf } from '../../linux/processes/process-log.ts';
 import { DRIVER, ZONE_LABEL } from './names.ts';
 import type { PodSockets } from './pod-sockets.ts';
 
@@ -42,13 +42,13 @@ const CODES: Readonly<Record<string, RpcCode>> = {
 /** `disk-csi-driver` in its container: translates what Kubernetes asks into orders at the provider. */
 export function diskDriverProgram(sockets: PodSockets, doors: DriverDoors): HostedProgram {
   return async (process, pod) => {
-    const log = klog(process);
-    log('I', 'driver.go:83', `"Driver Information" Driver="${DRIVER}" Version="1.0"`);
+    const log = logOf(process);
+    log.info('driver.go:83', 'Driver Information', { Driver: DRIVER, Version: '1.0' });
     const listening = sockets.listen(pod, {
       controller: controllerService(process, doors),
       node: nodeService(process, pod.node, doors),
     });
-    log('I', 'driver.go:152', '"Listening for connections" address="/csi/csi.sock"');
+    log.info('driver.go:152', 'Listening for connections', { address: '/csi/csi.sock' });
     process.onSignal('SIGTERM', () => process.end(0));
     try {
       await process.exited;
@@ -60,15 +60,15 @@ export function diskDriverProgram(sockets: PodSockets, doors: DriverDoors): Host
 }
 
 function controllerService(process: Process, { disks, zoneOf }: DriverDoors): ControllerService {
-  const log = klog(process);
+  const log = logOf(process);
   const { clock } = process.world;
   const refuse = (code: RpcCode, message: string): never => {
-    log('E', 'driver.go:119', `"GRPC error" err=${JSON.stringify(message)}`);
+    log.error('driver.go:119', 'GRPC error', { err: message });
     throw new RpcError(code, message);
   };
   /** The provider takes its time, and may refuse. */
   const order = async <T>(ms: number, call: string, subject: string, work: () => T): Promise<T> => {
-    log('I', 'controller.go:112', `"${call}: called" volume="${subject}"`);
+    log.info('controller.go:112', `${call}: called`, { volume: subject });
     await clock.sleep(ms);
     try {
       return work();
@@ -122,7 +122,7 @@ function zoneFor({ topology, source }: VolumeRequest, disks: CloudDisks, zoneOf:
 }
 
 function nodeService(process: Process, node: string, { disks, zoneOf, format }: DriverDoors): NodeService {
-  const log = klog(process);
+  const log = logOf(process);
   /** The disk, if it is in this machine. */
   const device = (id: string): Disk => {
     const disk = disks.get(id);
@@ -139,16 +139,16 @@ function nodeService(process: Process, node: string, { disks, zoneOf, format }: 
       return { nodeId: node, maxVolumes: SLOTS, topology };
     },
     stageVolume: async (id) => {
-      log(
-        'I',
-        'node.go:248',
-        `"NodeStageVolume: staging volume" volumeID="${id}" target="/var/lib/kubelet/plugins/kubernetes.io/csi/${DRIVER}/${id}/globalmount" fstype="ext4"`,
-      );
+      log.info('node.go:248', 'NodeStageVolume: staging volume', {
+        volumeID: id,
+        target: `/var/lib/kubelet/plugins/kubernetes.io/csi/${DRIVER}/${id}/globalmount`,
+        fstype: 'ext4',
+      });
       format(id, device(id).bytes);
     },
-    unstageVolume: async (id) => log('I', 'node.go:317', `"NodeUnstageVolume: unmounting" volumeID="${id}"`),
+    unstageVolume: async (id) => log.info('node.go:317', 'NodeUnstageVolume: unmounting', { volumeID: id }),
     expandVolume: async (id) => {
-      log('I', 'node.go:374', `"NodeExpandVolume: called" volumeID="${id}"`);
+      log.info('node.go:374', 'NodeExpandVolume: called', { volumeID: id });
       format(id, device(id).bytes);
     },
   };

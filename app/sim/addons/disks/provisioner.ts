@@ -17,7 +17,7 @@ import { volumeSnapshotContents, volumeSnapshots } from './snapshot-types.ts';
 
 /** `csi-provisioner`: volumes for claims, and their end. models kubernetes-csi/external-provisioner */
 export function runProvisioner({ driver: { controller }, client, clock, pod, life, log }: SidecarContext): void {
-  log('I', 'csi-provisioner.go:230', `"Detected CSI driver" driver="${DRIVER}"`);
+  log.info('csi-provisioner.go:230', 'Detected CSI driver', { driver: DRIVER });
   const backend: StorageBackend = {
     provisioner: DRIVER,
     supportsBlock: true,

@@ -8,8 +8,8 @@ export function runRegistrar(
   register: (node: string, plugin: StoragePlugin) => Disposable | undefined,
 ): (context: SidecarContext) => void {
   return ({ driver, pod, life, log }) => {
-    log('I', 'main.go:164', `"CSI driver name" name="${DRIVER}"`);
-    log('I', 'node_register.go:56', `"Starting Registration Server" socketPath="/registration/${DRIVER}-reg.sock"`);
+    log.info('main.go:164', 'CSI driver name', { name: DRIVER });
+    log.info('node_register.go:56', 'Starting Registration Server', { socketPath: `/registration/${DRIVER}-reg.sock` });
     const socket = register(pod.node, { name: DRIVER, node: driver.node });
     if (socket) life.add(socket);
   };

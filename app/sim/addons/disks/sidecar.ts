@@ -3,9 +3,10 @@ import { DisposableStore } from '../../../base/lifecycle/index.ts';
 import type { ApiClient } from '../../client/api-client.ts';
 import type { HostedProgram, HostPod } from '../../linux/processes/hosted.ts';
 import type { TransportFactory } from '../../machinery/transport.ts';
-import { klog } from '../klog.ts';
+import { logOf } from '../../linux/processes/process-log.ts';
 import { serviceAccountClient } from '../service-account.ts';
 import type { DriverServices, PodSockets } from './pod-sockets.ts';
+import type { Log } from '../../machinery/logging/log.ts';
 
 /** What a sidecar works with. */
 export interface SidecarContext {
@@ -15,7 +16,7 @@ export interface SidecarContext {
   readonly pod: HostPod;
   /** What ends with the container. */
   readonly life: DisposableStore;
-  readonly log: ReturnType<typeof klog>;
+  readonly log: Log;
 }
 
 /** How often it is said that the driver does not answer yet. models csi-lib-utils/connection */
@@ -37,8 +38,8 @@ export function sidecar(
 ): HostedProgram {
   return async (process, pod) => {
     const { clock } = process.world;
-    const log = klog(process);
-    log('I', 'main.go:138', `"Version" version="${version}"`);
+    const log = logOf(process);
+    log.info('main.go:138', 'Version', { version });
     process.onSignal('SIGTERM', () => process.end(0));
     const life = new DisposableStore();
     try {
@@ -49,14 +50,14 @@ export function sidecar(
           new Promise<void>((resolve) => life.add(sockets.onDidChange(pod, resolve))),
         ]);
         if (!sockets.at(pod) && !process.ended)
-          log('W', 'connection.go:234', 'Still connecting to unix:///csi/csi.sock');
+          log.plain('warning', 'connection.go:234', 'Still connecting to unix:///csi/csi.sock');
       }
       const driver = sockets.at(pod);
       if (!driver || process.ended) return 0;
       life.add(
         sockets.onDidChange(pod, () => {
           if (sockets.at(pod) === driver) return;
-          log('E', 'connection.go:142', '"Lost connection to CSI driver, exiting" address="unix:///csi/csi.sock"');
+          log.error('connection.go:142', 'Lost connection to CSI driver, exiting', { address: 'unix:///csi/csi.sock' });
           process.end(1);
         }),
       );

@@ -13,7 +13,7 @@ import { isReservedFor } from '../../machinery/storage/persistent-volumes.ts';
 import { Quantity } from '../../machinery/quantity.ts';
 import { isAlreadyExists, isNotFound } from '../../machinery/status.ts';
 import type { TransportFactory } from '../../machinery/transport.ts';
-import { klog } from '../klog.ts';
+import { logOf } from '../../linux/processes/process-log.ts';
 import { serviceAccountClient } from '../service-account.ts';
 import {
   BEING_DELETED,
@@ -37,7 +37,7 @@ type Content = Stored<VolumeSnapshotContent>;
 /** `snapshot-controller` in its container: one for all drivers of a cluster. */
 export function snapshotControllerProgram(transport: TransportFactory, account: string): HostedProgram {
   return async (process, pod) => {
-    klog(process)('I', 'snapshot_controller_base.go:255', 'Starting snapshot controller');
+    logOf(process).plain('info', 'snapshot_controller_base.go:255', 'Starting snapshot controller');
     process.onSignal('SIGTERM', () => process.end(0));
     const life = new DisposableStore();
     new SnapshotController(

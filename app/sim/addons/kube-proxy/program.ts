@@ -13,11 +13,11 @@ import { CommandFlags } from '../../settings/command-flags.ts';
 import { KUBE_PROXY_FLAGS } from '../../settings/flags/kube-proxy.ts';
 import type { AddonDoors } from '../addon.ts';
 import { passingOver } from '../control-plane/part.ts';
-import { klog } from '../klog.ts';
+import { logOf } from '../../linux/processes/process-log.ts';
 import { serviceAccountUser } from '../service-account.ts';
 import { readYaml, YamlError } from '../../../base/yaml/read-yaml.ts';
 import { CONFIGURATION, KUBECONFIG } from './manifests.ts';
-import { INITIAL_RELEASE } from '../../../contracts/kubernetes.ts';
+import { connectLog, releaseOf } from '../control-plane/logging/start-and-exit.ts';
 
 const MODES = ['', 'iptables', 'ipvs', 'nftables'];
 const HEALTH_PORT = 10_256;
@@ -35,7 +35,7 @@ interface Configuration {
  */
 export function kubeProxyProgram(doors: AddonDoors): HostedProgram {
   return async (process, pod) => {
-    const log = klog(process);
+    const log = logOf(process);
     const proxy = doors.kubeProxy(pod.node);
     let flags: CommandFlags;
     let configuration: Configuration;
@@ -43,20 +43,17 @@ export function kubeProxyProgram(doors: AddonDoors): HostedProgram {
       flags = new CommandFlags(process.argv, KUBE_PROXY_FLAGS);
       configuration = read(process, flags.text('config') ?? '');
     } catch (error) {
-      log('E', 'run.go:72', `"command failed" err=${JSON.stringify((error as Error).message)}`);
+      log.error('run.go:72', 'command failed', { err: error });
       return 1;
     }
     if (!proxy) return 1;
     const node = flags.text('hostname-override') ?? pod.node;
     for (const field of [...flags.notSimulated(), ...configuration.changed]) passingOver(process)(field);
     const mode = configuration.mode || 'iptables';
-    log('I', 'server_linux.go:53', `"Using ${mode} proxy"`);
-    log(
-      'I',
-      'server.go:715',
-      `"Successfully retrieved node IP(s)" node=${JSON.stringify(node)} IPs=${JSON.stringify(process.world.network.addresses)}`,
-    );
-    log('I', 'server.go:522', `"Version info" version="${INITIAL_RELEASE}"`);
+    if (mode === 'iptables') log.info('server_linux.go:53', 'Using iptables proxy');
+    log.info('server.go:715', 'Successfully retrieved node IP(s)', { node, IPs: process.world.network.addresses });
+    log.info('server.go:522', 'Version info', { version: releaseOf(process) });
+    connectLog(proxy.log, process, flags);
     const running = proxy.host(serviceAccountUser(pod, 'kube-proxy').name, pod.name);
     const servers = [
       serveServiceHealth(process, proxy),
@@ -81,7 +78,7 @@ export function kubeProxyProgram(doors: AddonDoors): HostedProgram {
       ['config.go:106', 'endpoint slice'],
       ['config.go:329', 'node'],
     ] as const)
-      log('I', place, `"Starting ${name} config controller"`);
+      log.info(place, `Starting ${name} config controller`);
     process.onSignal('SIGTERM', () => process.end(0));
     try {
       await process.exited;

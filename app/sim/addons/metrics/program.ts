@@ -5,17 +5,13 @@ import type { Node, Pod } from '../../../contracts/k8s/index.ts';
 import type { HostedProgram } from '../../linux/processes/hosted.ts';
 import type { Process } from '../../linux/processes/process.ts';
 import { serveHttp, type HttpResponse } from '../../userland/http-server.ts';
-import { klog } from '../../machinery/klog.ts';
+import { logOf } from '../../linux/processes/process-log.ts';
 import type { AddonDoors } from '../addon.ts';
 import { metricsApi } from './api.ts';
 import { readScrape, Samples, type Scrape } from './samples.ts';
 import { serviceAccountClient } from '../service-account.ts';
 
 const DEFAULT_RESOLUTION_MS = 15_000;
-
-function log(process: Process, level: 'I' | 'E', text: string): void {
-  process.error(`${klog(process.world.clock.now(), level, 1, text)}\n`);
-}
 
 /** The value of `--name=value` or `--name value`. */
 function flag(argv: readonly string[], name: string): string | undefined {
@@ -43,7 +39,7 @@ export function metricsServerProgram({ transport, kubelets, reaches, extend }: A
     const excusedUntil = process.world.isResumed ? clock.now() + 2 * resolutionMs : 0;
     const server = listen(process, () => samples.ready || clock.now() < excusedUntil);
     process.onSignal('SIGTERM', () => process.end(0));
-    log(process, 'I', 'secure_serving.go:211] Serving securely on [::]:10250');
+    logOf(process).plain('info', 'secure_serving.go:211', 'Serving securely on [::]:10250');
     await Promise.race([new Promise<void>((resolve) => knownNodes.whenSynced(() => resolve())), process.exited]);
     try {
       while (!process.ended) {
@@ -85,11 +81,7 @@ async function scrapeAll(
       if (answer.code !== 200) throw new Error(`request failed, status: "${answer.code} ${STATUS_CODES[answer.code]}"`);
       found.set(name, readScrape(answer.body));
     } catch (error) {
-      log(
-        process,
-        'E',
-        `scraper.go:149] "Failed to scrape node" err=${JSON.stringify((error as Error).message)} node="${name}"`,
-      );
+      logOf(process).error('scraper.go:149', 'Failed to scrape node', { err: error, node: name });
     }
   }
   return found;

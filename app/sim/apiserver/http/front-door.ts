@@ -23,6 +23,7 @@ import { ClientCertificates } from './client-certificates.ts';
 import type { DirectRequest, DirectServer, Entrance } from './entrance.ts';
 import { NetworkSocket } from './network-socket.ts';
 import { statusBody, writeAnswer, writeStatus } from './respond.ts';
+import type { Log } from '../../machinery/logging/log.ts';
 
 /** What one connection may hold in flight: lists of thousands of Pods beside many watches. */
 const SESSION_MEGABYTES = 256;
@@ -31,6 +32,7 @@ const BODY_LIMIT = 3 * 1024 * 1024;
 export const ANONYMOUS: UserInfo = { name: 'system:anonymous', groups: ['system:unauthenticated'] };
 
 export interface FrontDoorOptions {
+  readonly log: Log;
   readonly handle: (request: HandledRequest) => Promise<Handled>;
   /** Receives the requests that end before `handle`. */
   readonly turnedAway: (request: HandledRequest, error: StatusError) => void;
@@ -256,13 +258,20 @@ export class FrontDoor {
     const credentials = { ...(authorization ? { authorization } : {}), ...(certificate ? { certificate } : {}) };
     for (const authenticator of this.#options.authenticators) {
       const found = authenticator.authenticate(credentials);
-      if (found === 'invalid') throw newUnauthorized();
+      if (found === 'invalid') throw this.#unauthenticated(authorization);
       if (found) return found;
     }
     // What was shown and convinced nobody is worse than nothing.
-    if (authorization || connectionOf(request).getPeerCertificate()?.raw) throw newUnauthorized();
+    if (authorization || connectionOf(request).getPeerCertificate()?.raw) throw this.#unauthenticated(authorization);
     if (!this.#options.allowsAnonymous(path)) throw newUnauthorized();
     return ANONYMOUS;
+  }
+
+  /** The line never holds the credential itself. */
+  #unauthenticated(authorization: string | undefined): StatusError {
+    const err = authorization ? 'invalid bearer token' : 'verifying certificate failed';
+    this.#options.log.error('authentication.go:75', 'Unable to authenticate the request', { err });
+    return newUnauthorized();
   }
 
   /** Whom the caller wants to be, if he may. */

@@ -14,7 +14,7 @@ import { shownObject, type Answer, type EventSource } from '../handlers/answer.t
 import { listObject } from '../http/encode.ts';
 import { targetInfo } from '../filters/request-info.ts';
 import type { CacheEvent } from '../watch-cache/watcher.ts';
-import { awaitConnection, awaitDelivery, type Route, type Upstream } from './route.ts';
+import { awaitConnection, awaitDelivery, withAddress, type Route, type Upstream } from './route.ts';
 
 /** So many events heard in a row are as much work as one request. */
 const EVENTS_A_BREATH = 16;
@@ -50,8 +50,12 @@ export class InProcessTransport implements Transport {
   async send<T>(request: TransportRequest): Promise<TransportResponse<T>> {
     await this.#clock.breathe();
     if (this.#route?.link.isUp === false) await awaitConnection(this.#route, request, this.#caller.timeoutMs);
-    const { answer, warnings, cause } = await this.#connect().handle(this.#toHandled(request));
-    return { code: 'code' in answer ? answer.code : 200, body: bodyOf(answer) as T, warnings, cause };
+    try {
+      const { answer, warnings, cause } = await this.#connect().handle(this.#toHandled(request));
+      return { code: 'code' in answer ? answer.code : 200, body: bodyOf(answer) as T, warnings, cause };
+    } catch (error) {
+      throw withAddress(error, this.#route, request);
+    }
   }
 
   decide({ label, cause, object, detail }: Pick<TraceEntry, 'label' | 'cause' | 'object' | 'detail'>): Cause {

@@ -1,7 +1,12 @@
 import type { Event } from '../../../base/lifecycle/index.ts';
 import type { Handled, HandledRequest } from '../filters/handled-request.ts';
 import { DIAL_TIMEOUT_MS, type Link } from '../../machinery/network/link.ts';
-import { UnreachableError, type LastKnown, type TransportRequest } from '../../machinery/transport.ts';
+import {
+  ConnectionRefusedError,
+  UnreachableError,
+  type LastKnown,
+  type TransportRequest,
+} from '../../machinery/transport.ts';
 
 /** models apimachinery/pkg/util/net: HTTP/2's ReadIdleTimeout plus PingTimeout */
 const CONNECTION_LOST_MS = 45_000;
@@ -23,15 +28,26 @@ export interface Route {
   readonly lastKnown?: LastKnown | undefined;
 }
 
+/** Go's words for a request, without the closing quote. */
+const callOf = ({ method, path }: TransportRequest, server: string): string =>
+  `${method[0]}${method.slice(1).toLowerCase()} "https://${server}${path}`;
+
+/** A refused connection as its caller reports it. */
+export function withAddress(error: unknown, route: Route | undefined, request: TransportRequest): unknown {
+  if (!route || !(error instanceof ConnectionRefusedError)) return error;
+  const server = route.server();
+  return new ConnectionRefusedError(`${callOf(request, server)}": dial tcp ${server}: connect: connection refused`);
+}
+
 /** Holds a request while the link is down. @throws UnreachableError */
 export async function awaitConnection(
   { link, server }: Route,
-  { method, path }: TransportRequest,
+  request: TransportRequest,
   timeoutMs: number | undefined,
   signal?: AbortSignal,
 ): Promise<void> {
   if (await link.whenUp(timeoutMs ?? DIAL_TIMEOUT_MS, signal)) return;
-  const call = `${method[0]}${method.slice(1).toLowerCase()} "https://${server()}${path}`;
+  const call = callOf(request, server());
   throw new UnreachableError(
     timeoutMs
       ? `${call}?timeout=${timeoutMs / 1000}s": net/http: request canceled (Client.Timeout exceeded while awaiting headers)`

@@ -201,10 +201,15 @@ async function ask(
     response = responseOf(answer, uid, version, mutates);
   } catch (error) {
     call?.fail((error as Error).message);
-    if (webhook.failurePolicy === 'Ignore') return void attributes.annotate(`failed-open.${note}`, name);
-    throw newInternalError(
-      `failed calling webhook ${JSON.stringify(name)}: ${error instanceof ResponseError ? '' : 'failed to call webhook: '}${(error as Error).message}`,
+    const failure = `failed calling webhook ${JSON.stringify(name)}: ${error instanceof ResponseError ? '' : 'failed to call webhook: '}${(error as Error).message}`;
+    const isOpen = webhook.failurePolicy === 'Ignore';
+    context.log?.plain(
+      'warning',
+      'dispatcher.go:217',
+      `Failed calling webhook, failing ${isOpen ? 'open' : 'closed'} ${name}: ${failure}`,
     );
+    if (isOpen) return void attributes.annotate(`failed-open.${note}`, name);
+    throw newInternalError(failure);
   }
   call?.end(response['allowed'] !== true ? 'denied' : response['patch'] ? 'patched' : 'allowed');
   for (const [key, value] of Object.entries((response['auditAnnotations'] ?? {}) as Record<string, string>))

@@ -47,6 +47,7 @@ import { beginCheck } from '../../images/stand-in/checks.ts';
 import { standInVolume } from '../../images/stand-in/image.ts';
 import type { ContainerStep } from '../../../cluster/node-history.ts';
 import type { ContainerActivity, ContainerInputs } from '../../../cluster/diagnostics.ts';
+import { RuntimeLog } from './runtime-log.ts';
 
 /** Time that the runtime's steps take. Sources: recorded pod timelines, 0.6 s from bind to running with the image present. */
 const SANDBOX_MS = 220;
@@ -101,6 +102,7 @@ interface Sandbox {
 export class Engine implements ContainerRuntime, Component {
   readonly id: PartId;
   readonly runtimes = new Runtimes();
+  readonly log = new RuntimeLog();
   readonly #options: EngineOptions;
   readonly #kubelet: PartId;
   readonly #onDidChange = new Emitter<boolean>();
@@ -160,6 +162,7 @@ export class Engine implements ContainerRuntime, Component {
 
   stop(): void {
     if (!this.#running) return;
+    this.log.stopping();
     this.#running = false;
     this.#onDidChange.fire(false);
   }
@@ -355,6 +358,7 @@ export class Engine implements ContainerRuntime, Component {
     };
     this.#sandboxes.add(id, sandbox);
     this.#keepSandbox(sandbox);
+    this.log.ranSandbox(config, id);
     return { podSandboxId: id };
   }
 
@@ -374,6 +378,7 @@ export class Engine implements ContainerRuntime, Component {
     for (const container of this.#containers.of(sandbox.config.podUid))
       if (container.podSandboxId === podSandboxId) container.signal('SIGKILL');
     this.#endSandbox(sandbox);
+    this.log.succeeded('StopPodSandbox', podSandboxId);
   }
 
   /** The machine's power is gone: nothing runs any more, and nobody saw how it ended. */
@@ -428,6 +433,7 @@ export class Engine implements ContainerRuntime, Component {
       image: found.image,
       info: found.info,
     });
+    this.log.createdContainer(container);
     this.#fire('created', container, call);
     return { containerId: id };
   }
@@ -487,6 +493,7 @@ export class Engine implements ContainerRuntime, Component {
       container.start();
     } catch (error) {
       if (error instanceof SeccompRefused) {
+        this.log.failed('StartContainer', containerId, error);
         container.failStart(error.message);
         this.#fire('stopped', container, call);
         throw new RuntimeError('Unknown', error.message);
@@ -498,10 +505,12 @@ export class Engine implements ContainerRuntime, Component {
           ? error.message
           : `error during container init: ${error instanceof CommandNotFound ? error.runcText : error.message}`;
       const text = `failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: ${why}`;
+      this.log.failed('StartContainer', containerId, text);
       container.failStart(text);
       this.#fire('stopped', container, call);
       throw new RuntimeError('Unknown', text);
     }
+    this.log.succeeded('StartContainer', containerId);
     this.#fire('started', container, call);
   }
 
@@ -511,6 +520,7 @@ export class Engine implements ContainerRuntime, Component {
     if (!container || container.state !== 'running') return;
     this.#exitCauses.set(container, this.#record('StopContainer', container.sandbox, cause, container.config.name));
     const signal = container.stopSignal;
+    this.log.stoppingContainer(containerId, timeoutSeconds);
     container.signal(signal);
     const timer = this.#life.add(
       this.#options.clock.schedule(timeoutSeconds * 1000, () => container.signal('SIGKILL')),
@@ -663,7 +673,14 @@ export class Engine implements ContainerRuntime, Component {
       cause,
       label: `PullImage ${reference}`,
     });
-    return { imageRef: await this.#puller.pull(reference, auth) };
+    try {
+      const imageRef = await this.#puller.pull(reference, auth);
+      this.log.pulled(reference, imageRef);
+      return { imageRef };
+    } catch (error) {
+      this.log.pullFailed(reference, error);
+      throw error;
+    }
   }
 
   async imageStatus(reference: string): Promise<ImageInfo | undefined> {
@@ -742,6 +759,7 @@ export class Engine implements ContainerRuntime, Component {
     if (type === 'deleted') this.#options.records.delete(`containers/${container.id}`);
     else this.#keepContainer(container);
     const exit = type === 'stopped' ? container.status() : undefined;
+    if (exit?.startedAt) this.log.exited(exit);
     const seq = this.#options.trace.record({
       kind: 'container',
       from: this.id,

@@ -1,7 +1,7 @@
 import { parseTime, rfc3339 } from '../../../base/clock/index.ts';
 import type { CronJob, CronJobStatus, Job, Stored } from '../../../contracts/k8s/index.ts';
 import type { Cause } from '../../../contracts/trace/index.ts';
-import { ControlLoop, type Reconciled, type Reconciler } from '../../client/control-loop.ts';
+import { CacheBehindError, ControlLoop, type Reconciled, type Reconciler } from '../../client/control-loop.ts';
 import { cronJobs, jobs } from '../../client/resource-types.ts';
 import { cronTimes, type CronTimes } from '../../machinery/cron/cron.ts';
 import { zonedTime } from '../../machinery/cron/zoned-time.ts';
@@ -45,7 +45,7 @@ class CronJobWorker implements Reconciler {
     const { informers, client } = this.#context;
     const cronJob = informers.of(cronJobs).get(key);
     if (!cronJob) return;
-    if (!informers.of(jobs).synced) throw new Error('Jobs are not listed yet');
+    if (!informers.of(jobs).synced) throw new CacheBehindError('Jobs are not listed yet');
     const owned = informers
       .of(jobs)
       .by('owner', cronJob.metadata.uid)

@@ -7,7 +7,7 @@ import type {
   Stored,
 } from '../../../contracts/k8s/index.ts';
 import type { Cause } from '../../../contracts/trace/index.ts';
-import { ControlLoop, type Reconciler } from '../../client/control-loop.ts';
+import { CacheBehindError, ControlLoop, type Reconciler } from '../../client/control-loop.ts';
 import { controllerRevisions, daemonSets, nodes, pods } from '../../client/resource-types.ts';
 import { podTemplateHash } from '../../machinery/go/dump/hash.ts';
 import { selectorFromLabelSelector } from '../../machinery/labels.ts';
@@ -113,7 +113,7 @@ class DaemonSetWorker implements Reconciler {
     const set = informers.of(daemonSets).get(key);
     if (!set) return this.expectations.forget(key);
     if (![pods, nodes, controllerRevisions].every((type) => informers.of<unknown>(type).synced))
-      throw new Error('not listed yet');
+      throw new CacheBehindError('not listed yet');
     const selector = selectorFromLabelSelector(set.spec?.selector);
     if (selector.empty)
       return events.event(

@@ -6,7 +6,7 @@ import type {
   Stored,
 } from '../../../contracts/k8s/index.ts';
 import type { Cause } from '../../../contracts/trace/index.ts';
-import { ControlLoop } from '../../client/control-loop.ts';
+import { CacheBehindError, ControlLoop } from '../../client/control-loop.ts';
 import { deployments, pods, replicaSets } from '../../client/resource-types.ts';
 import { podTemplateHash } from '../../machinery/go/dump/hash.ts';
 import { selectorFromLabelSelector } from '../../machinery/labels.ts';
@@ -77,7 +77,7 @@ class DeploymentWorker {
     const { informers } = this.#context;
     const deployment = informers.of(deployments).get(key);
     if (!deployment) return;
-    if (!informers.of(replicaSets).synced || !informers.of(pods).synced) throw new Error('not listed yet');
+    if (!informers.of(replicaSets).synced || !informers.of(pods).synced) throw new CacheBehindError('not listed yet');
     const owned = await this.#owned(deployment, cause);
     if (deployment.metadata.deletionTimestamp)
       return this.#syncStatus(deployment, owned, this.#findNew(deployment, owned), cause, false);

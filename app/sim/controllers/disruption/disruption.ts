@@ -1,7 +1,7 @@
 import { parseTime, rfc3339 } from '../../../base/clock/index.ts';
 import type { Pod, PodDisruptionBudget, PodDisruptionBudgetStatus, Stored } from '../../../contracts/k8s/index.ts';
 import type { Cause } from '../../../contracts/trace/index.ts';
-import { ControlLoop, type Reconciler } from '../../client/control-loop.ts';
+import { CacheBehindError, ControlLoop, type Reconciler } from '../../client/control-loop.ts';
 import {
   deployments,
   podDisruptionBudgets,
@@ -84,7 +84,7 @@ class DisruptionWorker implements Reconciler {
         (type) => informers.of<unknown>(type).synced,
       )
     )
-      throw new Error('not listed yet');
+      throw new CacheBehindError('not listed yet');
     try {
       return await this.#sync(budget, cause);
     } catch (error) {

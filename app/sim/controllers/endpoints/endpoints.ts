@@ -7,6 +7,7 @@ import type { Controller, ControllerContext } from '../context.ts';
 import { isNamespaceTerminating } from '../pod-control.ts';
 import { isHeadless, podsBehind, startServiceLoop, TriggerTimes, withTriggerTime } from '../service-pods.ts';
 import { MOST_ADDRESSES, subsetsOf, truncate } from './subsets.ts';
+import { CacheBehindError } from '../../client/control-loop.ts';
 
 const OVER_CAPACITY = 'endpoints.kubernetes.io/over-capacity';
 const HEADLESS = 'service.kubernetes.io/headless';
@@ -43,7 +44,7 @@ class EndpointsWorker {
     const { informers, client } = this.#context;
     const { namespace, name } = splitKey(key);
     if (![services, endpoints, pods].every((type) => informers.of<unknown>(type).synced))
-      throw new Error('not listed yet');
+      throw new CacheBehindError('not listed yet');
     const service = informers.of(services).get(key);
     if (!service) {
       this.#triggers.forget(key);
@@ -59,7 +60,7 @@ class EndpointsWorker {
     const all = subsetsOf(service, behind);
     const existing = informers.of(endpoints).get(key);
     if (existing && this.#stale.get(key) === existing.metadata.resourceVersion)
-      throw new Error('endpoints informer cache is out of date');
+      throw new CacheBehindError('endpoints informer cache is out of date');
     const labels = {
       ...service.metadata.labels,
       'endpoints.kubernetes.io/managed-by': 'endpoint-controller',

@@ -8,7 +8,7 @@ import type {
   Stored,
 } from '../../../contracts/k8s/index.ts';
 import type { Cause } from '../../../contracts/trace/index.ts';
-import { ControlLoop } from '../../client/control-loop.ts';
+import { CacheBehindError, ControlLoop } from '../../client/control-loop.ts';
 import { endpoints, endpointSlices, services } from '../../client/resource-types.ts';
 import { isIPAddress } from '../../machinery/network/ip-addresses.ts';
 import { deepEqual, keyOf } from '../../machinery/objects.ts';
@@ -75,7 +75,7 @@ class MirrorWorker {
   async reconcile(key: string, cause: Cause): Promise<void> {
     const { informers } = this.#context;
     if (![services, endpoints, endpointSlices].every((type) => informers.of<unknown>(type).synced))
-      throw new Error('not listed yet');
+      throw new CacheBehindError('not listed yet');
     const object = informers.of(endpoints).get(key);
     const service = informers.of(services).get(key);
     const slices = this.#tracker.of(key);
@@ -84,7 +84,7 @@ class MirrorWorker {
       this.#tracker.forget(key);
       return;
     }
-    if (this.#tracker.isStale(key, slices)) throw new Error('EndpointSlice informer cache is out of date');
+    if (this.#tracker.isStale(key, slices)) throw new CacheBehindError('EndpointSlice informer cache is out of date');
     const groups = this.#groups(object, cause);
     const create: SliceDraft[] = [];
     const update: SliceDraft[] = [];

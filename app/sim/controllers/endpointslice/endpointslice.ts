@@ -26,6 +26,7 @@ import { MANAGED_BY, SERVICE_NAME, SliceTracker, type SliceDraft } from '../slic
 import { endpointId, inOrder, place, portsKey, type Placement } from './placement.ts';
 import { TopologyHints, type HintEvent } from './topology-hints.ts';
 import { distributeTraffic, isDistributed, removeHints } from './traffic-distribution.ts';
+import { CacheBehindError } from '../../client/control-loop.ts';
 
 const MANAGER = 'endpointslice-controller.k8s.io';
 const RESERVED = [MANAGED_BY, SERVICE_NAME, 'service.kubernetes.io/headless'];
@@ -69,7 +70,7 @@ class SliceWorker {
   async reconcile(key: string, cause: Cause): Promise<void> {
     const { informers } = this.#context;
     if (![services, pods, endpointSlices, nodes].every((type) => informers.of<unknown>(type).synced))
-      throw new Error('not listed yet');
+      throw new CacheBehindError('not listed yet');
     const service = informers.of(services).get(key);
     const slices = this.#tracker.of(key);
     if (!service) {
@@ -79,7 +80,7 @@ class SliceWorker {
       return;
     }
     if (!service.spec?.selector || service.spec.type === 'ExternalName') return;
-    if (this.#tracker.isStale(key, slices)) throw new Error('EndpointSlice informer cache is out of date');
+    if (this.#tracker.isStale(key, slices)) throw new CacheBehindError('EndpointSlice informer cache is out of date');
     const behind = podsBehind(this.#context, service, true);
     const trigger = this.#triggers.next(service, behind);
     const families = (service.spec.ipFamilies ?? ['IPv4']) as ('IPv4' | 'IPv6')[];

@@ -1,7 +1,7 @@
 import type { OwnerReference, Stored } from '../../../contracts/k8s/index.ts';
 import type { Cause } from '../../../contracts/trace/index.ts';
 import { apiVersionOf, type ResourceType } from '../../client/api-client.ts';
-import { ControlLoop } from '../../client/control-loop.ts';
+import { CacheBehindError, ControlLoop } from '../../client/control-loop.ts';
 import { isConflict, isNotFound } from '../../machinery/status.ts';
 import type { Controller, ControllerContext } from '../context.ts';
 import { isElsewhere, isMeant, OwnerGraph, type GraphNode } from './graph.ts';
@@ -70,7 +70,7 @@ class Collector {
   async reconcile(uid: string, cause: Cause): Promise<void> {
     const node = this.#graph.get(uid);
     if (!node) return;
-    if (!this.monitors.synced) throw new Error('not listed yet');
+    if (!this.monitors.synced) throw new CacheBehindError('not listed yet');
     const { metadata } = node.object;
     if (metadata.deletionTimestamp) {
       if (metadata.finalizers?.includes('orphan')) return this.#orphanDependents(node, cause);

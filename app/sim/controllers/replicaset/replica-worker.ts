@@ -10,7 +10,7 @@ import type { Grounds } from '../../../contracts/trace/grounds.ts';
 import type { Cause } from '../../../contracts/trace/index.ts';
 import type { ResourceType } from '../../client/api-client.ts';
 import type { EventSubject } from '../../client/event-recorder.ts';
-import { ControlLoop, type Reconciler } from '../../client/control-loop.ts';
+import { CacheBehindError, ControlLoop, type Reconciler } from '../../client/control-loop.ts';
 import { pods } from '../../client/resource-types.ts';
 import { selectorFromSet, type Selector } from '../../machinery/labels.ts';
 import { clone, controllerOf, deepEqual, keyOf } from '../../machinery/objects.ts';
@@ -110,7 +110,7 @@ class ReplicaWorker<T extends Replicated> implements Reconciler {
     const { type } = this.#kind;
     const set = informers.of(type).get(key);
     if (!set) return this.expectations.forget(key);
-    if (!informers.of(pods).synced) throw new Error('Pods are not listed yet');
+    if (!informers.of(pods).synced) throw new CacheBehindError('Pods are not listed yet');
     const selector = this.#kind.selector(set);
     // Before the Pods are listed: news that arrives while they are being claimed would satisfy what the list does not show.
     const isSatisfied = this.expectations.isSatisfied(key);
@@ -149,8 +149,16 @@ class ReplicaWorker<T extends Replicated> implements Reconciler {
     if (difference === 0) return;
     const reason = `wants ${set.spec?.replicas ?? 1}, has ${active.length}`;
     const decided = this.#context.client.because(reason, this.#kind.type, set, cause, { gap: this.#gap(set, active) });
-    if (difference < 0) await this.#createPods(set, Math.min(-difference, BURST), decided);
-    else await this.#deletePods(set, active, Math.min(difference, BURST), decided);
+    const count = Math.min(Math.abs(difference), BURST);
+    const { log } = this.#context.client;
+    const fields = { replicaSet: keyOf(set), need: set.spec?.replicas ?? 1 };
+    if (difference < 0) {
+      log.v(2)?.info('replica_set.go:664', 'Too few replicas', { ...fields, creating: count });
+      await this.#createPods(set, count, decided);
+    } else {
+      log.v(2)?.info('replica_set.go:700', 'Too many replicas', { ...fields, deleting: count });
+      await this.#deletePods(set, active, count, decided);
+    }
   }
 
   /** A Deployment's only ReplicaSet with Pods counts for the Deployment. */

@@ -1,6 +1,6 @@
 import type { ControllerRevision, Pod, StatefulSet, Stored } from '../../../contracts/k8s/index.ts';
 import type { Cause } from '../../../contracts/trace/index.ts';
-import { ControlLoop, type Reconciler } from '../../client/control-loop.ts';
+import { CacheBehindError, ControlLoop, type Reconciler } from '../../client/control-loop.ts';
 import { controllerRevisions, persistentVolumeClaims, pods, statefulSets } from '../../client/resource-types.ts';
 import { selectorFromLabelSelector } from '../../machinery/labels.ts';
 import { controllerOf, deepEqual, keyOf } from '../../machinery/objects.ts';
@@ -74,7 +74,7 @@ class StatefulSetWorker implements Reconciler {
     const set = informers.of(statefulSets).get(key);
     if (!set) return;
     if (![pods, controllerRevisions, persistentVolumeClaims].every((type) => informers.of<unknown>(type).synced))
-      throw new Error('not listed yet');
+      throw new CacheBehindError('not listed yet');
     const selector = selectorFromLabelSelector(set.spec?.selector);
     const owner = {
       owner: subject(set),

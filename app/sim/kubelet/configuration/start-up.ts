@@ -17,6 +17,7 @@ import {
   type KubeletSettings,
 } from './settings.ts';
 import { invalidConfiguration, validateConfiguration } from './validation.ts';
+import type { LogEntry } from '../../machinery/logging/formats.ts';
 
 /** What is on the node's disk; undefined: no such file. */
 export type ReadFile = (path: string) => string | undefined;
@@ -30,8 +31,10 @@ export interface StartUp {
   readonly kubeconfig?: string | undefined;
   readonly settings?: KubeletSettings;
   readonly access?: KubeletAccess;
-  /** What a real one logs about fields that it does not know. */
-  readonly warning?: string | undefined;
+  /** About fields that it does not know. */
+  readonly strictError?: string | undefined;
+  /** `--v`, or else the file's `logging.verbosity`. */
+  readonly verbosity?: number;
   readonly ignored?: readonly NotSimulated[];
 }
 
@@ -101,7 +104,8 @@ function readSettings(flags: CommandFlags, read: ReadFile): StartUp {
   return {
     ...readKubeconfig(flags.all, read),
     access,
-    warning: file.strictError && `"Lenient decoding of KubeletConfiguration" err=${JSON.stringify(file.strictError)}`,
+    strictError: file.strictError,
+    verbosity: flags.number('v', Number((fields['logging'] as Fields | undefined)?.['verbosity'] ?? 0)),
     settings: { ...settings, nodeLabels: nodeLabels(flags.all) },
     ignored: ignoredSettings(fields, flags),
   };
@@ -192,11 +196,22 @@ function readConfiguration(path: string, read: ReadFile): DecodedConfig<Fields> 
 }
 
 /** What a kubelet says that does not reach the API server. models kubelet_node_status.go, controller.go of leases */
-export function unreachable(server: string, node: string): string[] {
+export function unreachable(server: string, node: string): LogEntry[] {
   const host = server.replace(/^\w+:\/\//, '').replace(/\/.*$/, '');
   const why = `dial tcp ${/:\d+$/.test(host) ? host : `${host}:443`}: connect: connection refused`;
+  const lease = `/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/${node}?timeout=10s`;
   return [
-    `kubelet_node_status.go:106] "Unable to register node with API server" err="Post \\"https://${host}/api/v1/nodes\\": ${why}" node=${JSON.stringify(node)}`,
-    `controller.go:145] "Failed to ensure lease exists, will retry" err="Get \\"https://${host}/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/${node}?timeout=10s\\": ${why}" interval="7s"`,
+    {
+      level: 'error',
+      place: 'kubelet_node_status.go:106',
+      message: 'Unable to register node with API server',
+      fields: { err: `Post "https://${host}/api/v1/nodes": ${why}`, node },
+    },
+    {
+      level: 'error',
+      place: 'controller.go:145',
+      message: 'Failed to ensure lease exists, will retry',
+      fields: { err: `Get "https://${host}${lease}": ${why}`, interval: '7s' },
+    },
   ];
 }

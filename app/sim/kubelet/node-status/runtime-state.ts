@@ -1,6 +1,7 @@
 import type { Clock } from '../../../base/clock/index.ts';
 import type { Node } from '../../../contracts/k8s/index.ts';
 import type { ContainerRuntime, ImageInfo } from '../../container-runtime/cri.ts';
+import type { Log } from '../../machinery/logging/log.ts';
 
 /** models kubelet: maxWaitForContainerRuntime */
 const MAX_SILENCE_MS = 30_000;
@@ -11,10 +12,12 @@ export class RuntimeState {
   images: readonly ImageInfo[] = [];
   readonly #runtime: ContainerRuntime;
   readonly #clock: Clock;
+  readonly #log: Log;
   #answeredAt = -Infinity;
   #isUp = false;
 
-  constructor(runtime: ContainerRuntime, clock: Clock) {
+  constructor(runtime: ContainerRuntime, clock: Clock, log: Log) {
+    this.#log = log;
     this.#runtime = runtime;
     this.#clock = clock;
   }
@@ -29,7 +32,8 @@ export class RuntimeState {
       this.images = await this.#runtime.listImages();
       this.#answeredAt = this.#clock.now();
       this.#isUp = true;
-    } catch {
+    } catch (error) {
+      this.#log.error('log.go:32', 'Status from runtime service failed', { err: error });
       // Reopening a cluster starts a stopped runtime for a moment, which must not make its node Ready again.
       const isReady = reported?.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True');
       this.#isUp = isReady === true && this.#clock.now() - this.#answeredAt <= MAX_SILENCE_MS;

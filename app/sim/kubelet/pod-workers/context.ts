@@ -1,4 +1,4 @@
-import type { LogLevel } from '../../machinery/klog.ts';
+import type { Log } from '../../machinery/logging/log.ts';
 import type { Clock, Ids } from '../../../base/clock/index.ts';
 import type { Pod, Stored } from '../../../contracts/k8s/index.ts';
 import type { Cause } from '../../../contracts/trace/index.ts';
@@ -18,8 +18,7 @@ import type { ReferencedObjects } from './referenced-objects.ts';
 
 /** What every pod worker of a kubelet shares. */
 export interface WorkerContext {
-  /** Into the kubelet's own log. */
-  log(level: LogLevel, text: string): void;
+  readonly log: Log;
   readonly node: NodeConfig;
   settings(): KubeletSettings;
   readonly clock: Clock;

@@ -21,7 +21,7 @@ import { terminatedStatus } from '../status/terminated.ts';
 import { hasChangingVolumes, setUpVolumes } from '../volumes/volumes.ts';
 import { latestOf, podActions, type PodActions } from './actions.ts';
 import { volumeSources, type WorkerContext } from './context.ts';
-import { journalLineOf } from './journal-line.ts';
+import { logMountFailure, logProbeFailure, logRefusal, logStartFailure } from './log-lines.ts';
 import { containersOf, describeMemory, newMemory, type ContainerMemory, type KnownContainer } from './memory.ts';
 import { isEcho, isMarkedNotReady } from './news.ts';
 import { patchStatus, rejection, writeStatus } from './reporter.ts';
@@ -236,6 +236,7 @@ export class PodWorker implements Disposable {
       refusal = this.#context.admit(this.pod);
     }
     if (!refusal) return (this.#admitted = true);
+    logRefusal(this.#context.log, this.pod, refusal);
     this.#event(undefined, 'Warning', refusal.reason, refusal.message, cause);
     const patched = await patchStatus(
       this.#context,
@@ -341,7 +342,10 @@ export class PodWorker implements Disposable {
         cause,
       ),
     );
-    for (const { reason, message } of troubles) this.#event(undefined, 'Warning', reason, message, cause);
+    for (const { reason, message } of troubles) {
+      logMountFailure(this.#context.log, this.pod, message);
+      this.#event(undefined, 'Warning', reason, message, cause);
+    }
     if (isComplete) {
       this.volumes = volumes;
       await attachables.grow(this.pod, cause);
@@ -400,6 +404,7 @@ export class PodWorker implements Disposable {
     } catch (error) {
       if (!(error instanceof StartFailed)) throw error;
       memory.waiting = { reason: error.reason, message: error.message };
+      logStartFailure(this.#context.log, this.pod, container, error);
       if (isFirst) this.#again ??= cause;
       this.#after(RETRY_MS);
     }
@@ -413,6 +418,7 @@ export class PodWorker implements Disposable {
       reason: 'CrashLoopBackOff',
       message: `back-off ${formatBackoff(memory.backOff.milliseconds)} restarting failed container=${container.name} pod=${place}`,
     };
+    logStartFailure(this.#context.log, this.pod, container, memory.waiting);
     this.#event(
       container,
       'Warning',
@@ -450,6 +456,7 @@ export class PodWorker implements Disposable {
   ): void {
     const { clock, runtime, network } = this.#context;
     watchContainer({
+      onProbeFailure: (failure) => logProbeFailure(this.#context.log, this.pod, container, failure),
       clock,
       runtime,
       network,
@@ -691,7 +698,6 @@ export class PodWorker implements Disposable {
     message: string,
     cause: Cause,
   ): void {
-    if (type === 'Warning') this.#context.log(...journalLineOf(this.pod, container, reason, message));
     this.#context.events.event(this.#subject(container), type, reason, message, cause);
   }
 }

@@ -7,6 +7,7 @@ import { isNotFound } from '../../machinery/status.ts';
 import { sandboxConfig } from './configs.ts';
 import type { WorkerContext } from './context.ts';
 import { unenforcedSettings } from './unenforced.ts';
+import { logSandboxFailure } from './log-lines.ts';
 
 export interface SandboxStart {
   readonly context: WorkerContext;
@@ -27,11 +28,12 @@ export async function startSandbox({ context, pod, attempt, cause, event }: Sand
   if (attempt > 0) event('Normal', 'SandboxChanged', 'Pod sandbox changed, it will be killed and re-created.');
   const settings = context.settings();
   const resolvConf = context.volumes.readHostFile(settings.resolvConf);
-  if (resolvConf === undefined) {
-    const problem = `open ${settings.resolvConf}: no such file or directory`;
+  const fail = (problem: string): false => {
+    logSandboxFailure(context.log, pod, problem);
     event('Warning', 'FailedCreatePodSandBox', `Failed to create pod sandbox: ${problem}`);
     return false;
-  }
+  };
+  if (resolvConf === undefined) return fail(`open ${settings.resolvConf}: no such file or directory`);
   try {
     await context.runtime.runPodSandbox(
       sandboxConfig(pod, attempt, settings, resolvConf),
@@ -42,8 +44,7 @@ export async function startSandbox({ context, pod, attempt, cause, event }: Sand
     return true;
   } catch (error) {
     if (!isNotFound(error) && !(error instanceof RuntimeError && error.code === 'Unknown')) throw error;
-    event('Warning', 'FailedCreatePodSandBox', `Failed to create pod sandbox: ${(error as Error).message}`);
-    return false;
+    return fail((error as Error).message);
   }
 }
 

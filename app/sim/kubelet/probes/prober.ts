@@ -17,6 +17,13 @@ interface Turns {
   nextAt: number;
 }
 
+export interface ProbeFailure {
+  /** `Readiness` */
+  readonly type: string;
+  /** Not of a command, which may print a Secret. */
+  readonly output: string | undefined;
+}
+
 export interface ProberOptions {
   readonly clock: Clock;
   readonly runtime: ContainerRuntime;
@@ -29,7 +36,7 @@ export interface ProberOptions {
   podIP(): string;
   onResult(kind: ProbeKind, success: boolean): void;
   /** `Readiness probe failed: …` for the event. */
-  onFailure(message: string): void;
+  onFailure(message: string, failure: ProbeFailure): void;
   onWarning(message: string): void;
 }
 
@@ -121,7 +128,7 @@ export class Prober implements Disposable {
     // Drawings show this, and a command may print a Secret. The event has its output.
     run.failure = success || probe.exec ? undefined : output.slice(0, MAX_FAILURE_LENGTH);
     if (isWarning) onWarning(`${titleOf(kind)} probe warning: ${output}`);
-    if (!success) onFailure(`${titleOf(kind)} probe failed: ${output}`);
+    if (!success) onFailure(`${titleOf(kind)} probe failed: ${output}`, { type: titleOf(kind), output: run.failure });
     if (run.inARow < (success ? (probe.successThreshold ?? 1) : (probe.failureThreshold ?? 3))) return;
     if (kind === 'startup' && success) {
       this.#startedAt = clock.now();
@@ -139,7 +146,10 @@ export class Prober implements Disposable {
     } catch (error) {
       if (!(error instanceof ProbeError)) throw error;
       if (!this.#life.isDisposed)
-        this.#options.onFailure(`${titleOf(kind)} probe errored and resulted in unknown state: ${error.message}`);
+        this.#options.onFailure(`${titleOf(kind)} probe errored and resulted in unknown state: ${error.message}`, {
+          type: titleOf(kind),
+          output: undefined,
+        });
       return undefined;
     }
   }

@@ -3,7 +3,7 @@ import type { Container } from '../../../contracts/k8s/index.ts';
 import type { ContainerRuntime } from '../../container-runtime/cri.ts';
 import type { NetworkNamespace } from '../../network/network.ts';
 import type { ContainerMemory } from '../pod-workers/memory.ts';
-import { Prober } from './prober.ts';
+import { type ProbeFailure, Prober } from './prober.ts';
 
 export interface Watch {
   readonly clock: Clock;
@@ -18,6 +18,7 @@ export interface Watch {
   readonly isProbed: boolean;
   podIP(): string;
   event(type: 'Normal' | 'Warning', reason: string, message: string): void;
+  onProbeFailure(failure: ProbeFailure): void;
   /** What the probes say has changed. */
   changed(): void;
 }
@@ -35,6 +36,7 @@ export function watchContainer({
   isProbed,
   podIP,
   event,
+  onProbeFailure,
   changed,
 }: Watch): void {
   memory.prober?.dispose();
@@ -55,7 +57,10 @@ export function watchContainer({
     startedAt,
     beatSince,
     podIP,
-    onFailure: (message) => event('Warning', 'Unhealthy', message),
+    onFailure: (message, failure) => {
+      onProbeFailure(failure);
+      event('Warning', 'Unhealthy', message);
+    },
     onWarning: (message) => event('Warning', 'ProbeWarning', message),
     onResult: (kind, success) => {
       if (kind === 'readiness') {

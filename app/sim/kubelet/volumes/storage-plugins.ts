@@ -4,7 +4,7 @@ import type { CSINode, CSINodeDriver, Node, Stored } from '../../../contracts/k8
 import type { ApiClient } from '../../client/api-client.ts';
 import { csiNodes, nodes } from '../../client/resource-types.ts';
 import type { NodeService, StoragePlugin } from '../../machinery/storage/csi.ts';
-import type { LogLevel } from '../../machinery/klog.ts';
+import type { Log } from '../../machinery/logging/log.ts';
 import { isAlreadyExists, isNotFound } from '../../machinery/status.ts';
 
 const RETRY_MS = 500;
@@ -27,7 +27,7 @@ export interface StoragePluginsOptions {
   readonly client: ApiClient;
   readonly clock: Clock;
   readonly node: string;
-  log(level: LogLevel, text: string): void;
+  readonly log: Log;
 }
 
 /**
@@ -94,9 +94,10 @@ export class StoragePlugins {
       try {
         return await work();
       } catch (error) {
-        log(
-          'E',
-          `goroutinemap.go:150] Operation for "/var/lib/kubelet/plugins_registry/${name}-reg.sock" failed. Error: ${(error as Error).message}`,
+        log.plain(
+          'error',
+          'goroutinemap.go:150',
+          `Operation for "/var/lib/kubelet/plugins_registry/${name}-reg.sock" failed. Error: ${(error as Error).message}`,
         );
         await clock.sleep(RETRY_MS);
       }
@@ -105,9 +106,10 @@ export class StoragePlugins {
 
   async #install(name: string, service: NodeService): Promise<void> {
     const { node, client, log } = this.#options;
-    log(
-      'I',
-      `csi_plugin.go:117] kubernetes.io/csi: Register new plugin with name: ${name} at endpoint: /var/lib/kubelet/plugins/${name}/csi.sock`,
+    log.plain(
+      'info',
+      'csi_plugin.go:117',
+      `kubernetes.io/csi: Register new plugin with name: ${name} at endpoint: /var/lib/kubelet/plugins/${name}/csi.sock`,
     );
     const { nodeId, maxVolumes, topology } = await service.info();
     await client.patch(
@@ -135,7 +137,11 @@ export class StoragePlugins {
 
   async #uninstall(name: string): Promise<void> {
     const { node, client, log } = this.#options;
-    log('I', `csi_plugin.go:194] kubernetes.io/csi: registrationHandler.DeRegisterPlugin request for plugin ${name}`);
+    log.plain(
+      'info',
+      'csi_plugin.go:194',
+      `kubernetes.io/csi: registrationHandler.DeRegisterPlugin request for plugin ${name}`,
+    );
     this.#registered.delete(name);
     await this.#writeDrivers((drivers) => drivers.filter((other) => other.name !== name));
     const ids = await this.#nodeIds((known) =>

@@ -4,6 +4,7 @@ import type { Cause } from '../../../contracts/trace/index.ts';
 import { pods } from '../../client/resource-types.ts';
 import { isNotFound } from '../../machinery/status.ts';
 import type { ClusterView, RecordEvent } from '../framework/types.ts';
+import { keyOf } from '../../machinery/objects.ts';
 
 /** Says why, deletes, and tells. models framework/preemption: Executor.preemptPod */
 export async function evictVictims(
@@ -34,6 +35,13 @@ export async function evictVictims(
         if (!isNotFound(error)) continue;
       }
     }
+    client.log
+      .v(2)
+      ?.info('executor.go:144', 'Preemptor Pod preempted victim Pod', {
+        preemptor: keyOf(preemptor),
+        victim: keyOf(victim),
+        node,
+      });
     record(
       victim,
       'Normal',

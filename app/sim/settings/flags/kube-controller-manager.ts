@@ -36,6 +36,7 @@ export const CONTROLLER_MANAGER_FLAGS = flagTable({
     'tls-cipher-suites:list': 'The cipher suites for TLS 1.2.',
     'tls-min-version': 'The oldest TLS version, such as VersionTLS13.',
     'unhealthy-zone-threshold:float': 'The share of failed nodes that makes a zone unhealthy.',
+    'v:level': 'How much it logs. 2 adds its decisions, and higher levels add nothing here.',
   },
   harmless: `allow-metric-labels allow-metric-labels-manifest authentication-token-webhook-cache-ttl:duration
     authorization-webhook-cache-authorized-ttl:duration authorization-webhook-cache-unauthorized-ttl:duration
@@ -51,7 +52,7 @@ export const CONTROLLER_MANAGER_FLAGS = flagTable({
     log-text-split-stream:bool min-resync-period:duration mirroring-concurrent-service-endpoint-syncs:int
     permit-address-sharing:bool permit-port-sharing:bool requestheader-allowed-names:list
     requestheader-client-ca-file requestheader-extra-headers-prefix:list requestheader-group-headers:list
-    requestheader-uid-headers:list requestheader-username-headers:list show-hidden-metrics-for-version v:level vmodule`,
+    requestheader-uid-headers:list requestheader-username-headers:list show-hidden-metrics-for-version vmodule`,
   notSimulated: `allocate-node-cidrs:bool=true attach-detach-reconcile-sync-period:duration=1m0s
     authentication-skip-lookup:bool=false authentication-tolerate-lookup-failure:bool=false
     authorization-always-allow-paths:list cidr-allocator-type=RangeAllocator cloud-config cloud-provider

@@ -21,6 +21,7 @@ export const SCHEDULER_FLAGS = flagTable({
     'secure-port:int': 'Its health port.',
     'tls-cipher-suites:list': 'The cipher suites for TLS 1.2.',
     'tls-min-version': 'The oldest TLS version, such as VersionTLS13.',
+    'v:level': 'How much it logs. 2 adds its decisions, and higher levels add nothing here.',
   },
   harmless: `allow-metric-labels allow-metric-labels-manifest authentication-token-webhook-cache-ttl:duration
     authorization-webhook-cache-authorized-ttl:duration authorization-webhook-cache-unauthorized-ttl:duration
@@ -29,7 +30,7 @@ export const SCHEDULER_FLAGS = flagTable({
     log-text-info-buffer-size log-text-split-stream:bool permit-address-sharing:bool permit-port-sharing:bool
     requestheader-allowed-names:list requestheader-client-ca-file requestheader-extra-headers-prefix:list
     requestheader-group-headers:list requestheader-uid-headers:list requestheader-username-headers:list
-    show-hidden-metrics-for-version v:level vmodule`,
+    show-hidden-metrics-for-version vmodule`,
   notSimulated: `authentication-skip-lookup:bool=false authentication-tolerate-lookup-failure:bool=true
     authorization-always-allow-paths:list disable-http2-serving:bool=false emulated-version:list
     kube-api-burst:int=100 kube-api-qps:float=50 leader-elect-resource-lock=leases logging-format=text master

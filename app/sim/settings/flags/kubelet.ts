@@ -24,6 +24,7 @@ export const KUBELET_FLAGS = flagTable({
     'resolv-conf': 'The file whose name servers and search domains Pods inherit.',
     'tls-cipher-suites:list': 'The cipher suites for TLS 1.2.',
     'tls-min-version': 'The oldest TLS version, such as VersionTLS13.',
+    'v:level': 'How much it logs. 2 adds its decisions, and higher levels add nothing here.',
   },
   harmless: `application-metrics-count-limit:int authentication-token-webhook-cache-ttl:duration
     authorization-webhook-cache-authorized-ttl:duration authorization-webhook-cache-unauthorized-ttl:duration
@@ -36,7 +37,7 @@ export const KUBELET_FLAGS = flagTable({
     make-iptables-util-chains:bool max-open-files:int oom-score-adj:int registry-burst:int registry-qps:int
     rotate-certificates:bool runtime-cgroups storage-driver-buffer-duration:duration storage-driver-db
     storage-driver-host storage-driver-password storage-driver-secure:bool storage-driver-table storage-driver-user
-    system-cgroups v:level vmodule volume-stats-agg-period:duration`,
+    system-cgroups vmodule volume-stats-agg-period:duration`,
   notSimulated: `address:ip=0.0.0.0 allowed-unsafe-sysctls:list cert-dir=/var/lib/kubelet/pki cgroup-driver=systemd
     cgroups-per-qos:bool=true cloud-provider config-dir container-log-max-files:int=5 container-log-max-size=10Mi
     cpu-cfs-quota:bool=true cpu-cfs-quota-period:duration=100ms cpu-manager-policy=none

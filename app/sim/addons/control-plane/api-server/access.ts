@@ -5,7 +5,7 @@ import type { UserInfo } from '../../../machinery/transport.ts';
 import type { CommandFlags } from '../../../settings/command-flags.ts';
 import { ANYTHING, configKind, decodeStrictly, listOf, struct, SWITCH, TEXT } from '../../../settings/config-file.ts';
 import { StartUpError, wrapping } from '../../../settings/errors.ts';
-import { klog } from '../../klog.ts';
+import { logOf } from '../../../linux/processes/process-log.ts';
 import { passingOver } from '../part.ts';
 import { readFile } from '../read-file.ts';
 
@@ -88,8 +88,8 @@ function modesInFile(process: Process, flags: CommandFlags, path: string): reado
 function anonymousInFlag(process: Process, flags: CommandFlags, modes: readonly string[] | false): boolean {
   if (!flags.isOn('anonymous-auth', true)) return false;
   if (!modes || !modes.includes('AlwaysAllow')) return true;
-  klog(process)(
-    'W',
+  logOf(process).plain(
+    'warning',
     'authentication.go:811',
     'AnonymousAuth is not allowed with the AlwaysAllow authorizer. Resetting AnonymousAuth to false. You should use a different authorizer',
   );

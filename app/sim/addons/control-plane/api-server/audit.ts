@@ -3,7 +3,7 @@ import type { ApiServerSettings } from '../../../apiserver/server.ts';
 import { FileError } from '../../../linux/filesystem/errors.ts';
 import type { Process } from '../../../linux/processes/process.ts';
 import type { CommandFlags } from '../../../settings/command-flags.ts';
-import { klog } from '../../klog.ts';
+import { logOf } from '../../../linux/processes/process-log.ts';
 import { RotatingFile } from './rotating-file.ts';
 
 const MEGABYTE = 1024 ** 2;
@@ -45,11 +45,10 @@ function writeOrTell(process: Process, file: RotatingFile, line: string): void {
     file.write(line);
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
-    klog(process)(
-      'E',
-      'metrics.go:110',
-      `"Error in audit plugin affecting 1 audit events" err=${JSON.stringify(error.message.toLowerCase())} plugin="log"`,
-    );
+    logOf(process).error('metrics.go:110', 'Error in audit plugin affecting 1 audit events', {
+      err: error.message.toLowerCase(),
+      plugin: 'log',
+    });
   }
 }
 
@@ -71,8 +70,8 @@ function policyOf(
   try {
     const { policy, complaint } = readAuditPolicy(bytes);
     if (complaint)
-      klog(process)(
-        'W',
+      logOf(process).plain(
+        'warning',
         'reader.go:78',
         `Audit policy contains errors, falling back to lenient decoding: ${complaint}`,
       );

@@ -12,13 +12,16 @@ import { acceptTls, type ServerIdentity } from '../../../network/tls.ts';
 import { CommandFlags } from '../../../settings/command-flags.ts';
 import { FlagError, StartUpError } from '../../../settings/errors.ts';
 import { API_SERVER_FLAGS } from '../../../settings/flags/kube-apiserver.ts';
-import { klog } from '../../klog.ts';
+import { logOf } from '../../../linux/processes/process-log.ts';
 import type { EtcdPlaces } from '../etcdctl/call.ts';
 import { partProgram, passingOver, reportExpiries } from '../part.ts';
 import { readEncryption } from './encryption-file.ts';
 import { endWithoutEtcd } from './liveness.ts';
 import { settingsOf } from './settings.ts';
-import { awaitEtcd, memberAt, missEtcd } from './start-up.ts';
+import { memberAt } from './member-at.ts';
+import { awaitEtcd, missEtcd } from './start-up.ts';
+import { connectLog, logServing, logVersion } from '../logging/start-and-exit.ts';
+import { logEtcdFailures } from '../logging/etcd-connection.ts';
 
 const SECURE_PORT = 6443;
 /** models encryptionconfig/controller: EncryptionConfigFileChangePollDuration */
@@ -57,6 +60,8 @@ export function apiServerProgram(places: ApiServerPlaces): HostedProgram {
     if (isSecond) throw new NotSimulatedError('tool', 'a second kube-apiserver', 'Change the manifest of the first.');
     const { flags, settings } = read;
     apiServer.configure(settings);
+    logVersion(process, 'kube-apiserver');
+    connectLog(apiServer.log, process, flags);
     logAdmissionPlugins(process, apiServer);
     const ending = missEtcd(process, pod, flags, database, stop);
     if (ending) return ending;
@@ -73,6 +78,8 @@ export function apiServerProgram(places: ApiServerPlaces): HostedProgram {
     startEncrypting(process, flags, places);
     const { certificate } = settings.serving ?? places;
     const server = listen(process, apiServer, { certificate, protocol: 'h2', ...settings.tls });
+    logServing(process, [{ port: SECURE_PORT }]);
+    const failures = logEtcdFailures(process, flags, database, etcd);
     // A real one would fail its probes without etcd, and be restarted.
     const watching = database.listeners.onDidChange(() => {
       const lost = apiServer.running && missEtcd(process, pod, flags, database, stop);
@@ -84,6 +91,7 @@ export function apiServerProgram(places: ApiServerPlaces): HostedProgram {
     } finally {
       liveness.dispose();
       watching.dispose();
+      failures.dispose();
       apiServer.audit.useBackend(undefined);
       server.close();
     }
@@ -98,7 +106,7 @@ function readSettings(process: Process): { flags: CommandFlags; settings: ApiSer
   } catch (error) {
     if (error instanceof FlagError) process.error(`Error: ${error.message}\n`);
     else if (error instanceof AuditPolicyError || error instanceof StartUpError)
-      klog(process)('E', 'run.go:72', `"command failed" err=${JSON.stringify(error.message)}`);
+      logOf(process).error('run.go:72', 'command failed', { err: error });
     else throw error;
     return undefined;
   }
@@ -117,7 +125,7 @@ function listen(process: Process, apiServer: ApiServer, identity: ServerIdentity
 function logAdmissionPlugins(process: Process, { admissionPlugins }: ApiServer): void {
   for (const [kind, names] of Object.entries(admissionPlugins)) {
     const loaded = `Loaded ${names.length} ${kind} admission controller(s) successfully in the following order`;
-    klog(process)('I', 'plugins.go:157', `${loaded}: ${names.join(',')}.`);
+    logOf(process).plain('info', 'plugins.go:157', `${loaded}: ${names.join(',')}.`);
   }
 }
 
@@ -149,7 +157,7 @@ async function reloadKeys(process: Process, path: string, { encryption }: ApiSer
       encryption.use(readEncryption(process, path));
     } catch (error) {
       if (!(error instanceof StartUpError)) throw error;
-      klog(process)('E', 'controller.go:178', `"Unhandled Error" err=${JSON.stringify(error.message)}`);
+      logOf(process).error('controller.go:178', 'Unhandled Error', { err: error });
     }
   }
 }

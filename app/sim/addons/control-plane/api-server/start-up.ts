@@ -1,13 +1,14 @@
 import type { EtcdClient } from '../../../etcd/etcd-client.ts';
-import type { MemberSwitch } from '../../../etcd/member-switch.ts';
 import type { HostPod } from '../../../linux/processes/hosted.ts';
 import type { Process } from '../../../linux/processes/process.ts';
-import { klog } from '../../klog.ts';
+import { logOf } from '../../../linux/processes/process-log.ts';
 import { handshakeProblem } from '../etcd-listeners.ts';
 import type { EtcdPlaces } from '../etcdctl/call.ts';
 import type { CommandFlags } from '../../../settings/command-flags.ts';
 import { CA_FILE } from '../kubeadm/call.ts';
 import { passingOver } from '../part.ts';
+import { logNoConnection, refusedBy } from '../logging/etcd-connection.ts';
+import { memberAt } from './member-at.ts';
 
 const ETCD_FILES = ['etcd-certfile', 'etcd-keyfile', 'etcd-cafile'];
 /** So long kube-apiserver looks for etcd. models apiserver/pkg/storage/storagebackend/factory: dialTimeout */
@@ -51,26 +52,16 @@ export async function awaitEtcd(
 ): Promise<number | undefined> {
   const { node } = process.world.network;
   const refusing = flags.list('etcd-servers')!.filter((server) => !memberAt(server, node, places)?.running);
-  const servers = refusing.map((server) => ({
-    server,
-    problem: `transport: Error while dialing: dial tcp ${server.replace(/^\w+:\/\//, '')}: connect: connection refused`,
-  }));
+  const servers = refusing.map((server) => ({ server, problem: refusedBy(server) }));
   const hasQuorum = (): boolean => client.hasQuorum;
   await search(process, servers, hasQuorum);
   return hasQuorum() ? undefined : giveUp(process);
 }
 
-/** The member that one of `--etcd-servers` means on this node. */
-export function memberAt(server: string, node: string, { etcd, addressOf }: EtcdPlaces): MemberSwitch | undefined {
-  const host = /\/\/([^:/]+)/.exec(server)?.[1];
-  const isHere = host === '127.0.0.1' || host === 'localhost';
-  return etcd.switches.find(({ name }) => (isHere ? name === node : addressOf(name) === host));
-}
-
 const giveUp = (process: Process): number => end(process, 'context deadline exceeded');
 
 function end(process: Process, reason: string): number {
-  klog(process)('F', 'instance.go:290', `Error creating leases: error creating storage factory: ${reason}`);
+  logOf(process).plain('fatal', 'instance.go:290', `Error creating leases: error creating storage factory: ${reason}`);
   return FATAL;
 }
 
@@ -79,17 +70,9 @@ async function search(
   servers: readonly { readonly server: string; readonly problem: string | undefined }[],
   isFound = (): boolean => false,
 ): Promise<void> {
-  const log = klog(process);
   let pause = FIRST_PAUSE_MS;
   for (let waited = 0; waited < PATIENCE_MS && !isFound(); pause *= GROWTH) {
-    for (const { server, problem } of servers) {
-      const address = /^https?:\/\//.test(server) ? server.replace(/^https?:\/\//, '') : server;
-      log(
-        'W',
-        'logging.go:59',
-        `[core] [Channel #1 SubChannel #3] grpc: addrConn.createTransport failed to connect to {Addr: ${JSON.stringify(address)}, ServerName: ${JSON.stringify(server.replace(/^\w+:\/\//, ''))}, }. Err: connection error: desc = ${JSON.stringify(problem)}`,
-      );
-    }
+    for (const { server, problem } of servers) logNoConnection(process, server, problem!);
     const next = Math.min(pause, PATIENCE_MS - waited);
     await process.sleep(next);
     waited += next;

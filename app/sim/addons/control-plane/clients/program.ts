@@ -8,7 +8,7 @@ import type { Component } from '../../../machinery/component.ts';
 import type { Instance } from '../../../machinery/instances.ts';
 import type { ApiAccess } from '../../../machinery/network/api-endpoint.ts';
 import type { TransportFactory, UserInfo } from '../../../machinery/transport.ts';
-import { klog } from '../../klog.ts';
+import { logOf } from '../../../linux/processes/process-log.ts';
 import { isSecondInstance } from '../../../linux/processes/instances.ts';
 import { CommandFlags } from '../../../settings/command-flags.ts';
 import { FlagError, noSuchFile, StartUpError } from '../../../settings/errors.ts';
@@ -16,7 +16,9 @@ import type { FlagTable } from '../../../settings/flag-table.ts';
 import { readTlsLimits } from '../../../settings/tls-settings.ts';
 import { partProgram, passingOver, reportExpiries } from '../part.ts';
 import { electionProblem } from './election.ts';
-import { doorOf, lockOf, NO_CONFIGURATION, shownBy, type Shown } from './further-instance.ts';
+import { doorOf, NO_CONFIGURATION, shownBy, type Shown } from './further-instance.ts';
+import { connectLog, exitOnSigterm, logServing, logVersion } from '../logging/start-and-exit.ts';
+import type { Log } from '../../../machinery/logging/log.ts';
 
 const RETRY_MS = 2_000;
 const MISSING = 'no such file or directory';
@@ -28,7 +30,7 @@ export interface Reading<Settings> {
   readonly kubeconfig: string | undefined;
 }
 
-type Configurable<Settings> = Component & { configure(settings: Settings): void };
+type Configurable<Settings> = Component & { readonly log: Log; configure(settings: Settings): void };
 
 /** One kind of client. */
 export interface Client<Settings> {
@@ -87,11 +89,14 @@ export function clientProgram<Settings extends { readonly election: Election | u
       const installed = own ? defaultCommand(known.program, { name: pod.node, address: '' }) : [];
       for (const setting of flags.notSimulated(installed)) passingOver(process)(setting);
       if (own) reportExpiries(process, [kubeconfig]);
+      logVersion(process, known.program);
       if (wanted !== undefined && !places.apiFrom(pod.node).connect(part, wanted)) {
         stop();
         return await knock(process, settings.election?.lease ?? known.program, wanted);
       }
       if (own) {
+        logServing(process, ports);
+        connectLog(own.component.log, process, flags);
         own.component.configure(settings);
         return await partProgram(() => own, places.ended, ports)(process, pod);
       }
@@ -101,10 +106,10 @@ export function clientProgram<Settings extends { readonly election: Election | u
         part,
         `system:${known.program}`,
         places.identify(shownBy(process, kubeconfig)),
-        settings.election,
       );
       return await runAnother(
         process,
+        flags,
         known,
         ports,
         () => client.another({ transport, part, host: process.world.hostname }),
@@ -112,8 +117,7 @@ export function clientProgram<Settings extends { readonly election: Election | u
       );
     } catch (error) {
       if (error instanceof FlagError) process.error(`Error: ${error.message}\n`);
-      else if (error instanceof StartUpError)
-        klog(process)('E', error.place, `${JSON.stringify(error.title)} err=${JSON.stringify(error.message)}`);
+      else if (error instanceof StartUpError) logOf(process).error(error.place, error.title, { err: error });
       else throw error;
       stop();
       return 1;
@@ -134,6 +138,7 @@ function portsOf(flags: CommandFlags, usualPort: number): readonly HealthPort[] 
 /** @throws StartUpError when its port is taken, as on the machine of the control plane's own */
 async function runAnother<Settings extends { readonly election: Election | undefined }>(
   process: Process,
+  flags: CommandFlags,
   { program }: FlagTable,
   ports: readonly HealthPort[],
   make: () => Configurable<Settings>,
@@ -146,10 +151,10 @@ async function runAnother<Settings extends { readonly election: Election | undef
   });
   const instance = make();
   instance.configure(settings);
-  if (settings.election)
-    klog(process)('I', 'leaderelection.go:258', `"Attempting to acquire leader lease..." ${lockOf(settings.election)}`);
+  logServing(process, ports);
+  connectLog(instance.log, process, flags);
   instance.start();
-  process.onSignal('SIGTERM', () => process.end(0));
+  exitOnSigterm(process, program);
   await process.exited;
   open.dispose();
   instance.dispose();
@@ -209,14 +214,14 @@ function startUp(
 
 /** Nobody answers there: it never leads, and goes on trying. models client-go/tools/leaderelection: tryAcquireOrRenew */
 async function knock(process: Process, lease: string, server: string): Promise<number> {
-  const log = klog(process);
+  const log = logOf(process);
+  log.info('leaderelection.go:258', 'Attempting to acquire leader lease...', { lock: `kube-system/${lease}` });
   process.onSignal('SIGTERM', () => process.end(0));
   for (;;) {
-    log(
-      'E',
-      'leaderelection.go:441',
-      `"Error retrieving lease lock" err=${JSON.stringify(`Get "${server}/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/${lease}?timeout=5s": dial tcp ${server.replace(/^\w+:\/\//, '')}: connect: connection refused`)} lock="kube-system/${lease}"`,
-    );
+    log.error('leaderelection.go:452', 'Error retrieving lease lock', {
+      err: `Get "${server}/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/${lease}?timeout=5s": dial tcp ${server.replace(/^\w+:\/\//, '')}: connect: connection refused`,
+      lock: `kube-system/${lease}`,
+    });
     await process.sleep(RETRY_MS);
   }
 }

@@ -1,5 +1,5 @@
 import type { Etcd } from '../../../etcd/etcd.ts';
-import { jsonLog } from '../json-log.ts';
+import { etcdLogOf } from '../../../linux/processes/process-log.ts';
 import { memberId } from '../member-id.ts';
 import { snapshotBytes } from '../snapshot-file.ts';
 import {
@@ -282,16 +282,16 @@ function snapshotSave(call: Call): number {
   if (!process.world.files.isDirectory(`${path.slice(0, path.lastIndexOf('/'))}/`))
     throw new CommandError(`could not open ${file}.part (open ${file}.part: no such file or directory)`, 5);
   const bytes = snapshotBytes(etcd.contentOf(call.reach(endpoints[0]!).member!));
-  jsonLog(process, 'info', 'snapshot/v3_snapshot.go:83', 'created temporary db file', { path: `${file}.part` });
-  jsonLog(process, 'info', 'snapshot/v3_snapshot.go:96', 'fetching snapshot', { endpoint: endpoints[0] });
+  etcdLogOf(process).info('snapshot/v3_snapshot.go:83', 'created temporary db file', { path: `${file}.part` });
+  etcdLogOf(process).info('snapshot/v3_snapshot.go:96', 'fetching snapshot', { endpoint: endpoints[0] });
   process.world.files.write(path, bytes);
-  jsonLog(process, 'info', 'snapshot/v3_snapshot.go:111', 'fetched snapshot', {
+  etcdLogOf(process).info('snapshot/v3_snapshot.go:111', 'fetched snapshot', {
     endpoint: endpoints[0],
     size: sizeOf(bytes.length),
     took: tookText(process, 30, 60),
     'etcd-version': STORAGE_VERSION,
   });
-  jsonLog(process, 'info', 'snapshot/v3_snapshot.go:121', 'saved', { path: file });
+  etcdLogOf(process).info('snapshot/v3_snapshot.go:121', 'saved', { path: file });
   process.print(`Snapshot saved at ${file}\nServer version ${STORAGE_VERSION}\n`);
   return 0;
 }

@@ -2,7 +2,7 @@ import semver from 'semver';
 import { daemonSets, nodes, pods } from '../../../client/resource-types.ts';
 import { NotSimulatedError } from '../../../linux/processes/not-simulated.ts';
 import { KNOWN_RELEASES, RELEASES_REMEDY } from '../../../machinery/nodes/releases.ts';
-import { klog } from '../../klog.ts';
+import { logOf } from '../../../linux/processes/process-log.ts';
 import { expectAdmin, isOn, KubeadmError, preflight, type Call } from './call.ts';
 import { table } from './certificates.ts';
 import { readClusterConfiguration } from './configuration.ts';
@@ -105,8 +105,8 @@ export async function plan(call: Call): Promise<void> {
   const versions = await apiServerVersions(call);
   const isMixed = versions.length > 1;
   if (isMixed)
-    klog(call.process)(
-      'W',
+    logOf(call.process).plain(
+      'warning',
       'compute.go:93',
       `Different API server versions in the cluster were discovered: ${versions.join(', ')}. Please upgrade your control plane nodes to the same version of Kubernetes`,
     );
