@@ -1,3 +1,5 @@
+import type { Verdict } from '../../app/shared/map/overlays/overlay.ts';
+
 /** The line under the map. */
 export interface MapLine {
   readonly text: string;
@@ -8,6 +10,8 @@ export interface MapLine {
    * `state`: anything else, such as a countdown or the visitors' results.
    */
   readonly kind: 'passing' | 'paced' | 'replayed' | 'outcome' | 'hint' | 'state';
+  /** Absent if its source does not know. */
+  readonly verdict?: Verdict | undefined;
 }
 
 /** What features report to the announcer, which alone decides what a screen reader says about the work. */

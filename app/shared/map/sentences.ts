@@ -39,11 +39,13 @@ export function sentencesOf(state: MapState): Sentences {
 }
 
 function remarkOf(state: MapState): Remark | undefined {
-  const remarks = OVERLAYS.filter(({ id }) => state.overlays.includes(id)).flatMap(({ sentence, weight }): Remark[] => {
-    const text = sentence?.(state);
-    const remark: Remark | undefined = text ? { text, weight: weight?.(state) ?? 'state' } : undefined;
+  const remarks = OVERLAYS.filter(({ id }) => state.overlays.includes(id)).flatMap((overlay): Remark[] => {
+    const text = overlay.sentence?.(state);
+    if (!text) return [];
+    const verdict = overlay.verdict?.(state);
+    const remark: Remark = { text, weight: overlay.weight?.(state) ?? 'state', ...(verdict && { verdict }) };
     // What a later switch will bring is not yet the learner's concern.
-    return remark && !(remark.weight === 'state' && awaitsSwitch(state)) ? [remark] : [];
+    return remark.weight === 'state' && awaitsSwitch(state) ? [] : [remark];
   });
   const ofSwitches = switchRemark(state);
   if (ofSwitches) remarks.unshift(ofSwitches);

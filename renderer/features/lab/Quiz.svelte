@@ -20,7 +20,8 @@
         isLocked={verdict === 'right'}
         onchoose={(answer) => lab.send('lab:quiz', { index, answer })}
       />
-      <p role="status" class={verdict}>
+      <!-- The announcer says this, with the explanation. -->
+      <p class={verdict}>
         {#if verdict === 'right'}Correct.{:else if verdict === 'wrong'}Not quite. <Prose text={hints.join(' ')} />{/if}
       </p>
     </fieldset>

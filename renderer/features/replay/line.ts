@@ -1,6 +1,7 @@
 // What the line under the map says. It belongs to the latest command, and is true now.
 import type { JourneyView } from '../../../app/contracts/explain/journey.ts';
 import type { Scope } from '../../../app/contracts/explain/scope.ts';
+import type { Remark, Verdict } from '../../../app/shared/map/overlays/overlay.ts';
 import type { Sentences } from '../../../app/shared/map/sentences.ts';
 import type { Wait } from '../../../app/shared/map/wait-sentence.ts';
 import { isInScope } from '../../../app/shared/namespaces.ts';
@@ -33,6 +34,7 @@ export interface Line {
   /** The command that the text is about. */
   readonly origin?: string;
   readonly inferred?: boolean | undefined;
+  readonly verdict?: Verdict | undefined;
 }
 
 /** More letters do not fit beside the visitors' chart. */
@@ -52,24 +54,29 @@ export function lineOf(input: LineInput): Line {
     text: conclusion.summary,
     origin: commandWithoutValues(journey!.command),
     inferred: conclusion.inferred,
+    verdict: conclusion.failed ? 'failure' : 'success',
   };
   const failure = conclusion?.failed ? ofCommand : undefined;
   // A command that set nothing off is not what the cluster waits for, so the line tells both.
   const aside = journey?.beats.every(({ cause }) => cause === 'you') && journey.ghosts.length === 0 && ofCommand?.text;
   const isWaitBeside = wait && ofCommand && !follows(wait, journey!.beats);
-  const ofWait: Line | undefined = wait && { source: 'wait', text: withAside(wait.sentence, aside || undefined) };
+  const ofWait: Line | undefined = wait && {
+    source: 'wait',
+    text: withAside(wait.sentence, aside || undefined),
+    verdict: 'pending',
+  };
   const byImportance: (Line | false | undefined)[] = [
     !gates?.isRefused && remark(takeover),
-    overlay?.weight === 'urgent' && remark(overlay.text),
+    overlay?.weight === 'urgent' && ofOverlay(overlay),
     gates?.isRefused && (remark(gates.sentence) ?? failure),
-    overlay?.weight === 'request' && remark(overlay.text),
+    overlay?.weight === 'request' && ofOverlay(overlay),
     remark(journey && input.scope && filteredOut(journey, input.scope)),
     (!isWaitBeside || ofWait?.text !== wait.sentence) && ofWait,
-    overlay?.weight === 'running' && remark(endingOn(overlay.text, conclusion?.remains ? failure : undefined)),
+    overlay?.weight === 'running' && endingOn(overlay, conclusion?.remains ? failure : undefined),
     failure,
-    overlay?.weight === 'fault' && remark(overlay.text),
+    overlay?.weight === 'fault' && ofOverlay(overlay),
     input.isChain && ofCommand,
-    overlay?.weight === 'state' && remark(overlay.text),
+    overlay?.weight === 'state' && ofOverlay(overlay),
     remark(gates?.sentence),
     ofCommand,
     remark(ofMachines),
@@ -102,11 +109,15 @@ function follows({ about }: Wait, beats: JourneyView['beats']): boolean {
 
 const remark = (text: string | undefined): Line | undefined => (text ? { source: 'remark', text } : undefined);
 
+const ofOverlay = ({ text, weight, verdict = weight === 'fault' ? 'failure' : undefined }: Remark): Line | undefined =>
+  text ? { source: 'remark', text, verdict } : undefined;
+
 const withAside = (text: string, aside: string | undefined): string =>
   aside && aside.length + text.length < MOST_BESIDE_CHART ? `${aside} ${text}` : text;
 
 /** That visitors are answered in spite of a failure is often the lesson. */
-function endingOn(text: string, failure: Line | undefined): string {
-  const both = failure ? `${text} ${failure.text}` : text;
-  return failure && both.length > MOST_BESIDE_CHART ? failure.text : both;
+function endingOn(overlay: Remark, failure: Line | undefined): Line | undefined {
+  if (!failure) return ofOverlay(overlay);
+  const both = `${overlay.text} ${failure.text}`;
+  return { source: 'remark', text: both.length > MOST_BESIDE_CHART ? failure.text : both };
 }

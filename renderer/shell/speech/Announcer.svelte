@@ -42,7 +42,7 @@
   });
   const moment: Moment = $derived({ lesson, line: voice.line, acts, checksAsked: voice.checksAsked });
   // As text, because every round of checks brings an equal lesson, and a countdown a new line.
-  const gist = $derived(JSON.stringify({ ...moment, line: voice.line && [voice.line.kind, gistOf(voice.line)] }));
+  const gist = $derived(JSON.stringify({ ...moment, line: voice.line && { ...voice.line, text: gistOf(voice.line) } }));
 
   function speak(): void {
     waitingSince = undefined;

@@ -4,6 +4,7 @@ import { titleOf } from '../../features/lab/pointing.ts';
 import { WORK_SHORTCUT } from '../../ui/focus.ts';
 import { spokenKeys } from '../../ui/shortcuts.ts';
 import type { Lesson, SpokenCheck } from './next-speech.ts';
+import { resultsOfQuiz } from './quiz.ts';
 import { joined, sentenceOf, sentences } from './sentences.ts';
 
 const fromTerminalTo = (place: string): string => `${spokenKeys(WORK_SHORTCUT)} leads from the terminal to ${place}.`;
@@ -18,7 +19,8 @@ export function lessonOfChapter(chapter: ChapterView): Lesson {
   }));
   const isQuizOpen = chapter.quiz.some(({ given }) => given === undefined);
   const wayOn = `There is text to read after the last step. ${fromTerminalTo(isQuizOpen ? 'the quiz' : 'what comes next')}`;
-  return { id: chapter.id, title: `${chapter.title}.`, steps, results: resultsOf(chapter), wayOn };
+  const results = [...resultsOf(chapter), ...resultsOfQuiz(chapter.quiz)];
+  return { id: chapter.id, title: `${chapter.title}.`, steps, results, wayOn };
 }
 
 function resultsOf({ blocks, steps, predictions }: ChapterView): string[] {

@@ -17,13 +17,20 @@ const withResults = ({ lesson }: { lesson: Lesson }, ...results: string[]): { le
 const asking = (task: string): { lesson: Lesson } => ({
   lesson: { id: 'one', title: 'One.', steps: [{ id: 'one', state: 'open', work: { task, checks: [] } }] },
 });
-const line = (kind: MapLine['kind'], text: string): { line: MapLine } => ({ line: { kind, text } });
+const line = (kind: MapLine['kind'], text: string, verdict?: MapLine['verdict']): { line: MapLine } => ({
+  line: { kind, text, verdict },
+});
+const failed = (count: number, why = 'Refused.') =>
+  line('state', `${count} of the last 60 requests failed. ${why}`, 'failure');
+const recovered = (count: number) =>
+  line('state', `${count} of the last 60 requests failed. Requests succeed again.`, 'success');
 const ready = line('outcome', 'Pod is ready.');
 const failing = { name: 'It runs.', isPassed: false, reason: 'No Pod is ready.' };
 const passed = { name: 'It runs.', isPassed: true };
 
 /** Each row changes the moment before it, and gives what is said then. */
 type Row = [change: Partial<Moment>, said: string];
+const says = (change: { line: MapLine }): Row => [{ acts: 1, ...change }, change.line.text];
 const OPENED: Row = [after(0), 'First app. Run it.'];
 
 const CASES: Record<string, Row[]> = {
@@ -67,6 +74,42 @@ const CASES: Record<string, Row[]> = {
     [line('outcome', 'The pull failed.'), ''],
     [{ acts: 2, ...ready }, 'Pod is ready.'],
     [{ acts: 3, ...line('outcome', 'The pull failed.') }, 'The pull failed.'],
+  ],
+  'every change between failure and success is said': [
+    says(failed(20)),
+    says(recovered(20)),
+    [recovered(3), ''],
+    says(failed(20)),
+    says(recovered(20)),
+  ],
+  'so is a command’s outcome that holds again after a fault': [
+    says(line('outcome', 'Pod is ready.', 'success')),
+    says(line('state', 'Pod has crashed.', 'failure')),
+    says(line('state', 'It restarts in 10 s.', 'pending')),
+    says(line('outcome', 'Pod is ready.', 'success')),
+    says(line('state', 'Pod has crashed.', 'failure')),
+  ],
+  'a failure that lasts is not repeated when its reasons or a wait take turns': [
+    says(failed(30)),
+    says(failed(30, 'Timed out.')),
+    says(line('state', 'It restarts in 10 s.', 'pending')),
+    [failed(29), ''],
+    [line('state', 'It restarts in 20 s.', 'pending'), ''],
+    [failed(31, 'Timed out.'), ''],
+  ],
+  'a few failures that become many are news': [
+    says(failed(1)),
+    [failed(2), ''],
+    says(failed(20)),
+    [failed(40), ''],
+    says(failed(59)),
+  ],
+  'a state without a verdict is said again once another has been': [
+    says(line('state', 'No node answers.')),
+    [{ line: undefined }, ''],
+    [line('state', 'No node answers.'), ''],
+    says(line('state', 'All nodes answer.')),
+    says(line('state', 'No node answers.')),
   ],
   'the last sentence is not taken for the next command’s': [
     [{ acts: 1, ...ready }, 'Pod is ready.'],

@@ -46,37 +46,73 @@ export interface Moment {
 
 /** What the learner knows already. */
 export interface Heard extends Moment {
-  /** The gist of each line since the latest act. */
-  readonly gists: readonly string[];
+  readonly map: HeardOfMap;
 }
 
-export const NOTHING_HEARD: Heard = { lesson: undefined, line: undefined, acts: 0, checksAsked: 0, gists: [] };
+interface HeardOfMap {
+  /** The gist of each line since the latest act, or the latest change between success and failure. */
+  readonly gists: readonly string[];
+  /** The gist of the line that was said last. */
+  readonly lastSaid?: string | undefined;
+  readonly hasFailed?: boolean | undefined;
+}
 
-/** A countdown, or a count of visitors, is the same news with each number. Digits in a name stay. */
-export function gistOf({ kind, text }: MapLine): string {
-  return kind === 'state' ? text.replaceAll(/(?<![\w-])\d[\d:.,]*/g, '#') : text;
+export const NOTHING_HEARD: Heard = { lesson: undefined, line: undefined, acts: 0, checksAsked: 0, map: { gists: [] } };
+
+/** Up to this part of a whole is few, and as near to the whole is most. Usual shares, such as a half, lie far from both. */
+const FEW = 0.15;
+
+function sizeOfShare(_match: string, part: string, whole: string): string {
+  const share = Number(part) / Number(whole);
+  if (share <= FEW) return 'few';
+  return share < 1 - FEW ? 'some' : 'most';
+}
+
+/**
+ * A countdown, or a count of visitors, is the same news with each number. Digits in a name stay, and so does the rough
+ * size of a share in what is not good news: 1 failure in 60 differs from 59.
+ */
+export function gistOf({ kind, text, verdict }: MapLine): string {
+  if (kind !== 'state') return text;
+  const sized =
+    verdict === 'success' ? text : text.replaceAll(/(?<![\w-])(\d+) of (?:[a-z]+ ){0,2}(\d+)/g, sizeOfShare);
+  return sized.replaceAll(/(?<![\w-])\d[\d:.,]*/g, '#');
 }
 
 /** The new state, followed by what to say. */
 export function nextSpeech(heard: Heard, now: Moment): readonly [Heard, ...string[]] {
   const { lesson, line } = now;
-  const known = now.acts === heard.acts ? heard.gists : heard.line ? [gistOf(heard.line)] : [];
-  const ofMap = line && isNews(line, known, heard, now) ? [line.text] : [];
-  const gists = line && line.kind !== 'passing' ? [...new Set([...known, gistOf(line)])] : known;
-
-  if (lesson && lesson.id !== heard.lesson?.id) return [{ ...now, gists }, ...opening(lesson), ...ofMap];
+  const [map, ...ofMap] = newsOfMap(heard, now);
+  if (lesson && lesson.id !== heard.lesson?.id) return [{ ...now, map }, ...opening(lesson), ...ofMap];
   const wasAsked = now.checksAsked > heard.checksAsked;
   // The map has not finished telling what completed the step.
   const isTelling = (line?.kind === 'passing' || line?.kind === 'paced') && !wasAsked;
-  if (!lesson || !heard.lesson || isTelling) return [{ ...now, lesson: heard.lesson, gists }, ...ofMap];
-  return [{ ...now, gists }, ...ofMap, ...progress(heard.lesson, lesson, wasAsked)];
+  if (!lesson || !heard.lesson || isTelling) return [{ ...now, lesson: heard.lesson, map }, ...ofMap];
+  return [{ ...now, map }, ...ofMap, ...progress(heard.lesson, lesson, wasAsked)];
 }
 
-function isNews(line: MapLine, known: readonly string[], heard: Heard, now: Moment): boolean {
-  if (line.text === '' || line.kind === 'passing' || line.kind === 'hint') return false;
+function newsOfMap(heard: Heard, now: Moment): readonly [HeardOfMap, ...string[]] {
+  const { line } = now;
+  const sinceAct = now.acts === heard.acts ? heard.map.gists : heard.line ? [gistOf(heard.line)] : [];
+  if (!line || line.kind === 'passing') return [{ ...heard.map, gists: sinceAct }];
+  const hasFailed = line.verdict && line.verdict !== 'pending' ? line.verdict === 'failure' : heard.map.hasFailed;
+  const hasTurned = heard.map.hasFailed !== undefined && hasFailed !== heard.map.hasFailed;
+  const known = { ...heard.map, gists: hasTurned ? [] : sinceAct, hasFailed };
+  const gist = gistOf(line);
+  const next = { ...known, gists: [...new Set([...known.gists, gist])] };
+  return isNews(line, known, heard, now) ? [{ ...next, lastSaid: gist }, line.text] : [next];
+}
+
+function isNews(line: MapLine, known: HeardOfMap, heard: Heard, now: Moment): boolean {
+  if (line.text === '' || line.kind === 'hint') return false;
   if (line.kind === 'replayed') return line.text !== heard.line?.text;
   // Until the learner has done something, the line only describes the set-up.
-  return now.acts > 0 && !known.includes(gistOf(line));
+  if (now.acts === 0) return false;
+  const gist = gistOf(line);
+  if (!known.gists.includes(gist)) return true;
+  // A state without a verdict that comes back may undo what was said since.
+  const hasComeBack = gist !== known.lastSaid && gist !== (heard.line && gistOf(heard.line));
+  return line.kind === 'state' && !line.verdict && hasComeBack;
 }
 
 const currentOf = ({ steps }: Lesson): SpokenStep | undefined => steps.find(({ work }) => work);

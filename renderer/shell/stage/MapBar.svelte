@@ -81,7 +81,8 @@
   });
   $effect(() => {
     const { voice } = stage;
-    voice.line = { kind, text: toldBy(picture)?.ghost ? `Not yet: ${line.text}` : line.text };
+    const text = toldBy(picture)?.ghost ? `Not yet: ${line.text}` : line.text;
+    voice.line = { kind, text, verdict: line.verdict };
     return () => (voice.line = undefined);
   });
   const hasRoomForGates = $derived(

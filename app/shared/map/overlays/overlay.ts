@@ -9,7 +9,11 @@ export interface Remark {
    * `running`: visitors who are answered. `fault` and `state` describe the picture. `hint`: how to use the overlay.
    */
   readonly weight: 'urgent' | 'request' | 'running' | 'fault' | 'state' | 'hint';
+  readonly verdict?: Verdict;
 }
+
+/** Whether a sentence is good or bad news. A screen reader says every change between `success` and `failure`. */
+export type Verdict = 'success' | 'failure' | 'pending';
 
 /** Adds marks to the map, in places that the layout keeps free. */
 export interface Overlay {
@@ -23,4 +27,6 @@ export interface Overlay {
   readonly sentence?: (state: MapState) => string | undefined;
   /** Of that sentence. Default: `state`. */
   readonly weight?: (state: MapState) => Remark['weight'];
+  /** Of that sentence, if it tells how something went. */
+  readonly verdict?: (state: MapState) => Verdict | undefined;
 }

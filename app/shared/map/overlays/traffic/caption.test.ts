@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Station, TrafficMap, TrafficView, Visit } from '../../../../contracts/explain/traffic.ts';
-import { captionOf } from './caption.ts';
+import { captionOf, verdictOfVisits } from './caption.ts';
 
 const NODES = ['worker-1', 'worker-2'];
 
@@ -72,6 +72,19 @@ it('tells the results in one sentence', () => {
   expect(say([visit(0, REFUSED), visit(1, other)])).toBe(say([visit(1, other), visit(0, REFUSED)]));
   expect(say([], { state: 'paused' })).toBe('Time is paused, so no visitors arrive.');
   expect(say([], { state: 'unavailable' })).toMatch(/^Visitors need the simulated cluster/);
+});
+
+it.each([
+  { failed: 0, thenAnswered: 0, verdict: undefined },
+  { failed: 0, thenAnswered: 5, verdict: 'success' },
+  { failed: 0, thenAnswered: 5, hanging: 1, verdict: 'pending' },
+  { failed: 1, thenAnswered: 3, verdict: 'failure' },
+  { failed: 20, thenAnswered: 0, verdict: 'failure' },
+  { failed: 20, thenAnswered: 1, verdict: 'success' },
+  { failed: 1, thenAnswered: 20, verdict: 'success' },
+])('$failed failures and then $thenAnswered answers are $verdict', ({ failed, thenAnswered, hanging, verdict }) => {
+  const visits = [...Array<Visit>(failed).fill(visit(0, REFUSED)), ...Array<Visit>(thenAnswered).fill(visit(1))];
+  expect(verdictOfVisits(viewOf(shop(2), visits, { hanging }))).toBe(verdict);
 });
 
 it('judges recovery by the order of sending, because timeouts end late', () => {

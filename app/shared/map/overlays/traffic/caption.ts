@@ -1,5 +1,6 @@
 import { counted } from '../../../counted.ts';
 import type { TrafficView, Visit } from '../../../../contracts/explain/traffic.ts';
+import type { Verdict } from '../overlay.ts';
 import { inOrderSent } from './travels.ts';
 
 /** After this many successes in a row, earlier failures are told as past. */
@@ -19,6 +20,15 @@ export function captionOf(view: TrafficView): string {
     return `${{ on: '', off: 'Visitors are off. ', paused: 'Time is paused. ' }[state]}${results(view, blocked.trim())}`;
   if (state === 'off') return `${blocked}Switch visitors on to send requests to ${map?.url}`;
   return state === 'paused' ? 'Time is paused, so no visitors arrive.' : `Visitors are requesting ${map?.url}`;
+}
+
+/** Whether that sentence ends on good or bad news. */
+export function verdictOfVisits({ map, visits, hanging = 0 }: TrafficView): Verdict | undefined {
+  if (map?.obstacle) return 'failure';
+  if (visits.length === 0) return undefined;
+  const hasCurrentFailure = visits.some(({ failure, isBeforeRepair }) => failure && !isBeforeRepair);
+  if (hasCurrentFailure && !hasRecovered(visits) && !isOutageEnding(visits)) return 'failure';
+  return hanging > 0 || map?.links.some(({ blocked }) => blocked) ? 'pending' : 'success';
 }
 
 function results({ map, visits, versions, responseMs, hanging = 0 }: TrafficView, stillBlocked: string): string {

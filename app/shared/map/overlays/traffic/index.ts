@@ -2,7 +2,7 @@
 import { objectKey } from '../../../diagram/object-key.ts';
 import type { Overlay } from '../overlay.ts';
 import { drawAffinityNotes } from './affinity-notes.ts';
-import { captionOf, captionOfRequest } from './caption.ts';
+import { captionOf, captionOfRequest, verdictOfVisits } from './caption.ts';
 import { clearTrunks, drawPaths } from './paths.ts';
 import { drawRouteNotes } from './route-notes.ts';
 import { drawRuleNotes } from './rule-notes.ts';
@@ -28,6 +28,10 @@ export const traffic: Overlay = {
     if (view.state === 'on') return view.visits.some(({ failure }) => failure) ? 'urgent' : 'running';
     const isPlain = view.map?.stations.length && !view.map.obstacle && !view.map.links.some(({ blocked }) => blocked);
     return view.state === 'off' && isPlain ? 'hint' : 'state';
+  },
+  verdict({ traffic: view, request = view?.request }) {
+    if (request) return request.failure ? 'failure' : 'success';
+    return view && verdictOfVisits(view);
   },
   draw(sheet) {
     const flow = flowOf(sheet.input);
