@@ -14,7 +14,7 @@ import type { NodeParts } from './parts.ts';
 import { KindProvider } from './provider.ts';
 import type { NodeWires } from './wires.ts';
 
-// On a kind cluster of this machine: `ORRERY_KIND_CLUSTER=NAME npx vitest run app/kind/kind.cluster.test.ts`. It needs a worker.
+// Part of the `kind` suite. By hand, with a worker: `ORRERY_KIND_CLUSTER=NAME npx vitest run app/kind/kind.cluster.test.ts`.
 const name = process.env['ORRERY_KIND_CLUSTER'] ?? '';
 if (!name) console.warn('SKIPPED: kind with real nodes: ORRERY_KIND_CLUSTER names no kind cluster of this machine');
 

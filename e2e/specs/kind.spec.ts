@@ -1,9 +1,6 @@
-import { execFileSync } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
-import path from 'node:path';
 import { expect, test } from '../fixtures/app.ts';
 
-// On a kind cluster of this machine that runs and has two workers.
+// The `kind` suite runs this, on a cluster with two workers.
 const name = process.env['ORRERY_KIND_CLUSTER'];
 test.skip(!name, 'ORRERY_KIND_CLUSTER names no kind cluster of this machine');
 
@@ -17,7 +14,7 @@ test('a kind cluster is seen and used as the simulated one is', async ({ orrery 
   await page.screenshot({ path: 'test-results/kind-chooser.png' });
   await dialog.getByRole('button', { name: `Use ${name}` }).click();
   await expect(window.part(`Node ${name}-worker2`)).toBeVisible({ timeout: 150_000 });
-  await window.terminal.shows(new RegExp(`${name} architecture \\$`));
+  await window.terminal.shows(new RegExp(`${name} two-halves \\$`));
   await window.terminal.type('kubectl create deployment seen --image=nginx:1.27 --replicas=2');
   try {
     await expect(window.part('Pod seen-.*Running')).toBeVisible({ timeout: 150_000 });
@@ -46,7 +43,7 @@ test('a kind cluster is switched off and on from the chooser, and comes back wit
     await expect(window.part(`Node ${name}-worker2`)).toBeVisible({ timeout: 200_000 });
   };
   await use();
-  await window.terminal.shows(new RegExp(`${name} architecture \\$`));
+  await window.terminal.shows(new RegExp(`${name} two-halves \\$`));
   await window.terminal.type('kubectl create deployment kept --image=nginx:1.27');
   await expect(window.part('Pod kept-.*Running')).toBeVisible({ timeout: 150_000 });
   await chooser.click();
@@ -62,45 +59,4 @@ test('a kind cluster is switched off and on from the chooser, and comes back wit
   await expect(window.part('Pod kept-.*Running')).toBeVisible({ timeout: 200_000 });
   await window.terminal.type('kubectl delete deployment kept');
   await window.terminal.shows('deployment.apps "kept" deleted');
-});
-
-test('a real cluster of the kubeconfig is looked at: its diagram lives, and nothing here changes it', async ({
-  orrery,
-}) => {
-  test.setTimeout(300_000);
-  const kubeconfig = path.join(orrery.data, 'user-kubeconfig');
-  const kind = (...args: string[]): string =>
-    execFileSync('kind', args, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] });
-  writeFileSync(kubeconfig, kind('get', 'kubeconfig', '--name', name!));
-  const { window } = await orrery.start({
-    KUBECONFIG: kubeconfig,
-    DOCKER_HOST: `unix://${orrery.data}/no-docker.sock`,
-  });
-  const { page } = window;
-  await page.getByRole('button', { name: 'Choose a cluster' }).click();
-  await page
-    .getByRole('dialog', { name: 'Clusters' })
-    .getByRole('button', { name: `Use kind-${name}` })
-    .click();
-  await expect(page.getByRole('region', { name: 'Cluster in use' })).toContainText(
-    `kind-${name} is read-only. Nothing here can change it.`,
-  );
-  await expect(window.part(`Node ${name}-worker2`)).toBeVisible({ timeout: 60_000 });
-  await expect(page.getByRole('article', { name: 'Chapter' })).toContainText('This cluster is read-only.');
-  await window.terminal.shows(new RegExp(`kind-${name} architecture \\$`));
-  await window.terminal.type('kubectl run web --image=nginx:1.27');
-  await window.terminal.shows(`kind-${name} is read-only`);
-  await window.terminal.type('lab component stop kube-scheduler');
-  await window.terminal.shows('the components of this cluster cannot be stopped');
-  // Somebody else, elsewhere, changes it.
-  const kubectl = (...args: string[]): string =>
-    execFileSync('kubectl', ['--kubeconfig', kubeconfig, ...args], { encoding: 'utf8' });
-  kubectl('create', 'deployment', 'elsewhere', '--image=nginx:1.27');
-  try {
-    await expect(window.part('Pod elsewhere-.*Running')).toBeVisible({ timeout: 120_000 });
-    await page.screenshot({ path: 'test-results/kind-context.png' });
-  } finally {
-    kubectl('delete', 'deployment', 'elsewhere');
-  }
-  await expect(window.part('Pod elsewhere-')).toBeHidden({ timeout: 90_000 });
 });

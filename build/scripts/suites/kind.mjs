@@ -15,27 +15,36 @@ const CLUSTER = 'orrery-suite';
 const NODES = [{ role: 'control-plane' }, { role: 'worker' }, { role: 'worker' }];
 const COURSE = ['build/scripts/labs.mjs', 'check', '--kind', CLUSTER, '--course'];
 const CHAPTERS = ['scheduler', 'kubelet-and-runtime'];
-const OWNERSHIP = ['node_modules/vitest/vitest.mjs', 'run', 'app/kind/ownership.cluster.test.ts'];
-const WINDOW = 'the window on kind';
-const WINDOW_SPEC = 'kind-workspaces.spec.ts';
+const VITEST = ['node_modules/vitest/vitest.mjs', 'run'];
+const OWNERSHIP = [...VITEST, 'app/kind/ownership.cluster.test.ts'];
+
+/** Playwright empties its output folder, and the other window tests may be running. @param {string} spec */
+const inWindow = (spec) => ['build/scripts/e2e.mjs', spec, `--output=.cache/kind-test-results/${spec}`];
+/** @param {readonly string[]} args */
+const specOf = (args) => args.find((arg) => arg.endsWith('.spec.ts'));
+
+const FIRST = { 'the window on kind': inWindow('kind-workspaces.spec.ts') };
+/** These stop etcd and whole nodes, which would disturb a test that followed. */
+const LAST = {
+  'the Cluster port and its faults': [...VITEST, 'app/kind/kind.cluster.test.ts'],
+  'the chooser, with the nodes off and on': inWindow('kind.spec.ts'),
+};
 
 /** Arguments of node, by name. */
-const SHORT_PASS = {
-  // Playwright empties its output folder, and the other window tests may be running.
-  [WINDOW]: ['build/scripts/e2e.mjs', WINDOW_SPEC, '--output=.cache/kind-test-results'],
+export const SHORT_PASS = {
+  ...FIRST,
   'two chapters in course order': [...COURSE, ...CHAPTERS],
   'clients, directly and through the relay': [...OWNERSHIP, '-t', 'the relay gives'],
   'three ownership sequences': [...OWNERSHIP, '-t', 'sequence [123]$'],
+  ...LAST,
 };
-const FULL_PASS = {
-  [WINDOW]: SHORT_PASS[WINDOW],
+/** Every test that needs kind, as `kind.test.mjs` checks. */
+export const FULL_PASS = {
+  ...FIRST,
   'ownership on kind': OWNERSHIP,
-  'contexts on a real API server': [
-    'node_modules/vitest/vitest.mjs',
-    'run',
-    'app/contexts/context-cluster.cluster.test.ts',
-  ],
+  'contexts on a real API server': [...VITEST, 'app/contexts/context-cluster.cluster.test.ts'],
   'the course in order': COURSE,
+  ...LAST,
 };
 
 /**
@@ -58,7 +67,9 @@ export async function kindSuite(isNamed, testCache) {
     const need = isNamed ? 'Docker' : 'ORRERY_KIND_RIG, or npm test -- --only kind';
     return { passed: 0, failed: 0, skipped: Object.keys(pass).map((name) => `${name} (needs ${need})`) };
   }
-  const due = Object.entries(pass).filter(([name]) => isNamed || testCache.passesOf(testOf(name, testCache)) === 0);
+  const due = Object.entries(pass).filter(
+    ([name, args]) => isNamed || testCache.passesOf(testOf(name, args, testCache)) === 0,
+  );
   const cached = Object.keys(pass).length - due.length;
   if (due.length === 0) return { passed: 0, failed: 0, cached };
   const failures = [];
@@ -68,8 +79,9 @@ export async function kindSuite(isNamed, testCache) {
       const logs = new ChapterLogs(testCache);
       const { code, output } = await engine.node(args, logs.environment);
       if (code !== 0) failures.push(`FAILED ${name}\n${output}`);
-      const revealed = name === WINDOW ? logs.chaptersOf(WINDOW_SPEC) : [];
-      testCache.record([{ test: testOf(name, testCache), isPassed: code === 0, revealed }]);
+      const spec = specOf(args);
+      const revealed = spec ? logs.chaptersOf(spec) : [];
+      testCache.record([{ test: testOf(name, args, testCache), isPassed: code === 0, revealed }]);
       logs.remove();
     }
   } finally {
@@ -79,14 +91,14 @@ export async function kindSuite(isNamed, testCache) {
 }
 
 /** Without a rig, one of its inputs is unknown, and it is never cached.
- * @param {string} name @param {TestCache} testCache @returns {Test} */
-function testOf(name, testCache) {
+ * @param {string} name @param {readonly string[]} args @param {TestCache} testCache @returns {Test} */
+function testOf(name, args, testCache) {
   const folderOf = (/** @type {string} */ id) =>
     testCache.inputNames.find((input) => input.replace(/^labs\/\d+-/, '') === id) ?? id;
-  const own =
-    name === WINDOW
-      ? specTest(WINDOW_SPEC, testCache).inputs
-      : ['system', 'source', 'tooling', 'unit tests', ...CHAPTERS.map(folderOf)];
+  const spec = specOf(args);
+  const own = spec
+    ? specTest(spec, testCache).inputs
+    : ['system', 'source', 'tooling', 'unit tests', ...CHAPTERS.map(folderOf)];
   return { name: `kind: ${name}`, inputs: ['rig', ...own] };
 }
 
