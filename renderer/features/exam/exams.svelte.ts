@@ -3,7 +3,7 @@ import { examWorkspaceId, parseExamWorkspaceId } from '../../../app/shared/exam-
 import type { Answer, ExamId } from '../../../app/contracts/practice/index.ts';
 import type { Bridge } from '../../bridge/bridge.ts';
 import { screenChoice } from '../../state/cancellation.ts';
-import { notices } from '../../state/notices.svelte.ts';
+import { notices, RECEIPT_MS } from '../../state/notices.svelte.ts';
 import { confirm } from '../../ui/confirm.svelte.ts';
 import type { WorkspacesState } from '../workspace/workspaces.svelte.ts';
 import { examTitle } from './words.ts';
@@ -70,7 +70,12 @@ export class ExamsState {
     this.isStarting = true;
     await notices.attempt(async () => {
       const { id } = await this.bridge.request('exam:start', { exam, examConditions });
+      // The learner has gone elsewhere before seeing a task, so its clock must not run.
+      if (choice.aborted) return this.bridge.request('exam:delete', { attempt: id });
       await this.#workspaces.open(examWorkspaceId({ attempt: id, number: 1 }), choice);
+      await this.#workspaces.idle;
+      const isShown = this.open?.attempt.id === id && !this.#workspaces.atHome;
+      if (!isShown && this.running?.id === id) this.#tellOfStart(this.running);
     }, 'The exam could not be started');
     this.isStarting = false;
   }
@@ -128,6 +133,20 @@ export class ExamsState {
       await this.#closeTaskOf(id);
       await this.bridge.request('exam:delete', { attempt: id });
       this.page = undefined;
+    });
+  }
+
+  #tellOfStart(attempt: AttemptView): void {
+    notices.show({
+      id: TIME_NOTICE,
+      severity: 'info',
+      title: 'Your exam has started',
+      message: `The clock of your ${examTitle(attempt.exam)} is running.`,
+      actions: [
+        { label: 'Go to the exam', run: () => this.resume() },
+        { label: ABANDON.action, run: () => this.delete(attempt) },
+      ],
+      timeoutMs: RECEIPT_MS,
     });
   }
 
