@@ -90,7 +90,7 @@ module.exports = {
     rule(
       'base-imports-contracts',
       { path: '^app/base/' },
-      { path: '^(app/(?!base/|contracts/)|renderer/)' },
+      { path: '^(app/(?!base/|contracts/|shared/defect[.]ts)|renderer/)' },
       'The base knows no product.',
     ),
     rule(

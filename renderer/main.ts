@@ -1,4 +1,4 @@
-import './shell/log-stacks.ts';
+import './shell/report-uncaught.ts';
 import './shell/style-nonce.ts';
 import './shell/style-text.ts';
 import './styles/tokens.css';

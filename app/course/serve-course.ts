@@ -1,6 +1,7 @@
 import { nextTurn } from '../base/clock/index.ts';
 import type { Disposable } from '../base/lifecycle/index.ts';
 import type { Handlers } from '../contracts/ipc/host.ts';
+import { logDefect } from '../shared/defect.ts';
 import type { Workspaces } from '../workspaces/workspaces.ts';
 import { ChapterActivity, chapterNotOpen } from './chapter-activity.ts';
 import type { Course } from './course.ts';
@@ -23,7 +24,11 @@ export function serveCourse(
   const subscription = course.onDidChange(() => {
     const activity = workspaces.session?.activity;
     const isOutdated = activity instanceof ChapterActivity && !course.chapters.includes(activity.loaded);
-    if (isOutdated) workspaces.reload().catch(() => workspaces.close());
+    if (!isOutdated) return;
+    workspaces.reload().catch((error: unknown) => {
+      logDefect(error);
+      return workspaces.close();
+    });
   });
   const handlers: Handlers = {
     'lab:chapters': () => course.summaries(progress, workspaces.cluster),

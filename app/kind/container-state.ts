@@ -1,4 +1,5 @@
 import type Docker from 'dockerode';
+import { logDefect } from '../shared/defect.ts';
 
 type State = Pick<Docker.ContainerInspectInfo['State'], 'Running' | 'Paused'>;
 
@@ -16,7 +17,7 @@ export async function changeState(container: Docker.Container, change: keyof typ
   try {
     await (change === 'stop' ? container.stop({ t: STOP_SECONDS }) : container[change]());
   } catch (error) {
-    const now = await container.inspect().catch(() => undefined);
+    const now = await container.inspect().catch(logDefect);
     if (!now || !IS_DONE[change](now.State)) throw error;
   }
 }

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { accessSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import Docker from 'dockerode';
+import { logDefect } from '../shared/defect.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -69,7 +70,7 @@ export const isPodmanInfo = (info: object): boolean => 'BuildahVersion' in info;
 /** Asks the engine. One that does not answer is judged by its socket. */
 export async function identify(engine: Engine): Promise<Engine> {
   if (engine.isRemote) return engine;
-  const info = (await engine.docker.info().catch(() => undefined)) as object | undefined;
+  const info = (await engine.docker.info().catch(logDefect)) as object | undefined;
   return info ? { ...engine, isPodman: isPodmanInfo(info) } : engine;
 }
 

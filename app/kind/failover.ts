@@ -1,5 +1,6 @@
 import type { Clock } from '../base/clock/index.ts';
 import { Connection, type Credentials } from '../cluster/kube-client/connection.ts';
+import { logDefect } from '../shared/defect.ts';
 
 /** The load balancer takes its servers in turn, and other clients take some of the turns. */
 const ANSWERS_IN_A_ROW = 8;
@@ -58,7 +59,7 @@ export class Failover {
 export async function isReadyOnNewConnection(credentials: Credentials): Promise<boolean> {
   const connection = new Connection(credentials, 'orrery/0.1');
   const signal = AbortSignal.timeout(ANSWER_LIMIT_MS);
-  const answer = await connection.open({ method: 'GET', path: '/readyz', signal }).catch(() => undefined);
+  const answer = await connection.open({ method: 'GET', path: '/readyz', signal }).catch(logDefect);
   answer?.destroy();
   connection.dispose();
   return answer?.statusCode === 200;

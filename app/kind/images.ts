@@ -3,6 +3,7 @@ import path from 'node:path';
 import type Docker from 'dockerode';
 import { OrreryError } from '../base/errors/index.ts';
 import type { Progress } from '../cluster/cluster.ts';
+import { logDefect } from '../shared/defect.ts';
 
 type Event = {
   readonly id?: string;
@@ -33,7 +34,7 @@ export async function ensureImage(
   if (await isThere(docker, image)) return;
   for (const archive of archivesFor(image, bundle)) {
     progress.report(`Unpacking ${path.basename(archive)}`);
-    await follow(docker, await docker.loadImage(createReadStream(archive)), () => {}).catch(() => {});
+    await follow(docker, await docker.loadImage(createReadStream(archive)), () => {}).catch(logDefect);
     if (await isThere(docker, image)) return;
   }
   const refuse = (error: Error): OrreryError =>

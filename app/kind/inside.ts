@@ -2,6 +2,7 @@ import type Docker from 'dockerode';
 import { OrreryError } from '../base/errors/index.ts';
 import type { InsideCapability, KubeClient } from '../cluster/cluster.ts';
 import { addressOf, serviceName } from '../cluster/service-names.ts';
+import { logDefect } from '../shared/defect.ts';
 import { execute } from './engine.ts';
 
 const PATIENCE_MS = 5_000;
@@ -65,14 +66,7 @@ export class KindRequests implements InsideCapability {
     const { container, nodes, controlPlanes, controlPlane } = this.#options;
     const workers = nodes().filter((node) => !controlPlanes.includes(node));
     for (const node of workers)
-      if (
-        (
-          await container(node)
-            .inspect()
-            .catch(() => undefined)
-        )?.State.Status === 'running'
-      )
-        return node;
+      if ((await container(node).inspect().catch(logDefect))?.State.Status === 'running') return node;
     return controlPlane();
   }
 

@@ -10,6 +10,7 @@ import type { Prompter } from '../cluster/ownership/capability.ts';
 import { Ownership } from '../cluster/ownership/ownership.ts';
 import type { Node } from '../contracts/k8s/index.ts';
 import { REFERENCES } from '../explain/graph/references.ts';
+import { logDefect, reasonOf } from '../shared/defect.ts';
 import { describeCut } from '../shared/network-cuts.ts';
 import { offerAuditLog } from './audit/offer.ts';
 import { kindContainers } from './containers.ts';
@@ -185,7 +186,7 @@ export class KindCluster implements Cluster {
       if (silence && !this.#parts.inspect('kube-apiserver')) throw silence;
       await this.#switches.refresh();
     } catch (error) {
-      this.#setStatus({ state: 'failed', message: error instanceof Error ? error.message : String(error) });
+      this.#setStatus({ state: 'failed', message: reasonOf(error) });
       throw error;
     }
     this.#showComponents();
@@ -266,7 +267,7 @@ export class KindCluster implements Cluster {
     this.#directKubeconfig = undefined;
     this.#onDidChangeStatus.dispose();
     // Nothing outside Orrery would show a cut. If this fails, the next start removes it.
-    if (this.#machines.cuts().length > 0) await this.#machines.setCuts([]).catch(() => {});
+    if (this.#machines.cuts().length > 0) await this.#machines.setCuts([]).catch(logDefect);
     this.#machines.dispose();
   }
 
@@ -274,10 +275,7 @@ export class KindCluster implements Cluster {
   async #silence(signal: AbortSignal): Promise<OrreryError | undefined> {
     for (const end = this.#clock.now() + PATIENCE_MS; ; await this.#clock.sleep(RETRY_MS, signal)) {
       // A node that is still booting cannot be surveyed yet.
-      await unlessAborted(
-        this.#switches.refresh().catch(() => {}),
-        signal,
-      );
+      await unlessAborted(this.#switches.refresh().catch(logDefect), signal);
       if (this.#switches.isApiStopped) return undefined;
       // Docker takes connections to a machine on which nobody listens yet: without a limit of its own such a request waits for ever.
       const enough = new AbortController();

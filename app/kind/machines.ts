@@ -2,6 +2,7 @@ import { Emitter, Turns, type Disposable } from '../base/lifecycle/index.ts';
 import type { MachinesCapability } from '../cluster/machines.ts';
 import type { MachineView, NetworkCut } from '../contracts/ipc/map.ts';
 import type { Node } from '../contracts/k8s/index.ts';
+import { logDefect, reasonOf } from '../shared/defect.ts';
 import type { PodRanges } from './firewall.ts';
 import type { NodeParts } from './parts.ts';
 import type { KindNode, KindProvider } from './provider.ts';
@@ -70,7 +71,7 @@ export class KindMachines implements MachinesCapability, Disposable {
   setCuts(cuts: readonly NetworkCut[]): Promise<void> {
     return this.#turns.take(async () => {
       await this.#write(cuts).catch(async (error: unknown) => {
-        await this.#write(this.#cuts).catch(() => {});
+        await this.#write(this.#cuts).catch(logDefect);
         throw error;
       });
       this.#cuts = cuts;
@@ -113,7 +114,7 @@ export class KindMachines implements MachinesCapability, Disposable {
   }
 
   #rewrite(): void {
-    this.#turns.take(() => this.#write(this.#cuts)).catch((error: Error) => this.#options.onTrouble(error.message));
+    this.#turns.take(() => this.#write(this.#cuts)).catch((error: Error) => this.#options.onTrouble(reasonOf(error)));
   }
 
   #write(cuts: readonly NetworkCut[]): Promise<void> {

@@ -1,6 +1,7 @@
 import type Docker from 'dockerode';
 import type { Duplex } from 'node:stream';
 import type { NodeShell } from '../cluster/cluster.ts';
+import { logDefect } from '../shared/defect.ts';
 
 /** A root shell inside a node's container. */
 export function openNodeShell(container: Docker.Container, command?: string): NodeShell {
@@ -18,7 +19,7 @@ export function openNodeShell(container: Docker.Container, command?: string): No
           ({ exec }) => exec.resize({ w: columns, h: rows }),
           () => {},
         )
-        .catch(() => {}),
+        .catch(logDefect),
     output: (async function* () {
       const { stream } = await opened;
       for await (const chunk of stream) yield new Uint8Array(chunk as Buffer);

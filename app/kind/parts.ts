@@ -3,6 +3,7 @@ import { OrreryError } from '../base/errors/index.ts';
 import { Emitter, type Disposable } from '../base/lifecycle/index.ts';
 import type { ComponentsCapability, PartInspection } from '../cluster/cluster.ts';
 import type { PartView } from '../contracts/ipc/map.ts';
+import { logDefect, reasonOf } from '../shared/defect.ts';
 import { groupsOf, instancesOf, LOAD_BALANCER } from './control-plane.ts';
 import { execute } from './engine.ts';
 import { roleIn, SURVEY_ROLES } from './instance-roles.ts';
@@ -176,7 +177,7 @@ export class NodeParts implements ComponentsCapability, Disposable {
   #lost(error: Error): void {
     if (error instanceof OrreryError && (error.code === 'gone' || error.code === 'no-engine'))
       this.#show(this.#parts.map(({ id }) => ({ id, running: false, now: 'not found' })));
-    this.#options.onTrouble(error.message);
+    this.#options.onTrouble(reasonOf(error));
   }
 
   #show(parts: readonly PartView[]): void {
@@ -235,18 +236,16 @@ export class NodeParts implements ComponentsCapability, Disposable {
       throw new OrreryError('unknown-part', `There is no component named ${id}.`, {
         remedy: `Components: ${this.#parts.map((one) => one.id).join(', ')}.`,
       });
-    this.#working = this.#working
-      .catch(() => {})
-      .then(async () => {
-        for (const [one, place] of places) {
-          if (place.unit === MACHINE) await this.#options.kind.freeze(this.#options.name, place.node, !on);
-          else await this.#switchUnit(one, place, on);
-        }
-        await this.refresh();
-        await this.#lookWhileAny((part) => places.has(part.id) && part.running !== on);
-      });
+    this.#working = this.#working.catch(logDefect).then(async () => {
+      for (const [one, place] of places) {
+        if (place.unit === MACHINE) await this.#options.kind.freeze(this.#options.name, place.node, !on);
+        else await this.#switchUnit(one, place, on);
+      }
+      await this.refresh();
+      await this.#lookWhileAny((part) => places.has(part.id) && part.running !== on);
+    });
     // Whoever waits is told; so is whoever looks at the cluster's status.
-    this.#working.catch((error: Error) => this.#options.onTrouble(error.message));
+    this.#working.catch((error: Error) => this.#options.onTrouble(reasonOf(error)));
   }
 
   /** Resolves when systemd has started the kubelets of nodes that were just powered on. */

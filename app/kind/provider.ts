@@ -8,6 +8,7 @@ import { OrreryError } from '../base/errors/index.ts';
 import { writeWhole } from '../base/files/index.ts';
 import type { Progress } from '../cluster/cluster.ts';
 import { ledgerFolderOf } from '../cluster/ownership/ledger.ts';
+import { logDefect } from '../shared/defect.ts';
 import { AddedImages, familiarName } from './added-images.ts';
 import { switchAuditOn } from './audit/switch-on.ts';
 import { runCommand, type Ran } from './command.ts';
@@ -266,14 +267,14 @@ export class KindProvider {
   readonly #pullWithCommand = async (image: string, signal: AbortSignal): Promise<boolean> => {
     const environment = this.#options.environment as NodeJS.ProcessEnv;
     const command = environment['KIND_EXPERIMENTAL_PROVIDER'] ?? 'docker';
-    const ran = await runCommand(command, ['pull', image], { environment, signal }).catch(() => undefined);
+    const ran = await runCommand(command, ['pull', image], { environment, signal }).catch(logDefect);
     return ran?.code === 0;
   };
 
   /** kind does not say how far its own pull is. Another one of the same image shares its transfers, and is told. */
   #followPull(image: string, progress: Progress, signal: AbortSignal): void {
     const report = (step: string, fraction = 0): void => void (signal.aborted || progress.report(step, 0.4 * fraction));
-    void ensureImage(this.#options.docker, image, { progress: { report }, signal }).catch(() => {});
+    void ensureImage(this.#options.docker, image, { progress: { report }, signal }).catch(logDefect);
   }
 
   /** Brings images onto the running nodes, so that Pods start without a network: those that a chapter uses. @throws why not */

@@ -7,6 +7,7 @@ import { readLine } from '../cluster/audit-trace/audit-event.ts';
 import { Owners } from '../cluster/audit-trace/owners.ts';
 import { TraceLog } from '../cluster/trace-log.ts';
 import { WatchTrace } from '../cluster/watch-trace/watch-trace.ts';
+import { logDefect } from '../shared/defect.ts';
 import { FileFeed } from './audit/feed.ts';
 import { auditLogOf, switchAuditOn } from './audit/switch-on.ts';
 import { TimeOrder } from './audit/time-order.ts';
@@ -35,7 +36,7 @@ export class KindTrace implements Disposable {
   async start(): Promise<void> {
     const found = await Promise.all(
       [...this.#controlPlanes].map(async ([node, container]) => {
-        const file = await auditLogOf(container).catch(() => undefined);
+        const file = await auditLogOf(container).catch(logDefect);
         return file === undefined ? [] : [{ node, container, file }];
       }),
     );

@@ -1,5 +1,6 @@
 import { OrreryError } from '../base/errors/index.ts';
 import type { LinkFault, WiresCapability } from '../cluster/cluster.ts';
+import { logDefect, reasonOf } from '../shared/defect.ts';
 import { execute } from './engine.ts';
 import type { KindProvider } from './provider.ts';
 
@@ -62,14 +63,14 @@ export class NodeWires implements WiresCapability {
   /** @param added is taken off the list again when the nodes cannot have it */
   #apply(added?: LinkFault): void {
     this.#working = this.#working
-      .catch(() => {})
+      .catch(logDefect)
       .then(() => this.#write())
       .catch(async (error: Error) => {
-        if (added && this.#faults.delete(added)) await this.#write().catch(() => {});
+        if (added && this.#faults.delete(added)) await this.#write().catch(logDefect);
         throw error;
       });
     // Whoever waits is told; so is whoever looks at the cluster's status.
-    this.#working.catch((error: Error) => this.#options.onTrouble(error.message));
+    this.#working.catch((error: Error) => this.#options.onTrouble(reasonOf(error)));
   }
 
   async #write(): Promise<void> {

@@ -3,6 +3,7 @@ import path from 'node:path';
 import { parseDockerIgnore } from '../base/files/docker-ignore.ts';
 import { decodeTextFile } from '../base/text/text-format.ts';
 import type { BuildRequest, ContextFile } from '../cluster/own-images.ts';
+import { logDefect } from '../shared/defect.ts';
 
 const MAX_ENTRIES = 20_000;
 const MAX_TEXT_BYTES = 256 * 1024;
@@ -12,7 +13,7 @@ export async function readBuildContext(
   folder: string,
   dockerfile: string,
 ): Promise<Pick<BuildRequest, 'folder' | 'files' | 'dockerfile'>> {
-  const stats = await stat(folder).catch(() => undefined);
+  const stats = await stat(folder).catch(logDefect);
   if (!stats?.isDirectory()) throw new Error(`the build context ${folder} is not a folder`);
   const text = await readText(dockerfile);
   if (text === undefined) throw new Error(`failed to read dockerfile: open ${dockerfile}: no such file`);
@@ -39,7 +40,7 @@ export async function readBuildContext(
 }
 
 async function readText(file: string): Promise<string | undefined> {
-  const stats = await stat(file).catch(() => undefined);
+  const stats = await stat(file).catch(logDefect);
   if (!stats?.isFile()) return undefined;
   if (stats.size > MAX_TEXT_BYTES) throw new Error(`${file} is larger than 256 KiB`);
   return decodeTextFile(path.basename(file), await readFile(file)).text;

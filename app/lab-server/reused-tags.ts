@@ -2,6 +2,7 @@ import { fullImageName } from '../base/k8s/image-name.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { OwnImagesCapability } from '../cluster/own-images.ts';
 import type { Pod } from '../contracts/k8s/index.ts';
+import { logDefect } from '../shared/defect.ts';
 
 const PODS = { group: '', version: 'v1', resource: 'pods' };
 const LIST_LIMIT_MS = 2_000;
@@ -35,7 +36,7 @@ export async function watchTags(
 async function runningImages({ client }: Cluster): Promise<Set<string>> {
   const options = { fieldSelector: 'status.phase=Running', signal: AbortSignal.timeout(LIST_LIMIT_MS) };
   // A build needs no API server.
-  const list = await client.list<Pod>(PODS, options).catch(() => undefined);
+  const list = await client.list<Pod>(PODS, options).catch(logDefect);
   const containers = list?.items.flatMap(({ spec }) => spec?.containers ?? []);
   return new Set(containers?.map(({ image = '' }) => fullImageName(image)));
 }

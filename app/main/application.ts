@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { app, clipboard, nativeTheme, session, shell, type BrowserWindow } from 'electron';
 import { RealClock } from '../base/clock/index.ts';
+import { OrreryError } from '../base/errors/index.ts';
 import { writeWhole } from '../base/files/index.ts';
 import { DisposableStore } from '../base/lifecycle/index.ts';
 import type {
@@ -16,6 +17,7 @@ import type {
 import type { SelfTestRun } from '../contracts/ipc/self-test.ts';
 import type { FromHost } from '../hosts/protocol/messages.ts';
 import { Supervisor, type HostProcess } from '../hosts/supervisor/supervisor.ts';
+import { UNCAUGHT_NOTICE } from '../shared/defect.ts';
 import { forkHost } from './hosts/fork.ts';
 import { hostConfigs } from './hosts/configs.ts';
 import { pushTo, serveWindow } from './ipc/ipc.ts';
@@ -109,6 +111,7 @@ export class Application {
   }
 
   start(): void {
+    process.on('unhandledRejection', () => this.#notify(UNCAUGHT_NOTICE));
     this.#selfTest = beginSelfTest(app);
     servePages(path.join(this.#root, 'out/renderer'));
     lockDown(app, session.defaultSession);
@@ -204,7 +207,8 @@ export class Application {
       'app:copy-diagnostics': copyDiagnostics,
       'app:self-test': () => {
         // A second development app would want the same debugging ports.
-        if (this.#development) throw new Error('The self-test needs the built app. Run it from npm start.');
+        if (this.#development)
+          throw new OrreryError('no-self-test', 'The self-test needs the built app. Run it from npm start.');
         return runSelfTest(this.#root);
       },
       'app:self-test-event': async (event) => {
@@ -220,7 +224,7 @@ export class Application {
         return chosen;
       },
       'app:save-picture': ({ file, content }) => {
-        if (file !== this.#fileToSave) throw new Error('Choose the file again.');
+        if (file !== this.#fileToSave) throw new OrreryError('no-file-chosen', 'Choose the file again.');
         return writeWhole(file, content, { mode: 0o644 });
       },
       'app:print': () => this.#window && printInLandscape(this.#window.webContents),

@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, readdirSync } from 'node:fs';
 import { lstat, readdir } from 'node:fs/promises';
 import path from 'node:path';
 import { asideOf, discard, replacePaths, type Move } from '../base/files/replace.ts';
+import { logDefect } from '../shared/defect.ts';
 
 /** The regular files below a folder, as relative paths with forward slashes. Links are not followed. */
 export function listFiles(folder: string): string[] {
@@ -16,7 +17,7 @@ export function listFiles(folder: string): string[] {
 export async function folderBytes(...paths: readonly string[]): Promise<number> {
   let total = 0;
   for (const entry of paths) {
-    const stats = await lstat(entry).catch(() => undefined);
+    const stats = await lstat(entry).catch(logDefect);
     if (stats?.isFile()) total += stats.size;
     if (!stats?.isDirectory()) continue;
     for (const name of await readdir(entry).catch(() => [])) total += await folderBytes(path.join(entry, name));

@@ -3,6 +3,7 @@ import { redact, REDACTED } from '../base/log/redact.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { RedactedDetails, ReportDetails } from '../contracts/ipc/workspaces.ts';
 import type { Secret } from '../contracts/k8s/index.ts';
+import { logDefect } from '../shared/defect.ts';
 import { redactCommand } from './command-redaction.ts';
 
 const LIST_LIMIT_MS = 3_000;
@@ -34,7 +35,7 @@ async function secretValues(cluster: Cluster): Promise<string[] | undefined> {
   const secrets = await cluster.client
     .list<Secret>({ group: '', version: 'v1', resource: 'secrets' }, { signal: AbortSignal.timeout(LIST_LIMIT_MS) })
     // Many steps stop the API server, and they can be reported too.
-    .catch(() => undefined);
+    .catch(logDefect);
   return secrets?.items
     .flatMap(({ data = {} }) => Object.values(data))
     .flatMap((encoded) => [encoded, Buffer.from(encoded, 'base64').toString().trim()])

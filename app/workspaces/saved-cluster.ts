@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Clock } from '../base/clock/index.ts';
+import { plainReason } from '../base/errors/index.ts';
 import { writeWhole } from '../base/files/index.ts';
 import { failedRuns } from '../base/lifecycle/failed-runs.ts';
 import type { Disposable } from '../base/lifecycle/index.ts';
@@ -114,7 +115,7 @@ export class SavedCluster implements OwnCluster {
     try {
       this.#store.update(this.#id, { uncleanRuns: 1 });
     } catch (error) {
-      stderrLog.error('The workspace record could not be saved:', error);
+      stderrLog.warn(`The workspace record could not be saved: ${plainReason(error)}.`);
     }
   }
 }

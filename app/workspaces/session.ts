@@ -4,6 +4,7 @@ import type { Disposable } from '../base/lifecycle/index.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { HostFolders, Push } from '../contracts/ipc/host.ts';
 import type { ErrorData, OpenWorkspace, Recovery } from '../contracts/ipc/index.ts';
+import { logDefect } from '../shared/defect.ts';
 import { Connection } from './connection.ts';
 import type { FeatureFactory } from './features/feature.ts';
 import { Gate, NO_RULES } from './gate.ts';
@@ -173,7 +174,7 @@ export class WorkspaceSession {
     this.#forgetStepReset();
     // A clean-up stops the activity, so even a failed one is followed by a restart.
     const cleanUp = this.#external && this.#activity?.cleanUp?.();
-    await cleanUp?.catch(() => {});
+    await cleanUp?.catch(logDefect);
     await this.#restart({ freshFiles: true }, async () => {
       await cleanUp;
       if (this.#external) this.#progress()?.clear();
@@ -191,7 +192,7 @@ export class WorkspaceSession {
     this.#options.store.update(this.#definition.id, { stepReset: { step, clusterId: this.#clusterId } });
     this.#stepReset = this.#runStepReset(step);
     // Whoever asked for it awaits `stepReset`.
-    if (this.#external) this.#stepReset.catch(() => {});
+    if (this.#external) this.#stepReset.catch(logDefect);
     else await this.#stepReset;
     this.#options.onChange();
   }

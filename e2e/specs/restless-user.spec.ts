@@ -1,10 +1,9 @@
 // A learner who does not wait, on a slow computer. To walk further:
 //   ORRERY_WALK_SEEDS=1,2,3 ORRERY_WALK_ACTS=500 npm run e2e -- restless-user
-import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ElectronApplication, Page } from '@playwright/test';
 import { SeededRandom } from '../../app/base/clock/index.ts';
-import { expect, logFileIn, test } from '../fixtures/app.ts';
+import { expect, test } from '../fixtures/app.ts';
 import { RestlessUser } from '../pages/restless-user.ts';
 
 const SEEDS = (process.env['ORRERY_WALK_SEEDS'] ?? '1').split(',').map(Number);
@@ -94,9 +93,7 @@ for (const seed of SEEDS) {
         await arrivesAt((await hurried(() => user.choose())).selector);
         for (let left = user.pick([2, 5, 10]); left > 0; left--) await hurried(() => user.fidget());
         expect([...notices], 'warnings and errors in notices').toEqual([]);
-        // The hosts' own errors reach the log through their standard error, as warnings.
-        const errors = readFileSync(logFileIn(orrery.data), 'utf8').match(/(\[error\]|: error: ).*/g);
-        expect(errors, 'errors in the log').toBeNull();
+        expect(orrery.loggedErrors(), 'errors in the log').toEqual([]);
       }
       await arrivesAt(undefined);
     } catch (error) {

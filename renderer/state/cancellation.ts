@@ -1,6 +1,7 @@
 // The one way in which pending work ends when the learner has moved on. The work holds an `AbortSignal`, and awaits
 // through `unlessCancelled`. The signal comes from `screenChoice`, or in a component's effect from Svelte's
 // `getAbortSignal`. Run it in `notices.attempt`, which says nothing of cancelled work.
+import { logDefect } from '../../app/shared/defect.ts';
 
 class Cancelled extends Error {}
 
@@ -20,9 +21,13 @@ export function throwIfCancelled(signal: AbortSignal): void {
   if (signal.aborted) throw new Cancelled('The learner has moved on.');
 }
 
-/** Waits for the work. If the signal was aborted meanwhile, it throws in place of the result or the failure. */
+/** Waits for the work. If the signal was aborted meanwhile, it throws in place of the result or the failure, and only logs a defect. */
 export function unlessCancelled<T>(signal: AbortSignal, work: Promise<T>): Promise<T> {
-  return work.finally(() => throwIfCancelled(signal));
+  const logged = work.catch((error: unknown) => {
+    if (signal.aborted) logDefect(error);
+    throw error;
+  });
+  return logged.finally(() => throwIfCancelled(signal));
 }
 
 /** The screen that the learner chose last: Home, a page in its place, the reader or a workspace. */

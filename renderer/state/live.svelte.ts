@@ -1,4 +1,5 @@
 import { getAbortSignal } from 'svelte';
+import { reasonOf } from '../../app/shared/defect.ts';
 
 export interface Live<T> {
   /** Undefined until the first answer, and after an error. */
@@ -26,7 +27,7 @@ export function live<T>(
       if (signal.aborted) return;
       const next = result.status === 'fulfilled' ? result.value : undefined;
       if (JSON.stringify(next) !== JSON.stringify(value)) value = next;
-      error = result.status === 'rejected' ? (result.reason as Error).message : undefined;
+      error = result.status === 'rejected' ? reasonOf(result.reason) : undefined;
       if (request) timer = setTimeout(refreshWhenVisible, typeof periodMs === 'number' ? periodMs : periodMs(value));
     }
     function refreshWhenVisible(): void {

@@ -1,5 +1,5 @@
 import type { ErrorData, Notice, NoticeAction } from '../../app/contracts/ipc/index.ts';
-import { isDefect } from '../../app/shared/defect.ts';
+import { reasonOf } from '../../app/shared/defect.ts';
 import { isCancellation } from './cancellation.ts';
 
 /** A button of a notice that the window made itself. */
@@ -21,7 +21,6 @@ export const RECEIPT_MS = 15_000;
 export const INTERRUPTED_NOTICE = 'request-interrupted';
 /** What the learner asked for has failed. */
 export const FAILED_NOTICE = 'request';
-const DEFECT_MESSAGE = 'This is a fault in Orrery. Help → Copy diagnostics has the details for a report.';
 /** The headings of refusals that are no failure, by their code. */
 const ORDINARY_CONDITIONS: Readonly<Record<string, string>> = {
   'no-round': 'Nothing to practise',
@@ -62,21 +61,20 @@ class Notices {
   }
 
   /**
-   * Runs an action and shows its failure as a notice, unless it was cancelled. A defect goes to the log.
-   * @param title what did not happen, if the learner must know that even after a defect
+   * Runs an action and shows its failure as a notice, unless it was cancelled.
+   * @param title what did not happen
    */
   async attempt(action: () => unknown, title?: string): Promise<void> {
     try {
       await action();
     } catch (error) {
-      if (isCancellation(error)) return;
-      if (!isDefect(error)) return this.#showRefusal(error as ErrorData, title);
-      console.error((error as Error).stack);
-      if (title) this.show({ id: FAILED_NOTICE, severity: 'warning', title, message: DEFECT_MESSAGE });
+      if (!isCancellation(error)) this.showFailure(error, title);
     }
   }
 
-  #showRefusal({ code, message, remedy }: ErrorData, title = 'That did not work'): void {
+  showFailure(error: unknown, title = 'That did not work'): void {
+    const { code, remedy } = error as ErrorData;
+    const message = reasonOf(error);
     const id = String(code).startsWith('host-') ? INTERRUPTED_NOTICE : FAILED_NOTICE;
     const condition = ORDINARY_CONDITIONS[code];
     const severity = condition ? 'info' : 'warning';

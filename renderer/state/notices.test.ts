@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { afterEach, expect, test, vi } from 'vitest';
-import { DEFECT_CODE } from '../../app/shared/defect.ts';
+import { DEFECT_CODE, DEFECT_MESSAGE } from '../../app/shared/defect.ts';
 import { RequestError } from '../bridge/bridge.ts';
 import { unlessCancelled } from './cancellation.ts';
 import { notices } from './notices.svelte.ts';
@@ -36,14 +36,18 @@ test('the failure of cancelled work ends silently', async () => {
   expect(notices.shown).toEqual([]);
 });
 
-test.each([new TypeError('The reason.'), refusal(DEFECT_CODE)])(
-  'a defect’s text goes only to the log',
-  async (defect) => {
-    const log = vi.spyOn(console, 'error').mockReturnValue();
-    expect(await shownAfter(defect)).toEqual([]);
-    expect(log).toHaveBeenCalledWith(expect.stringContaining('The reason.'));
-    const [notice] = await shownAfter(defect, 'The file was not saved');
-    expect(notice?.title).toBe('The file was not saved');
-    expect(notice?.message).not.toContain('The reason.');
-  },
-);
+const DEFECTS = [new TypeError('The reason.'), new ReferenceError('The reason.'), refusal(DEFECT_CODE)];
+
+test.each(DEFECTS)('a defect is shown in plain words, and its stack is logged: %s', async (defect) => {
+  const log = vi.spyOn(console, 'error').mockReturnValue();
+  expect(await shownAfter(defect)).toMatchObject([{ title: 'That did not work', message: DEFECT_MESSAGE }]);
+  expect(log.mock.calls).toEqual([[defect.stack]]);
+  expect(await shownAfter(defect, 'Not saved')).toMatchObject([{ title: 'Not saved', message: DEFECT_MESSAGE }]);
+});
+
+test.each(DEFECTS)('a defect of cancelled work is only logged: %s', async (defect) => {
+  const log = vi.spyOn(console, 'error').mockReturnValue();
+  await notices.attempt(() => unlessCancelled(AbortSignal.abort(), Promise.reject(defect)));
+  expect(notices.shown).toEqual([]);
+  expect(log.mock.calls).toEqual([[defect.stack]]);
+});

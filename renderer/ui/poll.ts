@@ -1,3 +1,5 @@
+import { reasonOf } from '../../app/shared/defect.ts';
+
 /**
  * Runs `action` now, and again `pauseMs` after each run, until the returned function is called.
  * @param report gets the message of a failed run, and undefined after a good one
@@ -6,10 +8,7 @@ export function poll(pauseMs: number, action: () => Promise<unknown>, report: (p
   let timer: ReturnType<typeof setTimeout> | undefined;
   let isStopped = false;
   async function run(): Promise<void> {
-    const problem = await action().then(
-      () => undefined,
-      (error: Error) => error.message,
-    );
+    const problem = await action().then(() => undefined, reasonOf);
     if (isStopped) return;
     report(problem);
     timer = setTimeout(() => void run(), pauseMs);

@@ -5,6 +5,7 @@ import type { ChallengeView } from '../../app/contracts/ipc/challenges.ts';
 import type { ClusterSnapshot, OpenWorkspace, TimeView } from '../../app/contracts/ipc/index.ts';
 import type { ChapterView } from '../../app/contracts/lab/index.ts';
 import type { TaskView } from '../../app/contracts/practice/index.ts';
+import { logDefect } from '../../app/shared/defect.ts';
 import { filterCluster } from '../../app/shared/map/held-back/filter.ts';
 import type { Bridge } from '../bridge/bridge.ts';
 import { onSnapshot } from '../bridge/snapshots.ts';
@@ -125,7 +126,7 @@ export class WorkspaceSession {
     if (isRunning) return;
     this.lastCommands = [...this.lastCommands, { commandLine, exitCode, node }].slice(-REMEMBERED_COMMANDS);
     // A workspace that is closing takes none, and the next command brings the whole list again.
-    this.#tellCommands().catch(() => {});
+    this.#tellCommands().catch(logDefect);
   }
 
   #tellCommands(): Promise<void> {

@@ -1,4 +1,5 @@
 import type { ErrorData } from '../../contracts/ipc/errors.ts';
+import { DEFECT_CODE, isDefect, logDefect, reasonOf } from '../../shared/defect.ts';
 
 export type { ErrorData };
 
@@ -28,15 +29,19 @@ const TROUBLES: Readonly<Record<string, { code: string; message: string; remedy:
   EACCES: { code: 'no-permission', message: 'Permission was denied', remedy: 'Check the permissions and try again.' },
 };
 
-/** The reason of a file operation that failed, as the beginning of a sentence: `The disk is full`. */
+/** The reason of a file operation that failed, as the beginning of a sentence: `The disk is full`. Logs a defect. */
 export function plainReason(error: unknown): string {
+  logDefect(error);
+  if (isDefect(error)) return 'Orrery has a fault';
   return (
     TROUBLES[(error as NodeJS.ErrnoException).code ?? '']?.message ??
     (error instanceof Error ? error.message : String(error))
   );
 }
 
+/** Words an error for the learner. A defect is logged, and its message is replaced. */
 export function toErrorData(error: unknown): ErrorData {
+  if (isDefect(error)) return { code: DEFECT_CODE, message: reasonOf(error) };
   if (error instanceof OrreryError)
     return strip({ code: error.code, message: error.message, remedy: error.remedy, stack: error.stack });
   if (error instanceof Error) {

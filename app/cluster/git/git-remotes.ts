@@ -5,6 +5,7 @@ import path from 'node:path';
 import { OrreryError } from '../../base/errors/index.ts';
 import { Turns } from '../../base/lifecycle/index.ts';
 import type { Cause } from '../../contracts/trace/index.ts';
+import { logDefect } from '../../shared/defect.ts';
 import { defaultTools, FluxError } from '../git.ts';
 import type {
   BuildOptions,
@@ -196,6 +197,6 @@ export class GitRemotes implements GitCapability, GitServer {
       }
     };
     // A repository that cannot be read only loses a replay here. Its GitRepository reports the error.
-    return this.#turns.take(compare).catch(() => {});
+    return this.#turns.take(compare).catch(logDefect);
   }
 }

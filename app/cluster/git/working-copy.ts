@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import git from 'isomorphic-git';
 import { writeWhole } from '../../base/files/index.ts';
+import { logDefect } from '../../shared/defect.ts';
 import type { WorkingFiles } from '../git.ts';
 import { copyObjects } from './repository.ts';
 import { AUTHOR, MAIN, PUSHED_MAIN, REPOSITORY_SETTING } from './settings.ts';
@@ -32,7 +33,7 @@ export async function resetTo(
   await commitChanges(dir, value);
   // Before the first commit, neither exists.
   const [head, main] = await Promise.all(
-    ['HEAD', MAIN].map((ref) => git.resolveRef({ ...copy, ref }).catch(() => undefined)),
+    ['HEAD', MAIN].map((ref) => git.resolveRef({ ...copy, ref }).catch(logDefect)),
   );
   for (const commit of new Set([head, main])) if (commit && commit !== value) await keepInBranch(dir, commit);
   for (const ref of [MAIN, PUSHED_MAIN])
@@ -55,7 +56,7 @@ export async function saveFiles(dir: string): Promise<WorkingFiles> {
 export async function restoreFiles(dir: string, saved: WorkingFiles): Promise<void> {
   for (const file of (await pushedFiles(dir)).filter((one) => Object.hasOwn(saved, one))) {
     // No commit holds an uncommitted version, so git gc may have removed it. The pushed one then stays.
-    const found = await git.readBlob({ fs, dir, oid: saved[file]! }).catch(() => undefined);
+    const found = await git.readBlob({ fs, dir, oid: saved[file]! }).catch(logDefect);
     const target = path.join(dir, file);
     if (found) writeWhole(target, found.blob, { mode: fs.statSync(target).mode });
   }

@@ -4,6 +4,7 @@ import type { Cluster, KubeClient } from '../../cluster/cluster.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import type { PreviewPage, PreviewTarget } from '../../contracts/ipc/preview.ts';
 import type { Pod, Stored } from '../../contracts/k8s/index.ts';
+import { logDefect } from '../../shared/defect.ts';
 
 const MAX_BODY_LENGTH = 500_000;
 const PODS = { group: '', version: 'v1', resource: 'pods' };
@@ -50,7 +51,7 @@ export async function fetchPage(
     body: body.slice(0, MAX_BODY_LENGTH),
     isTruncated: body.length > MAX_BODY_LENGTH,
     // Apps answer while the API server is down; only the Pod's name is missing then.
-    pod: await findPod().catch(() => undefined),
+    pod: await findPod().catch(logDefect),
   };
 }
 

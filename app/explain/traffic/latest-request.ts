@@ -1,6 +1,7 @@
 import { DisposableStore, type Disposable } from '../../base/lifecycle/index.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { TrafficMap, TrafficTarget } from '../../contracts/explain/traffic.ts';
+import { logDefect } from '../../shared/defect.ts';
 import { objectKey } from '../../shared/diagram/object-key.ts';
 import { refOf } from '../objects/object-source.ts';
 import type { Investigation } from '../why/investigation.ts';
@@ -95,7 +96,7 @@ export class LatestRequest implements Disposable {
   async #notePaths(): Promise<void> {
     this.#isMapping = true;
     // Without objects, the first drawing notes the paths instead.
-    const context = await this.#why.investigation().catch(() => undefined);
+    const context = await this.#why.investigation().catch(logDefect);
     this.#isMapping = false;
     if (context) this.draw(context);
   }

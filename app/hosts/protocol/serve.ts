@@ -1,9 +1,10 @@
-import { OrreryError, toErrorData } from '../../base/errors/index.ts';
+import { toErrorData } from '../../base/errors/index.ts';
 import { stderrLog } from '../../base/log/index.ts';
 import { logUnhandled } from '../../base/log/unhandled.ts';
 import type { Handlers, Push } from '../../contracts/ipc/host.ts';
 import type { Notice, RequestChannel } from '../../contracts/ipc/index.ts';
-import { DEFECT_CODE, isDefect } from '../../shared/defect.ts';
+import { Defect, logDefect, UNCAUGHT_NOTICE } from '../../shared/defect.ts';
+import { failedAnswer } from './failure.ts';
 import type { HostPort, ToHost } from './messages.ts';
 
 export interface Served {
@@ -26,17 +27,17 @@ export function serve<Config>(
   let served: Promise<Served> | undefined;
   const push: Push = (channel, value) =>
     port.postMessage({ type: 'push', channel, value } as Parameters<HostPort['postMessage']>[0]);
+  // After an uncaught exception, the supervisor tells of the restart.
+  process.on('unhandledRejection', () => push('notice', UNCAUGHT_NOTICE));
   const answer = async ({ id, channel, payload }: Extract<ToHost, { type: 'request' }>): Promise<void> => {
     try {
       const host = await served;
       const fixed = host?.handlers?.[channel] as ((payload: unknown) => unknown) | undefined;
       const handler = fixed ?? host?.answer?.bind(host, channel);
-      if (!handler) throw new OrreryError('unknown-channel', `This process does not serve ${channel}.`);
+      if (!handler) throw new Defect(`This process does not serve ${channel}.`);
       port.postMessage({ type: 'answer', id, answer: { ok: true, value: await handler(payload) } });
     } catch (error) {
-      if (!(error instanceof OrreryError)) stderrLog.error(`${channel} failed:`, error);
-      const data = { ...toErrorData(error), ...(isDefect(error) && { code: DEFECT_CODE }) };
-      port.postMessage({ type: 'answer', id, answer: { ok: false, error: data } });
+      port.postMessage({ type: 'answer', id, answer: failedAnswer(channel, error, stderrLog) });
     }
   };
   port.on('message', ({ data }) => {
@@ -45,6 +46,7 @@ export function serve<Config>(
     else if (data.type === 'stop')
       void Promise.resolve(served)
         .then((one) => one?.dispose())
+        .catch(logDefect)
         .finally(() => exit(0));
     else {
       served = (async () => start(data.config as Config, push))();

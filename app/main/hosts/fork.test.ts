@@ -4,6 +4,7 @@ import { forkHost } from './fork.ts';
 
 const fork = vi.hoisted(() => vi.fn());
 vi.mock('electron', () => ({ utilityProcess: { fork } }));
+vi.mock('../log/app-log.ts', () => ({ appLog: vi.fn() }));
 
 it('passes no stream of its own to a host, and drains the pipes', () => {
   const child = { stdout: new PassThrough(), stderr: new PassThrough(), on: vi.fn() };

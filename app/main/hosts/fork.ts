@@ -2,6 +2,7 @@ import { createInterface } from 'node:readline';
 import { utilityProcess } from 'electron';
 import type { HostProcess } from '../../hosts/supervisor/supervisor.ts';
 import { appLog } from '../log/app-log.ts';
+import { copyToLog } from './host-log.ts';
 
 /**
  * Starts a utility process, seen as the supervisor sees it.
@@ -24,10 +25,8 @@ export function forkHost(
   if (child.stdout) createInterface(child.stdout).on('line', (line) => console.log(line));
   // Standard error also carries what a process cannot report itself, such as running out of memory.
   if (child.stderr) {
-    createInterface(child.stderr).on('line', (line) => {
-      appLog().warn(`${serviceName}: ${line}`);
-      console.error(line);
-    });
+    copyToLog(child.stderr, serviceName, appLog());
+    createInterface(child.stderr).on('line', (line) => console.error(line));
   }
   child.on('exit', (code) => appLog()[code === 0 ? 'info' : 'error'](`${serviceName} ended with exit code ${code}`));
   return {

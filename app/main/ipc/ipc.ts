@@ -1,6 +1,8 @@
 import { ipcMain, type WebContents } from 'electron';
-import { OrreryError, toErrorData } from '../../base/errors/index.ts';
+import { OrreryError } from '../../base/errors/index.ts';
 import type { Answer, PushChannel, Pushes, RequestChannel } from '../../contracts/ipc/index.ts';
+import { failedAnswer } from '../../hosts/protocol/failure.ts';
+import { appLog } from '../log/app-log.ts';
 import { checkRequest, isOurs } from './guard.ts';
 
 export type Handle = (channel: RequestChannel, payload: unknown) => Promise<Answer<unknown>> | Answer<unknown>;
@@ -13,9 +15,7 @@ export function serveWindow(origin: string, handle: Handle): void {
       const checked = checkRequest(channel, payload);
       return await handle(checked.channel, checked.payload);
     } catch (error) {
-      const { stack, ...data } = toErrorData(error);
-      void stack;
-      return { ok: false, error: data };
+      return failedAnswer(String(channel), error, appLog());
     }
   });
 }

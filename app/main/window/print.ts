@@ -1,4 +1,5 @@
 import type { WebContents, WebContentsPrintOptions } from 'electron';
+import { OrreryError } from '../../base/errors/index.ts';
 
 type Printable = Pick<WebContents, 'print'>;
 
@@ -10,7 +11,8 @@ export async function printInLandscape(contents: Printable): Promise<void> {
   let failure = await failureOfPrinting(contents, { landscape: true });
   // With any option, Electron first looks for a printer. Without one it opens the dialog, which can write a PDF.
   if (failure !== undefined && NO_PRINTER.test(failure)) failure = await failureOfPrinting(contents, {});
-  if (failure !== undefined) throw new Error(`${failure}. Save the picture as PNG, and print that.`);
+  if (failure !== undefined)
+    throw new OrreryError('not-printed', `${failure}. Save the picture as PNG, and print that.`);
 }
 
 function failureOfPrinting(contents: Printable, options: WebContentsPrintOptions): Promise<string | undefined> {

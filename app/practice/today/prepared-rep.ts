@@ -3,6 +3,7 @@ import path from 'node:path';
 import type { Clock } from '../../base/clock/index.ts';
 import type { Notice } from '../../contracts/ipc/index.ts';
 import type { UnsavedCluster } from '../../providers/simulator.ts';
+import { logDefect } from '../../shared/defect.ts';
 import type { OwnCluster, SimulatedShape } from '../../workspaces/workspace-kind.ts';
 import type { DrawnRep } from '../reps/draw-rep.ts';
 import { TaskRun } from '../tasks/task-run.ts';
@@ -43,7 +44,7 @@ export class PreparedRep implements OwnCluster {
     this.cluster = this.#unsaved.cluster;
     this.#run = new TaskRun({ ...options, drawn, cluster: this.cluster, files: path.join(folder, 'files') });
     this.#setUp = this.#prepare();
-    this.ready = this.#setUp.catch(() => {});
+    this.ready = this.#setUp.catch(logDefect);
   }
 
   async start(): Promise<void> {

@@ -8,6 +8,7 @@ import type { ScriptShellOptions } from '../../course/solution-shell/script-shel
 import type { Explanations } from '../../explain/explanations.ts';
 import { Turns, type Disposable } from '../../base/lifecycle/index.ts';
 import type { AppCommands } from '../../lab-server/lab-command.ts';
+import { logDefect } from '../../shared/defect.ts';
 import type { AssistanceRules } from '../../workspaces/gate.ts';
 import type { OpenStep } from '../../workspaces/step-brief.ts';
 import type { Activity } from '../../workspaces/workspace-kind.ts';
@@ -51,7 +52,7 @@ export class RepActivity implements Activity {
     this.#run = new TaskRun({ drawn, cluster, clock, notify, files: shell.cwd, tools: shell.folders.tools });
     this.rules = repRules(attempt);
     // A round that fails, as while the learner goes back in time, is followed by the next.
-    this.#loop = new CheckLoop(clock, async () => attempt.isWatched && this.#grade().catch(() => {}));
+    this.#loop = new CheckLoop(clock, async () => attempt.isWatched && this.#grade().catch(logDefect));
   }
 
   async start(): Promise<void> {
@@ -106,7 +107,7 @@ export class RepActivity implements Activity {
     this.#loop.dispose();
     this.#changes?.dispose();
     await this.#run.leave();
-    await this.#playing?.catch(() => {});
+    await this.#playing?.catch(logDefect);
   }
 
   #grade(reason?: RepOutcome['reason']): Promise<void> {

@@ -8,6 +8,7 @@ import { accessTo } from '../../cluster/access.ts';
 import type { Push } from '../../contracts/ipc/host.ts';
 import { TODAY, type RoundMode, type RoundRequest, type RoundView } from '../../contracts/practice/index.ts';
 import type { ShellTools } from '../../course/solution-shell/script-shell.ts';
+import { logDefect } from '../../shared/defect.ts';
 import { NO_RULES } from '../../workspaces/gate.ts';
 import type { WorkspaceStore } from '../../workspaces/store.ts';
 import type {
@@ -254,6 +255,6 @@ export class RepKind implements WorkspaceKind {
 
   #leaveRound(): void {
     this.#run = this.#shown = this.#activity = undefined;
-    void this.#stock.clear().catch(() => {});
+    void this.#stock.clear().catch(logDefect);
   }
 }

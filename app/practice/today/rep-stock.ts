@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import path from 'node:path';
 import type { Disposable } from '../../base/lifecycle/index.ts';
+import { logDefect } from '../../shared/defect.ts';
 import { PreparedRep, type Drawn, type PreparationOptions } from './prepared-rep.ts';
 
 /** The rep that has just begun is drawn first. */
@@ -52,7 +53,7 @@ export class RepStock {
       }
     };
     // A rep that cannot be drawn is reported when its turn comes.
-    this.#timer = this.#options.clock.schedule(QUIET_MS, () => void restock().catch(() => {}));
+    this.#timer = this.#options.clock.schedule(QUIET_MS, () => void restock().catch(logDefect));
   }
 
   clear(): Promise<void> {

@@ -8,6 +8,7 @@ import type { ScriptShellOptions } from '../../course/solution-shell/script-shel
 import { solutionRunner } from '../../course/solution-shell/solution-runner.ts';
 import type { Explanations } from '../../explain/explanations.ts';
 import { letTimePass } from '../../grading/settle.ts';
+import { logDefect } from '../../shared/defect.ts';
 import { NO_RULES } from '../../workspaces/gate.ts';
 import type { OpenStep } from '../../workspaces/step-brief.ts';
 import type { Activity } from '../../workspaces/workspace-kind.ts';
@@ -116,7 +117,7 @@ export class SituationActivity implements Activity {
     this.#life.dispose();
     await this.#task.leave();
     // A `lab` command that is under way would otherwise reach the next cluster.
-    await this.#command?.catch(() => {});
+    await this.#command?.catch(logDefect);
   }
 
   async #perform(phaseOnError: SituationAttempt['phase'], work: () => Promise<void>): Promise<void> {

@@ -2,6 +2,7 @@ import type { Socket } from 'node:net';
 import { DisposableStore, Emitter, type Disposable } from '../../base/lifecycle/index.ts';
 import type { Clock, Ids, Random } from '../../base/clock/index.ts';
 import type { PartId } from '../../contracts/trace/index.ts';
+import { logDefect } from '../../shared/defect.ts';
 import { NoSpaceError, UnavailableError, type Store } from '../etcd/store.ts';
 import type { Component, Inspection } from '../machinery/component.ts';
 import { newInternalError, newPathNotFound } from '../machinery/errors.ts';
@@ -514,5 +515,6 @@ function toStatusError(error: unknown): Error {
     return error;
   if (error instanceof UnavailableError || error instanceof NoSpaceError)
     return new StatusError({ message: error.message, code: 500 });
+  logDefect(error);
   return newInternalError(error instanceof Error ? error.message : String(error));
 }

@@ -2,6 +2,7 @@ import type { Clock } from '../../base/clock/index.ts';
 import { DisposableStore, type Disposable } from '../../base/lifecycle/index.ts';
 import type { Countdown } from '../../contracts/explain/timers.ts';
 import type { Cause } from '../../contracts/trace/index.ts';
+import { logDefect } from '../../shared/defect.ts';
 import { WorkQueue, type Patience } from './work-queue.ts';
 
 /** Re-reads the state behind a key and moves the world towards it. Acts on level, not edge; throwing means: back off. */
@@ -84,6 +85,7 @@ export class ControlLoop implements Disposable {
         else this.#countdowns.delete(key);
         if (result?.requeueAfterMs !== undefined) this.queue.addAfter(key, result.requeueAfterMs, cause);
       } catch (error) {
+        logDefect(error);
         this.#lastError = error instanceof Error ? error.message : String(error);
         const isReported = error instanceof Error && !(error instanceof CacheBehindError);
         if (isReported && !this.#disposables.isDisposed) this.onFailure?.(key, error);

@@ -9,6 +9,7 @@ import type { Capabilities, Cluster, ClusterShape, ClusterStatus, Progress, Time
 import { HttpsKubeClient } from '../../cluster/kube-client/kube-client.ts';
 import type { PartView } from '../../contracts/ipc/map.ts';
 import type { TraceEvent } from '../../contracts/trace/index.ts';
+import { reasonOf } from '../../shared/defect.ts';
 import type { Entrance } from '../apiserver/http/entrance.ts';
 import type { ClusterCertificates } from '../apiserver/pki/pki.ts';
 import { DirectChannel } from './direct-channel.ts';
@@ -335,7 +336,7 @@ export class SimProvider implements Cluster {
       .catch((error: unknown) => {
         if (this.#latest === made) {
           this.#entrance?.shut();
-          this.#setStatus({ state: 'failed', message: error instanceof Error ? error.message : String(error) });
+          this.#setStatus({ state: 'failed', message: reasonOf(error) });
         }
         throw error;
       });

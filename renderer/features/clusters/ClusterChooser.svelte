@@ -1,6 +1,7 @@
 <script lang="ts">
   import ChevronDown from '@lucide/svelte/icons/chevron-down';
   import type { ClusterEntry, ClusterProgress, ClustersView } from '../../../app/contracts/ipc/index.ts';
+  import { reasonOf } from '../../../app/shared/defect.ts';
   import type { AppState } from '../../state/app.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import Prose from '../../ui/Prose.svelte';
@@ -61,7 +62,7 @@
       const listed = await app.bridge.request('clusters:list');
       if (asked > lastShown) [view, lastShown] = [listed, asked];
     } catch (error) {
-      problem = (error as Error).message;
+      problem = reasonOf(error);
     }
   }
   function toggle(): void {
@@ -82,7 +83,8 @@
     try {
       await action();
     } catch (error) {
-      const { code, message, remedy } = error as { code?: string; message: string; remedy?: string };
+      const { code, remedy } = error as { code?: string; remedy?: string };
+      const message = reasonOf(error);
       if (code !== 'cancelled') problem = remedy ? `${message} ${remedy}` : message;
     }
     busy = undefined;

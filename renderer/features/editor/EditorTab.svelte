@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { reasonOf } from '../../../app/shared/defect.ts';
   import { useTerminals } from '../terminal/terminals.svelte.ts';
   import { useEditor } from './editor.ts';
 
@@ -13,7 +14,7 @@
     {#await Promise.all([import('./EditorPane.svelte'), editor.workspace()]) then [{ default: EditorPane }, workspace]}
       <EditorPane {workspace} {fontSize} />
     {:catch error}
-      <p role="alert">The editor could not be opened. {error.message}</p>
+      <p role="alert">The editor could not be opened. {reasonOf(error)}</p>
     {/await}
   {/if}
 {/key}

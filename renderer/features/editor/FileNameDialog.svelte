@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { reasonOf } from '../../../app/shared/defect.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import { withDefaultExtension } from './paths.ts';
@@ -25,7 +26,7 @@
       await onname(path);
       onclose(true);
     } catch (error) {
-      problem = (error as Error).message;
+      problem = reasonOf(error);
     }
   }
 </script>

@@ -1,6 +1,7 @@
 import { createContext } from 'svelte';
 import type { EditOutcome, EditRequest } from '../../../app/contracts/ipc/editor.ts';
 import type { TerminalPlace } from '../../../app/contracts/ipc/terminals.ts';
+import { reasonOf } from '../../../app/shared/defect.ts';
 import { bridge } from '../../bridge/bridge.ts';
 import { commands } from '../../state/commands.svelte.ts';
 import { notices, RECEIPT_MS } from '../../state/notices.svelte.ts';
@@ -162,7 +163,7 @@ export class Editor implements TerminalEditor {
     const added = requests.filter(({ id }) => !this.#isWaiting(id));
     this.#requests = requests;
     for (const request of added)
-      await this.#serve(request).catch((error: Error) => answer(request.id, 'failed', error.message));
+      await this.#serve(request).catch((error: Error) => answer(request.id, 'failed', reasonOf(error)));
     const workspace = await this.#loaded?.workspace;
     for (const file of workspace?.files ?? []) {
       if (file.waitingRequest === undefined || this.#isWaiting(file.waitingRequest)) continue;

@@ -1,4 +1,5 @@
 import type { DiskContent, FileContent, FileRef } from '../../../app/contracts/ipc/editor.ts';
+import { reasonOf } from '../../../app/shared/defect.ts';
 import { bridge } from '../../bridge/bridge.ts';
 import { editRejection } from './edit-rejection.ts';
 import { isAbsolute } from './paths.ts';
@@ -79,7 +80,7 @@ export class OpenFile {
       if (follows) this.revert();
       this.problem = undefined;
     } catch (error) {
-      this.problem = (error as Error).message;
+      this.problem = reasonOf(error);
     }
   }
 

@@ -1,4 +1,5 @@
 import type { KindName, KindSchema } from '../../../app/contracts/ipc/schemas.ts';
+import { logDefect } from '../../../app/shared/defect.ts';
 import { bridge } from '../../bridge/bridge.ts';
 import type { SchemaSource } from '../../../app/manifest/schema.ts';
 
@@ -41,7 +42,8 @@ export class SchemaCache implements SchemaSource {
       const answer = await request;
       this.#onAnswer(true);
       return answer;
-    } catch {
+    } catch (error) {
+      logDefect(error);
       this.clear();
       this.#onAnswer(false);
       return undefined;

@@ -1,4 +1,5 @@
 import type { WorkspaceSummary } from '../../../app/contracts/ipc/index.ts';
+import { logDefect } from '../../../app/shared/defect.ts';
 import type { Bridge } from '../../bridge/bridge.ts';
 
 export interface OwnFile {
@@ -16,7 +17,7 @@ export async function ownFiles(bridge: Bridge, saved: readonly WorkspaceSummary[
     .map(async (workspace) => {
       const where = { workspace: workspace.id, folder: workspace.playground?.folder };
       // A playground's folder may be gone. Opening the playground says so.
-      const listing = await bridge.request('terminal:files:list', where).catch(() => undefined);
+      const listing = await bridge.request('terminal:files:list', where).catch(logDefect);
       return listing?.paths.map((path) => ({ workspace, path })) ?? [];
     });
   return (await Promise.all(listings)).flat();

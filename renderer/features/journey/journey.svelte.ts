@@ -1,4 +1,5 @@
 import type { Beat } from '../../../app/contracts/explain/beat.ts';
+import { reasonOf } from '../../../app/shared/defect.ts';
 import { elapsed } from '../../../app/shared/elapsed.ts';
 import type { Hop, JourneySummary, JourneyView } from '../../../app/contracts/explain/journey.ts';
 import type { ReplayMoment } from '../../../app/contracts/ipc/challenges.ts';
@@ -271,7 +272,7 @@ export class JourneyState {
       await action();
     } catch (error) {
       // Before its first answer the host may have no cluster yet. It pushes once it has one.
-      if (this.isLoaded) this.message = (error as Error).message;
+      if (this.isLoaded) this.message = reasonOf(error);
     }
   }
 }

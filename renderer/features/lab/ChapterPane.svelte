@@ -4,6 +4,7 @@
   import { TRACKS } from '../../../app/contracts/lab/view.ts';
   import { SUMMARY_TITLE } from '../../../app/shared/book/anchors.ts';
   import { explanationAt } from '../../../app/shared/book/explanation.ts';
+  import { logDefect } from '../../../app/shared/defect.ts';
   import { commands } from '../../state/commands.svelte.ts';
   import { goal } from '../../state/goal.svelte.ts';
   import { usePlan } from '../../state/plan.svelte.ts';
@@ -102,7 +103,7 @@
     props.bridge.request('lab:position', { chapter: chapter.id, position }).then(
       () => props.chapter && props.onchange({ ...props.chapter, position }),
       // The chapter was closed meanwhile; the position before this one stands.
-      () => {},
+      logDefect,
     );
   }
 

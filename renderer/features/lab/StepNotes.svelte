@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
+  import { logDefect } from '../../../app/shared/defect.ts';
   import { notices } from '../../state/notices.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import { useEditor } from '../editor/editor.ts';
@@ -14,7 +15,6 @@
   let missing = $state.raw<readonly string[]>([]);
 
   // These fail while the cluster starts, and the next change or command asks again.
-  const ignore = (): void => {};
 
   async function findMissingFiles(): Promise<void> {
     const task = lab.chapter.blocks.find((block) => block.type === 'task' && block.step === step);
@@ -29,11 +29,11 @@
   }
 
   onMount(() => {
-    bridge.request('time:state').then(({ paused }) => (isPaused = paused), ignore);
-    findMissingFiles().catch(ignore);
+    bridge.request('time:state').then(({ paused }) => (isPaused = paused), logDefect);
+    findMissingFiles().catch(logDefect);
     const stops = [
       bridge.on('time:changed', ({ paused }) => (isPaused = paused)),
-      bridge.on('terminal:result', () => void findMissingFiles().catch(ignore)),
+      bridge.on('terminal:result', () => void findMissingFiles().catch(logDefect)),
     ];
     return () => stops.forEach((stop) => stop());
   });

@@ -1,6 +1,7 @@
 import type { GraphView } from '../../../app/contracts/explain/graph.ts';
 import type { ObjectRef } from '../../../app/contracts/explain/object-ref.ts';
 import type { Scope } from '../../../app/contracts/explain/scope.ts';
+import { reasonOf } from '../../../app/shared/defect.ts';
 import { addedIds } from './added.ts';
 import type { Bridge } from '../../bridge/bridge.ts';
 
@@ -32,7 +33,7 @@ export class GraphState {
           this.problem = undefined;
         },
         (error: Error) => {
-          if (!isStopped) this.problem = error.message;
+          if (!isStopped) this.problem = reasonOf(error);
         },
       )
       .finally(() => {
@@ -53,7 +54,7 @@ export class GraphState {
         this.problem = undefined;
       } catch (error) {
         if (isStopped) return;
-        this.problem = (error as Error).message;
+        this.problem = reasonOf(error);
       }
       this.isLoading = false;
       timer = setTimeout(

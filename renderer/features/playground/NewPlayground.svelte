@@ -8,6 +8,7 @@
     type PlaygroundAddon,
     type SampleApp,
   } from '../../../app/contracts/ipc/workspaces.ts';
+  import { reasonOf } from '../../../app/shared/defect.ts';
   import { notices } from '../../state/notices.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
@@ -65,7 +66,7 @@
       });
       onclose();
     } catch (error) {
-      problem = (error as Error).message;
+      problem = reasonOf(error);
     } finally {
       isCreating = false;
     }

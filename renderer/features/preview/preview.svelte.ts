@@ -1,4 +1,5 @@
 import type { PreviewPage, PreviewTarget } from '../../../app/contracts/ipc/preview.ts';
+import { reasonOf } from '../../../app/shared/defect.ts';
 import { CONTROL_PARAMETER } from '../../../app/shared/stand-in.ts';
 import { bridge } from '../../bridge/bridge.ts';
 
@@ -51,7 +52,8 @@ export class PreviewState {
     try {
       page = await bridge.request('preview:get', { target: this.target.id, path: this.path });
     } catch (error) {
-      const { message, remedy = '' } = error as { message: string; remedy?: string };
+      const { remedy = '' } = error as { remedy?: string };
+      const message = reasonOf(error);
       failure = remedy ? `${message.replace(/\.?$/, '.')} ${remedy}` : message;
     }
     if (turn !== this.#requestCount) return;

@@ -6,6 +6,7 @@
   import type { RecordedRound } from '../../../app/contracts/practice/index.ts';
   import { chapterLink, linkedAnchor, linkedChapter, WHAT_IF_PAGE } from '../../../app/shared/book/anchors.ts';
   import { goalAround, outlineOf } from '../../../app/shared/book/outline.ts';
+  import { reasonOf } from '../../../app/shared/defect.ts';
   import type { Bridge } from '../../bridge/bridge.ts';
   import { commands, FIND } from '../../state/commands.svelte.ts';
   import { goal } from '../../state/goal.svelte.ts';
@@ -64,7 +65,7 @@
 
   async function show(place: { chapter: string; passage: Passage }): Promise<void> {
     const signal = getAbortSignal();
-    const loaded = await load(place.chapter).catch((error: Error): Loaded => ({ problem: error.message }));
+    const loaded = await load(place.chapter).catch((error: Error): Loaded => ({ problem: reasonOf(error) }));
     if (signal.aborted) return;
     ({ reading, rounds, problem } = loaded);
     await tick();

@@ -4,6 +4,7 @@
   import { tick } from 'svelte';
   import type { Passage } from '../../../app/contracts/lab/reading.ts';
   import type { ReferenceHit } from '../../../app/contracts/lab/reference.ts';
+  import { reasonOf } from '../../../app/shared/defect.ts';
   import type { Bridge } from '../../bridge/bridge.ts';
   import { reader } from '../../state/reader.svelte.ts';
   import Button from '../../ui/Button.svelte';
@@ -101,7 +102,7 @@
             </p>
           {/if}
         {:else}<p role="status">The reference has no entry about this.</p>{/if}
-      {:catch error}<p role="alert">{error.message}</p>{/await}
+      {:catch error}<p role="alert">{reasonOf(error)}</p>{/await}
     {:else if query}
       {#await bridge.request('reference:search', { query })}
         <Loading />
@@ -119,7 +120,7 @@
             />{/each}
           {#if hits.length + paths.length === 0}<p role="status">Nothing matches “{query}”.</p>{/if}
         {/await}
-      {:catch error}<p role="alert">{error.message}</p>{/await}
+      {:catch error}<p role="alert">{reasonOf(error)}</p>{/await}
     {:else}
       {#await bridge.request('reference:contents')}
         <Loading />
@@ -135,7 +136,7 @@
         <p class="section">
           The search also finds glossary terms, sections of chapters, and the fields of every kind in the open cluster.
         </p>
-      {:catch error}<p role="alert">{error.message}</p>{/await}
+      {:catch error}<p role="alert">{reasonOf(error)}</p>{/await}
     {/if}
   </div>
 </aside>

@@ -1,6 +1,7 @@
 import { untrack } from 'svelte';
 import type { Beat } from '../../../app/contracts/explain/beat.ts';
 import type { ClusterSnapshot } from '../../../app/contracts/ipc/index.ts';
+import { reasonOf } from '../../../app/shared/defect.ts';
 import { earlierCluster, type EarlierMoment } from '../../../app/shared/map/earlier-cluster.ts';
 import type { Bridge } from '../../bridge/bridge.ts';
 import type { Story } from '../../../app/shared/diagram/story.ts';
@@ -207,7 +208,7 @@ export class PictureState {
       const past = await this.#bridge.request('replay:cluster', { revision });
       return { mode, cluster: earlierCluster(this.#present, past, moment), revision };
     } catch (error) {
-      return { mode, cluster: this.#present, problem: `${(error as Error).message} The map shows the present.` };
+      return { mode, cluster: this.#present, problem: `${reasonOf(error)} The map shows the present.` };
     }
   }
 }

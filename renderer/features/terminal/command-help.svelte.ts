@@ -1,5 +1,6 @@
 import type { CommandHelp, FinishedCommand } from '../../../app/contracts/explain/command-help.ts';
 import { TYPED_COMMAND } from '../../../app/contracts/explain/command-output.ts';
+import { logDefect } from '../../../app/shared/defect.ts';
 import { shortenOutput } from '../../../app/shared/shorten-output.ts';
 import type { CommandMark, ShellStatus } from '../../../app/contracts/ipc/terminals.ts';
 import type { Bridge } from '../../bridge/bridge.ts';
@@ -185,8 +186,9 @@ export class CommandHelpState {
         // A running command is explained again and again. New advice would hide a cause that the learner has opened.
         if (JSON.stringify(next) !== JSON.stringify(this.shown)) this.shown = next;
       } else this.shown = undefined;
-    } catch {
+    } catch (error) {
       // An exam refuses the request, and a cluster that is starting cannot answer it. The real error is on screen.
+      logDefect(error);
     }
   }
 }

@@ -1,4 +1,5 @@
 import type { TerminalPushes, TerminalSettings } from '../../../app/contracts/ipc/terminals.ts';
+import { logDefect, reasonOf } from '../../../app/shared/defect.ts';
 import { bridge } from '../../bridge/bridge.ts';
 import { textToCopy } from './clipboard-request.ts';
 import { inputPieces } from './input-pieces.ts';
@@ -16,7 +17,6 @@ const RESET = '\x1bc';
 /** Output that pauses this long may have ended in a prompt. */
 const QUIET_MS = 150;
 /** For requests that fail only when the shell is gone, which the next key or join reports. */
-const ignore = (): void => {};
 
 /** Joins one xterm.js to its shell in the terminals' process. */
 export class TerminalConnection {
@@ -81,7 +81,7 @@ export class TerminalConnection {
     ];
     terminal.onData((data) => this.#onKeys(data));
     terminal.onResize(
-      ({ cols, rows }) => void bridge.request('terminal:resize', { id, columns: cols, rows }).catch(ignore),
+      ({ cols, rows }) => void bridge.request('terminal:resize', { id, columns: cols, rows }).catch(logDefect),
     );
     terminal.parser.registerOscHandler(52, (request) => {
       // The first request stays: the text must not change between reading it and agreeing.
@@ -125,7 +125,8 @@ export class TerminalConnection {
       for (const keys of this.#earlyKeys.splice(0)) this.#send(keys);
       this.#typeWhenQuiet();
     } catch (error) {
-      const { message, remedy = '' } = error as { message: string; remedy?: string };
+      const { remedy = '' } = error as { remedy?: string };
+      const message = reasonOf(error);
       if (turn === this.#joinCount) this.problem = `${message} ${remedy}`;
     }
   }
@@ -203,7 +204,7 @@ export class TerminalConnection {
     for (const piece of inputPieces(data)) {
       bridge
         .request('terminal:write', { id: this.#model.id, data: piece })
-        .catch((error: Error) => (this.problem = error.message));
+        .catch((error: Error) => (this.problem = reasonOf(error)));
     }
   }
 
@@ -212,7 +213,7 @@ export class TerminalConnection {
     if (this.#replayed === undefined) return void this.#early.push(output);
     if (at < this.#replayed) return;
     this.view.terminal.write(data, () => {
-      bridge.request('terminal:drawn', { id, count: data.length }).catch(ignore);
+      bridge.request('terminal:drawn', { id, count: data.length }).catch(logDefect);
       if (this.#model.pending) this.#typeWhenQuiet();
     });
   }

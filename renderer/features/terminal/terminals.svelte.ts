@@ -1,5 +1,6 @@
 import { createContext } from 'svelte';
 import type { ShellName, ShellStatus, TerminalPlace } from '../../../app/contracts/ipc/terminals.ts';
+import { logDefect } from '../../../app/shared/defect.ts';
 import { terminalId } from '../../../app/shared/terminal-id.ts';
 import { ANY_NODE, LOCAL, type Machine } from '../../../app/contracts/lab/machine.ts';
 import { BASE_HOST, TASK_HOST } from '../../../app/contracts/practice/exam-conditions.ts';
@@ -133,7 +134,7 @@ export class TerminalsState {
     this.tabs = [];
     this.active = undefined;
     // Refused only while the terminals' process is down, and then no shell runs.
-    await bridge.request('terminal:leave').catch(() => {});
+    await bridge.request('terminal:leave').catch(logDefect);
   }
 
   select(terminal: TerminalModel | undefined): void {

@@ -9,6 +9,7 @@ import {
   type SkillView,
   type TodayOverview,
 } from '../../../app/contracts/practice/index.ts';
+import { logDefect } from '../../../app/shared/defect.ts';
 import type { Bridge } from '../../bridge/bridge.ts';
 import { screenChoice, unlessCancelled } from '../../state/cancellation.ts';
 import { goal } from '../../state/goal.svelte.ts';
@@ -145,7 +146,7 @@ export class TodayState {
 
   countSecond(key: string): void {
     // The rep may have been left meanwhile.
-    void this.#bridge.request('today:second', { key }).catch(() => {});
+    void this.#bridge.request('today:second', { key }).catch(logDefect);
   }
 
   /** Plays the solution once by itself, unless that would end what the learner is doing in the terminal or editor. */

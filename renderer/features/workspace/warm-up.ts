@@ -1,4 +1,5 @@
 import type { WarmUpScope } from '../../../app/contracts/ipc/workspaces.ts';
+import { logDefect } from '../../../app/shared/defect.ts';
 
 /** At the start, Home is drawn first. */
 const USUAL_AFTER_MS = 300;
@@ -14,7 +15,7 @@ export class WarmUp {
 
   constructor(request: (scope: WarmUpScope) => Promise<void>) {
     // The workspace that needs a failed cluster or template builds it again, and reports the failure.
-    this.#request = (scope) => request(scope).catch(() => {});
+    this.#request = (scope) => request(scope).catch(logDefect);
   }
 
   schedule({ isUrgent }: { isUrgent: boolean }): void {

@@ -1,4 +1,5 @@
 import { tick } from 'svelte';
+import { logDefect } from '../../../app/shared/defect.ts';
 import { parseExamWorkspaceId } from '../../../app/shared/exam-workspace-id.ts';
 import type { OpenWorkspace, Recovery, WorkspaceSummary } from '../../../app/contracts/ipc/index.ts';
 import type { Bridge } from '../../bridge/bridge.ts';
@@ -95,7 +96,7 @@ export class WorkspacesState {
   /** The pointer or the focus rests on this workspace. After a start, the last one keeps its place. */
   prepare(id: string): void {
     // If it fails, the opening starts the cluster itself and reports why.
-    if (this.isLive) this.#bridge.request('workspace:prepare', { id }).catch(() => {});
+    if (this.isLive) this.#bridge.request('workspace:prepare', { id }).catch(logDefect);
   }
 
   /** @param choice from `screenChoice`, if the learner's act was followed by a wait */
@@ -118,6 +119,7 @@ export class WorkspacesState {
     if (step === undefined && !(await this.#terminals.confirmLeaving())) return;
     if (!(await this.#isStillOpen(workspace.id))) return;
     notices.dismissAboutObjects();
+    const subject = step === undefined ? workspace.kind : 'step';
     await notices.attempt(async () => {
       if (step === undefined) await this.transition(() => this.#resetCluster(workspace.id, workspace.kind));
       else await this.#bridge.request('lab:reset', { chapter: workspace.id, step });
@@ -129,12 +131,12 @@ export class WorkspacesState {
       notices.show({
         id: UNDO_NOTICE,
         severity: 'info',
-        title: `The ${step === undefined ? workspace.kind : 'step'} was reset`,
+        title: `The ${subject} was reset`,
         message: 'You can also undo this later, from the menu in the title bar.',
         actions: [{ label: 'Undo', run: undo }],
         timeoutMs: UNDO_NOTICE_MS,
       });
-    });
+    }, `The ${subject} could not be reset`);
   }
 
   async undoReset(): Promise<void> {
@@ -144,7 +146,7 @@ export class WorkspacesState {
       message: 'Everything that the reset replaced is restored. Changes that you made to it since then are lost.',
       action: 'Undo reset',
     });
-    if (agreed) await notices.attempt(() => this.#undoReset(id));
+    if (agreed) await notices.attempt(() => this.#undoReset(id), 'The reset could not be undone');
   }
 
   recover(how: Recovery): Promise<void> {

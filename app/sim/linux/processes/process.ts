@@ -1,6 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import type { Clock, Ids, Random } from '../../../base/clock/index.ts';
 import type { Login } from '../../../base/real-programs/protocol.ts';
+import { logDefect } from '../../../shared/defect.ts';
 import type { Capture } from '../../machinery/capture.ts';
 import type { BytePipe } from '../../machinery/streams.ts';
 import type { NetworkNamespace } from '../../network/network.ts';
@@ -523,6 +524,7 @@ export class Process {
     if (error instanceof ProcessExit) return this.end(error.exitCode);
     if (this.#ended) return;
     const cause = asLimit(error);
+    logDefect(cause);
     if (cause instanceof NotSimulatedError) reportNotSimulated(this, cause.notice);
     this.#lastWords(cause instanceof Error ? cause.message : String(cause));
     this.end(1);

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { WHAT_IF_PAGE } from '../../../../app/shared/book/anchors.ts';
+  import { reasonOf } from '../../../../app/shared/defect.ts';
   import { printPicture } from '../../../diagram/export/print.ts';
   import { browserOutlet, waysToTake } from '../../../diagram/export/take-away.ts';
   import Link from '../../../ui/Link.svelte';
@@ -38,7 +39,7 @@
       // The app gives its own receipt.
       if (!pictures && run === ways.copy.run) copied = subject;
     } catch (error) {
-      problem = `${label} failed: ${(error as Error).message}`;
+      problem = `${label} failed: ${reasonOf(error)}`;
     }
   }
 </script>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { reasonOf } from '../../../../app/shared/defect.ts';
   import { shellWord } from '../../../../app/shared/kubectl.ts';
   import type { ObjectRef } from '../../../../app/contracts/explain/object-ref.ts';
   import type { RequestPath } from '../../../../app/contracts/explain/request-path.ts';
@@ -41,7 +42,7 @@
       path = await bridge.request('request:follow', { url: url.trim(), from });
       if (!stage.room.search) draw();
     } catch (failure) {
-      error = (failure as Error).message;
+      error = reasonOf(failure);
     } finally {
       isSending = false;
     }
