@@ -38,7 +38,7 @@
     // Tab comes to etcd first, because the API server exits without it.
     return items
       .filter((item) => item.state === 'off' || item === pointed)
-      .flatMap((item) => switchOf(item, switchable) ?? [])
+      .flatMap((item) => switchOf(item, items, switchable) ?? [])
       .toSorted((a, b) => Number(b.item === 'etcd') - Number(a.item === 'etcd'));
   });
   /** Tab leads to the switch of the component with the focus, or else to those that the step asks for. */
