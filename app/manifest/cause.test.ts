@@ -129,6 +129,16 @@ test.each([
   expect(await findProblemsAtCause(text, source)).toMatchObject([{ from: text.indexOf('\u00a0'), message }]);
 });
 
+test.each([
+  ['image:\u3000nginx', '\u3000', 'full-width space'],
+  ['\u3000image: nginx', '\u3000', 'full-width space'],
+  ['image\uff1a nginx', 'image\uff1a', 'full-width colon'],
+])('what an input method types is named: %j', async (line, start, name) => {
+  const text = POD.replace('image: nginx', line);
+  const message = expect.stringContaining(name) as string;
+  expect(await findProblemsAtCause(text, source)).toMatchObject([{ from: text.indexOf(start), message }]);
+});
+
 test('a no-break space in a comment is no mistake', async () => {
   expect(await findProblemsAtCause(`# 5\u00a0GiB\u00a0\n${POD}`, source)).toEqual([]);
 });

@@ -6,12 +6,20 @@ export interface TextMistake {
   readonly message: string;
 }
 
+const OTHER_SPACE = /[\u00a0\u2000-\u200a\u202f\u205f\u3000]/;
 /** After a dash or a key, before a colon, or at the end of a value. Inside a value it may be meant. */
-const NO_BREAK_SPACE = /(?<=^[ -]*(?:[\w./-]+:? *)?)[\u00a0\u2007\u202f]|(?<=^[^#"'\n]*)[\u00a0\u2007\u202f] *$/m;
-const NO_BREAK_SPACE_MESSAGE = 'Replace this non-breaking space with a plain one. YAML reads it as a letter.';
+const MISPLACED_SPACE = new RegExp(
+  String.raw`(?<=^[ -]*(?:[\w./-]+:? *)?)${OTHER_SPACE.source}|(?<=^[^#"'\n]*)${OTHER_SPACE.source} *$`,
+  'm',
+);
+
+function spaceMessage(space: string | undefined): string {
+  const what = space === '\u3000' ? 'full-width' : 'non-breaking';
+  return `Replace this ${what} space with a plain one. YAML reads it as a letter.`;
+}
 
 /** Mistakes in the text that a parser reports in confusing words, or reads as something else. */
-const TEXT_MISTAKES: readonly (readonly [RegExp, string])[] = [
+const TEXT_MISTAKES: readonly (readonly [RegExp, string | typeof spaceMessage])[] = [
   [
     /^\S+ created(?: \((?:server )?dry run\))?$/m,
     "This is kubectl's message, not a manifest. Generate the file again with --dry-run=client -o yaml.",
@@ -21,7 +29,8 @@ const TEXT_MISTAKES: readonly (readonly [RegExp, string])[] = [
     /^[ \u00a0]*\u00a0/m,
     'This line is indented with non-breaking spaces, which come from copying a web page. Type plain spaces.',
   ],
-  [NO_BREAK_SPACE, NO_BREAK_SPACE_MESSAGE],
+  [MISPLACED_SPACE, spaceMessage],
+  [/(?<=^[ -]*[\w./-]+)\uff1a/m, 'This is a full-width colon. Type a plain one, and a space after it.'],
   [/^[ -]*\w+: \[?[“‘]/m, 'This line has curly quotes, and YAML knows only straight ones.'],
   [/^```/m, 'The line with ``` is Markdown. Remove it, and the one at the end.'],
   [/^ *:(?:wq?|q|x)!? *$/m, 'This line is a command of vim, typed as text. Remove it.'],
@@ -124,15 +133,15 @@ export function unindentedText(text: string): TextMistake | undefined {
 
 /** It also hides in YAML that parses, as part of a name or a value. */
 export function noBreakSpace(text: string): TextMistake | undefined {
-  const offset = /[\u00a0\u2007\u202f]/.test(text) ? masked(text).search(NO_BREAK_SPACE) : -1;
-  return offset < 0 ? undefined : { offset, message: NO_BREAK_SPACE_MESSAGE };
+  const offset = OTHER_SPACE.test(text) ? masked(text).search(MISPLACED_SPACE) : -1;
+  return offset < 0 ? undefined : { offset, message: spaceMessage(text[offset]) };
 }
 
 export function mistypedLine(text: string): TextMistake | undefined {
   const fields = masked(text);
   for (const [pattern, message] of TEXT_MISTAKES) {
     const offset = fields.search(pattern);
-    if (offset >= 0) return { offset, message };
+    if (offset >= 0) return { offset, message: typeof message === 'string' ? message : message(text[offset]) };
   }
   return undefined;
 }

@@ -1,4 +1,5 @@
 import { stripVTControlCharacters } from 'node:util';
+import { trimBlanks } from '../../base/text/trim-blanks.ts';
 import type { CommandHelp, FinishedCommand } from '../../contracts/explain/command-help.ts';
 import { Command } from './command/command.ts';
 import { PIPELINE_STEP, stoppedStep } from './command/pipeline.ts';
@@ -38,7 +39,7 @@ export async function explainFailure(
   surroundings: () => Promise<Surroundings>,
 ): Promise<CommandHelp | undefined> {
   const { exitCode, isRunning } = finished;
-  const line = finished.commandLine.trim();
+  const line = trimBlanks(finished.commandLine);
   const output = stripVTControlCharacters(finished.output).replaceAll('\r\n', '\n');
   // Without an exit status, the errors in a log must not be taken for the command's own.
   const isLog =

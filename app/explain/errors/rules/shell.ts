@@ -41,10 +41,29 @@ function placeholder(command: Command): Advice {
   };
 }
 
+/** An input method for Japanese or Chinese types these in the place of ASCII. After its own letters they are meant. */
+const FULL_WIDTH = /(?<![\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}])[\u3000\u30fc\uff01-\uff5e]+/u;
+const QUOTED_OR_FULL_WIDTH = new RegExp(`("[^"]*"|'[^']*')|${FULL_WIDTH.source}`, 'gu');
+
+function fullWidth({ line }: Command): Advice {
+  // Its hyphen key types the mark for a long vowel.
+  const halfWidth = (text: string): string => text.normalize('NFKC').replaceAll('\u30fc', '-');
+  const fix = line.replaceAll(QUOTED_OR_FULL_WIDTH, (found, quoted?: string) => quoted ?? halfWidth(found));
+  const first = line.split('').find((character, index) => character !== fix[index]);
+  const what = first === '\u3000' ? 'a full-width space' : `the full-width character ${first}`;
+  return (
+    fix !== line &&
+    !line.includes('<<') && {
+      explanation: `The command contains ${what}, which is not the same as the plain one. Switch your input method to half-width letters.`,
+      fix,
+    }
+  );
+}
+
 function typography({ line }: Command): Advice {
   const fix = line
-    .replaceAll(/[\u00a0\u202f]/g, ' ')
-    .replaceAll(/[\u200b\ufeff]/g, '')
+    .replaceAll(/[\u00a0\u2000-\u200a\u202f\u205f]/g, ' ')
+    .replaceAll(/[\u00ad\u200b\u200e\u200f\u2060\ufeff]/g, '')
     .replaceAll(/(?<=\s)[-\u2010-\u2015\u2212]*[\u2010-\u2015\u2212]-?(?=([a-z-]*))/gi, (_, flag: string) =>
       flag.length === 1 || /^(it|ti|oyaml|owide|ojson)$/.test(flag) ? '-' : '--',
     )
@@ -90,6 +109,7 @@ export const SHELL: Rules = group(
       say: '"$1" is the prompt, not part of the command. Type the command without it.',
       rewrite: '',
     },
+    'full-width': { say: fullWidth },
     'pasted-typography': { say: typography },
     'pasted-backslash': {
       typed: / \\ +/,

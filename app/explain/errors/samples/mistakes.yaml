@@ -2286,6 +2286,24 @@ commands:
   - command: kubectl get pods -l ‘app=hello’
     exitCode: 1
     output: "Error from server (BadRequest): Unable to find \"/v1, Resource=pods\" that match label selector \"‘app=hello’\", field selector \"\": unable to parse requirement: [<nil>: Invalid value: \"‘app\": name part must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyName',  or 'my.name',  or '123-abc', regex used for validation is '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]'), values[0][‘app]: Invalid value: \"hello’\": a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyValue',  or 'my_value',  or '12345', regex used for validation is '(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?')]"
+  - command: "kubectl\u3000get pods"
+    exitCode: 127
+    output: "bash: kubectl\u3000get: command not found"
+  - command: "kubectl get\u3000pods"
+    exitCode: 1
+    output: 'error: unknown command "get\u3000pods" for "kubectl"'
+  - command: "\u3000kubectl get pods"
+    exitCode: 127
+    output: "bash: \u3000kubectl: command not found"
+  - command: "kubectl\u2009get pods"
+    exitCode: 127
+    output: "bash: kubectl\u2009get: command not found"
+  - command: ｋｕｂｅｃｔｌ get pods
+    exitCode: 127
+    output: 'bash: ｋｕｂｅｃｔｌ: command not found'
+  - command: kubectl get pods ーA
+    exitCode: 1
+    output: 'Error from server (NotFound): pods "ーA" not found'
   - command: kubectl get pods \ -o wide
     exitCode: 1
     output: |-
