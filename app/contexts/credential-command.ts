@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { withUsersNodeOptions } from '../base/programs/node-options.ts';
 import { z } from 'zod';
 import { OrreryError } from '../base/errors/index.ts';
 import type { Exec } from './user-fields.ts';
@@ -27,7 +28,7 @@ export function runCredentialCommand(
 ): Promise<IssuedCredential> {
   const added = Object.fromEntries((env ?? []).map(({ name, value }) => [name, value]));
   const child = spawn(command, args ?? [], {
-    env: { ...process.env, ...added },
+    env: { ...withUsersNodeOptions(process.env), ...added },
     stdio: ['ignore', 'pipe', 'pipe'],
     windowsHide: true,
     signal,

@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { withUsersNodeOptions } from '../base/programs/node-options.ts';
 import type { Access } from '../cluster/access.ts';
 import type { ShellName } from '../contracts/ipc/index.ts';
 import { GUARDED_VARIABLES } from './integration/guarded.ts';
@@ -35,12 +36,14 @@ export interface LaunchOptions {
   readonly nonce: string;
   /** Where `lab edit` reaches the window's editor. */
   readonly editorSocket?: string;
+  /** Where tmux and screen keep their sockets. */
+  readonly multiplexerFolder?: string | undefined;
   readonly skipStartupFiles?: boolean;
 }
 
 /** Never handed to the learner's shell: they would reach other clusters, or belong to Electron. */
 const DROPPED = new RegExp(
-  `^((${GUARDED_VARIABLES.join('|')})$|BASH_FUNC_(kubectl|k|helm|lab)\\W|ELECTRON_|NODE_OPTIONS|ORRERY_|CHROME_|npm_)`,
+  `^((${GUARDED_VARIABLES.join('|')})$|BASH_FUNC_(kubectl|k|helm|lab)\\W|ELECTRON_|ORRERY_|CHROME_|npm_)`,
   'i',
 );
 
@@ -123,7 +126,7 @@ function environmentFor(options: LaunchOptions): Record<string, string> {
   const { join, delimiter } = pathsOf(platform);
   const isWindows = platform === 'win32';
   // Windows ignores the case of names; a second spelling (Path beside PATH) would hide ours.
-  const entries = Object.entries(outsideAppImage(options.environment)).map(
+  const entries = Object.entries(withUsersNodeOptions(outsideAppImage(options.environment))).map(
     ([name, value]) => [isWindows ? name.toUpperCase() : name, value] as const,
   );
   const inherited = Object.fromEntries(entries);
@@ -142,6 +145,11 @@ function environmentFor(options: LaunchOptions): Record<string, string> {
       .filter(Boolean)
       .join(delimiter),
     KUBE_EDITOR: editorSocket ? 'lab edit --wait' : inherited['KUBE_EDITOR'],
+    // The advice and the course know only English messages. gettext reads LANGUAGE before LC_ALL, which can stay.
+    LANGUAGE: 'en',
+    LC_MESSAGES: 'C',
+    TMUX_TMPDIR: options.multiplexerFolder,
+    SCREENDIR: options.multiplexerFolder,
   };
   const all: Environment = {
     ...Object.fromEntries(entries.filter(([name]) => !DROPPED.test(name))),

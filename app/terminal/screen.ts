@@ -1,5 +1,6 @@
 import { SerializeAddon } from '@xterm/addon-serialize';
 import headless, { type IMarker, type Terminal } from '@xterm/headless';
+import { trimBlanks } from '../base/text/trim-blanks.ts';
 import { TERMINAL_SCROLLBACK, type GutterMark, type ShellStatus } from '../contracts/ipc/index.ts';
 import { latestNodeCommand, OPENS_NODE_SHELL, type NodeCommand } from './node-commands.ts';
 
@@ -139,7 +140,7 @@ export class Screen {
     this.#outputStart?.dispose();
     this.#outputStart = this.#terminal.registerMarker();
     this.#setPhase('running');
-    const commandLine = (this.#commandLine ?? this.#typedText()).trim();
+    const commandLine = trimBlanks(this.#commandLine ?? this.#typedText());
     if (OPENS_NODE_SHELL.test(commandLine)) this.#nodeReport = '';
     this.#listener.onCommandStart(commandLine);
   }
@@ -195,6 +196,7 @@ export class Screen {
       this.#status = { ...this.#status, isConstrained: true };
       this.#listener.onStatus();
     }
+    if (assignment.startsWith('PlainInput=')) this.#status = { ...this.#status, hasPlainInput: true };
     if (assignment.startsWith('Login=')) this.#setLogin(value?.split(' ') ?? []);
   }
 

@@ -13,6 +13,7 @@ import { terminalId } from '../shared/terminal-id.ts';
 import { ContextWatch } from './context-watch.ts';
 import { onBundledConpty } from './conpty.ts';
 import { launchAt, launchShell, type Launch, type TerminalFolders } from './environment.ts';
+import { installedMultiplexers, MultiplexerFolder } from './multiplexers.ts';
 import { SavedState } from './saved-state.ts';
 import { Screen, type ScreenListener } from './screen.ts';
 import { TerminalSession, type Spawn, type TerminalOutput } from './session.ts';
@@ -76,6 +77,7 @@ export class TerminalSessions implements Disposable {
   readonly #terminals = new Map<string, OpenTerminal>();
   readonly #exiting = new Set<Promise<void>>();
   readonly #contexts = new ContextWatch();
+  #multiplexers: { readonly workspace: string; readonly folder: MultiplexerFolder } | undefined;
   #hasShellFiles = false;
   #commandCount = 0;
 
@@ -133,13 +135,29 @@ export class TerminalSessions implements Disposable {
 
   dispose(): void {
     for (const id of this.#terminals.keys()) this.#suspend(id);
+    this.#endMultiplexers();
+  }
+
+  #multiplexerFolderFor(workspace: string): string | undefined {
+    if (this.#options.platform === 'win32') return undefined;
+    if (this.#multiplexers?.workspace !== workspace) this.#endMultiplexers();
+    this.#multiplexers ??= { workspace, folder: new MultiplexerFolder(this.#options) };
+    return this.#multiplexers.folder.path;
+  }
+
+  #endMultiplexers(): void {
+    this.#multiplexers?.folder.dispose();
+    this.#multiplexers = undefined;
   }
 
   #start(id: string, request: TerminalRequest, columns: number, rows: number): OpenTerminal {
     const { folders, platform, clock, workspaces, onData, onExit } = this.#options;
     const { workspace, place } = request;
     if (!this.#hasShellFiles)
-      writeShellFiles(folders.data, shellFiles(folders, platform, installedShells(this.#options)));
+      writeShellFiles(
+        folders.data,
+        shellFiles(folders, platform, installedShells(this.#options), installedMultiplexers(this.#options)),
+      );
     this.#hasShellFiles = true;
     const saved = place === undefined ? this.#saved.read(workspace, `screen-${id}`, savedScreen) : undefined;
     const savedCwd = saved?.folder === request.folder ? saved?.cwd : undefined;
@@ -151,6 +169,7 @@ export class TerminalSessions implements Disposable {
       cwd: lastCwd && isFolder(lastCwd) ? lastCwd : workspaceFolder(workspaces, request),
       history: path.join(this.#saved.folderOf(workspace), 'history'),
       nonce: randomBytes(8).toString('hex'),
+      multiplexerFolder: this.#multiplexerFolderFor(workspace),
       skipStartupFiles: request.skipStartupFiles,
     };
     // ConPTY takes the visible rows to be empty and the cursor at their top, so the restored text is pushed above them.

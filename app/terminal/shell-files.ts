@@ -8,6 +8,7 @@ import { GUARDED_VARIABLES } from './integration/guarded.ts';
 import { POWERSHELL_CONSTRAINED_STARTUP } from './integration/powershell-constrained.ts';
 import { POWERSHELL_STARTUP } from './integration/powershell.ts';
 import { ZSH_STARTUP } from './integration/zsh.ts';
+import type { Multiplexer } from './multiplexers.ts';
 import type { Shell } from './shell.ts';
 
 const quote = (text: string): string => `'${text.replaceAll("'", `'\\''`)}'`;
@@ -23,6 +24,18 @@ if [ -n "$ORRERY_STARTING" ] || [ -z "$KUBECONFIG" ] ||
   done
 fi`;
 
+/** Prepares a script for starting Orrery's runtime. It sets NODE_OPTIONS aside as `withNodeOptionsAside` does. */
+const AS_RUNTIME = 'export ELECTRON_RUN_AS_NODE=1 ORRERY_NODE_OPTIONS="${NODE_OPTIONS-}"; unset NODE_OPTIONS';
+const BATCH_AS_RUNTIME = [
+  '@setlocal',
+  '@set ELECTRON_RUN_AS_NODE=1',
+  '@set "ORRERY_NODE_OPTIONS=%NODE_OPTIONS%"',
+  '@set NODE_OPTIONS=',
+].join('\r\n');
+
+/** kubectl does not know LANGUAGE, so LC_ALL would choose its language. An editor that it starts keeps the locale. */
+const WITHOUT_LC_ALL = 'if [ -n "$LC_ALL" ]; then export LANG="$LC_ALL" LC_CTYPE="$LC_ALL"; unset LC_ALL; fi';
+
 const NODE_TESTS = { ssh: '__names-node', scp: '__scp-names-node' };
 type SshTool = keyof typeof NODE_TESTS;
 
@@ -30,8 +43,9 @@ type SshTool = keyof typeof NODE_TESTS;
 const sshWrapper = (
   tool: SshTool,
   lab: string,
-): string => `if ELECTRON_RUN_AS_NODE=1 ${lab} ${NODE_TESTS[tool]} "$@" </dev/null; then
-  ELECTRON_RUN_AS_NODE=1 exec ${lab} __${tool} "$@"
+): string => `if (${AS_RUNTIME}; exec ${lab} ${NODE_TESTS[tool]} "$@" </dev/null); then
+  ${AS_RUNTIME}
+  exec ${lab} __${tool} "$@"
 fi
 set -f
 IFS=:
@@ -45,8 +59,7 @@ exit 127`;
 
 const sshBatchFile = (tool: SshTool): string =>
   [
-    '@setlocal',
-    '@set ELECTRON_RUN_AS_NODE=1',
+    BATCH_AS_RUNTIME,
     `@"%ORRERY_RUNTIME%" "%ORRERY_LAB_COMMAND%" ${NODE_TESTS[tool]} %* <nul`,
     '@if errorlevel 1 goto other',
     `@"%ORRERY_RUNTIME%" "%ORRERY_LAB_COMMAND%" __${tool} %*`,
@@ -58,7 +71,7 @@ const sshBatchFile = (tool: SshTool): string =>
   ].join('\r\n');
 
 /** With one stream redirected, Electron attaches to no console and the other is lost. `cat` carries it there. */
-const labInGitBash = (lab: string): string => `export ELECTRON_RUN_AS_NODE=1
+const labInGitBash = (lab: string): string => `${AS_RUNTIME}
 set -o pipefail
 if [ -t 2 ] && [ ! -t 1 ]; then
   { ${lab} "$@" 2>&1 >&3 | cat >&2; } 3>&1
@@ -73,11 +86,13 @@ export function shellFiles(
   folders: TerminalFolders,
   platform: string,
   shells: readonly Shell[],
+  multiplexers: readonly Multiplexer[] = [],
 ): Record<string, string> {
   const program = (file: string): string => quote(platform === 'win32' ? file.replaceAll('\\', '/') : file);
   const wrapper = (tool: 'kubectl' | 'helm'): string => {
     const file = program(toolPath(folders, tool, platform));
     return script(`${WRAPPER_GUARD}
+${WITHOUT_LC_ALL}
 [ -e ${file} ] || { echo ${quote(missingProgram(tool))} >&2; exit 1; }
 exec ${file} "$@"`);
   };
@@ -93,13 +108,12 @@ exec ${file} "$@"`);
     'bin/helm': wrapper('helm'),
     'bin/ssh': script(sshWrapper('ssh', `${program(folders.runtime)} ${program(folders.labCommand)}`)),
     'bin/scp': script(sshWrapper('scp', `${program(folders.runtime)} ${program(folders.labCommand)}`)),
-    'bin/lab': script(`ELECTRON_RUN_AS_NODE=1 exec ${program(folders.runtime)} ${program(folders.labCommand)} "$@"`),
+    'bin/lab': script(`${AS_RUNTIME}\nexec ${program(folders.runtime)} ${program(folders.labCommand)} "$@"`),
   };
   for (const [name, text] of Object.entries(ZSH_STARTUP)) files[`zsh/${name}`] = text;
   if (platform === 'win32') {
     // Paths come from variables: cmd.exe reads a batch file in the OEM code page, which garbles accents.
-    files['cmd/lab.cmd'] =
-      '@setlocal\r\n@set ELECTRON_RUN_AS_NODE=1\r\n@"%ORRERY_RUNTIME%" "%ORRERY_LAB_COMMAND%" %*\r\n';
+    files['cmd/lab.cmd'] = `${BATCH_AS_RUNTIME}\r\n@"%ORRERY_RUNTIME%" "%ORRERY_LAB_COMMAND%" %*\r\n`;
     files['cmd/diff.cmd'] = files['cmd/lab.cmd'].replace('%*', '__diff %*');
     files['cmd/ssh.cmd'] = sshBatchFile('ssh');
     files['cmd/scp.cmd'] = sshBatchFile('scp');
@@ -109,6 +123,9 @@ exec ${file} "$@"`);
     files['cmd/k.cmd'] = '@kubectl.exe %*\r\n';
     return files;
   }
+  // A start-up file may choose a folder of its own just before it starts one.
+  for (const { name, file, variable } of multiplexers)
+    files[`bin/${name}`] = script(`export ${variable}="$ORRERY_KEEP_${variable}"\nexec ${quote(file)} "$@"`);
   // Typing `bash` or `exec fish` starts a guarded shell too. zsh needs no wrapper: it follows ZDOTDIR.
   for (const { name, file } of shells.filter(({ name }) => name !== 'sh' && name !== 'zsh')) {
     const guarded = [file, ...shellArguments(name, folders, platform)].map(quote).join(' ');

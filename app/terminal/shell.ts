@@ -43,12 +43,16 @@ export function findShell(search: ShellSearch, chosen?: ShellName): Shell {
   return { ...shell, remark: `Your shell ${own} ${reason}, so this is ${shell.name}.` };
 }
 
+/** Where programs are looked for. Started from its own terminal, Orrery must not find its own wrappers. */
+export function unixFolders(environment: Environment): string[] {
+  const onPath = (environment['PATH'] ?? '').split(':').filter((folder) => folder.startsWith('/'));
+  return [...onPath, ...UNIX_FOLDERS].filter((folder) => folder !== environment['ORRERY_BIN']);
+}
+
 function unixCandidates(environment: Environment): Shell[] {
   const own = environment['SHELL'] ?? '';
   const ownName = UNIX_SHELLS.find((name) => name === path.posix.basename(own));
-  const onPath = (environment['PATH'] ?? '').split(':').filter((folder) => folder.startsWith('/'));
-  // Started from its own terminal, Orrery would otherwise find its own wrappers.
-  const folders = [...onPath, ...UNIX_FOLDERS].filter((folder) => folder !== environment['ORRERY_BIN']);
+  const folders = unixFolders(environment);
   return [
     ...(ownName ? [{ name: ownName, file: own }] : []),
     ...UNIX_SHELLS.flatMap((name) => folders.map((folder) => ({ name, file: path.posix.join(folder, name) }))),
@@ -80,7 +84,7 @@ function windowsCandidates(environment: Environment): Shell[] {
   return [...shells.filter((shell) => !isFromStore(shell)), ...shells.filter(isFromStore)];
 }
 
-function canExecute(file: string): boolean {
+export function canExecute(file: string): boolean {
   try {
     accessSync(file, constants.X_OK);
     return true;

@@ -7,6 +7,7 @@ import { vi } from 'vitest';
 import { RealClock } from '../base/clock/index.ts';
 import type { CommandMark, ShellName, ShellStatus, TerminalView } from '../contracts/ipc/index.ts';
 import { TerminalSessions } from './sessions.ts';
+import type { Environment } from './shell.ts';
 
 /** Prints where the real tool would connect. */
 const MOCK_TOOL = `#!/bin/sh
@@ -25,7 +26,7 @@ export class TestShell {
   readonly #shell: ShellName;
   #id = '';
 
-  constructor(shell: ShellName, homeFiles: Readonly<Record<string, string>> = {}) {
+  constructor(shell: ShellName, homeFiles: Readonly<Record<string, string>> = {}, environment: Environment = {}) {
     this.#shell = shell;
     const files = {
       'tools/kubectl': MOCK_TOOL,
@@ -49,6 +50,7 @@ export class TestShell {
         HOME: this.home,
         HELM_NAMESPACE: 'inherited',
         POWERSHELL_TELEMETRY_OPTOUT: '1',
+        ...environment,
       },
       platform: process.platform,
       clock: new RealClock(),

@@ -68,7 +68,7 @@ const { kubectl } = await ensureKubectl();
 async function appRuntime() {
   return {
     executable: (await ensureRuntime({ display: false })).executable,
-    environment: { ELECTRON_RUN_AS_NODE: '1' },
+    environment: { ELECTRON_RUN_AS_NODE: '1', NODE_OPTIONS: undefined },
   };
 }
 

@@ -75,7 +75,7 @@ async function chooseRuntime() {
   const wanted = readJson('node_modules/electron/package.json').version;
   if (!fallback) return { version: wanted, fallback };
   const { output: version } = await capture(executable, ['-p', 'process.versions.electron'], {
-    env: { ...process.env, ELECTRON_RUN_AS_NODE: '1' },
+    env: { ...process.env, ELECTRON_RUN_AS_NODE: '1', NODE_OPTIONS: undefined },
   });
   return { folder: path.dirname(executable), version: version.trim(), fallback };
 }

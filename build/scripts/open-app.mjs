@@ -40,6 +40,9 @@ export async function electronCommand(args, { retryOfficial = false } = {}) {
     ...process.env,
     // Terminals of editors that are built on Electron may pass this on.
     ELECTRON_RUN_AS_NODE: undefined,
+    // Electron refuses to start with some of these. The terminals get them back.
+    NODE_OPTIONS: undefined,
+    ORRERY_NODE_OPTIONS: process.env['NODE_OPTIONS'],
     ORRERY_TOOLS: tools,
     ORRERY_FETCH_KIND: JSON.stringify([process.execPath, path.join(root, 'build/scripts/setup/fetch-kind.mjs')]),
     ORRERY_FALLBACK_ELECTRON: fallback && retryOfficial ? '1' : undefined,

@@ -33,6 +33,12 @@ test('an error that a program prints is known while it runs', async () => {
   await program.exited;
 });
 
+test.skipIf(process.platform === 'win32')('the user’s own program gets their NODE_OPTIONS back', async () => {
+  const launcher = launcherOf('sh', '-c', 'echo "$NODE_OPTIONS"');
+  await launcher.start({ variables: { ORRERY_NODE_OPTIONS: '--use-system-ca' }, files: {} }).exited;
+  expect(launcher.output).toBe('--use-system-ca\n');
+});
+
 test('a missing command says so', async () => {
   const { summary } = await launcherOf('orrery-no-such-program').start(NOTHING).exited;
   expect(summary).toBe('could not be started: orrery-no-such-program was not found');

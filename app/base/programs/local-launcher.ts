@@ -7,6 +7,7 @@ import { stripVTControlCharacters } from 'node:util';
 import type { Disposable } from '../lifecycle/index.ts';
 import { batchArguments, findCommandFile, isBatchFile, isFile } from './command-file.ts';
 import type { Launch, Launcher, ProgramExit, ProgramState, RunningProgram } from './launcher.ts';
+import { withNodeOptionsAside, withUsersNodeOptions } from './node-options.ts';
 import { guardAgainstOrphan } from './orphan-guard.ts';
 import { OutputLimit } from './output-limit.ts';
 
@@ -119,7 +120,7 @@ export class LocalLauncher implements Launcher {
     // A process group of its own, so that what it starts can be killed with it.
     const options: SpawnOptions = {
       cwd,
-      env,
+      env: withUsersNodeOptions(env),
       stdio: ['ignore', 'pipe', 'pipe'],
       detached: !isWindows,
       windowsHide: true,
@@ -127,7 +128,7 @@ export class LocalLauncher implements Launcher {
     if (isJavaScript(file))
       return spawn(process.execPath, [path.join(bundles, 'program-runtime.mjs'), ...command], {
         ...options,
-        env: { ...env, ELECTRON_RUN_AS_NODE: '1' },
+        env: { ...withNodeOptionsAside(env), ELECTRON_RUN_AS_NODE: '1' },
         stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
       });
     const found = isWindows && findCommandFile(file, env, cwd);

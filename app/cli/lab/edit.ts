@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { connect } from 'node:net';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
+import { withUsersNodeOptions } from '../../base/programs/node-options.ts';
 import type { EditOutcome } from '../../contracts/ipc/editor.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -45,7 +46,7 @@ async function askWindow(
 function runEditor(editor: string, file: string): number {
   if (/^lab edit\b/.test(editor)) return fail('EDITOR must name an editor other than lab edit');
   const argument = process.platform === 'win32' ? '"%ORRERY_FILE%"' : '"$ORRERY_FILE"';
-  const env = { ...process.env, ELECTRON_RUN_AS_NODE: undefined, ORRERY_FILE: file };
+  const env = { ...withUsersNodeOptions(process.env), ELECTRON_RUN_AS_NODE: undefined, ORRERY_FILE: file };
   const { status } = spawnSync(`${editor} ${argument}`, { shell: true, stdio: 'inherit', env });
   return status === 127 ? fail(`${editor} is not installed. Choose another editor in Settings.`) : (status ?? 1);
 }

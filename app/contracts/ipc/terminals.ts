@@ -51,6 +51,8 @@ export interface ShellStatus {
   readonly cwd?: string;
   /** PowerShell is in constrained language mode. It reports no prompts, so the phase stays `starting`. */
   readonly isConstrained?: boolean;
+  /** PowerShell runs without PSReadLine, so it has no key that clears its line. */
+  readonly hasPlainInput?: boolean;
   /** A program such as vim has taken over the screen. */
   readonly isFullScreen?: boolean;
   /** Set while a shell on a node has the keyboard. Its prompt waits unless a command or a container's shell runs there. */

@@ -29,6 +29,12 @@ export const GUARDED_VARIABLES = [
   'GIT_DIR',
   'GIT_WORK_TREE',
   'GIT_INDEX_FILE',
+  // These keep messages in English.
+  'LANGUAGE',
+  'LC_MESSAGES',
+  // These keep tmux and screen apart from the user's own.
+  'TMUX_TMPDIR',
+  'SCREENDIR',
 ] as const;
 
 export const GUARDED_COMMANDS = ['kubectl', 'k', 'helm', 'lab'] as const;

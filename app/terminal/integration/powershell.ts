@@ -74,7 +74,9 @@ if (Get-Module PSReadLine) {
   Set-PSReadLineOption -HistorySavePath "$env:ORRERY_HISTORY.powershell"
   Set-PSReadLineKeyHandler -Chord F12 -Function RevertLine
 } else {
+  # PowerShell starts without PSReadLine when a screen reader runs.
   $OrreryState.ReadLine = { $Host.UI.ReadLine() }
+  [Console]::Write((Format-OrreryMark 'P;PlainInput=1'))
 }
 
 function global:PSConsoleHostReadLine {

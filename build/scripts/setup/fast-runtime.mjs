@@ -9,7 +9,7 @@ import { findElectron } from './electron.mjs';
  */
 export function fastRuntime(chosen = process.env['ORRERY_NODE']) {
   if (chosen) return { executable: chosen, env: process.env };
-  const env = { ...process.env, ELECTRON_RUN_AS_NODE: '1' };
+  const env = { ...process.env, ELECTRON_RUN_AS_NODE: '1', NODE_OPTIONS: undefined };
   // On Windows, Electron has no console to print to.
   const electron = process.platform === 'win32' ? undefined : findElectron()?.executable;
   const starts = electron && spawnSync(electron, ['--version'], { env }).status === 0;

@@ -12,6 +12,8 @@ const OPTIONAL_PACKAGES = {
   '/usr/lib/python3/dist-packages/kubernetes': 'python3-kubernetes',
   '/usr/bin/zsh': 'zsh',
   '/usr/bin/fish': 'fish',
+  '/usr/bin/tmux': 'tmux',
+  '/usr/bin/screen': 'screen',
 };
 
 /** Most tests whose paths begin like this start a whole cluster or a host. They are too slow for plain `npm test`. */

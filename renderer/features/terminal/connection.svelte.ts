@@ -156,11 +156,15 @@ export class TerminalConnection {
     const buffer = terminal.buffer.active;
     let row = buffer.baseY + buffer.cursorY;
     while (row > 0 && buffer.getLine(row)?.isWrapped) row--;
+    let line = '';
+    do line += buffer.getLine(row)?.translateToString(true) ?? '';
+    while (buffer.getLine(++row)?.isWrapped);
     const typed = keysFor(pending, {
       phase: status.phase,
       login: status.login,
       isConstrained: status.isConstrained,
-      line: buffer.getLine(row)?.translateToString(true) ?? '',
+      hasPlainInput: status.hasPlainInput,
+      line,
       isFullScreen: buffer.type === 'alternate',
       hasBracketedPaste: terminal.modes.bracketedPasteMode,
     });

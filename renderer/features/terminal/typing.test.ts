@@ -56,3 +56,9 @@ test('a constrained PowerShell gets no control keys, and text only at an empty p
   const keysAt = (line: string) => keysFor({ text: 'kubectl get pods', run: false }, { ...shell, line })?.keys;
   expect([keysAt('PS C:\\lab> '), keysAt('PS C:\\lab> ls')]).toEqual(['kubectl get pods', undefined]);
 });
+
+test('a PowerShell without PSReadLine has its line erased before the next command', () => {
+  const shell = { phase: 'prompt', hasPlainInput: true, isFullScreen: false, hasBracketedPaste: false } as const;
+  const typed = keysFor({ text: 'lab why', run: false }, { ...shell, line: 'PS> ls' });
+  expect(typed?.keys).toBe(`\x1b[F${'\x7f'.repeat(6)}lab why`);
+});

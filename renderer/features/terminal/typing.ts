@@ -12,8 +12,8 @@ export interface PendingInput {
   readonly waitsForEnter?: boolean;
 }
 
-export interface PromptState extends Pick<ShellStatus, 'phase' | 'login' | 'isConstrained'> {
-  /** The cursor's line, from its start. */
+export interface PromptState extends Pick<ShellStatus, 'phase' | 'login' | 'isConstrained' | 'hasPlainInput'> {
+  /** The cursor's line, with all the rows that it wraps over. */
   readonly line: string;
   readonly isFullScreen: boolean;
   readonly hasBracketedPaste: boolean;
@@ -21,6 +21,8 @@ export interface PromptState extends Pick<ShellStatus, 'phase' | 'login' | 'isCo
 
 /** Ctrl+E, Ctrl+U: for shells without our integration. */
 const CLEAR_LINE = '\x05\x15';
+const END = '\x1b[F';
+const BACKSPACE = '\x7f';
 /** Of a local shell that sends no marks. A root shell's prompt ends with `#`, and busybox's begins with its folder. */
 const PLAIN_PROMPT = /^(?![/~])[^#]{0,120}[$>%]( |$)/;
 const EMPTY_PROMPT = /^[^#$]*[#$>%] ?$/;
@@ -37,6 +39,12 @@ function isAtPromptOf({ machine = LOCAL, waitsForEnter }: PendingInput, prompt: 
   return phase === 'prompt' || (phase === 'starting' && !isFullScreen && PLAIN_PROMPT.test(line));
 }
 
+function keysThatClear({ phase, login, line, hasPlainInput }: PromptState): string {
+  if (phase !== 'prompt') return CLEAR_LINE;
+  // The prompt is counted too: a Backspace too many does nothing.
+  return hasPlainInput && !login ? END + BACKSPACE.repeat(line.length) : CLEAR_INPUT_KEY;
+}
+
 /** The keys that type `input`, and what is left for later. Undefined while its machine shows no prompt. */
 export function keysFor(input: PendingInput, prompt: PromptState): { keys: string; rest?: PendingInput } | undefined {
   const { waitsForEnter } = input;
@@ -47,8 +55,7 @@ export function keysFor(input: PendingInput, prompt: PromptState): { keys: strin
   // A constrained PowerShell has neither key for clearing its line, and would insert them.
   const canClear = !prompt.isConstrained || prompt.login !== undefined;
   if (!canClear && !EMPTY_PROMPT.test(prompt.line)) return undefined;
-  const clearKeys = isOurPrompt ? CLEAR_INPUT_KEY : CLEAR_LINE;
-  const clear = canClear ? clearKeys : '';
+  const clear = canClear ? keysThatClear(prompt) : '';
   const text = typeof input.text === 'string' ? input.text : input.text();
   const lines = text
     .trimEnd()
