@@ -28,6 +28,7 @@ import type { GoalId } from '../lab/goals.ts';
 import type { ExamId } from '../practice/exams.ts';
 import type { TraceEvent } from '../trace/index.ts';
 import type { NotSimulated } from '../explain/not-simulated.ts';
+import type { ComponentLog } from '../explain/component-log.ts';
 
 export type Theme = 'light' | 'dark' | 'system';
 
@@ -104,6 +105,7 @@ export interface InspectionView {
   readonly now: string;
   readonly facts: readonly { readonly name: string; readonly value: string | number }[];
   readonly detail?: Readonly<Record<string, unknown>>;
+  readonly log?: ComponentLog | undefined;
 }
 
 /**

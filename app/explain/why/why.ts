@@ -23,6 +23,8 @@ import { Investigation } from './investigation.ts';
 import { LookUps, type LookUp } from './look-ups.ts';
 import { listProblems } from './problems.ts';
 import { plainText } from './words.ts';
+import type { ComponentLog } from '../../contracts/explain/component-log.ts';
+import { componentLog, withLog } from './component-log.ts';
 
 export { plainText };
 
@@ -59,7 +61,8 @@ export class Why {
     const cached = await this.investigation();
     const first = this.outage(cached) ? await this.#withFactsOfOutage() : cached;
     const unreachable = this.outage(first);
-    if (unreachable) return { ...this.#report(outdated(ref, 'read', unreachable, first), first), isStale: true };
+    if (unreachable)
+      return { ...(await this.#report(outdated(ref, 'read', unreachable, first), first)), isStale: true };
     const full = etcdFull(first);
     if (full) return this.#report(outdated(ref, 'stored', full, first), first);
     const object = await cache.read(ref);
@@ -97,6 +100,27 @@ export class Why {
     if (!refusal) return UNREACHABLE;
     const summary = `The API server answers, but Orrery's requests fail (${refusal}), and Orrery does not know why.`;
     return certificateExpired(apiServerNode(context) ?? '', context) ?? { ...UNREACHABLE, summary };
+  }
+
+  /** The command that shows a component's log now, if one does. */
+  async logOf(component: string): Promise<ComponentLog | undefined> {
+    const lookUps = new LookUps();
+    const find = (context: Investigation): ComponentLog | undefined =>
+      componentLog(component, context, !this.outage(context));
+    // An inspector must not wait for an API server that is away.
+    if (!this.#sources.objects.knows('Pod')) await this.#sources.objects.sync();
+    const log = find(this.lastKnown(undefined, lookUps.get));
+    if (lookUps.isComplete) return log;
+    await lookUps.read();
+    return find(this.lastKnown(undefined, lookUps.get));
+  }
+
+  /** What shows a chain's evidence, with the logs of the components that it names. */
+  async commandsOf(chain: readonly Finding[]): Promise<readonly string[]> {
+    const components = new Set(chain.flatMap(({ component }) => component ?? []));
+    const logs = await Promise.all([...components].map((component) => this.logOf(component)));
+    const commands = [...new Set(chain.flatMap((finding) => finding.commands ?? []))];
+    return logs.filter((log) => log !== undefined).reduce<readonly string[]>(withLog, commands);
   }
 
   /** The unhealthy objects. Sends no request while the cache is current, so the window can poll it. */
@@ -182,7 +206,7 @@ export class Why {
     return readLog(this.#cluster.client, query, LOG_LINES).then(logLinesOf, () => undefined);
   }
 
-  #report(finding: Finding, context: Investigation): Diagnosis {
+  async #report(finding: Finding, context: Investigation): Promise<Diagnosis> {
     const chain = chainOf(finding);
     const root = rootOf(finding);
     const verdict = root.state ?? 'broken';
@@ -196,7 +220,7 @@ export class Why {
       causes: chain.map((one) =>
         causeOf(origin && one === finding ? { ...one, evidence: [...(one.evidence ?? []), origin] } : one),
       ),
-      commands: [...new Set(chain.flatMap(({ commands }) => commands ?? []))],
+      commands: await this.commandsOf(chain),
       changedBy: verdict === 'broken' && !root.isLimit ? this.#commandBehind(chain, context) : undefined,
     };
   }

@@ -213,7 +213,7 @@ export class ApiServer implements Component {
     });
     const authorizer = this.#authorizer;
     const escalation = new EscalationCheck(rbac, authorizer);
-    const allocation = new ServiceAllocation(this.cache, options.random, () => this.#nodePorts);
+    const allocation = new ServiceAllocation(this.cache, options.random, () => this.#nodePorts, this.log);
     const loopback: Pick<Transport, 'send'> = { send: (request) => this.transport(APISERVER).send(request) };
     this.calls = new CallTracer(options.trace, options.network, options.instance);
     const calling = {

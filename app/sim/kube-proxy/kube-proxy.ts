@@ -207,7 +207,7 @@ export class KubeProxy implements Component {
     trace.written(before, this.#options.rules.rules);
     this.log.v(2)?.info('proxier.go:1418', 'Reloading service iptables data', {
       ipFamily: 'IPv4',
-      numServices: this.#options.rules.rules.length,
+      numServices: new Set(this.#options.rules.rules.map(({ service }) => service)).size,
     });
     this.#onDidWrite.fire(
       all

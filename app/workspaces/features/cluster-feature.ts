@@ -11,7 +11,7 @@ import { TraceFeed } from './trace-feed.ts';
 const MAX_TRACE_EVENTS = 5_000;
 
 /** The shown cluster's state, components, trace, clock and history. */
-export const clusterFeature: FeatureFactory = ({ cluster, gate, map, clock, push }) => {
+export const clusterFeature: FeatureFactory = ({ cluster, explanations, gate, map, clock, push }) => {
   const need = <K extends keyof Capabilities>(name: K): Capabilities[K] => {
     const capability = cluster.capability(name);
     if (capability) return capability;
@@ -60,6 +60,7 @@ export const clusterFeature: FeatureFactory = ({ cluster, gate, map, clock, push
           running: components?.list().find((part) => part.id === id)?.running ?? false,
           ...inspection,
           detail,
+          log: await explanations.why.logOf(id),
         };
       },
       'trace:since': ({ seq }) => (isHidden() ? [] : (trace?.since(seq) ?? []).slice(-MAX_TRACE_EVENTS)),

@@ -33,8 +33,7 @@ export const trafficFeature: MapFeatureFactory = ({ explanations, gate, push }) 
         // A timeout ends after later requests, and its cause may be an earlier one.
         const failed = visitors.recent.toSorted((a, b) => a.turn - b.turn).findLast(({ failure }) => failure);
         const chain = chainOf(await why.examine(own?.explain ?? ((context) => failed && whyFailed(failed, context))));
-        const commands = [...new Set(chain.flatMap((finding) => finding.commands ?? []))];
-        return { causes: chain.map(causeOf), commands };
+        return { causes: chain.map(causeOf), commands: await why.commandsOf(chain) };
       },
     },
   };

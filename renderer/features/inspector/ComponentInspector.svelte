@@ -3,6 +3,7 @@
   import type { AppState } from '../../state/app.svelte.ts';
 
   import { kindOf, partInfo, spokenName } from '../../../app/shared/diagram/parts.ts';
+  import CommandLine from './CommandLine.svelte';
   import { detailViews } from './details/index.ts';
   import Facts from './Facts.svelte';
   import InspectorPanel from './InspectorPanel.svelte';
@@ -34,6 +35,12 @@
     {#if component}<p class="now"><span>Now</span>{inspection?.now ?? component.now}</p>{/if}
     {#if inspection?.facts.length && !(details?.instead && inspection.detail)}<Facts facts={inspection.facts} />{/if}
     {#if details && inspection?.detail}<details.view {app} detail={inspection.detail} />{/if}
+    {#if inspection?.log}
+      {@const { command, node: machine, note } = inspection.log}
+      <h3>Read its log</h3>
+      {#if note}<p class="other">{note}</p>{/if}
+      <CommandLine {command} {machine} />
+    {/if}
     <h3>Recent messages</h3>
     <ol>
       {#each messages as event (event.seq)}

@@ -34,7 +34,7 @@ export function unitDown(name: keyof typeof UNITS, node: string, context: Invest
       facts && difference !== 'not-installed' && !facts.startsAtBoot
         ? ` Its unit is disabled, so a boot does not start it. On that node, run: systemctl enable --now ${unit}`
         : '';
-    const commands = [`lab shell ${node}`, `systemctl status ${unit}`, `journalctl -u ${unit} -n 20`];
+    const commands = [`lab shell ${node}`, `systemctl status ${unit}`];
     if (error?.includes('Unable to register node')) {
       const summary = `The kubelet on ${node} runs, but no API server answers at the address in the kubeconfig that it started with: ${error}`;
       return { summary: `${summary}. ${cure}`, component: id, commands };

@@ -47,11 +47,10 @@ export function kubeProxyProgram(doors: AddonDoors): HostedProgram {
       return 1;
     }
     if (!proxy) return 1;
-    const node = flags.text('hostname-override') ?? pod.node;
     for (const field of [...flags.notSimulated(), ...configuration.changed]) passingOver(process)(field);
     const mode = configuration.mode || 'iptables';
-    if (mode === 'iptables') log.info('server_linux.go:53', 'Using iptables proxy');
-    log.info('server.go:715', 'Successfully retrieved node IP(s)', { node, IPs: process.world.network.addresses });
+    if (mode === 'iptables') log.info('server_linux.go:132', 'Using iptables Proxier');
+    log.info('server.go:219', 'Successfully retrieved NodeIPs', { NodeIPs: process.world.network.addresses });
     log.info('server.go:522', 'Version info', { version: releaseOf(process) });
     connectLog(proxy.log, process, flags);
     const running = proxy.host(serviceAccountUser(pod, 'kube-proxy').name, pod.name);

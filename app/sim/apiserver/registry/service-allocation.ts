@@ -15,6 +15,7 @@ import type { ResourceDefinition } from '../../resources/definition.ts';
 import { allocationFindings } from '../../resources/core/service/addresses.ts';
 import type { ObjectReader, RequestContext } from '../interfaces.ts';
 import type { Json } from './registry.ts';
+import type { Log } from '../../machinery/logging/log.ts';
 
 const RANDOM_ATTEMPTS = 64;
 
@@ -33,8 +34,10 @@ export class ServiceAllocation {
   readonly #reader: ObjectReader;
   readonly #random: Random;
   readonly #nodePorts: () => PortRange;
+  readonly #log: Log;
 
-  constructor(reader: ObjectReader, random: Random, nodePorts: () => PortRange) {
+  constructor(reader: ObjectReader, random: Random, nodePorts: () => PortRange, log: Log) {
+    this.#log = log;
     this.#nodePorts = nodePorts;
     this.#reader = reader;
     this.#random = random;
@@ -57,6 +60,12 @@ export class ServiceAllocation {
     else if (spec.clusterIP !== 'None' && !held) this.#claimAddress(service, spec.clusterIP);
     spec.clusterIPs = [spec.clusterIP];
     this.#allocatePorts(service, old);
+    if (held || context.dryRun || spec.clusterIP === 'None') return;
+    const { namespace, name } = service.metadata ?? {};
+    this.#log.info('alloc.go:328', 'allocated clusterIPs', {
+      service: `${namespace}/${name}`,
+      clusterIPs: { IPv4: spec.clusterIP },
+    });
   }
 
   #services(): readonly Service[] {

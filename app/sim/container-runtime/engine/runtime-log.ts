@@ -14,6 +14,7 @@ export class RuntimeLog extends Log {
     this.#say('starting containerd', { version: `v${CONTAINERD_VERSION}` });
     for (const warning of warnings) this.write(warning);
     this.#say('serving...', { address: '/run/containerd/containerd.sock' });
+    this.#say('containerd successfully booted');
   }
 
   stopping(): void {

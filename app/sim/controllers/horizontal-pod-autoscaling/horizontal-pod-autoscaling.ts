@@ -278,6 +278,8 @@ class AutoscalingWorker implements Reconciler {
       `the HPA controller was able to update the target scale to ${to}`,
     );
     this.#event(autoscaler, 'Normal', 'SuccessfulRescale', `New size: ${to}; reason: ${reason}`, cause);
+    const fields = { HPA: key, currentReplicas: current, desiredReplicas: to, reason };
+    this.#context.client.log.info('horizontal.go:924', 'Successfully rescaled', fields);
     this.#limits.noteChange(key, to - current, clock.now());
     await this.#write(autoscaler, status.result(current, to, metrics, true), cause);
   }

@@ -109,6 +109,8 @@ export class NodeMonitor {
     if (!ready) return undefined;
     await this.#setTaints(node, ready, cause);
     if (conditions && readyOf(node)?.status === 'True') {
+      const fields = { logger: 'node-lifecycle-controller', status: 'NodeNotReady', node: name };
+      client.log.v(2)?.info('controller_utils.go:185', 'Recording status change event message for node', fields);
       events.event(
         { kind: 'Node', apiVersion: 'v1', metadata: node.metadata },
         'Normal',

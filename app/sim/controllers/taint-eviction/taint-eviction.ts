@@ -112,6 +112,7 @@ class Evictions implements Reconciler {
   async #evict(key: string, cause: Cause): Promise<void> {
     const { client, clock, informers } = this.#context;
     const { namespace, name } = splitKey(key);
+    client.log.info('taint_eviction.go:111', 'Deleting pod', { controller: 'taint-eviction-controller', pod: key });
     this.#tell(key, 'Marking for deletion', cause);
     const condition = {
       type: 'DisruptionTarget',

@@ -6,13 +6,12 @@ export const KUBE_PROXY_FLAGS = flagTable({
   about: "Writes a node's rules for Services.",
   obeyed: {
     config: 'A KubeProxyConfiguration.',
-    'hostname-override': 'The name of its node.',
     'v:level': 'How much it logs. 2 adds its decisions, and higher levels add nothing here.',
   },
   harmless: `conntrack-max-per-core:int conntrack-min:int conntrack-tcp-be-liberal:bool
     conntrack-tcp-timeout-close-wait:duration conntrack-tcp-timeout-established:duration
     conntrack-udp-timeout:duration conntrack-udp-timeout-stream:duration kube-api-burst:int kube-api-content-type
-    kube-api-qps:float log-flush-frequency:duration log-json-info-buffer-size log-json-split-stream:bool
+    hostname-override kube-api-qps:float log-flush-frequency:duration log-json-info-buffer-size log-json-split-stream:bool
     log-text-info-buffer-size log-text-split-stream:bool oom-score-adj:int show-hidden-metrics-for-version
     vmodule`,
   notSimulated: `bind-address:ip=0.0.0.0 bind-address-hard-fail:bool=false boot-id-file=/proc/sys/kernel/random/boot_id
