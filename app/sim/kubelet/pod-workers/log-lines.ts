@@ -18,7 +18,10 @@ function logSyncError(log: Log, pod: Stored<Pod>, action: string, target: string
 }
 
 export function logStartFailure(log: Log, pod: Stored<Pod>, { name }: Container, problem: Problem): void {
-  logSyncError(log, pod, 'StartContainer', name, problem);
+  const { reason } = problem;
+  // A hook's error holds what it printed, which may be a Secret.
+  const message = reason === 'PostStartHookError' ? 'PostStartHook failed' : problem.message;
+  logSyncError(log, pod, 'StartContainer', name, { reason, message });
 }
 
 export function logSandboxFailure(log: Log, pod: Stored<Pod>, error: string): void {
