@@ -37,15 +37,22 @@ export async function electronCommand(args, { retryOfficial = false } = {}) {
   if (warning) console.error(warning);
   if (fallback && retryOfficial) console.error(`Until then, Orrery runs on ${FALLBACK_DESCRIPTION}.`);
   const env = {
-    ...process.env,
-    // Terminals of editors that are built on Electron may pass this on.
-    ELECTRON_RUN_AS_NODE: undefined,
-    // Electron refuses to start with some of these. The terminals get them back.
-    NODE_OPTIONS: undefined,
-    ORRERY_NODE_OPTIONS: process.env['NODE_OPTIONS'],
+    ...forElectron(process.env),
     ORRERY_TOOLS: tools,
     ORRERY_FETCH_KIND: JSON.stringify([process.execPath, path.join(root, 'build/scripts/setup/fetch-kind.mjs')]),
     ORRERY_FALLBACK_ELECTRON: fallback && retryOfficial ? '1' : undefined,
   };
   return { executable, switches: [...(isRoot ? ['--no-sandbox'] : []), ...args], env };
+}
+
+/** Without what would keep Electron from opening a window. @param {NodeJS.ProcessEnv} environment */
+export function forElectron(environment) {
+  return {
+    ...environment,
+    // Terminals of editors that are built on Electron may pass this on.
+    ELECTRON_RUN_AS_NODE: undefined,
+    // Electron refuses to start with some of these. The terminals get them back.
+    NODE_OPTIONS: undefined,
+    ORRERY_NODE_OPTIONS: environment['NODE_OPTIONS'],
+  };
 }
