@@ -62,6 +62,8 @@ export interface DiagnosticsCapability {
   endedWithContainer(component: string): boolean;
   /** The error with which the API server or etcd fails to start. */
   startError(component: string): string | undefined;
+  /** Whether a kubelet has registered its Node since it started. */
+  hasRegistered?(node: string): boolean;
   /** Why a running kubelet turns the API server's calls away. */
   kubeletRefusal?(node: string): 'no-ca' | 'other-ca' | undefined;
   /** Present while kubernetes-admin is refused because etcd lacks its ClusterRoleBinding. */

@@ -41,6 +41,16 @@ it.each(CASES.map(([name, , words], index) => [name, nodeOf(index), words] as co
   (_, node, words) => expect.poll(() => said(node), DELIVERY).toMatch(words),
 );
 
+it('says that a deleted Node stays away until its kubelet restarts', async () => {
+  await lab.cluster.client.raw('DELETE', '/api/v1/nodes/worker-3');
+  await lab.advance(15);
+  await expect.poll(() => said('worker-3'), DELIVERY).toMatch(/^broken: .*stays away until you restart that kubelet/);
+  expect(await lab.run('why')).toContain('Node worker-3 does not exist, although its kubelet runs');
+  await runOnNode({ node: 'worker-3', run: 'systemctl restart kubelet' }, lab);
+  await lab.advance(15);
+  await expect.poll(() => said('worker-3'), DELIVERY).toMatch(/^healthy/);
+});
+
 it('does not blame the command that started a kubelet which still runs', async () => {
   const run = 'sed -i /clientCAFile/d /var/lib/kubelet/config.yaml; systemctl restart kubelet';
   await runOnNode({ node: 'worker-3', run }, lab);

@@ -64,10 +64,17 @@ const DASH = '-'.charCodeAt(0);
 const VERSION = '4'.charCodeAt(0);
 
 export class SeededIds implements Ids {
-  readonly #random: Random;
+  #random: Random;
 
   constructor(random: Random) {
     this.#random = random;
+  }
+
+  /** Draws from `other` while the work lasts, which leaves the ids after it as they would be without it. */
+  async aside(other: Random, work: () => Promise<void>): Promise<void> {
+    const usual = this.#random;
+    this.#random = other;
+    await work().finally(() => (this.#random = usual));
   }
 
   uuid(): string {

@@ -12,6 +12,7 @@ import type { JourneyStore } from '../store/journey-store.ts';
 import { ANALYZERS } from './analyzers/index.ts';
 import { apiDown, certificateExpired } from './causes/api-servers.ts';
 import { withOlderBuild } from './causes/builds.ts';
+import { deletedNodes } from './causes/deleted-nodes.ts';
 import { etcdFull, leftoverMembers } from './causes/etcd.ts';
 import { showStrayReturns } from './causes/line-ends.ts';
 import { adminLockedOut } from './causes/lost-data.ts';
@@ -67,8 +68,9 @@ export class Why {
     if (full) return this.#report(outdated(ref, 'stored', full, first), first);
     const object = await cache.read(ref);
     if (!object) {
-      const member = ref.kind === 'Node' && leftoverMembers(first).get(ref.name);
-      if (member) return this.#report(member, first);
+      const machine =
+        ref.kind === 'Node' && (leftoverMembers(first).get(ref.name) ?? deletedNodes(first).get(ref.name));
+      if (machine) return this.#report(machine, first);
       const missing = first.missing(ref);
       throw new OrreryError('not-found', missing?.summary ?? `${ref.kind} ${ref.name} does not exist.`, {
         remedy: missing?.because ? plainText(missing.because.summary) : missing?.evidence?.[0],
@@ -130,7 +132,8 @@ export class Why {
     const isSetUp = !context.components.some(({ id, absence }) => id === 'kube-apiserver' && absence);
     const outage = isSetUp && apiDown(context);
     const node = apiServerNode(context);
-    if (!outage || !node) return byCause(listProblems(context).map(problemOf));
+    if (!outage || !node)
+      return [...withoutNode(deletedNodes(context)), ...byCause(listProblems(context).map(problemOf))];
     // The objects are as they were when the outage began, and their faults may have been repaired since.
     const object = { apiVersion: 'v1', kind: 'Node', name: node };
     return [{ object, summary: 'The current state of the objects cannot be read.', cause: causeOf(rootOf(outage)) }];
@@ -154,11 +157,8 @@ export class Why {
       await Promise.all(reads.map(async (query) => [keyOf(query), await this.#logLines(query)] as const)),
     );
     const context = await this.investigation((query) => logs.get(keyOf(query)), lookUps.get);
-    const members = [...(namespace === undefined ? leftoverMembers(context) : [])];
-    return [
-      ...members.map(([name, { summary }]) => ({ object: { apiVersion: 'v1', kind: 'Node', name }, summary })),
-      ...byCause(listProblems(context, namespace).map(problemOf)),
-    ];
+    const machines = new Map(namespace === undefined ? [...deletedNodes(context), ...leftoverMembers(context)] : []);
+    return [...withoutNode(machines), ...byCause(listProblems(context, namespace).map(problemOf))];
   }
 
   async investigation(log?: Investigation['logIfRead'], lookUp?: LookUp): Promise<Investigation> {
@@ -257,6 +257,10 @@ function problemOf([object, finding]: readonly [KubeObject, Finding]): Problem {
   const cause = root !== finding && !root.state && causeOf({ ...root, evidence: [] });
   return { object: refOf(object), summary: plainText(finding.summary), ...(cause && { cause }) };
 }
+
+/** The problems of machines that have no Node, by their names. */
+const withoutNode = (findings: ReadonlyMap<string, Finding>): Problem[] =>
+  [...findings].map(([name, { summary }]) => ({ object: { apiVersion: 'v1', kind: 'Node', name }, summary }));
 
 const byCause = (problems: readonly Problem[]): Problem[] =>
   groupedByCause(problems).flatMap((group) => group.problems);

@@ -138,7 +138,8 @@ interface Manifest {
   readonly metadata: { readonly namespace?: string };
 }
 
-function pathOf({ apiVersion, kind, metadata: { namespace } }: Manifest): string {
+/** Where an object of its kind is created. */
+export function pathOf({ apiVersion, kind, metadata: { namespace } }: Manifest): string {
   const plural = `${kind.toLowerCase()}${kind.endsWith('s') ? 'es' : 's'}`;
   return `${apiVersion === 'v1' ? '/api/v1' : `/apis/${apiVersion}`}${namespace ? `/namespaces/${namespace}` : ''}/${plural}`;
 }

@@ -5,9 +5,14 @@ import { APISERVER, ensureBootstrapObjects } from '../apiserver/bootstrap.ts';
 import { RECOVERED } from '../durability/image.ts';
 import type { ServerAddress } from '../machinery/network/kubernetes-service.ts';
 import { isNotFound } from '../machinery/status.ts';
-import { KUBEADM_ACCESS } from '../addons/control-plane/kubeadm/access.ts';
-import { kubeadmConfiguration } from '../addons/control-plane/kubeadm/configuration.ts';
-import { API_LOAD_BALANCER, API_PORT } from '../machinery/network/api-endpoint.ts';
+import type { Transport } from '../machinery/transport.ts';
+import { JOINING_ACCESS, KUBEADM_ACCESS } from '../addons/control-plane/kubeadm/access.ts';
+import {
+  clusterInfo,
+  kubeadmConfiguration,
+  kubeletConfiguration,
+} from '../addons/control-plane/kubeadm/configuration.ts';
+import { API_PORT } from '../machinery/network/api-endpoint.ts';
 import type { SimCluster, SimClusterOptions } from './sim-cluster.ts';
 
 export function bootstrap(sim: SimCluster): Promise<void> {
@@ -18,18 +23,37 @@ function serverAddress(sim: SimCluster): ServerAddress {
   return { ip: sim.nodes[0]!.config.address, port: 6443 };
 }
 
-function kubeadmObjects({ controlPlane }: SimCluster): object[] {
-  const endpoint = controlPlane.nodes.length > 1 ? `${API_LOAD_BALANCER.name}:${API_PORT}` : undefined;
+const endpointOf = ({ controlPlane }: SimCluster): string => `${controlPlane.routes.endpoint.name}:${API_PORT}`;
+
+function kubeadmObjects(sim: SimCluster): object[] {
+  const endpoint = sim.controlPlane.nodes.length > 1 ? endpointOf(sim) : undefined;
   return [...KUBEADM_ACCESS, kubeadmConfiguration({ endpoint })];
 }
 
-export async function installManifests(sim: SimCluster, addons: readonly Addon[]): Promise<void> {
-  const kubeadm = sim.apiServer.transport({
+function joiningObjects(sim: SimCluster): object[] {
+  return [
+    ...JOINING_ACCESS,
+    kubeletConfiguration(),
+    clusterInfo(endpointOf(sim), sim.certificates.authority.certificate),
+  ];
+}
+
+function asKubeadm(sim: SimCluster): Transport {
+  return sim.apiServer.transport({
     part: 'you',
     user: { name: 'kubernetes-admin', groups: ['system:masters', 'system:authenticated'] },
     userAgent: 'orrery/0.1',
     isOrrery: true,
   });
+}
+
+/** What a machine reads when it joins. */
+export function installJoiningObjects(sim: SimCluster): Promise<void> {
+  return applyManifests(asKubeadm(sim), joiningObjects(sim));
+}
+
+export async function installManifests(sim: SimCluster, addons: readonly Addon[]): Promise<void> {
+  const kubeadm = asKubeadm(sim);
   await applyManifests(kubeadm, kubeadmObjects(sim));
   for (const addon of addons) if (!addon.isLater) await applyManifests(kubeadm, addon.manifests);
 }
@@ -113,7 +137,9 @@ export async function restoreSystemObjects(sim: SimCluster, { addons = [] }: Sim
   // The user's webhooks and policies may refuse any of these, which must not stop the start.
   await Promise.allSettled([bootstrap(sim)]);
   await Promise.allSettled(
-    [...kubeadmObjects(sim), ...manifests].map((manifest) => applyManifests(sim.adminTransport(), [manifest])),
+    [...kubeadmObjects(sim), ...joiningObjects(sim), ...manifests].map((manifest) =>
+      applyManifests(sim.adminTransport(), [manifest]),
+    ),
   );
   sim.timeline.delete(RECOVERED);
 }

@@ -39,7 +39,14 @@ import type { ProgramControls } from '../linux/processes/controls.ts';
 import { standInCheck } from '../addons/stand-in/backends.ts';
 import { standInPrograms } from '../addons/stand-in/programs.ts';
 import { BaseHost } from '../node/base-host.ts';
-import { bootstrap, installManifests, restoreSystemObjects, whenNodesAreReady, markRoles } from './installation.ts';
+import {
+  bootstrap,
+  installJoiningObjects,
+  installManifests,
+  restoreSystemObjects,
+  whenNodesAreReady,
+  markRoles,
+} from './installation.ts';
 import { buildNodes } from './build-nodes.ts';
 import { CONTROL_PLANE, machinesOf, shapeOf, type Shape } from './shape.ts';
 import { storedContent, storedValue, writtenValue } from './stored-values.ts';
@@ -105,6 +112,7 @@ export class SimCluster {
   readonly shape: Shape;
   readonly network: SimulatedNetwork;
   readonly certificates: ClusterCertificates;
+  readonly #ids: SeededIds;
   readonly timeline: Timeline;
   /** It was there before this process was. */
   readonly #isResumed: boolean;
@@ -142,6 +150,7 @@ export class SimCluster {
     const random = new SeededRandom(seed);
     // A stream of its own: more objects at the start must not change where Pods go.
     const ids = new SeededIds(new SeededRandom(seed + 1));
+    this.#ids = ids;
     const trace = (this.trace = new Trace(clock, { after: traceAfter }));
     const machines = machinesOf(options);
     const etcdMachines = machines.filter(({ role }) => role !== 'worker');
@@ -327,6 +336,8 @@ export class SimCluster {
     const stopped = timeline.get<Stopped>(STOPPED);
     if (!this.#isResumed) await bootstrap(this);
     else if (timeline.get(RECOVERED)) await restoreSystemObjects(this, options);
+    // Figures, also those of other authors, have recorded the names of Pods in a cluster without these objects.
+    if (!this.#isResumed) await this.#ids.aside(new SeededRandom(options.seed - 1), () => installJoiningObjects(this));
     for (const { component } of this.apiServer.instances) component.cache.startHistory();
     const installed = this.cloud?.install(this.adminTransport());
     // A cluster that goes on may have webhooks, which answer only when its Pods run.

@@ -22,14 +22,6 @@ it("merges the image's groups, and names the security settings that have no effe
   ]);
 });
 
-it("warns that kubeadm's other ConfigMaps are not simulated", async () => {
-  const missing = (namespace: string, name: string) => expect(bench.client.get(configMaps, namespace, name)).rejects;
-  const warned = { code: 404, warnings: [expect.stringContaining('is not simulated')] };
-  await missing('kube-system', 'kubelet-config').toMatchObject(warned);
-  await missing('kube-public', 'cluster-info').toMatchObject(warned);
-  await missing('default', 'kubelet-config').toMatchObject({ code: 404, warnings: [] });
-});
-
 it('logs the admission plug-ins, and that a second CA has no effect', async () => {
   const log = await bench.logOf('kube-apiserver');
   expect(log).toMatch(/Loaded \d+ validating admission controller\(s\) .*PodSecurity/);

@@ -330,8 +330,17 @@ export class RuntimeError extends Error {
   }
 }
 
+const SOCKET = '/run/containerd/containerd.sock';
+
+/** containerd removes its socket when it stops. */
+export const missingSocket = (socket = SOCKET): RuntimeError =>
+  new RuntimeError(
+    'Unavailable',
+    `connection error: desc = "transport: Error while dialing: dial unix ${socket}: connect: no such file or directory"`,
+  );
+
 /** What a client prints when its first call fails. models k8s.io/cri-client: validateServiceConnection */
-export function connectionFailure({ message }: RuntimeError, socket = '/run/containerd/containerd.sock'): string {
+export function connectionFailure({ message }: RuntimeError, socket = SOCKET): string {
   return `validate service connection: validate CRI v1 runtime API for endpoint "unix://${socket}": ${message}`;
 }
 

@@ -1,58 +1,59 @@
 import type { Process } from '../linux/processes/process.ts';
+import { statusPage, type Page } from '../machinery/status-pages.ts';
+import type { Connection } from '../machinery/streams.ts';
+import { acceptTls, type ClientIdentity, type ServerIdentity } from '../network/tls.ts';
 import type { TlsLimits } from '../settings/tls-settings.ts';
-import { serveHttp } from '../userland/http-server.ts';
+import { serveHttp, type HttpRequest, type HttpResponse } from '../userland/http-server.ts';
 import { plain } from './until-told.ts';
+
+interface PortTls extends Partial<TlsLimits> {
+  /** PEM. Absent: one that no client trusts. */
+  readonly certificate?: string;
+  /** PEM: clients must show a certificate that it signed. */
+  readonly requiredCa?: string | undefined;
+}
 
 /** A port on which a part of the cluster says how it is. */
 export interface HealthPort {
   readonly port: number;
   readonly address?: string;
-  /** What it answers, if not the usual health checks. */
-  readonly paths?: RegExp;
-  readonly tls?: true;
-  readonly limits?: TlsLimits;
-  /** Who shows no certificate learns nothing. */
-  readonly isGuarded?: true;
+  readonly tls?: PortTls | undefined;
+  /** Absent: it passes the usual health checks. */
+  readonly answer?: (request: HttpRequest, client: ClientIdentity) => Page | Promise<Page>;
 }
 
-const PATHS = /^\/(healthz|livez|readyz)(\/|$|\?)/;
+const USUAL_CHECKS = { healthz: ['ping'], livez: ['ping'], readyz: ['ping'] };
 
-/** Listens on all of them; one that is taken stays closed. models component-base: healthz, and the kubelet's two servers */
+export const responseOf = ({ code, contentType, body }: Page): HttpResponse =>
+  plain(body, code, { 'Content-Type': contentType });
+
+/** Listens on all of them; one that is taken stays closed. */
 export function openHealthPorts(
   process: Process,
   name: string,
   ports: readonly HealthPort[],
   onTaken?: (port: HealthPort) => void,
 ): { dispose(): void } {
+  const usual: HealthPort['answer'] = ({ path }) => statusPage({ owner: name, checks: USUAL_CHECKS }, path);
+  const serve = async (connection: Connection, { tls, answer = usual }: HealthPort): Promise<void> => {
+    const client = tls ? await acceptTls(connection, identityOf(tls), tls.requiredCa) : {};
+    if (!client) return connection.close();
+    const work = { process, milliseconds: 0.1 };
+    return serveHttp(connection, async (request) => responseOf(await answer(request, client)), work);
+  };
   const servers = ports.flatMap((wanted) => {
-    const { port, address, tls, limits, isGuarded, paths = PATHS } = wanted;
+    const { port, address } = wanted;
+    const where = { port, process: name, ...(address ? { address } : {}) };
     try {
-      return [
-        process.world.network.listen(
-          { port, process: name, ...(address ? { address } : {}) },
-          (connection) =>
-            void serveHttp(
-              connection,
-              ({ path }) =>
-                isGuarded
-                  ? plain('Unauthorized', 401)
-                  : paths.test(path)
-                    ? plain('ok')
-                    : tls
-                      ? plain(`forbidden: User "system:anonymous" cannot get path ${JSON.stringify(path)}\n`, 403)
-                      : plain('404 page not found\n', 404),
-              {
-                process,
-                milliseconds: 0.1,
-                ...(tls ? { tls, tlsVersions: limits?.versions, tlsCiphers: limits?.ciphers } : {}),
-              },
-            ),
-        ),
-      ];
+      return [process.world.network.listen(where, (connection) => void serve(connection, wanted))];
     } catch {
       onTaken?.(wanted);
       return [];
     }
   });
   return { dispose: () => servers.forEach((server) => server.close()) };
+}
+
+function identityOf({ certificate = '', versions, ciphers }: PortTls): ServerIdentity {
+  return { certificate, versions, ciphers, protocol: 'http/1.1' };
 }

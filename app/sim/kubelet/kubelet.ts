@@ -24,6 +24,7 @@ import { removeOrphans, removeStaticOrphans } from './garbage-collection/orphans
 import { IMAGE_PERIOD_MS, ImageCollector } from './garbage-collection/images.ts';
 import { PullQueue, type PullRecords } from './images/image-manager.ts';
 import { initialNode, nodeLease, nodeStatus, turns, type NodeConfig } from './node-status/node-status.ts';
+import type { Registration } from './node-status/registration.ts';
 import { RuntimeState } from './node-status/runtime-state.ts';
 import type { WorkerContext } from './pod-workers/context.ts';
 import { PodWorker } from './pod-workers/pod-worker.ts';
@@ -70,6 +71,7 @@ export interface KubeletOptions {
   readonly runtime: ContainerRuntime;
   readonly volumes: VolumeStore;
   readonly pullRecords: PullRecords;
+  readonly registration: Registration;
   readonly network: NetworkNamespace;
 }
 
@@ -163,7 +165,7 @@ export class Kubelet implements Component {
   start(): void {
     if (this.#run) return;
     const launch = this.#options.launch();
-    if (!launch) return;
+    if (!launch) return this.#options.registration.forget();
     this.#launch = launch;
     this.#logStart(launch);
     const { clock, node, runtime, volumes } = this.#options;
@@ -208,6 +210,11 @@ export class Kubelet implements Component {
         },
         unreadable: (path, reason) =>
           this.log.error('file.go:187', 'Could not process manifest file', { path, err: reason }),
+        mirrorRefused: (pod, err) => {
+          // A policy also refuses a mirror that exists already.
+          if (!this.#run?.pods.get(keyOf(pod)))
+            this.log.error('kubelet.go:3221', 'Failed creating a mirror pod', { err, pod: keyOf(pod) });
+        },
       }),
       evictions: new EvictionManager({
         runtime,
@@ -239,12 +246,10 @@ export class Kubelet implements Component {
       runtime.onContainerEvent((event) => {
         const pod = workers.get(event.podUid)?.pod;
         if (pod && PLEG_TYPES[event.type])
-          this.log
-            .v(2)
-            ?.info('kubelet.go:2520', 'SyncLoop (PLEG): event for pod', {
-              pod: keyOf(pod),
-              event: { ID: event.podUid, Type: PLEG_TYPES[event.type], Data: event.containerId },
-            });
+          this.log.v(2)?.info('kubelet.go:2520', 'SyncLoop (PLEG): event for pod', {
+            pod: keyOf(pod),
+            event: { ID: event.podUid, Type: PLEG_TYPES[event.type], Data: event.containerId },
+          });
         // models isSyncPodWorthy: that a dead container is removed changes nothing
         if (event.type !== 'deleted') this.#poke(event.podUid, event.cause);
       }),
@@ -255,7 +260,8 @@ export class Kubelet implements Component {
     run.pods.start();
     void this.#register(run);
     this.#every(life, LEASE_PERIOD_MS, () => this.#renewLease(), ['controller.go:195', 'Failed to update lease']);
-    this.#every(life, STATUS_PERIOD_MS, () => this.#updateStatus(), [
+    const retryMirrors = (): void => void run.statics.retryRefusedMirrors().catch(() => {});
+    this.#every(life, STATUS_PERIOD_MS, () => this.#updateStatus().then(retryMirrors), [
       'kubelet_node_status.go:540',
       'Error updating node status, will retry',
     ]);
@@ -294,6 +300,15 @@ export class Kubelet implements Component {
   }
 
   stop(): void {
+    this.#options.registration.forget();
+    this.#end();
+  }
+
+  get hasRegistered(): boolean {
+    return this.#options.registration.isComplete;
+  }
+
+  #end(): void {
     if (!this.#run) return;
     this.#run.life.dispose();
     this.#formerStaticPods = [...this.#run.workers.values()].map(({ pod }) => pod).filter(isStatic);
@@ -334,7 +349,7 @@ export class Kubelet implements Component {
   }
 
   dispose(): void {
-    this.stop();
+    this.#end();
     this.#onDidChange.dispose();
   }
 
@@ -549,9 +564,14 @@ export class Kubelet implements Component {
   }
 
   async #register(run: Run): Promise<void> {
-    const { clock, node } = this.#options;
+    const { clock, node, registration } = this.#options;
+    const isResumed = registration.isComplete;
     while (!run.life.isDisposed) {
       try {
+        if (isResumed && !(await this.#findNode())) {
+          await clock.sleep(STATUS_PERIOD_MS);
+          continue;
+        }
         const status = await this.#status(undefined);
         // A reopened cluster starts every kubelet, then stops those that were off. They must not report.
         if (run.life.isDisposed) return;
@@ -564,12 +584,13 @@ export class Kubelet implements Component {
             this.log.info('kubelet_node_status.go:124', 'Node was previously registered', { node: node.name });
             this.#nodeEvent('Normal', 'Starting', 'Starting kubelet.');
           });
+        if (run.life.isDisposed) return;
+        registration.complete();
         await this.plugins.start();
         await this.#updateStatus(true);
         await this.#renewLease();
         this.log.info('kubelet_node_status.go:78', 'Successfully registered node', { node: node.name });
-        await run.statics.ensureMirrors();
-        return;
+        return await this.#renewMirrors(run);
       } catch (error) {
         this.log.error('kubelet_node_status.go:110', 'Unable to register node with API server', {
           err: error,
@@ -614,20 +635,18 @@ export class Kubelet implements Component {
     };
   }
 
-  /** Every ten seconds if something changed, every five minutes anyway. */
-  async #updateStatus(force = false): Promise<void> {
-    const { node, clock } = this.#options;
-    const current = await this.#heartbeatClient.get(nodes, undefined, node.name).catch((error: unknown) => {
+  #findNode(): Promise<Stored<Node> | undefined> {
+    return this.#heartbeatClient.get(nodes, undefined, this.#options.node.name).catch((error: unknown) => {
       if (isNotFound(error)) return undefined;
       throw error;
     });
-    if (!current)
-      return void (await this.#client.create(
-        nodes,
-        undefined,
-        { ...initialNode(node, this.#launch.settings.nodeLabels), status: await this.#status(undefined) },
-        [],
-      ));
+  }
+
+  /** Every ten seconds if something changed, every five minutes anyway. */
+  async #updateStatus(force = false): Promise<void> {
+    const { node, clock } = this.#options;
+    const current = await this.#findNode();
+    if (!current) throw new Error(`error getting node "${node.name}": nodes "${node.name}" not found`);
     this.#node = current;
     this.#noteSchedulable(current.spec?.unschedulable ?? false);
     const status = await this.#status(current);

@@ -1,8 +1,9 @@
+import { responseOf, type HealthPort } from '../images/health-ports.ts';
 import { plain } from '../images/until-told.ts';
 import { ANONYMOUS_USER, forbiddenText, permissionFor, type KubeletAccess } from '../kubelet/server/access.ts';
-import { NotSimulatedError } from '../linux/processes/not-simulated.ts';
 import type { Process } from '../linux/processes/process.ts';
 import type { KubeletServer } from '../machinery/nodes/kubelet-server.ts';
+import { splitUrl, statusPage } from '../machinery/status-pages.ts';
 import type { Connection } from '../machinery/streams.ts';
 import type { Transport, UserInfo } from '../machinery/transport.ts';
 import { acceptTls, certificatesIn, isSignedBy, type ClientIdentity } from '../network/tls.ts';
@@ -10,7 +11,12 @@ import { serveHttp, type HttpRequest, type HttpResponse } from '../userland/http
 
 const SECURE_PORT = 10_250;
 const READ_ONLY_PATHS = /^\/(pods|healthz|stats|metrics)(\/|$)/;
-const ABSENT_PATHS = /^\/(run|exec|attach|portForward|containerLogs|logs|checkpoint|debug)\/|^\/metrics(?!\/resource)/;
+
+export const KUBELET_HEALTH_PORT: HealthPort = {
+  port: 10_248,
+  address: '127.0.0.1',
+  answer: ({ path }) => statusPage({ owner: 'the kubelet', checks: { healthz: ['ping'] } }, path),
+};
 
 export interface KubeletPortsOptions {
   readonly node: string;
@@ -51,11 +57,8 @@ export function openKubeletPorts(process: Process, options: KubeletPortsOptions)
 const pathOf = ({ path }: HttpRequest): string => path.split('?')[0]!;
 
 async function answer(request: HttpRequest, { server }: KubeletPortsOptions): Promise<HttpResponse> {
-  const path = pathOf(request);
-  if (ABSENT_PATHS.test(path))
-    throw new NotSimulatedError('tool', `the kubelet's path /${path.split('/')[1]}`, 'It serves /pods and /configz.');
-  const { code, contentType, body } = await server.http(path, {});
-  return plain(body, code, { 'Content-Type': contentType });
+  const { path, query } = splitUrl(request.path);
+  return responseOf(await server.http(path, Object.fromEntries(query)));
 }
 
 async function answerIfAllowed(

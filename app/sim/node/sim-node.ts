@@ -27,6 +27,7 @@ import type { NodeRecords, VolumeRecord } from '../container-runtime/records/nod
 import { KubeProxy } from '../kube-proxy/kube-proxy.ts';
 import { Kubelet, type KubeletLaunch } from '../kubelet/kubelet.ts';
 import type { NodeConfig } from '../kubelet/node-status/node-status.ts';
+import { Registration } from '../kubelet/node-status/registration.ts';
 import type { KubeletAccess } from '../kubelet/server/access.ts';
 import { configuredAccess, startUp, unreachable } from '../kubelet/configuration/start-up.ts';
 import { MANIFESTS } from '../kubelet/static-pods/static-pods.ts';
@@ -45,7 +46,7 @@ import { notSimulatedMessage } from '../../shared/not-simulated-message.ts';
 import type { NotSimulated } from '../../contracts/explain/not-simulated.ts';
 import { ignoredExpiries } from '../settings/expired-certificates.ts';
 import { noteRestores } from './restore-notice.ts';
-import { openKubeletPorts } from './kubelet-ports.ts';
+import { KUBELET_HEALTH_PORT, openKubeletPorts } from './kubelet-ports.ts';
 import { configureRuntime, runtimeFinding } from './runtime-unit.ts';
 import { unitInputs } from './unit-inputs.ts';
 import { cniConfig } from './cni-config.ts';
@@ -246,6 +247,7 @@ export class SimNode {
       runtime: this.engine,
       volumes,
       pullRecords: { read: () => records.get(PULL_LOGINS) ?? {}, write: (logins) => records.put(PULL_LOGINS, logins) },
+      registration: new Registration(records),
       network: network.nodeNamespace(config.name),
     });
     this.#addUnit(
@@ -266,7 +268,7 @@ export class SimNode {
       KUBELET_ARGV,
       this.kubelet,
       {
-        ports: [{ port: 10_248, address: '127.0.0.1' }],
+        ports: [KUBELET_HEALTH_PORT],
         listen: (process) => {
           const { access, server } = this.kubelet;
           return access && openKubeletPorts(process, { node: config.name, access, server, transport: asKubelet });

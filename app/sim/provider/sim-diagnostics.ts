@@ -44,6 +44,7 @@ export function simDiagnostics(sim: () => SimCluster, controls?: ProgramControls
       const { switches } = sim().etcd;
       return sim().endedWithContainer(id === 'etcd' && switches.length === 1 ? switches[0]!.id : id);
     },
+    hasRegistered: (name) => nodeNamed(name)?.kubelet.hasRegistered ?? false,
     kubeletRefusal(name) {
       const kubelet = nodeNamed(name)?.kubelet;
       if (!kubelet?.running || !kubelet.server.refusal?.('/containerLogs')) return undefined;

@@ -11,6 +11,7 @@ import type { Component, Inspection } from '../machinery/component.ts';
 import { deepEqual, keyOf } from '../machinery/objects.ts';
 import type { TraceRecorder } from '../machinery/recorder.ts';
 import { isNotFound } from '../machinery/status.ts';
+import type { Gauge } from '../machinery/status-pages.ts';
 import type { TransportFactory } from '../machinery/transport.ts';
 import { watchCluster } from './cluster-view.ts';
 import { nodeChanges, podChanges, type ClusterEvent } from './framework/cluster-events.ts';
@@ -173,8 +174,22 @@ export class Scheduler implements Component {
     this.#onDidChange.fire(false);
   }
 
+  get #queueSizes(): SchedulingQueue['sizes'] {
+    return this.#run?.queue.sizes ?? { active: 0, backoff: 0, unschedulable: 0, gated: 0 };
+  }
+
+  metrics(): Gauge[] {
+    const help = '[STABLE] Number of pending pods, by the queue type.';
+    return Object.entries(this.#queueSizes).map(([queue, value]) => ({
+      name: 'scheduler_pending_pods',
+      help,
+      labels: { queue },
+      value,
+    }));
+  }
+
   inspect(): Inspection {
-    const sizes = this.#run?.queue.sizes ?? { active: 0, backoff: 0, unschedulable: 0, gated: 0 };
+    const sizes = this.#queueSizes;
     const profiles = this.#settings.profiles.map(({ schedulerName }) => schedulerName);
     const waiting = sizes.active + sizes.backoff + sizes.unschedulable;
     return {

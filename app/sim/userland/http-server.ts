@@ -42,6 +42,7 @@ const REASONS: Readonly<Record<number, string>> = {
   401: 'Unauthorized',
   418: "I'm a teapot",
   429: 'Too Many Requests',
+  501: 'Not Implemented',
   502: 'Bad Gateway',
   503: 'Service Unavailable',
   504: 'Gateway Timeout',
@@ -57,7 +58,6 @@ export interface Work {
   readonly tls?: true;
   /** Such as `1.3`; any if absent. */
   readonly tlsVersions?: readonly string[] | undefined;
-  readonly tlsCiphers?: readonly string[] | undefined;
 }
 
 /** Reads what comes first and settles whether the connection is encrypted. Undefined: the two do not understand each other. */
@@ -76,9 +76,7 @@ async function openHttp(connection: Connection, work?: Work): Promise<string | u
     return undefined;
   }
   if (!tls) return binary(first);
-  connection.output.write(
-    serverHello({ certificate: '', protocol: 'http/1.1', versions: work.tlsVersions, ciphers: work.tlsCiphers }),
-  );
+  connection.output.write(serverHello({ certificate: '', protocol: 'http/1.1', versions: work.tlsVersions }));
   return binary(readHello(first).rest);
 }
 

@@ -4,6 +4,7 @@ import { conditionOf, formatCondition } from '../../objects/conditions.ts';
 import { about, resultOf, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { componentDown, instanceDown, serverDown } from './components.ts';
+import { deletedNodes } from './deleted-nodes.ts';
 import { pausedEvictions } from './evictions.ts';
 import { balancedServers, cutFromApiServer } from './machines.ts';
 
@@ -13,7 +14,7 @@ export function nodeDown(name: string | undefined, context: Investigation): Find
   return context.once(`node down ${name}`, () => {
     const ref = { apiVersion: 'v1', kind: 'Node', name };
     const node = context.objects.get<Node>(ref);
-    if (!node) return context.missing(ref);
+    if (!node) return deletedNodes(context).get(name) ?? context.missing(ref);
     const stopped = kubeletUnreachable(name, context);
     const ready = conditionOf(node, 'Ready');
     if (ready?.status === 'True')

@@ -8,8 +8,6 @@ const PKI = '/etc/kubernetes/pki';
 const { clientAuth, serverAuth } = x509.ExtendedKeyUsage;
 /** Subject and usages, by path below the PKI folder. models kubeadm: phases/certs/certlist.go */
 const ISSUED: Readonly<Record<string, readonly [subject: string, usages: string[]]>> = {
-  'etcd/server': ['CN=etcd-server', [serverAuth, clientAuth]],
-  'etcd/peer': ['CN=etcd-peer', [serverAuth, clientAuth]],
   'etcd/healthcheck-client': ['CN=kube-etcd-healthcheck-client', [clientAuth]],
   'apiserver-etcd-client': ['CN=kube-apiserver-etcd-client', [clientAuth]],
 };
@@ -31,11 +29,12 @@ function derivedKey(secret: string, name: string): { key: string; publicKey: Buf
 /** By path. */
 type Files = Readonly<Record<string, string>>;
 
-const filesFor = remembered(4, (json): { etcd: Files; apiServer: Files } => {
-  const cluster = JSON.parse(json) as Authority;
+type Issue = (signer: Authority, subject: string, extensions: x509.Extension[]) => Authority;
+
+/** Issues certificates that last as long as the cluster's CA. @param serialNumber they count on from it */
+function issuer(cluster: Authority, serialNumber = 0n): Issue {
   const { notBefore, notAfter } = new x509.X509Certificate(cluster.certificate);
-  let serialNumber = 0n;
-  const issue = (signer: Authority, subject: string, extensions: x509.Extension[]): Authority => {
+  return (signer, subject, extensions) => {
     const { key, publicKey } = derivedKey(cluster.key, subject);
     const fields = {
       notBefore: notBefore.getTime(),
@@ -52,6 +51,11 @@ const filesFor = remembered(4, (json): { etcd: Files; apiServer: Files } => {
       }),
     };
   };
+}
+
+const filesFor = remembered(4, (json): { etcdAuthority: Authority; etcd: Files; apiServer: Files } => {
+  const cluster = JSON.parse(json) as Authority;
+  const issue = issuer(cluster);
   const isCa = [new x509.BasicConstraintsExtension(true, undefined, true)];
   // The first certificate only gives the second, self-signed one its issuer's name and key.
   const authority = issue(issue(cluster, 'CN=etcd-ca', isCa), 'CN=etcd-ca', isCa);
@@ -62,6 +66,7 @@ const filesFor = remembered(4, (json): { etcd: Files; apiServer: Files } => {
   const forClient = [new x509.ExtendedKeyUsageExtension([clientAuth])];
   const frontProxy = issue(issue(cluster, 'CN=front-proxy-ca', isCa), 'CN=front-proxy-ca', isCa);
   return {
+    etcdAuthority: authority,
     etcd: asFiles({ 'etcd/ca': authority, ...Object.fromEntries(issued) }),
     apiServer: asFiles({
       'front-proxy-ca': frontProxy,
@@ -81,8 +86,28 @@ function asFiles(pairs: Readonly<Record<string, Authority>>): Files {
   );
 }
 
-/** etcd's own CA and the certificates that it signs. */
-export const etcdCertificateFiles = (cluster: Authority): Files => filesFor(JSON.stringify(cluster)).etcd;
+const memberFilesFor = remembered(12, (json): Files => {
+  const [cluster, name, address] = JSON.parse(json) as [Authority, string, string];
+  const { etcdAuthority } = filesFor(JSON.stringify(cluster));
+  const issue = issuer(cluster, BigInt(address.replaceAll('.', '')) * 2n);
+  const extensions = [
+    new x509.ExtendedKeyUsageExtension([serverAuth, clientAuth]),
+    new x509.SubjectAlternativeNameExtension([
+      ...[name, 'localhost'].toSorted().map((value) => ({ type: 'dns' as const, value })),
+      ...[address, '127.0.0.1', '::1'].map((value) => ({ type: 'ip' as const, value })),
+    ]),
+  ];
+  return asFiles({
+    'etcd/server': issue(etcdAuthority, 'CN=etcd-server', extensions),
+    'etcd/peer': issue(etcdAuthority, 'CN=etcd-peer', extensions),
+  });
+});
+
+/** etcd's own CA and the certificates that it signs. Those of a member are valid for its machine and for localhost. */
+export const etcdCertificateFiles = (cluster: Authority, machine: { name: string; address: string }): Files => ({
+  ...filesFor(JSON.stringify(cluster)).etcd,
+  ...memberFilesFor(JSON.stringify([cluster, machine.name, machine.address])),
+});
 
 /** What the API server shows to kubelets and to extension servers. */
 export const apiServerClientFiles = (cluster: Authority): Files => filesFor(JSON.stringify(cluster)).apiServer;

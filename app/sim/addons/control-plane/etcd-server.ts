@@ -5,7 +5,7 @@ import { NOWHERE } from '../../etcd/members.ts';
 import type { Value } from '../../etcd/store.ts';
 import { isSecondInstance } from '../../linux/processes/instances.ts';
 import { NotSimulatedError } from '../../linux/processes/not-simulated.ts';
-import { openClientPorts } from './etcd-client-ports.ts';
+import { etcdPorts } from './etcd-ports.ts';
 import { readEtcdSettings, type EtcdSettings } from './etcd-settings.ts';
 import type { EtcdPlaces } from './etcdctl/call.ts';
 import { etcdLogOf } from '../../linux/processes/process-log.ts';
@@ -16,11 +16,6 @@ import { readSnapshot, snapshotBytes, sumIn } from './snapshot-file.ts';
 import { logMember } from './logging/etcd-member.ts';
 
 const DATABASE = 'member/snap/db';
-/** For other members, who must show a certificate, and for metrics. */
-const PORTS = [
-  { port: 2380, tls: true, isGuarded: true },
-  { port: 2381, address: '127.0.0.1' },
-] as const;
 const NOTHING: DataDirectory = { cluster: 'empty', content: { revision: 1, items: [] } };
 
 /**
@@ -76,17 +71,16 @@ export function etcdProgram(
     files.makeDirectories(`${folder}/member/snap`);
     files.write(file, Buffer.from(inUse));
     listeners.set(pod.node, settings.listeners);
-    const ports = openClientPorts(process, settings.listeners);
+    const ports = etcdPorts(etcd, pod.node, settings.listeners, files);
     const membership = members.onDidChange(() => {
       if (!members.isRemoved(pod.node) || process.ended) return;
       ended.add(member.id);
       process.end(removed(process));
     });
     const logging = logMember(process, places, pod.node, settings);
-    const ending = await partProgram(() => member, ended, PORTS)(process, pod);
+    const ending = await partProgram(() => member, ended, ports)(process, pod);
     membership.dispose();
     logging.dispose();
-    ports.dispose();
     const written = snapshotBytes(etcd.contentOf(pod.node), members.clusterOf(pod.node).split('#')[0]);
     files.write(file, written);
     marks.set(pod.node, sumIn(written));

@@ -33,7 +33,7 @@ export function installedFiles({
     '/etc/kubernetes/kubelet.conf': kubeletKubeconfig(nearest, authority.certificate),
   };
   if (config.role === 'worker') return files;
-  const etcd = etcdCertificateFiles(authority);
+  const etcd = etcdCertificateFiles(authority, config);
   if (config.role === 'etcd') return { ...files, ...etcd };
   return {
     ...files,

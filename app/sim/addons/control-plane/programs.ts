@@ -103,6 +103,7 @@ export function controlPlanePrograms({
         {
           known: CONTROLLER_MANAGER_FLAGS,
           port: 10_257,
+          checks: { healthz: ['leaderElection'] },
           read: readControllerManager,
           ownOn: (node) => nodeOf(node)?.controllerManager,
           another: ({ transport, host }) => new ControllerManager({ ...means, transport, electionHost: host }),
@@ -114,6 +115,11 @@ export function controlPlanePrograms({
       {
         known: SCHEDULER_FLAGS,
         port: 10_259,
+        checks: {
+          healthz: ['leaderElection'],
+          livez: ['ping'],
+          readyz: ['leaderElection', 'shutdown', 'sched-handler-sync'],
+        },
         read: readScheduler,
         ownOn: (node) => nodeOf(node)?.scheduler,
         another: ({ transport, host, part }) => new Scheduler({ ...means, transport, node: host, part }),

@@ -1,12 +1,16 @@
 // What Flux's own manifests expect of a controller's process.
 import type { Disposable } from '../../../base/lifecycle/index.ts';
-import { openHealthPorts } from '../../images/health-ports.ts';
+import { openHealthPorts, type HealthPort } from '../../images/health-ports.ts';
 import type { Process } from '../../linux/processes/process.ts';
+import { textPage } from '../../machinery/status-pages.ts';
 import { passingOver } from '../control-plane/part.ts';
 
 const HEALTH_PORT = { port: 9440 };
 /** The source-controller's readiness probe asks its file server for `/`. */
-const STORAGE_PORT = { port: 9090, paths: /^\/$/ };
+const STORAGE_PORT: HealthPort = {
+  port: 9090,
+  answer: ({ path }) => (path === '/' ? textPage('ok') : textPage('404 page not found\n', 404)),
+};
 const INSTALLED_FLAG =
   /^--((events-addr|log-level|log-encoding|storage-path|storage-adv-addr)=|(enable-leader-election|watch-all-namespaces)(=true)?$)/;
 

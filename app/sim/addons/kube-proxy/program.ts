@@ -1,12 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import { rfc3339Micro } from '../../../base/clock/index.ts';
-import { DisposableStore, type Disposable } from '../../../base/lifecycle/index.ts';
-import { serveHttp, type HttpResponse } from '../../userland/http-server.ts';
 import type { HostedProgram } from '../../linux/processes/hosted.ts';
 import type { Process } from '../../linux/processes/process.ts';
-import type { KubeProxy } from '../../kube-proxy/kube-proxy.ts';
-import type { ServiceHealth } from '../../kube-proxy/service-rules.ts';
-import { Kept } from '../../machinery/kept.ts';
 import { API_LOAD_BALANCER } from '../../machinery/network/api-endpoint.ts';
 import { isRecord } from '../../machinery/objects.ts';
 import { CommandFlags } from '../../settings/command-flags.ts';
@@ -17,11 +11,10 @@ import { logOf } from '../../linux/processes/process-log.ts';
 import { serviceAccountUser } from '../service-account.ts';
 import { readYaml, YamlError } from '../../../base/yaml/read-yaml.ts';
 import { CONFIGURATION, KUBECONFIG } from './manifests.ts';
+import { openProxyPorts, serveServiceHealth } from './ports.ts';
 import { connectLog, releaseOf } from '../control-plane/logging/start-and-exit.ts';
 
 const MODES = ['', 'iptables', 'ipvs', 'nftables'];
-const HEALTH_PORT = 10_256;
-const METRICS_PORT = 10_249;
 
 interface Configuration {
   readonly mode: string;
@@ -54,24 +47,7 @@ export function kubeProxyProgram(doors: AddonDoors): HostedProgram {
     log.info('server.go:522', 'Version info', { version: releaseOf(process) });
     connectLog(proxy.log, process, flags);
     const running = proxy.host(serviceAccountUser(pod, 'kube-proxy').name, pod.name);
-    const servers = [
-      serveServiceHealth(process, proxy),
-      serve(process, HEALTH_PORT, (path) =>
-        path === '/healthz' || path === '/livez'
-          ? json(proxy.synced ? 200 : 503, {
-              lastUpdated: stamp(process),
-              currentTime: stamp(process),
-              nodeEligible: true,
-            })
-          : undefined,
-      ),
-      serve(
-        process,
-        METRICS_PORT,
-        (path) => (path === '/proxyMode' ? text(mode) : path === '/healthz' ? text('ok') : undefined),
-        '127.0.0.1',
-      ),
-    ];
+    const servers = [serveServiceHealth(process, proxy), openProxyPorts(process, proxy, mode)];
     for (const [place, name] of [
       ['config.go:200', 'service'],
       ['config.go:106', 'endpoint slice'],
@@ -83,40 +59,10 @@ export function kubeProxyProgram(doors: AddonDoors): HostedProgram {
       await process.exited;
     } finally {
       running.dispose();
-      for (const server of servers) server?.dispose();
+      for (const server of servers) server.dispose();
     }
     return 0;
   };
-}
-
-/** Tells load balancers whether this node has Pods of a Service that keeps its traffic local. models pkg/proxy/healthcheck: service_health.go */
-function serveServiceHealth(process: Process, proxy: Pick<KubeProxy, 'onDidWrite' | 'synced'>): Disposable {
-  const life = new DisposableStore();
-  const servers = life.add(new Kept<Disposable>());
-  let known: readonly ServiceHealth[] = [];
-  const answer = (port: number): HttpResponse | undefined => {
-    const { service, localEndpoints = 0 } = known.find((one) => one.port === port) ?? {};
-    return (
-      service && {
-        status: localEndpoints > 0 && proxy.synced ? 200 : 503,
-        headers: {
-          'Content-Type': 'application/json',
-          'X-Content-Type-Options': 'nosniff',
-          'X-Load-Balancing-Endpoint-Weight': String(localEndpoints),
-        },
-        body: Buffer.from(
-          JSON.stringify({ service, localEndpoints, serviceProxyHealthy: proxy.synced }, undefined, '\t'),
-        ),
-      }
-    );
-  };
-  life.add(
-    proxy.onDidWrite((services) => {
-      known = services;
-      servers.follow(services.map(({ port }) => [String(port), () => serve(process, port, () => answer(port))]));
-    }),
-  );
-  return life;
 }
 
 /** @throws with the words of kube-proxy */
@@ -160,33 +106,4 @@ function changedFields(found: unknown, usual: unknown, path: string): string[] {
   return Object.keys({ ...usual, ...found }).flatMap((key) =>
     changedFields(Reflect.get(found, key), Reflect.get(usual, key), path ? `${path}.${key}` : key),
   );
-}
-
-function serve(
-  process: Process,
-  port: number,
-  answer: (path: string) => HttpResponse | undefined,
-  address?: string,
-): Disposable | undefined {
-  try {
-    const listening = process.world.network.listen(
-      { port, process: 'kube-proxy', ...(address ? { address } : {}) },
-      (connection) => void serveHttp(connection, ({ path }) => answer(path) ?? text('404 page not found\n', 404)),
-    );
-    return { dispose: () => listening.close() };
-  } catch {
-    return undefined;
-  }
-}
-
-function text(body: string, status = 200): HttpResponse {
-  return { status, headers: { 'Content-Type': 'text/plain; charset=utf-8' }, body: Buffer.from(body) };
-}
-
-function json(status: number, body: object): HttpResponse {
-  return { status, headers: { 'Content-Type': 'application/json' }, body: Buffer.from(JSON.stringify(body)) };
-}
-
-function stamp(process: Process): string {
-  return rfc3339Micro(process.world.clock.now());
 }

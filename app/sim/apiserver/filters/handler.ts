@@ -13,7 +13,6 @@ import { metadataOf } from '../handlers/body.ts';
 import type { Schemas } from '../../machinery/schema.ts';
 import type { Router } from '../handlers/router.ts';
 import type { Attributes, Authorizer, Decision, RequestContext, RequestInfo } from '../interfaces.ts';
-import { absentObjectWarning } from './absent-objects.ts';
 import { checkOptions } from './options.ts';
 import type { Handled, HandledRequest } from './handled-request.ts';
 import { requestInfo } from './request-info.ts';
@@ -102,8 +101,6 @@ export class RequestHandler {
       const code = error instanceof StatusError ? error.code : 500;
       end(code);
       this.#audit.refused(audited, code, error);
-      const absence = code === 404 && absentObjectWarning(info);
-      if (absence) warnings.push(absence);
       if (error instanceof StatusError) error.warnings = warnings;
       if (error instanceof StatusError && seat) error.headers = { ...error.headers, ...seat.headers };
       if (seq !== undefined) this.#recordResponse(request, info, seq, code, { error, grant });

@@ -11,6 +11,7 @@ import type { Connection, ProcessSession } from '../../machinery/streams.ts';
 import type { ClusterNetwork, NetworkNamespace } from '../../network/network.ts';
 import {
   CONTAINERD_VERSION,
+  missingSocket,
   RuntimeError,
   type ContainerConfig,
   type ContainerEvent,
@@ -148,10 +149,7 @@ export class Engine implements ContainerRuntime, Component {
     if (this.#running) return undefined;
     if (this.#options.hasDaemon?.())
       return new RuntimeError('Unimplemented', 'unknown service runtime.v1.RuntimeService');
-    return new RuntimeError(
-      'Unavailable',
-      'connection error: desc = "transport: Error while dialing: dial unix /run/containerd/containerd.sock: connect: connection refused"',
-    );
+    return missingSocket();
   }
 
   start(): void {

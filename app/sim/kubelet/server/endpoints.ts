@@ -2,6 +2,7 @@ import { rfc3339, type Clock } from '../../../base/clock/index.ts';
 import type { Pod, Stored } from '../../../contracts/k8s/index.ts';
 import type { ContainerRuntime, ContainerStats, VolumeStore } from '../../container-runtime/cri.ts';
 import type { KubeletAnswer } from '../../machinery/nodes/kubelet-server.ts';
+import { statusPage, type Gauge } from '../../machinery/status-pages.ts';
 import type { NodeConfig } from '../node-status/node-status.ts';
 import { onDisk, podStorage, type StorageUser } from './storage-stats.ts';
 import type { KubeletSettings } from '../configuration/settings.ts';
@@ -28,7 +29,9 @@ interface PodUse {
 /** What the kubelet and its system take for themselves, beside all Pods. */
 const SYSTEM = { cpuNanoCores: 25_000_000, memoryBytes: 180 * 1024 * 1024 };
 const JSON_TYPE = 'application/json';
-const TEXT_TYPE = 'text/plain; charset=utf-8';
+const CHECKS = { healthz: ['ping', 'log', 'syncloop'] };
+const NOT_SIMULATED =
+  /^\/(metrics\/(cadvisor|probes|slis)|flagz|statusz|(run|exec|attach|portForward|containerLogs|logs|checkpoint|debug)(\/.*)?)$/;
 
 /** The read-only side of port 10250. models pkg/kubelet/server: InstallDefaultHandlers */
 export class Endpoints {
@@ -43,12 +46,9 @@ export class Endpoints {
     this.#startedAt = options.clock.now();
   }
 
-  async answer(path: string): Promise<KubeletAnswer> {
-    switch (path.replace(/\/+$/, '')) {
-      case '/healthz':
-      case '/healthz/ping':
-      case '/healthz/syncloop':
-        return { code: 200, contentType: TEXT_TYPE, body: 'ok' };
+  async answer(asked: string, isVerbose: boolean): Promise<KubeletAnswer> {
+    const path = asked.replace(/\/+$/, '');
+    switch (path) {
       case '/pods':
         return json({ kind: 'PodList', apiVersion: 'v1', metadata: {}, items: this.#options.pods() });
       case '/runningpods':
@@ -77,8 +77,34 @@ export class Endpoints {
       case '/configz':
         return json({ kubeletconfig: this.#configuration() });
       default:
-        return { code: 404, contentType: TEXT_TYPE, body: '404 page not found\n' };
+        return statusPage(
+          { owner: 'the kubelet', checks: CHECKS, metrics: () => this.#metrics(), notSimulated: NOT_SIMULATED },
+          isVerbose ? `${path}?verbose` : path,
+        );
     }
+  }
+
+  async #metrics(): Promise<Gauge[]> {
+    const running = (await this.#use()).filter(({ containers }) => containers.length > 0);
+    return [
+      {
+        name: 'kubelet_node_name',
+        help: "[ALPHA] The node's name. The count is always 1.",
+        labels: { node: this.#options.node.name },
+        value: 1,
+      },
+      {
+        name: 'kubelet_running_containers',
+        help: '[ALPHA] Number of containers currently running',
+        labels: { container_state: 'running' },
+        value: running.flatMap(({ containers }) => containers).length,
+      },
+      {
+        name: 'kubelet_running_pods',
+        help: '[ALPHA] Number of pods that have a running pod sandbox',
+        value: running.length,
+      },
+    ];
   }
 
   /** Containers that run, by Pod. */

@@ -96,8 +96,8 @@ export class Server implements KubeletServer {
     }
   }
 
-  http(path: string): Promise<KubeletAnswer> {
-    return this.#endpoints.answer(path);
+  http(path: string, query: Readonly<Record<string, string | undefined>> = {}): Promise<KubeletAnswer> {
+    return this.#endpoints.answer(path, query['verbose'] !== undefined);
   }
 
   #pod(reference: PodRef): Stored<Pod> {

@@ -5,11 +5,12 @@ import type { Pod, Stored } from '../../../contracts/k8s/index.ts';
 import type { ApiClient } from '../../client/api-client.ts';
 import { nodes, pods } from '../../client/resource-types.ts';
 import type { VolumeStore } from '../../container-runtime/cri.ts';
-import { isAlreadyExists, isNotFound } from '../../machinery/status.ts';
+import { isAlreadyExists, isNotFound, StatusError } from '../../machinery/status.ts';
 import type { NodeConfig } from '../node-status/node-status.ts';
 import { readYaml, YamlError } from '../../../base/yaml/read-yaml.ts';
 import { decodeObject } from '../../machinery/decode.ts';
 import { schemas } from '../../resources/schemas/index.ts';
+import { apiReferenceOf } from './api-reference.ts';
 
 export const MANIFESTS = '/etc/kubernetes/manifests';
 const CONFIG_HASH = 'kubernetes.io/config.hash';
@@ -40,6 +41,8 @@ export interface StaticPodsOptions {
   readonly isStarted: (uid: string) => boolean;
   /** Told of each file that is no Pod. */
   readonly unreadable?: (path: string, reason: string) => void;
+  /** Told each time that the API server refuses a mirror. */
+  readonly mirrorRefused: (pod: Stored<Pod>, error: StatusError) => void;
 }
 
 /**
@@ -49,6 +52,8 @@ export interface StaticPodsOptions {
 export class StaticPods {
   readonly #options: StaticPodsOptions;
   #pods = new Map<string, Stored<Pod>>();
+  /** The uids of those whose mirror the API server refused at the last try. */
+  readonly #refused = new Set<string>();
   #files: { path: string; pod?: Stored<Pod>; error?: string }[] = [];
 
   constructor(options: StaticPodsOptions) {
@@ -96,19 +101,43 @@ export class StaticPods {
     return pod.metadata.annotations?.[MIRROR];
   }
 
-  async ensureMirrors(): Promise<void> {
-    for (const uid of this.#pods.keys()) await this.ensureMirror(uid);
+  /** Tries each, whatever became of the others. @throws as {@link ensureMirror} does */
+  async ensureMirrors(uids: Iterable<string> = this.#pods.keys()): Promise<void> {
+    const failures: unknown[] = [];
+    for (const uid of uids) await this.ensureMirror(uid).catch((error: unknown) => failures.push(error));
+    if (failures.length > 0) throw failures[0];
   }
 
+  /** The missing namespace may have been created since, or the policy changed. */
+  retryRefusedMirrors(): Promise<void> {
+    return this.ensureMirrors([...this.#refused]);
+  }
+
+  /** @throws if the API server is away or fails, but not if it refuses this Pod */
   async ensureMirror(uid: string): Promise<void> {
     const pod = this.#pods.get(uid);
-    if (!pod || !this.#options.isStarted(uid)) return;
+    try {
+      if (pod && this.#options.isStarted(uid)) await this.#createMirror(pod);
+      this.#refused.delete(uid);
+    } catch (error) {
+      if (!pod || !(error instanceof StatusError)) throw error;
+      this.#refused.add(uid);
+      this.#options.mirrorRefused(pod, error);
+      if (error.code >= 500) throw error;
+    }
+  }
+
+  async #createMirror(pod: Stored<Pod>): Promise<void> {
     const { client, node: own } = this.#options;
     const node = await client.get(nodes, undefined, own.name);
     const owner = { apiVersion: 'v1', kind: 'Node', name: own.name, uid: node.metadata.uid, controller: true };
     const { uid: _, resourceVersion: __, creationTimestamp: ___, generation: ____, ...metadata } = pod.metadata;
     const mirror = {
-      metadata: { ...metadata, annotations: { ...metadata.annotations, [MIRROR]: uid }, ownerReferences: [owner] },
+      metadata: {
+        ...metadata,
+        annotations: { ...metadata.annotations, [MIRROR]: pod.metadata.uid },
+        ownerReferences: [owner],
+      },
       spec: pod.spec,
     };
     await client.create(pods, pod.metadata.namespace, mirror, []).catch((error: unknown) => {
@@ -140,8 +169,12 @@ export class StaticPods {
       const manifest = structuredClone(parseManifest(text)) as Pod | undefined;
       // Throws for a field of the wrong type, such as `value: yes` in env.
       if (manifest?.kind === 'Pod') decodeObject({ ...manifest }, 'io.k8s.api.core.v1.Pod', schemas);
-      if (manifest?.kind === 'Pod' && manifest.metadata?.name && manifest.spec?.containers)
-        return this.#prepare(manifest);
+      if (manifest?.kind === 'Pod' && manifest.metadata?.name && manifest.spec?.containers) {
+        const reference = apiReferenceOf(manifest.spec);
+        if (!reference) return this.#prepare(manifest);
+        this.#reject(path, `static pods may not reference ${reference}`);
+        return undefined;
+      }
       this.#reject(
         path,
         `${path}: couldn't parse as pod(${manifest?.kind ? `invalid pod: ${JSON.stringify(manifest.kind)}` : "Object 'Kind' is missing"}), please check config file`,

@@ -96,7 +96,9 @@ export function extensionText(extension: x509.Extension): [name: string, value: 
   if (extension instanceof x509.SubjectAlternativeNameExtension)
     return [
       'Subject Alternative Name',
-      extension.names.items.map(({ type, value }) => `${NAMES[type] ?? type}:${value}`).join(', '),
+      extension.names.items
+        .map(({ type, value }) => `${NAMES[type] ?? type}:${value === '::1' ? '0:0:0:0:0:0:0:1' : value}`)
+        .join(', '),
     ];
   if (extension instanceof x509.SubjectKeyIdentifierExtension)
     return ['Subject Key Identifier', extension.keyId.toUpperCase().match(/../g)!.join(':')];

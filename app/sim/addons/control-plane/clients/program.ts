@@ -7,6 +7,7 @@ import type { Process } from '../../../linux/processes/process.ts';
 import type { Component } from '../../../machinery/component.ts';
 import type { Instance } from '../../../machinery/instances.ts';
 import type { ApiAccess } from '../../../machinery/network/api-endpoint.ts';
+import { DEBUG_PATHS, type StatusPages } from '../../../machinery/status-pages.ts';
 import type { TransportFactory, UserInfo } from '../../../machinery/transport.ts';
 import { logOf } from '../../../linux/processes/process-log.ts';
 import { isSecondInstance } from '../../../linux/processes/instances.ts';
@@ -17,10 +18,12 @@ import { readTlsLimits } from '../../../settings/tls-settings.ts';
 import { partProgram, passingOver, reportExpiries } from '../part.ts';
 import { electionProblem } from './election.ts';
 import { doorOf, NO_CONFIGURATION, shownBy, type Shown } from './further-instance.ts';
+import { guarded, metricsOf, type Monitored } from './secure-port.ts';
 import { connectLog, exitOnSigterm, logServing, logVersion } from '../logging/start-and-exit.ts';
 import type { Log } from '../../../machinery/logging/log.ts';
 
 const RETRY_MS = 2_000;
+const NOT_SIMULATED = new RegExp(`${DEBUG_PATHS.source}|^/metrics/resources$`);
 const MISSING = 'no such file or directory';
 
 /** What a part makes of its command line and the files that it names. */
@@ -30,13 +33,14 @@ export interface Reading<Settings> {
   readonly kubeconfig: string | undefined;
 }
 
-type Configurable<Settings> = Component & { readonly log: Log; configure(settings: Settings): void };
+type Configurable<Settings> = Component & Monitored & { readonly log: Log; configure(settings: Settings): void };
 
 /** One kind of client. */
 export interface Client<Settings> {
   readonly known: FlagTable;
   /** Where it says how it is. */
   readonly port: number;
+  readonly checks: NonNullable<StatusPages['checks']>;
   /** @throws FlagError, StartUpError */
   read(flags: CommandFlags, process: Process): Reading<Settings>;
   /** The control plane's own on a node. */
@@ -80,7 +84,15 @@ export function clientProgram<Settings extends { readonly election: Election | u
     try {
       const flags = new CommandFlags(process.argv, known);
       const { settings, kubeconfig } = client.read(flags, process);
-      const ports = portsOf(flags, client.port);
+      const listeners = portsOf(flags, client.port);
+      const portsFor = (component: Monitored): readonly HealthPort[] => {
+        const { program } = known;
+        const user = { name: `system:${program}`, groups: ['system:authenticated'] };
+        const transport = places.transport({ part, user, userAgent: program, machine: pod.node });
+        const metrics: StatusPages['metrics'] = () => metricsOf(component, settings.election?.lease);
+        const pages = { owner: program, checks: client.checks, metrics, notSimulated: NOT_SIMULATED };
+        return listeners.map((port) => ({ ...port, answer: guarded(pages, { identify: places.identify, transport }) }));
+      };
       // The manifests of clusters that earlier versions made mount nothing.
       const wanted =
         own && !process.world.files.exists('/etc/kubernetes') ? undefined : startUp(process, flags, kubeconfig);
@@ -95,10 +107,10 @@ export function clientProgram<Settings extends { readonly election: Election | u
         return await knock(process, settings.election?.lease ?? known.program, wanted);
       }
       if (own) {
-        logServing(process, ports);
+        logServing(process, listeners);
         connectLog(own.component.log, process, flags);
         own.component.configure(settings);
-        return await partProgram(() => own, places.ended, ports)(process, pod);
+        return await partProgram(() => own, places.ended, portsFor(own.component))(process, pod);
       }
       const transport = doorOf(
         process,
@@ -111,7 +123,7 @@ export function clientProgram<Settings extends { readonly election: Election | u
         process,
         flags,
         known,
-        ports,
+        portsFor,
         () => client.another({ transport, part, host: process.world.hostname }),
         settings,
       );
@@ -132,7 +144,7 @@ function portsOf(flags: CommandFlags, usualPort: number): readonly HealthPort[] 
       `--secure-port ${port} must be between 0 and 65535, inclusive. 0 for turning off secure port`,
     );
   const limits = readTlsLimits(flags.text('tls-min-version'), flags.list('tls-cipher-suites'));
-  return port === 0 ? [] : [{ port, tls: true, limits, ...(address === '0.0.0.0' ? {} : { address }) }];
+  return port === 0 ? [] : [{ port, tls: limits, ...(address === '0.0.0.0' ? {} : { address }) }];
 }
 
 /** @throws StartUpError when its port is taken, as on the machine of the control plane's own */
@@ -140,16 +152,18 @@ async function runAnother<Settings extends { readonly election: Election | undef
   process: Process,
   flags: CommandFlags,
   { program }: FlagTable,
-  ports: readonly HealthPort[],
+  portsFor: (component: Monitored) => readonly HealthPort[],
   make: () => Configurable<Settings>,
   settings: Settings,
 ): Promise<number> {
+  const instance = make();
+  const ports = portsFor(instance);
   const open = openHealthPorts(process, program, ports, ({ address = '0.0.0.0', port }) => {
+    instance.dispose();
     throw new StartUpError(
       `failed to create listener: failed to listen on ${address}:${port}: listen tcp ${address}:${port}: bind: address already in use`,
     );
   });
-  const instance = make();
   instance.configure(settings);
   logServing(process, ports);
   connectLog(instance.log, process, flags);

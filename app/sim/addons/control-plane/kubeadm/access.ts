@@ -8,6 +8,7 @@ interface Subject {
 }
 
 const group = (name: string): Subject => ({ kind: 'Group', name });
+const ANONYMOUS: Subject = { kind: 'User', name: 'system:anonymous' };
 
 function bind(name: string, role: string, subject: Subject): object {
   return {
@@ -19,9 +20,15 @@ function bind(name: string, role: string, subject: Subject): object {
   };
 }
 
-/** A Role for one object in kube-system, and its binding. */
-function letRead(name: string, resource: string, object: string, groups: readonly string[]): object[] {
-  const metadata = { name, namespace: 'kube-system' };
+/** A Role for one object, and its binding. */
+function letRead(
+  name: string,
+  resource: string,
+  object: string,
+  subjects: readonly Subject[],
+  namespace = 'kube-system',
+): object[] {
+  const metadata = { name, namespace };
   return [
     {
       apiVersion: `${GROUP}/v1`,
@@ -34,14 +41,14 @@ function letRead(name: string, resource: string, object: string, groups: readonl
       kind: 'RoleBinding',
       metadata: { ...metadata },
       roleRef: { apiGroup: GROUP, kind: 'Role', name },
-      subjects: groups.map((one) => ({ ...group(one), apiGroup: GROUP })),
+      subjects: subjects.map((subject) => ({ ...subject, apiGroup: GROUP })),
     },
   ];
 }
 
 /**
  * Whom `kubeadm init` lets do what: its administrator, who may be shut out by taking this away (the super-administrator may not),
- * and machines that join. models cmd/kubeadm/app/phases: kubeconfig, bootstraptoken/node, uploadconfig
+ * and machines that join. models cmd/kubeadm/app/phases: kubeconfig, bootstraptoken, uploadconfig, kubelet
  */
 export const KUBEADM_ACCESS: readonly object[] = [
   bind('kubeadm:cluster-admins', 'cluster-admin', group('kubeadm:cluster-admins')),
@@ -59,8 +66,14 @@ export const KUBEADM_ACCESS: readonly object[] = [
     rules: [{ verbs: ['get'], apiGroups: [''], resources: ['nodes'] }],
   },
   bind('kubeadm:get-nodes', 'kubeadm:get-nodes', group(JOINING)),
-  ...letRead('kubeadm:nodes-kubeadm-config', 'configmaps', 'kubeadm-config', [JOINING, 'system:nodes']),
+  ...letRead('kubeadm:nodes-kubeadm-config', 'configmaps', 'kubeadm-config', [JOINING, 'system:nodes'].map(group)),
+];
+
+/** Who may read `kubelet-config` and `cluster-info`. */
+export const JOINING_ACCESS: readonly object[] = [
+  ...letRead('kubeadm:kubelet-config', 'configmaps', 'kubelet-config', ['system:nodes', JOINING].map(group)),
+  ...letRead('kubeadm:bootstrap-signer-clusterinfo', 'configmaps', 'cluster-info', [ANONYMOUS], 'kube-public'),
 ];
 
 /** Added by `--upload-certs`. */
-export const CERTIFICATES_ACCESS = letRead('kubeadm:kubeadm-certs', 'secrets', 'kubeadm-certs', [JOINING]);
+export const CERTIFICATES_ACCESS = letRead('kubeadm:kubeadm-certs', 'secrets', 'kubeadm-certs', [group(JOINING)]);

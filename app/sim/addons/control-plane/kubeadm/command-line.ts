@@ -3,7 +3,7 @@ import { ADMIN_CONF, KubeadmError } from './call.ts';
 
 const SWITCHES =
   `allow-experimental-upgrades allow-release-candidate-upgrades certificate-renewal cleanup-tmp-dir control-plane
-  discovery-token-unsafe-skip-ca-verification dry-run etcd-upgrade force help print-config print-join-command upload-certs yes`.split(
+  discovery-token-unsafe-skip-ca-verification dry-run etcd-upgrade force help print-config print-join-command print-manifest upload-certs yes`.split(
     /\s+/,
   );
 const WITH_VALUE =
@@ -44,5 +44,5 @@ export function parseCommandLine(args: readonly string[]): CommandLine {
 
 function changesNothing(name: string, value: string): boolean {
   if (name === 'cri-socket') return value.endsWith('/run/containerd/containerd.sock');
-  return name === 'v' || (name === 'kubeconfig' && value === ADMIN_CONF);
+  return name === 'v' || (name === 'kubeconfig' && [ADMIN_CONF, '/root/.kube/config'].includes(value));
 }

@@ -1,6 +1,7 @@
 import semver from 'semver';
 import { configMaps } from '../../../client/resource-types.ts';
-import { KubeadmError, type Call } from './call.ts';
+import { KUBELET_CONFIG } from '../../../kubelet/configuration/default-config.ts';
+import { ifNotFound, KubeadmError, type Call } from './call.ts';
 import { INITIAL_RELEASE } from '../../../../contracts/kubernetes.ts';
 
 interface Choices {
@@ -43,6 +44,40 @@ scheduler: {}
 `,
   },
 });
+
+/** The settings that every kubelet gets when it joins or is upgraded. models cmd/kubeadm/app/phases/kubelet: CreateConfigMap */
+export const kubeletConfiguration = (kubelet = KUBELET_CONFIG): object => ({
+  apiVersion: 'v1',
+  kind: 'ConfigMap',
+  metadata: { name: 'kubelet-config', namespace: 'kube-system' },
+  data: { kubelet },
+});
+
+/** What a machine without credentials may read, to find the cluster. models cmd/kubeadm/app/phases/bootstraptoken/clusterinfo */
+export const clusterInfo = (endpoint: string, authority: string): object => ({
+  apiVersion: 'v1',
+  kind: 'ConfigMap',
+  metadata: { name: 'cluster-info', namespace: 'kube-public' },
+  data: {
+    kubeconfig: `apiVersion: v1
+clusters:
+- cluster:
+    certificate-authority-data: ${Buffer.from(authority).toString('base64')}
+    server: https://${endpoint}
+  name: ""
+contexts: null
+current-context: ""
+kind: Config
+users: null
+`,
+  },
+});
+
+/** A cluster that an earlier version saved has no `kubelet-config`, and its kubelets have the default settings. */
+export async function readKubeletConfiguration({ client }: Call): Promise<string> {
+  const stored = await client.get(configMaps, 'kube-system', 'kubelet-config').catch(ifNotFound);
+  return stored?.data?.['kubelet'] ?? KUBELET_CONFIG;
+}
 
 export async function readClusterConfiguration(
   { client, say }: Call,

@@ -1,12 +1,12 @@
+import { API_LOAD_BALANCER, API_PORT } from '../../../machinery/network/api-endpoint.ts';
 import { MANIFESTS } from '../../../kubelet/static-pods/static-pods.ts';
 import { NotSimulatedError } from '../../../linux/processes/not-simulated.ts';
-import { dnsManifests } from '../../dns/manifests.ts';
 import { applyManifests } from '../../index.ts';
-import { kubeProxyManifests } from '../../kube-proxy/manifests.ts';
 import { snapshotBytes } from '../snapshot-file.ts';
-import { KUBEADM_ACCESS } from './access.ts';
-import { ADMIN_CONF, expectSimulatedValues, writeFile, type Call } from './call.ts';
-import { kubeadmConfiguration } from './configuration.ts';
+import { JOINING_ACCESS, KUBEADM_ACCESS } from './access.ts';
+import { installAddons, type AddonName } from './addons.ts';
+import { ADMIN_CONF, CA_FILE, expectSimulatedValues, readFile, writeFile, type Call } from './call.ts';
+import { clusterInfo, kubeadmConfiguration, kubeletConfiguration } from './configuration.ts';
 import {
   ETCD_DATA,
   etcdDataFailure,
@@ -86,10 +86,21 @@ export async function init(call: Call): Promise<void> {
   await uploadConfiguration(call);
   const certificateKey = await uploadCertificates(call);
   await markControlPlane(call);
-  await installAddons(call);
+  await installAddons(call, 'all');
   const token = call.flags.get('token') || generateToken(call);
   await storeJoinToken(call, token);
   printNextSteps(call, joinCommand(call, token), certificateKey);
+}
+
+/** `kubeadm init phase addon` */
+export function initAddon(call: Call, name: AddonName): Promise<void> {
+  expectSimulatedValues(call, `init phase addon ${name}`, possibleValues(call));
+  readFile(
+    call,
+    ADMIN_CONF,
+    `error execution phase addon/${name === 'all' ? 'coredns' : name}: failed to load admin kubeconfig`,
+  );
+  return installAddons(call, name);
 }
 
 function printNextSteps({ flags, say }: Call, join: string, certificateKey: string | undefined): void {
@@ -148,22 +159,20 @@ async function startControlPlane(call: Call): Promise<void> {
   await waitForControlPlane(call);
 }
 
-async function uploadConfiguration({ node, flags, say }: Call): Promise<void> {
+async function uploadConfiguration(call: Call): Promise<void> {
+  const { node, flags, say, process } = call;
   say('[upload-config] Storing the configuration used in ConfigMap "kubeadm-config" in the "kube-system" Namespace');
   const configuration = kubeadmConfiguration({
     endpoint: flags.get('control-plane-endpoint'),
     release: node.release(),
     hasPodSubnet: flags.has('pod-network-cidr'),
   });
+  say(
+    '[kubelet] Creating a ConfigMap "kubelet-config" in namespace kube-system with the configuration for the kubelets in the cluster',
+    '[bootstrap-token] Creating the "cluster-info" ConfigMap in the "kube-public" namespace',
+  );
+  const host = node.loadBalancer.length > 0 ? API_LOAD_BALANCER.name : process.world.hostname;
+  const info = clusterInfo(`${host}:${API_PORT}`, readFile(call, CA_FILE, 'failed to load the CA certificate'));
   await applyManifests(node.transport, [...KUBEADM_ACCESS, configuration]);
-}
-
-async function installAddons({ node, say }: Call): Promise<void> {
-  for (const [name, manifests] of [
-    ['CoreDNS', dnsManifests],
-    ['kube-proxy', kubeProxyManifests],
-  ] as const) {
-    await applyManifests(node.transport, manifests);
-    say(`[addons] Applied essential addon: ${name}`);
-  }
+  await applyManifests(node.transport, [...JOINING_ACCESS, kubeletConfiguration(NEW_NODE_CONFIG), info]);
 }

@@ -8,13 +8,13 @@ import { ConnectionRefusedError, UnreachableError } from '../../../machinery/tra
 import { ADMIN_CONF, KubeadmError, type Call, type KubeadmNode } from './call.ts';
 import { checkExpiration } from './certificates.ts';
 import { parseCommandLine } from './command-line.ts';
-import { init, INIT_FLAGS } from './init.ts';
+import { init, initAddon, INIT_FLAGS } from './init.ts';
 import { join, reset } from './membership.ts';
 import { renew } from './renew.ts';
 import { generateCertificateKey, uploadCertificates } from './shared-certificates.ts';
 import { createToken, deleteTokens, generateToken, listTokens } from './tokens.ts';
 import { plan } from './upgrade-plan.ts';
-import { apply, upgradeNode } from './upgrade.ts';
+import { apply, upgradeKubeletConfig, upgradeNode } from './upgrade.ts';
 import { listImages, pullImages } from './images.ts';
 import { minorNumberOf } from '../../../../contracts/kubernetes.ts';
 
@@ -25,6 +25,7 @@ interface Command {
 }
 
 const UPGRADE_FLAGS = ['dry-run', 'certificate-renewal', 'etcd-upgrade', 'ignore-preflight-errors'];
+const PROXY_FLAGS = ['apiserver-advertise-address', 'control-plane-endpoint', 'kubernetes-version', 'pod-network-cidr'];
 const JOIN_FLAGS = [
   'apiserver-advertise-address',
   'certificate-key',
@@ -42,7 +43,12 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   'certs renew': { run: renew, operands: 'all|NAME' },
   'config images list': { run: listImages },
   'config images pull': { run: pullImages },
-  // Before `init`, because the first command that matches is taken.
+  'init phase addon all': { run: (call) => initAddon(call, 'all'), flags: [...PROXY_FLAGS, 'service-cidr'] },
+  'init phase addon coredns': {
+    run: (call) => initAddon(call, 'coredns'),
+    flags: ['kubernetes-version', 'service-cidr'],
+  },
+  'init phase addon kube-proxy': { run: (call) => initAddon(call, 'kube-proxy'), flags: PROXY_FLAGS },
   'init phase upload-certs': { run: uploadCertificates, flags: ['upload-certs', 'certificate-key'] },
   init: { run: init, flags: INIT_FLAGS },
   join: { run: join, operands: 'HOST:PORT', flags: JOIN_FLAGS },
@@ -56,12 +62,13 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   'token generate': { run: (call) => call.say(generateToken(call)) },
   'token list': { run: listTokens },
   'upgrade apply': { run: apply, operands: 'VERSION', flags: ['yes', 'force', ...UPGRADE_FLAGS] },
+  'upgrade node phase kubelet-config': { run: upgradeKubeletConfig },
   'upgrade node': { run: upgradeNode, flags: UPGRADE_FLAGS },
   'upgrade plan': { run: plan, operands: '[VERSION]', flags: ['etcd-upgrade', 'ignore-preflight-errors'] },
   version: { run: version, flags: ['output'] },
 };
 const UNMODELLED =
-  /^(config(?! images (list|pull))|kubeconfig|completion|alpha|upgrade diff|certs generate-csr|init phase(?! upload-certs)|(join|reset|upgrade \w+) phase)\b/;
+  /^(config(?! images (list|pull))|kubeconfig|completion|alpha|upgrade diff|certs generate-csr|init phase(?! (upload-certs|addon))|(?!upgrade node phase kubelet-config)(join|reset|upgrade \w+) phase)\b/;
 
 /** See docs/reference/nodes.md. */
 export function kubeadm(node: KubeadmNode): Program {
@@ -90,8 +97,11 @@ async function dispatch(process: Process, node: KubeadmNode): Promise<void> {
   const unmodelled = UNMODELLED.exec(typed)?.[0];
   if (unmodelled) throw new NotSimulatedError('tool', `kubeadm ${unmodelled}`, '"kubeadm help" lists what is.');
   if (unknown) throw new KubeadmError(`unknown flag: ${unknown}`);
-  const name = Object.keys(COMMANDS).find((command) => `${typed} `.startsWith(`${command} `));
-  if (!name && !/^(|help.*|certs|token|upgrade)$/.test(typed))
+  // A phase that does not exist must not run all of `init`.
+  const name = Object.keys(COMMANDS).find(
+    (command) => `${typed} `.startsWith(`${command} `) && command.includes(' phase') === words.includes('phase'),
+  );
+  if (!name && !/^(|help.*|certs|token|upgrade|init phase addon)$/.test(typed))
     throw new KubeadmError(`unknown command ${JSON.stringify(typed)} for "kubeadm"`);
   if (!name || flags.has('help')) return say('Simulated commands:', ...usage(name ?? typed.replace(/^help ?/, '')));
   const command = COMMANDS[name]!;

@@ -19,6 +19,7 @@ import {
   writeFile,
   type Call,
 } from './call.ts';
+import { readKubeletConfiguration } from './configuration.ts';
 import { ETCD_DATA } from './control-plane-node.ts';
 import { finishControlPlane, prepareControlPlane } from './join-control-plane.ts';
 import { checkHost } from './preflight.ts';
@@ -88,7 +89,8 @@ export async function join(call: Call): Promise<void> {
         'You must delete the existing Node or change the name of this new joining Node',
     );
   for (const path of isControlPlane ? [KUBELET_CONF] : Object.keys(files)) writeFile(call, path, files[path]!);
-  writeKubeletConfig(call, NEW_NODE_CONFIG);
+  const config = await readKubeletConfiguration(call);
+  writeKubeletConfig(call, config === KUBELET_CONFIG ? NEW_NODE_CONFIG : config);
   say('[kubelet-start] Starting the kubelet');
   node.restartKubelet();
   if (isControlPlane) return finishControlPlane(call);
@@ -102,7 +104,7 @@ export async function join(call: Call): Promise<void> {
 /** Only the nodes that come prepared tolerate swap, as kind's do. */
 export const NEW_NODE_CONFIG = KUBELET_CONFIG.replace('failSwapOn: false\n', '');
 
-export function writeKubeletConfig(call: Call, config = KUBELET_CONFIG): void {
+export function writeKubeletConfig(call: Call, config: string): void {
   call.say(`[kubelet-start] Writing kubelet configuration to file "${KUBELET_CONFIG_FILE}"`);
   writeFile(call, KUBELET_CONFIG_FILE, config);
 }

@@ -1,16 +1,12 @@
-import { connectionFailure, RuntimeError } from '../../../container-runtime/cri.ts';
+import { connectionFailure, missingSocket, type RuntimeError } from '../../../container-runtime/cri.ts';
 import { preflight, type Call } from './call.ts';
 
 const IP_FORWARD = '/proc/sys/net/ipv4/ip_forward';
 const CONTROL_PLANE_PORTS = [6443, 10259, 10257, 2379, 2380];
 const SOCKET = '/var/run/containerd/containerd.sock';
-const NO_SOCKET = new RuntimeError(
-  'Unavailable',
-  `connection error: desc = "transport: Error while dialing: dial unix ${SOCKET}: connect: no such file or directory"`,
-);
 
 function runtimeFailure(refusal: RuntimeError): string {
-  const failure = connectionFailure(refusal.code === 'Unavailable' ? NO_SOCKET : refusal, SOCKET);
+  const failure = connectionFailure(refusal.code === 'Unavailable' ? missingSocket(SOCKET) : refusal, SOCKET);
   return `could not connect to the container runtime: failed to create new CRI runtime service: ${failure}`;
 }
 

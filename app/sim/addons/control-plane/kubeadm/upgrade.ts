@@ -14,7 +14,7 @@ import {
   type Call,
 } from './call.ts';
 import { CERTIFICATES } from './certificates.ts';
-import { readClusterConfiguration } from './configuration.ts';
+import { readClusterConfiguration, readKubeletConfiguration } from './configuration.ts';
 import { COMPONENTS } from './control-plane-node.ts';
 import { writeKubeletConfig } from './membership.ts';
 import { renewFile } from './renew.ts';
@@ -79,11 +79,14 @@ async function upgradeStaticPods(call: Call, release: string): Promise<void> {
   }
 }
 
-function upgradeKubeletConfig(call: Call): void {
+/** Also `kubeadm upgrade node phase kubelet-config`. */
+export async function upgradeKubeletConfig(call: Call): Promise<void> {
+  readFile(call, KUBELET_CONF, `couldn't create a Kubernetes client from file "${KUBELET_CONF}"`);
+  const config = await readKubeletConfiguration(call);
   const backup = `${backupFolder(call, 'kubelet-config')}/config.yaml`;
   writeFile(call, backup, readFile(call, KUBELET_CONFIG_FILE, 'error backing up the kubelet config file'));
   call.say(`[upgrade] Backing up kubelet config file to ${backup}`);
-  writeKubeletConfig(call);
+  writeKubeletConfig(call, config);
   call.say('[upgrade/kubelet-config] The kubelet configuration for this node was successfully upgraded!');
 }
 
@@ -120,7 +123,7 @@ export async function apply(call: Call): Promise<void> {
   await upgradeStaticPods(call, target);
   const data = { ClusterConfiguration: text.replace(/^kubernetesVersion:.*$/m, `kubernetesVersion: ${target}`) };
   await client.patch(configMaps, 'kube-system', 'kubeadm-config', { data }, []);
-  upgradeKubeletConfig(call);
+  await upgradeKubeletConfig(call);
   await upgradeKubeProxy(call, target);
   say('', `[upgrade] SUCCESS! A control plane node of your cluster was upgraded to "${target}".`);
   say('', '[upgrade] Now please proceed with upgrading the rest of the nodes by following the right order.');
@@ -135,6 +138,6 @@ export async function upgradeNode(call: Call): Promise<void> {
   const isControlPlane = call.process.world.files.isFile(`${MANIFESTS}/kube-apiserver.yaml`);
   if (isControlPlane) await upgradeStaticPods(call, release);
   else call.say('[upgrade/control-plane] Skipping phase. Not a control plane node.');
-  upgradeKubeletConfig(call);
+  await upgradeKubeletConfig(call);
   if (isControlPlane) await upgradeKubeProxy(call, release);
 }
