@@ -55,8 +55,9 @@ export class WorkspaceSimulator implements Simulator {
   }
 
   /** Builds templates ahead of time, so that the first cluster of a shape opens as fast as later ones. */
-  async warmUp(shapes: readonly SimulatedShape[]): Promise<void> {
-    await this.#templates.keep(shapes.map((shape) => ({ workers: this.#options.workers, ...shape })));
+  async warmUp(shapes: readonly SimulatedShape[], giveWay?: () => Promise<void>): Promise<void> {
+    const withWorkers = shapes.map((shape) => ({ workers: this.#options.workers, ...shape }));
+    await this.#templates.keep(withWorkers, giveWay);
   }
 
   /** Starts the cluster that the next new workspace of the usual shape takes over. */

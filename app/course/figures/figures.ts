@@ -75,11 +75,15 @@ export function withFigures(blocks: readonly Block[], folder: string): Block[] {
 }
 
 /** Makes the chapters' figures, one in each turn of the event loop, so that opening a chapter does not wait for them. */
-export async function warmUpFigures(chapters: readonly { folder: string; blocks: readonly Block[] }[]): Promise<void> {
+export async function warmUpFigures(
+  chapters: readonly { folder: string; blocks: readonly Block[] }[],
+  giveWay: () => Promise<void>,
+): Promise<void> {
   for (const { folder, blocks } of chapters) {
     for (const block of blocks) {
       if (block.type !== 'figure' || block.from || views.has(path.join(folder, block.id))) continue;
       await nextTurn();
+      await giveWay();
       loadFigure(folder, block.id);
     }
   }

@@ -25,6 +25,7 @@ import { WorkspaceSimulator } from '../../providers/simulator.ts';
 import type { ClusterTemplates } from '../../sim/assembly/cluster-templates.ts';
 import type { FeatureFactory } from '../../workspaces/features/feature.ts';
 import { FEATURES } from '../../workspaces/features/features.ts';
+import { givingWayTo } from '../../workspaces/give-way.ts';
 import { playgroundHandlers, workspaceHandlers } from '../../workspaces/handlers.ts';
 import { PlaygroundKind } from '../../workspaces/playground/playground-kind.ts';
 import { redactReport } from '../../workspaces/report-redaction.ts';
@@ -150,8 +151,9 @@ export async function startClusterHost(
     last: () => workspaces.prepareLast().then(() => void course.glossary),
     usual: () => simulator.keepSpare(),
     async all() {
-      await simulator.warmUp([...course.chapters.map(({ chapter }) => shapeFor(chapter)), ...TASK_SHAPES]);
-      await warmUpFigures(course.chapters);
+      const giveWay = givingWayTo(workspaces, clock);
+      await simulator.warmUp([...course.chapters.map(({ chapter }) => shapeFor(chapter)), ...TASK_SHAPES], giveWay);
+      await warmUpFigures(course.chapters, giveWay);
     },
   };
   const handlers: Handlers = {

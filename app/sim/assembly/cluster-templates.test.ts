@@ -15,3 +15,17 @@ it('builds a kept template once, however many there are', async () => {
   for (const zones of [2, 3, 4]) await templates.get(shapeWith(zones));
   expect(await templates.get(shapeWith(1))).not.toBe(first);
 });
+
+it('rests a build in the background while it must give way, unless somebody waits for that template', async () => {
+  const templates = new ClusterTemplates(new RealClock(), 1);
+  let pieces = 0;
+  let isKept = false;
+  const giveWay = () => (++pieces < 3 ? Promise.resolve() : new Promise<void>(() => {}));
+  const keeping = templates.keep([shapeWith(1)], giveWay).then(() => (isKept = true));
+
+  await templates.get(shapeWith(2));
+  expect({ pieces, isKept }).toEqual({ pieces: 3, isKept: false });
+
+  await templates.get(shapeWith(1));
+  expect(await keeping).toBe(true);
+});
