@@ -60,7 +60,7 @@ const STATES = {
 
 function formatStatus({ state, target, status, recent, responseMs }: Visitors): string {
   if (!target || state === 'unavailable') return `${STATES[state]}.`;
-  const pods = Object.entries(status.byPod).sort(([a], [b]) => a.localeCompare(b));
+  const pods = Object.entries(status.byPod).sort(([a], [b]) => a.localeCompare(b, 'en'));
   const width = Math.max(...pods.map(([name]) => name.length), 'POD'.length);
   const failure = recent.findLast((visit) => visit.failure)?.failure;
   return [

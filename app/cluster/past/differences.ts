@@ -33,8 +33,8 @@ export function differences(then: readonly KubeObject[], now: readonly KubeObjec
   return found.sort(
     (a, b) =>
       Number(a.kind === 'Pod') - Number(b.kind === 'Pod') ||
-      a.kind.localeCompare(b.kind) ||
-      a.name.localeCompare(b.name),
+      a.kind.localeCompare(b.kind, 'en') ||
+      a.name.localeCompare(b.name, 'en'),
   );
 }
 

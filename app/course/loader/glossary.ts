@@ -28,5 +28,5 @@ export function loadGlossary(root: string): { entries: GlossaryEntry[]; problems
       problems.push({ file: path.join(folder, name), line: linePos?.[0]?.line ?? 1, message });
     }
   }
-  return { entries: entries.sort((a, b) => a.term.localeCompare(b.term)), problems };
+  return { entries: entries.sort((a, b) => a.term.localeCompare(b.term, 'en')), problems };
 }

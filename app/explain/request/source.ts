@@ -25,7 +25,7 @@ export function podSource(pod: Stored<Pod>): RequestSource {
 export function sourceNodes(context: Investigation): string[] {
   const rank = (node: Stored<Node>): number => (nodeDown(node.metadata.name, context) ? 2 : Number(!isWorker(node)));
   return nodesOf(context)
-    .toSorted((a, b) => rank(a) - rank(b) || b.metadata.name.localeCompare(a.metadata.name))
+    .toSorted((a, b) => rank(a) - rank(b) || b.metadata.name.localeCompare(a.metadata.name, 'en'))
     .map(({ metadata }) => metadata.name);
 }
 

@@ -132,7 +132,7 @@ function pairsOf({ api, machine, at }: NodeFacts<'network'>): Pair[] {
   }
   const isBuiltIn = ({ name }: Pair): number =>
     Number(isSystemNamespace(namespaceOf(name)) || name.startsWith('default/kubernetes:'));
-  return [...pairs.values()].sort((a, b) => isBuiltIn(a) - isBuiltIn(b) || a.name.localeCompare(b.name));
+  return [...pairs.values()].sort((a, b) => isBuiltIn(a) - isBuiltIn(b) || a.name.localeCompare(b.name, 'en'));
 }
 
 function differenceOf({ name, verdict, difference, rule, stale, missing }: Pair): string {
@@ -156,7 +156,7 @@ function endpointsOf({ service, missing }: Pair): NetworkScene['endpoints'] {
     if (missing.includes(address)) return { address, state: differs('not in the rule') };
     return { address, state: endpoint.isReady ? quiet('ready') : differs('not ready') };
   });
-  return all.sort((a, b) => a.state.tone.localeCompare(b.state.tone) || a.address.localeCompare(b.address));
+  return all.sort((a, b) => a.state.tone.localeCompare(b.state.tone, 'en') || a.address.localeCompare(b.address, 'en'));
 }
 
 function serviceLane(
@@ -192,7 +192,7 @@ function serviceLane(
   return {
     ...lane,
     rule: plain(rule.sessionAffinitySeconds ? 'sticky rule' : 'rule'),
-    branches: kept.sort((a, b) => a.address.localeCompare(b.address)),
+    branches: kept.sort((a, b) => a.address.localeCompare(b.address, 'en')),
     rest: all.length > most ? quiet(`and ${all.length - most} more`) : undefined,
   };
 }

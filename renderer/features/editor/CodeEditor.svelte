@@ -125,7 +125,7 @@
     {#each starters.slice(0, STARTER_BUTTONS) as { label, run } (label)}<Button onclick={run}>{label}</Button>{/each}
     <Menu
       label="Other kinds"
-      items={starters.slice(STARTER_BUTTONS).toSorted((a, b) => a.label.localeCompare(b.label))}
+      items={starters.slice(STARTER_BUTTONS).toSorted((a, b) => a.label.localeCompare(b.label, 'en'))}
     >
       Other kinds…
     </Menu>

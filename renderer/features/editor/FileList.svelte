@@ -44,13 +44,13 @@
 
   const folderOf = (path: string): string =>
     isAbsolute(path) ? 'Other files' : path.slice(0, path.lastIndexOf('/') + 1);
-  const byName = new Intl.Collator(undefined, { numeric: true }).compare;
+  const byName = new Intl.Collator('en', { numeric: true }).compare;
   const paths = $derived.by(() => {
     const open = workspace.files.filter(
       (file) => file.isDirty || file === workspace.active || isAbsolute(file.ref.path),
     );
     const all = [...new Set([...workspace.listing.paths, ...open.map(({ ref }) => ref.path)])];
-    return all.sort((a, b) => folderOf(a).localeCompare(folderOf(b)) || byName(a, b));
+    return all.sort((a, b) => folderOf(a).localeCompare(folderOf(b), 'en') || byName(a, b));
   });
 
   function open(path: string): Promise<void> {

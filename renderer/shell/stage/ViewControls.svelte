@@ -45,7 +45,7 @@
   const options = $derived([
     { value: ALL, label: stage.showSystem ? 'All namespaces' : 'Your namespaces' },
     ...namespaces
-      .toSorted((a, b) => Number(isSystemNamespace(a)) - Number(isSystemNamespace(b)) || a.localeCompare(b))
+      .toSorted((a, b) => Number(isSystemNamespace(a)) - Number(isSystemNamespace(b)) || a.localeCompare(b, 'en'))
       .map((name) => ({ value: name, label: name })),
   ]);
   /** The inspector covers it. */

@@ -21,7 +21,7 @@ export const defaultIngressClass: AdmissionPlugin = {
     const newest = [...defaults].sort(
       (a, b) =>
         b.metadata.creationTimestamp.localeCompare(a.metadata.creationTimestamp) ||
-        a.metadata.name.localeCompare(b.metadata.name),
+        a.metadata.name.localeCompare(b.metadata.name, 'en'),
     )[0];
     if (newest) ingress.spec = { ...ingress.spec, ingressClassName: newest.metadata.name };
   },

@@ -16,7 +16,7 @@ export const defaultStorageClass: AdmissionPlugin = {
     const newest = [...defaults].sort(
       (a, b) =>
         b.metadata.creationTimestamp.localeCompare(a.metadata.creationTimestamp) ||
-        a.metadata.name.localeCompare(b.metadata.name),
+        a.metadata.name.localeCompare(b.metadata.name, 'en'),
     )[0];
     if (newest) claim.spec.storageClassName = newest.metadata.name;
   },
