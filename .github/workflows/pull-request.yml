@@ -17,10 +17,11 @@ jobs:
       matrix:
         include:
           - { name: npm test, runner: ubuntu-24.04, flags: '' }
+          - { name: npm run check, runner: ubuntu-24.04, flags: --check }
           - { name: unit on macOS, runner: macos-15, flags: --only unit }
           - { name: unit on Windows, runner: windows-2025, flags: --only unit }
           - { name: hosts and transcripts, runner: ubuntu-24.04, flags: '--only host,api-conformance,conformance' }
-          - { name: window, runner: ubuntu-24.04, flags: --landing --only e2e }
+          - { name: window and book, runner: ubuntu-24.04, flags: '--landing --only e2e,book' }
           - { name: proofs 1, runner: ubuntu-24.04, flags: '--landing --only chapters,sweep --shard 1/2' }
           - { name: proofs 2, runner: ubuntu-24.04, flags: '--landing --only chapters,sweep --shard 2/2' }
     runs-on: ${{ matrix.runner }}
@@ -43,6 +44,7 @@ jobs:
         run: |
           sudo apt-get update
           sudo apt-get install -y xvfb libgtk-3-0t64 libnss3 libasound2t64 libgbm1 zsh fish python3-kubernetes
+          jq -r '.[]' e2e/fixtures/laptop-packages.json | xargs sudo apt-get install -y
           # Ubuntu 24.04 denies Chromium's sandbox its user namespace.
           sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       # Entries are named by their inputs, so any earlier state of the folder is safe to use.

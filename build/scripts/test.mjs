@@ -1,12 +1,14 @@
 #!/usr/bin/env node
-// npm test [-- --landing | --all] [--only LIST] [--no-cache] [--shard I/N] [--seed N]
+// npm test [-- --check | --landing | --all] [--only LIST] [--no-cache] [--shard I/N] [--seed N]
 //
-// From a fresh clone, sets up what is missing and runs the static checks, the quick unit tests, a few transcripts and one
+// From a fresh clone, sets up what is missing and runs the type check, the quick unit tests, a few transcripts and one
 // pass through the real window. The last line is `N passed, N failed, N skipped`. The times go to .cache/test-times.json.
 // A suite that fails does not stop the others.
 //
-//   --landing     what a change must pass: also host, the book, all transcripts, the main window tests, every figure and
-//                 solution, all routes of the content that differs from .ci/every-route-passed, and a sample of the others
+//   --check       what `npm run check` runs: no tests, but the types, format, imports, dead code, linter and audit
+//   --landing     what a change must pass: also those checks, host, the book, all transcripts, the main window tests, every
+//                 figure and solution, all routes of the content that differs from .ci/every-route-passed, and a sample of
+//                 the others
 //   --all         the full run: also every route and window test, and the suites packaged, chromium, firefox and kind
 //   --only LIST   only these suites, by the names that a run prints: lint,unit
 //                 These run only when named: why, installer-smoke, npm-installs, wine
@@ -24,8 +26,8 @@ import { ensureShippedNode } from './setup/shipped-node.mjs';
 import { bookBuilds } from './suites/book.mjs';
 import { labProofs } from './suites/chapters.mjs';
 import { chromiumSmoke, installChromium } from './suites/chromium.mjs';
+import { installDesktop } from './suites/desktops.mjs';
 import { bookInFirefox, installFirefox } from './suites/firefox.mjs';
-import { installOrca } from './suites/orca.mjs';
 import { kindSuite } from './suites/kind.mjs';
 import { npmInstalls } from './suites/npm-installs.mjs';
 import { packagedApp } from './suites/packaged-app.mjs';
@@ -46,6 +48,7 @@ import { wine } from './suites/wine.mjs';
 const { values } = readArguments(import.meta.url, {
   options: {
     all: { type: 'boolean' },
+    check: { type: 'boolean' },
     landing: { type: 'boolean' },
     seed: { type: 'string' },
     only: { type: 'string' },
@@ -56,7 +59,7 @@ const { values } = readArguments(import.meta.url, {
 
 /** Stored objects are frozen, so that code that mutates one fails. The other suites test the program as it ships. */
 const FROZEN = { KUBE_CACHE_MUTATION_DETECTOR: 'true' };
-const run = values.all ? 'full' : values.landing ? 'landing' : 'quick';
+const run = values.all ? 'full' : values.landing ? 'landing' : values.check ? 'check' : 'quick';
 const isLanding = run === 'landing';
 const provenCommit = () => readFileSync(new URL('../../.ci/every-route-passed', import.meta.url), 'utf8').trim();
 const seedFlags = values.seed ? ['--seed', values.seed] : [];
@@ -86,7 +89,8 @@ const SAMPLE = [
   'runtime/logs-basic',
 ];
 
-const CHEAP = [...staticChecks(() => cache), { name: 'audit', run: audit, lane: 'real time' }];
+const STATIC = [...staticChecks(() => cache), { name: 'audit', run: audit, lane: 'real time' }];
+const TYPES = STATIC.filter(({ name }) => name === 'types' || name === 'script-types');
 const TRANSCRIPTS = inRealTime('conformance-sample', () => transcripts(SAMPLE, cache));
 const UNIT = { name: 'unit', run: unitTests };
 /** In the full run, the chromium suite builds the book. */
@@ -114,13 +118,14 @@ const LONG = [
 
 const ONLY_IN_FULL_RUN = ['packaged', 'chromium', 'firefox', 'kind'];
 const RUNS = {
-  quick: [UNIT, TRANSCRIPTS, WINDOW],
-  landing: [BOOK, ...LONG.filter(({ name }) => !ONLY_IN_FULL_RUN.includes(name))],
-  full: LONG,
+  check: STATIC,
+  quick: [...TYPES, UNIT, TRANSCRIPTS, WINDOW],
+  landing: [...STATIC, BOOK, ...LONG.filter(({ name }) => !ONLY_IN_FULL_RUN.includes(name))],
+  full: [...STATIC, ...LONG],
 };
 
 const BY_NAME = [
-  ...CHEAP,
+  ...STATIC,
   ...LONG,
   // The long suites include these four.
   BOOK,
@@ -140,20 +145,23 @@ function suiteNamed(wanted) {
 }
 
 const named = values.only?.split(',').map(suiteNamed);
-const chosen = named ? BY_NAME.filter((suite) => named.includes(suite)) : [...CHEAP, ...RUNS[run]];
+const chosen = named ? BY_NAME.filter((suite) => named.includes(suite)) : RUNS[run];
 const suites = chosen.map((suite) => ({ ...suite, budgetSeconds: budgetOf(suite.name, run) }));
-await bootstrap({ withTools: true });
+/** The static checks read only the sources, so they need no kubectl and no built app. */
+const hasTests = chosen.some((suite) => !STATIC.includes(suite));
+await bootstrap({ withTools: hasTests });
 // Unit tests and proofs are faster on Electron's runtime, so it comes first. The window's suite reports a failure here.
 const opensWindow = suites.some(({ name }) => name === 'window' || name === 'e2e');
 const runtime = opensWindow && ensureRuntime({ display: true }).catch((error) => console.log(error.message));
 const cacheFolder = await testCacheFolder();
 prune(cacheFolder);
-const build = () => Promise.all([ensureHeadlessBundle(), ensureApp()]);
+const build = () => hasTests && Promise.all([ensureHeadlessBundle(), ensureApp()]);
 await build();
 await runtime;
 if (suites.some(({ name }) => name === 'chromium')) await installChromium();
 if (suites.some(({ name }) => name === 'firefox')) await installFirefox();
-if (run === 'full' && suites.some(({ name }) => name === 'e2e')) await installOrca();
+if (suites.some(({ name }) => name === 'e2e')) await installDesktop('laptop');
+if (run === 'full' && suites.some(({ name }) => name === 'e2e')) await installDesktop('orca');
 if (run === 'full' && suites.some(({ name }) => name === 'host'))
   process.env['ORRERY_FLUX'] ??= await ensureFluxClient();
 const needsShippedNode = suites.some(({ name }) => ['host', 'chromium'].includes(name));

@@ -1,6 +1,6 @@
 // How much processor time each suite may take. A run only reports it, because machines differ.
 
-/** @typedef {'quick' | 'landing' | 'full'} Run */
+/** @typedef {'check' | 'quick' | 'landing' | 'full'} Run */
 
 /** In seconds, without a cache. A suite that depends on the run has two. @type {Record<string, number | { landing: number, full: number }>} */
 const BUDGETS = {
