@@ -19,7 +19,7 @@ function conditions() {
     hasMotion: matchMedia('(prefers-reduced-motion: no-preference)').matches,
     language: navigator.language,
     scale: devicePixelRatio,
-    screen: [screen.width, screen.height],
+    screenPixels: [screen.width * devicePixelRatio, screen.height * devicePixelRatio],
   };
 }
 
@@ -27,7 +27,9 @@ async function expectOrdinaryLaptop(app: ElectronApplication, page: Page, laptop
   const { driver, language, ...others } = await page.evaluate(conditions);
   expect(driver).toContain('Mesa');
   expect(language).toMatch(/^de\b/);
-  expect(others).toEqual({ hasMotion: true, scale: 1.25, screen: [1093, 615] });
+  // The page learns the screen's size in whole points.
+  const screenPixels = [1366, 768].map((pixels) => expect.closeTo(pixels, -1));
+  expect(others).toEqual({ hasMotion: true, scale: 1.25, screenPixels });
   expect(await app.evaluate((electron) => electron.app.getGPUFeatureStatus().gpu_compositing)).toBe('enabled');
   // Outside Orrery, this laptop's shell speaks German.
   expect(laptop.run('bash', '-c', 'cd nope 2>&1 || true')).toContain('nicht gefunden');
@@ -70,6 +72,18 @@ test('the first steps of both first chapters, on an ordinary laptop @landing', a
     await run('kubeclt get pods', 'command not found');
     await expect(page.getByText('kubectl get pods', { exact: true }).last()).toBeInViewport();
     await picture('advice');
+  });
+
+  await test.step('the keys that the window names can be pressed', async () => {
+    laptop.press('ctrl+shift+x');
+    await expect(learner.step('deploy').locator(':scope:focus, :focus')).toBeVisible();
+    laptop.press('ctrl+shift+x');
+    await expect(prompt).toBeFocused();
+    const scale = () => expect.poll(() => page.evaluate(() => devicePixelRatio));
+    laptop.press('ctrl+plus');
+    await scale().toBeGreaterThan(1.25);
+    laptop.press('ctrl+minus');
+    await scale().toBe(1.25);
   });
 
   await test.step('Your first app', async () => {
