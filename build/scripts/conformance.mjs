@@ -12,7 +12,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { readArguments } from './arguments.mjs';
 import { bootstrap, ensureHeadlessBundle } from './bootstrap.mjs';
-import { ensureKubectl } from './setup/programs.mjs';
+import { ensureProgram } from './setup/programs.mjs';
 import { root, tools } from './paths.mjs';
 import { capture } from './run.mjs';
 import { withCluster } from './with-cluster.mjs';
@@ -47,8 +47,7 @@ export function transcriptsOf(group, pattern, sources = SOURCES) {
 }
 
 /** Returns one result a command, with an id that stays the same. */
-async function replayFile(group, file, { kubeconfig, pid }) {
-  const { kubectl } = await ensureKubectl();
+async function replayFile(group, file, { kubeconfig, pid }, kubectl) {
   const { headlessSocket } = await labServer();
   const report = path.join(path.dirname(kubeconfig), 'report.json');
   // A clock that has skipped shifts the times that kubectl reads, and the API's transcripts read back times that they wrote.
@@ -67,14 +66,17 @@ async function replayFile(group, file, { kubeconfig, pid }) {
 /**
  * Replays all that match; `only`: just those files. Each lane has a cluster of its own and plays one transcript at a
  * time, so a transcript meets no other's definitions or nodes, and the clock can skip its waits. `sources` are folders
- * of recordings to read instead of the usual ones.
+ * of recordings to read instead of the usual ones. `program` is the pinned kubectl that recorded them, because another
+ * version's own changes would count as differences.
  */
 export async function replay(
   pattern = '',
   only,
   lanes = Math.min(MAX_LANES, availableParallelism() + 1),
   sources = SOURCES,
+  program = 'transcripts/kubectl',
 ) {
+  const { file: kubectl } = await ensureProgram(program);
   const results = [];
   for (const [group, args] of Object.entries(GROUPS)) {
     const files = transcriptsOf(group, pattern, sources).filter(
@@ -84,7 +86,7 @@ export async function replay(
     const queue = [...files.filter((file) => !isAlone(file)), ...files.filter(isAlone)];
     const lane = async (cluster) => {
       for (let file = queue.shift(); file; file = queue.shift())
-        results.push(...(await replayFile(group, file, cluster)));
+        results.push(...(await replayFile(group, file, cluster, kubectl)));
     };
     await Promise.all(files.slice(0, lanes).map(() => withCluster(args, lane)));
   }

@@ -55,7 +55,7 @@ async function transcriptDifferences(folder, files) {
   const listed = new Set(listedEqual());
   /** @type {(who: string, text: string, exit: number) => string[]} */
   const printed = (who, text, exit) => [`${who} (exit ${exit}):`, ...text.split('\n').map((line) => `  ${line}`)];
-  return (await replay('', only, undefined, [folder]))
+  return (await replay('', only, undefined, [folder], 'kubectl'))
     .filter(({ id, equal }) => !equal && listed.has(id))
     .map(({ id, command, masked, expectedExit, actualExit }) => ({
       name: `transcripts: ${id}`,

@@ -114,7 +114,7 @@ it('has a copy of the very kubectl that is pinned', () => {
 });
 
 it('can have what npm test needs from the npm registry alone', () => {
-  for (const name of ['kubectl', 'helm', 'older/kubectl', 'older/helm'])
+  for (const name of ['kubectl', 'helm', 'transcripts/kubectl', 'older/kubectl', 'older/helm'])
     expect(pinnedPrograms()[name].copy).toMatchObject({
       integrity: expect.stringMatching(/^sha512-/),
       'linux-x64': expect.stringMatching(/^sha256-/),
