@@ -61,6 +61,8 @@ test('the first steps of both first chapters, on an ordinary laptop @landing', a
   laptop.press('Return');
   await window.isLive();
   await window.isCalm();
+  await expect(window.part('Node worker-1')).toBeVisible();
+  await expect(learner.step('deploy').getByRole('button', { name: /kubectl create/ })).toBeInViewport({ ratio: 1 });
   await picture('first-app');
 
   await test.step('the keyboard and the dates are German, and the messages English', async () => {

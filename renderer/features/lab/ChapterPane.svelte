@@ -223,6 +223,12 @@
     padding-bottom: 16px;
     border-bottom: 1px solid var(--hairline);
   }
+  /* On a small laptop, the first step needs their room. The chapter's end lists them again. */
+  @media (height < 640px) {
+    .objectives {
+      display: none;
+    }
+  }
   .objectives h2 {
     margin: 0 0 4px;
     color: var(--muted);
