@@ -25,7 +25,7 @@
 <p>
   These are the shortcuts of the screen behind this dialog. The command palette lists every command. In a terminal, copy
   and paste with <Keys shortcut="{clipboardModifier}+C" /> and <Keys shortcut="{clipboardModifier}+V" />; the keys that
-  open and save a file go to the shell there.
+  search the chapter, and open or save a file, go to the shell there.
 </p>
 
 <style>
