@@ -1,9 +1,7 @@
 // Shell scripts that find, stop and start the static Pods of a kind node.
-import { CONTROL_PLANE_PODS, MANIFESTS } from '../contracts/inspection/node-facts.ts';
+import { CONTROL_PLANE_PODS, MANIFESTS, SWITCHED_OFF } from '../contracts/inspection/node-facts.ts';
 
-export { CONTROL_PLANE_PODS, MANIFESTS };
-/** On the node's own disk, so that a stopped component is found again after any restart. */
-export const SWITCHED_OFF = '/etc/kubernetes/orrery-switched-off';
+export { CONTROL_PLANE_PODS, MANIFESTS, SWITCHED_OFF };
 /** A copy of each control plane manifest as it last ran, for one that is moved or deleted by hand. */
 const LAST_RUN = '/etc/kubernetes/orrery-last-run';
 

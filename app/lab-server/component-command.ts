@@ -1,4 +1,5 @@
 import { componentsNamed } from '../cluster/component-groups.ts';
+import type { Cluster } from '../cluster/cluster.ts';
 import type { LabCommand } from './command.ts';
 
 export const componentCommand: LabCommand = {
@@ -31,22 +32,50 @@ export const componentCommand: LabCommand = {
     const switchAll = (): void => {
       for (const id of ids) {
         components[verb](id);
-        const hasExited = components.list().some((part) => part.id === id && part.isCrashing);
-        switched.push(verb === 'stop' ? `${id} stopped` : `${id} started${hasExited ? ', but exited at once' : ''}`);
+        switched.push(id);
         outcomes.push(components.settled?.() ?? Promise.resolve());
       }
     };
     const stopped = components.list().flatMap(({ id, running }) => (running ? [] : id));
-    const late = verb === 'start' && ids.includes('etcd') && stopped.includes('etcd') ? ['etcd'] : [];
+    const isNamed = (id: string): boolean => ids.includes(id) || ids.includes(id.split('/')[0]!);
+    const late = verb === 'start' ? stopped.filter(isNamed) : [];
+    const report = (): Outcome[] =>
+      switched.map((id) => (verb === 'stop' ? { text: `${id} stopped` } : outcomeOfStart(id, cluster)));
+    const told = (separator: string): string =>
+      report()
+        .map(({ text }) => text)
+        .join(separator);
     try {
       explanations.journeys.during(`lab component ${verb} ${names.join(' ')}`, switchAll, late);
     } catch (error) {
-      // The learner must know of the switches that did work.
-      if (switched.length > 0) (error as Error).message += ` Before that: ${switched.join(', ')}.`;
-      throw error;
-    } finally {
       await Promise.all(outcomes);
+      // The learner must know of the switches that did work.
+      if (switched.length > 0) (error as Error).message += ` Before that: ${told(', ')}.`;
+      throw error;
     }
-    return switched.join('\n');
+    await Promise.all(outcomes);
+    if (report().some(({ hasFailed }) => hasFailed)) throw new Error(told('\n'));
+    return told('\n');
   },
 };
+
+interface Outcome {
+  readonly text: string;
+  readonly hasFailed?: boolean;
+}
+
+function outcomeOfStart(id: string, cluster: Cluster): Outcome {
+  const parts = cluster.capability('components')?.list() ?? [];
+  const isStopped = (name: string): boolean => parts.some((part) => part.id === name && !part.running);
+  const [name = '', node] = id.split('/');
+  if (!isStopped(id)) return { text: `${id} started` };
+  if (name === 'kube-apiserver' && (isStopped('etcd') || isStopped(`etcd/${node}`)))
+    return { text: `${id} started, but cannot serve without etcd` };
+  if (parts.some((part) => part.id === id && part.isCrashing)) return { text: `${id} started, but exited at once` };
+  if (!cluster.capability('diagnostics')?.endedWithContainer(id)) return { text: `${id} started` };
+  const advice =
+    name === 'kube-proxy'
+      ? 'Check its DaemonSet in kube-system'
+      : 'On its node, check the kubelet and the manifest, and run `crictl ps -a`';
+  return { text: `${id} is switched on, but its container is not running. ${advice}`, hasFailed: true };
+}

@@ -47,7 +47,7 @@ export class Commands {
   #lines: Line[] = [];
   readonly #runs = new RecentMap<string, Run>(100);
   #action: Journey | undefined;
-  /** By component: the command that started it. etcd reports only once it has a leader. */
+  /** By component: the command that started it. A static Pod's component reports only once its container runs. */
   readonly #starting = new Map<string, Journey>();
 
   /** Returns the journeys that began before their mark arrived, and now have their command line. */

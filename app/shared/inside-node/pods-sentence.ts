@@ -24,7 +24,7 @@ export function podsSentence(
   const running = rows.filter(({ containers }) => containers.some(({ isRunning }) => isRunning));
   const notable =
     aboutOutage(machine, running.length > 0) ??
-    (missing.length > 0 ? `The control plane lacks ${missing.join(', ')}, which no file here defines.` : undefined) ??
+    aboutMissing(missing, machine) ??
     (machine.reachesApiServer === false ? aboutUnheard(machine, rows, featured) : undefined) ??
     featured.map(aboutTrouble).find(Boolean) ??
     (machine.reachesApiServer === false ? aboutIsolation(featured) : undefined) ??
@@ -38,6 +38,13 @@ export function podsSentence(
       ? 'The kubelet runs the probes itself, from this node.'
       : 'The kubelet runs the probes itself. A real one does not show each result.';
   return `The kubelet has containerd run ${counted(running.length, 'Pod')}, each in a sandbox that holds its address.`;
+}
+
+function aboutMissing(missing: readonly string[], { switchedOff = [] }: NodePods): string | undefined {
+  const lost = missing.filter((name) => !switchedOff.includes(name));
+  if (lost.length > 0) return `The control plane lacks ${lost.join(', ')}, which no file here defines.`;
+  if (missing.length > 1) return `${missing.length} components are switched off: their manifests were moved away.`;
+  return missing[0] && `${missing[0]} is switched off: its manifest was moved away, so no Pod runs it.`;
 }
 
 function aboutOutage({ kubelet, runtime, servesCri, sandboxes }: NodePods, hasContainers: boolean): string | undefined {

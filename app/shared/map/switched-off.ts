@@ -9,8 +9,7 @@ import type { Item, TextRun } from './item.ts';
 import type { Remark } from './overlays/overlay.ts';
 
 const HOW_TO_SWITCH = 'A grey component is off. Click its switch, then press Enter in the terminal.';
-const API_EXITS =
-  'kube-apiserver has exited, as it does without etcd. It is restarted within five minutes. Reset step is quicker.';
+const API_EXITS = 'kube-apiserver cannot run without etcd. It starts as soon as you switch etcd on.';
 const KUBELET_RESTARTS = 'The kubelet has exited, and is restarted every few seconds.';
 const KUBELET_EXITS =
   'The kubelet exits, because the container runtime is off. It is restarted every few seconds until that is on.';
@@ -21,6 +20,10 @@ export const isSwitchedOff = ({ running, isNodeOff, isCrashing, absence }: PartV
 
 /** A kubelet that was switched on before its runtime. It exits, and is restarted until that answers. */
 export const awaitsRuntime = ({ id, isCrashing }: PartView): boolean => kindOf(id) === 'kubelet' && isCrashing === true;
+
+/** An API server that is switched on while etcd is off. It exits, and is restarted until that answers. */
+export const awaitsEtcd = ({ id, isCrashing }: PartView, parts: readonly PartView[]): boolean =>
+  id === 'kube-apiserver' && isCrashing === true && parts.some((part) => part.id === 'etcd' && isSwitchedOff(part));
 
 /** What stands under the map about the switches. */
 export function switchRemark({ switches, cluster }: Pick<MapState, 'switches' | 'cluster'>): Remark | undefined {
@@ -33,8 +36,7 @@ export function switchRemark({ switches, cluster }: Pick<MapState, 'switches' | 
     );
     return { text: lacksRuntime ? KUBELET_EXITS : KUBELET_RESTARTS, weight: 'request' };
   }
-  if (parts.some(({ id, isCrashing }) => id === 'kube-apiserver' && isCrashing))
-    return { text: API_EXITS, weight: 'request' };
+  if (parts.some((part) => awaitsEtcd(part, parts))) return { text: API_EXITS, weight: 'request' };
   return parts.some(isSwitchedOff) ? { text: HOW_TO_SWITCH, weight: 'hint' } : undefined;
 }
 

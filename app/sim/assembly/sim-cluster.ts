@@ -51,6 +51,7 @@ import { buildNodes } from './build-nodes.ts';
 import { CONTROL_PLANE, machinesOf, shapeOf, type Shape } from './shape.ts';
 import { storedContent, storedValue, writtenValue } from './stored-values.ts';
 import { SimControlPlane } from './control-plane/control-plane.ts';
+import { StaticPodSwitches } from './control-plane/switches.ts';
 import { SimMachines } from './sim-machines.ts';
 
 export interface SimClusterOptions {
@@ -109,6 +110,7 @@ export class SimCluster {
   /** What the cluster's owner has at the provider, and the part that orders it; only with `cloud`. */
   readonly cloud: SimCloud | undefined;
   readonly machines: SimMachines;
+  readonly staticPodSwitches: StaticPodSwitches;
   readonly shape: Shape;
   readonly network: SimulatedNetwork;
   readonly certificates: ClusterCertificates;
@@ -281,26 +283,27 @@ export class SimCluster {
     this.#life.add(cloud.onDidChangeMachines(() => this.#onDidChangeComponents.fire()));
     this.#life.add(this.network.links.onDidChange(() => this.#onDidChangeComponents.fire()));
     if (controlPlane.balancer) this.#life.add(this.etcd.members.onDidChange(() => this.#onDidChangeComponents.fire()));
+    this.staticPodSwitches = new StaticPodSwitches(this, this.#ended, () => this.#noteSwitches(records));
     this.#watchSwitches(records);
   }
 
   #watchSwitches(records: HardwareRecords): void {
     for (const component of this.components) {
       this.#life.add(tracePower(component, this.trace, () => this.#isUp));
-      this.#life.add(
-        component.onDidChange(() => {
-          if (this.#isUp)
-            records.put(STOPPED, {
-              parts: this.components
-                .filter((part) => !(part.isSwitchedOn ?? part.running) && !(part === this.etcd && this.#hasMembers))
-                .map(({ id }) => id)
-                .concat(this.#managers.flatMap(({ switchedOff }) => switchedOff)),
-              ended: [...this.#ended],
-            } satisfies Stopped);
-          this.#onDidChangeComponents.fire();
-        }),
-      );
+      this.#life.add(component.onDidChange(() => this.#noteSwitches(records)));
     }
+  }
+
+  #noteSwitches(records: HardwareRecords): void {
+    if (this.#isUp)
+      records.put(STOPPED, {
+        parts: this.components
+          .filter((part) => !(part.isSwitchedOn ?? part.running) && !(part === this.etcd && this.#hasMembers))
+          .map(({ id }) => id)
+          .concat(this.#managers.flatMap(({ switchedOff }) => switchedOff)),
+        ended: [...this.#ended],
+      } satisfies Stopped);
+    this.#onDidChangeComponents.fire();
   }
 
   /**
@@ -454,8 +457,10 @@ export class SimCluster {
   /** For a stopped component: its container ended, as opposed to its switch being off. */
   endedWithContainer(id: string): boolean {
     const { isSwitchedOn, instances = [] } = this.component(id) ?? {};
-    if (instances.length > 1) return instances.every((instance) => this.#ended.has(instance.id));
-    return isSwitchedOn ?? this.#ended.has(id);
+    const hasEnded = (instance: string): boolean =>
+      this.#ended.has(instance) && !this.staticPodSwitches.isOff(instance);
+    if (instances.length > 1) return instances.every((instance) => hasEnded(instance.id));
+    return isSwitchedOn ?? hasEnded(id);
   }
 
   /** A door for Orrery itself; it leaves no trace. */

@@ -34,6 +34,8 @@ export interface LeaderElectionOptions extends Election {
   readonly component: string;
   /** Who held the Lease already as this very process; otherwise a new name. */
   readonly identity?: string | undefined;
+  /** Whether the holder is known to have ended, so that its Lease need not expire first. A real candidate cannot know. */
+  readonly hasEnded?: (holder: string) => boolean;
 }
 
 export interface LeaderCallbacks {
@@ -61,6 +63,8 @@ export class LeaderElector implements Disposable {
   /** The Lease as it was last seen, and when a change of it was. */
   #seen: { lease: Stored<Lease>; at: number } | undefined;
   #leading = false;
+  /** Ends the pause between two attempts to acquire the Lease. */
+  #pause: AbortController | undefined;
 
   constructor(options: LeaderElectionOptions, callbacks: LeaderCallbacks) {
     this.#options = options;
@@ -82,9 +86,14 @@ export class LeaderElector implements Disposable {
     if (!this.#abort.signal.aborted) this.#options.client.log.error(place, message, { err, lock: this.#lock });
   }
 
+  tryNow(): void {
+    this.#pause?.abort();
+  }
+
   dispose(): void {
     if (this.#abort.signal.aborted) return;
     this.#abort.abort();
+    this.#pause?.abort();
     if (this.#leading && !this.#options.keepsLeaseOnExit) void this.#release();
     this.#leading = false;
   }
@@ -98,7 +107,9 @@ export class LeaderElector implements Disposable {
     while (!signal.aborted) {
       if (await this.#try()) await this.#lead();
       if (signal.aborted) return;
-      await clock.sleep(Math.round(this.#options.retryMs * (1 + random.next() * JITTER)), signal).catch(() => {});
+      this.#pause = new AbortController();
+      const pauseMs = Math.round(this.#options.retryMs * (1 + random.next() * JITTER));
+      await clock.sleep(pauseMs, this.#pause.signal).catch(() => {});
     }
   }
 
@@ -147,6 +158,7 @@ export class LeaderElector implements Disposable {
         if (
           holder &&
           holder !== this.identity &&
+          !this.#options.hasEnded?.(holder) &&
           this.#seen!.at + (known.spec?.leaseDurationSeconds ?? Math.trunc(this.#options.leaseMs / 1000)) * 1000 > now
         )
           return false;

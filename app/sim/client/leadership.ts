@@ -5,6 +5,9 @@ import { LeaderElector, type Election, type LeaderElectionOptions } from './lead
 /** Who stands for election. */
 export type Candidate = Omit<LeaderElectionOptions, keyof Election>;
 
+/** Long enough for a container to restart, and for etcd to elect its leader. */
+const SKIPS_LEASE_WAIT_MS = 15_000;
+
 /**
  * The life of a part that works only while it leads.
  *
@@ -18,6 +21,9 @@ export class Leadership<Work> {
   readonly #begin: (life: DisposableStore) => Work;
   #election: Election | undefined;
   #identity: string | undefined;
+  /** The identity with which it last led. */
+  #formerLeader: string | undefined;
+  #skipsLeaseWaitUntil = -Infinity;
   #elector: LeaderElector | undefined;
   #term: { readonly life: DisposableStore; readonly work: Work } | undefined;
 
@@ -29,6 +35,7 @@ export class Leadership<Work> {
   ) {
     this.#candidate = candidate;
     this.#identity = candidate?.identity;
+    this.#formerLeader = candidate?.identity;
     this.#election = election;
     this.#begin = begin;
   }
@@ -45,16 +52,24 @@ export class Leadership<Work> {
   start(): void {
     this.#candidate?.client.log.holdUntilConnected();
     if (!this.#candidate || !this.#election) return this.#lead();
+    const { clock } = this.#candidate;
+    const hasEnded = (holder: string): boolean =>
+      holder === this.#formerLeader && clock.now() < this.#skipsLeaseWaitUntil;
     this.#elector = new LeaderElector(
-      { ...this.#candidate, ...this.#election, identity: this.#identity },
+      { ...this.#candidate, ...this.#election, identity: this.#identity, hasEnded },
       { onStartedLeading: () => this.#lead(), onStoppedLeading: () => this.#stepDown() },
     );
-    // Its switch only suspends the process, which then still holds the Lease.
+    // Without a new container it is the same process, which still holds the Lease.
     if (this.#election.keepsLeaseOnExit) this.#identity = this.#elector.identity;
   }
 
   forgetIdentity(): void {
     this.#identity = undefined;
+  }
+
+  skipLeaseWait(): void {
+    if (this.#candidate) this.#skipsLeaseWaitUntil = this.#candidate.clock.now() + SKIPS_LEASE_WAIT_MS;
+    this.#elector?.tryNow();
   }
 
   stop(): void {
@@ -77,6 +92,7 @@ export class Leadership<Work> {
   }
 
   #lead(): void {
+    this.#formerLeader = this.#elector?.identity;
     const life = new DisposableStore();
     this.#term = { life, work: this.#begin(life) };
   }

@@ -100,6 +100,10 @@ export abstract class LoopManager<Loop extends { readonly name: string }> implem
     this.leadership.forgetIdentity();
   }
 
+  skipLeaseWait(): void {
+    this.leadership.skipLeaseWait();
+  }
+
   stop(): void {
     if (!this.running) return;
     this.leadership.stop();

@@ -323,6 +323,21 @@ export class Kubelet implements Component {
     return this.#run && { folder: this.#launch.settings.staticPodPath, manifests: this.#run.statics.manifests() };
   }
 
+  /** Its staticPodPath, as of its last start. */
+  get manifestFolder(): string {
+    return this.#launch.settings.staticPodPath;
+  }
+
+  /** At once, without waiting for the files to settle. */
+  readManifests(): void {
+    if (this.#run) this.#syncStaticPods(this.#run);
+  }
+
+  /** What a restart of the kubelet does for a Pod. @param pod `namespace/name` */
+  forgetBackOff(pod: string): void {
+    for (const worker of this.#run?.workers.values() ?? []) if (keyOf(worker.pod) === pod) worker.forgetBackOff();
+  }
+
   timers(): ComponentTimers {
     const timers = [...(this.#run?.workers.values() ?? [])].map((worker) => worker.timers());
     return {
@@ -414,13 +429,7 @@ export class Kubelet implements Component {
 
   /** One of the same name has to be gone first. */
   #startStatic(run: Run, pod: Stored<Pod>): void {
-    const sameName = [...run.workers.values()].some(
-      (worker) =>
-        worker.pod.metadata.uid !== pod.metadata.uid &&
-        worker.pod.metadata.name === pod.metadata.name &&
-        worker.pod.metadata.namespace === pod.metadata.namespace,
-    );
-    if (sameName) return;
+    if ([...run.workers.values()].some((worker) => keyOf(worker.pod) === keyOf(pod))) return;
     const worker = new PodWorker(this.#context, pod);
     run.workers.set(pod.metadata.uid, worker);
     worker.poke([]);
@@ -430,7 +439,7 @@ export class Kubelet implements Component {
     this.#attachables.released(metadata.uid);
     const run = this.#run;
     const worker = run?.workers.get(metadata.uid);
-    if (!run || !worker || !isStatic(worker.pod) || run.statics.has(metadata.uid)) return;
+    if (!run || !worker || !isStatic(worker.pod) || !worker.isRemoved) return;
     run.workers.delete(metadata.uid);
     // The API server may be away because of this very Pod: its successor does not wait for it, only the mirrors do.
     for (const pod of run.statics.all()) if (!run.workers.has(pod.metadata.uid)) this.#startStatic(run, pod);

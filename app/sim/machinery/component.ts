@@ -35,6 +35,8 @@ export interface Component {
   stop(): void;
   /** Its next start is that of a new process, which holds no Lease. */
   forgetIdentity?(): void;
+  /** For a short while, it takes the Lease of its previous process without waiting for that to expire. */
+  skipLeaseWait?(): void;
   inspect(): Inspection;
   /** What it is waiting for, for the diagram. */
   timers?(): ComponentTimers;

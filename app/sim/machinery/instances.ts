@@ -37,6 +37,10 @@ export class Instance<T extends Component = Component> implements Component {
     this.component.forgetIdentity?.();
   }
 
+  skipLeaseWait(): void {
+    this.component.skipLeaseWait?.();
+  }
+
   inspect(): Inspection {
     const inspection = this.component.inspect();
     if (this.id === this.component.id) return inspection;

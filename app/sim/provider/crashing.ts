@@ -9,9 +9,11 @@ export function isCrashingOn(node: SimNode, id: string, sim: SimCluster): boolea
   const [name = ''] = id.split('/');
   const unit = UNITS[name];
   if (unit) return node.machine.services.find(unit)?.failure !== undefined;
-  // The container of a component that was switched off may fail its probes too.
   if (!sim.endedWithContainer(id === 'etcd' ? (sim.etcd.switches[0]?.id ?? id) : id)) return false;
   const pods = node.kubelet.workerViews();
   const own = pods.find(({ pod }) => pod === `kube-system/${name}-${node.config.name}`);
+  // Each of its containers looks for etcd for a while before it exits.
+  const lacksEtcd = !sim.etcd.running && sim.staticPodSwitches.isOff(`etcd/${node.config.name}`);
+  if (own && name === 'kube-apiserver' && lacksEtcd) return true;
   return own?.containers.some(({ waiting }) => waiting === 'CrashLoopBackOff') ?? false;
 }

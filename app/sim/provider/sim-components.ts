@@ -1,8 +1,8 @@
 import { OrreryError } from '../../base/errors/index.ts';
+import { Turns } from '../../base/lifecycle/index.ts';
 import type { ComponentsCapability } from '../../cluster/cluster.ts';
 import type { PartView } from '../../contracts/ipc/map.ts';
 import { absenceOf } from '../node/absence.ts';
-import { expectContainer } from './expect-container.ts';
 import type { Component, Inspection } from '../machinery/component.ts';
 import type { SimCluster } from '../assembly/sim-cluster.ts';
 import type { SimNode } from '../node/sim-node.ts';
@@ -10,10 +10,16 @@ import { protectionOf } from './protection.ts';
 import { isCrashingOn } from './crashing.ts';
 import { activityOf } from './node-facts/units.ts';
 
+/** A container starts in a third of a second, and etcd elects its leader within two. What takes longer has a fault. */
+const LONGEST_START_MS = 3_000;
+const START_STEP_MS = 20;
+
+/** @param advance lets the cluster's time pass at once */
 export function simComponents(
   current: () => SimCluster,
   ifStarted: () => SimCluster | undefined,
   onDidChange: ComponentsCapability['onDidChange'],
+  advance: (ms: number) => Promise<void>,
 ): ComponentsCapability {
   const component = (id: string): Component => {
     const found = current().component(id);
@@ -51,6 +57,16 @@ export function simComponents(
   };
   const protection = ({ id, running }: Component): PartView['protection'] =>
     running && ifStarted() ? protectionOf(id, current()) : undefined;
+  /** A switch takes effect at once, also while the clock is paused: the time that its container needs is skipped. */
+  const awaitContainers = async (): Promise<void> => {
+    const switches = ifStarted()?.staticPodSwitches;
+    const isStarting = (): boolean => switches === ifStarted()?.staticPodSwitches && switches?.isStarting === true;
+    for (let waited = 0; waited < LONGEST_START_MS && isStarting(); waited += START_STEP_MS)
+      await advance(START_STEP_MS);
+    // Now there may be an API server to ask for the Leases.
+    if (switches?.endWait()) switches.skipWaits();
+  };
+  const turns = new Turns();
   return {
     list: () =>
       ifStarted()?.components.map((one) => ({
@@ -81,13 +97,17 @@ export function simComponents(
     start: (id) => {
       const part = component(id);
       machineOf(part)?.expectPower();
-      expectContainer(current(), part);
+      const switches = current().staticPodSwitches;
+      if (switches.controls(part)) {
+        if (switches.canStart(part)) return switches.start(part);
+        throw new OrreryError('no-container', `${id} cannot start because its container is not running.`, {
+          remedy: 'On its node, check its manifest in /etc/kubernetes/manifests and run `crictl ps -a`.',
+        });
+      }
       // systemd reads the runtime's file first. A kubelet does that by itself.
       const unit = id.startsWith('container-runtime/') ? machineOf(part)?.unitOf(part) : undefined;
       if (unit) return machineOf(part)!.machine.services.start(unit);
-      if (!part.instances) return part.start();
-      for (const instance of part.instances)
-        if (machineOf(instance)?.hasPower && !current().endedWithContainer(instance.id)) instance.start();
+      part.start();
     },
     stop: (id) => {
       const part = component(id);
@@ -95,8 +115,11 @@ export function simComponents(
       const unit = node?.unitOf(part);
       // Through systemd, which would otherwise go on restarting a unit that fails.
       if (node && unit) node.machine.services.stop(unit);
+      else if (current().staticPodSwitches.controls(part)) current().staticPodSwitches.stop(part);
       else part.stop();
     },
+    // A command may turn several switches, which then start side by side.
+    settled: () => Promise.resolve().then(() => turns.take(awaitContainers)),
     inspect: (id) => {
       const part = ifStarted()?.component(id);
       return part && inspect(part);

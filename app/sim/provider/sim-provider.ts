@@ -200,6 +200,7 @@ export class SimProvider implements Cluster {
         () => this.sim,
         () => this.#sim,
         this.#onDidChangeParts.event,
+        (ms) => this.capability('time').advance(ms),
       ),
       inside: simInside(
         () => this.sim,

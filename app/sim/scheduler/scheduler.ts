@@ -125,6 +125,10 @@ export class Scheduler implements Component {
     this.#leadership.forgetIdentity();
   }
 
+  skipLeaseWait(): void {
+    this.#leadership.skipLeaseWait();
+  }
+
   #open(settings: ProfileSettings): RunningProfile {
     const { schedulerName } = settings;
     const events = new NewEventRecorder(

@@ -9,8 +9,8 @@ import { exitOnSigterm } from './logging/start-and-exit.ts';
 
 /**
  * A part of the control plane in its container: it runs as long as the container does. Taking its manifest away stops it,
- * putting it back starts it again. Whom the learner's switch has stopped stays stopped, whatever the container does: the
- * parts start before their containers do.
+ * putting it back starts it again. In a new or reopened cluster the parts start before their containers do, so
+ * only one that is in `ended` is started here.
  *
  * @param ports where it says how it is
  * @param ended names of the parts that ended with their containers

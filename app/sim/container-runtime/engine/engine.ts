@@ -379,6 +379,12 @@ export class Engine implements ContainerRuntime, Component {
     this.log.succeeded('StopPodSandbox', podSandboxId);
   }
 
+  /** As `kill` on the node does, whether or not containerd itself runs. @param pod `namespace/name` */
+  terminatePod(pod: string): void {
+    for (const container of this.#containers.values())
+      if (`${container.sandbox.podNamespace}/${container.sandbox.podName}` === pod) container.signal('SIGTERM');
+  }
+
   /** The machine's power is gone: nothing runs any more, and nobody saw how it ended. */
   losePower(): void {
     for (const container of this.#containers.values()) container.losePower();

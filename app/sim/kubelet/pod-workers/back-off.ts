@@ -12,6 +12,10 @@ export class RestartBackOff {
   /** What is waited since the end of the container before. */
   milliseconds = 0;
 
+  reset(): void {
+    this.#updatedAt = undefined;
+  }
+
   /** `endedAt`: of its latest container that is known to have ended. Until when it waits; undefined: it starts now, and next time it waits for longer. */
   ask(endedAt: number | undefined, now: number): number | undefined {
     if (endedAt === undefined) return undefined;

@@ -127,6 +127,12 @@ export class PodWorker implements Disposable {
     this.poke(cause);
   }
 
+  forgetBackOff(): void {
+    const memories = [...this.#memory.values()];
+    for (const { backOff } of memories) backOff.reset();
+    if (memories.some(({ waiting }) => waiting?.reason === 'CrashLoopBackOff')) this.poke([]);
+  }
+
   inspect(): WorkerView {
     const { metadata, status } = this.pod;
     const now = this.#context.clock.now();
@@ -145,6 +151,10 @@ export class PodWorker implements Disposable {
 
   get isOver(): boolean {
     return this.#finished || this.#ending !== undefined || isTerminalPhase(this.pod);
+  }
+
+  get isRemoved(): boolean {
+    return this.#removed;
   }
 
   get isDisposed(): boolean {

@@ -4,7 +4,7 @@ import { API_SERVER, itemIdOf, SCHEDULER } from '../../identity.ts';
 import { PLACES, type Item, type TextRun } from '../../item.ts';
 import { API_WIDTH } from '../../layout/plane.ts';
 import type { Sheet } from '../../sheet.ts';
-import { awaitsRuntime, isSwitchedOff } from '../../switched-off.ts';
+import { awaitsEtcd, awaitsRuntime, isSwitchedOff } from '../../switched-off.ts';
 import { label, LINE, quiet, strong, type Caption, type Words } from '../../typesetter.ts';
 import { componentState, type ComponentState } from './captions.ts';
 import { PROGRAM, programOf, programState } from './program.ts';
@@ -111,6 +111,8 @@ export function stateOf(id: string, { input, layout, contents }: Sheet): Compone
   const switched = input.switches ? cluster.parts.find((part) => part.id === id) : undefined;
   if (switched && isSwitchedOff(switched)) return { presence: 'off', spoken: 'off', captions: ['off'] };
   if (switched && awaitsRuntime(switched)) return { presence: 'off', spoken: 'has exited', captions: [] };
+  if (switched && awaitsEtcd(switched, cluster.parts))
+    return { presence: 'off', spoken: 'waits for etcd', captions: ['waits for etcd', 'waits'] };
   const state = componentState(id, new Map(cluster.parts.map((part) => [part.id, part])), cluster.provider);
   // kind cannot ask the components of a machine without power.
   if (!STATES[state.presence] && nodeOfAgent(id) && contents.off.has(nodeOfAgent(id)))

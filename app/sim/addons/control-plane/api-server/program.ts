@@ -67,7 +67,7 @@ export function apiServerProgram(places: ApiServerPlaces): HostedProgram {
     if (ending) return ending;
     etcd.useEndpoints(flags.list('etcd-servers')!.flatMap((url) => memberAt(url, pod.node, database)?.name ?? []));
     const wasServing = process.world.isResumed && apiServer.running;
-    // A server that is switched off does not look for etcd.
+    // Earlier versions switched a server off inside its container. Such a one does not look for etcd.
     const isSwitchedOff = !apiServer.running && !ended.has(instance.id);
     if (!etcd.hasQuorum && !wasServing && !isSwitchedOff) {
       stop();

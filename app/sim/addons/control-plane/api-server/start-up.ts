@@ -1,3 +1,4 @@
+import { DisposableStore } from '../../../../base/lifecycle/index.ts';
 import type { EtcdClient } from '../../../etcd/etcd-client.ts';
 import type { HostPod } from '../../../linux/processes/hosted.ts';
 import type { Process } from '../../../linux/processes/process.ts';
@@ -54,7 +55,9 @@ export async function awaitEtcd(
   const refusing = flags.list('etcd-servers')!.filter((server) => !memberAt(server, node, places)?.running);
   const servers = refusing.map((server) => ({ server, problem: refusedBy(server) }));
   const hasQuorum = (): boolean => client.hasQuorum;
-  await search(process, servers, hasQuorum);
+  const life = new DisposableStore();
+  const found = new Promise<void>((resolve) => life.add(client.onDidChange(() => hasQuorum() && resolve())));
+  await Promise.race([search(process, servers, hasQuorum), found]).finally(() => life.dispose());
   return hasQuorum() ? undefined : giveUp(process);
 }
 
