@@ -130,3 +130,25 @@ test('kube-proxy does not start without its DaemonSet', async () => {
   await lab.advance(60);
   expect(await lab.run('component start kube-proxy/worker-1')).toMatch(/not running\. Check its DaemonSet/);
 });
+
+test.each([
+  ['kube-scheduler', 'Leaderelection lost'],
+  ['kube-controller-manager', 'leaderelection lost/stopped'],
+])(
+  '%s exits when it cannot renew its Lease, and its successor waits for that to expire',
+  async (name, lastLine) => {
+    const before = holderOf(name);
+    await type(`mv ${MANIFESTS}/kube-apiserver.yaml /root`, 60_000);
+    const log = await type(`crictl logs --tail 2 $(crictl ps -aq --state exited --name ${name})`);
+    expect(log).toMatch(new RegExp(`"Failed to renew lease" lock="kube-system/${name}".*\\n.*"${lastLine}"\\n$`));
+
+    await type(`mv /root/kube-apiserver.yaml ${MANIFESTS}`, 10_000);
+    expect(mirrorOf(name)?.status?.containerStatuses).toMatchObject([
+      { restartCount: 1, lastState: { terminated: { exitCode: 1 } } },
+    ]);
+    expect(holderOf(name)).toBe(before);
+    await lab.advance(20);
+    expect(holderOf(name)).not.toBe(before);
+  },
+  30_000,
+);

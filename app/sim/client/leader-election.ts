@@ -137,6 +137,10 @@ export class LeaderElector implements Disposable {
     }
     if (!this.#leading) return;
     this.#leading = false;
+    this.#options.client.log.info('leaderelection.go:304', 'Failed to renew lease', {
+      lock: this.#lock,
+      err: 'context deadline exceeded',
+    });
     this.#callbacks.onStoppedLeading();
   }
 

@@ -24,6 +24,7 @@ export class Leadership<Work> {
   /** The identity with which it last led. */
   #formerLeader: string | undefined;
   #skipsLeaseWaitUntil = -Infinity;
+  #exit: (() => void) | undefined;
   #elector: LeaderElector | undefined;
   #term: { readonly life: DisposableStore; readonly work: Work } | undefined;
 
@@ -57,7 +58,7 @@ export class Leadership<Work> {
       holder === this.#formerLeader && clock.now() < this.#skipsLeaseWaitUntil;
     this.#elector = new LeaderElector(
       { ...this.#candidate, ...this.#election, identity: this.#identity, hasEnded },
-      { onStartedLeading: () => this.#lead(), onStoppedLeading: () => this.#stepDown() },
+      { onStartedLeading: () => this.#lead(), onStoppedLeading: () => this.#lose() },
     );
     // Without a new container it is the same process, which still holds the Lease.
     if (this.#election.keepsLeaseOnExit) this.#identity = this.#elector.identity;
@@ -65,6 +66,11 @@ export class Leadership<Work> {
 
   forgetIdentity(): void {
     this.#identity = undefined;
+  }
+
+  /** Without a process to end, it waits for the Lease again. */
+  exitOnLostLease(exit: () => void): void {
+    this.#exit = exit;
   }
 
   skipLeaseWait(): void {
@@ -95,6 +101,11 @@ export class Leadership<Work> {
     this.#formerLeader = this.#elector?.identity;
     const life = new DisposableStore();
     this.#term = { life, work: this.#begin(life) };
+  }
+
+  #lose(): void {
+    this.#stepDown();
+    this.#exit?.();
   }
 
   #stepDown(): void {

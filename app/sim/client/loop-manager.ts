@@ -100,6 +100,10 @@ export abstract class LoopManager<Loop extends { readonly name: string }> implem
     this.leadership.forgetIdentity();
   }
 
+  exitOnLostLease(exit: () => void): void {
+    this.leadership.exitOnLostLease(exit);
+  }
+
   skipLeaseWait(): void {
     this.leadership.skipLeaseWait();
   }

@@ -125,6 +125,10 @@ export class Scheduler implements Component {
     this.#leadership.forgetIdentity();
   }
 
+  exitOnLostLease(exit: () => void): void {
+    this.#leadership.exitOnLostLease(exit);
+  }
+
   skipLeaseWait(): void {
     this.#leadership.skipLeaseWait();
   }

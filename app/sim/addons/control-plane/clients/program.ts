@@ -19,7 +19,7 @@ import { partProgram, passingOver, reportExpiries } from '../part.ts';
 import { electionProblem } from './election.ts';
 import { doorOf, NO_CONFIGURATION, shownBy, type Shown } from './further-instance.ts';
 import { guarded, metricsOf, type Monitored } from './secure-port.ts';
-import { connectLog, exitOnSigterm, logServing, logVersion } from '../logging/start-and-exit.ts';
+import { connectLog, exitOnSigterm, exitWithoutLease, logServing, logVersion } from '../logging/start-and-exit.ts';
 import type { Log } from '../../../machinery/logging/log.ts';
 
 const RETRY_MS = 2_000;
@@ -33,7 +33,8 @@ export interface Reading<Settings> {
   readonly kubeconfig: string | undefined;
 }
 
-type Configurable<Settings> = Component & Monitored & { readonly log: Log; configure(settings: Settings): void };
+type Configurable<Settings> = Component &
+  Monitored & { readonly log: Log; configure(settings: Settings): void; exitOnLostLease(exit: () => void): void };
 
 /** One kind of client. */
 export interface Client<Settings> {
@@ -110,6 +111,7 @@ export function clientProgram<Settings extends { readonly election: Election | u
         logServing(process, listeners);
         connectLog(own.component.log, process, flags);
         own.component.configure(settings);
+        own.component.exitOnLostLease(() => exitWithoutLease(process, known.program));
         return await partProgram(() => own, places.ended, portsFor(own.component))(process, pod);
       }
       const transport = doorOf(
@@ -165,6 +167,7 @@ async function runAnother<Settings extends { readonly election: Election | undef
     );
   });
   instance.configure(settings);
+  instance.exitOnLostLease(() => exitWithoutLease(process, program));
   logServing(process, ports);
   connectLog(instance.log, process, flags);
   instance.start();

@@ -46,6 +46,14 @@ const LAST_LINES: Readonly<Record<string, (process: Process) => void>> = {
   'kube-scheduler': (process) => logOf(process).info('server.go:333', 'Requested to terminate, exiting'),
 };
 
+/** Only an exit makes sure that a former leader does no more work. models the OnStoppedLeading of both programs */
+export function exitWithoutLease(process: Process, program: string): void {
+  if (process.ended) return;
+  if (program === 'kube-scheduler') logOf(process).error('server.go:328', 'Leaderelection lost');
+  else logOf(process).error('controllermanager.go:413', 'leaderelection lost/stopped');
+  process.end(1);
+}
+
 export function exitOnSigterm(process: Process, program: string): void {
   process.onSignal('SIGTERM', () => {
     LAST_LINES[program]?.(process);
