@@ -1,6 +1,6 @@
 // What the tools of a real cluster show after `lab component`.
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import type { Lease, Pod } from '../contracts/k8s/index.ts';
+import type { CoreV1Event, Lease, Pod } from '../contracts/k8s/index.ts';
 import { typeOnNode } from '../sim/addons/control-plane/testing.ts';
 import { TestLab } from './testing.ts';
 
@@ -86,7 +86,7 @@ test.each([
   'long after a stop of %s, a start of %s waits for no Lease and no backoff',
   async (stopped, started) => {
     await lab.run(`component stop ${stopped}`);
-    await lab.advance(400);
+    await lab.advance(200);
     expect(await lab.run(`component start ${started}`)).toMatch(/^(\S+ started\n)+$/);
     expect(Object.keys(PORTS).filter((id) => !runs(id))).toEqual([]);
     await lab.cluster.sim.clock.advance(200);
@@ -152,3 +152,38 @@ test.each([
   },
   30_000,
 );
+
+const eventsOf = (name: string) =>
+  lab.cluster.sim.apiServer.cache
+    .list<CoreV1Event>('events', 'kube-system')
+    .filter(({ involvedObject }) => involvedObject.name === `${name}-control-plane`)
+    .map(({ reason, message }) => `${reason}: ${message}`);
+
+test('a healthy control plane has probes, and the kubelet sends none', async () => {
+  await lab.advance(60);
+  expect(mirrorOf('kube-apiserver')?.spec?.containers[0]?.livenessProbe?.httpGet?.path).toBe('/livez');
+  const { probes } = lab.cluster.sim.nodes[0]!.kubelet.timers();
+  expect(JSON.stringify(probes)).not.toMatch(/etcd|kube-apiserver|kube-scheduler|kube-controller-manager/);
+});
+
+test('without etcd, the API server fails its liveness probe and is restarted', async () => {
+  await type(`mv ${MANIFESTS}/etcd.yaml /root`, 60_000);
+  expect(runs('kube-apiserver')).toBe(true);
+  await lab.advance(25);
+  expect(runs('kube-apiserver')).toBe(false);
+  await type(`mv /root/etcd.yaml ${MANIFESTS}`, 60_000);
+  expect(mirrorOf('kube-apiserver')?.status?.containerStatuses).toMatchObject([{ ready: true, restartCount: 1 }]);
+  expect(eventsOf('kube-apiserver')).toEqual(
+    expect.arrayContaining([
+      'Unhealthy: Liveness probe failed: HTTP probe failed with statuscode: 500',
+      'Killing: Container kube-apiserver failed liveness probe, will be restarted',
+    ]),
+  );
+}, 30_000);
+
+test('a probe of the wrong port fails, although the component works', async () => {
+  await type(`sed -i 's/containerPort: 10259/containerPort: 10251/' ${MANIFESTS}/kube-scheduler.yaml`, 30_000);
+  expect(runs('kube-scheduler')).toBe(true);
+  expect(mirrorOf('kube-scheduler')?.status?.containerStatuses).toMatchObject([{ ready: false }]);
+  expect(eventsOf('kube-scheduler').join()).toMatch(/Startup probe failed: .*10251: connect: connection refused/);
+}, 30_000);

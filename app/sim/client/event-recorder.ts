@@ -1,7 +1,7 @@
 import { rfc3339, rfc3339Micro, type Clock } from '../../base/clock/index.ts';
 import type { CoreV1Event, KubeObject, ObjectReference } from '../../contracts/k8s/index.ts';
 import type { Cause } from '../../contracts/trace/index.ts';
-import { isAlreadyExists, isNotFound } from '../machinery/status.ts';
+import { isAlreadyExists, isNotFound, StatusError } from '../machinery/status.ts';
 import type { ApiClient } from './api-client.ts';
 import { EventCorrelator, type Told } from './event-correlator.ts';
 import { events, newEvents } from './resource-types.ts';
@@ -13,9 +13,16 @@ export interface EventSubject {
   readonly metadata: KubeObject['metadata'];
   /** `spec.containers{web}` */
   readonly fieldPath?: string;
+  /** Its events may tell why there is no API server, so they are sent again until there is one. */
+  readonly isStaticPod?: boolean;
 }
 
 const MAX_REMEMBERED = 4_096;
+/** models client-go/tools/record: defaultSleepDuration, maxQueuedEvents */
+const RESEND_MS = 10_000;
+const MAX_UNDELIVERED = 1_000;
+
+const isOutage = (error: unknown): boolean => !(error instanceof StatusError) || error.code >= 500;
 
 /**
  * Writes Events of the core API, counting repeated ones up instead of writing them again.
@@ -28,6 +35,9 @@ export class EventRecorder {
   readonly #host: string | undefined;
   readonly #correlator: EventCorrelator;
   readonly #offset: bigint;
+  /** Of an event that repeats, only the latest. */
+  readonly #undelivered = new Map<Told, () => Promise<void>>();
+  #isResending = false;
   #last = 0n;
 
   constructor(client: ApiClient, clock: Clock, component: string, host?: string) {
@@ -43,13 +53,19 @@ export class EventRecorder {
     void this.#write(subject, type, reason, message, cause).catch(() => {});
   }
 
+  /** Its process has ended. */
+  dropUndelivered(): void {
+    this.#undelivered.clear();
+  }
+
   async #write(subject: EventSubject, type: string, reason: string, said: string, cause: Cause): Promise<void> {
     const { metadata } = subject;
     const namespace = metadata.namespace ?? 'default';
     // Some are told of by name alone, as Pods that a taint sends away.
     const about = metadata.uid || `${subject.kind}/${namespace}/${metadata.name}`;
     const { told, message, isAllowed } = this.#correlator.correlate({
-      subject: about,
+      // As recorded on kind: the warnings of a probe that fails every second do not use up the allowance of Killing.
+      subject: subject.isStaticPod ? `${about}/${type}` : about,
       type,
       reason,
       fieldPath: subject.fieldPath ?? '',
@@ -59,21 +75,37 @@ export class EventRecorder {
     const { name } = told;
     if (name !== undefined) told.count++;
     if (!isAllowed) return;
-    if (name !== undefined) {
-      try {
-        await this.#client.patch(
-          events,
-          namespace,
-          name,
-          { count: told.count, lastTimestamp: now, ...(message === said ? {} : { message }) },
-          cause,
-        );
-        return;
-      } catch (error) {
-        if (!isNotFound(error)) throw error;
+    const send = async (): Promise<void> => {
+      if (name !== undefined) {
+        try {
+          const repeat = { count: told.count, lastTimestamp: now, ...(message === said ? {} : { message }) };
+          await this.#client.patch(events, namespace, name, repeat, cause);
+          return;
+        } catch (error) {
+          if (!isNotFound(error)) throw error;
+        }
+      }
+      await this.#create(subject, { type, reason, message, namespace, now, told }, cause);
+    };
+    try {
+      await send();
+    } catch (error) {
+      if (!subject.isStaticPod || !isOutage(error) || this.#undelivered.size >= MAX_UNDELIVERED) return;
+      this.#undelivered.set(told, send);
+      if (!this.#isResending) await this.#resend();
+    }
+  }
+
+  async #resend(): Promise<void> {
+    this.#isResending = true;
+    while (this.#undelivered.size > 0) {
+      await this.#clock.sleep(RESEND_MS);
+      for (const [told, send] of this.#undelivered) {
+        if (await send().then(() => false, isOutage)) break;
+        this.#undelivered.delete(told);
       }
     }
-    await this.#create(subject, { type, reason, message, namespace, now, told }, cause);
+    this.#isResending = false;
   }
 
   /** Two parts may write of things of one name in the same moment: the later takes the next name. */

@@ -1,3 +1,4 @@
+import type { KnownHealth } from '../machinery/known-health.ts';
 import type { ContainerStep } from '../../cluster/node-history.ts';
 import type { SharedVariables } from '../machinery/shared-variables.ts';
 import type { Cause } from '../../contracts/trace/index.ts';
@@ -38,6 +39,8 @@ export interface ContainerRuntime {
   listContainers(filter?: { podSandboxId?: string; podUid?: string }): Promise<readonly ContainerStatus[]>;
   updateContainerResources(containerId: string, resources: LinuxResources, cause: Cause): Promise<void>;
   containerStats(containerId: string): Promise<ContainerStats>;
+  /** Not part of CRI. Only the control plane's components have one. */
+  knownHealth(containerId: string): KnownHealth | undefined;
 
   execSync(
     containerId: string,

@@ -316,6 +316,7 @@ export class Kubelet implements Component {
     this.#run = undefined;
     this.plugins.stop();
     this.#tokens.clear();
+    this.#events.dropUndelivered();
     this.#onDidChange.fire(false);
   }
 

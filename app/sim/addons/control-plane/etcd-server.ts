@@ -9,6 +9,7 @@ import { etcdPorts } from './etcd-ports.ts';
 import { readEtcdSettings, type EtcdSettings } from './etcd-settings.ts';
 import type { EtcdPlaces } from './etcdctl/call.ts';
 import { etcdLogOf } from '../../linux/processes/process-log.ts';
+import { declareEtcdHealth } from './health.ts';
 import { memberId } from './member-id.ts';
 import { partProgram, passingOver } from './part.ts';
 import { adoptRestoredMembers } from './restored-members.ts';
@@ -78,6 +79,7 @@ export function etcdProgram(
       process.end(removed(process));
     });
     const logging = logMember(process, places, pod.node, settings);
+    declareEtcdHealth(process, etcd, pod.node);
     const ending = await partProgram(() => member, ended, ports)(process, pod);
     membership.dispose();
     logging.dispose();

@@ -6,6 +6,7 @@ import type { Clock, Ids, Random } from '../../../base/clock/index.ts';
 import { DisposableStore, Emitter } from '../../../base/lifecycle/index.ts';
 import type { Cause, PartId } from '../../../contracts/trace/index.ts';
 import type { Component, Inspection } from '../../machinery/component.ts';
+import { knownHealthOf, type KnownHealth } from '../../machinery/known-health.ts';
 import type { TraceRecorder } from '../../machinery/recorder.ts';
 import type { Connection, ProcessSession } from '../../machinery/streams.ts';
 import type { ClusterNetwork, NetworkNamespace } from '../../network/network.ts';
@@ -576,6 +577,11 @@ export class Engine implements ContainerRuntime, Component {
   logTailsOf(podUid: string, name: string): string[] {
     const runs = [...this.#containers.of(podUid)].filter(({ config }) => config.name === name);
     return runs.map(({ id }) => this.logTail(id));
+  }
+
+  knownHealth(containerId: string): KnownHealth | undefined {
+    const main = this.#containers.get(containerId)?.main;
+    return main && knownHealthOf(main);
   }
 
   recordStep(containerId: string, step: ContainerStep): void {

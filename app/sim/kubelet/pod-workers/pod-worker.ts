@@ -4,6 +4,7 @@ import type { ComponentTimers } from '../../../contracts/explain/timers.ts';
 import type { WorkerView } from '../../../contracts/inspection/index.ts';
 import type { Container, Pod, PodCondition, PodStatus, Stored } from '../../../contracts/k8s/index.ts';
 import type { Cause } from '../../../contracts/trace/index.ts';
+import type { EventSubject } from '../../client/event-recorder.ts';
 import { pods } from '../../client/resource-types.ts';
 import {
   RuntimeError,
@@ -485,7 +486,7 @@ export class PodWorker implements Disposable {
       ...(this.pod.status?.containerStatuses ?? []),
       ...(this.pod.status?.initContainerStatuses ?? []),
     ].find(({ containerID }) => containerID === `containerd://${latest.id}`);
-    if (known) [memory.started, memory.ready] = [known.started ?? memory.started, known.ready];
+    if (known && !memory.prober?.isResting) [memory.started, memory.ready] = [known.started ?? memory.started, known.ready];
     if (kind === 'ephemeral' || kind === 'init') [memory.started, memory.ready] = [kind === 'init', false];
   }
 
@@ -679,12 +680,7 @@ export class PodWorker implements Disposable {
     return memory;
   }
 
-  #subject(container?: Container): {
-    kind: string;
-    apiVersion: string;
-    metadata: Stored<Pod>['metadata'];
-    fieldPath?: string;
-  } {
+  #subject(container?: Container): EventSubject {
     // A static Pod's own uid, not its mirror's: by it kubectl looks them up.
     const { spec, metadata } = this.pod;
     const place =
@@ -697,6 +693,7 @@ export class PodWorker implements Disposable {
       kind: 'Pod',
       apiVersion: 'v1',
       metadata,
+      isStaticPod: metadata.annotations?.['kubernetes.io/config.source'] === 'file',
       ...(container ? { fieldPath: `spec.${place}{${container.name}}` } : {}),
     };
   }

@@ -8,6 +8,7 @@ import { Prober } from './prober.ts';
 
 const runtime = (answer: () => number): ContainerRuntime =>
   ({
+    knownHealth: () => undefined,
     execSync: async () => ({ stdout: new TextEncoder().encode('out'), stderr: new Uint8Array(), exitCode: answer() }),
   }) as unknown as ContainerRuntime;
 const missing = (): never => {

@@ -1,6 +1,7 @@
 import type { Clock } from '../../../base/clock/index.ts';
 import type { Container, Probe } from '../../../contracts/k8s/index.ts';
 import { RuntimeError, type ContainerRuntime } from '../../container-runtime/cri.ts';
+import type { KnownHealth } from '../../machinery/known-health.ts';
 import { DialError, type NetworkNamespace } from '../../network/network.ts';
 import { expand } from '../environment/environment.ts';
 import { probeGrpc } from './grpc.ts';
@@ -76,6 +77,17 @@ async function probeOnce(target: ProbeTarget, probe: Probe): Promise<ProbeResult
   } finally {
     timer?.dispose();
   }
+}
+
+/** Whether the container would pass every probe that it has, without being asked. */
+export function passesAllProbes({ container, podIP }: Pick<ProbeTarget, 'container' | 'podIP'>, health: KnownHealth): boolean {
+  const probes = [container.startupProbe, container.livenessProbe, container.readinessProbe];
+  return probes.every((probe) => {
+    if (!probe?.httpGet) return !probe;
+    const { host = podIP(), port: named, path = '/', scheme } = probe.httpGet;
+    const port = typeof named === 'number' ? named : container.ports?.find(({ name }) => name === named)?.containerPort;
+    return port !== undefined && health.passes({ host, port, path, tls: scheme === 'HTTPS' });
+  });
 }
 
 /** A variable with `valueFrom` counts as empty here. models pkg/kubelet/container: ExpandContainerCommandOnlyStatic */

@@ -4,7 +4,7 @@ import type { ProbeView } from '../../../contracts/inspection/index.ts';
 import type { Container, Probe } from '../../../contracts/k8s/index.ts';
 import type { ContainerRuntime } from '../../container-runtime/cri.ts';
 import type { NetworkNamespace } from '../../network/network.ts';
-import { ProbeError, runProbe, type ProbeResult } from './probe.ts';
+import { passesAllProbes, ProbeError, runProbe, type ProbeResult } from './probe.ts';
 
 export type ProbeKind = ProbeView['kind'];
 
@@ -54,6 +54,8 @@ const MAX_FAILURE_LENGTH = 200;
  *                                └─▶ ✓readiness ──── ✓readiness        readiness at once, then by a beat of its own
  * ```
  *
+ * While a container is known to pass all of its probes, the prober rests: it sends none, and has no timer.
+ *
  * models pkg/kubelet/prober: worker, and manager.UpdatePodStatus for readiness
  */
 export class Prober implements Disposable {
@@ -62,14 +64,19 @@ export class Prober implements Disposable {
   readonly #turns = new Map<ProbeKind, Turns>();
   /** When the startup probe succeeded. Others hear of it a moment later. */
   #startedAt: number | undefined;
+  #isResting = false;
 
   constructor(options: ProberOptions) {
     this.#options = options;
-    const { startupProbe, livenessProbe, readinessProbe } = options.container;
-    if (!startupProbe) this.#startedAt = -Infinity;
-    if (startupProbe) this.#begin('startup', startupProbe);
-    if (livenessProbe) this.#begin('liveness', livenessProbe);
-    if (readinessProbe && !startupProbe) this.#begin('readiness', readinessProbe);
+    const health = options.runtime.knownHealth(options.containerId);
+    if (health?.onDidChange) this.#life.add(health.onDidChange(() => this.#follow(passesAllProbes(options, health))));
+    this.#isResting = health !== undefined && passesAllProbes(options, health);
+    if (this.#isResting || !options.container.startupProbe) this.#startedAt = -Infinity;
+    if (!this.#isResting) this.#beginAll();
+  }
+
+  get isResting(): boolean {
+    return this.#isResting;
   }
 
   dispose(): void {
@@ -89,6 +96,25 @@ export class Prober implements Disposable {
         ...(isDue && !this.#life.isDisposed ? { nextAt } : {}),
       };
     });
+  }
+
+  #follow(passes: boolean): void {
+    if (passes === this.#isResting) return;
+    this.#isResting = passes;
+    if (!passes) return this.#beginAll();
+    for (const run of this.#turns.values()) run.over = true;
+    this.#turns.clear();
+    if (this.#startedAt === undefined) this.#options.onResult('startup', true);
+    this.#startedAt = -Infinity;
+    this.#options.onResult('readiness', true);
+  }
+
+  #beginAll(): void {
+    const { startupProbe, livenessProbe, readinessProbe } = this.#options.container;
+    const isStarted = this.#startedAt !== undefined;
+    if (startupProbe && !isStarted) this.#begin('startup', startupProbe);
+    if (livenessProbe) this.#begin('liveness', livenessProbe);
+    if (readinessProbe && isStarted) this.#begin('readiness', readinessProbe);
   }
 
   #begin(kind: ProbeKind, probe: Probe): void {
@@ -118,10 +144,11 @@ export class Prober implements Disposable {
 
   async #turn(kind: ProbeKind, probe: Probe, run: Turns): Promise<void> {
     const { clock, container, startedAt, onFailure, onWarning, onResult } = this.#options;
+    if (run.over) return;
     if (kind !== 'startup' && !(this.#startedAt! < clock.now())) return;
     if (Math.floor((clock.now() - startedAt) / 1000) < (probe.initialDelaySeconds ?? 0)) return;
     const result = await this.#ask(kind, probe);
-    if (this.#life.isDisposed || !result) return;
+    if (this.#life.isDisposed || !result || this.#turns.get(kind) !== run) return;
     const { success, output, isWarning } = result;
     run.inARow = success === run.last ? run.inARow + 1 : 1;
     run.last = success;

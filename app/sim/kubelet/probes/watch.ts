@@ -74,4 +74,5 @@ export function watchContainer({
       changed();
     },
   });
+  if (memory.prober.isResting) [memory.started, memory.ready] = [true, true];
 }

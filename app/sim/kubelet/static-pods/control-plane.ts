@@ -1,5 +1,6 @@
 import type { Pod } from '../../../contracts/k8s/index.ts';
 import { SYSTEM_IMAGES } from '../../machinery/nodes/releases.ts';
+import { kubeadmProbes } from './probes.ts';
 
 /** A machine with a member of etcd. */
 export interface EtcdMachine {
@@ -16,6 +17,7 @@ function pod(
   annotations: object = {},
   memory?: string,
   volumes: Readonly<Record<string, readonly [path: string, type: string]>> = {},
+  probedHost?: string,
 ): object {
   return {
     apiVersion: 'v1',
@@ -33,6 +35,7 @@ function pod(
           image,
           command,
           imagePullPolicy: 'IfNotPresent',
+          ...kubeadmProbes(name, probedHost),
           resources: { requests: { cpu, ...(memory ? { memory } : {}) } },
           ...(Object.keys(volumes).length > 0
             ? {
@@ -135,6 +138,7 @@ export function controlPlaneManifests(
         'ca-certs': ['/etc/ssl/certs', 'DirectoryOrCreate'],
         'k8s-certs': ['/etc/kubernetes/pki', 'DirectoryOrCreate'],
       },
+      address,
     ),
     'kube-controller-manager': pod(
       'kube-controller-manager',

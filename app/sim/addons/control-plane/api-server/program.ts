@@ -16,7 +16,7 @@ import { logOf } from '../../../linux/processes/process-log.ts';
 import type { EtcdPlaces } from '../etcdctl/call.ts';
 import { partProgram, passingOver, reportExpiries } from '../part.ts';
 import { readEncryption } from './encryption-file.ts';
-import { endWithoutEtcd } from './liveness.ts';
+import { declareApiServerHealth } from '../health.ts';
 import { settingsOf } from './settings.ts';
 import { memberAt } from './member-at.ts';
 import { awaitEtcd, missEtcd } from './start-up.ts';
@@ -52,7 +52,7 @@ export function apiServerProgram(places: ApiServerPlaces): HostedProgram {
     if (apiServer.running) ended.add(instance.id);
     apiServer.stop();
   };
-  return async (process, pod) => {
+  const serve: HostedProgram = async (process, pod) => {
     const isSecond = isSecondInstance(process);
     const read = readSettings(process);
     if (!read && !isSecond) stop();
@@ -85,15 +85,21 @@ export function apiServerProgram(places: ApiServerPlaces): HostedProgram {
       const lost = apiServer.running && missEtcd(process, pod, flags, database, stop);
       if (lost) process.contain(lost.then((code) => process.end(code)));
     });
-    const liveness = endWithoutEtcd(process, etcd, apiServer);
     try {
       return await part(process, pod);
     } finally {
-      liveness.dispose();
       watching.dispose();
       failures.dispose();
       apiServer.audit.useBackend(undefined);
       server.close();
+    }
+  };
+  return async (process, pod) => {
+    const health = declareApiServerHealth(process, apiServer, etcd);
+    try {
+      return await serve(process, pod);
+    } finally {
+      health.dispose();
     }
   };
 }

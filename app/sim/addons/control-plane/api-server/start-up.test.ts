@@ -44,11 +44,11 @@ it.each([
 });
 
 // On kind v1.34, it answered for 155 seconds after etcd's manifest was moved. Each later start lasted about 20.
-it('outlives etcd by less than three minutes, and cannot start until etcd is back', async () => {
+it('outlives etcd until eight liveness probes have failed, and cannot start until etcd is back', async () => {
   await node('mv /etc/kubernetes/manifests/etcd.yaml /root');
-  await cluster.clock.advance(150_000);
+  await cluster.clock.advance(65_000);
   expect(cluster.apiServer.running).toBe(true);
-  await cluster.clock.advance(30_000);
+  await cluster.clock.advance(20_000);
   expect(cluster.apiServer.running).toBe(false);
   await cluster.clock.advance(50_000);
   expect(cluster.apiServer.running).toBe(false);

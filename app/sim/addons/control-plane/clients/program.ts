@@ -15,6 +15,7 @@ import { CommandFlags } from '../../../settings/command-flags.ts';
 import { FlagError, noSuchFile, StartUpError } from '../../../settings/errors.ts';
 import type { FlagTable } from '../../../settings/flag-table.ts';
 import { readTlsLimits } from '../../../settings/tls-settings.ts';
+import { declareClientHealth } from '../health.ts';
 import { partProgram, passingOver, reportExpiries } from '../part.ts';
 import { electionProblem } from './election.ts';
 import { doorOf, NO_CONFIGURATION, shownBy, type Shown } from './further-instance.ts';
@@ -103,9 +104,11 @@ export function clientProgram<Settings extends { readonly election: Election | u
       for (const setting of flags.notSimulated(installed)) passingOver(process)(setting);
       if (own) reportExpiries(process, [kubeconfig]);
       logVersion(process, known.program);
+      declareClientHealth(process, known.program, listeners);
       if (wanted !== undefined && !places.apiFrom(pod.node).connect(part, wanted)) {
         stop();
-        return await knock(process, settings.election?.lease ?? known.program, wanted);
+        const open = openHealthPorts(process, known.program, listeners);
+        return await knock(process, settings.election?.lease ?? known.program, wanted).finally(() => open.dispose());
       }
       if (own) {
         logServing(process, listeners);
