@@ -30,6 +30,18 @@ export const controlPlaneNodeAnalyzer: Analyzer = {
   },
 };
 
+/** A Node has one finding. If both elected components are down without a Pod, their namespace tells of the second. */
+export const controlPlaneNamespaceAnalyzer: Analyzer = {
+  kinds: ['Namespace'],
+  analyze(object, context) {
+    if (object.metadata.name !== 'kube-system' || balancedServers(context).length > 0) return undefined;
+    const lacksPod = (name: string): boolean =>
+      context.stoppedComponents.has(name) && componentPods(name, undefined, context).length === 0;
+    const second = ELECTED.filter(lacksPod).flatMap((name) => downUnreported(name, context) ?? [])[1];
+    return resultOf(second, object, `Namespace kube-system has no Pod of ${second?.component}.`);
+  },
+};
+
 /** A component whose manifest is gone has no Pod that could show its fault. */
 function downUnreported(name: string, context: Investigation): Finding | undefined {
   const down = componentDown(name, context);

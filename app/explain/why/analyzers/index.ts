@@ -4,7 +4,7 @@ import { appliedReplicasAnalyzer } from './applied-replicas.ts';
 import { autoscalerAnalyzer } from './autoscaler.ts';
 import { blamedAnalyzer } from './blamed.ts';
 import { claimAnalyzer } from './claim.ts';
-import { controlPlaneNodeAnalyzer, controlPlanePodAnalyzer } from './control-plane.ts';
+import { controlPlaneNamespaceAnalyzer, controlPlaneNodeAnalyzer, controlPlanePodAnalyzer } from './control-plane.ts';
 import { cronJobAnalyzer } from './cron-job.ts';
 import { customResourceAnalyzer } from './custom-resource.ts';
 import { daemonSetAnalyzer } from './daemon-set.ts';
@@ -59,6 +59,7 @@ export const ANALYZERS: readonly Analyzer[] = [
   claimAnalyzer,
   volumeAnalyzer,
   controlPlaneNodeAnalyzer,
+  controlPlaneNamespaceAnalyzer,
   nodeAnalyzer,
   disruptionBudgetAnalyzer,
   autoscalerAnalyzer,
