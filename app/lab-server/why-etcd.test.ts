@@ -7,8 +7,6 @@ it('does not report an outage while etcd has a quorum', async () => {
   await lab.advance(30);
   await lab.run('component stop etcd/member-2');
   await lab.advance(30);
-  await expect
-    .poll(() => lab.run('why pod/etcd-member-2 -n kube-system'), DELIVERY)
-    .toContain('the other members carry on without it');
+  await expect.poll(() => lab.run('why node/member-2'), DELIVERY).toContain('the other members carry on without it');
   await lab.close();
 });

@@ -20,12 +20,17 @@ export const controlPlaneNodeAnalyzer: Analyzer = {
   analyze(object, context) {
     const node = object.metadata.name;
     const isOneOfSeveral = balancedServers(context).includes(node);
-    if (!(isOneOfSeveral || node === apiServerNode(context)) || nodeDown(node, context)) return undefined;
+    const member = `etcd/${node}`;
+    const lacksMember = context.stoppedComponents.has(member) && componentPods('etcd', node, context).length === 0;
+    if (!(isOneOfSeveral || lacksMember || node === apiServerNode(context)) || nodeDown(node, context))
+      return undefined;
     const because = isOneOfSeveral
       ? (serverDown(node, context) ??
         certificateExpired(node, context) ??
         firstFinding(ELECTED, (name) => componentDown(`${name}/${node}`, context)))
-      : firstFinding([...ELECTED, 'cloud-controller-manager'], (name) => downUnreported(name, context));
+      : lacksMember
+        ? componentDown(member, context)
+        : firstFinding([...ELECTED, 'cloud-controller-manager'], (name) => downUnreported(name, context));
     return resultOf(because, object, `A control plane component on ${node} is not doing its work.`);
   },
 };
