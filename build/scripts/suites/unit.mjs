@@ -34,6 +34,7 @@ const HOST_TESTS = [
   'app/sim/trace/causes.test.ts',
   'build/checks/golden-scenes.test.mjs',
   'build/checks/rules.test.mjs',
+  'build/checks/survey.test.mjs',
   'build/scripts/suites/real-keys.test.mjs',
 ];
 
