@@ -8,7 +8,9 @@
 
 <svelte:document bind:activeElement={focused} />
 
-{#if focused?.closest('.xterm')}<p aria-hidden="true"><Keys shortcut={WORK_SHORTCUT} /> to this step and back</p>{/if}
+{#if focused?.closest('.xterm')}<p aria-hidden="true">
+    <Keys shortcut={WORK_SHORTCUT} /> <span>to this step and back</span>
+  </p>{/if}
 
 <style>
   /* On the card's edge, so that nothing moves when it comes and goes. */
@@ -19,6 +21,7 @@
     display: flex;
     align-items: center;
     gap: 5px;
+    max-width: calc(100% - 20px);
     margin: 0;
     padding: 0 6px;
     border-radius: var(--radius-s);
@@ -28,5 +31,9 @@
     line-height: 18px;
     white-space: nowrap;
     pointer-events: none;
+  }
+  span {
+    overflow: hidden;
+    text-overflow: ellipsis;
   }
 </style>
