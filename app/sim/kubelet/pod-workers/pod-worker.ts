@@ -486,7 +486,8 @@ export class PodWorker implements Disposable {
       ...(this.pod.status?.containerStatuses ?? []),
       ...(this.pod.status?.initContainerStatuses ?? []),
     ].find(({ containerID }) => containerID === `containerd://${latest.id}`);
-    if (known && !memory.prober?.isResting) [memory.started, memory.ready] = [known.started ?? memory.started, known.ready];
+    if (known && !memory.prober?.isResting)
+      [memory.started, memory.ready] = [known.started ?? memory.started, known.ready];
     if (kind === 'ephemeral' || kind === 'init') [memory.started, memory.ready] = [kind === 'init', false];
   }
 

@@ -80,7 +80,10 @@ async function probeOnce(target: ProbeTarget, probe: Probe): Promise<ProbeResult
 }
 
 /** Whether the container would pass every probe that it has, without being asked. */
-export function passesAllProbes({ container, podIP }: Pick<ProbeTarget, 'container' | 'podIP'>, health: KnownHealth): boolean {
+export function passesAllProbes(
+  { container, podIP }: Pick<ProbeTarget, 'container' | 'podIP'>,
+  health: KnownHealth,
+): boolean {
   const probes = [container.startupProbe, container.livenessProbe, container.readinessProbe];
   return probes.every((probe) => {
     if (!probe?.httpGet) return !probe;

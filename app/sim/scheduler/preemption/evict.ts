@@ -35,13 +35,11 @@ export async function evictVictims(
         if (!isNotFound(error)) continue;
       }
     }
-    client.log
-      .v(2)
-      ?.info('executor.go:144', 'Preemptor Pod preempted victim Pod', {
-        preemptor: keyOf(preemptor),
-        victim: keyOf(victim),
-        node,
-      });
+    client.log.v(2)?.info('executor.go:144', 'Preemptor Pod preempted victim Pod', {
+      preemptor: keyOf(preemptor),
+      victim: keyOf(victim),
+      node,
+    });
     record(
       victim,
       'Normal',
