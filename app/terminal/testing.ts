@@ -6,6 +6,7 @@ import headless from '@xterm/headless';
 import { vi } from 'vitest';
 import { RealClock } from '../base/clock/index.ts';
 import type { CommandMark, ShellName, ShellStatus, TerminalView } from '../contracts/ipc/index.ts';
+import type { TerminalSession } from './session.ts';
 import { TerminalSessions } from './sessions.ts';
 import type { Environment } from './shell.ts';
 
@@ -25,6 +26,7 @@ export class TestShell {
   readonly #window = new headless.Terminal({ cols: 200, rows: 50, allowProposedApi: true });
   readonly #shell: ShellName;
   #id = '';
+  #session: TerminalSession | undefined;
 
   constructor(shell: ShellName, homeFiles: Readonly<Record<string, string>> = {}, environment: Environment = {}) {
     this.#shell = shell;
@@ -63,12 +65,14 @@ export class TestShell {
       onStatus: (_id, status) => (this.status = status),
       onCommand: (mark) => this.marks.push(mark),
     });
-    this.#window.onData((reply) => this.write(reply));
+    // A query may be answered after its terminal was closed.
+    this.#window.onData((reply) => this.#session?.write(reply));
   }
 
   join(workspace = 'one', folder?: string): TerminalView {
     const view = this.sessions.open({ workspace, folder, shell: this.#shell }, 200, 50);
     this.#id = view.id;
+    this.#session = this.sessions.get(view.id);
     this.status = view.status;
     return view;
   }

@@ -47,7 +47,7 @@ test.each(SLOW_CHOICES.flatMap((slow) => LATER_CHOICES.map((later) => [slow[0], 
   '%s that is still starting yields to "%s"',
   async (_, wanted, [, channel, answer, chooseFirst], [, chooseNext]) => {
     const hosts = new FakeHosts();
-    hosts.bridge.handle({ 'app:choose-path': () => '/playground.zip' });
+    hosts.bridge.handle({ 'app:choose-path': () => '/playground.zip', 'exam:delete': () => {} });
     const app = await hosts.startApp();
     const slow = holdNext(hosts, channel, () => answer);
     const first = chooseFirst(app);
@@ -57,6 +57,7 @@ test.each(SLOW_CHOICES.flatMap((slow) => LATER_CHOICES.map((later) => [slow[0], 
     await Promise.all([first, next]);
     expect(shown(app)).toBe(wanted);
     expect(hosts.bridge.payloadsOf('workspace:open')).toEqual(wanted === 'later' ? [{ id: 'later' }] : []);
+    expect(hosts.bridge.payloadsOf('exam:delete')).toHaveLength(channel === 'exam:start' ? 1 : 0);
     expect(notices.shown).toEqual([]);
     reader.close();
     expect(shown(app), 'what the reader covered').toBe(wanted === 'reader' ? 'home' : wanted);
