@@ -313,7 +313,7 @@ export class SimNode {
     const { log } = this.kubelet;
     log.holdUntilConnected();
     log.verbosity = verbosity;
-    if (strictError) log.warning('codec.go:62', 'Lenient decoding of KubeletConfiguration', { err: strictError });
+    if (strictError) log.info('codec.go:100', 'Using lenient decoding as strict decoding failed', { err: strictError });
     const notices = expiries.map((what): NotSimulated => ({ kind: 'field', what, remedy: 'It has no effect.' }));
     this.#reportIgnored(this.kubelet, [...ignored, ...notices]);
     return settings && { settings, access, release: installedPackage(files, 'kubelet').release };

@@ -45,10 +45,8 @@ function writeOrTell(process: Process, file: RotatingFile, line: string): void {
     file.write(line);
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
-    logOf(process).error('metrics.go:110', 'Error in audit plugin affecting 1 audit events', {
-      err: error.message.toLowerCase(),
-      plugin: 'log',
-    });
+    const message = `Error in audit plugin 'log' affecting 1 audit events: ${error.message.toLowerCase()}`;
+    logOf(process).plain('error', 'metrics.go:110', message);
   }
 }
 
