@@ -1,11 +1,11 @@
-import type { Node } from '../../contracts/k8s/index.ts';
+import type { ConfigMap, Node } from '../../contracts/k8s/index.ts';
 import type { Addon } from '../addons/addon.ts';
 import { applyManifests, chosenAddons } from '../addons/index.ts';
 import { APISERVER, ensureBootstrapObjects } from '../apiserver/bootstrap.ts';
 import { RECOVERED } from '../durability/image.ts';
 import type { ServerAddress } from '../machinery/network/kubernetes-service.ts';
-import { isNotFound } from '../machinery/status.ts';
-import type { Transport } from '../machinery/transport.ts';
+import { isNotFound, StatusError } from '../machinery/status.ts';
+import { ConnectionRefusedError, UnreachableError, type Transport } from '../machinery/transport.ts';
 import { JOINING_ACCESS, KUBEADM_ACCESS } from '../addons/control-plane/kubeadm/access.ts';
 import {
   clusterInfo,
@@ -50,6 +50,26 @@ function asKubeadm(sim: SimCluster): Transport {
 /** What a machine reads when it joins. */
 export function installJoiningObjects(sim: SimCluster): Promise<void> {
   return applyManifests(asKubeadm(sim), joiningObjects(sim));
+}
+
+/** An imported cluster has another authority than the one that it published. */
+export function publishAuthority(sim: SimCluster): Promise<void> {
+  return replacePublishedAuthority(sim).catch((error: unknown) => {
+    // Older clusters have no cluster-info, and a cluster can be saved with its control plane down.
+    if (![StatusError, ConnectionRefusedError, UnreachableError].some((type) => error instanceof type)) throw error;
+  });
+}
+
+async function replacePublishedAuthority(sim: SimCluster): Promise<void> {
+  const transport = asKubeadm(sim);
+  const path = '/api/v1/namespaces/kube-public/configmaps/cluster-info';
+  const { body } = await transport.send({ method: 'GET', path, cause: [] });
+  const published = body as ConfigMap;
+  const authority = Buffer.from(sim.certificates.authority.certificate).toString('base64');
+  const kubeconfig = published.data?.['kubeconfig']?.replace(/(?<=certificate-authority-data: ).*/, authority);
+  if (kubeconfig === published.data?.['kubeconfig']) return;
+  const changed = { ...published, data: { ...published.data, kubeconfig } };
+  await transport.send({ method: 'PUT', path, query: { fieldManager: 'kubeadm' }, body: changed, cause: [] });
 }
 
 export async function installManifests(sim: SimCluster, addons: readonly Addon[]): Promise<void> {

@@ -13,7 +13,7 @@ import type { HostedPrograms } from '../linux/processes/hosted.ts';
 import { BASE_HOST } from '../../contracts/practice/exam-conditions.ts';
 import { NodeRecords } from '../container-runtime/records/node-records.ts';
 import { SharedVolumes } from '../container-runtime/records/shared-volumes.ts';
-import { clusterKeys, type ClusterKeys } from '../durability/cluster-keys.ts';
+import { clusterKeys, KEYS, type ClusterKeys } from '../durability/cluster-keys.ts';
 import { RECOVERED } from '../durability/image.ts';
 import { STOPPED, type Stopped } from '../durability/stopped-parts.ts';
 import { Timeline } from '../durability/timeline.ts';
@@ -46,6 +46,7 @@ import {
   restoreSystemObjects,
   whenNodesAreReady,
   markRoles,
+  publishAuthority,
 } from './installation.ts';
 import { buildNodes } from './build-nodes.ts';
 import { CONTROL_PLANE, machinesOf, shapeOf, type Shape } from './shape.ts';
@@ -319,13 +320,10 @@ export class SimCluster {
     const timeline = wanted.timeline ?? new Timeline({ startAt: wanted.startAt });
     const options = { ...wanted, zones: undefined, controlPlanes: undefined, ...shapeOf(timeline, wanted) };
     const begunAt = options.outsideClock?.now() ?? 0;
-    const cluster = new SimCluster(
-      options,
-      await clusterKeys(timeline, options.startAt, certificates),
-      timeline,
-      traceAfter,
-    );
-    await cluster.#start(options);
+    const knownKeys = timeline.get<ClusterKeys>(KEYS);
+    const keys = await clusterKeys(timeline, options.startAt, certificates);
+    const cluster = new SimCluster(options, keys, timeline, traceAfter);
+    await cluster.#start(options, keys !== knownKeys);
     if (options.paused) return cluster;
     await cluster.clock.settle();
     // People's time went on while the cluster was put together, on a slow machine by many seconds; in the cluster nothing did.
@@ -334,7 +332,7 @@ export class SimCluster {
     return cluster;
   }
 
-  async #start(options: SimClusterOptions): Promise<void> {
+  async #start(options: SimClusterOptions, hasNewKeys: boolean): Promise<void> {
     const { timeline } = this;
     const stopped = timeline.get<Stopped>(STOPPED);
     if (!this.#isResumed) await bootstrap(this);
@@ -342,6 +340,7 @@ export class SimCluster {
     // Figures, also those of other authors, have recorded the names of Pods in a cluster without these objects.
     if (!this.#isResumed) await this.#ids.aside(new SeededRandom(options.seed - 1), () => installJoiningObjects(this));
     for (const { component } of this.apiServer.instances) component.cache.startHistory();
+    if (this.#isResumed && hasNewKeys) void publishAuthority(this);
     const installed = this.cloud?.install(this.adminTransport());
     // A cluster that goes on may have webhooks, which answer only when its Pods run.
     if (this.#isResumed) installed?.catch(() => {});

@@ -148,6 +148,11 @@ describe('the past of a cluster', () => {
     const { id } = await other.capability('snapshots').importFrom(file);
     await other.capability('snapshots').goTo({ snapshot: id }, signal);
     expect(await names(other)).toEqual(['first']);
+    const published = async (): Promise<string | undefined> =>
+      (await other.client.get<ConfigMap>({ ...maps, namespace: 'kube-public' }, 'cluster-info'))?.data?.['kubeconfig'];
+    await expect
+      .poll(published)
+      .toContain(Buffer.from(other.sim.certificates.authority.certificate).toString('base64'));
     const { authority, admin, server } = cluster.sim.certificates;
     for (const { key } of [authority, admin, server])
       expect(readFileSync(file).includes(key.split('\n')[1]!)).toBe(false);
