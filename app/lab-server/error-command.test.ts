@@ -331,6 +331,21 @@ it('blames paused time for a wait', async () => {
   await lab.run('clock resume');
 });
 
+it('says that a component without a Pod is stopped, unless finding it is the task', async () => {
+  const line = 'kubectl logs -n kube-system kube-scheduler-control-plane';
+  const missing =
+    'error: error from server (NotFound): pods "kube-scheduler-control-plane" not found in namespace "kube-system"';
+  await lab.run('component stop kube-scheduler');
+  await lab.run('clock skip 30');
+  expect(await explain(line, missing)).toMatchObject({
+    explanation: expect.stringContaining('kube-scheduler is not running.'),
+    fix: 'lab component start kube-scheduler',
+  });
+  const inTask = await explain(line, missing, {}, { ...OPEN_GATE, verdict: () => 'counts-as-help' });
+  expect(inTask?.explanation).not.toContain('not running');
+  await lab.run('component start kube-scheduler');
+});
+
 it('names a stopped API server, unless finding it is the task', async () => {
   await lab.run('component stop kube-apiserver');
   const refused = 'The connection to the server 127.0.0.1:6443 was refused - did you specify the right host or port?';

@@ -36,10 +36,7 @@ export function componentLog(id: string, context: Investigation, hasApi: boolean
   const facts = node && !(throughApi && instance?.running) ? context.onNode('pods', node) : undefined;
   if (facts && !keepsContainer(name, facts)) {
     if (name === 'kube-proxy') return undefined;
-    return onNode(
-      journalOf('kubelet'),
-      'It has no container, and so no log. The kubelet logs why a Pod fails to start.',
-    );
+    return onNode(journalOf('kubelet'), "It has no container, and so no log. This reads its kubelet's log instead.");
   }
   if (throughApi) return { command: `kubectl logs ${throughApi.metadata.name} -n kube-system` };
   if (!facts) return undefined;

@@ -208,14 +208,17 @@ export class Scheduler implements Component {
         : waiting === 0
           ? 'no Pods waiting'
           : `${waiting} ${waiting === 1 ? 'Pod' : 'Pods'} waiting`,
-      facts: [
-        { name: 'Active', value: sizes.active },
-        { name: 'Backing off', value: sizes.backoff },
-        { name: 'Unschedulable', value: sizes.unschedulable },
-        { name: 'Gated', value: sizes.gated },
-        { name: 'Profiles', value: profiles.join(', ') },
-        { name: 'Nodes known', value: this.#run?.cluster.cache.nodes.length ?? 0 },
-      ],
+      // Only a scheduler that leads has queues.
+      facts: this.#run
+        ? [
+            { name: 'Active', value: sizes.active },
+            { name: 'Backing off', value: sizes.backoff },
+            { name: 'Unschedulable', value: sizes.unschedulable },
+            { name: 'Gated', value: sizes.gated },
+            { name: 'Profiles', value: profiles.join(', ') },
+            { name: 'Nodes known', value: this.#run.cluster.cache.nodes.length },
+          ]
+        : [{ name: 'Profiles', value: profiles.join(', ') }],
       detail: { profiles, queues: this.#run?.queue.names, decisions: [...this.#decisions] },
     };
   }

@@ -1,12 +1,14 @@
 import path from 'node:path';
 import { closest } from '../../../base/text/similar.ts';
 import type { CommandHelp } from '../../../contracts/explain/command-help.ts';
+import { CONTROL_PLANE_PODS } from '../../../contracts/inspection/node-facts.ts';
 import { replace, type Command } from '../command/command.ts';
 import { MANIFEST } from '../command/files.ts';
 import { containersOf, portOf } from '../command/images.ts';
 import { listing, mention, namesOf, objectNamed, objectsHere, WORKLOADS } from '../command/targets.ts';
 import { subcommandsOf, usageOf } from '../command/tools.ts';
 import { safeWayOrDeletion } from '../deletions.ts';
+import type { Surroundings } from '../surroundings.ts';
 import { existingNames, listOf, pluralOf, withArticle } from '../wording.ts';
 import { kindsFor } from './arguments.ts';
 import { formOfFlag, REQUIRED_FLAGS, TRAILING_VALUES } from './flag-values.ts';
@@ -41,6 +43,16 @@ export function describeMissingFile(command: Command, typed: string): Descriptio
   return { what, more, fix: dir ? `ls ${command.quote(dir)}` : 'ls' };
 }
 
+/** A switch moves a component's manifest away, and its mirror Pod goes with it. */
+function stoppedOwner({ around, namespace }: Command, pod: string): Surroundings['components'][number] | undefined {
+  if (namespace !== 'kube-system') return undefined;
+  const podName = (id: string): string => (id.includes('/') ? id.replace('/', '-') : `${id}-`);
+  return around.components.find(
+    ({ id, running, isNodeOff }) =>
+      !running && !isNodeOff && CONTROL_PLANE_PODS.includes(id.split('/')[0]!) && pod.startsWith(podName(id)),
+  );
+}
+
 export function describeMissingObject(command: Command, kind: string, name: string): Description {
   const isNamespaced = command.kindOf(kind)?.namespaced ?? true;
   const what = `There is no ${kind} ${name}${isNamespaced ? ` in namespace ${command.namespace}` : ''}.`;
@@ -53,6 +65,8 @@ export function describeMissingObject(command: Command, kind: string, name: stri
       'Names have no wildcards. Write each in full, or select with -l.',
       `${listing(command, kind)} --show-labels`,
     );
+  const stopped = kind === 'Pod' && stoppedOwner(command, name);
+  if (stopped) return said(`${stopped.id} is not running.`, !stopped.hasEnded && `lab component start ${stopped.id}`);
   if (command.name === 'helm upgrade')
     return said('With --install, an upgrade creates it.', command.edited(command.append('--install')));
   if (other?.kind === 'Node' && command.verb === 'exec') return said(`${name} is a node.`, `lab shell ${name}`);
