@@ -6,10 +6,14 @@ const chapters = builtInChapters();
 const find = (id: string) => chapters.find(({ chapter }) => chapter.id === id)!;
 
 test('on kind, a note replaces a step that needs the simulator, and later steps need what it needed', () => {
-  const whole = find('the-only-memory');
+  const loaded = find('leader-and-majority');
+  const steps = loaded.chapter.steps.map((step) =>
+    step.id === 'lose-two' ? { ...step, whySimulatorOnly: 'It needs three members.' } : step,
+  );
+  const whole = { ...loaded, chapter: { ...loaded.chapter, steps } };
   const { chapter, blocks } = chapterOn('kind', whole);
   expect(chapter.steps.map(({ id }) => id)).not.toContain('lose-two');
-  expect(chapter.steps.at(-1)).toMatchObject({ id: 'size-it', needs: ['find-it-again'] });
+  expect(chapter.steps.at(-1)).toMatchObject({ id: 'size-it', needs: ['lose-one'] });
   expect(blocks.filter((block) => 'step' in block && block.step === 'lose-two')).toEqual([]);
   expect(JSON.stringify(blocks)).toMatch(/Lose a second member\S+ runs only on the simulated cluster. It needs three/);
   expect(chapterOn('kind', find('on-call')).chapter.drills[0]!.needs).toEqual(['back']);

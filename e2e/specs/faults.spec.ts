@@ -3,7 +3,7 @@ import { closeSync, existsSync, openSync, readFileSync, readdirSync, rmSync, wri
 import path from 'node:path';
 import type { ElectronApplication } from '@playwright/test';
 import { expect, launch, test } from '../fixtures/app.ts';
-import { INITIAL_RELEASE, KUBERNETES_MINOR } from '../../app/contracts/kubernetes.ts';
+import { KUBERNETES_MINOR } from '../../app/contracts/kubernetes.ts';
 
 /** Kills a utility process as a crash would. */
 async function kill(app: ElectronApplication, name: string): Promise<void> {
@@ -107,10 +107,7 @@ test('a full disk: what could not be saved is told, nothing is lost, and the nex
     await window.isOpen('scheduler');
     for (const name of readdirSync('labs/007-scheduler/files'))
       expect(readFileSync(path.join(orrery.data, 'workspaces/scheduler', name), 'utf8')).toBe(
-        readFileSync(path.join('labs/007-scheduler/files', name), 'utf8').replace(
-          'v${SIMULATED_VERSION}',
-          INITIAL_RELEASE,
-        ),
+        readFileSync(path.join('labs/007-scheduler/files', name), 'utf8'),
       );
     await window.openChapter('path-of-apply');
     // A new object: the write that found the disk full may have been saved once there was room.

@@ -34,8 +34,10 @@ test('each part shows what it is doing now, and a single loop can be switched of
   await terminal.shows(/web-\S+\s+4\s+2\s+2/);
 });
 
-test('the etcd chapter has three members: each is drawn, and goes off by itself', async ({ orrery }, info) => {
-  const { window } = await orrery.start({}, 'the-only-memory');
+test('the chapter on etcd’s majority has three members: each is drawn, and goes off by itself', async ({
+  orrery,
+}, info) => {
+  const { window } = await orrery.start({}, 'leader-and-majority');
   const { page } = window;
   await window.lead('Map');
   await window.settle(window.part('etcd on member-2, follows').click({ timeout: 60_000 }));

@@ -104,7 +104,7 @@ test('a picture that would give the answer away comes with the right answer', as
   const key = '/registry/configmaps/default/note';
   await page.setViewportSize(LAPTOP);
   await learner.run('k create configmap note', 'created');
-  for (const step of ['remember', 'read-revision', 'conflict']) await learner.press('Skip', learner.step(step));
+  for (const step of ['remember', 'conflict']) await learner.press('Skip', learner.step(step));
   await learner.answer('find-the-key', '/note');
   await expect(learner.step('find-the-key')).toContainText('Not quite');
   await expect(inside).toBeHidden();

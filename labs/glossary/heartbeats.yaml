@@ -1,4 +1,3 @@
-Lease: A small object that its holder renews regularly to show that it is alive.
 heartbeat: A regular signal by which a kubelet shows that its node is alive.
 taint: A mark on a node that keeps away Pods that do not tolerate it.
 toleration: A setting that lets a Pod run on a node despite a matching taint.

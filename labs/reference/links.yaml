@@ -5,6 +5,7 @@ switch-it-on: { Components: concepts/overview/components }
 two-halves: { Components: concepts/overview/components, Cluster architecture: concepts/architecture }
 the-only-door: { The Kubernetes API: concepts/overview/kubernetes-api, Controlling access: concepts/security/controlling-access }
 the-only-memory: { Operating etcd: tasks/administer-cluster/configure-upgrade-etcd }
+leader-and-majority: { Operating etcd: tasks/administer-cluster/configure-upgrade-etcd }
 path-of-apply: { Pod lifecycle: concepts/workloads/pods/pod-lifecycle, Declarative management: tasks/manage-kubernetes-objects/declarative-config }
 scheduler: { The scheduler: concepts/scheduling-eviction/kube-scheduler }
 controllers: { Controllers: concepts/architecture/controller, ReplicaSets: concepts/workloads/controllers/replicaset }

@@ -28,10 +28,10 @@ test.each(revised)('$id stays finished, and none of its older steps waits for an
 });
 
 test('halfway, an added step behind the learner is new, and one ahead is ordinary', () => {
-  const progress = withAddedSteps(etcd.chapter, having(['remember', 'read-revision', 'find-the-key']));
+  const progress = withAddedSteps(etcd.chapter, having(['remember', 'find-the-key']));
   expect(progress.steps['conflict']).toMatchObject({ state: 'skipped', isNew: true });
-  expect(progress.steps['lose-the-leader']).toEqual(emptyStep());
-  expect(summaryOf(etcd, having(['conflict'], progress), true)).toMatchObject({ stepsDone: 4, stepsNew: 0 });
+  expect(progress.steps['read-the-log']).toEqual(emptyStep());
+  expect(summaryOf(etcd, having(['conflict'], progress), true)).toMatchObject({ stepsDone: 3, stepsNew: 0 });
 });
 
 test('a learner who began with the added step does not lose it by working ahead', () => {

@@ -11,6 +11,8 @@ export interface CourseSkill extends Skill {
   readonly competencies: readonly string[];
   /** What it needs, directly or not. */
   readonly buildsOn: readonly string[];
+  /** The chapter that its own was split from. */
+  readonly splitFrom?: string | undefined;
   readonly tasks: readonly string[];
   /** Those of its tasks that can be solved without it. */
   readonly relatedTasks?: readonly string[];
@@ -35,6 +37,7 @@ export function courseSkills(
       sort,
       competencies,
       buildsOn: [...buildsOn],
+      splitFrom: chapters.find(({ chapter }) => chapter.id === skill.chapter)!.chapter.splitFrom?.chapter,
       tasks: own.map(({ id }) => id),
       relatedTasks: own.filter(({ credits }) => credits && !credits.includes(skill.id)).map(({ id }) => id),
     };

@@ -38,6 +38,19 @@ export function verdictsOf(skills: readonly CourseSkill[], probes: readonly Prob
   return verdicts;
 }
 
+/**
+ * The chapters whose main skill has moved to their other half, where it was passed. A placement from before the split
+ * asked about nothing else. Such a skill builds on the main skill that the chapter has now.
+ */
+export function knownBeforeSplit(skills: readonly CourseSkill[], probes: readonly Probe[]): string[] {
+  return probes.flatMap(({ skill: { main, chapter, splitFrom, buildsOn } }) => {
+    const successor = main && skills.find((skill) => skill.main && skill.chapter === splitFrom);
+    if (!successor || !buildsOn.includes(successor.id)) return [];
+    const asked = probes.filter(({ skill }) => skill.chapter === chapter || skill.chapter === splitFrom);
+    return asked.every(({ isPassed }) => isPassed) ? successor.chapter : [];
+  });
+}
+
 /** Undefined: this placement is over. @param earlier what the placements before it found */
 export function nextProbe(
   skills: readonly CourseSkill[],

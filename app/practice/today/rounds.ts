@@ -9,7 +9,7 @@ import { DAILY_REPS, planDaily } from './daily.ts';
 import type { Evidence } from './evidence.ts';
 import { EXAM_PLACEMENT_REPS, nextExamProbe } from './exam-placement.ts';
 import type { Learner } from './learner.ts';
-import { nextProbe, PLACEMENT_REPS, verdictsOf, type Probe, type Verdicts } from './placement.ts';
+import { knownBeforeSplit, nextProbe, PLACEMENT_REPS, verdictsOf, type Probe, type Verdicts } from './placement.ts';
 
 export interface Round {
   readonly id: string;
@@ -153,5 +153,8 @@ function verdictsBefore({ id }: Round, learner: Learner): Verdicts {
 /** The chapters that a finished placement, with those before it, recommends skipping. */
 export function placedBy(round: Round, learner: Learner): string[] {
   const verdicts = new Map([...verdictsBefore(round, learner), ...verdictsIn([round], learner)]);
+  const probes = roundsOf('placement', learner).flatMap((one) => probesOf(one, learner));
+  for (const chapter of knownBeforeSplit(learner.skills, probes))
+    if (!verdicts.has(chapter)) verdicts.set(chapter, true);
   return [...verdicts.keys()].filter((chapter) => verdicts.get(chapter));
 }

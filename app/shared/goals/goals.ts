@@ -8,6 +8,11 @@ import { FIRST_HOUR_ROUND } from './what-if-rounds.ts';
 export const FIRST_CHAPTER = 'first-app';
 export const BASICS = [FIRST_CHAPTER, 'manifests', 'two-halves'];
 export const SWITCH_ON_CHAPTER = 'switch-it-on';
+/**
+ * Chapters that were inserted into a released plan. They are optional once the rest of a plan is done, so that a
+ * finished plan stays finished. A plan's last chapter cannot be one, because it would be optional for everyone.
+ */
+export const INSERTED_CHAPTERS: readonly string[] = [SWITCH_ON_CHAPTER, 'leader-and-majority', 'find-the-component'];
 /** The way in for a learner who has chosen no goal. */
 export const FIRST_HOUR = stage(
   'Your first hour',
@@ -83,11 +88,11 @@ const ARCHITECTURE: Goal = {
       'two-halves',
       'path-of-apply',
     ]),
-    stage('Open the control plane', 'explain how the cluster stores, decides and repairs', [
+    stage('Open the control plane', 'explain how the cluster repairs, decides and stores', [
+      'controllers',
+      'scheduler',
       'the-only-door',
       'the-only-memory',
-      'scheduler',
-      'controllers',
       whatIf('what-if-control-plane'),
     ]),
     stage('Go down to the nodes', 'follow a Pod to its process, and a request to its Pod', [
@@ -117,6 +122,7 @@ const ARCHITECTURE: Goal = {
     ]),
     stage('Survive failures', 'build a control plane that survives the loss of a zone', [
       'when-machines-fail',
+      'leader-and-majority',
       'a-control-plane-that-survives',
       whatIf('what-if-everything'),
     ]),
@@ -150,9 +156,9 @@ const CKA: Goal = {
     ]),
     stage('Open the control plane', 'explain what each component does with a Pod', [
       'path-of-apply',
+      'scheduler',
       'the-only-door',
       'the-only-memory',
-      'scheduler',
       'heartbeats',
       'kubelet-and-runtime',
       task('pod-without-control-plane'),
@@ -215,6 +221,7 @@ const CKA: Goal = {
       task('restore-cluster-state'),
       'when-machines-fail',
       'outages-that-spread',
+      'leader-and-majority',
       'a-control-plane-that-survives',
       task('replace-control-plane-node'),
       LAST_MOCK_EXAM,

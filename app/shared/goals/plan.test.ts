@@ -1,7 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import type { Attempt, TaskProgress } from '../../contracts/practice/index.ts';
-import { chapterIdsOf, FIRST_MOCK_EXAM, LAST_MOCK_EXAM, PLACEMENT, stage, task, whatIf, type Goal } from './goal.ts';
-import { FIRST_HOUR, GOALS } from './goals.ts';
+import {
+  chapterIdsOf,
+  FIRST_MOCK_EXAM,
+  itemsOf,
+  LAST_MOCK_EXAM,
+  PLACEMENT,
+  stage,
+  task,
+  whatIf,
+  type Goal,
+} from './goal.ts';
+import { FIRST_HOUR, GOALS, INSERTED_CHAPTERS } from './goals.ts';
 import { itemsAfter, likelyGoal, nextIn, planOf, type ChapterRecord, type ExamRecord, type Records } from './plan.ts';
 
 const GOAL: Goal = {
@@ -173,6 +183,17 @@ test('a round of What if follows its chapters, and leaves a finished plan finish
   expect(next({ chapters: chapters(4), predicted: { [round.id]: 2 } })).toBe(round.id);
   expect(next({ chapters: chapters(4), predicted: { [round.id]: 3 } })).toBe('pods');
   expect(next({ chapters: chapters(4, 4) })).toBeUndefined();
+});
+
+test.each(INSERTED_CHAPTERS)('%s is due for a learner on the way, and does not reopen a finished plan', (inserted) => {
+  const goal: Goal = { id: 'architecture', title: '', stages: [stage('One', '', ['first-app', inserted, 'pods'])] };
+  const stateWith = (pods: number) =>
+    planOf(goal, records({ chapters: [...chapters(4, pods), chapter(inserted)] })).items[1]?.state;
+  expect([stateWith(0), stateWith(4)]).toEqual(['open', 'optional']);
+});
+
+test.each(Object.values(GOALS))('the plan $id does not end with an inserted chapter', (goal) => {
+  expect(INSERTED_CHAPTERS).not.toContain(itemsOf(goal).at(-1)?.id);
 });
 
 describe('the first hour', () => {

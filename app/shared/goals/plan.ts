@@ -4,7 +4,7 @@ import type { ChallengeSummary } from '../../contracts/ipc/challenges.ts';
 import type { ChapterSummary } from '../../contracts/lab/view.ts';
 import type { Skill, TaskProgress, TodayOverview } from '../../contracts/practice/index.ts';
 import { chapterIdsOf, FIRST_MOCK_EXAM, itemsOf, whatIf, type Goal, type GoalItem, type Stage } from './goal.ts';
-import { FIRST_CHAPTER, FIRST_HOUR, GOALS, SWITCH_ON_CHAPTER } from './goals.ts';
+import { FIRST_CHAPTER, FIRST_HOUR, GOALS, INSERTED_CHAPTERS, SWITCH_ON_CHAPTER } from './goals.ts';
 import { chaptersToSkip, missSincePlacement, type Miss } from './known-chapters.ts';
 import { lostTasks, resultInExam, withLostTasks } from './lost-tasks.ts';
 import { FIRST_HOUR_ROUND, plannedRound, SITUATION_MINUTES } from './what-if-rounds.ts';
@@ -39,7 +39,7 @@ export interface Records {
 /**
  * `later`: the learner skipped some of its steps, or has just missed it, so it follows all open items.
  * `skipped`: the plan goes on without it. `known`: placement or a mock exam says that it may, and no miss says otherwise.
- * `optional`: it is not done, but the plan has ended, with a passed mock exam or with only rounds of What if left.
+ * `optional`: it is not done, but the plan has ended, with a passed mock exam or with only inserted items left.
  * So is the rest of the first hour, for a learner who has begun another chapter.
  */
 export type ItemState = 'open' | 'later' | 'done' | 'known' | 'skipped' | 'optional';
@@ -84,6 +84,8 @@ export const minutesLeftIn = (items: readonly PlanItem[]): number =>
 const isBegun = ({ stepsDone, stepsSkipped }: ChapterRecord): boolean => stepsDone + stepsSkipped > 0;
 
 const isOfFirstHour = (id: string): boolean => FIRST_HOUR.items.some((item) => item.id === id);
+
+const wasInserted = ({ kind, id }: GoalItem): boolean => kind === 'what-if' || INSERTED_CHAPTERS.includes(id);
 
 const hasGoneFurther = ({ chapters }: Records): boolean =>
   chapters.some((chapter) => isBegun(chapter) && !isOfFirstHour(chapter.id));
@@ -191,16 +193,13 @@ export function planOf(goal: Goal, records: Records): Plan {
   const lost = hasEnded ? [] : lostTasks(goal.exam, records.tasks, graded[0]);
   const isLearned = (chapter: string): boolean => !isLeft(chapterStanding(chapter, records) ?? { state: 'open' });
   const hasOtherWork = itemsOf(goal).some(
-    (item) =>
-      item.kind !== 'what-if' &&
-      item.id !== SWITCH_ON_CHAPTER &&
-      isLeft(standingOf(item, records, graded) ?? { state: 'done' }),
+    (item) => !wasInserted(item) && isLeft(standingOf(item, records, graded) ?? { state: 'done' }),
   );
   const isOptional = ({ kind, id }: GoalItem): boolean => {
     if (hasEnded) return true;
     // Every later chapter builds on the first, so that one stays due.
     if (isOfFirstHour(id) && id !== FIRST_CHAPTER) return hasGoneFurther(records);
-    return kind === 'what-if' && !hasOtherWork;
+    return wasInserted({ kind, id }) && !hasOtherWork;
   };
   const filledIn = (item: GoalItem): PlanItem[] => {
     const standing = standingOf(item, records, graded);

@@ -19,6 +19,8 @@
   const lab = useLab();
   const { stage } = $derived.by(useSession());
   const guess = $derived(lab.chapter.predictions[block.id]);
+  /** A guess that was typed before the prediction had options cannot be judged. */
+  const wasChosen = $derived(guess !== undefined && block.choice?.options.includes(guess));
   const stepState = $derived(lab.chapter.steps.find(({ id }) => id === block.step)?.state);
   const wasOpenAtFirst = untrack(() => stepState === 'open');
   let isRevealed = $state(!wasOpenAtFirst);
@@ -96,7 +98,7 @@
         <dt>You said</dt>
         <dd>
           {guess}{#if isRevealed && guess === block.choice?.right}. <span class="right">Correct.</span>
-          {:else if isRevealed && block.choice}. <span class="wrong">Not quite.</span>{/if}
+          {:else if isRevealed && wasChosen}. <span class="wrong">Not quite.</span>{/if}
         </dd>
       {/if}
       <dt>Result</dt>

@@ -1,0 +1,1 @@
+quorum: The majority of etcd members, which must agree before a write counts.
