@@ -76,6 +76,6 @@ function outcomeOfStart(id: string, cluster: Cluster): Outcome {
   const advice =
     name === 'kube-proxy'
       ? 'Check its DaemonSet in kube-system'
-      : 'On its node, check the kubelet and the manifest, and run `crictl ps -a`';
+      : 'Open `lab shell NODE`, check the kubelet and the manifest, and run `crictl ps -a`';
   return { text: `${id} is switched on, but its container is not running. ${advice}`, hasFailed: true };
 }

@@ -15,6 +15,7 @@ import { formatProblem } from '../../course/loader/front-matter.ts';
 import { warningsOf } from '../../course/loader/loader.ts';
 import { shownLine } from '../../course/run/solution.ts';
 import { figuresAreRight } from './figures/figure-jobs.ts';
+import { loginsComeFirst } from './login-proof.ts';
 
 export interface Surroundings {
   readonly chapters: readonly LoadedChapter[];
@@ -188,6 +189,7 @@ export function textProofs(loaded: LoadedChapter, isInCourse = false): Readonly<
     'figures are right': figuresAreRight,
     'linked chapters exist': linkedChaptersExist,
     ...(isInCourse ? { 'commands name their machine': () => warningsOf(loaded).map(formatProblem) } : {}),
+    ...(isInCourse ? { 'logins come first': loginsComeFirst } : {}),
     ...(isInCourse && followsStandard(loaded)
       ? { 'every step has a subject': stepsHaveSubjects, 'wrong answers get a reason': wrongAnswersGetReasons }
       : {}),

@@ -38,7 +38,7 @@ export class LoopSwitch implements Component {
     const reason = this.#host.leftOut(this.#name);
     if (reason !== undefined)
       throw new OrreryError('loop-left-out', `The loop ${this.#name} ${reason}.`, {
-        remedy: `Change that in /etc/kubernetes/manifests/${this.#host.id}.yaml: lab shell control-plane`,
+        remedy: `Open "lab shell control-plane", and change that in /etc/kubernetes/manifests/${this.#host.id}.yaml.`,
       });
     this.#set(true);
   }

@@ -101,7 +101,7 @@ export function simComponents(
       if (switches.controls(part)) {
         if (switches.canStart(part)) return switches.start(part);
         throw new OrreryError('no-container', `${id} cannot start because its container is not running.`, {
-          remedy: 'On its node, check its manifest in /etc/kubernetes/manifests and run `crictl ps -a`.',
+          remedy: 'Open `lab shell NODE`, check its manifest in /etc/kubernetes/manifests and run `crictl ps -a`.',
         });
       }
       // systemd reads the runtime's file first. A kubelet does that by itself.

@@ -34,7 +34,7 @@ export function stoppedComponent({ around }: Command, ids: readonly string[]): A
   return {
     explanation: outage?.because
       ? `${said} ${rootOf(outage).summary}`
-      : `${said} On its node, check its manifest in /etc/kubernetes/manifests, and its container with crictl ps -a`,
+      : `${said} ${around.node ? 'On its node,' : 'Open lab shell control-plane. There,'} check its manifest in /etc/kubernetes/manifests, and its container with crictl ps -a`,
     fix: around.node ? 'crictl ps -a' : 'lab shell control-plane',
   };
 }

@@ -64,9 +64,9 @@ function invalidCertificate({ around }: Command): Advice {
   const context = around.investigate();
   const servers = context ? balancedServers(context) : [];
   if (!context || servers.length < 2)
-    return `${symptom} Compare the dates in the message with the machines' clocks. On the control plane node, kubeadm certs check-expiration lists the certificates.`;
+    return `${symptom} Compare the dates in the message with the machines' clocks. Open lab shell control-plane, where kubeadm certs check-expiration lists the certificates.`;
   return {
-    explanation: `${symptom} Each API server has its own, and the load balancer does not check them, so only some requests may fail. Run kubeadm certs check-expiration on each control plane node.`,
+    explanation: `${symptom} Each API server has its own, and the load balancer does not check them, so only some requests may fail. Open lab shell NODE for each control plane node, and run kubeadm certs check-expiration.`,
     cause: bothEnds(firstFinding(servers, (node) => certificateExpired(node, context))),
   };
 }

@@ -39,7 +39,7 @@ export function killedBySeccomp(pod: Stored<Pod>, container: Container, exitCode
   if (!file || exitCode !== BAD_SYSTEM_CALL) return undefined;
   return about(
     pod,
-    `Container ${container.name} made a system call for which its seccomp profile ${file} kills it (exit code ${exitCode}). On node ${pod.spec?.nodeName}, journalctl -k gives the call's number.`,
+    `Container ${container.name} made a system call for which its seccomp profile ${file} kills it (exit code ${exitCode}). In lab shell ${pod.spec?.nodeName}, journalctl -k gives the call's number.`,
   );
 }
 

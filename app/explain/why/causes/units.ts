@@ -32,7 +32,7 @@ export function unitDown(name: keyof typeof UNITS, node: string, context: Invest
     const error = facts?.error;
     const atBoot =
       facts && difference !== 'not-installed' && !facts.startsAtBoot
-        ? ` Its unit is disabled, so a boot does not start it. On that node, run: systemctl enable --now ${unit}`
+        ? ` Its unit is disabled, so a boot does not start it. Open lab shell ${node}, and run: systemctl enable --now ${unit}`
         : '';
     const commands = [`lab shell ${node}`, `systemctl status ${unit}`];
     if (error?.includes('Unable to register node')) {
