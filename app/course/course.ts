@@ -25,6 +25,7 @@ import { readingOf } from './reading/reading.ts';
 import { docsLinks } from './reference/documents.ts';
 import { Reference } from './reference/reference.ts';
 import { summaryOf } from './run/views.ts';
+import { opensWithComponents } from '../shared/map/step-picture.ts';
 import { chapterOn } from './simulator-only-steps.ts';
 
 /** Editors save in several writes. */
@@ -108,7 +109,8 @@ export class Course implements Disposable {
       const loaded = chapterOn(provider, whole);
       const known = progress.get(progressKey(loaded.chapter.id, provider));
       const links = (this.#links ??= docsLinks(this.#root)).get(loaded.chapter.id);
-      return { ...summaryOf(loaded, known, !cluster || whyElsewhere(loaded.chapter, cluster) === undefined), links };
+      const runsHere = !cluster || whyElsewhere(loaded.chapter, cluster) === undefined;
+      return { ...summaryOf(loaded, known, runsHere), links, opensWithComponents: opensWithComponents(loaded.chapter) };
     };
     const builtIn = [
       ...this.#builtIn.chapters.map((loaded) => ({ ...loaded, summary: summarize(loaded) })),

@@ -126,6 +126,8 @@ export interface ChapterSummary {
   readonly usesGit?: boolean;
   /** It can be done on the cluster that is shown. */
   readonly runsHere: boolean;
+  /** Its map has all the components from the first step on. Only in the list of chapters. */
+  readonly opensWithComponents?: boolean | undefined;
   /** Pages of kubernetes.io on its topic. Only in the list of chapters. */
   readonly links?: readonly DocsLink[] | undefined;
 }

@@ -1,5 +1,6 @@
 // What a chapter's step asks of the map. The window and the proofs both go by this.
-import { COMPONENT_NAMES, type LayerName, type StepView } from '../../contracts/lab/view.ts';
+import type { Chapter } from '../../contracts/lab/index.ts';
+import { COMPONENT_NAMES, type ChapterSummary, type LayerName, type StepView } from '../../contracts/lab/view.ts';
 import { kindOf } from '../diagram/parts.ts';
 import { taughtComponents } from '../diagram/taught.ts';
 
@@ -29,3 +30,18 @@ export function componentsInQuestion(
   // A chapter without subjects may speak of any component.
   return steps.length > 0 && steps.every(({ subject }) => !subject) ? COMPONENT_NAMES : [];
 }
+
+export function opensWithComponents({ steps, switches }: Pick<Chapter, 'steps' | 'switches'>): boolean {
+  if (switches) return true;
+  const untouched = steps.map(({ components, subject }) => ({
+    state: 'open' as const,
+    ...(components && { components }),
+    ...(subject && { subject }),
+  }));
+  return componentsInQuestion(untouched, steps[0]?.subject ?? []).length === COMPONENT_NAMES.length;
+}
+
+/** From then on, every chapter draws them. Progress decides, so this also holds after an import or an update. */
+export const hasSeenComponents = (
+  course: readonly Pick<ChapterSummary, 'opensWithComponents' | 'stepsDone'>[],
+): boolean => course.some((chapter) => chapter.opensWithComponents && chapter.stepsDone > 0);

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { LayerName } from '../../../app/contracts/lab/view.ts';
+  import { hasSeenComponents } from '../../../app/shared/map/step-picture.ts';
   import type { AppState } from '../../state/app.svelte.ts';
   import { SavedColors } from '../../diagram/saved-colors.ts';
   import { controlsFor } from '../../state/calm-start.ts';
@@ -24,12 +25,14 @@
 
   const { bridge, cluster: firstSnapshot } = untrack(() => app);
   const workspace = $derived(app.workspaces.current);
+  const keepsComponents = $derived(workspace?.kind === 'chapter' && hasSeenComponents(app.chapters));
   const choice: OverlayChoice = new OverlayChoice(
     stage,
     () => ({
       steps: app.chapter?.steps ?? [],
       isPlayground: workspace?.kind === 'playground',
       switches: app.chapter?.switches,
+      keepsComponents,
     }),
     () => pictures.shown.story !== undefined,
   );
@@ -40,10 +43,9 @@
     () => app.chapter?.switches === true,
   );
   const pictures = new PictureState(bridge, journeys, firstSnapshot);
-  // A step about a component draws it, whatever was chosen for the step before.
   $effect(() => {
     void stage.step.subject;
-    if (untrack(() => stage.wantsComponents) === false) stage.wantsComponents = undefined;
+    untrack(() => choice.beginStep());
   });
   $effect(() => {
     stage.offersActions = !workspace?.examConditions && workspace?.kind !== 'exam' && workspace?.kind !== 'rep';

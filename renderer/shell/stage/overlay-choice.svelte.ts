@@ -9,6 +9,8 @@ interface Situation {
   readonly isPlayground: boolean;
   /** The chapter's learner switches the components on. All are drawn, and a replay tells their work in beats. */
   readonly switches?: boolean | undefined;
+  /** The learner has met the components in some chapter, so this one draws them all too. */
+  readonly keepsComponents?: boolean | undefined;
 }
 
 const setOf = (kinds: readonly string[] | undefined): Taught => kinds && new Set(kinds);
@@ -34,13 +36,15 @@ export class OverlayChoice {
   readonly #showsComponents: boolean = $derived.by(() => {
     const { wantsComponents, overlays } = this.#stage;
     if (this.#wantsHops || this.#isHopShown()) return true;
-    const { isPlayground, switches = false } = this.#situation();
-    return wantsComponents ?? (overlays.includes('components') || this.#inQuestion !== '' || isPlayground || switches);
+    const { isPlayground, switches = false, keepsComponents = false } = this.#situation();
+    const isAskedFor = overlays.includes('components') || this.#inQuestion !== '';
+    return wantsComponents ?? (isAskedFor || isPlayground || switches || keepsComponents);
   });
   /** The kinds of component that Components draws. Undefined: all. */
   readonly taught: readonly string[] | undefined = $derived.by(() => {
     const kinds = this.#inQuestion.split(' ');
-    const wantsAll = this.#stage.wantsComponents || this.#stage.panel === JOURNEY_PANEL;
+    const { wantsComponents, panel } = this.#stage;
+    const wantsAll = wantsComponents || panel === JOURNEY_PANEL || this.#situation().keepsComponents;
     return wantsAll || this.#inQuestion === '' || kinds.length === COMPONENT_NAMES.length ? undefined : kinds;
   });
   /** The components at which a replay stops. Empty: it goes in beats. */
@@ -54,6 +58,13 @@ export class OverlayChoice {
     this.#stage = stage;
     this.#situation = situation;
     this.#isHopShown = isHopShown;
+  }
+
+  /** A step about a component draws it, even if the learner had switched Components off. */
+  beginStep(): void {
+    const stage = this.#stage;
+    const needsThem = this.#inQuestion !== '' || stage.overlays.includes('components') || this.#situation().switches;
+    if (stage.wantsComponents === false && needsThem) stage.wantsComponents = undefined;
   }
 
   toggle(overlay: LayerName): void {
