@@ -9,6 +9,8 @@ export interface Tag extends Pick<Item, 'id' | 'target' | 'hue' | 'state' | 'ori
   /** The ids of items. A line leads to the first that it can reach without crossing a label or a figure. */
   readonly tiedTo?: readonly string[];
   readonly keepsOff?: readonly Box[];
+  /** It stands on these only where there is no other room. */
+  readonly avoids?: readonly Box[];
   readonly lines: readonly Words[];
 }
 
@@ -39,14 +41,14 @@ function stepsWithin(reach: number): number[] {
 }
 
 export function placeTags(sheet: Sheet): void {
-  for (const { near, lines, tiedTo, keepsOff, ...tag } of sheet.tags) {
+  for (const { near, lines, tiedTo, keepsOff, avoids = [], ...tag } of sheet.tags) {
     const surroundings = grown({ ...near, width: 0, height: 0 }, 2 * REACH.x);
     const isNear = (box: Box): boolean => sharedArea(box, surroundings) > 0;
     const obstacles = {
       solids: solidsOn(sheet)
         .concat(keepsOff ?? [])
         .filter(isNear),
-      lines: linesOn(sheet).filter(isNear),
+      lines: linesOn(sheet).concat(avoids).filter(isNear),
     };
     const best = bestShape(lines, near, obstacles, sheet);
     // A full map drops its notes. The list has room for all.
@@ -110,7 +112,7 @@ function linesOn({ links }: Sheet): Box[] {
   return [...links.values()].filter(({ state }) => state !== 'wire' && state !== 'cut').flatMap(segmentsOf);
 }
 
-function segmentsOf({ points }: Pick<Link, 'points'>): Box[] {
+export function segmentsOf({ points }: Pick<Link, 'points'>): Box[] {
   return points.slice(1).map((to, index) => {
     const from = points[index]!;
     const corner = { x: Math.min(from.x, to.x), y: Math.min(from.y, to.y) };

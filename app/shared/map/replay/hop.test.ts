@@ -53,6 +53,27 @@ it.each([
   }
 });
 
+it.each([
+  [910, 408, 'control-plane'],
+  [853, 330, 'control-plane'],
+  [1300, 600, 'control-plane'],
+] as const)('at %i×%i, the scheduler’s messages stand on its side of the API server', (width, height, enlarges) => {
+  const pod = replica('web', 1, 0, { phase: 'Pending' });
+  const objects = [{ kind: 'Pod', namespace: 'default', name: pod.name }];
+  for (const [act, from, to, badge, title] of [
+    ['queue', API, 'kube-scheduler', 'no node yet', 'Watch event'],
+    ['bind', 'kube-scheduler', API, 'node: worker-1', 'Binding'],
+  ]) {
+    const frame = { act, from, to, component: 'kube-scheduler', objects, count: 1, nodes: [], badge };
+    const story = { frames: [frame as unknown as StoryFrame], index: 0 };
+    const scene = sceneOf(clusterOf(2, [pod]), { size: { width, height }, enlarges, story, overlays: ['components'] });
+    const message = itemIn(scene, 'carried/0')!;
+    expect(message.label).toBe(`${title}: ${badge}`);
+    expect(right(message.box), act).toBeLessThanOrEqual(scene.layout.apiServer.x);
+    expect(legibilityProblems(scene)).toEqual([]);
+  }
+});
+
 it.each([910, 1300])('at a width of %i, the lines of a Service’s rules cross no header', (width) => {
   const workers = ['worker-1', 'worker-2'];
   const pods = [replica('web', 1, 1), replica('web', 2, 2)];

@@ -3,9 +3,10 @@ import { center, pointAlong, right, type Box, type Point } from '../../diagram/g
 import { kindOf, nodeOfAgent } from '../../diagram/parts.ts';
 import { isAbout, type StoryFrame } from '../../diagram/story.ts';
 import type { DrawnPod } from '../../diagram/workloads.ts';
-import { API_SERVER } from '../identity.ts';
+import { API_SERVER, itemIdOf } from '../identity.ts';
 import { routeVia, wireBetween, wireOf } from '../routes.ts';
 import type { Sheet } from '../sheet.ts';
+import { segmentsOf } from '../tags.ts';
 import { quiet, strong } from '../typesetter.ts';
 import { PLACES } from '../item.ts';
 import { otherMachines } from './other-machines.ts';
@@ -14,6 +15,13 @@ import { otherMachines } from './other-machines.ts';
 const MAX_LINES = 6;
 /** From kube-proxy to the upright line that its rules share. */
 const RULES_GAP = 7;
+/** On its way to a node, a Pod has a figure already. A message under the Pod's name would look like a second one. */
+const MESSAGES_ABOUT_A_POD: Partial<Record<StoryFrame['act'], string>> = {
+  queue: 'Watch event',
+  choose: 'Decision',
+  bind: 'Binding',
+  deliver: 'Watch event',
+};
 
 /** The lines of a Service's rules cross the workers' headers. This comes before anything is written there. */
 export function clearRuleLines(sheet: Sheet): void {
@@ -140,7 +148,9 @@ function tagObjects(frame: StoryFrame, hue: string, near: Point, origin: Point |
   const [first] = objects;
   if (!first) return;
   const many = objects.every(({ kind }) => kind === 'Pod') ? 'Pods' : 'objects';
-  const title = count === 1 ? `${first.kind} ${first.name}` : `${count} ${many}`;
+  const hasFigure = count === 1 && first.kind === 'Pod' && sheet.layout.pods.has(itemIdOf(first));
+  const named = count === 1 ? `${first.kind} ${first.name}` : `${count} ${many}`;
+  const title = (hasFigure && MESSAGES_ABOUT_A_POD[frame.act]) || named;
   // A Pod shows its stored status, which follows the runtime's work a hop later.
   const lag = hue === 'container-runtime' && !ghost ? 'its status follows later' : '';
   sheet.tags.push({
@@ -149,6 +159,7 @@ function tagObjects(frame: StoryFrame, hue: string, near: Point, origin: Point |
     place: PLACES.message,
     origin,
     keepsOff: placesUntouchedBy(frame, sheet),
+    avoids: waysNotTakenBy(frame, sheet),
     hue,
     state: isProblem ? 'failed' : ghost && 'missing',
     lines: [strong(title), quiet(badgeOf(frame), isProblem ? 'bad' : 'hue'), quiet(lag)],
@@ -160,6 +171,15 @@ function placesUntouchedBy(frame: StoryFrame, sheet: Sheet): Box[] {
   const parties = messagesOf(frame).flatMap(({ from, to }) => [from, to]);
   const others = otherMachines(parties, [frame.instances?.server, frame.instances?.client], sheet);
   return frame.to === 'etcd' && !frame.ghost ? others : [...others, sheet.store];
+}
+
+/** On another wire, a message would seem to travel there. So it would anywhere in the lane, if it stays in the control plane. */
+function waysNotTakenBy(frame: StoryFrame, { wires, layout }: Sheet): Box[] {
+  const messages = messagesOf(frame);
+  const taken = messages.flatMap(({ from, to }) => wireBetween(wires, from, to, frame.instances) ?? []);
+  const others = [...wires.values()].filter((points) => !points.every((point) => taken.includes(point)));
+  const crossesLane = messages.some(({ from, to }) => [from, to].some((id) => id === 'you' || nodeOfAgent(id)));
+  return [...others.flatMap((points) => segmentsOf({ points })), ...(crossesLane ? [] : [layout.lane])];
 }
 
 /** A frame's badge is that of its last Pod, and the others can have gone to other nodes. */
