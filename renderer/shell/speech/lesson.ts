@@ -29,7 +29,8 @@ function resultsOf({ blocks, steps, predictions }: ChapterView): string[] {
     const guess = predictions[block.id];
     if (guess === undefined || !steps.some(({ id, state }) => id === block.step && state === 'done')) return [];
     const right = block.point ?? block.choice?.right;
-    const verdict = right !== undefined && (guess === right ? 'Correct.' : 'Not quite.');
+    const wasChosen = block.point !== undefined || block.choice?.options.includes(guess) === true;
+    const verdict = wasChosen && (guess === right ? 'Correct.' : 'Not quite.');
     return joined([
       `You predicted: ${sentenceOf(block.point ? titleOf(guess) : guess)}`,
       verdict,
