@@ -61,7 +61,7 @@
           </svg>
           <b class="name">{name}</b>
           <div class={state === 'stopped' ? 'in-bad' : 'in-quiet'}>
-            {#if state === 'stopped'}refused{:else if state === 'passed' && name === 'authorization'}{request?.isQuestion
+            {#if state === 'stopped'}rejected{:else if state === 'passed' && name === 'authorization'}{request?.isQuestion
                 ? 'may ask'
                 : 'allowed'}{:else}{caption || QUESTIONS[name]}{/if}
           </div>

@@ -43,7 +43,7 @@
       </span>
       <!-- The sentence beside the strip has the plug-in and the reason. -->
       {#if gate.caption}<span class="view-caption">
-          {gate.state === 'stopped' ? 'refused' : gate.caption}
+          {gate.state === 'stopped' ? 'rejected' : gate.caption}
         </span>{/if}
     </div>
   {/each}

@@ -50,7 +50,7 @@ export const git: Teller = ({ variant = '', message = '', object }) => ({
 });
 
 const ANSWERS: Readonly<Record<string, string>> = {
-  read: 'Your command stored nothing, so no object changed.',
+  read: 'The API server answered your request, and no object changed.',
   'dry run': 'This was a dry run, so Kubernetes checked the request and stored nothing.',
   same: 'The cluster already had what you asked for, so nothing changed.',
 };
