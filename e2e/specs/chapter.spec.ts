@@ -119,6 +119,8 @@ test('a match is dragged, and verdicts and hints come into view', async ({ orrer
   await window.page.setViewportSize({ width: 1280, height: 720 });
   await learner.answer('count-nodes', '3');
   await learner.answer('find-etcd', 'control-plane');
+  await learner.answer('read-a-log', 'iptables');
+  await learner.answer('find-the-kubelet', 'active (running)');
   await learner.isAt('name-the-parts');
   const items = step.getByRole('list', { name: 'Order' }).locator('.item');
   const [first, second, third, ...rest] = await items.allTextContents();

@@ -51,7 +51,7 @@ test(
     await window.terminal.type(
       'kubectl create configmap halves --from-literal=decides=control-plane --from-literal=runs=worker',
     );
-    await expect(window.step(4)).toContainText('Done');
+    await expect(window.step(6)).toContainText('Done');
     await window.lead('Map');
     await window.terminal.type('kubectl run web --image=nginx:1.27');
     await expect(window.part('Pod web, namespace default, Running')).toBeVisible();

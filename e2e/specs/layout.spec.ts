@@ -166,6 +166,8 @@ test('an ordering question and the end of a chapter fit in every size', async ({
   const { expectFits } = drive(running);
   await learner.answer('count-nodes', '3');
   await learner.answer('find-etcd', 'control-plane');
+  await learner.answer('read-a-log', 'iptables');
+  await learner.answer('find-the-kubelet', 'active (running)');
   await learner.isAt('name-the-parts');
   const order = learner.step('name-the-parts').getByRole('list', { name: 'Order' });
   await expectFits('ordering', { prepare: () => order.scrollIntoViewIfNeeded() });

@@ -123,10 +123,15 @@ test('two-halves: by keyboard alone', async ({ orrery }) => {
   await learner.answer('count-nodes', '2');
   await expect(learner.step('count-nodes')).toContainText('Not quite');
   await learner.takeHint('count-nodes');
-  await learner.run('kubectl get nodes', 'worker-2');
+  await learner.run('kubectl get pods -n kube-system', 'kube-proxy-');
   await learner.answer('count-nodes', '3');
   await learner.isAt('find-etcd');
   await learner.answer('find-etcd', 'control-plane');
+  await learner.isAt('read-a-log');
+  await learner.run('kubectl logs -n kube-system daemonset/kube-proxy', 'Using iptables');
+  await learner.answer('read-a-log', 'iptables');
+  await learner.isAt('find-the-kubelet');
+  await learner.answer('find-the-kubelet', 'active (running)');
 
   await learner.isAt('name-the-parts');
   await learner.order('name-the-parts', ['kube-proxy']);
@@ -159,12 +164,11 @@ test('path-of-apply: with a prediction and lab trace', async ({ orrery, producti
   const learner = new Learner(window);
   await page.setViewportSize(LAPTOP);
   const prediction = page.getByRole('group', { name: 'Prediction' }).first();
-  await prediction.getByRole('textbox').fill('Yes');
-  await learner.press('Save', prediction);
+  await learner.press('Yes, kubectl waits', prediction);
   await learner.run('k apply -f pod.yml', 'does not exist');
   await learner.run('k apply -f pod.yaml', 'pod/web created');
   await learner.isAt('who-filled-it');
-  await expect(prediction).toContainText(/You said\s*Yes\s*Result\s*No/, { timeout: 90_000 });
+  await expect(prediction).toContainText(/You said\s*Yes.*Not quite.*Result\s*kubectl prints/, { timeout: 90_000 });
   await page.screenshot({ path: info.outputPath('journey.png') });
   await learner.answer('who-filled-it', 'schedulerName');
   await expect(learner.step('who-filled-it')).toContainText('That says who chooses');

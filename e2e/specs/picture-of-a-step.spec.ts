@@ -26,8 +26,10 @@ test('an answer and a prediction are pointed at in the diagram', async ({ orrery
     await expect(question).toContainText(/Not quite.*The NODE column/);
     await learner.press('Point at it', question);
     await window.part('Node control-plane').click();
-    await learner.isAt('name-the-parts');
-    await learner.press('Skip', learner.step('name-the-parts'));
+    for (const id of ['read-a-log', 'find-the-kubelet', 'name-the-parts']) {
+      await learner.isAt(id);
+      await learner.press('Skip', learner.step(id));
+    }
   });
 
   const prediction = page.getByRole('group', { name: 'Prediction' });
@@ -53,6 +55,30 @@ test('an answer and a prediction are pointed at in the diagram', async ({ orrery
     page.getByRole('region', { name: 'Replay' }).getByRole('button', { name: /^(Pause|Show live)$/ }),
   ).toBeVisible();
   await page.screenshot({ path: info.outputPath('replay.png') });
+});
+
+test('components that the learner has met stay on the map in other chapters', async ({ orrery }, info) => {
+  const { window } = await orrery.start({}, 'manifests');
+  const learner = new Learner(window);
+  await window.page.setViewportSize(LAPTOP);
+  await expect(window.part('Node worker-1')).toBeVisible();
+  await expect(window.part('kube-scheduler')).toBeHidden();
+  await window.openChapter('two-halves');
+  await learner.answer('count-nodes', '3');
+  await learner.isAt('find-etcd');
+
+  await window.openChapter('manifests');
+  await learner.run('kubectl apply -f pod.yaml', 'created');
+  await learner.isAt('generate');
+  await expect(window.part('kube-scheduler')).toBeVisible();
+  await window.page.screenshot({ path: info.outputPath('kept.png') });
+
+  await test.step('until they are switched off, also in the next step', async () => {
+    await window.page.getByRole('button', { name: 'Components', exact: true }).click();
+    await learner.press('Skip', learner.step('generate'));
+    await expect(learner.step('generate')).toContainText('Skipped');
+    await expect(window.part('kube-scheduler')).toBeHidden();
+  });
 });
 
 test(

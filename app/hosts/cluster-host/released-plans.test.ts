@@ -39,7 +39,7 @@ test.each([
   ['c92cd49', 'architecture', 'first-app', ['first-app']],
   ['0c1f1e7', 'ship', 'first-app', ['first-app', 'roll-out']],
   ['c8609df', 'ship', 'first-app', ['run-the-shop', 'change-the-shop', 'keep-the-shop-up']],
-  ['b071380', 'architecture', 'manifests', ['first-app']],
+  ['b071380', 'architecture', 'two-halves', ['first-app']],
   ['dbf1d19', 'ship', 'two-halves', ['first-app', 'manifests', 'roll-out', 'a-real-cluster']],
   ['d682f23', 'ship', 'first-app', ['package-the-shop', 'release-from-a-pipeline', 'let-git-drive']],
 ])('the progress of %s lands in the goal %s, at %s', async (release, goal, next, counted) => {
@@ -52,13 +52,13 @@ test.each([
 
 test('the learner of cf838ac is not sent back to the first hour, and keeps their stage and round', async () => {
   const { stages, items } = planOf(GOALS.architecture, (await opened('cf838ac')).records);
-  expect(nextIn(items)?.id).toBe('manifests');
+  expect(nextIn(items)?.id).toBe('two-halves');
   expect(stages[0]?.items.map(({ id, state }) => `${id} ${state}`)).toEqual([
     'first-app done',
     'switch-it-on optional',
     'what-if-first-hour optional',
-    'manifests open',
     'two-halves open',
+    'manifests open',
     'path-of-apply open',
   ]);
   expect(minutesLeftIn(items.filter(({ id }) => id === 'what-if-control-plane'))).toBe(2);

@@ -83,9 +83,9 @@ const ARCHITECTURE: Goal = {
   title: 'Understand the architecture',
   stages: [
     FIRST_HOUR,
-    stage('Follow a command', 'name every component that a command passes through', [
-      'manifests',
+    stage('Follow a command', 'find the components, and name each one that a command passes through', [
       'two-halves',
+      'manifests',
       'path-of-apply',
     ]),
     stage('Open the control plane', 'explain how the cluster repairs, decides and stores', [

@@ -209,9 +209,9 @@ describe('the first hour', () => {
     ['after the first chapter', learner({ 'first-app': 4 }), 'switch-it-on'],
     ['after both chapters', learner(BOTH), ROUND],
     ['in the middle of the round', learner(BOTH, { predicted: { [ROUND]: 2 } }), ROUND],
-    ['after the round', learner(BOTH, { predicted: { [ROUND]: 3 } }), 'manifests'],
-    ['once another chapter is begun', learner({ 'first-app': 4, manifests: 1 }), 'manifests'],
-    ['once it was left for another chapter', learner({ 'first-app': 4, 'switch-it-on': 1, storage: 1 }), 'manifests'],
+    ['after the round', learner(BOTH, { predicted: { [ROUND]: 3 } }), 'two-halves'],
+    ['once another chapter is begun', learner({ 'first-app': 4, 'two-halves': 4 }), 'manifests'],
+    ['once it was left for another chapter', learner({ ...BOTH, 'switch-it-on': 1, 'two-halves': 4 }), 'manifests'],
   ])('%s, with no goal or with the architecture', (_, one, next) => {
     expect([nextFor(one), nextFor(one, GOALS.architecture)]).toEqual([next, next]);
   });
@@ -254,6 +254,7 @@ describe('the first hour', () => {
   test.each(Object.values(GOALS))('leads from its second chapter to its round, also in the plan $id', (goal) => {
     const after = (one: Records) => idsOf(itemsAfter('switch-it-on', planOf(goal, one), one));
     expect(after(learner({ ...BOTH, manifests: 1 }))).toEqual([ROUND]);
-    expect(after(learner({ ...BOTH, manifests: 1 }, { predicted: { [ROUND]: 3 } }))).toEqual(['manifests']);
+    const further = learner({ ...BOTH, 'two-halves': 4, manifests: 1 }, { predicted: { [ROUND]: 3 } });
+    expect(after(further)).toEqual(['manifests']);
   });
 });

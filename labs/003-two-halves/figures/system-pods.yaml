@@ -11,4 +11,4 @@ draw:
         - { mark: kube-proxy, say: "There is one for each node, since each needs its own rules." }
 outcomes:
   - claim: "!listed.output.contains('kubelet') && !listed.output.contains('containerd')"
-    say: "**The kubelet and the runtime are not in the list.** It takes both to start a Pod, so the node's operating system starts them."
+    say: "**The kubelet and the runtime are not in the list.** The Pods that are left out here are add-ons, which later chapters explain."

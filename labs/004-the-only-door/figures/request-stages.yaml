@@ -26,10 +26,10 @@ draw:
 outcomes:
   - for: { FLAG: as is }
     claim: sent.code == 0
-    say: "**Stored.** Even an administrator's request goes through all three stages."
+    say: "**Stored.** Even an administrator's request goes through all three checks."
   - for: { FLAG: as a guest }
     claim: sent.output.contains('User "guest" cannot create')
     say: "**Nobody has allowed this user to do that.** What the ConfigMap holds plays no part."
   - for: { FLAG: elsewhere }
     claim: sent.output.contains('namespaces "nowhere" not found')
-    say: "**You may create ConfigMaps, but not this one.** Admission judges the object, and can refuse an administrator too."
+    say: "**You may create ConfigMaps, but not this one.** Admission judges the object, and can reject an administrator too."
