@@ -118,7 +118,7 @@ describe('a chapter', () => {
     await host.ask('lab:answer', { chapter, step: 'find-etcd', answer: 'control-plane' });
     await host.ask('lab:resume', { chapter, step: 'count-nodes' });
     expect(await host.ask('lab:answer', { chapter, step: 'count-nodes', answer: '3' })).toMatchObject({ stepsDone: 2 });
-    expect(await host.ask('lab:reset', { chapter, step: 'name-the-parts' })).toMatchObject({
+    expect(await host.ask('lab:reset', { chapter, step: 'read-a-log' })).toMatchObject({
       stepsDone: 1,
       stepsSkipped: 1,
       setup: { state: 'ready' },
