@@ -32,8 +32,6 @@
   const isLatestDone = $derived(lab.chapter.steps.findLast(({ state }) => state === 'done')?.id === block.step);
   /** The replay is of the last command, so it is offered only until another step is done. */
   const canReplay = $derived(block.point !== undefined && wasOpenAtFirst && isLatestDone);
-  /** A guess that was typed before the prediction had options cannot be judged. */
-  const wasChosen = $derived(guess !== undefined && block.choice?.options.includes(guess));
   let text = $state('');
   let card: HTMLElement;
 
