@@ -1,12 +1,11 @@
 import { OrreryError } from '../base/errors/index.ts';
 import type { Disposable } from '../base/lifecycle/index.ts';
-import type { NotSimulated } from '../contracts/explain/not-simulated.ts';
 import type { Handlers, Push } from '../contracts/ipc/host.ts';
 import type { Explanations } from '../explain/explanations.ts';
 import type { AssistanceRules } from '../workspaces/gate.ts';
 import type { OpenStep } from '../workspaces/step-brief.ts';
 import type { Activity } from '../workspaces/workspace-kind.ts';
-import { needsBanner } from './announced-limits.ts';
+import { answerCounted, chapterRules } from './chapter-rules.ts';
 import type { LoadedChapter } from './loader/loader.ts';
 import { openStepOf } from './open-step.ts';
 import type { ChapterRun } from './run/chapter-run.ts';
@@ -88,14 +87,6 @@ export function chapterNotOpen(id: string): OrreryError {
   return new OrreryError('chapter-not-open', `Chapter ${id} is not open.`, { remedy: 'Open it first.' });
 }
 
-function chapterRules(run: ChapterRun, loaded: LoadedChapter): AssistanceRules {
-  return {
-    verdict: (assistance) => (assistance === 'diagnosis' && run.whyMode() === 'hint' ? 'counts-as-help' : 'allow'),
-    countHelp: () => run.countWhyAsHint(),
-    allowsPush: (channel, value) => channel !== 'not-simulated' || needsBanner(value as NotSimulated, loaded),
-  };
-}
-
 function chapterHandlers(run: (chapter: string) => ChapterRun, solutionShell: () => RunLine): Handlers {
   return {
     'lab:reach': ({ chapter, step }) => run(chapter).reach(step),
@@ -107,7 +98,7 @@ function chapterHandlers(run: (chapter: string) => ChapterRun, solutionShell: ()
     'lab:solution': ({ chapter, step }) => run(chapter).solution(step),
     'lab:skip': ({ chapter, step }) => run(chapter).skip(step),
     'lab:resume': ({ chapter, step }) => run(chapter).resume(step),
-    'lab:answer': ({ chapter, step, answer }) => run(chapter).answer(step, answer),
+    'lab:answer': ({ chapter, step, answer }) => answerCounted(run(chapter), step, answer),
     'lab:quiz': ({ chapter, index, answer }) => run(chapter).quiz(index, answer),
     'lab:predict': ({ chapter, id, text }) => run(chapter).predict(id, text),
     'lab:position': ({ chapter, position }) => run(chapter).keepPosition(position),

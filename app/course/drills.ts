@@ -8,6 +8,8 @@ export type Drawn = Readonly<Record<string, readonly string[]>>;
 
 const stepId = (drill: Drill, index: number): string => `${drill.id}-${index + 1}`;
 
+const hasQuestion = ({ checks }: Call): boolean => checks.some(({ answer }) => answer);
+
 /** The ids of all steps, those of drills included: known before anything is drawn. */
 export function stepIds({ steps, drills }: Chapter): string[] {
   return [
@@ -59,7 +61,8 @@ export function withCalls(chapter: Chapter, drawn: Drawn): Chapter {
         needs,
         faults: [step],
         // The map or the title bar would name the cause that the learner is to find.
-        holdsBack: ['map' as const, 'unreported' as const, 'explanations' as const],
+        holdsBack: hasQuestion(call) ? ['clues' as const] : (['map', 'unreported', 'explanations'] as const).slice(),
+        ...(call.subject ? { subject: call.subject } : {}),
         visitors: call.visitors ?? false,
         ...(call.visitors ? { layer: 'traffic' as const } : {}),
         checks: call.checks,
@@ -101,11 +104,12 @@ export function drillViews({ drills }: Chapter, { steps, drawn }: ChapterProgres
       progress?.state === 'done' && !wasHelped(progress);
     return {
       id: drill.id,
-      calls: came.map((one) => ({
+      ...(drill.pool.every(hasQuestion) ? { asksForName: true } : {}),
+      calls: came.map((one, index) => ({
         step: one.step,
-        report: htmlOfText(one.call.report),
+        report: htmlOfText(one.call.report) + (index === 0 && drill.guide ? htmlOfText(drill.guide) : ''),
         ...(wasHelped(one.progress) ? { wasHelped: true } : {}),
-        ...(isClosed(one) ? { cause: htmlOfText(one.call.cause) } : {}),
+        ...(isClosed(one) || one.progress?.isRight ? { cause: htmlOfText(one.call.cause) } : {}),
       })),
       ...(closed.length === calls.length
         ? {

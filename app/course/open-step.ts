@@ -1,4 +1,5 @@
 import type { ChapterView } from '../contracts/lab/index.ts';
+import { shownChecks } from '../shared/map/held-back/open-questions.ts';
 import type { OpenStep } from '../workspaces/step-brief.ts';
 
 /** @param id by default, the current step's */
@@ -11,6 +12,6 @@ export function openStepOf({ title, steps, blocks, drills }: ChapterView, id?: s
     title: `${title}, step ${steps.indexOf(step) + 1}${step.title ? `: ${step.title}` : ''}`,
     html: incident?.report ?? text.join('\n'),
     question: step.question,
-    checks: step.checks,
+    checks: shownChecks(step),
   };
 }

@@ -3,7 +3,7 @@ import type { Block, Step } from '../contracts/lab/index.ts';
 import type { LoadedChapter } from './loader/loader.ts';
 import { htmlOfText } from './loader/text.ts';
 
-/** The chapter as it is on this provider: a real cluster gets a note in place of each step that needs the simulator. */
+/** The chapter on this provider: a real cluster gets a note for each step that needs the simulator, and no such incident. */
 export function chapterOn(provider: Cluster['provider'], loaded: LoadedChapter): LoadedChapter {
   const { chapter, blocks } = loaded;
   const omitted = new Map(chapter.steps.filter((step) => step.whySimulatorOnly).map((step) => [step.id, step]));
@@ -15,7 +15,10 @@ export function chapterOn(provider: Cluster['provider'], loaded: LoadedChapter):
   const steps = chapter.steps
     .filter(({ id }) => !omitted.has(id))
     .map((step) => ({ ...step, needs: remainingNeeds(step.needs) }));
-  const drills = chapter.drills.map((drill) => ({ ...drill, needs: remainingNeeds(drill.needs) }));
+  const drills = chapter.drills.map((drill) => {
+    const pool = drill.pool.filter(({ whySimulatorOnly }) => !whySimulatorOnly);
+    return { ...drill, pool, take: Math.min(drill.take, pool.length), needs: remainingNeeds(drill.needs) };
+  });
   const remainingBlocks = blocks.flatMap((block): Block[] => {
     if (block.isSimulatorOnly) return [];
     const step = 'step' in block ? omitted.get(block.step) : undefined;

@@ -61,6 +61,7 @@ export class Connection {
     const { socket } = accessTo(folders.data, process.platform, clusterId);
     this.#labServer = await listenForLab(socket, {
       ...lab,
+      gate: gate.inTerminal,
       appCommands: this.#features.commands,
       programs: this.#programs,
     });

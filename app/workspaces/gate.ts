@@ -8,6 +8,8 @@ export interface AssistanceRules {
   verdict(assistance: Exclude<AssistanceClass, 'tool'>): Verdict;
   countHelp?(assistance: AssistanceClass): void;
   refusal?(): Error;
+  /** Stricter rules for `lab` commands. By default, they have those of the window. */
+  readonly inTerminal?: AssistanceRules;
   /** Whether the window may be told this about the cluster. By default, it may. */
   allowsPush?<C extends PushChannel>(channel: C, value: Pushes[C]): boolean;
 }
@@ -20,6 +22,10 @@ export class Gate implements AssistanceGate {
 
   constructor(rules: AssistanceRules) {
     this.#rules = rules;
+  }
+
+  get inTerminal(): Gate {
+    return new Gate(this.#rules.inTerminal ?? this.#rules);
   }
 
   verdict(assistance: AssistanceClass): Verdict {

@@ -46,9 +46,12 @@ function chaptersOnKind() {
   const onKind = chapters.filter(({ backends }) => backends.includes('kind'));
   const rows = chapters.flatMap((chapter) => {
     if (!onKind.includes(chapter)) return [[chapter.title, 'all', chapter.whySimulatorOnly ?? '']];
-    const reasons = chapter.steps.flatMap((step) => step.whySimulatorOnly ?? []);
-    const steps = reasons.length === 1 ? '1 step' : `${reasons.length} steps`;
-    return reasons.length === 0 ? [] : [[chapter.title, steps, [...new Set(reasons)].join(' ')]];
+    const parts = { step: chapter.steps, incident: chapter.drills.flatMap(({ pool }) => pool) };
+    return Object.entries(parts).flatMap(([noun, all]) => {
+      const reasons = all.flatMap((one) => one.whySimulatorOnly ?? []);
+      const count = `${reasons.length} ${noun}${reasons.length === 1 ? '' : 's'}`;
+      return reasons.length === 0 ? [] : [[chapter.title, count, [...new Set(reasons)].join(' ')]];
+    });
   });
   const summary = `Of the ${chapters.length} chapters, ${onKind.length} run on kind. This table lists what is left out.`;
   return `${summary}\n\n${table(['chapter', 'not on kind', 'why'], rows)}`;

@@ -30,6 +30,8 @@
   const hasMap = $derived(hasPanes && offered.includes('map'));
   const hasClock = $derived(hasMap && app.workspaces.isLive && app.cluster.provider === 'sim' && app.shows('time'));
   const whyNoMap = $derived(screen === 'exam' ? ABOUT_EXAM : 'The map returns when this rep ends');
+  const hidesState = $derived(app.session.stage.step.heldBack.includes('clues'));
+  const discreetText = $derived(hasMap ? (hidesState ? 'No status until you name the fault' : undefined) : whyNoMap);
   const restorePanes = $derived(commands.find('pane.restore')?.run);
   const workspace = $derived(app.workspaces.atHome || screen === 'reader' ? undefined : app.workspaces.current);
   const title = $derived(workspace?.title);
@@ -82,7 +84,7 @@
       paused={app.time.paused}
       isLive={app.workspaces.isLive}
       switches={app.chapter?.switches}
-      discreetText={hasMap ? undefined : whyNoMap}
+      {discreetText}
     />
   {/if}
   {#if hasClock}

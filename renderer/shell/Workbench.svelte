@@ -27,9 +27,8 @@
   const openJourneys = $derived(stageView?.journeys.isOpen ? [stageView.journeys] : []);
   /** A selection that answers a question opens nothing. */
   const isInspecting = $derived(session.stage.inspector.selection !== undefined && !session.stage.step.pointing);
-  const hasDetails = $derived(
-    workspaces.isLive && offered.includes('map') && (isInspecting || openJourneys.length > 0),
-  );
+  const mayShowDetails = $derived(offered.includes('map') && !session.stage.step.heldBack.includes('clues'));
+  const hasDetails = $derived(workspaces.isLive && mayShowDetails && (isInspecting || openJourneys.length > 0));
   const isAtChapterEnd = $derived(app.chapter?.steps.every(({ state }) => state !== 'open'));
 
   // A chapter's end skips what placement found known. Reading the skills any earlier would delay its opening.

@@ -42,6 +42,7 @@ export function playedPart(loaded: LoadedChapter): LoadedChapter {
       steps: chapter.steps.map(playedStep),
       drills: chapter.drills.map((drill) => ({
         ...drill,
+        guide: undefined,
         pool: drill.pool.map((incident) => ({ ...withPlayedChecks(incident), report: '', cause: '' })),
       })),
     },

@@ -6,6 +6,7 @@ import { act } from '../../grading/faults/actions.ts';
 import { emptyChapter, type LoadedChapter } from '../../course/index.ts';
 import { emptyStep } from '../../course/progress/progress.ts';
 import { timeLimitOf } from '../../course/run/catch-up.ts';
+import { chapterOn } from '../../course/simulator-only-steps.ts';
 import type { Bench } from './bench.ts';
 import { failsWhenFresh } from './fresh-proof.ts';
 import { solveWithPictures } from './picture-proof.ts';
@@ -153,7 +154,7 @@ const routesAreGraded: Proof = async function* (loaded, bench, only) {
 };
 
 const incidentsAreGraded: Proof = async function* (loaded, bench, only) {
-  const incidents = loaded.chapter.drills.flatMap((drill) =>
+  const incidents = chapterOn(bench.cluster.provider, loaded).chapter.drills.flatMap((drill) =>
     drill.pool.filter(({ id }) => [undefined, drill.id, id].includes(only)),
   );
   for (const incident of incidents) {

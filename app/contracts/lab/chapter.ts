@@ -417,16 +417,27 @@ const call = fault.extend({
   report: z.string(),
   /** Where visitors go during the incident. Default: there are none. */
   visitors: visitors.optional(),
+  /** What the map frames when it opens. */
+  subject: stepFocus.shape.subject,
+  /** One sentence. No other cluster draws this incident. */
+  whySimulatorOnly: z.string().optional(),
   ...grading,
   solve: z.array(solutionLine).min(1),
-  /** What it was: told when the call is closed. */
+  /** What it was: told when the call is closed, or its question is answered. */
   cause: z.string(),
 });
 export type Call = z.infer<typeof call>;
 
 /** So many faults out of a pool, one after the other, without hints; others each time. */
 const drill = z
-  .strictObject({ id, take: z.number().int().positive(), needs: z.array(id).default([]), pool: z.array(call).min(1) })
+  .strictObject({
+    id,
+    take: z.number().int().positive(),
+    needs: z.array(id).default([]),
+    /** How to go about it. It follows the report of the incident that is drawn first. */
+    guide: z.string().optional(),
+    pool: z.array(call).min(1),
+  })
   .refine(({ take, pool }) => take <= pool.length, 'takes more than its pool has');
 export type Drill = z.infer<typeof drill>;
 

@@ -41,9 +41,10 @@ export type DetailName = (typeof DETAIL_NAMES)[number];
 
 /**
  * What an open step or prediction keeps from the learner. `map` folds the map into its band, and `band` empties that
- * too. The other two leave facts out of every view.
+ * too. `explanations` and `unreported` leave facts out of every view. With `clues`, Orrery shows nothing of the cluster
+ * but its visitors.
  */
-export type HeldBack = readonly ('map' | 'band' | 'explanations' | 'unreported')[];
+export type HeldBack = readonly ('map' | 'band' | 'explanations' | 'unreported' | 'clues')[];
 
 /** What `holdsBack` may name besides `answer`. The last four come from earlier releases. */
 export const HELD_TOPICS = [
@@ -51,6 +52,7 @@ export const HELD_TOPICS = [
   'band',
   'explanations',
   'unreported',
+  'clues',
   'paths',
   'inside',
   'leaders',
@@ -304,13 +306,15 @@ type BlockContent =
 /** Faults that were drawn for this attempt, and how the learner did. */
 export interface DrillView {
   readonly id: string;
+  /** Its incidents ask the learner to name the fault, before they repair it. */
+  readonly asksForName?: boolean;
   /** Those that came so far; the last one may be open. Texts are HTML. */
   readonly calls: readonly {
     readonly step: string;
     readonly report: string;
-    /** The learner used Why or the solution, so it does not score. */
+    /** The learner used Why or the solution, or named something else first, so it does not score. */
     readonly wasHelped?: boolean;
-    /** Once it is closed. */ readonly cause?: string;
+    /** Once it is named or closed. */ readonly cause?: string;
   }[];
   /** Once all are closed: mended without looking at the solution, by domain. */
   readonly score?: readonly { readonly domain: string; readonly mended: number; readonly total: number }[];

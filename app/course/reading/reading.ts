@@ -116,7 +116,7 @@ function listedSolution(solve: Step['solve']): SolutionPart[] {
   return parts;
 }
 
-function incidentsOf({ take, pool }: Chapter['drills'][number]): ReadingBlock[] {
+function incidentsOf({ take, guide = '', pool }: Chapter['drills'][number]): ReadingBlock[] {
   const note = `> The lab draws ${take} of these ${pool.length} incidents. If you mean to do it, leave their solutions folded.`;
   const incidentOf = ({ report, solve, cause }: Call, index: number): Exercise => ({
     type: 'exercise',
@@ -126,7 +126,7 @@ function incidentsOf({ take, pool }: Chapter['drills'][number]): ReadingBlock[] 
     solution: listedSolution(solve),
     why: inlineHtml(cause),
   });
-  return [{ type: 'html', html: htmlOfText(note) }, ...pool.map(incidentOf)];
+  return [{ type: 'html', html: htmlOfText(`${guide}\n\n${note}`) }, ...pool.map(incidentOf)];
 }
 
 /** A reader may come from anywhere, so only the terms of the first chapters count as familiar. */

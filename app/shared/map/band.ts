@@ -53,7 +53,11 @@ export function buildBand(input: SceneInput, size: Size): MapScene {
   const state = isGlance ? filterMap({ ...input, overlays: [], details: [], heldBack: ['unreported'] }) : input;
   const scene = buildScene({ ...input, ...state });
   const shown = isGlance ? { ...scene, items: scene.items.flatMap((item) => atAGlance(item, state)) } : scene;
-  const items = heldBack.includes('band') ? [] : foldItems(shown, state, size, new Typesetter(input.measure), isGlance);
+  const type = new Typesetter(input.measure);
+  const folded = heldBack.includes('clues')
+    ? drawVisitors(state, rowOf(size), type)
+    : foldItems(shown, state, size, type, isGlance);
+  const items = heldBack.includes('band') ? [] : folded;
   // An element that changes its place in the list would jump instead of travelling.
   const order = new Map(scene.items.map(({ id }, index) => [id, index]));
   items.sort((a, b) => (order.get(a.id) ?? order.size) - (order.get(b.id) ?? order.size));
@@ -74,9 +78,12 @@ function atAGlance(item: Item, { cluster }: MapState): Item[] {
   return [{ ...item, label, state: listed && item.state }];
 }
 
+function rowOf({ width, height }: Size): Box {
+  return { x: MARGIN, y: Math.round((height - CHIP_HEIGHT) / 2), width: width - MARGIN, height: CHIP_HEIGHT };
+}
+
 function foldItems(scene: MapScene, state: MapState, size: Size, type: Typesetter, isGlance: boolean): Item[] {
-  const y = Math.round((size.height - CHIP_HEIGHT) / 2);
-  const row: Box = { x: MARGIN, y, width: size.width - MARGIN, height: CHIP_HEIGHT };
+  const row = rowOf(size);
   const symptom = troubleOf(scene, state);
   const visitors = drawVisitors(state, row, type);
   const width = row.width - sum(visitors.map(({ box }) => box.width + GAP)) - (symptom ? SYMPTOM_WIDTH : 0);

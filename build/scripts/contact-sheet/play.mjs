@@ -9,7 +9,7 @@ import { root } from '../paths.mjs';
 /** @import { Row } from './sheet.mjs' */
 /** @typedef {Record<string, any>} PageGlobals */
 /** @typedef {{ id: string, answer?: { kind: string, correct?: string[] } }} Check */
-/** @typedef {{ id: string, title?: string, solve: unknown[], checks: Check[] }} Step */
+/** @typedef {{ id: string, title?: string, holdsBack?: string[], solve: unknown[], checks: Check[] }} Step */
 
 register();
 /** @param {string} file */
@@ -179,6 +179,8 @@ export async function playChapter(page, written, { data, steps, selector }) {
     };
     // With the next card in view, the next step would take the picture over.
     await page.locator('article .scroller').evaluate((scroller) => (scroller.scrollTop = 0));
+    // The commands that repair a hidden fault are off until it is named.
+    if (step.holdsBack?.includes('clues')) await answerQuestion(page, chapter, step);
     await solve(page, chapter, step, workspace).catch((/** @type {Error} */ error) => (row.problem = error.message));
     await answerQuestion(page, chapter, step);
     row.pictures.push(await capture(page, selector));

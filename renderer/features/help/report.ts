@@ -1,4 +1,5 @@
 import type { AppInfo, OpenWorkspace } from '../../../app/contracts/ipc/index.ts';
+import { shownChecks } from '../../../app/shared/map/held-back/open-questions.ts';
 import type { CheckView } from '../../../app/contracts/lab/index.ts';
 import type { RepView } from '../../../app/contracts/practice/index.ts';
 import type { Bridge } from '../../bridge/bridge.ts';
@@ -71,7 +72,7 @@ function subjectOf({ session: { chapter, task, challenge }, rep, step: wanted }:
   const step = chapter?.steps.find(({ id, isActive }) => (wanted ? id === wanted : isActive));
   if (chapter && step) {
     const name = `Step ${chapter.steps.indexOf(step) + 1}: ${step.id} (${step.state})`;
-    return { name, checks: step.checks.map(checkLine) };
+    return { name, checks: shownChecks(step).map(checkLine) };
   }
   if (task) return { name: `Seed: ${task.seed}`, checks: task.result?.checks.map(checkLine) ?? [] };
   if (rep) return { name: `Rep: ${rep.title}, seed ${rep.seed}`, checks: rep.remarks.map(plainText) };

@@ -15,23 +15,24 @@
 {#each drill.calls as { step: id, report, cause, wasHelped }, index (id)}
   {@const step = lab.chapter.steps.find((one) => one.id === id)}
   {#if step}
-    <Task {step} html={report} title="Incident {index + 1}" />
-    {#if wasHelped}<p class="cause">
+    {@const isOpen = step.state === 'open'}
+    <Task {step} html={report} title="Incident {index + 1}" finding={isOpen ? cause : undefined} />
+    {#if wasHelped && !drill.asksForName}<p class="cause">
         You used Why or the map, or saw the solution or the cause, so this incident does not count toward your score.
       </p>{/if}
-    {#if cause}<div class="cause"><Html html={cause} /></div>{/if}
+    {#if cause && !isOpen}<div class="cause"><Html html={cause} /></div>{/if}
   {/if}
 {/each}
 {#if drill.score}
   <section aria-label="Score">
-    <h2>{sum('mended')} of {sum('total')} fixed without help</h2>
-    <table>
-      <tbody>
-        {#each drill.score as { domain, mended, total } (domain)}
-          <tr><th scope="row">{domain}</th><td class:all={mended === total}>{mended} of {total}</td></tr>
-        {/each}
-      </tbody>
-    </table>
+    <h2>{sum('mended')} of {sum('total')} {drill.asksForName ? 'named at the first try,' : 'fixed'} without help</h2>
+    {#if drill.score.length > 1}<table>
+        <tbody>
+          {#each drill.score as { domain, mended, total } (domain)}
+            <tr><th scope="row">{domain}</th><td class:all={mended === total}>{mended} of {total}</td></tr>
+          {/each}
+        </tbody>
+      </table>{/if}
   </section>
 {/if}
 

@@ -3,6 +3,7 @@
   import ChevronDown from '@lucide/svelte/icons/chevron-down';
   import { tick, untrack } from 'svelte';
   import type { StepView } from '../../../app/contracts/lab/index.ts';
+  import { holdsClues } from '../../../app/shared/map/held-back/open-questions.ts';
   import Button from '../../ui/Button.svelte';
   import Prose from '../../ui/Prose.svelte';
   import Html from './Html.svelte';
@@ -22,8 +23,10 @@
     step: StepView;
     html: string;
     title?: string;
+    /** What a right answer has uncovered. The checks that are left follow it. */
+    finding?: string | undefined;
   }
-  let { step, html, title }: Props = $props();
+  let { step, html, title, finding }: Props = $props();
   const terminals = useTerminals();
   const { stage } = $derived.by(useSession());
   const lab = useLab();
@@ -71,6 +74,9 @@
   });
 
   const isSettingUp = $derived(lab.startedStep === step.id);
+  const awaitsStart = $derived(isCurrent && (step.waitsForReader === true || isSettingUp));
+  /** There is nothing to try or to answer before the fault is there. */
+  const isSealed = $derived(awaitsStart && holdsClues(step));
   function reach(): void {
     if (isSettingUp) return;
     lab.startedStep = step.id;
@@ -118,8 +124,8 @@
   {/if}
   {#if isExpanded}
     <div class="body">
-      <Html {html} />
-      {#if isCurrent && step.waitsForReader}
+      {#if !isSealed}<Html {html} />{/if}
+      {#if awaitsStart}
         <p class="start">
           <Button kind="primary" disabled={isSettingUp} onclick={start}>Start this step</Button>
           {#if isSettingUp}Preparing the cluster…
@@ -128,11 +134,11 @@
         </p>
       {/if}
       {#if isCurrent}<StepFiles {html} />{/if}
-      {#key isClosed}<TaskBody
-          {step}
-          isCurrent={phase === 'current'}
-          onfocuslost={() => card?.focus({ preventScroll: true })}
-        />{/key}
+      {#if !isSealed}
+        {#key isClosed}
+          <TaskBody {step} {finding} {isCurrent} onfocuslost={() => card?.focus({ preventScroll: true })} />
+        {/key}
+      {/if}
     </div>
   {:else if phase === 'done' && step.question}
     {@const { prompt, given, feedback, labels } = step.question}

@@ -3,6 +3,7 @@
   import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
   import { tick } from 'svelte';
   import type { StepView } from '../../../app/contracts/lab/index.ts';
+  import { shownChecks } from '../../../app/shared/map/held-back/open-questions.ts';
   import { useControls } from '../../state/calm-start.ts';
   import { dialogs } from '../../state/dialogs.svelte.ts';
   import Button from '../../ui/Button.svelte';
@@ -15,12 +16,18 @@
   import SolutionParts from './SolutionParts.svelte';
   import StepNotes from './StepNotes.svelte';
 
-  let { step, isCurrent, onfocuslost }: { step: StepView; isCurrent: boolean; onfocuslost: () => void } = $props();
+  interface Props {
+    step: StepView;
+    finding?: string | undefined;
+    isCurrent: boolean;
+    onfocuslost: () => void;
+  }
+  let { step, finding, isCurrent, onfocuslost }: Props = $props();
   const lab = useLab();
   const { stage } = $derived.by(useSession());
   const shows = useControls();
   const isClosed = $derived(step.state !== 'open');
-  const checks = $derived(step.checks.filter(({ role }) => role !== 'answer'));
+  const checks = $derived(shownChecks(step).filter(({ role }) => role !== 'answer'));
   const isAnswered = $derived(step.question?.verdict === 'right');
   const hasBrokenRule = $derived(checks.some(({ role, state }) => role === 'constraint' && state === 'failing'));
   const suggestsReset = $derived(checks.some(({ hint }) => hint?.includes('Reset step')));
@@ -34,6 +41,10 @@
   let actions = $state<HTMLElement>();
   let wasChecked = $state(false);
   let isChecking = $state(false);
+
+  $effect(() => {
+    if (finding) void tick().then(() => actions?.scrollIntoView({ block: 'nearest' }));
+  });
 
   async function check(): Promise<void> {
     isChecking = true;
@@ -57,16 +68,20 @@
   }
 </script>
 
-{#if checks.length > 0}
-  <ul bind:this={checkList} aria-label="Checks">
-    {#each checks as one, index (index)}<CheckRow
-        step={step.id}
-        check={one}
-        isExplained={wasChecked || isAnswered}
-      />{/each}
-  </ul>
-{/if}
-{#if isCurrent && checks.length > 0 && lab.isReady}<StepNotes step={step.id} />{/if}
+{#snippet checkRows()}
+  {#if checks.length > 0}
+    <ul bind:this={checkList} aria-label="Checks">
+      {#each checks as one, index (index)}<CheckRow
+          step={step.id}
+          check={one}
+          isExplained={wasChecked || isAnswered}
+        />{/each}
+    </ul>
+  {/if}
+  {#if isCurrent && checks.length > 0 && lab.isReady}<StepNotes step={step.id} />{/if}
+{/snippet}
+
+{#if !finding}{@render checkRows()}{/if}
 {#if step.question}
   {#if isCurrent && isOvertaken}
     <p class="note">This question is about the cluster before the later steps, which may have changed it.</p>
@@ -78,6 +93,10 @@
     onanswer={(answer) => lab.send('lab:answer', { step: step.id, answer })}
   />
   {#if isAnswered && !isClosed && !step.isActive}<p class="note">This step completes after the ones before it.</p>{/if}
+{/if}
+{#if finding}
+  <Html html={finding} />
+  {@render checkRows()}
 {/if}
 <div bind:this={help} aria-live={isCurrent || isClosed ? 'polite' : undefined}>
   {#if step.hints.length > 0}
@@ -100,8 +119,10 @@
     {#if isCurrent && step.hints.length < step.hintsTotal}
       <Button kind="quiet" onclick={() => reveal('lab:hint')}>Hint {step.hints.length + 1} of {step.hintsTotal}</Button>
     {/if}
-    {#if !step.solution}<Button kind="quiet" onclick={() => reveal('lab:solution')}>Solution</Button>
-    {:else}<Button kind="quiet" onclick={() => dialogs.open({ name: 'report', step: step.id })}>Report</Button>{/if}
+    {#if !step.solution && !finding}<Button kind="quiet" onclick={() => reveal('lab:solution')}>Solution</Button>
+    {:else if step.solution}<Button kind="quiet" onclick={() => dialogs.open({ name: 'report', step: step.id })}>
+        Report
+      </Button>{/if}
     {#if isCurrent && (step.hints.length > 0 || shows('steps'))}<CopyStep step={step.id} disabled={!lab.isReady} />{/if}
     <span class="end">
       {#if isCurrent}<Button kind="quiet" onclick={() => lab.send('lab:skip', { step: step.id })}>Skip</Button>{/if}

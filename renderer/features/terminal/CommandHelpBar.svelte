@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
   import type { StepView } from '../../../app/contracts/lab/view.ts';
+  import { holdsClues } from '../../../app/shared/map/held-back/open-questions.ts';
   import { bridge } from '../../bridge/bridge.ts';
   import { inNextFrame } from '../../diagram/next-frame.ts';
   import { notices } from '../../state/notices.svelte.ts';
@@ -29,7 +30,7 @@
   const help = new CommandHelpState({
     bridge,
     statusOf: (id) => terminals.all.find((terminal) => terminal.id === id)?.status,
-    isFailureExpected: () => openSteps.some(({ expectsFailure }) => expectsFailure),
+    isFailureExpected: () => openSteps.some((step) => step.expectsFailure || holdsClues(step)),
     aboutSteps: () => ({
       stepNames: openSteps.flatMap(({ checks }) => checks.flatMap(({ name }) => name.match(OBJECT_NAME) ?? [])),
       isCauseAsked: isHeldBack,

@@ -1,5 +1,6 @@
 // Words a chapter for the ear.
 import type { ChapterView, CheckView, StepView } from '../../../app/contracts/lab/index.ts';
+import { shownChecks } from '../../../app/shared/map/held-back/open-questions.ts';
 import { titleOf } from '../../features/lab/pointing.ts';
 import { WORK_SHORTCUT } from '../../ui/focus.ts';
 import { spokenKeys } from '../../ui/shortcuts.ts';
@@ -15,7 +16,8 @@ export function lessonOfChapter(chapter: ChapterView): Lesson {
   const steps = chapter.steps.map((step) => ({
     id: step.id,
     state: step.state,
-    work: step === current ? { task: taskOf(step, chapter), checks: step.checks.flatMap(spokenCheck) } : undefined,
+    work:
+      step === current ? { task: taskOf(step, chapter), checks: shownChecks(step).flatMap(spokenCheck) } : undefined,
   }));
   const isQuizOpen = chapter.quiz.some(({ given }) => given === undefined);
   const wayOn = `There is text to read after the last step. ${fromTerminalTo(isQuizOpen ? 'the quiz' : 'what comes next')}`;

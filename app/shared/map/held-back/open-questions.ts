@@ -11,6 +11,7 @@ const MEANINGS: Readonly<Record<HeldTopic | 'answer', HeldBack>> = {
   band: ['map', 'band'],
   explanations: ['explanations'],
   unreported: ['unreported'],
+  clues: ['map', 'unreported', 'explanations', 'clues'],
   answer: ['map', 'band'],
   counts: ['map', 'band'],
   paths: ['map'],
@@ -21,6 +22,14 @@ const MEANINGS: Readonly<Record<HeldTopic | 'answer', HeldBack>> = {
 /** @param holdsBack as a chapter writes it */
 export function heldBackBy(holdsBack: readonly (HeldTopic | 'answer')[] = []): HeldBack {
   return [...new Set(holdsBack.flatMap((entry) => MEANINGS[entry]))];
+}
+
+export const holdsClues = (step: Pick<StepView, 'heldBack'> | undefined): boolean =>
+  step?.heldBack?.includes('clues') ?? false;
+
+/** While the learner is to name a fault, the checks of its repair would name it for them. */
+export function shownChecks(step: Pick<StepView, 'heldBack' | 'checks'>): StepView['checks'] {
+  return holdsClues(step) ? [] : step.checks;
 }
 
 /** @param hasArrived the reader is at the current step. Until then, the last step's result stays in view. */
