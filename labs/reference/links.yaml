@@ -13,6 +13,7 @@ heartbeats: { Nodes: concepts/architecture/nodes, Leases: concepts/architecture/
 kubelet-and-runtime: { Static Pods: tasks/configure-pod-container/static-pod, crictl: tasks/debug/debug-cluster/crictl }
 packet-rules: { Virtual IPs and Service proxies: reference/networking/virtual-ips }
 the-cloud: { Cloud controller manager: concepts/architecture/cloud-controller, External load balancers: tasks/access-application-cluster/create-external-load-balancer }
+find-the-component: { Troubleshooting clusters: tasks/debug/debug-cluster, Debugging nodes with crictl: tasks/debug/debug-cluster/crictl }
 pods-and-debugging: { Debug Pods: tasks/debug/debug-application/debug-pods, Debug running Pods: tasks/debug/debug-application/debug-running-pod }
 init-and-sidecars: { Init containers: concepts/workloads/pods/init-containers, Sidecar containers: concepts/workloads/pods/sidecar-containers }
 roll-out: { Deployments: concepts/workloads/controllers/deployment }

@@ -101,6 +101,7 @@ const ARCHITECTURE: Goal = {
       'packet-rules',
       'the-cloud',
       whatIf('what-if-nodes'),
+      'find-the-component',
     ]),
     stage('Follow names and data', 'explain how a Pod finds a Service, and where its files are kept', [
       'pods-and-debugging',

@@ -1,0 +1,157 @@
+// The chapter `find-the-component`: only the cluster tells the answer, and what the text says of the cluster is true.
+import { readdirSync } from 'node:fs';
+import path from 'node:path';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { SeededRandom } from '../../base/clock/index.ts';
+import type { Check } from '../../contracts/lab/index.ts';
+import { answerCounted, chapterRules } from '../../course/chapter-rules.ts';
+import { drawCalls } from '../../course/drills.ts';
+import { loadChapter } from '../../course/loader/loader.ts';
+import { openStepOf } from '../../course/open-step.ts';
+import { chapterOn } from '../../course/simulator-only-steps.ts';
+import { runCheck } from '../../grading/checks/index.ts';
+import { fill } from '../../grading/fill.ts';
+import { runLabCommand } from '../../lab-server/lab-command.ts';
+import { Gate } from '../../workspaces/gate.ts';
+import { Bench } from './bench.ts';
+import { simulated } from './ground.ts';
+import { mapStateAt } from './map-state.ts';
+import { pictureOfMap } from './picture.ts';
+
+const CHAPTER = loadChapter(path.resolve('labs/056-find-the-component'));
+const { pool } = CHAPTER.chapter.drills[0]!;
+const COMPONENT = /etcd|api.?server|controller|scheduler|kubelet|runtime|containerd|proxy|cloud/i;
+const TELLING_COMMANDS = [
+  ...['why deployment/board', 'why node/worker-2', 'trace', 'history', 'error', 'traffic status'],
+  ...['http board.default --trace', 'rehearse service/board', 'component start etcd', 'cloud', 'snapshot'],
+];
+
+const onNode = (node: string, run: string) => ({ onNode: { node, run } });
+const onControlPlane = (run: string) => onNode('control-plane', run);
+const appPod = (is: string) => ({ cel: `pods.exists(p, labelled(p, 'app', '\${APP}') && ${is})` });
+const appService = (is: string) => ({ cel: `services.exists(s, named(s, 'default', '\${APP}') && ${is})` });
+const from = (node: string) => ({ http: { url: 'http://${APP}.default', node, code: 200 } });
+const NO_EVENT = {
+  cel: "!events.exists(e, e.involvedObject.kind == '${KIND}' && e.involvedObject.name.startsWith('${APP}'))",
+};
+
+/** What the reasons against wrong answers, and the shortest ways, say that the learner will find. */
+const FACTS = {
+  kubectlWorks: { cel: 'size(nodes) == 3' },
+  etcdListed: onControlPlane('crictl ps | grep -q etcd'),
+  etcdEverListed: onControlPlane('crictl ps -a | grep -q etcd'),
+  apiServerListed: onControlPlane('crictl ps -a | grep -q kube-apiserver'),
+  logNames2379: onControlPlane('crictl logs $(crictl ps -a -q --name kube-apiserver | head -n 1) 2>&1 | grep -q 2379'),
+  hasPod: appPod('true'),
+  hasNode: appPod('has(p.spec.nodeName)'),
+  podRuns: appPod("p.status.phase == 'Running'"),
+  podHasNoEvent: fill(NO_EVENT, { KIND: 'Pod' }),
+  serviceHasNoEvent: fill(NO_EVENT, { KIND: 'Service' }),
+  nodesReady: { cel: 'nodes.all(n, ready(n))' },
+  kubeletActive: onNode('worker-2', 'systemctl is-active kubelet'),
+  runtimeAnswers: onNode('worker-2', 'crictl ps'),
+  journalNamesSocket: onNode('worker-2', 'journalctl -u kubelet | tail -n 5 | grep -q containerd.sock'),
+  isClusterIp: appService("s.spec.type == 'ClusterIP'"),
+  hasAddress: appService('has(s.status.loadBalancer.ingress)'),
+  hasRule: onNode('worker-2', 'iptables-save | grep -q ${APP}'),
+  fromWorker1: from('worker-1'),
+  fromWorker2: from('worker-2'),
+};
+type Evidence = Partial<Record<keyof typeof FACTS, boolean>>;
+const NOT_RUNNING: Evidence = { kubectlWorks: true, podRuns: false, isClusterIp: true, fromWorker1: false };
+const NODE_DOWN: Evidence = { ...NOT_RUNNING, hasNode: true, nodesReady: false };
+const RUNNING: Evidence = { kubectlWorks: true, podRuns: true, nodesReady: true, fromWorker1: true };
+const EVIDENCE: Record<string, Evidence> = {
+  'api-server': { kubectlWorks: false, fromWorker1: false, etcdListed: true, apiServerListed: false },
+  etcd: { kubectlWorks: false, fromWorker1: false, etcdEverListed: false, apiServerListed: true, logNames2379: true },
+  'controller-manager': { ...NOT_RUNNING, nodesReady: true, hasPod: false },
+  scheduler: { ...NOT_RUNNING, nodesReady: true, hasPod: true, hasNode: false, podHasNoEvent: true },
+  kubelet: { ...NODE_DOWN, kubeletActive: false, runtimeAnswers: true },
+  runtime: { ...NODE_DOWN, kubeletActive: true, journalNamesSocket: true },
+  proxy: { ...RUNNING, isClusterIp: true, fromWorker2: false, hasRule: false },
+  cloud: { ...RUNNING, fromWorker2: true, hasAddress: false, serviceHasNoEvent: true },
+};
+
+/** The API server's first restart without etcd, and the eviction of a lost node's Pods. */
+const CHANGES_WITHIN_MS: Record<string, number> = { etcd: 60_000, kubelet: 330_000 };
+
+let bench: Bench;
+beforeEach(() => (bench = new Bench({ tools: '', labCommand: '', runtime: '' }, simulated)).start());
+afterEach(() => bench.dispose());
+
+/** Alone, and without the guide, which names components whatever is drawn. */
+async function start(id: string) {
+  const drills = [{ id: 'search', take: 1, needs: [], pool: pool.filter((one) => one.id === id) }];
+  const run = await bench.open({ ...CHAPTER, chapter: { ...CHAPTER.chapter, steps: [], drills } });
+  await run.check();
+  return run;
+}
+
+function inTerminal(line: string) {
+  const gate = new Gate(chapterRules(bench.run, CHAPTER)).inTerminal;
+  // The bench's own gate lets the held clock run for a command that waits.
+  return bench.labContext.gate.run('tool', () => runLabCommand(line.split(' '), { ...bench.labContext, gate }));
+}
+
+async function found(expected: Evidence): Promise<Evidence> {
+  const step = bench.run.step('search-1');
+  const APP = step.subject!.find((entry) => entry.startsWith('Service/'))!.slice('Service/'.length);
+  const seen: Evidence = {};
+  for (const name of Object.keys(expected) as (keyof Evidence)[])
+    seen[name] = (await runCheck(fill(FACTS[name], { APP }) as Check, bench.run.context(step))).passed;
+  return seen;
+}
+
+test.each(pool.map(({ id }) => id))('%s: the evidence is there and stays, and nothing else tells', async (id) => {
+  const run = await start(id);
+  const step = run.step('search-1');
+  const { options = [], correct = [] } = step.checks[0]!.answer!;
+  expect(await found(EVIDENCE[id]!)).toEqual(EVIDENCE[id]);
+
+  const view = run.view();
+  const { title, html, checks } = openStepOf(view)!;
+  const band = pictureOfMap(await mapStateAt(step, bench, bench.stepView(step.id).heldBack));
+  expect([title, html, view.setup.message, view.drills[0]!.calls[0]!.cause].join()).not.toMatch(COMPONENT);
+  expect(checks).toEqual([]);
+  expect(band.items.filter((item) => item.id !== 'band/visitors')).toEqual([]);
+  expect(readdirSync(bench.files)).toEqual([]);
+  expect((await inTerminal('component list')).output).not.toMatch(/ /);
+  for (const line of TELLING_COMMANDS) expect((await inTerminal(line)).output, line).toContain('until you have named');
+  expect((await inTerminal(`http ${step.subject!.at(-1)!.split('/')[1]}.default worker-2`)).output).not.toMatch(
+    COMPONENT,
+  );
+
+  await bench.pass(CHANGES_WITHIN_MS[id] ?? 0);
+  expect(await found(EVIDENCE[id]!)).toEqual(EVIDENCE[id]);
+
+  for (const option of options.filter((one) => !correct.includes(one))) {
+    await answerCounted(run, step.id, option);
+    expect(bench.stepView(step.id).question, option).toMatchObject({ verdict: 'wrong', feedback: expect.any(String) });
+  }
+  const { calls } = (await answerCounted(run, step.id, correct[0]!)).drills[0]!;
+  expect(calls[0]).toMatchObject({ wasHelped: true, cause: expect.stringContaining('shortest way') });
+  // The fault stays for the map to show.
+  expect(bench.stepView(step.id)).toMatchObject({ state: 'open' });
+  expect(bench.stepView(step.id).heldBack).toBeUndefined();
+  expect((await inTerminal('component list')).output).toContain('stopped');
+});
+
+test('a first answer that is right scores, also when Why is asked afterwards', async () => {
+  const run = await start('scheduler');
+  await answerCounted(run, 'search-1', 'kube-scheduler');
+  expect((await inTerminal('why deployment/board')).code).toBe(0);
+  expect((await inTerminal('component start kube-scheduler')).code).toBe(0);
+  expect(await bench.completes(run.step('search-1'))).toBe(true);
+  expect(run.view().drills[0]!.score).toEqual([{ domain: 'Components', mended: 1, total: 1 }]);
+});
+
+test('any of the eight can come first, except for the cloud on kind', () => {
+  const draws = (provider: 'sim' | 'kind') =>
+    Array.from(
+      { length: 100 },
+      (_, seed) => drawCalls(chapterOn(provider, CHAPTER).chapter, {}, new SeededRandom(seed))['search']!,
+    );
+  expect(new Set(draws('sim').map(([first]) => first)).size).toBe(8);
+  expect(draws('kind').flat()).toHaveLength(400);
+  expect(draws('kind').flat()).not.toContain('cloud');
+});
