@@ -20,7 +20,7 @@ export interface Diagnosis {
   readonly causes: readonly DiagnosisCause[];
   /** The commands that show the same evidence. */
   readonly commands: readonly string[];
-  /** The learner's latest command that changed what the root cause is about. */
+  /** The learner's command that wrote what the root cause is about. Absent if that is in doubt. */
   readonly changedBy?: string;
   /** The API server is unreachable: this is derived from the last known state. */
   readonly isStale?: boolean;

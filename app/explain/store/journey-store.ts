@@ -11,6 +11,7 @@ import { ghostsOf } from '../journey/ghosts.ts';
 import type { Journey } from '../journey/journey.ts';
 import { isProgram, keyOf } from '../journey/words.ts';
 import { Archive } from './archive.ts';
+import { isAuthor } from './authorship.ts';
 import { MARK_LAG_MS, type TerminalCommand } from './commands.ts';
 import { History } from './history.ts';
 
@@ -100,9 +101,10 @@ export class JourneyStore implements Disposable {
     return this.get(this.list().find(({ effect }) => effect === 'changed')?.id);
   }
 
-  /** The command that last created, edited, scaled or deleted an object, directly or through controllers. */
+  /** The command that made an object what it is, directly or through controllers. Undefined if that is in doubt. */
   commandFor(object: ObjectRef): JourneySummary | undefined {
-    return this.#history.origins.get(keyOf(object))?.summary;
+    const origin = this.#history.origins.get(keyOf(object));
+    return origin && isAuthor(origin, object, this.#history.journeys.all) ? origin.summary : undefined;
   }
 
   /** The command that last stopped or started a component. */

@@ -28,6 +28,8 @@ export interface Finding {
   readonly state?: 'waiting' | 'unknown';
   /** A limit of the simulator, for which no command of the learner is to blame. */
   readonly isLimit?: boolean;
+  /** It is about what happened to the object, which the command that wrote the object may not have caused. */
+  readonly isOnlyObserved?: boolean;
   /** It affects only connections that pass through this node's rules. */
   readonly onlyFrom?: string;
   /** It affects only this one of a Service's ports. */

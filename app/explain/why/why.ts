@@ -231,7 +231,7 @@ export class Why {
     // The command that started a component that still runs did not break it.
     if (context.components.some(({ id, running }) => id === root?.component && running)) return undefined;
     if (root?.component) return journeys.commandForComponent(root.component)?.command;
-    if (!root?.object) return undefined;
+    if (!root?.object || root.isOnlyObserved) return undefined;
     // An object that never existed was asked for by the command behind the object that refers to it.
     const asker = context.objects.get(root.object) ? undefined : referrer?.object;
     return (journeys.commandFor(root.object) ?? (asker && journeys.commandFor(asker)))?.command;

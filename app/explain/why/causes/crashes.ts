@@ -48,6 +48,8 @@ export function crashCause(
   const lines = read ?? [];
   const details = {
     evidence: [lastState, ...lines.slice(-3)],
+    // Anyone may have stopped a container that got a signal, or that ran for a while.
+    isOnlyObserved: end.exitCode > 128 || context.ageMs(end.startedAt) - context.ageMs(end.finishedAt) > 3_000,
     // While the container is terminated, --previous names the run before it, whose log is already deleted.
     commands: [kubectlLogs(refOf(pod), name, status.restartCount > 0 && !status.state?.terminated)],
   };
