@@ -57,11 +57,16 @@ export class Members {
   }
 
   selectedPods(namespace: string | undefined, selector: LabelSelector | undefined): Stored<Pod>[] {
+    return this.matchingPods(namespace, selector).filter(isActive);
+  }
+
+  /** Also those that are ending or have ended. */
+  matchingPods(namespace: string | undefined, selector: LabelSelector | undefined): Stored<Pod>[] {
     const [label] = Object.entries(selector?.matchLabels ?? {});
     const candidates = label
       ? this.labelled<Pod>('Pod', namespace, label)
       : this.#source.list<Pod>('Pod').filter(({ metadata }) => metadata.namespace === namespace);
-    return candidates.filter((pod) => isActive(pod) && matchesSelector(pod.metadata.labels, selector));
+    return candidates.filter((pod) => matchesSelector(pod.metadata.labels, selector));
   }
 
   /** The Pods that a controller counts: its own, still selected, and neither ending nor ended. */

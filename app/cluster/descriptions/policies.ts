@@ -17,15 +17,17 @@ import { counted, firstFew, present } from './words.ts';
 export const isApiService = ({ metadata }: Stored<Service>): boolean =>
   metadata.namespace === 'default' && metadata.name === 'kubernetes';
 
+const targetsOf = (endpoints: NonNullable<EndpointSlice['endpoints']>): Set<string | undefined> =>
+  new Set(endpoints.map(({ targetRef, addresses }) => targetRef?.uid ?? addresses[0]));
+
 export function compareService({ metadata, spec, status }: Stored<Service>, members: Members): Comparison {
   const { name, namespace } = metadata;
   if (spec?.type === 'ExternalName')
     return { wanted: 'is an alias', actual: '', state: 'met', rows: [], note: `for ${spec.externalName}` };
   const endpoints = members
     .labelled<EndpointSlice>('EndpointSlice', namespace, ['kubernetes.io/service-name', name])
-    .flatMap((slice) => slice.endpoints ?? [])
-    .filter(({ conditions }) => conditions?.ready !== false);
-  const targets = new Set(endpoints.map(({ targetRef, addresses }) => targetRef?.uid ?? addresses[0]));
+    .flatMap((slice) => slice.endpoints ?? []);
+  const targets = targetsOf(endpoints.filter(({ conditions }) => conditions?.ready !== false));
   const lacksAddress = spec?.type === 'LoadBalancer' && !status?.loadBalancer?.ingress?.length;
   const state = targets.size > 0 && !lacksAddress ? 'met' : 'gap';
   const labels = Object.entries(spec?.selector ?? {});
@@ -40,15 +42,19 @@ export function compareService({ metadata, spec, status }: Stored<Service>, memb
   const selected = members.selectedPods(namespace, { matchLabels: spec!.selector! });
   // The endpoints follow the Pods a moment later.
   const isBehind = !spec?.publishNotReadyAddresses && targets.size > selected.filter(isReady).length;
-  const leadsTo = `${isBehind ? 'still leads' : 'leads'} to ${counted(targets.size, 'Pod')}`;
+  // Without a ready endpoint, kube-proxy uses those that still serve while they terminate.
+  const terminating = targets.size > 0 ? 0 : targetsOf(endpoints.filter(({ conditions }) => conditions?.serving)).size;
+  const isUnmatched =
+    targets.size === 0 && members.matchingPods(namespace, { matchLabels: spec!.selector! }).length === 0;
+  const count = terminating > 0 ? `${terminating} terminating` : counted(targets.size, 'Pod');
   const notes = [
     selected.length > 0 && !selected.some(isReady) && 'no selected Pod is ready',
     lacksAddress && 'has no external address',
   ];
   return {
     wanted: `selects ${labels.map((label) => label.join('=')).join(', ')}`,
-    actual: selected.length + targets.size === 0 ? 'matches no Pod' : leadsTo,
-    briefActual: lacksAddress && targets.size > 0 ? 'no external IP' : counted(targets.size, 'Pod'),
+    actual: isUnmatched ? 'matches no Pod' : `${isBehind ? 'still leads' : 'leads'} to ${count}`,
+    briefActual: lacksAddress && targets.size > 0 ? 'no external IP' : count,
     state,
     rows: [],
     note: notes.find((note) => note !== false),

@@ -6,7 +6,7 @@ import {
   type TrafficMap,
 } from '../../contracts/explain/traffic.ts';
 import { rulesStation } from './station-ids.ts';
-import type { Node, Pod, Service, Stored } from '../../contracts/k8s/index.ts';
+import type { EndpointSlice, Node, Pod, Service, Stored } from '../../contracts/k8s/index.ts';
 import { refOf } from '../objects/object-source.ts';
 import { isFinished, isReady } from '../objects/pods.ts';
 import { hasLabels } from '../objects/selectors.ts';
@@ -244,7 +244,9 @@ class TrafficMapper {
 
   #services(): TrafficMap['services'] {
     const { service, hasProxy, rule } = this.#entry;
-    const lack = service?.spec?.selector && this.#pods.size === 0 ? 'selects no Pods' : 'no endpoints';
+    const isServing = (slice: EndpointSlice) => slice.endpoints?.some(({ conditions }) => conditions?.serving);
+    const rest = service && this.#context.slices(service).some(isServing) ? 'only terminating Pods' : 'no endpoints';
+    const lack = service?.spec?.selector && this.#pods.size === 0 ? 'selects no Pods' : rest;
     if (!hasProxy)
       return service ? [{ ref: refOf(service), note: this.#endpoints().length > 0 ? undefined : lack }] : [];
     const backends = rule?.backends ?? [];

@@ -89,3 +89,17 @@ test('the other kinds compare in the same form', async () => {
   expect(card('PodDisruptionBudget', 'db').note).toBe('no Pod may be evicted');
   expect(slots(card('Job', 'work'))).toEqual(['busybox:1.36 2+1']);
 });
+
+test('a Service leads to terminating Pods for as long as they serve', async () => {
+  const containers = [{ name: 'main', image: 'nginx:1.27', lifecycle: { preStop: { sleep: { seconds: 20 } } } }];
+  await bench.run(
+    `post pod web ${JSON.stringify({ metadata: { labels: { app: 'web' } }, spec: { containers } })}`,
+    'create service web {"selector":{"app":"web"},"ports":[{"port":80}]}',
+    'advance 10s',
+    'delete pod web',
+    'advance 5s',
+  );
+  expect(card('Service', 'web')).toMatchObject({ actual: 'leads to 1 terminating', state: 'gap' });
+  await bench.run('advance 30s');
+  expect(card('Service', 'web').actual).toBe('matches no Pod');
+});

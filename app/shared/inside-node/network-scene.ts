@@ -101,7 +101,7 @@ export function networkScene(facts: NodeFacts<'network'>, focus: NodeFocus, open
     sentence: sentenceOf(facts.machine, pair, request, direct),
     services: pairs.map(({ name }) => name),
     service: pair?.name,
-    title: pair ? `Service ${lastPart(pair.name)}` : 'No Service',
+    title: pair ? `Service ${lastPart(pair.name)}` : isUnreadable(facts.api) ? 'Services' : 'No Service',
     address: pair?.service ? plain(socket(pair.service)) : absence,
     endpoints: endpoints.slice(0, MAX_ENDPOINTS),
     moreEndpoints: Math.max(0, endpoints.length - MAX_ENDPOINTS),
@@ -211,9 +211,10 @@ function directLane(request: NodeRequest, { routes }: NodeNetwork, { names }: No
 
 function proxyOf(facts: NodeFacts<'network'>): Pick<NetworkScene, 'proxy' | 'watch' | 'written'> {
   const machine = ifReadable(facts.machine);
-  const isUnsure = !machine || (machine.reachesApiServer === undefined && isUnreadable(facts.api));
+  if (!machine)
+    return { proxy: { isRunning: undefined, state: quiet('not known') }, watch: quiet(''), written: quiet('') };
+  const isUnsure = machine.reachesApiServer === undefined && isUnreadable(facts.api);
   const working = { watch: quiet(isUnsure ? 'not known' : 'watches'), written: quiet('writes the rules') };
-  if (!machine) return { ...working, proxy: { isRunning: undefined, state: quiet('not known') } };
   const { isProxyRunning: isRunning, writtenAt } = machine;
   const proxy = { isRunning, state: isRunning ? quiet('running') : failed('stopped') };
   if (canUpdateRules(machine)) return { ...working, proxy };

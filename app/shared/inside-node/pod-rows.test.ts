@@ -49,3 +49,10 @@ test('a step can show the Linux namespaces of a process, and leave its cgroup fo
   expect(textOf(insideOf({}, {}), { details: ['web'] })).toContain('pod/container');
   expect(textOf(insideOf({}, {}), { details: ['web', 'app', 'namespaces'] })).not.toContain('pod/container');
 });
+
+test.each(['pods', 'network'] as const)('the part %s says nothing of a machine that cannot be read', (part) => {
+  const machine = { unreadable: 'It is powered off.' };
+  const scene = nodeScene({ part, facts: { node: NODE, at: NOW, api: { pods: [], services: [] }, machine } });
+  if (scene.part === 'pods') expect(scene.sources.at(-1)?.note?.text).toBe('cannot be read');
+  else expect(scene).toMatchObject({ watch: { text: '' }, written: { text: '' } });
+});

@@ -7,7 +7,7 @@ import { podRows, type PodRow } from './pod-rows.ts';
 import { podsSentence } from './pods-sentence.ts';
 import { drawnProcess, type DrawnProcess } from './process.ts';
 import { ACTIVITY, counted, differs, EVERYTHING, failed, isTrouble, lastPart, namespaceOf } from './words.ts';
-import { plain, quiet, roughly, type Actor, type NodeFocus, type Words } from './words.ts';
+import { plain, quiet, roughly, UNKNOWN, type Actor, type NodeFocus, type Words } from './words.ts';
 
 export interface DrawnPod extends Omit<PodRow, 'sandbox' | 'bound' | 'error' | 'verdict'> {
   /** `sandbox 10.244.1.6` */
@@ -90,7 +90,7 @@ export function podsScene(facts: NodeFacts<'pods'>, focus: NodeFocus): PodsScene
     ...actorsOf(machine),
     sources: [
       source('api', 'API server', isCutOff ? failed('no answer') : undefined),
-      source('file', machine?.manifestFolder || 'Files on the node', undefined),
+      source('file', machine?.manifestFolder || 'Files on the node', machine ? undefined : UNKNOWN),
     ].filter(({ id }) => !chosen || id === chosen.source),
     images: machine && !process ? imagesOf(machine, featured) : [],
     process,

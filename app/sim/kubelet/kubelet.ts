@@ -356,7 +356,7 @@ export class Kubelet implements Component {
     return {
       now: this.#run
         ? `${workers.length} Pod${workers.length === 1 ? '' : 's'}`
-        : 'stopped: its Pods keep running, unmanaged',
+        : 'stopped: nothing manages Pods on this node',
       facts: [
         { name: 'Pods', value: workers.length },
         { name: 'Address', value: this.#options.node.address },

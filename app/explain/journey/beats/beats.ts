@@ -66,7 +66,9 @@ function tell(fact: FoldedFact, facts: readonly FoldedFact[]): Unplaced[] {
   const beat = beatOf(fact, credited(TELLERS[fact.type](fact, story.slice(0, story.indexOf(fact))), fact, facts));
   const isLastWord = fact === story.findLast(({ type }) => type !== 'gaveUp');
   if (!isLastWord || !isRollingOut(story) || !(isFailure(fact) || fact.type === 'restarted')) return [beat];
-  return [beat, { ...beatOf(fact, pause(story)), id: PAUSE_IDS + fact.id }];
+  const refused = fact.variant === 'FailedCreate' && 'a new Pod cannot be created';
+  const obstacle = fact.object?.kind === 'Pod' ? 'a new Pod is not ready' : refused;
+  return obstacle ? [beat, { ...beatOf(fact, pause(obstacle, story)), id: PAUSE_IDS + fact.id }] : [beat];
 }
 
 /** Beats say "Kubernetes" for whichever component acted. One that the learner has just started is named. */

@@ -121,12 +121,12 @@ export const settled: Teller = ({ subject, to = 0 }, story) => ({
 });
 
 /** Why a rollout does not go on. @param story all facts about the workload */
-export function pause(story: readonly FoldedFact[]): Wording {
+export function pause(obstacle: string, story: readonly FoldedFact[]): Wording {
   const { subject, rollout } = story.findLast((fact) => fact.rollout)!;
   const effect = rollout === 'recreate' ? 'it cannot finish' : 'no more old Pods may go';
   return {
     title: 'Rollout pauses',
-    summary: `The rollout of ${named(subject)} pauses: a new Pod is not ready, so ${effect}.`,
+    summary: `The rollout of ${named(subject)} pauses: ${obstacle}, so ${effect}.`,
     failed: true,
   };
 }

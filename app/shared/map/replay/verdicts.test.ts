@@ -16,3 +16,14 @@ test.each([
   const all = [verdict, { node: 'b', total: 2 }];
   expect(verdictText(verdict, { node, pod: undefined, isChosen: false, isFuller, all })).toBe(text);
 });
+
+test.each([
+  ["node(s) didn't match PersistentVolume's node affinity", "Lacks the Pod's volume"],
+  ['persistentvolumeclaim "data" is being deleted', 'Its claim is being deleted'],
+  ['persistentvolumeclaim "data" not found', 'Its claim does not exist'],
+  ['pod has unbound immediate PersistentVolumeClaims', 'Its claim is not bound'],
+  ['a reason without a wording', 'a reason without a wording'],
+])('a refusal for a volume follows its reason: %s', (reason, text) => {
+  const verdict = { node: 'a', refusedBy: 'VolumeBinding', reasons: [reason] };
+  expect(verdictText(verdict, { node, pod: undefined, isChosen: false, isFuller: false, all: [verdict] })).toBe(text);
+});

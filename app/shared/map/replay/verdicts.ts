@@ -18,11 +18,21 @@ const REFUSALS: Readonly<Record<string, string>> = {
   NodePorts: 'Host port in use',
   InterPodAffinity: 'Breaks a Pod affinity rule',
   PodTopologySpread: 'Breaks the spread rule',
-  VolumeBinding: "Lacks the Pod's volume",
   VolumeZone: 'Its volume is in another zone',
   VolumeRestrictions: 'Its volume is in use',
   NodeVolumeLimits: 'Too many volumes',
 };
+
+/** Some plug-ins refuse for several reasons. These are the scheduler's fixed strings, as in its events. */
+const REASONS: readonly (readonly [RegExp, string])[] = [
+  [/PersistentVolume's node affinity/, "Lacks the Pod's volume"],
+  [/find available persistent volumes/, 'No volume to bind here'],
+  [/bound to non-existent/, 'Its volume does not exist'],
+  [/^persistentvolumeclaim .* not found$/, 'Its claim does not exist'],
+  [/^persistentvolumeclaim .* is being deleted$/, 'Its claim is being deleted'],
+  [/unbound immediate/, 'Its claim is not bound'],
+  [/missing required label/, 'Lacks the topology label'],
+];
 
 /** For the narrow header of a control plane machine. */
 const SHORTER: Readonly<Record<string, string>> = { [REFUSALS['TaintToleration']!]: 'Has a taint' };
@@ -112,7 +122,10 @@ function drawChip(node: string, text: string, state: keyof typeof OUTCOMES, shee
 /** The scheduler's verdict on one node, in plain words. */
 export function verdictText(verdict: NodeVerdict, { node, pod, isChosen, isFuller, all }: VerdictFacts): string {
   const { refusedBy, reasons = [], total, lostOn = '' } = verdict;
-  if (refusedBy) return shortage(reasons, node, pod) ?? REFUSALS[refusedBy] ?? reasons[0] ?? `Refused by ${refusedBy}`;
+  if (refusedBy) {
+    const [, reason = REFUSALS[refusedBy]] = REASONS.find(([text]) => reasons.some((one) => text.test(one))) ?? [];
+    return shortage(reasons, node, pod) ?? reason ?? reasons[0] ?? `Refused by ${refusedBy}`;
+  }
   const fitting = all.filter((other) => !other.refusedBy);
   if (fitting.length === 1) return 'Fits, as the only node';
   const best = Math.max(...fitting.map((other) => other.total ?? 0));

@@ -171,7 +171,7 @@ export class Engine implements ContainerRuntime, Component {
     return {
       now: this.#running
         ? `${running} container${running === 1 ? '' : 's'}`
-        : 'stopped: containers keep running, unmanaged',
+        : `stopped: ${running > 0 ? 'containers keep running, unmanaged' : 'no container runs'}`,
       facts: [
         { name: 'Sandboxes', value: this.#sandboxes.size },
         { name: 'Containers', value: this.#containers.size },

@@ -7,6 +7,7 @@
   const { scene }: { scene: NetworkScene } = $props();
   const { title, address, endpoints, moreEndpoints, proxy, watch, written, lanes } = $derived(scene);
   const isStopped = $derived(written.tone === 'differs');
+  const isKnown = $derived(proxy.isRunning !== undefined);
 </script>
 
 <div class="network">
@@ -26,10 +27,10 @@
     <div class="label"><b>kube-proxy</b><Said words={proxy.state} /></div>
     <div class="proxy">
       <Emblem of="kube-proxy" size={34} isSolid={proxy.isRunning === true} />
-      <i class="writes" class:stopped={isStopped}></i>
+      {#if isKnown}<i class="writes" class:stopped={isStopped}></i>{/if}
     </div>
     <div class="watches">
-      <Said words={watch} /><i class="nd-arrow" class:nd-differs={isStopped}></i>
+      <Said words={watch} />{#if isKnown}<i class="nd-arrow" class:nd-differs={isStopped}></i>{/if}
     </div>
     <div class="written"><Said words={written} /></div>
   </div>
