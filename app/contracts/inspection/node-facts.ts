@@ -32,6 +32,8 @@ export interface ManifestFile {
   readonly command?: readonly string[] | undefined;
   /** The kubelet has started this file's Pod, and not that of a copy. Absent: the kubelet does not tell. */
   readonly isInUse?: boolean | undefined;
+  /** Of the file's text, where the kubelet does not tell. */
+  readonly digest?: string | undefined;
 }
 
 export const MANIFESTS = '/etc/kubernetes/manifests';

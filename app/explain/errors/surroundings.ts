@@ -38,6 +38,7 @@ export interface Surroundings {
   readonly usesThisCluster: boolean;
   /** That cluster's API server answers Orrery's own requests now. */
   readonly isApiAnswering: boolean;
+  readonly isSimulated: boolean;
   readonly isWindows: boolean;
   readonly isTimePaused: boolean;
   /** False where finding a fault in the cluster is the learner's task. */
@@ -200,6 +201,7 @@ export async function surroundingsOf(
       schemaOf: async (kind) => (usesThisCluster && isApiUp ? orNothing(schemas.schemaOf(kind)) : undefined),
     },
     shell: command.shell ?? shellOf(command.output),
+    isSimulated: cluster.provider === 'sim',
     isWindows: process.platform === 'win32',
     node: command.node,
     files: command.node ? new Files(undefined) : files,

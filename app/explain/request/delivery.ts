@@ -4,7 +4,7 @@ import { refOf } from '../objects/object-source.ts';
 import { cutBetween } from '../why/causes/machines.ts';
 import { policiesFor, policyAllows, policyDenial, type Direction, type Flow } from '../why/causes/network-policies.ts';
 import { nodeDown } from '../why/causes/node-down.ts';
-import { listeningOn } from '../why/causes/ports.ts';
+import { listeningOn, loopbackOnNode } from '../why/causes/ports.ts';
 import { about, type Finding } from '../why/finding.ts';
 import type { Investigation } from '../why/investigation.ts';
 import { named } from '../why/words.ts';
@@ -86,7 +86,7 @@ function linkHop(steps: readonly PacketStep[] | undefined): Hop | undefined {
 function arrivalHop(
   pod: Stored<Pod> | undefined,
   node: string,
-  { port }: Destination,
+  { address, port }: Destination,
   last: PacketStep | undefined,
 ): Hop {
   const target = pod ? `${named(pod)} on ${node}` : `Node ${node}`;
@@ -96,10 +96,12 @@ function arrivalHop(
   if (!last) return { ...hop, summary: `The request goes to port ${port} of ${target}.` };
   if (last.kind === 'arrived')
     return { ...hop, summary: `${target} accepts it: ${last.process} listens on port ${port}.` };
-  const outcome = last.kind === 'refused' ? `refuses it: nothing listens on port ${port}` : 'does not answer';
+  const socket = pod ? `port ${port}` : `${address}:${port}`;
+  const outcome = last.kind === 'refused' ? `refuses it: nothing listens on ${socket}` : 'does not answer';
   const explain = (context: Investigation): Finding | undefined => {
-    const ports = pod && listeningOn(pod, context);
-    return pod && (context.diagnose(pod) ?? (ports ? about(pod, ports) : undefined));
+    if (!pod) return loopbackOnNode(address, port, context);
+    const ports = listeningOn(pod, context);
+    return context.diagnose(pod) ?? (ports ? about(pod, ports) : undefined);
   };
   return { ...hop, summary: `${target} ${outcome}.`, isDropped: true, explain };
 }

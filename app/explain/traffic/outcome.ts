@@ -1,3 +1,4 @@
+import { isOnInternet } from '../../base/k8s/internet.ts';
 import type { ConnectionAttempt, ObservedConnection, VisitorResult } from '../../cluster/visitors.ts';
 import { BALANCER_STATION, DNS_STATION, type VisitFailure } from '../../contracts/explain/traffic.ts';
 import { rulesStation, visitorsStation } from './station-ids.ts';
@@ -9,6 +10,7 @@ import type { Investigation } from '../why/investigation.ts';
 import { poweredOffNodes, type Client, type Entry } from './entry.ts';
 
 export const FIRST_ERROR_CODE = 400;
+const FIRST_NODE_PORT = 30_000;
 
 /** What became of one request. */
 export interface Outcome {
@@ -41,13 +43,20 @@ export function outcomeOf(entry: Entry, client: Client, result: VisitorResult, c
     const failure = { label: 'lookup misses DNS', summary, isOfLookup: true };
     return { entry, client, connections, path: [...path, rulesStation(client.node)], strayLookup, failure };
   }
+  const asked = connections.length === 0 && !result.lookup?.answer && result.lookup?.connection.dialled;
+  const dns = context.objects.get<Service>(DNS_SERVICE)?.spec?.clusterIP;
+  if (asked && dns && asked !== dns && !isOnInternet(entry.url.hostname)) {
+    const summary = `The lookup goes to ${asked}, and not to cluster DNS at ${dns}.`;
+    return { entry, client, connections, path, failure: { label: 'lookup misses DNS', summary, isOfLookup: true } };
+  }
   if (entry.looksUpName && connections.length === 0) path.push(DNS_STATION);
   let ruleNode: string | undefined;
   for (const [index, connection] of connections.entries()) {
     const isFirst = index === 0;
     // A node that should have a rule and has none is still where the request ended.
+    const isOwnPort = connection.outcome === 'refused' && connection.port < FIRST_NODE_PORT && !entry.service;
     const expected = isFirst && entry.via === 'cluster-ip' ? client.node : nodeAt(connection.dialled, context);
-    const node = connection.ruleNode ?? expected;
+    const node = connection.ruleNode ?? (isOwnPort ? undefined : expected);
     ruleNode = node ?? ruleNode;
     // From one app to the next, the path goes from Pod to Pod.
     const isFromApp = connections.slice(0, index).filter(({ pod }) => pod).length > Number(entry.hasProxy);

@@ -33,7 +33,7 @@ export function drawRequest(own: OwnRequest, context: Investigation): DrawnReque
   // Without HTTP, or before the program gives up, a connection without a response is no failure.
   const isOpen = connections.at(-1)?.outcome === 'connected' && own.code === undefined && !(own.http && own.isOver);
   const outcome =
-    lookup && connections.length === 0 && !seen.strayLookup
+    lookup && connections.length === 0 && !seen.failure?.isOfLookup
       ? { ...seen, path: [clientStation(entry, client), DNS_STATION], failure: lookupFailure(own, lookup, context) }
       : { ...seen, failure: isOpen ? undefined : seen.failure };
   const { map, pods } = mapTraffic(entry, context);

@@ -11,7 +11,7 @@ import { misrouted } from '../why/causes/misrouted.ts';
 import { policyDenial } from '../why/causes/network-policies.ts';
 import { lossyLink, nodeDown } from '../why/causes/node-down.ts';
 import { outdatedBalancer } from '../why/causes/outdated-balancer.ts';
-import { listeningOn } from '../why/causes/ports.ts';
+import { listeningOn, loopbackOnNode } from '../why/causes/ports.ts';
 import { serviceProblemFrom } from '../why/causes/stale-rules.ts';
 import { about, faultOnly, firstFinding, type Finding } from '../why/finding.ts';
 import type { Investigation } from '../why/investigation.ts';
@@ -136,7 +136,7 @@ function lastingFault(
   const ofService = route ?? (service && endpointsProblem(service, context, port));
   if (last.outcome !== 'refused')
     return ofService ?? (service && serviceProblemFrom(last.ruleNode, service, context, port));
-  if (!pod) return ofService;
+  if (!pod || pod.spec?.hostNetwork) return ofService ?? loopbackOnNode(last.address, last.port, context);
   const ports = listeningOn(pod, context);
   return faultOnly(context.diagnose(pod)) ?? ofService ?? (ports ? about(pod, ports) : undefined);
 }

@@ -10,6 +10,7 @@ import { reusedTagNote } from './causes/builds.ts';
 import { scaledToZero } from './causes/empty-selector.ts';
 import { failedReleaseNote } from './causes/helm.ts';
 import { policiesFor } from './causes/network-policies.ts';
+import { olderTemplate } from './causes/older-template.ts';
 import { listeningNote, unmappedPort } from './causes/ports.ts';
 import { pathNotServed, staleConfiguration } from './causes/reservations.ts';
 import { undoneEditNote } from './causes/rival-writers.ts';
@@ -26,10 +27,12 @@ import { counted, listed, named } from './words.ts';
 /** What to say about an object in which no analyzer found a fault. It claims no more than was checked. */
 export function healthySummary(object: Stored<KubeObject>, context: Investigation): string {
   const pods = object.kind === 'Node' ? [] : podsServing(object, context).filter(isActive);
+  const older = firstFinding(pods, (pod) => olderTemplate(pod, context));
   return [
     stateOf(object, context),
     listeningNote(pods, context),
     unreconciledNote(object, context),
+    older && `But ${older.summary}`,
     electionNote(object, context),
     leaseNote(object, context),
     stoppedControllerNote(object, context),

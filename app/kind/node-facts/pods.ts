@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { parseTime } from '../../base/clock/index.ts';
 import { manifestFile, NAMESPACE_TYPES } from '../../cluster/node-facts/files.ts';
 import type { ContainerProcess, NodeContainer, NodePods, NodeSandbox } from '../../contracts/inspection/node-facts.ts';
@@ -40,7 +41,10 @@ export function readPods(sections: Sections, node: string): NodePods {
     runtime: activityOf(sections, 'containerd'),
     ...connectionsOf(sections),
     manifestFolder: sections.text('manifests'),
-    manifests: manifests.map((name) => manifestFile(name, sections.text(`manifest ${name}`), node)),
+    manifests: manifests.map((name) => {
+      const text = sections.text(`manifest ${name}`);
+      return { ...manifestFile(name, text, node), digest: createHash('sha256').update(text).digest('hex') };
+    }),
     controlPlane: sections.lines('control-plane'),
     switchedOff: [
       ...moved.map((name) => name.replace(/\.yaml$/, '')),

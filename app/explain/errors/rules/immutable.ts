@@ -1,6 +1,7 @@
-import type { Deployment, KubeObject } from '../../../contracts/k8s/index.ts';
+import type { Deployment, KubeObject, Pod } from '../../../contracts/k8s/index.ts';
 import { kindOf, keyName, manifestsOf, parseDocuments } from '../../../manifest/manifest.ts';
 import { kindWord } from '../../../shared/kubectl.ts';
+import { mirrorNote } from '../../why/causes/static-pods.ts';
 import type { Command } from '../command/command.ts';
 import { manifestSources } from '../command/manifest-sources.ts';
 import { mention, objectNamed, workloadOf } from '../command/targets.ts';
@@ -60,6 +61,9 @@ function safeWayFor(command: Command, kind: string, name: string): string {
 }
 
 export async function immutable(command: Command, kind: string, name: string, firstField: string): Promise<Advice> {
+  const pod = command.around.objects.list<Pod>('Pod').find(({ metadata }) => metadata.name === name);
+  const mirror = kind === 'Pod' && pod && mirrorNote(pod, command.around.investigate());
+  if (mirror) return { explanation: mirror, fix: `lab shell ${pod.spec?.nodeName}` };
   const isJob = kind === 'Job';
   // With a further error, kubectl replace --force would delete the object and then fail to create it.
   const entries = (command.output.match(/^\* .*/gm) ?? []).filter((entry) => !isJob || !JOB_SELECTOR.test(entry));

@@ -15,6 +15,7 @@ import { MANIFEST_FILES } from './manifest.ts';
 import { DOWNLOAD } from './no-connection.ts';
 import { NOBODY_REFUSED, STILL_RUNNING } from './nobody.ts';
 import { ETCD_JOIN, NODE, RUNNING_ON_NODE } from './node.ts';
+import { FROM_OUTSIDE } from './outside.ts';
 import { PATCHED_CONTAINER } from './patched-container.ts';
 import { PROGRAMS } from './programs.ts';
 import { REQUESTS } from './requests.ts';
@@ -33,6 +34,7 @@ export const REFUSALS: Rules = {
   ...ETCD_JOIN,
   ...GIT,
   ...PROGRAMS,
+  ...FROM_OUTSIDE,
   ...LAB,
   ...HABITS,
   ...DOWNLOAD,
@@ -51,6 +53,6 @@ export const REFUSALS: Rules = {
 /** For a command in which the validator finds no problem. */
 export const OTHERWISE: Rules = { ...NOBODY_REFUSED, ...EMPTY_LIST, ...ABANDONED_WAIT, ...LAST_RESORT };
 
-export const AFTER_INTERRUPT: Rules = { ...ACCESS_WHILE_RUNNING, ...ABANDONED_WAIT };
+export const AFTER_INTERRUPT: Rules = { ...ACCESS_WHILE_RUNNING, ...ABANDONED_WAIT, ...FROM_OUTSIDE };
 
 export const WHILE_RUNNING: Rules = { ...ACCESS_WHILE_RUNNING, ...RUNNING_ON_NODE, ...OPEN_SESSION, ...STILL_RUNNING };

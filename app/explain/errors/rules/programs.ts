@@ -235,13 +235,5 @@ export const PROGRAMS: Rules = group(
       when: /^grep: (?:Unmatched|Invalid (?:regular|range|preceding)|Trailing backslash)/m,
       say: 'grep reads the pattern as a regular expression, and this one is not valid. grep -F searches for plain text.',
     },
-    'service-from-outside': {
-      when: /^curl: \(6\) Could not resolve host: ([\w-]+)|^wget: unable to resolve host address .([\w-]+)/m,
-      say: (command, name) =>
-        namesOf(objectsOf(command, 'Service')).includes(name) && {
-          explanation: `The name of Service ${name} resolves only inside the cluster, and this terminal is on your own computer. lab http sends a request from inside.`,
-          fix: `lab http ${name}.${objectsOf(command, 'Service').find(({ metadata }) => metadata.name === name)!.metadata.namespace}`,
-        },
-    },
   },
 );

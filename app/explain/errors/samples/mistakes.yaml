@@ -6186,6 +6186,15 @@ commands:
   - command: "curl http://hello.default"
     output: "curl: (6) Could not resolve host: hello.default"
     exitCode: 6
+  - command: "curl http://172.18.0.3:30080"
+    output: "curl: (7) Failed to connect to 172.18.0.3 port 30080 after 4 ms: Couldn't connect to server"
+    exitCode: 7
+  - command: "curl 10.96.0.10:9153"
+    output: "^C"
+    exitCode: 130
+  - command: "curl localhost:8080"
+    output: "curl: (7) Failed to connect to localhost port 8080 after 0 ms: Couldn't connect to server"
+    exitCode: 7
   - command: "kubectl get pods | jq .items"
     output: "jq: parse error: Invalid numeric literal at line 1, column 5"
     exitCode: 5

@@ -12,11 +12,13 @@ import { withWaitingHook } from '../causes/helm.ts';
 import { imageUnavailable } from '../causes/images.ts';
 import { causeInLog } from '../causes/log-causes.ts';
 import { nodeDown } from '../causes/node-down.ts';
+import { olderTemplate } from '../causes/older-template.ts';
 import { allowanceSeconds, failingProbe, mayBeStarting } from '../causes/probes.ts';
 import { unusableProfile } from '../causes/profiles.ts';
 import { notScheduled } from '../causes/scheduling.ts';
 import { outlivesWork } from '../causes/sidecars.ts';
 import { runningSeconds, untilDeadline, wasReady } from '../causes/start-up.ts';
+import { mirrorNote } from '../causes/static-pods.ts';
 import { about, faultOnly, firstFinding, resultOf, type Analyzer, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { named } from '../words.ts';
@@ -33,11 +35,13 @@ export const podAnalyzer: Analyzer<Pod> = {
     if (phase === 'Failed' && reason)
       return resultOf(about(pod, `${reason}: ${message}`), pod, `${named(pod)} has failed.`);
     const node = pod.spec?.nodeName;
-    if (!node)
-      return about(pod, `${named(pod)} is Pending: it has no node.`, {
-        evidence: [conditionOf(pod, 'PodScheduled')?.message?.split(/ (?:no new claims|preemption:)/)[0]],
-        because: notScheduled(pod, context),
+    const failing = (symptom: string, cause: Finding | undefined, evidence?: string): Finding =>
+      about(pod, `${named(pod)} ${symptom}.`, {
+        evidence: [evidence, faultOnly(cause) && mirrorNote(pod, context)],
+        because: (faultOnly(cause) && olderTemplate(pod, context, cause)) ?? cause,
       });
+    const unscheduled = conditionOf(pod, 'PodScheduled')?.message?.split(/ (?:no new claims|preemption:)/)[0];
+    if (!node) return failing('is Pending: it has no node', notScheduled(pod, context), unscheduled);
     const down = phase === 'Failed' ? undefined : nodeDown(node, context);
     const trouble = context.objects.get({ kind: 'Node', name: node }) ? 'is not working' : 'does not exist';
     if (down) return resultOf(down, pod, `${named(pod)} is assigned to node ${node}, which ${trouble}.`);
@@ -47,7 +51,7 @@ export const podAnalyzer: Analyzer<Pod> = {
       firstFinding(containerStatusesOf(pod), (status) => containerProblem(pod, status, context)) ??
       outlivesWork(pod, context) ??
       (isReady(pod) ? undefined : notStarted(pod, context));
-    return because && about(pod, `${named(pod)} ${symptomOf(pod, context)}.`, { because });
+    return because && failing(symptomOf(pod, context), because);
   },
 };
 

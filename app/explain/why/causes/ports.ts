@@ -67,6 +67,14 @@ export function loopbackOnly(pod: Stored<Pod>, port: number | string, context: I
   );
 }
 
+/** A program on the node's own network, such as the scheduler, that only the node itself can reach. */
+export function loopbackOnNode(address: string, port: number, context: Investigation): Finding | undefined {
+  const sockets = context.cluster.capability('diagnostics')?.listeners(address) ?? [];
+  const socket = sockets.find((one) => one.port === port && isLoopback(one));
+  const rest = 'which only that machine itself can reach. A flag such as --bind-address chooses the address.';
+  return socket && { summary: `The program there listens on the loopback address ${endpointOf(socket)}, ${rest}` };
+}
+
 /** Who else has the port that a container could not bind. */
 export function portTaken(pod: Stored<Pod>, container: Container, line: string): Finding | undefined {
   const number = /(?:\.\d+|[\]*:]):(\d+)\b/.exec(line)?.[1] ?? container.ports?.[0]?.containerPort;

@@ -1,6 +1,7 @@
 // A static Pod needs its node's kubelet, a container runtime, and one manifest that the kubelet can read.
 import { posix } from 'node:path';
 import { MANIFESTS } from '../../../contracts/inspection/node-facts.ts';
+import type { Pod } from '../../../contracts/k8s/index.ts';
 import { compareStaticPod, type StaticPodComparison } from '../../../shared/inside-node/compare/static-pod.ts';
 import type { Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
@@ -44,10 +45,23 @@ export function notLaunched(name: string, node: string, context: Investigation):
 
 /** The kubelet reads every file in its folder, and runs one Pod of each name. */
 export function shadowedManifest(pod: string, node: string, context: Investigation): Finding | undefined {
-  const { manifest, copy, folder = '' } = staticPodOn(node, pod, context);
-  if (!manifest || !copy) return undefined;
+  const { manifest, copy, rival, folder = '' } = staticPodOn(node, pod, context);
+  if (!manifest || !(copy ?? rival)) return undefined;
+  const state = copy
+    ? `The kubelet on ${node} runs this Pod from ${posix.join(folder, copy.name)}, so ${manifest.name} has no effect.`
+    : `On ${node}, ${posix.join(folder, manifest.name)} and ${rival?.name} define this Pod differently, and only one of them runs.`;
   return {
-    summary: `The kubelet on ${node} runs this Pod from ${posix.join(folder, copy.name)}, so ${manifest.name}, which defines the same Pod, has no effect. The kubelet reads every file in that folder, so move the copy out of it.`,
+    summary: `${state} The kubelet reads every file in that folder, so keep only one for each Pod there.`,
+    evidence: [manifest.error],
     commands: [`lab shell ${node}`, `ls ${folder}`],
   };
+}
+
+/** Where to change a static Pod. Undefined for any other Pod. */
+export function mirrorNote({ metadata, spec }: Pod, context?: Investigation): string | undefined {
+  const node = spec?.nodeName;
+  if (!node || !metadata?.annotations?.['kubernetes.io/config.mirror']) return undefined;
+  const { manifest, folder = '' } = context ? staticPodOn(node, `${metadata.namespace}/${metadata.name}`, context) : {};
+  const file = manifest ? posix.join(folder, manifest.name) : `its file, usually in ${MANIFESTS},`;
+  return `Pod ${metadata.name} only mirrors a static Pod, so no change through kubectl has an effect. Edit ${file} on node ${node}.`;
 }

@@ -1,14 +1,15 @@
-import type { KubeObject, Stored } from '../../../contracts/k8s/index.ts';
+import type { KubeObject, Pod, Stored } from '../../../contracts/k8s/index.ts';
 import { conditionsOf } from '../../objects/conditions.ts';
 import type { Investigation } from '../investigation.ts';
 import { named } from '../words.ts';
 import { definitionOf, operatorsOf } from './operators.ts';
 import { podsOf, runsStandIn } from './simulator-limits.ts';
+import { mirrorNote } from './static-pods.ts';
 
 /** A status that reports no problem means little if no controller has looked at the current spec. */
 export function unreconciledNote(object: Stored<KubeObject>, context: Investigation): string | undefined {
   const lag = lagOf(object, context);
-  return lag && `But ${lag}.${standInController(object, context)}`;
+  return lag && `But ${mirrorNote(object as Pod, context) ?? `${lag}.${standInController(object, context)}`}`;
 }
 
 function lagOf(object: Stored<KubeObject>, context: Investigation): string | undefined {

@@ -25,6 +25,35 @@ test.each<[string, Partial<NodePods>, string, RegExp]>([
   ],
   ['an equal copy', { manifests: [COPY, FILE] }, 'agrees', /1 of 1/],
   ['a copy that runs', { manifests: [COPY, EDITED] }, 'differs shadowed', /runs kube-scheduler.yaml.bak instead/],
+  [
+    'a copy with a shorter name that runs',
+    { manifests: [{ ...FILE, name: 'backup.yaml' }, EDITED] },
+    'differs shadowed',
+    /runs backup.yaml instead of kube-scheduler.yaml/,
+  ],
+  [
+    'a different copy that does not run',
+    { manifests: [{ ...EDITED, name: 'old' }, FILE] },
+    'differs duplicated',
+    /kube-scheduler.yaml and old define kube-scheduler differently/,
+  ],
+  [
+    'a copy that differs in another field',
+    {
+      manifests: [
+        { ...COPY, digest: 'a' },
+        { ...FILE, digest: 'b' },
+      ],
+    },
+    'differs duplicated',
+    /has two files/,
+  ],
+  [
+    'a broken file, and a copy that runs',
+    { manifests: [COPY, { name: FILE.name, error: 'line 3' }] },
+    'differs rejected',
+    /valid Pod.*still running/,
+  ],
   ['no container yet', { sandboxes: [] }, 'on-its-way not-running', /is starting kube-scheduler/],
   [
     'an exited container',

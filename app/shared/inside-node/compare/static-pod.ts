@@ -8,10 +8,13 @@ export const ORDINARY_WAITS = ['ContainerCreating', 'PodInitializing'];
 
 export interface StaticPodComparison {
   readonly verdict: Verdict;
-  readonly difference?: 'switched-off' | 'no-manifest' | 'rejected' | 'shadowed' | 'not-running' | 'outdated';
+  readonly difference?:
+    'switched-off' | 'no-manifest' | 'rejected' | 'shadowed' | 'duplicated' | 'not-running' | 'outdated';
   /** The file that should decide, and a copy that does so instead. */
   readonly manifest?: ManifestFile | undefined;
   readonly copy?: ManifestFile | undefined;
+  /** With `duplicated`: a different file for the same Pod, which may take over when the kubelet restarts. */
+  readonly rival?: ManifestFile | undefined;
   readonly container?: NodeContainer | undefined;
 }
 
@@ -23,17 +26,22 @@ export function compareStaticPod(pod: string, node: string, facts: NodePods): St
   const sandboxes = ifReadable(facts.sandboxes)?.filter((one) => one.pod === pod && one.isReady);
   const containers = sandboxes?.at(-1)?.containers ?? [];
   const container = containers.find(({ state }) => state === 'running');
-  // The original comes first, since a copy's name is longer.
-  const files = facts.manifests.filter((file) => file.pod === pod).sort((a, b) => a.name.length - b.name.length);
+  const files = facts.manifests
+    .filter((file) => file.pod === pod || (file.error && file.name === `${name}.yaml`))
+    .sort((a, b) => rankOf(a, name) - rankOf(b, name) || a.name.length - b.name.length);
   const manifest = files[0] ?? facts.manifests.find((file) => file.error && file.name.startsWith(name));
-  const used = files.find((file) => file.isInUse ?? (container && isRunFrom(file, container)));
+  const used = files.find((file) => file.pod && (file.isInUse ?? (container && isRunFrom(file, container))));
   const found = { manifest, container };
 
   if (facts.switchedOff?.includes(name)) return { ...found, verdict: 'differs', difference: 'switched-off' };
-  if (!manifest?.pod) return { ...found, verdict: 'differs', difference: manifest ? 'rejected' : 'no-manifest' };
+  if (!manifest) return { ...found, verdict: 'differs', difference: 'no-manifest' };
+  if (!manifest.pod) return { ...found, copy: used, verdict: 'differs', difference: 'rejected' };
   if (used && used !== manifest) return { ...found, copy: used, verdict: 'differs', difference: 'shadowed' };
   if (!sandboxes) return { ...found, verdict: 'not-known' };
-  if (container && isRunFrom(manifest, container)) return { ...found, verdict: 'agrees' };
+  if (container && isRunFrom(manifest, container)) {
+    const rival = files.find((file) => !isSameManifest(file, manifest));
+    return rival ? { ...found, rival, verdict: 'differs', difference: 'duplicated' } : { ...found, verdict: 'agrees' };
+  }
   if (container) return { ...found, verdict: canStartPods(facts) ? 'on-its-way' : 'differs', difference: 'outdated' };
   const waiting = ifReadable(facts.workers)?.find((one) => one.pod === pod)?.containers[0]?.waiting;
   const hasFailed =
@@ -41,6 +49,14 @@ export function compareStaticPod(pod: string, node: string, facts: NodePods): St
   const untilStarted = ifReadable(facts.workers) ? 'on-its-way' : 'not-known';
   return { ...found, verdict: hasFailed || !canStartPods(facts) ? 'differs' : untilStarted, difference: 'not-running' };
 }
+
+/** The original is named as kubeadm names it, or else at least as a manifest. */
+const rankOf = ({ name: file }: ManifestFile, name: string): number =>
+  file === `${name}.yaml` ? 0 : /\.(ya?ml|json)$/.test(file) ? 1 : 2;
+
+const contentOf = ({ image, command, digest, isInUse }: ManifestFile): string =>
+  JSON.stringify([image, command, digest, isInUse]);
+const isSameManifest = (one: ManifestFile, other: ManifestFile): boolean => contentOf(one) === contentOf(other);
 
 /** An image's own entry point comes before a manifest's arguments, and the kubelet fills in variables. */
 function isRunFrom({ image = '', command = [] }: ManifestFile, { image: running, process }: NodeContainer): boolean {

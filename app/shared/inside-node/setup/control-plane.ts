@@ -43,7 +43,7 @@ function componentRows(name: string, comparison: StaticPodComparison): SetupRow[
 }
 
 function wordsFor(name: string, comparison: StaticPodComparison): Pick<SetupRow, 'effect' | 'problem'> {
-  const { verdict, difference, manifest, copy, container } = comparison;
+  const { verdict, difference, manifest, copy, rival, container } = comparison;
   const tag = tagOf(container?.image);
   const left = container ? differs('still running') : failed('not running');
   if (!difference) return { effect: verdict === 'agrees' ? good(`running ${tag}`) : UNKNOWN };
@@ -54,6 +54,8 @@ function wordsFor(name: string, comparison: StaticPodComparison): Pick<SetupRow,
   if (difference === 'rejected') return { effect: left, problem: `The kubelet cannot read ${file} as a Pod.` };
   if (copy)
     return { effect: differs('runs from a copy'), problem: `The kubelet runs ${copy.name} instead of ${file}.` };
+  if (rival)
+    return { effect: differs('has two files'), problem: `${file} and ${rival.name} define ${name} differently.` };
   if (container) return { effect: differs(`old container, ${tag}`), problem: `${file} is newer than its container.` };
   if (verdict === 'on-its-way') return { effect: differs('starting'), problem: `The kubelet is starting ${name}.` };
   return { effect: left, problem: `${name} has a manifest, but does not run.` };
