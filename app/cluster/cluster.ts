@@ -90,8 +90,17 @@ export interface Capabilities {
   readonly programs: ProgramsCapability;
   readonly cloud: CloudCapability;
   readonly diagnostics: DiagnosticsCapability;
+  readonly discovery: DiscoveryCapability;
   readonly notSimulated: NotSimulatedCapability;
   readonly ownership: OwnershipCapability;
+}
+
+/** What the API server says it serves, also while it is stopped. Aggregated APIs are left out. */
+export interface DiscoveryCapability {
+  /** The URL in the kubeconfig. */
+  server(): string;
+  /** An APIResourceList for each group and version, the core group first and a group's preferred version first. */
+  resourceLists(): readonly { readonly groupVersion: string }[];
 }
 
 /** What the learner asked for and the simulator does not model. */

@@ -151,6 +151,7 @@ export class ApiServer implements Component {
   readonly calls: CallTracer;
   readonly #frontDoor: FrontDoor;
   readonly #aggregator: Aggregator;
+  readonly discovery: Discovery;
   readonly #resources: ServedResources;
   readonly encryption = new Encryption();
   readonly #authorizer: UnionAuthorizer;
@@ -253,6 +254,7 @@ export class ApiServer implements Component {
     );
     this.#aggregator = new Aggregator(schemas, calling);
     const openapi = new OpenApiV3(served, schemas);
+    this.discovery = new Discovery(served, this.#aggregator, () => this.#frontDoor.address ?? '');
     const metrics = new RequestMetrics(() => options.clock.now());
     const router = new Router({
       served,
@@ -266,7 +268,7 @@ export class ApiServer implements Component {
       rbac,
       authorizer,
       loopback,
-      discovery: new Discovery(served, this.#aggregator, () => this.#frontDoor.address ?? ''),
+      discovery: this.discovery,
       openapi,
       openapiV2: new OpenApiV2(openapi),
       metrics,

@@ -24,6 +24,7 @@ import { FastForward } from './fast-forward.ts';
 import { noteRequest } from './node-facts/network.ts';
 import { simNodeFacts } from './node-facts/sim-node-facts.ts';
 import { simDiagnostics } from './sim-diagnostics.ts';
+import { simDiscovery } from './sim-discovery.ts';
 import { SimSnapshots } from './sim-snapshots.ts';
 import { ProgramControls } from '../linux/processes/controls.ts';
 import type { Notice } from '../../contracts/ipc/index.ts';
@@ -216,6 +217,10 @@ export class SimProvider implements Cluster {
       ),
       nodeFacts: simNodeFacts(() => this.#sim),
       diagnostics: simDiagnostics(() => this.sim, this.controls),
+      discovery: simDiscovery(
+        () => this.sim,
+        () => this.#server,
+      ),
       outbound: {
         list: () => this.sim.apiServer.outbound.list(),
         allow: (address) => this.sim.apiServer.outbound.allow(address),

@@ -4,6 +4,7 @@ import { previewFeature, schemaFeature } from './editor-features.ts';
 import type { FeatureFactory } from './feature.ts';
 import { graphFeature } from './graph-feature.ts';
 import { journeyFeature } from './journey-feature.ts';
+import { kubectlCacheFeature } from './kubectl-cache.ts';
 import { memoryFeature } from './memory-feature.ts';
 import { outboundFeature } from './outbound-feature.ts';
 import { insideFeature } from './inside-feature.ts';
@@ -24,6 +25,7 @@ export const FEATURES: readonly FeatureFactory[] = [
   rehearsalFeature,
   savedVisitorsFeature,
   journeyFeature,
+  kubectlCacheFeature,
   notSimulatedFeature,
   outboundFeature,
   previewFeature,

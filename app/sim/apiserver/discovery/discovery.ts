@@ -106,6 +106,14 @@ export class Discovery {
     };
   }
 
+  /** Those of all groups and versions that this server answers by itself. */
+  resourceLists(): { groupVersion: string }[] {
+    const lists = ['', ...this.groups()].flatMap((group) =>
+      this.#versions(group).flatMap((version) => this.resources(group, version) ?? []),
+    );
+    return lists as { groupVersion: string }[];
+  }
+
   /** /api and /apis with `as=APIGroupDiscoveryList`. Clients ask far more often than the answer changes. */
   aggregated(which: 'api' | 'apis'): EncodedDocument {
     const madeFrom = JSON.stringify([this.#served.revision, this.#aggregator.groups()]);
