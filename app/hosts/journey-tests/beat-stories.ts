@@ -91,6 +91,13 @@ export const STORIES: Readonly<Record<string, readonly string[]>> = {
     pod({ securityContext: { privileged: true } }),
   ],
   quota: ['create resourcequota few {"hard":{"pods":"2"}}', 'advance 2s', HELLO[0]!, 'advance 20s'],
+  'unschedulable without kubelets': [
+    'stop kubelet/worker-1',
+    'stop kubelet/worker-2',
+    'advance 70s',
+    HELLO[0]!,
+    'advance 5s',
+  ],
   'stop a component': ['stop kube-scheduler'],
   'stopped component': [...HELLO, 'stop kube-controller-manager', 'delete pod POD', 'advance 10s'],
   'crash loop': [pod({ ...BUSYBOX, command: ['sh', '-c', 'sleep 1; exit 3'] }), 'advance 120s'],

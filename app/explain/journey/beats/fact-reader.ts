@@ -39,15 +39,23 @@ export class FactReader {
   readonly #workloads = new RecentMap<string, ObjectRef>(20_000);
   /** Pod → its last failed liveness or startup probe, and whether the kubelet has stopped a container since. */
   readonly #probes = new RecentMap<string, { readonly fact: Fact; isFatal: boolean }>(2_000);
+  /** The nodes that were last reported as not ready. Kubernetes taints those. */
+  readonly #unreadyNodes = new Set<string>();
 
   /** Call it for every write, also outside a journey: one can begin with the restart that a probe caused. */
   note(object: ObjectRef, change: ObjectChange, component: string): void {
     const { workload, warning, action, newGeneration } = change;
     if (workload && action !== 'deleted') this.#workloads.set(keyOf(object), within(object, workload));
     if (object.kind === 'Pod' && (newGeneration ?? action !== 'updated')) this.#probes.delete(keyOf(object));
+    if (object.kind === 'Node') this.#noteNode(object.name, change);
     const [fact] = warning ? this.#ofWarning(warning, component) : [];
     if (fact?.type === 'probe' && fact.variant !== 'readiness')
       this.#probes.set(keyOf(warning!.object), { fact, isFatal: false });
+  }
+
+  #noteNode(name: string, { action, ready }: ObjectChange): void {
+    if (action === 'deleted' || ready === 'True') this.#unreadyNodes.delete(name);
+    else if (ready) this.#unreadyNodes.add(name);
   }
 
   noteCall(event: TraceEvent): void {
@@ -120,7 +128,10 @@ export class FactReader {
     const { bound, nominated, unschedulable, container, phase, ready, owner } = change;
     if (bound) return [{ type: 'placed' }];
     if (nominated) return [{ type: 'unschedulable', variant: 'preempting' }];
-    if (unschedulable) return [{ type: 'unschedulable', message: unschedulable }];
+    if (unschedulable) {
+      const variant = this.#unreadyNodes.size > 0 ? 'unready nodes' : undefined;
+      return [{ type: 'unschedulable', variant, message: unschedulable }];
+    }
     const facts = container ? this.#containerFacts(pod, container) : [];
     if (phase === 'Succeeded') facts.push({ type: 'finished' });
     if (ready === 'True' && owner?.kind !== 'Job') facts.push({ type: 'ready' });

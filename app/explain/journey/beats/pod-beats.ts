@@ -1,4 +1,5 @@
 // A Pod finds a node, starts, and perhaps fails.
+import { kindOf, nodeOfAgent, partInfo } from '../../../shared/diagram/parts.ts';
 import { counted } from '../words.ts';
 import type { FoldedFact } from './fact.ts';
 import {
@@ -79,9 +80,27 @@ export const unschedulable: Teller = (fact) => {
     const summary = `No node has room for ${pods}, so ${agree(fact, 'it waits', 'they wait')} while Kubernetes preempts Pods of lower priority.`;
     return { title: 'Making room', summary, cause, failed: false };
   }
-  const summary = `No node fits ${pods}, so ${agree(fact, 'it stays', 'they stay')} Pending${quoting(obstaclesOf(message))}`;
+  const pending = `No node fits ${pods}, so ${agree(fact, 'it stays', 'they stay')} Pending`;
+  const summary = pending + quoting(stoppedNodesBehind(fact) ?? obstaclesOf(message));
   return { title: 'No node fits', summary, cause };
 };
+
+/** The scheduler sees only the taints of nodes that are not ready. This names what made them so, if that is all. */
+function stoppedNodesBehind(fact: FoldedFact): string | undefined {
+  const { variant, message = '', stopped } = fact;
+  const [, all, tainted] = /^0\/(\d+) nodes are available: (\d+) node\(s\) had untolerated taint/.exec(message) ?? [];
+  if (variant !== 'unready nodes' || !all || tainted !== all) return undefined;
+  const workers = stopped.filter(({ id }) => !id.includes('control-plane'));
+  for (const kind of ['kubelet', 'container-runtime']) {
+    const down = workers.filter(({ id }) => kindOf(id) === kind);
+    // The control plane's node has a taint of its own.
+    if (down.length === 0 || down.length < Number(all) - 1) continue;
+    const nodes = nodesOf({ ...fact, nodes: down.map(({ id }) => nodeOfAgent(id)!) });
+    const what = down.every(({ isNodeOff }) => isNodeOff) ? 'the power is off' : `the ${partInfo(kind).title} is down`;
+    return `${what} on ${nodes}, and a node that is not ready gets no new Pods`;
+  }
+  return undefined;
+}
 
 const nodeCause = ({ node }: FoldedFact) => (node ? { kind: 'Node', name: node } : undefined);
 
