@@ -154,17 +154,23 @@ export class TerminalConnection {
     if (!pending || this.#replayed === undefined || this.#quietTimer !== undefined || this.hasWaitingCommand) return;
     const { terminal } = this.view;
     const buffer = terminal.buffer.active;
-    let row = buffer.baseY + buffer.cursorY;
+    const cursorRow = buffer.baseY + buffer.cursorY;
+    let row = cursorRow;
     while (row > 0 && buffer.getLine(row)?.isWrapped) row--;
     let line = '';
-    do line += buffer.getLine(row)?.translateToString(true) ?? '';
-    while (buffer.getLine(++row)?.isWrapped);
+    let beforeCursor = '';
+    do {
+      const cells = buffer.getLine(row);
+      if (row === cursorRow) beforeCursor = line + (cells?.translateToString(true, 0, buffer.cursorX) ?? '');
+      line += cells?.translateToString(true) ?? '';
+    } while (buffer.getLine(++row)?.isWrapped);
     const typed = keysFor(pending, {
       phase: status.phase,
       login: status.login,
       isConstrained: status.isConstrained,
       hasPlainInput: status.hasPlainInput,
       line,
+      beforeCursor,
       isFullScreen: buffer.type === 'alternate',
       hasBracketedPaste: terminal.modes.bracketedPasteMode,
     });

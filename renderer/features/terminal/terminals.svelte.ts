@@ -206,8 +206,9 @@ export class TerminalsState {
   /**
    * Types a command without Enter, in an idle terminal that reaches the window's cluster. It waits for a command that has just
    * begun, and otherwise opens a new terminal.
+   * @param command gets the line that it replaces, which may be an earlier proposal that is not typed yet
    */
-  propose(command: (terminal: TerminalModel) => string): void {
+  propose(command: (terminal: TerminalModel, replaced: string) => string): void {
     const isSuitable = ({ isOwnShell, node, status }: TerminalModel): boolean =>
       isOwnShell && !node && !status.isFullScreen && status.kubeconfig === undefined;
     const waitMs = ({ busySince }: TerminalModel): number => busySince + SHORT_COMMAND_MS - Date.now();
@@ -215,14 +216,16 @@ export class TerminalsState {
     const busy = idle ? undefined : this.#firstMatching((one) => isSuitable(one) && waitMs(one) > 0);
     const terminal = idle ?? busy ?? this.add();
     if (!terminal) return;
-    const pending = { text: () => command(terminal), machine: LOCAL, run: false };
+    const earlier = terminal.pending?.run === false ? terminal.pending.text : undefined;
+    const whole: typeof command = (one, line) => command(one, typeof earlier === 'function' ? earlier(line) : line);
+    const pending = { text: (line: string) => whole(terminal, line), machine: LOCAL, run: false };
     terminal.pending = pending;
     this.focus(terminal);
     if (!busy) return;
     setTimeout(() => {
       if (busy.pending !== pending || !this.all.includes(busy)) return;
       busy.pending = undefined;
-      this.propose(command);
+      this.propose(whole);
     }, waitMs(busy));
   }
 

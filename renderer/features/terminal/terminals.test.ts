@@ -78,3 +78,11 @@ test('a proposed command waits for one that has just begun, but not for one that
   vi.advanceTimersByTime(4_000);
   expect(waiting(terminals)).toEqual({ Terminal: undefined, 'Terminal 2': 'local' });
 });
+
+test('a proposed command is shown an earlier one that still waits for the prompt', async () => {
+  const terminals = await terminalsAt({ phase: 'prompt' });
+  terminals.propose((_, replaced) => `${replaced} first`);
+  terminals.propose((_, replaced) => `${replaced} second`);
+  const text = terminals.active!.pending!.text as (line: string) => string;
+  expect(text('$')).toBe('$ first second');
+});

@@ -2,8 +2,8 @@ import { CLEAR_INPUT_KEY, type ShellStatus } from '../../../app/contracts/ipc/te
 import { LOCAL, type Machine } from '../../../app/contracts/lab/machine.ts';
 
 export interface PendingInput {
-  /** A function is called at the prompt, when the shell and its folder are known. */
-  readonly text: string | (() => string);
+  /** A function is called at the prompt, when the shell and its folder are known, with the line that it replaces. */
+  readonly text: string | ((beforeCursor: string) => string);
   /** The node at whose prompt it is typed. By default, the learner's own shell. */
   readonly machine?: Machine;
   /** Press Enter too. */
@@ -15,6 +15,8 @@ export interface PendingInput {
 export interface PromptState extends Pick<ShellStatus, 'phase' | 'login' | 'isConstrained' | 'hasPlainInput'> {
   /** The cursor's line, with all the rows that it wraps over. */
   readonly line: string;
+  /** Its part before the cursor, which leaves out what the shell only suggests. */
+  readonly beforeCursor?: string;
   readonly isFullScreen: boolean;
   readonly hasBracketedPaste: boolean;
 }
@@ -56,7 +58,7 @@ export function keysFor(input: PendingInput, prompt: PromptState): { keys: strin
   const canClear = !prompt.isConstrained || prompt.login !== undefined;
   if (!canClear && !EMPTY_PROMPT.test(prompt.line)) return undefined;
   const clear = canClear ? keysThatClear(prompt) : '';
-  const text = typeof input.text === 'string' ? input.text : input.text();
+  const text = typeof input.text === 'string' ? input.text : input.text(prompt.beforeCursor ?? '');
   const lines = text
     .trimEnd()
     .split(/\r?\n/)
