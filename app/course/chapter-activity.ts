@@ -6,6 +6,7 @@ import type { AssistanceRules } from '../workspaces/gate.ts';
 import type { OpenStep } from '../workspaces/step-brief.ts';
 import type { Activity } from '../workspaces/workspace-kind.ts';
 import { answerCounted, chapterRules } from './chapter-rules.ts';
+import { noteEarlySwitches } from './early-switches.ts';
 import type { LoadedChapter } from './loader/loader.ts';
 import { openStepOf } from './open-step.ts';
 import type { ChapterRun } from './run/chapter-run.ts';
@@ -74,6 +75,7 @@ export class ChapterActivity implements Activity {
   }
 
   onClusterChange(): void {
+    noteEarlySwitches(this.#run);
     this.#run.poke();
   }
 

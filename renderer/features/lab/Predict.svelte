@@ -2,6 +2,7 @@
   import Play from '@lucide/svelte/icons/play';
   import { tick, untrack } from 'svelte';
   import type { Block } from '../../../app/contracts/lab/index.ts';
+  import { verdictOn } from '../../../app/shared/prediction-verdict.ts';
   import { commands } from '../../state/commands.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import Prose from '../../ui/Prose.svelte';
@@ -19,8 +20,6 @@
   const lab = useLab();
   const { stage } = $derived.by(useSession());
   const guess = $derived(lab.chapter.predictions[block.id]);
-  /** A guess that was typed before the prediction had options cannot be judged. */
-  const wasChosen = $derived(guess !== undefined && block.choice?.options.includes(guess));
   const stepState = $derived(lab.chapter.steps.find(({ id }) => id === block.step)?.state);
   const wasOpenAtFirst = untrack(() => stepState === 'open');
   let isRevealed = $state(!wasOpenAtFirst);
@@ -29,6 +28,7 @@
     if (stepState === 'open') isRevealed = false;
     else if (block.point || !stage.playback.isSlowed) isRevealed = true;
   });
+  const verdict = $derived(isRevealed ? verdictOn(block, lab.chapter.predictions) : undefined);
   const isLatestDone = $derived(lab.chapter.steps.findLast(({ state }) => state === 'done')?.id === block.step);
   /** The replay is of the last command, so it is offered only until another step is done. */
   const canReplay = $derived(block.point !== undefined && wasOpenAtFirst && isLatestDone);
@@ -88,17 +88,11 @@
     </form>
   {:else}
     <dl>
-      {#if guess !== undefined && block.point}
-        <dt>You chose</dt>
+      {#if guess !== undefined}
+        <dt>{block.point ? 'You chose' : 'You said'}</dt>
         <dd>
-          {titleOf(guess)}{#if isRevealed && guess === block.point}. <span class="right">Correct.</span>
-          {:else if isRevealed}. <span class="wrong">Not quite.</span> {roleOf(guess)}{/if}
-        </dd>
-      {:else if guess !== undefined}
-        <dt>You said</dt>
-        <dd>
-          {guess}{#if isRevealed && guess === block.choice?.right}. <span class="right">Correct.</span>
-          {:else if isRevealed && wasChosen}. <span class="wrong">Not quite.</span>{/if}
+          {block.point ? titleOf(guess) : guess}{#if verdict}. <span class={verdict.tone}>{verdict.text}</span>{/if}
+          {#if block.point && verdict?.tone === 'wrong'}{roleOf(guess)}{/if}
         </dd>
       {/if}
       <dt>Result</dt>
@@ -151,6 +145,9 @@
   }
   .wrong {
     color: var(--warn);
+  }
+  .open {
+    color: var(--muted);
   }
   .replay {
     margin: 8px 0 0;

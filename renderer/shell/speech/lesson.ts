@@ -1,6 +1,7 @@
 // Words a chapter for the ear.
 import type { ChapterView, CheckView, StepView } from '../../../app/contracts/lab/index.ts';
 import { shownChecks } from '../../../app/shared/map/held-back/open-questions.ts';
+import { verdictOn } from '../../../app/shared/prediction-verdict.ts';
 import { titleOf } from '../../features/lab/pointing.ts';
 import { WORK_SHORTCUT } from '../../ui/focus.ts';
 import { spokenKeys } from '../../ui/shortcuts.ts';
@@ -30,12 +31,9 @@ function resultsOf({ blocks, steps, predictions }: ChapterView): string[] {
     if (block.type !== 'predict') return [];
     const guess = predictions[block.id];
     if (guess === undefined || !steps.some(({ id, state }) => id === block.step && state === 'done')) return [];
-    const right = block.point ?? block.choice?.right;
-    const wasChosen = block.point !== undefined || block.choice?.options.includes(guess) === true;
-    const verdict = wasChosen && (guess === right ? 'Correct.' : 'Not quite.');
     return joined([
       `You predicted: ${sentenceOf(block.point ? titleOf(guess) : guess)}`,
-      verdict,
+      verdictOn(block, predictions)?.text,
       sentenceOf(block.answer),
     ]);
   });
