@@ -32,10 +32,13 @@ test('a cluster is switched on from the map, and its visitors outlast a restart 
   await expect(page.locator(ALARMS)).toHaveCount(0);
 
   await learner.run('kubectl apply -f app.yaml', 'service/hello created');
+  const ofRuntime = learner.chapter.getByRole('group', { name: 'Prediction' }).nth(4);
+  await learner.press('The Pods start running', ofRuntime);
   await learner.run('lab component start control-plane container-runtime kube-proxy', 'kube-proxy/worker-2 started');
   await window.settle(expect(window.part('Deployment hello')).toHaveAccessibleName(/wants 2, has 2$/));
   await learner.run('kubectl get pods', 'Running');
   await learner.isAt('proxy');
+  await expect(ofRuntime).toContainText('The Pods start running. That may have come true');
   await learner.run('lab http hello.default', 'HTTP 200');
   // If the load balancer is ready by then, the next step closes with this one.
   await window.settle(expect(learner.step('proxy')).toHaveClass(/done/));
@@ -48,6 +51,9 @@ test('a cluster is switched on from the map, and its visitors outlast a restart 
   await expect(switchOf('Stop kube-scheduler')).toBeVisible();
   await learner.run('lab component stop control-plane', 'cloud-controller-manager stopped');
   await learner.hasFinished();
+  await learner.step('stop').scrollIntoViewIfNeeded();
+  await learner.press('Skip the summary');
+  await expect(learner.chapter.getByRole('button', { name: /^Next/ }).first()).toBeInViewport();
 
   await orrery.stop();
   const { window: again } = await orrery.start({}, 'switch-it-on');

@@ -55,21 +55,23 @@
   {#if !unfinished && stage && !stage.items.some(isLeft)}
     <p class="stage"><strong>That completes the stage “{stage.title}”.</strong> You can now {stage.outcome}.</p>
   {/if}
-  {#each choices as next, index (next.id)}
-    <button type="button" class="next" class:due={index === 0 && isFinished} onclick={() => plan.open(next)}>
-      <span>
-        <small>Next {KIND_WORDS[next.kind]}{wayOf(index)} · {next.minutes} minutes</small>
-        <strong>{next.title}</strong>
-        <small>{reasonFor(next, plan.current, plan.records)}</small>
-      </span>
-      <ArrowRight size={18} />
-    </button>
-  {/each}
-  <div class="left">
-    <Button kind={choices.length > 0 ? 'quiet' : 'primary'} onclick={onhome}>
-      {goal.chosen ? 'Your plan' : 'All chapters'}
-    </Button>
-    <Button kind="quiet" onclick={() => lab.host.onreset()}>Reset chapter</Button>
+  <div class="way-on" data-way-on>
+    {#each choices as next, index (next.id)}
+      <button type="button" class="next" class:due={index === 0 && isFinished} onclick={() => plan.open(next)}>
+        <span>
+          <small>Next {KIND_WORDS[next.kind]}{wayOf(index)} · {next.minutes} minutes</small>
+          <strong>{next.title}</strong>
+          <small>{reasonFor(next, plan.current, plan.records)}</small>
+        </span>
+        <ArrowRight size={18} />
+      </button>
+    {/each}
+    <div class="left">
+      <Button kind={choices.length > 0 ? 'quiet' : 'primary'} onclick={onhome}>
+        {goal.chosen ? 'Your plan' : 'All chapters'}
+      </Button>
+      <Button kind="quiet" onclick={() => lab.host.onreset()}>Reset chapter</Button>
+    </div>
   </div>
 </footer>
 
@@ -80,6 +82,10 @@
     margin-top: 28px;
     padding-top: 20px;
     border-top: 1px solid var(--hairline);
+  }
+  .way-on {
+    display: grid;
+    gap: 12px;
   }
   .left,
   .complete {
