@@ -110,6 +110,7 @@ export class WorkspaceSession {
       canUndoReset: this.#undoCopy().read()?.clusterId === this.#clusterId,
       containersHeld: !this.#external && (this.#simulated?.containersHeld ?? false),
       isSimulatorOnly: this.#definition.isSimulatorOnly,
+      switches: this.#definition.switches,
       error: this.#error,
     };
   }

@@ -62,6 +62,8 @@ export interface WorkspaceDefinition {
   ownCluster?(): OwnCluster;
   /** It never runs on a kind cluster or a context. */
   readonly isSimulatorOnly?: boolean;
+  /** See `OpenWorkspace`. */
+  readonly switches?: boolean;
   /** Why it stays on its simulated cluster while such a real one is chosen. Undefined: it runs there. */
   whyNotOn?(provider: Exclude<Cluster['provider'], 'sim'>, cluster?: Cluster): string | undefined;
   /** Before it starts on a real cluster: finds out what `whyNotOn` has to know about that one. Never rejects. */

@@ -103,7 +103,13 @@
           <SituationList {bridge} {today} chapters={app.chapters} />
         {:else if screen.name === 'round-end'}
           {#if today.overview}
-            <RoundEnd {today} round={screen.round} overview={today.overview} chapters={app.chapters} />
+            <RoundEnd
+              {today}
+              round={screen.round}
+              overview={today.overview}
+              chapters={app.chapters}
+              onownorder={() => playgrounds.tryOwnOrder()}
+            />
           {/if}
         {:else if screen.name === 'home'}
           <Home

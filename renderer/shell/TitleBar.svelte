@@ -83,7 +83,7 @@
       hosts={app.hosts}
       paused={app.time.paused}
       isLive={app.workspaces.isLive}
-      switches={app.chapter?.switches}
+      switches={app.hasSwitches}
       {discreetText}
     />
   {/if}

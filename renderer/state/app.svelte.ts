@@ -103,6 +103,11 @@ export class AppState {
     return this.session.chapter;
   }
 
+  /** The learner switches the components on, so one that is off is no failure. */
+  get hasSwitches(): boolean {
+    return this.chapter?.switches === true || this.workspaces.current?.switches === true;
+  }
+
   shows(group: ControlGroup): boolean {
     return !this.#untaught.includes(group) || this.session.stage.usedControls.has(group);
   }

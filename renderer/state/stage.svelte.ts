@@ -42,6 +42,8 @@ export class StageState {
   menu = $state.raw<{ readonly target: Selection; readonly anchor: HTMLElement }>();
   /** False in exams and reps, where finding the command is the task. */
   offersActions = $state(false);
+  /** A stopped component shows its switch without being pointed at. */
+  keepsSwitchesInView = $state(false);
   readonly seats = new Seats();
   /** What the chapter points at: components (`kubelet`), kinds (`Service`) or objects (`Service/web`). */
   focus = $state.raw<readonly string[]>([]);

@@ -6,6 +6,8 @@ export type WorkspaceKindName = 'chapter' | 'challenge' | 'playground' | 'task' 
 
 /** `lab open playground` opens the playground that was used last, or creates one. */
 export const DEFAULT_PLAYGROUND = 'playground';
+/** The sample that starts with every component off. */
+export const OWN_ORDER = { id: 'own-order', title: 'Try your own order' } as const;
 export const MAX_WORKERS = 20;
 export const MAX_CONTROL_PLANES = 3;
 export const MAX_ZONES = 6;
@@ -35,6 +37,8 @@ export interface SampleApp {
   readonly description: string;
   readonly needs: readonly PlaygroundAddon[];
   readonly suggestions: readonly Suggestion[];
+  /** The learner switches its components on. It has one control plane node, and runs only on the simulator. */
+  readonly switches?: boolean;
 }
 
 export interface WorkspaceSummary {
@@ -64,6 +68,8 @@ export interface OpenWorkspace extends WorkspaceSummary {
   readonly canUndoReset: boolean;
   readonly containersHeld: boolean;
   readonly isSimulatorOnly?: boolean | undefined;
+  /** A playground in which a component that is off is no failure, as in a chapter with `switches`. */
+  readonly switches?: boolean | undefined;
   /** Its terminals start on the simulated base host, and its files are on a node. */
   readonly examConditions?: boolean | undefined;
   readonly error?: ErrorData | undefined;

@@ -111,7 +111,11 @@ export async function startClusterHost(
     shellTools: { ...folders, labCommand, runtime },
   });
   workspaces.register(
-    new PlaygroundKind(store, (cluster, signal) => settle(cluster, clock, signal)),
+    new PlaygroundKind(
+      store,
+      (cluster, signal) => settle(cluster, clock, signal),
+      (id) => course.find(id),
+    ),
     new ChapterKind({ course, progress, store, shellTools: { ...folders, labCommand, runtime }, clock, push }),
     challenges,
     practice.kind,

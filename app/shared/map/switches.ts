@@ -4,6 +4,7 @@ import { kindOf, nodeOfAgent, spokenName } from '../diagram/parts.ts';
 import { actionsOn, powerAction, type Action } from './actions.ts';
 import type { MapState } from './input.ts';
 import type { Item } from './item.ts';
+import { isSwitchedOff } from './switched-off.ts';
 
 /** From the centre of a switch to the edge that it stands at. */
 const INSET = 13;
@@ -24,7 +25,7 @@ export interface Switch {
   readonly action: Action;
   /** It is shown all the time. */
   readonly isWaiting: boolean;
-  /** The step asks for it. */
+  /** The step asks for it. Without a step, any switch that is off may be next. */
   readonly isNext: boolean;
 }
 
@@ -41,13 +42,15 @@ export function switchOf(
   const isWaiting = item.state === 'off' && own.words[2] === 'start';
   // A learner who switches a cluster on means the kubelets of all workers.
   const isForAll = isWaiting && nodeOfAgent(id) !== undefined;
+  // A kubelet that waits for its runtime is drawn as off, but has been switched on.
+  const isUnused = cluster.parts.some((part) => part.id === id && isSwitchedOff(part));
   return {
     item: item.id,
     at: placeOn(item, items),
     label: `${own.title} ${isForAll ? `${spokenName(kindOf(id))} on every worker` : spokenName(id)}`,
     action: isForAll ? powerAction(kindOf(id), false) : own,
     isWaiting,
-    isNext: isWaiting && subject.includes(kindOf(id)),
+    isNext: isWaiting && (subject.length === 0 ? isUnused : subject.includes(kindOf(id))),
   };
 }
 

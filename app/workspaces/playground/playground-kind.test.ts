@@ -36,7 +36,11 @@ async function openOnKind(): Promise<{ session: WorkspaceSession; entry: Entry; 
   const capabilities: Record<string, object> = { ownership: { enter, leave() {} } };
   const cluster = { provider: 'kind', capability: (name: string) => capabilities[name] };
   const announced: unknown[] = [];
-  const definition = new PlaygroundKind(store, () => Promise.resolve()).find(createPlayground(store, DEFAULT_SPEC))!;
+  const definition = new PlaygroundKind(
+    store,
+    () => Promise.resolve(),
+    () => expect.unreachable(),
+  ).find(createPlayground(store, DEFAULT_SPEC))!;
   const session: WorkspaceSession = new WorkspaceSession(definition, {
     store,
     warn() {},

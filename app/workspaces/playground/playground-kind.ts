@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parseAllDocuments } from 'yaml';
 import { writeWhole } from '../../base/files/index.ts';
@@ -7,6 +7,9 @@ import { unlessAborted } from '../../base/lifecycle/index.ts';
 import { addonShape } from '../../cluster/addons.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { DEFAULT_PLAYGROUND, type PlaygroundSpec } from '../../contracts/ipc/index.ts';
+import type { Action } from '../../contracts/lab/index.ts';
+import { act } from '../../grading/faults/actions.ts';
+import { listFiles } from '../files.ts';
 import { NO_RULES } from '../gate.ts';
 import { isPlaygroundId, type WorkspaceStore } from '../store.ts';
 import type {
@@ -25,13 +28,18 @@ const SET_UP_NOTE = 'playground';
 /** Fast-forwards a simulated cluster until its Pods have started. */
 type Settle = (cluster: Cluster, signal: AbortSignal) => Promise<unknown>;
 
+/** How a chapter starts. */
+type FindChapter = (id: string) => { readonly folder: string; readonly chapter: { readonly setup: readonly Action[] } };
+
 export class PlaygroundKind implements WorkspaceKind {
   readonly #store: WorkspaceStore;
   readonly #settle: Settle;
+  readonly #findChapter: FindChapter;
 
-  constructor(store: WorkspaceStore, settle: Settle) {
+  constructor(store: WorkspaceStore, settle: Settle, findChapter: FindChapter) {
     this.#store = store;
     this.#settle = settle;
+    this.#findChapter = findChapter;
   }
 
   list(): ListedWorkspace[] {
@@ -44,6 +52,7 @@ export class PlaygroundKind implements WorkspaceKind {
   find(id: string): WorkspaceDefinition | undefined {
     if (!isPlaygroundId(id) || !this.#store.has(id)) return undefined;
     const spec = readPlayground(this.#store, id);
+    const sample = findSample(spec.sample);
     const { files } = this.#store.folders(id);
     return {
       id,
@@ -51,6 +60,7 @@ export class PlaygroundKind implements WorkspaceKind {
       title: spec.name,
       filesFolder: spec.folder ?? files,
       shape: shapeOf(spec),
+      ...(sample?.switches && { switches: true, isSimulatorOnly: true }),
       begin: (shown) => {
         if (spec.folder) checkOwnFolder(this.#store, spec.folder);
         else folderWithin(path.dirname(files), id);
@@ -65,8 +75,12 @@ export class PlaygroundKind implements WorkspaceKind {
             const entered = ownership?.enter(owner, { signal: abort.signal, report });
             if (entered) await unlessAborted(entered, abort.signal);
             if (abort.signal.aborted) return;
-            await (setUp ??= this.#setUp(id, findSample(spec.sample), shown, abort.signal));
+            await (setUp ??= this.#setUp(id, sample, shown, abort.signal));
             shown.cluster.capability('snapshots')?.remember(SET_UP_NOTE, {});
+          },
+          onConnect({ visitors }) {
+            // Visitors that the learner has changed or stopped are restored by now.
+            if (sample?.visitors && !visitors.target) visitors.start(sample.visitors);
           },
           leave() {
             abort.abort();
@@ -89,14 +103,28 @@ export class PlaygroundKind implements WorkspaceKind {
       await snapshots.goTo({ snapshot: snapshot.id }, signal);
       return snapshots.remove(snapshot.id);
     }
-    if (sample) {
-      const file = path.join(this.#store.folders(id).files, `${sample.id}.yaml`);
+    const { files } = this.#store.folders(id);
+    if (sample?.chapter) {
+      const { folder, chapter } = this.#findChapter(sample.chapter);
+      copyMissing(path.join(folder, 'files'), files);
+      await act(chapter.setup, { cluster, folder, vars: {}, signal });
+    }
+    if (sample?.manifest) {
+      const file = path.join(files, `${sample.id}.yaml`);
       if (!existsSync(file)) writeWhole(file, sample.manifest, { mode: 0o644 });
       // A context may be somebody's real cluster: there the learner applies the file.
       if (cluster.provider !== 'context') await createObjects(cluster, sample.manifest, signal);
     }
     if (snapshots) await this.#settle(cluster, signal);
     else this.#store.update(id, { seededClusters: [...seededClusters, shown.id] });
+  }
+}
+
+/** A file that the learner has changed is kept. */
+function copyMissing(from: string, to: string): void {
+  for (const name of listFiles(from)) {
+    const file = path.join(to, name);
+    if (!existsSync(file)) writeWhole(file, readFileSync(path.join(from, name)), { mode: 0o644 });
   }
 }
 

@@ -33,7 +33,10 @@ export function createPlayground(store: WorkspaceStore, spec: PlaygroundSpec, re
   if (spec.folder) checkOwnFolder(store, spec.folder);
   const addons = PLAYGROUND_ADDONS.filter((addon) => spec.addons.includes(addon) || sample?.needs.includes(addon));
   const id = unusedPlaygroundId(store);
-  recordIn.update(id, { kind: 'playground', playground: { ...spec, addons, name: unusedName(store, spec.name) } });
+  // The chapter's set-up knows only one control plane node.
+  const controlPlanes = sample?.switches ? undefined : spec.controlPlanes;
+  const playground = { ...spec, controlPlanes, addons, name: unusedName(store, spec.name) };
+  recordIn.update(id, { kind: 'playground', playground });
   return id;
 }
 

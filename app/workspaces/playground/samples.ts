@@ -1,8 +1,14 @@
-import type { SampleApp } from '../../contracts/ipc/index.ts';
+import type { TrafficTarget } from '../../contracts/explain/traffic.ts';
+import { OWN_ORDER, type SampleApp } from '../../contracts/ipc/index.ts';
+import { SWITCH_ON_CHAPTER } from '../../shared/goals/goals.ts';
 
 export interface Sample extends SampleApp {
   /** Objects for the default namespace. The learner gets them as `ID.yaml`. */
-  readonly manifest: string;
+  readonly manifest?: string;
+  /** It starts as this chapter does, with its set-up and its files. */
+  readonly chapter?: string;
+  /** They are on from the start. */
+  readonly visitors?: TrafficTarget;
 }
 
 const web: Sample = {
@@ -166,6 +172,21 @@ spec:
 `,
 };
 
-export const SAMPLES: readonly Sample[] = [web, shop];
+const ownOrder: Sample = {
+  ...OWN_ORDER,
+  description: 'All eight components are off. Switch them on in any order.',
+  needs: ['cloud'],
+  switches: true,
+  chapter: SWITCH_ON_CHAPTER,
+  visitors: { to: 'service/hello', from: 'internet' },
+  suggestions: [
+    { title: 'Ask for the app', command: 'kubectl apply -f app.yaml' },
+    { title: 'See how far it has got', command: 'kubectl get pods -o wide' },
+    { title: 'Send a request from a node', command: 'lab http hello.default' },
+    { title: 'Ask for more Pods', command: 'kubectl scale deployment hello --replicas=4' },
+  ],
+};
+
+export const SAMPLES: readonly Sample[] = [web, shop, ownOrder];
 
 export const findSample = (id: string | undefined): Sample | undefined => SAMPLES.find((sample) => sample.id === id);

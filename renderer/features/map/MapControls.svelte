@@ -35,9 +35,10 @@
   const switches = $derived.by(() => {
     if (!switchable || !stage.offersActions || stage.step.pointing) return [];
     const pointed = itemOf(current);
+    const isDown = ({ state }: Item): boolean => state === 'off' || (state === 'stopped' && stage.keepsSwitchesInView);
     // Tab comes to etcd first, because the API server exits without it.
     return items
-      .filter((item) => item.state === 'off' || item === pointed)
+      .filter((item) => isDown(item) || item === pointed)
       .flatMap((item) => switchOf(item, items, switchable) ?? [])
       .toSorted((a, b) => Number(b.item === 'etcd') - Number(a.item === 'etcd'));
   });

@@ -91,7 +91,8 @@
           min="1"
           max={MAX_CONTROL_PLANES}
           required
-          bind:value={controlPlanes}
+          disabled={sample?.switches}
+          bind:value={() => (sample?.switches ? 1 : controlPlanes), (value) => (controlPlanes = value)}
         />
       </label>
       <label>

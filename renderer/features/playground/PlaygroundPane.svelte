@@ -23,6 +23,7 @@
     { title: 'Run an app', command: 'kubectl create deployment web --image=nginx:1.27 --replicas=3' },
     { title: 'Put a Service in front of it', command: 'kubectl expose deployment web --port=80' },
   ];
+  const VISITORS_STEP: Suggestion = { title: 'Send it visitors', command: 'lab traffic start service/web' };
   const FORWARD_STEP: Suggestion = {
     title: 'Reach it at localhost:8080',
     command: 'kubectl port-forward service/web 8080:80',
@@ -46,12 +47,16 @@
   const sample = $derived(samples.find(({ id }) => id === spec?.sample));
   const isSimulated = $derived(workspace.clusterId === 'sim');
   const isKind = $derived(workspace.clusterId.startsWith('kind/'));
-  const suggestions = $derived([...ownSuggestions(), ...(isSimulated || isKind ? COMPONENT_STEPS : [])]);
+  const suggestions = $derived(
+    workspace.switches
+      ? (sample?.suggestions ?? [])
+      : [...ownSuggestions(), ...(isSimulated || isKind ? COMPONENT_STEPS : [])],
+  );
 
   function ownSuggestions(): readonly Suggestion[] {
     if (spec?.folder) return [...FOLDER_STEPS, ...(isSimulated ? SIMULATOR_STEPS : [])];
     if (!sample && isSimulated)
-      return [...FIRST_STEPS, { title: 'Cut the network, rewind time and more', command: 'lab help' }];
+      return [...FIRST_STEPS, VISITORS_STEP, { title: 'Cut the network, rewind time and more', command: 'lab help' }];
     if (!sample) return [...FIRST_STEPS, FORWARD_STEP, { title: 'See what else works here', command: 'lab help' }];
     return [...sample.suggestions, { title: 'Apply the manifest', command: `kubectl apply -f ${sample.id}.yaml` }];
   }
@@ -62,7 +67,16 @@
 <article aria-label="Playground">
   {#if !workspace.title.startsWith('Playground')}<p class="eyebrow">Playground</p>{/if}
   <h1>{workspace.title}</h1>
-  <p>{sample?.description ?? 'A cluster for your own experiments.'} It is kept, with its files, when you leave.</p>
+  {#if workspace.switches}
+    <p>
+      This cluster starts with all eight components off. Switch them on in any order, and get the page to its visitors.
+      Click one or more switches on the map, then press Enter.
+    </p>
+    <p>Guess first what each switch will change. Once the page is served, see how many you can switch off again.</p>
+    <Button onclick={onreset}>Start again…</Button>
+  {:else}
+    <p>{sample?.description ?? 'A cluster for your own experiments.'} It is kept, with its files, when you leave.</p>
+  {/if}
 
   {#if isKind}
     <h2>Run your own app</h2>
@@ -111,7 +125,14 @@
         ? `, in ${count(Math.min(spec.zones, Math.max(spec.workers + 1, controlPlanes)), 'zone')}`
         : ''}. Add-ons: {spec.addons.map((addon) => ADDON_LABELS[addon].name).join(', ') || 'none'}.
     </p>
-    <p>To run your own app’s real program, click the cluster’s name in the title bar and use a kind cluster.</p>
+    {#if workspace.switches}
+      <p>
+        Take your time: here a silent node stays <code>Ready</code> for a year. A cluster normally marks it
+        <code>NotReady</code> within a minute.
+      </p>
+    {:else}
+      <p>To run your own app’s real program, click the cluster’s name in the title bar and use a kind cluster.</p>
+    {/if}
   {/if}
   <div class="actions">
     <Button onclick={() => playgrounds.export(workspace)}>Export…</Button>

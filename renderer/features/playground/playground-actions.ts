@@ -1,4 +1,5 @@
 import type { OpenWorkspace, PlaygroundSpec, SampleApp, WorkspaceSummary } from '../../../app/contracts/ipc/index.ts';
+import { OWN_ORDER, PLAYGROUND_ADDONS } from '../../../app/contracts/ipc/workspaces.ts';
 import type { Bridge } from '../../bridge/bridge.ts';
 import { screenChoice } from '../../state/cancellation.ts';
 import { notices, RECEIPT_MS } from '../../state/notices.svelte.ts';
@@ -27,6 +28,14 @@ export class PlaygroundActions {
     const choice = screenChoice.begin();
     const { id } = await this.#bridge.request('playground:create', spec);
     void this.#workspaces.open(id, choice);
+  }
+
+  /** Opens the playground that starts with everything off. One that exists is opened as it was left. */
+  tryOwnOrder(): Promise<void> {
+    const earlier = this.#workspaces.saved.find(({ playground }) => playground?.sample === OWN_ORDER.id);
+    if (earlier) return this.#workspaces.open(earlier.id);
+    const spec = { name: OWN_ORDER.title, workers: 2, addons: PLAYGROUND_ADDONS, sample: OWN_ORDER.id };
+    return notices.attempt(() => this.create(spec), 'The playground could not be created');
   }
 
   rename(id: string, name: string): Promise<void> {

@@ -1,4 +1,6 @@
 <script lang="ts">
+  import Power from '@lucide/svelte/icons/power';
+  import { OWN_ORDER } from '../../../app/contracts/ipc/workspaces.ts';
   import type { ChapterSummary } from '../../../app/contracts/lab/index.ts';
   import type { RoundView, TodayOverview } from '../../../app/contracts/practice/index.ts';
   import { chapterIdsOf } from '../../../app/shared/goals/goal.ts';
@@ -26,8 +28,10 @@
     round: RoundView;
     overview: TodayOverview;
     chapters: readonly ChapterSummary[];
+    /** Opens the playground in which everything is off. */
+    onownorder?: () => void;
   }
-  let { today, round, overview, chapters }: Props = $props();
+  let { today, round, overview, chapters, onownorder }: Props = $props();
   const isPlacement = $derived(round.mode === 'placement');
   const isWhatIf = $derived(round.mode === 'what-if');
   const { predictions = [] } = $derived(round);
@@ -54,6 +58,14 @@
     return chapters.find((chapter) => chapter.id === id)?.title ?? '';
   }
 </script>
+
+{#snippet ownOrder()}
+  {#if endsFirstHour}
+    <Button kind={asksForGoal ? 'primary' : undefined} onclick={onownorder}>
+      <Power size={14} />{OWN_ORDER.title}
+    </Button>
+  {/if}
+{/snippet}
 
 <div class="scroller">
   <div class="page" class:asking={asksForGoal}>
@@ -98,12 +110,15 @@
             </Button>{/if}
           <Button kind="quiet" onclick={() => today.leave()}>Go to Home</Button>
         {:else if asksForGoal}
+          {@render ownOrder()}
           <Button onclick={() => today.leave()}>That is enough for today</Button>
         {:else if round.planned && goal.chosen && start}
           <MainAction onclick={() => plan.open(start)}>Go on with your plan</MainAction>
+          {@render ownOrder()}
           <Button kind="quiet" onclick={() => today.leave()}>Go to Home</Button>
         {:else}
           <MainAction onclick={() => today.leave()}>Done</MainAction>
+          {@render ownOrder()}
           {#if isWhatIf || overview.daily.left > 0}
             <Button kind="quiet" onclick={() => today.start({ mode: isWhatIf ? 'what-if' : 'daily' })}>
               Another round

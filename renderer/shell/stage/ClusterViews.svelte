@@ -91,7 +91,7 @@
   const isRunning = $derived(cluster.state === 'running' || cluster.state === 'degraded');
   const unavailable = $derived(unavailableComponent(app.cluster.parts));
   const isBare = $derived(app.cluster.parts.some(({ id, absence }) => id === unavailable && absence));
-  const mayBeStale = $derived(unavailable !== undefined && !isBare && cluster.nodes.length > 0 && !chapter?.switches);
+  const mayBeStale = $derived(unavailable !== undefined && !isBare && cluster.nodes.length > 0 && !app.hasSwitches);
   const widthForControls = $derived(mayBeStale ? width - STALE_NOTICE_WIDTH : width);
   const emptyText = $derived.by(() => {
     if (!isRunning) return cluster.message;

@@ -31,7 +31,7 @@
     () => ({
       steps: app.chapter?.steps ?? [],
       isPlayground: workspace?.kind === 'playground',
-      switches: app.chapter?.switches,
+      switches: app.hasSwitches,
       keepsComponents,
     }),
     () => pictures.shown.story !== undefined,
@@ -40,7 +40,7 @@
     bridge,
     stage,
     () => choice.hopsBetween,
-    () => app.chapter?.switches === true,
+    () => app.hasSwitches,
   );
   const pictures = new PictureState(bridge, journeys, firstSnapshot);
   $effect(() => {
@@ -49,7 +49,13 @@
   });
   $effect(() => {
     stage.offersActions = !workspace?.examConditions && workspace?.kind !== 'exam' && workspace?.kind !== 'rep';
+    stage.keepsSwitchesInView = workspace?.kind === 'playground';
   });
+  // The visitors of such a playground wait for the app, and come into view with its Service.
+  const hasVisitedApp = $derived(
+    workspace?.switches === true && app.cluster.services.some(({ name }) => name === 'hello'),
+  );
+  $effect(() => void (hasVisitedApp && untrack(() => stage.drawTraffic())));
   const preview = new PreviewState();
   const savedColors = new SavedColors(localStorage);
   const context: StageContext = $derived({

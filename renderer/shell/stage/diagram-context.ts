@@ -6,7 +6,7 @@ import type { LayerName } from '../../../app/contracts/lab/view.ts';
 
 /** What the Map and Objects views share. */
 export interface DiagramContext {
-  readonly app: Pick<AppState, 'bridge' | 'cluster' | 'trace' | 'dark'>;
+  readonly app: Pick<AppState, 'bridge' | 'cluster' | 'trace' | 'dark' | 'hasSwitches'>;
   readonly journeys: JourneyState;
   readonly pictures: PictureState;
   /** Outlives the views, so that apps keep their colours over a visit to another view. */

@@ -20,7 +20,7 @@ export function followMap(context: () => DiagramContext, shown: () => Picture, i
   const { cluster, story, beat, revision, mode, isSlowed } = $derived.by(shown);
   const { bridge } = $derived(app);
   const enlarges = $derived(chapter?.enlarges);
-  const switches = $derived(chapter?.switches);
+  const switches = $derived(app.hasSwitches);
   const scope = $derived({ namespace: stage.namespace, showSystem: stage.showSystem });
   const isRunning = $derived([app.cluster, cluster].every(({ state }) => state === 'running' || state === 'degraded'));
   const isCalm = $derived(app.cluster.isCalm ?? false);
