@@ -1,4 +1,5 @@
 // Names that stand for several components, in `lab component` and in a chapter's actions and checks.
+import { COMPONENT_LABELS } from '../shared/diagram/parts.ts';
 import type { Cluster } from './cluster.ts';
 
 const NODE_COMPONENTS = ['kubelet', 'container-runtime', 'kube-proxy'];
@@ -11,8 +12,29 @@ const CONTROL_PLANE = [
   'cloud-controller-manager',
 ];
 
-/** `kubelet` means that of every worker, and `control-plane` all of its components. Any other name means itself. */
-export function componentsNamed(name: string, cluster: Pick<Cluster, 'capability'>): string[] {
+/** Together, these stand for all eight components. */
+export const COMPONENT_GROUPS = ['control-plane', 'container-runtime', 'kubelet', 'kube-proxy'];
+
+/** The names in the words of a command. A label of two words, such as `API server`, needs no quotes. */
+export function namesIn(words: readonly string[]): string[] {
+  const names: string[] = [];
+  for (const word of words) {
+    const pair = `${names.at(-1)} ${word}`;
+    if (COMPONENT_LABELS.has(pair.split('/')[0]!.toLowerCase())) names.splice(-1, 1, pair);
+    else names.push(word);
+  }
+  return names;
+}
+
+/** `runtime/worker-1`, as the map labels it, is `container-runtime/worker-1`. */
+function ownNameOf(typed: string): string {
+  const [label = '', ...place] = typed.split('/');
+  return [COMPONENT_LABELS.get(label.toLowerCase()) ?? label, ...place].join('/');
+}
+
+/** `kubelet` means that of every worker, and `control-plane` all of its components. Any other name means one. */
+export function componentsNamed(typed: string, cluster: Pick<Cluster, 'capability'>): string[] {
+  const name = ownNameOf(typed);
   const members = membersOf(name, cluster);
   const known = members.length > 0 ? (cluster.capability('components')?.list() ?? []) : [];
   const found = members.filter((member) => known.some(({ id }) => id === member));

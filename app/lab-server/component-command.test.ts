@@ -40,3 +40,21 @@ test('an unknown name is an error that also tells what was switched before it', 
     /no component named kublet.*kube-scheduler stopped/,
   );
 });
+
+test('takes the names that the map shows', async () => {
+  expect(await lab.run('component stop runtime proxy/worker-1 scheduler controllers')).toBe(
+    ['container-runtime/worker-1', 'kube-proxy/worker-1', 'kube-scheduler', 'kube-controller-manager']
+      .map((id) => `${id} stopped\n`)
+      .join(''),
+  );
+  expect(await lab.run('component start container runtime')).toBe('container-runtime/worker-1 started\n');
+  expect(await lab.run('component stop API server')).toBe('kube-apiserver stopped\n');
+});
+
+test('`all` stops nothing, and is told a command that stops everything', async () => {
+  const stopped = () => lab.cluster.sim.components.filter(({ running }) => !running).map(({ id }) => id);
+  const [, command] = /run: lab (.*)/.exec(await lab.run('component stop all'))!;
+  expect(stopped()).toEqual([]);
+  await lab.run(command!);
+  expect(stopped()).toEqual(expect.arrayContaining(['etcd', 'kube-scheduler', 'kubelet/worker-1']));
+});

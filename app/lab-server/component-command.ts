@@ -1,4 +1,5 @@
-import { componentsNamed } from '../cluster/component-groups.ts';
+import { OrreryError } from '../base/errors/index.ts';
+import { COMPONENT_GROUPS, componentsNamed, namesIn } from '../cluster/component-groups.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { LabCommand } from './command.ts';
 
@@ -26,7 +27,7 @@ export const componentCommand: LabCommand = {
     }
     if ((verb !== 'start' && verb !== 'stop') || names.length === 0)
       throw new Error(`usage: lab component list, start NAME or stop NAME`);
-    const ids = [...new Set(names.flatMap((name) => componentsNamed(name, cluster)))];
+    const ids = [...new Set(namesIn(names).flatMap((name) => componentsNamed(name, cluster)))];
     const switched: string[] = [];
     const outcomes: Promise<void>[] = [];
     const switchAll = (): void => {
@@ -51,13 +52,20 @@ export const componentCommand: LabCommand = {
       await Promise.all(outcomes);
       // The learner must know of the switches that did work.
       if (switched.length > 0) (error as Error).message += ` Before that: ${told(', ')}.`;
-      throw error;
+      throw withGroups(error, verb);
     }
     await Promise.all(outcomes);
     if (report().some(({ hasFailed }) => hasFailed)) throw new Error(told('\n'));
     return told('\n');
   },
 };
+
+/** A cluster lists only its single components. Whoever tries `all` needs the names of the groups. */
+function withGroups(error: unknown, verb: string): unknown {
+  if (!(error instanceof OrreryError) || error.code !== 'unknown-part') return error;
+  const remedy = `${error.remedy}\nFor the control plane and all workers, run: lab component ${verb} ${COMPONENT_GROUPS.join(' ')}`;
+  return new OrreryError(error.code, error.message, { remedy });
+}
 
 interface Outcome {
   readonly text: string;

@@ -1,4 +1,5 @@
 import type { PartView } from '../../contracts/ipc/index.ts';
+import { COMPONENT_NAMES } from '../../contracts/lab/view.ts';
 import type { TraceEvent } from '../../contracts/trace/index.ts';
 
 /** What the diagram knows of parts by name: their hue's key, their title, and what they are for, in two sentences. */
@@ -85,6 +86,16 @@ const SHORT_TITLES: Readonly<Record<string, string>> = {
 export function shortTitle(id: string): string {
   return SHORT_TITLES[kindOf(id)] ?? partInfo(id).title;
 }
+
+/** The labels of the map that are not a component's own name, as `lab component` takes them. */
+export const COMPONENT_LABELS: ReadonlyMap<string, string> = new Map([
+  ...COMPONENT_NAMES.flatMap((name) => (SHORT_TITLES[name] ? [[SHORT_TITLES[name], name] as const] : [])),
+  ['container runtime', 'container-runtime'],
+  ['api server', 'kube-apiserver'],
+  ['api', 'kube-apiserver'],
+  ['manager', 'kube-controller-manager'],
+  ['load balancer', 'api-load-balancer'],
+]);
 
 /** What to call a component that does not run. */
 export const downWord = ({ isCrashing }: Pick<PartView, 'isCrashing'>): 'crashing' | 'stopped' =>

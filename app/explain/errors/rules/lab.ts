@@ -6,6 +6,7 @@ import { faultIn, namesOf, objectsOf } from '../command/targets.ts';
 import { findSubcommand } from '../command/tools.ts';
 import { wrongPort } from './requests.ts';
 import { group, type Advice, type Rules } from './rule.ts';
+import { unknownComponent } from './unknown-component.ts';
 
 /** On kind, the words are those of curl or wget. */
 const REFUSED = /Connection refused|curl: \(7\)/;
@@ -136,14 +137,17 @@ export const LAB: Rules = group(
       typed: /^lab http ((?:http:\/\/)?[\w.-]+(?:[ /][a-z][\w.-]*)?)/,
       say: wrongAddress,
     },
+    'lab-unknown-component': {
+      when: /^lab: There is no component named /m,
+      typed: /^lab component (start|stop) /,
+      say: unknownComponent,
+    },
     'lab-unknown-name': {
-      typed: /^lab (component \w+|shell|cloud \w+) ([^\s;&|]+)/,
+      typed: /^lab (shell|cloud \w+) ([^\s;&|]+)/,
       say(command, verb, typed) {
-        const isNode = !verb.startsWith('component');
-        const names = isNode ? namesOf(objectsOf(command, 'Node')) : command.around.components.map(({ id }) => id);
-        const meant =
-          !names.includes(typed) && (names.find((name) => name === `kube-${typed}`) ?? closestOrLonger(typed, names));
-        const explanation = `There is no ${isNode ? 'node' : 'component'} ${typed}. Did you mean ${meant}?`;
+        const names = namesOf(objectsOf(command, 'Node'));
+        const meant = !names.includes(typed) && closestOrLonger(typed, names);
+        const explanation = `There is no node ${typed}. Did you mean ${meant}?`;
         return meant && { explanation, fix: command.line.replace(`${verb} ${typed}`, `${verb} ${meant}`) };
       },
     },

@@ -3217,6 +3217,24 @@ commands:
     output: |-
       lab: There is no component named apiserver.
       Components: kube-apiserver, etcd, kube-scheduler, kube-controller-manager, cloud-controller-manager, kubelet/control-plane, kube-proxy/control-plane, container-runtime/control-plane, kubelet/worker-1, kube-proxy/worker-1, container-runtime/worker-1, kubelet/worker-2, kube-proxy/worker-2, container-runtime/worker-2.
+  - command: lab component stop all
+    exitCode: 1
+    output: "lab: There is no component named all."
+  - command: lab component start kubelet runtme
+    exitCode: 1
+    output: "lab: There is no component named runtme."
+  - command: lab component stop worker-1
+    exitCode: 1
+    output: "lab: There is no component named worker-1."
+  - command: lab component start controller-manager
+    exitCode: 1
+    output: "lab: There is no component named controller-manager."
+  - command: lab component stop dns
+    exitCode: 1
+    output: "lab: There is no component named dns."
+  - command: kubectl create deployment web --image=nginx:1.28
+    exitCode: 1
+    output: 'error: failed to create deployment: deployments.apps "web" already exists'
   - command: lab shell worker1
     exitCode: 1
     output: |-

@@ -105,8 +105,15 @@ export function describeTakenName(command: Command, kind: string, name: string):
   // Deleting these takes other objects or data with it.
   if (/^(Namespace|PersistentVolume|Node|CustomResourceDefinition)/.test(kind))
     return { ...said, more: `Keep using it, or ${rename}.` };
-  const [{ image } = {}] = containersOf(objectNamed(command, name, [kind]));
-  const differs = image && command.flag('image')?.value !== image ? `It has the image ${image}. ` : '';
+  const [{ image } = {}, ...others] = containersOf(objectNamed(command, name, [kind]));
+  const wanted = command.flag('image')?.value;
+  const differs = image && wanted !== image ? `It has the image ${image}. ` : '';
+  if (kind === 'Deployment' && differs && wanted && others.length === 0)
+    return {
+      ...said,
+      more: `${differs}To run ${wanted} instead, change its image. For a second app, ${rename}.`,
+      fix: `kubectl set image deployment/${name}${command.namespaceFlag()} ${command.quote(`*=${wanted}`)}`,
+    };
   const more = differs + safeWayOrDeletion(`Keep using it, or ${rename}.`, kind);
   return { ...said, more, fix: `kubectl delete ${mention(command, kind, name)}` };
 }
