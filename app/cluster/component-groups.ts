@@ -1,5 +1,5 @@
 // Names that stand for several components, in `lab component` and in a chapter's actions and checks.
-import { COMPONENT_LABELS } from '../shared/diagram/parts.ts';
+import { COMPONENT_LABELS, kindOf } from '../shared/diagram/parts.ts';
 import type { Cluster } from './cluster.ts';
 
 const NODE_COMPONENTS = ['kubelet', 'container-runtime', 'kube-proxy'];
@@ -19,8 +19,8 @@ export const COMPONENT_GROUPS = ['control-plane', 'container-runtime', 'kubelet'
 export function namesIn(words: readonly string[]): string[] {
   const names: string[] = [];
   for (const word of words) {
-    const pair = `${names.at(-1)} ${word}`;
-    if (COMPONENT_LABELS.has(pair.split('/')[0]!.toLowerCase())) names.splice(-1, 1, pair);
+    const label = `${names.at(-1)} ${kindOf(word)}`.toLowerCase();
+    if (COMPONENT_LABELS.has(label)) names.push(`${names.pop()!} ${word}`);
     else names.push(word);
   }
   return names;

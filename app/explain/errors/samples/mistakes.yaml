@@ -3232,9 +3232,6 @@ commands:
   - command: lab component stop dns
     exitCode: 1
     output: "lab: There is no component named dns."
-  - command: kubectl create deployment web --image=nginx:1.28
-    exitCode: 1
-    output: 'error: failed to create deployment: deployments.apps "web" already exists'
   - command: lab shell worker1
     exitCode: 1
     output: |-
