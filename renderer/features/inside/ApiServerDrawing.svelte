@@ -81,7 +81,7 @@
       wires={[{ from: stop + 1, to: stop + 1, isLive: true }]}
       color="var(--bad)"
     />
-    <div class="in-card in-failed verdict"><b>{plugin ?? 'Refused'}:</b> {reason}</div>
+    <div class="in-card in-failed verdict"><b>{plugin ?? 'Rejected'}:</b> {reason}</div>
   {:else if request?.warning}
     <Wires
       above={COLUMNS}
