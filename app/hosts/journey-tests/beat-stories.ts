@@ -44,6 +44,13 @@ export const STORIES: Readonly<Record<string, readonly string[]>> = {
     'advance 20s',
   ],
   'stuck rollout': [...HELLO, STUCK, 'advance 620s'],
+  'rollout without quota': [
+    ...HELLO,
+    'create resourcequota few {"hard":{"pods":"1"}}',
+    'advance 2s',
+    STUCK,
+    'advance 20s',
+  ],
   'self-healing in a stuck rollout': [...HELLO, STUCK, 'advance 10s', 'delete pod POD', 'advance 10s'],
   rollback: [...HELLO, STUCK, 'advance 10s', template('deployment hello', { image: 'nginx:1.27' }), 'advance 10s'],
   StatefulSet: ['create statefulset db nginx:1.27 3', 'advance 20s'],
