@@ -62,6 +62,10 @@ export interface DiagnosticsCapability {
   endedWithContainer(component: string): boolean;
   /** The error with which the API server or etcd fails to start. */
   startError(component: string): string | undefined;
+  /** When a node's systemd unit last failed, and when it is started again. */
+  unitFailure?(node: string, unit: string): { readonly at: number; readonly retryAt: number } | undefined;
+  /** Whether the learner has added this image, or pushed it if its name is for the registry. */
+  hasOwnImage?(image: string): boolean;
   /** Whether a kubelet has registered its Node since it started. */
   hasRegistered?(node: string): boolean;
   /** Why a running kubelet turns the API server's calls away. */
@@ -72,6 +76,8 @@ export interface DiagnosticsCapability {
   nodeFiles(node: string, path: string): ReadonlyMap<string, string>;
   /** The permission bits of a node's file. Undefined: there is no such file. */
   nodeFileMode(node: string, path: string): number | undefined;
+  /** When a node's file was last written. Undefined: there is no such file. */
+  nodeFileTime?(node: string, path: string): number | undefined;
   /** Of its latest run. */
   containerInputs(node: string, podUid: string, container: string): ContainerInputs | undefined;
   runningContainers(node: string, podUid: string): readonly RunningContainer[];

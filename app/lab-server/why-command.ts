@@ -45,7 +45,7 @@ async function explain(args: readonly string[], { explanations, gate }: LabConte
       // An error counts as no hint, so it may give none.
       const outage = hint ? undefined : why.outage(context);
       const root = outage && rootOf(outage);
-      const cause = root && !root.state ? ` ${root.summary}` : '';
+      const cause = root && root.state !== 'unknown' ? ` ${root.summary}` : '';
       if (isLockedOut || (!down && refusal))
         throw new OrreryError('no-api', `The API server answers, but Orrery cannot read the objects.${cause}`);
       throw new OrreryError('no-api', `The API server does not answer.${cause}`, { remedy: 'Try: lab component list' });

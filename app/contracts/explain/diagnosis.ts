@@ -43,4 +43,6 @@ export interface FaultMark {
   /** For its place on the map, the longest first. */
   readonly wordings: readonly string[];
   readonly summary: string;
+  /** Its cause has changed, and it waits for the next try. It is told under the map, and not drawn. */
+  readonly isPast?: boolean;
 }

@@ -26,6 +26,8 @@ export interface Finding {
   readonly because?: Finding;
   /** On the last finding of a chain, when it is not a fault: work is in progress, or the cause was not found. */
   readonly state?: 'waiting' | 'unknown';
+  /** A failure whose evidence is out of date. It waits for the next try. */
+  readonly isPast?: boolean;
   /** A limit of the simulator, for which no command of the learner is to blame. */
   readonly isLimit?: boolean;
   /** It is about what happened to the object, which the command that wrote the object may not have caused. */

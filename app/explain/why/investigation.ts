@@ -10,6 +10,7 @@ import type { KubeObject, Stored } from '../../contracts/k8s/index.ts';
 import { ObjectIndex } from '../objects/object-index.ts';
 import type { ObjectSource } from '../objects/object-source.ts';
 import { notYetInstalled } from './causes/helm.ts';
+import { ifOutdated, type Change, type Failure } from './evidence.ts';
 import { about, firstFinding, type Analyzer, type Finding } from './finding.ts';
 import type { LookUp } from './look-ups.ts';
 import { isSimilar, listed, named } from './words.ts';
@@ -150,14 +151,17 @@ export class Investigation extends ObjectIndex {
     )?.message;
   }
 
+  readonly ifOutdated = (failure: Failure, ...changes: Change[]) => ifOutdated(failure, changes, this);
+
   ageMs(timestamp: string | undefined): number {
     return timestamp ? this.now - Date.parse(timestamp) : 0;
   }
 
-  /** Ends a chain in which nothing is known to be wrong: in progress for a while after a change, then unexplained. */
-  inProgress(object: KubeObject, summary: string): Finding {
-    const { creationTimestamp, deletionTimestamp, managedFields = [] } = object.metadata;
-    const changes = [creationTimestamp, deletionTimestamp, ...managedFields.map(({ time }) => time)];
+  /** Ends a chain in which nothing is known to be wrong: in progress for a while after a change to these, then unexplained. */
+  inProgress(object: KubeObject, summary: string, awaited: readonly KubeObject[] = []): Finding {
+    const all = [object, ...awaited].map(({ metadata }) => metadata);
+    const writes = all.flatMap(({ managedFields = [] }) => managedFields.map(({ time }) => time));
+    const changes = [...writes, ...all.flatMap((one) => [one.creationTimestamp, one.deletionTimestamp])];
     if (changes.some((time) => time && this.ageMs(time) < USUAL_WAIT_MS))
       return about(object, summary, { state: 'waiting' });
     return this.unknown(object);

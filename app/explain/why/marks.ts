@@ -1,15 +1,19 @@
 // The faults that the map would otherwise draw as healthy, or as merely not ready.
 import type { FaultMark } from '../../contracts/explain/diagnosis.ts';
-import type { ContainerStatus, Pod, Service, Stored } from '../../contracts/k8s/index.ts';
+import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
+import type { ContainerStatus, CoreV1Event, Pod, Service, Stored } from '../../contracts/k8s/index.ts';
 import { eventTime } from '../objects/object-index.ts';
 import { refOf } from '../objects/object-source.ts';
 import { isFinished, isReady } from '../objects/pods.ts';
+import { componentDown } from './causes/components.ts';
 import { wrongTargetPort } from './causes/ports.ts';
+import { chainOf } from './finding.ts';
 import type { Investigation } from './investigation.ts';
 import { named } from './words.ts';
 
 /** A container that has run this long has got over its restart. */
 const RECOVERED_AFTER_MS = 60_000;
+const WARNINGS_READ = 50;
 
 /** It sends no request, so the map can poll it. */
 export function faultMarks(context: Investigation): FaultMark[] {
@@ -20,7 +24,18 @@ export function faultMarks(context: Investigation): FaultMark[] {
       (pod.status?.containerStatuses ?? []).flatMap((one) => probeMark(pod, one, context) ?? []),
     ),
     ...objects.list<Service>('Service').flatMap((service) => portMarks(service, context)),
+    ...nextTry(context),
   ];
+}
+
+/** After a repair, the line under the map says what the cluster waits for. */
+function nextTry(context: Investigation): FaultMark[] {
+  const warnings = context.objects.list<CoreV1Event>('Event').filter(({ type }) => type === 'Warning');
+  const ofObjects = warnings.slice(-WARNINGS_READ).map(({ involvedObject: one }) => context.follow(one as ObjectRef));
+  const ofComponents = [...context.stoppedComponents].map((id) => componentDown(id, context));
+  const past = [...ofComponents, ...ofObjects].flatMap(chainOf).find(({ isPast }) => isPast);
+  const object = past?.object ?? { kind: 'Component', name: past?.component ?? '' };
+  return past ? [{ object, wordings: [], summary: past.summary, isPast: true }] : [];
 }
 
 /** Only if every ready Pod refuses the port. Otherwise the selector or one Pod may be to blame. */

@@ -92,7 +92,9 @@ function objectFaces(items: readonly Item[], state: MapState, type: Typesetter, 
     ...(cluster.wanted ?? []).map(
       (view) => [objectKey(view.ref), wantedStatus(view.ref.kind, view).briefStatus] as const,
     ),
-    ...marks.map(({ object, wordings }) => [objectKey(object), wordings.at(-1)] as const),
+    ...marks
+      .filter(({ isPast }) => !isPast)
+      .map(({ object, wordings }) => [objectKey(object), wordings.at(-1)] as const),
   ]);
   return [...groupBy(objects, (item) => objectKey(objectOf(item)!))].map(([key, [first]]) => {
     const item = first!;

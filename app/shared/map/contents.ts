@@ -87,7 +87,9 @@ export function contentsOf(state: MapState): Contents {
     isReplay: (story ?? state.beat) !== undefined,
     told,
     featured: new Set([...wanted, ...pods].map(({ uid }) => uid).filter((uid) => ofSubject.has(uid))),
-    marks: new Map(state.marks?.map(({ object, wordings }) => [objectKey(object), wordings])),
+    marks: new Map(
+      state.marks?.filter(({ isPast }) => !isPast).map(({ object, wordings }) => [objectKey(object), wordings]),
+    ),
     waits: waitCaptions(
       state.timers,
       pods.filter(({ uid }) => !knownToRun.has(uid)),

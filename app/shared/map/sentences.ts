@@ -1,4 +1,5 @@
 // What the map has to say about its state. The bar under it shows one of these, and the proofs read them all.
+import type { FaultMark } from '../../contracts/explain/diagnosis.ts';
 import { isInFocus } from '../diagram/focus.ts';
 import { subjectUids } from '../diagram/subject.ts';
 import { drawnPods } from '../diagram/workloads.ts';
@@ -49,16 +50,16 @@ function remarkOf(state: MapState): Remark | undefined {
   });
   const ofSwitches = switchRemark(state);
   if (ofSwitches) remarks.unshift(ofSwitches);
-  const ofMark = markSentence(state);
-  if (ofMark) remarks.push({ text: ofMark, weight: 'fault' });
+  const mark = markToTell(state);
+  if (mark) remarks.push({ text: mark.summary, weight: 'fault', ...(mark.isPast && { verdict: 'pending' }) });
   return remarks.find(({ weight }) => weight !== 'hint') ?? remarks[0];
 }
 
-/** In a step, only a mark on what the step is about. */
-function markSentence({ marks = [], subject = [], scope, cluster }: MapState): string | undefined {
-  const shown = marks.filter(({ object }) => isInScope(object.namespace ?? '', scope));
-  if (shown.length === 0 || subject.length === 0) return shown[0]?.summary;
+/** In a step, only a mark on what the step is about, or the wait after a repair. */
+function markToTell({ marks = [], subject = [], scope, cluster }: MapState): FaultMark | undefined {
+  const shown = marks.filter(({ object }) => object.namespace === undefined || isInScope(object.namespace, scope));
+  if (shown.length === 0 || subject.length === 0) return shown[0];
   const uids = subjectUids(subject, cluster, drawnPods(cluster));
   const pods = cluster.pods.filter(({ uid }) => uids.has(uid)).map(({ name }) => `Pod/${name}`);
-  return shown.find(({ object }) => isInFocus([...subject, ...pods], object))?.summary;
+  return shown.find(({ object, isPast }) => isPast ?? isInFocus([...subject, ...pods], object));
 }

@@ -8,7 +8,7 @@ import { UnitPaths, type UnitDisk } from './unit-paths.ts';
 import { type Finding, type ReadText, type Unit, type UnitState } from './units.ts';
 
 /** models RestartSec=10 of kubelet.service */
-const RESTART_MS = 10_000;
+export const RESTART_MS = 10_000;
 const COMPLAINT_MS = 7_000;
 /** systemd's own is 100 ms, with a limit on starts that is not simulated. */
 const SHORTEST_RESTART_MS = 1_000;

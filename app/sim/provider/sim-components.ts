@@ -47,7 +47,7 @@ export function simComponents(
       ? { now: 'node is off', facts: [] }
       : {
           ...part.inspect(),
-          ...(isCrashing(part) && { now: 'exits whenever it is started' }),
+          ...(isCrashing(part) && { now: 'has exited, and will be started again' }),
           ...(lacksCri(part) && { now: 'runs, but does not answer the kubelet' }),
         };
   const absence = (part: Component): PartView['absence'] => {

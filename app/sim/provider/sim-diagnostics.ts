@@ -1,15 +1,18 @@
 import type { DiagnosticsCapability, ObjectVersion } from '../../cluster/diagnostics.ts';
 import type { KubeObject } from '../../contracts/k8s/index.ts';
 import { BASE_HOST } from '../../contracts/practice/exam-conditions.ts';
+import { namesRegistry } from '../../shared/registry.ts';
 import { policyDifference } from '../apiserver/audit/policy-difference.ts';
 import { requestInfo } from '../apiserver/filters/request-info.ts';
 import { StoredObject } from '../apiserver/registry/stored-object.ts';
+import type { OwnImages } from '../images/own/own-images.ts';
 import { placeOf } from '../inside/place.ts';
 import type { FileSystem } from '../linux/filesystem/filesystem.ts';
 import type { ProgramControls } from '../linux/processes/controls.ts';
 import { openBytes } from '../machinery/credentials/sealed-bytes.ts';
 import { resolveBy } from '../network/dns/resolver.ts';
 import { DialError } from '../network/network.ts';
+import { RESTART_MS } from '../node/services.ts';
 import type { SimNode } from '../node/sim-node.ts';
 import type { SimCluster } from '../assembly/sim-cluster.ts';
 import { componentSettings, joinedServers } from './component-settings.ts';
@@ -18,7 +21,11 @@ import { staticPodError } from './static-pod-error.ts';
 const ADMIN = { name: 'kubernetes-admin', groups: ['kubeadm:cluster-admins', 'system:authenticated'] };
 
 /** @param sim the current simulator: a reset replaces it */
-export function simDiagnostics(sim: () => SimCluster, controls?: ProgramControls): DiagnosticsCapability {
+export function simDiagnostics(
+  sim: () => SimCluster,
+  controls?: ProgramControls,
+  images?: OwnImages,
+): DiagnosticsCapability {
   const nodeNamed = (name: string): SimNode | undefined => sim().nodes.find(({ config }) => config.name === name);
   return {
     listeners(address) {
@@ -44,6 +51,12 @@ export function simDiagnostics(sim: () => SimCluster, controls?: ProgramControls
       const { switches } = sim().etcd;
       return sim().endedWithContainer(id === 'etcd' && switches.length === 1 ? switches[0]!.id : id);
     },
+    unitFailure(name, unit) {
+      const failure = nodeNamed(name)?.machine.services.find(unit)?.failure;
+      return failure && { at: failure.at, retryAt: failure.at + RESTART_MS };
+    },
+    hasOwnImage: (image) =>
+      (namesRegistry(image) ? images?.registry.resolve(image) : images?.find(image)) !== undefined,
     hasRegistered: (name) => nodeNamed(name)?.kubelet.hasRegistered ?? false,
     kubeletRefusal(name) {
       const kubelet = nodeNamed(name)?.kubelet;
@@ -71,6 +84,10 @@ export function simDiagnostics(sim: () => SimCluster, controls?: ProgramControls
     nodeFileMode(name, path) {
       const files = sim().presentNodes.find(({ config }) => config.name === name)?.machine.files;
       return files?.isFile(path) ? files.stat(path).mode : undefined;
+    },
+    nodeFileTime(name, path) {
+      const files = nodeNamed(name)?.machine.files;
+      return files?.isFile(path) ? files.stat(path).mtime : undefined;
     },
     containerInputs: (name, podUid, container) => nodeNamed(name)?.engine.inputsOf(podUid, container),
     runningContainers(name, podUid) {

@@ -216,7 +216,7 @@ export class SimProvider implements Cluster {
         (listener) => this.#onDidChangeParts.event(() => listener()),
       ),
       nodeFacts: simNodeFacts(() => this.#sim),
-      diagnostics: simDiagnostics(() => this.sim, this.controls),
+      diagnostics: simDiagnostics(() => this.sim, this.controls, ownImages),
       discovery: simDiscovery(
         () => this.sim,
         () => this.#server,

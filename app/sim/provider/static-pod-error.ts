@@ -14,9 +14,13 @@ const REASONS = [
 /** An API server that gives up on etcd says why in the line before its last. */
 const LINES = 2;
 
-/** Why the newest container of a static Pod ended, from its log on the node: no API server is needed to read that. */
+/** Why the newest container of a static Pod ended, from its runtime or its log: no API server is needed to read that. */
 export function staticPodError(sim: SimCluster, name: string, node = 'control-plane'): string | undefined {
-  const files = sim.nodes.find(({ config }) => config.name === node)?.machine.files;
+  const { engine, machine } = sim.nodes.find(({ config }) => config.name === node) ?? {};
+  const sandbox = engine?.sandboxFacts().findLast(({ pod }) => pod === `kube-system/${name}-${node}`);
+  const startError = sandbox && engine?.startErrorOf(sandbox.podUid);
+  if (startError) return startError;
+  const files = machine?.files;
   if (!files?.isDirectory(LOGS)) return undefined;
   const logs = files
     .list(LOGS)

@@ -1,5 +1,5 @@
 import { hasPodLevelRequests, measuredContainers } from '../../../base/k8s/utilization-requests.ts';
-import type { KubeObject, Stored, V2HorizontalPodAutoscaler } from '../../../contracts/k8s/index.ts';
+import type { KubeObject, PodSpec, Stored, V2HorizontalPodAutoscaler } from '../../../contracts/k8s/index.ts';
 import { conditionsOf, formatCondition, type StatusCondition } from '../../objects/conditions.ts';
 import { podTemplateOf } from '../../objects/pods.ts';
 import { controllerDown } from '../causes/components.ts';
@@ -57,23 +57,22 @@ function reportedFailure(autoscaler: Autoscaler, failed: StatusCondition, contex
 
 function missingRequest(
   { spec, metadata }: Autoscaler,
-  target: KubeObject,
+  target: Stored<KubeObject>,
   context: Investigation,
 ): Finding | undefined {
   // The Pods count, not the template: admission may have added requests.
   const pods = context.activePods(metadata.namespace, { matchLabels: podTemplateOf(target)?.metadata?.labels });
-  const containers = podTemplateOf(target)
-    ? pods.flatMap((pod) => (hasPodLevelRequests(pod.spec) ? [] : measuredContainers(pod.spec)))
-    : [];
-  return firstFinding(spec?.metrics, ({ resource }) => {
+  const template = podTemplateOf(target)?.spec;
+  return firstFinding(template && spec?.metrics, ({ resource }) => {
     if (resource?.target.type !== 'Utilization') return undefined;
-    const container = containers.find(({ resources }) => !resources?.requests?.[resource.name]);
-    return (
-      container &&
-      about(
-        target,
-        `Container ${container.name} of ${named(target)} has no ${resource.name} request, and utilization is a percentage of the request.`,
-      )
-    );
+    const lackIn = (one: PodSpec | undefined): string | undefined =>
+      hasPodLevelRequests(one)
+        ? undefined
+        : measuredContainers(one).find(({ resources }) => !resources?.requests?.[resource.name])?.name;
+    const container = pods.map((pod) => lackIn(pod.spec)).find(Boolean);
+    if (!container) return undefined;
+    const lack = `no ${resource.name} request, and utilization is a percentage of the request.`;
+    if (lackIn(template)) return about(target, `Container ${container} of ${named(target)} has ${lack}`);
+    return about(target, `The older Pods of ${named(target)} have ${lack}`, { because: context.diagnose(target) });
   });
 }

@@ -24,7 +24,8 @@ export const claimAnalyzer: Analyzer<PersistentVolumeClaim> = {
 function unbound(claim: Claim, context: Investigation): Finding | undefined {
   const { storageClassName: className, volumeName } = claim.spec ?? {};
   const binderDown = controllerDown('persistentvolume-binder-controller', context);
-  const binding = binderDown ?? context.inProgress(claim, 'A matching volume exists and is being bound.');
+  const volumes = context.objects.list('PersistentVolume');
+  const binding = binderDown ?? context.inProgress(claim, 'A matching volume exists and is being bound.', volumes);
   if (volumeName)
     return (
       context.missing({ kind: 'PersistentVolume', name: volumeName }) ?? noMatchingVolume(claim, context) ?? binding
@@ -75,13 +76,14 @@ function notProvisioned(claim: Claim, storageClass: Stored<StorageClass>, contex
   if (hasStarted) return context.inProgress(claim, `The provisioner ${provisioner} is creating the volume.`);
   const limit = context.cluster.provider === 'sim' && provisionerLimit(provisioner);
   if (limit) return about(storageClass, `In ${named(storageClass)}, ${notSimulatedMessage(limit)}`, { isLimit: true });
+  const isNew = [claim, storageClass].some(({ metadata }) => context.ageMs(metadata.creationTimestamp) < 20_000);
   const isDriver = context.objects.get({ kind: 'CSIDriver', name: provisioner });
   return about(
     storageClass,
     `The provisioner ${provisioner} of ${named(storageClass)} has not reacted to the claim. Is it installed and running?`,
     {
       because: isDriver && operatorDown('storage.k8s.io', 'volumeattachments/status', context),
-      state: context.ageMs(claim.metadata.creationTimestamp) < 5_000 ? 'waiting' : undefined,
+      state: isNew ? 'waiting' : undefined,
     },
   );
 }

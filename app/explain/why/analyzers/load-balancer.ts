@@ -32,7 +32,9 @@ function notProvisioned(service: Stored<Service>, context: Investigation): Findi
       summary: `The cloud provider's quota of ${counted(account.quota, 'load balancer')} is used up.`,
       ...details,
     };
-  if (error) return about(service, `The last attempt to create the load balancer failed: ${error}`);
+  const failure = about(service, `The last attempt to create the load balancer failed: ${error}.`);
+  const gone = account && /quota|unavailable/i.test(error ?? '') && 'that obstacle has gone';
+  if (error) return context.ifOutdated(failure, gone) ?? failure;
   if (!account && context.events(service).length === 0)
     return about(
       service,

@@ -25,6 +25,7 @@ import { named } from '../words.ts';
 
 /** A container that has restarted counts as recovered after running this long, and twice as long as before. */
 const RECOVERY_MS = 30_000;
+const CHECKED_NOW = /(configmap|secret) .*(not found|non-existent)|couldn't find key|^Multi-Attach/;
 
 /** A Pod that is not running and ready. */
 export const podAnalyzer: Analyzer<Pod> = {
@@ -73,11 +74,14 @@ function containerProblem(pod: Stored<Pod>, status: ContainerStatus, context: In
     if (isInit) return withWaitingHook(initRunning(pod, container, context), pod, context);
     return status.ready ? undefined : withWaitingHook(notReady(pod, container, status, context), pod, context);
   }
+  const message = waiting?.message ?? '';
+  const isAdded = CHECKED_NOW.test(message) && context.objects.knows('Secret') && 'that has been added';
   if (/^Create|Hook/.test(waiting?.reason ?? ''))
     return (
       missingConfiguration(pod, context) ??
-      unusableProfile(pod, container, waiting?.message) ??
-      about(pod, `Container ${container.name} cannot start: ${waiting?.message}`)
+      unusableProfile(pod, container, message) ??
+      context.ifOutdated(about(pod, `Container ${container.name} could not start: ${message}.`), isAdded) ??
+      about(pod, `Container ${container.name} cannot start: ${message}`)
     );
   const hook = container.lifecycle?.postStart && context.warning(pod, /^FailedPostStartHook$/);
   if (hook) return about(pod, `The postStart hook of container ${container.name} fails.`, { evidence: [hook] });
@@ -164,9 +168,8 @@ function notStarted(pod: Stored<Pod>, context: Investigation): Finding {
   const failure =
     context.warning(pod, /^FailedAttachVolume$/) ??
     context.warning(pod, /^Failed(Mount|MapVolume|CreatePodSandBox)$|^NetworkNotReady$/);
-  // ConfigMaps and Secrets were checked above: an event that misses one is out of date.
-  const isCurrent =
-    latest?.type === 'Warning' && failure && !/(configmap|secret) .*(not found|non-existent)/.test(failure);
+  // ConfigMaps, Secrets and a disk's other users were checked above: an event about them is out of date.
+  const isCurrent = latest?.type === 'Warning' && failure && !CHECKED_NOW.test(failure);
   const handler = isCurrent && /no runtime for "(.+?)" is configured/.exec(failure)?.[1];
   if (handler)
     return about(

@@ -1,12 +1,16 @@
-import type { ObjectRef } from '../../../contracts/explain/object-ref.ts';
-import type { KubeObject, ValidatingWebhookConfiguration } from '../../../contracts/k8s/index.ts';
+import type { KubeObject, ResourceQuota, ValidatingWebhookConfiguration } from '../../../contracts/k8s/index.ts';
 import { conditionOf } from '../../objects/conditions.ts';
-import { refOf } from '../../objects/object-source.ts';
+import { eventTime } from '../../objects/object-index.ts';
+import type { Change } from '../evidence.ts';
 import { about, firstFinding, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
+import { amountOf } from '../quantity.ts';
 import { named } from '../words.ts';
+import { componentPods } from './components.ts';
 
 export const WEBHOOK_KINDS = ['ValidatingWebhookConfiguration', 'MutatingWebhookConfiguration'];
+const LONGEST_BACKOFF_MS = 1_000_000;
+type IfOutdated = (...changes: Change[]) => Finding | undefined;
 
 /** Why the API server refuses the Pods that a controller creates. */
 export function creationRefused(owner: KubeObject, context: Investigation): Finding | undefined {
@@ -14,45 +18,48 @@ export function creationRefused(owner: KubeObject, context: Investigation): Find
   const latest = context.events(owner).find(({ reason }) => reason === 'FailedCreate' || reason === 'SuccessfulCreate');
   const message = latest?.reason === 'FailedCreate' ? latest.message : condition;
   if (!message) return undefined;
-  const retry = about(owner, 'What caused the refusal is gone. The controller tries again after a backoff.', {
-    state: 'waiting',
-  });
-  return about(owner, `The API server refuses to create the Pods of ${named(owner)}.`, {
-    evidence: [message],
-    because: refusalCause(owner, message, context) ?? retry,
-  });
+  const refusal = (verb: string): Finding =>
+    about(owner, `The API server ${verb} to create the Pods of ${named(owner)}.`, { evidence: [message] });
+  const timing = { at: latest && eventTime(latest), longestWaitMs: LONGEST_BACKOFF_MS };
+  const past: IfOutdated = (...changes) => context.ifOutdated({ ...refusal('refused'), ...timing }, ...changes);
+  const because = causeOf(owner, message, past, context) ?? past('the cause of that refusal has gone');
+  return because?.isPast ? because : { ...refusal('refuses'), because };
 }
 
 /** Undefined if the object that the message blames has been created or removed since. */
-function refusalCause(owner: KubeObject, message: string, context: Investigation): Finding | undefined {
+function causeOf(owner: KubeObject, message: string, past: IfOutdated, context: Investigation): Finding | undefined {
+  const { objects } = context;
   const { namespace = '' } = owner.metadata;
   const match = (pattern: RegExp): string[] => pattern.exec(message)?.slice(1) ?? [];
-  const blame = (ref: ObjectRef, text: string): Finding | undefined => {
-    const object = context.objects.get(ref);
-    return object && about(object, `${named(object)} ${text}`);
-  };
+  const blame = (object: KubeObject | undefined, text: string, also: readonly KubeObject[] = []): Finding | undefined =>
+    object && (past(object, ...also) ?? about(object, `${named(object)} ${text}`));
+  const ranges = objects.list('LimitRange', namespace);
 
-  const [exceeded, usage] = match(/exceeded quota: ([\w.-]+), (.*)/);
-  if (exceeded) return blame({ kind: 'ResourceQuota', namespace, name: exceeded }, `would be exceeded (${usage}).`);
-  const [quota, required] = match(/failed quota: ([\w.-]+): must specify (.*)/);
-  if (quota)
-    return blame(
-      { kind: 'ResourceQuota', namespace, name: quota },
-      `requires values that the Pod does not set: ${required}.`,
-    );
+  const [name = '', requested] = match(/(?:exceeded|failed) quota: ([\w.-]+)(?:, requested: (\S+),)?/);
+  const quota = objects.get<ResourceQuota>({ kind: 'ResourceQuota', namespace, name });
+  const excess = firstFinding(requested?.split(','), (request) => {
+    const [key = '', amount] = request.split('=');
+    const [used = 0, hard] = [quota?.status?.used?.[key], quota?.spec?.hard?.[key]];
+    if (!quota || hard === undefined || amountOf(used) + amountOf(amount) <= amountOf(hard)) return undefined;
+    return about(quota, `${named(quota)} would be exceeded (requested: ${request}, used: ${used}, limited: ${hard}).`);
+  });
+  if (requested) return excess ?? (quota && past(`${named(quota)} has gained enough room`));
+  const [required] = match(/failed quota: [\w.-]+: must specify (.*)/);
+  if (required) return blame(quota, `requires values that the Pod does not set: ${required}.`, ranges);
   const [limit] = match(/((?:m..imum \S+ usage|\S+ max limit to request ratio) per [^\]]*)/);
-  if (limit)
-    return firstFinding(context.objects.list('LimitRange', namespace), (range) =>
-      blame(refOf(range), `rejects the Pod: ${limit}`),
-    );
-  const [level, violations] = match(/violates PodSecurity "([^"]+)": (.*)/);
-  if (level)
-    return blame(
-      { kind: 'Namespace', name: namespace },
-      `enforces the PodSecurity level ${level}, which the Pod violates: ${violations?.replace(/ \([^)]*\)/g, '')}.`,
-    );
-  const [policy, denial] = match(/ValidatingAdmissionPolicy '([^']+)'.* denied request: (.*)/);
-  if (policy) return blame({ kind: 'ValidatingAdmissionPolicy', name: policy }, `denies the Pod: ${denial}`);
+  if (limit) return blame(ranges[0], `rejects the Pod: ${limit}.`, ranges);
+  const [level = '', violations] = match(/violates PodSecurity "([^"]+)": (.*)/);
+  const home = objects.get({ kind: 'Namespace', name: namespace });
+  // The removal of a label leaves no time. Without one, the API server's own configuration may set the level.
+  const label = home?.metadata.labels?.['pod-security.kubernetes.io/enforce'];
+  const flags = componentPods('kube-apiserver', undefined, context).flatMap(({ spec }) => spec?.containers[0]?.command);
+  const isEnforced = label ? level.startsWith(label) : flags.join().includes('--admission-control-config-file');
+  const violated = `which the Pod violates: ${violations?.replace(/ \([^)]*\)/g, '')}`;
+  if (level) return isEnforced ? blame(home, `enforces the PodSecurity level ${level}, ${violated}.`) : undefined;
+  const [policy, boundBy = '', denial] = match(/Policy '([^']+)' with binding '([^']+)' denied request: (.*)/);
+  const binding = objects.get({ kind: 'ValidatingAdmissionPolicyBinding', name: boundBy });
+  const rules = objects.get({ kind: 'ValidatingAdmissionPolicy', name: policy ?? '' });
+  if (policy) return binding && blame(rules, `denies the Pod: ${denial}`, [binding]);
   const [account] = match(/serviceaccount "([^"]+)" not found/);
   if (account) return context.missing({ kind: 'ServiceAccount', namespace, name: account });
   const [priority] = match(/no PriorityClass with name (\S+)/);
@@ -60,17 +67,22 @@ function refusalCause(owner: KubeObject, message: string, context: Investigation
   const [runtime] = match(/RuntimeClass "([^"]+)" not found/);
   if (runtime) return context.missing({ kind: 'RuntimeClass', name: runtime });
   const [webhook, answer = ''] = match(/webhook "([^"]+)":? (.*)/);
-  return webhook
-    ? webhookRefusal(webhook, answer, context)
-    : about(owner, `The Pod template is not accepted: ${message}`);
+  if (webhook) return webhookRefusal(webhook, answer, past, context);
+  return about(owner, `The Pod template is not accepted: ${message}`);
 }
 
-function webhookRefusal(name: string, answer: string, context: Investigation): Finding | undefined {
-  const configurations = WEBHOOK_KINDS.flatMap((kind) => context.objects.list<ValidatingWebhookConfiguration>(kind));
-  const configuration = configurations.find(({ webhooks }) => webhooks?.some((webhook) => webhook.name === name));
+export function configurationOf(webhook: string | undefined, { objects }: Investigation) {
+  const configurations = WEBHOOK_KINDS.flatMap((kind) => objects.list<ValidatingWebhookConfiguration>(kind));
+  return configurations.find(({ webhooks }) => webhooks?.some(({ name }) => name === webhook));
+}
+
+function webhookRefusal(name: string, answer: string, past: IfOutdated, context: Investigation): Finding | undefined {
+  const configuration = configurationOf(name, context);
   if (!configuration) return undefined;
-  const url = configuration.webhooks?.find((webhook) => webhook.name === name)?.clientConfig.url;
+  const { url, service } = configuration.webhooks?.find((webhook) => webhook.name === name)?.clientConfig ?? {};
+  const backend = service && context.objects.get({ kind: 'Service', ...service });
   const program = context.cluster.capability('programs')?.webhooks.programAt(url);
   const server = program ? `your program ${program}` : named(configuration);
-  return context.waitsFor(configuration) ?? about(configuration, `Admission webhook ${name} of ${server}: ${answer}`);
+  const refusal = about(configuration, `Admission webhook ${name} of ${server}: ${answer}`);
+  return context.waitsFor(configuration) ?? past(configuration, backend) ?? refusal;
 }

@@ -1,11 +1,13 @@
 import type { CloudDetail, LoopsDetail } from '../../../contracts/inspection/index.ts';
 import { CONTROL_PLANE_PODS } from '../../../contracts/inspection/node-facts.ts';
 import type { Pod, Stored } from '../../../contracts/k8s/index.ts';
+import { runsOf } from '../../../shared/inside-node/compare/runs.ts';
 import { nameOf } from '../../journey/words.ts';
 import { conditionOf } from '../../objects/conditions.ts';
 import { isReady } from '../../objects/pods.ts';
 import { faultOnly, firstFinding, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
+import { changesForComponent } from './changes.ts';
 import { inMinority } from './etcd.ts';
 import { balancedServers, poweredOff } from './machines.ts';
 import { notLaunched } from './static-pods.ts';
@@ -115,13 +117,19 @@ function startFailure(
   const diagnostics = context.cluster.capability('diagnostics');
   const [name = '', node] = id.split('/');
   const machine = node ?? context.machines.find(({ role }) => role === 'control-plane')?.name ?? 'control-plane';
-  const shell = `lab shell ${machine}`;
+  const details = { component: id, commands: [`lab shell ${machine}`, 'crictl ps -a'] };
   const hasEnded = CONTROL_PLANE_PODS.includes(name) && diagnostics?.endedWithContainer(id) !== false;
   // An error in the log is only the cause if something would start the container again.
   const launch = hasEnded ? notLaunched(name, machine, context) : undefined;
   if (launch) return launch;
   const error = diagnostics?.startError(id);
-  if (error) return { summary: `${title} fails to start: ${error}`, component: id, commands: [shell, 'crictl ps -a'] };
+  const facts = hasEnded ? context.onNode('pods', machine) : undefined;
+  const { failedAt: at, retryAt, runningSince } = runsOf(name, machine, facts) ?? {};
+  if (runningSince && !at) return { ...details, summary: `The container of ${title} is starting.`, state: 'waiting' };
+  const exit = { ...details, summary: `${title} exited with an error.`, evidence: [error], at, retryAt };
+  const past = at && context.ifOutdated(exit, ...changesForComponent(name, machine, error, context));
+  if (past) return past;
+  if (error) return { summary: `${title} fails to start: ${error}`, ...details };
   if (diagnostics && !diagnostics.endedWithContainer(id)) return undefined;
   if (id.startsWith('kube-proxy/')) {
     const cause =
@@ -131,8 +139,7 @@ function startFailure(
   }
   const staticPod = {
     summary: `The static Pod of ${title} is not running. Check /etc/kubernetes/manifests/${name}.yaml and the container's log on ${node ?? 'the control plane node'}.`,
-    component: id,
-    commands: [shell, 'crictl ps -a'],
+    ...details,
   };
   // A silent node is a consequence of its API server's failure, and its Pods' status tells nothing.
   const host = context.objects.get({ kind: 'Node', name: node ?? '' });

@@ -13,7 +13,7 @@ import { serviceProblemFrom } from './stale-rules.ts';
 
 export function activityOf(
   pod: Stored<Pod>,
-  { name }: Container,
+  { name }: Pick<Container, 'name'>,
   { cluster }: Investigation,
 ): readonly ContainerActivity[] {
   return cluster.capability('diagnostics')?.containerActivity(pod.metadata.uid, name) ?? [];

@@ -9,6 +9,7 @@ import type {
 import { refOf } from '../../objects/object-source.ts';
 import { about, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
+import { changesFor } from './changes.ts';
 import { commandHint, startError } from './commands.ts';
 import { nextConnection } from './container-activity.ts';
 import { fileAsOneKey, serviceLink } from './environment.ts';
@@ -42,7 +43,7 @@ export function crashCause(
   if (end.reason === 'StartError' || end.reason === 'ContainerCannotRun')
     return unusableProfile(pod, container, end.message) ?? startError(pod, container, end.message ?? '', context);
   const killer = killedBySeccomp(pod, container, end.exitCode) ?? killingProbe(pod, container, end, context);
-  if (killer) return killer;
+  if (killer?.because) return killer;
   const previous = status.state?.running !== undefined;
   const read = context.logIfRead({ pod: refOf(pod), container: name, previous });
   const lines = read ?? [];
@@ -66,6 +67,13 @@ export function crashCause(
           context,
         )) ??
     (end.exitCode === 0 ? undefined : nextConnection(pod, container, context));
+  const own = lines.filter((line) => !isNotice(line));
+  const isRetried = pod.spec?.restartPolicy !== 'Never' && pod.status?.phase !== 'Failed';
+  const timing = { at: Date.parse(end.startedAt ?? ''), retryAt: previous ? context.now : undefined };
+  const exited = { ...about(pod, `Container ${name} exited with code ${end.exitCode}.`, details), ...timing };
+  const changes = isRetried && !because && (killer ?? end.exitCode) ? changesFor(pod, status, own, context) : [];
+  const known = context.ifOutdated(exited, ...changes) ?? killer;
+  if (known) return known;
   const hint = commandHint(container);
   if (end.exitCode === 0)
     return about(
@@ -73,7 +81,6 @@ export function crashCause(
       `The command of container ${name} finishes (exit code 0), and restartPolicy: Always starts it again.${hint ? ` ${hint}` : ''}`,
       { ...details, because },
     );
-  const own = lines.filter((line) => !isNotice(line));
   const error = own.findLast((line) => ERROR_LINE.test(line)) ?? own.at(-1) ?? end.message;
   const exit = `Container ${name} exits with code ${end.exitCode}`;
   if (because) return about(pod, `${exit}.`, { ...details, because });

@@ -8,10 +8,11 @@ import { listed, named } from '../words.ts';
 import { endpointsProblem } from './backends.ts';
 import { apiDown } from './api-servers.ts';
 import { cutBetween, cutFromApiServer } from './machines.ts';
-import { policiesFor, policyDenial } from './network-policies.ts';
+import { policiesFor, policyBlocksEveryone, policyDenial } from './network-policies.ts';
 import { noInternet } from './simulator-limits.ts';
 
 export const DNS_SERVICE: ObjectRef = { apiVersion: 'v1', kind: 'Service', namespace: 'kube-system', name: 'kube-dns' };
+const DNS_DEPLOYMENT: ObjectRef = { kind: 'Deployment', namespace: 'kube-system', name: 'coredns' };
 
 /** The Service that `web`, `web.shop` or `db-0.db.shop.svc.cluster.local` means to a client in `namespace`. */
 export function serviceRefOf(host: string, namespace = 'default'): ObjectRef {
@@ -30,7 +31,9 @@ export function clusterDnsProblem(context: Investigation): Finding | undefined {
     if (!service) return isStandard ? context.missing(DNS_SERVICE) : undefined;
     return (
       startedWithoutApi(service, context) ??
+      (isStandard && context.podsBehind(service).length === 0 ? context.missing(DNS_DEPLOYMENT) : undefined) ??
       faultOnly(endpointsProblem(service, context)) ??
+      policyBlocksEveryone(service, context) ??
       (isStandard ? wrongZone(config) : undefined)
     );
   });

@@ -38,17 +38,13 @@ function noQuorum(summary: string, context: Investigation): Finding {
     evidence: membersOf(context).map(({ name }) => diagnostics?.startError(`etcd/${name}`)),
     commands: ['lab component list', ...(context.cuts.length > 0 ? ['lab network'] : [])],
     because: firstFinding(membersOf(context), ({ name, running }) => {
-      const hasEnded =
-        !running && !poweredOff(name, context) && diagnostics?.endedWithContainer(`etcd/${name}`) !== false;
-      return hasEnded ? (notLaunched('etcd', name, context) ?? memberFails(name, context)) : undefined;
+      const component = `etcd/${name}`;
+      const isOff = poweredOff(name, context) ?? diagnostics?.endedWithContainer(component) === false;
+      const error = diagnostics?.startError(component);
+      const failure = error ? { summary: `etcd on ${name} fails to start: ${error}`, component } : undefined;
+      return running || isOff ? undefined : (notLaunched('etcd', name, context) ?? failure);
     }),
   };
-}
-
-function memberFails(node: string, { cluster }: Investigation): Finding | undefined {
-  const component = `etcd/${node}`;
-  const error = cluster.capability('diagnostics')?.startError(component);
-  return error ? { summary: `etcd on ${node} fails to start: ${error}`, component } : undefined;
 }
 
 /** By name, the members that etcd still lists although they are down and their Nodes were deleted. */

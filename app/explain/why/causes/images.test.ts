@@ -4,7 +4,7 @@ import type { Investigation } from '../investigation.ts';
 import { imageUnavailable } from './images.ts';
 
 const pod = { kind: 'Pod', metadata: { name: 'web', namespace: 'default' } } as Stored<Pod>;
-const withoutEvents = { events: () => [], cluster: { provider: 'sim' } } as unknown as Investigation;
+const withoutEvents = { events: () => [], cluster: { provider: 'sim', capability() {} } } as unknown as Investigation;
 
 test.each([
   ['nginx:1.27', 'nginx:1.277', 'previous image'],

@@ -76,6 +76,9 @@ function pullFailure(
   if (reason !== 'ErrImagePull' && reason !== 'ImagePullBackOff') return undefined;
   const error = event?.message ?? message;
   const evidence = [error];
+  const isUnknown = /not found|manifest unknown|simulator knows only/.test(error);
+  const isAdded = isUnknown && context.cluster.capability('diagnostics')?.hasOwnImage?.(image);
+  if (isAdded) return context.ifOutdated(about(pod, `Image ${image} was missing.`), 'it has been added');
   const unreadable = unreadablePullSecret(pod, context);
   if (unreadable) return about(pod, `Image ${image} cannot be pulled.`, { evidence, because: unreadable });
   if (/not simulated/.test(error))
@@ -86,7 +89,6 @@ function pullFailure(
   if (/denied|unauthorized|authoriz|\b40[13] /i.test(error)) return pullRefused(pod, image, error, context);
   if (/no such host|dial tcp/.test(error))
     return about(pod, `The registry of image ${image} cannot be reached.`, { evidence });
-  const isUnknown = /not found|manifest unknown/.test(error);
   const decimal = /:(\d+\.\d+)$/.exec(image)?.[1];
   if (isUnknown && decimal && revisionsOf(pod, context).length > 0)
     evidence.push(`If you wrote ${decimal}0, Helm read it as a number. ${QUOTE_TAG}`);

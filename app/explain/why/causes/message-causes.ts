@@ -1,13 +1,9 @@
-import type {
-  CustomResourceDefinition,
-  KubeObject,
-  ValidatingWebhookConfiguration,
-} from '../../../contracts/k8s/index.ts';
+import type { CustomResourceDefinition, KubeObject } from '../../../contracts/k8s/index.ts';
 import { groupOf } from '../../objects/kinds.ts';
 import { about, faultOnly, firstFinding, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { listed, named } from '../words.ts';
-import { WEBHOOK_KINDS } from './admission.ts';
+import { configurationOf } from './admission.ts';
 
 /** The API server's `secrets "tls" not found`, and the same with a kind, a group or a namespace. */
 const NOT_FOUND = /\b([A-Za-z]+)(?:\.[\w.-]+)? ["'](?:([\w-]+)\/)?([\w.:-]+)["'] not found/g;
@@ -17,9 +13,10 @@ const REFERRED_KINDS = ['Namespace', 'Secret', 'ConfigMap', 'Service', 'ServiceA
 
 /** Follows a controller's message to the object that it names, if the cluster's current state confirms a fault there. */
 export function causeInMessage(object: KubeObject, message: string, context: Investigation): Finding | undefined {
+  const webhook = configurationOf(/failed calling webhook "([^"]+)"/.exec(message)?.[1], context);
   return (
     unservedKind(object, message, context) ??
-    failingWebhook(message, context) ??
+    (webhook && context.waitsFor(webhook)) ??
     firstFinding(message.matchAll(NOT_FOUND), ([, word = '', namespace = object.metadata.namespace, name = '']) => {
       const kind = kindCalled(word, context);
       if (kind === 'Namespace') return context.missing({ kind, name });
@@ -54,11 +51,4 @@ function unservedKind(object: KubeObject, message: string, { objects }: Investig
   return versions.some((version) => apiVersion.endsWith(`/${version}`))
     ? about(definition, `${named(definition)} exists by now, so the next attempt can use it.`, { state: 'waiting' })
     : about(definition, `${named(definition)} serves ${listed(versions)}, and not ${apiVersion}.`, { commands });
-}
-
-function failingWebhook(message: string, context: Investigation): Finding | undefined {
-  const called = /failed calling webhook "([^"]+)"/.exec(message)?.[1];
-  const configurations = WEBHOOK_KINDS.flatMap((kind) => context.objects.list<ValidatingWebhookConfiguration>(kind));
-  const configuration = configurations.find(({ webhooks }) => webhooks?.some(({ name }) => name === called));
-  return configuration && context.waitsFor(configuration);
 }

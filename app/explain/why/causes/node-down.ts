@@ -1,6 +1,6 @@
 import type { Node } from '../../../contracts/k8s/index.ts';
 import { podNetworkGroup } from '../../../shared/inside-node/setup/machine.ts';
-import { conditionOf, formatCondition } from '../../objects/conditions.ts';
+import { conditionOf, formatCondition, type StatusCondition } from '../../objects/conditions.ts';
 import { about, resultOf, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { componentDown, instanceDown, serverDown } from './components.ts';
@@ -28,13 +28,27 @@ export function nodeDown(name: string | undefined, context: Investigation): Find
     return about(node, [`Node ${name} is NotReady.`, pausedEvictions(node, context) ?? []].flat().join(' '), {
       evidence: [ready && formatCondition(ready)],
       because: stopped ??
-        (ready?.status === 'Unknown' ? ownServerDown(name, context) : undefined) ?? {
+        (ready?.status === 'Unknown' ? ownServerDown(name, context) : undefined) ??
+        earlierReport(name, ready, context) ?? {
           summary: reported,
           component: `kubelet/${name}`,
           because: noPodNetwork(name, ready?.message, context) ?? lossyLink(name, context),
         },
     });
   });
+}
+
+/** A Node's status follows a repair only with the kubelet's next report. */
+function earlierReport(node: string, ready: StatusCondition | undefined, context: Investigation): Finding | undefined {
+  const setup = context.onNode('setup', node);
+  if (setup?.reachesApiServer !== true || setup.kubelet.error || lossyLink(node, context)) return undefined;
+  const { status, message = '' } = ready ?? {};
+  return context.ifOutdated(
+    { summary: `The kubelet on ${node} did not report it as Ready.`, component: `kubelet/${node}` },
+    status === 'Unknown' && 'it has got a connection to the API server',
+    message.includes('NetworkPluginNotReady') && !podNetworkGroup(setup).head.problem && 'a CNI plugin has been set up',
+    message === 'container runtime is down' && setup.servesCri && 'its runtime has started',
+  );
 }
 
 function noPodNetwork(node: string, report: string | undefined, context: Investigation): Finding | undefined {

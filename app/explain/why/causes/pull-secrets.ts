@@ -1,6 +1,7 @@
 import { repositoryOf } from '../../../base/k8s/image-name.ts';
 import { isPullSecret, loginsFor, readPullSecret } from '../../../base/k8s/pull-secrets.ts';
 import type { Pod, Secret, ServiceAccount, Stored } from '../../../contracts/k8s/index.ts';
+import { eventTime } from '../../objects/object-index.ts';
 import { about, firstFinding, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { listed, named } from '../words.ts';
@@ -29,7 +30,7 @@ export function pullRefused(pod: Stored<Pod>, image: string, error: string, cont
   const evidence = [error];
   const names = namesOf(pod);
   const because = names.length > 0 ? secretProblem(pod, image, error, context) : addedTooLate(pod, context);
-  if (because) return about(pod, `${refuses}.`, { evidence, because });
+  if (because) return because.isPast ? because : about(pod, `${refuses}.`, { evidence, because });
   const credentials =
     names.length > 0 ? `the imagePullSecret ${listed(names)} gives no access` : 'the Pod has no imagePullSecrets';
   return about(pod, `${refuses}: either the repository does not exist, or it is private and ${credentials}.`, {
@@ -58,10 +59,12 @@ function secretProblem(pod: Stored<Pod>, image: string, error: string, context: 
   const used = loginsFor(image, logins).find(({ username, password }) => username || password);
   if (used) {
     const { secret, server, password, isOverridden } = used;
-    if (SENT_NO_LOGIN.test(error) || hasChangedSincePull(secret, pod, context))
-      return about(secret, `${named(secret)} has changed since that pull. The kubelet tries again after a backoff.`, {
-        state: 'waiting',
-      });
+    const pull = context.events(pod).find(({ reason }) => reason === 'Pulling');
+    const timing = { at: pull && eventTime(pull), longestWaitMs: LONGEST_BACKOFF_MS };
+    const failure = about(pod, `The registry refused image ${image}.`, { evidence: [error] });
+    const hasLogin = SENT_NO_LOGIN.test(error) && `${named(secret)} has got a login for it`;
+    const past = context.ifOutdated({ ...failure, ...timing }, hasLogin, secret);
+    if (past) return past;
     const refused = `The registry refused the login for ${server} in ${named(secret)}.`;
     if (isOverridden)
       return about(
@@ -76,14 +79,6 @@ function secretProblem(pod: Stored<Pod>, image: string, error: string, context: 
   return (
     firstFinding(namesOf(pod), (name) => context.missing({ kind: 'Secret', namespace, name })) ??
     firstFinding(secrets, (secret) => unusedSecret(secret, image, error))
-  );
-}
-
-function hasChangedSincePull({ metadata }: Stored<Secret>, pod: Stored<Pod>, context: Investigation): boolean {
-  // Events are rate-limited, so the last pull that they show may not be the last. After the longest backoff it is not.
-  const pulledAt = context.events(pod).find(({ reason }) => reason === 'Pulling')?.lastTimestamp;
-  return (metadata.managedFields ?? []).some(
-    ({ time }) => time && pulledAt && time > pulledAt && context.ageMs(time) < LONGEST_BACKOFF_MS,
   );
 }
 

@@ -43,8 +43,10 @@ export function notScheduled(pod: Stored<Pod>, context: Investigation): Finding 
   if (blocker) return blocker;
   if (pod.status?.nominatedNodeName)
     return context.inProgress(pod, `Node ${pod.status.nominatedNodeName} is being prepared for the Pod.`);
+  const { objects } = context;
+  const storage = ['PersistentVolumeClaim', 'PersistentVolume', 'StorageClass'].flatMap((kind) => objects.list(kind));
   if (!verdict || /unbound immediate|persistentvolumeclaim .* not found/.test(verdict))
-    return context.inProgress(pod, 'The scheduler has not assigned a node yet.');
+    return context.inProgress(pod, 'The scheduler has not assigned a node yet.', verdict ? storage : []);
   return noMatchingNode(pod, pod.spec, context) ?? noFittingNode(pod, verdict, context);
 }
 

@@ -1,6 +1,7 @@
 import { compareUnit } from '../../../shared/inside-node/compare/unit.ts';
 import type { Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
+import { changedFiles } from './changes.ts';
 
 /** The components that systemd starts. */
 const UNITS = {
@@ -51,6 +52,12 @@ export function unitDown(name: keyof typeof UNITS, node: string, context: Invest
       const summary = `The kubelet on ${node} exits at each start, because its container runtime does not answer. systemd keeps restarting it.`;
       return { summary, component: id, commands, because: runtime };
     }
+    const failure = { summary: `${title} on ${node} failed to start.`, component: id, evidence: [error], commands };
+    const timing = { ...context.cluster.capability('diagnostics')?.unitFailure?.(node, unit), retriedBy: 'systemd' };
+    const files = changedFiles(node, [error, ...(facts?.files ?? []).map(({ path }) => path)].join(' '), context);
+    const hasRuntime = error?.includes('containerd.sock: connect') && setup?.servesCri && 'its runtime has started';
+    const past = error && context.ifOutdated({ ...failure, ...timing }, hasRuntime, ...files);
+    if (past) return past;
     return {
       summary: `${title} on ${node} ${STATES[difference] ?? 'is stopped'}, so ${consequence}.${atBoot}`,
       component: id,

@@ -568,6 +568,12 @@ export class Engine implements ContainerRuntime, Component {
     return latest && containerInputs(latest);
   }
 
+  /** Why the latest container of a Pod could not be started. Such a one has written no log. */
+  startErrorOf(podUid: string): string | undefined {
+    const status = this.#containers.of(podUid).at(-1)?.status();
+    return status?.reason === 'StartError' ? status.message : undefined;
+  }
+
   activityOf(podUid: string, name: string): ContainerActivity[] {
     const runs = [...this.#containers.of(podUid)].filter((container) => container.status().config.name === name);
     return runs.map(({ activity }) => activity);

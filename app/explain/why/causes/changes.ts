@@ -1,0 +1,43 @@
+// What may have happened to the things that a program needs, while it waits to be started again.
+import { MANIFESTS } from '../../../contracts/inspection/node-facts.ts';
+import type { ContainerStatus, Pod, Service, Stored } from '../../../contracts/k8s/index.ts';
+import { runsOf } from '../../../shared/inside-node/compare/runs.ts';
+import { configReferencesOf } from '../../objects/pods.ts';
+import type { Change } from '../evidence.ts';
+import type { Investigation } from '../investigation.ts';
+import { named } from '../words.ts';
+import { parseForbidden } from './access.ts';
+import { activityOf } from './container-activity.ts';
+import { pathsIn } from './mounts.ts';
+
+/** Call it once the present has confirmed none of the errors in the log. */
+export function changesFor(pod: Stored<Pod>, run: ContainerStatus, log: string[], context: Investigation): Change[] {
+  const failed = activityOf(pod, run, context).at(run.state?.running ? -2 : -1)?.failedConnections ?? [];
+  const services = context.objects.list<Service>('Service').filter((one) => !context.podsBehind(one).includes(pod));
+  const missed = services.find(({ spec }) => failed.some((address) => address.startsWith(`${spec?.clusterIP}:`)));
+  const words = log.slice(-3).flatMap((line) => line.match(/[\d.]{7,}|[\w-]+/g) ?? []);
+  const [owner] = pod.metadata.ownerReferences ?? [];
+  return [
+    // A leader exits when it cannot renew its Lease. Its next process waits for the Lease instead.
+    log.some((line) => /leaderelection lost/i.test(line)) && 'the API server has begun to answer again',
+    log.some(parseForbidden) && context.objects.knows('RoleBinding') && 'it has got the permission that it lacked',
+    ...configReferencesOf(pod).map(({ ref }) => context.objects.get(ref)),
+    missed && !context.diagnose(missed) && `${named(missed)} has become reachable`,
+    ...services.filter(({ metadata, spec }) => words.includes(metadata.name) || words.includes(spec?.clusterIP ?? '')),
+    ...(owner?.kind === 'Node' ? changesForComponent(run.name, owner.name, log.at(-1), context) : []),
+  ];
+}
+
+/** Of a static Pod: the API server needs etcd, and the other components need the API server. */
+export function changesForComponent(name: string, node: string, error = '', context: Investigation): Change[] {
+  const needed = name === 'kube-apiserver' ? 'etcd' : 'kube-apiserver';
+  const at = name.startsWith('kube-') ? runsOf(needed, node, context.onNode('pods', node))?.runningSince : undefined;
+  return [{ text: `${needed} has started`, at }, ...changedFiles(node, `${MANIFESTS}/${name}.yaml ${error}`, context)];
+}
+
+/** Of the files on a node that an error names. One that was moved back has kept its old time. */
+export const changedFiles = (node: string, error: string, { cluster }: Investigation): Change[] =>
+  pathsIn(error).map((path) => {
+    const at = cluster.capability('diagnostics')?.nodeFileTime?.(node, path);
+    return at && error.includes(`${path}: no such file`) ? `${path} has appeared` : { text: `${path} has changed`, at };
+  });

@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import type { Change, Failure } from './evidence.ts';
+import { objectOf, whyOver } from './testing.ts';
+
+const NOW = Date.parse('2030-01-01T00:10:00Z');
+const ago = (seconds: number): number => NOW - seconds * 1_000;
+const edit = (seconds: number) => ({ text: 'the file has changed', at: ago(seconds) });
+const written = (seconds: number, subresource?: string) =>
+  objectOf('Secret', 'key', {}, { managedFields: [{ time: new Date(ago(seconds)).toISOString(), subresource }] });
+
+test.each<[string, Partial<Failure>, Change, string | undefined]>([
+  ['a later change', {}, edit(10), 'the file has changed. Kubernetes will try again.'],
+  ['an earlier change', {}, edit(70), undefined],
+  ['a change in the same second', {}, edit(60), undefined],
+  ['a change without a time', {}, { text: 'the file has changed' }, undefined],
+  ['a change, if the failure has no time', { at: undefined }, edit(10), undefined],
+  ['a check, if the failure has no time', { at: undefined }, 'it has room', 'it has room. Kubernetes will try again.'],
+  ['a check that found nothing', {}, false, undefined],
+  ['a write to an object', {}, written(10), 'Secret key has changed. Kubernetes will try again.'],
+  ['a write to its status', {}, written(10, 'status'), undefined],
+  ['a change that a try must have followed', { longestWaitMs: 5_000 }, edit(10), undefined],
+  [
+    'a change before a known try',
+    { retryAt: ago(-80) },
+    edit(10),
+    'the file has changed. Kubernetes will try again in 1 min 20 s.',
+  ],
+  ['a change before a running try', { retryAt: ago(1) }, edit(10), 'the file has changed. Kubernetes is trying again.'],
+])('a failure of a minute ago, and %s', (_, failure, change, told) => {
+  const context = whyOver([], { capabilities: { time: { state: { now: NOW } } } as never }).lastKnown();
+  const finding = context.ifOutdated({ summary: 'It failed.', at: ago(60), ...failure }, change);
+  expect(finding).toEqual(told && { summary: `It failed. Since then, ${told}`, state: 'waiting', isPast: true });
+});

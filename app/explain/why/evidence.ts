@@ -1,0 +1,45 @@
+// Evidence has a time: an event, a status or a log line says what was so, and what it names may have changed since.
+import type { KubeObject, Service, Stored } from '../../contracts/k8s/index.ts';
+import { duration } from '../../shared/diagram/waits.ts';
+import { lastWriteOf } from '../objects/last-write.ts';
+import type { Finding } from './finding.ts';
+import type { Investigation } from './investigation.ts';
+import { named } from './words.ts';
+
+/** A failure that was recorded `at` some time, in the past tense. Without that time, only a check can outdate it. */
+export interface Failure extends Finding {
+  readonly at?: number | undefined;
+  readonly retryAt?: number | undefined;
+  readonly retriedBy?: string;
+  /** Events are rate-limited, so a later try may have left none. This long after a change, there has been one. */
+  readonly longestWaitMs?: number;
+}
+
+/** Only a string, which was checked against the present, may say that the fault is gone. An object stands for its last write. */
+export type Change = string | { readonly text: string; readonly at?: number } | KubeObject | false | undefined;
+
+/** Tells a failure as past if one of these changes came after it. Undefined: the evidence still stands. */
+export function ifOutdated(failure: Failure, changes: readonly Change[], context: Investigation): Finding | undefined {
+  const { at: recordedAt = Infinity, retryAt, retriedBy = 'Kubernetes', longestWaitMs = Infinity, ...past } = failure;
+  const [news] = changes.flatMap((change) => {
+    if (typeof change !== 'object') return change || [];
+    const { text, at = 0 } = 'metadata' in change ? lastWriteTo(change, context) : change;
+    return at > recordedAt && context.now - at < longestWaitMs ? text : [];
+  });
+  if (!news) return undefined;
+  const left = (retryAt ?? nextTryOf(past, context) ?? NaN) - context.now;
+  const retry = left <= 0 ? 'is trying again' : `will try again${left > 0 ? ` in ${duration(left)}` : ''}`;
+  const summary = `${past.summary} Since then, ${news}. ${retriedBy} ${retry}.`;
+  return { ...past, summary, state: 'waiting', isPast: true };
+}
+
+function lastWriteTo(object: KubeObject, context: Investigation): { text: string; at: number } {
+  const slices = object.kind === 'Service' ? context.slices(object as Stored<Service>) : [];
+  return { text: `${named(object)} has changed`, at: Math.max(...[object, ...slices].map(lastWriteOf)) };
+}
+
+function nextTryOf({ object: pod }: Finding, { cluster }: Investigation): number | undefined {
+  const countdowns = (pod?.kind === 'Pod' && cluster.capability('timers')?.read().countdowns) || [];
+  const own = countdowns.filter(({ object }) => object.name === pod?.name && object.namespace === pod.namespace);
+  return own.find(({ end }) => end === 'restart' || end === 'pull')?.dueAt;
+}

@@ -1,0 +1,171 @@
+// Just after a repair, while a backoff still runs, the failure is told as past. The sweep repairs the nodes' faults.
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { faultMarks } from '../../explain/why/marks.ts';
+import {
+  DELIVERY,
+  denyAll,
+  deployment,
+  manifest,
+  podSpec,
+  script,
+  service,
+  TestLab,
+} from '../../lab-server/testing.ts';
+import type { Manifest } from '../../lab-server/testing.ts';
+import { autoscaler } from './design.ts';
+
+interface Case {
+  readonly objects: readonly Manifest[];
+  readonly fault: RegExp;
+  /** Objects to apply, a `lab` command, or the kind and name of what to delete. */
+  readonly repair: readonly Manifest[] | string | { readonly deletes: readonly [kind: string, name: string] };
+  readonly past: RegExp;
+}
+
+const withSpec = (kind: string, spec: object): Manifest => manifest(kind, 'rule', { spec });
+const quota = (hard: object): Manifest => withSpec('ResourceQuota', { hard });
+const range = (limit: object): Manifest => withSpec('LimitRange', { limits: [{ type: 'Container', ...limit }] });
+const settings = (data: object): Manifest => manifest('ConfigMap', 'settings', { data });
+const usesSettings = { envFrom: [{ configMapRef: { name: 'settings' } }] };
+const enforcing = (labels: object): Manifest => ({ kind: 'Namespace', metadata: { name: 'default', labels } });
+const server = { kind: 'Pod', metadata: { name: 'api', labels: { app: 'api' } }, spec: podSpec() };
+const toServer = { ...service({ selector: { app: 'api' } }), metadata: { name: 'api' } };
+const client = deployment(script('wget -T 2 -qO- http://api && sleep 86400'));
+const policy = [
+  withSpec('ValidatingAdmissionPolicy', {
+    matchConstraints: {
+      resourceRules: [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['pods'] }],
+    },
+    validations: [{ expression: 'false' }],
+  }),
+  withSpec('ValidatingAdmissionPolicyBinding', { policyName: 'rule', validationActions: ['Deny'] }),
+];
+
+const CASES: Readonly<Record<string, Case>> = {
+  'a raised quota': {
+    objects: [quota({ pods: '1' }), deployment({}, {}, { replicas: 2 })],
+    fault: /would be exceeded/,
+    repair: [quota({ pods: '2' })],
+    past: /refused to create .* ResourceQuota rule has gained enough room\. Kubernetes will try again\./,
+  },
+  'a default for what a quota requires': {
+    objects: [quota({ 'requests.cpu': '1' }), deployment()],
+    fault: /requires values/,
+    repair: [range({ defaultRequest: { cpu: '10m' } })],
+    past: /LimitRange rule has changed/,
+  },
+  'a wider LimitRange': {
+    objects: [range({ max: { memory: '64Mi' } }), deployment({ resources: { limits: { memory: '128Mi' } } })],
+    fault: /LimitRange rule rejects/,
+    repair: [range({ max: { memory: '256Mi' } })],
+    past: /LimitRange rule has changed/,
+  },
+  'a removed Pod Security label': {
+    objects: [enforcing({ 'pod-security.kubernetes.io/enforce': 'restricted' }), deployment()],
+    fault: /PodSecurity level restricted/,
+    repair: [enforcing({})],
+    past: /the cause of that refusal has gone/,
+  },
+  'a deleted policy binding': {
+    objects: [...policy, deployment()],
+    fault: /denies the Pod/,
+    repair: { deletes: ['ValidatingAdmissionPolicyBinding', 'rule'] },
+    past: /the cause of that refusal has gone/,
+  },
+  'a corrected ConfigMap': {
+    objects: [settings({ MODE: 'bad' }), deployment({ ...script('[ $MODE = good ] && sleep 86400'), ...usesSettings })],
+    fault: /exits with code 1/,
+    repair: [settings({ MODE: 'good' })],
+    past: /exited with code 1\. Since then, ConfigMap settings has changed\. Kubernetes will try again in \d/,
+  },
+  'a created ConfigMap': {
+    objects: [deployment(usesSettings)],
+    fault: /ConfigMap settings does not exist/,
+    repair: [settings({})],
+    past: /could not start: .*that has been added/,
+  },
+  'an added image': {
+    objects: [deployment({ image: 'shop:v1' })],
+    fault: /does not exist in the simulated registry/,
+    repair: 'image add shop:v1',
+    past: /shop:v1 was missing\. Since then, it has been added\. Kubernetes will try again in \d/,
+  },
+  'a deleted NetworkPolicy': {
+    objects: [server, toServer, denyAll('Ingress'), client],
+    fault: /NetworkPolicy deny/,
+    repair: { deletes: ['NetworkPolicy', 'deny'] },
+    past: /Service api has become reachable/,
+  },
+};
+
+let lab: TestLab;
+beforeEach(async () => {
+  lab = await TestLab.fromTemplate(1);
+  await lab.run('clock pause');
+});
+afterEach(() => lab.close());
+
+async function carryOut(repair: Case['repair']): Promise<unknown> {
+  if (typeof repair === 'string') return lab.run(repair);
+  if (!('deletes' in repair)) return lab.apply('default', ...repair);
+  const [kind, name] = repair.deletes;
+  const { namespaced, ...ref } = await lab.cluster.client.resolveKind(undefined, kind);
+  return lab.cluster.client.delete({ ...ref, namespace: namespaced ? 'default' : undefined }, name);
+}
+
+async function breakWith(objects: readonly Manifest[], fault: RegExp): Promise<void> {
+  await lab.apply('default', ...objects.slice(0, -1));
+  await lab.advance(10);
+  await lab.apply('default', ...objects);
+  await lab.advance(110);
+  await expect.poll(() => lab.rootCause('deploy/web'), DELIVERY).toMatch(fault);
+}
+
+test.each(Object.entries(CASES))('after %s, the failure is past', async (_, { objects, fault, repair, past }) => {
+  await breakWith(objects, fault);
+  await carryOut(repair);
+  await expect.poll(() => lab.rootCause('deploy/web'), DELIVERY).toBe('waiting');
+  expect((await lab.why('deploy/web')).summary).toMatch(past);
+  expect(faultMarks(lab.context.explanations.why.lastKnown())).toMatchObject([
+    { summary: expect.stringMatching(past), isPast: true },
+  ]);
+  await lab.advance(300);
+  await expect.poll(() => lab.rootCause('deploy/web'), DELIVERY).toBe('healthy');
+  expect(faultMarks(lab.context.explanations.why.lastKnown())).toEqual([]);
+});
+
+test('a quota that was raised too little is still exceeded, by its present numbers', async () => {
+  const app = deployment({ resources: { requests: { cpu: '300m' } } });
+  await breakWith([quota({ 'requests.cpu': '100m' }), app], /limited: 100m/);
+  await carryOut([quota({ 'requests.cpu': '200m' })]);
+  await expect.poll(() => lab.rootCause('deploy/web'), DELIVERY).toMatch(/limited: 200m/);
+});
+
+test('a change that repairs nothing is a fault again after the next try', async () => {
+  const { objects, fault } = CASES['a corrected ConfigMap']!;
+  await breakWith(objects, fault);
+  await carryOut([settings({ MODE: 'worse' })]);
+  await lab.advance(120);
+  await expect.poll(() => lab.rootCause('deploy/web'), DELIVERY).toMatch(fault);
+});
+
+test('only the older Pods lack a request that was just added', async () => {
+  const slow = { minReadySeconds: 45 };
+  await lab.apply('default', deployment({}, {}, slow), autoscaler('web', 50, 3));
+  await lab.advance(60);
+  await expect.poll(() => lab.rootCause('hpa/web'), DELIVERY).toMatch(/of Deployment web has no cpu request/);
+  await lab.apply('default', deployment({ resources: { requests: { cpu: '10m' } } }, {}, slow));
+  await lab.advance(10);
+  await expect.poll(() => lab.run('why hpa/web'), DELIVERY).toMatch(/older Pods .* no cpu request[^]*In progress:/);
+});
+
+test('a name that does not resolve leads to the policy before CoreDNS, or to its missing Deployment', async () => {
+  await lab.apply('default', deployment(), service());
+  await lab.apply('kube-system', denyAll('Ingress'));
+  await lab.advance(20);
+  await expect.poll(() => lab.rootCause('svc/web'), DELIVERY).toMatch(/NetworkPolicy deny/);
+  const deployments = { group: 'apps', version: 'v1', resource: 'deployments', namespace: 'kube-system' };
+  await lab.cluster.client.delete(deployments, 'coredns');
+  await lab.advance(40);
+  await expect.poll(() => lab.rootCause('svc/web'), DELIVERY).toMatch(/Deployment coredns does not exist/);
+});
