@@ -74,8 +74,10 @@ const proofs = (name, ...args) => ({
   run: () => labProofs(name, [...args, ...proofFlags], FROZEN),
 });
 
-/** The landing run plays the same few combinations each time, and the full run many of a new seed. */
-const sweepFlags = values.all ? ['--sweep', '200', '--seed', String(randomInt(1, 1e6))] : ['--sweep', '12'];
+/** The landing run plays a sample that the commit draws. The full run plays every fault, and many combinations of a new seed. */
+const sweepFlags = values.all
+  ? ['--sweep', '200', '--seed', String(randomInt(1, 1e6))]
+  : ['--sweep', '12', '--sample', '40'];
 
 /** These need the cores at once and often wait, so they run one at a time, and all suites that compute give way to them. */
 const inRealTime = (name, run) => ({ name, run: limitSecondTries(run), lane: 'real time' });

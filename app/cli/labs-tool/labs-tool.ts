@@ -20,7 +20,7 @@ import { gradeCase, gradeTaskCase, readCases } from './grade.ts';
 import { foreign, inRealTime, kindCluster, simulated } from './ground.ts';
 import { isLane, runJobs, type ClusterJob, type Job, type Outcome } from './jobs.ts';
 import { kindTaskJobs } from './kind-task-jobs.ts';
-import { changeSince, hasGraderChanged, landingJobs } from './landing.ts';
+import { changeSince, drawnBy, hasGraderChanged, landingJobs } from './landing.ts';
 import { misnamedChapters } from './misnamed-chapters.ts';
 import { changedTasks, mutationJobs } from './mutation-proof.ts';
 import { newChapter } from './new.ts';
@@ -43,6 +43,7 @@ import { whyIsRight } from './why-proof.ts';
 import { SituationLibrary } from '../../practice/what-if/situation-library.ts';
 import { situationJobs } from './what-if/situation-jobs.ts';
 import { situationTextJobs } from './what-if/situation-proofs.ts';
+import { faultJobs } from './sweep/alone.ts';
 import { sweepJobs } from './sweep/sweep-jobs.ts';
 import { hostJobs } from './host-proof.ts';
 
@@ -56,7 +57,8 @@ const USAGE = `npm run labs -- check [CHAPTER|TASK|REP...] prove every chapter, 
                   --exam-conditions         only that the tasks' solutions pass when typed on their host
                   --text                    only the proofs that need no cluster
                   --why                     only that Why finds each fault and raises no false alarm
-                  --sweep N                 only that nothing false is said of N combinations of faults, which --seed draws
+                  --sweep N                 only the sweep: each fault alone, and N combinations of faults, which --seed draws
+                  --sample N                with --sweep: only N of its plays, drawn by the current commit's hash
                   --step ID                 only the faults, alternative and wrong solutions of one step, drill or incident
                   --changed COMMIT          every solution, all routes of what differs from that commit, and a tenth of the others
                   --match PATTERN           only the proofs whose title matches this regular expression
@@ -67,6 +69,7 @@ const USAGE = `npm run labs -- check [CHAPTER|TASK|REP...] prove every chapter, 
                   --routes                  with --course: also the faults, alternative and wrong solutions of each step
 npm run labs -- record [CHAPTER|FIGURE...]  record all figures, or the named ones
                   --what-if, SITUATION...   record situations instead, with --kind NAME those that kind can play
+                  --faults [FAULT...]       record Why's words about the sweep's faults instead
 npm run labs -- grade FILE [CHAPTER|ID...]  play the grading cases in a JSON file
 npm run labs -- mutate [TASK...]            list the mutants of the solutions that still get full points
                   --changed COMMIT          of the tasks that differ from that commit
@@ -81,6 +84,8 @@ npm run labs -- try CHAPTER|TASK|REP        open its cluster and a shell in this
 const OPTIONS = {
   kind: { type: 'string' },
   sweep: { type: 'string' },
+  sample: { type: 'string' },
+  faults: { type: 'boolean' },
   step: { type: 'string' },
   folder: { type: 'string' },
   jobs: { type: 'string' },
@@ -329,10 +334,15 @@ function whatIfJobs(library: SituationLibrary, names: readonly string[], { kind,
   return [...situationTextJobs(ids, library, scanChapters(labs).chapters), ...played];
 }
 
-function combinationsOf({ sweep = '', kind }: Flags): number {
+function sweepPlays(situations: SituationLibrary, flags: Flags): Job[] {
+  const { sweep = '', sample, kind } = flags;
   if (kind !== undefined) throw new Error('--kind does not apply to the sweep');
   if (!/^\d{1,5}$/.test(sweep)) throw new Error('--sweep takes a whole number');
-  return Number(sweep);
+  if (sample !== undefined && !/^[1-9]\d*$/.test(sample)) throw new Error('--sample takes a positive whole number');
+  const jobs = [...faultJobs(root), ...sweepJobs(seedOf(flags), Number(sweep), situations)];
+  // Outside a Git checkout, as in a source archive, the sample is always the same.
+  const commit = sample !== undefined && changeSince(path.join(root, '.ci'), 'HEAD')?.commit;
+  return sample === undefined ? jobs : drawnBy(commit || '', jobs).slice(0, Number(sample));
 }
 
 async function check(allNames: readonly string[], flags: Flags): Promise<void> {
@@ -341,6 +351,8 @@ async function check(allNames: readonly string[], flags: Flags): Promise<void> {
   const situationNames = allNames.filter((name) => flags.folder === undefined && situations.has(name));
   const names = allNames.filter((name) => !challengeNames.includes(name) && !situationNames.includes(name));
   const hasSweep = flags.sweep !== undefined;
+  if (flags.sample !== undefined && !hasSweep) throw new Error('--sample needs --sweep');
+  if (flags.faults) throw new Error('--faults applies only to record');
   const leavesCourseOut =
     names.length === 0 && (hasSweep || flags.challenges || flags['what-if'] || allNames.length > 0);
   const isEverything = allNames.length === 0 && Object.keys(flags).every((flag) => GENERAL_FLAGS.includes(flag));
@@ -350,7 +362,7 @@ async function check(allNames: readonly string[], flags: Flags): Promise<void> {
     ...(leavesCourseOut ? [] : courseJobs(names, flags)),
     ...(hasSituations ? whatIfJobs(situations, situationNames, flags) : []),
     ...(hasChallenges ? buildJobs(challengeNames, flags) : []),
-    ...(hasSweep ? sweepJobs(seedOf(flags), combinationsOf(flags), situations) : []),
+    ...(hasSweep ? sweepPlays(situations, flags) : []),
   ].filter(({ title }) => new RegExp(flags.match ?? '').test(title));
   if (flags.match && jobs.length === 0) throw new Error(`no proof's title matches ${flags.match}`);
   const change = flags.changed === undefined ? undefined : changeSince(folderOf(flags), flags.changed);
@@ -426,6 +438,16 @@ async function grade(file: string, names: readonly string[], flags: Flags): Prom
   if (!isLane) console.log(`${total.passed} of ${cases.length} graded right`);
 }
 
+function faultRecordings(names: readonly string[]): Job[] {
+  const jobs = faultJobs(root, { records: true });
+  const jobOf = (name: string): Job => {
+    const job = jobs.find(({ title }) => title.endsWith(`: ${name}`));
+    if (!job) throw new Error(`the sweep has no fault ${name}`);
+    return job;
+  };
+  return names.length === 0 ? jobs : names.map(jobOf);
+}
+
 async function record(names: readonly string[], flags: Flags): Promise<void> {
   const { chapters, broken } = scanChapters(folderOf(flags));
   for (const problem of broken.flatMap((one) => one.problems)) console.error(formatProblem(problem));
@@ -433,9 +455,11 @@ async function record(names: readonly string[], flags: Flags): Promise<void> {
   const isWhatIf = flags['what-if'] || names.some((name) => library.has(name));
   const unknown = isWhatIf && names.find((name) => !library.has(name));
   if (unknown) throw new Error(`there is no situation ${unknown}`);
-  const jobs = isWhatIf
-    ? situationJobs(names.length > 0 ? names : library.ids, { library, kind: flags.kind, records: true })
-    : recordingJobs(chapters, names, tools);
+  const jobs = flags.faults
+    ? faultRecordings(names)
+    : isWhatIf
+      ? situationJobs(names.length > 0 ? names : library.ids, { library, kind: flags.kind, records: true })
+      : recordingJobs(chapters, names, tools);
   await runJobs(jobs, lanesFor(flags, names), tools, report);
   if (!isLane) console.log(`${total.passed} passed, ${total.failed} failed`);
 }

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { simulated } from './ground.ts';
 import type { Job } from './jobs.ts';
-import { changeSince, hasGraderChanged, landingJobs } from './landing.ts';
+import { changeSince, drawnBy, hasGraderChanged, landingJobs } from './landing.ts';
 
 async function* run() {}
 const folderOf = (index: number) => path.resolve(`labs/task-${index}`);
@@ -30,6 +30,12 @@ it('plays every figure and solution, and a tenth of the routes', () => {
 it('draws the same sample for a commit, and in time every route', () => {
   expect(routes('a')).toEqual(routes('a'));
   expect(new Set(Array.from({ length: 100 }, (_, commit) => routes(String(commit))).flat()).size).toBe(100);
+});
+
+it("orders the sweep's plays by the commit, and loses none", () => {
+  expect(drawnBy('a', JOBS)).toEqual(drawnBy('a', JOBS.toReversed()));
+  expect(drawnBy('a', JOBS)).not.toEqual(drawnBy('b', JOBS));
+  expect(new Set(drawnBy('a', JOBS))).toEqual(new Set(JOBS));
 });
 
 it('adds the routes of what has changed', () => {

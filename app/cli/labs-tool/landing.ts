@@ -28,14 +28,19 @@ export function hasGraderChanged(root: string, since: string): boolean {
   return files.some((file) => !file.endsWith('.test.ts'));
 }
 
+/** The jobs in an order that is the same for one commit, and another for the next. */
+export function drawnBy(commit: string, jobs: readonly Job[]): Job[] {
+  return jobs
+    .map((job) => ({ job, lot: createHash('sha256').update(`${commit} ${job.title}`).digest('hex') }))
+    .sort((a, b) => (a.lot < b.lot ? -1 : 1))
+    .map(({ job }) => job);
+}
+
 export function landingJobs(jobs: readonly Job[], { files, commit }: Change): Job[] {
   const isChanged = (source: string): boolean =>
     files.some((file) => file === source || file.startsWith(source + path.sep));
-  const unchanged = jobs
-    .filter((job) => 'routesOf' in job && job.routesOf?.some(isChanged) === false)
-    .map((job) => ({ job, lot: createHash('sha256').update(`${commit} ${job.title}`).digest('hex') }))
-    .sort((a, b) => (a.lot < b.lot ? -1 : 1));
-  const leftOut = new Set(unchanged.slice(Math.ceil(unchanged.length * SAMPLED_SHARE)).map(({ job }) => job));
+  const unchanged = jobs.filter((job) => 'routesOf' in job && job.routesOf?.some(isChanged) === false);
+  const leftOut = new Set(drawnBy(commit, unchanged).slice(Math.ceil(unchanged.length * SAMPLED_SHARE)));
   return jobs.flatMap((job): Job[] => {
     if (!leftOut.has(job)) return [job];
     return 'solutionOnly' in job && job.solutionOnly ? [{ ...job, ...job.solutionOnly }] : [];

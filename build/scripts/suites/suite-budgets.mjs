@@ -21,7 +21,7 @@ const BUDGETS = {
   host: 950,
   e2e: { landing: 330, full: 1100 },
   chapters: { landing: 1000, full: 1900 },
-  sweep: { landing: 120, full: 500 },
+  sweep: { landing: 180, full: 800 },
   packaged: 60,
   chromium: 160,
   firefox: 40,

@@ -47,6 +47,21 @@ const slowContainer = {
   readinessProbe: { httpGet: { port: 80 }, periodSeconds: 5 },
 };
 
+const TOKEN = '$(cat /var/run/secrets/kubernetes.io/serviceaccount/token)';
+const LIST_PODS = `curl -sk -H "Authorization: Bearer ${TOKEN}" https://kubernetes.default/api/v1/namespaces/default/pods`;
+const storage = { storageClassName: 'manual', accessModes: ['ReadWriteOnce'] };
+
+function deploymentOf(name: string, container: object, pod: object = {}): object {
+  const own = { app: name };
+  const spec = { containers: [{ name, image: 'nginx:1.27', ...container }], ...pod };
+  return {
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    metadata: { name },
+    spec: { selector: { matchLabels: own }, template: { metadata: { labels: own }, spec } },
+  };
+}
+
 /** What the faults and actions name. */
 const FILES = {
   'slow-start.json': { spec: { template: { spec: { containers: [slowContainer] } } } },
@@ -56,10 +71,29 @@ const FILES = {
     metadata: { name: 'deny' },
     spec: { podSelector: { matchLabels: labels } },
   },
+  'reader.json': deploymentOf('reader', {
+    command: ['sh', '-c', `! ${LIST_PODS} | grep 'is[ ]forbidden' && sleep 86400`],
+  }),
+  'writer.json': deploymentOf(
+    'writer',
+    { volumeMounts: [{ name: 'data', mountPath: '/data' }] },
+    { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] },
+  ),
+  'claim.json': {
+    apiVersion: 'v1',
+    kind: 'PersistentVolumeClaim',
+    metadata: { name: 'data' },
+    spec: { ...storage, resources: { requests: { storage: '1Gi' } } },
+  },
+  'volume.json': {
+    apiVersion: 'v1',
+    kind: 'PersistentVolume',
+    metadata: { name: 'data' },
+    spec: { ...storage, capacity: { storage: '1Gi' }, hostPath: { path: '/srv/data' } },
+  },
 };
 
-/** @returns the ways in which the app is visited */
-export async function installApp(bench: Bench): Promise<Route[]> {
+export async function installApp(bench: Bench): Promise<void> {
   const { client } = bench.cluster;
   mkdirSync(bench.files, { recursive: true });
   for (const [name, content] of Object.entries(FILES))
@@ -69,6 +103,10 @@ export async function installApp(bench: Bench): Promise<Route[]> {
     await client.create({ group, version, resource: `${object.kind.toLowerCase()}s`, namespace: 'default' }, object);
   }
   await bench.pass(30_000);
+}
+
+/** The ways in which the app is visited. */
+export async function routesToApp({ cluster: { client } }: Bench): Promise<Route[]> {
   const { spec, status } = (await client.get<Service>(SERVICES, 'shop'))!;
   return [
     { to: spec!.clusterIP! },

@@ -4,12 +4,18 @@ import type { NodePart } from '../../../contracts/explain/inside-node.ts';
 /** A command in the learner's terminal, a script on a node, or seconds to wait. */
 export type Line = string | { readonly node: string; readonly run: string } | { readonly wait: number };
 
-export interface Fault {
+export interface Fault extends Effects {
+  /** Names its file in `words`. */
+  readonly id: string;
   readonly lines: readonly Line[];
-  /** What undoes it. */
-  readonly cure?: string;
+  readonly repair: Line;
+}
+
+export interface Effects {
   /** Matches each root cause that it is to blame for, written as `COMPONENT|KIND/NAME|SUMMARY`. */
   readonly blames?: RegExp;
+  /** Matches the words of Why's root cause. Absent: no object has a fault that Why could name. */
+  readonly reason?: RegExp;
   /** The component that no longer runs. */
   readonly stops?: string;
   /** The components that may go down with it. */
@@ -22,6 +28,8 @@ export interface Fault {
   readonly shownIn?: { readonly node: string; readonly part: NodePart };
   /** The log of its container gives the reason. */
   readonly isLogged?: boolean;
+  /** It is in a Pod template, so the old Pods still have it just after the repair. */
+  readonly staysInPods?: boolean;
 }
 
 export const CONTROL_PLANE = 'control-plane';
@@ -32,11 +40,16 @@ export const STATIC_PODS = ['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-co
 /** Without a store there is no API server, and without that the elected components lose their Leases and exit. */
 const NEEDS_API = /^(kube-apiserver|kube-scheduler|(kube|cloud)-controller-manager)$/;
 const KUBELET_CONFIG = '/var/lib/kubelet/config.yaml';
+const KUBECONFIG = '/etc/kubernetes/kubelet.conf';
+const RUNTIME_CONFIG = '/etc/containerd/config.toml';
+const CNI = '/etc/cni/net.d';
+const JUNK = `${CNI}/05-bad.conflist`;
+const ENFORCE = 'pod-security.kubernetes.io/enforce';
 
 const servesApi = (component: string): boolean => component === 'etcd' || component === 'kube-apiserver';
 const agentsOn = (node: string): RegExp => new RegExp(`/${node}$`);
 
-function ofComponent(id: string): Omit<Fault, 'lines'> {
+function ofComponent(id: string): Effects {
   const [name = '', node] = id.split('/');
   return {
     blames: new RegExp(`^${id}\\|`),
@@ -49,13 +62,17 @@ function ofComponent(id: string): Omit<Fault, 'lines'> {
 
 export const switchedOff = (id: string): Fault => ({
   ...ofComponent(id),
+  id: `stop-${id.replace('/', '-')}`,
+  reason: / is stopped, so /,
   lines: [`lab component stop ${id}`],
-  cure: `lab component start ${id}`,
+  repair: `lab component start ${id}`,
 });
 
 export const poweredOff = (node: string): Fault => ({
+  id: `power-off-${node}`,
+  reason: / has no power/,
   lines: [`lab node stop ${node}`],
-  cure: `lab node start ${node}`,
+  repair: `lab node start ${node}`,
   blames: new RegExp(`^node/${node}\\|`),
   places: [node, `kube-proxy/${node}`],
   ...(node === CONTROL_PLANE
@@ -64,76 +81,217 @@ export const poweredOff = (node: string): Fault => ({
 });
 
 export const cut = (...nodes: string[]): Fault => ({
+  id: `cut-${nodes.join('-from-')}`,
+  reason: new RegExp(`${nodes[0]} is cut off`),
   lines: [`lab network cut ${nodes.join(' ')}`],
-  cure: 'lab network heal',
+  repair: 'lab network heal',
   blames: /\|The network is cut/,
   places: ['network'],
 });
 
+/** A change to a node's files, with the script that undoes it. */
+interface Edit extends Partial<Effects> {
+  readonly id: string;
+  readonly run: string;
+  readonly undo: string;
+}
+
+const dropLastLine = (file: string): string => `sed -i '$d' ${file}`;
+
 function manifestFaults(name: string): Fault[] {
   const file = `/etc/kubernetes/manifests/${name}.yaml`;
-  const scripts = [
-    `mv ${file} /root/`,
-    `echo 'spec: [' >> ${file}`,
-    `sed -i 's/^    - ${name}$/    - ${name}x/' ${file}`,
-    `sed -i 's/^    - ${name}$/&\\n    - --no-such-flag=1/' ${file}`,
+  const edits: Edit[] = [
+    { id: 'moved', run: `mv ${file} /root/`, undo: `mv /root/${name}.yaml ${file}`, reason: /^No manifest on / },
+    { id: 'unparsable', run: `echo 'spec: [' >> ${file}`, undo: dropLastLine(file), reason: /rejects the manifest/ },
+    {
+      id: 'wrong-command',
+      run: `sed -i 's/^    - ${name}$/    - ${name}x/' ${file}`,
+      undo: `sed -i 's/- ${name}x$/- ${name}/' ${file}`,
+      reason: new RegExp(`${name}x`),
+    },
+    {
+      id: 'unknown-flag',
+      run: `sed -i 's/^    - ${name}$/&\\n    - --no-such-flag=1/' ${file}`,
+      undo: `sed -i /no-such-flag/d ${file}`,
+      reason: /no-such-flag/,
+    },
   ];
-  return scripts.map((run) => ({
+  return edits.map(({ id, run, undo, reason }) => ({
     ...ofComponent(name),
-    // The kubelet reads its manifests every 20 seconds.
+    id: `manifest-${name}-${id}`,
+    // A real kubelet reads its manifests every 20 seconds.
     lines: [{ node: CONTROL_PLANE, run }, { wait: 25 }],
+    repair: { node: CONTROL_PLANE, run: undo },
     blames: new RegExp(`^${name}\\||\\|Pod/${name}-|(static Pod|manifest of) ${name}\\b`),
+    reason,
     shownIn: { node: CONTROL_PLANE, part: 'setup' },
-    // A kubelet keeps the Pod of a manifest that it can no longer parse, for as long as it runs.
-    ...(run.startsWith('echo') && { stops: undefined, mayStop: servesApi(name) ? /^[^/]+$/ : new RegExp(`^${name}$`) }),
   }));
 }
 
 function fileFaults(node: string): Fault[] {
-  const inSetup = (run: string, more: Partial<Fault>): Fault => ({
+  const ofUnit = (name: string): Partial<Effects> => ({
+    blames: new RegExp(`^${name}/${node}\\|`),
+    stops: `${name}/${node}`,
+  });
+  const ofNetwork = { blames: /network plugin|\bcni\b/i };
+  const restart = 'systemctl restart kubelet';
+  // systemd starts a unit that has failed again by itself.
+  const edits: Edit[] = [
+    {
+      id: 'kubelet-config-moved',
+      run: `mv ${KUBELET_CONFIG} /root/; ${restart}`,
+      undo: `mv /root/config.yaml ${KUBELET_CONFIG}`,
+      reason: /config\.yaml: no such file/,
+      ...ofUnit('kubelet'),
+    },
+    {
+      id: 'kubelet-config-unparsable',
+      run: `echo 'maxPods: [5' >> ${KUBELET_CONFIG}; ${restart}`,
+      undo: dropLastLine(KUBELET_CONFIG),
+      reason: /config\.yaml.*yaml: line/,
+      ...ofUnit('kubelet'),
+    },
+    {
+      id: 'kubelet-wrong-server',
+      run: `sed -i s/:6443/:6444/ ${KUBECONFIG}; ${restart}`,
+      undo: `sed -i s/:6444/:6443/ ${KUBECONFIG}; ${restart}`,
+      reason: /no API server answers.*:6444/,
+      ...ofUnit('kubelet'),
+    },
+    // The kubelet only warns of a field that it does not know.
+    {
+      id: 'kubelet-unknown-field',
+      run: `echo 'maxPodz: 5' >> ${KUBELET_CONFIG}; ${restart}`,
+      undo: `${dropLastLine(KUBELET_CONFIG)}; ${restart}`,
+    },
+    {
+      id: 'runtime-config-unparsable',
+      run: `echo '[plugins' >> ${RUNTIME_CONFIG}; systemctl restart containerd`,
+      undo: dropLastLine(RUNTIME_CONFIG),
+      reason: /fails to start.*toml/i,
+      ...ofUnit('container-runtime'),
+    },
+    {
+      id: 'kubelet-disabled',
+      run: 'systemctl disable kubelet; reboot',
+      undo: 'systemctl enable --now kubelet',
+      reason: /Its unit is disabled/,
+      ...ofUnit('kubelet'),
+      mayStop: agentsOn(node),
+    },
+    { id: 'cni-moved', run: `mv ${CNI}/* /root/`, undo: `mv /root/*.conflist ${CNI}/`, reason: /net\.d/, ...ofNetwork },
+    { id: 'cni-junk', run: `echo junk > ${JUNK}`, undo: `rm ${JUNK}`, reason: /05-bad\.conflist/, ...ofNetwork },
+  ];
+  return edits.map(({ id, run, undo, ...effects }) => ({
+    id: `${node}-${id}`,
     lines: [{ node, run }],
+    repair: { node, run: undo },
     places: [node],
     shownIn: { node, part: 'setup' },
-    ...more,
-  });
-  const ofUnit = (name: string, run: string): Fault =>
-    inSetup(run, { blames: new RegExp(`^${name}/${node}\\|`), stops: `${name}/${node}` });
-  const ofKubelet = (run: string): Fault => ofUnit('kubelet', `${run}; systemctl restart kubelet`);
-  const ofNetwork = (run: string): Fault => inSetup(run, { blames: /network plugin|\bcni\b/i });
-  return [
-    ofKubelet(`mv ${KUBELET_CONFIG} /root/`),
-    ofKubelet(`echo 'maxPods: [5' >> ${KUBELET_CONFIG}`),
-    ofKubelet('sed -i s/:6443/:6444/ /etc/kubernetes/kubelet.conf'),
-    // The kubelet only warns of a field that it does not know.
-    inSetup(`echo 'maxPodz: 5' >> ${KUBELET_CONFIG}; systemctl restart kubelet`, {}),
-    ofUnit('container-runtime', "echo '[plugins' >> /etc/containerd/config.toml; systemctl restart containerd"),
-    { ...ofUnit('kubelet', 'systemctl disable kubelet; reboot'), mayStop: agentsOn(node) },
-    ofNetwork('mv /etc/cni/net.d/* /root/'),
-    ofNetwork('echo junk > /etc/cni/net.d/05-bad.conflist'),
-  ];
+    ...effects,
+  }));
 }
 
-const ofService = (line: string): Fault => ({ lines: [line], blames: /\|Service\/shop\|/, places: ['app'] });
-const ofPods = (line: string): Fault => ({ lines: [line], blames: /\|Pod\/shop-/, places: ['app'] });
+const OF_SERVICE = { blames: /\|Service\/shop\|/, places: ['app'] };
+const OF_PODS = { blames: /\|Pod\/shop-/, places: ['app'], staysInPods: true };
 const patch = (kind: string, path: string, value: unknown): string =>
   `kubectl patch ${kind} shop --type=json -p '${JSON.stringify([{ op: 'add', path, value }])}'`;
+const probeOn = (port: number): string =>
+  patch('deployment', '/spec/template/spec/containers/0/readinessProbe', { httpGet: { port } });
 
 const APP_FAULTS: readonly Fault[] = [
-  ofService('kubectl set selector service shop app=shpo'),
-  ofService(patch('service', '/spec/ports/0/targetPort', 8080)),
   {
-    ...ofService('kubectl delete service shop --wait=false'),
+    id: 'wrong-selector',
+    lines: ['kubectl set selector service shop app=shpo'],
+    repair: 'kubectl set selector service shop app=shop',
+    reason: /selector app=shpo .* matches no Pod/,
+    ...OF_SERVICE,
+  },
+  {
+    id: 'wrong-target-port',
+    lines: [patch('service', '/spec/ports/0/targetPort', 8080)],
+    repair: patch('service', '/spec/ports/0/targetPort', 80),
+    reason: /targetPort .* is 8080, but .* listens on port 80\./,
+    ...OF_SERVICE,
+  },
+  {
+    id: 'deleted-service',
+    lines: ['kubectl delete service shop --wait=false'],
+    repair: 'kubectl expose deployment shop --type=LoadBalancer --port=80',
+    ...OF_SERVICE,
     blames: /\|Service\/shop\||No Service has/,
     endsCommands: true,
   },
-  ofPods('kubectl set image deployment/shop nginx=ngnix:1.27'),
-  ofPods(patch('deployment', '/spec/template/spec/containers/0/readinessProbe', { httpGet: { port: 81 } })),
-  { lines: ['kubectl create deployment db --image=postgres:16'], blames: /\|Pod\/db-/, places: ['db'], isLogged: true },
-  { lines: ['kubectl apply -f deny.json'], blames: /\|NetworkPolicy\/deny\|/, places: ['app'] },
   {
+    id: 'wrong-image',
+    lines: ['kubectl set image deployment/shop nginx=ngnix:1.27'],
+    repair: 'kubectl set image deployment/shop nginx=nginx:1.27',
+    reason: /ngnix:1\.27 does not exist/,
+    ...OF_PODS,
+  },
+  { id: 'wrong-probe', lines: [probeOn(81)], repair: probeOn(80), reason: /readiness probe .*port 81/, ...OF_PODS },
+  {
+    id: 'crashing-database',
+    lines: ['kubectl create deployment db --image=postgres:16'],
+    repair: 'kubectl set env deployment/db POSTGRES_PASSWORD=example',
+    blames: /\|Pod\/db-/,
+    reason: /POSTGRES_PASSWORD|superuser password/,
+    places: ['db'],
+    isLogged: true,
+    staysInPods: true,
+  },
+  {
+    id: 'network-policy',
+    lines: ['kubectl apply -f deny.json'],
+    repair: 'kubectl delete networkpolicy deny --wait=false',
+    blames: /\|NetworkPolicy\/deny\|/,
+    reason: /NetworkPolicy deny .*ingress/i,
+    places: ['app'],
+  },
+  {
+    id: 'no-dns',
     lines: ['kubectl scale deployment coredns -n kube-system --replicas=0'],
+    repair: 'kubectl scale deployment coredns -n kube-system --replicas=2',
     blames: /\|Deployment\/coredns\|/,
+    reason: /scaled to 0/,
     places: ['dns'],
+  },
+];
+
+/** These are only played alone. Each brings the workload that it holds up, or would refuse the ordinary actions. */
+const REFUSALS: readonly Fault[] = [
+  {
+    id: 'full-quota',
+    lines: ['kubectl create quota few --hard=pods=3', 'kubectl scale deployment shop --replicas=3'],
+    repair: `kubectl patch quota few -p '{"spec":{"hard":{"pods":"10"}}}'`,
+    blames: /\|ResourceQuota\/few\|/,
+    reason: /would be exceeded .*limited: 3/,
+    places: ['app'],
+  },
+  {
+    id: 'pod-security',
+    lines: [`kubectl label namespace default ${ENFORCE}=restricted`, 'kubectl scale deployment shop --replicas=3'],
+    repair: `kubectl label namespace default ${ENFORCE}=baseline --overwrite`,
+    blames: /\|Namespace\/default\|/,
+    reason: /PodSecurity level restricted/,
+    places: ['app'],
+  },
+  {
+    id: 'missing-permission',
+    lines: ['kubectl apply -f reader.json'],
+    repair: 'kubectl create rolebinding reader --clusterrole=view --serviceaccount=default:default',
+    // The list reads no logs, so it gets only as far as the Pod.
+    blames: /\|ServiceAccount\/default\||\|Pod\/reader-/,
+    reason: /permission to list pods/,
+    places: ['reader'],
+  },
+  {
+    id: 'missing-volume',
+    lines: ['kubectl apply -f claim.json -f writer.json'],
+    repair: 'kubectl apply -f volume.json',
+    blames: /\|StorageClass\/manual\|/,
+    reason: /StorageClass manual does not exist/,
+    places: ['writer'],
   },
 ];
 
@@ -147,6 +305,8 @@ export const FAULT_KINDS: readonly (readonly Fault[])[] = [
   WORKERS.flatMap(fileFaults),
   APP_FAULTS,
 ];
+
+export const ALL_FAULTS: readonly Fault[] = [...FAULT_KINDS.flat(), ...REFUSALS];
 
 /** What a learner does on any day. None is to blame for anything but what it asks for. */
 export const ACTIONS: readonly Pick<Fault, 'lines' | 'blames'>[] = [

@@ -1,12 +1,12 @@
 // Holds the speakers' statements against what was injected and what became of real requests. It asks no speaker's code.
 import type { DiagnosisCause, FaultMark } from '../../../contracts/explain/diagnosis.ts';
 import { DNS_STATION } from '../../../contracts/explain/traffic.ts';
-import type { Fault } from './faults.ts';
+import type { Effects } from './faults.ts';
 import type { Answers, Route } from './requests.ts';
 import type { Statements } from './speakers.ts';
 
 export interface Truth {
-  readonly faults: readonly Omit<Fault, 'lines'>[];
+  readonly faults: readonly Effects[];
   /** What an ordinary action has asked for, such as a cordon. */
   readonly intended: RegExp | undefined;
   readonly route: Route;
@@ -14,6 +14,8 @@ export interface Truth {
   readonly answers: readonly Answers[];
   /** The faults have had time to take effect, and the cluster to react. */
   readonly isSettled: boolean;
+  /** Nothing else has happened to the cluster, so nothing can hide a fault or outlast its repair. */
+  readonly isAlone?: boolean;
 }
 
 type Rule = (said: Statements, truth: Truth) => Iterable<string>;
@@ -24,6 +26,11 @@ const told = (causes: readonly DiagnosisCause[]): string => causes.map(({ summar
 
 const isInjected = (cause: DiagnosisCause, { faults, intended }: Truth): boolean =>
   [intended, ...faults.map(({ blames }) => blames)].some((pattern) => pattern?.test(identityOf(cause)));
+const isNamed = (cause: DiagnosisCause, { faults }: Truth): boolean =>
+  faults.some(({ blames, reason }) => blames?.test(identityOf(cause)) && reason?.test(cause.summary));
+/** An ordinary action may undo a fault of the app, and one fault may hide another. */
+const mustBeNamed = ({ faults, isSettled, isAlone }: Truth): boolean =>
+  isSettled && faults.some(({ reason, places }) => reason && (isAlone ?? !places.includes('app')));
 const keepFailing = ({ answers }: Truth): boolean => answers.every(({ failed }) => failed > 0);
 const allFail = ({ answers }: Truth): boolean => answers.every(({ sent, failed }) => sent > 0 && failed === sent);
 const allSucceed = ({ answers }: Truth): boolean => answers.every(({ sent, failed }) => sent > 0 && failed === 0);
@@ -38,6 +45,10 @@ function* why({ diagnoses }: Statements, truth: Truth): Iterable<string> {
     const name = `${object.kind}/${object.name}`;
     if (verdict === 'broken' && !isInjected(causes.at(-1)!, truth))
       yield `blames what works, for ${name}: ${told(causes)}`;
+    else if (verdict === 'broken' && truth.isAlone && !isNamed(causes.at(-1)!, truth))
+      yield `gives the wrong reason, for ${name}: ${told(causes)}`;
+    if (verdict === 'waiting' && truth.isAlone && truth.isSettled && truth.faults.length === 0)
+      yield `still waits long after the repair, for ${name}: ${told(causes)}`;
     if (verdict === 'unknown' && truth.faults.length === 0) yield `calls progress a fault of ${name}: ${told(causes)}`;
     if (verdict !== 'healthy' || !truth.isSettled) continue;
     // A client that asks by name also needs DNS, of which a Service knows nothing.
@@ -46,6 +57,10 @@ function* why({ diagnoses }: Statements, truth: Truth): Iterable<string> {
     if (object.kind === 'Node' && stoppedBy(truth).some((id) => id.endsWith(`/${object.name}`)))
       yield `reassures about a node with a stopped component: ${summary}`;
   }
+  const isFound = diagnoses.some(
+    ({ diagnosis: one }) => one.verdict === 'broken' && isNamed(one.causes.at(-1)!, truth),
+  );
+  if (mustBeNamed(truth) && !isFound) yield 'names no fault with its reason';
 }
 
 function* list({ problems, cards }: Statements, truth: Truth): Iterable<string> {
@@ -81,7 +96,8 @@ function* map({ items, map: { cluster, marks = [], traffic } }: Statements, trut
   // A probe does fail while its program starts.
   const isUnready = ({ object }: FaultMark): boolean =>
     cluster.pods.some(({ name, ready }) => name === object.name && !ready);
-  for (const mark of marks) if (!isInjected(mark, truth) && !isUnready(mark)) yield `marks what works: ${mark.summary}`;
+  for (const mark of marks.filter(({ isPast }) => !isPast))
+    if (!isInjected(mark, truth) && !isUnready(mark)) yield `marks what works: ${mark.summary}`;
   const atDns = traffic?.visits.slice(-4).find(({ path, failure }) => failure && path.at(-1) === DNS_STATION);
   const hasOnlyProxyFaults = truth.faults.every(({ stops }) => stops?.startsWith('kube-proxy/'));
   if (atDns && isBroken(truth) && hasOnlyProxyFaults) yield `marks DNS, which works: ${atDns.failure!.summary}`;
@@ -129,6 +145,24 @@ const RULES: Readonly<Record<string, Rule>> = {
   'the cards': objectCards,
   'Look inside': insides,
 };
+
+/** Yields what is false just after a repair. The cluster still suffers, but its fault is a thing of the past. */
+export function* judgeRepair(
+  { diagnoses, problems, sentences, map: { marks = [] } }: Statements,
+  fault: Effects,
+): Iterable<string> {
+  for (const { object, diagnosis } of diagnoses) {
+    const { verdict, causes } = diagnosis;
+    const isOldPod = fault.staysInPods && object.kind === 'Pod' && fault.reason?.test(causes.at(-1)?.summary ?? '');
+    if ((verdict === 'broken' && !isOldPod) || verdict === 'unknown')
+      yield `Why finds a fault of ${object.kind}/${object.name}: ${told(causes)}`;
+  }
+  for (const { cause } of problems)
+    if (cause && fault.reason?.test(cause.summary)) yield `the list keeps the repaired fault: ${cause.summary}`;
+  const retry = diagnoses.find(({ diagnosis }) => diagnosis.summary.includes('will try again'));
+  if (retry && !sentences.wait && !marks.some(({ isPast }) => isPast))
+    yield `the line tells of no next try, while Why does: ${retry.diagnosis.summary}`;
+}
 
 /** Yields the false statements. */
 export function* judge(said: Statements, truth: Truth): Iterable<string> {

@@ -34,7 +34,7 @@ export interface Statements {
   readonly insides: readonly { readonly node: string; readonly part: NodePart; readonly scene: NodeScene }[];
 }
 
-const ASKED_KINDS = ['Node', 'Deployment', 'Service', 'Job', 'Pod'];
+const ASKED_KINDS = ['Node', 'Deployment', 'Service', 'Job', 'Pod', 'PersistentVolumeClaim'];
 /** Turns of the event loop in which a watch event has crossed its socket. */
 const QUIET_TURNS = 20;
 
@@ -47,7 +47,8 @@ export async function catchUp({ explanations: { objects } }: Bench): Promise<voi
   }
 }
 
-export async function askEveryone(bench: Bench): Promise<Statements> {
+/** @param asksControlPlane Why is also asked about the control plane's Pods */
+export async function askEveryone(bench: Bench, asksControlPlane = false): Promise<Statements> {
   const { explanations, labContext, clock } = bench;
   await catchUp(bench);
   const host = createFeatures([...MAP_FEATURES, graphFeature], { ...labContext, clock, push: () => {} });
@@ -65,7 +66,7 @@ export async function askEveryone(bench: Bench): Promise<Statements> {
       items: buildScene({ ...map, size: LAPTOP_VIEW, measure: estimateText, seats: new Seats() }).items,
       sentences: sentencesOf(map),
       cards: graph.nodes,
-      diagnoses: await diagnoses(bench),
+      diagnoses: await diagnoses(bench, asksControlPlane),
       insides: await Promise.all(
         [CONTROL_PLANE, ...WORKERS].flatMap((node) =>
           NODE_PARTS.map(async (part) => ({
@@ -81,8 +82,14 @@ export async function askEveryone(bench: Bench): Promise<Statements> {
   }
 }
 
-async function diagnoses({ explanations: { objects, why } }: Bench): Promise<Statements['diagnoses']> {
-  const asked = ASKED_KINDS.flatMap((kind) => objects.list(kind, kind === 'Node' ? undefined : 'default')).map(refOf);
+async function diagnoses(bench: Bench, asksControlPlane: boolean): Promise<Statements['diagnoses']> {
+  const { objects, why } = bench.explanations;
+  const components = objects
+    .list('Pod', 'kube-system')
+    .filter(({ metadata }) => metadata.labels?.['tier'] === 'control-plane');
+  const asked = ASKED_KINDS.flatMap((kind) => objects.list(kind, kind === 'Node' ? undefined : 'default'))
+    .concat(asksControlPlane ? components : [])
+    .map(refOf);
   const answers = [];
   // Reading a log takes some of the cluster's time, in which a Pod can go.
   for (const object of asked) if (objects.get(object)) answers.push({ object, diagnosis: await why.diagnose(object) });

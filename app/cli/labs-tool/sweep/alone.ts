@@ -1,0 +1,74 @@
+// Plays one fault with its repair, and nothing else.
+import { mkdirSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import type { Bench } from '../bench.ts';
+import { simulated } from '../ground.ts';
+import type { ClusterJob } from '../jobs.ts';
+import { acceptedAlterations } from './alterations.ts';
+import { routesToApp } from './app.ts';
+import { ALL_FAULTS, type Fault } from './faults.ts';
+import { judge, judgeRepair } from './judge.ts';
+import { look, openApp, runOrThrow } from './play.ts';
+import { askEveryone } from './speakers.ts';
+import { changedWords, wordsOf } from './words.ts';
+
+const WORDS = 'app/cli/labs-tool/sweep/words';
+/** Of each moment, from the line before it. A silent node is NotReady after 50 seconds, and typing a question takes two. */
+const WAITS_MS = { lasting: 60_000, repaired: 2_000, settled: 240_000 };
+/** From the fault to its repair, however long the questions took. It falls between the retries, which come every ten seconds. */
+const FAULT_MS = 93_500;
+
+/** @returns Why's words */
+async function* playAlone(fault: Fault, bench: Bench): AsyncGenerator<string, string> {
+  const now = (): number => bench.cluster.capability('time')!.state.now;
+  const alone = { intended: undefined, isAlone: true, isSettled: true };
+  const [route] = await openApp(bench);
+  for (const line of fault.lines) await runOrThrow(line, bench);
+  const repairAt = now() + FAULT_MS;
+
+  await bench.pass(WAITS_MS.lasting);
+  const lasting = await look({ ...alone, faults: [fault], route: route! }, bench);
+  for (const complaint of judge(lasting.said, lasting.truth)) yield `while it lasts: ${complaint}`;
+  for (const alteration of fault.reason ? acceptedAlterations(lasting.said, lasting.truth) : [])
+    yield `the judge would accept that ${alteration}`;
+
+  await bench.pass(Math.max(0, repairAt - now()));
+  await runOrThrow(fault.repair, bench);
+  await bench.pass(WAITS_MS.repaired);
+  const repaired = await askEveryone(bench, true);
+  for (const complaint of judgeRepair(repaired, fault)) yield `just after the repair: ${complaint}`;
+
+  await bench.pass(WAITS_MS.settled);
+  // A Service that was created again has other addresses.
+  const [newRoute] = await routesToApp(bench);
+  const settled = await look({ ...alone, faults: [], route: newRoute! }, bench);
+  for (const complaint of judge(settled.said, settled.truth)) yield `once settled: ${complaint}`;
+  if (settled.truth.answers.some(({ failed }) => failed > 0)) yield 'once settled: requests still fail';
+
+  const moments = { 'While it lasts': lasting.said, 'Just after the repair': repaired, 'Once settled': settled.said };
+  return Object.entries(moments)
+    .map(([title, { diagnoses }]) => `# ${title}\n${wordsOf(diagnoses)}`)
+    .join('\n');
+}
+
+/** @param records writes Why's words instead of comparing them with the stored ones */
+export function faultJobs(root: string, { records = false } = {}): ClusterJob[] {
+  return ALL_FAULTS.map((fault) => {
+    const file = path.join(root, WORDS, `${fault.id}.txt`);
+    return {
+      title: `sweep fault: ${fault.id}`,
+      ground: simulated,
+      inputs: [file],
+      async *run(bench) {
+        const words = yield* playAlone(fault, bench);
+        if (records) {
+          mkdirSync(path.dirname(file), { recursive: true });
+          writeFileSync(file, words);
+        }
+        const changes = changedWords(file, words);
+        if (changes)
+          yield `Why's words have changed. If they are true, run: npm run labs -- record --faults ${fault.id}\n${changes}`;
+      },
+    };
+  });
+}
