@@ -10,6 +10,13 @@ function make(members = ['etcd-0', 'etcd-1', 'etcd-2']): { etcd: Etcd; clock: Vi
 const write = { compare: [], success: [{ type: 'put', key: 'a', value: { encode: () => new Uint8Array() } }] } as const;
 
 describe('Etcd', () => {
+  it('speaks of a quorum only where there are several members', () => {
+    const [single, three] = [make(['etcd-0']).etcd, make().etcd];
+    single.members.setRunning('etcd-0', false);
+    for (const name of ['etcd-0', 'etcd-1']) three.members.setRunning(name, false);
+    expect([single.inspect().now, three.inspect().now]).toEqual(['stopped', 'no quorum: 1 of 3 members up']);
+  });
+
   it('works while a majority is up, loses its leader, elects another in a later term, and keeps its data', async () => {
     const { etcd, clock } = make();
     const changes: boolean[] = [];

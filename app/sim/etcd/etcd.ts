@@ -240,10 +240,12 @@ export class Etcd implements Store, Component {
   inspect(): Inspection {
     const { list, term, leader } = this.members;
     const up = list.filter((member) => member.running).length;
+    const state = this.members.hasQuorum ? 'electing a leader' : 'no quorum';
+    const outage = list.length === 1 && up === 0 ? 'stopped' : `${state}: ${up} of ${list.length} members up`;
     return {
       now: this.running
         ? `revision ${this.revision}${list.length > 1 ? ` · ${up} of ${list.length} members up` : ''}`
-        : `${this.members.hasQuorum ? 'electing a leader' : 'no quorum'}: ${up} of ${list.length} members up`,
+        : outage,
       facts: [
         { name: 'Revision', value: this.revision },
         { name: 'Keys', value: this.disk.size },

@@ -23,3 +23,8 @@ test("what kubeadm writes by itself is not called the learner's change", () => {
   };
   expect(beatsOf([fact], [], [])[0]?.summary).toBe('kubeadm changed the labels in Node second.');
 });
+
+test('an error of the server is not called a refusal', () => {
+  const fact = { ...change('refused', 'ConfigMap', 'note'), code: 504, message: 'etcdserver: request timed out' };
+  expect(beatsOf([fact], [], [])[0]?.summary).toMatch(/^The request to change ConfigMap note failed.*timed out/);
+});

@@ -66,6 +66,8 @@ export const refused: Teller = (fact) => {
     const summary = `Evicting ${what} would break a disruption budget, so Kubernetes refuses for now.`;
     return { title: 'The budget says no', summary };
   }
+  if (code !== undefined && code >= 500)
+    return { title: 'Failed', summary: `The request to ${variant} ${what} failed${quoting(message)}` };
   const reason = object && plainRefusal(fact);
   if (reason) return { title: 'Refused', summary: `${what} ${reason}, so Kubernetes refused to ${variant} it.` };
   return { title: 'Refused', summary: `Kubernetes refused to ${variant} ${what}${quoting(message)}` };
