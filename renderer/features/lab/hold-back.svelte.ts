@@ -1,5 +1,5 @@
 import type { HeldBack, StepView } from '../../../app/contracts/lab/view.ts';
-import { heldBackIn } from '../../../app/shared/map/held-back/open-questions.ts';
+import { heldBackIn, holdsClues } from '../../../app/shared/map/held-back/open-questions.ts';
 import type { StageState } from '../../state/stage.svelte.ts';
 import type { LabState } from './lab.svelte.ts';
 
@@ -16,7 +16,9 @@ export function holdBackAnswers(lab: LabState, stage: () => StageState): void {
   const hasBegun = $derived(isStarting || !step?.waitsForReader);
   // A step that has given its answer away holds nothing back, but the search goes on if the next step continues it.
   let searchedIn = $state<string>();
-  const goesOn = $derived(searchedIn !== undefined && searchedIn === step?.id && isSearch(steps[index + 1]));
+  // One that holds back its clues has a fault of its own to name.
+  const isContinued = $derived(isSearch(steps[index + 1]) && !holdsClues(steps[index + 1]));
+  const goesOn = $derived(searchedIn !== undefined && searchedIn === step?.id && isContinued);
   const isSearching = $derived(hasBegun && (isSearch(step) || goesOn));
   $effect(() => void (searchedIn = isSearching ? step?.id : undefined));
   // As text, because every round of checks brings an equal chapter.
