@@ -11,10 +11,16 @@ const write = { compare: [], success: [{ type: 'put', key: 'a', value: { encode:
 
 describe('Etcd', () => {
   it('speaks of a quorum only where there are several members', () => {
-    const [single, three] = [make(['etcd-0']).etcd, make().etcd];
-    single.members.setRunning('etcd-0', false);
-    for (const name of ['etcd-0', 'etcd-1']) three.members.setRunning(name, false);
-    expect([single.inspect().now, three.inspect().now]).toEqual(['stopped', 'no quorum: 1 of 3 members up']);
+    const stateWithout = (members: string[], stopped: string[]) => {
+      const { etcd, clock } = make(members);
+      for (const name of stopped) etcd.members.setRunning(name, false);
+      const { now } = etcd.inspect();
+      etcd.dispose();
+      clock.dispose();
+      return now;
+    };
+    expect(stateWithout(['a'], ['a'])).toBe('stopped');
+    expect(stateWithout(['a', 'b', 'c'], ['a', 'b'])).toBe('no quorum: 1 of 3 members up');
   });
 
   it('works while a majority is up, loses its leader, elects another in a later term, and keeps its data', async () => {
