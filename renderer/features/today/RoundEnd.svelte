@@ -60,7 +60,7 @@
 </script>
 
 {#snippet ownOrder()}
-  {#if endsFirstHour}
+  {#if endsFirstHour && onownorder}
     <Button kind={asksForGoal ? 'primary' : undefined} onclick={onownorder}>
       <Power size={14} />{OWN_ORDER.title}
     </Button>
