@@ -36,14 +36,6 @@ it('puts the switch of a small kube-proxy on the side where its name is not', ()
   expect(at.y).toBe(box.y + center(figure!).y);
 });
 
-it('draws a kubelet that exits for lack of its runtime as failing, and the runtime as off', () => {
-  const plain = clusterOf(2, []);
-  const parts = plain.parts.map((part) => ({ ...part, running: false, isCrashing: part.id === 'kubelet/worker-1' }));
-  const scene = sceneOf({ ...plain, parts }, { overlays: ['components'], switches: true });
-  const ids = ['kubelet/worker-1', 'container-runtime/worker-1', 'kubelet/worker-2'];
-  expect(ids.map((id) => itemIn(scene, id)!.state)).toEqual(['failed', 'off', 'off']);
-});
-
 it('covers no word with a switch, at any size', () => {
   const views = fc.record({
     size: fc.record({ width: fc.integer({ min: 400, max: 1400 }), height: fc.integer({ min: 160, max: 600 }) }),

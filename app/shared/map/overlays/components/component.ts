@@ -110,7 +110,7 @@ export function stateOf(id: string, { input, layout, contents }: Sheet): Compone
   if (program) return programState(program);
   const switched = input.switches ? cluster.parts.find((part) => part.id === id) : undefined;
   if (switched && isSwitchedOff(switched)) return { presence: 'off', spoken: 'off', captions: ['off'] };
-  if (switched && awaitsRuntime(switched)) return { presence: 'failing', spoken: 'has exited', captions: [] };
+  if (switched && awaitsRuntime(switched)) return { presence: 'off', spoken: 'has exited', captions: [] };
   if (switched && awaitsEtcd(switched, cluster.parts))
     return { presence: 'off', spoken: 'waits for etcd', captions: ['waits for etcd', 'waits'] };
   const state = componentState(id, new Map(cluster.parts.map((part) => [part.id, part])), cluster.provider);
