@@ -101,7 +101,7 @@ test(
     await expect(cka).toHaveAttribute('aria-pressed', 'true');
     await look('skill-map', '.page');
     await page.getByRole('button', { name: /^Find the node.*learning$/ }).click();
-    await page.getByRole('button', { name: /^Read it in “The control plane/ }).click();
-    await expect(page.getByRole('heading', { name: 'The control plane', exact: true })).toBeInViewport();
+    await page.getByRole('button', { name: /^Read it in “Where the components run/ }).click();
+    await expect(page.getByRole('heading', { name: 'Most of them are Pods', exact: true })).toBeInViewport();
   },
 );

@@ -41,7 +41,6 @@ test('what runs on kind uses only images that are published for ARM too', () => 
     'httpd',
     'nginx',
     'redis',
-    'registry.k8s.io/kube-scheduler',
     'registry.k8s.io/pause',
     'ubuntu',
   ];

@@ -9,6 +9,7 @@ const INCIDENTAL: readonly (readonly [RegExp, string])[] = [
   [/\b\d+ (min( \d+ s)?|s)\b/g, 'N s'],
   [/\b(10\.\d+|172\.18)\.\d+\.\d+\b/g, 'ADDRESS'],
   [/\bline \d+/g, 'line N'],
+  [/:v1\.\d+\.\d+\b/g, ':VERSION'],
   [/\b[EFIW]\d{4} [\d:.]+ +\d+ /g, ''],
   // A container in a crash loop goes through these in turn, and so does a pull.
   [/status is (Error|CrashLoopBackOff|RunContainerError|StartError)\b/g, 'status is CrashLoopBackOff'],
