@@ -72,6 +72,10 @@ describe.skipIf(!name)('a kind cluster with real nodes', () => {
         await eventually(() => expect(answers()).rejects.toThrow());
         parts.start(part);
         await eventually(answers);
+        // A fault's revert starts what the learner has already started.
+        parts.start(part);
+        await parts.settled();
+        await answers();
       },
       400_000,
     );

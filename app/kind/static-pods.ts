@@ -31,13 +31,18 @@ for d in ${LAST_RUN} ${SWITCHED_OFF} ${MANIFESTS}; do [ ! -e $d/${name}.yaml ] |
 export const stopStaticPod = (name: string): string =>
   `mkdir -p ${SWITCHED_OFF}; [ ! -e ${MANIFESTS}/${name}.yaml ] || mv ${MANIFESTS}/${name}.yaml ${SWITCHED_OFF}/`;
 
+const END_WAITING_API_SERVER = `p=$(grep -lx kube-apiserver /proc/[0-9]*/comm 2>/dev/null | cut -d/ -f3)
+[ -n "$had_etcd" ] || [ -z "$p" ] || kill -9 $p`;
+
 /**
  * A file that the user moved stays where they put it. The kubelet is restarted because it would otherwise back off, as
- * after a crash. An API server that waits for etcd would block it for minutes, so that is restarted too.
+ * after a crash. An API server that waits for etcd would block it for minutes, so that is restarted too,
+ * unless etcd was running already.
  */
 export const startStaticPod = (name: string): string => `${findManifest(name)}
 [ -n "$f" ] || { echo "${MANIFESTS}/${name}.yaml is missing and no copy was found. Put it back in a node shell."; exit 1; }
+had_etcd=$(grep -lx etcd /proc/[0-9]*/comm 2>/dev/null)
 [ -e ${MANIFESTS}/${name}.yaml ] || { cp -p "$f" ${MANIFESTS}/.${name} && mv ${MANIFESTS}/.${name} ${MANIFESTS}/${name}.yaml; } || exit 1
 rm -f ${SWITCHED_OFF}/${name}.yaml
-${name === 'etcd' ? 'p=$(grep -lx kube-apiserver /proc/[0-9]*/comm 2>/dev/null | cut -d/ -f3); [ -z "$p" ] || kill -9 $p' : ''}
+${name === 'etcd' ? END_WAITING_API_SERVER : ''}
 systemctl try-restart kubelet`;
