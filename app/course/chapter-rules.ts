@@ -19,7 +19,7 @@ export function chapterRules(run: ChapterRun, loaded: LoadedChapter): Assistance
     verdict: (assistance) => (isSearching(run.view()) ? 'refuse' : inWindow.verdict(assistance)),
     refusal: () =>
       new OrreryError('refused', 'A real cluster has no such command, so it is off until you have named the fault.', {
-        remedy: 'Use kubectl, lab http and lab shell. If you are stuck, choose Solution in the step.',
+        remedy: 'Use kubectl, lab shell, and lab http without --trace. If you are stuck, choose Solution in the step.',
       }),
   };
   return { ...inWindow, inTerminal };

@@ -11,6 +11,8 @@ import type { Investigation } from './investigation.ts';
 
 const UNITS: Readonly<Record<string, string>> = { kubelet: 'kubelet', 'container-runtime': 'containerd' };
 const IN_PODS = [...CONTROL_PLANE_PODS, 'kube-proxy'];
+const WITHOUT_CONTAINER =
+  "It has no container, and so no log. This shows the log of its node's kubelet, where errors may be old or about something else.";
 
 const journalOf = (unit: string): string => `journalctl -u ${unit} -n 20`;
 
@@ -36,7 +38,7 @@ export function componentLog(id: string, context: Investigation, hasApi: boolean
   const facts = node && !(throughApi && instance?.running) ? context.onNode('pods', node) : undefined;
   if (facts && !keepsContainer(name, facts)) {
     if (name === 'kube-proxy') return undefined;
-    return onNode(journalOf('kubelet'), "It has no container, and so no log. This reads its kubelet's log instead.");
+    return onNode(journalOf('kubelet'), WITHOUT_CONTAINER);
   }
   if (throughApi) return { command: `kubectl logs ${throughApi.metadata.name} -n kube-system` };
   if (!facts) return undefined;
