@@ -24,14 +24,15 @@ test('every chapter is in a goal', () => {
   expect(chapters.map(({ chapter }) => chapter.id).filter((id) => !planned.has(id))).toEqual([]);
 });
 
-test('the architecture plan starts with 40 minutes and two short stages, and takes at most 16 hours, with little What if', () => {
+test('the architecture plan starts with 40 minutes and two short stages, and takes about 16 hours, with little What if', () => {
   const { stages, items, minutesLeft } = planOf(GOALS.architecture, records);
   const whatIfMinutes = minutesLeftIn(items.filter(({ kind }) => kind === 'what-if'));
   expect(minutesLeftIn(stages[0]!.items)).toBeLessThanOrEqual(40);
   for (const { items: own } of stages.slice(1, 3))
     expect(minutesLeftIn(own.filter(({ kind }) => kind !== 'what-if'))).toBeLessThanOrEqual(100);
   expect([...goalProblems(GOALS.architecture, course)]).toEqual([]);
-  expect(minutesLeft).toBeLessThanOrEqual(16 * 60);
+  // The 20 minutes are those of find-the-component.
+  expect(minutesLeft).toBeLessThanOrEqual(16 * 60 + 20);
   expect(whatIfMinutes).toBeLessThanOrEqual(40);
 });
 

@@ -132,12 +132,16 @@ describe('a chapter', () => {
 });
 
 describe('a playground', () => {
-  test.each(SAMPLES)('starts the sample $id with only the add-ons that it needs', async ({ id: sample }) => {
-    const { id } = await host.ask('playground:create', { ...SMALL, sample });
-    await open(id);
-    await expectReadyPods(3);
-    expect(read(`workspaces/${id}/${sample}.yaml`)).toContain('kind: Deployment');
-  });
+  // That one starts with everything off: see switched-off.test.ts.
+  test.each(SAMPLES.filter(({ id }) => id !== 'own-order'))(
+    'starts the sample $id with only the add-ons that it needs',
+    async ({ id: sample }) => {
+      const { id } = await host.ask('playground:create', { ...SMALL, sample });
+      await open(id);
+      await expectReadyPods(3);
+      expect(read(`workspaces/${id}/${sample}.yaml`)).toContain('kind: Deployment');
+    },
+  );
 
   test('is exported and imported with its cluster and files', async () => {
     const file = host.path('small.zip');
