@@ -7,7 +7,7 @@ import type { Change } from '../evidence.ts';
 import type { Investigation } from '../investigation.ts';
 import { named } from '../words.ts';
 import { parseForbidden } from './access.ts';
-import { activityOf } from './container-activity.ts';
+import { activityOf } from './activity-of.ts';
 import { pathsIn } from './mounts.ts';
 
 /** Call it once the present has confirmed none of the errors in the log. */

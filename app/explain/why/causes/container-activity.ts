@@ -1,23 +1,15 @@
 // What the simulator saw a container do, which no status, event or log needs to tell.
-import type { ContainerActivity } from '../../../cluster/diagnostics.ts';
 import type { Container, Pod, Service, Stored } from '../../../contracts/k8s/index.ts';
 import { kubectl } from '../../../shared/kubectl.ts';
 import { refOf } from '../../objects/object-source.ts';
 import { about, faultOnly, firstFinding, resultOf, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { named } from '../words.ts';
+import { activityOf } from './activity-of.ts';
 import { missingServicePort } from './backends.ts';
 import { policyBlocksService } from './network-policies.ts';
 import { unmappedPort } from './ports.ts';
 import { serviceProblemFrom } from './stale-rules.ts';
-
-export function activityOf(
-  pod: Stored<Pod>,
-  { name }: Pick<Container, 'name'>,
-  { cluster }: Investigation,
-): readonly ContainerActivity[] {
-  return cluster.capability('diagnostics')?.containerActivity(pod.metadata.uid, name) ?? [];
-}
 
 /** The container's CPU limit has made it wait about as long as a caller allows, or longer. */
 export function throttled(

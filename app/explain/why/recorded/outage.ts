@@ -2,7 +2,7 @@
 import type { Container, Service, Stored } from '../../../contracts/k8s/index.ts';
 import { containersOf, containerStatusesOf } from '../../objects/pods.ts';
 import { nameOf } from '../../objects/workloads.ts';
-import { activityOf } from '../causes/container-activity.ts';
+import { activityOf } from '../causes/activity-of.ts';
 import { crashCause } from '../causes/crashes.ts';
 import { DNS_SERVICE, serviceRefOf } from '../causes/dns.ts';
 import { actionOf, failingProbe } from '../causes/probes.ts';
