@@ -197,3 +197,14 @@ test('a request for the host of an Ingress is drawn up to its Pod, and forgotten
   expect(await kubectl('delete -n public ingress web')).toBe(true);
   await expect.poll(async () => (await view()).request, DELIVERY).toBeUndefined();
 }, 60_000);
+
+test('the visitors keep their results while a request is drawn in their place', async () => {
+  await lab.run('traffic start empty.shop');
+  await lab.advance(5);
+  await kubectl('exec -n shop client -- wget -qO- web');
+  const { request, visits, undrawnVisits } = await view();
+  await lab.run('traffic stop');
+  expect(request).toBeDefined();
+  expect(visits).toEqual([]);
+  expect(undrawnVisits?.at(-1)?.failure?.label).toBe('no endpoints');
+});

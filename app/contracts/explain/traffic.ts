@@ -141,6 +141,8 @@ export interface TrafficView {
   readonly chart?: RequestChartData | undefined;
   /** The learner's latest request of their own. While there is one, the map is about it and there are no visits. */
   readonly request?: (Pick<Visit, 'path' | 'failure'> & { readonly summary: string }) | undefined;
+  /** How the latest visits ended, while `request` keeps them off the map. */
+  readonly undrawnVisits?: readonly Pick<Visit, 'failure'>[];
 }
 
 export interface TrafficRequests {

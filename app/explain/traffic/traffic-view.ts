@@ -38,5 +38,6 @@ export async function trafficView(
     responseMs: showsVisits ? visitors.responseMs : undefined,
     chart: showsVisits ? visitors.history.chart(journeys.list()) : undefined,
     request: own?.request,
+    ...(own && visitors.state === 'on' && { undrawnVisits: visitors.recent.map(({ failure }) => ({ failure })) }),
   };
 }

@@ -64,6 +64,12 @@ test('visitors are shown without their overlay', () => {
   expect(textOf(bandOf(2, 1))).not.toContain('Visitors');
 });
 
+test('visitors are counted while a request of the learner is drawn in their place', () => {
+  const undrawnVisits = [{}, {}, { failure: { label: 'HTTP 503', summary: 'It answers with HTTP 503.' } }];
+  const traffic = { ...trafficTo(clusterOf(2, [failing])), state: 'on', visits: [], undrawnVisits } as const;
+  expect(textOf(bandOf(2, 1, { traffic }))).toContain('Visitors: 2 answered, 1 failed');
+});
+
 test('a step that holds the map back leaves names and statuses, or nothing', () => {
   const plain = clusterOf(2, [failing]);
   const cluster = { ...plain, nodes: plain.nodes.map((node) => ({ ...node, marks: ['taint wet:NoSchedule'] })) };

@@ -226,10 +226,11 @@ function foldPod(pod: Item): Item {
 
 function drawVisitors({ traffic }: MapState, row: Box, type: Typesetter): Item[] {
   if (traffic?.state !== 'on') return [];
-  const failed = traffic.visits.filter(({ failure }) => failure).length;
+  const visits = traffic.undrawnVisits ?? traffic.visits;
+  const failed = visits.filter(({ failure }) => failure).length;
   const lines = [
     strong('Visitors'),
-    quiet(`${traffic.visits.length - failed} answered`),
+    quiet(`${visits.length - failed} answered`),
     quiet(`${failed} failed`, failed > 0 ? 'bad' : 'muted'),
   ];
   // Its width does not follow the numbers, so that nothing beside it moves.
