@@ -36,7 +36,7 @@ export function drawRequest(own: OwnRequest, context: Investigation): DrawnReque
     lookup && connections.length === 0 && !seen.failure?.isOfLookup
       ? { ...seen, path: [clientStation(entry, client), DNS_STATION], failure: lookupFailure(own, lookup, context) }
       : { ...seen, failure: isOpen ? undefined : seen.failure };
-  const { map, pods } = mapTraffic(entry, context);
+  const { map, pods } = mapTraffic(entry, context, seen.failure?.isOfLookup ? [seen] : []);
   const stations = map.stations.map((station) =>
     station.id === DNS_STATION && lookup?.answer ? { ...station, detail: 'found the name' } : station,
   );

@@ -66,7 +66,7 @@ class TrafficMapper {
 
   map(recent: readonly Outcome[]): MappedTraffic {
     const { clients, service, hasProxy, rule, obstacle, url } = this.#entry;
-    for (const client of clients) this.#addClient(client);
+    for (const client of clients) this.#addClient(client, recent.at(-1));
     for (const pod of this.#selectedPods(service)) this.#addPod(pod);
     const proxies = hasProxy ? [...this.#pods.values()] : [];
     if (hasProxy) this.#pods.clear();
@@ -99,11 +99,11 @@ class TrafficMapper {
     };
   }
 
-  #addClient(client: Client): void {
+  #addClient(client: Client, latest: Outcome | undefined): void {
     const entry = this.#entry;
     const from = clientStation(entry, client);
     this.#stations.set(from, stationOfClient(entry, client, this.#context));
-    if (entry.looksUpName && client.pod) this.#addDns(from, client.pod);
+    if (entry.looksUpName && client.pod && !latest?.failure?.isOfLookup) this.#addDns(from, client.pod);
     if (entry.via === 'balancer') return this.#addBalancer(from);
     const machine = client.isMachine ? this.#node(client.node) : undefined;
     const source = client.pod ?? (machine && nodeAddress(machine)) ?? this.#visitorAddress(client.node);

@@ -114,9 +114,11 @@ test('a component on loopback refuses a Pod, and no rule is blamed', async () =>
   expect(await lab.run(`http ${hostIP}:10259 default/client --trace`)).toContain('127.0.0.1:10259');
 });
 
-test('a lookup that goes to another address does not mark CoreDNS', async () => {
+test('a lookup that goes to another address is not drawn to CoreDNS', async () => {
   await on(1, 'sed -i s/10.96.0.10/10.96.0.99/ /var/lib/kubelet/config.yaml; systemctl restart kubelet');
   const { path, failure } = await failedVisit('web');
   expect(path).toHaveLength(1);
   expect(failure?.summary).toBe('The lookup goes to 10.96.0.99, and not to cluster DNS at 10.96.0.10.');
+  const { map } = await trafficView(lab.context.explanations);
+  expect(map!.links.map(({ to }) => to)).not.toContain('dns');
 });
