@@ -19,9 +19,9 @@ test.each([
 
 test.each([
   ["node(s) didn't match PersistentVolume's node affinity", "Lacks the Pod's volume"],
-  ['persistentvolumeclaim "data" is being deleted', 'Its claim is being deleted'],
-  ['persistentvolumeclaim "data" not found', 'Its claim does not exist'],
-  ['pod has unbound immediate PersistentVolumeClaims', 'Its claim is not bound'],
+  ['persistentvolumeclaim "data" is being deleted', "Pod's claim is being deleted"],
+  ['persistentvolumeclaim "data" not found', "Pod's claim does not exist"],
+  ['pod has unbound immediate PersistentVolumeClaims', "Pod's claim is not bound"],
   ['a reason without a wording', 'a reason without a wording'],
 ])('a refusal for a volume follows its reason: %s', (reason, text) => {
   const verdict = { node: 'a', refusedBy: 'VolumeBinding', reasons: [reason] };

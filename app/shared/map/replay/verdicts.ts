@@ -18,8 +18,8 @@ const REFUSALS: Readonly<Record<string, string>> = {
   NodePorts: 'Host port in use',
   InterPodAffinity: 'Breaks a Pod affinity rule',
   PodTopologySpread: 'Breaks the spread rule',
-  VolumeZone: 'Its volume is in another zone',
-  VolumeRestrictions: 'Its volume is in use',
+  VolumeZone: "Pod's volume is in another zone",
+  VolumeRestrictions: "Pod's volume is in use",
   NodeVolumeLimits: 'Too many volumes',
 };
 
@@ -27,10 +27,10 @@ const REFUSALS: Readonly<Record<string, string>> = {
 const REASONS: readonly (readonly [RegExp, string])[] = [
   [/PersistentVolume's node affinity/, "Lacks the Pod's volume"],
   [/find available persistent volumes/, 'No volume to bind here'],
-  [/bound to non-existent/, 'Its volume does not exist'],
-  [/^persistentvolumeclaim .* not found$/, 'Its claim does not exist'],
-  [/^persistentvolumeclaim .* is being deleted$/, 'Its claim is being deleted'],
-  [/unbound immediate/, 'Its claim is not bound'],
+  [/bound to non-existent/, "Pod's volume does not exist"],
+  [/^persistentvolumeclaim .* not found$/, "Pod's claim does not exist"],
+  [/^persistentvolumeclaim .* is being deleted$/, "Pod's claim is being deleted"],
+  [/unbound immediate/, "Pod's claim is not bound"],
   [/missing required label/, 'Lacks the topology label'],
 ];
 
