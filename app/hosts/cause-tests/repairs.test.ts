@@ -141,6 +141,32 @@ test('a quota that was raised too little is still exceeded, by its present numbe
   await expect.poll(() => lab.rootCause('deploy/web'), DELIVERY).toMatch(/limited: 200m/);
 });
 
+test('a raised quota no longer holds up a CronJob', async () => {
+  const template = { spec: { ...podSpec(script('true')), restartPolicy: 'Never' } };
+  const cronJob = withSpec('CronJob', { schedule: '* * * * *', jobTemplate: { spec: { template } } });
+  await lab.apply('default', quota({ 'count/jobs.batch': '0' }), cronJob);
+  await lab.advance(110);
+  await expect.poll(() => lab.rootCause('cronjob/rule'), DELIVERY).toMatch(/rule would be exceeded/);
+  await carryOut([quota({ 'count/jobs.batch': '9' })]);
+  await expect.poll(() => lab.run('why cronjob/rule'), DELIVERY).toMatch(/refused to create the Jobs .* enough room/);
+  await lab.advance(120);
+  await expect.poll(() => lab.rootCause('cronjob/rule'), DELIVERY).toBe('healthy');
+});
+
+test('the error of a provisioner is past once the StorageClass has been replaced', async () => {
+  const storageClass = (volumeBindingMode: string) =>
+    manifest('StorageClass', 'local', { provisioner: 'rancher.io/local-path', volumeBindingMode });
+  const request = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+  const claim = withSpec('PersistentVolumeClaim', { ...request, storageClassName: 'local' });
+  const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'rule' } }];
+  await breakWith([storageClass('Immediate'), claim, deployment({}, { volumes })], /cannot create the volume/);
+  await carryOut({ deletes: ['StorageClass', 'local'] });
+  await carryOut([storageClass('WaitForFirstConsumer')]);
+  await expect.poll(() => lab.run('why pvc/rule'), DELIVERY).toMatch(/Since then, StorageClass local has changed/);
+  await lab.advance(400);
+  await expect.poll(() => lab.rootCause('deploy/web'), DELIVERY).toBe('healthy');
+});
+
 test('a change that repairs nothing is a fault again after the next try', async () => {
   const { objects, fault } = CASES['a corrected ConfigMap']!;
   await breakWith(objects, fault);

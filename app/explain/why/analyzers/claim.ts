@@ -1,4 +1,5 @@
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass, Stored } from '../../../contracts/k8s/index.ts';
+import { eventTime } from '../../objects/object-index.ts';
 import { claimsOf } from '../../objects/pods.ts';
 import { controllerDown } from '../causes/components.ts';
 import { operatorDown } from '../causes/operators.ts';
@@ -10,6 +11,7 @@ import { provisionerLimit } from '../../../base/k8s/provisioners.ts';
 import { notSimulatedMessage } from '../../../shared/not-simulated-message.ts';
 
 type Claim = Stored<PersistentVolumeClaim>;
+const LONGEST_BACKOFF_MS = 300_000;
 
 export const claimAnalyzer: Analyzer<PersistentVolumeClaim> = {
   kinds: ['PersistentVolumeClaim'],
@@ -71,7 +73,13 @@ function provisioningError(claim: Claim, context: Investigation): string | undef
 function notProvisioned(claim: Claim, storageClass: Stored<StorageClass>, context: Investigation): Finding {
   const { provisioner } = storageClass;
   const error = provisioningError(claim, context);
-  if (error) return about(claim, `The provisioner ${provisioner} cannot create the volume: ${error}`);
+  const event = error && context.events(claim).find(({ message }) => message === error);
+  if (event) {
+    const failure = about(claim, `The provisioner ${provisioner} could not create the volume.`, { evidence: [error] });
+    const timing = { at: eventTime(event), longestWaitMs: LONGEST_BACKOFF_MS };
+    const past = context.ifOutdated({ ...failure, ...timing }, storageClass);
+    return past ?? about(claim, `The provisioner ${provisioner} cannot create the volume: ${error}`);
+  }
   const hasStarted = context.events(claim).some(({ reason }) => reason === 'Provisioning');
   if (hasStarted) return context.inProgress(claim, `The provisioner ${provisioner} is creating the volume.`);
   const limit = context.cluster.provider === 'sim' && provisionerLimit(provisioner);

@@ -1,5 +1,6 @@
 import type { CronJob, Job, Stored } from '../../../contracts/k8s/index.ts';
 import { eventTime } from '../../objects/object-index.ts';
+import { creationRefused } from '../causes/admission.ts';
 import { controllerDown } from '../causes/components.ts';
 import { about, faultOnly, resultOf, type Analyzer, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
@@ -15,9 +16,10 @@ export const cronJobAnalyzer: Analyzer<CronJob> = {
       ? about(cronJob, `${named(cronJob)} is suspended (spec.suspend: true).`)
       : undefined;
     const [event] = context.events(cronJob);
-    const isRefused = /^(FailedCreate|UnknownTimeZone|InvalidSchedule|UnparseableSchedule)$/.test(event?.reason ?? '');
-    const idle =
-      suspended ?? controllerDown('cronjob', context) ?? (isRefused ? about(cronJob, `${event?.message}`) : undefined);
+    const isInvalid = /^(UnknownTimeZone|InvalidSchedule|UnparseableSchedule)$/.test(event?.reason ?? '');
+    const invalid = isInvalid ? about(cronJob, `${event?.message}`) : undefined;
+    const refused = event?.reason === 'FailedCreate' ? creationRefused(cronJob, context) : undefined;
+    const idle = suspended ?? controllerDown('cronjob', context) ?? invalid ?? refused;
     if (idle) return resultOf(idle, cronJob, `${named(cronJob)} starts no Jobs.`);
     const jobs = context
       .children<Job>(cronJob, 'Job')

@@ -11,15 +11,18 @@ import { componentPods } from './components.ts';
 export const WEBHOOK_KINDS = ['ValidatingWebhookConfiguration', 'MutatingWebhookConfiguration'];
 const LONGEST_BACKOFF_MS = 1_000_000;
 type IfOutdated = (...changes: Change[]) => Finding | undefined;
+const childOf = ({ kind }: KubeObject): string => (kind === 'CronJob' ? 'Job' : 'Pod');
 
-/** Why the API server refuses the Pods that a controller creates. */
+/** Why the API server refuses the Pods or Jobs that a controller creates. */
 export function creationRefused(owner: KubeObject, context: Investigation): Finding | undefined {
   const condition = conditionOf(owner, 'ReplicaFailure')?.message;
   const latest = context.events(owner).find(({ reason }) => reason === 'FailedCreate' || reason === 'SuccessfulCreate');
   const message = latest?.reason === 'FailedCreate' ? latest.message : condition;
   if (!message) return undefined;
   const refusal = (verb: string): Finding =>
-    about(owner, `The API server ${verb} to create the Pods of ${named(owner)}.`, { evidence: [message] });
+    about(owner, `The API server ${verb} to create the ${childOf(owner)}s of ${named(owner)}.`, {
+      evidence: [message],
+    });
   const timing = { at: latest && eventTime(latest), longestWaitMs: LONGEST_BACKOFF_MS };
   const past: IfOutdated = (...changes) => context.ifOutdated({ ...refusal('refused'), ...timing }, ...changes);
   const because = causeOf(owner, message, past, context) ?? past('the cause of that refusal has gone');
@@ -59,7 +62,7 @@ function causeOf(owner: KubeObject, message: string, past: IfOutdated, context: 
   const [policy, boundBy = '', denial] = match(/Policy '([^']+)' with binding '([^']+)' denied request: (.*)/);
   const binding = objects.get({ kind: 'ValidatingAdmissionPolicyBinding', name: boundBy });
   const rules = objects.get({ kind: 'ValidatingAdmissionPolicy', name: policy ?? '' });
-  if (policy) return binding && blame(rules, `denies the Pod: ${denial}`, [binding]);
+  if (policy) return binding && blame(rules, `denies the ${childOf(owner)}: ${denial}`, [binding]);
   const [account] = match(/serviceaccount "([^"]+)" not found/);
   if (account) return context.missing({ kind: 'ServiceAccount', namespace, name: account });
   const [priority] = match(/no PriorityClass with name (\S+)/);
@@ -68,7 +71,7 @@ function causeOf(owner: KubeObject, message: string, past: IfOutdated, context: 
   if (runtime) return context.missing({ kind: 'RuntimeClass', name: runtime });
   const [webhook, answer = ''] = match(/webhook "([^"]+)":? (.*)/);
   if (webhook) return webhookRefusal(webhook, answer, past, context);
-  return about(owner, `The Pod template is not accepted: ${message}`);
+  return about(owner, `The ${childOf(owner)} template is not accepted: ${message}`);
 }
 
 export function configurationOf(webhook: string | undefined, { objects }: Investigation) {
