@@ -43,6 +43,8 @@ test('only the cluster tells which component has stopped, and the map shows it o
   await learner.run('lab http board.default', 'HTTP 503');
   await learner.run('lab why deployment/board', 'until you have named');
   await learner.run('kubectl get nodes', /etcdserver|refused/);
+  const goBack = page.getByRole('button', { name: 'Go back in time' });
+  await expect(goBack).toBeDisabled();
   await choose('search-1', 'kube-apiserver');
   await expect(learner.step('search-1')).toContainText('Not quite. It does fail, but nobody stopped it.');
   expect(await saidAround()).not.toMatch(CLUES);
@@ -52,6 +54,7 @@ test('only the cluster tells which component has stopped, and the map shows it o
   await expect(learner.step('search-1')).toContainText('The shortest way there');
   await window.isLedBy('Map');
   await expect(window.part('etcd')).toHaveAttribute('data-state', 'stopped');
+  await expect(goBack).toBeEnabled();
   await learner.run('lab component start etcd', 'etcd started');
 
   await learner.reach('search-2');

@@ -92,7 +92,7 @@
       <TimeControls
         {app}
         looksBack={app.session.stage.playback.looksBack}
-        canLookBack={app.cluster.state !== 'starting'}
+        canLookBack={app.cluster.state !== 'starting' && app.session.stage.room.search !== 'scored'}
       />
     </div>
   {/if}

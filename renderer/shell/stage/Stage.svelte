@@ -131,9 +131,11 @@
     for (const group of used) stage.usedControls.add(group);
   });
   $effect(() => commands.register(...stageCommands(stage, journeys, toggleOverlay)));
+  // The past is shown on the map, which a scored search keeps folded.
+  const lookBack = { run: toggleLookingBack, enabled: () => stage.room.search !== 'scored' };
   $effect(() =>
     hasOwnClock
-      ? commands.register(...timeCommands(app, toggleLookingBack, step), ...visitorCommands(bridge, session))
+      ? commands.register(...timeCommands(app, lookBack, step), ...visitorCommands(bridge, session))
       : undefined,
   );
 

@@ -70,7 +70,7 @@ export function stageCommands(
 /** For a cluster that has its own clock. */
 export function timeCommands(
   app: Pick<AppState, 'time' | 'setTime'>,
-  lookBack: () => void,
+  lookBack: Pick<Command, 'run' | 'enabled'>,
   step: () => unknown,
 ): Command[] {
   const changeSpeed = (by: 1 | -1): Promise<void> => {
@@ -82,6 +82,6 @@ export function timeCommands(
     { id: 'time.step', title: 'Step while time is paused', enabled: () => app.time.paused, run: step },
     { id: 'time.faster', title: 'Speed time up', keywords: 'clock faster', run: () => changeSpeed(1) },
     { id: 'time.slower', title: 'Slow time down', keywords: 'clock speed', run: () => changeSpeed(-1) },
-    { id: 'time.back', title: 'Go back in time', keywords: 'history snapshot rewind', run: lookBack },
+    { id: 'time.back', title: 'Go back in time', keywords: 'history snapshot rewind', ...lookBack },
   ]);
 }
