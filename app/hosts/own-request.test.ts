@@ -198,12 +198,16 @@ test('a request for the host of an Ingress is drawn up to its Pod, and forgotten
   await expect.poll(async () => (await view()).request, DELIVERY).toBeUndefined();
 }, 60_000);
 
-test('the visitors keep their results while a request is drawn in their place', async () => {
+test('the visitors keep their results while a request is drawn in their place, and return after a minute', async () => {
   await lab.run('traffic start empty.shop');
   await lab.advance(5);
   await kubectl('exec -n shop client -- wget -qO- web');
   const { request, visits, undrawnVisits } = await view();
+  await lab.advance(61);
+  const later = await view();
   await lab.run('traffic stop');
+  expect(later.request).toBeUndefined();
+  expect(later.visits).not.toEqual([]);
   expect(request).toBeDefined();
   expect(visits).toEqual([]);
   expect(undrawnVisits?.at(-1)?.failure?.label).toBe('no endpoints');

@@ -12,11 +12,15 @@ import { mapTraffic } from './traffic-map.ts';
 import type { Visitors } from './visitors.ts';
 import { reportedFailure } from '../request/client-report.ts';
 
+/** Visitors show the present, so a request takes their place on the map only this long. */
+const HIDES_VISITORS_MS = 60_000;
+
 interface Latest {
   readonly draw: (context: Investigation) => DrawnRequest | undefined;
   readonly isLabHttp?: boolean | undefined;
   /** The paths that were open and blocked when it was sent. */
   paths?: string | undefined;
+  firstDrawnAt?: number;
 }
 
 /** The learner's latest request. It is forgotten when its paths change, because its result then says nothing about them. */
@@ -57,7 +61,10 @@ export class LatestRequest implements Disposable {
     if (drawn.asked) this.lastTarget = targetOfObject(refOf(drawn.asked));
     const paths = pathsOf(drawn.map);
     latest.paths ??= paths;
-    if (latest.paths === paths && !(latest.isLabHttp && this.#goesWithVisitors(drawn.map, context))) return drawn;
+    latest.firstDrawnAt ??= context.now;
+    const isOld = this.#visitors.state === 'on' && context.now - latest.firstDrawnAt > HIDES_VISITORS_MS;
+    const yieldsToVisitors = isOld || (latest.isLabHttp && this.#goesWithVisitors(drawn.map, context));
+    if (latest.paths === paths && !yieldsToVisitors) return drawn;
     this.forget();
     return undefined;
   }
