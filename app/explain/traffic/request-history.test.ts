@@ -27,3 +27,9 @@ test("marks the learner's changes without their values, and the events of the le
   ]);
   expect(chart?.marks.map(({ label }) => label)).toEqual(['set env', 'web Pod ready']);
 });
+
+test('the chart ends before a request that is still under way', () => {
+  const history = new RequestHistory();
+  for (const at of [0, 500, 1_000]) history.add({ at, failed: false });
+  expect(history.chart([], 750)?.requests.map(({ at }) => at)).toEqual([0, 500]);
+});

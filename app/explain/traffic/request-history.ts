@@ -24,7 +24,8 @@ export class RequestHistory {
     if (this.#events.length > KEPT_EVENTS) this.#events.shift();
   }
 
-  chart(journeys: readonly JourneySummary[]): RequestChartData | undefined {
+  /** @param completeUntil later requests are left out: until the slow ones time out, they would look like a recovery */
+  chart(journeys: readonly JourneySummary[], completeUntil = Infinity): RequestChartData | undefined {
     // A request that times out ends after later ones.
     const requests = this.#requests.toSorted((a, b) => a.at - b.at);
     if (!requests[0]) return undefined;
@@ -34,7 +35,8 @@ export class RequestHistory {
       .filter(({ effect }) => effect === 'changed')
       .map(({ at, command }): ChartMark => ({ at, kind: 'command', label: commandLabel(command) }));
     const marks = [...commands, ...this.#events].filter(({ at }) => at >= from && at <= to);
-    return { from, to, requests, marks: marks.sort((a, b) => a.at - b.at) };
+    const complete = requests.filter(({ at }) => at < completeUntil);
+    return { from, to, requests: complete, marks: marks.sort((a, b) => a.at - b.at) };
   }
 }
 

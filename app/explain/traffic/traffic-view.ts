@@ -36,7 +36,7 @@ export async function trafficView(
     hanging: showsVisits ? visitors.hanging : undefined,
     status: showsVisits ? visitors.status : { sent: 0, failed: 0, byPod: {} },
     responseMs: showsVisits ? visitors.responseMs : undefined,
-    chart: showsVisits ? visitors.history.chart(journeys.list()) : undefined,
+    chart: showsVisits ? visitors.history.chart(journeys.list(), visitors.completeUntil) : undefined,
     request: own?.request,
     ...(own && visitors.state === 'on' && { undrawnVisits: visitors.recent.map(({ failure }) => ({ failure })) }),
   };

@@ -125,6 +125,11 @@ export class Visitors implements Disposable {
     return [...this.#results.underWay].filter(({ at }) => at < sentBefore).length;
   }
 
+  /** When the oldest request that is still under way was sent. */
+  get completeUntil(): number {
+    return this.#isOn ? Math.min(...[...this.#results.underWay].map(({ at }) => at)) : Infinity;
+  }
+
   /** Chooses a target without sending requests to it. */
   select(target: TrafficTarget): void {
     this.stop();
