@@ -5,7 +5,7 @@ import type { Explanations } from '../explain/explanations.ts';
 import type { AssistanceRules } from '../workspaces/gate.ts';
 import type { OpenStep } from '../workspaces/step-brief.ts';
 import type { Activity } from '../workspaces/workspace-kind.ts';
-import { answerCounted, chapterRules } from './chapter-rules.ts';
+import { chapterRules } from './chapter-rules.ts';
 import { noteEarlySwitches } from './early-switches.ts';
 import type { LoadedChapter } from './loader/loader.ts';
 import { openStepOf } from './open-step.ts';
@@ -100,7 +100,7 @@ function chapterHandlers(run: (chapter: string) => ChapterRun, solutionShell: ()
     'lab:solution': ({ chapter, step }) => run(chapter).solution(step),
     'lab:skip': ({ chapter, step }) => run(chapter).skip(step),
     'lab:resume': ({ chapter, step }) => run(chapter).resume(step),
-    'lab:answer': ({ chapter, step, answer }) => answerCounted(run(chapter), step, answer),
+    'lab:answer': ({ chapter, step, answer }) => run(chapter).answer(step, answer),
     'lab:quiz': ({ chapter, index, answer }) => run(chapter).quiz(index, answer),
     'lab:predict': ({ chapter, id, text }) => run(chapter).predict(id, text),
     'lab:position': ({ chapter, position }) => run(chapter).keepPosition(position),

@@ -25,18 +25,6 @@ export function chapterRules(run: ChapterRun, loaded: LoadedChapter): Assistance
   return { ...inWindow, inTerminal };
 }
 
-/** The reason against a wrong answer is a hint, so that an incident cannot be scored by trying every answer. */
-export async function answerCounted(
-  run: ChapterRun,
-  id: string,
-  answer: string | readonly string[],
-): Promise<ChapterView> {
-  const view = await run.answer(id, answer);
-  const step = view.steps.find((one) => one.id === id);
-  const isIncident = view.drills.some(({ calls }) => calls.some((call) => call.step === id));
-  return isIncident && step?.question?.verdict === 'wrong' ? run.hint(id) : view;
-}
-
 /** Once the fault is named, the map explains it freely. */
 function isWhyHelp(run: ChapterRun): boolean {
   if (run.chapter.drills.length === 0) return false;

@@ -1,10 +1,10 @@
 // The chapter `find-the-component`: only the cluster tells the answer, and what the text says of the cluster is true.
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { SeededRandom } from '../../base/clock/index.ts';
 import type { Check } from '../../contracts/lab/index.ts';
-import { answerCounted, chapterRules } from '../../course/chapter-rules.ts';
+import { chapterRules } from '../../course/chapter-rules.ts';
 import { drawCalls } from '../../course/drills.ts';
 import { loadChapter } from '../../course/loader/loader.ts';
 import { openStepOf } from '../../course/open-step.ts';
@@ -125,10 +125,10 @@ test.each(pool.map(({ id }) => id))('%s: the evidence is there and stays, and no
   expect(await found(EVIDENCE[id]!)).toEqual(EVIDENCE[id]);
 
   for (const option of options.filter((one) => !correct.includes(one))) {
-    await answerCounted(run, step.id, option);
+    await run.answer(step.id, option);
     expect(bench.stepView(step.id).question, option).toMatchObject({ verdict: 'wrong', feedback: expect.any(String) });
   }
-  const { calls } = (await answerCounted(run, step.id, correct[0]!)).drills[0]!;
+  const { calls } = (await run.answer(step.id, correct[0]!)).drills[0]!;
   expect(calls[0]).toMatchObject({ wasHelped: true, cause: expect.stringContaining('shortest way') });
   // The fault stays for the map to show.
   expect(bench.stepView(step.id)).toMatchObject({ state: 'open' });
@@ -138,11 +138,18 @@ test.each(pool.map(({ id }) => id))('%s: the evidence is there and stays, and no
 
 test('a first answer that is right scores, also when Why is asked afterwards', async () => {
   const run = await start('scheduler');
-  await answerCounted(run, 'search-1', 'kube-scheduler');
+  await run.answer('search-1', 'kube-scheduler');
   expect((await inTerminal('why deployment/board')).code).toBe(0);
   expect((await inTerminal('component start kube-scheduler')).code).toBe(0);
   expect(await bench.completes(run.step('search-1'))).toBe(true);
   expect(run.view().drills[0]!.score).toEqual([{ domain: 'Components', mended: 1, total: 1 }]);
+});
+
+test('a wrong answer counts, also when the right one follows before the checks have ended', async () => {
+  const run = await start('proxy');
+  vi.spyOn(run, 'check').mockImplementationOnce(() => run.answer('search-1', 'kube-proxy'));
+  await run.answer('search-1', 'kubelet');
+  expect(run.view().drills[0]!.calls[0]).toMatchObject({ wasHelped: true });
 });
 
 test('any of the eight can come first, except for the cloud on kind', () => {

@@ -241,7 +241,9 @@ export class ChapterRun implements Disposable {
   async answer(id: string, given: string | readonly string[]): Promise<ChapterView> {
     await this.reach(id);
     const isRight = await this.#isRight(this.step(id), given);
-    this.#updateStep(id, { given: typeof given === 'string' ? given : [...given], isRight });
+    // The reason against a wrong answer is a hint, so that an incident cannot be scored by trying every answer.
+    const help = !isRight && this.#incidents.includes(this.step(id)) && { hints: 1 };
+    this.#updateStep(id, { given: typeof given === 'string' ? given : [...given], isRight, ...help });
     return this.check();
   }
 
