@@ -70,6 +70,11 @@ test('visitors are counted while a request of the learner is drawn in their plac
   expect(textOf(bandOf(2, 1, { traffic }))).toContain('Visitors: 2 answered, 1 failed');
 });
 
+test('visitors who could send nothing are not said to have had no failure', () => {
+  const traffic = { ...trafficTo(clusterOf(2, [failing])), state: 'on', visits: [] } as const;
+  expect(textOf(bandOf(2, 1, { traffic }))).toContain('Visitors: 0 answered, none sent');
+});
+
 test('a step that holds the map back leaves names and statuses, or nothing', () => {
   const plain = clusterOf(2, [failing]);
   const cluster = { ...plain, nodes: plain.nodes.map((node) => ({ ...node, marks: ['taint wet:NoSchedule'] })) };

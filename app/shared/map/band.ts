@@ -228,10 +228,12 @@ function drawVisitors({ traffic }: MapState, row: Box, type: Typesetter): Item[]
   if (traffic?.state !== 'on') return [];
   const visits = traffic.undrawnVisits ?? traffic.visits;
   const failed = visits.filter(({ failure }) => failure).length;
+  // Visitors without an address send nothing, and "0 failed" would reassure.
+  const failures = visits.length === 0 && !traffic.hanging ? 'none sent' : `${failed} failed`;
   const lines = [
     strong('Visitors'),
     quiet(`${visits.length - failed} answered`),
-    quiet(`${failed} failed`, failed > 0 ? 'bad' : 'muted'),
+    quiet(failures, failed > 0 ? 'bad' : 'muted'),
   ];
   // Its width does not follow the numbers, so that nothing beside it moves.
   const width = type.width(quiet('000 answered')) + GAP;
