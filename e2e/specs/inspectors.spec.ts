@@ -40,6 +40,7 @@ test('the chapter on etcd’s majority has three members: each is drawn, and goe
   const { window } = await orrery.start({}, 'leader-and-majority');
   const { page } = window;
   await window.lead('Map');
+  await page.getByRole('dialog', { name: 'Look inside' }).getByRole('button', { name: 'Close' }).click();
   await window.settle(window.part('etcd on member-2, follows').click({ timeout: 60_000 }));
   await page.getByRole('button', { name: 'Actions for etcd on member-2' }).click();
   await window.runAction('Stop');
