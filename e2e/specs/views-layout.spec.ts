@@ -65,7 +65,7 @@ test('a workspace that opens with the API server down draws what was last stored
   await window.openChapter('two-halves');
   await expect(window.part('Node worker-1, Ready')).toBeVisible();
   await expect(notice).toBeVisible();
-  const silence = window.page.getByRole('img', { name: 'Node worker-1 does not report' });
+  const silence = window.page.locator('#stage-view').getByText('silent for').first();
   await expect(silence).toBeAttached();
 
   await window.terminal.type('lab component start kube-apiserver');
