@@ -3,10 +3,12 @@ import { expect, test } from '../fixtures/app.ts';
 // The `kind` suite runs this, on a cluster with two workers.
 const name = process.env['ORRERY_KIND_CLUSTER'];
 test.skip(!name, 'ORRERY_KIND_CLUSTER names no kind cluster of this machine');
+/** Opening it loads nginx onto the nodes, which may reach no registry. */
+const CHAPTER = 'controllers';
 
 test('a kind cluster is seen and used as the simulated one is', async ({ orrery }) => {
   test.setTimeout(600_000);
-  const { window } = await orrery.start();
+  const { window } = await orrery.start({}, CHAPTER);
   const { page } = window;
   await page.getByRole('button', { name: 'Choose a cluster' }).click();
   const dialog = page.getByRole('dialog', { name: 'Clusters' });
@@ -14,15 +16,16 @@ test('a kind cluster is seen and used as the simulated one is', async ({ orrery 
   await page.screenshot({ path: 'test-results/kind-chooser.png' });
   await dialog.getByRole('button', { name: `Use ${name}` }).click();
   await expect(window.part(`Node ${name}-worker2`)).toBeVisible({ timeout: 150_000 });
-  await window.terminal.shows(new RegExp(`${name} two-halves \\$`));
+  await window.terminal.shows(new RegExp(`${name} ${CHAPTER} \\$`));
   await window.terminal.type('kubectl create deployment seen --image=nginx:1.27 --replicas=2');
   try {
     await expect(window.part('Pod seen-.*Running')).toBeVisible({ timeout: 150_000 });
     await page.screenshot({ path: 'test-results/kind-diagram.png' });
     await window.terminal.type(`lab shell ${name}-worker`);
     await window.terminal.shows(`root@${name}-worker:/#`);
-    await window.terminal.type('crictl ps | grep nginx; exit');
-    await window.terminal.shows(/nginx +0 /);
+    await window.terminal.type('until crictl ps | grep nginx; do sleep 1; done; exit');
+    await window.terminal.shows(/Running +nginx /);
+    await window.terminal.isReady();
   } finally {
     await window.terminal.type('kubectl delete deployment seen');
     await window.terminal.shows('deleted');
@@ -33,7 +36,7 @@ test('a kind cluster is switched off and on from the chooser, and comes back wit
   orrery,
 }) => {
   test.setTimeout(600_000);
-  const { window } = await orrery.start();
+  const { window } = await orrery.start({}, CHAPTER);
   const { page } = window;
   const dialog = page.getByRole('dialog', { name: 'Clusters' });
   const chooser = page.getByRole('button', { name: 'Choose a cluster' });
@@ -43,7 +46,7 @@ test('a kind cluster is switched off and on from the chooser, and comes back wit
     await expect(window.part(`Node ${name}-worker2`)).toBeVisible({ timeout: 200_000 });
   };
   await use();
-  await window.terminal.shows(new RegExp(`${name} two-halves \\$`));
+  await window.terminal.shows(new RegExp(`${name} ${CHAPTER} \\$`));
   await window.terminal.type('kubectl create deployment kept --image=nginx:1.27');
   await expect(window.part('Pod kept-.*Running')).toBeVisible({ timeout: 150_000 });
   await chooser.click();
