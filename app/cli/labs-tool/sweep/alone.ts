@@ -35,7 +35,7 @@ async function* playAlone(fault: Fault, bench: Bench): AsyncGenerator<string, st
   await bench.pass(Math.max(0, repairAt - now()));
   await runOrThrow(fault.repair, bench);
   await bench.pass(WAITS_MS.repaired);
-  const repaired = await askEveryone(bench, true);
+  const repaired = await askEveryone(bench);
   for (const complaint of judgeRepair(repaired, fault)) yield `just after the repair: ${complaint}`;
 
   await bench.pass(WAITS_MS.settled);

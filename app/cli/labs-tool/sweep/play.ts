@@ -32,13 +32,13 @@ export async function look(
   scenario: Omit<Truth, 'answers'>,
   bench: Bench,
 ): Promise<{ said: Statements; truth: Truth }> {
-  const { route, isAlone } = scenario;
+  const { route } = scenario;
   const { visitors } = bench.explanations;
   await catchUp(bench);
   visitors.start({ ...route, to: `http://${route.to}/`, rate: VISITORS_A_SECOND });
   const before = await answersNow(route, bench);
   await bench.pass(PATIENCE_MS);
-  const said = await askEveryone(bench, isAlone);
+  const said = await askEveryone(bench);
   visitors.stop();
   return { said, truth: { ...scenario, answers: [before, await answersNow(route, bench)] } };
 }

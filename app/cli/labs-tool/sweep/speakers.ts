@@ -47,8 +47,7 @@ export async function catchUp({ explanations: { objects } }: Bench): Promise<voi
   }
 }
 
-/** @param asksControlPlane Why is also asked about the control plane's Pods */
-export async function askEveryone(bench: Bench, asksControlPlane = false): Promise<Statements> {
+export async function askEveryone(bench: Bench): Promise<Statements> {
   const { explanations, labContext, clock } = bench;
   await catchUp(bench);
   const host = createFeatures([...MAP_FEATURES, graphFeature], { ...labContext, clock, push: () => {} });
@@ -66,7 +65,7 @@ export async function askEveryone(bench: Bench, asksControlPlane = false): Promi
       items: buildScene({ ...map, size: LAPTOP_VIEW, measure: estimateText, seats: new Seats() }).items,
       sentences: sentencesOf(map),
       cards: graph.nodes,
-      diagnoses: await diagnoses(bench, asksControlPlane),
+      diagnoses: await diagnoses(bench),
       insides: await Promise.all(
         [CONTROL_PLANE, ...WORKERS].flatMap((node) =>
           NODE_PARTS.map(async (part) => ({
@@ -82,13 +81,13 @@ export async function askEveryone(bench: Bench, asksControlPlane = false): Promi
   }
 }
 
-async function diagnoses(bench: Bench, asksControlPlane: boolean): Promise<Statements['diagnoses']> {
+async function diagnoses(bench: Bench): Promise<Statements['diagnoses']> {
   const { objects, why } = bench.explanations;
   const components = objects
     .list('Pod', 'kube-system')
     .filter(({ metadata }) => metadata.labels?.['tier'] === 'control-plane');
   const asked = ASKED_KINDS.flatMap((kind) => objects.list(kind, kind === 'Node' ? undefined : 'default'))
-    .concat(asksControlPlane ? components : [])
+    .concat(components)
     .map(refOf);
   const answers = [];
   // Reading a log takes some of the cluster's time, in which a Pod can go.
