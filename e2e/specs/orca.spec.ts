@@ -1,22 +1,10 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
-import path from 'node:path';
 import { expect, launch, test } from '../fixtures/app.ts';
 import { canRunOrca, Orca } from '../fixtures/orca.ts';
 
 test.skip(!canRunOrca, 'needs the screen reader Orca, and no other Orca running');
 
-/** Orca otherwise reads a page that has loaded, which it does not log, and moves the focus along while Home appears. */
-function switchOffSayAll(home: string): void {
-  const folder = path.join(home, '.local/share/orca');
-  const profiles = { default: { profile: ['Default', 'default'], sayAllOnLoad: false } };
-  const settings = { general: {}, profiles, pronunciations: {}, keybindings: {} };
-  mkdirSync(folder, { recursive: true });
-  writeFileSync(path.join(folder, 'user-settings.conf'), JSON.stringify(settings));
-}
-
 test('the first two steps of the course, by ear', async ({ orrery }, testInfo) => {
   await using orca = new Orca();
-  switchOffSayAll(orca.environment.XDG_RUNTIME_DIR);
   await orca.start();
   // No flag tells the app of the screen reader: it has to notice.
   await using app = await launch(orrery.data, { ORRERY_WARM_UP: 'off', ...orca.environment });
