@@ -1,5 +1,6 @@
 // Just after a repair, while a backoff still runs, the failure is told as past. The sweep repairs the nodes' faults.
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { controllerDown } from '../../explain/why/causes/components.ts';
 import { faultMarks } from '../../explain/why/marks.ts';
 import {
   DELIVERY,
@@ -194,4 +195,12 @@ test('a name that does not resolve leads to the policy before CoreDNS, or to its
   await lab.cluster.client.delete(deployments, 'coredns');
   await lab.advance(40);
   await expect.poll(() => lab.rootCause('svc/web'), DELIVERY).toMatch(/Deployment coredns does not exist/);
+});
+
+test('a controller that waits for the API server is not blamed', async () => {
+  const { why } = lab.context.explanations;
+  await why.investigation();
+  await lab.run('component stop kube-apiserver');
+  await lab.advance(70);
+  expect(controllerDown('endpointslice', why.lastKnown())?.component).toBe('kube-apiserver');
 });

@@ -179,6 +179,10 @@ export function controllerDown(
     context.once(id, () => {
       const detail = context.cluster.capability('components')?.inspect(manager)?.detail as LoopsDetail | undefined;
       if (detail?.loops?.find((loop) => loop.name === name)?.running !== false) return undefined;
+      // A manager that has restarted runs no controller until it holds its Lease, for which it needs the API server.
+      const isIdle = detail.loops.every(({ running }) => !running);
+      const outage = isIdle && (componentDown('etcd', context) ?? componentDown('kube-apiserver', context));
+      if (outage) return outage;
       const summary = `The ${name.replace(/-controller$/, '')} controller in ${manager} is stopped.`;
       return programInstead(id, context) ?? { summary, component: id };
     })
