@@ -1,8 +1,8 @@
 // Which Pods run a component, and what their status is worth.
 import type { StateReading } from '../../contracts/explain/architecture.ts';
 import type { Pod } from '../../contracts/k8s/index.ts';
-import { nameOf, SYSTEM, type Facts } from './facts.ts';
-import { hostOf, leaseOf } from './leases.ts';
+import { nameOf, nodeWithHost, SYSTEM, type Facts } from './facts.ts';
+import { hostOf, isStale, leaseOf } from './leases.ts';
 import { isSilent, readyCondition, runtimeState } from './node-states.ts';
 import { firstIn, unknown } from './words.ts';
 
@@ -36,10 +36,19 @@ export function podsOf(component: string, facts: Facts): Pod[] {
     if (component === 'cloud-controller-manager') return names.some((one) => one?.endsWith(component));
     if (name === `${component}-${pod.spec?.nodeName}`) return true;
     if (component === 'kube-proxy') return names.includes(component);
-    const isOfControlPlane = isStatic(pod) || (namespace === SYSTEM && component !== 'etcd');
-    return isOfControlPlane && name.startsWith(component) && names.includes(component);
+    if (!names.includes(component)) return false;
+    // A distribution may give each component a namespace, and put its own name before the Pod's.
+    if (isStatic(pod)) return name.startsWith(component) || namespace.endsWith(component);
+    return namespace === SYSTEM && component !== 'etcd' && name.startsWith(component) && !isLedFromOutside(component, facts);
   };
   return (facts.pods ?? []).filter((pod) => isIts(pod) && isCurrent(pod));
+}
+
+/** Its Lease is renewed from neither a listed node nor one of its Pods. */
+function isLedFromOutside(component: string, facts: Facts): boolean {
+  const lease = leaseOf(component, facts);
+  const host = lease && !isStale(lease, facts) && hostOf(lease);
+  return Boolean(host && facts.nodes && !host.startsWith(component) && !nodeWithHost(host, facts));
 }
 
 export function podsCommand(pods: readonly Pod[]): string {

@@ -3,12 +3,14 @@ import type { ComponentName } from '../../contracts/lab/view.ts';
 import type { Node, Pod } from '../../contracts/k8s/index.ts';
 import { argumentsOf } from './pods.ts';
 
+const appOf = ({ metadata }: Pod): string | undefined => metadata?.labels?.['k8s-app'];
+
 /** They can do kube-proxy's job. */
 export const PROXY_REPLACEMENTS: readonly { readonly name: string; readonly runsIn: (pod: Pod) => boolean }[] = [
   // Cilium's guide "Kubernetes Without kube-proxy". GKE's anetd has the same label.
-  { name: 'Cilium', runsIn: ({ metadata }) => metadata?.labels?.['k8s-app'] === 'cilium' },
-  // kube-router's user guide.
-  { name: 'kube-router', runsIn: (pod) => argumentsOf(pod).includes('--run-service-proxy=true') },
+  { name: 'Cilium', runsIn: (pod) => appOf(pod) === 'cilium' },
+  // kube-router's daemonset folder and pkg/options: the Service proxy is on unless it is turned off.
+  { name: 'kube-router', runsIn: (pod) => appOf(pod) === 'kube-router' && !argumentsOf(pod).includes('--run-service-proxy=false') },
 ];
 
 /** One program that contains the components: docs.k3s.io/architecture and /installation/server-roles. */

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { Pod } from '../../contracts/k8s/index.ts';
 import type { Facts } from './facts.ts';
 import { readArchitecture } from './read-architecture.ts';
 import {
@@ -19,6 +20,12 @@ const CRASHING = { waiting: 'CrashLoopBackOff' };
 const CLOUD = 'cloud-controller-manager';
 const CILIUM = daemons('cilium', ['a']);
 const kubeadm = (more: Parameters<typeof withObjects>[1]): Facts => withObjects(KUBEADM, more);
+
+const renamed = ({ metadata, spec, status }: Pod, name: string): Pod => ({
+  metadata: { ...metadata, name: `${name}-cp`, namespace: name },
+  spec: { ...spec!, hostNetwork: true },
+  status,
+});
 
 /** Each place with the mark of its state: API server, etcd, scheduler, the two managers, kubelet, runtime, kube-proxy. */
 const summaryOf = (facts: Facts, only?: string): string =>
@@ -91,6 +98,9 @@ describe.each(
         'unknown!',
       ],
       ['without its manifest or an election', withoutPods({ ...KUBEADM, leases: [] }, 'kube-scheduler'), 'unknown?'],
+      ['at a provider, beside a crashing second one', withObjects(managed(), { pods: [pod('kube-scheduler', 'a', { owner: 'ReplicaSet', ...CRASHING })] }), 'outside+'],
+      ['in a Deployment', withObjects(managed(), { pods: [pod('kube-scheduler', 'a', { owner: 'ReplicaSet' })], leases: [lease('kube-scheduler', 'a')] }), 'pod+'],
+      ['under a distribution’s name', withoutPods(kubeadm({ pods: [renamed(pod('kube-scheduler', 'cp'), 'example-kube-scheduler')] }), 'kube-scheduler'), 'pod+'],
       ['as a service of a node', withObjects(managed(), { leases: [lease('kube-scheduler', 'a.example')] }), 'node+'],
       [
         'down at a provider',
@@ -126,6 +136,8 @@ describe.each(
         { ...managed(), pods: daemons('kube-router', ['a', 'b'], { args: ['--run-service-proxy=true'] }) },
         'replaced+',
       ],
+      ['under kube-router with its defaults', managed('kube-router'), 'replaced+'],
+      ['beside a kube-router that only routes', { ...managed(), pods: daemons('kube-router', ['a', 'b'], { args: ['--run-service-proxy=false'] }) }, 'unknown?'],
       ['without any sign', withoutPods(KUBEADM, 'kube-proxy'), 'unknown?'],
       ['in k3s with Cilium and unknown flags', k3s({}, CILIUM), 'unknown?'],
       ['in k3s beside Cilium', k3s({ k3sFlags: ['server', '--disable-kube-proxy', 'false'] }, CILIUM), 'node?'],
