@@ -3,10 +3,12 @@ import type { LabCommand, LabContext } from './command.ts';
 import { parseFlags } from './flags.ts';
 import { resolveHttpTarget } from './http-target.ts';
 import { formatCauses } from './why-command.ts';
+import type { Architecture } from '../contracts/explain/architecture.ts';
 import type { RequestPath } from '../contracts/explain/request-path.ts';
 import { followRequest } from '../explain/request/follow.ts';
 import { addressOfHost, httpRules } from '../explain/request/http-rules.ts';
 import { INTERNET } from '../explain/request/source.ts';
+import { titleOfStage } from '../shared/diagram/architecture.ts';
 
 const USAGE = 'usage: lab http URL [FROM] [--trace [--json]]';
 const OPTIONS = { trace: { type: 'boolean' }, json: { type: 'boolean' } } as const;
@@ -36,7 +38,7 @@ async function sendRequest(args: readonly string[], { cluster, explanations, gat
     const withCauses = gate.verdict('diagnosis') === 'allow';
     const path = await followRequest(explanations, url, { from, withCauses, isLabHttp: true });
     noteSent();
-    return values.json ? JSON.stringify(path) : formatPath(path);
+    return values.json ? JSON.stringify(path) : formatPath(path, cluster.capability('architecture')?.current);
   }
   const inside = cluster.capability('inside');
   if (!inside) throw new Error('requests cannot be sent into this cluster');
@@ -72,10 +74,10 @@ async function throughRoute(
   return { url: url.href, host };
 }
 
-function formatPath({ url, from, hops, causes, lacksRootCause, note, response }: RequestPath): string {
+function formatPath({ url, from, hops, causes, lacksRootCause, note, response }: RequestPath, architecture: Architecture | undefined): string {
   const lines = hops.map(
     ({ stage, summary, isDropped }, index) =>
-      `${`${index + 1}`.padStart(3)}  ${stage.padEnd(14)} ${isDropped ? 'Dropped: ' : ''}${summary}`,
+      `${`${index + 1}`.padStart(3)}  ${titleOfStage(stage, architecture).padEnd(14)} ${isDropped ? 'Dropped: ' : ''}${summary}`,
   );
   // The body comes first, so that a long page does not push the path off the screen.
   const sections = [

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ClusterSnapshot } from '../../contracts/ipc/map.ts';
 import type { Pod } from '../../contracts/k8s/index.ts';
+import { titleOfStage } from '../../shared/diagram/architecture.ts';
 import { legibilityProblems } from '../../shared/map/legibility.ts';
 import { itemIn, sceneOf, trafficTo, wordsOf } from '../../shared/map/testing.ts';
 import type { TableRow } from '../cluster.ts';
@@ -65,4 +66,12 @@ it.each([
   const cluster = snapshotOf(facts);
   const scene = sceneOf(cluster, { overlays: ['traffic'], traffic: trafficTo(snapshotOf(managed())) });
   expect(itemIn(scene, 'rules/a')?.label).toBe(label);
+});
+
+it.each([
+  ['kube-proxy', KUBEADM],
+  ['Cilium', managed('cilium')],
+  ['Service proxy', ONE_NAMESPACE],
+])('a followed request passes %s', (title, facts) => {
+  expect(titleOfStage('kube-proxy', readArchitecture(facts))).toBe(title);
 });

@@ -1,5 +1,6 @@
 // Looks a component up in the reading of a context.
 import type { Architecture, ComponentReading } from '../../contracts/explain/architecture.ts';
+import type { RequestHop } from '../../contracts/explain/request-path.ts';
 import { partInfo } from './parts.ts';
 
 /** @param id `kube-scheduler`, or `kubelet/NODE` for the state of that instance */
@@ -31,3 +32,10 @@ export function writerOfRules(architecture: Architecture | undefined): string | 
   if (!proxy) return 'kube-proxy';
   return proxy.place === 'unknown' ? undefined : titleOfReading(proxy);
 }
+
+export const proxyName = (architecture: Architecture | undefined): string =>
+  writerOfRules(architecture) ?? 'Service proxy';
+
+/** A request's stage is `kube-proxy` whichever program does that job. */
+export const titleOfStage = (stage: RequestHop['stage'], architecture: Architecture | undefined): string =>
+  stage === 'kube-proxy' ? proxyName(architecture) : stage;

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Architecture } from '../../../app/contracts/explain/architecture.ts';
-  import { partInfo } from '../../../app/shared/diagram/parts.ts';
+  import { titleOfReading } from '../../../app/shared/diagram/architecture.ts';
   import GuideEntry from './GuideEntry.svelte';
 
   /** Where the eight components run in a context. */
@@ -12,7 +12,7 @@
     if (architecture.outage) return 'The cluster cannot be read now.';
     const failing = architecture.components.filter(({ state }) => state === 'failing');
     if (failing.length === 0) return 'Click a command to see the evidence yourself.';
-    return `Failing: ${failing.map(({ name }) => partInfo(name).title).join(', ')}`;
+    return `Failing: ${failing.map(titleOfReading).join(', ')}`;
   });
 </script>
 

@@ -13,7 +13,7 @@
   import { useSession } from '../../../workspace/session.svelte.ts';
   import NodeDrawing from './NodeDrawing.svelte';
   import NodeTable from './NodeTable.svelte';
-  import { writerOfRules } from '../../../../app/shared/diagram/architecture.ts';
+  import { proxyName } from '../../../../app/shared/diagram/architecture.ts';
 
   /** A real node is read by running commands on it. */
   const REFRESH_MS = { simulated: 400, real: 1_500 };
@@ -41,7 +41,7 @@
     const focus = {
       details,
       subject: subjectPods(stage.step.subject, cluster),
-      proxyName: writerOfRules(cluster.architecture) ?? 'Service proxy',
+      proxyName: proxyName(cluster.architecture),
       names: namesByAddress(cluster),
       height: viewOptions.asList ? Infinity : height,
     };

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { reasonOf } from '../../../../app/shared/defect.ts';
+  import { titleOfStage } from '../../../../app/shared/diagram/architecture.ts';
   import { shellWord } from '../../../../app/shared/kubectl.ts';
   import type { ObjectRef } from '../../../../app/contracts/explain/object-ref.ts';
   import type { RequestPath } from '../../../../app/contracts/explain/request-path.ts';
@@ -12,7 +13,7 @@
   import RequestHops from './RequestHops.svelte';
 
   let { object, suggestedUrl }: { object: ObjectRef; suggestedUrl: string } = $props();
-  const { stage } = $derived.by(useSession());
+  const { stage, cluster } = $derived.by(useSession());
   const sources = live(() => bridge.request('request:sources', { object }), 3_000);
   let typedUrl = $state<string>();
   let chosenSource = $state<string>();
@@ -75,13 +76,13 @@
         <div class="outcome spread">
           <strong class:bad={dropped}>
             {dropped
-              ? `Dropped at step ${path.hops.length}, ${dropped.stage}`
+              ? `Dropped at step ${path.hops.length}, ${titleOfStage(dropped.stage, cluster.architecture)}`
               : `Answered with HTTP ${path.response?.code}`}
           </strong>
           {#if !isDrawn}<Button onclick={draw}>Show on the map</Button>{/if}
         </div>
       {/if}
-      <RequestHops hops={path.hops} />
+      <RequestHops hops={path.hops} architecture={cluster.architecture} />
       {#if path.note}<p class="note">{path.note}</p>{/if}
       {#if path.causes.length > 0}<CauseChain
           causes={path.causes}

@@ -1,15 +1,18 @@
 <script lang="ts">
+  import type { Architecture } from '../../../../app/contracts/explain/architecture.ts';
   import type { RequestHop } from '../../../../app/contracts/explain/request-path.ts';
+  import { titleOfStage } from '../../../../app/shared/diagram/architecture.ts';
   import Sentence from '../Sentence.svelte';
 
-  let { hops }: { hops: readonly RequestHop[] } = $props();
+  let { hops, architecture }: { hops: readonly RequestHop[]; architecture: Architecture | undefined } = $props();
 </script>
 
 <ol aria-label="Path of the request">
   {#each hops as { stage, summary, object, isDropped }, index (index)}
+    {@const title = titleOfStage(stage, architecture)}
     <li class:dropped={isDropped}>
       <span class="number">{index + 1}</span>
-      <p><strong>{isDropped ? `Dropped at ${stage}` : stage}</strong> <Sentence {summary} {object} /></p>
+      <p><strong>{isDropped ? `Dropped at ${title}` : title}</strong> <Sentence {summary} {object} /></p>
     </li>
   {/each}
 </ol>
