@@ -4,8 +4,8 @@ import type { ArchitectureCapability } from '../cluster/architecture/capability.
 import { FactReader } from '../cluster/architecture/fact-reader.ts';
 import { readArchitecture } from '../cluster/architecture/read-architecture.ts';
 import type { KubeClient, TableRow } from '../cluster/cluster.ts';
+import { POLL_MS } from '../cluster/polling.ts';
 import type { Architecture } from '../contracts/explain/architecture.ts';
-import { POLL_MS } from './pacing.ts';
 
 interface MonitorOptions {
   /** Its requests are sent during an outage too, whose end they find. */

@@ -1,12 +1,11 @@
 // Keeps Orrery from pestering somebody else's cluster. The terminal's own commands are never held back.
+import { finished } from 'node:stream';
 import type { Clock } from '../base/clock/index.ts';
 import { OrreryError } from '../base/errors/index.ts';
 import type { KubeClient } from '../cluster/cluster.ts';
 import type { Channel } from '../cluster/kube-client/connection.ts';
 import { HttpsKubeClient } from '../cluster/kube-client/kube-client.ts';
-
-/** Nothing is asked more often. */
-export const POLL_MS = 10_000;
+import { POLL_MS } from '../cluster/polling.ts';
 
 /** Repeats its answer to a read for that long, also if that was an error. */
 export class PollingClient extends HttpsKubeClient {
@@ -31,23 +30,37 @@ export class PollingClient extends HttpsKubeClient {
 
 /**
  * Fails the retries of the watches on this computer: all during an outage, when each could run the credential
- * command, and otherwise those of a kind that the server has just failed to serve.
+ * command, and otherwise those of a kind whose last try began less than `POLL_MS` ago, and has failed or ended.
  */
 export function withPacedRetries(channel: Channel, clock: Clock, outage: () => string | undefined): Channel {
-  const failures = new Map<string, { at: number; code: number }>();
+  const lastTries = new Map<string, { at: number; outcome: string }>();
+  const served = new Set<string>();
   return {
     async open(exchange) {
       const reason = exchange.method === 'GET' && outage();
       if (reason) throw new OrreryError('unreachable', reason);
       const [collection = '', query = ''] = exchange.path.split('?');
       if (!query.includes('includeObject=')) return channel.open(exchange);
-      const last = failures.get(collection);
-      if (last && clock.now() - last.at < POLL_MS) throw new Error(`GET ${collection}: ${last.code} at the last try`);
-      const answer = await channel.open(exchange);
+      const at = clock.now();
+      const last = lastTries.get(collection);
+      if (last && Math.abs(at - last.at) < POLL_MS)
+        throw new Error(`GET ${collection}: ${last.outcome} at the last try`);
+      const holdRetries = (outcome: string): void => {
+        // A watch that Orrery has closed itself may start again at once.
+        if (!exchange.signal?.aborted) lastTries.set(collection, { at, outcome });
+      };
+      const answer = await channel.open(exchange).catch((error: Error) => {
+        holdRetries(error.message);
+        throw error;
+      });
       const code = answer.statusCode ?? 0;
-      // A forbidden list ends its watcher. One who may list but not watch would list for ever.
-      const willRepeat = code >= 429 || code === 405 || (code === 403 && query.includes('watch=true'));
-      if (willRepeat) failures.set(collection, { at: clock.now(), code });
+      // A kind that was never allowed is not retried, and each new watcher has to see that refusal for itself.
+      if (code === 403 && !served.has(collection)) return answer;
+      if (code === 200) served.add(collection);
+      else holdRetries(`${code}`);
+      // A proxy may cut every watch short.
+      if (code === 200 && query.includes('watch=true')) answer.once('close', () => holdRetries('the watch ended'));
+      else finished(answer, (error) => error && holdRetries(error.message));
       return answer;
     },
     dispose: () => channel.dispose(),

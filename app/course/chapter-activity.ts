@@ -9,6 +9,7 @@ import { chapterRules } from './chapter-rules.ts';
 import { noteEarlySwitches } from './early-switches.ts';
 import type { LoadedChapter } from './loader/loader.ts';
 import { openStepOf } from './open-step.ts';
+import { hasPacedChecks, PacedChecks } from './paced-checks.ts';
 import type { ChapterRun } from './run/chapter-run.ts';
 import type { RunLine } from './run/solution.ts';
 import type { ChapterView } from '../contracts/lab/index.ts';
@@ -31,6 +32,8 @@ export class ChapterActivity implements Activity {
   readonly #run: ChapterRun;
   readonly #solutionShell: () => RunLine;
   readonly #subscription: Disposable;
+  readonly #pacedChecks: PacedChecks | undefined;
+  #explanations: Explanations | undefined;
 
   constructor({ loaded, run, solutionShell, push, handlers }: ChapterActivityOptions) {
     this.loaded = loaded;
@@ -43,6 +46,14 @@ export class ChapterActivity implements Activity {
       'workspace:reset-preview': ({ step }) => run.resetPreview(step),
     };
     this.#subscription = run.onDidChange((view) => push('lab:changed', view));
+    const { cluster, clock } = run.context();
+    if (hasPacedChecks(cluster))
+      this.#pacedChecks = new PacedChecks({
+        run,
+        clock,
+        objects: () => this.#explanations?.objects.all() ?? [],
+        hasCreated: (uid) => cluster.capability('ownership')?.hasCreated(uid) ?? false,
+      });
     // The chapter can be read while its cluster starts.
     push('lab:changed', run.view());
   }
@@ -74,6 +85,7 @@ export class ChapterActivity implements Activity {
   }
 
   onConnect(explanations: Explanations): void {
+    this.#explanations = explanations;
     this.#run.rehearsals = explanations.rehearsals;
     this.#run.requests = () => explanations.sentRequests.latest;
     this.#run.watches = () => explanations.existingObjects;
@@ -86,6 +98,7 @@ export class ChapterActivity implements Activity {
 
   leave(): Promise<void> {
     this.#subscription.dispose();
+    this.#pacedChecks?.dispose();
     return this.#run.leave().finally(() => this.#run.dispose());
   }
 }

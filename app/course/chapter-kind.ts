@@ -14,6 +14,7 @@ import { carryOn } from './carry-on.ts';
 import { ChapterActivity } from './chapter-activity.ts';
 import type { Course } from './course.ts';
 import type { LoadedChapter } from './loader/loader.ts';
+import { hasPacedChecks } from './paced-checks.ts';
 import { shapeFor } from './place.ts';
 import { emptyChapter, progressKey, type ChapterProgress, type Progress } from './progress/progress.ts';
 import { completeSplit } from './progress/split-workspace.ts';
@@ -91,6 +92,7 @@ export class ChapterKind implements WorkspaceKind {
       keptFolders: keptFolders(id, course.chapters),
       laterHalves: course.chapters.map(({ chapter }) => chapter).filter(({ splitFrom }) => splitFrom?.chapter === id),
       waitsForReader: true,
+      autoCheck: !hasPacedChecks(cluster),
       tools: shellTools.tools,
       files: store.folders(id).files,
       progress: progress.slot(progressKey(id, cluster.provider)),

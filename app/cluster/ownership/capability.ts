@@ -54,6 +54,8 @@ export interface OwnershipCapability {
   remember(note: object, name?: NoteName): void;
   /** The entered workspace's objects with their Pods, as they are now. A UID belongs to it if it is among these. */
   objects(operation: Operation): Promise<ApiObject[]>;
+  /** Whether the entered workspace created this object itself. It asks the cluster nothing. */
+  hasCreated(uid: string): boolean;
   /** What `clear` would delete. */
   preview(operation: Operation): Promise<ResetPreview>;
   /** Deletes the entered workspace's objects and notes, and leaves it. If that is interrupted, `enter` completes it. */

@@ -188,6 +188,10 @@ export class Ownership implements OwnershipCapability, Disposable {
     return this.#inTurn(operation, (state) => state.objects());
   }
 
+  hasCreated(uid: string): boolean {
+    return this.#entered?.record.created[uid] !== undefined;
+  }
+
   async preview(operation: Operation): Promise<ResetPreview> {
     await this.#turns.over;
     return this.#entered ? this.#inTurn(operation, (state) => state.preview()) : NO_CHANGES;
