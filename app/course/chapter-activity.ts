@@ -1,3 +1,4 @@
+import type { Clock } from '../base/clock/index.ts';
 import { OrreryError } from '../base/errors/index.ts';
 import type { Disposable } from '../base/lifecycle/index.ts';
 import type { Handlers, Push } from '../contracts/ipc/host.ts';
@@ -17,6 +18,7 @@ import type { ChapterView } from '../contracts/lab/index.ts';
 interface ChapterActivityOptions {
   readonly loaded: LoadedChapter;
   readonly run: ChapterRun;
+  readonly clock: Clock;
   /** Makes a shell that replays solutions. */
   readonly solutionShell: () => RunLine;
   readonly push: Push;
@@ -35,7 +37,7 @@ export class ChapterActivity implements Activity {
   readonly #pacedChecks: PacedChecks | undefined;
   #explanations: Explanations | undefined;
 
-  constructor({ loaded, run, solutionShell, push, handlers }: ChapterActivityOptions) {
+  constructor({ loaded, run, clock, solutionShell, push, handlers }: ChapterActivityOptions) {
     this.loaded = loaded;
     this.#run = run;
     this.#solutionShell = solutionShell;
@@ -46,7 +48,7 @@ export class ChapterActivity implements Activity {
       'workspace:reset-preview': ({ step }) => run.resetPreview(step),
     };
     this.#subscription = run.onDidChange((view) => push('lab:changed', view));
-    const { cluster, clock } = run.context();
+    const { cluster } = run.context();
     if (hasPacedChecks(cluster))
       this.#pacedChecks = new PacedChecks({
         run,

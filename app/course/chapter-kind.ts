@@ -102,6 +102,6 @@ export class ChapterKind implements WorkspaceKind {
     const { kubeconfig, socket } = accessTo(store.dataFolder, process.platform, clusterId);
     const solutionShell = (): RunLine =>
       solutionRunner({ folders: shellTools, kubeconfig, socket, cwd: store.folders(id).files });
-    return new ChapterActivity({ loaded, run, solutionShell, push, handlers });
+    return new ChapterActivity({ loaded, run, clock, solutionShell, push, handlers });
   }
 }

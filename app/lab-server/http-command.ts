@@ -74,7 +74,10 @@ async function throughRoute(
   return { url: url.href, host };
 }
 
-function formatPath({ url, from, hops, causes, lacksRootCause, note, response }: RequestPath, architecture: Architecture | undefined): string {
+function formatPath(
+  { url, from, hops, causes, lacksRootCause, note, response }: RequestPath,
+  architecture: Architecture | undefined,
+): string {
   const lines = hops.map(
     ({ stage, summary, isDropped }, index) =>
       `${`${index + 1}`.padStart(3)}  ${titleOfStage(stage, architecture).padEnd(14)} ${isDropped ? 'Dropped: ' : ''}${summary}`,

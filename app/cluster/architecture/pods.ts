@@ -39,7 +39,9 @@ export function podsOf(component: string, facts: Facts): Pod[] {
     if (!names.includes(component)) return false;
     // A distribution may give each component a namespace, and put its own name before the Pod's.
     if (isStatic(pod)) return name.startsWith(component) || namespace.endsWith(component);
-    return namespace === SYSTEM && component !== 'etcd' && name.startsWith(component) && !isLedFromOutside(component, facts);
+    return (
+      namespace === SYSTEM && component !== 'etcd' && name.startsWith(component) && !isLedFromOutside(component, facts)
+    );
   };
   return (facts.pods ?? []).filter((pod) => isIts(pod) && isCurrent(pod));
 }

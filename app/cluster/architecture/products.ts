@@ -10,7 +10,10 @@ export const PROXY_REPLACEMENTS: readonly { readonly name: string; readonly runs
   // Cilium's guide "Kubernetes Without kube-proxy". GKE's anetd has the same label.
   { name: 'Cilium', runsIn: (pod) => appOf(pod) === 'cilium' },
   // kube-router's daemonset folder and pkg/options: the Service proxy is on unless it is turned off.
-  { name: 'kube-router', runsIn: (pod) => appOf(pod) === 'kube-router' && !argumentsOf(pod).includes('--run-service-proxy=false') },
+  {
+    name: 'kube-router',
+    runsIn: (pod) => appOf(pod) === 'kube-router' && !argumentsOf(pod).includes('--run-service-proxy=false'),
+  },
 ];
 
 /** One program that contains the components: docs.k3s.io/architecture and /installation/server-roles. */

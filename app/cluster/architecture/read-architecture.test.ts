@@ -98,9 +98,27 @@ describe.each(
         'unknown!',
       ],
       ['without its manifest or an election', withoutPods({ ...KUBEADM, leases: [] }, 'kube-scheduler'), 'unknown?'],
-      ['at a provider, beside a crashing second one', withObjects(managed(), { pods: [pod('kube-scheduler', 'a', { owner: 'ReplicaSet', ...CRASHING })] }), 'outside+'],
-      ['in a Deployment', withObjects(managed(), { pods: [pod('kube-scheduler', 'a', { owner: 'ReplicaSet' })], leases: [lease('kube-scheduler', 'a')] }), 'pod+'],
-      ['under a distribution’s name', withoutPods(kubeadm({ pods: [renamed(pod('kube-scheduler', 'cp'), 'example-kube-scheduler')] }), 'kube-scheduler'), 'pod+'],
+      [
+        'at a provider, beside a crashing second one',
+        withObjects(managed(), { pods: [pod('kube-scheduler', 'a', { owner: 'ReplicaSet', ...CRASHING })] }),
+        'outside+',
+      ],
+      [
+        'in a Deployment',
+        withObjects(managed(), {
+          pods: [pod('kube-scheduler', 'a', { owner: 'ReplicaSet' })],
+          leases: [lease('kube-scheduler', 'a')],
+        }),
+        'pod+',
+      ],
+      [
+        'under a distribution’s name',
+        withoutPods(
+          kubeadm({ pods: [renamed(pod('kube-scheduler', 'cp'), 'example-kube-scheduler')] }),
+          'kube-scheduler',
+        ),
+        'pod+',
+      ],
       ['as a service of a node', withObjects(managed(), { leases: [lease('kube-scheduler', 'a.example')] }), 'node+'],
       [
         'down at a provider',
@@ -137,7 +155,11 @@ describe.each(
         'replaced+',
       ],
       ['under kube-router with its defaults', managed('kube-router'), 'replaced+'],
-      ['beside a kube-router that only routes', { ...managed(), pods: daemons('kube-router', ['a', 'b'], { args: ['--run-service-proxy=false'] }) }, 'unknown?'],
+      [
+        'beside a kube-router that only routes',
+        { ...managed(), pods: daemons('kube-router', ['a', 'b'], { args: ['--run-service-proxy=false'] }) },
+        'unknown?',
+      ],
       ['without any sign', withoutPods(KUBEADM, 'kube-proxy'), 'unknown?'],
       ['in k3s with Cilium and unknown flags', k3s({}, CILIUM), 'unknown?'],
       ['in k3s beside Cilium', k3s({ k3sFlags: ['server', '--disable-kube-proxy', 'false'] }, CILIUM), 'node?'],
