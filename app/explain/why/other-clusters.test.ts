@@ -151,3 +151,24 @@ test('a policy that admits namespaces which cannot be seen does not block everyo
   expect((await whyAbout(objects, CONTEXT)).healthy).toBe(true);
   expect((await whyAbout([...objects, objectOf('Namespace', 'default')], CONTEXT)).healthy).toBe(false);
 });
+
+test.each(['Container', 'Init container'])('a probe is blamed after "%s app failed liveness probe"', async (words) => {
+  const lastState = { terminated: { exitCode: 137, reason: 'Error', startedAt: LONG_AGO, finishedAt: LONG_AGO } };
+  const status = { ready: false, restartCount: 5, state: { waiting: { reason: 'CrashLoopBackOff' } }, lastState };
+  const pod = podOf('web', { container: { livenessProbe: { httpGet: { path: '/live', port: 80 } } }, status });
+  const involvedObject = { uid: pod.metadata.uid, fieldPath: 'spec.containers{app}' };
+  const messages = [
+    'Liveness probe failed: HTTP probe failed with statuscode: 404',
+    `${words} app failed liveness probe`,
+  ];
+  const events = messages.map((message, index) =>
+    objectOf('Event', `event-${index}`, { involvedObject, message, lastTimestamp: LONG_AGO }),
+  );
+  expect((await whyAbout([pod, ...events], CONTEXT)).summary).toContain('liveness probe');
+});
+
+test.each(['UnparseableSchedule', 'UnParseableCronJobSchedule'])("a CronJob's %s is passed on", async (reason) => {
+  const cronJob = objectOf('CronJob', 'report', { spec: { schedule: 'often', jobTemplate: {} } });
+  const event = eventOn(cronJob, { type: 'Warning', reason, message: 'unparseable schedule' });
+  expect((await whyAbout([cronJob, event], CONTEXT)).summary).toContain('unparseable schedule');
+});

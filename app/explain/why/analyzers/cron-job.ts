@@ -16,7 +16,7 @@ export const cronJobAnalyzer: Analyzer<CronJob> = {
       ? about(cronJob, `${named(cronJob)} is suspended (spec.suspend: true).`)
       : undefined;
     const [event] = context.events(cronJob);
-    const isInvalid = /^(UnknownTimeZone|InvalidSchedule|UnparseableSchedule)$/.test(event?.reason ?? '');
+    const isInvalid = /^(UnknownTimeZone|InvalidSchedule|Unparseable(CronJob)?Schedule)$/i.test(event?.reason ?? '');
     const invalid = isInvalid ? about(cronJob, `${event?.message}`) : undefined;
     const refused = event?.reason === 'FailedCreate' ? creationRefused(cronJob, context) : undefined;
     const idle = suspended ?? controllerDown('cronjob', context) ?? invalid ?? refused;

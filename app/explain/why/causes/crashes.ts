@@ -126,7 +126,9 @@ function killingProbe(
   // Events are rate-limited, so their times do not say which run they belong to. Exit code 1 is the program's own.
   if (exitCode === 1) return undefined;
   const wasKilledBy = (type: string): boolean =>
-    context.events(pod).some(({ message }) => message?.startsWith(`Container ${container.name} failed ${type} probe`));
+    context
+      .events(pod)
+      .some(({ message }) => message?.toLowerCase().includes(`container ${container.name} failed ${type} probe`));
   const type = (['liveness', 'startup'] as const).find(wasKilledBy);
   const failure = type && failingProbe(pod, container, type, context);
   if (!failure || !mayBeStarting(failure, pod, container, context)) return failure;
