@@ -2,6 +2,8 @@ import { expect, it } from 'vitest';
 import type { ClusterSnapshot } from '../../contracts/ipc/map.ts';
 import type { Pod } from '../../contracts/k8s/index.ts';
 import { titleOfStage } from '../../shared/diagram/architecture.ts';
+import { nodeScene } from '../../shared/inside-node/scene.ts';
+import { withReading } from '../../shared/inside-node/with-reading.ts';
 import { legibilityProblems } from '../../shared/map/legibility.ts';
 import { itemIn, sceneOf, trafficTo, wordsOf } from '../../shared/map/testing.ts';
 import type { TableRow } from '../cluster.ts';
@@ -74,4 +76,15 @@ it.each([
   ['Service proxy', ONE_NAMESPACE],
 ])('a followed request passes %s', (title, facts) => {
   expect(titleOfStage('kube-proxy', readArchitecture(facts))).toBe(title);
+});
+
+it.each([
+  ['network', managed('cilium'), { proxyName: 'Cilium', proxy: { isRunning: true, state: { tone: 'good' } } }],
+  ['network', ONE_NAMESPACE, { proxyName: 'Service proxy', proxy: { isRunning: undefined } }],
+  ['pods', managed(), { kubelet: { isRunning: true }, runtime: { isRunning: true } }],
+  ['pods', ONE_NAMESPACE, { runtimeName: 'runtime', kubelet: { isRunning: undefined } }],
+] as const)('inside a node, the part %s has the same reading as the map', (part, facts, expected) => {
+  const unread = { unreadable: 'It cannot be read.' };
+  const scene = nodeScene({ part, facts: { node: 'a', at: 0, api: unread, machine: unread } }, {});
+  expect(withReading(scene, 'a', readArchitecture(facts))).toMatchObject(expected);
 });

@@ -14,10 +14,10 @@ export function asText(scene: NodeScene): Line[] {
   return scene.part === 'setup' ? setupLines(scene) : networkLines(scene);
 }
 
-function podsLines({ kubelet, runtime, sources, images, process }: PodsScene): Line[] {
+function podsLines({ kubelet, runtime, runtimeName = 'containerd', sources, images, process }: PodsScene): Line[] {
   return [
     ['kubelet', '', kubelet.state.text],
-    ['containerd', '', runtime.state.text],
+    [runtimeName, '', runtime.state.text],
     ...sources.flatMap(({ title, note, pods, mirrors, folded }): Line[] => [
       ...pods.flatMap((pod) => podLines(pod, listed(title, note?.text))),
       ...mirrors.map(({ name, state }): Line => [name, '', state.text]),

@@ -108,7 +108,6 @@ export function networkScene(facts: NodeFacts<'network'>, focus: NodeFocus, open
     endpoints: endpoints.slice(0, MAX_ENDPOINTS),
     moreEndpoints: Math.max(0, endpoints.length - MAX_ENDPOINTS),
     ...proxyOf(facts),
-    ...(focus.proxyName && { proxyName: focus.proxyName }),
     lanes,
   };
 }

@@ -29,6 +29,8 @@ export interface PodsScene extends Judgement {
   readonly sentence: string;
   readonly kubelet: Actor;
   readonly runtime: Actor;
+  /** Absent: containerd. */
+  readonly runtimeName?: string;
   readonly sources: readonly PodSource[];
   readonly images: readonly Words[];
   readonly process?: DrawnProcess | undefined;

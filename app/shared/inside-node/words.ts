@@ -35,8 +35,6 @@ export interface Actor {
 
 /** What the reader wants to see, and in how much room. */
 export interface NodeFocus {
-  /** What does kube-proxy's job in this cluster, if that may be something else. */
-  readonly proxyName?: string;
   /** What is unfolded: a Pod, groups and rows of the set-up, or a Service. */
   readonly details: readonly string[];
   /** The Pods that a step is about, as `name` or `namespace/name`. */

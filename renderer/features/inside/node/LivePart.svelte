@@ -13,7 +13,7 @@
   import { useSession } from '../../../workspace/session.svelte.ts';
   import NodeDrawing from './NodeDrawing.svelte';
   import NodeTable from './NodeTable.svelte';
-  import { proxyName } from '../../../../app/shared/diagram/architecture.ts';
+  import { withReading } from '../../../../app/shared/inside-node/with-reading.ts';
 
   /** A real node is read by running commands on it. */
   const REFRESH_MS = { simulated: 400, real: 1_500 };
@@ -41,11 +41,11 @@
     const focus = {
       details,
       subject: subjectPods(stage.step.subject, cluster),
-      proxyName: proxyName(cluster.architecture),
       names: namesByAddress(cluster),
       height: viewOptions.asList ? Infinity : height,
     };
-    return nodeScene(answer.value, focus, stage.step.nodesAtStart.find(({ facts }) => facts.node === node) ?? first);
+    const earlier = stage.step.nodesAtStart.find(({ facts }) => facts.node === node) ?? first;
+    return withReading(nodeScene(answer.value, focus, earlier), node, cluster.architecture);
   });
 
   // The pressed button may be gone afterwards.

@@ -15,10 +15,10 @@
   const toneOf = ({ status }: Pick<DrawnPod, 'status'>): Tone => (isBroken ? 'differs' : status.tone);
 </script>
 
-{#snippet actor(name: 'kubelet' | 'containerd', { isRunning, state }: Actor)}
+{#snippet actor(name: 'kubelet' | 'containerd', { isRunning, state }: Actor, title?: string)}
   <div class="nd-row actor {name}">
     <Emblem of={name} size={30} isSolid={isRunning === true} />
-    <span class="stack"><b>{name}</b><Said words={state} /></span>
+    <span class="stack"><b>{title ?? name}</b><Said words={state} /></span>
   </div>
 {/snippet}
 
@@ -27,7 +27,7 @@
     <span class="nd-heading asked-for">Should run here</span>
     {@render actor('kubelet', kubelet)}
     <div class="cri"><span>CRI</span><i class="nd-arrow" class:nd-failed={isBroken}></i></div>
-    {@render actor('containerd', runtime)}
+    {@render actor('containerd', runtime, scene.runtimeName)}
     <span class="nd-heading in-effect">Runs here</span>
   </div>
   <i class="lane first" class:idle={!kubelet.isRunning}></i>
