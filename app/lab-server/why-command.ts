@@ -62,7 +62,8 @@ async function explain(args: readonly string[], { explanations, gate }: LabConte
     const failing = failingComponents(architecture).map(
       (one) => `${titleOfReading(one)} is failing. ${one.evidence}\n  ${one.command}`,
     );
-    return [...failing, formatProblems(problems, onlyNamespace)].join('\n\n') + hint;
+    const hidden = architecture?.hidden ? [architecture.hidden] : [];
+    return [...failing, formatProblems(problems, onlyNamespace), ...hidden].join('\n\n') + hint;
   }
   const diagnosis = await why.diagnose(await parseTarget(positionals.join('/'), namespace, explanations));
   return values.json ? JSON.stringify(diagnosis) : formatDiagnosis(diagnosis) + hint;

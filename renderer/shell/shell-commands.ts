@@ -63,6 +63,7 @@ export function shellCommands(app: AppState): Command[] {
       {
         id: 'playground.open',
         title: 'Playground',
+        keywords: 'my own cluster kubeconfig',
         run: () =>
           workspaces.open(workspaces.current?.kind === 'playground' ? workspaces.current.id : DEFAULT_PLAYGROUND),
       },

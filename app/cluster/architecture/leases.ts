@@ -50,7 +50,8 @@ export function electionState(lease: Lease, facts: Facts): StateReading {
   const host = hostOf(lease);
   if (!isStale(lease, facts)) {
     if (!host) return unknown('Its Lease has just been released, and has no new holder yet.', command);
-    return { state: 'working', evidence: 'It renews its Lease.', brief: 'renews its Lease', command };
+    const evidence = 'It renews its Lease, whose Renew Time is recent.';
+    return { state: 'working', evidence, brief: 'renews its Lease', command };
   }
   if (areAllStale(facts)) return unknown(ALL_STALE, command);
   const evidence = `Its Lease${host ? `, last held by ${host},` : ''} is no longer renewed.`;

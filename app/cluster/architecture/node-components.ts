@@ -85,7 +85,7 @@ export function readProxy(facts: Facts): Reading {
       ...somewhere(`${other.name} runs here and can do its job, but the API does not show whether it does.`),
       ...noPod,
     };
-  const where = `${other.name} does its job. It has a Pod on every node, and there is no sign of kube-proxy.`;
+  const where = `${other.name} takes its place. It has a Pod on every node, and there is no sign of kube-proxy.`;
   return { place: 'replaced', program: other.name, where, ...byPods(other.pods, facts) };
 }
 

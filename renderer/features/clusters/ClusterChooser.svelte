@@ -48,7 +48,7 @@
       id: 'choose-cluster',
       title: 'Choose a cluster…',
       group: 'Cluster',
-      keywords: 'context kubeconfig kind',
+      keywords: 'my own context kubeconfig kind',
       run: offer,
     }),
   );
