@@ -7,7 +7,8 @@
   const { scene }: { scene: NetworkScene } = $props();
   const { title, address, endpoints, moreEndpoints, proxy, watch, written, lanes } = $derived(scene);
   const isStopped = $derived(written.tone === 'differs');
-  const isKnown = $derived(proxy.isRunning !== undefined);
+  /** A ready Pod does not show that it watches or writes. */
+  const isKnown = $derived(watch.text !== '' || written.text !== '');
 </script>
 
 <div class="network">
