@@ -75,14 +75,16 @@ export function resourceRules({ spec, status }: Pod): string[] {
 
 const topologyOf = (key: string): string => TOPOLOGIES.get(key) ?? key;
 
-function nodeRules({ nodeSelector, affinity }: PodSpec): string[] {
+function nodeRules({ nodeSelector, affinity, nodeName }: PodSpec): string[] {
   const required = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
   const preferred = affinity?.nodeAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? [];
   const textOf = ({ matchExpressions = [], matchFields = [] }: NodeSelectorTerm): string =>
     formatSelector({ matchExpressions: [...matchExpressions, ...matchFields] });
   const needs = [formatSelector({ matchLabels: nodeSelector }), required.map(textOf).join(' or ')];
+  // Beside the status of a Pod that has its node, "needs" would read as the reason for that status.
+  const verb = nodeName ? 'asked for' : 'needs';
   return [
-    ...needs.filter(Boolean).map((labels) => `needs a node with ${labels}`),
+    ...needs.filter(Boolean).map((labels) => `${verb} a node with ${labels}`),
     ...preferred.map(({ preference }) => `prefers a node with ${textOf(preference)}`),
   ];
 }
