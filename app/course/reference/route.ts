@@ -153,6 +153,7 @@ const FINDINGS: readonly Answer[] = [
     'Connection refused, or a timeout',
     'examine what it calls. If that is well, compare the address and port: kubeadm uses 6443 for the API server, and 2379 for etcd.',
   ],
+  ['It runs, logs nothing and does no work', 'it may hang. Restart it.'],
 ];
 
 const OLD_ERRORS =

@@ -9,7 +9,7 @@
   const lab = useLab();
   const outcomes = $derived({
     scored: drill.asksForName ? 'First try' : 'Fixed',
-    helped: 'With help',
+    helped: drill.asksForName ? 'Later, or with help' : 'With help',
     skipped: 'Skipped',
   });
   const sum = (of: 'mended' | 'total'): number => (drill.score ?? []).reduce((all, row) => all + row[of], 0);
