@@ -38,9 +38,11 @@
     const isDown = ({ state }: Item): boolean => state === 'off' || (state === 'stopped' && stage.keepsSwitchesInView);
     // Without a step to follow, switching a component off again is half of the experiment.
     const showsAll = switchable.switches === true && stage.keepsSwitchesInView;
+    // A node's rules lead to its kube-proxy too, which needs only one switch.
+    const isComponent = ({ id, target }: Item): boolean => id === target;
     // Tab comes to etcd first, because the API server exits without it.
     return items
-      .filter((item) => showsAll || isDown(item) || item === pointed)
+      .filter((item) => (showsAll && isComponent(item)) || isDown(item) || item === pointed)
       .flatMap((item) => switchOf(item, items, switchable) ?? [])
       .toSorted((a, b) => Number(b.item === 'etcd') - Number(a.item === 'etcd'));
   });
