@@ -46,6 +46,20 @@ describe('lab image build', { timeout: 60_000 }, () => {
     expect(await build('-q -t quiet:v2', { Dockerfile: 'FROM busybox\nRUN false' })).toContain('Step 2/2');
   });
 
+  it("mounts each VOLUME, with the image's files, over a volume on its parent folder", async () => {
+    const Dockerfile =
+      'FROM busybox\nRUN mkdir -p /srv/a && echo seed > /srv/a/file\nVOLUME ["/srv/a/"]\nVOLUME /srv/b';
+    await build('-t volumes:v1', { Dockerfile });
+    const container = {
+      image: 'volumes:v1',
+      command: ['sh', '-c', 'cat /srv/a/file; touch /srv/b/file; find /parent'],
+      volumeMounts: ['/srv', '/parent'].map((mountPath) => ({ name: 'v', mountPath })),
+    };
+    const spec = podSpec(container, { restartPolicy: 'Never', volumes: [{ name: 'v', emptyDir: {} }] });
+    await run('volumes', manifest('Pod', 'p', { spec }));
+    expect(await logOf('volumes')).toBe('seed\n/parent\n/parent/a\n/parent/b\n');
+  });
+
   it('reads a Dockerfile in UTF-16 of either byte order, and names an encoding that it would garble', async () => {
     const text = 'FROM busybox\nRUN echo Grüße';
     const littleEndian = Buffer.from(`\uFEFF${text}`, 'utf16le');

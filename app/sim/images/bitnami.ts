@@ -19,6 +19,7 @@ interface Recipe {
   readonly latest: string;
   readonly env?: Readonly<Record<string, string>>;
   readonly files?: Readonly<Record<string, string>>;
+  readonly volumes?: readonly string[];
   /** What to run, from the variables that it was given; a text: why it cannot start. */
   command(env: Process['env']): readonly string[] | string;
 }
@@ -48,13 +49,16 @@ function chartAware({ programs }: Image): Image['programs'] {
 }
 
 /** No root, high ports, settings by variables, data below /bitnami. models bitnami/containers: entrypoint.sh, run.sh, setup.sh */
-function bitnami(name: string, { title, base, tags, latest, env = {}, files = {}, command }: Recipe): Image[] {
+function bitnami(
+  name: string,
+  { title, base, tags, latest, env = {}, files = {}, volumes = [], command }: Recipe,
+): Image[] {
   const scripts = `/opt/bitnami/scripts/${name}`;
   const entrypoint = (process: Process): Promise<number> | number => {
     const given = process.argv.slice(1);
     if (given[0] !== `${scripts}/run.sh`) return process.become(given, process);
     if (isFromChart(process)) return standInProgram(process);
-    if (!readFileVariables(process, true)) return 1;
+    if (!readFileVariables(process, /^(POSTGRES|POSTGRESQL|REDIS)_/, { fileWins: true })) return 1;
     for (const line of [
       '',
       `Welcome to the Bitnami ${name} container`,
@@ -74,6 +78,7 @@ function bitnami(name: string, { title, base, tags, latest, env = {}, files = {}
     const own = base.withVersion?.(version) ?? {};
     return {
       ...own,
+      volumes,
       env: {
         ...base.env,
         ...own.env,
@@ -161,6 +166,7 @@ export const bitnamiImages: readonly Image[] = [
       { version: (release) => `${release}-1.pgdg12+1` },
     ),
     latest: '17.6',
+    volumes: ['/bitnami/postgresql', '/docker-entrypoint-initdb.d', '/docker-entrypoint-preinitdb.d'],
     env: {
       PATH: `${PATH}:/opt/bitnami/postgresql/bin:${POSTGRES_BIN}`,
       PGDATA: '/bitnami/postgresql/data',

@@ -192,7 +192,10 @@ function otherTagOf(model: Image, tag: string, reference: string): FoundImage | 
   const numbered = Object.keys(model.tags)
     .filter((known) => /^v?[\d.]+$/.test(known))
     .sort(compare);
-  const closest = numbered.find((known) => compare(known, first) > 0) ?? numbered.at(-1) ?? 'latest';
+  // Another major version may keep its data elsewhere, as PostgreSQL 18 does.
+  const sameMajor = numbered.filter((known) => parseInt(known) === parseInt(first));
+  const candidates = sameMajor.length > 0 ? sameMajor : numbered;
+  const closest = candidates.find((known) => compare(known, first) > 0) ?? candidates.at(-1) ?? 'latest';
   const { image, info } = as(closest);
   return { image: { ...image, standIn: { modelVersion: model.tags[closest]!.version } }, info };
 }

@@ -39,6 +39,8 @@ export interface Image {
   readonly missingProgram?: Program;
   /** From a Dockerfile's EXPOSE. */
   readonly exposedPorts?: readonly number[];
+  /** From a Dockerfile's VOLUME: absolute paths without a final slash. */
+  readonly volumes?: readonly string[];
   /** Build steps, each applied to an overlay of what came before. */
   readonly layers?: readonly ((tree: FileTree) => void)[];
   /** What a version changes. */

@@ -43,7 +43,7 @@ it.each([
   ['luksa/kubia', 'node -v; node -e 1', /^v\d.*\n.*node is not simulated/],
   [
     'mariadb:11',
-    'healthcheck.sh --connect; echo $?; mariadbd >/dev/null 2>&1 & sleep 1; healthcheck.sh --connect; echo $?',
+    'healthcheck.sh --connect; echo $?; echo {} > /var/lib/mysql/data.json; mariadbd >/dev/null 2>&1 & sleep 1; healthcheck.sh --connect; echo $?',
     /^1\n0\n$/,
   ],
   ['postgres:16', 'pg_restore a', /pg_restore is not simulated/],

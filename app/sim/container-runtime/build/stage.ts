@@ -63,6 +63,10 @@ export class Stage {
         return this.#configure({ user: checkedUser(words().join(' '), image) });
       case 'EXPOSE':
         return this.#configure({ exposedPorts: [...(image.exposedPorts ?? []), ...words().map(portOf)] });
+      case 'VOLUME': {
+        const paths = execForm(text)?.map((word) => substitute(word, variables)) ?? words();
+        return this.#configure({ volumes: [...new Set([...(image.volumes ?? []), ...paths.map(volumePathOf)])] });
+      }
       case 'STOPSIGNAL':
         return this.#configure({ stopSignal: stopSignalOf(text) });
       case 'SHELL':
@@ -73,7 +77,7 @@ export class Stage {
         return this.#inputs.print('Kubernetes ignores HEALTHCHECK. Use a probe.\n');
       case 'ONBUILD':
         throw new NotSimulatedError('syntax', 'the instruction ONBUILD');
-      // LABEL, MAINTAINER and VOLUME change nothing that a Pod shows.
+      // LABEL and MAINTAINER change nothing that a Pod shows.
     }
   }
 
@@ -172,6 +176,13 @@ function portOf(word: string): number {
   const port = Number(/^(\d+)(-\d+)?(\/(tcp|udp))?$/i.exec(word)?.[1]);
   if (port > 0 && port < 65_536) return port;
   throw new Error(`invalid containerPort: ${word}`);
+}
+
+function volumePathOf(word: string): string {
+  if (word === '') throw new Error('VOLUME specified can not be an empty string');
+  const path = posix.resolve('/', word);
+  if (path === '/') throw new NotSimulatedError('syntax', 'VOLUME /', 'Name a folder.');
+  return path;
 }
 
 function stopSignalOf(text: string): Image['stopSignal'] {

@@ -39,6 +39,8 @@ import { LogSink, LogStore } from './log-store.ts';
 import { mountHiding } from './hidden-programs.ts';
 import { imageFiles, writableLayer, type SandboxFiles } from './root-filesystem.ts';
 import { mountWhenLookedAt } from './late-mounts.ts';
+import { uncoveredDataNotice } from './anonymous-volumes.ts';
+import { reportNotSimulated } from '../../linux/processes/not-simulated.ts';
 import { confinementOf } from './profiles.ts';
 import { openSession } from './session.ts';
 import { imageUser, userOf, type ContainerUser } from './user.ts';
@@ -231,7 +233,7 @@ export class Container {
       config.args.length > 0 ? config.args : config.command.length > 0 ? [] : image.command,
     );
     this.#world = this.#makeWorld();
-    mountWhenLookedAt(this.files, this.#layer, this.#options, () => this.#world!, since);
+    const volumesLeftOut = mountWhenLookedAt(this.files, this.#layer, this.#options, () => this.#world!, since);
     if (argv.length === 0) throw new CommandNotFound('');
     // A stand-in takes the place of any missing program, but no real image has one whose name is a whole command line.
     const [program = ''] = config.command;
@@ -253,6 +255,7 @@ export class Container {
     );
     this.#main = main;
     if (image.standIn) announceStandIn(main);
+    for (const path of volumesLeftOut) main.error(`${reportNotSimulated(main, uncoveredDataNotice(path))}\n`);
     if (this.#terminal) this.#terminal.leader = main;
     this.state = 'running';
     this.#startedAt = since;

@@ -4,6 +4,7 @@ import type { FileSystem } from '../../linux/filesystem/filesystem.ts';
 import { isFile, type MemoryVolume } from '../../linux/filesystem/volume.ts';
 import type { Image } from '../../images/image.ts';
 import type { ContainerWorld } from '../../linux/processes/process.ts';
+import { anonymousVolumePaths } from './anonymous-volumes.ts';
 import { mountAll, type RootOptions } from './root-filesystem.ts';
 
 /** What mounting came to for the first container of a kind. */
@@ -28,7 +29,7 @@ export function mountWhenLookedAt(
   options: RootOptions,
   world: () => ContainerWorld,
   since: number,
-): void {
+): string[] {
   const kind = layer.version === 0 ? kindOf(options) : undefined;
   if (kind === undefined) return mountAll(files, options, world);
   let known = outcomes.get(options.image);
@@ -36,14 +37,14 @@ export function mountWhenLookedAt(
   const outcome = known.get(kind);
   if (!outcome || options.disk.inodesFree < outcome.inodes) {
     const before = layer.inodes;
-    mountAll(files, options, world);
+    const leftOut = mountAll(files, options, world);
     const tops = files.mounts().map(({ path }) => path.split('/')[1]!);
     if (known.size >= MOST_KINDS) known.clear();
     known.set(kind, {
       tops: new Set([...tops, ...layer.root.ownEntries.map(([name]) => name)]),
       inodes: layer.inodes - before,
     });
-    return;
+    return leftOut;
   }
   const { tops, inodes } = outcome;
   layer.accountInodes(inodes);
@@ -54,10 +55,12 @@ export function mountWhenLookedAt(
       layer.asOf(since, () => mountAll(files, options, world, layer));
     },
   });
+  return [];
 }
 
 /** What decides whether all mounts find their places; undefined: more than their paths. */
-function kindOf({ config: { mounts, workingDir = '' } }: RootOptions): string | undefined {
+function kindOf({ image, config: { mounts, workingDir = '' } }: RootOptions): string | undefined {
+  if (anonymousVolumePaths(image, mounts).length > 0) return undefined;
   let kind = workingDir;
   for (const { containerPath, source, subPath, isDevice } of mounts) {
     const volume = source as MemoryVolume;

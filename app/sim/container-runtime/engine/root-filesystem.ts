@@ -13,6 +13,7 @@ import type { MemoryVolume } from '../../linux/filesystem/volume.ts';
 import type { Image } from '../../images/image.ts';
 import type { ContainerWorld } from '../../linux/processes/process.ts';
 import { toolsOf } from '../../userland/tools/index.ts';
+import { anonymousVolumePaths, wouldHideData } from './anonymous-volumes.ts';
 
 /** runc cannot put a mount in its place; the message is runc's. */
 export class MountFailed extends Error {}
@@ -50,22 +51,32 @@ export function writableLayer({
   });
 }
 
-/** Puts all mounts in place, as runc does before it starts the first process. Throws {@link MountFailed}. */
+/**
+ * Puts all mounts in place, as runc does before it starts the first process. Throws {@link MountFailed}.
+ * @returns the image's volumes that were left out because they would hide data
+ */
 export function mountAll(
   files: FileSystem,
   options: RootOptions,
   world: () => ContainerWorld,
   clock = options.clock,
-): void {
+): string[] {
   const { config, machine } = options;
   const kernel = { machine, clock, config };
   const all = files.as(ROOT);
   const table = files.mountTable;
   const root = table.root.root as DirectoryNode;
+  const anonymous = machine.isBuilder ? [] : anonymousVolumes(root, all, options);
+  const leftOut: string[] = [];
   for (const mount of kernelMounts(world, kernel)) table.add(mount);
   for (const { containerPath, source } of config.mounts.filter(({ isDevice }) => isDevice))
     makeDirectory(root, all, parentOf(containerPath)).set(baseOf(containerPath), (source as MemoryVolume).root);
-  for (const { path, node, source, readOnly, isImage } of bindMounts(options)) {
+  for (const bind of bindMounts(options, anonymous)) {
+    const { path, node, source, readOnly, isImage } = bind;
+    if (anonymous.includes(bind) && all.isDirectory(path) && wouldHideData(node, all.find(path))) {
+      leftOut.push(path);
+      continue;
+    }
     prepare(root, all, path, node instanceof DirectoryNode, (cause) => failure(source, path, readOnly, cause));
     // A mount at /var/run lands on /run.
     table.add({
@@ -78,13 +89,14 @@ export function mountAll(
     if (source === '/')
       for (const mount of kernelMounts(world, kernel)) table.add(movedTo(`${clean(path)}${mount.path}`, mount));
   }
-  if (!config.workingDir) return;
+  if (!config.workingDir) return leftOut;
   try {
     makeDirectory(root, all, config.workingDir);
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
     throw new MountFailed(`mkdir ${config.workingDir}: ${error.message.toLowerCase()}`);
   }
+  return leftOut;
 }
 
 interface BindMount {
@@ -96,8 +108,17 @@ interface BindMount {
   readonly isImage: boolean;
 }
 
+/** An anonymous volume is the writable layer's own directory: it starts with the image's files, and is saved and removed with the container. */
+function anonymousVolumes(root: DirectoryNode, files: FileSystem, { image, config }: RootOptions): BindMount[] {
+  return anonymousVolumePaths(image, config.mounts).map((path): BindMount => {
+    const source = '/var/lib/containerd/io.containerd.grpc.v1.cri/containers';
+    prepare(root, files, path, true, (cause) => failure(source, path, false, cause));
+    return { path, node: makeDirectory(root, files, path), source, readOnly: false, isImage: false };
+  });
+}
+
 /** Volumes and the sandbox's own files, high places first so that they do not hide others. models containerd/internal/cri: sortMounts */
-function bindMounts({ config, shared }: RootOptions): BindMount[] {
+function bindMounts({ config, shared }: RootOptions, anonymous: readonly BindMount[]): BindMount[] {
   const volumes = config.mounts
     .filter(({ isDevice }) => !isDevice)
     .map(({ containerPath, source, subPath, readOnly }, index): BindMount => {
@@ -122,6 +143,7 @@ function bindMounts({ config, shared }: RootOptions): BindMount[] {
       isImage: false,
     })),
     ...volumes,
+    ...anonymous,
   ].sort((a, b) => depth(a.path) - depth(b.path));
 }
 

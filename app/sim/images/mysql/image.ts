@@ -10,7 +10,10 @@ import { debianFiles, DEBIAN_LINKS, SHARED_MODES } from '../userlands.ts';
 import { mysql } from './client.ts';
 import { warnOfReplication } from './settings.ts';
 import { mysqladmin, mysqldump } from './tools.ts';
-import { alterUser, DATA, usersOf, variableOf } from './users.ts';
+import { halfUserWarning, initializeRefusal, reportIgnoredVariables, variablesRefusal } from './first-start.ts';
+import { userSwitchRefusal } from '../server-rights.ts';
+import { NotSimulatedError } from '../../linux/processes/not-simulated.ts';
+import { alterUser, DATA, isMariaDb, usersOf, variableOf } from './users.ts';
 import { knownTo, serveClient, storeOf, versionOf, wordsOf } from './session.ts';
 import { readFileVariables } from '../file-variables.ts';
 import { onlyOptions } from '../../userland/tools/options.ts';
@@ -31,30 +34,23 @@ const entrypoint =
     const note = (text: string): void => process.print(`${stamp(process)} [Note] [Entrypoint]: ${text}\n`);
     note(`Entrypoint script for ${title} Server ${versionOf(process)} started.`);
     if (!findsServer(process, ENTRYPOINT, server)) return 127;
-    if (!readFileVariables(process)) return 1;
+    const logged = (level: string, text: string): string => `${stamp(process)} [${level}] [Entrypoint]: ${text}`;
+    const fail = (line: string): number => (process.error(`${line}\n`), 1);
+    const prefix = isMariaDb(process) ? /^(MYSQL|MARIADB)_/ : /^MYSQL_/;
+    if (!readFileVariables(process, prefix, { refusal: logged('ERROR', 'Both') })) return 1;
     const store = storeOf(process);
     const given = (name: string): string | undefined => variableOf(process, name);
     if (store.isNew) {
-      if (
-        given('ROOT_PASSWORD') === undefined &&
-        !given('ALLOW_EMPTY_PASSWORD') &&
-        !given('ALLOW_EMPTY_ROOT_PASSWORD') &&
-        !given('RANDOM_ROOT_PASSWORD')
-      ) {
-        process.error(
-          `${stamp(process)} [ERROR] [Entrypoint]: Database is uninitialized and password option is not specified\n    You need to specify one of the following as an environment variable:\n    - MYSQL_ROOT_PASSWORD\n    - MYSQL_ALLOW_EMPTY_PASSWORD\n    - MYSQL_RANDOM_ROOT_PASSWORD\n`,
-        );
-        return 1;
-      }
+      const noSwitch = userSwitchRefusal(process, 'mysql');
+      if (noSwitch) return fail(noSwitch);
+      const wrongVariables = variablesRefusal(process);
+      if (wrongVariables) return fail(logged('ERROR', wrongVariables));
+      const warning = halfUserWarning(process);
+      if (warning) process.error(`${logged('Warn', warning)}\n`);
+      reportIgnoredVariables(process);
       note('Initializing database files');
-      const mindsLostFound =
-        versionOf(process).startsWith('5.7') && !command.some((word) => word.startsWith('--ignore-db-dir'));
-      if (mindsLostFound && process.world.files.exists('/var/lib/mysql/lost+found')) {
-        process.error(
-          `${stamp(process)} [ERROR] --initialize specified but the data directory has files in it. Aborting.\n`,
-        );
-        return 1;
-      }
+      const refusal = initializeRefusal(process);
+      if (refusal) return fail(`${stamp(process)} [ERROR] ${refusal}`);
       await process.sleep(4_000);
       const database = given('DATABASE');
       store.write({
@@ -66,10 +62,19 @@ const entrypoint =
       });
       if (given('RANDOM_ROOT_PASSWORD')) {
         process.env['MYSQL_ROOT_PASSWORD'] = process.world.ids.hex(32);
+        delete process.env['MARIADB_ROOT_PASSWORD'];
         note(`GENERATED ROOT PASSWORD: ${given('ROOT_PASSWORD')}`);
       }
       usersOf(process).initialize();
       if (database) note(`Creating database ${database}`);
+      const user = given('PASSWORD') && given('USER');
+      // MariaDB's entry point does not check for this, and fails halfway.
+      if (user === 'root') return fail("ERROR 1396 (HY000): Operation CREATE USER failed for 'root'@'%'");
+      if (user) {
+        note(`Creating user ${user}`);
+        if (database) note(`Giving user ${user} access to schema ${database}`);
+        usersOf(process).setGrants(`${user}@%`, database ? [database] : []);
+      }
       const status = await runScripts(process, note, database);
       if (status !== 0) return status;
       note(`${title} init process done. Ready for start up.`);
@@ -119,6 +124,21 @@ async function runScripts(process: Process, note: (text: string) => void, first:
     return 1;
   }
   return 0;
+}
+
+/** The server without the entry point, which would have initialized the data directory. */
+function serverCommand(process: Process): Promise<number> | number {
+  const [program, ...options] = process.argv;
+  if (options.includes('--version') || options.includes('-V'))
+    return (process.print(`${program}  Ver ${versionOf(process)} for Linux on x86_64\n`), 0);
+  if (options.some((option) => option.startsWith('--initialize')))
+    throw new NotSimulatedError('flag', 'mysqld --initialize', "Let the image's entry point initialize the database.");
+  if (!storeOf(process).isNew) return serve(process);
+  const reason = isMariaDb(process)
+    ? "Fatal error: Can't open and lock privilege tables: Table 'mysql.db' doesn't exist"
+    : 'Failed to find valid data directory.';
+  process.error(`${stamp(process)} [ERROR] ${reason}\n`);
+  return 1;
 }
 
 function serve(process: Process): Promise<number> {
@@ -173,11 +193,13 @@ export const mysqlImage = image({
     ),
   },
   links: DEBIAN_LINKS,
-  modes: SHARED_MODES,
+  modes: { ...SHARED_MODES, [`${DATA}/`]: 0o1777 },
+  owners: { [`${DATA}/`]: [999, 999] },
+  volumes: [DATA],
   userland: 'debian',
   programs: {
     'docker-entrypoint.sh': entrypoint('mysqld', 'MySQL'),
-    '/usr/sbin/mysqld': serve,
+    '/usr/sbin/mysqld': serverCommand,
     mysql: observed(mysql),
     mysqladmin,
     mysqldump,
@@ -211,7 +233,7 @@ export const mariadb: Image = {
   command: ['mariadbd'],
   programs: {
     'docker-entrypoint.sh': entrypoint('mariadbd', 'MariaDB'),
-    '/usr/sbin/mariadbd': serve,
+    '/usr/sbin/mariadbd': serverCommand,
     'healthcheck.sh': healthCheck,
     mariadb: observed(mysql),
     mysql: observed(mysql),

@@ -8,7 +8,7 @@ import { SqlStore } from '../sql/store.ts';
 import { boundaryOf, Transaction } from '../sql/transaction.ts';
 import { isUnmodelled, reportUnmodelled } from '../sql/unmodelled.ts';
 import { settingsOf } from './settings.ts';
-import { accountFor, alterUser, DATA, usersOf } from './users.ts';
+import { accountFor, alterUser, DATA, mayUse, usersOf } from './users.ts';
 
 /** Who connects, and to which database. The first line on the wire. */
 export interface Greeting {
@@ -44,6 +44,28 @@ function refused(process: Process, account: string, { user, password }: Greeting
       );
 }
 
+/** Comes before "Unknown database", so that a user cannot find out which databases exist. */
+function missingGrant(process: Process, account: string, database: string | undefined): Failure | undefined {
+  if (database === undefined || mayUse(usersOf(process), account, database)) return undefined;
+  return failure(1044, '42000', `Access denied for user '${account.replace('@', "'@'")}' to database '${database}'`);
+}
+
+const NAMED_DATABASE =
+  /^(?:use|show\s+tables\s+(?:from|in)|(?:create|drop)\s+(?:database|schema)(?:\s+if(?:\s+not)?\s+exists)?)\s+[`"]?([\w-]+)/i;
+const QUALIFIED_TABLE = /\b(?:from|join|into|update|table|exists|describe|desc)\s+`?([\w-]+)`?\.`?(\w+)/gi;
+
+function deniedStatement(process: Process, sql: string, user: string, account: string): Failure | undefined {
+  const code = sql.replace(/'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"/g, "''");
+  const denied = [...code.matchAll(QUALIFIED_TABLE)].find(([, name]) => !mayUse(usersOf(process), account, name!));
+  if (!denied) return missingGrant(process, account, NAMED_DATABASE.exec(sql)?.[1]);
+  const verb = /\w+/.exec(sql)![0].toUpperCase();
+  return failure(
+    1142,
+    '42000',
+    `${verb} command denied to user '${user.replace('@', "'@'")}' for table '${denied[2]}'`,
+  );
+}
+
 /** One client: its greeting, then its statements, until it goes. */
 export async function serveClient(process: Process, connection: Connection): Promise<void> {
   await process.contain(serveStatements(process, connection));
@@ -61,6 +83,7 @@ async function serveStatements(process: Process, connection: Connection): Promis
   let { database } = greeting;
   const no =
     refused(process, account, greeting, from) ??
+    missingGrant(process, account, database) ??
     (database !== undefined && !storeOf(process).read()[database]
       ? failure(1049, '42000', `Unknown database '${database}'`)
       : undefined);
@@ -106,13 +129,18 @@ function execute(
   else if (boundary || ENDS_TRANSACTION.test(sql)) store.commit();
   if (boundary === 'BEGIN') store.begin();
   if (boundary) return { kind: 'done', count: 0 };
+  const denied = deniedStatement(process, sql, user, account);
+  if (denied) return denied;
   const databases = store.read();
   const use = /^use\s+[`"]?([\w-]+)/i.exec(sql);
   if (use)
     return databases[use[1]!]
       ? { kind: 'use', database: use[1]! }
       : failure(1049, '42000', `Unknown database '${use[1]}'`);
-  if (/^show\s+(databases|schemas)/i.test(sql)) return one('Database', Object.keys(databases).sort());
+  if (/^show\s+(databases|schemas)/i.test(sql)) {
+    const visible = Object.keys(databases).filter((name) => mayUse(usersOf(process), account, name));
+    return one('Database', visible.sort());
+  }
   const tables = /^show\s+tables(?:\s+(?:from|in)\s+[`"]?([\w-]+))?/i.exec(sql);
   if (tables) {
     const name = tables[1] ?? database;
@@ -230,6 +258,8 @@ export function wordsOf({ kind, subject }: SqlError, database: string | undefine
       return failure(1364, 'HY000', `Field '${subject}' doesn't have a default value`);
     case 'no-account':
       return failure(1396, 'HY000', `Operation ALTER USER failed for '${subject.replace('@', "'@'")}'`);
+    case 'account-exists':
+      return failure(1396, 'HY000', `Operation CREATE USER failed for '${subject.replace('@', "'@'")}'`);
     case 'denied':
       return failure(
         1227,

@@ -11,7 +11,7 @@ import { standInImage } from '../stand-in/image.ts';
 import { standInProgram } from '../stand-in/program.ts';
 
 export type ImageConfig = Partial<
-  Pick<Image, 'entrypoint' | 'command' | 'env' | 'workingDir' | 'user' | 'stopSignal' | 'exposedPorts'>
+  Pick<Image, 'entrypoint' | 'command' | 'env' | 'workingDir' | 'user' | 'stopSignal' | 'exposedPorts' | 'volumes'>
 >;
 
 /** What one build step changed. */

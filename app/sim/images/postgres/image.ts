@@ -2,13 +2,24 @@ import type { Process } from '../../linux/processes/process.ts';
 import { dateParts } from '../../userland/dates.ts';
 import { observed } from '../../userland/tools/network/observed.ts';
 import { ENTRYPOINT, entrypointText, findsServer } from '../entrypoint-text.ts';
-import { image, PATH, tags } from '../image.ts';
+import { image, PATH, tags, type Image } from '../image.ts';
 import { releases } from '../releases.ts';
 import { InitScripts } from '../sql/init-script.ts';
 import { reportNotSimulated } from '../../linux/processes/not-simulated.ts';
 import { serveUntilTold } from '../until-told.ts';
 import { debianFiles, DEBIAN_LINKS, SHARED_MODES } from '../userlands.ts';
 import { psql } from './client.ts';
+import {
+  adoptEarlierData,
+  dataDirectoryOf,
+  defaultDataDirectory,
+  HOME,
+  notEmptyRefusal,
+  oldLayoutRefusal,
+  rightsRefusal,
+  versionRefusal,
+  writeVersionFile,
+} from './data-directory.ts';
 import { alterRole, DATA, ownerOf, rolesOf } from './roles.ts';
 import { buildOf, knownTo, serveClient, storeOf, versionOf, wordsOf } from './session.ts';
 import { postgresTools } from './tools.ts';
@@ -58,7 +69,8 @@ async function entrypoint(process: Process): Promise<number> {
   const command = process.argv.slice(1);
   if (command[0] !== 'postgres' && !command[0]?.startsWith('-')) return process.become(command, process);
   if (!findsServer(process, ENTRYPOINT, 'postgres')) return 127;
-  if (!readFileVariables(process)) return 1;
+  if (!readFileVariables(process, /^POSTGRES_/)) return 1;
+  adoptEarlierData(process);
   const store = storeOf(process);
   if (!store.isNew)
     process.print('\nPostgreSQL Database directory appears to contain a database; Skipping initialization\n\n');
@@ -69,26 +81,44 @@ async function entrypoint(process: Process): Promise<number> {
       );
       return 1;
     }
+    const oldLayout = oldLayoutRefusal(process);
+    if (oldLayout) return (process.error(`${oldLayout}\n`), 1);
+    warnOfAuthentication(process);
     process.print(
       'The files belonging to this database system will be owned by user "postgres".\nThis user must also own the server process.\n\n',
     );
     await process.sleep(1_500);
-    const folder = process.env['PGDATA'] ?? DATA;
+    const folder = dataDirectoryOf(process);
     if (!process.world.files.isDirectory(folder)) process.world.files.makeDirectories(folder, 0o700);
-    if (process.world.files.exists(`${folder}/lost+found`)) {
-      process.error(
-        `initdb: error: directory "${folder}" exists but is not empty\ninitdb: detail: It contains a lost+found directory, perhaps due to it being a mount point.\ninitdb: hint: Using a mount point directly as the data directory is not recommended.\nCreate a subdirectory under the mount point.\n`,
-      );
-      return 1;
-    }
-    const database = process.env['POSTGRES_DB'] ?? ownerOf(process);
+    const refusal = superuserRefusal(ownerOf(process)) ?? notEmptyRefusal(process) ?? rightsRefusal(process);
+    if (refusal) return (process.error(`${refusal}\n`), 1);
+    const database = process.env['POSTGRES_DB'] || ownerOf(process);
     store.write({ postgres: {}, template0: {}, template1: {}, [database]: {} });
+    writeVersionFile(process);
     rolesOf(process).initialize();
     const complaint = runScripts(process, database);
     if (complaint !== undefined) return (process.error(`${complaint}\n`), 3);
     process.print('\nPostgreSQL init process complete; ready for start up.\n\n');
   }
   return serve(process);
+}
+
+function warnOfAuthentication(process: Process): void {
+  const method = process.env['POSTGRES_HOST_AUTH_METHOD'] || 'password';
+  if (method === 'trust')
+    process.error(
+      'WARNING: POSTGRES_HOST_AUTH_METHOD has been set to "trust". This will allow\n         anyone with access to the Postgres port to access your database without\n         a password, even if POSTGRES_PASSWORD is set.\n',
+    );
+  else if (!['password', 'md5', 'scram-sha-256'].includes(method)) {
+    const what = `POSTGRES_HOST_AUTH_METHOD=${method}`;
+    const remedy = 'The server asks for a password instead.';
+    process.error(`${reportNotSimulated(process, { kind: 'directive', what, remedy })}\n`);
+  }
+}
+
+function superuserRefusal(name: string): string | undefined {
+  if (!name.startsWith('pg_')) return undefined;
+  return `initdb: error: superuser name "${name}" is disallowed; role names cannot begin with "pg_"`;
 }
 
 /** What is mounted there runs once, when the data directory is new. */
@@ -138,7 +168,9 @@ function serverCommand(process: Process): Promise<number> | number {
   return 2;
 }
 
-function serve(process: Process): Promise<number> {
+function serve(process: Process): Promise<number> | number {
+  const refusal = versionRefusal(process);
+  if (refusal) return (log(process, 1, refusal), 1);
   log(process, 1, `starting ${buildOf(process)}`);
   log(process, 1, 'listening on IPv4 address "0.0.0.0", port 5432');
   log(process, 1, 'listening on Unix socket "/var/run/postgresql/.s.PGSQL.5432"');
@@ -165,6 +197,23 @@ function serve(process: Process): Promise<number> {
   );
 }
 
+const FILES = {
+  ...debianFiles([['postgres', 999, '/var/lib/postgresql']]),
+  '/var/run/postgresql/': '',
+  [`${SCRIPTS}/`]: '',
+  [ENTRYPOINT]: entrypointText(
+    '$PGDATA is empty: the databases are made, for $POSTGRES_USER with $POSTGRES_PASSWORD, and $POSTGRES_DB.',
+    `Then each *.sql of ${SCRIPTS} runs once, by name.`,
+  ),
+};
+
+/** The image's VOLUME is the user postgres's, and anybody may write in it. */
+const volumeAt = (path: string): Pick<Image, 'volumes' | 'owners' | 'modes'> => ({
+  volumes: [path],
+  owners: { [`${path}/`]: [999, 999] },
+  modes: { ...SHARED_MODES, [`${path}/`]: 0o1777 },
+});
+
 /** Tables and rows in a file of the data directory; clients talk to it over the network, from any Pod. */
 export const postgres = image({
   repository: 'docker.io/library/postgres',
@@ -179,6 +228,7 @@ export const postgres = image({
         15: [14, 147_000_000],
         16: [10, 149_900_000],
         17: [6, 152_800_000],
+        18: [0, 158_000_000],
       },
       { version: (release) => `${release}-1.pgdg12+1`, variants: { '-alpine': 109_000_000, '-bookworm': 152_800_000 } },
     ),
@@ -189,18 +239,9 @@ export const postgres = image({
   command: ['postgres'],
   env: { PATH: `${PATH}:${POSTGRES_BIN}`, PGDATA: DATA, PG_VERSION: '17.6-1.pgdg12+1', LANG: 'en_US.utf8' },
   stopSignal: 'SIGINT',
-  files: {
-    ...debianFiles([['postgres', 999, '/var/lib/postgresql']]),
-    [`${DATA}/`]: '',
-    '/var/run/postgresql/': '',
-    [`${SCRIPTS}/`]: '',
-    [ENTRYPOINT]: entrypointText(
-      '$PGDATA is empty: the databases are made, for $POSTGRES_USER with $POSTGRES_PASSWORD, and $POSTGRES_DB.',
-      `Then each *.sql of ${SCRIPTS} runs once, by name.`,
-    ),
-  },
+  files: { ...FILES, [`${DATA}/`]: '' },
   links: DEBIAN_LINKS,
-  modes: SHARED_MODES,
+  ...volumeAt(DATA),
   userland: 'debian',
   packages: ['bash'],
   programs: {
@@ -209,7 +250,11 @@ export const postgres = image({
     [`${POSTGRES_BIN}/postgres`]: serverCommand,
     ...postgresTools,
   },
-  withVersion: (version) => ({
-    env: { PATH: `${PATH}:${POSTGRES_BIN}`, PGDATA: DATA, PG_VERSION: version, LANG: 'en_US.utf8' },
-  }),
+  withVersion: (version) => {
+    const PGDATA = defaultDataDirectory(parseInt(version));
+    return {
+      env: { PATH: `${PATH}:${POSTGRES_BIN}`, PGDATA, PG_VERSION: version, LANG: 'en_US.utf8' },
+      ...(PGDATA === DATA ? {} : { files: { ...FILES, [`${HOME}/`]: '' }, ...volumeAt(HOME) }),
+    };
+  },
 });

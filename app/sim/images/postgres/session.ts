@@ -175,7 +175,7 @@ function execute(process: Process, sql: string, { database, user }: Greeting, st
     max_connections: '100',
     port: '5432',
     data_directory: process.env['PGDATA'] ?? DATA,
-    hba_file: `${DATA}/pg_hba.conf`,
+    hba_file: `${process.env['PGDATA'] ?? DATA}/pg_hba.conf`,
     shared_buffers: '128MB',
   };
   if (told)
@@ -249,6 +249,8 @@ export function wordsOf({ kind, subject }: SqlError): string {
       return `null value in column "${subject}" violates not-null constraint`;
     case 'no-account':
       return `role "${subject}" does not exist`;
+    case 'account-exists':
+      return `role "${subject}" already exists`;
     case 'denied':
       return 'permission denied';
     case 'syntax':

@@ -73,6 +73,8 @@ export const redis = image({
   owners: { '/data/': [999, 999] },
   userland: 'debian',
   withVersion: (version) => ({
+    // The images of Redis 8.2 declare none.
+    volumes: parseInt(version) < 8 ? ['/data'] : [],
     env: {
       PATH,
       GOSU_VERSION: '1.17',

@@ -50,6 +50,8 @@ it('keeps its data: in a snapshot when it is told to end, write by write with ap
 it('does not end while it cannot save', async () => {
   const box = new TestContainer('redis:7', {
     command: [],
+    // The image's VOLUME /data stays writable.
+    args: ['--dir', '/tmp'],
     securityContext: { privileged: false, supplementalGroups: [], readonlyRootfs: true },
   });
   await box.clock.advance(1_000);

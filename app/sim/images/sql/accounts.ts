@@ -4,6 +4,8 @@ import type { FileSystem } from '../../linux/filesystem/filesystem.ts';
 export interface Accounts {
   /** By PostgreSQL's role, or by MySQL's `user@host`. Null: no password is accepted. */
   readonly passwords: Readonly<Record<string, string | null>>;
+  /** MySQL: the databases that an account may use, or `*`. One that is not listed, such as root, may use all. */
+  readonly grants?: Readonly<Record<string, readonly string[]>>;
   /** PostgreSQL asks nobody for a password. */
   readonly trustsAll?: boolean;
 }
@@ -38,6 +40,11 @@ export class AccountStore {
   setPassword(account: string, password: string | null): void {
     const accounts = this.read();
     this.#write({ ...accounts, passwords: { ...accounts.passwords, [account]: password } });
+  }
+
+  setGrants(account: string, databases: readonly string[]): void {
+    const accounts = this.read();
+    this.#write({ ...accounts, grants: { ...accounts.grants, [account]: databases } });
   }
 
   #write(accounts: Accounts): void {

@@ -10,6 +10,7 @@ export class SqlError extends Error {
     | 'duplicate'
     | 'null'
     | 'no-account'
+    | 'account-exists'
     | 'denied';
   readonly subject: string;
   constructor(kind: SqlError['kind'], subject: string) {

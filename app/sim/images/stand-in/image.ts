@@ -10,6 +10,9 @@ import { standInProgram } from './program.ts';
 const SIZE_BYTES = 20_000_000;
 /** Node agents and older samples, which write to root's directories. */
 const RUNS_AS_ROOT = /\/(flannel(-io)?|calico|cilium)\/|\/(weave-\w+|fluentd[\w-]*|etcd|xtrabackup|nginxhttps)$/;
+const VOLUMES: Readonly<Record<string, readonly string[]>> = {
+  'docker.io/library/mongo': ['/data/db', '/data/configdb'],
+};
 
 /** A Debian system in which every missing program is the stand-in. */
 export function standInImage(repository: string, tag: string): Image {
@@ -23,6 +26,7 @@ export function standInImage(repository: string, tag: string): Image {
     missingProgram: standInProgram,
     programs: { '/usr/bin/cp': standInCopy, '/bin/ash': shells['ash']! },
     command: ['stand-in'],
+    volumes: VOLUMES[repository] ?? [],
     // Manifests of published applications often set runAsNonRoot and rely on the image's user.
     user: isOfficial || RUNS_AS_ROOT.test(repository) ? '' : '1001',
     isUserGuessed: isByAuthor(repository) || !isKnownRepository(repository),

@@ -1,0 +1,85 @@
+import { reportNotSimulated } from '../../linux/processes/not-simulated.ts';
+import type { Process } from '../../linux/processes/process.ts';
+import { isReadOnly, userSwitchRefusal } from '../server-rights.ts';
+import { DATA } from './roles.ts';
+import { versionOf } from './session.ts';
+
+export const HOME = '/var/lib/postgresql';
+const SOCKETS = '/var/run/postgresql';
+
+/** From 18 on, each major version has a folder of its own, and the image's VOLUME is their parent. */
+export const defaultDataDirectory = (major: number): string => (major >= 18 ? `${HOME}/${major}/docker` : DATA);
+
+export const dataDirectoryOf = ({ env }: Process): string => env['PGDATA'] ?? DATA;
+
+const majorOf = (process: Process): number => parseInt(versionOf(process));
+
+const usesVersionedFolder = (process: Process): boolean =>
+  majorOf(process) >= 18 && dataDirectoryOf(process) === defaultDataDirectory(majorOf(process));
+
+export function writeVersionFile(process: Process): void {
+  process.world.files.write(`${dataDirectoryOf(process)}/PG_VERSION`, `${majorOf(process)}\n`);
+}
+
+/** Releases before 0.11.0 kept the data of version 18 where 17 has it, and wrote no PG_VERSION. */
+export function adoptEarlierData(process: Process): void {
+  const { files } = process.world;
+  if (!usesVersionedFolder(process) || !files.isFile(`${DATA}/base.json`) || files.exists(`${DATA}/PG_VERSION`)) return;
+  const what = `refusing the data that an earlier Orrery saved in ${DATA}`;
+  const remedy = `It stays in use. A real PostgreSQL ${majorOf(process)} needs its volume at ${HOME}.`;
+  process.error(`${reportNotSimulated(process, { kind: 'directive', what, remedy })}\n`);
+  process.env['PGDATA'] = DATA;
+}
+
+/** models src/backend/utils/init/miscinit.c: ValidatePgVersion */
+export function versionRefusal(process: Process): string | undefined {
+  const { files } = process.world;
+  const path = `${dataDirectoryOf(process)}/PG_VERSION`;
+  const written = files.isFile(path) ? parseInt(files.readText(path)) : majorOf(process);
+  if (written === majorOf(process)) return undefined;
+  return `FATAL:  database files are incompatible with server\nDETAIL:  The data directory was initialized by PostgreSQL version ${written}, which is not compatible with this version ${versionOf(process)}.`;
+}
+
+/** models docker-library/postgres: docker_error_old_databases */
+export function oldLayoutRefusal(process: Process): string | undefined {
+  if (!usesVersionedFolder(process)) return undefined;
+  const { files } = process.world;
+  const versioned = files.list(HOME).map((name) => `${HOME}/${name}/docker`);
+  const found = [HOME, DATA, ...versioned].filter((folder) => files.isFile(`${folder}/PG_VERSION`));
+  if (found.length === 0 && files.mounts().some(({ path }) => path === DATA))
+    found.push(`${DATA} (unused mount/volume)`);
+  if (found.length === 0) return undefined;
+  return `Error: in 18+, these Docker images are configured to store database data in a
+       format which is compatible with "pg_ctlcluster" (specifically, using
+       major-version-specific directory names).
+
+       Counter to that, there appears to be PostgreSQL data in:
+         ${found.join(' ')}
+
+       The suggested container configuration for 18+ is to place a single mount
+       at ${HOME} which will then place PostgreSQL data in a
+       subdirectory.`;
+}
+
+/** models src/bin/initdb/initdb.c: create_data_directory */
+export function notEmptyRefusal(process: Process): string | undefined {
+  const folder = dataDirectoryOf(process);
+  const names = process.world.files.list(folder);
+  if (names.length === 0) return undefined;
+  const error = `initdb: error: directory "${folder}" exists but is not empty`;
+  if (names.some((name) => name !== 'lost+found' && !name.startsWith('.')))
+    return `${error}\ninitdb: hint: If you want to create a new database system, either remove or empty the directory "${folder}" or run initdb with an argument other than "${folder}".`;
+  const entry = names.includes('lost+found') ? 'a lost+found directory' : 'a dot-prefixed/invisible file';
+  return `${error}\ninitdb: detail: It contains ${entry}, perhaps due to it being a mount point.\ninitdb: hint: Using a mount point directly as the data directory is not recommended.\nCreate a subdirectory under the mount point.`;
+}
+
+/** What the Pod's security context keeps the official image from doing. Bitnami's is built to run as any user. */
+export function rightsRefusal(process: Process): string | undefined {
+  const { files, user, image } = process.world;
+  if (image.env['BITNAMI_APP_NAME']) return undefined;
+  const folder = dataDirectoryOf(process);
+  if (user.uid !== 0 && files.stat(folder).uid !== user.uid)
+    return `initdb: error: could not change permissions of directory "${folder}": Operation not permitted`;
+  const lockRefusal = `FATAL:  could not create lock file "${SOCKETS}/.s.PGSQL.5432.lock": Read-only file system`;
+  return userSwitchRefusal(process, 'postgres') ?? (isReadOnly(process, SOCKETS) ? lockRefusal : undefined);
+}
