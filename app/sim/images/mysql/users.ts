@@ -1,6 +1,6 @@
 import { reportNotSimulated } from '../../linux/processes/not-simulated.ts';
 import type { Process } from '../../linux/processes/process.ts';
-import { AccountStore } from '../sql/accounts.ts';
+import { AccountStore, type Accounts } from '../sql/accounts.ts';
 import { SqlError } from '../sql/error.ts';
 
 export const DATA = '/var/lib/mysql';
@@ -37,7 +37,7 @@ export function usersOf(process: Process): AccountStore {
     const [user, password] = [given('USER'), given('PASSWORD')];
     const own = user && password ? { [`${user}@%`]: password } : {};
     const root = given('ROOT_PASSWORD') ?? (isMariaDb(process) && given('ROOT_PASSWORD_HASH') ? null : '');
-    const remoteRoot = given('ROOT_HOST') === 'localhost' ? {} : { 'root@%': root };
+    const remoteRoot: Accounts['passwords'] = given('ROOT_HOST') === 'localhost' ? {} : { 'root@%': root };
     return { passwords: { ...own, 'root@localhost': root, ...remoteRoot } };
   });
 }

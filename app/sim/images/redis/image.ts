@@ -60,6 +60,7 @@ export const redis = image({
   entrypoint: ['docker-entrypoint.sh'],
   command: ['redis-server'],
   workingDir: '/data',
+  volumes: ['/data'],
   files: {
     ...debianFiles([['redis', 999, '/home/redis']]),
     '/data/': '',
@@ -73,8 +74,6 @@ export const redis = image({
   owners: { '/data/': [999, 999] },
   userland: 'debian',
   withVersion: (version) => ({
-    // The images of Redis 8.2 declare none.
-    volumes: parseInt(version) < 8 ? ['/data'] : [],
     env: {
       PATH,
       GOSU_VERSION: '1.17',
