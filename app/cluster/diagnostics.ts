@@ -9,7 +9,28 @@ export interface ListeningSocket {
   readonly protocol: string;
 }
 
+/** The latest try to look up a name or, with a port, to connect. */
+export interface Call {
+  readonly host: string;
+  readonly port?: number;
+  /** On the cluster's clock. */
+  readonly at: number;
+  readonly hasFailed: boolean;
+}
+
+/** What a container's command and its children did. Probes, hooks and `kubectl exec` are left out. */
+export interface AppActivity {
+  readonly calls: readonly Call[];
+  /** The mounted files and directories that the kubelet has changed since the app last read them. */
+  readonly changedFiles: readonly string[];
+  /** Each is the subject of "... is not simulated". */
+  readonly ignoredSettings: readonly string[];
+  /** Those that are open, or else those that closed last. */
+  readonly lastSockets: readonly ListeningSocket[];
+}
+
 export interface ContainerActivity {
+  readonly app: AppActivity;
   /** The longest that its CPU limit has held a process back. */
   readonly longestCpuWaitMs: number;
   /** `address:port` of the destinations that it did not reach at its latest try. */

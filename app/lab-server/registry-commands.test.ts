@@ -126,7 +126,7 @@ describe('names and tags', { timeout: 60_000 }, () => {
     await outcome({ image, command: ['sleep', '3600'] });
     const why = (): Promise<string> => lab.run(`why pod/p${started - 1} -n test`);
     expect(await release('first')).not.toContain('Note');
-    await expect.poll(why, DELIVERY).toMatch(/running and ready\.\n$/);
+    await expect.poll(why, DELIVERY).toMatch(/running and ready\. This check/);
     expect((await release('second')).includes('running Pods keep the earlier')).toBe(!isPushed);
     expect(await why()).toContain(`runs an older build of ${image}`);
   });

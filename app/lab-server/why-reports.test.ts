@@ -266,7 +266,7 @@ const CASES: Record<string, [target: string, answer: RegExp, ...Manifest[]]> = {
   ],
   stale: [
     'deploy/web',
-    /^healthy: Deployment web is healthy: all its Pods are ready.$/,
+    /^healthy: Deployment web is healthy: all its Pods are ready.(?!.*changed)/,
     configMap({ 'index.html': 'old' }),
     mounting(CONF, { mountPath: '/usr/share/nginx/html/index.html', subPath: 'index.html' }),
     service(),

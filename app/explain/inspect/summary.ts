@@ -7,6 +7,7 @@ import { eventTime } from '../objects/object-index.ts';
 import { refOf } from '../objects/object-source.ts';
 import { containerStatusesOf, containersOf, isReady } from '../objects/pods.ts';
 import { balancerAddress, ingressBackends } from '../objects/routes.ts';
+import { podsOf } from '../why/causes/simulator-limits.ts';
 import type { Investigation } from '../why/investigation.ts';
 import { formatAge } from './age.ts';
 
@@ -29,20 +30,14 @@ export function summarize(
     facts: [...facts, { name: 'Age', value: formatAge(context.ageMs(creationTimestamp)) }],
     labels: Object.entries(labels).map(([key, value]) => `${key}=${value}`),
     conditions: conditionsOf(object).map(({ type, status, message }) => ({ type, status, message })),
-    containers: podsOf(object, context).slice(0, MAX_PODS).flatMap(describeContainers),
+    containers: podsToShow(object, context).slice(0, MAX_PODS).flatMap(describeContainers),
     url: urlOf(object),
   };
 }
 
 /** Pods that are not ready come first: their logs are the ones that people look for. */
-function podsOf(object: Stored<KubeObject>, context: Investigation): Stored<Pod>[] {
-  if (object.kind === 'Pod') return [object];
-  if (object.kind === 'Node') return [];
-  const owners = [object, ...context.children(object)];
-  const pods =
-    object.kind === 'Service'
-      ? context.podsBehind(object)
-      : owners.flatMap((owner) => context.children<Pod>(owner, 'Pod'));
+function podsToShow(object: Stored<KubeObject>, context: Investigation): Stored<Pod>[] {
+  const pods = object.kind === 'Node' ? [] : podsOf(object, context);
   return pods.sort((a, b) => Number(isReady(a)) - Number(isReady(b)));
 }
 

@@ -13,6 +13,7 @@ import { idleSetBehind, idleSummary } from './causes/idle-daemon-sets.ts';
 import { policiesFor } from './causes/network-policies.ts';
 import { olderTemplate } from './causes/older-template.ts';
 import { listeningNote, unmappedPort } from './causes/ports.ts';
+import { recordedFacts } from './causes/recorded-facts.ts';
 import { pathNotServed, staleConfiguration } from './causes/reservations.ts';
 import { undoneEditNote } from './causes/rival-writers.ts';
 import { leaseNote } from './causes/schedulers.ts';
@@ -47,6 +48,8 @@ export function healthySummary(object: Stored<KubeObject>, context: Investigatio
     deliveryNote(object, context),
     undoneEditNote(object, context),
     replicasConflict(object, context)?.text,
+    ...recordedFacts(pods, context),
+    pods.some(isReady) && 'This check sent no request, and being ready does not show that an app works.',
   ]
     .filter(Boolean)
     .join(' ');

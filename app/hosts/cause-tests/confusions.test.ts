@@ -48,7 +48,7 @@ test.each(['kube-scheduler.bak', 'backup.yaml'])('an edit beside the copy %s is 
   await on(0, 'systemctl restart kubelet', 40);
   await said(`pod/${SCHEDULER} -n kube-system`).toContain('keep only one');
   await on(0, `rm /etc/kubernetes/manifests/${copy}`, 60);
-  await said(`pod/${SCHEDULER} -n kube-system`).toMatch(/^Pod \S+ is running and ready\.$/);
+  await said(`pod/${SCHEDULER} -n kube-system`).toMatch(/^Pod \S+ is running and ready\. This check/);
 });
 
 const workload = (kind: string, container: object, more = {}) => ({ ...deployment(container, {}, more), kind });
@@ -69,7 +69,7 @@ test('a fault that the new template may share stays the root cause', async () =>
 test('working Pods of an older template get a warning, and scaling is no new template', async () => {
   await apply(workload('ReplicaSet', { resources: { limits: { cpu: '1' } } }));
   await apply(workload('ReplicaSet', { resources: { limits: { cpu: '1' } } }, { replicas: 2 }));
-  await said('rs/web').toBe('ReplicaSet web is healthy: all its Pods are ready.');
+  await said('rs/web').toMatch(/^ReplicaSet web is healthy: all its Pods are ready\.(?!.*But)/);
   await apply(workload('ReplicaSet', { image: 'nginx:1.28' }, { replicas: 2 }));
   await said('rs/web').toMatch(/is healthy.* But Pod \S+ still has an older Pod template/);
 });

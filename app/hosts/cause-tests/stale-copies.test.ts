@@ -131,7 +131,7 @@ describe.skipIf(!hasGit)('Flux', () => {
   test('a healthy workload has a reservation while commits cannot reach it', async () => {
     const repo = await start('stuck', { 'web.yaml': web() });
     await lab.advance(10);
-    await why('deploy/web -n stuck').toBe('Deployment web is healthy: all its Pods are ready.');
+    await why('deploy/web -n stuck').toMatch(/^Deployment web is healthy: all its Pods are ready\.(?!.*(But|Flux))/);
     await repo.kubectl('label deploy web edited=yes');
     await lab.advance(55);
     await why('deploy/web -n stuck').toMatch(/is healthy.* Flux undid a change to metadata.labels.edited/);

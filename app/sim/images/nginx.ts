@@ -195,6 +195,7 @@ function loaded(process: Process, prefix: string): Server[] | undefined {
     const configuration = readConfiguration(process.world.files, configurationFile(process));
     checkConfiguration(configuration, process.world.files);
     const ignored = new Map(ignoredDirectives(configuration).map((directive) => [directive.name, directive]));
+    process.world.appRecord?.forgetSettings();
     for (const { name, file, line } of ignored.values()) {
       const remedy = 'It has no effect here. It needs a real cluster.';
       const message = reportNotSimulated(process, { kind: 'directive', what: `the nginx directive "${name}"`, remedy });

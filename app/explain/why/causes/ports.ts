@@ -42,12 +42,12 @@ export function listeningNote(pods: readonly Stored<Pod>[], context: Investigati
   return `${named(pod)} listens on ${sockets.length > 0 ? listed(sockets.map(endpointOf)) : 'no port'}.`;
 }
 
+export const portsText = (sockets: readonly ListeningSocket[]): string =>
+  `port ${listed(sockets.map((one) => (isLoopback(one) ? `${one.port} (on ${one.address} only)` : one.port)))}`;
+
 export function listeningOn(pod: Stored<Pod>, context: Investigation): string | undefined {
   const sockets = socketsOf(pod, context);
-  const shown = sockets?.map((socket) =>
-    isLoopback(socket) ? `${socket.port} (on ${socket.address} only)` : socket.port,
-  );
-  return shown?.length ? `The Pod listens on port ${listed(shown)}.` : undefined;
+  return sockets?.length ? `The Pod listens on ${portsText(sockets)}.` : undefined;
 }
 
 /** The containers share their sockets, so a port that another one declares does not count. */

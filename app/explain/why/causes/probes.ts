@@ -3,9 +3,10 @@ import { eventTime } from '../../objects/object-index.ts';
 import { refOf } from '../../objects/object-source.ts';
 import { about, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
+import { activityOf } from './activity-of.ts';
 import { nextConnection, throttled } from './container-activity.ts';
 import { causeInLog } from './log-causes.ts';
-import { listeningOn, loopbackOnly, servesAPort } from './ports.ts';
+import { listeningOn, loopbackOnly, portsText, servesAPort } from './ports.ts';
 import { ignoredSetting, standInBehindProbe } from './simulator-limits.ts';
 
 type ProbeType = 'readiness' | 'liveness' | 'startup';
@@ -32,6 +33,7 @@ export function failingProbe(
   const listening = /refused/.test(message) ? listeningOn(pod, context) : undefined;
   const port = (probe.httpGet ?? probe.tcpSocket ?? probe.grpc)?.port;
   const loopback = listening && port !== undefined ? loopbackOnly(pod, port, context) : undefined;
+  const elsewhere = listenedElsewhere(pod, container, message, context);
   const hasTimedOut = TIMEOUT.test(message);
   // The probe reached the program, so the cause lies in what the program does.
   const isSymptom = hasTimedOut || /statuscode: 5/.test(message);
@@ -39,12 +41,12 @@ export function failingProbe(
     causeInLog(pod, container, context.log({ pod: refOf(pod), container: container.name, previous: false }), context);
   return about(
     pod,
-    `The ${type} probe of container ${container.name} (${actionOf(probe)}) fails${outcomeOf(message, probe)}.`,
+    `The ${type} probe of container ${container.name} (${actionOf(probe)}) fails${outcomeOf(message, probe)}.${elsewhere}`,
     {
       because:
         misdirected(pod, probe, message) ??
         loopback ??
-        (/statuscode/.test(message) ? ignoredSetting(pod, context) : undefined) ??
+        (/statuscode/.test(message) ? ignoredSetting(pod, container, context) : undefined) ??
         (hasTimedOut ? throttled(pod, container, (probe.timeoutSeconds ?? 1) * 1000, context) : undefined) ??
         (isSymptom || probe.exec ? nextConnection(pod, container, context) : undefined) ??
         standInBehindProbe(pod, container, message, context) ??
@@ -52,7 +54,7 @@ export function failingProbe(
       state: isSymptom ? 'unknown' : undefined,
       evidence: [
         message,
-        listening,
+        elsewhere ? undefined : listening,
         type === 'readiness'
           ? undefined
           : `The kubelet allows about ${allowanceSeconds(probe)} s before it restarts the container.`,
@@ -71,7 +73,17 @@ export function mayBeStarting(
   const message = failure.evidence?.[0] ?? '';
   if (failure.because || /statuscode: (?!50[23])|not found|no such file or directory"?: unknown|errored/.test(message))
     return false;
+  if (listenedElsewhere(pod, container, message, context)) return false;
   return !/refused/.test(message) || !servesAPort(pod, container, context);
+}
+
+/** A sentence to append if the container had only other ports than the refused one. The record outlasts a restart. */
+function listenedElsewhere(pod: Stored<Pod>, container: Container, message: string, context: Investigation): string {
+  const refused = Number(/:(\d+): connect: connection refused/.exec(message)?.[1]);
+  const runs = activityOf(pod, container, context).map(({ app }) => app.lastSockets);
+  const sockets = runs.findLast((run) => run.length > 0);
+  if (!refused || !sockets || sockets.some(({ port }) => port === refused)) return '';
+  return ` The container last listened on ${portsText(sockets)}, not on ${refused}.`;
 }
 
 /** A probe that asks the wrong host, or speaks the wrong protocol. */

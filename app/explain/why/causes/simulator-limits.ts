@@ -2,10 +2,12 @@ import { isOnInternet } from '../../../base/k8s/internet.ts';
 import type { Container, KubeObject, Pod, Service, Stored } from '../../../contracts/k8s/index.ts';
 import { TOLD_PREFIX } from '../../../shared/stand-in.ts';
 import { refOf } from '../../objects/object-source.ts';
+import { containersOf } from '../../objects/pods.ts';
 import { ingressBackends, routeBackends } from '../../objects/routes.ts';
 import { about, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { listed, named } from '../words.ts';
+import { activityOf } from './activity-of.ts';
 
 /** The first of these hosts that the simulator cannot reach and a real cluster could. */
 export function noInternet(hosts: readonly string[], pod: Stored<Pod>, context: Investigation): Finding | undefined {
@@ -17,27 +19,24 @@ export function noInternet(hosts: readonly string[], pod: Stored<Pod>, context: 
   return about(pod, summary, { isLimit: true });
 }
 
-/** A setting of this Pod, or of a replica of it, that the simulator ignored. */
-export function ignoredSetting(pod: Stored<Pod>, context: Investigation): Finding | undefined {
-  const ownerOf = ({ metadata }: KubeObject): string => metadata.ownerReferences?.[0]?.uid ?? metadata.uid;
-  const notice = context.cluster
-    .capability('notSimulated')
-    ?.list()
-    .find(({ kind, pod: ref }) => {
-      const reporter = kind === 'directive' && ref && context.objects.get({ kind: 'Pod', ...ref });
-      return reporter && ownerOf(reporter) === ownerOf(pod);
-    });
-  const summary = `The simulator ignores ${notice?.what}, which may be the cause. On a real cluster this may work.`;
-  return notice && about(pod, summary, { isLimit: true });
+export function ignoredSetting(pod: Stored<Pod>, container: Container, context: Investigation): Finding | undefined {
+  const [setting] = activityOf(pod, container, context).flatMap(({ app }) => app.ignoredSettings);
+  const summary = `The simulator ignores ${setting}, which may be the cause. On a real cluster this may work.`;
+  return setting ? about(pod, summary, { isLimit: true }) : undefined;
 }
 
 /** The reservation that goes with calling a component's Pod or a Node healthy. */
 export function ignoredSettingsNote({ kind, metadata }: KubeObject, context: Investigation): string | undefined {
   const { namespace, name } = metadata;
   const owners = kind === 'Node' ? [`kubelet/${name}`, `container-runtime/${name}`] : [`${kind} ${namespace}/${name}`];
-  const settings = owners.flatMap((owner) => context.cluster.capability('notSimulated')?.settingsOf(owner) ?? []);
-  if (settings.length === 0) return undefined;
-  return `But ${listed(settings)} ${settings.length > 1 ? 'are' : 'is'} not simulated, and so without effect here.`;
+  return notSimulatedText(
+    owners.flatMap((owner) => context.cluster.capability('notSimulated')?.settingsOf(owner) ?? []),
+  );
+}
+
+export function notSimulatedText(settings: readonly string[]): string | undefined {
+  const verb = new Set(settings).size > 1 ? 'are' : 'is';
+  return settings[0] && `But ${listed(settings)} ${verb} not simulated, and so without effect here.`;
 }
 
 /** Events outlive a container that has finished; the capability outlives the events. */
@@ -73,15 +72,9 @@ export function standInBehindProbe(
 /** Another container of the Pod that was to write files or serve requests for this one, and never ran its program. */
 export function standInNeighbour(pod: Stored<Pod>, { name }: Container, context: Investigation): Finding | undefined {
   if (!runsStandIn(pod, context)) return undefined;
-  const neighbour = [...(pod.spec?.initContainers ?? []), ...(pod.spec?.containers ?? [])].find(
-    (other) =>
-      other.name !== name &&
-      context
-        .events(pod)
-        .some(
-          ({ reason, involvedObject }) => reason === 'StandIn' && involvedObject.fieldPath?.includes(`{${other.name}}`),
-        ),
-  );
+  const events = context.events(pod).filter(({ reason }) => reason === 'StandIn');
+  const paths = events.map(({ involvedObject }) => involvedObject.fieldPath).join();
+  const neighbour = containersOf(pod.spec).find((other) => other.name !== name && paths.includes(`{${other.name}}`));
   const summary = `Container ${neighbour?.name} is a stand-in: it does not write the files or do the work of ${neighbour?.image}. If container ${name} depends on that, this is a limit of the simulator.`;
   return neighbour && about(pod, summary, { isLimit: true });
 }

@@ -34,6 +34,8 @@ import {
 import type { HostedPrograms } from '../../linux/processes/hosted.ts';
 import { Terminal } from '../../linux/processes/terminal.ts';
 import { processEnvironment } from './process-environment.ts';
+import { AppRecord } from '../../linux/processes/app-record.ts';
+import { AppNetwork } from './app-network.ts';
 import { ContainerNetwork } from './container-network.ts';
 import { LogSink, LogStore } from './log-store.ts';
 import { mountHiding } from './hidden-programs.ts';
@@ -107,7 +109,9 @@ export class Container {
   readonly #processes = new Map<number, Process>();
   readonly #layer: FileTree;
   readonly #network: ContainerNetwork;
+  readonly #appRecord: AppRecord;
   #world: ContainerWorld | undefined;
+  #worldOfExecs: ContainerWorld | undefined;
   #main: Process | undefined;
   /** The first processes of `kubectl exec` sessions. */
   #sessions: WeakSet<Process> | undefined;
@@ -154,6 +158,7 @@ export class Container {
     this.#network.neverListens =
       options.machine.controls?.isBroken(options.sandbox.annotations, options.config.name) ?? false;
     this.#network.onPortChange = (step) => this.record(step);
+    this.#appRecord = new AppRecord(options.clock, this.files);
     this.cgroup = new Cgroup({
       clock: options.clock,
       resources: options.config.resources,
@@ -367,7 +372,7 @@ export class Container {
     tty: boolean,
   ): Process {
     try {
-      return (this.#main?.entered ?? this.#world!).spawn(command, {
+      return (this.#main?.entered ?? (this.#worldOfExecs ??= this.#unrecordedWorld())).spawn(command, {
         env: withVariables(this.#environment(), tty ? { TERM: 'xterm' } : {}),
         cwd: this.#workingDir(),
         ...streams,
@@ -381,6 +386,19 @@ export class Container {
         `failed to exec in container: failed to start exec ${JSON.stringify(this.#options.ids.hex(64))}: OCI runtime exec failed: exec failed: unable to start container process: ${error.runcText}`,
       );
     }
+  }
+
+  /** What a probe, a hook or the learner does in the container says nothing about its app. */
+  #unrecordedWorld(): ContainerWorld {
+    const world: ContainerWorld = {
+      ...this.#world!,
+      files: this.files,
+      network: this.#network,
+      appRecord: undefined,
+      spawn: (argv, options) => spawn(world, argv, options),
+      find: (argv, options) => findProgram(world, argv, options),
+    };
+    return world;
   }
 
   attach({ stdin: wantsStdin, tty }: { stdin: boolean; tty: boolean }): ProcessSession {
@@ -473,7 +491,8 @@ export class Container {
 
   get activity(): ContainerActivity {
     const { failedConnections, failedLookups } = this.#network;
-    return { longestCpuWaitMs: this.cgroup.longestCpuWaitMs, failedConnections, failedLookups };
+    const { longestCpuWaitMs } = this.cgroup;
+    return { app: this.#appRecord.activity, longestCpuWaitMs, failedConnections, failedLookups };
   }
 
   #outOfMemory(): void {
@@ -529,12 +548,13 @@ export class Container {
       image,
       machine,
       disk,
-      network: this.#network,
+      appRecord: this.#appRecord,
+      network: new AppNetwork(this.#network, this.#appRecord),
       hosted: (program) => {
         const body = Object.hasOwn(hosted, program) ? hosted[program] : undefined;
         return body && ((process) => body(process, { name, namespace, node: network.node }));
       },
-      files: this.files,
+      files: this.files.watchedBy((path, node) => this.#appRecord.read(path, node)),
       hostname: this.sandbox.hostname,
       pod: { namespace, name },
       container: {

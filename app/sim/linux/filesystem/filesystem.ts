@@ -52,6 +52,9 @@ export interface Stat extends Attributes {
   readonly node: Inode;
 }
 
+/** @param path without symbolic links */
+type ReadListener = (path: string, node: Inode) => void;
+
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
 const PATH_MAX = 4_096;
@@ -75,6 +78,8 @@ export class FileSystem {
   #umask = 0o022;
   /** Set on the view of one process: asked before each change and each open. */
   #guard: Guard | undefined;
+  /** Set on the view of a container's app: told of each file and directory that is opened to be read. */
+  #onRead: ReadListener | undefined;
   /** What such a view shares its umask with. */
   #origin: FileSystem | undefined;
   #walkBudget: StepBudget | undefined;
@@ -102,7 +107,9 @@ export class FileSystem {
   /** The same files with other rights. {@link ROOT} is the simulator's own look, which no guard sees. */
   as(credentials: Credentials): FileSystem {
     const view = new FileSystem(this.#tree, this.#mounts, credentials);
-    if (credentials !== ROOT) view.#guard = this.#guard;
+    if (credentials === ROOT) return view;
+    view.#guard = this.#guard;
+    view.#onRead = this.#onRead;
     return view;
   }
 
@@ -110,6 +117,15 @@ export class FileSystem {
   guardedBy(guard: Guard): FileSystem {
     const view = new FileSystem(this.#tree, this.#mounts, this.credentials);
     view.#guard = guard;
+    view.#onRead = this.#onRead;
+    view.#origin = this.#origin ?? this;
+    return view;
+  }
+
+  /** The same files, with a listener for what is read through this view. */
+  watchedBy(onRead: ReadListener): FileSystem {
+    const view = this.as(this.credentials);
+    view.#onRead = onRead;
     view.#origin = this.#origin ?? this;
     return view;
   }
@@ -396,6 +412,7 @@ export class FileSystem {
     if (!node) throw new FileError('ENOENT');
     if (!this.#allowed(node, wanted)) throw new FileError('EACCES');
     this.#ask('open', located, 'r');
+    this.#onRead?.(located.path, node);
     return node;
   }
 

@@ -26,6 +26,7 @@ export const hasMetLimit = (process: Process): boolean => limited.has(process);
 export function reportNotSimulated(process: Process, notice: NotSimulated): string {
   const { world } = process;
   markLimitMet(process);
+  if (notice.kind === 'directive') world.appRecord?.ignoreSetting(notice.what);
   world.machine.controls?.notSimulated.report({ ...notice, ...(world.pod ? { pod: world.pod } : {}) });
   return notSimulatedMessage(notice);
 }

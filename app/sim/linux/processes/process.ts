@@ -9,6 +9,7 @@ import type { Machine } from '../filesystem/special.ts';
 import type { FileSystem } from '../filesystem/filesystem.ts';
 import type { Image } from '../../images/image.ts';
 import type { SeccompFilter } from '../security/seccomp.ts';
+import type { AppRecord } from './app-record.ts';
 import type { Cgroup } from './cgroup.ts';
 import type { Terminal } from './terminal.ts';
 import type { PidNamespace } from './pid-namespace.ts';
@@ -83,6 +84,8 @@ export interface ContainerWorld {
   readonly pids: PidNamespace;
   /** Processes that run now, by pid. */
   readonly processes: Map<number, Process>;
+  /** Only for a container's command and its children. */
+  readonly appRecord?: AppRecord | undefined;
   /** Whether the learner started this process, and not the Pod's app or a probe. */
   isLearners?(process: Process): boolean;
   /** Runs a program of the container's files by its arguments. Throws {@link CommandNotFound}. */

@@ -180,6 +180,7 @@ export const getent = noOptions(async (process) => {
       const { canonical, addresses } = process.world.machine.kernel
         ? { canonical: name, addresses: await network.resolve(name) }
         : await lookUp(network, clock, { hosts: read('/etc/hosts'), resolvConf: read('/etc/resolv.conf') }, name);
+      process.world.appRecord?.endCall({ host: name }, false);
       for (const address of addresses)
         process.print(
           database === 'hosts'
@@ -189,6 +190,7 @@ export const getent = noOptions(async (process) => {
                 .join(''),
         );
     } catch {
+      process.world.appRecord?.endCall({ host: name }, true);
       missing = true;
     }
   }

@@ -59,6 +59,8 @@ export const busyboxNslookup: Program = async (process) => {
       packet: await ask(network, clock, { host }, query, config.timeoutMs).catch(() => undefined),
     })),
   );
+  const isFound = replies.some(({ packet }) => packet?.rcode === 'NOERROR');
+  process.world.appRecord?.endCall({ host: name }, !isFound);
   if (replies.every(({ packet }) => packet === undefined)) {
     process.print(';; connection timed out; no servers could be reached\n\n');
     return 1;
@@ -117,13 +119,14 @@ export const bindNslookup: Program = async (process) => {
   let asked = name;
   for (asked of isReverse ? [reverseName(name)] : candidates(name, config)) {
     reply = await ask(network, clock, { host }, { name: asked, type }, config.timeoutMs).catch(() => undefined);
-    if (!reply) return (process.print(';; connection timed out; no servers could be reached\n\n'), 1);
-    if (reply.rcode === 'NOERROR') break;
+    if (!reply || reply.rcode === 'NOERROR') break;
   }
+  process.world.appRecord?.endCall({ host: name }, reply?.rcode !== 'NOERROR');
+  if (!reply) return (process.print(';; connection timed out; no servers could be reached\n\n'), 1);
   process.print(`Server:\t\t${host}\nAddress:\t${host}#53\n\n`);
-  if (reply!.rcode !== 'NOERROR')
-    return (process.print(`** server can't find ${isReverse ? reverseName(name) : name}: ${reply!.rcode}\n\n`), 1);
-  const lines = (reply!.answers ?? []).flatMap((answer) => bindLines(answer));
+  if (reply.rcode !== 'NOERROR')
+    return (process.print(`** server can't find ${isReverse ? reverseName(name) : name}: ${reply.rcode}\n\n`), 1);
+  const lines = (reply.answers ?? []).flatMap((answer) => bindLines(answer));
   process.print(
     lines.length === 0 ? `*** Can't find ${name}: No answer\n\n` : `${lines.map((line) => `${line}\n`).join('')}\n`,
   );
