@@ -4,7 +4,7 @@ import type { KubeObject, Stored } from '../contracts/k8s/index.ts';
 import type { Manifest } from './scenario-objects.ts';
 
 /** It is on every node already, and does nothing. */
-export const IDLE_IMAGE = 'registry.k8s.io/pause:3.10';
+export const IDLE_IMAGE = 'registry.k8s.io/pause:3.10.2';
 
 export const podSpec = (spec: object = {}): object => ({ containers: [{ name: 'main', image: IDLE_IMAGE }], ...spec });
 

@@ -14,7 +14,7 @@ export interface MinorVersion {
   readonly pause: string;
 }
 
-/** Newest first. An entry is never removed, because saved clusters name its images. */
+/** Newest first. An entry is never removed or changed, because saved clusters name its images. A correction is a new one. */
 export const MINOR_VERSIONS: readonly MinorVersion[] = versions.minors;
 export const CURRENT: MinorVersion = MINOR_VERSIONS[0]!;
 

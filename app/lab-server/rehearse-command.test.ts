@@ -72,7 +72,7 @@ test('neither a load balancer nor an Ingress hides that race', async () => {
 });
 
 test('class nginx tries another endpoint, and its proxy survives the drain of any worker', async () => {
-  const spec = podSpec({ image: 'registry.k8s.io/pause:3.10' }, { nodeName: 'control-plane' });
+  const spec = podSpec({ image: 'registry.k8s.io/pause:3.10.2' }, { nodeName: 'control-plane' });
   const mute = { kind: 'Pod', metadata: { name: 'mute', labels: { app: 'web' } }, spec };
   await deploy(
     deployment({ ...READY, ...PRE_STOP }, {}, { replicas: 2 }),

@@ -14,7 +14,10 @@ async function cluster(speed: number): Promise<SimCluster> {
     spec: {
       replicas: 100,
       selector: { matchLabels: labels },
-      template: { metadata: { labels }, spec: { containers: [{ name: 'web', image: 'registry.k8s.io/pause:3.10' }] } },
+      template: {
+        metadata: { labels },
+        spec: { containers: [{ name: 'web', image: 'registry.k8s.io/pause:3.10.2' }] },
+      },
     },
   };
   await made

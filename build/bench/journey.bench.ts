@@ -22,7 +22,7 @@ main(async () => {
   const events: TraceEvent[] = [];
   const listener = sim.trace.onDidAppend((event) => events.push(event));
   const startedCpu = cpuMs();
-  await playScenario([`create deployment web registry.k8s.io/pause:3.10 ${PODS}`, 'advance 30s'], sim);
+  await playScenario([`create deployment web registry.k8s.io/pause:3.10.2 ${PODS}`, 'advance 30s'], sim);
   const simulatedCpu = cpuMs();
   listener.dispose();
 

@@ -47,7 +47,7 @@ async function measure(pods: number, workers: number): Promise<Figures> {
       path: url,
       body: {
         metadata: { name: 'web' },
-        spec: { replicas: pods, selector: { matchLabels: labels }, template: template('3.10') },
+        spec: { replicas: pods, selector: { matchLabels: labels }, template: template('3.10.2') },
       },
     });
     return async () => (await read()).status?.readyReplicas ?? 0;

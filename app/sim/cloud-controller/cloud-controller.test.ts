@@ -223,7 +223,7 @@ describe('instances', () => {
   });
 
   it('may lose their power at any moment of a Pod’s start', async () => {
-    const container = { image: 'registry.k8s.io/pause:3.10' };
+    const container = { image: 'registry.k8s.io/pause:3.10.2' };
     for (let ms = 0; ms < 1_500; ms += 30) {
       await bench.run(
         `at-${ms}`,

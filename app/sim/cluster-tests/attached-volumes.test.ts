@@ -58,7 +58,7 @@ it('mounts a volume of a driver when it is attached and the driver is at the nod
       metadata: { name: 'web' },
       spec: {
         containers: [
-          { name: 'c', image: 'registry.k8s.io/pause:3.10', volumeMounts: [{ name: 'd', mountPath: '/data' }] },
+          { name: 'c', image: 'registry.k8s.io/pause:3.10.2', volumeMounts: [{ name: 'd', mountPath: '/data' }] },
         ],
         terminationGracePeriodSeconds: 1,
         volumes: [{ name: 'd', persistentVolumeClaim: { claimName: 'data' } }],

@@ -25,7 +25,7 @@ const STORY: readonly (readonly [atMs: number, (client: ApiClient) => Promise<un
           spec: {
             replicas: 3,
             selector: { matchLabels: { app: 'web' } },
-            template: template('registry.k8s.io/pause:3.10'),
+            template: template('registry.k8s.io/pause:3.10.2'),
           },
         },
         [],

@@ -103,7 +103,7 @@ export class CoreDns implements Disposable {
         for (const zone of block.zones) log(`${zone === '' ? '.' : `${zone}.`}:${block.port}`);
     if (this.#directive('reload'))
       log(`[INFO] plugin/reload: Running configuration SHA512 = ${createHash('sha512').update(text).digest('hex')}`);
-    if (isFirst) log(`CoreDNS-${CURRENT.coreDns}\nlinux/amd64, go1.25.2, 1db4568`);
+    if (isFirst) log(`CoreDNS-${CURRENT.coreDns}\nlinux/amd64, go1.26.1, dd1df4f`);
   }
 
   #chain(block: ServerBlock, file: string): DnsPlugin[] {

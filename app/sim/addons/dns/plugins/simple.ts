@@ -1,5 +1,5 @@
 import { failure, zoneFor, type DnsPlugin, type DnsReply, type PluginContext } from '../plugin.ts';
-import { goRegexp } from '../../../machinery/go/regexp.ts';
+import { goRegexp } from '../../../../base/text/go-regexp.ts';
 import { CorefileError } from '../corefile.ts';
 
 /** Keeps what was answered for a while. models coredns plugin/cache */
