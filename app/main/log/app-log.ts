@@ -23,7 +23,8 @@ export function logFailures(): void {
   app.on('render-process-gone', (_event, _contents, { reason }) => log.error(`The window's process ended: ${reason}`));
   app.on('web-contents-created', (_event, contents) => {
     // Chromium reports a page's uncaught exceptions and rejections as console errors.
-    contents.on('console-message', (event, level, message) => {
+    // Older Electrons pass the details as arguments. Newer ones warn about a listener that declares those.
+    contents.on('console-message', (event, ...[level, message]) => {
       const text = event.message ?? message;
       const isError = event.level === 'error' || level === CONSOLE_ERROR;
       if (isError) log.error(`Window: ${text}`);

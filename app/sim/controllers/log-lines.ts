@@ -10,7 +10,8 @@ import type { ControllerSettings } from './settings.ts';
 interface Lines {
   readonly file: string;
   readonly start?: readonly [line: number, message: string, fields?: Fields];
-  readonly failure?: readonly [line: number, err: (key: string, error: string) => string];
+  /** With a message of its own, the key and the error are fields. Otherwise one text has both. */
+  readonly failure?: readonly [line: number, words: string | ((key: string, error: string) => string)];
 }
 
 const syncFailed = (key: string, error: string): string => `sync ${JSON.stringify(key)} failed with ${error}`;
@@ -32,7 +33,7 @@ const LINES: Readonly<Record<string, Lines>> = {
   statefulset: {
     file: 'stateful_set.go',
     start: [180, 'Starting stateful set controller'],
-    failure: [438, (key, error) => `error syncing StatefulSet ${key}, requeuing: ${error}`],
+    failure: [509, 'Error syncing StatefulSet, requeuing'],
   },
   job: {
     file: 'job_controller.go',
@@ -79,9 +80,11 @@ export function logLoop(log: Log, controller: Controller, loop: ControlLoop): vo
     // The next try reads the newer object.
     if (isConflict(error)) return;
     const place = failure ? `${file}:${failure[0]}` : 'runtime.go:221';
-    const fields = failure
-      ? { err: failure[1](key, error.message), logger: 'UnhandledError' }
-      : { err: error, logger: realNameOf(controller), key };
-    log.write({ level: 'error', place, message: 'Unhandled Error', fields }, topicOf(error));
+    const words = failure?.[1];
+    const logger = failure ? 'UnhandledError' : realNameOf(controller);
+    const fields =
+      typeof words === 'function' ? { err: words(key, error.message), logger } : { err: error, logger, key };
+    const message = typeof words === 'string' ? words : 'Unhandled Error';
+    log.write({ level: 'error', place, message, fields }, topicOf(error));
   };
 }

@@ -626,8 +626,10 @@ export class Kubelet implements Component {
     );
     if (!isUp) this.log.error('kubelet.go:2451', 'Skipping pod synchronization', { err: health.message });
     const readiness = health.ok && !this.#options.hasCniConfig() ? { ok: false, message: NO_CNI } : health;
-    if (readiness.message === NO_CNI)
-      this.log.error('kubelet.go:3011', 'Container runtime network not ready', { networkReady: NETWORK_NOT_READY });
+    if (readiness.message === NO_CNI) {
+      const [message, fields] = ['Container runtime network not ready', { networkReady: NETWORK_NOT_READY }];
+      this.log.write({ level: 'info', place: 'kubelet.go:3262', message, fields }, NO_CNI);
+    }
     const { release, settings } = this.#launch;
     const volumesInUse = this.#attachables.inUse();
     return {

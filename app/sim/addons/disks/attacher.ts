@@ -94,7 +94,7 @@ class Attacher {
         cause,
         'status',
       );
-      log.info('csi_handler.go:275', 'Attached', { VolumeAttachment: name });
+      log.v(2)?.info('csi_handler.go:276', 'Attached', { VolumeAttachment: name });
     } catch (error) {
       await this.#complain(name, 'attachError', error, cause);
     }
@@ -118,7 +118,7 @@ class Attacher {
         { metadata: { finalizers: finalizers.filter((other) => other !== FINALIZER) } },
         cause,
       );
-      log.info('csi_handler.go:594', 'Detached', { VolumeAttachment: name });
+      log.v(2)?.info('csi_handler.go:594', 'Detached', { VolumeAttachment: name });
     } catch (error) {
       if (!isNotFound(error)) await this.#complain(name, 'detachError', error, cause);
     }

@@ -39,6 +39,7 @@ export function sidecar(
   return async (process, pod) => {
     const { clock } = process.world;
     const log = logOf(process);
+    log.verbosity = Number(/ --?v[= ](\d+)/.exec(process.argv.join(' '))?.[1] ?? 0);
     log.info('main.go:138', 'Version', { version });
     process.onSignal('SIGTERM', () => process.end(0));
     const life = new DisposableStore();

@@ -140,7 +140,7 @@ export class StoragePlugins {
     log.plain(
       'info',
       'csi_plugin.go:194',
-      `kubernetes.io/csi: registrationHandler.DeRegisterPlugin request for plugin ${name}`,
+      `kubernetes.io/csi: registrationHandler.DeRegisterPlugin request for plugin ${name}, endpoint /var/lib/kubelet/plugins/${name}/csi.sock`,
     );
     this.#registered.delete(name);
     await this.#writeDrivers((drivers) => drivers.filter((other) => other.name !== name));

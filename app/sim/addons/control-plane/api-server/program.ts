@@ -163,7 +163,8 @@ async function reloadKeys(process: Process, path: string, { encryption }: ApiSer
       encryption.use(readEncryption(process, path));
     } catch (error) {
       if (!(error instanceof StartUpError)) throw error;
-      logOf(process).error('controller.go:178', 'Unhandled Error', { err: error });
+      const err = `error processing encryption config file ${path}: ${error.message}`;
+      logOf(process).error('controller.go:182', 'Unhandled Error', { err });
     }
   }
 }

@@ -1,5 +1,7 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { Ingress } from '../../../../contracts/k8s/index.ts';
 import { defineResource } from '../../definition.ts';
+import { addressWarnings } from '../../shared/addresses.ts';
 import { objectAge, objectName } from '../../shared/ages.ts';
 import { columnsOf } from '../../shared/columns.ts';
 import { bumpGeneration, startGeneration } from '../../shared/generation.ts';
@@ -27,10 +29,7 @@ export const ingress = defineResource<Ingress>({
     bumpGeneration(next, previous);
   },
   validate: validateIngress,
-  warnings: (object, previous) =>
-    !previous && object.metadata?.annotations?.[INGRESS_CLASS_ANNOTATION] !== undefined
-      ? [`annotation "${INGRESS_CLASS_ANNOTATION}" is deprecated, please use 'spec.ingressClassName' instead`]
-      : [],
+  warnings: ingressWarnings,
 
   columns: columnsOf<Ingress>('networking.k8s.io/v1/ingresses', [
     objectName,
@@ -46,6 +45,18 @@ export const ingress = defineResource<Ingress>({
   ]),
   subresources: { status: { validate: ({ status }) => validateEntryPoints(status?.loadBalancer?.ingress) } },
 });
+
+/** models the Ingress strategy: WarningsOnCreate, and WarningsOnUpdate of its status */
+function ingressWarnings({ metadata, spec, status }: Readonly<Ingress>, previous?: Readonly<Ingress>): string[] {
+  if (previous) {
+    // An update of the Ingress itself keeps the status, and warns of nothing.
+    const points = isDeepStrictEqual(status, previous.status) ? [] : (status?.loadBalancer?.ingress ?? []);
+    return points.flatMap(({ ip = '' }, index) => addressWarnings(`status.loadBalancer.ingress[${index}]`, ip));
+  }
+  return metadata?.annotations?.[INGRESS_CLASS_ANNOTATION] !== undefined && spec?.ingressClassName === undefined
+    ? [`annotation "${INGRESS_CLASS_ANNOTATION}" is deprecated, please use 'spec.ingressClassName' instead`]
+    : [];
+}
 
 /** At most three, then how many more. models printers: formatHosts */
 function hostsText(object: Readonly<Ingress>): string {
