@@ -15,6 +15,8 @@ export interface LabContext {
   readonly cluster: Cluster;
   readonly explanations: Explanations;
   readonly gate: AssistanceGate;
+  /** Tells the learner something beside the answer. It goes to stderr, so that JSON and pages stay whole. */
+  readonly notify?: (notice: string) => void;
   /** The `lab` program that waits for the answer. Its signal aborts when it has gone, as after Ctrl+C. */
   readonly caller?: { readonly signal: AbortSignal; showProgress(text: string): void };
 }

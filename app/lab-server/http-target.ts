@@ -3,8 +3,10 @@ import type { Pod } from '../contracts/k8s/index.ts';
 import { INTERNET } from '../explain/request/source.ts';
 import { findEntry, objectOfTarget, runningWorkers } from '../explain/traffic/entry.ts';
 import type { LabContext } from './command.ts';
+import { namespaceOf, type NamespaceFlag } from './target-namespace.ts';
+import { withNamespace } from './traffic-target.ts';
 
-const POD_TARGET = /^pod\/(?:(?<namespace>[^/]+)\/)?(?<name>[^/]+)$/;
+const POD_TARGET = /^(?:pods?|po)\/(?:(?<namespace>[^/]+)\/)?(?<name>[^/]+)$/i;
 
 /** Its own address, with the first port that it declares. */
 function urlOfPod(pod: Pod | undefined, name: string): string {
@@ -14,17 +16,21 @@ function urlOfPod(pod: Pod | undefined, name: string): string {
   return `http://${pod.status.podIP}:${port?.containerPort ?? 80}`;
 }
 
-/** Turns `pod/NAME`, `service/NAME`, `ingress/NAME` or `httproute/NAME` into a URL and its sender. A URL stays as it is. */
+/** Turns `pod/NAME`, `service/NAME`, `ingress/NAME` or `httproute/NAME` into a URL and its sender. */
 export async function resolveHttpTarget(
-  to: string,
+  typed: string,
   from: string | undefined,
-  { why }: LabContext['explanations'],
+  flags: NamespaceFlag,
+  lab: LabContext,
 ): Promise<{ url: string; from: string | undefined }> {
-  const { namespace = 'default', name } = POD_TARGET.exec(to)?.groups ?? {};
+  const { why } = lab.explanations;
+  const { namespace: written, name } = POD_TARGET.exec(typed)?.groups ?? {};
   if (name) {
+    const namespace = written ?? (await namespaceOf({ kind: 'Pod', name }, flags, lab));
     const pod = (await why.investigation()).objects.get<Pod>({ kind: 'Pod', namespace, name });
     return { url: urlOfPod(pod, `${namespace}/${name}`), from };
   }
+  const to = await withNamespace(typed, flags, lab);
   const object = objectOfTarget(to);
   if (!object) return { url: to, from };
   const context = await why.investigation();

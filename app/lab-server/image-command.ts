@@ -49,7 +49,7 @@ export const imageCommand: LabCommand = {
   section: 'images',
   usage: [
     ...USAGE_EVERYWHERE,
-    'lab image add NAME                 Run an unknown image as a stand-in',
+    'lab image add NAME                 Load an image on every node; an unknown one runs as a stand-in',
     '  --all                            Add every unknown image that Pods name',
     'lab image login REGISTRY           Log in to the simulated registry, with -u and -p',
     `lab image push NAME                Push an image to ${REGISTRY_HOST}`,

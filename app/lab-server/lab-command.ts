@@ -19,6 +19,8 @@ import { helpFor, usageOn } from './usage.ts';
 export interface LabAnswer {
   readonly code: number;
   readonly output: string;
+  /** Lines for stderr, which come before the output. */
+  readonly notices?: string;
 }
 
 /** Answers that replace a command's `run` in the app, where they can use a workspace's state. The command's class still applies. */
@@ -41,12 +43,15 @@ export async function runLabCommand(argv: readonly string[], context: ServerCont
   // The error comes last, because the usage is taller than a terminal.
   if (!isCommandName(name)) return { code: 2, output: `${usageOn(context.cluster)}\nlab: unknown command "${name}"\n` };
   const command = COMMANDS[name];
-  const run = (): Promise<string> | string => context.appCommands?.[name]?.(args) ?? command.run(args, context);
+  const beside: { notices?: string } = {};
+  const notify = (notice: string): void => void (beside.notices = `${beside.notices ?? ''}Note: ${notice}\n`);
+  const run = (): Promise<string> | string =>
+    context.appCommands?.[name]?.(args) ?? command.run(args, { ...context, notify });
   try {
-    return { code: 0, output: `${await context.gate.run(classify(command.assistance, args), run)}\n` };
+    return { code: 0, output: `${await context.gate.run(classify(command.assistance, args), run)}\n`, ...beside };
   } catch (error) {
     const { message, remedy } = toErrorData(error);
-    return { code: 1, output: `lab: ${message}${remedy ? `\n${remedy}` : ''}\n` };
+    return { code: 1, output: `lab: ${message}${remedy ? `\n${remedy}` : ''}\n`, ...beside };
   }
 }
 

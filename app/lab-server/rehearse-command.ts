@@ -28,10 +28,11 @@ export const rehearseCommand: LabCommand = {
 };
 
 /** A failed scenario is a result, and not a failure of the command. */
-async function runRehearsal(args: readonly string[], { explanations, caller }: LabContext): Promise<string> {
+async function runRehearsal(args: readonly string[], context: LabContext): Promise<string> {
+  const { explanations, caller } = context;
   const { values, positionals } = parseFlags(args, OPTIONS, USAGE);
   if (positionals.length !== 1) throw new Error(USAGE);
-  const target = parseTarget(positionals[0]!, values);
+  const target = await parseTarget(positionals[0]!, values, context);
   const ids = values.only && [...new Set(values.only.flatMap((list) => list.split(',')))].map(scenarioId);
   const { rehearsals } = explanations;
   const listener = rehearsals.onDidChange(({ rows, progress }) => {

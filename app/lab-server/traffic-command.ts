@@ -9,13 +9,14 @@ import type { LabCommand, LabContext } from './command.ts';
 import { parseFlags } from './flags.ts';
 import { parseTarget, TARGET_FLAGS } from './traffic-target.ts';
 
-const USAGE = 'usage: lab traffic start URL [FROM], stop or status [--json]';
+const USAGE = 'usage: lab traffic start URL [FROM] [-n NS], stop or status [--json]';
 const OPTIONS = { ...TARGET_FLAGS, json: { type: 'boolean' } } as const;
 
 export const trafficCommand: LabCommand = {
   section: 'understand',
   usage: [
     'lab traffic start URL [FROM]       Send visitors to a URL, or to service/NAME',
+    '  -n NS                            Take NAME from this namespace',
     '  --rate N                         Send N requests a second instead of 4',
     'lab traffic stop|status [--json]   Stop them, or count their requests',
   ],
@@ -25,13 +26,14 @@ export const trafficCommand: LabCommand = {
 };
 
 /** `lab traffic`. Failed requests are a result, and not a failure of the command. */
-async function runTraffic(args: readonly string[], { explanations }: LabContext): Promise<string> {
+async function runTraffic(args: readonly string[], context: LabContext): Promise<string> {
+  const { explanations } = context;
   const { values, positionals } = parseFlags(args, OPTIONS, USAGE);
   const [verb = 'status', to, from, ...extra] = positionals;
   const { visitors } = explanations;
   let text: string;
   if (verb === 'start' && to && extra.length === 0) {
-    text = await start({ ...parseTarget(to, values), from }, explanations);
+    text = await start({ ...(await parseTarget(to, values, context)), from }, explanations);
   } else if ((verb === 'stop' || verb === 'status') && to === undefined) {
     if (verb === 'stop') visitors.stop();
     text = formatStatus(visitors);

@@ -1,7 +1,4 @@
-import { readFile } from 'node:fs/promises';
 import { OrreryError } from '../base/errors/index.ts';
-import { readYaml } from '../base/yaml/read-yaml.ts';
-import type { Cluster } from '../cluster/cluster.ts';
 import type { Diagnosis, DiagnosisCause, Problem } from '../contracts/explain/diagnosis.ts';
 import { kindWord, namespaceFlag } from '../shared/kubectl.ts';
 import { groupedByCause } from '../shared/problem-groups.ts';
@@ -13,10 +10,11 @@ import { adminLockedOut } from '../explain/why/causes/lost-data.ts';
 import { rootOf } from '../explain/why/finding.ts';
 import type { LabCommand, LabContext } from './command.ts';
 import { parseFlags } from './flags.ts';
+import { contextNamespace, flaggedNamespace, NAMESPACE_FLAG } from './target-namespace.ts';
 import { failingComponents, titleOfReading } from '../shared/diagram/architecture.ts';
 
 const USAGE = 'usage: lab why KIND/NAME [-n NAMESPACE] [--json]';
-const OPTIONS = { namespace: { type: 'string', short: 'n' }, json: { type: 'boolean' } } as const;
+const OPTIONS = { ...NAMESPACE_FLAG, json: { type: 'boolean' } } as const;
 
 export const whyCommand: LabCommand = {
   section: 'understand',
@@ -31,14 +29,13 @@ export const whyCommand: LabCommand = {
 /** `lab why`: succeeds whenever it has an answer, whether or not the object is healthy. */
 async function explain(args: readonly string[], { explanations, gate }: LabContext): Promise<string> {
   const { values, positionals } = parseFlags(args, OPTIONS, USAGE);
-  // kubectl also accepts -n=shop.
-  const namespace = values.namespace?.replace(/^=/, '');
+  const namespace = flaggedNamespace(values);
   const { why } = explanations;
   const hint = gate.verdict('diagnosis') === 'counts-as-help' ? '\n\nThis counts as a hint.' : '';
   if (positionals.length === 0) {
     const architecture = explanations.cluster.capability('architecture')?.current;
     if (architecture?.outage) throw new OrreryError('no-api', architecture.outage);
-    const problems = await why.problemsWithLogs(namespace || undefined);
+    const problems = await why.problemsWithLogs(namespace);
     const context = why.lastKnown();
     // Orrery's own watches may outlast the load balancer or etcd.
     const down = apiDown(context);
@@ -89,20 +86,12 @@ async function parseTarget(
       remedy: 'List them with: kubectl api-resources',
     });
   const { apiVersion, kind, namespaced } = served;
-  return { apiVersion, kind, namespace: namespaced ? namespace || (await defaultNamespace(cluster)) : undefined, name };
-}
-
-interface Contexts {
-  readonly 'current-context'?: string;
-  readonly contexts?: readonly { readonly name: string; readonly context?: { readonly namespace?: string } }[];
-}
-
-/** Follows `kubectl config set-context --current --namespace`. */
-async function defaultNamespace({ kubeconfigPath }: Cluster): Promise<string> {
-  const config = await readFile(kubeconfigPath)
-    .then((bytes) => readYaml(bytes).value as Contexts | undefined)
-    .catch(() => null);
-  return config?.contexts?.find(({ name }) => name === config['current-context'])?.context?.namespace || 'default';
+  return {
+    apiVersion,
+    kind,
+    namespace: namespaced ? (namespace ?? (await contextNamespace(cluster))) : undefined,
+    name,
+  };
 }
 
 function formatProblems(problems: readonly Problem[], onlyNamespace: string | undefined): string {

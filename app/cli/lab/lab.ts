@@ -9,6 +9,7 @@ import { diffCommand } from './diff.ts';
 import { editCommand } from './edit.ts';
 import { errorArguments } from './error-arguments.ts';
 import { asksForHelp } from '../../lab-server/help-request.ts';
+import type { LabAnswer } from '../../lab-server/lab-command.ts';
 import { parseSshArguments } from '../../base/ssh/ssh-arguments.ts';
 import { joinShell } from './join-shell.ts';
 import { commandOf, runProgram } from './run.ts';
@@ -115,7 +116,8 @@ function printAnswer(from: Socket): void {
     if (hasProgress) showProgress('');
     if (text === '')
       return void process.stderr.write('lab: the cluster closed before it answered.\n', () => process.exit(1));
-    const { code, output } = JSON.parse(text) as { code: number; output: string };
+    const { code, output, notices } = JSON.parse(text) as LabAnswer;
+    if (notices) process.stderr.write(notices);
     (code === 0 ? process.stdout : process.stderr).write(withStatusLast(output), () => process.exit(code));
   });
 }

@@ -1,7 +1,7 @@
 import type { CommandHelp, FixEffect } from '../../contracts/explain/command-help.ts';
 import { kindOf, manifestsOf, parseDocuments } from '../../manifest/manifest.ts';
 import { findKind } from '../objects/kinds.ts';
-import { Command, removeFlag, replace } from './command/command.ts';
+import { Command, namespaceIn, removeFlag, replace } from './command/command.ts';
 import { objectsOf } from './command/targets.ts';
 import { parseCommandLine, type SimpleCommand } from './command/words.ts';
 import { lossOf } from './deletions.ts';
@@ -91,7 +91,7 @@ function doomedBy(deletion: Command): Doomed[] {
 /** The typed line may be wrong in any other way, so it is read as loose words. */
 function isNamed({ kind, name, namespace, file }: Doomed, typed: string, deletion: Command): boolean {
   const { around } = deletion;
-  const typedNamespace = /\s(?:-n|--namespace)[ =]?([\w-]+)/.exec(typed)?.[1] ?? around.kubeconfig.namespace;
+  const typedNamespace = namespaceIn(typed) ?? around.kubeconfig.namespace;
   const words = typed.split(/[\s='"]+/);
   const parts = words.flatMap((word) => word.split(/[,/&]/));
   if (file && words.includes(file)) return deletion.namespace === typedNamespace;

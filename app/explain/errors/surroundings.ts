@@ -24,7 +24,7 @@ import { shellOf } from './command/shells.ts';
 export interface Surroundings {
   /** Empty when the command used another cluster, or the API server has never answered. */
   readonly kinds: readonly ServedKind[];
-  readonly objects: Pick<ObjectSource, 'list' | 'knows' | 'cells'>;
+  readonly objects: Pick<ObjectSource, 'list' | 'get' | 'knows' | 'cells'>;
   readonly schemas: SchemaSource;
   readonly shell: ShellDialect;
   /** The node in whose shell the command ran. */
@@ -135,7 +135,12 @@ function readKubeconfig(files: Files, variable: string, chosenContext?: string):
   return facts ?? { namespace: 'default', contexts: [] };
 }
 
-const NO_OBJECTS: Surroundings['objects'] = { list: () => [], knows: () => false, cells: () => ({}) };
+const NO_OBJECTS: Surroundings['objects'] = {
+  list: () => [],
+  get: () => undefined,
+  knows: () => false,
+  cells: () => ({}),
+};
 const schemasByCluster = new WeakMap<Cluster, ClusterSchemas>();
 
 const orNothing = <T>(answer: Promise<T>): Promise<T | undefined> =>

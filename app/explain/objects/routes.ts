@@ -1,5 +1,5 @@
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
-import type { Ingress, Service, Stored } from '../../contracts/k8s/index.ts';
+import type { Ingress, Service, ServicePort, Stored } from '../../contracts/k8s/index.ts';
 import type { StatusCondition } from './conditions.ts';
 
 export interface RouteBackend {
@@ -10,7 +10,7 @@ export interface RouteBackend {
   readonly isExact?: boolean;
 }
 
-interface RouteReference {
+export interface RouteReference {
   readonly kind?: string;
   readonly namespace?: string;
   readonly name: string;
@@ -33,6 +33,14 @@ export function balancerAddress({ status }: Service | Ingress): string | undefin
   const [first] = status?.loadBalancer?.ingress ?? [];
   return first?.ip ?? first?.hostname;
 }
+
+export function tcpPorts({ spec }: Stored<Service>): ServicePort[] {
+  return (spec?.ports ?? []).filter(({ protocol = 'TCP' }) => protocol === 'TCP');
+}
+
+/** The port to use with a Service's name. A headless one's resolves to its Pods, and nothing translates the port. */
+export const portByName = ({ spec }: Service, { port, targetPort }: ServicePort): number =>
+  spec?.clusterIP === 'None' && typeof targetPort === 'number' ? targetPort : port;
 
 /** The default backend comes last, and has no path. */
 export function ingressBackends({ metadata: { namespace }, spec }: Stored<Ingress>): RouteBackend[] {

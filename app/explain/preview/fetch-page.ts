@@ -1,4 +1,3 @@
-import { randomUUID } from 'node:crypto';
 import { OrreryError, toErrorData } from '../../base/errors/index.ts';
 import type { Cluster, KubeClient } from '../../cluster/cluster.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
@@ -8,7 +7,6 @@ import { logDefect } from '../../shared/defect.ts';
 
 const MAX_BODY_LENGTH = 500_000;
 const PODS = { group: '', version: 'v1', resource: 'pods' };
-const GATEWAY_NAMESPACE = 'orrery-gateway';
 const DNS_REMEDY = 'The name is looked up in the cluster’s DNS, so CoreDNS (the DNS add-on) has to be running.';
 
 /** One GET through the cluster's network: to a Service from a node, to an Ingress or Gateway from outside. */
@@ -30,11 +28,10 @@ export async function fetchPage(
   if (cluster.capability('time')?.state.paused) {
     throw new OrreryError('paused', 'The cluster is paused.', { remedy: 'Resume its clock to send a request.' });
   }
-  const userAgent = `orrery-preview/${randomUUID().slice(0, 8)}`;
-  const { code, body, headers, peer } = await inside
+  const response = await inside
     .get(`http://${address}${path}`, {
       node: isProxied && cluster.provider === 'sim' ? 'internet' : undefined,
-      headers: { Host: host, 'User-Agent': userAgent, Accept: 'text/html,*/*' },
+      headers: { Host: host, 'User-Agent': 'orrery-preview', Accept: 'text/html,*/*' },
     })
     .catch((cause: unknown) => {
       // A refused or dropped request is a result to show, not a failure of Orrery to log.
@@ -42,8 +39,14 @@ export async function fetchPage(
       const { message, remedy = isUnresolved ? DNS_REMEDY : undefined } = toErrorData(cause);
       throw new OrreryError('no-response', message, { cause, ...(remedy ? { remedy } : {}) });
     });
-  const findPod = async () =>
-    podAt(cluster.client, isProxied ? await upstreamInAccessLog(cluster.client, userAgent) : peer);
+  const { code, body, headers, peer, connections = [] } = response;
+  const reached = connections.filter(({ outcome }) => outcome === 'connected').map(({ address }) => address);
+  const findPod = async (): Promise<ObjectRef | undefined> => {
+    if (!isProxied) return podAt(cluster.client, peer);
+    const [, behindProxy] = (await Promise.all(reached.map((ip) => podAt(cluster.client, ip)))).filter(Boolean);
+    // With 502 and 504 the proxy tried that Pod but got no answer.
+    return code === 502 || code === 504 ? undefined : behindProxy;
+  };
   return {
     code,
     contentType: headers?.['content-type'],
@@ -53,21 +56,6 @@ export async function fetchPage(
     // Apps answer while the API server is down; only the Pod's name is missing then.
     pod: await findPod().catch(logDefect),
   };
-}
-
-/** A proxy hides its backend from the client, but logs it. */
-async function upstreamInAccessLog(client: KubeClient, userAgent: string): Promise<string | undefined> {
-  const { items } = await client.list({ ...PODS, namespace: GATEWAY_NAMESPACE });
-  for (const { metadata } of items) {
-    const { body } = await client.raw(
-      'GET',
-      `/api/v1/namespaces/${GATEWAY_NAMESPACE}/pods/${metadata.name}/log?tailLines=200`,
-    );
-    const line = body.split('\n').find((line) => line.includes(userAgent));
-    // With 502 and 504 the proxy tried that Pod but got no answer.
-    if (line && !/" 50[24] /.test(line)) return /"http:\/\/([\d.]+):\d+"/.exec(line)?.[1];
-  }
-  return undefined;
 }
 
 async function podAt(client: KubeClient, ip: string | undefined): Promise<ObjectRef | undefined> {

@@ -2,21 +2,16 @@ import { OrreryError } from '../../base/errors/index.ts';
 import type { KubeClient } from '../../cluster/cluster.ts';
 import type { PreviewTarget } from '../../contracts/ipc/preview.ts';
 import type { Ingress, Service, Stored, StoredMeta } from '../../contracts/k8s/index.ts';
+import { GATEWAY_GROUP, portByName, tcpPorts } from '../objects/routes.ts';
+import {
+  ingressRules,
+  plainPath,
+  routeRules,
+  type Gateway,
+  type HttpRoute,
+  type HttpRule,
+} from '../request/http-rules.ts';
 
-interface Gateway {
-  readonly spec?: { readonly listeners?: readonly { port: number; protocol: string; hostname?: string }[] };
-  readonly status?: { readonly addresses?: readonly { value: string }[] };
-}
-
-interface HttpRoute {
-  readonly spec?: {
-    readonly hostnames?: readonly string[];
-    readonly parentRefs?: readonly { name: string; namespace?: string }[];
-    readonly rules?: readonly { matches?: readonly { path?: { value?: string } }[] }[];
-  };
-}
-
-const GATEWAY_GROUP = 'gateway.networking.k8s.io';
 const SYSTEM_NAMESPACE = /^(kube-|orrery-|local-path-storage$)/;
 export const WEB_PORTS = new Set(['80', '3000', '5000', '8000', '8080']);
 
@@ -35,9 +30,10 @@ export async function listPreviewTargets(client: KubeClient): Promise<PreviewTar
     list<HttpRoute>(GATEWAY_GROUP, 'httproutes'),
     list<Service>('', 'services'),
   ]);
+  const rules = [...ingresses.flatMap(ingressRules), ...routes.flatMap((route) => routeRules(route, gateways))];
   const targets = [
-    ...ingresses.flatMap(ingressTargets),
-    ...gateways.flatMap((gateway) => gatewayTargets(gateway, routes)),
+    ...rules.map(ruleTarget),
+    ...gateways.filter((one) => !rules.some(({ gateway }) => gateway === one)).flatMap(listenerTargets),
     // Preview opens the first target, which should not be a database.
     ...services.flatMap(serviceTargets).sort((a, b) => Number(hasWebPort(b)) - Number(hasWebPort(a))),
   ];
@@ -66,51 +62,25 @@ function target(
   };
 }
 
-function serviceTargets({ metadata, spec }: Stored<Service>): PreviewTarget[] {
+function serviceTargets(service: Stored<Service>): PreviewTarget[] {
+  const { metadata, spec } = service;
   const hostname = `${metadata.name}.${metadata.namespace}`;
   const isSystem = SYSTEM_NAMESPACE.test(metadata.namespace ?? '') || hostname === 'kubernetes.default';
   if (isSystem || spec?.type === 'ExternalName') return [];
-  const isHeadless = spec?.clusterIP === 'None';
-  return (spec?.ports ?? [])
-    .filter(({ protocol = 'TCP' }) => protocol === 'TCP')
-    .map(({ port, targetPort }) =>
-      // A headless Service's name resolves to its Pods, and nothing translates the port.
-      target('Service', metadata, {
-        address: hostname,
-        hostname,
-        port: isHeadless && typeof targetPort === 'number' ? targetPort : port,
-      }),
-    );
+  const ports = tcpPorts(service).map((port) => portByName(service, port));
+  return ports.map((port) => target('Service', metadata, { address: hostname, hostname, port }));
 }
 
-function ingressTargets({ metadata, spec, status }: Stored<Ingress>): PreviewTarget[] {
-  const [entry] = status?.loadBalancer?.ingress ?? [];
-  const address = entry?.ip ?? entry?.hostname;
-  const rules = (spec?.rules ?? []).flatMap(({ host, http }) =>
-    (http?.paths ?? []).map(({ path }) => ({ hostname: host, path })),
-  );
-  return [...rules, ...(spec?.defaultBackend ? [{}] : [])].map((rule) =>
-    target('Ingress', metadata, { address, ...rule }),
-  );
+function ruleTarget(rule: HttpRule): PreviewTarget {
+  const { gateway, owner, address, host: hostname, port } = rule;
+  const kind = gateway ? 'Gateway' : 'Ingress';
+  return target(kind, (gateway ?? owner).metadata, { address, hostname, port, path: plainPath(rule) });
 }
 
-function gatewayTargets(
-  { metadata, spec, status }: Stored<Gateway>,
-  routes: readonly Stored<HttpRoute>[],
-): PreviewTarget[] {
-  const address = status?.addresses?.[0]?.value;
-  const attached = routes.filter((route) =>
-    route.spec?.parentRefs?.some(
-      ({ name, namespace = route.metadata.namespace }) => name === metadata.name && namespace === metadata.namespace,
-    ),
-  );
+/** A Gateway without routes still answers. */
+function listenerTargets({ metadata, spec, status }: Stored<Gateway>): PreviewTarget[] {
   const listeners = (spec?.listeners ?? []).filter(({ protocol }) => protocol === 'HTTP');
-  return listeners.flatMap(({ port, hostname }) => {
-    if (attached.length === 0) return target('Gateway', metadata, { address, port, hostname });
-    return attached.flatMap((route) => {
-      const path = route.spec?.rules?.[0]?.matches?.[0]?.path?.value;
-      const hostnames = route.spec?.hostnames?.length ? route.spec.hostnames : [hostname];
-      return hostnames.map((name) => target('Gateway', metadata, { address, port, path, hostname: name }));
-    });
-  });
+  return listeners.map((listener) =>
+    target('Gateway', metadata, { ...listener, address: status?.addresses?.[0]?.value }),
+  );
 }

@@ -1,12 +1,12 @@
 import type { ClusterCopy } from '../../cluster/copies.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
-import type { KubeObject, Node, Pod, Service, Stored } from '../../contracts/k8s/index.ts';
+import type { KubeObject, Pod, Service, Stored } from '../../contracts/k8s/index.ts';
 import { isSystemNamespace } from '../../shared/namespaces.ts';
 import { isActive } from '../objects/pods.ts';
 import { isSame, isServing, podsOf, workloadOf } from '../objects/workloads.ts';
 import type { Entry } from '../traffic/entry.ts';
 import { DNS_SERVICE } from '../why/causes/dns.ts';
-import { isWorker } from '../why/causes/placement.ts';
+import { isWorker, nodesOf } from '../why/causes/placement.ts';
 import type { Investigation } from '../why/investigation.ts';
 import { servicesBehind } from './pages.ts';
 
@@ -59,8 +59,7 @@ export function findApp(
   }
 
   const pods = workloads.flatMap((workload) => podsOf(workload, context));
-  const workers = objects
-    .list<Node>('Node')
+  const workers = nodesOf(context)
     .filter(isWorker)
     .map(({ metadata }) => metadata.name);
   const usesDns = workloads.length > front.length || entries.some(({ address }) => address === undefined);

@@ -1,3 +1,5 @@
+import { ingressMatch } from '../../base/k8s/nginx-paths.ts';
+import { choose, hostRank, type Filter, type Match, type Route } from '../../base/k8s/route-table.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import type { Ingress, KubeObject, Stored } from '../../contracts/k8s/index.ts';
 import type { ObjectSource } from '../objects/object-source.ts';
@@ -10,7 +12,7 @@ export interface WeightedBackend {
 }
 
 /** A rule of an Ingress or HTTPRoute, with the address at which its controller serves it. */
-export interface HttpRule {
+export interface HttpRule extends Pick<Route, 'match' | 'prefixLength' | 'rewrite' | 'filters'> {
   readonly owner: Stored<KubeObject>;
   /** The Gateway of an HTTPRoute. */
   readonly gateway?: Stored<KubeObject>;
@@ -19,45 +21,48 @@ export interface HttpRule {
   readonly port: number;
   readonly host?: string | undefined;
   readonly path?: string | undefined;
-  readonly isExact?: boolean | undefined;
   readonly backends: readonly WeightedBackend[];
 }
 
-interface Gateway {
+export interface Gateway {
   readonly spec?: { readonly listeners?: readonly { port: number; protocol: string; hostname?: string }[] };
   readonly status?: { readonly addresses?: readonly { value: string }[] };
 }
 
-interface HttpRoute {
+export interface HttpRoute {
   readonly spec?: {
     readonly hostnames?: readonly string[];
     readonly parentRefs?: readonly { name: string }[];
     readonly rules?: readonly {
       readonly matches?: readonly RouteMatch[];
+      readonly filters?: readonly Filter[];
       readonly backendRefs?: readonly { name: string; namespace?: string; port?: number; weight?: number }[];
     }[];
   };
 }
 
 interface RouteMatch {
-  readonly path?: { readonly type?: string; readonly value?: string };
+  readonly path?: Partial<Match['path']>;
   readonly method?: string;
   readonly headers?: readonly unknown[];
   readonly queryParams?: readonly unknown[];
 }
 
 /** The rules that a plain HTTP GET can match. */
-export function httpRules(objects: ObjectSource): HttpRule[] {
+export function httpRules(objects: Pick<ObjectSource, 'list'>): HttpRule[] {
   return [
     ...objects.list<Ingress>('Ingress').flatMap(ingressRules),
-    ...objects.list<HttpRoute>('HTTPRoute').flatMap((route) => routeRules(route, objects)),
+    ...objects.list<HttpRoute>('HTTPRoute').flatMap((route) => routeRules(route, objects.list<Gateway>('Gateway'))),
   ];
 }
 
-function ingressRules(ingress: Stored<Ingress>): HttpRule[] {
+export function ingressRules(ingress: Stored<Ingress>): HttpRule[] {
   const address = balancerAddress(ingress);
-  return ingressBackends(ingress).map(({ service, port, ...match }) => ({
-    ...match,
+  return ingressBackends(ingress).map(({ service, port, host, path, isExact = false }) => ({
+    ...ingressMatch(path || '/', isExact, ingress.metadata.annotations),
+    host,
+    path,
+    filters: [],
     owner: ingress,
     address,
     port: 80,
@@ -65,20 +70,22 @@ function ingressRules(ingress: Stored<Ingress>): HttpRule[] {
   }));
 }
 
-function routeRules(route: Stored<HttpRoute>, objects: ObjectSource): HttpRule[] {
+export function routeRules(route: Stored<HttpRoute>, gateways: readonly Stored<Gateway>[]): HttpRule[] {
   const { hostnames = [], rules = [] } = route.spec ?? {};
-  const matches = rules.flatMap(({ matches: given = [], backendRefs = [] }) => {
+  const matches = rules.flatMap(({ matches: given = [], filters = [], backendRefs = [] }) => {
     const backends = backendRefs.map(({ name, namespace = route.metadata.namespace, port, weight = 1 }) => ({
       service: { apiVersion: 'v1', kind: 'Service', namespace, name },
       port,
       weight,
     }));
-    return (given.length > 0 ? given : [{}])
-      .filter(isPlainGet)
-      .map(({ path }: RouteMatch) => ({ path: path?.value ?? '/', isExact: path?.type === 'Exact', backends }));
+    return (given.length > 0 ? given : [{}]).filter(isPlainGet).map(({ path }: RouteMatch) => {
+      const { type = 'PathPrefix', value = '/' } = path ?? {};
+      return { path: value, match: { path: { type, value } }, filters, backends };
+    });
   });
-  return routeParents(route).flatMap((parent) => {
-    const gateway = objects.get<Gateway>(parent);
+  return routeParents(route).flatMap(({ kind, name, namespace }) => {
+    const gateway = gateways.find(({ metadata }) => metadata.name === name && metadata.namespace === namespace);
+    if (kind !== 'Gateway') return [];
     const address = gateway?.status?.addresses?.[0]?.value;
     const listeners = gateway?.spec?.listeners?.filter(({ protocol }) => protocol === 'HTTP') ?? [];
     return listeners.flatMap(({ port, hostname }) =>
@@ -93,31 +100,32 @@ function isPlainGet({ method = 'GET', headers = [], queryParams = [] }: RouteMat
   return method === 'GET' && headers.length === 0 && queryParams.length === 0;
 }
 
-function matchesHost({ host }: HttpRule, hostname: string): boolean {
-  return host === hostname || host === hostname.replace(/^[^.]+/, '*');
+/** The rules of Ingresses and Gateways that name this host. */
+export function rulesOfHost(hostname: string, rules: readonly HttpRule[]): HttpRule[] {
+  return rules.filter(({ host = '', gateway }) => hostRank(host, hostname, !gateway) > 0);
 }
 
 /** The address of the Ingress or Gateway that has a rule for this host name. */
 export function addressOfHost(hostname: string, rules: readonly HttpRule[]): string | undefined {
-  return rules.find((rule) => rule.address && matchesHost(rule, hostname))?.address;
+  return rulesOfHost(hostname, rules).find(({ address }) => address)?.address;
 }
 
 /** The most specific rule for a request to an address. */
 export function matchingRule(url: URL, address: string, rules: readonly HttpRule[]): HttpRule | undefined {
-  const matchesPath = ({ path = '/', isExact }: HttpRule): boolean =>
-    isExact ? path === url.pathname : `${url.pathname}/`.startsWith(path.replace(/\/?$/, '/'));
-  return rules
-    .filter((rule) => rule.address === address && rule.port === Number(url.port || 80))
-    .filter((rule) => (!rule.host || matchesHost(rule, url.hostname)) && matchesPath(rule))
-    .sort(
-      (a, b) =>
-        (b.host?.length ?? 0) - (a.host?.length ?? 0) ||
-        (b.path?.length ?? 0) - (a.path?.length ?? 0) ||
-        Number(b.isExact) - Number(a.isExact),
-    )[0];
+  const routes = rules
+    .filter((rule) => rule.address === address)
+    .map((rule) => ({ ...rule, places: [{ port: rule.port, hosts: [rule.host ?? ''] }] }))
+    .map((rule) => ({ ...rule, isOneLabel: !rule.gateway, isDefault: rule.path === undefined }));
+  const { hostname: host, pathname: path, searchParams: query } = url;
+  return choose(routes, { port: Number(url.port || 80), host, method: 'GET', path, query, headers: {} });
 }
 
-/** A URL that the rule matches. Undefined while it has no address. */
-export function urlOfRule({ address, host, port, path = '/' }: HttpRule): string | undefined {
-  return address && `http://${host?.replace('*', 'www') ?? address}${port === 80 ? '' : `:${port}`}${path}`;
+/** A path to request from a rule. Of a pattern, it is the part before the first special character. */
+export const plainPath = ({ path = '/', match }: HttpRule): string =>
+  match.path.type === 'RegularExpression' ? path.replace(/^\^|\.?[([{*+?|$\\].*/g, '') : path;
+
+/** A URL for the rule. Undefined while it has no address. */
+export function urlOfRule(rule: HttpRule): string | undefined {
+  const { address, host, port } = rule;
+  return address && `http://${host?.replace('*', 'www') ?? address}${port === 80 ? '' : `:${port}`}${plainPath(rule)}`;
 }

@@ -1,3 +1,4 @@
+import { forwardedPath } from '../../base/k8s/route-table.ts';
 import type { Pod, Service, Stored } from '../../contracts/k8s/index.ts';
 import { refOf } from '../objects/object-source.ts';
 import { backendProblem } from '../why/causes/backends.ts';
@@ -42,8 +43,10 @@ export function ingressHops(
         explain: (fresh) => backendProblem(first.service.namespace, first.service.name, first.port, fresh),
       },
     ];
+  const path = forwardedPath(rule, url.pathname);
+  const rewrite = path === url.pathname ? '' : `, and rewrites the path to ${path}`;
   return choose([...backends.keys()], (endpoint) => [
-    { ...hop, summary: `${routeTo(backends.get(endpoint)!)}.` },
+    { ...hop, summary: `${routeTo(backends.get(endpoint)!)}${rewrite}.` },
     ...deliveryHops(podSource(proxy), destinationOf(endpoint), context),
   ]);
 }

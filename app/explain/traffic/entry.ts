@@ -6,7 +6,7 @@ import { isSystemNamespace } from '../../shared/namespaces.ts';
 import type { TrafficTarget, TrafficView } from '../../contracts/explain/traffic.ts';
 import type { Node, Pod, Service, ServicePort, Stored } from '../../contracts/k8s/index.ts';
 import { isFinished } from '../objects/pods.ts';
-import { balancerAddress } from '../objects/routes.ts';
+import { balancerAddress, portByName, tcpPorts } from '../objects/routes.ts';
 import { WEB_PORTS } from '../preview/targets.ts';
 import { nodeAddress, nodeAt } from '../request/hops.ts';
 import { addressOfHost, httpRules, matchingRule, urlOfRule, type HttpRule } from '../request/http-rules.ts';
@@ -16,13 +16,7 @@ import { serviceRefOf } from '../why/causes/dns.ts';
 import { isWorker, nodesOf } from '../why/causes/placement.ts';
 import type { Investigation } from '../why/investigation.ts';
 
-const KINDS: ReadonlyMap<string, string> = new Map([
-  ['service', 'Service'],
-  ['svc', 'Service'],
-  ['ingress', 'Ingress'],
-  ['ing', 'Ingress'],
-  ['httproute', 'HTTPRoute'],
-]);
+const KINDS = { Service: /^(services?|svc)$/i, Ingress: /^(ingress(es)?|ing)$/i, HTTPRoute: /^httproutes?$/i };
 const MAX_CLIENT_NODES = 3;
 
 /** Where a visitor starts. `node` is undefined outside the cluster. */
@@ -57,13 +51,13 @@ export interface Entry {
 }
 
 /** The object that a target names, or undefined for a URL. */
-export function objectOfTarget(to: string, namespace = 'default'): ObjectRef | undefined {
+export function objectOfTarget(to: string): ObjectRef | undefined {
   const [word = '', ...names] = to.split('/');
-  const kind = KINDS.get(word.toLowerCase());
+  const [kind] = Object.entries(KINDS).find(([, spellings]) => spellings.test(word)) ?? [];
   if (!kind || names.length === 0) return undefined;
   if (names.length > 2 || names.includes(''))
     throw new OrreryError('bad-target', `"${to}" names no ${kind}.`, { remedy: `Example: ${word}/web` });
-  return { kind, namespace: names.length === 2 ? names[0] : namespace, name: names.at(-1)! };
+  return { kind, namespace: names.length === 2 ? names[0] : 'default', name: names.at(-1)! };
 }
 
 export const targetOfObject = ({ kind, namespace, name }: ObjectRef): string =>
@@ -105,10 +99,6 @@ export function findEntry({ to, from }: TrafficTarget, context: Investigation): 
   return `${ref.kind} ${ref.name} has no ${rule ? 'address' : 'rule that an HTTP listener serves'} yet.`;
 }
 
-function tcpPorts({ spec }: Stored<Service>): ServicePort[] {
-  return (spec?.ports ?? []).filter(({ protocol = 'TCP' }) => protocol === 'TCP');
-}
-
 function webRank(service: Stored<Service>): number {
   if (!WEB_PORTS.has(String(tcpPorts(service)[0]?.port))) return 2;
   return service.spec?.type === 'ClusterIP' ? 1 : 0;
@@ -117,7 +107,7 @@ function webRank(service: Stored<Service>): number {
 /** Visitors use the most public address that a Service has. */
 function entryOfService(service: Stored<Service>, from: string | undefined, context: Investigation): Entry | string {
   const { name, namespace } = service.metadata;
-  const { type, clusterIP } = service.spec ?? {};
+  const type = service.spec?.type;
   const [port] = tcpPorts(service);
   if (!port) return `Service ${name} has no TCP port.`;
   const at = (host: string | undefined, number = port.port): Entry | string =>
@@ -139,9 +129,7 @@ function entryOfService(service: Stored<Service>, from: string | undefined, cont
       obstacle,
     };
   }
-  // Nothing translates the port of a headless Service.
-  const isHeadless = clusterIP === 'None' && typeof port.targetPort === 'number';
-  return at(`${name}.${namespace}`, isHeadless ? Number(port.targetPort) : port.port);
+  return at(`${name}.${namespace}`, portByName(service, port));
 }
 
 /** The way that the learner's own request took. Its Pod may be gone by now. Undefined if there is no way to draw. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { compileCel } from './cel/index.ts';
-import { matchesWhole } from './go/regexp.ts';
+import { matchesWhole } from '../../base/text/go-regexp.ts';
 import { JsonPath } from './json-path.ts';
 import { applyJsonPatch } from './patch/json-patch.ts';
 import { parseQuantity } from './quantity.ts';

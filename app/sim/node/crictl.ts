@@ -9,7 +9,7 @@ import {
   type LogLine,
 } from '../container-runtime/cri.ts';
 import type { Process, Program } from '../linux/processes/process.ts';
-import { goRegexp } from '../machinery/go/regexp.ts';
+import { goRegexp } from '../../base/text/go-regexp.ts';
 import { NotSimulatedError } from '../linux/processes/not-simulated.ts';
 import { aheadMsOf, shownTime } from '../linux/processes/login-time.ts';
 import { parseGoDuration } from '../machinery/go/duration.ts';

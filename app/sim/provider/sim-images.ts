@@ -57,7 +57,15 @@ export function simImages(
     },
 
     async add(name) {
-      if (images.find(name) ?? findImage(name)) return `The simulator already has ${name}.`;
+      const known = images.source(name);
+      if (known && !images.find(name)) {
+        // As on kind, where this serves a Pod whose imagePullPolicy is Never.
+        await store(name, known);
+        return `Loaded ${name} on every node. Pods that wait for it start at their next retry.`;
+      }
+      if (known) return `The simulator already has ${name}.`;
+      if (findImage(name))
+        return `${name} is private. A node pulls it with the Pod's imagePullSecrets, unless its imagePullPolicy is Never.`;
       await store(name, { base: normalizeReference(name), layers: [], config: {}, sizeBytes: 0 });
       if (namesRegistry(name)) return `Added ${name} as a stand-in. Nodes can pull it once you push it.`;
       return `Added ${name} as a stand-in. Pods that wait for it start at their next retry.`;

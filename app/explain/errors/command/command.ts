@@ -22,6 +22,9 @@ export const insertBefore = ({ start }: Word, text: string): Change => ({ start,
 export const insertAfter = ({ end }: Word, text: string): Change => ({ start: end, end, text: ` ${text}` });
 export const removeFlag = ({ word, valueWord }: Flag): Change => remove(word, valueWord);
 
+/** For a line whose flags were not parsed: one of another program, or with a mistake. */
+export const namespaceIn = (line: string): string | undefined => /\s(?:-n|--namespace)[ =]?([\w-]+)/.exec(line)?.[1];
+
 /** One command of a line, typed or proposed, in its surroundings. Rules, edits and the validator all read this. */
 export class Command extends Invocation {
   readonly line: string;

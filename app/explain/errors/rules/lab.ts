@@ -1,10 +1,10 @@
 import { closest, closestOrLonger } from '../../../base/text/similar.ts';
 import type { Service, Stored } from '../../../contracts/k8s/index.ts';
-import { insertBefore, remove, replace, type Command } from '../command/command.ts';
+import { insertBefore, namespaceIn, remove, replace, type Command } from '../command/command.ts';
 import { portOf } from '../command/images.ts';
 import { faultIn, namesOf, objectsOf } from '../command/targets.ts';
 import { findSubcommand } from '../command/tools.ts';
-import { wrongPort } from './requests.ts';
+import { serviceAt, wrongPort } from './requests.ts';
 import { group, type Advice, type Rules } from './rule.ts';
 import { unknownComponent } from './unknown-component.ts';
 
@@ -13,20 +13,17 @@ const REFUSED = /Connection refused|curl: \(7\)/;
 const UNANSWERED = /[Tt]imed out|no answer within/;
 const WRONG_ADDRESS = 'listens only on 127.0.0.1 instead of 0.0.0.0';
 
+/** Where `lab http` looks a short name up, unless that is `default`: after -n, or else beside the sending Pod. */
+const searchedNamespace = ({ line }: Command): string | undefined =>
+  namespaceIn(line) ?? /^lab http \S+ ([\w-]+)\//.exec(line)?.[1];
+
 /** Reads a URL, `service/NAME` or `service/NAMESPACE/NAME`. Only a URL chooses a port. */
 function destinationOf(command: Command, address: string): { service?: Stored<Service>; port?: number } {
-  const object = /^(?:services?|svc)\/(?:(?<namespace>[\w-]+)\/)?(?<name>[\w-]+)$/i.exec(address);
-  const url = /^(?:http:\/\/)?(?<host>(?<name>[\w-]+)(?:\.(?<namespace>[\w-]+)[\w.]*)?)(?::(?<port>\d+))?/.exec(
-    address,
-  );
-  const senderNamespace = object ? undefined : /^lab http \S+ ([\w-]+)\//.exec(command.line)?.[1];
-  const { host = '', name, namespace = senderNamespace ?? 'default', port = 80 } = (object ?? url)?.groups ?? {};
-  const service = command.around.objects
-    .list<Service>('Service')
-    .find(
-      ({ metadata, spec }) => spec?.clusterIP === host || (metadata.name === name && metadata.namespace === namespace),
-    );
-  return { service, port: object ? undefined : Number(port) };
+  const [, written, name] = /^(?:services?|svc)\/(?:([\w-]+)\/)?([\w-]+)$/i.exec(address) ?? [];
+  const namespace = written ?? namespaceIn(command.line) ?? command.namespace;
+  if (name) return { service: serviceAt(command, name, namespace) ?? serviceAt(command, name) };
+  const [, host = '', port = 80] = /^(?:http:\/\/)?([\w.-]+)(?::(\d+))?/.exec(address) ?? [];
+  return { service: serviceAt(command, host, searchedNamespace(command)), port: Number(port) };
 }
 
 async function refusedRequest(command: Command, address: string): Promise<Advice> {
@@ -61,7 +58,7 @@ async function refusedRequest(command: Command, address: string): Promise<Advice
 function wrongAddress(command: Command, words: string): Advice {
   // A second word is the sender, unless lab has refused it as one.
   const typed = command.output.includes('no node') ? words : words.split(' ')[0]!;
-  const senderNamespace = /^lab http \S+ ([\w-]+)\//.exec(command.line)?.[1];
+  const senderNamespace = searchedNamespace(command);
   const parts = typed.replace(/^http:\/\//, '').split(/[./ ]/);
   const [first = ''] = parts;
   const services = objectsOf(command, 'Service');
@@ -123,8 +120,8 @@ export const LAB: Rules = group(
   {
     'lab-unknown-command': { when: /^lab: unknown command "(.+?)"/m, say: unknownLabCommand },
     'lab-http-refused': {
-      when: /^lab: (?!usage|.*(?:not known|no node))/m,
-      typed: /^lab http (?!(?:http:\/\/)?localhost)([^\s;&|]+)/,
+      when: /^lab: (?!usage|.*(?:not known|no node|does not exist))/m,
+      typed: /^lab http (?:(?:-n|--namespace)[ =]\S+ )?(?!-|(?:http:\/\/)?localhost)([^\s;&|]+)/,
       say: refusedRequest,
     },
     'lab-http-localhost': {
@@ -134,7 +131,7 @@ export const LAB: Rules = group(
     },
     'lab-http-address': {
       when: /^lab: .*(?:not known|no node)/m,
-      typed: /^lab http ((?:http:\/\/)?[\w.-]+(?:[ /][a-z][\w.-]*)?)/,
+      typed: /^lab http (?!-)((?:http:\/\/)?[\w.-]+(?:[ /][a-z][\w.-]*)?)/,
       say: wrongAddress,
     },
     'lab-unknown-component': {

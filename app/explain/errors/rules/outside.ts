@@ -1,5 +1,6 @@
 // A request from the learner's own computer to a name or address that only the cluster has.
 import type { Pod, Service } from '../../../contracts/k8s/index.ts';
+import { httpRules, rulesOfHost } from '../../request/http-rules.ts';
 import { named } from '../../why/words.ts';
 import type { Command } from '../command/command.ts';
 import type { Advice, Rules } from './rule.ts';
@@ -11,6 +12,11 @@ const ADDRESS = /(?:resolve host(?:: | address .)|(?=\b(?:\d+\.){3}\d|localhost:
 function wayIn(command: Command, [, host = '', port = '']: RegExpExecArray): Advice {
   // A real cluster's nodes and load balancers may well be reachable.
   const { objects, isSimulated } = command.around;
+  const [route] = rulesOfHost(host, httpRules(objects));
+  if (route && command.output.includes('resolve host')) {
+    const explanation = `${host} is a host of ${named(route.owner)}, which gives it no DNS record. lab http needs none.`;
+    return { explanation, fix: `lab http ${command.args.find(({ text }) => text.includes(host))?.raw ?? host}` };
+  }
   const isLocal = host === 'localhost' || host === '127.0.0.1';
   const services = objects.list<Service>('Service');
   const byName = services.find(({ metadata }) => metadata.name === host.split('.')[0]);

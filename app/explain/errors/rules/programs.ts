@@ -7,6 +7,7 @@ import { mention, namesOf, objectNamed, objectsOf } from '../command/targets.ts'
 import { findSubcommand } from '../command/tools.ts';
 import { describeMissingFile, inFull } from '../search/describe.ts';
 import { withArticle } from '../wording.ts';
+import { withoutMinikube } from './minikube.ts';
 import { group, type Advice, type Rules } from './rule.ts';
 import { SENTENCE } from './shell.ts';
 
@@ -25,7 +26,6 @@ const NOT_PROGRAMS: readonly (readonly [RegExp, string, string?])[] = [
     /^(nano|vim?|nvim|code|notepad|gedit|emacs)$/,
     '$0 is not installed. Orrery has an editor of its own: lab edit FILE.',
   ],
-  [/^minikube$/, 'Orrery needs no minikube: its cluster is already running.', 'kubectl get nodes'],
   [
     /^docker$/,
     'Docker is not installed, and Orrery does not need it. "lab image" builds images for this cluster.',
@@ -53,6 +53,7 @@ function unknownProgram(command: Command, name: string): Advice {
     explanation,
     fix: command.edited(replace(program, text, last)),
   });
+  if (name === 'minikube') return withoutMinikube(command);
   const [, remark, fix] = NOT_PROGRAMS.find(([pattern]) => pattern.test(name)) ?? [];
   if (remark) return { explanation: remark.replace('$0', () => name), fix };
   const local = counterpart(name, around.shell);

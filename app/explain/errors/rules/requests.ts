@@ -42,14 +42,9 @@ export function symptomSentence({ sender, host, port, symptom, code }: Attempt):
   return `The request from ${sender} to ${address} ${symptom === 'refusal' ? 'was refused' : 'got no answer'}.`;
 }
 
-function serviceAt({ around }: Command, { host, namespace }: Attempt): Stored<Service> | undefined {
-  const ref = serviceRefOf(host, namespace);
-  return around.objects
-    .list<Service>('Service')
-    .find(
-      ({ metadata, spec }) =>
-        spec?.clusterIP === host || (metadata.name === ref.name && metadata.namespace === ref.namespace),
-    );
+export function serviceAt({ around }: Command, host: string, namespace?: string): Stored<Service> | undefined {
+  const byAddress = around.objects.list<Service>('Service').find(({ spec }) => spec?.clusterIP === host);
+  return byAddress ?? around.objects.get<Service>(serviceRefOf(host, namespace));
 }
 
 /** The command with another address, if exactly one of the container's words has the typed one. */
@@ -114,7 +109,7 @@ function incompleteName(command: Command, { host }: Attempt, { metadata }: Store
 /** A mistake in the address, as opposed to a fault in the cluster. */
 export function wrongDestination(command: Command, attempt: Attempt): Advice {
   const { host, port, symptom } = attempt;
-  const service = serviceAt(command, attempt);
+  const service = serviceAt(command, host, attempt.namespace);
   if (symptom === 'lookup') return service ? incompleteName(command, attempt, service) : unknownName(command, attempt);
   const { clusterIP = 'None' } = service?.spec ?? {};
   if (!service || symptom === 'status') return undefined;
@@ -172,7 +167,7 @@ async function unrecordedRequest(command: Command): Promise<Advice> {
       cause: context && pod && listeningOn(pod as Stored<Pod>, context),
     };
   }
-  const service = symptom === 'lookup' ? undefined : serviceAt(command, attempt);
+  const service = symptom === 'lookup' ? undefined : serviceAt(command, host, namespace);
   const cause = await faultIn(command, service);
   return (
     wrongDestination(command, attempt) || {
@@ -192,10 +187,7 @@ export const REQUESTS: Rules = group(
       typed: /namespaces\/([\w-]+)\/services\/(?:https?:)?([\w-]+)/,
       say: async (command, namespace, name) => ({
         explanation: `The API server passes this request on to Service ${name}, and reached no Pod behind it.`,
-        cause: await faultIn(
-          command,
-          command.around.objects.list('Service', namespace).find((one) => one.metadata.name === name),
-        ),
+        cause: await faultIn(command, serviceAt(command, name, namespace)),
       }),
     },
   },

@@ -8,7 +8,7 @@ import { faultOnly } from '../../why/finding.ts';
 import type { Investigation } from '../../why/investigation.ts';
 import { plainText } from '../../why/why.ts';
 import { awaitedBy } from '../command/awaited.ts';
-import type { Command } from '../command/command.ts';
+import { namespaceIn, type Command } from '../command/command.ts';
 import { askWhy, targetOf } from '../command/targets.ts';
 import { listOf } from '../wording.ts';
 import type { Advice, Rules } from './rule.ts';
@@ -70,6 +70,8 @@ async function failedWait(command: Command): Promise<Advice> {
   const { around, output } = command;
   const hasSucceeded = output.includes(`"${targetOf(command)?.name}" successfully rolled out`);
   if (!WAITING_COMMANDS.test(command.name) || output.includes('command terminated with')) return undefined;
+  // kubectl logs -f tries again for a while, but the container's own message says more.
+  if (command.verb === 'logs' && output.includes('is waiting to start')) return undefined;
   if (hasSucceeded && command.verb === 'rollout status') return undefined;
   if (around.isTimePaused)
     return { explanation: 'Time is paused, so nothing in the cluster changes.', fix: 'lab clock resume' };
@@ -115,7 +117,7 @@ async function abandonedWait(command: Command): Promise<Advice> {
 }
 
 async function failedReconciliation(command: Command, type: string, name: string): Promise<Advice> {
-  const namespace = /\s(?:-n|--namespace)[ =]?([\w-]+)/.exec(command.line)?.[1] ?? 'flux-system';
+  const namespace = namespaceIn(command.line) ?? 'flux-system';
   const kind = type === 'source git' ? 'GitRepository' : 'Kustomization';
   const homes = command.around.objects
     .list(kind)

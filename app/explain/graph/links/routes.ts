@@ -1,19 +1,12 @@
 import type { ObjectRef } from '../../../contracts/explain/object-ref.ts';
 import type { Ingress, KubeObject, Service, Stored } from '../../../contracts/k8s/index.ts';
 import type { ObjectSource } from '../../objects/object-source.ts';
+import type { GatewayRoute, RouteReference } from '../../objects/routes.ts';
 import { linkTo, linkToClusterObject, type Link } from './link.ts';
 
-interface GatewayReference {
-  readonly kind?: string;
-  readonly namespace?: string;
-  readonly name: string;
-  readonly port?: number;
-}
-interface Route extends KubeObject {
-  readonly spec?: { parentRefs?: GatewayReference[]; rules?: { backendRefs?: GatewayReference[] }[] };
-}
+type Route = KubeObject & GatewayRoute;
 interface Gateway extends KubeObject {
-  readonly spec?: { gatewayClassName?: string; listeners?: { tls?: { certificateRefs?: GatewayReference[] } }[] };
+  readonly spec?: { gatewayClassName?: string; listeners?: { tls?: { certificateRefs?: RouteReference[] } }[] };
 }
 
 export function ingressLinks(ingress: Stored<Ingress>, source: ObjectSource): Link[] {
@@ -52,7 +45,7 @@ export function gatewayLinks(gateway: Gateway, source: ObjectSource): Link[] {
   ];
 }
 
-function resolve(from: KubeObject, { kind, namespace, name }: GatewayReference, defaultKind: string): ObjectRef {
+function resolve(from: KubeObject, { kind, namespace, name }: RouteReference, defaultKind: string): ObjectRef {
   return { kind: kind ?? defaultKind, namespace: namespace ?? from.metadata.namespace, name };
 }
 

@@ -1,6 +1,6 @@
 import { servableCertificate } from '../../../base/k8s/tls-secret.ts';
 import { selectorFromLabelSelector } from '../../machinery/labels.ts';
-import type { Backend, Route } from './table.ts';
+import type { Backend, Route } from '../../../base/k8s/route-table.ts';
 import type { Finding, Gateway, GatewayListener, HttpRoute, HttpRouteRule, ParentRef } from './types.ts';
 import { isGranted, type ClusterView } from './view.ts';
 

@@ -1,6 +1,7 @@
+import { ingressMatch } from '../../../base/k8s/nginx-paths.ts';
 import type { Ingress, IngressBackend, Stored } from '../../../contracts/k8s/index.ts';
-import type { Backend, Route } from './table.ts';
-import { maxBodyBytes, NGINX_PREFIX, nginxPattern } from './nginx-annotations.ts';
+import type { Backend, Route } from '../../../base/k8s/route-table.ts';
+import { maxBodyBytes } from './nginx-annotations.ts';
 
 const PORTS = [80, 443];
 /** models ingress-nginx: proxy-next-upstream-tries */
@@ -27,7 +28,7 @@ function routesOf({ metadata, spec }: Stored<Ingress>): Route[] {
     (rule.http?.paths ?? []).map((path): Route => ({
       ...base,
       places: at(rule.host ?? ''),
-      ...matchOf(path.path || '/', path.pathType === 'Exact', metadata.annotations),
+      ...ingressMatch(path.path || '/', path.pathType === 'Exact', metadata.annotations),
       backends: [backendOf(path.backend, namespace)],
     })),
   );
@@ -41,20 +42,6 @@ function routesOf({ metadata, spec }: Stored<Ingress>): Route[] {
       isDefault: true,
     });
   return routes;
-}
-
-function matchOf(
-  path: string,
-  isExact: boolean,
-  annotations: Readonly<Record<string, string>> = {},
-): Pick<Route, 'match' | 'rewrite' | 'prefixLength'> {
-  const target = annotations[`${NGINX_PREFIX}rewrite-target`];
-  const pattern = nginxPattern(path);
-  // A target equal to the path rewrites nothing, so `/` with the target `/` keeps deeper paths.
-  const rewrite = target && target !== path ? { rewrite: { pattern, target } } : undefined;
-  const isPattern = !isExact && (rewrite !== undefined || annotations[`${NGINX_PREFIX}use-regex`] === 'true');
-  if (!isPattern) return { match: { path: { type: isExact ? 'Exact' : 'PathPrefix', value: path } }, ...rewrite };
-  return { match: { path: { type: 'RegularExpression', value: pattern } }, prefixLength: path.length, ...rewrite };
 }
 
 /** A missing Service gets 503, like one without endpoints. Only Gateway API asks for 500. */

@@ -1,8 +1,7 @@
+import { NGINX_PREFIX } from '../../../base/k8s/nginx-paths.ts';
 import type { NotSimulated } from '../../../contracts/explain/not-simulated.ts';
 import type { Ingress, IngressClass } from '../../../contracts/k8s/index.ts';
-import { goRegexp } from '../../machinery/go/regexp.ts';
 
-export const NGINX_PREFIX = 'nginx.ingress.kubernetes.io/';
 const NGINX_CONTROLLERS = ['k8s.io/ingress-nginx', 'nginx.org/ingress-controller'];
 const CONTROLLER_ANNOTATION =
   /^([\w.-]*ingress\.kubernetes\.io|nginx\.org|cert-manager\.io|konghq\.com|haproxy\.org)\//;
@@ -40,17 +39,4 @@ export function ignoredAnnotations({ metadata }: Ingress): NotSimulated[] {
       what: `the annotation ${key}`,
       remedy: 'It has no effect here. It needs a real cluster with its controller.',
     }));
-}
-
-/** ingress-nginx anchors a path only at its start, and ignores case. */
-export const nginxPattern = (path: string): string => `(?i)(?:${path}).*`;
-
-/** The target replaces the whole path; `$1` to `$9` are the pattern's groups. */
-export function rewrittenPath(pattern: string, target: string, path: string): string {
-  const compiled = goRegexp(pattern);
-  const matcher = typeof compiled === 'string' ? undefined : compiled.matcher(path);
-  if (!matcher?.matches()) return path;
-  const group = (index: number): string => (index <= matcher.groupCount() ? (matcher.group(index) ?? '') : '');
-  const rewritten = target.replace(/\$(\d)/g, (_, index: string) => group(Number(index)));
-  return rewritten.startsWith('/') ? rewritten : `/${rewritten}`;
 }

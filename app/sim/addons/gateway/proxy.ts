@@ -6,8 +6,15 @@ import type { Connection } from '../../machinery/streams.ts';
 import { DialError, type NetworkNamespace } from '../../network/network.ts';
 import { logDate } from '../../userland/dates.ts';
 import { readRequest, writeAnswer, type Answer, type Request } from './http.ts';
-import { choose, modifyPath, type Asked, type Backend, type Filter, type Route } from './table.ts';
-import { rewrittenPath } from './nginx-annotations.ts';
+import {
+  choose,
+  forwardedPath,
+  modifyPath,
+  type Asked,
+  type Backend,
+  type Filter,
+  type Route,
+} from '../../../base/k8s/route-table.ts';
 import { negotiate } from './termination.ts';
 
 /** After so long without a connection a backend counts as gone. */
@@ -178,9 +185,7 @@ export class Proxy {
   ): Promise<HttpExchange> {
     const { network, clock, hostname } = this.#options;
     const rewrite = filters.find(({ type }) => type === 'URLRewrite')?.urlRewrite;
-    const newPath = route.rewrite
-      ? rewrittenPath(route.rewrite.pattern, route.rewrite.target, asked.path)
-      : modifyPath(rewrite?.path, route.match.path, asked.path);
+    const newPath = forwardedPath({ ...route, filters }, asked.path);
     const path = `${encodeURI(newPath)}${asked.search}`;
     const forwarded: [string, string][] = [
       ['X-Forwarded-For', asked.client],

@@ -1,5 +1,5 @@
 import type { ResourceType } from '../../client/api-client.ts';
-import type { Filter, KeyMatch } from './table.ts';
+import type { Filter, KeyMatch } from '../../../base/k8s/route-table.ts';
 
 interface Condition {
   readonly type: string;

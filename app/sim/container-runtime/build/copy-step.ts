@@ -3,7 +3,7 @@ import { pathPattern } from '../../../base/files/path-pattern.ts';
 import type { ContextFile } from '../../../cluster/own-images.ts';
 import type { FileSystem } from '../../linux/filesystem/filesystem.ts';
 import { DirectoryNode, FileNode } from '../../linux/filesystem/inode.ts';
-import { matchesWhole } from '../../machinery/go/regexp.ts';
+import { matchesWhole } from '../../../base/text/go-regexp.ts';
 import { idOf } from '../../userland/tools/accounts.ts';
 import type { Variables } from './dockerfile.ts';
 

@@ -9,7 +9,7 @@ import {
   Uint,
   valueAt,
 } from '../values.ts';
-import { goRegexp } from '../../go/regexp.ts';
+import { goRegexp } from '../../../../base/text/go-regexp.ts';
 import type { CelFunction } from './function.ts';
 
 /** Members of strings; undefined when the receiver is none: then another type's member of that name is tried. */

@@ -1,5 +1,5 @@
 import { fieldErrorBody, type FieldError } from '../../../machinery/field-error.ts';
-import { goRegexp } from '../../../machinery/go/regexp.ts';
+import { goRegexp } from '../../../../base/text/go-regexp.ts';
 import { deepEqual } from '../../../machinery/objects.ts';
 import { forbidden, invalid, required } from '../../shared/findings.ts';
 import { propertyOf, valuesOf, type JsonSchema } from '../schema/json-schema.ts';

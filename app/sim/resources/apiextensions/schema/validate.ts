@@ -1,5 +1,5 @@
 import type { FieldError } from '../../../machinery/field-error.ts';
-import { goRegexp } from '../../../machinery/go/regexp.ts';
+import { goRegexp } from '../../../../base/text/go-regexp.ts';
 import { deepEqual, isRecord } from '../../../machinery/objects.ts';
 import { formatCheck } from './formats.ts';
 import { itemIdentity, mapKeysOf, propertyOf, valuesOf, type Json, type JsonSchema } from './json-schema.ts';

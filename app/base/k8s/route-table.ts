@@ -1,4 +1,6 @@
-import { matchesWhole } from '../../machinery/go/regexp.ts';
+// How an Ingress or Gateway controller picks a route. The simulated one obeys it, and a request's trace follows it.
+import { matchesWhole } from '../text/go-regexp.ts';
+import { rewrittenPath } from './nginx-paths.ts';
 
 /** What is known of a request when its route is chosen. */
 export interface Asked {
@@ -85,12 +87,15 @@ export interface Route {
   readonly isDefault?: boolean;
 }
 
+/** What decides whether a route gets a request. */
+type Candidate = Pick<Route, 'places' | 'match' | 'prefixLength' | 'isOneLabel' | 'isDefault'>;
+
 /**
  * The route of a request: the most exact host first, then the most exact path, then method, headers and query, then the one
  * that stands first. models the Gateway API: HTTPRouteRule precedence; Ingress keeps to the same order
  */
-export function choose(routes: readonly Route[], asked: Asked): Route | undefined {
-  let best: { route: Route; rank: readonly number[] } | undefined;
+export function choose<T extends Candidate>(routes: readonly T[], asked: Asked): T | undefined {
+  let best: { route: T; rank: readonly number[] } | undefined;
   for (const route of routes) {
     const rank = rankOf(route, asked);
     if (rank && (!best || isHigher(rank, best.rank))) best = { route, rank };
@@ -101,7 +106,7 @@ export function choose(routes: readonly Route[], asked: Asked): Route | undefine
 const PATH_RANK = { Exact: 2, PathPrefix: 1, RegularExpression: 0 };
 
 function rankOf(
-  { places, match, isDefault, prefixLength, isOneLabel = false }: Route,
+  { places, match, isDefault, prefixLength, isOneLabel = false }: Candidate,
   asked: Asked,
 ): readonly number[] | undefined {
   const hosts = places
@@ -134,7 +139,7 @@ function isHigher(a: readonly number[], b: readonly number[]): boolean {
 }
 
 /** -1: does not fit; any host is 0, a wildcard its length, an exact one more than any wildcard. */
-function hostRank(pattern: string, host: string, isOneLabel: boolean): number {
+export function hostRank(pattern: string, host: string, isOneLabel: boolean): number {
   if (pattern === '') return 0;
   if (pattern.startsWith('*.'))
     return host.endsWith(pattern.slice(1)) &&
@@ -163,4 +168,13 @@ export function modifyPath(modifier: PathModifier | undefined, match: Match['pat
   const rest = match.type === 'PathPrefix' ? path.slice(match.value.replace(/\/+$/, '').length) : '';
   const joined = `${(modifier.replacePrefixMatch ?? '').replace(/\/+$/, '')}${rest.startsWith('/') || rest === '' ? rest : `/${rest}`}`;
   return joined.startsWith('/') ? joined : `/${joined}`;
+}
+
+/** The path that the backend receives. */
+export function forwardedPath(
+  { match, rewrite, filters }: Pick<Route, 'match' | 'rewrite' | 'filters'>,
+  path: string,
+): string {
+  if (rewrite) return rewrittenPath(rewrite.pattern, rewrite.target, path);
+  return modifyPath(filters.find(({ type }) => type === 'URLRewrite')?.urlRewrite?.path, match.path, path);
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { choose, modifyPath, type Asked, type Match, type Route } from './table.ts';
+import { choose, modifyPath, type Asked, type Match, type Route } from './route-table.ts';
 
 const route = (
   source: string,
