@@ -21,6 +21,10 @@ export function stepIds({ steps, drills }: Chapter): string[] {
   return [...steps.map(({ id }) => id), ...drills.flatMap(incidentStepIds)];
 }
 
+/** The visitors of the step before go on during the set-up, and the band would show their counts. */
+const HELD_UNTIL_NAMED = ['clues', 'band'] as const;
+const HELD_UNTIL_REPAIRED = ['map', 'unreported', 'explanations'] as const;
+
 /** The chapter as this learner has it: each drawn call is a step and a fault like any other, and begins when the one before is closed. */
 export function withCalls(chapter: Chapter, drawn: Drawn): Chapter {
   const calls = chapter.drills.flatMap((drill) =>
@@ -39,7 +43,7 @@ export function withCalls(chapter: Chapter, drawn: Drawn): Chapter {
         needs,
         faults: [step],
         // The map or the title bar would name the cause that the learner is to find.
-        holdsBack: hasQuestion(call) ? ['clues' as const] : (['map', 'unreported', 'explanations'] as const).slice(),
+        holdsBack: [...(hasQuestion(call) ? HELD_UNTIL_NAMED : HELD_UNTIL_REPAIRED)],
         ...(call.subject ? { subject: call.subject } : {}),
         visitors: call.visitors ?? false,
         ...(call.visitors ? { layer: 'traffic' as const } : {}),

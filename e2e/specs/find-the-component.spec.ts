@@ -60,6 +60,8 @@ test('only the cluster tells which component is at fault, and the map shows it o
   await learner.run('lab component start etcd', 'etcd started');
 
   await learner.reach('search-2');
+  // The set-up may still be running, and with it the last incident's visitors.
+  expect(await saidAround()).not.toMatch(CLUES);
   await expect(learner.step('search-2')).toContainText('does not answer');
   await expect(learner.step('search-2')).not.toContainText('Was it stored?');
   await learner.run('kubectl get nodes', 'NotReady');

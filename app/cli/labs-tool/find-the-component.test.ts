@@ -167,7 +167,7 @@ test.each(pool.map(({ id }) => id))('%s: the evidence is there and stays, and no
   const questions = step.checks.flatMap(({ answer }) => answer ?? []);
   expect(questions).toHaveLength(first.includes(id) ? 1 : 2);
   for (const { options = [], correct = [] } of questions) {
-    expect(bench.stepView(step.id).heldBack).toContain('clues');
+    expect(bench.stepView(step.id).heldBack).toEqual(expect.arrayContaining(['clues', 'band']));
     for (const option of options.filter((one) => !correct.includes(one))) {
       await run.answer(step.id, option);
       expect(bench.stepView(step.id).question, option).toMatchObject({
