@@ -346,6 +346,17 @@ export interface ComponentsCapability {
   settled?(): Promise<void>;
   /** Undefined: there is no such part. */
   inspect(id: string): PartInspection | undefined;
+  /** Of a component that is locked out. */
+  refusal?(id: string): ApiRefusal | undefined;
+  /** The error with which a static Pod's program fails to start. It is known without an API server. */
+  startError?(id: string): string | undefined;
+}
+
+/** Why a running component cannot use the API server. */
+export interface ApiRefusal {
+  readonly kind: 'address' | 'authority' | 'credential' | 'permission';
+  /** From its log. */
+  readonly line: string;
 }
 
 /** What a part tells of itself. */

@@ -67,13 +67,6 @@ export interface ObjectVersion {
   readonly isCreation: boolean;
 }
 
-/** Why a running component cannot use the API server. */
-export interface ApiRefusal {
-  readonly kind: 'address' | 'authority' | 'credential' | 'permission';
-  /** From its log. */
-  readonly line: string;
-}
-
 /** What explanations and checks need and the Kubernetes API does not tell. */
 export interface DiagnosticsCapability {
   /** The open ports at the address of a Pod or node; undefined if nothing has that address. */
@@ -88,9 +81,6 @@ export interface DiagnosticsCapability {
   etcdAlarm(): { readonly databaseBytes: number; readonly quotaBytes: number } | undefined;
   /** A stopped component that ended with its container, and was not switched off. */
   endedWithContainer(component: string): boolean;
-  /** The error with which the API server or etcd fails to start. */
-  startError(component: string): string | undefined;
-  apiRefusal?(component: string): ApiRefusal | undefined;
   /** When a node's systemd unit last failed, and when it is started again. */
   unitFailure?(node: string, unit: string): { readonly at: number; readonly retryAt: number } | undefined;
   /** Whether the learner has added this image, or pushed it if its name is for the registry. */

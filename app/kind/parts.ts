@@ -1,9 +1,11 @@
 import type { Clock } from '../base/clock/index.ts';
 import { OrreryError } from '../base/errors/index.ts';
 import { Emitter, type Disposable } from '../base/lifecycle/index.ts';
-import type { ComponentsCapability, PartInspection } from '../cluster/cluster.ts';
+import type { ApiRefusal, ComponentsCapability, PartInspection } from '../cluster/cluster.ts';
 import type { PartView } from '../contracts/ipc/map.ts';
+import { HEALTH_PHRASES } from '../shared/component-health.ts';
 import { logDefect, reasonOf } from '../shared/defect.ts';
+import { ComponentLogs, SURVEY_LOGS } from './component-logs.ts';
 import { groupsOf, instancesOf, LOAD_BALANCER } from './control-plane.ts';
 import { execute } from './engine.ts';
 import { roleIn, SURVEY_ROLES } from './instance-roles.ts';
@@ -38,13 +40,15 @@ active() { [ "$(systemctl is-active "$1" 2>/dev/null)" = active ]; }
 if active multi-user.target; then inactive=off; else inactive=booting; fi
 ${[...SYSTEMD_UNITS].map(([id, unit]) => `if active ${unit}; then echo "on ${id}"; else echo "$inactive ${id}"; fi`).join('\n')}
 ${findProxy()}
-[ -z "$p" ] || case "$(cut -d' ' -f3 "/proc/$p/stat")" in T) echo "off ${PROXY}";; *) echo "on ${PROXY}";; esac`;
+[ -z "$p" ] || case "$(cut -d' ' -f3 "/proc/$p/stat")" in T) echo "off ${PROXY}";; *) echo "on ${PROXY}";; esac
+[ -n "$p" ] || echo "ended ${PROXY}"${SURVEY_LOGS}`;
 /** A static Pod may take half a minute to end. */
 const LONGEST_SWITCH_MS = 60_000;
 const SWITCH_LOOK_MS = 500;
 
 /** A part whose switch is the machine's own: `node/kind-worker`. */
 const MACHINE = 'node';
+const CARRIES_REQUESTS = new RegExp(`^(etcd|kube-apiserver|${LOAD_BALANCER}|${MACHINE})\\b`);
 /** An engine that does not answer for so long is told of: it hangs, or the machine slept. */
 const LONGEST_LOOK_MS = 15_000;
 
@@ -74,6 +78,10 @@ export class NodeParts implements ComponentsCapability, Disposable {
   readonly #places = new Map<string, Place>();
   /** By id, as last seen. */
   readonly #isWanted = new Map<string, boolean>();
+  /** By node, as last seen. */
+  readonly #logs = new Map<string, ComponentLogs>();
+  /** The runs of the API servers, and since when all that they need has run. */
+  #served = { runs: '', since: Infinity };
   #parts: readonly PartView[] = [];
   #timer: Disposable | undefined;
   #working: Promise<void> = Promise.resolve();
@@ -121,6 +129,17 @@ export class NodeParts implements ComponentsCapability, Disposable {
     );
   }
 
+  refusal(id: string): ApiRefusal | undefined {
+    const { node = '', unit = '' } = this.#places.get(id) ?? {};
+    return this.#logs.get(node)?.refusal(unit, this.#served.since);
+  }
+
+  startError(id: string): string | undefined {
+    const { node = '', unit = '' } = this.#places.get(id) ?? {};
+    const isCrashing = this.#parts.some((part) => part.id === id && part.isCrashing);
+    return isCrashing && ['etcd', 'kube-apiserver'].includes(unit) ? this.#logs.get(node)?.exitReason(unit) : undefined;
+  }
+
   settled(): Promise<void> {
     return this.#working;
   }
@@ -144,8 +163,22 @@ export class NodeParts implements ComponentsCapability, Disposable {
       this.#isWanted.set(LOAD_BALANCER, loadBalancer.state === 'running');
       this.#places.set(LOAD_BALANCER, { node: loadBalancer.name, unit: MACHINE });
     }
-    this.#show(parts);
+    this.#noteService(parts);
+    const refused = { isLockedOut: true, now: HEALTH_PHRASES.refused };
+    this.#show(parts.map((part) => (part.running && this.refusal(part.id) ? { ...part, ...refused } : part)));
     this.#options.onLook(nodes);
+  }
+
+  /** While the API server or a node is away, components log errors for which they are not to blame. */
+  #noteService(parts: readonly PartView[]): void {
+    const logs = [...this.#logs.values()];
+    const runs = logs.map((one) => one.apiServerRun).join();
+    const isServed =
+      logs.every((one) => !one.apiServerRun || one.isApiPortOpen) &&
+      parts.every(({ id, running }) => running || !CARRIES_REQUESTS.test(id));
+    const now = Math.max(...logs.map((one) => one.now));
+    const since = runs === this.#served.runs ? Math.min(this.#served.since, now) : now;
+    this.#served = { runs, since: isServed ? since : Infinity };
   }
 
   async #survey(): Promise<KindClusterInfo & { readonly parts: readonly PartView[] }> {
@@ -201,19 +234,26 @@ export class NodeParts implements ComponentsCapability, Disposable {
     }
     const script = hasInstances && role === 'control-plane' ? SURVEY + SURVEY_ROLES : SURVEY;
     const output = await this.#outputOf(script, node);
+    const logs = new ComponentLogs(output);
+    this.#logs.set(node, logs);
     return output.split('\n').flatMap((line): PartView[] => {
-      const [, power, unit, alive] = /^(on|off|booting|missing) (\S+)( alive)?$/.exec(line.trim()) ?? [];
+      const [, power, unit, alive] = /^(on|off|booting|missing|ended) (\S+)( alive)?$/.exec(line.trim()) ?? [];
       if (!unit) return [];
+      const isRestarted = logs.isRestarted(SYSTEMD_UNITS.get(unit) ?? unit);
+      // A cluster may have no kube-proxy at all.
+      if (power === 'ended' && !isRestarted) return [];
       const isOnEveryNode = SYSTEMD_UNITS.has(unit) || unit === PROXY;
       if (role !== 'control-plane' && !isOnEveryNode) return [];
       const id = isOnEveryNode || hasInstances ? `${unit}/${node}` : unit;
       if (!this.#places.has(id)) this.#places.set(id, { node, unit });
-      const isWanted = power === 'on' || power === 'booting';
+      const isWanted = power !== 'off' && power !== 'missing';
       this.#isWanted.set(id, isWanted);
       const running = CONTROL_PLANE_PODS.includes(unit) ? alive !== undefined : power === 'on';
-      const own = roleIn(output, unit);
+      const own = roleIn(output, unit) ?? (!hasInstances && logs.awaitsLease(unit) ? 'standby' : undefined);
       if (running) return [{ id, running, now: isWanted ? (own ?? 'running') : 'stopping', ...(own && { role: own }) }];
       if (power === 'missing') return [{ id, running, now: `stopped: ${MANIFESTS}/${unit}.yaml is missing` }];
+      if (isRestarted && (isWanted || SYSTEMD_UNITS.has(unit)))
+        return [{ id, running, isCrashing: true, now: 'has exited, and will be started again' }];
       return [{ id, running, now: isWanted ? 'starting' : 'switched off' }];
     });
   }

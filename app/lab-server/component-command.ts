@@ -1,6 +1,9 @@
 import { OrreryError } from '../base/errors/index.ts';
 import { COMPONENT_GROUPS, componentsNamed, namesIn } from '../cluster/component-groups.ts';
 import type { Cluster } from '../cluster/cluster.ts';
+import type { PartView } from '../contracts/ipc/map.ts';
+import { healthIn, healthOf } from '../shared/component-health.ts';
+import { downWord } from '../shared/diagram/parts.ts';
 import type { LabCommand } from './command.ts';
 
 export const componentCommand: LabCommand = {
@@ -19,10 +22,9 @@ export const componentCommand: LabCommand = {
       const hidesState = gate.verdict('insight') === 'refuse';
       const all = components.list();
       const width = Math.max(34, ...all.map(({ id }) => id.length));
+      const stateOf = (part: PartView): string => (part.running ? 'running' : downWord(healthOf(part)));
       return all
-        .map(({ id, running, now }) =>
-          hidesState ? id : `${id.padEnd(width)} ${running ? 'running' : 'stopped'}  ${now}`,
-        )
+        .map((part) => (hidesState ? part.id : `${part.id.padEnd(width)} ${stateOf(part).padEnd(8)} ${part.now}`))
         .join('\n');
     }
     if ((verb !== 'start' && verb !== 'stop') || names.length === 0)
@@ -79,7 +81,7 @@ function outcomeOfStart(id: string, cluster: Cluster): Outcome {
   if (!isStopped(id)) return { text: `${id} started` };
   if (name === 'kube-apiserver' && (isStopped('etcd') || isStopped(`etcd/${node}`)))
     return { text: `${id} started, but cannot serve without etcd` };
-  if (parts.some((part) => part.id === id && part.isCrashing)) return { text: `${id} started, but exited at once` };
+  if (healthIn(parts, id) === 'crashing') return { text: `${id} started, but exited at once` };
   if (!cluster.capability('diagnostics')?.endedWithContainer(id)) return { text: `${id} started` };
   const advice =
     name === 'kube-proxy'

@@ -41,6 +41,11 @@ test('a machine that is off is named instead of its components', () => {
   expect(warnings).toEqual(['Off: worker-1', 'Stopped: kube-scheduler']);
 });
 
+test('a component that runs and is refused is no sign of a healthy cluster', () => {
+  const parts = [{ id: 'kube-scheduler', running: true, isLockedOut: true, now: '' }];
+  expect(clusterWarnings({ parts, nodes: [], state: 'running', message: '' })).toEqual(['Locked out: kube-scheduler']);
+});
+
 test('a crashing component is not called stopped', () => {
   const parts = [{ id: 'kube-scheduler', running: false, isCrashing: true, now: '' }];
   const message = 'Stopped: kube-scheduler';

@@ -2,6 +2,7 @@ import type { ClusterSnapshot, HostState } from '../../app/contracts/ipc/index.t
 import { etcdLacks } from '../../app/shared/diagram/parts.ts';
 import { API_SERVER } from '../../app/shared/map/identity.ts';
 import { failingComponents, titleOfReading } from '../../app/shared/diagram/architecture.ts';
+import { healthIn, healthOf } from '../../app/shared/component-health.ts';
 
 const HOST_NAMES = { cluster: 'The simulator', terminal: 'The terminal process' } as const;
 const HOST_TROUBLES: Partial<Record<HostState['state'], string>> = {
@@ -47,12 +48,14 @@ export function clusterWarnings({
     .filter((id) => !hasOff || !unpowered.includes(id))
     .filter((id) => id !== replaced && id !== API_SERVER && (id !== 'etcd' || !lacked));
   if (lacked) warnings.add(`etcd has no ${lacked}`);
-  const crashing = listed.filter((id) => parts.some((part) => part.id === id && part.isCrashing));
-  const silent = listed.filter((id) => parts.some((part) => part.id === id && part.lacksCri));
+  const crashing = listed.filter((id) => healthIn(parts, id) === 'crashing');
+  const silent = listed.filter((id) => healthIn(parts, id) === 'silent');
   const switchedOff = listed.filter((id) => !crashing.includes(id) && !silent.includes(id));
   if (silent.length > 0) warnings.add(`Not answering: ${silent.join(', ')}`);
   if (crashing.length > 0) warnings.add(`Crashing: ${crashing.join(', ')}`);
   if (switchedOff.length > 0) warnings.add(`Stopped: ${switchedOff.join(', ')}`);
+  const refused = parts.filter((part) => healthOf(part) === 'refused').map(({ id }) => id);
+  if (refused.length > 0) warnings.add(`Locked out: ${refused.join(', ')}`);
   const failing = failingComponents(architecture).map(titleOfReading);
   if (failing.length > 0) warnings.add(`Failing: ${failing.join(', ')}`);
   if (notReady.length > 0) warnings.add(`NotReady: ${notReady.join(', ')}`);

@@ -27,7 +27,7 @@ export interface PartView {
   readonly protection?: Protection | undefined;
   /**
    * Of a running instance, such as `kube-scheduler/NODE`, if the provider can tell. Otherwise the map reads the
-   * instance's mirror Pod and Lease.
+   * instance's mirror Pod and Lease. A whole component is `standby` while none of its instances holds the Lease.
    */
   readonly role?: InstanceRole | undefined;
 }

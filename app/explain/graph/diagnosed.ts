@@ -6,7 +6,7 @@ import { GATEWAY_GROUP, ingressBackends, routeBackends, type GatewayRoute } from
 import { policyBlocksEveryone } from '../why/causes/network-policies.ts';
 import { operatorsOf } from '../why/causes/operators.ts';
 import { routeBackendProblem } from '../why/causes/routes.ts';
-import { rootOf } from '../why/finding.ts';
+import { awaitsNextTry, rootOf } from '../why/finding.ts';
 import type { Investigation } from '../why/investigation.ts';
 import { listProblems } from '../why/problems.ts';
 import { plainText } from '../why/why.ts';
@@ -24,7 +24,7 @@ export function problemsWithCauses(context: Investigation): Diagnosed['problems'
     object: refOf(object),
     summary: plainText(finding.summary),
     cause: plainText(rootOf(finding).summary),
-    isWaiting: rootOf(finding).isPast,
+    isWaiting: awaitsNextTry(finding) || undefined,
   }));
 }
 

@@ -2,6 +2,8 @@ import type { Ghost, JourneyStage } from '../../contracts/explain/journey.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import { API_SERVER } from './hop-draft.ts';
 import { actorOf, counted, nameOf, nodeOf } from './words.ts';
+import type { PartView } from '../../contracts/ipc/map.ts';
+import { healthIn } from '../../shared/component-health.ts';
 import { downWord } from '../../shared/diagram/parts.ts';
 
 const STEPS = {
@@ -30,13 +32,13 @@ export interface Wait {
 /** What is known of the components that a journey waits for. */
 export interface Availability {
   readonly isStopped: (component: string) => boolean;
-  readonly isCrashing: (component: string) => boolean;
+  readonly parts: readonly PartView[];
   /** A Pod can name a node that does not exist. */
   readonly isMissing: (component: string) => boolean;
 }
 
 /** The hops that a journey still waits for, folded like the ones that happened. */
-export function ghostsOf(waits: readonly Wait[], { isStopped, isCrashing, isMissing }: Availability): Ghost[] {
+export function ghostsOf(waits: readonly Wait[], { isStopped, parts, isMissing }: Availability): Ghost[] {
   const groups = new Map<string, { blocker: string | undefined; waits: [Wait, ...Wait[]] }>();
   for (const wait of waits) {
     const blocker = isMissing(wait.component) ? wait.component : dependenciesOf(wait).find(isStopped);
@@ -47,7 +49,7 @@ export function ghostsOf(waits: readonly Wait[], { isStopped, isCrashing, isMiss
   }
   return [...groups.values()]
     .sort((a, b) => WAIT_STEPS.indexOf(a.waits[0].step) - WAIT_STEPS.indexOf(b.waits[0].step))
-    .map((group) => ghostOf(group.waits, group.blocker, isMissing(group.waits[0].component), isCrashing));
+    .map((group) => ghostOf(group.waits, group.blocker, isMissing(group.waits[0].component), parts));
 }
 
 /** A controller is drawn as its manager. */
@@ -71,7 +73,7 @@ function ghostOf(
   waits: readonly [Wait, ...Wait[]],
   blocker: string | undefined,
   isNodeMissing: boolean,
-  isCrashing: Availability['isCrashing'],
+  parts: Availability['parts'],
 ): Ghost {
   const [{ step, component, object }] = waits;
   const { stage, task } = STEPS[step];
@@ -85,7 +87,7 @@ function ghostOf(
   }
   if (blocker && step !== 'select') {
     // Members that run may still have no quorum.
-    const state = blocker === 'etcd' ? 'unavailable' : downWord({ isCrashing: isCrashing(blocker) });
+    const state = blocker === 'etcd' ? 'unavailable' : downWord(healthIn(parts, blocker));
     const stall = `${actorOf(blocker)} is ${state}, so ${stalled(step, objects)}.`;
     return { ...ghost, state: 'blocked', summary: `Waiting for ${nameOf(blocker)}, which is ${state}.`, stall };
   }

@@ -14,6 +14,7 @@ import { Archive } from './archive.ts';
 import { isAuthor } from './authorship.ts';
 import { MARK_LAG_MS, type TerminalCommand } from './commands.ts';
 import { History } from './history.ts';
+import { healthIn } from '../../shared/component-health.ts';
 
 export type TracedCluster = Pick<Cluster, 'provider' | 'status' | 'onDidChangeStatus' | 'capability'>;
 
@@ -76,8 +77,7 @@ export class JourneyStore implements Disposable {
     const ghosts = ghostsOf(waits, {
       isStopped: (component) =>
         isProgram(component) ? !program?.running && !program?.isHeld : this.#isStopped(component),
-      isCrashing: (component) =>
-        (this.#cluster.capability('components')?.list() ?? []).some((part) => part.id === component && part.isCrashing),
+      parts: this.#components(),
       isMissing: this.#missingKubelets(),
     });
     // A real cluster does not report every step, so only a stopped component is certain to hold one up.
@@ -267,10 +267,11 @@ export class JourneyStore implements Disposable {
     this.#saveTimer ??= setTimeout(() => this.save(), SAVE_DELAY_MS).unref();
   }
 
+  readonly #components = () => this.#cluster.capability('components')?.list() ?? [];
+
   #stoppedComponents(): readonly StoppedComponent[] {
     if (this.#stopped) return this.#stopped;
-    const components = this.#cluster.capability('components')?.list() ?? [];
-    this.#stopped = components
+    this.#stopped = this.#components()
       .filter(({ running }) => !running)
       .map(({ id, isNodeOff }) => (isNodeOff ? { id, isNodeOff } : { id }));
     return this.#stopped;
@@ -278,8 +279,8 @@ export class JourneyStore implements Disposable {
 
   #missingKubelets(): (component: string) => boolean {
     const isKubelet = (id: string): boolean => id.startsWith('kubelet/');
-    const components = this.#cluster.capability('components')?.list() ?? [];
-    const kubelets = new Set(components.map(({ id }) => id).filter(isKubelet));
+    const ids = this.#components().map(({ id }) => id);
+    const kubelets = new Set(ids.filter(isKubelet));
     // Without any, the components are not known.
     return (component) => kubelets.size > 0 && isKubelet(component) && !kubelets.has(component);
   }
@@ -290,7 +291,7 @@ export class JourneyStore implements Disposable {
       return this.#stoppedComponents().some(({ id }) => id === component);
     const detail = this.#cluster.capability('components')?.inspect(manager)?.detail;
     const loops = (detail?.['loops'] ?? []) as readonly { name: string; running: boolean }[];
-    // While a manager waits for its Lease none of its controllers runs, and none is stopped.
-    return loops.some(({ running }) => running) && loops.some(({ name, running }) => name === controller && !running);
+    const isLeading = healthIn(this.#components(), manager) === 'working';
+    return isLeading && loops.some(({ name, running }) => name === controller && !running);
   }
 }

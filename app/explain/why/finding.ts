@@ -71,6 +71,10 @@ export function rootOf(finding: Finding): Finding {
   return finding.because ? rootOf(finding.because) : finding;
 }
 
+/** A failure has been followed by a change, and no try has decided yet. */
+export const awaitsNextTry = (finding: Finding): boolean =>
+  rootOf(finding).state === 'waiting' && chainOf(finding).some(({ isPast }) => isPast);
+
 /** Drops a finding that only says that work is in progress. */
 export function faultOnly(finding: Finding | undefined): Finding | undefined {
   return finding && rootOf(finding).state !== 'waiting' ? finding : undefined;

@@ -1,5 +1,6 @@
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { ObjectVersion } from '../../cluster/diagnostics.ts';
+import { downPhrase, healthIn, type ComponentHealth } from '../../shared/component-health.ts';
 import { USUAL_WAIT_MS } from '../../shared/inside-node/compare/verdict.ts';
 import { kindWord, namespaceFlag } from '../../shared/kubectl.ts';
 import type { LogQuery } from '../../contracts/explain/object-details.ts';
@@ -77,6 +78,10 @@ export class Investigation extends ObjectIndex {
 
   /** No lines prove nothing: the log may not have been read. */
   readonly log = (query: LogQuery): readonly string[] => this.logIfRead(query) ?? [];
+
+  readonly healthOf = (component: string): ComponentHealth | undefined => healthIn(this.components, component);
+
+  readonly downPhrase = (component: string): string => downPhrase(this.healthOf(component));
 
   get machines(): readonly MachineView[] {
     return (this.#machines ??= this.cluster.capability('machines')?.list() ?? []);

@@ -2,7 +2,7 @@ import type { KubeObject, Stored } from '../../contracts/k8s/index.ts';
 import { WEBHOOK_KINDS } from './causes/admission.ts';
 import { balancedServers } from './causes/machines.ts';
 import { nodeDown } from './causes/node-down.ts';
-import { faultOnly, rootOf, type Finding } from './finding.ts';
+import { awaitsNextTry, faultOnly, type Finding } from './finding.ts';
 import { FLUX_KINDS } from './flux/objects.ts';
 import type { Investigation } from './investigation.ts';
 
@@ -46,7 +46,7 @@ export function listProblems(context: Investigation, namespace?: string): [Store
     .flatMap((object): [Stored<KubeObject>, Finding][] => {
       const found = context.diagnose(object);
       // A change is no repair, so the object stays until the next try decides.
-      const finding = found && rootOf(found).isPast ? found : faultOnly(found);
+      const finding = found && awaitsNextTry(found) ? found : faultOnly(found);
       // A policy or volume that is only blamed for another object's fault would give that cause away.
       const isOwn = !BLAMED_KINDS.includes(object.kind) || finding?.object?.kind === object.kind;
       return finding && isOwn ? [[object, finding]] : [];

@@ -17,7 +17,7 @@ import { etcdFull, leftoverMembers } from './causes/etcd.ts';
 import { showStrayReturns } from './causes/line-ends.ts';
 import { adminLockedOut } from './causes/lost-data.ts';
 import { apiServerNode } from './causes/machines.ts';
-import { chainOf, rootOf, type Finding } from './finding.ts';
+import { awaitsNextTry, chainOf, rootOf, type Finding } from './finding.ts';
 import { gitOrigin } from './flux/origin.ts';
 import { healthySummary } from './healthy.ts';
 import { Investigation } from './investigation.ts';
@@ -259,7 +259,7 @@ const keyOf = ({ pod, container, previous }: LogQuery): string =>
 
 function problemOf([object, finding]: readonly [KubeObject, Finding]): Problem {
   const root = rootOf(finding);
-  if (root.isPast)
+  if (awaitsNextTry(finding))
     return {
       object: refOf(object),
       summary: `${plainText(finding.summary)} It waits for the next try.`,

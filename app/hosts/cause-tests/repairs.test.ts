@@ -210,7 +210,7 @@ test('a controller that waits for the API server is not blamed', async () => {
 test('a controller is not called stopped while its manager waits for the Lease', async () => {
   await typeOnNode(lab.cluster.sim, 'crictl stop $(crictl ps -q --name kube-controller-manager)', 0, 4_000);
   await lab.apply('default', deployment());
-  await expect.poll(() => lab.run('why deploy/web'), DELIVERY).toMatch(/until it holds its Lease/);
+  await expect.poll(() => lab.run('why deploy/web'), DELIVERY).toMatch(/waits for its Lease/);
   expect(await lab.rootCause('deploy/web')).toBe('waiting');
 });
 

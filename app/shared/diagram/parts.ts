@@ -1,6 +1,7 @@
 import type { PartView } from '../../contracts/ipc/index.ts';
 import { COMPONENT_NAMES } from '../../contracts/lab/view.ts';
 import type { TraceEvent } from '../../contracts/trace/index.ts';
+import type { ComponentHealth } from '../component-health.ts';
 
 /** What the diagram knows of parts by name: their hue's key, their title, and what they are for, in two sentences. */
 export interface PartInfo {
@@ -98,8 +99,8 @@ export const COMPONENT_LABELS: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** What to call a component that does not run. */
-export const downWord = ({ isCrashing }: Pick<PartView, 'isCrashing'>): 'crashing' | 'stopped' =>
-  isCrashing ? 'crashing' : 'stopped';
+export const downWord = (health: ComponentHealth | undefined): 'crashing' | 'stopped' =>
+  health === 'crashing' ? health : 'stopped';
 
 /** The short titles of the control plane's components that do not run. */
 export function stoppedInControlPlane(parts: readonly PartView[]): string[] {

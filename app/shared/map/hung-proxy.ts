@@ -1,10 +1,10 @@
 import type { ClusterSnapshot } from '../../contracts/ipc/map.ts';
 import { kindOf, nodeOfAgent } from '../diagram/parts.ts';
+import { healthIn } from '../component-health.ts';
 
 /** The switch freezes kube-proxy's process. kubectl goes on saying Running, which "stopped" would contradict. */
 export function isHungProxy(id: string, { parts, nodes, pods }: ClusterSnapshot): boolean {
-  const part = kindOf(id) === 'kube-proxy' && parts.find((one) => one.id === id);
-  if (!part || part.running || part.isNodeOff || part.isCrashing) return false;
+  if (kindOf(id) !== 'kube-proxy' || healthIn(parts, id) !== 'stopped') return false;
   const node = nodeOfAgent(id);
   // Without a working kubelet, the Pod's status is out of date.
   const isReported =

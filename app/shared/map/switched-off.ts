@@ -7,6 +7,7 @@ import { kindOf, nodeOfAgent } from '../diagram/parts.ts';
 import type { MapState } from './input.ts';
 import type { Item, TextRun } from './item.ts';
 import type { Remark } from './overlays/overlay.ts';
+import { healthIn, healthOf } from '../component-health.ts';
 
 const HOW_TO_SWITCH = 'A grey component is off. Click its switch, then press Enter in the terminal.';
 const API_EXITS = 'kube-apiserver cannot run without etcd. It starts as soon as you switch etcd on.';
@@ -15,15 +16,15 @@ const KUBELET_EXITS =
   'The kubelet exits, because the container runtime is off. It is restarted every few seconds until that is on.';
 
 /** Its switch is off. A crash and a power cut stay failures. */
-export const isSwitchedOff = ({ running, isNodeOff, isCrashing, absence }: PartView): boolean =>
-  !running && !isNodeOff && !isCrashing && !absence;
+export const isSwitchedOff = (part: PartView): boolean => healthOf(part) === 'stopped';
 
 /** A kubelet that was switched on before its runtime. It exits, and is restarted until that answers. */
-export const awaitsRuntime = ({ id, isCrashing }: PartView): boolean => kindOf(id) === 'kubelet' && isCrashing === true;
+export const awaitsRuntime = (part: PartView): boolean =>
+  kindOf(part.id) === 'kubelet' && healthOf(part) === 'crashing';
 
 /** An API server that is switched on while etcd is off. It exits, and is restarted until that answers. */
-export const awaitsEtcd = ({ id, isCrashing }: PartView, parts: readonly PartView[]): boolean =>
-  id === 'kube-apiserver' && isCrashing === true && parts.some((part) => part.id === 'etcd' && isSwitchedOff(part));
+export const awaitsEtcd = (part: PartView, parts: readonly PartView[]): boolean =>
+  part.id === 'kube-apiserver' && healthOf(part) === 'crashing' && healthIn(parts, 'etcd') === 'stopped';
 
 /** What stands under the map about the switches. */
 export function switchRemark({ switches, cluster }: Pick<MapState, 'switches' | 'cluster'>): Remark | undefined {

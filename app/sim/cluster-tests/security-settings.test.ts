@@ -5,7 +5,7 @@ import { ApiClient } from '../client/api-client.ts';
 import { secrets } from '../client/resource-types.ts';
 import { ProgramControls } from '../linux/processes/controls.ts';
 import { protectionOf } from '../provider/protection.ts';
-import { simDiagnostics } from '../provider/sim-diagnostics.ts';
+import { staticPodError } from '../provider/static-pod-error.ts';
 import { ClusterBench } from '../testing.ts';
 import { SYSTEM_IMAGES } from '../machinery/nodes/releases.ts';
 import { CURRENT, INITIAL_RELEASE } from '../../contracts/kubernetes.ts';
@@ -52,7 +52,7 @@ it('stops the other components too for a missing file or a wrong port', async ()
 
 it('knows which settings a component ignores now, and why one does not start', async () => {
   const ignored = () => controls.notSimulated.settingsOf('Pod kube-system/kube-apiserver-control-plane');
-  const { startError } = simDiagnostics(() => bench.cluster);
+  const startError = (id: string) => staticPodError(bench.cluster, id);
   await bench.addFlags('kube-apiserver', '--event-ttl=2h', '--v=4');
   expect(ignored()).toEqual(['the kube-apiserver setting --event-ttl=2h']);
   await node('sed -i s/event-ttl=2h/tls-min-version=1.3/ /etc/kubernetes/manifests/kube-apiserver.yaml', 20);

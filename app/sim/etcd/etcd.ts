@@ -101,10 +101,11 @@ export class Etcd implements Store, Component {
     return this.members.available;
   }
 
-  /** Why several members do not serve. */
+  /** Why members that run do not serve. */
   get role(): 'electing' | 'alone' | undefined {
-    if (this.running || this.members.list.length < 2) return undefined;
-    return this.members.hasQuorum ? 'electing' : 'alone';
+    if (this.running) return undefined;
+    if (this.members.hasQuorum) return 'electing';
+    return this.members.list.length < 2 ? undefined : 'alone';
   }
 
   get revision(): Revision {

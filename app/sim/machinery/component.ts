@@ -30,6 +30,8 @@ export interface Component {
   readonly instances?: readonly Component[];
   /** Of a running instance. */
   readonly role?: InstanceRole | undefined;
+  /** Of a component that acts only while it holds a Lease. */
+  readonly isLeading?: boolean;
   readonly onDidChange: Event<boolean>;
   start(): void;
   stop(): void;

@@ -1,4 +1,4 @@
-import type { ApiRefusal } from '../../cluster/diagnostics.ts';
+import type { ApiRefusal } from '../../cluster/cluster.ts';
 import type { SimCluster } from '../assembly/sim-cluster.ts';
 import type { Component } from '../machinery/component.ts';
 import type { Log } from '../machinery/logging/log.ts';

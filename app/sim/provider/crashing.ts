@@ -10,10 +10,13 @@ export function isCrashingOn(node: SimNode, id: string, sim: SimCluster): boolea
   const unit = UNITS[name];
   if (unit) return node.machine.services.find(unit)?.failure !== undefined;
   if (!sim.endedWithContainer(id === 'etcd' ? (sim.etcd.switches[0]?.id ?? id) : id)) return false;
-  const pods = node.kubelet.workerViews();
-  const own = pods.find(({ pod }) => pod === `kube-system/${name}-${node.config.name}`);
+  const isOwn = ({ pod }: { pod: string }): boolean => pod.startsWith(`kube-system/${name}-`);
+  const own = node.kubelet.workerViews().find(isOwn);
   // Each of its containers looks for etcd for a while before it exits.
   const lacksEtcd = !sim.etcd.running && sim.staticPodSwitches.isOff(`etcd/${node.config.name}`);
   if (own && name === 'kube-apiserver' && lacksEtcd) return true;
-  return own?.containers.some(({ waiting }) => waiting === 'CrashLoopBackOff') ?? false;
+  if (own?.containers.some(({ waiting }) => waiting === 'CrashLoopBackOff')) return true;
+  // Between two back-offs, a container runs for a while before it fails again.
+  const runs = own && node.engine.sandboxFacts().findLast(isOwn)?.containers;
+  return Boolean(runs?.findLast(({ state }) => state === 'exited')?.exitCode);
 }

@@ -2,6 +2,7 @@ import { OrreryError } from '../../base/errors/index.ts';
 import { Turns } from '../../base/lifecycle/index.ts';
 import type { ComponentsCapability } from '../../cluster/cluster.ts';
 import type { PartView } from '../../contracts/ipc/map.ts';
+import { HEALTH_PHRASES } from '../../shared/component-health.ts';
 import { absenceOf } from '../node/absence.ts';
 import type { Component, Inspection } from '../machinery/component.ts';
 import type { SimCluster } from '../assembly/sim-cluster.ts';
@@ -10,10 +11,14 @@ import { protectionOf } from './protection.ts';
 import { isCrashingOn } from './crashing.ts';
 import { activityOf } from './node-facts/units.ts';
 import { apiRefusal } from './api-refusal.ts';
+import { staticPodError } from './static-pod-error.ts';
 
 /** A container starts in a third of a second, and etcd elects its leader within two. What takes longer has a fault. */
 const LONGEST_START_MS = 3_000;
 const START_STEP_MS = 20;
+
+const awaitsLease = ({ running, isLeading, instances }: Component): boolean =>
+  running && (isLeading === false || (instances?.every((one) => !one.running || one.role === 'standby') ?? false));
 
 /** @param advance lets the cluster's time pass at once */
 export function simComponents(
@@ -50,8 +55,8 @@ export function simComponents(
       : {
           ...part.inspect(),
           ...(isCrashing(part) && { now: 'has exited, and will be started again' }),
-          ...(isLockedOut(part) && { now: 'runs, but cannot use the API server' }),
-          ...(lacksCri(part) && { now: 'runs, but does not answer the kubelet' }),
+          ...(isLockedOut(part) && { now: HEALTH_PHRASES.refused }),
+          ...(lacksCri(part) && { now: HEALTH_PHRASES.silent }),
         };
   const absence = (part: Component): PartView['absence'] => {
     if (part.running) return undefined;
@@ -90,7 +95,7 @@ export function simComponents(
           return isLockedOut(one);
         },
         get role() {
-          return one.role;
+          return one.role ?? (awaitsLease(one) ? 'standby' : undefined);
         },
         get now() {
           return inspect(one).now;
@@ -124,6 +129,8 @@ export function simComponents(
       else if (current().staticPodSwitches.controls(part)) current().staticPodSwitches.stop(part, isSecret);
       else part.stop();
     },
+    refusal: (id) => apiRefusal(current(), id),
+    startError: (id) => staticPodError(current(), id),
     // A command may turn several switches, which then start side by side.
     settled: () => Promise.resolve().then(() => turns.take(awaitContainers)),
     inspect: (id) => {

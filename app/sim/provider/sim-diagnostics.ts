@@ -16,8 +16,6 @@ import { RESTART_MS } from '../node/services.ts';
 import type { SimNode } from '../node/sim-node.ts';
 import type { SimCluster } from '../assembly/sim-cluster.ts';
 import { componentSettings, joinedServers } from './component-settings.ts';
-import { staticPodError } from './static-pod-error.ts';
-import { apiRefusal } from './api-refusal.ts';
 
 const ADMIN = { name: 'kubernetes-admin', groups: ['kubeadm:cluster-admins', 'system:authenticated'] };
 
@@ -52,7 +50,6 @@ export function simDiagnostics(
       const { switches } = sim().etcd;
       return sim().endedWithContainer(id === 'etcd' && switches.length === 1 ? switches[0]!.id : id);
     },
-    apiRefusal: (id) => apiRefusal(sim(), id),
     unitFailure(name, unit) {
       const failure = nodeNamed(name)?.machine.services.find(unit)?.failure;
       return failure && { at: failure.at, retryAt: failure.at + RESTART_MS };
@@ -72,11 +69,6 @@ export function simDiagnostics(
       const listPods = { ...requestInfo('GET', '/api/v1/pods', {}), user: ADMIN };
       if (sim().apiServer.active.authorizer.authorize(listPods).allowed) return undefined;
       return has('configmaps/kube-system/kubeadm-config') ? 'alone' : 'with-all-objects';
-    },
-    startError(id) {
-      const [name = '', nodeName] = id.split('/');
-      if (name !== 'kube-apiserver' && name !== 'etcd') return undefined;
-      return sim().endedWithContainer(id) || id === 'etcd' ? staticPodError(sim(), name, nodeName) : undefined;
     },
     nodeFiles(name, path) {
       if (name === BASE_HOST) return new Map(filesBelow(sim().baseHost.files, path));

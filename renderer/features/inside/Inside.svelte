@@ -9,6 +9,7 @@
   import PodInside from './PodInside.svelte';
   import './inside.css';
   import { readingOf, titleOfReading } from '../../../app/shared/diagram/architecture.ts';
+  import { healthIn } from '../../../app/shared/component-health.ts';
 
   interface Props {
     target: Selection;
@@ -26,7 +27,7 @@
     if (reading) return titleOfReading(reading);
     return target.type === 'object' ? `Pod ${target.ref.name}` : component;
   });
-  const isCrashing = $derived(cluster.parts.some((part) => part.id === component && part.isCrashing));
+  const isCrashing = $derived(healthIn(cluster.parts, component) === 'crashing');
   const isStopped = $derived(cluster.parts.some(({ id, running }) => id === component && !running));
   // The drawing covers the node's own place on the map.
   const hasApi = $derived(!cluster.parts.some(({ id, running }) => id === 'kube-apiserver' && !running));

@@ -5,6 +5,7 @@ import type { ObjectRef } from '../../../app/contracts/explain/object-ref.ts';
 import type { PodView } from '../../../app/contracts/ipc/map.ts';
 import { objectKey } from '../../../app/shared/diagram/object-key.ts';
 import type { MapState } from '../../../app/shared/map/input.ts';
+import { healthOf } from '../../../app/shared/component-health.ts';
 
 export type Present = Pick<MapState, 'cluster' | 'timers'>;
 type State = 'healthy' | 'unhealthy' | 'gone' | 'unknown';
@@ -50,7 +51,7 @@ function stateOf(subject: ObjectRef | string, claim: Claim, present: Present): S
   const { parts, pods, nodes, services, wanted = [] } = present.cluster;
   if (typeof subject === 'string') {
     const part = parts.find(({ id }) => id === subject);
-    return part ? healthyIf(part.running && !part.isCrashing && part.role !== 'alone') : 'unknown';
+    return part ? healthyIf(part.running && healthOf(part) !== 'refused' && part.role !== 'alone') : 'unknown';
   }
   const isIt = ({ name, namespace }: Omit<ObjectRef, 'kind'>): boolean =>
     name === subject.name && (namespace ?? '') === (subject.namespace ?? '');

@@ -1,5 +1,5 @@
 import { kubectl } from '../../../shared/kubectl.ts';
-import type { Deployment, KubeObject, Pod, ReplicaSet, Stored } from '../../../contracts/k8s/index.ts';
+import type { CoreV1Event, Deployment, KubeObject, Pod, ReplicaSet, Stored } from '../../../contracts/k8s/index.ts';
 import { conditionOf, formatCondition } from '../../objects/conditions.ts';
 import { refOf } from '../../objects/object-source.ts';
 import { controllerDown } from '../causes/components.ts';
@@ -52,10 +52,22 @@ export const deploymentAnalyzer: Analyzer<Deployment> = {
         ],
         commands: [kubectl('rollout status', refOf(deployment), '--watch=false')],
         because,
+        isPast: !faultOnly(because) && !newest.status?.readyReplicas && hasFailed(older, context),
       },
     );
   },
 };
+
+/** Whether the previous revision has warnings, and never replaced those before it. A new template is only a change. */
+function hasFailed([previous, ...earlier]: readonly Stored<ReplicaSet>[], { objects }: Investigation): boolean {
+  const { spec, status, metadata } = previous!;
+  const isUnfinished =
+    earlier.some((set) => set.spec?.replicas) || (status?.readyReplicas ?? 0) < (spec?.replicas ?? 0);
+  const events = isUnfinished ? objects.list<CoreV1Event>('Event', metadata.namespace) : [];
+  return events.some(
+    ({ type, involvedObject }) => type === 'Warning' && involvedObject.name?.startsWith(metadata.name),
+  );
+}
 
 function notProgressing(deployment: Stored<Deployment>, context: Investigation): Finding {
   const progressing = conditionOf(deployment, 'Progressing');

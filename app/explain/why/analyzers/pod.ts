@@ -21,7 +21,7 @@ import { notScheduled } from '../causes/scheduling.ts';
 import { outlivesWork } from '../causes/sidecars.ts';
 import { runningSeconds, untilDeadline, wasReady } from '../causes/start-up.ts';
 import { mirrorNote } from '../causes/static-pods.ts';
-import { differs } from '../evidence.ts';
+import { differs, type Change } from '../evidence.ts';
 import { about, faultOnly, firstFinding, resultOf, type Analyzer, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { named } from '../words.ts';
@@ -79,12 +79,14 @@ function containerProblem(pod: Stored<Pod>, status: ContainerStatus, context: In
     return status.ready ? undefined : withWaitingHook(notReady(pod, container, status, context), pod, context);
   }
   const message = waiting?.message ?? '';
-  const isAdded = CHECKED_NOW.test(message) && context.objects.knows('Secret') && differs('what it names', 'appeared');
   if (/^Create|Hook/.test(waiting?.reason ?? ''))
     return (
       missingConfiguration(pod, context) ??
       unusableProfile(pod, container, message) ??
-      context.ifOutdated(about(pod, `Container ${container.name} could not start: ${message}.`), isAdded) ??
+      context.ifOutdated(
+        about(pod, `Container ${container.name} could not start: ${message}.`),
+        checkedSince(message, context),
+      ) ??
       about(pod, `Container ${container.name} cannot start: ${message}`)
     );
   const hook = container.lifecycle?.postStart && context.warning(pod, /^FailedPostStartHook$/);
@@ -96,14 +98,13 @@ function containerProblem(pod: Stored<Pod>, status: ContainerStatus, context: In
 function componentBehind({ metadata, spec }: Stored<Pod>, context: Investigation): Finding | undefined {
   const name = metadata.namespace === 'kube-system' && (metadata.labels?.['component'] ?? metadata.labels?.['k8s-app']);
   const ids = name ? [`${name}/${spec?.nodeName}`, name] : [];
-  const id = ids.find((one) => context.stoppedComponents.has(one));
-  const running = id ? undefined : ids.find((one) => context.components.some((component) => component.id === one));
-  if (running) return lockedOut(running, context);
+  const id = ids.find(context.healthOf);
   // It is meant to rest while the learner's program does its work.
-  if (id && id === context.cluster.capability('programs')?.current?.replaces) return undefined;
-  return id && !context.cluster.capability('diagnostics')?.endedWithContainer(id)
-    ? componentDown(id, context)
-    : undefined;
+  if (!id || id === context.cluster.capability('programs')?.current?.replaces) return undefined;
+  // The Pod's own status and log tell more about a container that has ended.
+  const hasEnded =
+    context.healthOf(id) === 'crashing' || context.cluster.capability('diagnostics')?.endedWithContainer(id);
+  return context.stoppedComponents.has(id) && !hasEnded ? componentDown(id, context) : lockedOut(id, context);
 }
 
 /** A container in a crash loop is running for part of the time. */
@@ -178,23 +179,25 @@ function notStarted(pod: Stored<Pod>, context: Investigation): Finding {
   const failure =
     context.warning(pod, /^FailedAttachVolume$/) ??
     context.warning(pod, /^Failed(Mount|MapVolume|CreatePodSandBox)$|^NetworkNotReady$/);
-  const isCurrent = latest?.type === 'Warning' && failure && !isDisproved(failure, context);
-  const handler = isCurrent && /no runtime for "(.+?)" is configured/.exec(failure)?.[1];
+  if (latest?.type !== 'Warning' || !failure) return context.inProgress(pod, 'The kubelet is starting its containers.');
+  const timing = { at: eventTime(latest), longestWaitMs: LONGEST_MOUNT_WAIT_MS };
+  const past = { ...about(pod, `The Pod could not be set up on its node: ${failure}.`), ...timing };
+  const files = changedFiles(pod.spec?.nodeName ?? '', failure, context);
+  const outdated = context.ifOutdated(past, checkedSince(failure, context), ...files);
+  if (outdated) return outdated;
+  const handler = /no runtime for "(.+?)" is configured/.exec(failure)?.[1];
   if (handler)
     return about(
       pod,
       `RuntimeClass ${pod.spec?.runtimeClassName} names the handler ${handler}, which containerd on node ${pod.spec?.nodeName} does not have. Declare it in /etc/containerd/config.toml and restart containerd, or select other nodes.`,
       { evidence: [failure] },
     );
-  if (!isCurrent) return context.inProgress(pod, 'The kubelet is starting its containers.');
-  const timing = { at: eventTime(latest), longestWaitMs: LONGEST_MOUNT_WAIT_MS };
-  const past = { ...about(pod, `The Pod could not be set up on its node: ${failure}.`), ...timing };
-  const files = changedFiles(pod.spec?.nodeName ?? '', failure, context);
-  return context.ifOutdated(past, ...files) ?? about(pod, `The Pod cannot be set up on its node: ${failure}`);
+  return about(pod, `The Pod cannot be set up on its node: ${failure}`);
 }
 
-/** ConfigMaps, Secrets and a disk's other users are checked directly. If they could be read, an event about them is out of date. */
-function isDisproved(message: string, { objects }: Investigation): boolean {
-  if (ATTACHED_ELSEWHERE.test(message)) return objects.knows('VolumeAttachment');
-  return CHECKED_NOW.test(message) && objects.knows(/\bsecret /i.test(message) ? 'Secret' : 'ConfigMap');
+/** ConfigMaps, Secrets and a disk's other users are checked directly. If they could be read, a message about them is out of date. */
+function checkedSince(message: string, { objects }: Investigation): Change {
+  if (ATTACHED_ELSEWHERE.test(message)) return objects.knows('VolumeAttachment') && differs('the use of the disk');
+  const kind = /\bsecret /i.test(message) ? 'Secret' : 'ConfigMap';
+  return CHECKED_NOW.test(message) && objects.knows(kind) && differs('what it names', 'appeared');
 }

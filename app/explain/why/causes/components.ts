@@ -1,6 +1,7 @@
 import type { CloudDetail, LoopsDetail } from '../../../contracts/inspection/index.ts';
 import { CONTROL_PLANE_PODS } from '../../../contracts/inspection/node-facts.ts';
 import type { Pod, Stored } from '../../../contracts/k8s/index.ts';
+import { HEALTH_PHRASES } from '../../../shared/component-health.ts';
 import { runsOf } from '../../../shared/inside-node/compare/runs.ts';
 import { nameOf } from '../../journey/words.ts';
 import { conditionOf } from '../../objects/conditions.ts';
@@ -45,27 +46,34 @@ export function componentDown(id: string, context: Investigation): Finding | und
     );
   }
   if (ELECTED.includes(id) && balancedServers(context).length > 0) return noCandidate(id, context);
-  const hasSwitches = context.cluster.capability('components') !== undefined;
-  if (hasSwitches && !context.stoppedComponents.has(id)) return lockedOut(id, context);
+  if (!context.stoppedComponents.has(id)) return lockedOut(id, context);
   return context.once(id, () => {
     const program = programInstead(id, context);
     if (program) return program;
     const [name = '', node] = id.split('/');
-    const pods = componentPods(name, node, context);
-    if (!hasSwitches && (pods.length === 0 || pods.some(isReady))) return undefined;
     const title = `${name === 'container-runtime' ? 'The container runtime' : name}${node ? ` on ${node}` : ''}`;
     const machine = instanceDown(node ?? context.machines.find(({ role }) => role === 'control-plane')?.name, context);
-    if (machine) return { summary: `${title} is down with its machine.`, component: id, because: machine };
+    if (machine) return { summary: `${title} ${HEALTH_PHRASES.off}.`, component: id, because: machine };
     if (node && isUnit(name)) return unitDown(name, node, context);
     const hasOthers = node !== undefined && !context.stoppedComponents.has(name);
     const consequence = (hasOthers ? OF_ONE_INSTANCE[name] : undefined) ?? CONSEQUENCES[name];
     return {
-      summary: `${title} is stopped, so ${consequence ?? 'it does no work'}.`,
+      summary: `${title} ${context.downPhrase(id)}, so ${consequence ?? 'it does no work'}.`,
       component: id,
-      commands: ['kubectl get pods -n kube-system -o wide', ...(hasSwitches ? ['lab component list'] : [])],
-      because: startFailure(id, title, pods, context),
+      commands: ['kubectl get pods -n kube-system -o wide', 'lab component list'],
+      state: context.healthOf(id) === 'electing' ? 'waiting' : undefined,
+      because: startFailure(id, title, componentPods(name, node, context), context),
     };
   });
+}
+
+/** No fault by itself: a restarted component waits until its predecessor's Lease expires. For that it needs the API server. */
+export function awaitsLease(name: string, context: Investigation): Finding | undefined {
+  if (context.healthOf(name) !== 'awaiting-lease') return undefined;
+  const summary = `${name} ${HEALTH_PHRASES['awaiting-lease']}. Until it holds that, ${CONSEQUENCES[name]}.`;
+  const commands = [`kubectl get lease ${name} -n kube-system`];
+  const outage = componentDown('etcd', context) ?? componentDown('kube-apiserver', context);
+  return outage ?? { summary, component: name, commands, state: 'waiting' };
 }
 
 /** No instance can hold the Lease: each is stopped, or the API server that it uses is down. */
@@ -131,7 +139,7 @@ function startFailure(
   // An error in the log is only the cause if something would start the container again.
   const launch = hasEnded ? notLaunched(name, machine, context) : undefined;
   if (launch) return launch;
-  const error = diagnostics?.startError(id);
+  const error = context.cluster.capability('components')?.startError?.(id);
   const facts = hasEnded ? context.onNode('pods', machine) : undefined;
   const { failedAt: at, retryAt, runningSince } = runsOf(name, machine, facts) ?? {};
   if (runningSince && !at) return { ...details, summary: `The container of ${title} is starting.`, state: 'waiting' };
@@ -146,10 +154,14 @@ function startFailure(
       context.follow({ kind: 'DaemonSet', namespace: 'kube-system', name: 'kube-proxy' });
     return cause ?? (diagnostics && { summary: `The Pod of ${title} is not running.`, component: id });
   }
-  const staticPod = {
-    summary: `The static Pod of ${title} is not running. Check /etc/kubernetes/manifests/${name}.yaml and the container's log on ${node ?? 'the control plane node'}.`,
-    ...details,
-  };
+  const backOff = `The container of ${title} was stopped, and the kubelet starts it again after its back-off.`;
+  const staticPod: Finding =
+    retryAt && !at
+      ? { ...details, summary: backOff, state: 'waiting', isPast: true }
+      : {
+          summary: `The static Pod of ${title} is not running. Check /etc/kubernetes/manifests/${name}.yaml and the container's log on ${node ?? 'the control plane node'}.`,
+          ...details,
+        };
   // A silent node is a consequence of its API server's failure, and its Pods' status tells nothing.
   const host = context.objects.get({ kind: 'Node', name: node ?? '' });
   const isReporting = host && conditionOf(host, 'Ready')?.status === 'True';
@@ -185,15 +197,10 @@ export function controllerDown(
   const id = `${manager}/${name}`;
   return (
     componentDown(manager, context) ??
+    awaitsLease(manager, context) ??
     context.once(id, () => {
       const detail = context.cluster.capability('components')?.inspect(manager)?.detail as LoopsDetail | undefined;
       if (detail?.loops?.find((loop) => loop.name === name)?.running !== false) return undefined;
-      // A manager that has restarted runs no controller until it holds its Lease, for which it needs the API server.
-      const isIdle = detail.loops.every(({ running }) => !running);
-      const outage = isIdle && (componentDown('etcd', context) ?? componentDown('kube-apiserver', context));
-      if (outage) return outage;
-      const waits = `${manager} runs no controller until it holds its Lease.`;
-      if (isIdle) return { summary: waits, component: manager, state: 'waiting' };
       const summary = `The ${name.replace(/-controller$/, '')} controller in ${manager} is stopped.`;
       return programInstead(id, context) ?? { summary, component: id };
     })

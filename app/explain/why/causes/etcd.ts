@@ -21,7 +21,7 @@ function shortfallFrom(node: string | undefined, context: Investigation): string
   const members = membersOf(context);
   const absences = members.flatMap(({ name, running }) => {
     if (poweredOff(name, context)) return `${name} has no power`;
-    if (!running) return `etcd on ${name} is stopped`;
+    if (!running) return `etcd on ${name} ${context.downPhrase(`etcd/${name}`)}`;
     return cutBetween(name, node, context) ? `${name} is behind a network cut` : [];
   });
   const reached = members.length - absences.length;
@@ -31,16 +31,17 @@ function shortfallFrom(node: string | undefined, context: Investigation): string
 }
 
 function noQuorum(summary: string, context: Investigation): Finding {
-  const diagnostics = context.cluster.capability('diagnostics');
+  const errorOf = (name: string) => context.cluster.capability('components')?.startError?.(`etcd/${name}`);
   return {
     summary,
     component: 'etcd',
-    evidence: membersOf(context).map(({ name }) => diagnostics?.startError(`etcd/${name}`)),
+    evidence: membersOf(context).map(({ name }) => errorOf(name)),
     commands: ['lab component list', ...(context.cuts.length > 0 ? ['lab network'] : [])],
     because: firstFinding(membersOf(context), ({ name, running }) => {
       const component = `etcd/${name}`;
-      const isOff = poweredOff(name, context) ?? diagnostics?.endedWithContainer(component) === false;
-      const error = diagnostics?.startError(component);
+      const isOff =
+        poweredOff(name, context) ?? context.cluster.capability('diagnostics')?.endedWithContainer(component) === false;
+      const error = errorOf(name);
       const failure = error ? { summary: `etcd on ${name} fails to start: ${error}`, component } : undefined;
       return running || isOff ? undefined : (notLaunched('etcd', name, context) ?? failure);
     }),

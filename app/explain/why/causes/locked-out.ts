@@ -1,4 +1,4 @@
-import type { ApiRefusal } from '../../../cluster/diagnostics.ts';
+import type { ApiRefusal } from '../../../cluster/cluster.ts';
 import type { Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 
@@ -12,16 +12,14 @@ const REASONS: Readonly<Record<ApiRefusal['kind'], string>> = {
 /** A component that runs, and whose log says that it cannot use the API server. */
 export function lockedOut(id: string, context: Investigation): Finding | undefined {
   return context.once(`locked out ${id}`, () => {
-    const refusal = context.cluster.capability('diagnostics')?.apiRefusal?.(id);
+    const refusal = context.healthOf(id) === 'refused' && context.cluster.capability('components')?.refusal?.(id);
     if (!refusal) return undefined;
     const [name = '', node] = id.split('/');
     const title = `${name === 'kubelet' ? 'The kubelet' : name}${node ? ` on ${node}` : ''}`;
     const files = name === 'kubelet' ? context.onNode('setup', node!)?.kubelet.files : undefined;
     const isEdited = files?.some(({ role, isChangedSinceStart }) => role === 'kubeconfig' && isChangedSinceStart);
-    const restart = isEdited
-      ? ` Its files have been edited since: restart ${name}.`
-      : ' A correction takes effect when it restarts.';
-    const cure = refusal.kind === 'permission' && !isEdited ? '' : restart;
+    const restart = refusal.kind === 'permission' ? '' : ' A correction takes effect when it restarts.';
+    const cure = isEdited ? ` Its files have been edited since: restart ${name}.` : restart;
     return {
       summary: `${title} runs, but ${REASONS[refusal.kind]}.${cure} Its log says: ${refusal.line}`,
       component: id,

@@ -8,15 +8,7 @@ import { cannotConnect } from './container-activity.ts';
 import { nameUnresolved, serviceRefOf } from './dns.ts';
 import { LOGIN_FAILED, trailingNewline, unexpandedVariable } from './environment.ts';
 import { windowsLineEnds } from './line-ends.ts';
-import {
-  fileNotMounted,
-  hiddenProgram,
-  lostAndFound,
-  missingInterpreter,
-  mountAt,
-  noIndexPage,
-  pathsIn,
-} from './mounts.ts';
+import { fileNotMounted, hiddenProgram, missingInterpreter, mountAt, noIndexPage, pathsIn } from './mounts.ts';
 import { permissionDenied } from './permissions.ts';
 import { portTaken, wrongLocalhost } from './ports.ts';
 import { deniedByProfile } from './profiles.ts';
@@ -32,6 +24,8 @@ export const isNotice = (line: string): boolean => NOTICE.test(line);
 
 const NETWORK_ERROR =
   /bad address|could not resolve|can't resolve|can't find|no such host|host not found|not known|translate host name|unknown \w+ server host|refused|timed out|unreachable|(?:can't|could not|failed to|unable to) connect/i;
+const NOT_EMPTY =
+  'The database needs an empty data directory, and this one has files. The root of a disk, for one, holds lost+found: mount the volume with a subPath.';
 const NO_PROGRAM = /([^\s":]+)"?: (?:command |executable file )?not found/;
 const UNRESOLVED_NAME =
   /(?:bad address|resolve host:?|can't resolve|can't find|lookup|not found in upstream|translate host name|server host) ['"]?([a-z][\w.-]*)/i;
@@ -55,7 +49,7 @@ export function causeInLog(
     if (/address (already )?in use|EADDRINUSE/i.test(line)) return portTaken(pod, container, line);
     if (/permission denied|operation not permitted/i.test(line))
       return deniedByProfile(pod, container, line) ?? permissionDenied(pod, container, line, context);
-    if (/contains a lost\+found|data directory has files in it/.test(line)) return lostAndFound(pod);
+    if (/contains a lost\+found|data directory has files in it/.test(line)) return about(pod, NOT_EMPTY);
     if (line.startsWith('"root" execution of the PostgreSQL')) return entrypointReplaced(pod, container);
     if (/^exec \S+: exec format error/.test(line)) return noInterpreterLine(pod, line);
     const program = NO_PROGRAM.exec(line)?.[1];

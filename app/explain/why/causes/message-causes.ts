@@ -1,5 +1,6 @@
 import type { CustomResourceDefinition, KubeObject } from '../../../contracts/k8s/index.ts';
 import { groupOf } from '../../objects/kinds.ts';
+import { differs } from '../evidence.ts';
 import { about, faultOnly, firstFinding, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { listed, named } from '../words.ts';
@@ -34,7 +35,8 @@ function kindCalled(word: string, { objects }: Investigation): string {
   return [...builtIn, ...custom].find(({ kind, plural }) => [kind.toLowerCase(), plural].includes(word))?.kind ?? word;
 }
 
-function unservedKind(object: KubeObject, message: string, { objects }: Investigation): Finding | undefined {
+function unservedKind(object: KubeObject, message: string, context: Investigation): Finding | undefined {
+  const { objects } = context;
   const [, kind, apiVersion = ''] = /no matches for kind "(\w+)" in version "([^"]+)"/.exec(message) ?? [];
   if (!kind || !objects.knows('CustomResourceDefinition')) return undefined;
   const commands = ['kubectl api-resources'];
@@ -49,9 +51,6 @@ function unservedKind(object: KubeObject, message: string, { objects }: Investig
   }
   const versions = definition.spec.versions.filter(({ served }) => served).map(({ name }) => name);
   return versions.some((version) => apiVersion.endsWith(`/${version}`))
-    ? about(definition, `${named(definition)} exists by now. There will be another attempt.`, {
-        state: 'waiting',
-        isPast: true,
-      })
+    ? context.ifOutdated(about(definition, `${apiVersion} was not served.`), differs(named(definition), 'appeared'))
     : about(definition, `${named(definition)} serves ${listed(versions)}, and not ${apiVersion}.`, { commands });
 }

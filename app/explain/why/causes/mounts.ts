@@ -22,7 +22,7 @@ export interface MountedPath {
 
 /** The absolute paths that a message names. */
 export function pathsIn(message: string): string[] {
-  return [...message.matchAll(/(?<=^|[\s"'`‘(=])\/[\w./@+-]+/g)].map(([path]) => path.replace(/(?<=.)[/.]+$/, ''));
+  return [...message.matchAll(/(?<=^|[\s"'`‘(=[])\/[\w./@+-]+/g)].map(([path]) => path.replace(/(?<=.)[/.]+$/, ''));
 }
 
 export function mountAt(
@@ -119,12 +119,4 @@ export function noIndexPage(
   return about(pod, `Requests get 403 Forbidden: the ${source} is mounted at ${path} and has no index.html.`, {
     evidence: ["A mount hides the image's own files.", onNode, files && `Its files: ${listed(files.names)}`],
   });
-}
-
-/** A database refuses a data directory that is the root of a disk. */
-export function lostAndFound(pod: Stored<Pod>): Finding {
-  return about(
-    pod,
-    'The database needs an empty data directory, but the root of a disk holds lost+found. Mount the volume with a subPath.',
-  );
 }

@@ -76,7 +76,7 @@ export function nodeSilent(name: string | undefined, context: Investigation): Fi
 function unnoticed(name: string, context: Investigation): string {
   const isUnwatched = context.stoppedComponents.has('kube-controller-manager');
   const isSilent = context.stoppedComponents.has(`kubelet/${name}`) || cutFromApiServer(name, context);
-  return isUnwatched && isSilent ? ' It stays so while kube-controller-manager is stopped.' : '';
+  return isUnwatched && isSilent ? ' It stays so while kube-controller-manager does not run.' : '';
 }
 
 /** kubeadm points the kubelet of a control plane node at that node's API server, and not at the load balancer. */

@@ -8,7 +8,8 @@ import { about, faultOnly, firstFinding, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { amountOf, formatAmount } from '../quantity.ts';
 import { listed, named } from '../words.ts';
-import { componentDown } from './components.ts';
+import { bindingsOf, roleRefOf } from './access.ts';
+import { awaitsLease, componentDown } from './components.ts';
 import {
   closedNode,
   isWorker,
@@ -41,6 +42,8 @@ export function notScheduled(pod: Stored<Pod>, context: Investigation): Finding 
   const stopped = isDefault ? (componentDown('kube-scheduler', context) ?? defaultLeaseTaken(context)) : undefined;
   const blocker = stopped ?? faultOnly(firstFinding(claimsOf(pod), context.follow));
   if (blocker) return blocker;
+  const delay = isDefault && !verdict && (awaitsLease('kube-scheduler', context) ?? rightsChanged(pod, context));
+  if (delay) return delay;
   if (pod.status?.nominatedNodeName)
     return context.inProgress(pod, `Node ${pod.status.nominatedNodeName} is being prepared for the Pod.`);
   const { objects } = context;
@@ -48,6 +51,14 @@ export function notScheduled(pod: Stored<Pod>, context: Investigation): Finding 
   if (!verdict || /unbound immediate|persistentvolumeclaim .* not found/.test(verdict))
     return context.inProgress(pod, 'The scheduler has not assigned a node yet.', verdict ? storage : []);
   return noMatchingNode(pod, pod.spec, context) ?? noFittingNode(pod, verdict, context);
+}
+
+/** A scheduler that was refused leaves no event, and tries each Pod again after a back-off. */
+function rightsChanged(pod: Stored<Pod>, context: Investigation): Finding | undefined {
+  const bindings = bindingsOf({ kind: 'User', name: 'system:kube-scheduler' }, context);
+  const roles = bindings.map((binding) => context.objects.get(roleRefOf(binding)));
+  const timing = { at: Date.parse(pod.metadata.creationTimestamp), retryAt: context.now, longestWaitMs: 30_000 };
+  return context.ifOutdated({ ...about(pod, 'The scheduler assigned no node.'), ...timing }, ...bindings, ...roles);
 }
 
 /** Narrows the nodes down rule by rule, so that a node is blamed only if the Pod could otherwise use it. */

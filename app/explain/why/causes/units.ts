@@ -17,7 +17,6 @@ const UNITS = {
 const STATES: Readonly<Record<string, string>> = {
   'not-installed': 'is not installed',
   'no-files': 'cannot run until kubeadm has written its files',
-  failing: 'keeps exiting',
 };
 
 export const isUnit = (name: string): name is keyof typeof UNITS => Object.hasOwn(UNITS, name);
@@ -57,7 +56,7 @@ export function unitDown(name: keyof typeof UNITS, node: string, context: Invest
     const past = error && context.ifOutdated({ ...failure, ...timing }, hasRuntime, ...files);
     if (past) return past;
     return {
-      summary: `${title} on ${node} ${STATES[difference] ?? 'is stopped'}, so ${consequence}.${atBoot}`,
+      summary: `${title} on ${node} ${STATES[difference] ?? context.downPhrase(id)}, so ${consequence}.${atBoot}`,
       component: id,
       commands,
       because: error ? { summary: `${title} on ${node} fails to start: ${error}`, component: id } : undefined,

@@ -9,6 +9,7 @@ import type { Sheet } from '../sheet.ts';
 import type { Caption } from '../typesetter.ts';
 import { readingOf, titleOfReading } from '../../diagram/architecture.ts';
 import { AGENTS } from '../layout/node-places.ts';
+import { healthOf } from '../../component-health.ts';
 
 const ROLES = {
   worker: ['Node that runs Pods', 'Node'],
@@ -63,15 +64,18 @@ function stoppedOn({ name, ready }: DrawnNode, { input, items, layout, contents 
   const agent = parts
     // Beside NotReady it would read as the cause, which it never is.
     .filter(({ id }) => ready || !id.startsWith('kube-proxy/'))
-    .filter(({ running, isLockedOut }) => !running || isLockedOut)
+    .filter((part) => !part.running || healthOf(part) === 'refused')
     .find(({ id, absence }) => id.endsWith(`/${name}`) && !absence && !isInstance(id));
-  if (agent?.isLockedOut) return [`${partInfo(agent.id).title} is locked out`, `${shortTitle(agent.id)} locked out`];
-  if (agent?.lacksCri) return ['container runtime runs, but does not answer', 'runtime does not answer'];
+  const health = agent && healthOf(agent);
+  if (agent && health === 'refused')
+    return [`${partInfo(agent.id).title} is locked out`, `${shortTitle(agent.id)} locked out`];
+  if (health === 'silent') return ['container runtime runs, but does not answer', 'runtime does not answer'];
   if (agent && isHungProxy(agent.id, input.cluster)) return ['kube-proxy hangs', 'proxy hangs'];
-  if (agent) return [`${partInfo(agent.id).title} is ${downWord(agent)}`, `${shortTitle(agent.id)} ${downWord(agent)}`];
+  if (agent)
+    return [`${partInfo(agent.id).title} is ${downWord(health)}`, `${shortTitle(agent.id)} ${downWord(health)}`];
   // A component that is drawn says so itself.
   const undrawn = parts.filter(({ id }) => !items.has(id) && !(program?.running && id === program.replaces));
   const stopped = name === layout.host ? stoppedInControlPlane(undrawn) : [];
-  const word = undrawn.some(({ isCrashing }) => isCrashing) ? 'down' : 'stopped';
+  const word = undrawn.some((part) => healthOf(part) === 'crashing') ? 'down' : 'stopped';
   return stopped.length > 0 ? [`${word}: ${stopped.join(', ')}`, `${stopped.length} ${word}`] : [];
 }

@@ -7,6 +7,7 @@ import { isCut, OUTSIDE } from '../../network-cuts.ts';
 import { API_SERVER } from '../identity.ts';
 import type { Item } from '../item.ts';
 import { readingOf } from '../../diagram/architecture.ts';
+import { healthOf } from '../../component-health.ts';
 
 /** `running`: its role is not known. */
 export type InstanceStatus = InstanceRole | 'running' | 'stopped' | 'crashing' | 'failing' | 'absent' | 'unknown';
@@ -54,7 +55,9 @@ function statusOf(evidence: Evidence, cluster: ClusterSnapshot): InstanceStatus 
   if (read === 'working') return reportedStatus(evidence, cluster);
   // The simulator lists every component that it has.
   if (part ? part.absence : cluster.provider === 'sim' && cluster.parts.length > 0) return 'absent';
-  if (part?.isCrashing) return 'crashing';
+  const health = part && healthOf(part);
+  if (health === 'crashing') return health;
+  if (health === 'refused') return 'failing';
   if (part?.running === false || poweredOffNodes(cluster.parts).has(node.name)) return 'stopped';
   if (part?.role) return part.role;
   const reported = canReport(node, cluster) ? reportedStatus(evidence, cluster) : 'unknown';

@@ -1,6 +1,7 @@
 import type { ClusterSnapshot, PartView } from '../../../../contracts/ipc/index.ts';
 import { unavailableComponent } from '../../../diagram/nodes.ts';
 import { etcdLacks } from '../../../diagram/parts.ts';
+import { HEALTH_PHRASES, healthOf } from '../../../component-health.ts';
 
 export interface ComponentState {
   /** `unseen`: a context's API has been read, and does not show its state. */
@@ -32,11 +33,14 @@ export function componentState(
   if (lacked)
     return { presence: 'failing', spoken: `no ${lacked}`, captions: [`has no ${lacked}`, `no ${lacked}`, 'fails'] };
 
-  if (part.isLockedOut) return { presence: 'failing', spoken: part.now, captions: ['is locked out', 'locked out'] };
-  if (part.lacksCri) return { presence: 'failing', spoken: part.now, captions: ['does not answer', 'no answer'] };
+  const health = healthOf(part);
+  if (health === 'refused') return { presence: 'failing', spoken: part.now, captions: ['is locked out', 'locked out'] };
+  if (health === 'silent') return { presence: 'failing', spoken: part.now, captions: ['does not answer', 'no answer'] };
+  if (health === 'electing')
+    return { presence: 'failing', spoken: 'no leader', captions: ['has no leader', 'no leader'] };
 
   const presence = part.running ? 'running' : 'stopped';
-  if (part.isCrashing) return { presence, spoken: 'crashing', captions: ['keeps crashing', 'crashing'] };
+  if (health === 'crashing') return { presence, spoken: 'crashing', captions: ['keeps crashing', 'crashing'] };
   if (id.startsWith('etcd/')) {
     if (!part.running) return { presence, spoken: presence, captions: [presence] };
     const role = part.role === 'alone' ? 'no leader' : part.role;
@@ -50,6 +54,8 @@ export function componentState(
   // It has lost its Lease, but that is only a symptom.
   if (part.running && /^[\w-]+(scheduler|manager)$/.test(id) && unavailableComponent([...parts.values()]))
     return { presence, spoken: presence, captions: ['waits for the API server', 'waits'] };
+  if (health === 'awaiting-lease')
+    return { presence, spoken: HEALTH_PHRASES[health], captions: [HEALTH_PHRASES[health], 'waits'] };
   return { presence, spoken: presence, captions: part.running ? [part.now] : [part.now, 'stopped'] };
 }
 
