@@ -1,5 +1,7 @@
 // What the sweep breaks. Each fault says what is true of it, so that no speaker has to be asked.
 import type { NodePart } from '../../../contracts/explain/inside-node.ts';
+import { SWITCHED_OFF } from '../../../contracts/inspection/node-facts.ts';
+import { resaved, labelled, relabelled } from './failed-repairs.ts';
 
 /** A command in the learner's terminal, a script on a node, or seconds to wait. */
 export type Line = string | { readonly node: string; readonly run: string } | { readonly wait: number };
@@ -8,6 +10,8 @@ export interface Fault extends Effects {
   /** Names its file in `words`. */
   readonly id: string;
   readonly lines: readonly Line[];
+  /** An edit that looks like a repair, and after which the fault is still there. */
+  readonly failedRepair: Line;
   readonly repair: Line;
 }
 
@@ -22,6 +26,8 @@ export interface Effects {
   readonly mayStop?: RegExp;
   /** A component that runs, but cannot do its work because it does not reach the API server. */
   readonly silences?: string;
+  /** A component that runs, and that the map must show as refused. */
+  readonly locksOut?: string;
   /** kubectl may fail after it, so it comes last. */
   readonly endsCommands?: boolean;
   /** Two faults at one place would hide each other, so they are not combined. */
@@ -40,7 +46,7 @@ export const WORKERS = ['worker-1', 'worker-2'] as const;
 export const AGENTS = ['kubelet', 'container-runtime', 'kube-proxy'];
 export const STATIC_PODS = ['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager'];
 /** Without a store there is no API server, and without that the elected components lose their Leases and exit. */
-const NEEDS_API = /^(kube-apiserver|kube-scheduler|(kube|cloud)-controller-manager)$/;
+export const NEEDS_API = /^(kube-apiserver|kube-scheduler|(kube|cloud)-controller-manager)$/;
 const KUBELET_CONFIG = '/var/lib/kubelet/config.yaml';
 const KUBECONFIG = '/etc/kubernetes/kubelet.conf';
 const RUNTIME_CONFIG = '/etc/containerd/config.toml';
@@ -62,11 +68,21 @@ function ofComponent(id: string): Effects {
   };
 }
 
+/** No setting starts a component that is switched off. */
+function editOfSettings(id: string): Line {
+  const [name = '', node = CONTROL_PLANE] = id.split('/');
+  if (STATIC_PODS.includes(name)) return relabelled(node, `${SWITCHED_OFF}/${name}.yaml`);
+  if (name === 'kube-proxy') return labelled('configmap kube-proxy -n kube-system');
+  if (name === 'cloud-controller-manager') return labelled('service shop');
+  return resaved(node, name === 'kubelet' ? KUBELET_CONFIG : RUNTIME_CONFIG);
+}
+
 export const switchedOff = (id: string): Fault => ({
   ...ofComponent(id),
   id: `stop-${id.replace('/', '-')}`,
   reason: / is stopped, so /,
   lines: [`lab component stop ${id}`],
+  failedRepair: editOfSettings(id),
   repair: `lab component start ${id}`,
 });
 
@@ -74,6 +90,8 @@ export const poweredOff = (node: string): Fault => ({
   id: `power-off-${node}`,
   reason: / has no power/,
   lines: [`lab node stop ${node}`],
+  // Without a control plane, there is nothing to edit.
+  failedRepair: node === CONTROL_PLANE ? 'lab network heal' : labelled(`node ${node}`),
   repair: `lab node start ${node}`,
   blames: new RegExp(`^node/${node}\\|`),
   places: [node, `kube-proxy/${node}`],
@@ -86,6 +104,7 @@ export const cut = (...nodes: string[]): Fault => ({
   id: `cut-${nodes.join('-from-')}`,
   reason: new RegExp(`${nodes[0]} is cut off`),
   lines: [`lab network cut ${nodes.join(' ')}`],
+  failedRepair: labelled(`node ${nodes[0]}`),
   repair: 'lab network heal',
   blames: /\|The network is cut/,
   places: ['network'],
@@ -97,6 +116,8 @@ interface Edit extends Partial<Effects> {
   readonly id: string;
   readonly run: string;
   readonly undo: string;
+  /** Where the file at fault is afterwards, unless it is the manifest or the kubelet's config.yaml. */
+  readonly file?: string;
 }
 
 const dropLastLine = (file: string): string => `sed -i '$d' ${file}`;
@@ -104,7 +125,13 @@ const dropLastLine = (file: string): string => `sed -i '$d' ${file}`;
 function manifestFaults(name: string): Fault[] {
   const file = `/etc/kubernetes/manifests/${name}.yaml`;
   const edits: Edit[] = [
-    { id: 'moved', run: `mv ${file} /root/`, undo: `mv /root/${name}.yaml ${file}`, reason: /^No manifest on / },
+    {
+      id: 'moved',
+      file: `/root/${name}.yaml`,
+      run: `mv ${file} /root/`,
+      undo: `mv /root/${name}.yaml ${file}`,
+      reason: /^No manifest on /,
+    },
     { id: 'unparsable', run: `echo 'spec: [' >> ${file}`, undo: dropLastLine(file), reason: /rejects the manifest/ },
     {
       id: 'wrong-command',
@@ -119,11 +146,12 @@ function manifestFaults(name: string): Fault[] {
       reason: /no-such-flag/,
     },
   ];
-  return edits.map(({ id, run, undo, reason }) => ({
+  return edits.map(({ id, run, undo, reason, file: edited = file }) => ({
     ...ofComponent(name),
     id: `manifest-${name}-${id}`,
     // A real kubelet reads its manifests every 20 seconds.
     lines: [{ node: CONTROL_PLANE, run }, { wait: 25 }],
+    failedRepair: relabelled(CONTROL_PLANE, edited),
     repair: { node: CONTROL_PLANE, run: undo },
     blames: new RegExp(`^${name}\\||\\|Pod/${name}-|(static Pod|manifest of) ${name}\\b`),
     reason,
@@ -142,6 +170,7 @@ function fileFaults(node: string): Fault[] {
   const edits: Edit[] = [
     {
       id: 'kubelet-config-moved',
+      file: '/root/config.yaml',
       run: `mv ${KUBELET_CONFIG} /root/; ${restart}`,
       undo: `mv /root/config.yaml ${KUBELET_CONFIG}`,
       reason: /config\.yaml: no such file/,
@@ -156,6 +185,7 @@ function fileFaults(node: string): Fault[] {
     },
     {
       id: 'kubelet-wrong-server',
+      file: KUBECONFIG,
       run: `sed -i s/:6443/:6444/ ${KUBECONFIG}; ${restart}`,
       undo: `sed -i s/:6444/:6443/ ${KUBECONFIG}; ${restart}`,
       reason: /no API server answers.*:6444/,
@@ -169,6 +199,7 @@ function fileFaults(node: string): Fault[] {
     },
     {
       id: 'runtime-config-unparsable',
+      file: RUNTIME_CONFIG,
       run: `echo '[plugins' >> ${RUNTIME_CONFIG}; systemctl restart containerd`,
       undo: dropLastLine(RUNTIME_CONFIG),
       reason: /fails to start.*toml/i,
@@ -182,12 +213,27 @@ function fileFaults(node: string): Fault[] {
       ...ofUnit('kubelet'),
       mayStop: agentsOn(node),
     },
-    { id: 'cni-moved', run: `mv ${CNI}/* /root/`, undo: `mv /root/*.conflist ${CNI}/`, reason: /net\.d/, ...ofNetwork },
-    { id: 'cni-junk', run: `echo junk > ${JUNK}`, undo: `rm ${JUNK}`, reason: /05-bad\.conflist/, ...ofNetwork },
+    {
+      id: 'cni-moved',
+      file: '/root/*.conflist',
+      run: `mv ${CNI}/* /root/`,
+      undo: `mv /root/*.conflist ${CNI}/`,
+      reason: /net\.d/,
+      ...ofNetwork,
+    },
+    {
+      id: 'cni-junk',
+      file: JUNK,
+      run: `echo junk > ${JUNK}`,
+      undo: `rm ${JUNK}`,
+      reason: /05-bad\.conflist/,
+      ...ofNetwork,
+    },
   ];
-  return edits.map(({ id, run, undo, ...effects }) => ({
+  return edits.map(({ id, run, undo, file = KUBELET_CONFIG, ...effects }) => ({
     id: `${node}-${id}`,
     lines: [{ node, run }],
+    failedRepair: resaved(node, file, file === KUBECONFIG ? restart : ''),
     repair: { node, run: undo },
     places: [node],
     shownIn: { node, part: 'setup' },
@@ -206,6 +252,7 @@ const APP_FAULTS: readonly Fault[] = [
   {
     id: 'wrong-selector',
     lines: ['kubectl set selector service shop app=shpo'],
+    failedRepair: labelled('service shop'),
     repair: 'kubectl set selector service shop app=shop',
     reason: /selector app=shpo .* matches no Pod/,
     ...OF_SERVICE,
@@ -213,6 +260,7 @@ const APP_FAULTS: readonly Fault[] = [
   {
     id: 'wrong-target-port',
     lines: [patch('service', '/spec/ports/0/targetPort', 8080)],
+    failedRepair: labelled('service shop'),
     repair: patch('service', '/spec/ports/0/targetPort', 80),
     reason: /targetPort .* is 8080, but .* listens on port 80\./,
     ...OF_SERVICE,
@@ -220,6 +268,7 @@ const APP_FAULTS: readonly Fault[] = [
   {
     id: 'deleted-service',
     lines: ['kubectl delete service shop --wait=false'],
+    failedRepair: 'kubectl expose deployment shop --name=shpo --port=80',
     repair: 'kubectl expose deployment shop --type=LoadBalancer --port=80',
     ...OF_SERVICE,
     blames: /\|Service\/shop\||No Service has/,
@@ -228,14 +277,23 @@ const APP_FAULTS: readonly Fault[] = [
   {
     id: 'wrong-image',
     lines: ['kubectl set image deployment/shop nginx=ngnix:1.27'],
+    failedRepair: 'kubectl set image deployment/shop nginx=ngnix:1.26',
     repair: 'kubectl set image deployment/shop nginx=nginx:1.27',
-    reason: /ngnix:1\.27 does not exist/,
+    reason: /ngnix:1\.2[67] does not exist/,
     ...OF_PODS,
   },
-  { id: 'wrong-probe', lines: [probeOn(81)], repair: probeOn(80), reason: /readiness probe .*port 81/, ...OF_PODS },
+  {
+    id: 'wrong-probe',
+    lines: [probeOn(81)],
+    failedRepair: probeOn(8080),
+    repair: probeOn(80),
+    reason: /readiness probe .*port (81|8080)/,
+    ...OF_PODS,
+  },
   {
     id: 'crashing-database',
     lines: ['kubectl create deployment db --image=postgres:16'],
+    failedRepair: 'kubectl set env deployment/db POSTGRES_PASS=example',
     repair: 'kubectl set env deployment/db POSTGRES_PASSWORD=example',
     blames: /\|Pod\/db-/,
     reason: /POSTGRES_PASSWORD|superuser password/,
@@ -246,6 +304,7 @@ const APP_FAULTS: readonly Fault[] = [
   {
     id: 'network-policy',
     lines: ['kubectl apply -f deny.json'],
+    failedRepair: labelled('networkpolicy deny'),
     repair: 'kubectl delete networkpolicy deny --wait=false',
     blames: /\|NetworkPolicy\/deny\|/,
     reason: /NetworkPolicy deny .*ingress/i,
@@ -254,6 +313,7 @@ const APP_FAULTS: readonly Fault[] = [
   {
     id: 'no-dns',
     lines: ['kubectl scale deployment coredns -n kube-system --replicas=0'],
+    failedRepair: labelled('deployment coredns -n kube-system'),
     repair: 'kubectl scale deployment coredns -n kube-system --replicas=2',
     blames: /\|Deployment\/coredns\|/,
     reason: /scaled to 0/,
@@ -266,6 +326,7 @@ const REFUSALS: readonly Fault[] = [
   {
     id: 'full-quota',
     lines: ['kubectl create quota few --hard=pods=3', 'kubectl scale deployment shop --replicas=3'],
+    failedRepair: `kubectl patch quota few -p '{"spec":{"hard":{"services":"10"}}}'`,
     repair: `kubectl patch quota few -p '{"spec":{"hard":{"pods":"10"}}}'`,
     blames: /\|ResourceQuota\/few\|/,
     reason: /would be exceeded .*limited: 3/,
@@ -274,6 +335,7 @@ const REFUSALS: readonly Fault[] = [
   {
     id: 'pod-security',
     lines: [`kubectl label namespace default ${ENFORCE}=restricted`, 'kubectl scale deployment shop --replicas=3'],
+    failedRepair: `kubectl label namespace default ${ENFORCE}-version=v1.30`,
     repair: `kubectl label namespace default ${ENFORCE}=baseline --overwrite`,
     blames: /\|Namespace\/default\|/,
     reason: /PodSecurity level restricted/,
@@ -282,15 +344,17 @@ const REFUSALS: readonly Fault[] = [
   {
     id: 'missing-permission',
     lines: ['kubectl apply -f reader.json'],
+    failedRepair: 'kubectl create rolebinding other --clusterrole=view --user=default',
     repair: 'kubectl create rolebinding reader --clusterrole=view --serviceaccount=default:default',
     // The list reads no logs, so it gets only as far as the Pod.
-    blames: /\|ServiceAccount\/default\||\|Pod\/reader-/,
-    reason: /permission to list pods/,
+    blames: /\|ServiceAccount\/default\||\|RoleBinding\/other\||\|Pod\/reader-/,
+    reason: /permission to list pods|names a User default/,
     places: ['reader'],
   },
   {
     id: 'missing-volume',
     lines: ['kubectl apply -f claim.json -f writer.json'],
+    failedRepair: labelled('persistentvolumeclaim data'),
     repair: 'kubectl apply -f volume.json',
     blames: /\|StorageClass\/manual\|/,
     reason: /StorageClass manual does not exist/,

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Diagnosis, DiagnosisCause } from '../../../contracts/explain/diagnosis.ts';
 import { acceptedAlterations } from './alterations.ts';
 import { ALL_FAULTS, type Fault } from './faults.ts';
-import { judge, judgeRepair, type Truth } from './judge.ts';
+import { judge, judgeFailedRepair, judgeRepair, type Truth } from './judge.ts';
 import type { Statements } from './speakers.ts';
 
 const faultOf = (name: string): Fault => ALL_FAULTS.find(({ id }) => id === name)!;
@@ -70,6 +70,20 @@ test.each<[string, Statements, RegExp]>([
   ['a retry in both', saying(RETRY, 'waiting', { map: { marks: [{ isPast: true }] } }), /^$/],
 ])('just after a repair, the judge hears %s', (_, said, complaint) => {
   expect([...judgeRepair(said, faultOf('full-quota'))].join('\n')).toMatch(complaint);
+});
+
+const LISTED = { problems: [{ object: DATABASE, summary: 'It waits for the next try.' }] };
+
+test.each<[string, Statements, RegExp]>([
+  ['what has changed', saying(RETRY, 'waiting', LISTED), /^$/],
+  ['the same fault', saying(ROOTS['crashing-database']!, 'broken', LISTED), /^$/],
+  ['that all is well', saying(RETRY, 'healthy', LISTED), /^Why calls Deployment\/db healthy/],
+  ['an empty list', saying(RETRY, 'waiting'), /^the list drops Deployment\/db/],
+  ['that the cause has gone', saying({ summary: 'Its cause has gone.' }, 'waiting', LISTED), /^a repair is announced/],
+  ['another fault', saying(EXCEEDED, 'broken', LISTED), /^Why blames what works/],
+])('just after a failed repair, the judge hears %s', (_, said, complaint) => {
+  const before = saying(ROOTS['crashing-database']!, 'broken', LISTED);
+  expect([...judgeFailedRepair(before, said, truthOf([faultOf('crashing-database')]))].join('\n')).toMatch(complaint);
 });
 
 test('long after a repair, nothing may still be in progress', () => {

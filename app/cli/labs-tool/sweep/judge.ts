@@ -1,5 +1,6 @@
 // Holds the speakers' statements against what was injected and what became of real requests. It asks no speaker's code.
 import type { DiagnosisCause, FaultMark } from '../../../contracts/explain/diagnosis.ts';
+import type { ObjectRef } from '../../../contracts/explain/object-ref.ts';
 import { DNS_STATION } from '../../../contracts/explain/traffic.ts';
 import type { Effects } from './faults.ts';
 import type { Answers, Route } from './requests.ts';
@@ -86,7 +87,9 @@ function* visitorsWhy({ visitorsWhy: causes }: Statements, truth: Truth): Iterab
 function* map({ items, map: { cluster, marks = [], traffic } }: Statements, truth: Truth): Iterable<string> {
   for (const { id, state, label } of items.filter((item) => item.shape === 'component' || item.id === 'etcd')) {
     const isDown = state === 'stopped' || state === 'failed';
-    if (isDown && !mayBeStopped(id, truth)) yield `blames what works: ${label}`;
+    const isRefused = truth.faults.some(({ locksOut }) => locksOut === id);
+    if (isRefused && state !== 'failed') yield `does not show that ${id} is refused: ${label}`;
+    if (isDown && !isRefused && !mayBeStopped(id, truth)) yield `blames what works: ${label}`;
     if (!isDown && truth.isSettled && stoppedBy(truth).includes(id)) yield `reassures about ${id}: ${label}`;
   }
   for (const { name } of cluster.nodes.filter(({ ready }) => !ready)) {
@@ -162,6 +165,32 @@ export function* judgeRepair(
   const retry = diagnoses.find(({ diagnosis }) => diagnosis.summary.includes('will try again'));
   if (retry && !sentences.wait && !marks.some(({ isPast }) => isPast))
     yield `the line tells of no next try, while Why does: ${retry.diagnosis.summary}`;
+}
+
+const ANNOUNCES_REPAIR = /\b(has|is) (gone|(been )?(repaired|fixed|resolved))|(works|succeeds?|answers?) again/;
+const nameOf = ({ kind, name }: ObjectRef): string => `${kind}/${name}`;
+
+/** Yields what reassures just after an edit that cured nothing. To say what has changed does not. */
+export function* judgeFailedRepair(before: Statements, after: Statements, truth: Truth): Iterable<string> {
+  const broken = before.diagnoses.filter(({ diagnosis }) => diagnosis.verdict === 'broken');
+  for (const { object, diagnosis } of after.diagnoses) {
+    const { verdict, causes, summary } = diagnosis;
+    if (verdict === 'healthy' && broken.some((one) => nameOf(one.object) === nameOf(object)))
+      yield `Why calls ${nameOf(object)} healthy: ${summary}`;
+    if (verdict === 'broken' && !isInjected(causes.at(-1)!, truth))
+      yield `Why blames what works, for ${nameOf(object)}: ${told(causes)}`;
+  }
+  const listed = new Set(after.problems.map(({ object }) => nameOf(object)));
+  for (const { object } of before.problems) if (!listed.has(nameOf(object))) yield `the list drops ${nameOf(object)}`;
+  for (const { node, part, scene } of after.insides)
+    if (
+      scene.verdict === 'agrees' &&
+      truth.faults.some(({ shownIn }) => shownIn?.node === node && shownIn.part === part)
+    )
+      yield `${node}/${part} shows no fault: ${scene.sentence}`;
+  const causes = after.diagnoses.flatMap(({ diagnosis }) => diagnosis.causes);
+  for (const { summary } of [...causes, ...after.problems, ...(after.map.marks ?? [])])
+    if (ANNOUNCES_REPAIR.test(summary)) yield `a repair is announced: ${summary}`;
 }
 
 /** Yields the false statements. */

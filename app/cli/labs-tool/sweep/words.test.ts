@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { ALL_FAULTS } from './faults.ts';
+import { SINGLE_FAULTS } from './alone.ts';
 import { changedWords, wordsOf } from './words.ts';
 
 const WORDS = path.join(import.meta.dirname, 'words');
@@ -18,7 +18,7 @@ const waiting = (name: string, cause: string) => ({
 });
 
 test('every fault has its words, and no other file is there', () => {
-  expect(readdirSync(WORDS).toSorted()).toEqual(ALL_FAULTS.map(({ id }) => `${id}.txt`).toSorted());
+  expect(readdirSync(WORDS).toSorted()).toEqual(SINGLE_FAULTS.map(({ id }) => `${id}.txt`).toSorted());
 });
 
 test('the words depend on no generated name, address, countdown or order', () => {

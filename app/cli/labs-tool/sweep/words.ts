@@ -8,6 +8,10 @@ const INCIDENTAL: readonly (readonly [RegExp, string])[] = [
   [/\b(shop|db|reader|writer|coredns|kube-proxy|kindnet)(-[bcdfghj-np-tv-xz2-9]{5,10}\b)+/g, '$1-*'],
   [/\b\d+ (min( \d+ s)?|s)\b/g, 'N s'],
   [/\b(10\.\d+|172\.18)\.\d+\.\d+\b/g, 'ADDRESS'],
+  [/\b[\da-f]{64}\b/g, 'ID'],
+  [/\(combined from similar events\): /g, ''],
+  // Each of a component's watches logs the same error.
+  [/failed to list \*v1\.\w+: Get \\"(https:\/\/[^/]+)[^"]*"/g, 'failed to list KIND at $1'],
   [/\bline \d+/g, 'line N'],
   [/:v1\.\d+\.\d+\b/g, ':VERSION'],
   [/\b[EFIW]\d{4} [\d:.]+ +\d+ /g, ''],
