@@ -1,9 +1,11 @@
 import { parseTime } from '../../base/clock/index.ts';
 import type { NodeReaders } from '../../cluster/node-facts/capability.ts';
 import type { BoundPod, NodeFacts, NodeInApi, NodeParts } from '../../contracts/inspection/node-facts.ts';
-import type { EndpointSlice, Node, Pod, Service, Stored } from '../../contracts/k8s/index.ts';
+import type { Node, Pod, Service, Stored } from '../../contracts/k8s/index.ts';
 import type { Explanations } from '../explanations.ts';
+import { ObjectIndex } from '../objects/object-index.ts';
 import type { ObjectSource } from '../objects/object-source.ts';
+import { containersOf, containerStatusesOf } from '../objects/pods.ts';
 import { portsOf, proxyReadyAt } from '../objects/service-facts.ts';
 import { clusterTime } from '../why/why.ts';
 
@@ -31,10 +33,7 @@ function nodeInApi(objects: ObjectSource, name: string): NodeInApi {
   const node = objects.get<Node>({ kind: 'Node', name });
   const { kubeletVersion = '', containerRuntimeVersion = '' } = node?.status?.nodeInfo ?? {};
   const pods = objects.list<Pod>('Pod').filter(({ spec }) => spec?.nodeName === name);
-  const slicesOf = ({ metadata }: Stored<Service>): Stored<EndpointSlice>[] =>
-    objects
-      .list<EndpointSlice>('EndpointSlice', metadata.namespace)
-      .filter((slice) => slice.metadata.labels?.['kubernetes.io/service-name'] === metadata.name);
+  const index = new ObjectIndex(objects);
   return {
     reported: node && {
       kubeletVersion: kubeletVersion.replace(/^v/, ''),
@@ -42,7 +41,7 @@ function nodeInApi(objects: ObjectSource, name: string): NodeInApi {
       podRange: node.spec?.podCIDR,
     },
     pods: pods.map(boundPod),
-    services: objects.list<Service>('Service').flatMap((service) => portsOf(service, slicesOf(service))),
+    services: objects.list<Service>('Service').flatMap((service) => portsOf(service, index.slices(service))),
     proxyReadyAt: proxyReadyAt(pods),
   };
 }
@@ -50,7 +49,6 @@ function nodeInApi(objects: ObjectSource, name: string): NodeInApi {
 function boundPod(pod: Stored<Pod>): BoundPod {
   const { metadata, spec, status } = pod;
   const staticUid = metadata.annotations?.['kubernetes.io/config.mirror'];
-  const statuses = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
   return {
     pod: `${metadata.namespace}/${metadata.name}`,
     podUid: staticUid ?? metadata.uid,
@@ -59,11 +57,11 @@ function boundPod(pod: Stored<Pod>): BoundPod {
     isDeleting: metadata.deletionTimestamp !== undefined,
     phase: status?.phase ?? 'Pending',
     address: status?.podIP,
-    containers: [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])].map((container) => ({
+    containers: containersOf(spec).map((container) => ({
       name: container.name,
       image: container.image ?? '',
       isInit: spec?.initContainers?.includes(container) && container.restartPolicy !== 'Always',
-      waiting: statuses.find(({ name }) => name === container.name)?.state?.waiting?.reason,
+      waiting: containerStatusesOf(pod).find(({ name }) => name === container.name)?.state?.waiting?.reason,
       probes: PROBES.filter((kind) => container[`${kind}Probe`]),
     })),
   };

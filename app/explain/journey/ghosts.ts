@@ -4,6 +4,7 @@ import { API_SERVER } from './hop-draft.ts';
 import { actorOf, counted, nameOf, nodeOf } from './words.ts';
 import type { PartView } from '../../contracts/ipc/map.ts';
 import { healthIn } from '../../shared/component-health.ts';
+import { groupBy } from '../../shared/diagram/group-by.ts';
 import { downWord } from '../../shared/diagram/parts.ts';
 
 const STEPS = {
@@ -39,17 +40,11 @@ export interface Availability {
 
 /** The hops that a journey still waits for, folded like the ones that happened. */
 export function ghostsOf(waits: readonly Wait[], { isStopped, parts, isMissing }: Availability): Ghost[] {
-  const groups = new Map<string, { blocker: string | undefined; waits: [Wait, ...Wait[]] }>();
-  for (const wait of waits) {
-    const blocker = isMissing(wait.component) ? wait.component : dependenciesOf(wait).find(isStopped);
-    const key = `${wait.step} ${wait.object.kind} ${blocker}`;
-    const group = groups.get(key);
-    if (group) group.waits.push(wait);
-    else groups.set(key, { blocker, waits: [wait] });
-  }
-  return [...groups.values()]
-    .sort((a, b) => WAIT_STEPS.indexOf(a.waits[0].step) - WAIT_STEPS.indexOf(b.waits[0].step))
-    .map((group) => ghostOf(group.waits, group.blocker, isMissing(group.waits[0].component), parts));
+  const blockerOf = (wait: Wait): string | undefined =>
+    isMissing(wait.component) ? wait.component : dependenciesOf(wait).find(isStopped);
+  return [...groupBy(waits, (wait) => `${wait.step} ${wait.object.kind} ${blockerOf(wait)}`).values()]
+    .sort((a, b) => WAIT_STEPS.indexOf(a[0]!.step) - WAIT_STEPS.indexOf(b[0]!.step))
+    .map((group) => ghostOf(group, blockerOf(group[0]!), isMissing(group[0]!.component), parts));
 }
 
 /** A controller is drawn as its manager. */
@@ -70,12 +65,12 @@ function stalled(step: WaitStep, objects: string): string {
 }
 
 function ghostOf(
-  waits: readonly [Wait, ...Wait[]],
+  waits: readonly Wait[],
   blocker: string | undefined,
   isNodeMissing: boolean,
   parts: Availability['parts'],
 ): Ghost {
-  const [{ step, component, object }] = waits;
+  const { step, component, object } = waits[0]!;
   const { stage, task } = STEPS[step];
   const objects = waits.length === 1 ? `${object.kind} ${object.name}` : counted(waits.length, object.kind);
   const awaited = blocker ?? component;

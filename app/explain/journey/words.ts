@@ -43,9 +43,7 @@ export function refOf({ object }: TraceEvent): ObjectRef | undefined {
   return namespace ? { kind, namespace, name } : { kind, name };
 }
 
-export function keyOf({ kind, namespace = '', name }: ObjectRef): string {
-  return `${kind}/${namespace}/${name}`;
-}
+export { objectKey as keyOf } from '../../shared/diagram/object-key.ts';
 
 /** The sender of an event, down to the controller inside a manager. */
 export function componentOf({ from, loop }: TraceEvent): string {

@@ -3,6 +3,7 @@ import { gunzipSync } from 'node:zlib';
 import { parseAllDocuments } from 'yaml';
 import { z } from 'zod';
 import type { Secret, Stored } from '../../contracts/k8s/index.ts';
+import { groupBy } from '../../shared/diagram/group-by.ts';
 import type { ObjectSource } from './object-source.ts';
 
 const MAX_RELEASE_BYTES = 16 * 1024 * 1024;
@@ -31,12 +32,8 @@ const contents = new WeakMap<HelmRelease, ReadonlySet<string>>();
 export function releaseSecrets(objects: ObjectSource, namespace: string): Map<string, Stored<Secret>[]> {
   const revisionOf = ({ metadata }: Stored<Secret>): number => Number(metadata.labels?.['version']);
   const secrets = objects.list<Secret>('Secret', namespace).filter(({ type }) => type === 'helm.sh/release.v1');
-  const byName = new Map<string, Stored<Secret>[]>();
-  for (const secret of secrets.sort((a, b) => revisionOf(b) - revisionOf(a))) {
-    const name = secret.metadata.labels?.['name'] ?? '';
-    byName.set(name, [...(byName.get(name) ?? []), secret]);
-  }
-  return byName;
+  secrets.sort((a, b) => revisionOf(b) - revisionOf(a));
+  return groupBy(secrets, ({ metadata }) => metadata.labels?.['name'] ?? '');
 }
 
 /** Undefined if it is damaged, and on a real cluster, whose Secrets are watched without their data. */

@@ -53,12 +53,12 @@ export interface ConfigReference {
   readonly usedFor: string;
 }
 
-interface ConfigSource {
+export interface ConfigSource {
   readonly name?: string;
   readonly secretName?: string;
   readonly optional?: boolean;
   readonly key?: string;
-  readonly items?: readonly { readonly key: string }[];
+  readonly items?: readonly { readonly key: string; readonly path: string }[];
 }
 
 export function configReferencesOf({ metadata: { namespace }, spec }: Stored<Pod>): ConfigReference[] {

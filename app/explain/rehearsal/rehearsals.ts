@@ -1,6 +1,5 @@
 import { OrreryError } from '../../base/errors/index.ts';
 import { Emitter, type Disposable } from '../../base/lifecycle/index.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
 import type { OpenCopy } from '../../cluster/copies.ts';
 import {
   SCENARIO_IDS,
@@ -11,18 +10,15 @@ import {
   type ScenarioResult,
 } from '../../contracts/explain/rehearsal.ts';
 import { VISITOR_RATE, type TrafficTarget } from '../../contracts/explain/traffic.ts';
+import type { Explanations } from '../explanations.ts';
 import { choiceOf, findEntry } from '../traffic/entry.ts';
-import type { Why } from '../why/why.ts';
 import { pageKeysOf } from './pages.ts';
 import { captureCluster, playScenario, type Played } from './play.ts';
 import { SCENARIOS } from './scenarios/index.ts';
 
 const USUAL_SCENARIOS = SCENARIO_IDS.filter((id) => !SCENARIOS[id].isOptional);
 
-interface Sources {
-  readonly cluster: Cluster;
-  readonly why: Why;
-}
+type Sources = Pick<Explanations, 'cluster' | 'why'>;
 
 /** The learner's rehearsals of one cluster, from the window or the terminal. A new one cancels the one that runs. */
 export class Rehearsals implements Disposable {

@@ -5,21 +5,20 @@ import { wantedViews } from '../../cluster/descriptions/wanted.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import type { PastCluster } from '../../contracts/ipc/journey.ts';
 import type { EndpointSlice, KubeObject, Node, Pod, Service, Stored } from '../../contracts/k8s/index.ts';
+import { groupBy } from '../../shared/diagram/group-by.ts';
+import { objectKey } from '../../shared/diagram/object-key.ts';
 import { groupOf } from '../objects/kinds.ts';
-import type { ObjectSource } from '../objects/object-source.ts';
+import { refOf, type ObjectSource } from '../objects/object-source.ts';
 
 /** The objects of one revision, readable as the live ones are. */
 export class PastObjects implements ObjectSource {
   readonly #objects: readonly Stored<KubeObject>[];
-  readonly #byKind = new Map<string, Stored<KubeObject>[]>();
+  readonly #byKind: ReadonlyMap<string, Stored<KubeObject>[]>;
   #byName: Map<string, Stored<KubeObject>> | undefined;
 
   constructor(objects: readonly KubeObject[]) {
     this.#objects = objects as readonly Stored<KubeObject>[];
-    for (const object of this.#objects) {
-      if (!this.#byKind.has(object.kind)) this.#byKind.set(object.kind, []);
-      this.#byKind.get(object.kind)!.push(object);
-    }
+    this.#byKind = groupBy(this.#objects, ({ kind }) => kind);
   }
 
   all(): readonly Stored<KubeObject>[] {
@@ -33,10 +32,8 @@ export class PastObjects implements ObjectSource {
   }
 
   get<T = KubeObject>({ apiVersion, kind, namespace, name }: ObjectRef): Stored<T> | undefined {
-    this.#byName ??= new Map(
-      this.#objects.map((one) => [nameKey(one.kind, one.metadata.namespace, one.metadata.name), one]),
-    );
-    const found = this.#byName.get(nameKey(kind, namespace, name)) ?? this.#byName.get(nameKey(kind, undefined, name));
+    this.#byName ??= new Map(this.#objects.map((one) => [objectKey(refOf(one)), one]));
+    const found = this.#byName.get(objectKey({ kind, namespace, name })) ?? this.#byName.get(objectKey({ kind, name }));
     const isOtherGroup = found && apiVersion !== undefined && groupOf(found.apiVersion) !== groupOf(apiVersion);
     return isOtherGroup ? undefined : (found as Stored<T> | undefined);
   }
@@ -66,6 +63,3 @@ export class PastObjects implements ObjectSource {
     );
   }
 }
-
-const nameKey = (kind: string, namespace: string | undefined, name: string): string =>
-  `${kind}/${namespace ?? ''}/${name}`;

@@ -3,6 +3,7 @@ import { isInScope } from '../../shared/namespaces.ts';
 import type { ClaimView, StorageChain, VolumeView } from '../../contracts/explain/storage.ts';
 import type { PersistentVolume, PersistentVolumeClaim, Pod, StorageClass, Stored } from '../../contracts/k8s/index.ts';
 import type { ObjectSource } from '../objects/object-source.ts';
+import { claimsOf } from '../objects/pods.ts';
 
 /** Each claim with its Pods, volume and class; then claims that do not exist; then volumes and classes that none uses. */
 export function storageChains(objects: ObjectSource, scope: Scope): StorageChain[] {
@@ -11,7 +12,7 @@ export function storageChains(objects: ObjectSource, scope: Scope): StorageChain
   const users = new Map<string, string[]>();
   for (const pod of objects.list<Pod>('Pod').filter(isShown)) {
     for (const claim of claimsOf(pod)) {
-      const key = `${pod.metadata.namespace}/${claim}`;
+      const key = `${pod.metadata.namespace}/${claim.name}`;
       users.set(key, [...(users.get(key) ?? []), pod.metadata.name]);
     }
   }
@@ -60,12 +61,6 @@ export function storageChains(objects: ObjectSource, scope: Scope): StorageChain
     .filter(({ metadata }) => chains.every(({ storageClass }) => storageClass?.name !== metadata.name))
     .map(({ metadata }): StorageChain => ({ pods: [], ...classOf(metadata.name) }));
   return [...chains, ...unused];
-}
-
-function claimsOf({ metadata, spec }: Stored<Pod>): string[] {
-  return (spec?.volumes ?? []).flatMap(({ name, persistentVolumeClaim, ephemeral }) =>
-    ephemeral ? `${metadata.name}-${name}` : (persistentVolumeClaim?.claimName ?? []),
-  );
 }
 
 function claimView({ metadata, spec, status }: Stored<PersistentVolumeClaim>): ClaimView {

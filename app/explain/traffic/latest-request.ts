@@ -1,8 +1,8 @@
 import { DisposableStore, type Disposable } from '../../base/lifecycle/index.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
 import type { TrafficMap, TrafficTarget } from '../../contracts/explain/traffic.ts';
 import { logDefect } from '../../shared/defect.ts';
 import { objectKey } from '../../shared/diagram/object-key.ts';
+import type { Explanations } from '../explanations.ts';
 import { refOf } from '../objects/object-source.ts';
 import type { Investigation } from '../why/investigation.ts';
 import type { Why } from '../why/why.ts';
@@ -33,15 +33,7 @@ export class LatestRequest implements Disposable {
   /** Where it went. This outlasts the request, so that the map does not jump to another Service. */
   lastTarget: string | undefined;
 
-  constructor({
-    cluster,
-    why,
-    visitors,
-  }: {
-    readonly cluster: Cluster;
-    readonly why: Why;
-    readonly visitors: Visitors;
-  }) {
+  constructor({ cluster, why, visitors }: Pick<Explanations, 'cluster' | 'why' | 'visitors'>) {
     this.#visitors = visitors;
     this.#why = why;
     const capability = cluster.capability('visitors');

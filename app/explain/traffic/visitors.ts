@@ -8,7 +8,7 @@ import {
   type TrafficView,
 } from '../../contracts/explain/traffic.ts';
 import { describeBehavior } from '../../shared/stand-in-behavior.ts';
-import type { ObjectCache } from '../objects/object-cache.ts';
+import type { Explanations } from '../explanations.ts';
 import { ANALYZERS } from '../why/analyzers/index.ts';
 import { Investigation } from '../why/investigation.ts';
 import { clusterTime } from '../why/why.ts';
@@ -25,10 +25,7 @@ const KEPT_VISITS = 60;
 /** A request hangs once it has waited this much longer than the slowest of the latest answers took. */
 const HANGS_AFTER_MS = 250;
 
-interface VisitorSources {
-  readonly cluster: Cluster;
-  readonly objects: ObjectCache;
-}
+type VisitorSources = Pick<Explanations, 'cluster' | 'objects'>;
 
 export type NumberedOutcome = Outcome & { readonly seq: number; readonly turn: number; readonly tookMs: number };
 

@@ -3,7 +3,7 @@ import type { ObjectSource } from '../../objects/object-source.ts';
 import { qualifiedKind } from '../../../base/k8s/qualified-kind.ts';
 import type { Link } from './link.ts';
 import { cronJobLinks, podLinks, templateLinks } from './pods.ts';
-import { autoscalerLinks, bindingLinks, disruptionBudgetLinks, networkPolicyLinks } from './policies.ts';
+import { autoscalerLinks, bindingLinks, policyLinks } from './policies.ts';
 import { gatewayLinks, ingressLinks, routeLinks } from './routes.ts';
 import { serviceLinks } from './services.ts';
 import { claimLinks, snapshotLinks } from './storage.ts';
@@ -19,12 +19,12 @@ const LINKS: Readonly<Record<string, (object: never, source: ObjectSource) => Li
   'Job.batch': templateLinks,
   'CronJob.batch': cronJobLinks,
   'Ingress.networking.k8s.io': ingressLinks,
-  'NetworkPolicy.networking.k8s.io': networkPolicyLinks,
+  'NetworkPolicy.networking.k8s.io': policyLinks,
   'Gateway.gateway.networking.k8s.io': gatewayLinks,
   'HTTPRoute.gateway.networking.k8s.io': routeLinks,
   'GRPCRoute.gateway.networking.k8s.io': routeLinks,
   'HorizontalPodAutoscaler.autoscaling': autoscalerLinks,
-  'PodDisruptionBudget.policy': disruptionBudgetLinks,
+  'PodDisruptionBudget.policy': policyLinks,
   'RoleBinding.rbac.authorization.k8s.io': bindingLinks,
   'ClusterRoleBinding.rbac.authorization.k8s.io': bindingLinks,
   'VolumeSnapshot.snapshot.storage.k8s.io': snapshotLinks,

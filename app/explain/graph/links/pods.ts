@@ -10,6 +10,7 @@ import type {
   Volume,
 } from '../../../contracts/k8s/index.ts';
 import type { ObjectSource } from '../../objects/object-source.ts';
+import type { ConfigSource } from '../../objects/pods.ts';
 import { linkTo, selectedPods, withVerb, type Link } from './link.ts';
 
 export function podLinks(pod: Stored<Pod>, source: ObjectSource): Link[] {
@@ -64,17 +65,10 @@ function environmentLinks(from: KubeObject, { env = [], envFrom = [] }: Containe
   ];
 }
 
-interface ConfigReference {
-  readonly name?: string;
-  readonly optional?: boolean;
-  readonly key?: string;
-  readonly items?: readonly { readonly key: string }[];
-}
-
 function configLinks(
   from: KubeObject,
   kind: string,
-  reference: ConfigReference | undefined,
+  reference: ConfigSource | undefined,
   source: ObjectSource,
 ): Link[] {
   const [link] = linkTo(from, 'uses', kind, reference?.name, reference?.optional);

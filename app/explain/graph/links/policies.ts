@@ -1,23 +1,7 @@
-import type {
-  HorizontalPodAutoscaler,
-  KubeObject,
-  LabelSelector,
-  NetworkPolicy,
-  PodDisruptionBudget,
-  RoleBinding,
-  Stored,
-} from '../../../contracts/k8s/index.ts';
+import type { HorizontalPodAutoscaler, KubeObject, RoleBinding, Stored } from '../../../contracts/k8s/index.ts';
 import { refOf, type ObjectSource } from '../../objects/object-source.ts';
-import { formatSelector } from '../../objects/selectors.ts';
+import { formatSelector, selectorOf } from '../../objects/selectors.ts';
 import { linkTo, linkToClusterObject, noMatchingPods, selectedPods, withVerb, type Link } from './link.ts';
-
-export function networkPolicyLinks(policy: Stored<NetworkPolicy>, source: ObjectSource): Link[] {
-  return appliesTo(policy, policy.spec?.podSelector ?? {}, source);
-}
-
-export function disruptionBudgetLinks(budget: Stored<PodDisruptionBudget>, source: ObjectSource): Link[] {
-  return appliesTo(budget, budget.spec?.selector, source);
-}
 
 export function autoscalerLinks(autoscaler: Stored<HorizontalPodAutoscaler>): Link[] {
   const target = autoscaler.spec?.scaleTargetRef;
@@ -40,7 +24,8 @@ export function bindingLinks(binding: Stored<RoleBinding>, source: ObjectSource)
   return [...grants, ...withVerb(verb, role)];
 }
 
-function appliesTo(policy: KubeObject, selector: LabelSelector | undefined, source: ObjectSource): Link[] {
+export function policyLinks(policy: KubeObject, source: ObjectSource): Link[] {
+  const selector = selectorOf(policy);
   const pods = selectedPods(policy, selector, source);
   const text = formatSelector(selector);
   // An empty selector in an empty namespace is no mistake.

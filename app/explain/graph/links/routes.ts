@@ -1,10 +1,9 @@
 import type { ObjectRef } from '../../../contracts/explain/object-ref.ts';
 import type { Ingress, KubeObject, Service, Stored } from '../../../contracts/k8s/index.ts';
 import type { ObjectSource } from '../../objects/object-source.ts';
-import type { GatewayRoute, RouteReference } from '../../objects/routes.ts';
+import { routeParents, type GatewayRoute, type RouteReference } from '../../objects/routes.ts';
 import { linkTo, linkToClusterObject, type Link } from './link.ts';
 
-type Route = KubeObject & GatewayRoute;
 interface Gateway extends KubeObject {
   readonly spec?: { gatewayClassName?: string; listeners?: { tls?: { certificateRefs?: RouteReference[] } }[] };
 }
@@ -24,15 +23,10 @@ export function ingressLinks(ingress: Stored<Ingress>, source: ObjectSource): Li
   ];
 }
 
-export function routeLinks(route: Route, source: ObjectSource): Link[] {
-  const { parentRefs = [], rules = [] } = route.spec ?? {};
-  const backends = rules.flatMap(({ backendRefs }) => backendRefs ?? []);
+export function routeLinks(route: Stored<GatewayRoute>, source: ObjectSource): Link[] {
+  const backends = (route.spec?.rules ?? []).flatMap(({ backendRefs }) => backendRefs ?? []);
   return [
-    ...parentRefs.map((parent): Link => ({
-      relation: 'routes',
-      target: resolve(route, parent, 'Gateway'),
-      isIncoming: true,
-    })),
+    ...routeParents(route).map((target): Link => ({ relation: 'routes', target, isIncoming: true })),
     ...backends.map((backend) => backendLink(resolve(route, backend, 'Service'), backend.port, source)),
   ];
 }

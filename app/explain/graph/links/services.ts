@@ -1,15 +1,15 @@
-import type { EndpointSlice, Pod, Service, ServicePort, Stored } from '../../../contracts/k8s/index.ts';
+import type { Pod, Service, ServicePort, Stored } from '../../../contracts/k8s/index.ts';
+import { ObjectIndex } from '../../objects/object-index.ts';
 import { refOf, type ObjectSource } from '../../objects/object-source.ts';
-import { formatSelector } from '../../objects/selectors.ts';
+import { portNumber } from '../../objects/pods.ts';
+import { formatSelector, selectorOf } from '../../objects/selectors.ts';
 import { noMatchingPods, selectedPods, withVerb, type Link } from './link.ts';
 
 export function serviceLinks(service: Stored<Service>, source: ObjectSource): Link[] {
-  if (!hasSelector(service) || !source.knows('Pod')) return [];
-  const pods = servicePods(service, source);
-  if (pods.length === 0)
-    return withVerb('selects', [
-      noMatchingPods(service, 'routes', formatSelector({ matchLabels: service.spec?.selector })),
-    ]);
+  const selector = selectorOf(service);
+  if (!selector || service.spec?.type === 'ExternalName' || !source.knows('Pod')) return [];
+  const pods = selectedPods(service, selector, source);
+  if (pods.length === 0) return withVerb('selects', [noMatchingPods(service, 'routes', formatSelector(selector))]);
 
   const serving = readyEndpoints(service, source);
   const podLinks = pods.map((pod): Link => ({
@@ -26,19 +26,10 @@ export function serviceLinks(service: Stored<Service>, source: ObjectSource): Li
   return [...podLinks, ...portLinks];
 }
 
-function hasSelector({ spec }: Stored<Service>): boolean {
-  return spec?.type !== 'ExternalName' && Object.keys(spec?.selector ?? {}).length > 0;
-}
-
-function servicePods(service: Stored<Service>, source: ObjectSource): Stored<Pod>[] {
-  return hasSelector(service) ? selectedPods(service, { matchLabels: service.spec?.selector }, source) : [];
-}
-
 /** The Pod names, or addresses, that the Service's EndpointSlices list as ready. */
-function readyEndpoints({ metadata }: Stored<Service>, source: ObjectSource): Set<string> {
-  const endpoints = source
-    .list<EndpointSlice>('EndpointSlice', metadata.namespace)
-    .filter((slice) => slice.metadata.labels?.['kubernetes.io/service-name'] === metadata.name)
+function readyEndpoints(service: Stored<Service>, source: ObjectSource): Set<string> {
+  const endpoints = new ObjectIndex(source)
+    .slices(service)
     .flatMap((slice) => slice.endpoints ?? [])
     .filter(({ conditions }) => conditions?.ready !== false);
   return new Set(endpoints.map(({ targetRef, addresses }) => targetRef?.name ?? addresses.join()));
@@ -46,10 +37,8 @@ function readyEndpoints({ metadata }: Stored<Service>, source: ObjectSource): Se
 
 /** The Service's ports that name a target which no Pod declares. A number works without being declared. */
 function undeclaredPorts(service: Stored<Service>, pods: readonly Stored<Pod>[]): ServicePort[] {
-  const containers = pods.flatMap(({ spec }) => [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])]);
-  const declared = containers.flatMap(({ ports }) => ports ?? []);
   return (service.spec?.ports ?? []).filter(
     ({ targetPort }) =>
-      typeof targetPort === 'string' && pods.length > 0 && !declared.some(({ name }) => name === targetPort),
+      typeof targetPort === 'string' && pods.every((pod) => portNumber(pod, targetPort) === undefined),
   );
 }

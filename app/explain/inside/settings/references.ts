@@ -3,17 +3,12 @@ import path from 'node:path';
 import type { PodSetting } from '../../../contracts/explain/pod-settings.ts';
 import type { ConfigMap, Container, Volume } from '../../../contracts/k8s/index.ts';
 import type { ObjectSource } from '../../objects/object-source.ts';
+import type { ConfigSource } from '../../objects/pods.ts';
 
 /** Its `value` may be a Secret's, so it must not leave the host. */
 export interface Reference extends Omit<PodSetting, 'asked' | 'actual' | 'state'> {
   readonly name: string;
   readonly value?: string | undefined;
-}
-
-interface Selector {
-  readonly name?: string | undefined;
-  readonly optional?: boolean | undefined;
-  readonly items?: readonly { readonly key: string; readonly path: string }[] | undefined;
 }
 
 type Kind = 'ConfigMap' | 'Secret';
@@ -72,7 +67,7 @@ export class References {
   }
 
   /** @param withBinary only a volume takes a ConfigMap's `binaryData` */
-  #keys(kind: Kind, selector: Selector | undefined, withBinary = false): Key[] {
+  #keys(kind: Kind, selector: ConfigSource | undefined, withBinary = false): Key[] {
     if (!selector) return [];
     const source = { kind, name: selector.name ?? '' };
     const object = this.#objects.get<ConfigMap>({ ...source, namespace: this.#namespace });

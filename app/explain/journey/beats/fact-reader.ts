@@ -8,16 +8,12 @@ import { isRead, parseRequest } from '../client-hops.ts';
 import { API_SERVER } from '../hop-draft.ts';
 import { refusalOf } from '../refusal.ts';
 import { componentOf, keyOf, nodeOf, refOf } from '../words.ts';
-import { BOOKKEEPING } from '../write-hops.ts';
+import { BOOKKEEPING, type Write } from '../write-hops.ts';
 import type { Fact } from './fact.ts';
 
-export interface StoredWrite {
-  readonly request: TraceEvent;
+export interface StoredWrite extends Omit<Write, 'reason'> {
   /** The controller's `because`. */
   readonly decision: TraceEvent | undefined;
-  readonly object: ObjectRef;
-  readonly change: ObjectChange;
-  readonly isTerminating: boolean;
   /** The revision of etcd when the request arrived. */
   readonly before: number;
 }

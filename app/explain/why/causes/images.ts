@@ -93,16 +93,12 @@ function pullFailure(
   const decimal = /:(\d+\.\d+)$/.exec(image)?.[1];
   if (isUnknown && decimal && revisionsOf(pod, context).length > 0)
     evidence.push(`If you wrote ${decimal}0, Helm read it as a number. ${QUOTE_TAG}`);
-  if (isUnknown && namesRegistry(image) && image.includes('@'))
-    return about(pod, `The registry does not have ${image}. Use the digest that a push to this repository printed.`, {
-      evidence,
-      commands: ['lab image list'],
-    });
-  if (isUnknown && namesRegistry(image))
-    return about(pod, `The registry does not have ${image}. Check the name, or push it: lab image push ${image}`, {
-      evidence,
-      commands: ['lab image list'],
-    });
+  if (isUnknown && namesRegistry(image)) {
+    const advice = image.includes('@')
+      ? 'Use the digest that a push to this repository printed.'
+      : `Check the name, or push it: lab image push ${image}`;
+    return about(pod, `The registry does not have ${image}. ${advice}`, { evidence, commands: ['lab image list'] });
+  }
   if (isUnknown && context.cluster.provider === 'sim')
     return about(pod, unknownToSimulator(image, 'tag'), { evidence });
   return about(
