@@ -24,7 +24,7 @@ export const componentCommand: LabCommand = {
       const width = Math.max(34, ...all.map(({ id }) => id.length));
       const stateOf = (part: PartView): string => (part.running ? 'running' : downWord(healthOf(part)));
       return all
-        .map((part) => (hidesState ? part.id : `${part.id.padEnd(width)} ${stateOf(part).padEnd(8)} ${part.now}`))
+        .map((part) => (hidesState ? part.id : `${part.id.padEnd(width)} ${stateOf(part)}  ${part.now}`))
         .join('\n');
     }
     if ((verb !== 'start' && verb !== 'stop') || names.length === 0)

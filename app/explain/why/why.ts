@@ -3,11 +3,12 @@ import type { Cluster } from '../../cluster/cluster.ts';
 import type { Diagnosis, DiagnosisCause, Problem } from '../../contracts/explain/diagnosis.ts';
 import type { LogQuery } from '../../contracts/explain/object-details.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
-import type { KubeObject } from '../../contracts/k8s/index.ts';
+import type { KubeObject, Pod } from '../../contracts/k8s/index.ts';
 import { groupedByCause } from '../../shared/problem-groups.ts';
 import { readLog } from '../objects/logs.ts';
 import type { ObjectCache } from '../objects/object-cache.ts';
 import { refOf } from '../objects/object-source.ts';
+import { isReady } from '../objects/pods.ts';
 import type { JourneyStore } from '../store/journey-store.ts';
 import { ANALYZERS } from './analyzers/index.ts';
 import { apiDown, certificateExpired } from './causes/api-servers.ts';
@@ -146,9 +147,9 @@ export class Why {
     const lookUps = new LookUps();
     const samples = new Map<string, LogQuery>();
     const first = await this.investigation((query) => {
-      const { metadata } = this.#sources.objects.get(query.pod) ?? {};
-      const key = `${metadata?.ownerReferences?.[0]?.uid ?? metadata?.uid}/${query.container}`;
-      const isWanted = namespace !== undefined || query.pod.namespace !== 'kube-system';
+      const pod = this.#sources.objects.get<Pod>(query.pod);
+      const key = `${pod?.metadata.ownerReferences?.[0]?.uid ?? pod?.metadata.uid}/${query.container}`;
+      const isWanted = namespace !== undefined || query.pod.namespace !== 'kube-system' || (pod && !isReady(pod));
       if (isWanted && !samples.has(key)) samples.set(key, query);
       return undefined;
     }, lookUps.get);

@@ -53,6 +53,11 @@ const STATES = [
 ];
 const CASES = ['kube-scheduler', 'kube-controller-manager'].flatMap((name) => STATES.map((one) => ({ name, ...one })));
 
+test('the list of problems quotes the log of a crashing component', async () => {
+  await typeOnNode(lab.cluster.sim, STATES[1]!.script.replaceAll('NAME', 'kube-scheduler'), 0, 45_000);
+  await expect.poll(() => lab.run('why'), DELIVERY).toMatch(/Its log says: .*--no-such-flag/);
+});
+
 test.each(CASES)('$name is $state', async ({ name, holder, script, seconds, map, list, why }) => {
   const leases = { group: 'coordination.k8s.io', version: 'v1', resource: 'leases', namespace: 'kube-system' };
   const spec = { holderIdentity: holder, leaseDurationSeconds: 600 };
