@@ -12,7 +12,7 @@ test('an answer and a prediction are pointed at in the diagram', async ({ orrery
   const question = learner.step('find-etcd');
   await page.setViewportSize(LAPTOP);
   await learner.answer('count-nodes', '2');
-  await expect(learner.step('count-nodes')).toContainText('control plane is a node too');
+  await expect(learner.step('count-nodes')).toContainText('any that runs beside the control plane');
   await learner.answer('count-nodes', '3');
   await learner.isAt('find-etcd');
 
