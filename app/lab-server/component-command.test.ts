@@ -35,6 +35,14 @@ test('a bare name means every worker, and a kubelet without its runtime says tha
   expect(await lab.run('component start kubelet')).toBe('kubelet/worker-1 started, but exited at once\n');
 });
 
+test('a component that runs and is refused is not said to have started', async () => {
+  await typeOnNode(lab.cluster.sim, 'sed -i s/:6443/:6444/ /etc/kubernetes/scheduler.conf');
+  await lab.run('component stop scheduler');
+  expect(await lab.run('component start scheduler')).toBe('kube-scheduler started\n');
+  await lab.advance(30);
+  expect(await lab.run('component start scheduler')).toContain('is already running. To restart it, stop it first.');
+});
+
 test('an unknown name is an error that also tells what was switched before it', async () => {
   expect(await lab.run('component stop kube-scheduler kublet')).toMatch(
     /no component named kublet.*kube-scheduler stopped/,

@@ -39,11 +39,12 @@ export const componentCommand: LabCommand = {
         outcomes.push(components.settled?.() ?? Promise.resolve());
       }
     };
-    const stopped = components.list().flatMap(({ id, running }) => (running ? [] : id));
+    const before = components.list();
+    const stopped = before.flatMap(({ id, running }) => (running ? [] : id));
     const isNamed = (id: string): boolean => ids.includes(id) || ids.includes(id.split('/')[0]!);
     const late = verb === 'start' ? stopped.filter(isNamed) : [];
     const report = (): Outcome[] =>
-      switched.map((id) => (verb === 'stop' ? { text: `${id} stopped` } : outcomeOfStart(id, cluster)));
+      switched.map((id) => (verb === 'stop' ? { text: `${id} stopped` } : outcomeOfStart(id, before, cluster)));
     const told = (separator: string): string =>
       report()
         .map(({ text }) => text)
@@ -74,7 +75,9 @@ interface Outcome {
   readonly hasFailed?: boolean;
 }
 
-function outcomeOfStart(id: string, cluster: Cluster): Outcome {
+function outcomeOfStart(id: string, before: readonly PartView[], cluster: Cluster): Outcome {
+  // A start restarts nothing, so the component keeps the kubeconfig that it has read.
+  if (healthIn(before, id) === 'refused') return { text: `${id} is already running. To restart it, stop it first.` };
   const parts = cluster.capability('components')?.list() ?? [];
   const isStopped = (name: string): boolean => parts.some((part) => part.id === name && !part.running);
   const [name = '', node] = id.split('/');

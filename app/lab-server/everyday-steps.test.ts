@@ -104,6 +104,12 @@ describe("with the context's namespace set to shop", () => {
     expect(await lab.run('rehearse service/none')).toContain('Service none does not exist in namespace shop');
   });
 
+  it('names the other namespace that has the object, and sends nothing there', async () => {
+    const { code, notices } = await run('http service/kube-dns');
+    expect(code).toBe(1);
+    expect(notices).toContain('To use Service kube-dns in namespace kube-system, add -n kube-system.');
+  });
+
   it('sends visitors there', async () => {
     expect(await lab.run('traffic start service/web')).toContain('http://web.shop/');
     const { output, notices } = await run('traffic start service/old --json');

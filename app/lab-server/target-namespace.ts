@@ -39,7 +39,12 @@ export async function namespaceOf(
   const current = await contextNamespace(cluster);
   const { objects } = await explanations.why.investigation();
   const isIn = (namespace: string): boolean => objects.get({ kind, namespace, name }) !== undefined;
-  if (isIn(current) || !objects.knows(kind, current) || !isIn('default')) return current;
-  notify?.(`Your context's namespace, ${current}, has no ${kind} ${name}, so lab uses the one in default.`);
-  return 'default';
+  if (isIn(current) || !objects.knows(kind, current)) return current;
+  if (isIn('default')) {
+    notify?.(`Your context's namespace, ${current}, has no ${kind} ${name}, so lab uses the one in default.`);
+    return 'default';
+  }
+  const other = objects.list(kind).find(({ metadata }) => metadata.name === name)?.metadata.namespace;
+  if (other) notify?.(`To use ${kind} ${name} in namespace ${other}, add -n ${other}.`);
+  return current;
 }

@@ -60,7 +60,8 @@ async function explain(args: readonly string[], { explanations, gate }: LabConte
       (one) => `${titleOfReading(one)} is failing. ${one.evidence}\n  ${one.command}`,
     );
     const hidden = architecture?.hidden ? [architecture.hidden] : [];
-    return [...failing, formatProblems(problems, onlyNamespace), ...hidden].join('\n\n') + hint;
+    const undecided = formatInProgress(await why.inProgress(namespace), problems);
+    return [...failing, formatProblems(problems, onlyNamespace), ...undecided, ...hidden].join('\n\n') + hint;
   }
   const diagnosis = await why.diagnose(await parseTarget(positionals.join('/'), namespace, explanations));
   return values.json ? JSON.stringify(diagnosis) : formatDiagnosis(diagnosis) + hint;
@@ -94,18 +95,30 @@ async function parseTarget(
   };
 }
 
+const commandFor = ({ object: { kind, name, namespace } }: Problem): string =>
+  `lab why ${kindWord(kind)}/${name}${namespaceFlag(namespace)}`;
+
+const linesOf = (problem: Problem): string[] => [problem.summary, `  ${commandFor(problem)}`];
+
+const under = (heading: string, problems: readonly Problem[]): string =>
+  [heading, ...problems.flatMap(linesOf).map((line) => `  ${line}`)].join('\n');
+
+/** Without it, deleting a broken Pod would look like a cure while its replacement starts. */
+function formatInProgress(inProgress: readonly Problem[], problems: readonly Problem[]): string[] {
+  // A log may have shown the fault of an object whose status shows none yet.
+  const listed = new Set(problems.map(commandFor));
+  const others = inProgress.filter((one) => !listed.has(commandFor(one)));
+  return others.length > 0 ? [under('Still in progress, so it is too early to tell:', others)] : [];
+}
+
 function formatProblems(problems: readonly Problem[], onlyNamespace: string | undefined): string {
-  const linesOf = ({ object: { kind, name, namespace }, summary }: Problem): string[] => [
-    summary,
-    `  lab why ${kindWord(kind)}/${name}${namespaceFlag(namespace)}`,
-  ];
-  const sections = groupedByCause(problems).map((group) => {
-    const lines = group.problems.flatMap(linesOf);
-    return (group.cause ? [`Root cause: ${group.cause}`, ...lines.map((line) => `  ${line}`)] : lines).join('\n');
-  });
-  if (onlyNamespace)
-    return `${sections.join('\n\n') || 'No unhealthy objects found.'}\n\nOf the namespaces, Orrery can see only ${onlyNamespace}.`;
-  return sections.join('\n\n') || 'No unhealthy nodes, workloads, Services, routes or claims found.';
+  const sections = groupedByCause(problems).map((group) =>
+    group.cause ? under(`Root cause: ${group.cause}`, group.problems) : group.problems.flatMap(linesOf).join('\n'),
+  );
+  const checked = onlyNamespace ? 'objects' : 'nodes, workloads, Services, routes or claims';
+  const none = `No unhealthy ${checked} found.\nThis check sent no request, so it does not show that an app works.`;
+  const list = sections.join('\n\n') || none;
+  return onlyNamespace ? `${list}\n\nOf the namespaces, Orrery can see only ${onlyNamespace}.` : list;
 }
 
 export function formatCauses(causes: readonly DiagnosisCause[], lastLabel: string): string {

@@ -34,8 +34,13 @@ const LISTED_KINDS = [
 
 const BLAMED_KINDS = ['NetworkPolicy', 'PersistentVolume'];
 
+type Listed = [Stored<KubeObject>, Finding];
+
+/** A change is no repair, so the object stays a problem until the next try decides. */
+export const isProblem = (finding: Finding): boolean => awaitsNextTry(finding) || faultOnly(finding) !== undefined;
+
 /** The unhealthy objects, without those that another listed object owns. */
-export function listProblems(context: Investigation, namespace?: string): [Stored<KubeObject>, Finding][] {
+export function listProblems(context: Investigation, namespace?: string, isWanted = isProblem): Listed[] {
   // A failing node among several control plane nodes stands for its static Pods, if nodes are listed.
   const failing = balancedServers(context).filter((name) => namespace === undefined && nodeDown(name, context));
   const isListed = ({ kind, name }: { kind: string; name: string }): boolean =>
@@ -43,12 +48,10 @@ export function listProblems(context: Investigation, namespace?: string): [Store
   return LISTED_KINDS.flatMap((kind) => context.objects.list(kind))
     .filter(({ metadata }) => namespace === undefined || metadata.namespace === namespace)
     .filter(({ metadata }) => !metadata.ownerReferences?.some(isListed))
-    .flatMap((object): [Stored<KubeObject>, Finding][] => {
-      const found = context.diagnose(object);
-      // A change is no repair, so the object stays until the next try decides.
-      const finding = found && awaitsNextTry(found) ? found : faultOnly(found);
+    .flatMap((object): Listed[] => {
+      const finding = context.diagnose(object);
       // A policy or volume that is only blamed for another object's fault would give that cause away.
       const isOwn = !BLAMED_KINDS.includes(object.kind) || finding?.object?.kind === object.kind;
-      return finding && isOwn ? [[object, finding]] : [];
+      return finding && isOwn && isWanted(finding) ? [[object, finding]] : [];
     });
 }

@@ -23,7 +23,7 @@ import { gitOrigin } from './flux/origin.ts';
 import { healthySummary } from './healthy.ts';
 import { Investigation } from './investigation.ts';
 import { LookUps, type LookUp } from './look-ups.ts';
-import { listProblems } from './problems.ts';
+import { isProblem, listProblems } from './problems.ts';
 import { plainText } from './words.ts';
 import type { ComponentLog } from '../../contracts/explain/component-log.ts';
 import { componentLog, withLog } from './component-log.ts';
@@ -140,6 +140,11 @@ export class Why {
     // The objects are as they were when the outage began, and their faults may have been repaired since.
     const object = { apiVersion: 'v1', kind: 'Node', name: node };
     return [{ object, summary: 'The current state of the objects cannot be read.', cause: causeOf(rootOf(outage)) }];
+  }
+
+  /** The objects that are still starting or changing, and so have neither failed nor succeeded. */
+  async inProgress(namespace?: string): Promise<Problem[]> {
+    return listProblems(await this.investigation(), namespace, (finding) => !isProblem(finding)).map(problemOf);
   }
 
   /** Also finds what shows only in logs, by reading those of one Pod of each workload. */

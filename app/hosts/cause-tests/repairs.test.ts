@@ -178,6 +178,23 @@ test('a change that repairs nothing is a fault again after the next try', async 
   await expect.poll(() => lab.rootCause('deploy/web'), DELIVERY).toMatch(fault);
 });
 
+test('deleting a broken Pod does not look like a cure in the list', async () => {
+  await breakWith([deployment({ readinessProbe: { httpGet: { port: 8080 } } })], /readiness probe/);
+  expect(await lab.run('why')).not.toContain('Still in progress');
+  const [pod] = (await lab.context.explanations.why.investigation()).activePods('default');
+  await carryOut({ deletes: ['Pod', pod!.metadata.name] });
+  await lab.advance(5);
+  await expect.poll(() => lab.run('why'), DELIVERY).toMatch(/too early to tell:\n {2}Deployment web has 0 of 1/);
+  await carryOut([deployment()]);
+  await lab.advance(120);
+  await expect.poll(() => lab.run('why'), DELIVERY).toMatch(/^No unhealthy.*\nThis check sent no request.*\n$/);
+});
+
+test('the evidence of a long error is its beginning', async () => {
+  await breakWith([deployment({ image: 'postgres:17' })], /superuser password is not specified/);
+  expect(await lab.run('why deploy/web')).toContain('You must specify POSTGRES_PASSWORD');
+});
+
 test('only the older Pods lack a request that was just added', async () => {
   const slow = { minReadySeconds: 45 };
   await lab.apply('default', deployment({}, {}, slow), autoscaler('web', 50, 3));

@@ -99,7 +99,7 @@ export function crashCause(
     const logged = about(pod, `${exit}.${splitScript}${caveat} Its log says: ${error}`, {
       ...details,
       isLimit: isStandIn,
-      evidence: details.evidence.filter((line) => line !== error),
+      evidence: [lastState, ...linesFrom(error, lines).filter((line) => line !== error)],
     });
     return withWaitingHook(logged, pod, context);
   }
@@ -116,6 +116,10 @@ export function crashCause(
   );
   return withWaitingHook(silent, pod, context);
 }
+
+/** The end of a long message may have lost its subject, so the excerpt begins no later than the error. */
+const linesFrom = (error: string, lines: readonly string[]): string[] =>
+  lines.slice(Math.min(lines.lastIndexOf(error) - lines.length, -3)).slice(0, 3);
 
 function killingProbe(
   pod: Stored<Pod>,
