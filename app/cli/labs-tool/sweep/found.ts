@@ -2,4 +2,10 @@
 import type { NamedCombination } from './combinations.ts';
 
 /** A drawn combination that fails prints its entry for this list. */
-export const FOUND: readonly NamedCombination[] = [];
+export const FOUND: readonly NamedCombination[] = [
+  {
+    faults: ['manifest-etcd-unknown-flag'],
+    action: 'kubectl delete pods -n kube-system -l k8s-app=kube-dns --wait=false',
+    route: 0.43134028161875904,
+  },
+];

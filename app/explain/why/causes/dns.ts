@@ -2,7 +2,7 @@ import { isOnInternet } from '../../../base/k8s/internet.ts';
 import type { ObjectRef } from '../../../contracts/explain/object-ref.ts';
 import type { ConfigMap, Pod, Service, Stored } from '../../../contracts/k8s/index.ts';
 import { isReady } from '../../objects/pods.ts';
-import { about, faultOnly, firstFinding, resultOf, type Finding } from '../finding.ts';
+import { about, faultOnly, firstFinding, resultOf, rootOf, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { listed, named } from '../words.ts';
 import { endpointsProblem } from './backends.ts';
@@ -32,11 +32,18 @@ export function clusterDnsProblem(context: Investigation): Finding | undefined {
     return (
       startedWithoutApi(service, context) ??
       (isStandard && context.podsBehind(service).length === 0 ? context.missing(DNS_DEPLOYMENT) : undefined) ??
-      faultOnly(endpointsProblem(service, context)) ??
+      noEndpoints(service, context) ??
       policyBlocksEveryone(service, context) ??
       (isStandard ? wrongZone(config) : undefined)
     );
   });
+}
+
+/** During an outage, a Pod's last known status explains nothing, because nobody can update it. */
+function noEndpoints(service: Stored<Service>, context: Investigation): Finding | undefined {
+  const found = faultOnly(endpointsProblem(service, context));
+  if (!found || rootOf(found).state !== 'unknown') return found;
+  return resultOf(apiDown(context), service, `${found.summary} It cannot get any without the API server.`) ?? found;
 }
 
 /** CoreDNS answers from its memory, so it outlasts an outage of the API server only until it restarts. */
