@@ -3,6 +3,9 @@ import { defineConfig } from 'vitest/config';
 import { plainExports } from './build/checks/plain-exports.mjs';
 import { ByEnvironment } from './build/checks/sequencer.mjs';
 
+// A Vite build in an earlier suite leaves `production` here, with which the window's tests cannot import Node's modules.
+process.env['NODE_ENV'] = 'test';
+
 export default defineConfig({
   // Svelte is for the window's tests, which run in happy-dom. Tests in Node resolve packages by the `ssr` conditions.
   plugins: [svelte({ configFile: 'renderer/svelte.config.js' }), plainExports()],
