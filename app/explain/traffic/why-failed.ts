@@ -12,7 +12,7 @@ import { policyDenial } from '../why/causes/network-policies.ts';
 import { lossyLink, nodeDown } from '../why/causes/node-down.ts';
 import { outdatedBalancer } from '../why/causes/outdated-balancer.ts';
 import { listeningOn, loopbackOnNode } from '../why/causes/ports.ts';
-import { serviceProblemFrom } from '../why/causes/stale-rules.ts';
+import { cannotUpdate, serviceProblemFrom } from '../why/causes/stale-rules.ts';
 import { about, faultOnly, firstFinding, type Finding } from '../why/finding.ts';
 import type { Investigation } from '../why/investigation.ts';
 import { recordedCause } from '../why/recorded/connection.ts';
@@ -93,9 +93,11 @@ function deadEnd({ entry }: Outcome, last: ObservedConnection, context: Investig
   const { outcome, ruleNode, pod, dialled } = last;
   if (outcome !== 'no-host' && outcome !== 'no-endpoints') return undefined;
   if (ruleNode) {
-    const summary = `The rules on ${ruleNode} lead to no running Pod, and nothing can update them or start one.`;
-    const because = apiDown(context);
-    return because ? { summary, because } : nodeDown(pod?.spec?.nodeName, context);
+    const stale = `The rules on ${ruleNode} lead to no running Pod, and nothing can update them`;
+    const outage = apiDown(context);
+    if (outage) return { summary: `${stale} or start one.`, because: outage };
+    const because = cannotUpdate(ruleNode, context);
+    return nodeDown(pod?.spec?.nodeName, context) ?? (because && { summary: `${stale}.`, because });
   }
   if (pod || entry.via !== 'direct' || entry.service || !context.objects.knows('Service')) return undefined;
   return { summary: `No Service has the address ${dialled}, so no rule leads from it to a Pod.` };

@@ -8,4 +8,9 @@ export const FOUND: readonly NamedCombination[] = [
     action: 'kubectl delete pods -n kube-system -l k8s-app=kube-dns --wait=false',
     route: 0.43134028161875904,
   },
+  {
+    faults: ['cut-worker-1', 'deleted-service'],
+    action: 'kubectl delete pods -l app=shop --wait=false',
+    route: 0.6495051656384021,
+  },
 ];

@@ -53,7 +53,8 @@ export function serviceProblemFrom(
   return problem?.onlyFrom && node ? staleRules(service, [node], context) : problem;
 }
 
-function cannotUpdate(node: string, context: Investigation): Finding | undefined {
+/** Why kube-proxy leaves the rules of this node as they are. */
+export function cannotUpdate(node: string, context: Investigation): Finding | undefined {
   const component = `kube-proxy/${node}`;
   const cut = cutFromApiServer(node, context);
   const summary = `kube-proxy on ${node} cannot reach the API server, so it keeps the rules that it last wrote.`;
