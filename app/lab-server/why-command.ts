@@ -61,7 +61,10 @@ async function explain(args: readonly string[], { explanations, gate }: LabConte
     );
     const hidden = architecture?.hidden ? [architecture.hidden] : [];
     const undecided = formatInProgress(await why.inProgress(namespace), problems);
-    return [...failing, formatProblems(problems, onlyNamespace), ...undecided, ...hidden].join('\n\n') + hint;
+    const found = formatProblems(problems, onlyNamespace);
+    // An empty list comes last, so that the first line never reassures too early.
+    const sections = problems.length > 0 ? [found, ...undecided] : [...undecided, found];
+    return [...failing, ...sections, ...hidden].join('\n\n') + hint;
   }
   const diagnosis = await why.diagnose(await parseTarget(positionals.join('/'), namespace, explanations));
   return values.json ? JSON.stringify(diagnosis) : formatDiagnosis(diagnosis) + hint;

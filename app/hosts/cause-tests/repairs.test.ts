@@ -184,7 +184,7 @@ test('deleting a broken Pod does not look like a cure in the list', async () => 
   const [pod] = (await lab.context.explanations.why.investigation()).activePods('default');
   await carryOut({ deletes: ['Pod', pod!.metadata.name] });
   await lab.advance(5);
-  await expect.poll(() => lab.run('why'), DELIVERY).toMatch(/too early to tell:\n {2}Deployment web has 0 of 1/);
+  await expect.poll(() => lab.run('why'), DELIVERY).toMatch(/^Still in progress.*\n {2}Deployment web has 0 of 1/);
   await carryOut([deployment()]);
   await lab.advance(120);
   await expect.poll(() => lab.run('why'), DELIVERY).toMatch(/^No unhealthy.*\nThis check sent no request.*\n$/);
