@@ -116,6 +116,7 @@ function chapterHandlers(run: (chapter: string) => ChapterRun): Handlers {
       await run(chapter).reach(step);
       return run(chapter).check();
     },
+    'lab:count-help': ({ chapter, step }) => run(chapter).countHelp(step),
     'lab:hint': ({ chapter, step }) => run(chapter).hint(step),
     'lab:solution': ({ chapter, step }) => run(chapter).solution(step),
     'lab:skip': ({ chapter, step }) => run(chapter).skip(step),

@@ -53,7 +53,7 @@ export function withCalls(chapter: Chapter, drawn: Drawn): Chapter {
         alternatives: call.alternatives,
         wrong: call.wrong,
         repair: call.repair,
-        hints: [],
+        hints: call.hints,
         solve: call.solve,
       })),
     ],

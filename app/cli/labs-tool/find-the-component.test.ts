@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { SeededRandom } from '../../base/clock/index.ts';
-import type { Check } from '../../contracts/lab/index.ts';
+import type { Call, Check } from '../../contracts/lab/index.ts';
 import { chapterRules } from '../../course/chapter-rules.ts';
 import { drawCalls } from '../../course/incident-draw.ts';
 import { loadChapter } from '../../course/loader/loader.ts';
@@ -116,8 +116,8 @@ beforeEach(() => (bench = new Bench({ tools: '', labCommand: '', runtime: '' }, 
 afterEach(() => bench.dispose());
 
 /** Alone, and without the guide, which names components whatever is drawn. */
-async function start(id: string) {
-  const drills = [{ id: 'search', take: 1, needs: [], pool: pool.filter((one) => one.id === id) }];
+async function start(id: string, changes: Partial<Call> = {}) {
+  const drills = [{ id: 'search', take: 1, needs: [], pool: [{ ...pool.find((one) => one.id === id)!, ...changes }] }];
   const run = await bench.open({ ...CHAPTER, chapter: { ...CHAPTER.chapter, steps: [], drills } });
   await run.check();
   return run;
@@ -192,6 +192,24 @@ test('a first answer that is right scores, also when Why is asked afterwards', a
   expect((await inTerminal('component start kube-scheduler')).code).toBe(0);
   expect(await bench.completes(run.step('search-1'))).toBe(true);
   expect(run.view().drills[0]!.score).toEqual([{ domain: 'Components', mended: 1, total: 1 }]);
+});
+
+test('hints open one at a time and cost the score, and other help neither opens nor closes one', async () => {
+  const run = await start('scheduler', { hints: ['Where to look.', 'The command.'] });
+  expect(run.countHelp('search-1').steps[0]).toMatchObject({ hints: [], hintsTotal: 2 });
+  expect(run.hint('search-1').steps[0]!.hints).toEqual(['Where to look.']);
+  run.hint('search-1');
+  run.hint('search-1');
+  run.countHelp('search-1');
+  await run.answer('search-1', 'etcd');
+  expect(bench.stepView('search-1').hints).toEqual(['Where to look.', 'The command.']);
+});
+
+test('a hint costs the score, and leaves the map folded', async () => {
+  const run = await start('scheduler', { hints: ['Where to look.'] });
+  const { steps, drills } = run.hint('search-1');
+  expect(drills[0]!.calls[0]).toMatchObject({ wasHelped: true });
+  expect(steps[0]!.heldBack).toEqual(expect.arrayContaining(['map', 'clues']));
 });
 
 test('a wrong answer counts, also when the right one follows before the checks have ended', async () => {

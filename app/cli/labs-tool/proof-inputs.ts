@@ -49,6 +49,7 @@ export function playedPart(loaded: LoadedChapter): LoadedChapter {
           cause: '',
           title: undefined,
           reread: undefined,
+          hints: [],
           repair: onlyPresence(incident.repair),
         })),
       })),

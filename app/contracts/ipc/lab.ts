@@ -22,6 +22,8 @@ export interface LabRequests {
   'lab:position': [{ readonly chapter: string; readonly position: number }, void];
   /** The reader has arrived at a step whose set-up waits for that. */
   'lab:reach': [{ readonly chapter: string; readonly step: string }, ChapterView];
+  /** The learner has opened the map during this incident. */
+  'lab:count-help': [{ readonly chapter: string; readonly step: string }, ChapterView];
   /** Opens no workspace, and changes no progress. */
   'lab:read': [{ readonly chapter: string }, Reading];
   'lab:glossary': [void, readonly GlossaryEntry[]];
@@ -42,6 +44,7 @@ export const labValidators: Readonly<Record<keyof LabRequests, z.ZodType>> = {
   'lab:earlier-files': z.strictObject({ chapter, take: z.boolean() }),
   'lab:finished-plans': z.undefined(),
   'lab:position': z.strictObject({ chapter, position: z.number().min(0) }),
+  'lab:count-help': z.strictObject({ chapter, step: z.string().max(100) }),
   'lab:reach': z.strictObject({ chapter, step: z.string().max(100) }),
   'lab:read': z.strictObject({ chapter }),
   'lab:glossary': z.undefined(),

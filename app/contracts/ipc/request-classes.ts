@@ -68,6 +68,7 @@ export const REQUEST_CLASSES: { readonly [C in RequestChannel]: ClassOf<C> } = {
   'lab:catch-up': 'tool',
   'lab:chapters': 'tool',
   'lab:check': 'tool',
+  'lab:count-help': 'tool',
   'lab:finished-plans': 'tool',
   'lab:folder': 'tool',
   'lab:glossary': 'tool',

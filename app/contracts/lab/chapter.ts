@@ -439,13 +439,15 @@ const call = fault.extend({
   /** One sentence. No other cluster draws this incident. */
   whySimulatorOnly: z.string().optional(),
   ...grading,
+  /** Where to look, and then the command. Opening one costs the score. */
+  hints: z.array(z.string()).default([]),
   solve: z.array(solutionLine).min(1),
   /** What it was: told when the call is closed, or its question is answered. */
   cause: z.string(),
 });
 export type Call = z.infer<typeof call>;
 
-/** So many faults out of a pool, one after the other, without hints; others each time. */
+/** So many faults out of a pool, one after the other; others each time. */
 const drill = z
   .strictObject({
     id,

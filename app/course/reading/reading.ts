@@ -118,11 +118,11 @@ function listedSolution(solve: Step['solve']): SolutionPart[] {
 
 function incidentsOf({ take, guide = '', pool }: Chapter['drills'][number]): ReadingBlock[] {
   const note = `> The lab draws ${take} of these ${pool.length} incidents. If you mean to do it, leave their solutions folded.`;
-  const incidentOf = ({ title, report, solve, cause }: Call, index: number): Exercise => ({
+  const incidentOf = ({ title, report, hints, solve, cause }: Call, index: number): Exercise => ({
     type: 'exercise',
     label: `Incident ${index + 1}`,
     html: htmlOfText(report),
-    hints: [],
+    hints: hints.map(inlineHtml).map(withoutLabOnly).filter(Boolean),
     solution: listedSolution(solve),
     why: inlineHtml(title ? `**${title}.** ${cause}` : cause),
   });

@@ -19,6 +19,7 @@ import { withFigures } from '../figures/figures.ts';
 import type { LoadedChapter } from '../loader/loader.ts';
 import { inlineHtml } from '../loader/text.ts';
 import { namesOfNodes, whyElsewhere } from '../place.ts';
+import { hintsOpened, withNextHint, withOtherHelp } from '../progress/incident-help.ts';
 import { emptyStep, type ChapterProgress, type ProgressSlot, type StepProgress } from '../progress/progress.ts';
 import { currentWording, withAddedSteps, withCurrentPosition } from '../progress/revised-chapter.ts';
 import { layOutProject } from '../project-files.ts';
@@ -200,10 +201,17 @@ export class ChapterRun implements Disposable {
     return this.#announce();
   }
 
-  /** An incident has no hints of its own. Its hint is a look at the map. */
   hint(id: string): ChapterView {
-    if (this.#incidents.includes(this.step(id))) return this.#updateStep(id, { hints: 1 });
-    return this.#updateStep(id, { hints: Math.min(this.step(id).hints.length, this.#progressOf(id).hints + 1) });
+    const step = this.step(id);
+    const before = this.#progressOf(id);
+    if (this.#incidents.includes(step)) return this.#updateStep(id, withNextHint(before, step.hints.length));
+    return this.#updateStep(id, { hints: Math.min(step.hints.length, before.hints + 1) });
+  }
+
+  /** Costs an incident its score, and opens none of its hints. */
+  countHelp(id: string): ChapterView {
+    if (!this.#incidents.includes(this.step(id))) return this.view();
+    return this.#updateStep(id, withOtherHelp(this.#progressOf(id)));
   }
 
   /** During an incident of a drill, asking Why counts as a hint. */
@@ -213,7 +221,7 @@ export class ChapterRun implements Disposable {
 
   countWhyAsHint(): void {
     const incident = this.#unaidedIncident;
-    if (incident) this.#updateStep(incident.id, { hints: 1 });
+    if (incident) this.countHelp(incident.id);
   }
 
   solution(id: string): ChapterView {
@@ -243,7 +251,7 @@ export class ChapterRun implements Disposable {
       this.#mayBeNeedless.delete(id);
       this.#scene.forgetObservations([id, ...interrupted.map((step) => step.id)]);
       this.grader.clear();
-      this.#updateStep(id, { state: 'open', ...(isIncident && { hints: 1 }) });
+      this.#updateStep(id, { state: 'open', ...(isIncident && withOtherHelp(this.#progressOf(id))) });
       if (this.#setup.state === 'ready') await this.#follow();
     });
     this.poke();
@@ -259,7 +267,7 @@ export class ChapterRun implements Disposable {
     const isRight = await this.#isRight(step, given);
     const kept = typeof given === 'string' ? given : [...given];
     // The reason against a wrong answer is a hint, so that an incident cannot be scored by trying every answer.
-    const help = this.#incidents.includes(step) && { hints: 1 };
+    const help = this.#incidents.includes(step) && withOtherHelp(this.#progressOf(id));
     this.#updateStep(id, isRight ? afterRightAnswer(step, before, kept) : { given: kept, isRight, ...help });
     return this.check();
   }
@@ -378,7 +386,9 @@ export class ChapterRun implements Disposable {
   }
 
   #stepView(step: Step): StepView {
-    const view = stepView(step, this.#progressOf(step.id), isActive(step, this.#stateOf), this.grader);
+    const saved = this.#progressOf(step.id);
+    const progress = this.#incidents.includes(step) ? { ...saved, hints: hintsOpened(saved) } : saved;
+    const view = stepView(step, progress, isActive(step, this.#stateOf), this.grader);
     return {
       ...view,
       ...(this.#waiting.has(step.id) ? { waitsForReader: true } : {}),

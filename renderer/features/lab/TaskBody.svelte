@@ -137,7 +137,7 @@
     {#if isCurrent && checks.length > 0}<Button disabled={!lab.isReady} onclick={check}>
         {isChecking ? 'Checking…' : 'Check now'}
       </Button>{/if}
-    {#if isCurrent && step.hints.length < step.hintsTotal}
+    {#if isCurrent && !finding && step.hints.length < step.hintsTotal}
       <Button kind="quiet" onclick={() => reveal('lab:hint')}>Hint {step.hints.length + 1} of {step.hintsTotal}</Button>
     {/if}
     {#if !step.solution && !finding}<Button kind="quiet" onclick={() => reveal('lab:solution')}>Solution</Button>

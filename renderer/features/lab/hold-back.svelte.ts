@@ -31,7 +31,7 @@ export function holdBackAnswers(lab: LabState, stage: () => StageState): void {
 
   const incident = $derived(drills.flatMap(({ calls }) => calls).find((call) => call.step === step?.id)?.step);
   $effect(() => {
-    stage().step.countHint = incident ? () => void lab.send('lab:hint', { step: incident }) : undefined;
+    stage().step.countHint = incident ? () => void lab.send('lab:count-help', { step: incident }) : undefined;
     stage().room.report(isSearching ? { type: 'search-started', isScored: !!incident } : { type: 'search-ended' });
   });
 }

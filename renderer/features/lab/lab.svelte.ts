@@ -22,7 +22,7 @@ export interface LabHost {
 }
 
 type Verb =
-  `lab:${'check' | 'hint' | 'solution' | 'skip' | 'reach' | 'resume' | 'repair' | 'answer' | 'quiz' | 'predict' | 'catch-up'}`;
+  `lab:${'check' | 'hint' | 'count-help' | 'solution' | 'skip' | 'reach' | 'resume' | 'repair' | 'answer' | 'quiz' | 'predict' | 'catch-up'}`;
 
 /** The open chapter, shared by the parts of the pane. */
 export class LabState {
