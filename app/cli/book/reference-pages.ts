@@ -1,11 +1,17 @@
 // The reference and the glossary on the website: one page for each topic.
-import { ROUTE_PAGE, type ReferenceEntry, type ReferenceSummary } from '../../contracts/lab/reference.ts';
+import {
+  REFERENCE_SEARCH,
+  ROUTE_PAGE,
+  type ReferenceEntry,
+  type ReferenceSummary,
+} from '../../contracts/lab/reference.ts';
 import type { SitePage } from '../../contracts/lab/site.ts';
 import type { Course } from '../../course/index.ts';
 import { anchorOf } from '../../shared/book/anchors.ts';
 
 /** Entries that get a page of their own, named after their id. */
 const FEATURED = ['architecture', ROUTE_PAGE.id];
+const TOPICS = 'reference.html';
 const GLOSSARY = 'glossary.html';
 
 interface ReferencePages {
@@ -37,7 +43,7 @@ export function referencePages({ reference, glossary }: Course): ReferencePages 
     featured: all.filter(({ id }) => FEATURED.includes(id)).map(entryPage),
     others: [
       {
-        link: 'reference.html',
+        link: TOPICS,
         title: 'All topics',
         description: 'Short answers to look up while you work: statuses, errors, commands and manifests.',
         sections: [],
@@ -53,6 +59,8 @@ export function referencePages({ reference, glossary }: Course): ReferencePages 
       },
     ],
     linkOf(id) {
+      // With scripts, such a link opens the search on the spot.
+      if (id === REFERENCE_SEARCH) return `${TOPICS}#${REFERENCE_SEARCH}`;
       const entry = reference.entry(id);
       if (!entry) throw new Error(`A link leads to ${id}, which is neither a chapter nor in the reference.`);
       return linkTo(entry);

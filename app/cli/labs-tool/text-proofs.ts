@@ -8,6 +8,7 @@ import {
   type SolutionLine,
   type Step,
 } from '../../contracts/lab/index.ts';
+import { withoutRoute } from '../../shared/book/quoted-route.ts';
 import { termFinder } from '../../shared/term-finder.ts';
 import { matchesAnswer } from '../../grading/checks/typed-answer.ts';
 import type { LoadedChapter } from '../../course/index.ts';
@@ -109,7 +110,8 @@ export function* termsAreDefined(loaded: LoadedChapter, { chapters, glossary }: 
   for (const needed of loaded.chapter.needs) notYet.delete(needed);
   const missing = new Set(glossary.filter(({ chapter }) => notYet.has(chapter)));
   for (const earlier of chapters.slice(0, position)) for (const entry of boldIn(htmlOf(earlier))) missing.delete(entry);
-  for (const paragraph of htmlOf(loaded).split(/<\/(?:p|ul|ol|table)>/)) {
+  // The five questions are the same in every chapter, and their signs lead to the reference.
+  for (const paragraph of withoutRoute(htmlOf(loaded)).split(/<\/(?:p|ul|ol|table)>/)) {
     for (const entry of boldIn(paragraph)) missing.delete(entry);
     for (const entry of termsIn(paragraph.replaceAll(/<(code|h\d)\b.*?<\/\1>/gs, ' '))) {
       if (missing.delete(entry))

@@ -22,7 +22,15 @@ export interface ReferenceEntry extends ReferenceSummary {
 }
 
 /** The entry with the course's method of finding a fault. It is laid out as a sheet, and can be printed. */
-export const ROUTE_PAGE = { id: 'troubleshooting', title: 'Troubleshooting in five questions' } as const;
+export const ROUTE_PAGE = {
+  id: 'troubleshooting',
+  title: 'Troubleshooting in five questions',
+  /** Leads from its first side to its second. */
+  clusterLink: '#for-the-cluster',
+} as const;
+
+/** A link to `reference:search` opens the search instead of an entry. */
+export const REFERENCE_SEARCH = 'search';
 
 export interface DocsLink {
   readonly title: string;

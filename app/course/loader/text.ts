@@ -7,7 +7,8 @@ import { toHast } from 'mdast-util-to-hast';
 import { directive } from 'micromark-extension-directive';
 import { gfm } from 'micromark-extension-gfm';
 import { HELD_TOPICS, type Block, type HeldTopic } from '../../contracts/lab/index.ts';
-import { ROUTE_QUOTES } from '../reference/route.ts';
+import { ROUTE_PAGE } from '../../contracts/lab/reference.ts';
+import { routeQuote } from '../reference/route-quote.ts';
 import { LAB_ONLY_TAG } from './lab-only.ts';
 import { COMMAND_LANGUAGES, machineOfBlock, machineOfInlineCode } from './machines.ts';
 
@@ -181,17 +182,11 @@ function heldTopicsIn(list: string): HeldTopic[] {
   });
 }
 
-function withRoute(node: RootContent): RootContent[] {
-  if (node.type !== 'leafDirective' || node.name !== 'route') return [node];
-  const quote = ROUTE_QUOTES.get(node.attributes?.['with'] ?? 'commands');
-  if (quote) return read(quote).children;
-  throw new Error(
-    `line ${node.position?.start.line}: ::route comes with one of ${[...ROUTE_QUOTES.keys()].join(', ')}`,
-  );
-}
+const withRoute = (node: RootContent): RootContent =>
+  node.type === 'leafDirective' && node.name === 'route' ? routeQuote(node) : node;
 
-function htmlOf(children: readonly RootContent[]): string {
-  const root = { type: 'root', children: children.flatMap(withRoute).map((child) => withParts(child)) } as Nodes;
+export function htmlOf(children: readonly RootContent[]): string {
+  const root = { type: 'root', children: children.map(withRoute).map((child) => withParts(child)) } as Nodes;
   return toHtml(toHast(withMachines(root)));
 }
 
@@ -218,7 +213,7 @@ function withParts<T extends Nodes>(node: T): T {
   const textOf = (inner: Nodes): string =>
     'value' in inner ? inner.value : 'children' in inner ? inner.children.map((child) => textOf(child)).join('') : '';
   // A chapter loads nothing, and links only to https pages and the reference.
-  if (node.type === 'link' && REFERENCE_LINK.test(node.url)) return node;
+  if (node.type === 'link' && (REFERENCE_LINK.test(node.url) || node.url === ROUTE_PAGE.clusterLink)) return node;
   if (node.type === 'link' && CHAPTER_LINK.test(node.url))
     return { ...node, url: node.url.replace(CHAPTER_LINK, 'reference:chapter/$1/0') };
   if (node.type === 'image' || node.type === 'imageReference') return { type: 'text', value: node.alt ?? '' } as T;

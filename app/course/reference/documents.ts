@@ -6,11 +6,12 @@ import type { Heading } from '../../contracts/lab/reading.ts';
 import { passageId, ROUTE_PAGE, type DocsLink, type ReferenceEntry } from '../../contracts/lab/reference.ts';
 import { STARTERS } from '../../manifest/starters.ts';
 import { anchorOf, figureAnchor, SUMMARY_TITLE } from '../../shared/book/anchors.ts';
+import { withoutFolded } from '../../shared/book/quoted-route.ts';
 import { figureTitle, folderOfFigure } from '../figures/figures.ts';
 import { withoutLabOnly } from '../loader/lab-only.ts';
 import type { LoadedChapter } from '../loader/loader.ts';
-import { blocksOf } from '../loader/text.ts';
-import { ROUTE_SECTIONS } from './route.ts';
+import { blocksOf, htmlOf } from '../loader/text.ts';
+import { routeSides } from './route-page.ts';
 
 /** Something that the search can find. */
 export interface ReferenceDocument extends ReferenceEntry {
@@ -63,11 +64,12 @@ function oneCommandEach(block: Block): Block[] {
 }
 
 export const routeEntry = (): ReferenceDocument => ({
-  ...ROUTE_PAGE,
+  id: ROUTE_PAGE.id,
+  title: ROUTE_PAGE.title,
   source: 'reference',
   section: 'How a cluster is built',
   keywords: 'troubleshoot checklist method incident diagnose',
-  blocks: ROUTE_SECTIONS.flatMap((section) => blocksOf(section)),
+  blocks: routeSides().map((side) => ({ type: 'html', html: htmlOf([side]) })),
 });
 
 export function manifestEntries(): ReferenceDocument[] {
@@ -97,8 +99,7 @@ const ENTITIES: Readonly<Record<string, string>> = { '&#x3C;': '<', '&#x26;': '&
 
 export function plainText(blocks: readonly Block[]): string {
   const texts = blocks.map((block) => (block.type === 'command' ? block.command : 'html' in block ? block.html : ''));
-  return texts
-    .join(' ')
+  return withoutFolded(texts.join(' '))
     .replaceAll(/<\/?[a-z][^>]*>/g, '')
     .replaceAll(/&#x\w+;/g, (entity) => ENTITIES[entity] ?? ' ')
     .replaceAll(/\s+/g, ' ')

@@ -1,212 +1,277 @@
-// The course's one method of finding a fault, in Markdown. The reference shows all of it as a page, which must fit
-// one sheet of paper, and a chapter quotes it with `::route`.
-import { ROUTE_PAGE } from '../../contracts/lab/reference.ts';
+// The words of the course's one method of finding a fault, in Markdown. `route-page.ts` draws them on the two sides of
+// a sheet, and `route-quote.ts` in a chapter. A fault that the questions miss belongs in an entry of the reference.
+import { REFERENCE_SEARCH, ROUTE_PAGE } from '../../contracts/lab/reference.ts';
 
-interface Question {
-  readonly title: string;
-  /** Needs only kubectl in one namespace. */
-  readonly readFirst: string;
-  /** A chapter's short form of the answers. */
-  readonly suspects: string;
-  readonly answers: readonly Answer[];
+/** Something that the reader may see, and the id of its entry in the reference. */
+export type Sign = readonly [seen: string, entry: string];
+
+/** What to read, and the commands that show it. */
+export interface Look {
+  readonly read: string;
+  readonly commands: readonly string[];
 }
 
-type Answer = readonly [seen: string, meaning: string];
+export interface Symptoms extends Look {
+  readonly label: string;
+  readonly signs: readonly Sign[];
+}
 
-const INTRODUCTION = [
-  'Follow the path of `kubectl apply`, and stop at the first thing that did not happen. An error or event shows that someone tried, and usually points at the manifest. Silence points at the component whose turn it was, but only for a new object, since events expire after an hour.',
-  'Replace the words in capitals, and add `-n` for your namespace. Give `describe` one full name, or it may leave the events out.',
-];
+export interface Suspects extends Look {
+  readonly answers: readonly (readonly [seen: string, meaning: string])[];
+}
 
-const QUESTIONS: readonly Question[] = [
+export interface Question {
+  readonly title: string;
+  /** It stays in one namespace, changes nothing, and blames no component. */
+  readonly app: readonly Symptoms[];
+  readonly cluster: Suspects;
+}
+
+const DESCRIBE_POD = 'kubectl describe pod POD';
+const DESCRIBE_OWNER = 'kubectl describe replicaset REPLICASET';
+const DESCRIBE_SERVICE = 'kubectl describe service SERVICE';
+const SEND_REQUEST = 'kubectl exec POD -- curl -sS -m 9 ADDRESS';
+
+export const QUESTIONS: readonly Question[] = [
   {
     title: 'Was it stored?',
-    readFirst:
-      'Try a read, `kubectl get deployment DEPLOYMENT`, and a write, `kubectl create configmap write-test`. Tidy up with `kubectl delete configmap write-test`.',
-    suspects:
-      'If kubectl hangs or cannot connect, examine the control plane node: its runtime and kubelet, then etcd, then the API server.',
-    answers: [
-      ['Either error names etcd or a webhook', 'examine that.'],
-      [
-        'NotFound, Forbidden or Unauthorized',
-        'check `kubectl config current-context`, your credentials, and what `apply` said.',
-      ],
-      [
-        'No answer, or another error',
-        'if the context is right, log in to the control plane node. Examine the runtime (containerd), the kubelet, etcd and the API server, in that order, and take the first that is stopped or crashing. If all run, read the logs of etcd and the API server.',
-      ],
+    app: [
+      {
+        label: 'You see',
+        signs: [
+          ['it is not listed', 'not-found'],
+          ['a YAML error', 'yaml-errors'],
+          ['Invalid value', 'invalid-value'],
+          ['Forbidden', 'forbidden'],
+          ['no connection', 'connection-refused'],
+        ],
+        read: 'Read what `apply` said, and check the context.',
+        commands: ['kubectl config get-contexts'],
+      },
     ],
+    cluster: {
+      read: 'Try a write.',
+      commands: ['kubectl create configmap write-test', 'kubectl delete configmap write-test'],
+      answers: [
+        ['The error names etcd or a webhook', 'examine that.'],
+        [
+          'No answer',
+          'on the control plane node, examine the runtime, the kubelet, etcd and the API server, in that order.',
+        ],
+      ],
+    },
   },
   {
-    title: 'Is there a Pod of the newest template?',
-    readFirst:
-      '`kubectl describe deployment DEPLOYMENT` names its `NewReplicaSet`. Read the events there, and in `kubectl describe replicaset REPLICASET`.',
-    suspects: 'If something is missing and no event says why, suspect the controller manager.',
-    answers: [
-      ['FailedCreate', 'the event names what refused the Pod, such as a quota, a policy or a webhook.'],
-      [
-        'It names no ReplicaSet, or Pods are missing without a warning',
-        'unless the rollout is paused, suspect the controller manager.',
-      ],
+    title: 'Is there a Pod?',
+    app: [
+      {
+        label: 'You see',
+        signs: [
+          ['too few Pods', 'too-few-pods'],
+          ['only old Pods', 'stuck-rollout'],
+        ],
+        read: 'Read the events of the ReplicaSet, StatefulSet or Job.',
+        commands: [DESCRIBE_OWNER],
+      },
     ],
+    cluster: {
+      read: "Read the owner's events.",
+      commands: ['kubectl describe deployment DEPLOYMENT', DESCRIBE_OWNER],
+      answers: [
+        [
+          'Something is missing, without a warning',
+          'suspect the controller manager, unless the rollout is paused or waits for another Pod, as `Recreate` does.',
+        ],
+      ],
+    },
   },
   {
     title: 'Does it have a node?',
-    readFirst: 'Find the newest Pod in `kubectl get pods -o wide`, and read its events in `kubectl describe pod POD`.',
-    suspects: 'With no node and `Events: <none>`, suspect the scheduler.',
-    answers: [
-      [
-        'FailedScheduling',
-        'the event says what the nodes lack. If it mentions taints, take any node that is not ready in `kubectl get nodes` to question 4.',
-      ],
-      [
-        'No node and no event',
-        'look for `schedulingGates` or an unusual `schedulerName` in `kubectl get pod POD -o yaml`. Otherwise suspect the scheduler.',
-      ],
+    app: [
+      {
+        label: 'You see',
+        signs: [['Pending', 'pending']],
+        read: "Read the Pod's events.",
+        commands: [DESCRIBE_POD],
+      },
     ],
+    cluster: {
+      read: "Read the Pod's events.",
+      commands: [DESCRIBE_POD],
+      answers: [
+        ['They name a taint', 'describe the nodes that have it, even ready ones.'],
+        [
+          'No node and no event',
+          'suspect the scheduler, unless the Pod has `schedulingGates`, `resourceClaims` or another `schedulerName`.',
+        ],
+      ],
+    },
   },
   {
     title: 'Does it run, and is it ready?',
-    readFirst: "Read the Pod's later events. If it has restarted, read `kubectl logs POD --previous`.",
-    suspects:
-      "If `kubectl get nodes` says `NotReady`, or the Pod gets no sandbox, suspect that node's runtime, kubelet or network plugin.",
-    answers: [
-      [
-        'In any case',
-        'read the conditions in `kubectl describe node NODE`. On a silent node, `Running` is out of date.',
+    app: [
+      {
+        label: 'You see',
+        signs: [
+          ['ContainerCreating', 'containercreating'],
+          ['Init:', 'podinitializing'],
+          ['ImagePullBackOff', 'imagepullbackoff'],
+          ['Error', 'error'],
+          ['CreateContainerConfigError', 'createcontainerconfigerror'],
+          ['CrashLoopBackOff', 'crashloopbackoff'],
+          ['OOMKilled', 'oomkilled'],
+          ['READY 0/1', 'running'],
+          ['Evicted', 'evicted'],
+          ['Terminating', 'terminating'],
+        ],
+        read: "Read that Pod's state, events and log. If it crashed but runs again, add `--previous` for the log.",
+        commands: [DESCRIBE_POD, 'kubectl logs POD -c CONTAINER'],
+      },
+    ],
+    cluster: {
+      read: "Read its node's conditions.",
+      commands: ['kubectl get pods -o wide', 'kubectl describe node NODE'],
+      answers: [
+        ['Ready is Unknown, or no event follows Scheduled', "examine that node's runtime, then its kubelet."],
+        ['Ready is False, or a pressure is True', 'the message says why.'],
+        ['FailedCreatePodSandBox', 'it quotes the network plugin, the runtime or the kubelet itself.'],
       ],
-      ['Ready is Unknown, or no event follows Scheduled', "examine that node's runtime, then its kubelet."],
-      [
-        'Ready is False, or a pressure is True',
-        'the message names the runtime, the network plugin, or what has run out.',
+    },
+  },
+  {
+    title: 'Do requests get the right answer?',
+    app: [
+      {
+        label: 'No answer',
+        signs: [
+          ['refused', 'service-not-working'],
+          ['timeout', 'timeout'],
+          ['name not found', 'timeout'],
+          ['404 or 502 from an Ingress', 'ingress-errors'],
+          ['pending address', 'pending-address'],
+        ],
+        read: "Check the endpoints. Then [from a Pod](reference:debug-container), try the Pod's address, the Service's, and its name.",
+        commands: [DESCRIBE_SERVICE, SEND_REQUEST],
+      },
+      {
+        label: 'A wrong answer',
+        signs: [
+          ['500', 'wrong-answer'],
+          ['the old version', 'old-version'],
+          ['data is gone', 'data-is-gone'],
+          ['slow', 'slow-requests'],
+          ['fails sometimes', 'fails-sometimes'],
+        ],
+        read: 'Repeat the request, and read the log.',
+        commands: ['kubectl logs POD'],
+      },
+    ],
+    cluster: {
+      read: "From each node, try the Pod's address, the Service's, and its name.",
+      commands: [DESCRIBE_SERVICE, SEND_REQUEST],
+      answers: [
+        ['Ready Pods match, but are no endpoints', 'suspect the controller manager.'],
+        [
+          "The Pod's address fails between nodes",
+          'rule out a NetworkPolicy, then suspect the network plugin or a firewall.',
+        ],
+        ["Only the Service's address and name fail", "suspect kube-proxy on the caller's node, or what replaces it."],
+        [
+          'Only the name fails',
+          "check its spelling, its namespace, and that policies allow port 53. Then suspect the server in the Pod's `resolv.conf`: CoreDNS, or a cache on the node.",
+        ],
+        ['No outside address, and no event', "suspect the cloud controller manager, or the Ingress's controller."],
       ],
-      [
-        'FailedCreatePodSandBox',
-        'the event quotes the error. It is from the network plugin if it mentions the network, and otherwise from the runtime.',
-      ],
-      ['A failed pull, mount or probe, or an exit', 'usually the manifest or the app.'],
+    },
+  },
+];
+
+/** One link of the chain: a copy, the command that compares it with the next, and how a difference shows. */
+interface Copy {
+  readonly name: string;
+  readonly command: string;
+  readonly signs: readonly Sign[];
+}
+
+const COPIES: readonly Copy[] = [
+  { name: 'your file', command: 'kubectl diff -f FILE', signs: [['never applied', 'never-applied']] },
+  {
+    name: 'Deployment',
+    command: 'kubectl rollout status deploy/DEPLOYMENT --watch=false',
+    signs: [['a stuck rollout', 'stuck-rollout']],
+  },
+  {
+    name: 'Pod',
+    command: 'kubectl exec POD -- env',
+    signs: [
+      ['old settings', 'old-settings'],
+      ['same tag', 'same-tag'],
+    ],
+  },
+];
+
+/** It belongs to the last question. */
+export const CHAIN = {
+  title: 'Is it running what you meant?',
+  introduction: 'Each of these is made from the one before, and can fall behind it.',
+  copies: COPIES,
+  end: 'process',
+} as const;
+
+export const APP_SIDE = {
+  title: 'For an app: where did it stop?',
+  introduction:
+    'Run `kubectl get all -n NAMESPACE`, and begin at the first sign that you see. The reference explains each one. Replace the capitals, and keep `-n` in every command.',
+  closing: [
+    'If what you read names something else, such as a database, ask the same questions about that.',
+    `If other apps fail too, it fails on one node only, or a new Pod gets no event, turn to [the cluster's side](${ROUTE_PAGE.clusterLink}).`,
+    `These questions are a way to begin, and miss many faults. If nothing fits, [search the reference](reference:${REFERENCE_SEARCH}) for what you see.`,
+  ],
+} as const;
+
+export const CLUSTER_SIDE = {
+  title: 'For the cluster: which component?',
+  introduction:
+    'A warning shows that someone tried, and usually points at the manifest. Silence points at the component whose turn it was, but only for a new object, since events expire after an hour.',
+  closing: [
+    "On a [managed cluster](reference:managed-cluster), send the provider the question that failed, its output and the time, with `kubectl get --raw '/readyz?verbose'`. Names and places differ on [other clusters](reference:other-clusters), such as k3s.",
+  ],
+} as const;
+
+interface Examination extends Look {
+  readonly title: string;
+}
+
+const EXAMINATIONS: readonly Examination[] = [
+  {
+    title: 'Does it run?',
+    read: 'It may be stopped or keep restarting. The kubelet and containerd are services; the others are containers.',
+    commands: ['kubectl get pods -n kube-system -o wide', 'crictl ps -a', 'systemctl status kubelet'],
+  },
+  {
+    title: 'What does its log say?',
+    read: 'Healthy components log errors too. Trust those that repeat, and the last before an exit.',
+    commands: [
+      'kubectl logs -n kube-system SUSPECT --tail=20',
+      'crictl logs --tail=20 ID',
+      'journalctl -u kubelet -n 50',
     ],
   },
   {
-    title: 'Can it be reached?',
-    readFirst:
-      'Compare the selector, endpoints and `TargetPort` in `kubectl describe service SERVICE` with the Pods. Then send a request from a Pod: `kubectl exec POD -- curl -sS -m 9 ADDRESS`.',
-    suspects:
-      "From a Pod on each node, try the Pod's address (the network plugin), the Service's (kube-proxy) and its name (DNS). Last, try from outside (the cloud controller manager).",
-    answers: [
-      ['No Pod has curl', 'start one with `kubectl run caller --image=nginx:1.27`, and delete it afterwards.'],
-      ['Endpoints are missing or stale', 'if the selector matches ready Pods, suspect the controller manager.'],
-      [
-        'The endpoints are right',
-        "from a Pod on each node, request the Pod's address, the Service's address and its name, each with its port. Take the first that fails.",
-      ],
-      [
-        "The Pod's address fails",
-        'check the port and `kubectl get networkpolicies`. If it fails only between nodes, suspect the network plugin or a firewall: on both, read `ip route`, and look for `DROP` in `iptables-save -t filter`.',
-      ],
-      ["The Service's address fails", "suspect kube-proxy on the caller's node, or what replaces it, such as Cilium."],
-      [
-        'Its name fails',
-        'compare the server in `kubectl exec POD -- cat /etc/resolv.conf` with `kubectl get service kube-dns -n kube-system`. If they agree, suspect CoreDNS, and otherwise the `clusterDNS` setting of that kubelet.',
-      ],
-      [
-        'It fails from outside',
-        "read the events of the Ingress and the Service. With no address and no event, suspect the Ingress's controller or the cloud controller manager.",
-      ],
-    ],
+    title: 'Whom does it call?',
+    read: 'One that runs can still be refused. `Unauthorized` or `x509` means a bad credential, and `Forbidden` a missing role. If it cannot connect, check the address, and examine the other end.',
+    commands: [],
+  },
+  {
+    title: 'How is it set up?',
+    read: 'A wrong setting may log nothing, so check its flags and files. If they are right and it does no work, it may hang.',
+    commands: ['kubectl describe pod -n kube-system SUSPECT', 'ls /etc/kubernetes/manifests'],
   },
 ];
 
-const STATES =
-  'A suspect is stopped, crashing, or running and refused. Only its log shows the third, so `Running` and a renewed Lease clear nobody.';
-
-const WAYS_TO_LOOK: readonly Answer[] = [
-  [
-    'With kubectl first',
-    'find its Pod in `kubectl get pods -n kube-system -o wide`, on the affected node if there are several, and read `kubectl logs -n kube-system SUSPECT --tail=20`.',
-  ],
-  [
-    'If that fails, on its node',
-    '`crictl ps -a` lists a crashing container as `Exited`, often beside a new try. Read the one that exited, with `crictl logs --tail=20 ID`, or the new try if that is gone.',
-  ],
-  [
-    'The kubelet and the runtime, on their node',
-    '`systemctl status kubelet` says `inactive` if it is stopped. One that crashes is `activating`, `failed`, or active for only seconds. Read its own lines in `journalctl -u kubelet -n 50`, and do the same for `containerd`.',
-  ],
-];
-
-const FINDINGS: readonly Answer[] = [
-  [
-    'No Pod or container',
-    "describe its DaemonSet or Deployment. For kubeadm's control plane, `ls /etc/kubernetes/manifests`{on=any-node} on its node should show a file for it. If so, read the kubelet's journal.",
-  ],
-  [
-    'It crashes',
-    'its last lines name a flag, file or address. If they do not, describe its Pod: a probe or limit may have killed it.',
-  ],
-  [
-    'Unauthorized or x509',
-    'a credential is wrong or has expired. The log of whoever refused it, usually the API server, says why.',
-  ],
-  ['Forbidden', 'the user that it names lacks a role.'],
-  [
-    'Connection refused, or a timeout',
-    'examine what it calls. If that is well, compare the address and port: kubeadm uses 6443 for the API server, and 2379 for etcd.',
-  ],
-  ['It runs, logs nothing and does no work', 'it may hang. Restart it.'],
-];
-
-const OLD_ERRORS =
-  'Healthy components log errors too. Trust those that still repeat, and the last before an exit. If you see none, read further back.';
-
-const WITHOUT_LOGIN =
-  "On a managed cluster, the control plane has no Pods, and its logs are in the provider's console. Send them the question that failed, its output and the time, with `kubectl get --raw '/readyz?verbose'` and `kubectl get leases -n kube-system -o yaml`. Read a broken node's conditions and events, then drain and replace it. Names and places differ on [other clusters](reference:other-clusters), such as k3s.";
-
-const listOf = (answers: readonly Answer[], emphasis = '**'): string =>
-  answers.map(([seen, meaning]) => `- ${emphasis}${seen}:${emphasis} ${meaning}`).join('\n');
-
-const paragraphs = (...texts: readonly string[]): string => texts.join('\n\n');
-
-/** The sections of the page. On paper, each stays in one column. */
-export const ROUTE_SECTIONS: readonly string[] = [
-  paragraphs(...INTRODUCTION),
-  ...QUESTIONS.map(({ title, readFirst, answers }, index) =>
-    paragraphs(`## ${index + 1}. ${title}`, readFirst, listOf(answers)),
-  ),
-  paragraphs('## Examine the suspect', STATES, listOf(WAYS_TO_LOOK)),
-  paragraphs('## Read what it says', OLD_ERRORS, listOf(FINDINGS)),
-  paragraphs('## Where you cannot log in', WITHOUT_LOGIN),
-];
-
-const LOGIN_IN_ORRERY = 'In Orrery, you log in to a node with `lab shell NODE`.';
-const LINK = `[${ROUTE_PAGE.title}](reference:${ROUTE_PAGE.id}) says what each answer means, on one page that you can print.`;
-
-const numbered = (textOf: (question: Question) => string): string =>
-  QUESTIONS.map((question, index) => `${index + 1}. *${question.title}* ${textOf(question)}`).join('\n');
-
-/** What `::route{with=…}` stands for. In a chapter, bold is kept for new terms. */
-export const ROUTE_QUOTES: ReadonlyMap<string, string> = new Map([
-  [
-    'nothing',
-    paragraphs(
-      numbered(() => ''),
-      LINK,
-    ),
-  ],
-  [
-    'commands',
-    paragraphs(
-      numbered(({ readFirst }) => readFirst),
-      LINK,
-    ),
-  ],
-  [
-    'suspects',
-    paragraphs(
-      numbered(({ readFirst, suspects }) => `${readFirst} ${suspects}`),
-      `${STATES} ${LOGIN_IN_ORRERY}`,
-      listOf(WAYS_TO_LOOK, '*'),
-      LINK,
-    ),
-  ],
-]);
+export const EXAMINE = {
+  title: 'Examine the suspect',
+  introduction: "Begin with kubectl. The other commands run on the suspect's node.",
+  loginInOrrery: 'In Orrery, you log in to a node with `lab shell NODE`.',
+  steps: EXAMINATIONS,
+} as const;

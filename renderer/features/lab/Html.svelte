@@ -5,6 +5,7 @@
   import { addCopyButtons, markCode, markCopyable, markFiles, markTerms, takeCommandBlocks } from './decorate.ts';
   import { useTextHost } from '../../ui/text-host.ts';
   import { trusted } from './trusted.ts';
+  import './route.css';
 
   interface Props {
     /** Made by the lab engine from a chapter's Markdown. */

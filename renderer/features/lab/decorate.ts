@@ -124,7 +124,7 @@ export function markTerms(root: HTMLElement, findTerms: (prose: string) => TermU
   const marked = termsMarkedBefore(root);
   for (const node of nodes) {
     if (node.parentElement?.closest('h2')) marked.clear();
-    if (node.parentElement?.closest('code, a, h2, h3')) continue;
+    if (node.parentElement?.closest('code, a, h2, h3, .route')) continue;
     const pieces: (string | HTMLElement)[] = [];
     let end = 0;
     for (const { entry, index, text } of findTerms(node.data)) {

@@ -1,5 +1,6 @@
 import type { Block } from '../../../app/contracts/lab/index.ts';
 import { LOCAL, type Machine } from '../../../app/contracts/lab/machine.ts';
+import { withoutFolded } from '../../../app/shared/book/quoted-route.ts';
 
 const ENTITIES: Readonly<Record<string, string>> = { '&#x3C;': '<', '&#x26;': '&' };
 
@@ -14,7 +15,7 @@ const COMMAND_IN_HTML =
 
 function commandsOf(block: Block): ShownCommand[] {
   if (block.type === 'command') return [block];
-  return [...('html' in block ? block.html : '').matchAll(COMMAND_IN_HTML)].map((found) => ({
+  return [...withoutFolded('html' in block ? block.html : '').matchAll(COMMAND_IN_HTML)].map((found) => ({
     machine: found[1] ?? found[3] ?? LOCAL,
     command: (found[2] ?? found[4] ?? found[5]!).replaceAll(/&#x\w+;/g, (entity) => ENTITIES[entity] ?? entity),
   }));

@@ -1,9 +1,10 @@
+import { withoutFolded } from '../../../app/shared/book/quoted-route.ts';
 import { trusted } from '../../features/lab/trusted.ts';
 
 /** Plain text in which each paragraph ends as a sentence, so that the voice pauses there. */
 export function sentences(html: string | undefined): string {
   const template = document.createElement('template');
-  template.innerHTML = trusted((html ?? '').replaceAll(/<\/(p|li|pre|tr)>/g, '¶$&'));
+  template.innerHTML = trusted(withoutFolded(html ?? '').replaceAll(/<\/(p|li|pre|tr|summary)>/g, '¶$&'));
   return template.content.textContent
     .split('¶')
     .map((part) => part.replaceAll(/\s+/g, ' ').trim())
