@@ -215,6 +215,13 @@ describe('a shell on a node', () => {
     });
   });
 
+  it('has the two DROP rules of a healthy node', async () => {
+    expect((await on('worker-1', 'iptables-save -t filter | grep DROP')).text.trimEnd().split('\n')).toEqual([
+      '-A KUBE-FIREWALL ! -s 127.0.0.0/8 -d 127.0.0.0/8 -m comment --comment "block incoming localnet connections" -m conntrack ! --ctstate RELATED,ESTABLISHED,DNAT -j DROP',
+      '-A KUBE-FORWARD -m conntrack --ctstate INVALID -m nfacct --nfacct-name  ct_state_invalid_dropped_pkts -j DROP',
+    ]);
+  });
+
   it('shows how packets find a Service, as iptables does', async () => {
     expect(
       (

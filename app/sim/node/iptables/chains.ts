@@ -29,6 +29,40 @@ const MASQUERADE = 'KUBE-MARK-MASQ';
 const COMMON: ReadonlySet<string> = new Set(['KUBE-SERVICES', 'KUBE-NODEPORTS']);
 const BASE32 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567';
 
+/** Every healthy node has this rule. It keeps other machines away from what listens only on 127.0.0.1. */
+const LOCALNET_DROP: Rule = {
+  target: 'DROP',
+  source: '127.0.0.0/8',
+  fromElsewhere: true,
+  destination: '127.0.0.0/8',
+  comment: 'block incoming localnet connections',
+  match: {
+    saved: '-m conntrack ! --ctstate RELATED,ESTABLISHED,DNAT',
+    listed: '! ctstate RELATED,ESTABLISHED,DNAT',
+  },
+};
+
+/** The first rule is a healthy node's other DROP, for packets that connection tracking cannot place. */
+const FORWARDING: readonly Rule[] = [
+  {
+    target: 'DROP',
+    match: {
+      saved: '-m conntrack --ctstate INVALID -m nfacct --nfacct-name  ct_state_invalid_dropped_pkts',
+      listed: 'ctstate INVALID nfacct-name  ct_state_invalid_dropped_pkts',
+    },
+  },
+  {
+    target: 'ACCEPT',
+    comment: 'kubernetes forwarding rules',
+    match: { saved: '-m mark --mark 0x4000/0x4000', listed: 'mark match 0x4000/0x4000' },
+  },
+  {
+    target: 'ACCEPT',
+    comment: 'kubernetes forwarding conntrack rule',
+    match: { saved: '-m conntrack --ctstate RELATED,ESTABLISHED', listed: 'ctstate RELATED,ESTABLISHED' },
+  },
+];
+
 /** `KUBE-SVC-NPX46M4PTMTKRN6Y`. models pkg/proxy/iptables: portProtoHash */
 export function chainName(prefix: string, text: string): string {
   const bits = [...createHash('sha256').update(text).digest().subarray(0, 10)]
@@ -65,12 +99,10 @@ export function chainsOf(table: TableName, rules: readonly ServiceRule[]): Chain
     for (const chain of ['INPUT', 'FORWARD', 'OUTPUT']) portals(chain, 'kubernetes service portals', 'KUBE-SERVICES');
     portals('INPUT', 'kubernetes externally-visible service portals', 'KUBE-EXTERNAL-SERVICES');
     portals('FORWARD', 'kubernetes forwarding rules', 'KUBE-FORWARD');
+    for (const chain of ['INPUT', 'OUTPUT']) add(chain, { target: 'KUBE-FIREWALL' });
     add('KUBE-EXTERNAL-SERVICES');
-    add('KUBE-FORWARD', {
-      target: 'ACCEPT',
-      comment: 'kubernetes forwarding rules',
-      match: { saved: '-m mark --mark 0x4000/0x4000', listed: 'mark match 0x4000/0x4000' },
-    });
+    add('KUBE-FIREWALL', LOCALNET_DROP);
+    add('KUBE-FORWARD', ...FORWARDING);
     add('KUBE-SERVICES');
     for (const rule of rules.filter(({ endpoints }) => endpoints.length === 0))
       add(rule.address === '' ? 'KUBE-EXTERNAL-SERVICES' : 'KUBE-SERVICES', unanswered(rule));
