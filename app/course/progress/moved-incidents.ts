@@ -7,7 +7,7 @@ interface Incident {
   readonly progress: StepProgress | undefined;
 }
 
-const stepAt = (drill: string, index: number): string => `${drill}-${index + 1}`;
+export const stepAt = (drill: string, index: number): string => `${drill}-${index + 1}`;
 
 const isInPool = ({ pool }: Drill, { id }: Incident): boolean => pool.some((call) => call.id === id);
 

@@ -8,6 +8,7 @@ import type { Notice } from '../../contracts/ipc/index.ts';
 import { halvesOf, withWorkOf, type Split } from './split-progress.ts';
 import type { FinishedPlans } from '../../contracts/lab/goals.ts';
 import { withReleasedFacts } from './finished-chapter.ts';
+import { mergedProgress } from './merged-progress.ts';
 
 const stepProgress = z.object({
   state: z.enum(['open', 'done', 'skipped']).default('open'),
@@ -69,15 +70,6 @@ export const emptyStep = (): StepProgress => stepProgress.parse({});
 export const progressKey = (chapter: string, provider: string): string =>
   provider === 'sim' ? chapter : `${chapter} on ${provider}`;
 
-const countDone = ({ steps }: ChapterProgress): number =>
-  Object.values(steps).filter(({ state }) => state === 'done').length;
-
-function isFurther(progress: ChapterProgress, known: ChapterProgress | undefined): boolean {
-  if (known && !known.finishedWith !== !progress.finishedWith) return !known.finishedWith;
-  if (!known || countDone(progress) > countDone(known)) return true;
-  return isDeepStrictEqual(known, emptyChapter()) && !isDeepStrictEqual(progress, known);
-}
-
 /**
  * Divides the progress that is from before a split.
  * @param replaced the key of an entry that was just replaced, as by undoing a reset from before the split
@@ -100,7 +92,7 @@ function divide(chapters: Map<string, ChapterProgress>, splits: readonly Split[]
         continue;
       }
       chapters.set(key, kept);
-      if (isFurther(moved, known)) chapters.set(newKey, moved);
+      chapters.set(newKey, mergedProgress(known, moved));
       divided.add(split.into);
     }
   }
@@ -229,7 +221,7 @@ export class Progress {
     return JSON.stringify(this, null, 1);
   }
 
-  /** Takes each chapter that is further along in the export, so nothing done here is lost. @returns their keys */
+  /** Adds an export's work, and takes none away. @returns the keys of the chapters that changed */
   importText(text: string): string[] {
     const imported = parseStored(text, FORMAT);
     if (imported === 'newer')
@@ -241,11 +233,13 @@ export class Progress {
     const chapters = new Map(Object.entries(imported.value.chapters));
     this.#upgrade(chapters);
     this.#takePlansOf(imported.value);
-    const further = [...chapters].filter(([key, progress]) => isFurther(progress, this.#chapters.get(key)));
-    for (const [key, progress] of further) this.#chapters.set(key, progress);
+    const changed = [...chapters]
+      .map(([key, progress]) => [key, mergedProgress(this.#chapters.get(key), progress)] as const)
+      .filter(([key, merged]) => !isDeepStrictEqual(merged, this.#chapters.get(key)));
+    for (const [key, progress] of changed) this.#chapters.set(key, progress);
     this.#save();
-    for (const [, progress] of further) this.#onDidChange.fire(progress);
-    return further.map(([key]) => key);
+    for (const [, progress] of changed) this.#onDidChange.fire(progress);
+    return changed.map(([key]) => key);
   }
 
   /** @returns the ids of the new chapters that got their half of a split */

@@ -31,7 +31,7 @@ export function importProgress(bridge: Bridge, onimported: () => Promise<void>):
       id: 'progress',
       severity: 'info',
       title: 'Progress imported',
-      message: 'Chapters where you were further along on this computer are unchanged.',
+      message: 'Every step that you had done on this computer is still done.',
       timeoutMs: RECEIPT_MS,
     });
   }, 'Progress could not be imported');
