@@ -8,7 +8,7 @@
 //   --check       what `npm run check` runs: no tests, but the types, format, imports, dead code, linter and audit
 //   --landing     what a change must pass: also those checks, host, the book, all transcripts, the main window tests, every
 //                 figure and solution, all routes of the content that differs from .ci/every-route-passed, a fixed tenth of
-//                 the others, and the sweep without drawn combinations
+//                 the quick ones, and the sweep without drawn combinations
 //   --all         the full run: also every route and window test, and the suites packaged, chromium, firefox and kind
 //   --only LIST   only these suites, by the names that a run prints: lint,unit
 //                 These run only when named: why, installer-smoke, npm-installs, wine

@@ -116,6 +116,7 @@ export function challengeJobs(labs: string, id: string, seed = DEFAULT_SEED, onl
     ...chosen.map((stage) => ({
       ...job(`${name}/${stage.id}: solution, starter and wrong program`, (trial) => proveStage(trial, stages, stage)),
       routesOf: [folder],
+      isSlow: true,
       solutionOnly: job(`${name}/${stage.id}: the solution passes`, (trial) =>
         trial.passes(trial.program(stage, 'solution'), [stage]),
       ),
@@ -128,6 +129,7 @@ export function challengeJobs(labs: string, id: string, seed = DEFAULT_SEED, onl
         ),
       ),
       routesOf: [folder],
+      isSlow: true,
     })),
   ];
 }

@@ -20,8 +20,14 @@ export interface ClusterJob extends CachedProof {
   /** It plays more than the solution of the content in these files and folders, so the landing run may leave it out. */
   readonly routesOf?: readonly string[] | undefined;
   /** What the landing run then plays, unless another job plays the solution. */
-  readonly solutionOnly?: Pick<ClusterJob, 'title' | 'run'>;
+  readonly solutionOnly?: JobPart | undefined;
+  /** What it plays in place of that after a change to the grader: also the wrong solutions. */
+  readonly withWrong?: JobPart | undefined;
+  /** It takes many seconds, so the landing run's sample never has it. */
+  readonly isSlow?: boolean;
 }
+
+type JobPart = Pick<ClusterJob, 'title' | 'run'>;
 
 export interface Outcome {
   readonly title: string;

@@ -60,7 +60,7 @@ const USAGE = `npm run labs -- check [CHAPTER|TASK|REP...] prove every chapter, 
                   --sweep N                 only the sweep: each fault alone, and N combinations of faults, which --seed draws
                   --sample N                with --sweep: only N of its plays, always the same ones
                   --step ID                 only the faults, alternative and wrong solutions of one step, drill or incident
-                  --changed COMMIT          every solution, all routes of what differs from that commit, and a tenth of the others
+                  --changed COMMIT          every solution, all routes of what differs from that commit, and a tenth of the quick ones
                   --match PATTERN           only the proofs whose title matches this regular expression
                   --cache                   leave out the proofs whose inputs have passed before
                   --shard I/N               only the I-th of N parts of the proofs
@@ -231,15 +231,16 @@ function chapterJobs(names: readonly string[], flags: Flags): Job[] {
     }
     if (kind === undefined && only === undefined) jobs.push(...recordingProofs(loaded, tools));
     const proofs = proofsOf(loaded, { isVirtual: kind === undefined, only, isInCourse: flags.folder === undefined });
-    for (const [position, [title, proof]] of Object.entries(proofs).entries()) {
+    for (const [position, proof] of proofs.entries()) {
       const routesOf = position === 0 ? undefined : [loaded.folder];
-      jobs.push({ title: `${id}: ${title}`, ground, routesOf, ...inputs, run: (bench) => proof(loaded, bench) });
+      jobs.push({ ...proof, ground, routesOf, isSlow: true, ...inputs });
     }
     if (kind === undefined && only === undefined && backends.includes('context')) {
       jobs.push({
         title: `${id}: the solution passes on another cluster`,
         ground: foreign,
         routesOf: [loaded.folder],
+        isSlow: true,
         ...inputs,
         run: (bench) => solutionPasses(loaded, bench),
       });
@@ -367,10 +368,10 @@ async function check(allNames: readonly string[], flags: Flags): Promise<void> {
   const change = flags.changed === undefined ? undefined : changeSince(folderOf(flags), flags.changed);
   if (flags.changed !== undefined && !change && !isLane)
     console.log(`warn   Git cannot compare with ${flags.changed} here, so every route is played`);
-  const isSampled = change && !hasGraderChanged(root, flags.changed!);
-  if (change && !isSampled && !isLane) console.log('The grader has changed, so every route is played.');
+  const playsWrong = change !== undefined && hasGraderChanged(root, flags.changed!);
+  if (playsWrong && !isLane) console.log('The grader has changed, so every wrong solution is played.');
   await prove(
-    shareOf(isSampled ? landingJobs(jobs, change) : jobs, parseShard(flags.shard)),
+    shareOf(change ? landingJobs(jobs, change, playsWrong) : jobs, parseShard(flags.shard)),
     lanesFor(flags, allNames),
     flags,
   );

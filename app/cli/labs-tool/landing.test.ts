@@ -17,6 +17,7 @@ const JOBS: Job[] = [
     run,
     routesOf: [folderOf(index)],
     solutionOnly: { title: `${index}: solution`, run },
+    withWrong: { title: `${index}: wrong`, run },
   })),
 ];
 const titles = (files: string[] = [], jobs = JOBS) => landingJobs(jobs, { files }).map(({ title }) => title);
@@ -25,6 +26,16 @@ const routes = (files?: string[], jobs?: Job[]) => titles(files, jobs).filter((t
 it('plays every figure and solution, and about a tenth of the routes', () => {
   expect(titles().map((title) => title.split(':')[0])).toEqual(JOBS.map(({ title }) => title.split(':')[0]));
   expect(Math.abs(routes().length - 10)).toBeLessThanOrEqual(5);
+});
+
+it('leaves slow routes out of the sample', () => {
+  const slow = JOBS.map((job) => ({ ...job, isSlow: true }));
+  expect(routes([folderOf(42)], slow)).toEqual(['42: routes']);
+});
+
+it('plays every wrong solution after a change to the grader, and no more of the other routes', () => {
+  const played = landingJobs(JOBS, { files: [] }, true).map(({ title }) => title);
+  expect(played).toEqual(titles().map((title) => title.replace('solution', 'wrong')));
 });
 
 it('samples a route whatever other routes there are', () => {

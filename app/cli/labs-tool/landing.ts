@@ -1,4 +1,4 @@
-// Which proofs the landing run plays: every solution, all routes of what has changed, and a fixed sample of the others.
+// Which proofs the landing run plays: every solution, all routes of what has changed, and a fixed sample of the quick ones.
 import { createHash } from 'node:crypto';
 import path from 'node:path';
 import { changedFiles } from './changed-files.ts';
@@ -33,13 +33,13 @@ export function fixedSample(jobs: readonly Job[], count: number): Job[] {
   return jobs.toSorted((a, b) => lotOf(a) - lotOf(b)).slice(0, count);
 }
 
-export function landingJobs(jobs: readonly Job[], { files }: Change): Job[] {
+export function landingJobs(jobs: readonly Job[], { files }: Change, playsWrong = false): Job[] {
   const isChanged = (source: string): boolean =>
     files.some((file) => file === source || file.startsWith(source + path.sep));
-  const unchanged = jobs.filter((job) => 'routesOf' in job && job.routesOf?.some(isChanged) === false);
-  const leftOut = new Set(unchanged.filter((job) => lotOf(job) >= SAMPLED_SHARE));
   return jobs.flatMap((job): Job[] => {
-    if (!leftOut.has(job)) return [job];
-    return 'solutionOnly' in job && job.solutionOnly ? [{ ...job, ...job.solutionOnly }] : [];
+    if (!('routesOf' in job) || !job.routesOf || job.routesOf.some(isChanged)) return [job];
+    if (!job.isSlow && lotOf(job) < SAMPLED_SHARE) return [job];
+    const part = (playsWrong && job.withWrong) || job.solutionOnly;
+    return part ? [{ ...job, ...part }] : [];
   });
 }

@@ -9,13 +9,14 @@ import { timeLimitOf } from '../../course/run/catch-up.ts';
 import { chapterOn } from '../../course/simulator-only-steps.ts';
 import type { Bench } from './bench.ts';
 import { failsWhenFresh } from './fresh-proof.ts';
+import type { ClusterJob } from './jobs.ts';
 import { solveWithPictures } from './picture-proof.ts';
 import { followsStandard } from './text-proofs.ts';
 import { whyIsRight } from './why-proof.ts';
 import { deleteWitnesses, witnessesOf } from './witness-proof.ts';
 
-/** Yields its complaints, and throws the one after which it cannot go on. @param only the id of the one step to try out */
-export type Proof = (loaded: LoadedChapter, bench: Bench, only?: string) => AsyncIterable<string>;
+/** Yields its complaints, and throws the one after which it cannot go on. */
+export type Proof = (loaded: LoadedChapter, bench: Bench) => AsyncIterable<string>;
 
 const READING_MS = 300_000;
 /** How long a fault has to show before the learner does anything. */
@@ -81,8 +82,11 @@ async function tryWithoutWitnesses(step: Step, bench: Bench): Promise<void> {
 
 type Trial = readonly [title: string, play: () => Promise<void>];
 
+/** The landing run plays less than all of a chapter that has not changed. */
+type Routes = 'all' | 'wrong' | 'none';
+
 /** What is tried from the beginning of a step. */
-function trialsOf(step: Step, bench: Bench): Trial[] {
+function trialsOf(step: Step, bench: Bench, routes: Routes): Trial[] {
   const { faults, steps } = bench.run.chapter;
   const beginning = faults.filter(
     ({ id, symptom }) => symptom && steps.find((one) => one.faults.includes(id))?.id === step.id,
@@ -96,20 +100,22 @@ function trialsOf(step: Step, bench: Bench): Trial[] {
     `${kind} "${what}"`,
     () => play().then(() => bench.play(bench.cluster.provider === 'sim' ? [] : cleanUp)),
   ];
+  const wrong = step.wrong.map((route) => trial('wrong solution', route, () => tryWrong(route, current(), bench)));
+  if (routes !== 'all') return routes === 'wrong' ? wrong : [];
   const hasWitnesses = bench.cluster.provider === 'sim' && witnessesOf(step).length > 0;
   return [
     ...(hasWitnesses ? [['deleted witnesses', () => tryWithoutWitnesses(current(), bench)] as const] : []),
     ...beginning.map((fault) => [`fault ${fault.id}`, () => tryFault(fault, current(), bench)] as const),
     // These come first: on a real cluster, a right solution may leave the step done even after its reset.
-    ...step.wrong.map((route) => trial('wrong solution', route, () => tryWrong(route, current(), bench))),
+    ...wrong,
     ...step.alternatives.map((route) => trial('alternative', route, () => solve(current(), bench, route.solve))),
   ];
 }
 
 /** Between trials the step is reset as a learner would reset it, which proves that too. */
-async function* tryRoutes(step: Step, bench: Bench): AsyncIterable<string> {
+async function* tryRoutes(step: Step, bench: Bench, routes: Routes = 'all'): AsyncIterable<string> {
   const rewind = bench.checkpoint(step);
-  for (const [title, trial] of trialsOf(step, bench)) {
+  for (const [title, trial] of trialsOf(step, bench, routes)) {
     bench.tell(`${step.id}: ${title}`);
     const problem = await trial().catch((error: Error) => `${step.id}: ${title}: ${error.message}`);
     if (problem) {
@@ -143,32 +149,42 @@ async function* slowReaderPasses(loaded: LoadedChapter, bench: Bench, triesRoute
   }
 }
 
-const routesAreGraded: Proof = async function* (loaded, bench, only) {
+async function* routesAreGraded(
+  loaded: LoadedChapter,
+  bench: Bench,
+  routes: Routes,
+  only?: string,
+): AsyncIterable<string> {
   const { steps } = (await bench.open(loaded)).chapter;
-  const tried = steps.filter((step) => (only ?? step.id) === step.id && trialsOf(step, bench).length > 0);
+  const tried = steps.filter((step) => (only ?? step.id) === step.id && trialsOf(step, bench, routes).length > 0);
   for (const step of steps) {
-    if (tried.includes(step)) yield* tryRoutes(step, bench);
+    if (tried.includes(step)) yield* tryRoutes(step, bench, routes);
     if (tried.length === 0 || step === tried.at(-1)) return;
     await solve(bench.run.step(step.id), bench);
   }
-};
+}
 
-const incidentsAreGraded: Proof = async function* (loaded, bench, only) {
+async function* incidentsAreGraded(
+  loaded: LoadedChapter,
+  bench: Bench,
+  routes: Routes,
+  only?: string,
+): AsyncIterable<string> {
   const incidents = chapterOn(bench.cluster.provider, loaded).chapter.drills.flatMap((drill) =>
     drill.pool.filter(({ id }) => [undefined, drill.id, id].includes(only)),
   );
   for (const incident of incidents) {
     bench.tell(`incident ${incident.id}`);
     const drills = [{ id: incident.id, take: 1, needs: [], pool: [incident] }];
-    yield* routesAreGraded({ ...loaded, chapter: { ...loaded.chapter, steps: [], drills } }, bench);
+    yield* routesAreGraded({ ...loaded, chapter: { ...loaded.chapter, steps: [], drills } }, bench, routes);
     const step = bench.run.chapter.steps[0]!;
-    if (bench.cluster.provider === 'sim') yield* readSlowly(step, bench);
+    if (routes === 'all' && bench.cluster.provider === 'sim') yield* readSlowly(step, bench);
     yield* await solve(step, bench).then(
       () => [],
       (error: Error) => [error.message],
     );
   }
-};
+}
 
 /** Like a learner who has imported their progress up to the last step. */
 const catchesUp: Proof = async function* (loaded, bench) {
@@ -191,29 +207,51 @@ interface ProofOptions {
 
 const hasRoutes = ({ alternatives, wrong }: Step): boolean => alternatives.length + wrong.length > 0;
 
+type ChapterProof = Pick<ClusterJob, 'title' | 'run' | 'solutionOnly' | 'withWrong'>;
+
 /** Unless `only` names a step, the first one plays the solution. */
-export function proofsOf(loaded: LoadedChapter, { isVirtual, only, isInCourse }: ProofOptions): Record<string, Proof> {
-  const { faults, steps, drills } = loaded.chapter;
-  const proofs: Record<string, Proof> = {};
+export function proofsOf(loaded: LoadedChapter, { isVirtual, only, isInCourse }: ProofOptions): ChapterProof[] {
+  const { id, faults, steps, drills } = loaded.chapter;
+  const proofs: ChapterProof[] = [];
+  const proof = (title: string, play: Proof): ChapterProof => ({
+    title: `${id}: ${title}`,
+    run: (bench) => play(loaded, bench),
+  });
   const isReadSlowly = only === undefined && followsStandard(loaded) && isVirtual;
   if (only === undefined) {
     // Proving Why plays the whole solution, so it needs no pass of its own.
     if (isReadSlowly && isInCourse)
-      proofs['the solution passes, and Why is right'] = (_, bench) => whyIsRight(loaded, bench, isInCourse);
-    else proofs['a fresh cluster fails, the solution passes'] = solutionPasses;
-    if (!isReadSlowly) proofs['the solution passes again'] = solutionPasses;
+      proofs.push(proof('the solution passes, and Why is right', (_, bench) => whyIsRight(loaded, bench, isInCourse)));
+    else proofs.push(proof('a fresh cluster fails, the solution passes', solutionPasses));
+    if (!isReadSlowly) proofs.push(proof('the solution passes again', solutionPasses));
   }
+  const stepRoutes =
+    (routes: Routes): Proof =>
+    (_, bench) =>
+      routesAreGraded(withoutDrills(loaded), bench, routes, only);
+  const withWrong = steps.some(({ wrong }) => wrong.length > 0)
+    ? proof('wrong solutions fail', stepRoutes('wrong'))
+    : undefined;
   // One pass for both saves the course minutes. But a passive step can overtake a slow reader, and then has no start to return to.
   const isOnePass = isReadSlowly && isInCourse === true && !steps.some((step) => step.passive && hasRoutes(step));
   if (isReadSlowly) {
     const title = `a fresh cluster fails, ${isOnePass ? 'other routes are graded, ' : ''}a slow reader passes`;
-    proofs[title] = (_, bench) => slowReaderPasses(loaded, bench, isOnePass);
+    const slowReader = proof(title, (_, bench) => slowReaderPasses(loaded, bench, isOnePass));
+    proofs.push(isOnePass ? { ...slowReader, withWrong } : slowReader);
   }
-  if (!isOnePass && (faults.length > 0 || steps.some(hasRoutes))) {
-    proofs['faults, alternative and wrong solutions'] = (_, bench) =>
-      routesAreGraded(withoutDrills(loaded), bench, only);
+  if (!isOnePass && (faults.length > 0 || steps.some(hasRoutes)))
+    proofs.push({ ...proof('faults, alternative and wrong solutions', stepRoutes('all')), withWrong });
+  if (isReadSlowly && isInCourse && steps.length > 1) proofs.push(proof('Catch up reaches the last step', catchesUp));
+  if (drills.length > 0) {
+    const incidents =
+      (routes: Routes): Proof =>
+      (_, bench) =>
+        incidentsAreGraded(loaded, bench, routes, only);
+    proofs.push({
+      ...proof('incidents can be fixed', incidents('all')),
+      solutionOnly: proof("incidents' solutions pass", incidents('none')),
+      withWrong: proof("incidents' solutions pass, and wrong ones fail", incidents('wrong')),
+    });
   }
-  if (isReadSlowly && isInCourse && steps.length > 1) proofs['Catch up reaches the last step'] = catchesUp;
-  if (drills.length > 0) proofs['incidents can be fixed'] = (_, bench) => incidentsAreGraded(loaded, bench, only);
   return proofs;
 }

@@ -37,6 +37,10 @@ export function repJobs(id: string, { library, chapters, ...options }: RepJobOpt
         title: `${name}: untouched and solved`,
         run: (bench) => proveRepSolution(drawRep(file, firstSeed), bench),
       },
+      withWrong: {
+        title: `${name}: untouched, solved at once and wrong`,
+        run: (bench) => proveRepSolution(drawRep(file, firstSeed), bench, { playsWrong: true }),
+      },
     }),
   );
   return [text, ...played];

@@ -6,7 +6,7 @@ import type { DrawnRep } from '../../practice/reps/draw-rep.ts';
 import type { Bench } from './bench.ts';
 import { proveBreaches } from './breach-proof.ts';
 import { describeResult, rightAnswer } from './task-proofs.ts';
-import { playTrials, witnessTrials } from './variant-trials.ts';
+import { playTrials, witnessTrials, type VariantTrial } from './variant-trials.ts';
 
 type Route = NonNullable<DrawnRep['task']['wrong']>[number];
 
@@ -100,16 +100,22 @@ function proveSolution(drawn: DrawnRep, bench: Bench, work: typeof proveWork): P
   return question ? proveQuestion(drawn, question, bench) : work(drawn, bench);
 }
 
-export function proveRepSolution(drawn: DrawnRep, bench: Bench): AsyncIterable<string> {
-  return playTrials(drawn, bench, [{ title: 'the solution', play: () => proveSolution(drawn, bench, solveAtOnce) }]);
+const wrongTrials = ({ task: { wrong = [] } }: DrawnRep, bench: Bench): VariantTrial[] =>
+  wrong.map((route) => ({ title: `wrong solution "${route.what}"`, play: () => expectNoTick(bench, route) }));
+
+export function proveRepSolution(drawn: DrawnRep, bench: Bench, { playsWrong = false } = {}): AsyncIterable<string> {
+  return playTrials(drawn, bench, [
+    { title: 'the solution', play: () => proveSolution(drawn, bench, solveAtOnce) },
+    ...(playsWrong ? wrongTrials(drawn, bench) : []),
+  ]);
 }
 
 export function proveRep(drawn: DrawnRep, bench: Bench): AsyncIterable<string> {
-  const { alternatives = [], wrong = [] } = drawn.task;
+  const { alternatives = [] } = drawn.task;
   return playTrials(drawn, bench, [
     { title: 'the solution', play: () => proveSolution(drawn, bench, proveWork) },
     ...alternatives.map((route) => ({ title: `alternative "${route.what}"`, play: () => expectTick(bench, route) })),
     ...witnessTrials(drawn, bench, () => expectTick(bench, { solve: drawn.task.solve ?? [] })),
-    ...wrong.map((route) => ({ title: `wrong solution "${route.what}"`, play: () => expectNoTick(bench, route) })),
+    ...wrongTrials(drawn, bench),
   ]);
 }

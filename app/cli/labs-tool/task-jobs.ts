@@ -59,6 +59,10 @@ export function taskJobs(id: string, { library, chapterIds, ...options }: TaskJo
         title: `${name}: untouched and solved`,
         run: (bench) => proveTaskSolution(drawTask(file, firstSeed), bench),
       },
+      withWrong: {
+        title: `${name}: untouched, solved at once and wrong`,
+        run: (bench) => proveTaskSolution(drawTask(file, firstSeed), bench, { playsWrong: true }),
+      },
     }),
   );
   const isOnHost = played.length > 0 && options.variant === undefined && HOST_SAMPLES.includes(id);

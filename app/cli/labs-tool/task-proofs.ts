@@ -7,7 +7,7 @@ import type { TaskFile } from '../../practice/tasks/task-file.ts';
 import { FIRST_WAIT_MS } from '../../practice/tasks/task-run.ts';
 import type { Bench } from './bench.ts';
 import { proveBreaches } from './breach-proof.ts';
-import { playTrials, witnessTrials } from './variant-trials.ts';
+import { playTrials, witnessTrials, type VariantTrial } from './variant-trials.ts';
 
 const READING_MS = 300_000;
 /** Past the eviction of Pods from a lost node, which the grading of a mock exam can reach. */
@@ -117,17 +117,23 @@ async function solveWrongly(drawn: DrawnTask, bench: Bench, index: number): Prom
     throw new Error(`${catcher.id} does not catch it: it ${describeResult(result, bench)}`);
 }
 
-export function proveTaskSolution(drawn: DrawnTask, bench: Bench): AsyncIterable<string> {
+const wrongTrials = (drawn: DrawnTask, bench: Bench): VariantTrial[] =>
+  (drawn.task.wrong ?? []).map(({ what }, index) => ({
+    title: `wrong solution "${what}"`,
+    play: () => solveWrongly(drawn, bench, index),
+  }));
+
+export function proveTaskSolution(drawn: DrawnTask, bench: Bench, { playsWrong = false } = {}): AsyncIterable<string> {
   const play = async (): Promise<void> => {
     await bench.pass(FIRST_WAIT_MS);
     await expectUntouched(bench, 'at the start');
     await expectSolved(drawn, bench);
   };
-  return playTrials(drawn, bench, [{ title: 'the solution', play }]);
+  return playTrials(drawn, bench, [{ title: 'the solution', play }, ...(playsWrong ? wrongTrials(drawn, bench) : [])]);
 }
 
 export function proveVariant(drawn: DrawnTask, bench: Bench): AsyncIterable<string> {
-  const { alternatives = [], wrong = [] } = drawn.task;
+  const { alternatives = [] } = drawn.task;
   return playTrials(drawn, bench, [
     { title: 'the solution', play: () => solveSlowly(drawn, bench) },
     ...alternatives.map((route) => ({
@@ -135,9 +141,6 @@ export function proveVariant(drawn: DrawnTask, bench: Bench): AsyncIterable<stri
       play: async () => expectFullScore(await attemptTask(bench, route), bench),
     })),
     ...witnessTrials(drawn, bench, () => expectSolved(drawn, bench)),
-    ...wrong.map(({ what }, index) => ({
-      title: `wrong solution "${what}"`,
-      play: () => solveWrongly(drawn, bench, index),
-    })),
+    ...wrongTrials(drawn, bench),
   ]);
 }
