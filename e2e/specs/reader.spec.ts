@@ -28,9 +28,20 @@ test('a chapter is found, read and then done', { tag: '@landing' }, async ({ orr
   await test.step('Home opens the five questions', async () => {
     await page.getByRole('button', { name: 'Troubleshooting', exact: true }).click();
     const sheet = page.getByRole('dialog');
-    await expect(sheet.getByRole('heading', { name: '1. Was it stored?' })).toBeInViewport();
+    await expect(sheet.getByRole('heading', { name: '1 Was it stored?' }).first()).toBeInViewport();
     expect(await accessibilityProblems(page)).toEqual([]);
-    await sheet.getByRole('button', { name: 'Close' }).click();
+    await sheet.getByRole('link', { name: "the cluster's side" }).press('Enter');
+    await expect(sheet.getByRole('heading', { name: 'For the cluster' })).toBeFocused();
+    await sheet.getByRole('link', { name: 'CrashLoopBackOff' }).press('Enter');
+  });
+
+  await test.step('a sign opens its entry, and Back returns to the questions, which end in the search', async () => {
+    const reference = page.getByRole('complementary', { name: 'Reference' });
+    await expect(reference.locator(':focus').getByRole('heading', { name: 'CrashLoopBackOff' })).toBeVisible();
+    await reference.getByRole('button', { name: 'Back', exact: true }).click();
+    await reference.getByRole('link', { name: 'search the reference' }).press('Enter');
+    await expect(reference.getByRole('searchbox')).toBeFocused();
+    await reference.getByRole('button', { name: 'Close the reference' }).click();
   });
 
   await test.step('the search opens the reader at a folded figure', async () => {

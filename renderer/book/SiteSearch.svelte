@@ -1,6 +1,7 @@
 <script lang="ts">
   import Search from '@lucide/svelte/icons/search';
   import X from '@lucide/svelte/icons/x';
+  import { REFERENCE_SEARCH } from '../../app/contracts/lab/reference.ts';
   import type { SiteSearch } from '../../app/contracts/lab/site.ts';
   import Button from '../ui/Button.svelte';
   import { count } from '../ui/format.ts';
@@ -32,6 +33,12 @@
     open();
   }
 
+  function openByLink(event: MouseEvent): void {
+    if ((event.target as Element).closest('a')?.hash !== `#${REFERENCE_SEARCH}`) return;
+    event.preventDefault();
+    open();
+  }
+
   function moveByKey(event: KeyboardEvent): void {
     const stops = [...dialog.querySelectorAll<HTMLElement>('input, a')];
     const at = stops.indexOf(event.target as HTMLElement);
@@ -48,9 +55,16 @@
   }
 </script>
 
-<svelte:window onkeydown={openByKey} />
+<svelte:window onkeydown={openByKey} onclick={openByLink} />
 
-<button type="button" class="ui-trigger needs-script" aria-label="Search" aria-keyshortcuts="/" onclick={open}>
+<button
+  id={REFERENCE_SEARCH}
+  type="button"
+  class="ui-trigger needs-script"
+  aria-label="Search"
+  aria-keyshortcuts="/"
+  onclick={open}
+>
   <Search size={17} /><span>Search <kbd aria-hidden="true">/</kbd></span>
 </button>
 <dialog bind:this={dialog} aria-label="Search" onkeydown={moveByKey} onclick={closeAfterClick}>

@@ -1,3 +1,4 @@
+import { REFERENCE_SEARCH } from '../../app/contracts/lab/reference.ts';
 import { WHAT_IF_PAGE } from '../../app/shared/book/anchors.ts';
 import { appOutlet } from '../diagram/export/app-outlet.ts';
 import type { AppState } from '../state/app.svelte.ts';
@@ -16,7 +17,8 @@ export function appTextHost(app: AppState): Partial<TextHost> {
     copy: (text) => bridge.request('clipboard:write', { text }),
     pictures: appOutlet(bridge),
     follow(link) {
-      if (link.startsWith(REFERENCE)) reference.open(link.slice(REFERENCE.length));
+      if (link === REFERENCE + REFERENCE_SEARCH) reference.open();
+      else if (link.startsWith(REFERENCE)) reference.follow(link.slice(REFERENCE.length));
       else if (link === WHAT_IF_PAGE.link)
         void app.today.start({ mode: 'what-if' }).then(() => (reference.isOpen = false));
       else void app.attempt(() => bridge.request('shell:openExternal', { url: link }));

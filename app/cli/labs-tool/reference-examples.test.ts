@@ -19,6 +19,7 @@ const PLACEHOLDERS: Record<string, string> = {
   FILE: 'sample.yaml',
   SUSPECT: 'kube-scheduler-control-plane',
   ADDRESS: 'web',
+  NAMESPACE: 'default',
   REPLICASET: "$(kubectl get replicasets -l app=web -o jsonpath='{.items[0].metadata.name}')",
   ID: '$(crictl ps -q --name kube-apiserver)',
 };

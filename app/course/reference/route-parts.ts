@@ -30,7 +30,7 @@ function signsOf(signs: readonly Sign[]): Part {
 }
 
 /** A context and a node belong to no namespace. */
-const NEEDS_NAMESPACE = /^kubectl (?!config |describe node |.* -n )/;
+const NEEDS_NAMESPACE = /^kubectl (?!config |describe node |get nodes|.* -n )/;
 
 function commandOf(command: string, namespace?: string): Part {
   const isOnNode = !command.startsWith('kubectl ');

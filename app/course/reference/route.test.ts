@@ -19,7 +19,7 @@ describe('the page', () => {
   });
 
   it('stays short', () => {
-    expect(wordsOf(appSide).split(' ').length).toBeLessThan(340);
+    expect(wordsOf(appSide).split(' ').length).toBeLessThan(350);
     expect(wordsOf(clusterSide).split(' ').length).toBeLessThan(600);
   });
 
@@ -75,6 +75,7 @@ describe('::route', () => {
     expect(commands).toContain('kubectl exec POD -n shop -- env');
     expect(commands.filter((command) => !/ -n \S+/.test(command))).toEqual([
       'kubectl config get-contexts',
+      'kubectl get nodes',
       'kubectl describe node NODE',
     ]);
     expect(commands.filter((command) => / -n .* -n /.test(command))).toEqual([]);

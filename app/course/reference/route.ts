@@ -56,7 +56,7 @@ export const QUESTIONS: readonly Question[] = [
         ['The error names etcd or a webhook', 'examine that.'],
         [
           'No answer',
-          'on the control plane node, examine the runtime, the kubelet, etcd and the API server, in that order.',
+          'check the context. Then, on the control plane node, examine the runtime, the kubelet, etcd and the API server, in that order.',
         ],
       ],
     },
@@ -97,7 +97,7 @@ export const QUESTIONS: readonly Question[] = [
     ],
     cluster: {
       read: "Read the Pod's events.",
-      commands: [DESCRIBE_POD],
+      commands: [DESCRIBE_POD, 'kubectl get nodes'],
       answers: [
         ['They name a taint', 'describe the nodes that have it, even ready ones.'],
         [
@@ -124,12 +124,12 @@ export const QUESTIONS: readonly Question[] = [
           ['Evicted', 'evicted'],
           ['Terminating', 'terminating'],
         ],
-        read: "Read that Pod's state, events and log. If it crashed but runs again, add `--previous` for the log.",
+        read: "Read that Pod's state, events and log. If it crashed but runs again, add `--previous` to `logs`.",
         commands: [DESCRIBE_POD, 'kubectl logs POD -c CONTAINER'],
       },
     ],
     cluster: {
-      read: "Read its node's conditions.",
+      read: "Read its node's conditions. On a silent node, `Running` is out of date.",
       commands: ['kubectl get pods -o wide', 'kubectl describe node NODE'],
       answers: [
         ['Ready is Unknown, or no event follows Scheduled', "examine that node's runtime, then its kubelet."],
@@ -167,15 +167,15 @@ export const QUESTIONS: readonly Question[] = [
       },
     ],
     cluster: {
-      read: "From each node, try the Pod's address, the Service's, and its name.",
+      read: "From a Pod on each node, try the Pod's address, the Service's, and its name.",
       commands: [DESCRIBE_SERVICE, SEND_REQUEST],
       answers: [
-        ['Ready Pods match, but are no endpoints', 'suspect the controller manager.'],
+        ['Ready Pods that match are not endpoints', 'suspect the controller manager.'],
         [
-          "The Pod's address fails between nodes",
+          "The Pod's address fails only between nodes",
           'rule out a NetworkPolicy, then suspect the network plugin or a firewall.',
         ],
-        ["Only the Service's address and name fail", "suspect kube-proxy on the caller's node, or what replaces it."],
+        ['The Pod answers, but not the Service', "suspect kube-proxy on the caller's node, or what replaces it."],
         [
           'Only the name fails',
           "check its spelling, its namespace, and that policies allow port 53. Then suspect the server in the Pod's `resolv.conf`: CoreDNS, or a cache on the node.",
@@ -213,7 +213,7 @@ const COPIES: readonly Copy[] = [
 /** It belongs to the last question. */
 export const CHAIN = {
   title: 'Is it running what you meant?',
-  introduction: 'Each of these is made from the one before, and can fall behind it.',
+  introduction: 'After a wrong answer, compare each of these with the one before.',
   copies: COPIES,
   end: 'process',
 } as const;
@@ -264,7 +264,7 @@ const EXAMINATIONS: readonly Examination[] = [
   },
   {
     title: 'How is it set up?',
-    read: 'A wrong setting may log nothing, so check its flags and files. If they are right and it does no work, it may hang.',
+    read: 'A wrong setting may log nothing, so check its flags and files. If they are right and it does no work, it may be stuck.',
     commands: ['kubectl describe pod -n kube-system SUSPECT', 'ls /etc/kubernetes/manifests'],
   },
 ];

@@ -26,7 +26,7 @@ test('printing asks for landscape, and cancelling it is no failure', async () =>
   await printInLandscape({ print });
   expect(print.mock.lastCall?.[0]).toEqual({ landscape: true });
   print.mockImplementation((_, done) => done?.(false, 'Print job failed'));
-  await expect(printInLandscape({ print })).rejects.toThrow('Print job failed');
+  await expect(printInLandscape({ print })).rejects.toThrow(/^Print job failed\.$/);
 });
 
 test.each(['No printers available on the network', 'Failed to enumerate printers'])(

@@ -11,8 +11,7 @@ export async function printInLandscape(contents: Printable): Promise<void> {
   let failure = await failureOfPrinting(contents, { landscape: true });
   // With any option, Electron first looks for a printer. Without one it opens the dialog, which can write a PDF.
   if (failure !== undefined && NO_PRINTER.test(failure)) failure = await failureOfPrinting(contents, {});
-  if (failure !== undefined)
-    throw new OrreryError('not-printed', `${failure}. A picture can also be saved as PNG, and printed from there.`);
+  if (failure !== undefined) throw new OrreryError('not-printed', `${failure}.`);
 }
 
 function failureOfPrinting(contents: Printable, options: WebContentsPrintOptions): Promise<string | undefined> {

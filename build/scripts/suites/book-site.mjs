@@ -113,12 +113,22 @@ export const BOOK_TESTS = {
     assert.equal(await page.getByRole('navigation').count(), 0);
     await page.close();
   },
-  async 'the five questions print on one sheet'(page) {
+  async 'the five questions print on the two sides of one sheet'(page) {
     await open(page, 'troubleshooting.html');
     for (const format of ['A4', 'Letter']) {
       const pdf = await page.pdf({ format, landscape: true });
-      assert.equal(pdf.toString('latin1').match(/\/Type \/Page\b/g)?.length, 1, format);
+      assert.equal(pdf.toString('latin1').match(/\/Type \/Page\b/g)?.length, 2, format);
     }
+    await page.close();
+  },
+  async 'the five questions lead to an entry, to their second side and to the search'(page) {
+    await open(page, 'troubleshooting.html');
+    await page.getByRole('link', { name: 'search the reference' }).press('Enter');
+    await page.getByRole('dialog', { name: 'Search' }).press('Escape');
+    await page.getByRole('link', { name: "the cluster's side" }).press('Enter');
+    await page.locator('h2:focus', { hasText: 'For the cluster' }).waitFor();
+    await page.getByRole('link', { name: 'OOMKilled' }).press('Enter');
+    await page.locator('h2:target', { hasText: 'OOMKilled' }).waitFor();
     await page.close();
   },
   async 'each kind of page of the book passes axe, light on a laptop and dark on a phone'(page) {
@@ -126,7 +136,14 @@ export const BOOK_TESTS = {
     for (const colorScheme of /** @type {const} */ (['light', 'dark'])) {
       await page.emulateMedia({ colorScheme });
       if (colorScheme === 'dark') await page.setViewportSize(PHONE);
-      for (const name of ['index.html', CHAPTER, 'plan-cka.html', 'reference-primers.html', 'glossary.html']) {
+      for (const name of [
+        'index.html',
+        CHAPTER,
+        'plan-cka.html',
+        'reference-primers.html',
+        'glossary.html',
+        'troubleshooting.html',
+      ]) {
         await open(page, name);
         assert.equal(await page.locator('html').getAttribute('data-theme'), colorScheme);
         await page.evaluate(inspect);

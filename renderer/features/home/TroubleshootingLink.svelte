@@ -4,6 +4,7 @@
   import type { Block } from '../../../app/contracts/lab/view.ts';
   import { bridge } from '../../bridge/bridge.ts';
   import { notices } from '../../state/notices.svelte.ts';
+  import { reference } from '../../state/reference.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import { provideTextHost, useTextHost } from '../../ui/text-host.ts';
   import RouteSheet from '../reference/RouteSheet.svelte';
@@ -13,13 +14,23 @@
   let isOpen = $state(false);
 
   const { follow } = useTextHost();
-  // The page would cover the entry that a link opens.
+  /** The page would cover the entry that a link opens, so the link is followed once it has closed. */
+  let chosenLink: string | undefined;
   provideTextHost({
     follow(link) {
+      chosenLink = link;
       isOpen = false;
-      follow?.(link);
     },
   });
+
+  function afterClosing(focusReturn: Event): void {
+    if (!chosenLink) return;
+    focusReturn.preventDefault();
+    // Back then leads to this page, in the reference.
+    reference.open(ROUTE_PAGE.id);
+    follow?.(chosenLink);
+    chosenLink = undefined;
+  }
 
   async function open(): Promise<void> {
     const entry = await bridge.request('reference:entry', { id: ROUTE_PAGE.id });
@@ -32,7 +43,12 @@
 <TextButton onclick={() => notices.attempt(open, 'The page could not be opened')}>Troubleshooting</TextButton>
 <Dialog.Root bind:open={isOpen}>
   <Dialog.Portal>
-    <Dialog.Content aria-label={ROUTE_PAGE.title} preventScroll={false} interactOutsideBehavior="ignore">
+    <Dialog.Content
+      aria-label={ROUTE_PAGE.title}
+      preventScroll={false}
+      interactOutsideBehavior="ignore"
+      onCloseAutoFocus={afterClosing}
+    >
       {#snippet child({ props })}
         <div {...props} class="large">
           <h1>{ROUTE_PAGE.title}</h1>

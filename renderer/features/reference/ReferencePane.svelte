@@ -36,12 +36,10 @@
   let page = $state<HTMLElement>();
   let chosenHit = $state.raw<ReferenceHit>();
 
-  async function show(entry: string | undefined, hit?: ReferenceHit): Promise<void> {
+  function show(entry: string, hit?: ReferenceHit): void {
     chosenHit = hit;
-    reference.entry = entry;
-    await tick();
-    page?.scrollTo(0, 0);
-    page?.focus();
+    reference.choose(entry);
+    reference.wantsFocusInEntry = true;
   }
 
   /** Only the reader gives subheadings an id, so here they are found by their text. */
@@ -65,11 +63,18 @@
     input.focus();
     input.select();
   });
+
+  $effect(() => {
+    if (!page || !reference.wantsFocusInEntry) return;
+    reference.wantsFocusInEntry = false;
+    page.scrollTo(0, 0);
+    page.focus();
+  });
 </script>
 
 <aside aria-label="Reference">
   <header>
-    {#if reference.entry}<Button kind="quiet" title="Back" onclick={() => show(undefined)}>
+    {#if reference.entry}<Button kind="quiet" title="Back" onclick={() => reference.back()}>
         <ArrowLeft size={16} />
       </Button>{/if}
     <input
@@ -80,7 +85,7 @@
       placeholder="A status, an error, a task, a field…"
       maxlength="500"
       bind:value={reference.query}
-      oninput={() => (reference.entry = undefined)}
+      oninput={() => reference.choose(undefined)}
       onkeydown={({ key }) => key === 'Enter' && !reference.entry && page?.querySelector('button')?.click()}
     />
     <Button kind="quiet" title="Close the reference" onclick={close}><X size={16} /></Button>

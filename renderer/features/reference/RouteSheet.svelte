@@ -6,22 +6,31 @@
   import { printAlone } from '../../diagram/export/print.ts';
   import { browserOutlet } from '../../diagram/export/take-away.ts';
   import Button from '../../ui/Button.svelte';
-  import { provideTextHost } from '../../ui/text-host.ts';
+  import { provideTextHost, useTextHost } from '../../ui/text-host.ts';
   import TextBlock from '../lab/TextBlock.svelte';
   import './route-sheet.css';
 
   interface Props {
-    /** One for each section. */
+    /** One for each side of the sheet. */
     blocks: readonly Block[];
     isTypable?: boolean;
     /** Further buttons. */
     children?: Snippet;
   }
   const { blocks, isTypable = false, children }: Props = $props();
+  const { pictures = browserOutlet, follow, type } = useTextHost();
+  // On the website, the browser follows the links.
   // svelte-ignore state_referenced_locally
-  const { pictures = browserOutlet } = provideTextHost(isTypable ? {} : { type: undefined });
+  provideTextHost({ type: isTypable ? type : undefined, ...(follow && { follow: turnOrFollow }) });
   let sheet: HTMLElement;
   let problem = $state('');
+
+  function turnOrFollow(link: string): void {
+    if (link !== ROUTE_PAGE.clusterLink) return follow?.(link);
+    const heading = sheet.querySelector<HTMLElement>(link);
+    heading?.scrollIntoView();
+    heading?.focus();
+  }
 
   async function print(): Promise<void> {
     problem = '';
@@ -34,7 +43,7 @@
 </script>
 
 <div class="route-actions needs-script">
-  <Button onclick={print}>Print on one sheet</Button>
+  <Button onclick={print}>Print both sides</Button>
   {@render children?.()}
   {#if problem}<span role="alert">{problem}</span>{/if}
 </div>

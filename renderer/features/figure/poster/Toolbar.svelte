@@ -19,15 +19,13 @@
   const { pictures } = useTextHost();
   const outlet = pictures ?? browserOutlet;
   const ways = waysToTake(outlet, 'kubernetes-architecture', () => sheetPicture(poster, subject, 'screen'));
+  const print = (): Promise<void> =>
+    sheetPicture(poster, subject, 'paper').then((picture) => printPicture(picture, outlet));
   const ACTIONS = [
     { ...ways.copy, word: 'Copy' },
     { ...ways.png, word: 'PNG' },
     { ...ways.svg, word: 'SVG' },
-    {
-      label: 'Print on one sheet',
-      word: 'Print',
-      run: () => sheetPicture(poster, subject, 'paper').then((picture) => printPicture(picture, outlet)),
-    },
+    { label: 'Print on one sheet', word: 'Print', run: print },
   ];
   let copied = $state.raw<Subject>();
   let problem = $state('');
@@ -39,7 +37,8 @@
       // The app gives its own receipt.
       if (!pictures && run === ways.copy.run) copied = subject;
     } catch (error) {
-      problem = `${label} failed: ${reasonOf(error)}`;
+      const otherWay = run === print ? ' You can also save the picture as PNG, and print that.' : '';
+      problem = `${label} failed: ${reasonOf(error)}${otherWay}`;
     }
   }
 </script>
