@@ -426,6 +426,8 @@ export type Step = z.infer<typeof step>;
 const call = fault.extend({
   /** Under what it is scored. */
   domain: z.string(),
+  /** What is at fault, such as a component. A draw has no two incidents about the same thing. */
+  about: z.string().min(1).optional(),
   /** What it was, in a few words. Only the result shows it. */
   title: z.string().optional(),
   /** Links that the result offers if it did not score. */
