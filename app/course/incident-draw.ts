@@ -42,10 +42,21 @@ function keptOf({ pool, take }: Drill, saved: readonly string[]): Call[] {
 }
 
 function allowedNext({ pool, first, oneOf = [] }: Drill, drawn: readonly Call[], placeOfRequired: number): Call[] {
-  const left = pool.filter((one) => !drawn.includes(one));
+  const required = pool.filter(({ id }) => oneOf.includes(id));
+  const left = withoutRepeats(pool, drawn, required);
   if (first && drawn.length === 0) return preferring(left, ({ id }) => first.includes(id));
   const isRequired = ({ id }: Call): boolean => oneOf.includes(id);
   return drawn.length >= placeOfRequired && !drawn.some(isRequired) ? preferring(left, isRequired) : left;
+}
+
+/** Also leaves out an incident after which each of the required ones would be a repeat. */
+function withoutRepeats(pool: readonly Call[], drawn: readonly Call[], required: readonly Call[]): Call[] {
+  const repeats = (one: Call, others: readonly Call[]): boolean =>
+    others.some((other) => other !== one && one.about !== undefined && other.about === one.about);
+  const leavesRequired = (one: Call): boolean =>
+    required.length === 0 || required.some((other) => !repeats(other, [...drawn, one]));
+  const left = pool.filter((one) => !drawn.includes(one));
+  return preferring(left, (one) => !repeats(one, drawn) && leavesRequired(one));
 }
 
 /** All of them if none is preferred, as where a real cluster cannot play those. */

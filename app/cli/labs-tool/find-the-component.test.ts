@@ -240,19 +240,25 @@ test('Catch up repairs the incidents that are ticked', async () => {
   expect(await found({ fromWorker1: true })).toEqual({ fromWorker1: true });
 });
 
-test.each(['sim', 'kind'] as const)('on %s, a stopped component comes first, and a broken one follows', (provider) => {
-  const { chapter } = chapterOn(provider, CHAPTER);
-  const draws = (scored: string[]) =>
-    Array.from(
-      { length: 100 },
-      (_, seed) => drawCalls(chapter, {}, new SeededRandom(seed), { search: scored })['search']!,
-    );
-  for (const draw of [...draws([]), ...draws([...first, ...oneOf])]) {
-    expect(new Set(draw).size).toBe(4);
-    expect(first).toContain(draw[0]);
-    expect(draw.some((id) => oneOf.includes(id))).toBe(true);
-  }
-  expect(new Set(draws([]).flat()).size).toBe(provider === 'sim' ? 17 : 12);
-  const saved = { search: ['proxy', 'etcd', 'kubelet', 'scheduler'] };
-  expect(drawCalls(chapter, saved, new SeededRandom(1))).toEqual(saved);
-});
+test.each(['sim', 'kind'] as const)(
+  'on %s, a stopped component comes first, a broken one follows, and none comes twice',
+  (provider) => {
+    const { chapter } = chapterOn(provider, CHAPTER);
+    const draws = (scored: string[]) =>
+      Array.from(
+        { length: 100 },
+        (_, seed) => drawCalls(chapter, {}, new SeededRandom(seed), { search: scored })['search']!,
+      );
+    const allButProxies = pool.map(({ id }) => id).filter((id) => !id.startsWith('proxy'));
+    const culpritOf = (id: string) => pool.find((one) => one.id === id)!.checks[0]!.answer!.correct![0];
+    for (const draw of [...draws([]), ...draws([...first, ...oneOf]), ...draws(allButProxies)]) {
+      expect(new Set(draw.map(culpritOf)).size, draw.join()).toBe(4);
+      expect(first).toContain(draw[0]);
+      expect(draw.some((id) => oneOf.includes(id))).toBe(true);
+    }
+    // On kind, only kube-proxy can be broken, so the one that hangs would always be a repeat.
+    expect(new Set(draws([]).flat()).size).toBe(provider === 'sim' ? 17 : 11);
+    const saved = { search: ['proxy', 'proxy-flag', 'kubelet', 'scheduler'] };
+    expect(drawCalls(chapter, saved, new SeededRandom(1))).toEqual(saved);
+  },
+);
