@@ -1,5 +1,5 @@
 // A beginner types commands in the order in which they stand, so a node's command must follow the login to that node.
-import { ANY_NODE, LOCAL, type Block, type Step } from '../../contracts/lab/index.ts';
+import { ANY_NODE, LOCAL, type Block, type Chapter } from '../../contracts/lab/index.ts';
 import type { LoadedChapter } from '../../course/index.ts';
 import { inlineHtml } from '../../course/loader/text.ts';
 
@@ -16,14 +16,18 @@ function linesOf(code: string, machine: string): ShownCommand[] {
   return code.split('\n').flatMap((text) => (text ? { text, machine } : []));
 }
 
-function commandsIn(html: string): ShownCommand[] {
+export function commandsIn(html: string): ShownCommand[] {
   return [...html.matchAll(CODE)].flatMap(([, attributes = '', code = '']) =>
     linesOf(code, /data-machine="([^"]+)"/.exec(attributes)?.[1] ?? LOCAL),
   );
 }
 
 /** The commands of each paragraph, list and hint. */
-function passagesOf(block: Block, steps: readonly Step[]): ShownCommand[][] {
+function passagesOf(block: Block, { steps, drills }: Chapter): ShownCommand[][] {
+  if (block.type === 'drill') {
+    const pool = drills.find(({ id }) => id === block.drill)?.pool ?? [];
+    return pool.flatMap(({ hints }) => hints.map(inlineHtml).map(commandsIn));
+  }
   if (block.type === 'command') return [linesOf(block.command, block.machine)];
   if (!('html' in block)) return [];
   const hints = block.type === 'task' ? (steps.find(({ id }) => id === block.step)?.hints ?? []) : [];
@@ -44,7 +48,7 @@ const reaches = (logins: readonly string[], machine: string): boolean =>
 /** A passage with a login of its own cannot rely on an earlier one. */
 export function* loginsComeFirst({ chapter, blocks }: LoadedChapter): Iterable<string> {
   const earlier: string[] = [];
-  for (const passage of blocks.flatMap((block) => passagesOf(block, chapter.steps))) {
+  for (const passage of blocks.flatMap((block) => passagesOf(block, chapter))) {
     const own = passage.flatMap(nodeOpenedBy);
     for (const [index, { text, machine }] of passage.entries()) {
       if (machine === LOCAL) continue;

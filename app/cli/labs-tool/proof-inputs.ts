@@ -49,7 +49,6 @@ export function playedPart(loaded: LoadedChapter): LoadedChapter {
           cause: '',
           title: undefined,
           reread: undefined,
-          hints: [],
           repair: onlyPresence(incident.repair),
         })),
       })),

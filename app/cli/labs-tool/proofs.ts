@@ -9,6 +9,7 @@ import { timeLimitOf } from '../../course/run/catch-up.ts';
 import { chapterOn } from '../../course/simulator-only-steps.ts';
 import type { Bench } from './bench.ts';
 import { failsWhenFresh } from './fresh-proof.ts';
+import { hintCommandsRun } from './incident-hints-proof.ts';
 import type { ClusterJob } from './jobs.ts';
 import { solveWithPictures } from './picture-proof.ts';
 import { followsStandard } from './text-proofs.ts';
@@ -178,7 +179,10 @@ async function* incidentsAreGraded(
     const drills = [{ id: incident.id, take: 1, needs: [], pool: [incident] }];
     yield* routesAreGraded({ ...loaded, chapter: { ...loaded.chapter, steps: [], drills } }, bench, routes);
     const step = bench.run.chapter.steps[0]!;
-    if (routes === 'all' && bench.cluster.provider === 'sim') yield* readSlowly(step, bench);
+    if (routes === 'all' && bench.cluster.provider === 'sim') {
+      yield* readSlowly(step, bench);
+      yield* hintCommandsRun(step, bench);
+    }
     yield* await solve(step, bench).then(
       () => [],
       (error: Error) => [error.message],

@@ -17,6 +17,7 @@ import { warningsOf } from '../../course/loader/loader.ts';
 import { inlineHtml } from '../../course/loader/text.ts';
 import { shownLine } from '../../course/run/solution.ts';
 import { figuresAreRight } from './figures/figure-jobs.ts';
+import { incidentsHaveHints } from './incident-hints-proof.ts';
 import { loginsComeFirst } from './login-proof.ts';
 
 export interface Surroundings {
@@ -193,7 +194,7 @@ export function textProofs(loaded: LoadedChapter, isInCourse = false): Readonly<
     'figures are right': figuresAreRight,
     'linked chapters exist': linkedChaptersExist,
     ...(isInCourse ? { 'commands name their machine': () => warningsOf(loaded).map(formatProblem) } : {}),
-    ...(isInCourse ? { 'logins come first': loginsComeFirst } : {}),
+    ...(isInCourse ? { 'logins come first': loginsComeFirst, 'incidents have hints': incidentsHaveHints } : {}),
     ...(isInCourse && followsStandard(loaded)
       ? { 'every step has a subject': stepsHaveSubjects, 'wrong answers get a reason': wrongAnswersGetReasons }
       : {}),
