@@ -28,6 +28,12 @@ export const urgencyOf = ({ state }: Item): number => ['waiting', 'failed'].inde
 export const objectOf = ({ target }: Item): ObjectRef | undefined => (typeof target === 'object' ? target : undefined);
 const slotsOf = ({ glyphs = [] }: Item): Glyph[] => glyphs.filter(({ kind }) => kind === 'slot');
 
+/** While the map is held back, a workload has no state of its own, but its slots still show that a Pod is wanting. */
+function urgencyOfCard(item: Item): number {
+  const lacksPod = slotsOf(item).some(({ state }) => state === 'waiting' || state === 'failed' || state === 'missing');
+  return Math.max(urgencyOf(item), lacksPod ? 0 : -1);
+}
+
 /** As many as fit into `room`. */
 export function foldCards(
   items: readonly Item[],
@@ -82,7 +88,9 @@ function objectFaces(items: readonly Item[], state: MapState, type: Typesetter, 
   const { subject = [], cluster, records = [], marks = [] } = state;
   const worthOf = (item: Item): number => {
     if (isNamedBy(subject, item)) return 4;
-    return item.shape === 'card' ? urgencyOf(item) + 1 + Number(subject.length === 0 && slotsOf(item).length > 0) : 0;
+    return item.shape === 'card'
+      ? urgencyOfCard(item) + 1 + Number(subject.length === 0 && slotsOf(item).length > 0)
+      : 0;
   };
   const objects = items
     .filter((item) => !item.does && !['Pod', 'Node', undefined].includes(objectOf(item)?.kind) && worthOf(item) > 0)

@@ -85,6 +85,16 @@ test('a step that holds the map back leaves names and statuses, or nothing', () 
   expect(bandOf(2, 0, { cluster, heldBack: ['map', 'band'] }).items).toEqual([]);
 });
 
+test('a step that holds the map back keeps the workload that lacks a Pod, however many healthy ones there are', () => {
+  const healthy = ['api', 'blog', 'cart', 'docs', 'events', 'front', 'gifts', 'help'].map((app) => replica(app, 1, 1));
+  const plain = clusterOf(2, [...healthy, failing]);
+  const wanted = plain.wanted!.map((view) => (view.uid === 'zoo' ? { ...view, state: 'failed' as const } : view));
+  const band = bandOf(2, 0, { cluster: { ...plain, wanted }, heldBack: ['map'] });
+  const cards = band.items.filter(({ shape }) => shape === 'card').sort((a, b) => a.box.x - b.box.x);
+  expect(cards.length).toBeLessThan(healthy.length);
+  expect(wordsOf(cards[0])).toContain('zoo');
+});
+
 test("a node's marks are shown whole or not at all", () => {
   const plain = clusterOf(2, [failing]);
   const marks = ['taint dedicated=video:NoSchedule', 'pool=video', `a-long-label=${'x'.repeat(40)}`];
