@@ -7,6 +7,8 @@ export class StepPictureState {
   subject = $state.raw<readonly string[]>([]);
   /** What the views keep to themselves while a step or prediction is open. */
   heldBack = $state.raw<HeldBack>([]);
+  /** The map marks no fault with its cause, even before the reader has arrived at the step. */
+  asksForCause = $state(false);
   /** The set-up of the step's nodes as it was when the step began. */
   nodesAtStart = $state.raw<readonly NodeInside[]>([]);
   /** Set where a look at the folded map counts as a hint. */

@@ -1,5 +1,5 @@
 import type { HeldBack, StepView } from '../../../app/contracts/lab/view.ts';
-import { heldBackIn, holdsClues } from '../../../app/shared/map/held-back/open-questions.ts';
+import { asksForCause, heldBackIn, holdsClues } from '../../../app/shared/map/held-back/open-questions.ts';
 import type { StageState } from '../../state/stage.svelte.ts';
 import type { LabState } from './lab.svelte.ts';
 
@@ -28,6 +28,7 @@ export function holdBackAnswers(lab: LabState, stage: () => StageState): void {
     return JSON.stringify(held.map((one) => (!isSearching && one === 'map' ? 'explanations' : one)));
   });
   $effect(() => void (stage().step.heldBack = JSON.parse(heldBack) as HeldBack));
+  $effect(() => void (stage().step.asksForCause = asksForCause(lab.chapter)));
 
   const incident = $derived(drills.flatMap(({ calls }) => calls).find((call) => call.step === step?.id)?.step);
   $effect(() => {

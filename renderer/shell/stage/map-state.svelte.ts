@@ -78,7 +78,8 @@ export function followMap(context: () => DiagramContext, shown: () => Picture, i
       podNotes: isLive ? stage.podNotes : undefined,
     };
     const latest = answers.map(({ value }) => value);
-    return mapStateOf(query, known, latest);
+    const state = mapStateOf(query, known, latest);
+    return stage.step.asksForCause ? { ...state, marks: undefined } : state;
   });
   if (import.meta.env.DEV) {
     const run = (): Promise<void> => bridge.request('clipboard:write', { text: JSON.stringify(state) });

@@ -4,7 +4,7 @@ import type { MapState } from '../input.ts';
 import { sentencesOf } from '../sentences.ts';
 import { clusterOf, replica, sceneOf, trafficTo } from '../testing.ts';
 import { filterMap } from './filter.ts';
-import { heldBackBy, heldBackIn } from './open-questions.ts';
+import { asksForCause, heldBackBy, heldBackIn } from './open-questions.ts';
 
 const cluster = clusterOf(2, [replica('web', 1, 1), replica('web', 2, 2)]);
 const healthy: MapState = { cluster, overlays: ['components'], scope: { showSystem: false } };
@@ -65,6 +65,13 @@ it("leaves the last step's result in view until the reader has arrived", () => {
   const steps = [{ id: 'ask', state: 'open', isActive: true, heldBack: ['map'] }] as const;
   expect(heldBackIn({ steps, blocks: [], predictions: {} }, false)).toEqual([]);
   expect(heldBackIn({ steps, blocks: [], predictions: {} }, true)).toEqual(['map']);
+});
+
+it('asks for a cause as soon as the step is current, unless its fault is still to come', () => {
+  const step = { id: 'fix', state: 'open', isActive: true, heldBack: ['explanations'] } as const;
+  expect(asksForCause({ steps: [step] })).toBe(true);
+  expect(asksForCause({ steps: [{ ...step, waitsForReader: true }] })).toBe(false);
+  expect(asksForCause({ steps: [{ ...step, heldBack: undefined }] })).toBe(false);
 });
 
 it('holds back for a prediction from when it is next until it has a guess', () => {

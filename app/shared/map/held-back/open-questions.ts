@@ -39,6 +39,15 @@ export function heldBackIn(chapter: Reading, hasArrived: boolean): HeldBack {
   return heldBackBy([...(hasArrived ? ofStep : []), ...ofPredictions]);
 }
 
+/**
+ * The current step asks for the cause of a fault that is already in the cluster, so the last step's result must not name
+ * it while the reader is on their way.
+ */
+export function asksForCause({ steps }: Pick<Reading, 'steps'>): boolean {
+  const current = steps.find(({ isActive }) => isActive);
+  return !current?.waitsForReader && (current?.heldBack?.includes('explanations') ?? false);
+}
+
 /** Those before the current step's card that have neither a guess nor a result. */
 function openPredictions({ blocks, steps, predictions }: Reading): Extract<Block, { type: 'predict' }>[] {
   const current = steps.find(({ isActive }) => isActive);
