@@ -23,7 +23,7 @@ test('the first hour ends with a cluster to switch on in any order', async ({ or
   const switchOf = (label: string) => page.locator(`.map-switch[aria-label^="${label}"]`).first();
   await page.setViewportSize({ width: 1366, height: 768 });
 
-  await learner.press(/What if something is switched off/, page.getByRole('region', { name: 'Your first hour' }));
+  await learner.press(/What if something is switched off/, page.getByRole('region', { name: 'Your first session' }));
   const situation = page.getByRole('article', { name: 'Situation' });
   for (const next of [/^Next/, /^Next/, /^Finish/]) {
     const unsure = situation.getByRole('radio', { name: 'I don’t know' });

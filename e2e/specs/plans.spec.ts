@@ -30,7 +30,7 @@ test('a newcomer says what they came for, and Home becomes the plan', { tag: '@l
   const { page } = window;
   await expect(button(page, 'Start learning')).toBeFocused();
   await expect(page.getByRole('region', { name: 'Mock exams' })).toBeHidden();
-  await expect(page.getByRole('region', { name: 'Your first hour' }).getByRole('button')).toHaveCount(3);
+  await expect(page.getByRole('region', { name: 'Your first session' }).getByRole('button')).toHaveCount(3);
   await expectAccessible(page);
 
   await button(page, /^Ship my app/).click();

@@ -10,7 +10,7 @@ export const BASICS = [FIRST_CHAPTER, 'manifests', 'two-halves'];
 export const SWITCH_ON_CHAPTER = 'switch-it-on';
 /** The way in for a learner who has chosen no goal. */
 export const FIRST_HOUR = stage(
-  'Your first hour',
+  'Your first session',
   'say what each component of a cluster does, and what stops without it',
   [FIRST_CHAPTER, SWITCH_ON_CHAPTER, whatIf(FIRST_HOUR_ROUND)],
 );

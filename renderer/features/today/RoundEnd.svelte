@@ -71,7 +71,7 @@
   <div class="page" class:asking={asksForGoal}>
     <div>
       <p class="eyebrow">
-        {endsFirstHour ? 'Your first hour is complete' : isPlacement ? 'Placement' : isWhatIf ? 'What if' : 'Today'}
+        {endsFirstHour ? 'Your first session is complete' : isPlacement ? 'Placement' : isWhatIf ? 'What if' : 'Today'}
       </p>
       {#if endsFirstHour}
         <h1 tabindex="-1" {@attach (heading) => void (asksForGoal && heading.focus())}>You know how a cluster works</h1>
