@@ -1,4 +1,4 @@
-import type { Call, Chapter, Drill, DrillView } from '../contracts/lab/index.ts';
+import type { Call, Chapter, Drill, DrillView, Step } from '../contracts/lab/index.ts';
 import type { Drawn } from './incident-draw.ts';
 import { htmlOfText, inlineHtml } from './loader/text.ts';
 import type { ChapterProgress, StepProgress } from './progress/progress.ts';
@@ -15,6 +15,10 @@ export const incidentStepIds = (drill: Drill): string[] =>
   Array.from({ length: drill.take }, (_, index) => stepId(drill, index));
 
 const hasQuestion = ({ checks }: Call): boolean => checks.some(({ answer }) => answer);
+
+/** Otherwise its question is the whole task. */
+const leavesRepair = ({ checks, repair }: Pick<Call, 'checks' | 'repair'>): boolean =>
+  !repair && checks.some(({ answer }) => !answer);
 
 /** The ids of all steps, those of drills included: known before anything is drawn. */
 export function stepIds({ steps, drills }: Chapter): string[] {
@@ -70,6 +74,12 @@ export function withCalls(chapter: Chapter, drawn: Drawn): Chapter {
   };
 }
 
+/** An incident's step as it was before a diagnosis was asked for. One that is only a diagnosis stays as it is. */
+export function withoutDiagnosis(step: Step): Step {
+  if (!leavesRepair(step)) return step;
+  return { ...step, checks: step.checks.filter(({ answer }) => !answer), holdsBack: [...HELD_UNTIL_REPAIRED] };
+}
+
 export function playedIncidents(drill: Drill, { steps, drawn }: ChapterProgress): Played[] {
   return callsOf(drill, drawn).map((call, index) => ({
     call,
@@ -95,7 +105,7 @@ export function drillViews({ drills }: Chapter, progress: ChapterProgress): Dril
     const hasResult = closed.length === calls.length && met.length > 0;
     return {
       id: drill.id,
-      ...(drill.pool.every(hasQuestion) ? { asksForName: true } : {}),
+      ...(!drill.pool.some(leavesRepair) ? { asksForName: true } : {}),
       calls: came.map((one, index) => ({
         step: one.step,
         report: htmlOfText(one.call.report) + (index === 0 && drill.guide ? htmlOfText(drill.guide) : ''),

@@ -23,6 +23,8 @@ export interface ChapterNote {
   chapter: string;
   injected: string[];
   footprints: Record<string, Footprint>;
+  /** The faults whose step had a question when they were first injected. */
+  asked: string[];
   /** The steps whose `setup` has run. */
   prepared: string[];
   captured: Record<string, Record<string, unknown>>;
@@ -179,7 +181,9 @@ export class Scene {
         const step = begun.find((one) => one.faults.includes(id))!;
         const fault = faults.find((one) => one.id === id)!;
         await this.#prepare(step, stateOf, async () => {
+          const isFirst = !(id in note.footprints);
           note.footprints[id] = await injectFault(fault, this.#context());
+          if (isFirst && step.checks.some(({ answer }) => answer)) note.asked.push(id);
           note.injected.push(id);
         });
       }
@@ -187,6 +191,11 @@ export class Scene {
       this.save();
     }
     return unprepared.length + missing.length > 0;
+  }
+
+  /** Whether the fault was first injected by a release in which its step had no question. */
+  beganUnasked(fault: string): boolean {
+    return fault in this.note.footprints && !this.note.asked.includes(fault);
   }
 
   /** Evaluates a step's `capture`. A value whose object does not exist yet is taken as soon as it does. */
@@ -301,6 +310,7 @@ export class Scene {
       chapter: this.#chapter.id,
       injected: [],
       footprints: {},
+      asked: [],
       prepared: [],
       captured: {},
       begunAt: {},

@@ -88,6 +88,8 @@ export const checkSpecs = {
     body: z.string().optional(),
     /** The body must differ from that of the first matching response. */
     changes: z.boolean().optional(),
+    /** So many requests in a row must pass, because one request reaches only one of a Service's Pods. */
+    times: z.int().min(2).max(30).optional(),
     fails: z.boolean().optional(),
     /** With `fails`: text that the error must contain, to tell a dropped connection from a failed lookup. */
     error: z.string().optional(),
@@ -294,8 +296,11 @@ export const action = z
   );
 export type Action = z.infer<typeof action>;
 
-/** One, or several in turn. */
-const actions = z.union([z.array(action).min(1), action.transform((one) => [one])]);
+/** One, or several in turn. A list may hold a list, so that faults can share a beginning through a YAML anchor. */
+const actions = z.preprocess(
+  (written) => (Array.isArray(written) ? (written.flat() as unknown) : written),
+  z.union([z.array(action).min(1), action.transform((one) => [one])]),
+);
 
 const fault = z.strictObject({
   id,

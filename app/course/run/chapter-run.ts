@@ -10,7 +10,7 @@ import type { CheckContext } from '../../grading/checks/index.ts';
 import { KeptLists, type Watches } from '../../grading/checks/kept-lists.ts';
 import { fill } from '../../grading/fill.ts';
 import { heldBackBy, holdsClues } from '../../shared/map/held-back/open-questions.ts';
-import { drillViews, withCalls } from '../drills.ts';
+import { drillViews, withCalls, withoutDiagnosis } from '../drills.ts';
 import { drawCalls } from '../incident-draw.ts';
 import { progressForNextPlay, startOfNextPlay } from '../play-again.ts';
 import { installExpectedFalco } from '../../grading/earlier-falco.ts';
@@ -388,13 +388,20 @@ export class ChapterRun implements Disposable {
   #stepView(step: Step): StepView {
     const saved = this.#progressOf(step.id);
     const progress = this.#incidents.includes(step) ? { ...saved, hints: hintsOpened(saved) } : saved;
-    const view = stepView(step, progress, isActive(step, this.#stateOf), this.grader);
+    const view = stepView(this.#asBegun(step), progress, isActive(step, this.#stateOf), this.grader);
     return {
       ...view,
       ...(this.#waiting.has(step.id) ? { waitsForReader: true } : {}),
       // Their counts would tell the incidents apart.
       ...(holdsClues(view) && this.#incidents.includes(step) ? { visitors: false } : {}),
     };
+  }
+
+  /** An incident that was started or finished before it had questions gets none. */
+  #asBegun(step: Step): Step {
+    const { state, isRight } = this.#progressOf(step.id);
+    const isUnasked = this.#scene.beganUnasked(step.id) || (state === 'done' && !isRight);
+    return isUnasked && this.#incidents.includes(step) ? withoutDiagnosis(step) : step;
   }
 
   get #begunSteps(): readonly Step[] {
@@ -541,7 +548,7 @@ export class ChapterRun implements Disposable {
   async #isAnswered(step: Step, keptLists?: KeptLists): Promise<boolean> {
     const before = this.#progressOf(step.id);
     const { given, isRight } = before;
-    if (isRight || !step.checks.some((check) => check.answer)) return true;
+    if (isRight || !this.#asBegun(step).checks.some((check) => check.answer)) return true;
     if (given === undefined || !(await this.#isRight(step, given, keptLists))) return false;
     this.#updateStep(step.id, afterRightAnswer(step, before, given));
     return this.#progressOf(step.id).isRight === true;

@@ -40,6 +40,7 @@ function forgetRedrawn(scene: Scene, { redrawn = [], steps }: ChapterProgress): 
   const { note } = scene;
   scene.forget(redrawn);
   note.injected = note.injected.filter((id) => !redrawn.includes(id));
+  for (const id of redrawn) delete note.footprints[id];
   for (const id of redrawn) if (note.states) note.states[id] = steps[id]?.state ?? 'open';
 }
 

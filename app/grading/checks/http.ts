@@ -8,6 +8,15 @@ export const NOT_SENT = ['unknown-pod', 'unknown-node', 'machine-off', 'no-http-
 /** A request from inside the cluster, and what must come back. */
 export const http: CheckType<'http'> = {
   kind: 'http',
+  async run({ times = 1, ...request }, context) {
+    let result = await once.run(request, context);
+    for (let sent = 1; sent < times && result.passed; sent++) result = await once.run(request, context);
+    return result;
+  },
+};
+
+const once: CheckType<'http'> = {
+  kind: 'http',
   async run({ url: written, host, node, pod, code, body, changes, fails, error: expectedError = '' }, context) {
     const { cluster } = context;
     const url = await fillExpressions(written, context).catch(() => undefined);

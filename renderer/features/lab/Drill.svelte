@@ -24,8 +24,8 @@
     {@const isOpen = step.state === 'open'}
     <Task {step} html={report} title="Incident {index + 1}" finding={isOpen ? cause : undefined} />
     {#if wasHelped && !drill.asksForName}<p class="cause">
-        You used a hint, Why or the map, or saw the solution or the cause, so this incident does not count toward your
-        score.
+        You had help, such as a hint, the map or the reason against a wrong answer, so this incident does not count
+        toward your score.
       </p>{/if}
     {#if cause && !isOpen}<div class="cause"><Html html={cause} /></div>{/if}
   {/if}

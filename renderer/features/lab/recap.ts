@@ -28,7 +28,7 @@ export function commandsIn(blocks: readonly Block[]): ShownCommand[] {
     .filter(({ command }) => !command.includes('<<'))
     .flatMap(({ command, machine }) => command.split(/(?<!\\)\n/).map((line) => ({ command: line, machine })));
   const verbOf = ({ command }: ShownCommand): string =>
-    /^\S+( (?:rollout|create|config|set|auth))?( [a-z][\w-]*)?/.exec(command)?.[0] ?? '';
+    /^\S+( (?:rollout|create|config|set|auth|describe))?( [a-z][\w-]*)?/.exec(command)?.[0].replace(/s$/, '') ?? '';
   return lines.filter(
     (line, index) => line.command && lines.findIndex((other) => verbOf(other) === verbOf(line)) === index,
   );
