@@ -1,11 +1,13 @@
 import { defaultCommand } from '../../kubelet/static-pods/control-plane.ts';
 import type { Process } from '../../linux/processes/process.ts';
+import { isIPAddress } from '../../machinery/network/ip-addresses.ts';
 import { isKeyOf } from '../../network/tls.ts';
 import { CommandFlags } from '../../settings/command-flags.ts';
 import { FlagError, StartUpError } from '../../settings/errors.ts';
 import { ETCD_FLAGS } from '../../settings/flags/etcd.ts';
 import { CIPHER_SUITES, tlsLimits, type TlsLimits } from '../../settings/tls-settings.ts';
 import { resolvePath } from '../../userland/tools/input.ts';
+import { bindProblem } from './bind.ts';
 import type { EtcdListener, EtcdTls } from './etcd-listeners.ts';
 import { etcdLogOf } from '../../linux/processes/process-log.ts';
 import { passingOver, reportExpiries } from './part.ts';
@@ -13,6 +15,8 @@ import { readFile } from './read-file.ts';
 
 const VERSIONS = ['TLS1.2', 'TLS1.3'];
 const OTHER_FILES = ['peer-cert-file', 'peer-key-file', 'peer-trusted-ca-file', 'client-crl-file', 'config-file'];
+/** In the order in which etcd opens them. */
+const LISTEN_FLAGS = ['listen-peer-urls', 'listen-client-urls', 'listen-client-http-urls', 'listen-metrics-urls'];
 
 export interface EtcdSettings {
   readonly dataDirectory: string;
@@ -55,6 +59,7 @@ function settingsOf(process: Process, node: string): EtcdSettings {
     const tls = scheme === 'https' ? { ...limits, ...certificatesOf(process, flags, url) } : undefined;
     return { address: host === 'localhost' ? '127.0.0.1' : host, port: Number(port), tls };
   });
+  checkListenAddresses(process, flags);
   for (const flag of OTHER_FILES) if (flags.text(flag)) readFile(process, flags.text(flag)!);
   const installed = defaultCommand('etcd', { name: node, address: process.world.network.addresses[0] ?? '' });
   for (const setting of flags.notSimulated(installed)) passingOver(process)(setting);
@@ -67,6 +72,17 @@ function settingsOf(process: Process, node: string): EtcdSettings {
     forcesNewCluster: flags.isOn('force-new-cluster'),
     listeners,
   };
+}
+
+/** models go.etcd.io/etcd/server/embed: checkBindURLs, StartEtcd */
+function checkListenAddresses(process: Process, flags: CommandFlags): void {
+  for (const url of LISTEN_FLAGS.flatMap((flag) => flags.list(flag) ?? [])) {
+    const [, host, port] = /^https?:\/\/([^:/]+):(\d+)$/.exec(url) ?? [];
+    if (host === undefined || host === 'localhost') continue;
+    if (!isIPAddress(host)) throw new FlagError(`expected IP in URL for binding (${url})`);
+    const problem = bindProblem(process, host, Number(port));
+    if (problem) throw new StartUpError(problem);
+  }
 }
 
 const invalidValue = (value: string, flag: string, problem: string): FlagError =>

@@ -41,6 +41,13 @@ it.each<[string, 'kube-scheduler' | 'kube-controller-manager', string, string, s
     'Error: invalid argument "127.0.0.1:10259" for "--bind-address" flag: failed to parse IP: "127.0.0.1:10259"',
   ],
   [
+    'an address that its node lacks',
+    'kube-scheduler',
+    `sed -i 's/bind-address=.*/bind-address=192.0.2.1/' ${SCHEDULER}`,
+    `sed -i 's/192.0.2.1/127.0.0.1/' ${SCHEDULER}`,
+    'failed to listen on 192.0.2.1:10259: listen tcp 192.0.2.1:10259: bind: cannot assign requested address',
+  ],
+  [
     'an authority that is not there',
     'kube-controller-manager',
     `sed -i 's#root-ca-file=.*#root-ca-file=/etc/kubernetes/pki/ca.pem#' ${MANAGER}`,

@@ -15,6 +15,7 @@ import { CommandFlags } from '../../../settings/command-flags.ts';
 import { FlagError, noSuchFile, StartUpError } from '../../../settings/errors.ts';
 import type { FlagTable } from '../../../settings/flag-table.ts';
 import { readTlsLimits } from '../../../settings/tls-settings.ts';
+import { bindProblem } from '../bind.ts';
 import { declareClientHealth } from '../health.ts';
 import { partProgram, passingOver } from '../part.ts';
 import { electionProblem } from './election.ts';
@@ -85,7 +86,7 @@ export function clientProgram<Settings extends { readonly election: Election | u
     try {
       const flags = new CommandFlags(process.argv, known);
       const { settings, kubeconfig } = client.read(flags, process);
-      const listeners = portsOf(flags, client.port);
+      const listeners = portsOf(process, flags, client.port);
       const portsFor = (component: Monitored): readonly HealthPort[] => {
         const { program } = known;
         const user = { name: `system:${program}`, groups: ['system:authenticated'] };
@@ -134,12 +135,14 @@ function isFromEarlierVersion({ world }: Process, kubeconfig: string | undefined
   return !world.files.exists('/etc/kubernetes') || (world.isResumed === true && !kubeconfig);
 }
 
-function portsOf(flags: CommandFlags, usualPort: number): readonly HealthPort[] {
+function portsOf(process: Process, flags: CommandFlags, usualPort: number): readonly HealthPort[] {
   const [port, address = '0.0.0.0'] = [flags.number('secure-port', usualPort), flags.text('bind-address')];
   if (port < 0 || port > 65_535)
     throw new StartUpError(
       `--secure-port ${port} must be between 0 and 65535, inclusive. 0 for turning off secure port`,
     );
+  const problem = port !== 0 && bindProblem(process, address, port);
+  if (problem) throw new StartUpError(`failed to create listener: failed to listen on ${address}:${port}: ${problem}`);
   const limits = readTlsLimits(flags.text('tls-min-version'), flags.list('tls-cipher-suites'));
   return port === 0 ? [] : [{ port, tls: limits, ...(address === '0.0.0.0' ? {} : { address }) }];
 }
