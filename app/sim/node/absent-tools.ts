@@ -16,7 +16,7 @@ const REMEDIES: Readonly<Record<string, string>> = {
   man: 'Add --help to the command.',
   tmux: 'Open another terminal tab.',
   shutdown: 'A node has only reboot.',
-  hostnamectl: 'Use hostname.',
+  hostnamectl: 'Use hostname to read the name, which cannot be changed here.',
   whereis: 'Use which.',
   strace: 'Simulated programs make no real system calls. falco shows what they run, open and connect to.',
   'aa-complain': 'Use apparmor_parser -r -C FILE.',

@@ -215,6 +215,15 @@ describe('a shell on a node', () => {
     });
   });
 
+  it('says that its host name cannot be changed', async () => {
+    expect((await on('worker-1', 'hostname renamed')).text).toContain('changing the host name is not simulated');
+    await on('worker-1', 'echo renamed > /etc/hostname; reboot');
+    await cluster.clock.advance(60_000);
+    expect((await on('worker-1', 'hostname; journalctl | grep "not simulated"')).text).toMatch(
+      /^worker-1\n.* the changed host name in \/etc\/hostname is not simulated/,
+    );
+  });
+
   it('has the two DROP rules of a healthy node', async () => {
     expect((await on('worker-1', 'iptables-save -t filter | grep DROP')).text.trimEnd().split('\n')).toEqual([
       '-A KUBE-FIREWALL ! -s 127.0.0.0/8 -d 127.0.0.0/8 -m comment --comment "block incoming localnet connections" -m conntrack ! --ctstate RELATED,ESTABLISHED,DNAT -j DROP',

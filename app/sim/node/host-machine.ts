@@ -1,4 +1,6 @@
 import type { Clock, Ids, Random } from '../../base/clock/index.ts';
+import type { NotSimulated } from '../../contracts/explain/not-simulated.ts';
+import { notSimulatedMessage } from '../../shared/not-simulated-message.ts';
 import { BytePipe, type ProcessSession } from '../machinery/streams.ts';
 import type { NetworkNamespace } from '../network/network.ts';
 import type { ContainerRuntime } from '../container-runtime/cri.ts';
@@ -43,6 +45,7 @@ import { lab } from './lab-tool.ts';
 
 /** What a reboot empties. */
 const IN_MEMORY = ['/run', '/dev/shm'];
+const HOSTNAME_FILE = '/etc/hostname';
 
 export interface HostMachineOptions {
   readonly hostname: string;
@@ -147,6 +150,7 @@ export class HostMachine {
     for (const folder of IN_MEMORY.filter((path) => this.files.isDirectory(path)))
       for (const name of this.files.list(folder)) this.files.removeTree(`${folder}/${name}`);
     this.kernel.boot();
+    this.#reportChangedHostname();
     loadAtBoot(this.#options.security.appArmor, this.files);
     this.services.reload();
     for (const state of this.services.all()) if (state.enabled) this.services.start(state);
@@ -154,6 +158,7 @@ export class HostMachine {
 
   /** The app has started again: the learner's enabled units do too. */
   resume(): void {
+    this.#reportChangedHostname();
     for (const state of this.services.discover()) if (state.enabled) this.services.start(state);
   }
 
@@ -175,6 +180,23 @@ export class HostMachine {
     for (const { unit } of this.services.all()) if (unit instanceof OwnUnit) unit.stop();
     for (const { timer } of this.services.all()) timer?.dispose();
     for (const process of [...this.#processes.values()]) process.end(0);
+  }
+
+  /** A real machine takes its name from /etc/hostname when it boots. This one keeps its own, and says so. */
+  #reportChangedHostname(): void {
+    const { hostname, machine } = this.#options;
+    const owner = `machine/${hostname}`;
+    machine.controls?.notSimulated.forgetSettings(owner);
+    const lines = this.files.isFile(HOSTNAME_FILE) ? this.files.readText(HOSTNAME_FILE).split('\n') : [];
+    const written = lines.map((line) => line.trim()).find((line) => line !== '' && !line.startsWith('#'));
+    if (written === undefined || written === hostname) return;
+    const notice: NotSimulated = {
+      kind: 'field',
+      what: `the changed host name in ${HOSTNAME_FILE}`,
+      remedy: `The name stays ${hostname}. A real kubelet would take the new name for its Node, which its certificate does not allow.`,
+    };
+    machine.controls?.notSimulated.reportSetting(owner, notice);
+    this.journal.add('init.scope', 'orrery[1]', notSimulatedMessage(notice));
   }
 
   #daemon(argv: readonly string[], parent: Process | undefined, memoryMiB: number, idleMillis = 0): Process {

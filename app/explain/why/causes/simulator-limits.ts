@@ -28,7 +28,10 @@ export function ignoredSetting(pod: Stored<Pod>, container: Container, context: 
 /** The reservation that goes with calling a component's Pod or a Node healthy. */
 export function ignoredSettingsNote({ kind, metadata }: KubeObject, context: Investigation): string | undefined {
   const { namespace, name } = metadata;
-  const owners = kind === 'Node' ? [`kubelet/${name}`, `container-runtime/${name}`] : [`${kind} ${namespace}/${name}`];
+  const owners =
+    kind === 'Node'
+      ? [`machine/${name}`, `kubelet/${name}`, `container-runtime/${name}`]
+      : [`${kind} ${namespace}/${name}`];
   return notSimulatedText(
     owners.flatMap((owner) => context.cluster.capability('notSimulated')?.settingsOf(owner) ?? []),
   );

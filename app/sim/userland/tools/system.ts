@@ -126,6 +126,10 @@ const hostname = tool(
   (process, { flags, rest }) => {
     const { world } = process;
     if (rest.length > 0) {
+      if (world.capabilities.has('SYS_ADMIN')) {
+        if (rest[0] === world.hostname) return 0;
+        throw new NotSimulatedError('flag', 'changing the host name', `It stays ${world.hostname}.`);
+      }
       process.error(
         isBusybox(process)
           ? 'hostname: sethostname: Operation not permitted\n'
