@@ -4,6 +4,7 @@ import type { Process } from '../../linux/processes/process.ts';
 import type { ClientConfig } from '../../machinery/network/api-endpoint.ts';
 import { isRecord } from '../../machinery/objects.ts';
 import { CommandFlags } from '../../settings/command-flags.ts';
+import { FlagError } from '../../settings/errors.ts';
 import { KUBE_PROXY_FLAGS } from '../../settings/flags/kube-proxy.ts';
 import type { AddonDoors } from '../addon.ts';
 import { passingOver } from '../control-plane/part.ts';
@@ -40,7 +41,9 @@ export function kubeProxyProgram(doors: AddonDoors): HostedProgram {
       configuration = read(process, flags);
       client = readClientConfig(process, configuration.kubeconfig);
     } catch (error) {
-      log.error('run.go:72', 'command failed', { err: error });
+      // Flags are parsed before logging is set up.
+      if (error instanceof FlagError) process.error(`Error: ${error.message}\n`);
+      else log.error('run.go:72', 'command failed', { err: error });
       return 1;
     }
     if (!proxy) return 1;

@@ -1,7 +1,9 @@
+import 'reflect-metadata';
 import { X509Certificate, type KeyObject } from 'node:crypto';
 // In Node.js 20, `toLegacyObject` leaves node:tls half loaded unless that was loaded first.
 import 'node:tls';
 import type { TLSSocket } from 'node:tls';
+import * as x509 from '@peculiar/x509';
 import { parseTime, rfc3339 } from '../../../base/clock/index.ts';
 import type { Credentials } from '../interfaces.ts';
 import { remembered } from '../../../base/collections/index.ts';
@@ -11,8 +13,8 @@ const CLIENT_USAGES = ['1.3.6.1.5.5.7.3.2', '2.5.29.37.0'];
 
 interface Known {
   readonly subject: Credentials['certificate'];
-  /** In decimal. */
-  readonly serial: string;
+  /** Only a refusal needs it, and reading the extensions is slow. */
+  readonly identifier: () => string;
   /** What is wrong with it at any time. */
   readonly flaw: string | undefined;
   readonly notBefore: number;
@@ -64,13 +66,14 @@ export class ClientCertificates {
     const subject = certificate.toLegacyObject().subject as { CN?: string; O?: string | string[] } | undefined;
     // The cluster keeps its credentials when it loads a snapshot, whose clock may be from before they were made.
     const cameWithCluster = certificate.validFrom === this.#authority.validFrom;
+    let identifier: string | undefined;
     return {
       subject: {
         commonName: subject?.CN ?? '',
         organizations: [subject?.O ?? []].flat(),
         fingerprint: certificate.fingerprint256.replaceAll(':', '').toLowerCase(),
       },
-      serial: String(BigInt(`0x${certificate.serialNumber.replace('-', '')}`)),
+      identifier: () => (identifier ??= identifierOf(certificate)),
       flaw: this.#flawOf(certificate),
       notBefore: cameWithCluster ? -Infinity : parse(certificate.validFrom),
       notAfter: parse(certificate.validTo),
@@ -91,7 +94,16 @@ function verdictOn(known: Known | false, now: number): CertificateVerdict | unde
   if (!known) return undefined;
   const error = timeProblem(known, now) ?? known.flaw;
   if (!error) return { subject: known.subject };
-  return { error: `[${error}, verifying certificate SN=${known.serial} failed: ${error}]` };
+  return { error: `[${error}, verifying certificate ${known.identifier()} failed: ${error}]` };
+}
+
+/** models apiserver/pkg/authentication/request/x509: certificateIdentifier */
+function identifierOf({ raw, serialNumber }: X509Certificate): string {
+  const certificate = new x509.X509Certificate(new Uint8Array(raw));
+  const withColons = (hex = ''): string => hex.toUpperCase().replace(/..(?=.)/g, '$&:');
+  const subjectKey = withColons(certificate.getExtension(x509.SubjectKeyIdentifierExtension)?.keyId);
+  const authorityKey = withColons(certificate.getExtension(x509.AuthorityKeyIdentifierExtension)?.keyId);
+  return `SN=${BigInt(`0x${serialNumber.replace('-', '')}`)}, SKID=${subjectKey}, AKID=${authorityKey}`;
 }
 
 function timeProblem({ notBefore, notAfter }: Known, now: number): string | undefined {
