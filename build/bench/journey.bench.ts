@@ -1,4 +1,5 @@
 // The journey of a Deployment with 1,000 Pods: what a query takes, and what recording it costs the simulator.
+// --kube-api-qps is lifted.
 import type { TraceEvent } from '../../app/contracts/trace/index.ts';
 import { PastObjects } from '../../app/explain/replay/past-objects.ts';
 import { JourneyStore, type TracedCluster } from '../../app/explain/store/journey-store.ts';
@@ -6,6 +7,7 @@ import type { StoredObject } from '../../app/sim/apiserver/registry/stored-objec
 import { etcdContent } from '../../app/sim/durability/image.ts';
 import { playScenario } from '../../app/sim/scenarios/scenario.ts';
 import { SimCluster } from '../../app/sim/assembly/sim-cluster.ts';
+import { liftPodPace } from './lift-pod-pace.ts';
 import { main, now, rounded } from './measure.ts';
 
 const PODS = 1_000;
@@ -19,6 +21,7 @@ function cpuMs(): number {
 main(async () => {
   const sim = await SimCluster.create({ workers: 10, seed: 1, speed: 1, startAt: Date.UTC(2026, 0, 1), paused: true });
   await sim.clock.advance(10_000);
+  await liftPodPace(sim);
   const events: TraceEvent[] = [];
   const listener = sim.trace.onDidAppend((event) => events.push(event));
   const startedCpu = cpuMs();

@@ -1,10 +1,11 @@
 // One Deployment: 100 and 1,000 Pods on 10 nodes, 10,000 on 1,000, each from its creation until all Pods are Ready, then from
 // its deletion until all are gone; the 1,000 are rolled out anew in between. The clock runs as fast as the machine can
 // (kubelet's and image delays are part of the model, not of what is measured). The large cluster has a process of its own: its
-// memory is not that of the others.
+// memory is not that of the others. --kube-api-qps is lifted.
 import { execFileSync } from 'node:child_process';
 import type { TransportRequest } from '../../app/sim/machinery/transport.ts';
 import { SimCluster } from '../../app/sim/assembly/sim-cluster.ts';
+import { liftPodPace } from './lift-pod-pace.ts';
 import { main, now, rounded, rssMb, timed, type Figures, type Timed } from './measure.ts';
 
 const SMALL = [
@@ -31,6 +32,7 @@ interface Deployment {
 async function measure(pods: number, workers: number): Promise<Figures> {
   const cluster = await SimCluster.create({ workers, seed: 1, speed: FAST, startAt: Date.UTC(2026, 0, 1) });
   await cluster.whenReady();
+  await liftPodPace(cluster);
   const transport = cluster.adminTransport();
   const send = async <T>(request: Omit<TransportRequest, 'cause'>): Promise<T> =>
     (await transport.send<T>({ ...request, cause: [] })).body;

@@ -1,9 +1,11 @@
 // How long the API takes to answer over HTTPS while a container runs away. Arguments replace the list of scripts.
+// A flood of Pods follows.
 import { setTimeout } from 'node:timers/promises';
 import { HttpsKubeClient } from '../../app/cluster/kube-client/kube-client.ts';
 import { SimCluster } from '../../app/sim/assembly/sim-cluster.ts';
 import { RUNAWAYS } from '../../app/sim/userland/runaways.ts';
 import { main, median, now, rounded, rssMb } from './measure.ts';
+import { podFlood } from './pod-flood.ts';
 import type { Pod } from '../../app/contracts/k8s/index.ts';
 
 const PODS = { group: '', version: 'v1', resource: 'pods', namespace: 'default' };
@@ -50,5 +52,6 @@ main(async () => {
     medianSlowestAnswerMs: rounded(median(slowest)),
     slowestAnswerMs: rounded(Math.max(...slowest)),
     peakRssMb,
+    ...(await podFlood()),
   };
 });

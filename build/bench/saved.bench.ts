@@ -1,5 +1,6 @@
 // What a cluster costs to keep: 100 and 1,000 Deployments of one Pod, each with a Service, on 12 workers. They are created in
 // pairs while Pods start, so containers see different sets of Services. Each step has a process of its own, for its memory.
+// --kube-api-qps is lifted.
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -8,6 +9,7 @@ import { RealClock } from '../../app/base/clock/index.ts';
 import type { Pod } from '../../app/contracts/k8s/index.ts';
 import { openDataFolder } from '../../app/sim/durability/data-folder.ts';
 import { SimCluster } from '../../app/sim/assembly/sim-cluster.ts';
+import { liftPodPace } from './lift-pod-pace.ts';
 import { main, rounded, rssMb, timed, type Figures } from './measure.ts';
 
 const SMALL = 100;
@@ -35,6 +37,7 @@ async function open(folder: string): Promise<{ cluster: SimCluster; close(): Pro
 }
 
 async function fill(cluster: SimCluster, count: number): Promise<void> {
+  await liftPodPace(cluster);
   const transport = cluster.adminTransport();
   const create = (url: string, name: string, spec: object): Promise<unknown> =>
     transport.send({ method: 'POST', path: url, body: { metadata: { name }, spec }, cause: [] });

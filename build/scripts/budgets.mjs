@@ -39,7 +39,12 @@ export const BUDGETS = {
   reading: { tickMs: { most: 200 }, idleCpuPercent: { most: 5 } },
   today: { nextRepMs: { most: 250 } },
   context: { mapMs: { most: 10_000 } },
-  runaway: { slowestAnswerMs: { most: 250 } },
+  runaway: {
+    slowestAnswerMs: { most: 250 },
+    floodHourMs: { most: 60_000 },
+    floodSlowestAnswerMs: { most: 250 },
+    floodProblems: { most: 1 },
+  },
   app: { startMs: { most: 2_000 } },
 };
 

@@ -14,6 +14,7 @@ interface LimitDefinition {
 /** What the simulator refuses in order to protect the machine it runs on. Keep docs/reference/limits.md in step. */
 export const LIMITS = {
   pods: { default: 12_000, unit: 'count', what: 'Pods' },
+  'failed-pods': { default: 500, unit: 'count', what: 'failed Pods for one owner' },
   objects: { default: 50_000, unit: 'count', what: 'objects' },
   events: { default: 50_000, unit: 'count', what: 'Events' },
   storage: { default: 256 * MIB, unit: 'bytes', what: 'of stored objects' },

@@ -13,6 +13,7 @@ const LISTED_KINDS = [
   'StatefulSet',
   'DaemonSet',
   'ReplicaSet',
+  'ReplicationController',
   'CronJob',
   'Job',
   'Pod',

@@ -1,5 +1,7 @@
 import type { Clock, Ids, Random } from '../../base/clock/index.ts';
 import type { DisposableStore } from '../../base/lifecycle/index.ts';
+import type { Notice } from '../../contracts/ipc/index.ts';
+import type { Pod } from '../../contracts/k8s/index.ts';
 import { ApiClient, type ResourceType } from '../client/api-client.ts';
 import type { ControlLoop } from '../client/control-loop.ts';
 import type { EventRecorder } from '../client/event-recorder.ts';
@@ -29,6 +31,8 @@ export interface ControllerContext {
   readonly signer?: { readonly certificate: string; readonly key: string } | undefined;
   /** Signs a lasting token with the cluster's key for service accounts; absent: nobody makes any. */
   readonly signToken?: SignToken | undefined;
+  /** Tells the learner about a limit of the simulator. */
+  readonly reportNotice?: ((notice: Notice) => void) | undefined;
 }
 
 /** A token that is good as long as its Secret is there. */
@@ -97,6 +101,11 @@ export class SharedInformers {
       if (type.resource === 'volumeattachments')
         informer.index('volume', (object: any) => [object.spec.source.persistentVolumeName ?? '']);
       if (type.resource === 'pods') informer.index('claim', (object: any) => claimKeysOf(object));
+      if (type.resource === 'pods')
+        informer.index('failed', (object) => {
+          const hasFailed = (object as Pod).status?.phase === 'Failed' && !object.metadata.deletionTimestamp;
+          return hasFailed ? [controllerOf(object)?.uid ?? ''] : [];
+        });
       informer.start();
       this.#informers.set(key, informer);
     }

@@ -1,4 +1,5 @@
 import type { LoopsDetail } from '../../contracts/inspection/index.ts';
+import type { Notice } from '../../contracts/ipc/index.ts';
 import type { Clock, Ids, Random } from '../../base/clock/index.ts';
 import type { DisposableStore } from '../../base/lifecycle/index.ts';
 import { ApiClient } from '../client/api-client.ts';
@@ -25,6 +26,7 @@ export interface ControllerManagerOptions {
   readonly electionHost?: string;
   readonly signer?: { readonly certificate: string; readonly key: string };
   readonly signToken?: SignToken;
+  readonly reportNotice?: (notice: Notice) => void;
   /** By which it held its Lease already: it is that process, after its machine was switched off and on. */
   readonly identity?: string;
 }
@@ -98,7 +100,7 @@ export class ControllerManager extends LoopManager<Controller> {
   }
 
   protected lead(term: DisposableStore): StartLoop<Controller> {
-    const { clock, ids, random, transport, rootCertificate, signer, signToken } = this.#options;
+    const { clock, ids, random, transport, rootCertificate, signer, signToken, reportNotice } = this.#options;
     const informers = new SharedInformers(this.#client, clock, term);
     const accounts = term.add(new LoopAccounts(this.#client, clock, informers));
     for (const controller of controllers)
@@ -123,6 +125,7 @@ export class ControllerManager extends LoopManager<Controller> {
         rootCertificate,
         signer,
         signToken,
+        reportNotice,
       });
       logLoop(this.log, controller, loop);
       return loop;

@@ -4,13 +4,17 @@ import type { EventSubject } from '../client/event-recorder.ts';
 import { pods } from '../client/resource-types.ts';
 import { isNotFound, StatusError } from '../machinery/status.ts';
 import type { ControllerContext } from './context.ts';
+import { FailedPodLimitError } from './failed-pod-limit.ts';
+import { PodCreator } from './pod-creator.ts';
 
 /** Makes and deletes Pods for a workload, and says so in its events. models pkg/controller: RealPodControl */
 export class PodControl {
-  readonly #context: Pick<ControllerContext, 'client' | 'events'>;
+  readonly #context: ControllerContext;
+  readonly #creator: PodCreator;
 
-  constructor(context: Pick<ControllerContext, 'client' | 'events'>) {
+  constructor(context: ControllerContext) {
     this.#context = context;
+    this.#creator = new PodCreator(context);
   }
 
   /** @param more adds to or replaces what the template says */
@@ -20,7 +24,7 @@ export class PodControl {
     cause: Cause,
     more: { generateName?: string; metadata?: object; spec?: object } = {},
   ): Promise<Stored<Pod>> {
-    const { client, events } = this.#context;
+    const { events } = this.#context;
     const { labels, annotations, finalizers } = template?.metadata ?? {};
     const body = {
       metadata: {
@@ -34,11 +38,11 @@ export class PodControl {
       spec: { ...template?.spec, ...more.spec },
     };
     try {
-      const pod = await client.create(pods, owner.metadata.namespace, body, cause);
+      const pod = await this.#creator.create(owner, body, cause);
       events.event(owner, 'Normal', 'SuccessfulCreate', `Created pod: ${pod.metadata.name}`, cause);
       return pod;
     } catch (error) {
-      if (!isNamespaceTerminating(error))
+      if (!isNamespaceTerminating(error) && !(error instanceof FailedPodLimitError))
         events.event(owner, 'Warning', 'FailedCreate', `Error creating: ${(error as Error).message}`, cause);
       throw error;
     }

@@ -8,6 +8,9 @@ export interface ControllerSettings {
   readonly featureGates: readonly FeatureGate[];
   /** Undefined: it works without asking who else does. */
   readonly election: Election | undefined;
+  /** Pods that each controller creates in a second, after a burst. A negative rate means no limit. */
+  readonly kubeApiQps: number;
+  readonly kubeApiBurst: number;
   readonly nodeMonitorPeriodMs: number;
   readonly nodeMonitorGracePeriodMs: number;
   readonly nodeStartupGracePeriodMs: number;
@@ -31,6 +34,8 @@ export const USUAL_SETTINGS: ControllerSettings = {
   controllers: ['*', 'bootstrapsigner', 'tokencleaner'],
   featureGates: [],
   election: { ...usualElection('kube-controller-manager'), keepsLeaseOnExit: true },
+  kubeApiQps: 20,
+  kubeApiBurst: 30,
   nodeMonitorPeriodMs: 5_000,
   nodeMonitorGracePeriodMs: 50_000,
   nodeStartupGracePeriodMs: 60_000,

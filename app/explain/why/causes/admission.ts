@@ -8,6 +8,7 @@ import type { Investigation } from '../investigation.ts';
 import { amountOf } from '../quantity.ts';
 import { named } from '../words.ts';
 import { componentPods } from './components.ts';
+import { isFailedPodLimit, stoppedFlood } from './pod-flood.ts';
 
 export const WEBHOOK_KINDS = ['ValidatingWebhookConfiguration', 'MutatingWebhookConfiguration'];
 const LONGEST_BACKOFF_MS = 1_000_000;
@@ -20,6 +21,7 @@ export function creationRefused(owner: KubeObject, context: Investigation): Find
   const latest = context.events(owner).find(({ reason }) => reason === 'FailedCreate' || reason === 'SuccessfulCreate');
   const message = latest?.reason === 'FailedCreate' ? latest.message : condition;
   if (!message) return undefined;
+  if (isFailedPodLimit(message)) return stoppedFlood(owner, message, latest && eventTime(latest), context);
   const refusal = (verb: string): Finding =>
     about(owner, `The API server ${verb} to create the ${childOf(owner)}s of ${named(owner)}.`, {
       evidence: [message],

@@ -7,6 +7,7 @@ import type { Investigation } from '../investigation.ts';
 import { counted, named } from '../words.ts';
 import { creationRefused } from './admission.ts';
 import { controllerDown } from './components.ts';
+import { refusedPods } from './pod-flood.ts';
 
 /** Why a controller that owns Pods directly does not have `wanted` healthy ones. */
 export function replicasProblem(
@@ -22,10 +23,11 @@ export function replicasProblem(
   );
   const { observedGeneration = 0 } = (owner as ReplicaSet).status ?? {};
   const isObserved = owner.kind === 'Job' || observedGeneration >= (owner.metadata.generation ?? 0);
-  if (active.length === wanted && isObserved) return podProblem;
+  if (active.length === wanted && isObserved) return refusedPods(owner, wanted, context) ?? podProblem;
   return (
     controllerDown(owner.kind.toLowerCase(), context) ??
     (active.length < wanted ? creationRefused(owner, context) : undefined) ??
+    refusedPods(owner, wanted, context) ??
     podProblem ??
     firstFinding(pods, context.diagnose) ??
     context.inProgress(owner, `The ${owner.kind} controller is creating or removing Pods.`)

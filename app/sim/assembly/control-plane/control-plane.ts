@@ -69,6 +69,7 @@ export class SimControlPlane implements Disposable {
       rootCertificate: certificates.authority.certificate,
       signer: certificates.authority,
       signToken: tokens.issueLasting.bind(tokens),
+      reportNotice: (notice) => this.apiServers.notices.report(notice),
     };
     this.nodes = servers.map((server) => this.#addClients(server));
     this.schedulers = new InstanceGroup(this.nodes.map(({ scheduler }) => scheduler));

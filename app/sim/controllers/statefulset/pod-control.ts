@@ -4,14 +4,18 @@ import { persistentVolumeClaims, pods, statefulSets } from '../../client/resourc
 import { aggregate } from '../../machinery/field-error.ts';
 import { isAlreadyExists, isNotFound } from '../../machinery/status.ts';
 import type { ControllerContext } from '../context.ts';
+import { FailedPodLimitError } from '../failed-pod-limit.ts';
+import { PodCreator } from '../pod-creator.ts';
 import { claimOwners, claimsOf, makePod, missingIdentity, ordinalOf } from './identity.ts';
 
 /** Makes, mends and deletes the Pods of a StatefulSet, each with its claims. models statefulset/stateful_pod_control.go */
 export class StatefulPodControl {
   readonly #context: ControllerContext;
+  readonly #creator: PodCreator;
 
   constructor(context: ControllerContext) {
     this.#context = context;
+    this.#creator = new PodCreator(context);
   }
 
   /** False: a claim of a Pod that was there before must go first. */
@@ -37,11 +41,12 @@ export class StatefulPodControl {
       const decided = client.because(`has no Pod with ordinal ${ordinal}`, statefulSets, set, cause, {
         plain: `StatefulSet ${set.metadata.name} is missing its Pod number ${ordinal}`,
       });
-      const pod = await client.create(pods, set.metadata.namespace, makePod(set, template, revision, ordinal), decided);
+      const pod = await this.#creator.create(subject(set), makePod(set, template, revision, ordinal), decided);
       this.#event(set, 'Create', name, undefined, cause);
       await this.adjustClaims(set, pod, cause, fresh);
     } catch (error) {
-      if (!isAlreadyExists(error)) this.#event(set, 'Create', name, error, cause);
+      if (!isAlreadyExists(error) && !(error instanceof FailedPodLimitError))
+        this.#event(set, 'Create', name, error, cause);
       throw error;
     }
     return true;

@@ -15,6 +15,8 @@ export const CONTROLLER_MANAGER_FLAGS = flagTable({
     'horizontal-pod-autoscaler-downscale-stabilization:duration': 'How long an autoscaler waits before it scales down.',
     'horizontal-pod-autoscaler-sync-period:duration': 'How often autoscalers are evaluated.',
     'horizontal-pod-autoscaler-tolerance:float': 'The deviation that an autoscaler accepts.',
+    'kube-api-burst:int': 'How many Pods a controller creates at once (default 30). Other requests never wait.',
+    'kube-api-qps:float': 'How many Pods it then creates a second (default 20).',
     kubeconfig: 'The kubeconfig with which it calls the API server.',
     'large-cluster-size-threshold:int': 'Up to this many nodes, an unhealthy zone evicts nothing.',
     'leader-elect:bool': 'Work only while holding the Lease (default true).',
@@ -69,7 +71,7 @@ export const CONTROLLER_MANAGER_FLAGS = flagTable({
     endpointslice-updates-batch-period:duration external-cloud-volume-plugin
     flex-volume-plugin-dir=/usr/libexec/kubernetes/kubelet-plugins/volume/exec/
     horizontal-pod-autoscaler-cpu-initialization-period:duration=5m0s
-    horizontal-pod-autoscaler-initial-readiness-delay:duration=30s kube-api-burst:int=30 kube-api-qps:float=20
+    horizontal-pod-autoscaler-initial-readiness-delay:duration=30s
     leader-elect-resource-lock=leases leader-migration-config
     legacy-service-account-token-clean-up-period:duration=8760h0m0s logging-format=text master
     min-compatibility-version mirroring-endpointslice-updates-batch-period:duration

@@ -23,6 +23,7 @@ const workload = (more: object = {}): object => ({
 });
 
 it.each([
+  ['--kube-api-burst=0', 'burst is required to be greater than 0'],
   ['--controllers=foo', '\\"foo\\" is not in the list of known controllers'],
   [
     '--node-monitor-period=5',
@@ -54,8 +55,10 @@ it.each([
 
 it('gives a silent node as long as it is told to, and says which flags it passes over', async () => {
   expect(await bench.logOf(MANAGER)).not.toContain('Not simulated');
-  await bench.addFlags(MANAGER, '--node-monitor-grace-period=20s', '--kube-api-qps=5');
-  expect(await bench.logOf(MANAGER)).toContain('"Not simulated, and so without effect" setting="--kube-api-qps=5"');
+  await bench.addFlags(MANAGER, '--node-monitor-grace-period=20s', '--namespace-sync-period=1m');
+  expect(await bench.logOf(MANAGER)).toContain(
+    '"Not simulated, and so without effect" setting="--namespace-sync-period=1m"',
+  );
   bench.cluster.component('kubelet/worker-1')!.stop();
   await bench.pass(31);
   expect((await bench.client.get(nodes, undefined, 'worker-1')).status!.conditions).toContainEqual(

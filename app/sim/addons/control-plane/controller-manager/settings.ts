@@ -18,14 +18,21 @@ const ABSENT = new Set(
 );
 /** A real loop with no pause costs a core; here it would cost the whole cluster its time. */
 const SHORTEST_PERIOD_MS = 100;
+/** What client-go takes in place of 0. */
+const CLIENT_GO_QPS = 5;
+const CLIENT_GO_BURST = 10;
 
 /** models cmd/kube-controller-manager/app/options: Flags, Validate @throws FlagError, StartUpError */
 export function readControllerManager(flags: CommandFlags, process: Process): Reading<ControllerSettings> {
   const featureGates = featureGatesOf(flags, passingOver(process));
   const keepsLeaseOnExit = !featureGates.includes('ControllerManagerReleaseLeaderElectionLockOnExit');
+  const qps = flags.number('kube-api-qps', usual.kubeApiQps);
+  const burst = flags.number('kube-api-burst', usual.kubeApiBurst);
   const settings: ControllerSettings = {
     controllers: flags.list('controllers') ?? ['*'],
     election: electionOf(flags, { ...usual.election!, keepsLeaseOnExit }),
+    kubeApiQps: qps || CLIENT_GO_QPS,
+    kubeApiBurst: burst > 0 ? burst : CLIENT_GO_BURST,
     nodeMonitorPeriodMs: Math.max(SHORTEST_PERIOD_MS, flags.duration('node-monitor-period', usual.nodeMonitorPeriodMs)),
     nodeMonitorGracePeriodMs: flags.duration('node-monitor-grace-period', usual.nodeMonitorGracePeriodMs),
     nodeStartupGracePeriodMs: flags.duration('node-startup-grace-period', usual.nodeStartupGracePeriodMs),
@@ -58,6 +65,10 @@ export function readControllerManager(flags: CommandFlags, process: Process): Re
       `max-endpoints-per-slice must not be ${most < 1 ? 'less than 1' : 'more than 1000'}, but got ${most}`,
     );
   if (problems.length > 0) throw new StartUpError(aggregate(problems));
+  if (qps > 0 && burst <= 0)
+    throw new StartUpError(
+      'burst is required to be greater than 0 when RateLimiter is not set and QPS is set to greater than 0',
+    );
   for (const word of settings.controllers) if (ABSENT.has(word)) passingOver(process)(`controller ${word}`);
   return { settings, kubeconfig: flags.text('kubeconfig') };
 }
