@@ -19,6 +19,7 @@ export interface Grade extends CheckResult {
 }
 
 const REMARK_TIMEOUT_MS = 1_000;
+const WAS_BROKEN = { fallback: 'This stopped being true at some point during the step.' };
 
 type Graded = readonly [Check, Grade];
 
@@ -152,7 +153,7 @@ export class Grader {
   async #run(key: string, check: Check, context: CheckContext): Promise<Grade> {
     const { latched } = this.#scene.note;
     const needsReset = check.mode === 'always';
-    if (latched.includes(key)) return { passed: !needsReset, needsReset, expected: '', observed: '' };
+    if (latched.includes(key)) return { passed: !needsReset, needsReset, expected: '', observed: '', seen: WAS_BROKEN };
     const result = await runCheck(check, context);
     if (result.passed) context.memory.set('hasHeld', true);
     // An `always` check is armed once it has held, and an unreachable API server does not break it.

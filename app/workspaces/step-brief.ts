@@ -9,7 +9,7 @@ export interface OpenStep {
   readonly title: string;
   readonly html: string;
   readonly question: QuestionView | undefined;
-  readonly checks: readonly Pick<CheckView, 'name' | 'state'>[];
+  readonly checks: readonly Pick<CheckView, 'name' | 'state' | 'seen'>[];
 }
 
 /** What `lab step --json` prints. */
@@ -17,7 +17,7 @@ export interface StepBrief {
   readonly request: string;
   readonly title: string;
   readonly asks: string;
-  readonly checks: readonly { readonly name: string; readonly state: string }[];
+  readonly checks: readonly { readonly name: string; readonly state: string; readonly seen?: string }[];
   readonly commands: readonly TypedCommand[];
   readonly limits: readonly string[];
   readonly areSecretsChecked: boolean;
@@ -41,8 +41,8 @@ export function briefOf(
     asks: [shown(html), question && `Question: ${shown(question.prompt)}`, options, labels]
       .filter(Boolean)
       .join('\n\n'),
-    // The message of a check that fails often says what to do.
-    checks: checks.map(({ name, state }) => ({ name: shown(name), state })),
+    // The message of a check that fails often says what to do, and what it saw never does.
+    checks: checks.map(({ name, state, seen }) => ({ name: shown(name), state, ...(seen && { seen: shown(seen) }) })),
     commands: commands.map((command) => ({ ...command, commandLine: redactor.command(command.commandLine) })),
     // An image that cannot be pulled may be the exercise.
     limits: limits.filter(({ unknownImage }) => !unknownImage).map(({ what }) => redactor.text(what)),
@@ -63,7 +63,7 @@ export function textOf({ request, title, asks, checks, commands, limits, areSecr
     asks,
     section(
       'Checks',
-      checks.map(({ name, state }) => `- [${state}] ${name}`),
+      checks.map(({ name, state, seen }) => `- [${state}] ${name}${seen ? `\n  ${seen}` : ''}`),
     ),
     section('My last commands', typed),
     section(

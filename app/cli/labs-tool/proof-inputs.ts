@@ -80,6 +80,7 @@ function playedCheck({ answer, ...check }: Check): Check {
     ...check,
     name: undefined,
     failure_message: undefined,
+    seen: undefined,
     hints_when: check.hints_when.map(({ cel }, index) => ({ cel, say: `Hint ${index + 1}.` })),
     ...(answer && { answer: { ...answer, wrong, why: undefined, otherwise: undefined } }),
   };

@@ -11,10 +11,12 @@ import {
 import { withoutRoute } from '../../shared/book/quoted-route.ts';
 import { termFinder } from '../../shared/term-finder.ts';
 import { matchesAnswer } from '../../grading/checks/typed-answer.ts';
+import { needsWords } from '../../grading/sightings/needs-words.ts';
 import type { LoadedChapter } from '../../course/index.ts';
 import { formatProblem } from '../../course/loader/front-matter.ts';
 import { warningsOf } from '../../course/loader/loader.ts';
 import { inlineHtml } from '../../course/loader/text.ts';
+import { hidesDetails } from '../../course/run/seen.ts';
 import { shownLine } from '../../course/run/solution.ts';
 import { figuresAreRight } from './figures/figure-jobs.ts';
 import { incidentsHaveHints } from './incident-hints-proof.ts';
@@ -184,6 +186,19 @@ export function* wrongAnswersGetReasons(loaded: LoadedChapter): Iterable<string>
   }
 }
 
+/** It holds for every state, and so also at a step's start and after each wrong solution. */
+export function* failedChecksSpeak({ chapter }: LoadedChapter): Iterable<string> {
+  const incidents = chapter.drills
+    .flatMap(({ pool }) => pool)
+    .map((incident) => ({ ...incident, faults: [incident.id] }));
+  for (const step of [...chapter.steps, ...incidents]) {
+    for (const check of step.checks) {
+      if (!check.seen && !check.failure_message && needsWords(check, hidesDetails(step)))
+        yield `check ${step.id}/${check.id} can fail with nothing to say: give it seen or failure_message`;
+    }
+  }
+}
+
 /** @param isInCourse other authors' chapters keep passing without what only the course promises */
 export function textProofs(loaded: LoadedChapter, isInCourse = false): Readonly<Record<string, TextProof>> {
   return {
@@ -195,6 +210,7 @@ export function textProofs(loaded: LoadedChapter, isInCourse = false): Readonly<
     'linked chapters exist': linkedChaptersExist,
     ...(isInCourse ? { 'commands name their machine': () => warningsOf(loaded).map(formatProblem) } : {}),
     ...(isInCourse ? { 'logins come first': loginsComeFirst, 'incidents have hints': incidentsHaveHints } : {}),
+    ...(isInCourse ? { 'failed checks say what they saw': failedChecksSpeak } : {}),
     ...(isInCourse && followsStandard(loaded)
       ? { 'every step has a subject': stepsHaveSubjects, 'wrong answers get a reason': wrongAnswersGetReasons }
       : {}),

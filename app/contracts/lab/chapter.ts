@@ -235,6 +235,8 @@ export const check = z
     given: z.boolean().default(false),
     /** A CEL expression that must be true as well. */
     requires: z.string().optional(),
+    /** The symptom whenever it fails, with no cause and no remedy. It is told where the check's type has no detail to tell. */
+    seen: z.string().optional(),
     failure_message: z.string().optional(),
     hints_when: z.array(z.strictObject({ cel: z.string(), say: z.string() })).default([]),
     ...(Object.fromEntries(Object.entries(checkSpecs).map(([key, schema]) => [key, schema.optional()])) as {

@@ -153,8 +153,11 @@ export interface CheckView {
   readonly lasting?: { readonly since: number; readonly dueAt: number };
   /** What a slow check is doing, as plain text. The other fields are then about its last run. */
   readonly progress?: string;
-  /** Why it does not pass yet, with expected and observed. */
+  /** Why it does not pass yet. */
   readonly message?: string;
+  /** HTML, only in a chapter: what it saw, as far as that gives nothing away. */
+  readonly seen?: string;
+  /** Only in a task or a rep, like `observed`. */
   readonly expected?: string;
   readonly observed?: string;
   /** A remark that fits what was found. */

@@ -22,6 +22,7 @@ import { isStillNew } from '../progress/finished-chapter.ts';
 import { withAddedSteps } from '../progress/revised-chapter.ts';
 import type { Grade, Grader } from '../../grading/grader.ts';
 import { openQuestion, questionsOf } from './questions.ts';
+import { hidesDetails, seenBy } from './seen.ts';
 import { solutionOf, waysOf } from './solution.ts';
 import { placeOfStep } from '../../shared/inside-node/place.ts';
 import { heldBackBy } from '../../shared/map/held-back/open-questions.ts';
@@ -87,7 +88,7 @@ export function stepView(step: Step, progress: StepProgress, isActive: boolean, 
     if (isSettled || !isActive) return checkView(check, role, isSettled ? PASSED : undefined);
     const doing = grader.progressOf(check);
     return {
-      ...checkView(check, role, grader.gradeOf(check)),
+      ...chapterCheckView(check, role, grader.gradeOf(check), hidesDetails(step)),
       ...(doing ? { progress: doing } : {}),
       ...(check.given ? { isGiven: true } : {}),
     };
@@ -141,15 +142,36 @@ function comparedNodesOf({ inside, afterwards, subject = [] }: Step): Pick<StepV
 const OUTAGES = {
   etcd: '**etcd is not running, so the API server cannot answer.** That may be why this fails.',
   'kube-apiserver': '**The API server is not running.** That may be why this fails.',
+  unexplained: '**The API server does not answer.** That may be why this fails.',
 };
+
+type ToldGrade = Omit<Grade, 'outage'> & { readonly outage?: keyof typeof OUTAGES | undefined };
 
 const NO_WITNESS = 'What this is tested with is missing or not running. If you removed it, bring it back or reset.';
 
-export function checkView(check: Check, role: CheckView['role'], grade: Grade | undefined): CheckView {
+export function checkView(check: Check, role: CheckView['role'], grade: ToldGrade | undefined): CheckView {
   const base = { id: check.id, name: inlineHtml(nameOf(check)), role };
   if (!grade) return { ...base, state: 'unknown' };
   if (grade.lacksWitness) return { ...base, ...failure({ ...check, failure_message: NO_WITNESS }, grade, role) };
   return grade.passed ? { ...base, state: 'passing' } : { ...base, ...failure(check, grade, role) };
+}
+
+/** A task shows what a check expected once it has been graded. In a chapter, that would be the solution. */
+export function chapterCheckView(
+  check: Check,
+  role: CheckView['role'],
+  grade: Grade | undefined,
+  isHidden: boolean,
+): CheckView {
+  // Any client can tell that the API server does not answer, but not why.
+  const told = isHidden && grade?.outage ? { ...grade, outage: 'unexplained' as const } : grade;
+  const { expected: _expected, observed: _observed, ...view } = checkView(check, role, told);
+  if (!grade || view.state !== 'failing' || role === 'answer') return view;
+  const isOwnMessage = (check.rehearsal ?? check.hang) && !check.failure_message && !check.seen && grade.observed;
+  // Only the learner can have broken a rule, so its details are no secret.
+  const telling = { isHidden: isHidden && role === 'goal', hasMessage: view.message !== undefined };
+  const seen = isOwnMessage ? inlineHtml(grade.observed) : seenBy(check, grade, telling);
+  return seen ? { ...view, seen } : view;
 }
 
 function nameOf({ name, id, answer }: Check): string {
@@ -158,10 +180,10 @@ function nameOf({ name, id, answer }: Check): string {
 
 function failure(
   check: Check,
-  { expected, observed, hint, isHintNew, needsReset, error, isUnderway, lasting, outage, hasNothingToJudge }: Grade,
+  { expected, observed, hint, isHintNew, needsReset, error, isUnderway, lasting, outage, hasNothingToJudge }: ToldGrade,
   role: CheckView['role'],
 ): Omit<CheckView, 'id' | 'name' | 'role'> {
-  const renderFailure = check.chart && observed ? 'Helm cannot render the chart. The details say why.' : undefined;
+  const renderFailure = check.chart && observed ? 'Helm cannot render the chart.' : undefined;
   // The author's message is for a state that is wrong, not for one that only has to last.
   const reason =
     isUnderway && check.over && !check.requires

@@ -47,6 +47,8 @@ export const access: CheckType<'access'> = {
     const may = status?.allowed === true && (user !== ANONYMOUS || letsAnonymousIn(cluster));
     const what = `${verb} ${resource}${subresource ? `/${subresource}` : ''}${name ? ` ${name}` : ''}${namespace ? ` in ${namespace}` : ''}`;
     const say = (yes: boolean): string => `${user} ${yes ? 'may' : 'may not'} ${what}`;
-    return { passed: may === allowed, expected: say(allowed), observed: say(may) };
+    // The verb and the resource are what the learner has to work out.
+    const seen = { symptom: `The API server ${may ? 'allows' : 'denies'} this request.` };
+    return { passed: may === allowed, seen, expected: say(allowed), observed: say(may) };
   },
 };

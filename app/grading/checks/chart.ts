@@ -3,6 +3,7 @@ import { readYamlDocuments, YamlError } from '../../base/yaml/read-yaml.ts';
 import type { CheckSpecs } from '../../contracts/lab/index.ts';
 import { readLearnerFiles } from '../learner-files.ts';
 import { runOnCopies } from '../run-on-copies.ts';
+import { withFullStop } from '../sightings/sighting.ts';
 import type { CheckContext, CheckType } from './check.ts';
 import { evaluateOver } from './expression.ts';
 
@@ -49,7 +50,11 @@ export const chart: CheckType<'chart'> = {
   kind: 'chart',
   async run(spec, context) {
     const rendered = await renderIfChanged(spec, context);
-    if ('fault' in rendered) return { passed: false, expected: `Helm renders ${spec.path}`, observed: rendered.fault };
+    if ('fault' in rendered) {
+      // The learner wrote the chart, so Helm's message gives nothing away.
+      const seen = { symptom: withFullStop(`Found: ${rendered.fault}`) };
+      return { passed: false, expected: `Helm renders ${spec.path}`, observed: rendered.fault, seen };
+    }
     const { renders } = rendered;
     const passed = (await evaluateOver(spec.cel, context, { renders, documents: renders[0] })) === true;
     return { passed, expected: '', observed: '' };

@@ -3,6 +3,7 @@ import type { KubeObject } from '../../contracts/k8s/index.ts';
 import type { CheckKind, CheckSpecs } from '../../contracts/lab/index.ts';
 import type { Rehearsals } from '../../explain/rehearsal/rehearsals.ts';
 import type { SentRequest } from '../../explain/traffic/sent-requests.ts';
+import type { Sighting } from '../sightings/sighting.ts';
 import type { KeptLists } from './kept-lists.ts';
 
 /** What a check sees. */
@@ -53,6 +54,8 @@ export interface CheckResult {
   readonly expected: string;
   /** What was found. */
   readonly observed: string;
+  /** What a chapter tells the learner when it fails. Default: `observed`, as a detail. */
+  readonly seen?: Sighting;
   /** Its file is missing or empty, so advice about the content would be a guess. */
   readonly hasNothingToJudge?: boolean;
   /** What it would test with is gone, as `observed` says. The author's message is about something else. */

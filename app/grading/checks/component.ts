@@ -1,4 +1,5 @@
 import { componentsNamed } from '../../cluster/component-groups.ts';
+import { code } from '../sightings/sighting.ts';
 import type { CheckType } from './check.ts';
 
 /** A part of the cluster runs, or is stopped. For what nobody can see through the API: that the API itself is gone. */
@@ -17,6 +18,10 @@ export const component: CheckType<'component'> = {
       passed: part?.running === running,
       expected: `${id} ${word(running)}`,
       observed: part ? `${part.id} ${word(part.running)}` : `no component named ${id}`,
+      seen: {
+        ...(part && { detail: `${code(part.id)} is ${word(part.running)}.`, about: id }),
+        fallback: running ? 'Something in the cluster is still not running.' : 'It is still running.',
+      },
     };
   },
 };

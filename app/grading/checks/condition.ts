@@ -1,4 +1,5 @@
 import { celFinding } from '../findings/cel-finding.ts';
+import { celSighting } from '../sightings/cel-sighting.ts';
 import type { CheckContext, CheckResult } from './check.ts';
 import { parseExpression, variablesOf } from './expression.ts';
 
@@ -7,7 +8,7 @@ interface FileVariables {
   readonly variables: Readonly<Record<string, unknown>>;
 }
 
-/** An expression must be true. @throws when it does, unless the context asks for findings: a missing field is one */
+/** An expression must be true. One that throws, as it does for a missing field, has failed with that `error`. */
 export async function judgeCondition(
   expression: string,
   context: CheckContext,
@@ -17,11 +18,12 @@ export async function judgeCondition(
   const program = parseExpression(expression);
   let error: string | undefined;
   try {
-    const passed = program(variables) === true;
-    if (passed || !context.wantsFindings) return { passed, expected: '', observed: '' };
+    if (program(variables) === true) return { passed: true, expected: '', observed: '' };
   } catch (thrown) {
-    if (!context.wantsFindings) throw thrown;
     error = (thrown as Error).message;
   }
-  return { passed: false, ...celFinding(expression, variables, file?.name), ...(error && { error }) };
+  const found = context.wantsFindings
+    ? celFinding(expression, variables, file?.name)
+    : { expected: '', observed: '', seen: celSighting(expression, variables) };
+  return { passed: false, ...found, ...(error && { error }) };
 }

@@ -1,3 +1,4 @@
+import { countSighting } from '../sightings/object-sightings.ts';
 import type { CheckType } from './check.ts';
 import { describe, matching } from './contains.ts';
 
@@ -17,6 +18,7 @@ export const count: CheckType<'count'> = {
     ]
       .filter(Boolean)
       .join(', ');
-    return { passed, expected: `${wanted} of ${describe(of)}`, observed: `${found.length}` };
+    const seen = countSighting(of.kind, found.length);
+    return { passed, seen, expected: `${wanted} of ${describe(of)}`, observed: `${found.length}` };
   },
 };

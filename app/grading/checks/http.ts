@@ -1,5 +1,6 @@
 import { OrreryError } from '../../base/errors/index.ts';
-import type { CheckType } from './check.ts';
+import { failureSighting, NO_ADDRESS, responseSighting } from '../sightings/http-sightings.ts';
+import type { CheckResult, CheckType } from './check.ts';
 import { fillExpressions } from './expression.ts';
 
 /** The providers' errors for a request that never left its sender. */
@@ -17,19 +18,38 @@ export const http: CheckType<'http'> = {
 
 const once: CheckType<'http'> = {
   kind: 'http',
-  async run({ url: written, host, node, pod, code, body, changes, fails, error: expectedError = '' }, context) {
+  async run(spec, context) {
+    const { url: written, host, node, pod, code, body, changes, fails, error: expectedError = '' } = spec;
     const { cluster } = context;
     const url = await fillExpressions(written, context).catch(() => undefined);
     if (url === undefined)
-      return { passed: false, expected: 'an HTTP response', observed: 'there is no such address yet' };
+      return {
+        passed: false,
+        expected: 'an HTTP response',
+        observed: 'there is no such address yet',
+        seen: NO_ADDRESS,
+      };
     const target = host ? `${url} (host ${host})` : url;
     const expected = fails
       ? `no answer from ${target}`
       : `${target} answers ${code ?? 200}${body ? ` with ${body}` : ''}`;
+    const failed = (observed: string, symptom: string): CheckResult => ({
+      passed: false,
+      expected,
+      observed,
+      seen: { symptom },
+    });
     const inside = cluster.capability('inside');
-    if (!inside) return { passed: false, expected, observed: 'this cluster does not support requests from inside' };
+    if (!inside)
+      return failed(
+        'this cluster does not support requests from inside',
+        'Orrery cannot send requests inside this cluster.',
+      );
     if (cluster.capability('time')?.state.paused)
-      return { passed: false, expected, observed: 'the cluster clock is paused', error: 'paused' };
+      return {
+        ...failed('the cluster clock is paused', 'No request can be sent while the clock is paused.'),
+        error: 'paused',
+      };
     try {
       const answer = await inside.get(url, {
         silent: true,
@@ -41,18 +61,27 @@ const once: CheckType<'http'> = {
       if (matches && changes) {
         if (!context.memory.has(url)) context.memory.set(url, answer.body);
         if (context.memory.get(url) === answer.body)
-          return { passed: false, expected: 'a response that changes', observed: `still ${answer.body.slice(0, 80)}` };
+          return {
+            ...failed(`still ${answer.body.slice(0, 80)}`, 'The response has not changed so far.'),
+            expected: 'a response that changes',
+          };
       }
       return {
         passed: matches,
         expected,
         observed: `${answer.code}: ${answer.body.slice(0, 80)}`,
+        seen: responseSighting(url, spec, answer),
       };
     } catch (error) {
       const observed = error instanceof Error ? error.message : String(error);
-      if (fails && error instanceof OrreryError && NOT_SENT.includes(error.code))
-        return { passed: false, expected, observed: `no request was sent: ${observed}`, lacksWitness: true };
-      return { passed: fails === true && observed.includes(expectedError), expected, observed };
+      const wasSent = !(error instanceof OrreryError && NOT_SENT.includes(error.code));
+      const seen = {
+        ...failureSighting(url, spec, observed),
+        ...(!wasSent && { symptom: 'No test request could be sent.' }),
+      };
+      if (fails && !wasSent)
+        return { passed: false, expected, observed: `no request was sent: ${observed}`, seen, lacksWitness: true };
+      return { passed: fails === true && observed.includes(expectedError), expected, observed, seen };
     }
   },
 };

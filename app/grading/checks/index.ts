@@ -1,4 +1,5 @@
 import type { Check, CheckKind } from '../../contracts/lab/index.ts';
+import type { Sighting } from '../sightings/sighting.ts';
 import { access } from './access.ts';
 import { absent } from './absent.ts';
 import { admission } from './admission.ts';
@@ -68,6 +69,12 @@ export const checkTypes: { readonly [K in CheckKind]: CheckType<K> } = {
   unchanged,
 };
 
+function sightingOfError(code: string | undefined): Sighting {
+  if (code === 'ECONNREFUSED') return { symptom: 'The API server does not answer, so this cannot be checked.' };
+  if (code === 'unknown-kind') return { fallback: 'The cluster does not know this kind of object yet.' };
+  return { fallback: 'Orrery could not read what it needs to check this.' };
+}
+
 /** Runs a check once. A check that cannot be run (an unreachable cluster, say) has not passed, and says why. */
 export async function runCheck(
   check: Pick<Check, CheckKind | 'requires'>,
@@ -87,6 +94,7 @@ export async function runCheck(
       passed: false,
       expected: '',
       observed,
+      seen: sightingOfError(code),
       error: message ?? String(error),
       ...(isUnreachable && { isUnreachable }),
     };

@@ -8,6 +8,12 @@ export const loaded: CheckType<'loaded'> = {
     const setup = ifReadable(await cluster.capability('nodeFacts')?.setup(node));
     const file = setup?.[by].files.find(({ role }) => role === 'config');
     const value = ifReadable(file?.loaded)?.[setting];
-    return { passed: value === is, expected: `${setting} is ${is}`, observed: value ?? 'no such setting is loaded' };
+    const seen = { symptom: 'The running program has not loaded that value.' };
+    return {
+      passed: value === is,
+      seen,
+      expected: `${setting} is ${is}`,
+      observed: value ?? 'no such setting is loaded',
+    };
   },
 };

@@ -1,6 +1,7 @@
 import { machinesOf, nodesNamed } from '../../cluster/machines.ts';
 import type { MachineView, NetworkCut } from '../../contracts/ipc/map.ts';
 import { isCut, OUTSIDE } from '../../shared/network-cuts.ts';
+import { code } from '../sightings/sighting.ts';
 import type { CheckType } from './check.ts';
 
 function isMachineCutOff(one: MachineView, all: readonly MachineView[], cuts: readonly NetworkCut[]): boolean {
@@ -30,10 +31,16 @@ export const machine: CheckType<'machine'> = {
         const isCutOff = isMachineCutOff(one, all, machines.cuts());
         return { node: one.name, state: describe(one.hasPower, isCutOff) };
       });
+    const wrong = found.filter(({ state }) => state !== wanted);
     return Promise.resolve({
-      passed: found.every(({ state }) => state === wanted),
+      passed: wrong.length === 0,
       expected: `${name} ${wanted}`,
       observed: found.map(({ node, state }) => `${node} ${state}`).join(', '),
+      seen: {
+        detail: wrong.map(({ node, state }) => `${code(node)} is ${state}.`).join(' '),
+        about: name,
+        fallback: 'At least one machine is not in that state yet.',
+      },
     });
   },
 };

@@ -8,6 +8,8 @@ export const over: CheckType<'over'> = {
   async run({ duration, cel }, context) {
     const now = context.cluster.capability('time')?.state.now ?? context.now;
     const condition = await judgeCondition(cel, context);
+    // An expression that could not be evaluated does not show a break.
+    if (condition.error && !context.wantsFindings) return condition;
     const holds = condition.passed;
     const since = holds ? ((context.memory.get('since') as number | undefined) ?? now) : undefined;
     context.memory.set('since', since);
@@ -17,6 +19,7 @@ export const over: CheckType<'over'> = {
       passed: since !== undefined && held >= milliseconds(duration),
       expected: `true for ${duration} without a break`,
       observed: holds ? `true for ${Math.floor(held / 1_000)} s` : 'not true now',
+      seen: condition.seen ?? { fallback: 'It is true now, and has to stay that way for longer.' },
       isUnderway: holds,
       ...(since !== undefined && { lasting: { since, dueAt: since + milliseconds(duration) } }),
     };

@@ -1,4 +1,5 @@
 import type { CheckSpecs } from '../../contracts/lab/index.ts';
+import { code } from '../sightings/sighting.ts';
 import { groupsOf } from './access.ts';
 import type { CheckContext, CheckResult, CheckType } from './check.ts';
 import { listObjects } from './objects.ts';
@@ -61,10 +62,12 @@ async function judgeNamespace(
   }
   for (const grant of grantsOf(atMost)) excess.delete(grant);
   const more = excess.size > SHOWN ? ` and ${excess.size - SHOWN} more` : '';
+  const further = `may also ${[...excess].slice(0, SHOWN).join(', ')}${more}`;
   return {
     passed: excess.size === 0,
     expected: `no further permissions in ${namespace}`,
-    observed: excess.size === 0 ? 'none' : `may also ${[...excess].slice(0, SHOWN).join(', ')}${more}`,
+    observed: excess.size === 0 ? 'none' : further,
+    seen: { symptom: 'They have further permissions.', detail: `In namespace ${code(namespace)}, they ${further}.` },
   };
 }
 

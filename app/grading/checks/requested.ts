@@ -15,7 +15,8 @@ export const requested: CheckType<'requested'> = {
       const passed = sent.some(({ host }) => host === wanted || host.startsWith(`${wanted}.`));
       if (passed) return { passed, expected: '', observed: '' };
     }
-    return { passed: false, expected: '', observed: '' };
+    const seen = { fallback: 'Orrery has seen no such request from you since the other checks passed.' };
+    return { passed: false, expected: '', observed: '', seen };
   },
 };
 

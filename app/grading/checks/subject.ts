@@ -1,3 +1,4 @@
+import { missingSighting } from '../sightings/object-sightings.ts';
 import type { CheckContext, CheckResult } from './check.ts';
 import { listObjects } from './objects.ts';
 
@@ -14,5 +15,6 @@ export async function missingSubject(user: string, context: CheckContext): Promi
   const accounts = await listObjects({ kind: 'ServiceAccount', namespace }, context);
   if (accounts.some(({ metadata }) => metadata.name === name)) return undefined;
   const expected = `ServiceAccount ${name} in ${namespace}`;
-  return { passed: false, expected, observed: 'there is no such account', lacksWitness: true };
+  const seen = missingSighting({ kind: 'ServiceAccount', ...account });
+  return { passed: false, seen, expected, observed: 'there is no such account', lacksWitness: true };
 }

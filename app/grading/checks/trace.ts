@@ -11,7 +11,13 @@ export const trace: CheckType<'trace'> = {
   async run(patterns, { cluster, traceFrom }) {
     const log = cluster.capability('trace');
     const expected = `${patterns.length} related message(s) between components`;
-    if (!log) return { passed: false, expected, observed: 'this cluster keeps no trace' };
+    if (!log)
+      return {
+        passed: false,
+        expected,
+        observed: 'this cluster keeps no trace',
+        seen: { symptom: 'This cluster keeps no trace to check this in.' },
+      };
     const components = cluster.capability('components')?.list() ?? [];
     const stoppedNow = components.filter(({ running }) => !running).map(({ id }) => id);
     const matched = longestChain(log.since(traceFrom + 1), patterns, stoppedNow);
@@ -19,6 +25,7 @@ export const trace: CheckType<'trace'> = {
       passed: matched === patterns.length,
       expected,
       observed: matched === 0 ? 'none of these messages' : `the first ${matched} of ${patterns.length}`,
+      seen: { fallback: 'Orrery has not seen this happen yet.' },
     };
   },
 };

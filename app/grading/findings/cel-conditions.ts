@@ -50,7 +50,7 @@ function rolloutOf({ spec, status }: Deployment): string {
   return `${spec?.replicas ?? 0} wanted, ${replicas} created, ${updatedReplicas} up to date, ${availableReplicas} available`;
 }
 
-function readinessOf({ metadata, status }: Pod): string {
+export function readinessOf({ metadata, status }: Pod): string {
   if (metadata?.deletionTimestamp) return 'terminating';
   if (status?.conditions?.some(({ type, status: is }) => type === 'Ready' && is === 'True')) return 'ready';
   const reason =

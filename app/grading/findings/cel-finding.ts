@@ -14,7 +14,7 @@ const distinct = (texts: readonly string[], separator: string): string => {
   return all.slice(0, SHOWN).join(separator) + (all.length > SHOWN ? `${separator}…` : '');
 };
 
-const operandsOf = (node: ASTNode, op: '&&' | '||'): ASTNode[] =>
+export const operandsOf = (node: ASTNode, op: '&&' | '||'): ASTNode[] =>
   node.op === op ? node.args.flatMap((part) => operandsOf(part, op)) : [node];
 
 /** It picks an object out, and says nothing about its settings. */

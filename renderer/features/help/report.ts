@@ -83,7 +83,12 @@ function subjectOf({ session: { chapter, task, challenge }, rep, step: wanted }:
   return { name: `Stage: ${id}`, checks };
 }
 
-function checkLine({ state, name, message }: Pick<CheckView, 'state' | 'name' | 'message'>): string {
+function checkLine({
+  state,
+  name,
+  seen,
+  message = seen,
+}: Pick<CheckView, 'state' | 'name' | 'seen' | 'message'>): string {
   return plainText(`[${state}] ${name}${message ? `: ${message}` : ''}`);
 }
 

@@ -42,21 +42,13 @@
   <div>
     <Html inline html={check.name} />
     {#if showsReason && (!check.hint || look === 'broken')}
-      <p><Html inline html={check.message ?? 'This is not true at the moment.'} /></p>
+      <p><Html inline html={check.message ?? check.seen ?? 'This is not true at the moment.'} /></p>
+      {#if check.message && check.seen && check.seen !== check.message}
+        <p class="seen"><Html inline html={check.seen} /></p>
+      {/if}
     {/if}
     {#if check.progress}<p>{check.progress}</p>
     {:else if check.hint && (showsReason || check.isHintNew)}<p><Html inline html={check.hint} /></p>{/if}
-    {#if showsReason && check.observed}
-      <details>
-        <summary>Details</summary>
-        <dl>
-          {#if check.expected}<dt>Expected</dt>
-            <dd>{check.expected}</dd>{/if}
-          <dt>Found</dt>
-          <dd>{check.observed}</dd>
-        </dl>
-      </details>
-    {/if}
     {#if check.needsReset}<p><Button onclick={() => lab.host.onreset(step)}>Try this step again</Button></p>{/if}
   </div>
 </li>
@@ -87,25 +79,8 @@
     color: var(--accent);
   }
   .checking p,
-  details {
+  p.seen {
     color: var(--muted);
-  }
-  summary {
-    width: fit-content;
-    padding: 3px 0;
-    cursor: pointer;
-  }
-  dl {
-    display: grid;
-    grid-template-columns: auto 1fr;
-    gap: 2px 8px;
-    margin: 0;
-    font-size: var(--size-1);
-  }
-  dd {
-    margin: 0;
-    font-family: var(--mono);
-    overflow-wrap: anywhere;
   }
   @media (prefers-reduced-motion: no-preference) {
     .checking > :global(svg) {
@@ -115,11 +90,6 @@
   @keyframes spin {
     to {
       rotate: 1turn;
-    }
-  }
-  @media (width < 1000px) {
-    dl {
-      grid-template-columns: minmax(0, 1fr);
     }
   }
 </style>

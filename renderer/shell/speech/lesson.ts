@@ -66,7 +66,7 @@ function spokenCheck(check: CheckView): SpokenCheck[] {
   const name = sentences(check.name);
   const isRule = check.role === 'constraint' || check.needsReset === true;
   if (check.state !== 'failing') return [{ name, isPassed: check.state === 'passing' && !isRule && !check.isGiven }];
-  const reason = sentences(check.hint ?? check.message ?? 'This is not true at the moment.');
+  const reason = sentences(check.hint ?? check.message ?? check.seen ?? 'This is not true at the moment.');
   const remark = isRule ? `Broken rule: ${name}` : check.isHintNew && check.hint ? reason : undefined;
   return [{ name, isPassed: false, reason, remark }];
 }
