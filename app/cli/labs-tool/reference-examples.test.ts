@@ -43,6 +43,8 @@ beforeAll(async () => {
   lab = await TestLab.start();
   await lab.apply('default', deployment(), service(), manifest('Pod', 'sample', { spec: podSpec() }));
   writeFileSync(path.join(lab.folder, 'sample.yaml'), STARTERS['ConfigMap']!);
+  // `kubectl diff` fails when it finds a difference.
+  await run('kubectl apply -f FILE');
   await lab.advance(30);
   // For `logs --previous`.
   await run('kubectl exec sample -- sh -c "kill 1"').catch(() => {});
@@ -52,11 +54,14 @@ beforeAll(async () => {
 beforeEach(() => void setDisposableTracker(undefined));
 afterAll(() => lab.close());
 
-/** On this page, commands stand in sentences. `kubectl apply` alone only names one. */
-const ROUTE_COMMAND = /<code data-machine[^<]+|<code>kubectl [^\s<]+ [^<]+/g;
-const routeCommands = routeEntry()
-  .blocks.flatMap((block) => ('html' in block ? (block.html.match(ROUTE_COMMAND) ?? []) : []))
-  .map((html) => ({ command: plainText([{ type: 'html', html }]), isForNode: html.includes('data-machine') }));
+const ROUTE_COMMAND = /<code data-machine[^<]+|<code>kubectl [^<]+/g;
+const routeCode = routeEntry().blocks.flatMap((block) =>
+  'html' in block ? (block.html.match(ROUTE_COMMAND) ?? []) : [],
+);
+const routeCommands = [...new Set(routeCode)].map((html) => ({
+  command: plainText([{ type: 'html', html }]),
+  isForNode: html.includes('data-machine'),
+}));
 
 it.skipIf(process.platform === 'win32').each(routeCommands)(
   'runs $command of the five questions',
@@ -65,6 +70,7 @@ it.skipIf(process.platform === 'win32').each(routeCommands)(
       ? await runOnNode({ node: 'control-plane', run: filled(command) }, lab)
       : { code: 0, output: await run(command) };
     expect(code, output).toBe(0);
+    if (!command.includes('diff')) expect(output.trim()).not.toBe('');
     if (command.includes('describe')) expect(output).toContain('Events:');
   },
 );

@@ -124,7 +124,7 @@ function incidentsOf({ take, guide = '', pool }: Chapter['drills'][number]): Rea
     html: htmlOfText(report),
     hints: hints.map(inlineHtml).map(withoutLabOnly).filter(Boolean),
     solution: listedSolution(solve),
-    why: inlineHtml(title ? `**${title}.** ${cause}` : cause),
+    why: inlineHtml(title ? `**${title}.**\n${cause}` : cause),
   });
   return [{ type: 'html', html: htmlOfText(`${guide}\n\n${note}`) }, ...pool.map(incidentOf)];
 }

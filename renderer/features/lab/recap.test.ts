@@ -32,3 +32,10 @@ it('lists each subcommand of a chapter once', () => {
     'any-node: crictl ps',
   ]);
 });
+
+it('leaves out the commands of a question that is folded', () => {
+  const fold = (attributes: string, command: string): string =>
+    `<details${attributes}><summary class="question">Why?</summary><code>${command}</code></details>`;
+  const html = fold(' name="a"', 'kubectl describe replicaset REPLICASET') + fold(' open', 'kubectl describe pod POD');
+  expect(commandsIn([{ type: 'html', html }])).toEqual([{ command: 'kubectl describe pod POD', machine: 'local' }]);
+});

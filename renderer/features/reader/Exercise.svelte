@@ -42,7 +42,8 @@
         </ol>
       {:else if answer?.[0]}<p><strong>Answer:</strong> <Prose text={answer[0]} /></p>
       {:else if question}<p class="note">The answer comes from your own cluster, in the lab.</p>{/if}
-      {#if why}<p><Html inline html={why} /></p>{/if}
+      <!-- An incident's cause may have several paragraphs and a picture, which cannot stand in a paragraph. -->
+      {#if why}<div class="why"><Html inline html={why} /></div>{/if}
     </Fold>
   </div>
 </div>
@@ -56,6 +57,7 @@
     background: color-mix(in srgb, var(--panel) 55%, transparent);
   }
   p,
+  .why,
   ol,
   ul {
     margin: 0 0 0.8em;

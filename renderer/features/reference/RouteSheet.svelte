@@ -26,8 +26,12 @@
   let problem = $state('');
 
   function turnOrFollow(link: string): void {
-    if (link !== ROUTE_PAGE.clusterLink) return follow?.(link);
-    const heading = sheet.querySelector<HTMLElement>(link);
+    if (link === ROUTE_PAGE.clusterLink) turnOver();
+    else follow?.(link);
+  }
+
+  function turnOver(): void {
+    const heading = sheet.querySelector<HTMLElement>(ROUTE_PAGE.clusterLink);
     heading?.scrollIntoView();
     heading?.focus();
   }
@@ -43,6 +47,7 @@
 </script>
 
 <div class="route-actions needs-script">
+  <Button onclick={turnOver}>Go to the cluster’s side</Button>
   <Button onclick={print}>Print both sides</Button>
   {@render children?.()}
   {#if problem}<span role="alert">{problem}</span>{/if}
