@@ -165,6 +165,12 @@ const CASES: Record<string, [target: string, answer: RegExp, ...Manifest[]]> = {
   'no-command': ['deploy/web', /sets no command/, deployment({ image: 'ubuntu' })],
   daemon: ['deploy/web', /exit code 0.*daemon off/, deployment({ command: ['nginx'] })],
   'lost-found': ['deploy/web', /lost\+found.*subPath/, disk, mounting(DISK, '/var/lib/postgresql/data', postgres)],
+  'postgres-latest': [
+    'deploy/web',
+    /PostgreSQL 18.*mount the volume at/,
+    disk,
+    mounting(DISK, '/var/lib/postgresql/data', { ...postgres, image: 'postgres' }),
+  ],
   'postgres-root': ['deploy/web', /Use args instead/, deployment({ ...postgres, command: ['postgres'] })],
   'loopback-probe': [
     'deploy/web',

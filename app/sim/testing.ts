@@ -3,6 +3,7 @@ import type { Pod, Stored } from '../contracts/k8s/index.ts';
 import { typeOnNode } from './addons/control-plane/testing.ts';
 import { ApiClient } from './client/api-client.ts';
 import { events, pods } from './client/resource-types.ts';
+import { EARLIER_RELEASE } from './machinery/nodes/earlier-release.ts';
 import { SimCluster, type SimClusterOptions } from './assembly/sim-cluster.ts';
 
 /** A whole cluster for each test of a file: two workers, ten seconds old, its clock standing. */
@@ -43,6 +44,12 @@ export class ClusterBench {
     const { timeline, clock } = this.cluster;
     await this.cluster.close();
     this.cluster = await SimCluster.create({ ...this.#options, timeline, startAt: clock.now() + 1_000 });
+  }
+
+  /** As when the cluster was read from a file in this old format. */
+  async reopenFromFormat(format: number): Promise<void> {
+    this.cluster.timeline.put(EARLIER_RELEASE, { format });
+    await this.reopen();
   }
 
   /** Edits the manifest of a static Pod, and waits for the kubelet. */

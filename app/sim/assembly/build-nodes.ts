@@ -36,7 +36,10 @@ interface NodeParts extends ClusterKeys {
 
 /** Each machine with the files and images that an installer leaves on it. */
 export function buildNodes(
-  sim: Pick<SimCluster, 'machines' | 'etcd' | 'controlPlane' | 'clock' | 'trace' | 'network' | 'presentNodes'>,
+  sim: Pick<
+    SimCluster,
+    'machines' | 'etcd' | 'controlPlane' | 'clock' | 'trace' | 'network' | 'presentNodes' | 'earlierRelease'
+  >,
   parts: NodeParts,
 ): readonly SimNode[] {
   const { machines, etcdMachines, chosen, ids, random, hosted, records, sharedVolumes, certificates, tokenKey } = parts;
@@ -53,6 +56,7 @@ export function buildNodes(
       etcdMembers: sim.etcd.members,
       authority: certificates.authority,
       hasNewKeys: parts.hasNewKeys,
+      earlierRelease: sim.earlierRelease,
       peers: () => sim.presentNodes,
       subnet,
       clock,

@@ -4,10 +4,18 @@ import { ISSUER } from '../apiserver/authentication/service-account-tokens.ts';
 import { volumePlace } from '../kubelet/volumes/places.ts';
 import { FileSystem } from '../linux/filesystem/filesystem.ts';
 import type { FileEntry, MemoryVolume } from '../linux/filesystem/volume.ts';
+import { publishAuthority } from './installation.ts';
 import type { SimCluster } from './sim-cluster.ts';
 
 const ROOT_CA = 'kube-root-ca.crt';
 const YEAR_SECONDS = 365 * 86_400;
+
+/** The Pods' files are replaced at once. Resolves when the published CA has been replaced too. */
+export async function distributeNewKeys(sim: SimCluster): Promise<void> {
+  const writes = [publishAuthority(sim), republishRootCa(sim)];
+  renewPodCredentials(sim);
+  await Promise.all(writes);
+}
 
 /** It needs neither the kubelets nor the controller manager, which may be stopped. */
 export function renewPodCredentials(sim: SimCluster): void {
@@ -48,7 +56,8 @@ function newToken({ apiServer }: SimCluster, { metadata, spec }: Stored<Pod>): s
 }
 
 /** Otherwise the kubelets would put the old CA back. A write that is refused is left to root-ca-cert-publisher. */
-export function republishRootCa(sim: SimCluster): void {
+async function republishRootCa(sim: SimCluster): Promise<void> {
+  const writes: Promise<unknown>[] = [];
   const authority = sim.certificates.authority.certificate;
   for (const published of sim.apiServer.cache.list<Stored<ConfigMap>>('configmaps')) {
     const { name, namespace } = published.metadata;
@@ -56,9 +65,7 @@ export function republishRootCa(sim: SimCluster): void {
     const path = `/api/v1/namespaces/${namespace}/configmaps/${name}`;
     const body = { ...published, data: { 'ca.crt': authority } };
     const query = { fieldManager: 'kube-controller-manager' };
-    sim
-      .adminTransport()
-      .send({ method: 'PUT', path, query, body, cause: [] })
-      .catch(() => {});
+    writes.push(sim.adminTransport().send({ method: 'PUT', path, query, body, cause: [] }));
   }
+  await Promise.allSettled(writes);
 }

@@ -21,6 +21,7 @@ import { logWrite } from '../durability/write-log.ts';
 import { Etcd } from '../etcd/etcd.ts';
 import { NoSpaceError, UnavailableError, type WatchBatch } from '../etcd/store.ts';
 import type { Component, Inspection } from '../machinery/component.ts';
+import { EarlierRelease } from '../machinery/nodes/earlier-release.ts';
 import type { HardwareRecords } from '../machinery/nodes/hardware-records.ts';
 import type { KubeletConnections } from '../machinery/nodes/kubelet-server.ts';
 import { EtcdListeners } from '../addons/control-plane/etcd-listeners.ts';
@@ -46,7 +47,6 @@ import {
   restoreSystemObjects,
   whenNodesAreReady,
   markRoles,
-  publishAuthority,
 } from './installation.ts';
 import { buildNodes } from './build-nodes.ts';
 import { CONTROL_PLANE, machinesOf, shapeOf, type Shape } from './shape.ts';
@@ -54,7 +54,7 @@ import { storedContent, storedValue, writtenValue } from './stored-values.ts';
 import { SimControlPlane } from './control-plane/control-plane.ts';
 import { StaticPodSwitches } from './control-plane/switches.ts';
 import { SimMachines } from './sim-machines.ts';
-import { renewPodCredentials, republishRootCa } from './pod-credentials.ts';
+import { distributeNewKeys, renewPodCredentials } from './pod-credentials.ts';
 
 export interface SimClusterOptions {
   readonly workers: number;
@@ -94,6 +94,8 @@ const INTERNET_ADDRESS = '203.0.113.10';
 /** Files of simulated disks are written down after so long of real time. */
 const DISK_SYNC_MS = 1_000;
 const COMPACTION_MS = 300_000;
+/** Before this format, an imported cluster's Pods kept the tokens of the cluster that had exported them. */
+const FIRST_FORMAT_WITH_RENEWED_TOKENS = 3;
 
 /**
  * The composition root: the only file that knows every part. Builds a cluster of control plane nodes and workers,
@@ -120,6 +122,8 @@ export class SimCluster {
   readonly certificates: ClusterCertificates;
   readonly #ids: SeededIds;
   readonly timeline: Timeline;
+  /** Absent unless an earlier release saved this cluster. */
+  readonly earlierRelease: EarlierRelease | undefined;
   /** It was there before this process was. */
   readonly #isResumed: boolean;
   readonly #sharedVolumes: SharedVolumes;
@@ -199,6 +203,7 @@ export class SimCluster {
       get: (key) => timeline.get(key),
       list: (prefix) => timeline.list(prefix),
     };
+    this.earlierRelease = EarlierRelease.of(records, (notice) => this.apiServer.notices.report(notice));
     this.machines = this.#life.add(new SimMachines(this, { records, ended: this.#ended, provider: () => cloud }));
     const { transport } = this.machines;
     const sharedVolumes = (this.#sharedVolumes = new SharedVolumes(new NodeRecords(records, 'shared'), clock));
@@ -328,9 +333,9 @@ export class SimCluster {
     const begunAt = options.outsideClock?.now() ?? 0;
     const knownKeys = timeline.get<ClusterKeys>(KEYS);
     const keys = await clusterKeys(timeline, options.startAt, certificates);
-    const hasNewKeys = keys !== knownKeys;
+    const hasNewKeys = keys !== knownKeys || keys.isRenewalDue === true;
     const cluster = new SimCluster(options, { ...keys, hasNewKeys }, timeline, traceAfter);
-    await cluster.#start(options, hasNewKeys);
+    await cluster.#start(options, keys);
     if (options.paused) return cluster;
     await cluster.clock.settle();
     // People's time went on while the cluster was put together, on a slow machine by many seconds; in the cluster nothing did.
@@ -339,17 +344,18 @@ export class SimCluster {
     return cluster;
   }
 
-  async #start(options: SimClusterOptions, hasNewKeys: boolean): Promise<void> {
+  async #start(options: SimClusterOptions, { isRenewalDue, ...keys }: ClusterKeys): Promise<void> {
     const { timeline } = this;
     const stopped = timeline.get<Stopped>(STOPPED);
+    const earlier = this.earlierRelease?.record;
+    const isMigrating = earlier !== undefined && !earlier.isMigrated;
     if (!this.#isResumed) await bootstrap(this);
     else if (timeline.get(RECOVERED)) await restoreSystemObjects(this, options);
     // Figures, also those of other authors, have recorded the names of Pods in a cluster without these objects.
     if (!this.#isResumed) await this.#ids.aside(new SeededRandom(options.seed - 1), () => installJoiningObjects(this));
     for (const { component } of this.apiServer.instances) component.cache.startHistory();
-    if (this.#isResumed && hasNewKeys) void publishAuthority(this);
-    republishRootCa(this);
-    renewPodCredentials(this);
+    const renewal = isRenewalDue ? distributeNewKeys(this) : undefined;
+    if (isMigrating && earlier.format < FIRST_FORMAT_WITH_RENEWED_TOKENS) renewPodCredentials(this);
     const installed = this.cloud?.install(this.adminTransport());
     // A cluster that goes on may have webhooks, which answer only when its Pods run.
     if (this.#isResumed) installed?.catch(() => {});
@@ -378,7 +384,11 @@ export class SimCluster {
     // Restoring the power must not turn a switch that was off into a process that ended.
     for (const id of stopped?.parts ?? []) if (!stopped?.ended.includes(id)) this.#ended.delete(id);
     this.#isUp = true;
-    if (stopped) this.staticPodSwitches.completeEarlierStops();
+    if (isMigrating) {
+      if (stopped) this.staticPodSwitches.completeEarlierStops();
+      this.#recordAsDone(() => this.earlierRelease?.markMigrated());
+    }
+    void renewal?.then(() => this.#recordAsDone(() => timeline.put(KEYS, keys)));
     const addons = chosenAddons(options.addons ?? []);
     // The learner is at work already: nothing of it may look like theirs.
     if (!timeline.get(INSTALLED))
@@ -390,6 +400,13 @@ export class SimCluster {
     await installManifests(this, this.controlPlane.balancer ? addons.map(behindLoadBalancer) : addons);
     void markRoles(this);
     this.save();
+  }
+
+  /** Saves the disks first, so that no moment of the history has the record without the changed files. */
+  #recordAsDone(record: () => void): void {
+    if (this.#isOff) return;
+    this.save();
+    record();
   }
 
   /** Writes down all files of all machines as they are now. */

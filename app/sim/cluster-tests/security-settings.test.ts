@@ -108,7 +108,7 @@ END`);
 
   // An earlier version accepted the flag, encrypted nothing and left no such record.
   bench.cluster.timeline.delete('/sim/encryption');
-  await bench.reopen();
+  await bench.reopenFromFormat(1);
   await bench.pass(5);
   expect((await read('old')).data).toEqual({ word: 'aGVyb24h' });
   const backup = `${ETCDCTL} snapshot save /root/db > /dev/null 2>&1; grep -c aGVyb24h /root/db; grep -c k8s:enc:aesgcm:v1:one: /root/db`;

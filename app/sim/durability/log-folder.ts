@@ -1,6 +1,7 @@
 import { copyFileSync, mkdirSync, readdirSync, rmSync, statSync, truncateSync } from 'node:fs';
 import path from 'node:path';
 import { plainReason } from '../../base/errors/index.ts';
+import { markEarlierFormat } from './earlier-format.ts';
 import { FORMAT } from './frames.ts';
 import type { Image } from './image.ts';
 import { hasWholeBase, readSegment, type SegmentContent } from './log-segment.ts';
@@ -140,7 +141,10 @@ function endOf({ base, entries }: Past): Omit<Image, 'items'> {
 function joinSegments(segments: readonly SegmentContent[]): Past | undefined {
   let past: Past | undefined;
   let isPastIntact = true;
+  let format = FORMAT;
   for (const segment of segments) {
+    // A segment whose first frame is damaged most likely has the format of the one before it.
+    format = segment.begin?.format ?? format;
     const { items, entries } = segment;
     const begin = segment.begin ?? inferBegin(segment);
     if (!begin) continue;
@@ -151,7 +155,7 @@ function joinSegments(segments: readonly SegmentContent[]): Past | undefined {
       past = { base: earlier.base, entries: [...earlier.entries.filter((entry) => entry.seq <= seq), ...entries] };
       isPastIntact &&= !isDamaged(segment);
     } else if (hasWholeBase(segment) || items.size + entries.length > 0) {
-      past = { base: { seq, at, revision, items }, entries };
+      past = { base: markEarlierFormat({ seq, at, revision, items }, format), entries };
       isPastIntact = !isDamaged(segment);
     }
   }

@@ -2,6 +2,7 @@ import { closeSync, mkdirSync, openSync, readdirSync, readFileSync, readSync, st
 import { mkdir, open, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { OrreryError } from '../../base/errors/index.ts';
+import { markEarlierFormat } from './earlier-format.ts';
 import { encodeBegin, encodeItems, isReadable, readFrames, type Begin, type Label } from './frames.ts';
 import type { Image, Item } from './image.ts';
 import { replacePath } from '../../base/files/replace.ts';
@@ -141,8 +142,8 @@ export function readImage(file: string): { readonly image: Image; readonly label
   if (!begin?.label) throw refuse('is not a cluster snapshot');
   if (!isReadable(begin)) throw refuse(`was written by another version of Orrery (format ${begin.format})`);
   if (items.size !== begin.items) throw refuse('is incomplete');
-  const { seq, at, revision, label } = begin;
-  return { image: { seq, at, revision, items }, label };
+  const { seq, at, revision, label, format } = begin;
+  return { image: markEarlierFormat({ seq, at, revision, items }, format), label };
 }
 
 function readHead(file: string): Begin | undefined {

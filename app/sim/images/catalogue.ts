@@ -19,7 +19,7 @@ import { isOnAlpine, onAlpine } from './on-alpine.ts';
 import { nodeSamples } from './node-samples.ts';
 import { pause } from './pause.ts';
 import { podinfoImages } from './podinfo.ts';
-import { postgres } from './postgres/image.ts';
+import { earlierPostgres, postgres } from './postgres/image.ts';
 import { privateWeb } from './private-web.ts';
 import { pythonImage } from './python.ts';
 import { redis } from './redis/image.ts';
@@ -87,6 +87,9 @@ const IMAGES: readonly Image[] = [
   ...toolboxes,
 ];
 
+/** The same as releases up to 0.11.0 had them. The first model of a repository counts. */
+const EARLIER_IMAGES: readonly Image[] = [earlierPostgres, ...IMAGES];
+
 export interface FoundImage {
   readonly image: Image;
   readonly info: ImageInfo;
@@ -126,7 +129,19 @@ function heldAs(repository: string): string {
 }
 
 /** Undefined: the registry does not know it. */
-export const findImage = remembered(MOST_REMEMBERED, lookUp);
+export const findImage = remembered(MOST_REMEMBERED, (reference: string) => lookUp(reference, IMAGES));
+
+const findEarlierImage = remembered(MOST_REMEMBERED, (reference: string): FoundImage | undefined => {
+  const [earlier, current] = [lookUp(reference, EARLIER_IMAGES), findImage(reference)];
+  if (!earlier || earlier.info.id === current?.info.id) return current;
+  return { ...earlier, image: { ...earlier.image, hasEarlierTag: true } };
+});
+
+export type ImageFinder = (reference: string) => FoundImage | undefined;
+
+/** No tag moves in a saved cluster, because a database cannot read the files of another major version. */
+export const imageFinder = (isFromEarlierRelease: boolean): ImageFinder =>
+  isFromEarlierRelease ? findEarlierImage : findImage;
 
 export function splitReference(reference: string): { repository: string; tag?: string; digest?: string } {
   const [name = '', digest] = normalizeReference(reference).split('@');
@@ -134,8 +149,8 @@ export function splitReference(reference: string): { repository: string; tag?: s
   return { repository, tag, digest };
 }
 
-const modelOf = (repository: string): Image | undefined =>
-  IMAGES.find((candidate) => candidate.repository === repository);
+const modelOf = (repository: string, models = IMAGES): Image | undefined =>
+  models.find((candidate) => candidate.repository === repository);
 
 export function hasRepository(repository: string): boolean {
   const held = heldAs(repository);
@@ -151,25 +166,25 @@ export function intendedRepository(repository: string): string | undefined {
   return known.includes(held) ? undefined : known.find((one) => stem(one) !== stem(held) && misspells(held, one));
 }
 
-function lookUp(reference: string): FoundImage | undefined {
+function lookUp(reference: string, models: readonly Image[]): FoundImage | undefined {
   const { repository, tag, digest } = splitReference(reference);
-  if (digest === undefined) return lookUpTag(repository, tag ?? 'latest');
-  const model = modelOf(heldAs(repository));
+  if (digest === undefined) return lookUpTag(repository, tag ?? 'latest', models);
+  const model = modelOf(heldAs(repository), models);
   const tags = Object.keys(model?.tags ?? {}).sort((a, b) => Number(b === 'latest') - Number(a === 'latest'));
   const named = model && tags.find((one) => digestOf(model.repository, buildOf(model, one), 'manifest') === digest);
-  if (named !== undefined) return lookUpTag(repository, named);
+  if (named !== undefined) return lookUpTag(repository, named, models);
   // A digest from a real registry: only the tag beside it tells the version.
-  const found = isPlausibleDigest(digest) ? lookUpTag(repository, tag ?? tags[0] ?? 'latest') : undefined;
+  const found = isPlausibleDigest(digest) ? lookUpTag(repository, tag ?? tags[0] ?? 'latest', models) : undefined;
   if (!found) return undefined;
   const image =
     model && !tag ? { ...found.image, standIn: { modelVersion: model.tags[tags[0]!]!.version } } : found.image;
   return { image, info: { ...found.info, repoDigests: [`${repository}@${digest}`] } };
 }
 
-function lookUpTag(repository: string, tag: string): FoundImage | undefined {
+function lookUpTag(repository: string, tag: string, models: readonly Image[]): FoundImage | undefined {
   const reference = `${repository}:${tag}`;
   const held = heldAs(repository);
-  const model = modelOf(held);
+  const model = modelOf(held, models);
   if (model && Object.hasOwn(model.tags, tag)) return describe(model, tag, reference);
   if (STAND_IN_VERSIONS[held]?.test(tag)) return describe(standInImage(held, tag), tag, reference);
   // Bitnami's charts, CSI drivers and books use many more tags than the models have.

@@ -65,8 +65,11 @@ it.each([
   expect(await outputOf(image, script, { securityContext })).toMatch(expected);
 });
 
-it('refuses to start PostgreSQL 18 with a volume where 17 kept its data', async () => {
-  const source = new MemoryVolumeStore({ clock: { now: () => 0 } }).create('uid/volumes/disk/a', 'disk');
-  const mounts = [{ containerPath: '/var/lib/postgresql/data', source, readOnly: false }];
-  expect(await outputOf('postgres:18', POSTGRES, { mounts })).toContain('data (unused mount/volume)');
-});
+it.each(['postgres', 'postgres:alpine', 'postgres:bookworm', 'postgres:18'])(
+  'refuses to start %s with a volume where 17 kept its data',
+  async (image) => {
+    const source = new MemoryVolumeStore({ clock: { now: () => 0 } }).create('uid/volumes/disk/a', 'disk');
+    const mounts = [{ containerPath: '/var/lib/postgresql/data', source, readOnly: false }];
+    expect(await outputOf(image, POSTGRES, { mounts })).toContain('data (unused mount/volume)');
+  },
+);

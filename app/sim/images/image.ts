@@ -35,6 +35,8 @@ export interface Image {
   readonly programs: Readonly<Record<string, Program>>;
   /** It is not a model of the image that was asked for. With `modelVersion`, the model of that other version runs. */
   readonly standIn?: { readonly modelVersion?: string };
+  /** Its tag names a newer version today, except in a cluster that an earlier release saved. */
+  readonly hasEarlierTag?: boolean;
   /** Runs in place of any command that is not found. */
   readonly missingProgram?: Program;
   /** From a Dockerfile's EXPOSE. */

@@ -57,6 +57,7 @@ import { realProgram } from './real-programs/real-program.ts';
 import { scp } from './scp.ts';
 import { installedPackage, recordInitialPackages } from './packages/installed.ts';
 import { onlyOptions } from '../userland/tools/options.ts';
+import type { EarlierRelease } from '../machinery/nodes/earlier-release.ts';
 import { EARLIER_SYSTEM_IMAGES } from '../machinery/nodes/releases.ts';
 import { INITIAL_RELEASE } from '../../contracts/kubernetes.ts';
 import { NodeCredentials } from './node-credentials.ts';
@@ -67,6 +68,7 @@ export interface SimNodeOptions {
   /** Signs the kubelet's certificates. */
   readonly authority: KeyAndCertificate;
   readonly hasNewKeys: boolean;
+  readonly earlierRelease: EarlierRelease | undefined;
   /** All nodes, for ssh. */
   readonly peers: () => readonly SimNode[];
   readonly clock: Clock;
@@ -172,6 +174,7 @@ export class SimNode {
       memoryBytes: config.memory,
       bootedAt: clock.now() - 3_600_000,
       controls: options.controls,
+      earlierRelease: options.earlierRelease,
       systemImages: [...options.preload, ...EARLIER_SYSTEM_IMAGES],
     };
     this.#hardware = machine;

@@ -13,8 +13,8 @@ import { WorkspaceStore } from '../store.ts';
 import { createPlayground, importedClusterFile, readPlayground } from './playgrounds.ts';
 import { findSample } from './samples.ts';
 
-/** It rises with the cluster's format, so that an earlier version asks for an update and does not call the file damaged. */
-const VERSION = 2;
+/** It equals the cluster's `FORMAT`, so that an earlier version asks for an update and does not call the file damaged. */
+const VERSION = 4;
 const MANIFEST = 'playground.json';
 const CLUSTER = 'cluster.orrery';
 const FILES = 'files/';

@@ -26,6 +26,8 @@ const NETWORK_ERROR =
   /bad address|could not resolve|can't resolve|can't find|no such host|host not found|not known|translate host name|unknown \w+ server host|refused|timed out|unreachable|(?:can't|could not|failed to|unable to) connect/i;
 const NOT_EMPTY =
   'The database needs an empty data directory, and this one has files. The root of a disk, for one, holds lost+found: mount the volume with a subPath.';
+const OLD_LAYOUT =
+  'This image is PostgreSQL 18 or later, which refuses a volume at /var/lib/postgresql/data and the data of older versions. For a new database, mount the volume at /var/lib/postgresql. For existing data, use the version that wrote it, such as postgres:17.';
 const NO_PROGRAM = /([^\s":]+)"?: (?:command |executable file )?not found/;
 const UNRESOLVED_NAME =
   /(?:bad address|resolve host:?|can't resolve|can't find|lookup|not found in upstream|translate host name|server host) ['"]?([a-z][\w.-]*)/i;
@@ -50,6 +52,7 @@ export function causeInLog(
     if (/permission denied|operation not permitted/i.test(line))
       return deniedByProfile(pod, container, line) ?? permissionDenied(pod, container, line, context);
     if (/contains a lost\+found|data directory has files in it/.test(line)) return about(pod, NOT_EMPTY);
+    if (line.includes('there appears to be PostgreSQL data in')) return about(pod, OLD_LAYOUT);
     if (line.startsWith('"root" execution of the PostgreSQL')) return entrypointReplaced(pod, container);
     if (/^exec \S+: exec format error/.test(line)) return noInterpreterLine(pod, line);
     const program = NO_PROGRAM.exec(line)?.[1];

@@ -38,7 +38,10 @@ export async function buildImage(
     }
     if (step.keyword !== 'FROM') throw new Error('no build stage in current context: begin with FROM');
     if (words.length !== (stageName(step) ? 3 : 1)) throw new Error('FROM requires either one or three arguments');
-    stages.push({ name: stageName(step), stage: new Stage(resolve(words[0]!), { ...host, files, argValue, resolve }) });
+    stages.push({
+      name: stageName(step),
+      stage: new Stage(resolve(words[0]!), { ...host, files, argValue, resolve, findPublic: images.findPublic }),
+    });
   };
   for (const [index, step] of steps.entries()) {
     host.print(`Step ${index + 1}/${steps.length} : ${step.source}\n`);

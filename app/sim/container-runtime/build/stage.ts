@@ -2,6 +2,7 @@ import { posix } from 'node:path';
 import { limit, limitMessage } from '../../../base/limits/index.ts';
 import type { ContextFile } from '../../../cluster/own-images.ts';
 import type { Image } from '../../images/image.ts';
+import type { ImageFinder } from '../../images/catalogue.ts';
 import { assemble, recordLayer, type ImageConfig, type OwnImage } from '../../images/own/own-image.ts';
 import { FileSystem } from '../../linux/filesystem/filesystem.ts';
 import type { DirectoryNode } from '../../linux/filesystem/inode.ts';
@@ -21,6 +22,7 @@ export interface StageInputs extends BuildHost {
   readonly argValue: (name: string, fallback: string | undefined) => string | undefined;
   /** An earlier stage or an image. Throws when there is none. */
   readonly resolve: (name: string) => OwnImage;
+  readonly findPublic: ImageFinder;
 }
 
 /** The steps from one FROM to the next. */
@@ -38,7 +40,7 @@ export class Stage {
   }
 
   async apply(step: Step): Promise<void> {
-    const image = assemble(this.result);
+    const image = assemble(this.result, this.#inputs.findPublic);
     const variables = { ...this.#args, ...image.env };
     const { keyword, text } = step;
     const words = (): string[] => wordsOf(text, variables);
@@ -137,7 +139,8 @@ export class Stage {
     if (sources.length === 0) throw new Error(`${step.keyword} requires at least two arguments`);
     if (step.keyword === 'ADD' && sources.some((source) => /^(https?:|git@)|\.(tar(\.\w+)?|tgz)$/.test(source)))
       throw new NotSimulatedError('syntax', 'ADD of a URL or an archive');
-    const from = flags['from'] === undefined ? undefined : assemble(this.#inputs.resolve(flags['from']));
+    const from =
+      flags['from'] === undefined ? undefined : assemble(this.#inputs.resolve(flags['from']), this.#inputs.findPublic);
     const available = from ? filesBelow(imageFiles(from).find('/') as DirectoryNode) : this.#inputs.files;
     const matches = sources.map((source) => selectFiles(available, source));
     const missing = sources.find(

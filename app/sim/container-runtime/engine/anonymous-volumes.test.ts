@@ -3,6 +3,7 @@ import type { Pod } from '../../../contracts/k8s/index.ts';
 import { SimCluster } from '../../assembly/sim-cluster.ts';
 import { Timeline } from '../../durability/timeline.ts';
 import { MemoryVolumeStore } from '../../linux/filesystem/volume.ts';
+import { EARLIER_RELEASE } from '../../machinery/nodes/earlier-release.ts';
 import { TestContainer } from './testing.ts';
 
 const START = Date.UTC(2026, 0, 1);
@@ -73,7 +74,7 @@ async function inPod(cluster: SimCluster, name: string, script: string): Promise
   return { out: Buffer.from((await result).stdout).toString(), log: engine.logTail(id) };
 }
 
-it('opens a saved cluster with its anonymous volumes, and hides no data that a claim on the parent folder has', async () => {
+it('opens a saved cluster with its anonymous volumes, and hides data on the parent folder unless an earlier release saved it', async () => {
   const timeline = new Timeline({ startAt: START });
   const first = await open(timeline, START);
   await first.adminTransport().send({
@@ -91,8 +92,13 @@ it('opens a saved cluster with its anonymous volumes, and hides no data that a c
   const earlier = JSON.stringify({ postgres: { jars: { columns: [{ name: 'n', type: 'int' }], rows: [['2']] } } });
   const script = `echo '${earlier}' > /var/lib/postgresql/data/base.json; sleep infinity`;
   await startPod(first, 'writer', { image: 'busybox:1.36', command: ['sh', '-c', script] });
+  await startPod(first, 'hidden', { image: 'postgres:16' });
+  expect((await inPod(first, 'hidden', "psql -U postgres -Atc 'select n from jars' 2>&1")).out).toContain(
+    'does not exist',
+  );
   await first.close();
 
+  timeline.put(EARLIER_RELEASE, { format: 2 });
   const second = await open(timeline, first.clock.now());
   const select = "psql -U postgres -Atc 'select n from jars'";
   expect((await inPod(second, 'anonymous', select)).out).toBe('1\n');

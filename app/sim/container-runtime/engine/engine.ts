@@ -27,7 +27,7 @@ import {
   type RegistryAuth,
   type VolumeDirectory,
 } from '../cri.ts';
-import { findImage, normalizeReference } from '../../images/catalogue.ts';
+import { findImage, imageFinder, normalizeReference } from '../../images/catalogue.ts';
 import type { Machine } from '../../linux/filesystem/special.ts';
 import { MemoryVolume, type MemoryVolumeStore } from '../../linux/filesystem/volume.ts';
 import type { InodeRecord } from '../../linux/filesystem/tree-record.ts';
@@ -132,7 +132,14 @@ export class Engine implements ContainerRuntime, Component {
     this.#variables = new VariableRecords(options.records);
     this.#pids = options.pids ?? new PidNamespace();
     this.#logFiles = new LogFiles(options.host.host, this.#containers);
-    this.#images = new ImageStore(options.host.disk, options.records, PAUSE, options.machine.controls?.images);
+    const findPublic = imageFinder(options.machine.earlierRelease !== undefined);
+    this.#images = new ImageStore(
+      options.host.disk,
+      options.records,
+      PAUSE,
+      options.machine.controls?.images,
+      findPublic,
+    );
     this.#puller = new Puller({
       images: this.#images,
       clock: options.clock,

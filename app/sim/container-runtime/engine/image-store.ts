@@ -1,7 +1,7 @@
 import { namesRegistry } from '../../../shared/registry.ts';
 import type { ImageInfo } from '../cri.ts';
 import type { Disk } from '../../linux/filesystem/disk.ts';
-import { findImage, normalizeReference, type FoundImage } from '../../images/catalogue.ts';
+import { findImage, normalizeReference, type FoundImage, type ImageFinder } from '../../images/catalogue.ts';
 import type { NodeRecords } from '../records/node-records.ts';
 import type { OwnImages } from '../../images/own/own-images.ts';
 
@@ -13,6 +13,8 @@ interface Kept {
 
 /** The images of a node, by all their names. Each takes room on the disk once. */
 export class ImageStore {
+  /** Looks in the public registries. */
+  readonly findPublic: ImageFinder;
   readonly #byName = new Map<string, ImageInfo>();
   readonly #disk: Disk;
   readonly #records: NodeRecords;
@@ -20,7 +22,8 @@ export class ImageStore {
   readonly #own: OwnImages | undefined;
 
   /** @param pinned the image of sandboxes */
-  constructor(disk: Disk, records: NodeRecords, pinned: string, own?: OwnImages) {
+  constructor(disk: Disk, records: NodeRecords, pinned: string, own?: OwnImages, findPublic = findImage) {
+    this.findPublic = findPublic;
     this.#own = own;
     this.#disk = disk;
     this.#records = records;
@@ -34,13 +37,13 @@ export class ImageStore {
     for (const reference of [...this.#byName.keys()]) this.#drop(reference);
     for (const reference of kept.references) {
       const id = kept.pulled?.[reference];
-      const found = id ? this.#own?.findPushed(reference, id) : findImage(reference);
+      const found = id ? this.#own?.findPushed(reference, id) : this.findPublic(reference);
       if (found) this.add(reference, found.info);
     }
   }
 
   find(reference: string): FoundImage | undefined {
-    if (!namesRegistry(reference)) return this.#own?.find(reference) ?? findImage(reference);
+    if (!namesRegistry(reference)) return this.#own?.find(reference) ?? this.findPublic(reference);
     const cached = this.get(normalizeReference(reference));
     return cached && this.#own?.findPushed(reference, cached.id);
   }
@@ -48,7 +51,7 @@ export class ImageStore {
   /** A container keeps its image when the tag is rebuilt or removed. */
   findUsedBy({ image, imageRef }: { image: string; imageRef: string }): FoundImage | undefined {
     const own = this.#own?.find(imageRef);
-    return own ? { ...own, info: { ...own.info, repoTags: [normalizeReference(image)] } } : findImage(image);
+    return own ? { ...own, info: { ...own.info, repoTags: [normalizeReference(image)] } } : this.findPublic(image);
   }
 
   has(reference: string): boolean {

@@ -3,13 +3,7 @@ import type { NodeImage } from '../../../contracts/inspection/node-facts.ts';
 import { namesRegistry, REGISTRY_HOST } from '../../../shared/registry.ts';
 import { RuntimeError, type ImageInfo, type RegistryAuth } from '../cri.ts';
 import { FileError } from '../../linux/filesystem/errors.ts';
-import {
-  findImage,
-  hasRepository,
-  intendedRepository,
-  normalizeReference,
-  splitReference,
-} from '../../images/catalogue.ts';
+import { hasRepository, intendedRepository, normalizeReference, splitReference } from '../../images/catalogue.ts';
 import type { Image } from '../../images/image.ts';
 import type { ImageStore } from './image-store.ts';
 import type { ProgramControls } from '../../linux/processes/controls.ts';
@@ -65,7 +59,7 @@ export class Puller {
     if (namesRegistry(full)) return this.#pullPushed(full, auth);
     const own = this.#controls?.images?.find(reference);
     if (own) return own.info.repoDigests[0]!;
-    const found = findImage(reference);
+    const found = this.#images.findPublic(reference);
     if (!found) {
       const remedy = `If the name is right, \`lab image add ${reference}\` runs it as a stand-in.`;
       const isOnlyTagUnknown = this.#hasRepositoryOf(reference);

@@ -73,7 +73,8 @@ export function mountAll(
     makeDirectory(root, all, parentOf(containerPath)).set(baseOf(containerPath), (source as MemoryVolume).root);
   for (const bind of bindMounts(options, anonymous)) {
     const { path, node, source, readOnly, isImage } = bind;
-    if (anonymous.includes(bind) && all.isDirectory(path) && wouldHideData(node, all.find(path))) {
+    const mayBeLeftOut = machine.earlierRelease !== undefined && anonymous.includes(bind);
+    if (mayBeLeftOut && all.isDirectory(path) && wouldHideData(node, all.find(path))) {
       leftOut.push(path);
       continue;
     }

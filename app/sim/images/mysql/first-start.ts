@@ -1,6 +1,6 @@
 import { reportNotSimulated } from '../../linux/processes/not-simulated.ts';
 import type { Process } from '../../linux/processes/process.ts';
-import { isReadOnly } from '../server-rights.ts';
+import { writeRefusal } from './rights.ts';
 import { versionOf } from './session.ts';
 import { settingsOf } from './settings.ts';
 import { DATA, isMariaDb, variableOf } from './users.ts';
@@ -71,8 +71,5 @@ export function initializeRefusal(process: Process): string | undefined {
     if (process.world.files.list(DATA).some(isInTheWay))
       return '--initialize specified but the data directory has files in it. Aborting.';
   }
-  const folder = [settings.get('tmpdir') ?? '/tmp', ...(settings.has('socket') ? [] : ['/var/run/mysqld'])].find(
-    (path) => isReadOnly(process, path),
-  );
-  return folder && `Can't create/write to file '${folder}/' (OS errno 30 - Read-only file system)`;
+  return writeRefusal(process);
 }

@@ -11,7 +11,8 @@ import { mysql } from './client.ts';
 import { warnOfReplication } from './settings.ts';
 import { mysqladmin, mysqldump } from './tools.ts';
 import { halfUserWarning, initializeRefusal, reportIgnoredVariables, variablesRefusal } from './first-start.ts';
-import { userSwitchRefusal } from '../server-rights.ts';
+import { createSystemDatabase, prepareDirectories, SOCKETS, writeRefusal } from './rights.ts';
+import { SERVER_ID, unlessExcused, userSwitchRefusal } from '../server-rights.ts';
 import { NotSimulatedError } from '../../linux/processes/not-simulated.ts';
 import { alterUser, DATA, isMariaDb, usersOf, variableOf } from './users.ts';
 import { knownTo, serveClient, storeOf, versionOf, wordsOf } from './session.ts';
@@ -38,10 +39,14 @@ const entrypoint =
     const fail = (line: string): number => (process.error(`${line}\n`), 1);
     const prefix = isMariaDb(process) ? /^(MYSQL|MARIADB)_/ : /^MYSQL_/;
     if (!readFileVariables(process, prefix, { refusal: logged('ERROR', 'Both') })) return 1;
+    const unprepared = prepareDirectories(process, note);
+    if (unprepared) return fail(unprepared);
     const store = storeOf(process);
     const given = (name: string): string | undefined => variableOf(process, name);
-    if (store.isNew) {
-      const noSwitch = userSwitchRefusal(process, 'mysql');
+    // Only in a cluster of an earlier release is the entry point still root here.
+    const noSwitch = userSwitchRefusal(process, 'mysql');
+    if (!store.isNew) unlessExcused(process, noSwitch);
+    else {
       if (noSwitch) return fail(noSwitch);
       const wrongVariables = variablesRefusal(process);
       if (wrongVariables) return fail(logged('ERROR', wrongVariables));
@@ -60,6 +65,7 @@ const entrypoint =
         sys: {},
         ...(database ? { [database]: {} } : {}),
       });
+      createSystemDatabase(process);
       if (given('RANDOM_ROOT_PASSWORD')) {
         process.env['MYSQL_ROOT_PASSWORD'] = process.world.ids.hex(32);
         delete process.env['MARIADB_ROOT_PASSWORD'];
@@ -141,7 +147,9 @@ function serverCommand(process: Process): Promise<number> | number {
   return 1;
 }
 
-function serve(process: Process): Promise<number> {
+function serve(process: Process): Promise<number> | number {
+  const refusal = unlessExcused(process, writeRefusal(process));
+  if (refusal) return (process.error(`${stamp(process)} [ERROR] ${refusal}\n`), 1);
   warnOfReplication(process);
   const version = versionOf(process);
   const system = (code: string, text: string): void =>
@@ -185,7 +193,7 @@ export const mysqlImage = image({
   files: {
     ...debianFiles([['mysql', 999, '/var/lib/mysql']]),
     [`${DATA}/`]: '',
-    '/var/run/mysqld/': '',
+    [`${SOCKETS}/`]: '',
     [`${SCRIPTS}/`]: '',
     [ENTRYPOINT]: entrypointText(
       `${DATA} is empty: the databases are made, with the root password and the database that the variables name.`,
@@ -193,8 +201,8 @@ export const mysqlImage = image({
     ),
   },
   links: DEBIAN_LINKS,
-  modes: { ...SHARED_MODES, [`${DATA}/`]: 0o1777 },
-  owners: { [`${DATA}/`]: [999, 999] },
+  modes: { ...SHARED_MODES, [`${DATA}/`]: 0o1777, [`${SOCKETS}/`]: 0o1777 },
+  owners: { [`${DATA}/`]: [SERVER_ID, SERVER_ID], [`${SOCKETS}/`]: [SERVER_ID, SERVER_ID] },
   volumes: [DATA],
   userland: 'debian',
   programs: {

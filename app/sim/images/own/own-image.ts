@@ -5,7 +5,7 @@ import { baseOf, parentOf } from '../../linux/filesystem/filesystem.ts';
 import type { Program } from '../../linux/processes/process.ts';
 import { toolsOf } from '../../userland/tools/index.ts';
 import { ALPINE_PACKAGES, DEBIAN_PACKAGES } from '../../userland/tools/installable.ts';
-import { findImage, splitReference } from '../catalogue.ts';
+import { splitReference, type ImageFinder } from '../catalogue.ts';
 import { image, type Image } from '../image.ts';
 import { standInImage } from '../stand-in/image.ts';
 import { standInProgram } from '../stand-in/program.ts';
@@ -32,8 +32,8 @@ export interface OwnImage {
   readonly isIncomplete?: boolean;
 }
 
-export function assemble({ base, layers, config, isIncomplete }: OwnImage): Image {
-  const lower = baseImage(base);
+export function assemble({ base, layers, config, isIncomplete }: OwnImage, findImage: ImageFinder): Image {
+  const lower = baseImage(base, findImage);
   return {
     ...lower,
     ...config,
@@ -43,7 +43,7 @@ export function assemble({ base, layers, config, isIncomplete }: OwnImage): Imag
   };
 }
 
-function baseImage(base: string): Image {
+function baseImage(base: string, findImage: ImageFinder): Image {
   if (base === 'scratch') return image({ repository: base, tags: {} });
   const { repository, tag = 'latest' } = splitReference(base);
   return findImage(base)?.image ?? standInImage(repository, tag);

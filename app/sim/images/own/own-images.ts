@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto';
 import { namesRegistry } from '../../../shared/registry.ts';
+import { EARLIER_RELEASE } from '../../machinery/nodes/earlier-release.ts';
 import type { HardwareRecords } from '../../machinery/nodes/hardware-records.ts';
-import { findImage, normalizeReference, splitReference, type FoundImage } from '../catalogue.ts';
+import { imageFinder, normalizeReference, splitReference, type FoundImage, type ImageFinder } from '../catalogue.ts';
 import type { Image } from '../image.ts';
 import { StandInSettings } from '../stand-in/settings.ts';
 import { assemble, type OwnImage } from './own-image.ts';
@@ -22,7 +23,7 @@ export class OwnImages {
   readonly standInSettings: StandInSettings;
   readonly registry: Registry;
   readonly #records: () => HardwareRecords;
-  readonly #assembled = new Map<string, Image>();
+  readonly #assembled = new Map<string, { readonly image: Image; readonly finder: ImageFinder }>();
 
   constructor(records: () => HardwareRecords) {
     this.#records = records;
@@ -34,6 +35,11 @@ export class OwnImages {
     return this.#records().get<Index>(INDEX) ?? { names: {}, ids: [] };
   }
 
+  /** Looks in the public registries. A reset can change it. */
+  get findPublic(): ImageFinder {
+    return imageFinder(this.#records().get(EARLIER_RELEASE) !== undefined);
+  }
+
   names(): string[] {
     return Object.keys(this.#index.names).sort();
   }
@@ -43,8 +49,10 @@ export class OwnImages {
     const id = this.#idOf(reference);
     const own = id && this.#records().get<OwnImage>(keyOf(id));
     if (!own) return undefined;
-    const image = this.#assembled.get(id) ?? assemble(own);
-    this.#assembled.set(id, image);
+    const finder = this.findPublic;
+    const known = this.#assembled.get(id);
+    const image = known?.finder === finder ? known.image : assemble(own, finder);
+    this.#assembled.set(id, { image, finder });
     const repoDigests = [`${splitReference(reference).repository}@${id}`];
     return {
       image,
@@ -69,7 +77,7 @@ export class OwnImages {
   source(reference: string): OwnImage | undefined {
     const id = this.#idOf(reference);
     if (id) return this.#records().get<OwnImage>(keyOf(id));
-    const found = findImage(reference);
+    const found = this.findPublic(reference);
     if (!found || found.image.login) return undefined;
     return { base: normalizeReference(reference), layers: [], config: {}, sizeBytes: found.info.sizeBytes };
   }

@@ -1,11 +1,9 @@
 import { reportNotSimulated } from '../../linux/processes/not-simulated.ts';
 import type { Process } from '../../linux/processes/process.ts';
-import { isReadOnly, userSwitchRefusal } from '../server-rights.ts';
 import { DATA } from './roles.ts';
 import { versionOf } from './session.ts';
 
 export const HOME = '/var/lib/postgresql';
-const SOCKETS = '/var/run/postgresql';
 
 /** From 18 on, each major version has a folder of its own, and the image's VOLUME is their parent. */
 export const defaultDataDirectory = (major: number): string => (major >= 18 ? `${HOME}/${major}/docker` : DATA);
@@ -21,9 +19,23 @@ export function writeVersionFile(process: Process): void {
   process.world.files.write(`${dataDirectoryOf(process)}/PG_VERSION`, `${majorOf(process)}\n`);
 }
 
+export function announceEarlierTag(process: Process): void {
+  const { image, machine } = process.world;
+  if (!image.hasEarlierTag) return;
+  const message = `This cluster was saved by an earlier version of Orrery, so postgres without a version stays at 17, which can read its data. On a real cluster it is 18, which needs its volume at ${HOME}.`;
+  process.error(`Orrery: ${message}\n`);
+  machine.earlierRelease?.announce({
+    id: 'earlier-postgres',
+    title: 'postgres:latest stays at version 17 in this cluster',
+    message,
+    remedy: 'Write postgres:17 in your manifest to get the same version everywhere.',
+  });
+}
+
 /** Releases before 0.11.0 kept the data of version 18 where 17 has it, and wrote no PG_VERSION. */
 export function adoptEarlierData(process: Process): void {
-  const { files } = process.world;
+  const { files, machine } = process.world;
+  if (!machine.earlierRelease) return;
   if (!usesVersionedFolder(process) || !files.isFile(`${DATA}/base.json`) || files.exists(`${DATA}/PG_VERSION`)) return;
   const what = `refusing the data that an earlier Orrery saved in ${DATA}`;
   const remedy = `It stays in use. A real PostgreSQL ${majorOf(process)} needs its volume at ${HOME}.`;
@@ -71,15 +83,4 @@ export function notEmptyRefusal(process: Process): string | undefined {
     return `${error}\ninitdb: hint: If you want to create a new database system, either remove or empty the directory "${folder}" or run initdb with an argument other than "${folder}".`;
   const entry = names.includes('lost+found') ? 'a lost+found directory' : 'a dot-prefixed/invisible file';
   return `${error}\ninitdb: detail: It contains ${entry}, perhaps due to it being a mount point.\ninitdb: hint: Using a mount point directly as the data directory is not recommended.\nCreate a subdirectory under the mount point.`;
-}
-
-/** What the Pod's security context keeps the official image from doing. Bitnami's is built to run as any user. */
-export function rightsRefusal(process: Process): string | undefined {
-  const { files, user, image } = process.world;
-  if (image.env['BITNAMI_APP_NAME']) return undefined;
-  const folder = dataDirectoryOf(process);
-  if (user.uid !== 0 && files.stat(folder).uid !== user.uid)
-    return `initdb: error: could not change permissions of directory "${folder}": Operation not permitted`;
-  const lockRefusal = `FATAL:  could not create lock file "${SOCKETS}/.s.PGSQL.5432.lock": Read-only file system`;
-  return userSwitchRefusal(process, 'postgres') ?? (isReadOnly(process, SOCKETS) ? lockRefusal : undefined);
 }

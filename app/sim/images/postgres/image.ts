@@ -11,15 +11,17 @@ import { debianFiles, DEBIAN_LINKS, SHARED_MODES } from '../userlands.ts';
 import { psql } from './client.ts';
 import {
   adoptEarlierData,
+  announceEarlierTag,
   dataDirectoryOf,
   defaultDataDirectory,
   HOME,
   notEmptyRefusal,
   oldLayoutRefusal,
-  rightsRefusal,
   versionRefusal,
   writeVersionFile,
 } from './data-directory.ts';
+import { accessRefusal, firstStartRefusal, prepareDirectories, SOCKETS, startRefusal } from './rights.ts';
+import { SERVER_ID, unlessExcused } from '../server-rights.ts';
 import { alterRole, DATA, ownerOf, rolesOf } from './roles.ts';
 import { buildOf, knownTo, serveClient, storeOf, versionOf, wordsOf } from './session.ts';
 import { postgresTools } from './tools.ts';
@@ -70,7 +72,10 @@ async function entrypoint(process: Process): Promise<number> {
   if (command[0] !== 'postgres' && !command[0]?.startsWith('-')) return process.become(command, process);
   if (!findsServer(process, ENTRYPOINT, 'postgres')) return 127;
   if (!readFileVariables(process, /^POSTGRES_/)) return 1;
+  announceEarlierTag(process);
   adoptEarlierData(process);
+  const unprepared = prepareDirectories(process);
+  if (unprepared) return (process.error(`${unprepared}\n`), 1);
   const store = storeOf(process);
   if (!store.isNew)
     process.print('\nPostgreSQL Database directory appears to contain a database; Skipping initialization\n\n');
@@ -90,7 +95,11 @@ async function entrypoint(process: Process): Promise<number> {
     await process.sleep(1_500);
     const folder = dataDirectoryOf(process);
     if (!process.world.files.isDirectory(folder)) process.world.files.makeDirectories(folder, 0o700);
-    const refusal = superuserRefusal(ownerOf(process)) ?? notEmptyRefusal(process) ?? rightsRefusal(process);
+    const refusal =
+      superuserRefusal(ownerOf(process)) ??
+      accessRefusal(process) ??
+      notEmptyRefusal(process) ??
+      firstStartRefusal(process);
     if (refusal) return (process.error(`${refusal}\n`), 1);
     const database = process.env['POSTGRES_DB'] || ownerOf(process);
     store.write({ postgres: {}, template0: {}, template1: {}, [database]: {} });
@@ -169,7 +178,7 @@ function serverCommand(process: Process): Promise<number> | number {
 }
 
 function serve(process: Process): Promise<number> | number {
-  const refusal = versionRefusal(process);
+  const refusal = versionRefusal(process) ?? unlessExcused(process, startRefusal(process));
   if (refusal) return (log(process, 1, refusal), 1);
   log(process, 1, `starting ${buildOf(process)}`);
   log(process, 1, 'listening on IPv4 address "0.0.0.0", port 5432');
@@ -199,7 +208,7 @@ function serve(process: Process): Promise<number> | number {
 
 const FILES = {
   ...debianFiles([['postgres', 999, '/var/lib/postgresql']]),
-  '/var/run/postgresql/': '',
+  [`${SOCKETS}/`]: '',
   [`${SCRIPTS}/`]: '',
   [ENTRYPOINT]: entrypointText(
     '$PGDATA is empty: the databases are made, for $POSTGRES_USER with $POSTGRES_PASSWORD, and $POSTGRES_DB.',
@@ -207,11 +216,16 @@ const FILES = {
   ),
 };
 
-/** The image's VOLUME is the user postgres's, and anybody may write in it. */
+/** The image's VOLUME and the sockets' folder belong to the user postgres, and anybody may write in them. */
 const volumeAt = (path: string): Pick<Image, 'volumes' | 'owners' | 'modes'> => ({
   volumes: [path],
-  owners: { [`${path}/`]: [999, 999] },
-  modes: { ...SHARED_MODES, [`${path}/`]: 0o1777 },
+  owners: { [`${path}/`]: [SERVER_ID, SERVER_ID], [`${SOCKETS}/`]: [SERVER_ID, SERVER_ID] },
+  modes: { ...SHARED_MODES, [`${path}/`]: 0o1777, [`${SOCKETS}/`]: 0o3777 },
+});
+
+const unversionedTags = (release: string, sizeBytes: number): Image['tags'] => ({
+  ...tags(`${release}-1.pgdg12+1`, sizeBytes, ['latest', 'bookworm']),
+  ...tags(`${release}-1.pgdg12+1`, 109_000_000, ['alpine']),
 });
 
 /** Tables and rows in a file of the data directory; clients talk to it over the network, from any Pod. */
@@ -232,8 +246,7 @@ export const postgres = image({
       },
       { version: (release) => `${release}-1.pgdg12+1`, variants: { '-alpine': 109_000_000, '-bookworm': 152_800_000 } },
     ),
-    ...tags('17.6-1.pgdg12+1', 152_800_000, ['latest', 'bookworm']),
-    ...tags('17.6-1.pgdg12+1', 109_000_000, ['alpine']),
+    ...unversionedTags('18.0', 158_000_000),
   },
   entrypoint: ['docker-entrypoint.sh'],
   command: ['postgres'],
@@ -258,3 +271,9 @@ export const postgres = image({
     };
   },
 });
+
+/** The image as releases up to 0.11.0 had it. */
+export const earlierPostgres: Image = {
+  ...postgres,
+  tags: { ...postgres.tags, ...unversionedTags('17.6', 152_800_000) },
+};

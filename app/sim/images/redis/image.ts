@@ -3,6 +3,7 @@ import type { Process } from '../../linux/processes/process.ts';
 import { observed } from '../../userland/tools/network/observed.ts';
 import { ENTRYPOINT, entrypointText } from '../entrypoint-text.ts';
 import { image, PATH, tags } from '../image.ts';
+import { userSwitchRefusal } from '../server-rights.ts';
 import { releases } from '../releases.ts';
 import { debianFiles, DEBIAN_LINKS, SHARED_MODES } from '../userlands.ts';
 import { redisClient } from './client.ts';
@@ -14,7 +15,7 @@ const REDIS = 999;
 
 /** The server runs as a user of its own, whose the data are. models docker-library/redis: docker-entrypoint.sh, gosu */
 function stepDown(process: Process): boolean {
-  const { files, capabilities } = process.world;
+  const { files } = process.world;
   const give = (path: string): void => {
     if (files.stat(path).uid !== REDIS) files.changeOwner(path, REDIS, undefined, false);
     if (files.isDirectory(path)) for (const name of files.list(path)) give(`${path}/${name}`);
@@ -26,8 +27,9 @@ function stepDown(process: Process): boolean {
     process.error(`chown: changing ownership of '.': ${error.message}\n`);
     return false;
   }
-  if (!capabilities.has('SETUID') || !capabilities.has('SETGID')) {
-    process.error('error: failed switching to "redis": operation not permitted\n');
+  const refusal = userSwitchRefusal(process, 'redis');
+  if (refusal) {
+    process.error(`${refusal}\n`);
     return false;
   }
   process.actAs({ uid: REDIS, gid: REDIS, groups: [REDIS] });

@@ -10,6 +10,7 @@ import { FileError } from './errors.ts';
 import { Late } from './late.ts';
 import { ROOT } from './filesystem.ts';
 import { rootOf } from './through-directory.ts';
+import type { EarlierRelease } from '../../machinery/nodes/earlier-release.ts';
 import type { ProgramControls } from '../processes/controls.ts';
 import type { NodeSecurity } from '../security/node-security.ts';
 import type { Packages } from '../../userland/tools/package-mirror.ts';
@@ -28,6 +29,8 @@ export const SWAP_KIB = 2 * 1024 ** 2;
 /** The machine, as far as /proc shows it. */
 export interface Machine {
   readonly controls?: ProgramControls | undefined;
+  /** Absent unless an earlier release saved the cluster. */
+  readonly earlierRelease?: EarlierRelease | undefined;
   /** Images of the control plane and the add-ons: their containers are never held. */
   readonly systemImages?: readonly string[];
   /** It runs the steps of an image build. */

@@ -1,6 +1,6 @@
 // The packages of a simulated image. A real image has many more, and their versions here are approximate.
 import { imageFiles } from '../../container-runtime/engine/root-filesystem.ts';
-import { findImage, splitReference } from '../../images/catalogue.ts';
+import { imageFinder, splitReference } from '../../images/catalogue.ts';
 import type { FileSystem } from '../../linux/filesystem/filesystem.ts';
 import { baseOf } from '../../linux/filesystem/path.ts';
 import { NotSimulatedError } from '../../linux/processes/not-simulated.ts';
@@ -101,6 +101,7 @@ function systemPackages({ name, version }: Package, files: FileSystem): Package[
 /** Undefined: no registry has the image. */
 export function inventoryOf({ world }: Process, reference: string): Inventory | undefined {
   const own = world.machine.controls?.images;
+  const findImage = imageFinder(world.machine.earlierRelease !== undefined);
   const found = own?.find(reference) ?? findImage(reference);
   if (!found) return undefined;
   const baseName = own?.source(reference)?.base ?? reference;

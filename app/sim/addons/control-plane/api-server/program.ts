@@ -150,7 +150,7 @@ function startEncrypting(process: Process, flags: CommandFlags, { apiServer, rec
   const path = flags.text('encryption-provider-config');
   if (!path) return;
   if (!records.get(HAS_ENCRYPTED)) {
-    if (process.world.isResumed) apiServer.rewriteUnreadable();
+    if (process.world.isResumed && process.world.machine.earlierRelease) apiServer.rewriteUnreadable();
     records.put(HAS_ENCRYPTED, {});
   }
   if (flags.isOn('encryption-provider-config-automatic-reload')) process.contain(reloadKeys(process, path, apiServer));

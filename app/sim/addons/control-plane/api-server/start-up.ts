@@ -113,7 +113,8 @@ function problemWith(
     return 'transport: authentication handshake failed: tls: first record does not look like a TLS handshake';
   const [certificate, key, authority] = ETCD_FILES.map((flag) => flags.text(flag));
   // The manifests of early versions name no client certificate, and their clusters must go on working.
-  const isExcused = !certificate && !key && listener.tls.requiredCa !== undefined;
+  const isExcused =
+    process.world.machine.earlierRelease !== undefined && !certificate && !key && listener.tls.requiredCa !== undefined;
   // Their etcd has no CA of its own. There the learner left nothing out, and gets no notice.
   const isEarlyDisk = files.isFile(CA_FILE) && files.readText(CA_FILE) === listener.tls.requiredCa;
   if (isExcused && !isEarlyDisk) passingOver(process)('--etcd-certfile left out');

@@ -95,14 +95,14 @@ export function clientProgram<Settings extends { readonly election: Election | u
         const pages = { owner: program, checks: client.checks, metrics, notSimulated: NOT_SIMULATED };
         return listeners.map((port) => ({ ...port, answer: guarded(pages, { identify: places.identify, transport }) }));
       };
-      const config = own && isFromEarlierVersion(process, kubeconfig) ? undefined : startUp(process, flags, kubeconfig);
+      const config = startUp(process, flags, kubeconfig);
       const problem = settings.election && electionProblem(settings.election);
       if (problem) throw new StartUpError(`couldn't create leader elector: ${problem}`);
       const installed = own ? defaultCommand(known.program, { name: pod.node, address: '' }) : [];
       for (const setting of flags.notSimulated(installed)) passingOver(process)(setting);
       logVersion(process, known.program);
       declareClientHealth(process, known.program, listeners);
-      if (config) places.apiFrom(pod.node).connect(part, `system:${known.program}`, config);
+      places.apiFrom(pod.node).connect(part, `system:${known.program}`, config);
       if (own) {
         logServing(process, listeners);
         connectLog(own.component.log, process, flags);
@@ -128,11 +128,6 @@ export function clientProgram<Settings extends { readonly election: Election | u
       return 1;
     }
   };
-}
-
-/** Their manifests mount nothing, or they let a component start without a kubeconfig. */
-function isFromEarlierVersion({ world }: Process, kubeconfig: string | undefined): boolean {
-  return !world.files.exists('/etc/kubernetes') || (world.isResumed === true && !kubeconfig);
 }
 
 function portsOf(process: Process, flags: CommandFlags, usualPort: number): readonly HealthPort[] {

@@ -73,9 +73,13 @@ users: null
   },
 });
 
-/** A cluster that an earlier version saved has no `kubelet-config`, and its kubelets have the default settings. */
-export async function readKubeletConfiguration({ client }: Call): Promise<string> {
+/** A cluster that an earlier version saved may have no `kubelet-config`. Its kubelets then have the default settings. */
+export async function readKubeletConfiguration({ client, process }: Call): Promise<string> {
   const stored = await client.get(configMaps, 'kube-system', 'kubelet-config').catch(ifNotFound);
+  if (!stored && !process.world.machine.earlierRelease)
+    throw new KubeadmError(
+      'could not download the kubelet configuration from ConfigMap "kubelet-config": configmaps "kubelet-config" not found',
+    );
   return stored?.data?.['kubelet'] ?? KUBELET_CONFIG;
 }
 
