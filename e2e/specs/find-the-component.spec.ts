@@ -39,6 +39,15 @@ test('only the cluster tells which component is at fault, and the map shows it o
   await expect(learner.step('search-1')).not.toContainText('Which component');
   await learner.reach('search-1');
   await expect(learner.step('search-1')).toContainText('Was it stored?');
+  await test.step('the complaint, the picture and the answers fit within a screen and a half of a laptop', async () => {
+    const before = page.viewportSize()!;
+    await page.setViewportSize({ width: 1366, height: 768 });
+    const pane = await learner.chapter.locator('.scroller').boundingBox();
+    const card = await learner.step('search-1').boundingBox();
+    expect(card!.height).toBeLessThan(1.5 * pane!.height);
+    await page.setViewportSize(before);
+  });
+  await learner.takeHint('search-1');
   await learner.run('lab http board.default', 'HTTP 503');
   await learner.run('lab why deployment/board', 'until you have named');
   // Without etcd, the API server ends before, during or after this request.
