@@ -18,6 +18,8 @@ it.each([
 it.each([
   ['Error from server (NotFound): services "wbe" not found', 1],
   ['error: unknown flag: --events', 1],
+  // This is a crashing component's log, and no complaint of kubectl.
+  ['Error: unknown flag: --sync-period', 0],
   ['curl: (7) Failed to connect', 0],
 ])('after the output %j, a hint gets %i complaints', async (output, count) => {
   const bench = { runLine: () => Promise.resolve({ code: 1, output }) } as unknown as Bench;

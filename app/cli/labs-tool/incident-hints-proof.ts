@@ -11,7 +11,7 @@ const LOCAL_COMMAND = /^(kubectl|lab http) /;
 const PLACEHOLDER = /(?<=[\s/])[A-Z]{2,}(?=$|[\s:])/;
 /** A command that shows a fault may well fail, so its exit code says nothing. These words say that it is misspelled. */
 const MISTYPED =
-  /unknown (shorthand )?(flag|command)|command not found|doesn't have a resource type|\(NotFound\)|No resources found|could not be found/i;
+  /^(error: unknown |error: the server doesn't have|Error from server \(NotFound\)|No resources found)|command not found$|could not be found\.$/m;
 
 /** Those that can be typed as they stand. */
 function commandsOfHint(hint: string): SolutionLine[] {
