@@ -4,14 +4,14 @@ import path from 'node:path';
 const MAX_FILE_BYTES = 2 * 1024 * 1024;
 
 /** A text file of a chapter, with LF line ends and no byte order mark. @throws when the path or a link leaves the folder */
-export function readInside(folder: string, name: string): string {
+export function readInside(folder: string, name: string, { replacesBadBytes = false } = {}): string {
   const file = realpathSync(path.join(folder, name));
   if (!file.startsWith(realpathSync(folder) + path.sep)) throw new Error(`${name} is outside the chapter's folder`);
   const stats = statSync(file);
   if (!stats.isFile() || stats.size > MAX_FILE_BYTES) throw new Error(`${name} must be a file of at most 2 MiB`);
   const bytes = readFileSync(file);
   try {
-    return new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes).replaceAll(/\r\n?/g, '\n');
+    return new TextDecoder(encodingOf(bytes), { fatal: !replacesBadBytes }).decode(bytes).replaceAll(/\r\n?/g, '\n');
   } catch (cause) {
     throw new Error(`${name} is not UTF-8 text; save it as UTF-8`, { cause });
   }

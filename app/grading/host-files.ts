@@ -7,6 +7,8 @@ import { readInside } from './files.ts';
 /** A learner may have unpacked anything into the folder. */
 const MAX_FILES = 500;
 
+export const isManifestName = (name: string): boolean => /\.(ya?ml|json)$/i.test(name);
+
 function* namesBelow(folder: string, name: string): Generator<string> {
   const full = path.join(folder, name);
   if (!existsSync(full)) return;
@@ -21,7 +23,8 @@ export function readFolder(folder: string, name: string): Map<string, string> {
   const texts = new Map<string, string>();
   for (const file of namesBelow(folder, name)) {
     try {
-      texts.set(file, readInside(folder, file));
+      // kubectl reads a manifest whose comments are in another encoding.
+      texts.set(file, readInside(folder, file, { replacesBadBytes: isManifestName(file) }));
     } catch {
       // A binary or huge file, or a link that leaves the folder, is no answer.
     }

@@ -115,6 +115,15 @@ export const checkSpecs = {
     .refine(({ power, cutOff }) => power !== undefined || cutOff !== undefined, 'needs power or cutOff'),
   /** A folder of the newest commit on `main` is built as Flux builds it. CEL sees its `documents` and the `commit`. */
   pushed: z.strictObject({ repository: z.string(), path: relativePath, cel: z.string() }),
+  /** These objects are the same in the cluster as in the manifests of a folder of the learner's. */
+  manifests: z.strictObject({
+    path: relativePath.transform((folder) => folder.replace(/^\.\/(?=.)|\/+$/g, '')),
+    /** Where the objects are, and where a manifest without a namespace goes. */
+    namespace: z.string().default('default'),
+    objects: z.array(z.string().regex(/^[A-Z]\w+\/(\*|[^\s/*]+)$/, 'needs the form KIND/NAME or KIND/*')).min(1),
+    /** Only differences in or below fields of these names count. */
+    fields: z.array(z.string()).min(1).optional(),
+  }),
   /** The learner's Helm chart is rendered with each set of values. CEL sees all `renders`, and the first as `documents`. */
   chart: z.strictObject({
     path: relativePath,

@@ -20,6 +20,7 @@ import { intact } from './intact.ts';
 import { loaded } from './loaded.ts';
 import { logs } from './logs.ts';
 import { machine } from './machine.ts';
+import { manifests } from './manifests.ts';
 import { networkPolicy } from './network-policy.ts';
 import { onNode } from './on-node.ts';
 import { permissions } from './permissions.ts';
@@ -55,6 +56,7 @@ export const checkTypes: { readonly [K in CheckKind]: CheckType<K> } = {
   loaded,
   logs,
   machine,
+  manifests,
   networkPolicy,
   onNode,
   over,

@@ -1,0 +1,62 @@
+import type { CheckSpecs } from '../../contracts/lab/index.ts';
+import { DryRunError } from '../manifests/as-stored.ts';
+import { mismatchesOf, type Mismatch } from '../manifests/compare.ts';
+import { readManifests, type ManifestFolder } from '../manifests/read-manifests.ts';
+import { cannotRead, editorMessage } from '../manifests/words.ts';
+import type { CheckContext, CheckType } from './check.ts';
+
+/** More would bury the step. The others are named once these are fixed. */
+const MOST_NAMED = 3;
+
+/** @returns how the reading that is nearest to the cluster differs from it, or nothing if one agrees */
+async function faultOf(spec: CheckSpecs['manifests'], context: CheckContext): Promise<string | undefined> {
+  const folder = await readManifests(spec.path, context);
+  let nearest: readonly Mismatch[] | undefined;
+  for (const reading of folder.readings) {
+    // A malformed file in a subfolder is mentioned only if a manifest is missing.
+    if (nearest && reading.unreadable.length > 0) continue;
+    const mismatches = await mismatchesOf(reading, spec, context);
+    if (mismatches.length === 0) return undefined;
+    if (!nearest || isNearer(mismatches, nearest)) nearest = mismatches;
+  }
+  return inWords(nearest ?? [], folder, context);
+}
+
+/** A reading that has the objects says more than one that lacks them, however many fields differ. */
+function isNearer(one: readonly Mismatch[], other: readonly Mismatch[]): boolean {
+  const lacking = (all: readonly Mismatch[]): number => all.filter(({ lacksManifest }) => lacksManifest).length;
+  return (lacking(one) - lacking(other) || one.length - other.length) < 0;
+}
+
+async function inWords(
+  mismatches: readonly Mismatch[],
+  { texts, readings }: ManifestFolder,
+  context: CheckContext,
+): Promise<string> {
+  const messageOn = (file: string): Promise<string | undefined> => editorMessage(file, texts.get(file) ?? '', context);
+  const refused = mismatches.find(({ refusedFile }) => refusedFile);
+  if (refused) return (await messageOn(refused.refusedFile!)) ?? refused.text;
+  const sentences = mismatches.slice(0, MOST_NAMED).map(({ text }) => text);
+  const more = mismatches.length - MOST_NAMED;
+  if (more > 0) sentences.push(more === 1 ? 'There is one more difference.' : `There are ${more} more differences.`);
+  if (mismatches.some(({ lacksManifest }) => lacksManifest)) {
+    const [unreadable] = readings.flatMap((reading) => reading.unreadable);
+    const suspects = unreadable ? [unreadable.file] : [...texts.keys()];
+    const marked = (await Promise.all(suspects.map(messageOn))).find(Boolean);
+    sentences.push(marked ?? (unreadable ? cannotRead(unreadable) : ''));
+  }
+  return sentences.join(' ').trim();
+}
+
+/** The cluster agrees with the manifests in a folder of the learner's, however they are laid out. */
+export const manifests: CheckType<'manifests'> = {
+  kind: 'manifests',
+  async run(spec, context) {
+    const fault = await faultOf(spec, context).catch((error: unknown) => {
+      if (error instanceof DryRunError) return `The API server would not try the manifests out: ${error.message}`;
+      throw error;
+    });
+    const expected = `the cluster agrees with the manifests in ${spec.path}`;
+    return { passed: fault === undefined, expected, observed: fault ?? 'they agree' };
+  },
+};

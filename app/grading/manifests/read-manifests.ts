@@ -1,0 +1,131 @@
+// The objects that a learner's folder defines, in each of the ways in which it could be applied.
+import { posix } from 'node:path';
+import { isKustomizationName } from '../../base/real-programs/kustomization.ts';
+import { readYamlDocuments, YamlError } from '../../base/yaml/read-yaml.ts';
+import type { KubeObject } from '../../contracts/k8s/index.ts';
+import type { CheckContext } from '../checks/check.ts';
+import { isManifestName } from '../host-files.ts';
+import { readLearnerFiles } from '../learner-files.ts';
+import { OverlayError, render, sourcesOf } from '../render-overlay.ts';
+import { remembered } from './remembered.ts';
+
+export interface Definition {
+  /** The manifest, or the kustomization that renders the object. */
+  readonly file: string;
+  readonly object: KubeObject & { readonly apiVersion: string; readonly kind: string };
+}
+
+export interface Unreadable {
+  readonly file: string;
+  readonly reason: string;
+}
+
+/** What one `kubectl apply` would send. Of two definitions of an object, the later one takes effect. */
+export interface Reading {
+  readonly definitions: readonly Definition[];
+  readonly unreadable: readonly Unreadable[];
+}
+
+export interface ManifestFolder {
+  /** The first is that of the folder itself, and the others add what its subfolders hold. */
+  readonly readings: readonly Reading[];
+  /** The YAML and JSON files, by path. */
+  readonly texts: ReadonlyMap<string, string>;
+}
+
+/** `Service/db` */
+export const keyOf = ({ kind, metadata }: KubeObject): string => `${kind}/${metadata.name}`;
+
+interface Kustomization extends Reading {
+  readonly file: string;
+  /** The files that it reads, with itself. */
+  readonly uses: readonly string[];
+}
+
+/**
+ * The files do not say whether they are applied with `-f`, `-R` or `-k`, or which overlay is meant, so each way is a
+ * reading. What the folder itself defines counts in all of them: a backup in a subfolder cannot stand in for it.
+ */
+export async function readManifests(folder: string, context: CheckContext): Promise<ManifestFolder> {
+  const all = readLearnerFiles(context, folder).sort(([one], [other]) => (one < other ? -1 : 1));
+  const names = all.map(([file]) => file).filter((file) => isKustomizationName(posix.basename(file)));
+  const kustomizations = await Promise.all(names.map((file) => readKustomization(file, context)));
+  const used = new Set(kustomizations.flatMap(({ uses }) => uses));
+  const texts = new Map(all.filter(([file]) => isManifestName(file)));
+  const plain = [...texts].filter(([file]) => !used.has(file));
+  const directoryOf = (file: string): string => (file === folder ? folder : posix.dirname(file));
+  const plainIn = (directory: string): Reading =>
+    joined(
+      plain
+        .filter(([file]) => directoryOf(file) === directory)
+        .map(([file, text]) => remembered(context, `read ${file}`, text, () => readFile(file, text))),
+    );
+  const ownKustomization = kustomizations.find(({ file }) => directoryOf(file) === folder);
+  const own = ownKustomization ?? plainIn(folder);
+  const directories = new Set(plain.map(([file]) => directoryOf(file)));
+  if (!ownKustomization) directories.delete(folder);
+  const loose = [...directories].map(plainIn);
+  const others = kustomizations.filter((one) => one !== ownKustomization);
+  const outermost = others.filter(
+    (one) => !kustomizations.some((user) => user !== one && user.uses.includes(one.file)),
+  );
+  const additions = [...others, ...loose, joined([...loose, ...outermost])];
+  return { readings: [own, ...additions.map((addition) => joined([addition, own]))], texts };
+}
+
+function joined(readings: readonly Reading[]): Reading {
+  return {
+    definitions: readings.flatMap(({ definitions }) => definitions),
+    unreadable: readings.flatMap(({ unreadable }) => unreadable),
+  };
+}
+
+function readFile(file: string, text: string): Reading {
+  // kubectl reads JSON objects that follow one another, as `-o json >> FILE` leaves them.
+  const documents = text.trimStart().startsWith('{') ? text.replaceAll(/\}\s*\n(?=\{)/g, '}\n---\n') : text;
+  try {
+    return { definitions: definitionsIn(file, readYamlDocuments(documents)), unreadable: [] };
+  } catch (error) {
+    if (error instanceof YamlError) return { definitions: [], unreadable: [{ file, reason: error.message }] };
+    throw error;
+  }
+}
+
+async function readKustomization(file: string, context: CheckContext): Promise<Kustomization> {
+  const folder = posix.dirname(file);
+  const refused = (reason: string, uses = [file]): Kustomization => ({
+    file,
+    uses,
+    definitions: [],
+    unreadable: [{ file, reason }],
+  });
+  const reasonOf = (error: unknown): string => {
+    if (error instanceof OverlayError) return error.message;
+    throw error;
+  };
+  try {
+    const sources = sourcesOf(folder, context);
+    const uses = [...sources.files.keys()];
+    // Rendering it could fetch a URL.
+    if (sources.usesPlugin) return refused('this check does not run plug-ins or Helm charts of Kustomize', uses);
+    const rendered = await remembered(context, `render ${file}`, JSON.stringify([...sources.files]), () =>
+      render(folder, sources, context).catch(reasonOf),
+    );
+    if (typeof rendered !== 'string') return { file, uses, definitions: definitionsIn(file, rendered), unreadable: [] };
+    const malformed = [...sources.files].filter(([name]) => isManifestName(name)).map((source) => readFile(...source));
+    return { ...joined([...malformed, refused(rendered)]), definitions: [], file, uses };
+  } catch (error) {
+    return refused(reasonOf(error));
+  }
+}
+
+/** A document that is no object of Kubernetes, such as a list of notes, defines nothing. */
+function definitionsIn(file: string, documents: readonly unknown[]): Definition[] {
+  return documents.flatMap((document) => {
+    const { apiVersion, kind, metadata, items } = (document ?? {}) as Record<string, unknown>;
+    if (typeof apiVersion !== 'string' || typeof kind !== 'string') return [];
+    if (kind.endsWith('List') && Array.isArray(items)) return definitionsIn(file, items);
+    const hasName = typeof (metadata as { name?: unknown } | null | undefined)?.name === 'string';
+    return hasName ? [{ file, object: document as Definition['object'] }] : [];
+  });
+}
