@@ -1,19 +1,20 @@
 import type { LabCommand } from './command.ts';
 
-const MAX_SKIP_SECONDS = 600;
+/** Every timer on the way fires, so a longer skip would keep the learner waiting. */
+const MAX_SKIP_SECONDS = 3_600;
 
 export const clockCommand: LabCommand = {
   section: 'time',
   usage: [
     'lab clock [pause|resume|step|speed X]  Show or change the simulated clock',
-    'lab clock skip SECONDS                 Let that much time pass at once',
+    'lab clock skip TIME                    Let that much time pass at once',
   ],
   needs: 'time',
   assistance: 'power',
   async run([verb, argument], { cluster }) {
-    const amount = Number(verb === 'skip' ? argument?.replace(/s$/, '') : argument);
+    const amount = verb === 'skip' ? secondsOf(argument) : Number(argument);
     if (verb === 'skip' && !(amount > 0 && amount <= MAX_SKIP_SECONDS))
-      throw new Error(`usage: lab clock skip SECONDS, up to ${MAX_SKIP_SECONDS}`);
+      throw new Error('usage: lab clock skip TIME, such as 90 (seconds) or 5m, up to 1h');
     const isKnown =
       verb === undefined ||
       ['pause', 'resume', 'step', 'skip'].includes(verb) ||
@@ -32,6 +33,12 @@ export const clockCommand: LabCommand = {
     return `${new Date(now).toISOString()}  ${paused ? 'paused' : `${current}×`}${apart(now - Date.now())}`;
   },
 };
+
+/** Reads `90`, `90s`, `5m`, `1h` and `1m30s`. Anything else is NaN or 0. */
+function secondsOf(text = ''): number {
+  const [, hours = 0, minutes = 0, seconds] = /^(?:([\d.]+)h)?(?:([\d.]+)m)?(.*)$/.exec(text) ?? [];
+  return Number(hours) * 3_600 + Number(minutes) * 60 + (seconds === 's' ? NaN : Number(seconds?.replace(/s$/, '')));
+}
 
 /** kubectl tells times by the caller's clock: whoever compares them with the cluster's should know by how much they differ. */
 function apart(aheadMs: number): string {

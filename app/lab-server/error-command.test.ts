@@ -281,7 +281,10 @@ it.each([
 
 it('does not blame a right command for the one after it', async () => {
   const line = 'lab component start kube-scheduler; lab clock skip soon';
-  const help = await explain(line, 'kube-scheduler started\nlab: usage: lab clock skip SECONDS, up to 600');
+  const help = await explain(
+    line,
+    'kube-scheduler started\nlab: usage: lab clock skip TIME, such as 90 (seconds) or 5m, up to 1h',
+  );
   expect(help).toMatchObject({ reasons: ['lab-usage'], fix: undefined });
 });
 

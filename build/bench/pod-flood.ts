@@ -26,6 +26,7 @@ export async function podFlood(): Promise<Figures> {
     throw new Error(`Why does not report the flood:\n${why.result}`);
   return {
     floodHourMs: rounded((await skip).ms, 0),
+    floodHourCpuMs: (await skip).cpuMs,
     floodSlowestAnswerMs: rounded(slowestMs),
     floodWhyMs: why.ms,
     floodProblems: why.result.match(/lab why /g)?.length ?? 0,
