@@ -8,7 +8,7 @@ const CHAPTER = 'find-the-fault';
 test('a learner follows the worked example, and is told in an incident that kubectl hid the events', async ({
   orrery,
 }, info) => {
-  const drawn = { shift: ['too-hungry', 'wrong-port', 'sealed-volume'] };
+  const drawn = { shift: ['too-hungry', 'wrong-host', 'sealed-volume'] };
   writeFileSync(
     path.join(orrery.data, 'progress.json'),
     JSON.stringify({ version: 1, chapters: { [CHAPTER]: { drawn } } }),
@@ -41,16 +41,28 @@ test('a learner follows the worked example, and is told in an incident that kube
   await expect(advice).toContainText('reviews is only the start of a name');
   await picture('4-hidden-events');
   await learner.run('kubectl -n shop describe pod reviews --show-events', 'FailedScheduling');
-  await learner.run('kubectl set resources deployment reviews -n shop --requests=cpu=50m', 'updated');
-  await window.settle(expect(page.getByText('The first no was at question 3.')).toBeVisible());
+  await choose('shift-1', 'Does it have a node?');
+  await choose('shift-1', "No node has enough CPU left for the Pod's request");
+  await expect(learner.step('shift-1').getByRole('group', { name: 'Where it stopped' })).toContainText('Insufficient');
+  await expect(learner.step('shift-1').getByRole('button', { name: 'Solution' })).toBeVisible();
   await picture('5-route');
+  await learner.run('kubectl set resources deployment reviews -n shop --requests=cpu=50m', 'updated');
+  await window.settle(expect(learner.step('shift-2')).toBeAttached());
 
-  for (const step of ['shift-2', 'shift-3']) {
-    await learner.reach(step);
-    await learner.press('Skip', learner.step(step));
-  }
+  await learner.reach('shift-2');
+  await learner.run('kubectl exec -n shop deploy/front -- curl -sS -m 9 http://orders.shop', 'something went wrong');
+  await choose('shift-2', 'Do requests get the right answer?');
+  await learner.run('kubectl logs -n shop -l app=orders', "bad address 'database'");
+  await picture('6-evidence');
+  await choose('shift-2', 'The app calls the database by a name that no Service has');
+  await expect(learner.step('shift-2')).toContainText('only half of the repair');
+  await picture('7-diagnosed');
+  await learner.press('Skip', learner.step('shift-2'));
+
+  await learner.reach('shift-3');
+  await learner.press('Skip', learner.step('shift-3'));
   const score = page.getByRole('heading', { name: '1 of 3 fixed without help' });
   await score.scrollIntoViewIfNeeded();
   await expect(score).toBeVisible();
-  await picture('6-score');
+  await picture('8-score');
 });

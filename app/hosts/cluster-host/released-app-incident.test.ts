@@ -77,11 +77,16 @@ describe('the data folder', () => {
     expect(md5(`workspaces/${chapter}/invoices.yaml`)).toBe('0c24e316ccd55b519842569fa1af3bd7');
     expect(await host.kubectl('get', 'pods', '-n', 'shop')).toMatch(/archive-5c75bd9576-8s2jf +0\/1 +Pending/);
 
+    const started = await step('shift-2');
+    expect(started?.question).toBeUndefined();
+    expect(started?.heldBack).toEqual(['map', 'unreported', 'explanations']);
+
     const claimName = '/spec/template/spec/volumes/0/persistentVolumeClaim/claimName';
     const repair = JSON.stringify([{ op: 'replace', path: claimName, value: 'archive-pages' }]);
     await host.kubectl('patch', 'deployment', 'archive', '-n', 'shop', '--type=json', '-p', repair);
     await host.lab('clock', 'skip', '30');
     await expect.poll(() => step('shift-2'), PATIENTLY).toMatchObject({ state: 'done' });
+    expect((await step('shift-3'))?.question).toBeDefined();
     expect(JSON.parse(read('progress.json'))).toMatchObject({
       chapters: { [chapter]: { drawn: { shift: ['misspelt-program', 'other-claim', 'wrong-system'] } } },
     });

@@ -140,7 +140,9 @@
     {#if isCurrent && !finding && step.hints.length < step.hintsTotal}
       <Button kind="quiet" onclick={() => reveal('lab:hint')}>Hint {step.hints.length + 1} of {step.hintsTotal}</Button>
     {/if}
-    {#if !step.solution && !(finding && step.repair)}<Button kind="quiet" onclick={() => reveal('lab:solution')}>Solution</Button>
+    {#if !step.solution && !(finding && step.repair)}<Button kind="quiet" onclick={() => reveal('lab:solution')}>
+        Solution
+      </Button>
     {:else if step.solution}<Button kind="quiet" onclick={() => dialogs.open({ name: 'report', step: step.id })}>
         Report
       </Button>{/if}

@@ -39,3 +39,9 @@ it('leaves out the commands of a question that is folded', () => {
   const html = fold(' name="a"', 'kubectl describe replicaset REPLICASET') + fold(' open', 'kubectl describe pod POD');
   expect(commandsIn([{ type: 'html', html }])).toEqual([{ command: 'kubectl describe pod POD', machine: 'local' }]);
 });
+
+it('lists describe once for each kind', () => {
+  const command = 'kubectl describe pods -l app=a\nkubectl describe pod a\nkubectl describe service a';
+  const shown = commandsIn([{ type: 'command', language: 'sh', machine: 'local', command }]);
+  expect(shown.map((one) => one.command)).toEqual(['kubectl describe pods -l app=a', 'kubectl describe service a']);
+});
