@@ -1,18 +1,18 @@
-// Each folder is applied by the bundled kubectl, so the cluster holds what a learner's would.
+// The check `manifests`. Each folder is applied by the bundled kubectl, so the cluster holds what a learner's would.
 import { execFile } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { setDisposableTracker } from '../../base/lifecycle/index.ts';
-import { checkSpecs } from '../../contracts/lab/chapter.ts';
-import { TestLab } from '../../lab-server/testing.ts';
-import { runCheck } from './index.ts';
+import { setDisposableTracker } from '../base/lifecycle/index.ts';
+import { checkSpecs } from '../contracts/lab/chapter.ts';
+import { TestLab } from '../lab-server/testing.ts';
+import { runCheck } from '../grading/checks/index.ts';
 
 type Files = Readonly<Record<string, string | Buffer>>;
 
-const ROOT = path.join(import.meta.dirname, '../../..');
+const ROOT = path.join(import.meta.dirname, '../..');
 const KUBECTL = path.join(ROOT, '.cache/tools', process.platform === 'win32' ? 'kubectl.exe' : 'kubectl');
 const NAMES = ['shop', 'shop-service', 'db', 'db-service', 'db-claim', 'secret', 'settings', 'route'];
 const SHOP = Object.fromEntries(
