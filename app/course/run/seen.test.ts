@@ -78,7 +78,7 @@ it.each([
     'The Pod is not ready.',
   ],
   [{ cel: "!pods.exists(p, named(p, 'default', 'job'))" }, 'Pod `job` still exists.', 'The Pod still exists.'],
-  [{ cel: 'pods.all(p, ready(p))' }, 'Pod `job` does not meet this yet.', 'At least one Pod does not meet this yet.'],
+  [{ cel: 'pods.all(p, ready(p))' }, 'Pod `job` does not meet this.', 'At least one Pod does not meet this.'],
   [
     { cel: 'size(pods.filter(p, ready(p))) >= 2' },
     'There are no such Pods at the moment.',
@@ -97,7 +97,7 @@ it.each([
   [
     { http: { url: 'http://api', pod: 'default/client' } },
     'A request to `http://api` from `client` failed: Connection refused.',
-    'A test request got no response.',
+    'A test request did not get through.',
   ],
   [
     { component: { id: 'kube-scheduler', running: true } },

@@ -90,7 +90,8 @@ function noneSighting(kind: string, loop: Loop, scope: Scope): Sighting {
 function culpritSighting(kind: string, loop: Loop, scope: Scope, wanted: boolean): Sighting {
   const culprit = itemsOf(loop.list, scope).find((item) => valueOf(loop.body, loop.bind(item)) !== wanted);
   if (!culprit) return missingSighting({ kind });
-  const mustNotExist = !wanted && operandsOf(loop.body, '&&').every((part) => identityIn(part, scope));
+  const parts = operandsOf(loop.body, '&&').flatMap((part) => operandsOf(part, '||'));
+  const mustNotExist = !wanted && parts.every((part) => identityIn(part, scope));
   return unwantedSighting(kind, culprit.value as Found, mustNotExist);
 }
 

@@ -37,7 +37,7 @@ export function responseSighting(
 
 export function failureSighting(url: string, spec: CheckSpecs['http'], error: string): Sighting {
   return {
-    symptom: spec.fails ? 'A test request failed, but not in the intended way.' : 'A test request got no response.',
+    symptom: spec.fails ? 'A test request failed, but not in the intended way.' : 'A test request did not get through.',
     detail: withFullStop(`${requestTo(url, spec)} failed: ${error.replaceAll('`', "'")}`),
   };
 }

@@ -46,7 +46,10 @@ export function rolloutSighting(deployment: Deployment): Sighting {
 }
 
 export function readinessSighting(kind: string, object: Found): Sighting {
-  return { symptom: `The ${kind} is not ready.`, detail: `${labelOf(kind, object)} is ${readinessOf(object as Pod)}.` };
+  const { metadata, status } = object as Pod;
+  const isRunning = !metadata?.deletionTimestamp && status?.containerStatuses?.every(({ state }) => state?.running);
+  const state = isRunning ? 'running, but not ready' : readinessOf(object as Pod);
+  return { symptom: `The ${kind} is not ready.`, detail: `${labelOf(kind, object)} is ${state}.` };
 }
 
 function fieldDetail(kind: string, object: Found, path: string, value: unknown): string | undefined {
@@ -55,7 +58,7 @@ function fieldDetail(kind: string, object: Found, path: string, value: unknown):
     const waiting = (object as Pod).status?.containerStatuses?.find(({ state }) => state?.waiting)?.state?.waiting;
     return text && `${label} is ${text}${waiting?.reason ? ` (${waiting.reason})` : ''}.`;
   }
-  if (kind === 'Deployment' && /^status\.\w*[rR]eplicas$/.test(path))
+  if (kind === 'Deployment' && /^status\.(\w*[rR]eplicas|observedGeneration)$/.test(path))
     return rolloutSighting(object as Deployment).detail;
   const [, isLabel, key] = KEYED_FIELD.exec(path) ?? [];
   if (key && isLabel) return text ? `${label} has the label ${code(`${key}=${text}`)}.` : `${label} lacks that label.`;
@@ -82,9 +85,9 @@ export function mismatchSighting(kind: string, object: Found, path = '', value?:
 /** @param mustNotExist nothing but its existence is wrong with it */
 export function unwantedSighting(kind: string, object: Found, mustNotExist: boolean): Sighting {
   const label = labelOf(kind, object);
-  const fallback = mustNotExist ? `The ${kind} still exists.` : `At least one ${kind} does not meet this yet.`;
+  const fallback = mustNotExist ? `The ${kind} still exists.` : `At least one ${kind} does not meet this.`;
   if (object.metadata?.deletionTimestamp) return { detail: `${label} is still terminating.`, about: kind, fallback };
-  return { detail: `${label} ${mustNotExist ? 'still exists' : 'does not meet this yet'}.`, about: kind, fallback };
+  return { detail: `${label} ${mustNotExist ? 'still exists' : 'does not meet this'}.`, about: kind, fallback };
 }
 
 export function countSighting(kind: string, count: number): Sighting {
