@@ -36,14 +36,18 @@ async function run(line: string): Promise<string> {
   const running = promisify(exec)(filled(line), { cwd: lab.folder, env });
   running.child.stdin?.end('exit\n');
   running.child.stdin?.on('error', () => {});
-  return (await running).stdout;
+  const { stdout } = await running.catch((error: Error & { code?: number; stdout: string }) => {
+    // `kubectl diff` exits with 1 when it prints a difference, and timestamps differ while the clock runs fast.
+    if (error.code === 1 && error.stdout.startsWith('diff ')) return error;
+    throw error;
+  });
+  return stdout;
 }
 
 beforeAll(async () => {
   lab = await TestLab.start();
   await lab.apply('default', deployment(), service(), manifest('Pod', 'sample', { spec: podSpec() }));
   writeFileSync(path.join(lab.folder, 'sample.yaml'), STARTERS['ConfigMap']!);
-  // `kubectl diff` fails when it finds a difference.
   await run('kubectl apply -f FILE');
   await lab.advance(30);
   // For `logs --previous`.
