@@ -1,5 +1,6 @@
 // The check `manifests`. Each folder is applied by the bundled kubectl, so the cluster holds what a learner's would.
 import { execFile } from 'node:child_process';
+import { setMaxListeners } from 'node:events';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { promisify } from 'node:util';
@@ -57,6 +58,8 @@ async function deploy(files: Files, command = 'apply -f deploy'): Promise<void> 
 async function verdict(spec: object = WHOLE): Promise<string> {
   const manifests = checkSpecs.manifests.parse({ path: 'deploy', namespace, ...spec });
   const context = { cluster: lab.cluster, files: lab.folder, memory, now: 0, signal: new AbortController().signal };
+  // As in a chapter, one signal serves many requests at once.
+  setMaxListeners(0, context.signal);
   const { passed, observed, error } = await runCheck({ manifests }, { ...context, traceFrom: 0, given: undefined });
   expect(error).toBeUndefined();
   expect(passed).toBe(observed === AGREES);

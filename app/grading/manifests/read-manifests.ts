@@ -113,7 +113,12 @@ async function readKustomization(file: string, context: CheckContext): Promise<K
     );
     if (typeof rendered !== 'string') return { file, uses, definitions: definitionsIn(file, rendered), unreadable: [] };
     const malformed = [...sources.files].filter(([name]) => isManifestName(name)).map((source) => readFile(...source));
-    return { ...joined([...malformed, refused(`${rendered}. Run that command to see why`)]), definitions: [], file, uses };
+    return {
+      ...joined([...malformed, refused(`${rendered}. Run that command to see why`)]),
+      definitions: [],
+      file,
+      uses,
+    };
   } catch (error) {
     return refused(reasonOf(error));
   }
