@@ -1,7 +1,11 @@
-import type { LabCommand } from './command.ts';
+import type { Capabilities } from '../cluster/cluster.ts';
+import type { LabCommand, LabContext } from './command.ts';
 
 /** Every timer on the way fires, so a longer skip would keep the learner waiting. */
 const MAX_SKIP_SECONDS = 3_600;
+const MINUTE_MS = 60_000;
+/** A skip up to this long is over before anyone would want to interrupt it. */
+const SHORT_SKIP_MS = 10 * MINUTE_MS;
 
 export const clockCommand: LabCommand = {
   section: 'time',
@@ -11,7 +15,7 @@ export const clockCommand: LabCommand = {
   ],
   needs: 'time',
   assistance: 'power',
-  async run([verb, argument], { cluster }) {
+  async run([verb, argument], { cluster, caller }) {
     const amount = verb === 'skip' ? secondsOf(argument) : Number(argument);
     if (verb === 'skip' && !(amount > 0 && amount <= MAX_SKIP_SECONDS))
       throw new Error('usage: lab clock skip TIME, such as 90 (seconds) or 5m, up to 1h');
@@ -28,11 +32,20 @@ export const clockCommand: LabCommand = {
     else if (verb === 'resume') time.resume();
     else if (verb === 'step') await time.step();
     else if (verb === 'speed') time.setSpeed(amount);
-    else if (verb === 'skip') await time.advance(Math.round(amount * 1_000));
+    else if (verb === 'skip') await skip(time, Math.round(amount * 1_000), caller);
     const { now, paused, speed: current } = time.state;
     return `${new Date(now).toISOString()}  ${paused ? 'paused' : `${current}×`}${apart(now - Date.now())}`;
   },
 };
+
+/** A long skip goes minute by minute, so that it shows its progress and ends at Ctrl+C. */
+async function skip(time: Capabilities['time'], ms: number, caller: LabContext['caller']): Promise<void> {
+  if (ms <= SHORT_SKIP_MS) return void (await time.advance(ms));
+  for (let passed = 0; passed < ms && !caller?.signal.aborted; passed += MINUTE_MS) {
+    caller?.showProgress(`Skipped ${passed / MINUTE_MS} of ${Math.ceil(ms / MINUTE_MS)} minutes`);
+    await time.advance(Math.min(MINUTE_MS, ms - passed));
+  }
+}
 
 /** Reads `90`, `90s`, `5m`, `1h` and `1m30s`. Anything else is NaN or 0. */
 function secondsOf(text = ''): number {
