@@ -1,5 +1,6 @@
 // What the tools of a real cluster show after `lab component`.
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { EARLIER_RELEASE } from '../sim/machinery/nodes/earlier-release.ts';
 import type { CoreV1Event, Lease, Pod } from '../contracts/k8s/index.ts';
 import { typeOnNode } from '../sim/addons/control-plane/testing.ts';
 import { TestLab } from './testing.ts';
@@ -107,6 +108,7 @@ test.each(Object.keys(PORTS) as (keyof typeof PORTS)[])(
   '%s, which an earlier version stopped inside its container, is really stopped after opening',
   async (name) => {
     lab.cluster.sim.component(name)!.stop();
+    lab.cluster.sim.timeline.put(EARLIER_RELEASE, { format: 2 });
     await reopen();
     await lab.advance(1);
     expect(runs(name)).toBe(false);

@@ -30,13 +30,15 @@ it('installs no add-on from a worker, for an unknown phase, or for another Pod n
   await expect(bench.client.get(daemonSets, 'kube-system', 'kube-proxy')).rejects.toThrow('not found');
 });
 
-it('gives a kubelet the settings of kubelet-config, and the default ones in a cluster without it', async () => {
+it('gives a kubelet the settings of kubelet-config, and the default ones only in an old cluster without it', async () => {
   const upgrade = 'kubeadm upgrade node phase kubelet-config && systemctl restart kubelet';
   const capacity = async () => (await bench.client.get(nodes, undefined, 'worker-1')).status?.capacity?.['pods'];
   await change('kubelet-config', { kubelet: `${(await dataOf('kubelet-config'))['kubelet']}maxPods: 42\n` });
   await on(1, upgrade);
   expect(await capacity()).toBe('42');
   await bench.client.delete(configMaps, 'kube-system', 'kubelet-config', {}, []);
+  expect(await on(1, upgrade)).toContain('configmaps "kubelet-config" not found');
+  await bench.reopenFromFormat(2);
   await on(1, upgrade);
   expect(await capacity()).toBe('110');
 });
