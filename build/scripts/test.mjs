@@ -9,7 +9,7 @@
 //   --landing     what a change must pass: also those checks, host, the book, all transcripts, the main window tests, every
 //                 figure and solution, all routes of the content that differs from .ci/every-route-passed, a fixed tenth of
 //                 the quick ones, and the sweep without drawn combinations
-//   --all         the full run: also every route and window test, and the suites packaged, chromium, firefox and kind
+//   --all         the full run: also every route, host and window test, and the suites packaged, chromium, firefox and kind
 //   --only LIST   only these suites, by the names that a run prints: lint,unit
 //                 These run only when named: why, installer-smoke, npm-installs, wine
 //   --no-cache    also run what has passed before with the same inputs. ORRERY_TEST_CACHE names the cache's folder
@@ -101,7 +101,7 @@ const LONG = [
   inRealTime('api-conformance', () => transcripts(['api/'], cache)),
   inRealTime('conformance', () => transcripts(['workloads/', 'runtime/'], cache)),
   UNIT,
-  { name: 'host', run: () => hostTests(node) },
+  { name: 'host', run: () => hostTests(node, { isLanding }) },
   inRealTime('e2e', () => windowTests(FROZEN, cache, isLanding ? { tag: '@landing' } : {})),
   inRealTime('packaged', packagedApp),
   inRealTime('chromium', () => chromiumSmoke(node || process.execPath)),

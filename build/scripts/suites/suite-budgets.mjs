@@ -18,7 +18,7 @@ const BUDGETS = {
   window: 25,
   'api-conformance': 150,
   conformance: 220,
-  host: 950,
+  host: { landing: 950, full: 2000 },
   e2e: { landing: 330, full: 1100 },
   chapters: { landing: 1000, full: 1900 },
   sweep: { landing: 180, full: 800 },

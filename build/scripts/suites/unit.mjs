@@ -6,7 +6,7 @@ import { cache, root } from '../paths.mjs';
 import { ensureOlderClients } from '../setup/programs.mjs';
 import { capture } from '../run.mjs';
 import { ensurePackages } from '../setup/system.mjs';
-import { HOST_TESTS } from './host-tests.mjs';
+import { HOST_TESTS, SLOW_HOST_TESTS } from './host-tests.mjs';
 import { lowPriority } from './priority.mjs';
 
 const OPTIONAL_PACKAGES = {
@@ -23,9 +23,11 @@ export const unitTests = () =>
     HOST_TESTS.map((start) => `--exclude=${start.replace(/\/$/, '/**')}`),
   );
 /** Many of them wait for real programs, so they get one worker more than there are cores.
- * @param {string | undefined} node */
-export const hostTests = (node) =>
-  runVitest('host', [...HOST_TESTS, `--maxWorkers=${availableParallelism() + 1}`], node);
+ * @param {string | undefined} node @param {{ isLanding: boolean }} run */
+export function hostTests(node, { isLanding }) {
+  const leftOut = isLanding ? SLOW_HOST_TESTS.map((file) => `--exclude=${file}`) : [];
+  return runVitest('host', [...HOST_TESTS, ...leftOut, `--maxWorkers=${availableParallelism() + 1}`], node);
+}
 
 /** The slowest first. @param {import('vitest/reporters').JsonTestResults} report */
 function timesOfFiles({ testResults }) {
