@@ -11,7 +11,7 @@ function requestTo(url: string, { host, node, pod }: CheckSpecs['http']): string
 }
 
 /** The title stands for an HTML page, whose first lines say nothing. */
-const gistOf = (body: string): string => (/<title>([^<]*)</i.exec(body)?.[1] ?? body).trim();
+const TITLE = /<title>([^<]*)</i;
 
 export function responseSighting(
   url: string,
@@ -28,10 +28,12 @@ export function responseSighting(
       detail: `${request} got a response with status ${response.code}.`,
     };
   }
-  const gist = gistOf(response.body);
+  const title = TITLE.exec(response.body)?.[1]?.trim();
+  const text = response.body.trim();
+  const page = title ? `a page titled ${code(title)}, but not the right content` : text && `the response ${code(text)}`;
   return {
     symptom: 'A test request got a response, but not the right one.',
-    detail: `${request} got ${gist ? `the response ${code(gist)}` : 'an empty response'}.`,
+    detail: `${request} got ${page || 'an empty response'}.`,
   };
 }
 

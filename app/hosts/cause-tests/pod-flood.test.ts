@@ -30,7 +30,9 @@ test('a request that cannot fit on the named node', async () => {
   await lab.apply('old', { ...controller, kind: 'ReplicationController' });
   await lab.apply('shop', deployment(TOO_LARGE, PINNED));
   await lab.advance(0.5);
-  expect(await lab.rootCause('deploy/web -n shop')).toMatch(/^The kubelet on node worker-1 refuses them with OutOfcpu/);
+  expect(await lab.rootCause('deploy/web -n shop')).toMatch(
+    /^The kubelet on node worker-1 refuses each new Pod with OutOfcpu/,
+  );
   await lab.advance(20);
   expect(await problems()).toEqual(['deployment/web', 'replicationcontroller/web']);
   expect(await lab.rootCause('deploy/web -n shop')).toMatch(/OutOfcpu.*limit of 45 failed.*Correct the Pod template/);

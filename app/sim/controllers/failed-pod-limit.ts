@@ -90,8 +90,8 @@ export class FailedPodLimit {
       id: `limit:failed-pods:${metadata.uid}`,
       severity: 'warning',
       title: 'Simulator limit reached',
-      message: `${limit('failed-pods')} Pods of ${kind} ${metadata.name} in namespace ${metadata.namespace} have failed, so the simulator has stopped replacing them. A real cluster would go on. ${failure}`,
-      remedy: `Correct the Pod template, which takes effect at once. If the cause is on the node, fix it there and then ${otherwise}.`,
+      message: `${limit('failed-pods')} Pods of ${kind} ${metadata.name} in namespace ${metadata.namespace} failed, so the simulator stopped replacing them. A real cluster would go on. ${failure}`,
+      remedy: `Correct the Pod template, which takes effect at once. If the cause is on the node, fix it there and then ${otherwise}. Failed Pods stay in the list until you delete them.`,
       isAboutObjects: true,
     });
   }

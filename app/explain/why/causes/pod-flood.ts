@@ -28,7 +28,7 @@ export function refusedPods(owner: Stored<KubeObject>, wanted: number, context: 
   const reason = `${last.status?.reason}: ${last.status?.message?.slice(REJECTED.length).trim().replace(/\.$/, '')}`;
   return about(owner, `${named(owner)} keeps replacing Pods that fail at once.`, {
     evidence: [`It has ${counted(refused.length, 'refused Pod')}.`],
-    because: about(last, `The kubelet on node ${node} refuses them with ${reason}.`, {
+    because: about(last, `The kubelet on node ${node} refuses each new Pod with ${reason}.`, {
       evidence: [skipsScheduler(owner)],
       because: pressureBehind(reason, node, context),
     }),
