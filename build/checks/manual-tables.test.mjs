@@ -20,13 +20,14 @@ const table = (headings, rows) =>
 
 /** @param {readonly string[]} usage @returns {string[][]} */
 function usageRows(usage) {
-  // An option is indented by two spaces. A line that is indented further continues the one above.
+  // An option is indented by two spaces, and is left to `lab help`. A line that is indented further continues the one above.
   return usage
     .join('\n')
     .split(/\n(?! {3})/)
+    .filter((entry) => !entry.startsWith(' '))
     .map((entry) => {
       const [synopsis = '', ...sentences] = entry.trim().split(/\s{2,}/);
-      return [`${entry.startsWith(' ') ? '… ' : ''}\`${synopsis}\``, `${sentences.join('. ')}.`];
+      return [`\`${synopsis}\``, `${sentences.join('. ')}.`];
     });
 }
 
