@@ -86,6 +86,10 @@ test('the tables of lab are those of its help', async () => {
   await expectGenerated('lab-command.md', { 'lab-commands': labCommands() });
 });
 
+test('the README gives the number of chapters', () => {
+  expect(readFileSync(path.join(ROOT, 'README.md'), 'utf8')).toContain(`of ${builtInChapters().length} chapters`);
+});
+
 test('what runs on kind follows from the chapters and tasks', async () => {
   await expectGenerated('clusters.md', { 'chapters-on-kind': chaptersOnKind(), 'tasks-on-kind': tasksOnKind() });
 });
