@@ -82,6 +82,22 @@ describe('on a cluster', () => {
     expect(run.view().drills[0]!.results).toMatchObject([{ outcome: 'scored' }]);
   });
 
+  test.each(['delete deployment front', 'delete service front', 'scale deployment front --replicas=0'])(
+    'after kubectl %s, the rule is broken before the endpoints show it',
+    async (harm) => {
+      const run = await start('wrong-selector');
+      await bench.play(run.step(STEP).solve);
+      await bench.pass(10_000);
+      bench.cluster.capability('time')!.pause();
+      await bench.play([`kubectl -n shop ${harm}`]);
+      await bench.answer(run.step(STEP));
+      await run.check();
+      expect(bench.stepView(STEP).checks).toContainEqual(
+        expect.objectContaining({ id: 'rest-kept', state: 'failing' }),
+      );
+    },
+  );
+
   test('wrong evidence costs the score, and the right evidence opens the map but repairs nothing', async () => {
     const run = await start('too-hungry');
     await run.answer(STEP, 'Does it have a node?');
