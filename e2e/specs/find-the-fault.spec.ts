@@ -45,6 +45,7 @@ test('a learner follows the worked example, and is told in an incident that kube
   await choose('shift-1', "No node has enough CPU left for the Pod's request");
   await expect(learner.step('shift-1').getByRole('group', { name: 'Where it stopped' })).toContainText('Insufficient');
   await expect(learner.step('shift-1').getByRole('button', { name: 'Solution' })).toBeVisible();
+  await expect(learner.step('shift-1')).toContainText('Now repair it');
   await picture('5-route');
   await learner.run('kubectl set resources deployment reviews -n shop --requests=cpu=50m', 'updated');
   await window.settle(expect(learner.step('shift-2')).toBeAttached());

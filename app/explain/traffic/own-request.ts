@@ -38,7 +38,7 @@ export function drawRequest(own: OwnRequest, context: Investigation): DrawnReque
       : { ...seen, failure: isOpen ? undefined : seen.failure };
   const { map, pods } = mapTraffic(entry, context, seen.failure?.isOfLookup ? [seen] : []);
   const stations = map.stations.map((station) =>
-    station.id === DNS_STATION && lookup?.answer ? { ...station, detail: 'found the name' } : station,
+    station.id === DNS_STATION && lookup?.answer ? { ...station, detail: 'answered the client' } : station,
   );
   const { path, failure } = outcome;
   return {

@@ -89,7 +89,7 @@
       {#each checks as one, index (index)}<CheckRow
           step={step.id}
           check={one}
-          isExplained={wasChecked || (isAnswered && !step.repair)}
+          isExplained={wasChecked || (isAnswered && !step.repair && !finding)}
         />{/each}
     </ul>
   {/if}
@@ -117,7 +117,8 @@
   {#if isAnswered && !isClosed && !step.isActive}<p class="note">This step completes after the ones before it.</p>{/if}
 {/if}
 {#if finding}<Html html={finding} />{/if}
-{#if step.repair}<Repair step={step.id} html={step.repair} />{/if}
+{#if step.repair}<Repair step={step.id} html={step.repair} />
+{:else if finding && isCurrent}<p class="note"><strong>Now repair it in the terminal.</strong></p>{/if}
 {#if finding}{@render checkRows()}{/if}
 <div bind:this={help} aria-live={isCurrent || isClosed ? 'polite' : undefined}>
   {#if step.hints.length > 0}
