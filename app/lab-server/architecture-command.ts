@@ -39,11 +39,11 @@ function asText({ components, hidden, outage }: Architecture): string {
   if (outage)
     return `${outage}\nSo nothing is known of the components' state. To check the connection: kubectl version`;
   const details = components.map(({ name, where, evidence, command }) => [name, where, evidence, command].join('\n  '));
-  const rows = components.map(({ name, place, program, state, brief }) => [
+  const rows = components.map(({ name, place, program, state, brief, isNormal }) => [
     name,
     program ? `${place} (${program})` : place,
     state,
-    state === 'unknown' ? '' : brief,
+    state === 'unknown' && !isNormal ? '' : brief,
   ]);
   return [...details, table(['COMPONENT', 'PLACE', 'STATE', 'EVIDENCE'], rows), hidden].filter(Boolean).join('\n\n');
 }

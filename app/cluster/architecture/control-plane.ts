@@ -1,12 +1,17 @@
 // Whether the components of the control plane work.
-import type { ComponentReading, StateReading } from '../../contracts/explain/architecture.ts';
-import type { Lease, Pod } from '../../contracts/k8s/index.ts';
+import type { ComponentReading, InstanceReading, StateReading } from '../../contracts/explain/architecture.ts';
+import type { Pod } from '../../contracts/k8s/index.ts';
 import type { ComponentName } from '../../contracts/lab/view.ts';
-import { nameOf, nodeWithHost, type Facts } from './facts.ts';
-import { electionState, hostOf, leaseOf, renewedAt } from './leases.ts';
+import { nameOf, SYSTEM, type Facts } from './facts.ts';
+import { electionState, holdersOf, isLeaseOf, leaseOf } from './leases.ts';
+import { isLeftOver } from './left-over.ts';
+import { isSilent } from './node-states.ts';
 import { placeInControlPlane, type Placement } from './places.ts';
-import { argumentsOf, podsOf, podStates, stateByPods } from './pods.ts';
+import { podsOf, podStates, stateByPods } from './pods.ts';
+import { unseenState } from './unseen.ts';
 import { COMMANDS, firstIn, someOf, unknown } from './words.ts';
+
+const holdsElections = (name: ComponentName): boolean => name !== 'kube-apiserver' && name !== 'etcd';
 
 export const failedChecks = (body = ''): string[] => [...body.matchAll(/^\[-\](\S+)/gm)].map(([, name = '']) => name);
 
@@ -35,36 +40,69 @@ export function healthState(name: ComponentName, { health }: Facts): StateReadin
 }
 
 export function readControlPlane(name: ComponentName, facts: Facts): ComponentReading {
-  const placement = placeInControlPlane(name, facts);
   const pods = podsOf(name, facts);
-  const lease = name === 'kube-apiserver' || name === 'etcd' ? undefined : leaseOf(name, facts);
-  const election = lease && !isLeftOver(lease, pods) ? electionState(lease, facts) : undefined;
-  const direct = election ?? healthState(name, facts);
-  if (pods.length === 0) return { name, ...placement, ...(direct ?? withoutSigns(name, placement, facts)) };
-
-  const onNodes = podStates(pods, facts);
-  const state = firstIn('failing', onNodes) ?? direct ?? stateByPods(pods, onNodes);
-  const holder = lease && nodeWithHost(hostOf(lease), facts);
-  for (const [node, instance] of Object.entries(onNodes)) {
-    // Any working instance would have taken an expired Lease.
-    const isMeant = pods.length === 1 || election?.state === 'failing' || (holder && nameOf(holder) === node);
-    if (direct && isMeant && instance.state !== 'failing') onNodes[node] = direct;
+  const lease = holdsElections(name) ? leaseOf(name, facts) : undefined;
+  if (lease && isLeftOver(name, lease, pods, facts)) {
+    const reading = readControlPlane(name, { ...facts, leases: facts.leases?.filter((one) => !isLeaseOf(name, one)) });
+    const note = `The Lease ${nameOf(lease)} in ${SYSTEM} appears to be left over, so Orrery ignores it.`;
+    return { ...reading, evidence: `${reading.evidence} ${note}` };
   }
-  return { name, ...placement, ...state, onNodes };
+  const placement = placeInControlPlane(name, facts);
+  const direct = lease ? electionState(lease, facts) : healthState(name, facts);
+  const read = pods.length > 0 ? withPods(name, pods, direct, facts) : withoutPods(name, placement, direct, facts);
+  return { name, ...placement, ...read };
 }
 
-/** It is from before the component was restarted without elections. */
-function isLeftOver(lease: Lease, pods: readonly Pod[]): boolean {
-  const startOf = ({ status }: Pod): number =>
-    Date.parse(status?.containerStatuses?.[0]?.state?.running?.startedAt ?? '');
-  return pods.some((pod) => argumentsOf(pod).includes('--leader-elect=false') && startOf(pod) > renewedAt(lease));
+type States = StateReading & Pick<ComponentReading, 'onNodes' | 'isNormal'>;
+
+/** @param direct what its Lease or a health check shows */
+function withPods(name: ComponentName, pods: readonly Pod[], direct: StateReading | undefined, facts: Facts): States {
+  const ofPods = podStates(pods, facts);
+  const state = firstIn('failing', ofPods) ?? direct ?? stateByPods(pods, ofPods);
+  const holders = holdsElections(name) ? holdersOf(name, facts) : [];
+  // Any working instance would have taken an expired Lease.
+  const speaksOfAll = pods.length === 1 || (holdsElections(name) && direct?.state === 'failing');
+  const instances = Object.entries(ofPods).map(([node, own]): [string, InstanceReading] => {
+    const isMeant = own.state !== 'failing' && (speaksOfAll || holders.includes(node));
+    const instance = isMeant && direct ? direct : own;
+    return [node, { ...instance, role: instance.state === 'working' ? roleOf(name, node, holders) : undefined }];
+  });
+  return { ...state, onNodes: Object.fromEntries(instances) };
 }
 
-function withoutSigns(name: ComponentName, { place, program }: Placement, facts: Facts): StateReading {
-  if (name === 'etcd') return unknown('The API server shows no check of its database.', COMMANDS.health);
-  if (!facts.leases) return unknown('You may not list the Leases that could show its state.', COMMANDS.mayListLeases);
-  if (program) return unknown('It has no Lease that could show its state. A single server needs none.', COMMANDS.nodes);
-  if (!facts.pods) return unknown('It has no Lease, and you may not look for its Pod.', COMMANDS.mayListPods);
-  const brief = place === 'absent' ? 'none in this cluster' : 'no sign of one';
-  return unknown('No Pod or Lease of it is listed.', COMMANDS.podsAndLeases, brief);
+function roleOf(name: ComponentName, node: string, holders: readonly string[]): InstanceReading['role'] {
+  if (name === 'kube-apiserver') return 'ready';
+  if (holders.length === 0) return undefined;
+  return holders.includes(node) ? 'leader' : 'standby';
+}
+
+function withoutPods(
+  name: ComponentName,
+  placement: Placement,
+  direct: StateReading | undefined,
+  facts: Facts,
+): States {
+  const unchecked = unknown('The API server shows no check of its database.', COMMANDS.health);
+  const state = direct ?? (name === 'etcd' ? unchecked : unseenState(name, placement, facts));
+  const { nodes = [], program } = placement;
+  const holders = holdersOf(name, facts);
+  const instanceOn = (node: string): InstanceReading => {
+    if (holdsElections(name) && holders.includes(node)) return { ...state, role: 'leader' };
+    if (nodes.length === 1 || (holdsElections(name) && state.state === 'failing')) return state;
+    const command = `kubectl describe node ${node}`;
+    if (!program)
+      return {
+        state: 'working',
+        evidence: `It renews its Lease from ${node}.`,
+        brief: 'renews its Lease',
+        command: COMMANDS.leases,
+      };
+    if (facts.nodes?.some((one) => nameOf(one) === node && isSilent(one, facts)))
+      return unknown(`The node ${node} is silent, so ${program} may not run there.`, command);
+    const evidence = `${program} runs on ${node}, because its kubelet reports. The API shows no more of this copy.`;
+    return { ...unknown(evidence, command, `in ${program}`), role: 'embedded' };
+  };
+  return nodes.length > 0
+    ? { ...state, onNodes: Object.fromEntries(nodes.map((node) => [node, instanceOn(node)])) }
+    : state;
 }

@@ -23,6 +23,9 @@ export interface Facts {
 
 export const nameOf = ({ metadata }: Node | Pod | Lease): string => metadata?.name ?? '';
 
+/** An operator installs and manages a component, and is often named after it. */
+export const namesOperator = (name: string): boolean => name.split('-').includes('operator');
+
 export const hasRole = ({ metadata }: Node, ...roles: string[]): boolean =>
   roles.some((role) => metadata?.labels?.[`node-role.kubernetes.io/${role}`] !== undefined);
 

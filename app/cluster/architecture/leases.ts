@@ -1,6 +1,6 @@
 import type { StateReading } from '../../contracts/explain/architecture.ts';
 import type { Lease } from '../../contracts/k8s/index.ts';
-import { nameOf, SYSTEM, type Facts } from './facts.ts';
+import { nameOf, namesOperator, nodeWithHost, SYSTEM, type Facts } from './facts.ts';
 import { unknown } from './words.ts';
 
 /** A released Lease lasts one second, but its successor gets as long as in any election. */
@@ -14,7 +14,7 @@ export const ALL_STALE = 'Every Lease looks expired, which points at a clock or 
 
 export const renewedAt = ({ spec }: Lease): number => Date.parse(spec?.renewTime ?? spec?.acquireTime ?? '') || 0;
 
-export const isOfApiServer = ({ metadata }: Lease): boolean =>
+const isOfApiServer = ({ metadata }: Lease): boolean =>
   metadata?.labels?.['apiserver.kubernetes.io/identity'] === 'kube-apiserver';
 
 export function isStale(lease: Lease, { now }: Facts): boolean {
@@ -35,14 +35,23 @@ export function hostOf(lease: Lease): string | undefined {
   return /^[a-z\d.-]+/i.exec(lease.spec?.holderIdentity ?? '')?.[0].toLowerCase();
 }
 
-/** The latest. Providers put their own name into that of a cloud controller's Lease. */
+/** Providers put their own name into that of a cloud controller's Lease. */
+export function isLeaseOf(component: string, lease: Lease): boolean {
+  const name = nameOf(lease);
+  if (component === 'kube-apiserver') return isOfApiServer(lease);
+  if (component === 'cloud-controller-manager') return name.includes('cloud-controller') && !namesOperator(name);
+  return name === component;
+}
+
+/** The latest. */
 export function leaseOf(component: string, { leases = [] }: Facts): Lease | undefined {
-  const isIts = (lease: Lease): boolean => {
-    if (component === 'kube-apiserver') return isOfApiServer(lease);
-    if (component === 'cloud-controller-manager') return nameOf(lease).includes('cloud-controller');
-    return nameOf(lease) === component;
-  };
-  return leases.filter(isIts).sort((a, b) => renewedAt(b) - renewedAt(a))[0];
+  return leases.filter((lease) => isLeaseOf(component, lease)).sort((a, b) => renewedAt(b) - renewedAt(a))[0];
+}
+
+/** The listed nodes from which it renews a Lease. Each API server has one of its own. */
+export function holdersOf(component: string, facts: Facts): string[] {
+  const fresh = (facts.leases ?? []).filter((lease) => isLeaseOf(component, lease) && !isStale(lease, facts));
+  return [...new Set(fresh.flatMap((lease) => nodeWithHost(hostOf(lease), facts) ?? []).map(nameOf))].sort();
 }
 
 export function electionState(lease: Lease, facts: Facts): StateReading {

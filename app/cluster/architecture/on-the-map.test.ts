@@ -6,35 +6,49 @@ import { nodeScene } from '../../shared/inside-node/scene.ts';
 import { withReading } from '../../shared/inside-node/with-reading.ts';
 import { legibilityProblems } from '../../shared/map/legibility.ts';
 import { itemIn, sceneOf, trafficTo, wordsOf } from '../../shared/map/testing.ts';
-import type { TableRow } from '../cluster.ts';
+import type { Cluster, TableRow } from '../cluster.ts';
+import { snapshotOf as withProvider } from '../map/snapshot.ts';
 import { nodeViews, podViews } from '../map/views.ts';
 import type { Facts } from './facts.ts';
 import { readArchitecture } from './read-architecture.ts';
-import { daemons, k3s, KUBEADM, lease, managed, ONE_NAMESPACE, withObjects } from './testing.ts';
+import {
+  apiServerLease,
+  daemons,
+  k3s,
+  KUBEADM,
+  lease,
+  managed,
+  node,
+  ONE_NAMESPACE,
+  OPENSHIFT,
+  pod,
+  THREE_K3S_SERVERS,
+  withObjects,
+  WITHOUT_ELECTIONS,
+  withoutPods,
+} from './testing.ts';
 
 const SIX = ['a', 'b', 'c', 'd', 'e', 'f'];
 const appOn = (hosts: readonly string[], name = 'web'): Pod[] => daemons(name, hosts, { namespace: 'default' });
+const WITH_OWN_CLOUD = withObjects(managed(), { pods: daemons('cloud-controller-manager', ['a']) });
 const rowsOf = <T>(objects: readonly T[], status: string): Map<string, TableRow<T>> =>
   new Map(objects.map((object, index) => [`${index}`, { object, cells: { Status: status } }]));
 
 function snapshotOf(facts: Facts, app = appOn(['a'])): ClusterSnapshot {
   const pods = rowsOf([...(facts.pods ?? []), ...app], 'Running');
   const objects = { nodes: nodeViews(rowsOf(facts.nodes ?? [], 'Ready'), pods), pods: podViews(pods), services: [] };
-  const architecture = readArchitecture(facts);
-  return {
-    provider: 'context',
-    state: 'running',
-    message: '',
-    version: '',
-    revision: 1,
-    parts: [],
-    architecture,
-    ...objects,
-  };
+  const capability = (name: string) => (name === 'architecture' ? { current: readArchitecture(facts) } : undefined);
+  const context = { provider: 'context', status: { state: 'running', message: '' }, capability } as unknown as Cluster;
+  return { ...withProvider(context, objects), version: '', revision: 1 };
 }
 
 it.each<[string, string, Facts]>([
   ['frame/control-plane', 'Control plane outside your nodes', managed()],
+  ['frame/control-plane', 'Control plane mostly outside', WITH_OWN_CLOUD],
+  ['cloud-controller-manager', 'cloud-controller-manager in a Pod on your nodes', WITH_OWN_CLOUD],
+  ['kube-scheduler', 'kube-scheduler not shown, has placed Pods', WITHOUT_ELECTIONS],
+  ['kube-proxy/a', 'SDN', OPENSHIFT],
+  ['kube-apiserver', 'API endpoint 3 of 3 API servers ready', OPENSHIFT],
   ['kube-proxy/a', 'Cilium', managed('cilium')],
   ['kube-proxy/f', 'Cilium', managed('cilium', SIX)],
   ['shared-program', 'k3s is one program', k3s()],
@@ -53,6 +67,51 @@ it.each<[string, string, Facts]>([
   const scene = sceneOf(cluster, { overlays: ['components', 'traffic'], traffic: trafficTo(cluster) });
   expect(wordsOf(itemIn(scene, id))).toBe(words);
   expect(legibilityProblems(scene)).toEqual([]);
+});
+
+const SERVERS = ['s1', 's2', 's3'];
+const withSilent = (name: string, facts: Facts): Facts => withObjects(facts, { nodeLeases: [lease(name, name, 60)] });
+const UNLABELLED: Facts = {
+  ...OPENSHIFT,
+  nodes: [...SERVERS, 'a'].map((name) => node(name)),
+  pods: [],
+  leases: SERVERS.map(apiServerLease),
+};
+
+it.each<[string, string, string, Facts]>([
+  ['k3s', 'kube-apiserver', 'in k3s, in k3s, in k3s', THREE_K3S_SERVERS],
+  ['k3s', 'etcd', 'in k3s, in k3s, in k3s', THREE_K3S_SERVERS],
+  ['k3s', 'kube-scheduler', 'in k3s, leader, in k3s', THREE_K3S_SERVERS],
+  ['k3s with a silent server', 'etcd', 'in k3s, in k3s, unknown', withSilent('s3', THREE_K3S_SERVERS)],
+  ['OpenShift', 'kube-apiserver', 'ready, ready, ready', OPENSHIFT],
+  ['OpenShift', 'kube-scheduler', 'running, running, running', OPENSHIFT],
+  [
+    'a silent master',
+    'kube-scheduler',
+    'standby, leader, unknown',
+    withSilent('s3', { ...OPENSHIFT, leases: [lease('kube-scheduler', 's2')] }),
+  ],
+  [
+    'a crashing copy',
+    'etcd',
+    'failing, running, running',
+    withObjects(OPENSHIFT, { pods: [pod('etcd', 's1', { waiting: 'CrashLoopBackOff' })] }),
+  ],
+  ['etcd elsewhere', 'etcd', '', withoutPods(OPENSHIFT, 'etcd')],
+  ['masters without Pods', 'kube-apiserver', 'unknown, unknown, unknown', { ...OPENSHIFT, pods: [] }],
+  ['servers without a label', 'kube-apiserver', 'running, running, running', UNLABELLED],
+  ['a user who may not list Nodes', 'kube-apiserver', 'ready, ready, ready', { ...OPENSHIFT, nodes: undefined }],
+  ['a lost connection', 'kube-apiserver', 'unknown, unknown, unknown', { ...OPENSHIFT, outage: 'Lost.' }],
+])('%s: the copies of %s are drawn as "%s"', (_, kind, expected, facts) => {
+  const scene = sceneOf(snapshotOf(facts), { overlays: ['components'] });
+  const copies = SERVERS.flatMap((name) => itemIn(scene, `${kind}/${name}`)?.label?.split(', ').at(-1) ?? []);
+  expect(copies.join(', ')).toBe(expected);
+  expect(legibilityProblems(scene)).toEqual([]);
+});
+
+it('counts the servers of a cluster without workers, which is drawn with one control plane', () => {
+  const cluster = snapshotOf({ ...THREE_K3S_SERVERS, nodes: THREE_K3S_SERVERS.nodes!.slice(0, 3) }, appOn(['s1']));
+  expect(wordsOf(itemIn(sceneOf(cluster), 'frame/control-plane'))).toBe('Control plane in k3s on 3 nodes');
 });
 
 it('names 48 Pods on six nodes, under the banner of a context on a laptop', () => {

@@ -4,15 +4,13 @@ import type { ComponentReading } from '../../contracts/explain/architecture.ts';
 import type { Pod } from '../../contracts/k8s/index.ts';
 import type { ComponentName } from '../../contracts/lab/view.ts';
 import { controlPlaneNodes, hasRole, nameOf, nodeWithHost, type Facts } from './facts.ts';
-import { hostOf, isStale, leaseOf } from './leases.ts';
-import { argumentsOf, isStatic, podsOf } from './pods.ts';
+import { holdersOf, hostOf, leaseOf } from './leases.ts';
+import { argumentsOf, CORE, hasCorePods, isStatic, podsOf } from './pods.ts';
 import { isDisabledInK3s, K3S, runsK3s } from './products.ts';
 import { nodesCalled } from './words.ts';
+import { waitsFor } from './work.ts';
 
-export type Placement = Pick<ComponentReading, 'place' | 'where' | 'program'>;
-
-const CORE = ['kube-apiserver', 'kube-scheduler', 'kube-controller-manager'];
-const AWAITS_CLOUD = 'node.cloudprovider.kubernetes.io/uninitialized';
+export type Placement = Pick<ComponentReading, 'place' | 'where' | 'program' | 'nodes'>;
 
 export const somewhere = (where: string): Placement => ({ place: 'unknown', where });
 export const NOT_VISIBLE = somewhere('Where it runs cannot be seen.');
@@ -21,13 +19,18 @@ export function inPods(pods: readonly Pod[]): Placement {
   const nodes = [...new Set(pods.flatMap(({ spec }) => spec?.nodeName ?? []))];
   if (nodes.length === 0) return { place: 'pod', where: 'It has a Pod, which has no node yet.' };
   const kind = pods.every(isStatic) ? 'a static Pod' : 'a Pod';
-  return { place: 'pod', where: `It runs in ${kind} on ${nodes.length > 1 ? 'each of ' : ''}${nodesCalled(nodes)}.` };
+  return {
+    place: 'pod',
+    nodes,
+    where: `It runs in ${kind} on ${nodes.length > 1 ? 'each of ' : ''}${nodesCalled(nodes)}.`,
+  };
 }
 
 export const inK3s = (nodes: readonly string[]): Placement => ({
   place: 'node',
   program: K3S,
-  where: `It is part of the k3s program on ${nodesCalled(nodes)}, and has no Pod.`,
+  nodes,
+  where: `It is part of the k3s program on ${nodesCalled(nodes)}, so it needs no Pod.`,
 });
 
 export function placeInControlPlane(name: ComponentName, facts: Facts): Placement {
@@ -37,27 +40,40 @@ export function placeInControlPlane(name: ComponentName, facts: Facts): Placemen
   if (servers.length > 0) return inK3s(servers);
   if (!facts.nodes || !facts.pods) return NOT_VISIBLE;
   if (name === 'etcd') return placeOfDatabase(facts);
-  if (!facts.leases) return somewhere('It has no Pod, and the Lease that would show more cannot be seen.');
+  if (!facts.leases) return somewhere('Orrery found no Pod of it, and the Lease that would show more cannot be seen.');
 
   const lease = leaseOf(name, facts);
-  const holder = lease && !isStale(lease, facts) && nodeWithHost(hostOf(lease), facts);
-  // Among static Pods, a Lease may just have outlasted its Pod.
-  if (holder && !hasCorePods(facts))
-    return { place: 'node', where: `It has no Pod, but holds its Lease from the node ${nameOf(holder)}.` };
-  if (!holder && isControlPlaneOutside(facts)) {
-    if (name === 'kube-apiserver')
-      return {
-        place: 'outside',
-        where: 'It runs outside your nodes, as in a managed cluster: no control plane node is listed.',
-      };
-    if (lease) return { place: 'outside', where: 'It runs outside your nodes: it has a Lease, but no Pod.' };
-  }
-  if (lease) return somewhere('It has a Lease but no Pod, which does not show where it runs.');
+  const holders = holdersOf(name, facts);
+  if (holders.length > 0) return placeOfHolders(name, holders, facts);
+  const isOutside = isControlPlaneOutside(facts);
+  if (isOutside && name === 'kube-apiserver')
+    return {
+      place: 'outside',
+      where: 'It runs outside your nodes, as in a managed cluster: no control plane node is listed.',
+    };
+  if (isOutside && lease)
+    return { place: 'outside', where: 'It runs outside your nodes: it has a Lease, and Orrery found no Pod of it.' };
+  if (lease) return somewhere('Orrery found no Pod of it, and its Lease does not show where it runs.');
   if (name === 'cloud-controller-manager') return placeOfUnseenCloud(facts);
-  return somewhere('Neither a Pod nor a Lease shows where it runs.');
+  return somewhere(`Orrery found no Pod or Lease of it.${guessedPlace(isOutside, facts)}`);
 }
 
-const hasCorePods = (facts: Facts): boolean => CORE.some((name) => podsOf(name, facts).length > 0);
+function placeOfHolders(name: ComponentName, nodes: readonly string[], facts: Facts): Placement {
+  const where = `It holds a Lease from ${nodesCalled(nodes)}, where Orrery found no Pod of it.`;
+  // Among static Pods, a Lease may just have outlasted its Pod.
+  if (hasCorePods(facts)) return somewhere(where);
+  // Providers name these Pods as they like, and one on the host's network holds its Lease under the node's name.
+  if (name === 'cloud-controller-manager') return { ...somewhere(`${where} Its Pod may have another name.`), nodes };
+  return { place: 'node', nodes, where };
+}
+
+function guessedPlace(isOutside: boolean, facts: Facts): string {
+  if (isOutside) return ' It probably runs outside your nodes, beside the API server.';
+  if (hasCorePods(facts)) return '';
+  const planes = controlPlaneNodes(facts).map(nameOf);
+  if (planes.length === 0) return ' It may run outside your nodes, or on one of them outside any Pod.';
+  return ` It probably runs on the control plane ${planes.length > 1 ? 'nodes' : 'node'}, outside any Pod.`;
+}
 
 function isControlPlaneOutside(facts: Facts): boolean {
   if (controlPlaneNodes(facts).length > 0 || podsOf('kube-apiserver', facts).length > 0) return false;
@@ -73,9 +89,11 @@ function k3sServersWith(name: ComponentName, facts: Facts): string[] {
     .map(nameOf);
 }
 
+const isLoopback = (host: string): boolean => /^(127\.|::1$|localhost$)/.test(host);
+
 function placeOfDatabase(facts: Facts): Placement {
   const { nodes = [] } = facts;
-  if (nodes.some(runsK3s))
+  if (nodes.some(runsK3s) && !isControlPlaneOutside(facts))
     return somewhere('No node has the etcd role. k3s then uses SQLite, unless it was given an external database.');
   if (isControlPlaneOutside(facts) && !nodes.some((node) => hasRole(node, 'etcd')))
     return {
@@ -87,21 +105,28 @@ function placeOfDatabase(facts: Facts): Placement {
   const hosts = [...servers.matchAll(/\/\/\[?([^,\]]+)\]?:\d+/g)].map(([, host = '']) => host);
   const own = nodes.flatMap(({ status }) => status?.addresses ?? []).map(({ address }) => address);
   // A name could lead to any machine.
-  const isForeign = (host: string): boolean => isIP(host) > 0 && !/^(127\.|::1$)/.test(host) && !own.includes(host);
+  const isForeign = (host: string): boolean => isIP(host) > 0 && !isLoopback(host) && !own.includes(host);
   if (hosts.length > 0 && hosts.every(isForeign))
     return {
       place: 'outside',
       where: 'It runs outside your nodes: the API server’s --etcd-servers names none of them.',
     };
-  return somewhere('It has no Pod, and the API does not show where it runs.');
+  // A proxy could listen there, or a Pod under another name.
+  if (hosts.length > 0 && hosts.every((host) => isLoopback(host) || own.includes(host)))
+    return somewhere(
+      'Orrery found no Pod of it. The API server’s --etcd-servers names your own nodes, so it probably runs there.',
+    );
+  return somewhere('Orrery found no Pod of it, and the API does not show where it runs.');
 }
 
-function placeOfUnseenCloud({ nodes = [], hasAllPods }: Facts): Placement {
+function placeOfUnseenCloud(facts: Facts): Placement {
+  const { nodes = [], hasAllPods } = facts;
   // kind sets one without any cloud.
   if (nodes.some(({ spec }) => spec?.providerID))
     return somewhere('There may be none. The nodes have a provider’s ID, but that does not prove that one runs.');
-  if (nodes.some(({ spec }) => spec?.taints?.some(({ key }) => key === AWAITS_CLOUD)))
-    return somewhere('A node’s taint shows that it waits for one, but no Pod or Lease of one is listed.');
-  if (!hasAllPods || nodes.length === 0) return somewhere('There may be none: kube-system shows no sign of one.');
+  if (waitsFor('cloud-controller-manager', facts))
+    return somewhere('A node’s taint shows that it waits for one, but Orrery found no Pod or Lease of one.');
+  if (!hasAllPods || nodes.length === 0)
+    return somewhere('There may be none: Orrery found no Pod or Lease of one in kube-system.');
   return { place: 'absent', where: 'This cluster has none. No node has a cloud provider’s ID.' };
 }

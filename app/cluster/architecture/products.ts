@@ -14,6 +14,12 @@ export const PROXY_REPLACEMENTS: readonly { readonly name: string; readonly runs
     name: 'kube-router',
     runsIn: (pod) => appOf(pod) === 'kube-router' && !argumentsOf(pod).includes('--run-service-proxy=false'),
   },
+  // OpenShift's two network plugins, by the DaemonSets of its cluster-network-operator.
+  {
+    name: 'OpenShift SDN',
+    runsIn: ({ metadata }) => metadata?.namespace === 'openshift-sdn' && metadata.labels?.['app'] === 'sdn',
+  },
+  { name: 'OVN', runsIn: ({ metadata }) => metadata?.labels?.['app'] === 'ovnkube-node' },
 ];
 
 /** One program that contains the components: docs.k3s.io/architecture and /installation/server-roles. */

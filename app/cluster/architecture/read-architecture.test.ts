@@ -10,7 +10,9 @@ import {
   managed,
   node,
   ONE_NAMESPACE,
+  OPENSHIFT,
   pod,
+  WITHOUT_ELECTIONS,
   withObjects,
   withoutPods,
 } from './testing.ts';
@@ -27,6 +29,32 @@ const renamed = ({ metadata, spec, status }: Pod, name: string): Pod => ({
   status,
 });
 
+const DAY = 86_400;
+const withLeftOver = (facts: Facts, ageSeconds: number, name = 'kube-scheduler'): Facts =>
+  withObjects(facts, { leases: [lease(name, 'bootstrap', ageSeconds)] });
+const UNDECIDED = pod('web', '', { owner: 'ReplicaSet', namespace: 'default' });
+
+/** One static Pod with a container for each of three components, of which the scheduler's may crash. */
+function sharedPod(scheduler: { waiting?: string } = {}): Facts {
+  const parts = [
+    pod('kube-apiserver', 'cp'),
+    pod('kube-controller-manager', 'cp'),
+    pod('kube-scheduler', 'cp', scheduler),
+  ];
+  const shared: Pod = {
+    metadata: pod('master', 'cp').metadata,
+    spec: { nodeName: 'cp', containers: parts.flatMap(({ spec }) => spec!.containers) },
+    status: { ...parts[2]!.status, containerStatuses: parts.flatMap(({ status }) => status!.containerStatuses!) },
+  };
+  return { ...KUBEADM, pods: [shared] };
+}
+
+function operatorOf(component: string): Pod {
+  const name = `cluster-${component}-operator`;
+  const own = pod(name, 's1', { owner: 'ReplicaSet', namespace: name, hostNetwork: true });
+  return { ...own, spec: { ...own.spec, containers: [{ name: `cluster-${component}` }] } };
+}
+
 /** Each place with the mark of its state: API server, etcd, scheduler, the two managers, kubelet, runtime, kube-proxy. */
 const summaryOf = (facts: Facts, only?: string): string =>
   readArchitecture(facts)
@@ -41,6 +69,13 @@ it.each<Case>([
   ['no elections', { ...KUBEADM, leases: [] }, 'pod+ pod+ pod+ pod+ absent? node+ node+ pod+'],
   ['k3s', k3s(), 'node+ unknown+ node? node? node? node+ node+ node?'],
   ['a provider', managed(), 'outside+ outside+ outside+ outside+ outside+ node+ node+ pod+'],
+  ['OpenShift', OPENSHIFT, 'pod+ pod+ pod+ pod+ absent? node+ node+ replaced+'],
+  ['a shared static Pod', sharedPod(), 'pod+ unknown+ pod+ pod+ absent? node+ node+ unknown?'],
+  [
+    'a shared Pod with a crashing scheduler',
+    sharedPod(CRASHING),
+    'pod+ unknown+ pod! pod+ absent? node+ node+ unknown?',
+  ],
   ['one namespace', ONE_NAMESPACE, 'unknown+ unknown+ unknown? unknown? unknown? unknown? unknown? unknown?'],
   [
     'no Leases in sight',
@@ -119,6 +154,19 @@ describe.each(
         ),
         'pod+',
       ],
+      ['in its own namespace, with the installer’s Lease', withLeftOver(OPENSHIFT, 900), 'pod+'],
+      [
+        'out of sight, with the installer’s Lease',
+        withLeftOver({ ...OPENSHIFT, pods: [], hasAllPods: false }, 19 * DAY),
+        'unknown?',
+      ],
+      ['that has placed a Pod since its Lease expired', withLeftOver(managed(), 900), 'unknown?'],
+      [
+        'for which a Pod has waited since',
+        withLeftOver(withObjects(managed(), { pods: [UNDECIDED] }), 2 * DAY),
+        'outside!',
+      ],
+      ['without its manifest for days', withLeftOver(withoutPods(KUBEADM, 'kube-scheduler'), 2 * DAY), 'unknown!'],
       ['as a service of a node', withObjects(managed(), { leases: [lease('kube-scheduler', 'a.example')] }), 'node+'],
       [
         'down at a provider',
@@ -130,6 +178,18 @@ describe.each(
       ['with only a provider’s ID', kubeadm({ nodes: [node('a', { providerID: 'kind://a' })] }), 'unknown?'],
       ['with Pods out of sight', { ...KUBEADM, hasAllPods: false }, 'unknown?'],
       ['of an unknown provider', kubeadm({ pods: daemons(`example-${CLOUD}`, ['a']) }), 'pod+'],
+      ['with only its operator', withObjects(OPENSHIFT, { pods: [operatorOf(CLOUD)] }), 'absent?'],
+      [
+        'known only by its image',
+        withObjects(managed(), {
+          pods: [pod('ccm', 'a', { owner: 'ReplicaSet', image: `registry.example:5000/example-${CLOUD}:v1` })],
+          leases: [lease(CLOUD, 'a')],
+        }),
+        'pod+',
+      ],
+      ['led from a node, perhaps by a Pod', withObjects(managed(), { leases: [lease(CLOUD, 'a')] }), 'unknown+'],
+      ['removed long ago', withLeftOver(KUBEADM, 19 * DAY, CLOUD), 'absent?'],
+      ['stopped a minute ago', withLeftOver(KUBEADM, 60, CLOUD), 'unknown!'],
       ['disabled in k3s', k3s({ k3sFlags: ['server', '--disable-cloud-controller'], providerID: '' }), 'absent?'],
     ],
     'container-runtime': [
@@ -183,4 +243,31 @@ it('names the one instance that fails', () => {
 it('says what is hidden only to those from whom it is', () => {
   expect(readArchitecture(KUBEADM).hidden).toBeUndefined();
   expect(readArchitecture(ONE_NAMESPACE).hidden).toContain('Nodes, Leases or the Pods of kube-system');
+});
+
+const readingOf = (name: string, facts: Facts) => readArchitecture(facts).components.find((one) => one.name === name);
+
+it.each<[string, Facts, boolean, string]>([
+  ['kube-scheduler', WITHOUT_ELECTIONS, true, 'kube-proxy-a5x was given a node, and none is left waiting'],
+  ['kube-controller-manager', WITHOUT_ELECTIONS, true, 'its DaemonSet controller created kube-proxy-a5x'],
+  [CLOUD, WITHOUT_ELECTIONS, true, 'No node has the taint'],
+  ['kube-proxy', k3s({}, daemons('kube-dns', ['a'])), true, 'Cluster DNS is ready'],
+  ['kube-proxy', { ...KUBEADM, pods: daemons('kube-dns', ['a']) }, false, 'That is normal if'],
+  ['kube-scheduler', withObjects(WITHOUT_ELECTIONS, { pods: [UNDECIDED] }), false, 'web-5x still waits'],
+  ['kube-scheduler', withoutPods({ ...KUBEADM, leases: [] }, 'kube-scheduler'), false, 'Nothing shows its state.'],
+  ['kube-scheduler', { ...WITHOUT_ELECTIONS, outage: 'Lost.' }, false, 'Lost.'],
+])('says whether it is normal to see nothing of %s (%#)', (name, facts, isNormal, words) => {
+  const reading = readingOf(name, facts)!;
+  expect(reading.isNormal ?? false).toBe(isNormal);
+  expect(reading.state).toBe('unknown');
+  expect(reading.evidence).toContain(words);
+});
+
+it('claims no more than that it found no Pod', () => {
+  expect(readingOf('kube-scheduler', managed())?.where).toContain('Orrery found no Pod');
+});
+
+it('offers no command that lists an empty kube-system', () => {
+  const { components } = readArchitecture(withoutPods(OPENSHIFT, 'sdn'));
+  expect(components.filter(({ command }) => command.includes('kube-system'))).toEqual([]);
 });

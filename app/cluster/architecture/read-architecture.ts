@@ -1,7 +1,7 @@
-import type { Architecture, ComponentReading } from '../../contracts/explain/architecture.ts';
+import type { Architecture, ComponentReading, StateReading } from '../../contracts/explain/architecture.ts';
 import { COMPONENT_NAMES, type ComponentName } from '../../contracts/lab/view.ts';
 import { healthState, readControlPlane } from './control-plane.ts';
-import type { Facts } from './facts.ts';
+import { controlPlaneNodes, hasRole, nameOf, type Facts } from './facts.ts';
 import { readKubelet, readProxy, readRuntime } from './node-components.ts';
 import { COMMANDS, unknown } from './words.ts';
 
@@ -11,23 +11,37 @@ export function readArchitecture(facts: Facts): Architecture {
   const components = COMPONENT_NAMES.map((name) => readComponent(name, facts));
   const wasNeverListed = (outage ?? facts.isOutdated) && facts.hasAllPods === undefined;
   const hidden = wasNeverListed ? undefined : hiddenIn(facts);
+  const common = { roles: rolesIn(components, facts), hidden };
   if (outage) {
-    const unread = components.map((one) => ({
-      ...one,
-      ...unknown(outage, wasNeverListed ? COMMANDS.connection : one.command),
-      onNodes: undefined,
-    }));
-    return { components: unread, hidden, outage };
+    const unread = components.map((one) =>
+      inState(one, unknown(outage, wasNeverListed ? COMMANDS.connection : one.command)),
+    );
+    return { ...common, components: unread, outage };
   }
   // Without its database, the API server answers from its cache, and nobody can renew a Lease.
   if (facts.isOutdated || healthState('etcd', facts)?.state === 'failing') {
-    const state = unknown('The API server returns no current objects.', COMMANDS.health);
-    return {
-      hidden,
-      components: components.map((one) => ({ ...one, ...(healthState(one.name, facts) ?? state), onNodes: undefined })),
-    };
+    const outdated = unknown('The API server returns no current objects.', COMMANDS.health);
+    return { ...common, components: components.map((one) => inState(one, outdated, healthState(one.name, facts))) };
   }
-  return { components, hidden };
+  return { ...common, components };
+}
+
+/** Its instances keep their places. A health check does not say which of several it is about. */
+function inState(component: ComponentReading, unread: StateReading, checked = unread): ComponentReading {
+  const nodes = Object.keys(component.onNodes ?? {});
+  const instances = nodes.map((node) => [node, nodes.length > 1 ? unread : checked] as const);
+  return { ...component, ...checked, isNormal: undefined, onNodes: component.onNodes && Object.fromEntries(instances) };
+}
+
+/** A node has a role by its label, or because the API server or etcd was found on it. */
+function rolesIn(components: readonly ComponentReading[], facts: Facts): Architecture['roles'] {
+  const hostsOf = (name: ComponentName): readonly string[] => components.find((one) => one.name === name)?.nodes ?? [];
+  const members = [...(facts.nodes ?? []).filter((node) => hasRole(node, 'etcd')).map(nameOf), ...hostsOf('etcd')];
+  const planes = [...controlPlaneNodes(facts).map(nameOf), ...hostsOf('kube-apiserver')];
+  return {
+    ...Object.fromEntries(members.map((node) => [node, 'etcd'] as const)),
+    ...Object.fromEntries(planes.map((node) => [node, 'control-plane'] as const)),
+  };
 }
 
 function readComponent(name: ComponentName, facts: Facts): ComponentReading {

@@ -32,19 +32,23 @@ interface PodTraits {
   readonly owner?: string;
   readonly waiting?: string;
   readonly args?: readonly string[];
+  readonly image?: string;
+  readonly hostNetwork?: boolean;
+  readonly ageSeconds?: number;
 }
 
 export function pod(program: string, host: string, traits: PodTraits = {}): Pod {
-  const { namespace = SYSTEM, owner = 'Node', waiting, args } = traits;
+  const { namespace = SYSTEM, owner = 'Node', waiting, args, image, hostNetwork, ageSeconds = 600 } = traits;
   const state = waiting ? { waiting: { reason: waiting } } : { running: { startedAt: ago(600) } };
   return {
     metadata: {
       name: `${program}-${owner === 'Node' ? host : `${host}5x`}`,
       namespace,
+      creationTimestamp: ago(ageSeconds),
       labels: { [owner === 'Node' ? 'component' : 'k8s-app']: program },
       ownerReferences: [{ kind: owner }],
     },
-    spec: { nodeName: host, containers: [{ name: program, args }] },
+    spec: { nodeName: host, hostNetwork, containers: [{ name: program, args, image }] },
     status: {
       conditions: [{ type: 'Ready', status: waiting ? 'False' : 'True' }],
       containerStatuses: [{ name: program, ready: !waiting, state }],
@@ -89,6 +93,41 @@ export const managed = (proxy = 'kube-proxy', hosts = ['a', 'b']): Facts =>
     daemons(proxy, hosts),
     [...ELECTED, 'cloud-controller-manager'].map((name) => lease(name, 'elsewhere')),
   );
+
+const SERVERS = ['s1', 's2', 's3'];
+const K3S_VERSION = 'v1.34.1+k3s1';
+
+export const THREE_K3S_SERVERS = cluster(
+  [
+    ...SERVERS.map((name) => node(name, { roles: ['control-plane', 'etcd'], version: K3S_VERSION })),
+    node('a', { version: K3S_VERSION }),
+  ],
+  [],
+  [lease('kube-scheduler', 's2')],
+);
+
+/** Its masters have only the old label, each component has a namespace, and kube-system holds no Pod. */
+export const OPENSHIFT = cluster(
+  [...SERVERS.map((name) => node(name, { roles: ['master'] })), node('a')],
+  [
+    ...['etcd', 'kube-apiserver', ...ELECTED].flatMap((name) =>
+      SERVERS.map((host) => pod(name, host, { namespace: `openshift-${name}`, hostNetwork: true })),
+    ),
+    ...daemons('sdn', [...SERVERS, 'a'], { namespace: 'openshift-sdn' }).map((one) => ({
+      ...one,
+      metadata: { ...one.metadata, labels: { app: 'sdn' } },
+    })),
+  ],
+  [],
+);
+
+/** A provider that shows no Lease of its scheduler and controller manager. */
+export const WITHOUT_ELECTIONS: Facts = { ...managed(), leases: [apiServerLease('elsewhere')] };
+
+export function apiServerLease(host: string): Lease {
+  const labels = { 'apiserver.kubernetes.io/identity': 'kube-apiserver', 'kubernetes.io/hostname': host };
+  return { ...lease('apiserver', host), metadata: { name: `apiserver-${host}`, labels } };
+}
 
 type Lists = Pick<Facts, 'nodes' | 'pods' | 'leases' | 'nodeLeases'>;
 

@@ -1,4 +1,5 @@
 import type { StateReading } from '../../contracts/explain/architecture.ts';
+import { SYSTEM, type Facts } from './facts.ts';
 
 const MOST_NAMES = 3;
 
@@ -6,13 +7,20 @@ export const COMMANDS = {
   health: 'kubectl get --raw "/readyz?verbose"',
   nodes: 'kubectl get nodes -o wide',
   nodeLeases: 'kubectl get leases -n kube-node-lease -o "custom-columns=NAME:.metadata.name,RENEWED:.spec.renewTime"',
-  pods: 'kubectl get pods -n kube-system -o wide',
-  podsAndLeases: 'kubectl get "pods,leases" -n kube-system',
+  leases: 'kubectl get leases -n kube-system',
+  providerIds: 'kubectl get nodes -o "custom-columns=NAME:.metadata.name,PROVIDER-ID:.spec.providerID"',
   mayListNodes: 'kubectl auth can-i list nodes -A',
   mayListPods: 'kubectl auth can-i list pods -n kube-system',
   mayListLeases: 'kubectl auth can-i list leases -n kube-system',
   connection: 'kubectl version',
 } as const;
+
+/** Lists where Orrery looked for a Pod. It picks a list that has entries, since an empty one shows nothing. */
+export function searchCommand({ pods = [], hasAllPods, nodes = [] }: Facts): string {
+  if (pods.some(({ metadata }) => metadata?.namespace === SYSTEM)) return `kubectl get pods -n ${SYSTEM} -o wide`;
+  if (hasAllPods && pods.length > 0) return 'kubectl get pods -A -o wide';
+  return nodes.length > 0 ? COMMANDS.nodes : COMMANDS.health;
+}
 
 /** `a, b, c and 4 more` */
 export function someOf(names: readonly string[]): string {

@@ -197,7 +197,9 @@ export class ClusterMap implements Disposable {
       ...(this.#name ? { name: this.#name } : {}),
       version: this.#version,
       revision: this.#revision,
-      ...this.#leaders.read(snapshot.nodes, snapshot.parts, this.#revision, snapshot.cuts),
+      // The reading of a context names its leaders.
+      ...(snapshot.provider !== 'context' &&
+        this.#leaders.read(snapshot.nodes, snapshot.parts, this.#revision, snapshot.cuts)),
     };
   }
 

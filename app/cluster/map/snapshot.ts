@@ -1,4 +1,5 @@
 import type { ClusterSnapshot } from '../../contracts/ipc/map.ts';
+import { withRolesAsRead } from '../../shared/diagram/nodes.ts';
 import type { Cluster } from '../cluster.ts';
 
 export type DrawnObjects = Pick<ClusterSnapshot, 'pods' | 'namespaces' | 'nodes' | 'services' | 'wanted'>;
@@ -21,6 +22,8 @@ export function snapshotOf(cluster: Cluster, objects: DrawnObjects): Omit<Cluste
     ...(machines && { machines: machines.list(), cuts: machines.cuts() }),
     ...(architecture && { architecture }),
     ...(program && { program }),
-    ...(isGone ? { pods: [], nodes: [], services: [] } : objects),
+    ...(isGone
+      ? { pods: [], nodes: [], services: [] }
+      : { ...objects, nodes: withRolesAsRead(objects.nodes, architecture) }),
   };
 }

@@ -25,6 +25,11 @@ export interface StateReading {
   readonly command: string;
 }
 
+export interface InstanceReading extends StateReading {
+  /** `embedded`: the program that contains it runs on this node. Undefined: its role was not read. */
+  readonly role?: 'leader' | 'standby' | 'ready' | 'embedded' | undefined;
+}
+
 export interface ComponentReading extends StateReading {
   readonly name: ComponentName;
   readonly place: ComponentPlace;
@@ -32,13 +37,19 @@ export interface ComponentReading extends StateReading {
   readonly where: string;
   /** The program that contains it (`k3s`) or replaces it (`Cilium`). */
   readonly program?: string | undefined;
+  /** The nodes on which it was found. */
+  readonly nodes?: readonly string[] | undefined;
+  /** Nothing shows its state, and that is usual for such a cluster. The evidence then tells of its work. */
+  readonly isNormal?: boolean | undefined;
   /** Its instances, by the names of their nodes. The component is failing if one of them is. */
-  readonly onNodes?: Readonly<Record<string, StateReading>> | undefined;
+  readonly onNodes?: Readonly<Record<string, InstanceReading>> | undefined;
 }
 
 export interface Architecture {
   /** All eight, in the order of `COMPONENT_NAMES`. */
   readonly components: readonly ComponentReading[];
+  /** The nodes that are no plain workers, by name. */
+  readonly roles?: Readonly<Record<string, 'control-plane' | 'etcd'>> | undefined;
   /** What this user may not see, as one sentence. */
   readonly hidden?: string | undefined;
   /** Why nothing can be read now. Every state is then unknown, and the places are those last read. */

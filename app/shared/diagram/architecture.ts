@@ -19,6 +19,17 @@ export function titleOfReading({ name, place, program }: ComponentReading): stri
   return name === 'etcd' && place === 'unknown' ? 'database' : partInfo(name).title;
 }
 
+/** Its place in a few words, which the guide and the map share. */
+export function placeInBrief({ place, program, nodes = [], isNormal }: ComponentReading): string {
+  const onNodes = nodes.length > 1 ? `on ${nodes.length} nodes` : 'on one node';
+  if (place === 'pod') return nodes.length > 1 ? `in Pods ${onNodes}` : 'in a Pod';
+  if (nodes.length > 0) return program ? `in ${program} ${onNodes}` : onNodes;
+  if (place === 'outside') return 'outside your nodes';
+  if (place === 'replaced') return `replaced by ${program}`;
+  if (place === 'absent') return 'none in this cluster';
+  return isNormal ? 'no Pod or Lease found' : 'place unknown';
+}
+
 /** It fails, and no other instance is known to carry on. */
 export const isOutOfService = ({ state, onNodes = {} }: ComponentReading): boolean =>
   state === 'failing' && Object.values(onNodes).every((instance) => instance.state !== 'working');

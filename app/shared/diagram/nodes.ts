@@ -1,3 +1,4 @@
+import type { Architecture } from '../../contracts/explain/architecture.ts';
 import type { ClusterSnapshot, NodeView, PodView } from '../../contracts/ipc/index.ts';
 
 export interface DrawnNode extends NodeView {
@@ -16,11 +17,25 @@ export function unavailableComponent(parts: ClusterSnapshot['parts']): string | 
 
 const ROLES: readonly NodeView['role'][] = ['control-plane', 'etcd', 'worker'];
 
-type NodeEvidence = Pick<ClusterSnapshot, 'nodes' | 'parts'> & Partial<Pick<ClusterSnapshot, 'provider' | 'pods'>>;
+type NodeEvidence = Pick<ClusterSnapshot, 'nodes' | 'parts'> &
+  Partial<Pick<ClusterSnapshot, 'provider' | 'pods' | 'architecture'>>;
+
+/** On a context, the reading of its architecture alone says which nodes hold the control plane. Those come first. */
+export function withRolesAsRead<T extends NodeView>(
+  nodes: readonly T[],
+  architecture: Architecture | undefined,
+): readonly T[] {
+  if (!architecture) return nodes;
+  const roles = new Map(Object.entries(architecture.roles ?? {}));
+  return nodes.map((node) => ({ ...node, role: roles.get(node.name) ?? ('worker' as const) })).sort(byRoleAndName);
+}
+
+const byRoleAndName = (a: NodeView, b: NodeView): number =>
+  ROLES.indexOf(a.role) - ROLES.indexOf(b.role) || a.name.localeCompare(b.name, 'en', { numeric: true });
 
 /** Every machine: those with a Node object, and those that only their components name. */
-export function drawnNodes({ nodes, parts, provider, pods = [] }: NodeEvidence): readonly DrawnNode[] {
-  if (provider === 'context' && nodes.length === 0) return nodesNamedBy(pods);
+export function drawnNodes({ nodes, parts, provider, pods = [], architecture }: NodeEvidence): readonly DrawnNode[] {
+  if (provider === 'context' && nodes.length === 0) return withRolesAsRead(nodesNamedBy(pods), architecture);
   const names = new Set(parts.flatMap(({ id }) => /^(?:kubelet|node)\/(.+)/.exec(id)?.[1] ?? []));
   for (const { name } of nodes) names.delete(name);
   if (names.size === 0) return nodes;
@@ -40,19 +55,16 @@ export function drawnNodes({ nodes, parts, provider, pods = [] }: NodeEvidence):
     memoryRequested: 0,
     isUnlisted: true,
   }));
-  return [...nodes, ...unlisted].sort(
-    (a, b) => ROLES.indexOf(a.role) - ROLES.indexOf(b.role) || a.name.localeCompare(b.name, 'en', { numeric: true }),
-  );
+  return [...nodes, ...unlisted].sort(byRoleAndName);
 }
 
 /** For a user who may not list Nodes. Nothing is said of their status. */
 function nodesNamedBy(pods: readonly PodView[]): DrawnNode[] {
-  const servers = pods.filter(({ isStatic, name, node }) => isStatic && name === `kube-apiserver-${node}`);
   return [...new Set(pods.flatMap(({ node }) => node ?? []))]
     .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
     .map((name) => ({
       name,
-      role: servers.some(({ node }) => node === name) ? 'control-plane' : 'worker',
+      role: 'worker',
       ready: false,
       status: '',
       cpuRequested: 0,

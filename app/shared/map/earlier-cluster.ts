@@ -2,6 +2,7 @@
 import type { StoppedComponent } from '../../contracts/explain/frame.ts';
 import type { PastCluster, PastSwitches } from '../../contracts/ipc/journey.ts';
 import type { ClusterSnapshot, MachineView, PartView } from '../../contracts/ipc/map.ts';
+import { withRolesAsRead } from '../diagram/nodes.ts';
 import { poweredOffNodes } from '../diagram/workloads.ts';
 
 export interface EarlierMoment {
@@ -35,7 +36,8 @@ export function earlierCluster(
     running: runningThen(machine, objects),
   }));
   const cuts = faults?.cuts ?? [];
-  const cluster = { ...present, ...objects, revision, parts, ...(machines && { machines, cuts }) };
+  const nodes = withRolesAsRead(objects.nodes, present.architecture);
+  const cluster = { ...present, ...objects, nodes, revision, parts, ...(machines && { machines, cuts }) };
   const hadSameRoles =
     revision >= (present.rolesSince ?? Infinity) &&
     parts.every(({ running }, index) => running === present.parts[index]!.running);

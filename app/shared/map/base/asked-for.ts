@@ -115,11 +115,13 @@ function slotsOf({ podUids, missing, version }: SlotRow, pods: ReadonlyMap<strin
 }
 
 /** What Kubernetes believes about a machine that is off or cut off, and what a control plane's narrow header cannot say. */
-function nodeCards({ contents, input: { cluster } }: Sheet): Card[] {
+function nodeCards({ contents, layout, input: { cluster } }: Sheet): Card[] {
   const cut = (cluster.cuts ?? []).flatMap(({ nodes, from = [] }) => [...nodes, ...from]);
+  // A distribution labels all of its control plane nodes, whose cards would push out the learner's objects.
+  const showsMarks = cluster.provider !== 'context' || !layout.isReplicated;
   const affected = cluster.nodes.filter(
     ({ name, role, lack, marks }) =>
-      contents.off.has(name) || cut.includes(name) || (role === 'control-plane' && (lack ?? marks)),
+      contents.off.has(name) || cut.includes(name) || (role === 'control-plane' && (lack ?? (showsMarks && marks))),
   );
   return affected.map(({ name, role, ready, lack = [], marks = [] }) => ({
     notes: role === 'control-plane' ? [lack, marks].flat() : [],

@@ -1,17 +1,21 @@
+import type { Architecture } from '../../../contracts/explain/architecture.ts';
 import { isCut, OUTSIDE } from '../../network-cuts.ts';
 import { API_SERVER } from '../identity.ts';
 import { PLACES } from '../item.ts';
 import type { Sheet } from '../sheet.ts';
 import { heading, label, quiet } from '../typesetter.ts';
-import { readingOf } from '../../diagram/architecture.ts';
+import { placeInBrief, readingOf } from '../../diagram/architecture.ts';
 
-/** By the place of a context's API server. */
-const WHEREABOUTS: Readonly<Record<string, readonly string[]>> = {
-  outside: ['outside your nodes', 'outside'],
-  unknown: ['place unknown'],
-  node: ['runs on your nodes'],
-  pod: ['runs in Pods'],
-};
+const MANAGERS = ['kube-scheduler', 'kube-controller-manager', 'cloud-controller-manager'];
+
+/** Where a context's control plane runs, from the longest wording to the shortest. */
+function whereabouts(architecture: Architecture | undefined): string[] {
+  const server = readingOf(API_SERVER, architecture);
+  if (!server) return [];
+  if (server.place !== 'outside') return [placeInBrief(server)];
+  const isPartlyOnNodes = MANAGERS.some((name) => readingOf(name, architecture)?.nodes);
+  return isPartlyOnNodes ? ['mostly outside your nodes', 'mostly outside'] : [placeInBrief(server), 'outside'];
+}
 
 /** kubectl, and a frame for a control plane that has no machine of its own on the map. */
 export function drawControlPlane(sheet: Sheet): void {
@@ -19,7 +23,7 @@ export function drawControlPlane(sheet: Sheet): void {
   const { client, controlPlane, host } = layout;
   if (host === undefined && !layout.isReplicated) {
     const title = heading('Control plane');
-    const notes = WHEREABOUTS[readingOf(API_SERVER, input.cluster.architecture)?.place ?? ''] ?? [];
+    const notes = whereabouts(input.cluster.architecture);
     const choices = [...notes.map((note) => [title, quiet(note)]), [title]];
     const texts = type.line(choices, { x: 12, y: 7, width: controlPlane.width - 24 });
     sheet.add({ id: 'frame/control-plane', name: 'the control plane', shape: 'frame', box: controlPlane, texts });

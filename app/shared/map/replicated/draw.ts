@@ -1,4 +1,5 @@
 // The instances are what several control plane nodes are about, so no overlay hides them.
+import { readingOf } from '../../diagram/architecture.ts';
 import { shortTitle, spokenName } from '../../diagram/parts.ts';
 import { isCut, OUTSIDE } from '../../network-cuts.ts';
 import { badgeOn, textBelow, TextBlock } from '../figure.ts';
@@ -24,6 +25,7 @@ const LOOKS: Readonly<Record<InstanceStatus, Look>> = {
   standby: { word: 'standby', tone: 'muted', state: 'idle' },
   ready: { word: 'ready', tone: 'muted' },
   running: { word: 'running', tone: 'muted' },
+  embedded: { word: 'built in', tone: 'muted' },
   alone: { word: 'no leader', tone: 'warn', state: 'waiting' },
   electing: { word: 'electing', tone: 'warn', state: 'waiting' },
   'not ready': { word: 'not ready', tone: 'warn', state: 'waiting' },
@@ -73,6 +75,13 @@ function instanceItem(instance: Instance, sheet: Sheet): Item {
 
 /** In the hop that stores an object, each member says whether it has the change. */
 function lookOf({ kind, node, status }: Instance, { input: { story, cluster } }: Sheet): Look {
+  const reading = readingOf(kind, cluster.architecture);
+  if (status === 'embedded')
+    return {
+      ...LOOKS.embedded,
+      word: `in ${reading?.program}`,
+      state: reading?.state === 'unknown' ? 'idle' : undefined,
+    };
   const frame = story?.frames[story.index];
   const members = kind === 'etcd' && frame?.to === 'etcd' ? frame.instances?.members : undefined;
   if (members?.includes(node)) return { word: 'stored it', tone: 'ink' };
@@ -106,10 +115,12 @@ function balancerItem(sheet: Sheet): Item {
 
 function serversLook({ contents, input }: Sheet): Look {
   const { cuts = [] } = input.cluster;
+  const reading = readingOf(API_SERVER, input.cluster.architecture);
   const servers = contents.instances.filter(({ kind, status }) => kind === API_SERVER && status !== 'absent');
   const reached = servers.filter(({ node }) => !isCut(cuts, node, OUTSIDE));
-  if (servers.length === 0 || reached.some(({ status }) => status === 'running' || status === 'unknown'))
-    return { word: '', tone: 'muted' };
+  // Of a context's endpoint, the answer to Orrery's own request is known even if its servers are not.
+  if (servers.length === 0 || reached.some(({ status }) => ['running', 'embedded', 'unknown'].includes(status)))
+    return { word: reading?.brief ?? '', tone: reading?.state === 'failing' ? 'bad' : 'muted' };
   const ready = reached.filter(({ status }) => status === 'ready').length;
   if (ready === 0) return { word: 'no API server is ready', tone: 'bad' };
   return {

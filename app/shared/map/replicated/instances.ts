@@ -1,4 +1,5 @@
 // What is known of each instance of the control plane's components, when several nodes run them.
+import type { ComponentReading } from '../../../contracts/explain/architecture.ts';
 import type { ClusterSnapshot, InstanceRole, PartView, PodView } from '../../../contracts/ipc/map.ts';
 import { unavailableComponent, type DrawnNode } from '../../diagram/nodes.ts';
 import { REPLICATED } from '../../diagram/parts.ts';
@@ -6,11 +7,12 @@ import { poweredOffNodes } from '../../diagram/workloads.ts';
 import { isCut, OUTSIDE } from '../../network-cuts.ts';
 import { API_SERVER } from '../identity.ts';
 import type { Item } from '../item.ts';
-import { readingOf } from '../../diagram/architecture.ts';
+import { isOutOfService, readingOf } from '../../diagram/architecture.ts';
 import { healthOf } from '../../component-health.ts';
 
-/** `running`: its role is not known. */
-export type InstanceStatus = InstanceRole | 'running' | 'stopped' | 'crashing' | 'failing' | 'absent' | 'unknown';
+/** `running`: its role is not known. `embedded`: only the program that contains it is known to run. */
+export type InstanceStatus =
+  InstanceRole | 'running' | 'embedded' | 'stopped' | 'crashing' | 'failing' | 'absent' | 'unknown';
 
 export interface Instance extends Pick<Item, 'id' | 'target'> {
   readonly kind: (typeof REPLICATED)[number];
@@ -29,30 +31,52 @@ interface Evidence {
 export function instancesOf(cluster: ClusterSnapshot, nodes: readonly DrawnNode[]): Instance[] {
   const planes = nodes.filter(({ role }) => role === 'control-plane');
   if (planes.length < 2 || !nodes.some(({ role }) => role === 'worker')) return [];
-  const mirrors = cluster.pods.filter(({ isStatic, namespace }) => isStatic && namespace === 'kube-system');
+  const instanceOf = cluster.provider === 'context' ? instanceAsRead : ownInstance;
   const instances = nodes
     .filter(({ role }) => role !== 'worker')
-    .flatMap((node) =>
-      REPLICATED.flatMap((kind): Instance[] => {
-        const id = `${kind}/${node.name}`;
-        const part = cluster.parts.find((one) => one.id === id);
-        const mirror = mirrors.find(({ name }) => name === `${kind}-${node.name}`);
-        // Somebody else's cluster may run it elsewhere, or outside Kubernetes.
-        if (!part && !mirror && (cluster.provider === 'context' || node.role === 'etcd')) return [];
-        const pod = mirror && { apiVersion: 'v1', kind: 'Pod', namespace: mirror.namespace, name: mirror.name };
-        const status = statusOf({ kind, node, part, mirror }, cluster);
-        return [{ id, kind, node: node.name, target: part || cluster.architecture ? id : pod, status }];
-      }),
-    );
+    .flatMap((node) => REPLICATED.flatMap((kind) => instanceOf(kind, node, cluster) ?? []));
   return instances.some(({ kind }) => kind === API_SERVER) ? instances : [];
 }
 
+function instanceAsRead(kind: Instance['kind'], node: DrawnNode, cluster: ClusterSnapshot): Instance | undefined {
+  const component = readingOf(kind, cluster.architecture);
+  const status = component && statusAsRead(component, node);
+  const id = `${kind}/${node.name}`;
+  return status && { id, kind, node: node.name, target: id, status };
+}
+
+/** Undefined: no copy is expected on this node. */
+function statusAsRead(component: ComponentReading, node: DrawnNode): InstanceStatus | undefined {
+  const { name, program, onNodes = {} } = component;
+  if (Object.hasOwn(onNodes, node.name)) {
+    const { state, role } = onNodes[node.name]!;
+    return role ?? (state === 'working' ? 'running' : state);
+  }
+  // etcd often has machines of its own, and k3s says which components a server leaves out.
+  if (name === 'etcd' || node.role === 'etcd' || program) return undefined;
+  return name !== API_SERVER && isOutOfService(component) && !component.onNodes ? 'failing' : 'unknown';
+}
+
+/** On the simulator and on kind, which know more than their API shows. */
+function ownInstance(kind: Instance['kind'], node: DrawnNode, cluster: ClusterSnapshot): Instance | undefined {
+  const id = `${kind}/${node.name}`;
+  const part = cluster.parts.find((one) => one.id === id);
+  const mirror = cluster.pods.find(
+    ({ isStatic, namespace, name }) => isStatic && namespace === 'kube-system' && name === `${kind}-${node.name}`,
+  );
+  if (!part && !mirror && node.role === 'etcd') return undefined;
+  const pod = mirror && { apiVersion: 'v1', kind: 'Pod', namespace: mirror.namespace, name: mirror.name };
+  return {
+    id,
+    kind,
+    node: node.name,
+    target: part ? id : pod,
+    status: statusOf({ kind, node, part, mirror }, cluster),
+  };
+}
+
 function statusOf(evidence: Evidence, cluster: ClusterSnapshot): InstanceStatus {
-  const { kind, node, part, mirror } = evidence;
-  const read = readingOf(`${kind}/${node.name}`, cluster.architecture)?.state;
-  if (read === 'unknown') return read;
-  if (read === 'failing') return mirror?.status === 'CrashLoopBackOff' ? 'crashing' : read;
-  if (read === 'working') return reportedStatus(evidence, cluster);
+  const { node, part } = evidence;
   // The simulator lists every component that it has.
   if (part ? part.absence : cluster.provider === 'sim' && cluster.parts.length > 0) return 'absent';
   const health = part && healthOf(part);
@@ -66,8 +90,7 @@ function statusOf(evidence: Evidence, cluster: ClusterSnapshot): InstanceStatus 
 
 /** Otherwise its mirror Pods say only what was last reported. */
 function canReport({ name, ready }: DrawnNode, cluster: ClusterSnapshot): boolean {
-  const { provider, state, parts, nodes, cuts = [] } = cluster;
-  if (provider === 'context' && state !== 'running') return false;
+  const { parts, nodes, cuts = [] } = cluster;
   // Its kubelet reports to its own API server, which needs no worker.
   const needed = [OUTSIDE, ...nodes.filter(({ role }) => role !== 'worker').map((peer) => peer.name)];
   return ready && !unavailableComponent(parts) && !needed.some((peer) => isCut(cuts, name, peer));

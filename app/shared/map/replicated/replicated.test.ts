@@ -64,17 +64,12 @@ it('does not call etcd stopped while a member runs', () => {
   expect(itemIn(electing, 'etcd')!.label).toBe('etcd, no leader');
 });
 
-it("draws of somebody else's cluster only what its objects tell", () => {
+it('takes the roles on kind from the mirror Pods and Leases, unless their node is silent', () => {
   const nodes = three.nodes.map((node) => ({ ...node, ready: node.name !== THIRD }));
-  const context = { ...three, provider: 'context', parts: [], nodes } as const;
-  const scene = sceneOf({ ...context, pods: mirrors, leaseHolders: { 'kube-scheduler': SECOND } });
+  const kind = { ...three, provider: 'kind', parts: [], nodes } as const;
+  const scene = sceneOf({ ...kind, pods: mirrors, leaseHolders: { 'kube-scheduler': SECOND } });
   expect(statesOf(scene, 'kube-scheduler')).toEqual(['standby', 'leader', 'unknown']);
-  expect(statesOf(scene, 'etcd')).toEqual([]);
-  expect(itemIn(scene, 'kube-apiserver')!.label).toBe('API endpoint');
   expect(legibilityProblems(scene)).toEqual([]);
-  const unreachable = sceneOf({ ...context, pods: mirrors, state: 'degraded' });
-  expect(statesOf(unreachable, 'kube-apiserver')).toEqual(['unknown', 'unknown', 'unknown']);
-  expect(statesOf(sceneOf(context), 'kube-apiserver')).toEqual([]);
 });
 
 it('draws and tells a change of leader until the former one is back', () => {

@@ -1,6 +1,6 @@
 // The components of a context, of which only the API tells.
-import type { ComponentReading } from '../../../../contracts/explain/architecture.ts';
-import { readingOf, titleOfReading } from '../../../diagram/architecture.ts';
+import type { Architecture, ComponentReading } from '../../../../contracts/explain/architecture.ts';
+import { placeInBrief, readingOf, titleOfReading } from '../../../diagram/architecture.ts';
 import { bottom, center, right } from '../../../diagram/geometry.ts';
 import { nodeOfAgent, shortTitle } from '../../../diagram/parts.ts';
 import { API_SERVER } from '../../identity.ts';
@@ -14,8 +14,12 @@ import type { ComponentState } from './captions.ts';
 const NAMED_AGENT_WIDTH = 58;
 const PROGRAM_TITLE = LINE + 4;
 
-export function stateAsRead(id: string, reading: ComponentReading): ComponentState {
-  const { name, place, state, brief, program } = reading;
+export function stateAsRead(
+  id: string,
+  reading: ComponentReading,
+  architecture: Architecture | undefined,
+): ComponentState {
+  const { name, place, state, brief, program, nodes, isNormal } = reading;
   if (place === 'absent')
     return { presence: 'absent', spoken: 'none in this cluster', captions: ['none in this cluster', 'none'] };
   const container = place === 'node' && program ? `in ${program}` : undefined;
@@ -24,7 +28,7 @@ export function stateAsRead(id: string, reading: ComponentReading): ComponentSta
     node: container,
     outside: 'outside your nodes',
     replaced: `replaced by ${program}`,
-    unknown: name === 'etcd' ? 'or another database' : 'place unknown',
+    unknown: name === 'etcd' ? 'or another database' : placeInBrief(reading),
   }[place];
   const spoken = [whereabouts, state === 'failing' && brief !== state && state, brief].filter(Boolean).join(', ');
   const common = { spoken, ...titlesOf(id, reading) };
@@ -32,13 +36,17 @@ export function stateAsRead(id: string, reading: ComponentReading): ComponentSta
   const presence = state === 'working' ? 'running' : 'unseen';
   if (name === 'cloud-controller-manager' && place === 'unknown' && state === 'unknown')
     return { ...common, presence, captions: ['if there is one'] };
+  // The frame around it says that the control plane is outside the nodes.
+  if (nodes && readingOf(API_SERVER, architecture)?.place === 'outside')
+    return { ...common, presence, captions: [place === 'pod' ? 'in a Pod on your nodes' : 'on your nodes'] };
+  if (isNormal && place === 'unknown') return { ...common, presence, captions: [`not shown, ${brief}`, brief] };
   return { ...common, presence, captions: container ? [`${container}, ${brief}`, container] : [brief] };
 }
 
 function titlesOf(id: string, reading: ComponentReading): Pick<ComponentState, 'title' | 'shortTitle'> {
   const { name, place, program } = reading;
   const title = titleOfReading(reading);
-  if (place === 'replaced' || name === 'etcd') return { title, shortTitle: title };
+  if (place === 'replaced' || name === 'etcd') return { title, shortTitle: title.split(' ').at(-1)! };
   // Every node has a kubelet and a runtime, but it may have no kube-proxy.
   if (name === 'kube-proxy' && place === 'unknown') return { title: `${title}?`, shortTitle: `${shortTitle(id)}?` };
   return program && nodeOfAgent(id) ? { title: `${program} ${shortTitle(id)}` } : {};

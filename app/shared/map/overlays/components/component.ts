@@ -120,7 +120,7 @@ export function stateOf(id: string, { input, layout, contents }: Sheet): Compone
     return { presence: 'stopped', spoken: 'hangs, although its Pod is Running', captions: ['hangs'] };
   const reading = readingOf(id, cluster.architecture);
   const state = reading
-    ? stateAsRead(id, reading)
+    ? stateAsRead(id, reading, cluster.architecture)
     : componentState(id, new Map(cluster.parts.map((part) => [part.id, part])), cluster.provider);
   // kind cannot ask the components of a machine without power.
   if (!STATES[state.presence] && nodeOfAgent(id) && contents.off.has(nodeOfAgent(id)))
