@@ -80,9 +80,15 @@ test('a context opens with a guide that works by keyboard', async ({ orrery }) =
   await window.page.getByRole('button', { name: 'Use work' }).click();
   const guide = window.page.getByRole('region', { name: 'Guide to this cluster' });
   await expect(guide.getByRole('heading')).toHaveCount(8);
+  await window.page.setViewportSize({ width: 1366, height: 768 });
+  await expect(guide.getByRole('heading').last()).toBeInViewport({ ratio: 1 });
+  const etcd = guide.getByRole('button', { name: /^etcd Working/ });
+  await expect(etcd).toHaveAttribute('aria-expanded', 'false');
+  await learner.activate(etcd);
+  await expect(etcd).toHaveAttribute('aria-expanded', 'true');
   expect(await accessibilityProblems(window.page, 'article')).toEqual([]);
   await window.terminal.shows(/work playground-1 \$/);
-  await learner.activate(guide.getByRole('button').first());
+  await learner.activate(guide.getByRole('button', { name: /^See it yourself/ }));
   await window.terminal.shows(/\$ kubectl get/);
   await learner.activate(guide.getByRole('link', { name: 'Chapter on etcd' }));
   await expect(window.page.getByRole('complementary', { name: 'Reference' })).toContainText('Do this chapter');

@@ -1,7 +1,9 @@
 <script lang="ts">
+  import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import type { ComponentReading } from '../../../app/contracts/explain/architecture.ts';
   import type { ComponentName } from '../../../app/contracts/lab/view.ts';
   import { chapterLink } from '../../../app/shared/book/anchors.ts';
+  import { placeInBrief } from '../../../app/shared/diagram/architecture.ts';
   import { HUE_TOKENS, partInfo } from '../../../app/shared/diagram/parts.ts';
   import Link from '../../ui/Link.svelte';
   import SuggestedCommand from './SuggestedCommand.svelte';
@@ -18,61 +20,109 @@
     'container-runtime': 'kubelet-and-runtime',
     'kube-proxy': 'packet-rules',
   };
+  const VERDICTS = { working: 'Working', failing: 'Failing', unknown: 'Unknown' };
+
+  const id = $props.id();
+  let isOpen = $state(false);
   const { title } = $derived(partInfo(component.name));
   const verdict = $derived.by(() => {
-    if (component.place === 'absent') return 'None here';
-    if (component.state === 'unknown') return 'State unknown';
-    return `${component.state === 'working' ? 'Working' : 'Failing'}: ${component.brief}`;
+    if (!component.isNormal) return VERDICTS[component.state];
+    return component.place === 'absent' ? 'None (normal)' : 'Not shown (normal)';
+  });
+  const summary = $derived.by(() => {
+    const { state, brief, onNodes = {} } = component;
+    const instances = Object.values(onNodes);
+    const alike = instances.filter((instance) => instance.state === state).length;
+    const isOfSome = state !== 'working' && alike > 0 && alike < instances.length;
+    const parts = [placeInBrief(component), isOfSome ? `${brief} on ${alike} of ${instances.length}` : brief];
+    return [...new Set(parts)].join(' · ');
   });
 </script>
 
-<div class="heading">
-  <h2 style:color="var({HUE_TOKENS[component.name]})">{title}</h2>
-  <Link to={chapterLink(CHAPTERS[component.name])} aria-label="Chapter on {title}">Chapter</Link>
+<div class="entry">
+  <h2>
+    <button type="button" aria-expanded={isOpen} aria-controls={id} onclick={() => (isOpen = !isOpen)}>
+      <span class="chevron" class:open={isOpen}><ChevronRight size={14} aria-hidden="true" /></span>
+      <span class="title" style:color="var({HUE_TOKENS[component.name]})">{title}</span>
+      <span class="verdict {component.state}">{verdict}</span>
+      <span class="summary">{summary}</span>
+    </button>
+  </h2>
+  <div {id} class="details" hidden={!isOpen}>
+    <p>{component.where}</p>
+    <p>{component.evidence}</p>
+    <SuggestedCommand title="See it yourself" command={component.command} {ontype} />
+    <Link to={chapterLink(CHAPTERS[component.name])}>Chapter on {title}</Link>
+  </div>
 </div>
-<p>{component.where}</p>
-<details>
-  <summary class={component.state}><span class="visually-hidden">{title}.</span> {verdict}</summary>
-  <p>{component.evidence}</p>
-</details>
-<SuggestedCommand command={component.command} {ontype} keepsHeight />
 
 <style>
-  .heading {
-    display: flex;
-    align-items: baseline;
-    justify-content: space-between;
-    margin: 20px 0 4px;
-    font-size: var(--size-2);
-  }
-  .heading :global(a) {
-    color: var(--accent);
+  .entry {
+    border-top: 1px solid var(--hairline);
   }
   h2 {
     margin: 0;
+    font: inherit;
+  }
+  button {
+    display: grid;
+    grid-template-columns: 20px minmax(0, 1fr) auto;
+    align-items: baseline;
+    width: 100%;
+    padding: 6px 8px 6px 2px;
+    border: 0;
+    border-radius: var(--radius-m);
+    background: none;
+    color: var(--muted);
+    font-size: var(--size-2);
+    line-height: 1.4;
+    text-align: left;
+    outline-offset: -2px;
+    cursor: pointer;
+  }
+  button:hover {
+    background: var(--hover);
+  }
+  .chevron {
+    display: flex;
+    place-self: center;
+  }
+  .open {
+    rotate: 90deg;
+  }
+  .title {
     font-size: var(--size-3);
     font-weight: 600;
   }
-  p {
-    margin: 0;
-    text-wrap: pretty;
-  }
-  details {
-    margin-bottom: 4px;
-    color: var(--muted);
-    font-size: var(--size-2);
-  }
-  /* One line, so that a change of state moves nothing below it. */
-  summary {
-    position: relative;
+  /* One line each, so that a change of state moves nothing below it. */
+  .title,
+  .summary {
     overflow: hidden;
-    line-height: 28px;
     text-overflow: ellipsis;
     white-space: nowrap;
-    cursor: pointer;
+  }
+  .summary {
+    grid-column: 2 / -1;
+  }
+  .summary::first-letter {
+    text-transform: uppercase;
+  }
+  .working {
+    color: var(--good);
   }
   .failing {
     color: var(--bad);
     font-weight: 600;
+  }
+  .details {
+    padding: 4px 0 12px 22px;
+  }
+  .details :global(a) {
+    color: var(--accent);
+    font-size: var(--size-2);
+  }
+  p {
+    margin: 0 0 8px;
+    text-wrap: pretty;
   }
 </style>

@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-import { render, screen } from '@testing-library/svelte/pure';
+import { fireEvent, render, screen } from '@testing-library/svelte/pure';
 import { expect, test } from 'vitest';
 import type { ClusterSnapshot, OpenWorkspace } from '../../../app/contracts/ipc/index.ts';
 import { COMPONENT_NAMES } from '../../../app/contracts/lab/view.ts';
@@ -25,7 +25,7 @@ test('on the simulator, it suggests rewinding', () => {
   expect(textOn('sim')).toContain('rewind time');
 });
 
-test('a read-only context gets a guide to its components, and no command that it would refuse', () => {
+test('a read-only context gets a guide to its components, and no command that it would refuse', async () => {
   const components = COMPONENT_NAMES.map((name) => ({
     name,
     place: 'outside' as const,
@@ -36,8 +36,12 @@ test('a read-only context gets a guide to its components, and no command that it
     command: `kubectl get lease ${name}`,
   }));
   const text = textOn('context/work', { isReadOnly: true, architecture: { components, hidden: 'Nodes are hidden.' } });
-  expect(text).toMatch(/Nodes are hidden[^]*runs kube-scheduler[^]*Failing: stale Lease[^]*get lease kube-scheduler/);
+  expect(text).toMatch(
+    /Failing\s+outside your nodes · stale Lease[^]*runs kube-scheduler[^]*get lease kube-scheduler[^]*Nodes are hidden/,
+  );
   expect(text).not.toMatch(/kubectl (create|expose|port-forward)/);
   expect(screen.getByRole('status').textContent).toBe('Failing: kube-scheduler');
+  expect(screen.queryByRole('link', { name: 'Chapter on etcd' })).toBeNull();
+  await fireEvent.click(screen.getByRole('button', { name: /^etcd/, expanded: false }));
   expect(screen.getByRole('link', { name: 'Chapter on etcd' }).getAttribute('href')).toContain('the-only-memory');
 });

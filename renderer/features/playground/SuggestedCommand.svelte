@@ -2,16 +2,14 @@
   interface Props {
     title?: string;
     command: string;
-    /** For a command that may change: it keeps room for three lines. */
-    keepsHeight?: boolean;
     ontype: (command: string) => void;
   }
-  let { title, command, keepsHeight = false, ontype }: Props = $props();
+  let { title, command, ontype }: Props = $props();
 </script>
 
 <button type="button" class="suggestion" title="Type this in the terminal" onclick={() => ontype(command)}>
   {title}
-  <code class:steady={keepsHeight}>
+  <code>
     {#each command.split(/(?<= )/) as word, index (index)}<span>{word}</span>{/each}
   </code>
 </button>
@@ -37,11 +35,6 @@
     color: var(--ink);
     font-size: var(--size-2);
     font-variant-ligatures: none;
-  }
-  .steady {
-    min-height: 3lh;
-    margin-block: -6px;
-    align-content: center;
   }
   /* A line never breaks inside a flag. */
   code span {
