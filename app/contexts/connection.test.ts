@@ -25,6 +25,8 @@ async function listen(server: Server): Promise<number> {
 }
 
 beforeEach(async () => {
+  // A credential command would get the variables of the developer's own shell.
+  vi.stubEnv('SHELL', '');
   folder = mkdtempSync(path.join(tmpdir(), 'orrery-connection-'));
   const { key, certificate: cert } = certificates.server;
   const server = createServer({ key, cert }, (request, response) => {
@@ -33,6 +35,7 @@ beforeEach(async () => {
   });
   port = await listen(server);
   return () => {
+    vi.unstubAllEnvs();
     server.close();
     rmSync(folder, { recursive: true });
   };
@@ -54,7 +57,7 @@ function open(user: object, host = '127.0.0.1', environment = {}, more = {}) {
   );
   const config = only(readKubeconfig({ KUBECONFIG: at('config'), ...environment }), 'a');
   const prompts: string[] = [];
-  const connection = new ContextConnection(config, (text) => prompts.push(text));
+  const connection = new ContextConnection(config, { onPrompt: (text) => prompts.push(text) });
   onTestFinished(() => connection.dispose());
   return {
     send: async () => json(await connection.open({ method: 'GET', path: '/' })),
@@ -114,7 +117,6 @@ it.skipIf(process.platform === 'win32')('runs the credential command again after
 it('trusts the system’s authorities where the kubeconfig names none', async () => {
   writeFileSync(at('system.crt'), certificates.authority.certificate);
   vi.stubEnv('SSL_CERT_FILE', at('system.crt'));
-  onTestFinished(() => void vi.unstubAllEnvs());
   const { send } = open({ token: 'a' }, '127.0.0.1', {}, { 'certificate-authority': undefined });
   expect(await send()).toMatchObject({ authorization: 'Bearer a' });
 });

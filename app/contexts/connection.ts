@@ -1,6 +1,6 @@
 import { request as httpsRequest, type Agent, type RequestOptions } from 'node:https';
-import { KubeConfig } from '@kubernetes/client-node';
-import { unlessAborted } from '../base/lifecycle/index.ts';
+import type { KubeConfig } from '@kubernetes/client-node';
+import type { OrreryError } from '../base/errors/index.ts';
 import {
   headersOf,
   MAX_HEADER_BYTES,
@@ -8,52 +8,60 @@ import {
   type Channel,
   type Exchange,
 } from '../cluster/kube-client/connection.ts';
-import { runCredentialCommand, type IssuedCredential } from './credential-command.ts';
+import { correctSocksAgent, proxyFailure } from './proxy.ts';
+import { unreachable } from './reasons.ts';
+import { SignIn, type Session, type SignInOptions } from './sign-in.ts';
 import { systemAuthorities } from './system-trust.ts';
-import { execOf, extraHeaders } from './user-fields.ts';
+import { extraHeaders } from './user-fields.ts';
 
-/** A kubeconfig with the credential that its command issued. It has an agent of its own, which holds the certificate. */
-interface Session {
-  readonly config: KubeConfig;
-  readonly expiresAt: number;
-}
+/** A command that only prints a warning has ended by then, so one that has not is probably waiting for the user. */
+const PROMPT_PATIENCE_MS = 8_000;
 
 /** HTTPS to the server of a kubeconfig's current context, with its certificates, tokens, credential command and proxy. */
 export class ContextConnection implements Channel {
   readonly #config: KubeConfig;
   readonly #server: string;
-  readonly #onPrompt: (text: string) => void;
+  readonly #signIn: SignIn;
   readonly #agents = new Set<Agent>();
-  readonly #life = new AbortController();
   #systemAuthorities: string[] | undefined;
-  #session: Session | undefined;
-  /** Concurrent requests share it, so a credential command runs once. */
-  #signingIn: Promise<Session> | undefined;
 
-  /** @param onPrompt receives what a credential command tells the user, such as a device code */
-  constructor(config: KubeConfig, onPrompt: (text: string) => void = () => {}) {
+  constructor(config: KubeConfig, options: SignInOptions = {}) {
     this.#config = config;
     this.#server = config.getCurrentCluster()!.server;
-    this.#onPrompt = onPrompt;
+    this.#signIn = new SignIn(config, options);
   }
 
-  /** Runs the credential command, if there is one and its last answer is no longer valid. It may wait for the user. */
-  async signIn(signal?: AbortSignal): Promise<Session> {
-    if (this.#session && Date.now() < this.#session.expiresAt) return this.#session;
-    this.#signingIn ??= this.#newSession()
-      .then((session) => (this.#session = session))
-      .finally(() => (this.#signingIn = undefined));
-    const session = await (signal ? unlessAborted(this.#signingIn, signal) : this.#signingIn);
-    signal?.throwIfAborted();
-    return session!;
+  /** Why requests are waiting, while a credential command runs. */
+  get waitReason(): OrreryError | undefined {
+    return this.#signIn.waitReason;
+  }
+
+  /** Waits for the user for as long as the credential command does. */
+  async signIn(signal?: AbortSignal): Promise<void> {
+    await this.#signIn.session(signal);
   }
 
   async open(exchange: Exchange): ReturnType<Channel['open']> {
-    const session = await this.signIn(exchange.signal);
-    const answer = await this.#send(exchange, await this.#optionsOf(session.config));
-    // As in client-go: this request fails, and the next one signs in again.
-    if (answer.statusCode === 401 && this.#session === session) this.#session = undefined;
+    const session = await this.#sessionUnlessPrompted(exchange.signal);
+    const answer = await this.#send(exchange, await this.#optionsOf(session.config)).catch((error: Error) => {
+      const reason = proxyFailure(error, this.#config.getCurrentCluster()!.proxyUrl);
+      throw reason ? unreachable(this.#config.currentContext, this.#server, reason) : error;
+    });
+    if (answer.statusCode === 401) this.#signIn.reject(session);
     return answer;
+  }
+
+  /** The terminal's kubectl cannot show a credential command's prompt, so it would hang without a word. */
+  #sessionUnlessPrompted(signal: AbortSignal | undefined): Promise<Session> {
+    return new Promise((resolve, reject) => {
+      const timer = setInterval(() => {
+        if (!this.#signIn.isPrompting) return;
+        clearInterval(timer);
+        reject(this.waitReason);
+      }, PROMPT_PATIENCE_MS);
+      const session = this.#signIn.session(signal).finally(() => clearInterval(timer));
+      session.then(resolve, reject);
+    });
   }
 
   #send(exchange: Exchange, options: RequestOptions): ReturnType<Channel['open']> {
@@ -67,44 +75,35 @@ export class ContextConnection implements Channel {
         maxHeaderSize: MAX_HEADER_BYTES,
         headers: { ...(options.headers as Record<string, string> | undefined), ...headersOf(exchange, 'orrery/0.1') },
       });
+      // Node.js reports an abort only once there is a socket, which a silent proxy never provides.
+      const giveUp = (): void => void (sent.socket ?? reject(signal!.reason));
+      signal?.addEventListener('abort', giveUp);
+      sent.once('close', () => signal?.removeEventListener('abort', giveUp));
       onAnswer(sent, resolve).on('error', reject);
       sent.end(body);
     });
-  }
-
-  async #newSession(): Promise<Session> {
-    const { clusters, contexts, currentContext } = this.#config;
-    const exec = execOf(this.#config);
-    const issued: IssuedCredential = exec ? await runCredentialCommand(exec, this.#onPrompt, this.#life.signal) : {};
-    const { token, clientCertificateData, clientKeyData, expirationTimestamp } = issued;
-    const user = {
-      ...this.#config.getCurrentUser()!,
-      exec: undefined,
-      ...(token ? { token } : {}),
-      ...(clientCertificateData ? { certData: btoa(clientCertificateData), keyData: btoa(clientKeyData ?? '') } : {}),
-    };
-    const config = new KubeConfig();
-    config.loadFromOptions({ clusters, contexts, currentContext, users: [user] });
-    return { config, expiresAt: Date.parse(expirationTimestamp ?? '') || Infinity };
   }
 
   /** For each request: a token file is rotated. */
   async #optionsOf(config: KubeConfig): Promise<RequestOptions> {
     const options: RequestOptions = {};
     await config.applyToHTTPSOptions(options);
-    Object.assign((options.headers ??= {}), extraHeaders(this.#config.getCurrentUser()!));
+    Object.assign((options.headers ??= {}), extraHeaders(config.getCurrentUser()!));
     // Like kubectl, trust an intermediate authority that the kubeconfig names, without its root.
     const trust = options.ca
       ? { allowPartialTrustChain: true }
       : { ca: (this.#systemAuthorities ??= systemAuthorities()) };
     const agent = options.agent as Agent;
-    if (!this.#agents.has(agent)) Object.assign(agent.options, trust);
+    if (!this.#agents.has(agent)) {
+      Object.assign(agent.options, trust);
+      correctSocksAgent(agent, config.getCurrentCluster()!);
+    }
     this.#agents.add(agent);
     return { ...options, ...trust };
   }
 
   dispose(): void {
-    this.#life.abort();
+    this.#signIn.dispose();
     for (const agent of this.#agents) agent.destroy();
     this.#agents.clear();
   }

@@ -17,12 +17,15 @@ import { Gateway } from './gateway.ts';
 import { authorityOf, only, through, withoutCredentials } from './kubeconfig.ts';
 import { PollingClient, withPacedRetries } from './pacing.ts';
 import { readOnly } from './read-only.ts';
-import { plainly } from './reasons.ts';
+import { asSentence, plainly } from './reasons.ts';
+import { SignInNotice } from './sign-in-notice.ts';
 
 export interface ContextClusterOptions {
   readonly name: string;
   /** The user's whole kubeconfig. */
   readonly config: KubeConfig;
+  /** Reads it again, for credentials that were renewed in it. */
+  readonly reread?: () => KubeConfig;
   /** Where the private kubeconfig of this one context goes (mode 0600). */
   readonly kubeconfigPath: string;
   readonly clock: Clock;
@@ -53,6 +56,7 @@ export class ContextCluster implements Cluster {
   readonly #architecture: ArchitectureMonitor;
   readonly #outageListener: Disposable;
   readonly #connection: ContextConnection;
+  readonly #signInNotice: SignInNotice;
   readonly #trace: WatchTrace;
   readonly #gateway: Gateway | undefined;
   readonly #ownership: Ownership | undefined;
@@ -66,16 +70,17 @@ export class ContextCluster implements Cluster {
   #isDisposed = false;
   #isWatching = false;
 
-  constructor({ name, config, kubeconfigPath, clock, mayChange = false, prompter }: ContextClusterOptions) {
+  constructor({ name, config, reread, kubeconfigPath, clock, mayChange = false, prompter }: ContextClusterOptions) {
     this.#name = name;
     this.kubeconfigPath = kubeconfigPath;
     this.#alone = only(config, name);
     this.#server = this.#alone.getCurrentCluster()!.server;
     this.isReadOnly = !mayChange;
-    const connection = (this.#connection = new ContextConnection(this.#alone, (text) => {
-      if (this.#progress) this.#progress.report(text);
-      else
-        prompter?.notify({ id: 'sign-in', severity: 'warning', title: `${name} asks you to sign in`, message: text });
+    this.#signInNotice = new SignInNotice(name, prompter);
+    const connection = (this.#connection = new ContextConnection(this.#alone, {
+      onPrompt: (text) => (this.#progress ? this.#progress.report(text) : this.#signInNotice.show(text)),
+      onSignedIn: () => this.#signInNotice.withdraw(),
+      reread: reread && (() => only(reread(), name)),
     }));
     const authority = authorityOf(this.#alone);
     this.#ownership = mayChange
@@ -91,7 +96,7 @@ export class ContextCluster implements Cluster {
         })
       : undefined;
     const channel: Channel = this.#ownership?.channel ?? readOnly(connection, name);
-    this.#gateway = mayChange ? undefined : new Gateway(channel);
+    this.#gateway = mayChange ? undefined : new Gateway(channel, (error) => plainly(error, name, this.#server));
     const paced = withPacedRetries(channel, clock, () => this.#architecture.current?.outage);
     this.client = new HttpsKubeClient(paced, clock, undefined, { fallbackNamespace: this.#namespace });
     this.pollingClient = new PollingClient(paced, clock);
@@ -100,8 +105,9 @@ export class ContextCluster implements Cluster {
       watcher: this.client,
       clock,
       describe: (error) => {
-        const { message, remedy } = plainly(error, name, this.#server);
-        return [message.replace(/(?<![.?!])$/, '.'), remedy].filter(Boolean).join(' ');
+        // A request that timed out while it waited for credentials says nothing about the network.
+        const { message, remedy } = connection.waitReason ?? plainly(error, name, this.#server);
+        return [asSentence(message), remedy].filter(Boolean).join(' ');
       },
     });
     this.#outageListener = this.#architecture.onDidChange(() => this.#reportOutage());
@@ -156,6 +162,7 @@ export class ContextCluster implements Cluster {
 
   async [Symbol.asyncDispose](): Promise<void> {
     this.#isDisposed = true;
+    this.#signInNotice.withdraw();
     this.#outageListener.dispose();
     this.#architecture.dispose();
     this.#trace.dispose();
@@ -188,10 +195,11 @@ export class ContextCluster implements Cluster {
   }
 
   async #version(signal: AbortSignal): Promise<string> {
+    const patience = AbortSignal.timeout(PATIENCE_MS);
     const answer = await this.client
-      .raw('GET', '/version', { signal: AbortSignal.any([signal, AbortSignal.timeout(PATIENCE_MS)]) })
+      .raw('GET', '/version', { signal: AbortSignal.any([signal, patience]) })
       .catch((error: Error) => {
-        throw error.name === 'TimeoutError' ? Object.assign(new Error('timed out'), { code: 'ETIMEDOUT' }) : error;
+        throw patience.aborted ? Object.assign(new Error('timed out'), { code: 'ETIMEDOUT' }) : error;
       });
     if (answer.code !== 200) throw new OrreryError(`http-${answer.code}`, `GET /version: ${answer.code}`);
     return (JSON.parse(answer.body) as { gitVersion: string }).gitVersion;

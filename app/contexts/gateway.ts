@@ -4,6 +4,8 @@ import type { AddressInfo } from 'node:net';
 import { toErrorData, type ErrorData } from '../base/errors/index.ts';
 import type { Disposable } from '../base/lifecycle/index.ts';
 import type { Channel } from '../cluster/kube-client/connection.ts';
+import { refusalFor } from '../cluster/kube-client/refusal.ts';
+import { asSentence } from './reasons.ts';
 
 const LARGEST_BODY = 1_000_000;
 /** Without the impersonation headers, `kubectl --as` would get the answers for the real user. */
@@ -17,11 +19,14 @@ const OWN = /^(connection|keep-alive|transfer-encoding|upgrade)$/i;
  */
 export class Gateway implements Disposable {
   readonly #channel: Channel;
+  readonly #explain: (error: unknown) => Error;
   readonly #secret = randomBytes(24).toString('hex');
   readonly #server: Server;
 
-  constructor(channel: Channel) {
+  /** @param explain words an error of the channel */
+  constructor(channel: Channel, explain: (error: unknown) => Error) {
     this.#channel = channel;
+    this.#explain = explain;
     this.#server = createServer((request, response) => void this.#answer(request, response));
   }
 
@@ -51,7 +56,7 @@ export class Gateway implements Disposable {
       const passed = Object.fromEntries(
         Object.entries(request.headersDistinct).filter(([name]) => PASSED.test(name)),
       ) as Record<string, string[]>;
-      const answer = await this.#channel.open({
+      const opened = this.#channel.open({
         method,
         path,
         headers: passed,
@@ -59,6 +64,7 @@ export class Gateway implements Disposable {
         signal: abort.signal,
         ...(body.length > 0 ? { body } : {}),
       });
+      const answer = await opened.catch((error: unknown) => Promise.reject(this.#explain(error)));
       response.writeHead(
         answer.statusCode ?? 502,
         Object.fromEntries(Object.entries(answer.headers).filter(([name]) => !OWN.test(name))),
@@ -77,22 +83,9 @@ export class Gateway implements Disposable {
   }
 }
 
-/** As an API server refuses, so that kubectl prints it: `Error from server (Forbidden): …`. */
 function refuse(response: ServerResponse, { code, message, remedy }: ErrorData): void {
-  const [status, reason] =
-    code === 'read-only' ? ([403, 'Forbidden'] as const) : ([503, 'ServiceUnavailable'] as const);
-  response.writeHead(status, { 'content-type': 'application/json' });
-  response.end(
-    JSON.stringify({
-      kind: 'Status',
-      apiVersion: 'v1',
-      metadata: {},
-      status: 'Failure',
-      message: remedy ? `${message} ${remedy}` : message,
-      reason,
-      code: status,
-    }),
-  );
+  const refusal = refusalFor({ code, message: remedy ? `${asSentence(message)} ${remedy}` : message });
+  response.writeHead(refusal.code, refusal.headers).end(refusal.body);
 }
 
 /** @throws when it is too long to be a question */

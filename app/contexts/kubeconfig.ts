@@ -4,7 +4,7 @@ import path from 'node:path';
 import { KubeConfig } from '@kubernetes/client-node';
 import { OrreryError } from '../base/errors/index.ts';
 import { readYaml } from '../base/yaml/read-yaml.ts';
-import { proxyFor } from './proxy.ts';
+import { isProxyUrl, proxyFor } from './proxy.ts';
 import { completeCluster, completeUser, type FullUser } from './user-fields.ts';
 
 /** A context of the user's kubeconfig, without any secret. */
@@ -83,6 +83,8 @@ export function listContexts(config: KubeConfig): UserContext[] {
 function problemOf(config: KubeConfig, cluster: string, user: string, server: string): string | undefined {
   if (!config.getCluster(cluster)) return `The cluster ${cluster} is not in the kubeconfig.`;
   if (!config.getUser(user)) return `The user ${user} is not in the kubeconfig.`;
+  const { proxyUrl } = config.getCluster(cluster)!;
+  if (proxyUrl && !isProxyUrl(proxyUrl)) return 'Its proxy-url, or HTTPS_PROXY, is not an http, https or socks5 URL.';
   return server.startsWith('https://') ? undefined : `Its server ${server || '(none)'} does not use HTTPS.`;
 }
 

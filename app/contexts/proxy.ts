@@ -1,9 +1,18 @@
+import type { Agent } from 'node:https';
 import { BlockList, isIP } from 'node:net';
+import { checkServerIdentity } from 'node:tls';
+import type { Cluster } from '@kubernetes/client-node';
+import type { Reason } from './reasons.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
 /** Go never sends these through a proxy. */
 const LOOPBACK = ['localhost', '127.0.0.0/8', '::1'];
+/** Behind a proxy, Orrery connects to nothing else, so these errors are about the proxy. */
+const NOT_CONNECTED = /^(ECONNREFUSED|ENOTFOUND|EAI_AGAIN|EHOSTUNREACH|ENETUNREACH)$/;
+/** The messages of the packages `socks` and `hpagent`, whose errors have no codes. */
+const LOGIN_REFUSED = /^Socks5 Authentication failed|no accepted authentication type|^Bad response: 407/;
+const TUNNEL_REFUSED = /^(?:Socks5 proxy rejected connection -|Bad response:) (\w+)|^Socket closed/;
 
 /** The proxy that kubectl would take from HTTPS_PROXY and NO_PROXY for this server. */
 export function proxyFor(server: string, environment: Environment): string | undefined {
@@ -14,6 +23,43 @@ export function proxyFor(server: string, environment: Environment): string | und
   const exceptions = [...LOOPBACK, ...noProxy.toLowerCase().split(',')];
   if (exceptions.some((entry) => covers(entry.trim(), withoutBrackets(hostname), port || '443'))) return undefined;
   return proxy.includes('://') ? proxy : `http://${proxy}`;
+}
+
+export function isProxyUrl(text: string): boolean {
+  return /^(https?|socks(4a?|5h?)?):\/\/./i.test(text) && URL.canParse(text);
+}
+
+/** kubectl lets a `socks5` proxy resolve the server's name. The client library does so only for `socks5h`. */
+export function withRemoteLookup(cluster: Cluster): Cluster {
+  return cluster.proxyUrl ? { ...cluster, proxyUrl: cluster.proxyUrl.replace(/^socks5h?:/i, 'socks5h:') } : cluster;
+}
+
+/** Corrects how the client library's SOCKS agent treats IP addresses. Other agents stay as they are. */
+export function correctSocksAgent(agent: Agent, { server, tlsServerName, proxyUrl }: Cluster): void {
+  if (!proxyUrl?.startsWith('socks')) return;
+  // For a server that is given by its address, it would check the certificate against `localhost`.
+  const name = tlsServerName || withoutBrackets(new URL(server).hostname);
+  agent.options.checkServerIdentity = (_, certificate) => checkServerIdentity(name, certificate);
+  // It would look up a proxy's IPv6 address, with the brackets, as a name.
+  const { proxy } = agent as Agent & { proxy: { host: string } };
+  proxy.host = withoutBrackets(proxy.host);
+}
+
+/** Undefined unless a request failed at this proxy. It names the proxy without its credentials. */
+export function proxyFailure(error: NodeJS.ErrnoException, proxyUrl: string | undefined): Reason | undefined {
+  if (!proxyUrl) return undefined;
+  const { protocol, host } = new URL(proxyUrl);
+  const proxy = `the proxy ${protocol}//${host}`;
+  if (LOGIN_REFUSED.test(error.message))
+    return [`${proxy} wants a valid user name and password`, 'Check them in proxy-url or HTTPS_PROXY.'];
+  const refusal = TUNNEL_REFUSED.exec(error.message);
+  if (refusal) {
+    const answer = refusal[1] ? ` (${refusal[1]})` : '';
+    return [`${proxy} did not connect to it${answer}`, 'Check that the proxy can reach that server, and may.'];
+  }
+  const isFromSocksClient = 'options' in error;
+  if (!isFromSocksClient && !NOT_CONNECTED.test(error.code ?? '')) return undefined;
+  return [`${proxy} does not answer`, 'Start the proxy or its tunnel, or correct proxy-url or HTTPS_PROXY.'];
 }
 
 function covers(entry: string, host: string, port: string): boolean {

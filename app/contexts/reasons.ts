@@ -1,7 +1,10 @@
 import { OrreryError } from '../base/errors/index.ts';
 
+/** Why a cluster cannot be reached, as a clause, and what to do about it. */
+export type Reason = readonly [why: string, remedy: string];
+
 /** By the system's error code. */
-const CODES: Readonly<Record<string, readonly [string, string]>> = {
+const CODES: Readonly<Record<string, Reason>> = {
   ECONNREFUSED: ['the connection was refused', 'Is the cluster running? For a local one, start it.'],
   ENOTFOUND: ['its host name was not found', 'Check your network and VPN.'],
   EAI_AGAIN: ['the DNS lookup failed', 'Check your network connection.'],
@@ -27,13 +30,12 @@ const CODES: Readonly<Record<string, readonly [string, string]>> = {
     'Get a new kubeconfig: the cluster may have been recreated.',
   ],
   ERR_TLS_CERT_ALTNAME_INVALID: ['its certificate is for another name', 'Check the server in the kubeconfig.'],
-  ENOENT: ['a file or command that the kubeconfig names is missing', 'Install it, or fetch a fresh kubeconfig.'],
 };
 
 /** Why a cluster cannot be reached, so that a person knows what to do. */
 export function plainly(error: unknown, name: string, server: string): OrreryError {
   if (error instanceof OrreryError && !error.code.startsWith('http-')) return error;
-  const code = (error as NodeJS.ErrnoException | undefined)?.code ?? '';
+  const { code = '', path } = (error ?? {}) as NodeJS.ErrnoException;
   if (code === 'http-401')
     return new OrreryError('unauthorized', `${name} rejected your credentials: they are invalid or have expired.`, {
       remedy: 'Sign in again, as for kubectl.',
@@ -44,9 +46,16 @@ export function plainly(error: unknown, name: string, server: string): OrreryErr
       remedy: 'Set the context’s namespace to one whose Pods you may list, or ask for that permission.',
       cause: error,
     });
-  const [reason, remedy] = CODES[code] ?? [
-    error instanceof Error ? error.message : String(error),
-    'Does kubectl reach it?',
-  ];
-  return new OrreryError('unreachable', `${name} (${server}) cannot be reached: ${reason}.`, { remedy, cause: error });
+  const missingFile: Reason = [`the file ${path} is missing`, 'Restore it, or fetch a fresh kubeconfig.'];
+  const unknown: Reason = [error instanceof Error ? error.message : String(error), 'Does kubectl reach it?'];
+  return unreachable(name, server, code === 'ENOENT' ? missingFile : (CODES[code] ?? unknown), error);
+}
+
+export function unreachable(name: string, server: string, [why, remedy]: Reason, cause?: unknown): OrreryError {
+  return new OrreryError('unreachable', `${name} (${server}) cannot be reached: ${why}.`, { remedy, cause });
+}
+
+/** A message may end with the words of another program. */
+export function asSentence(message: string): string {
+  return message.replace(/(?<![.?!])$/, '.');
 }

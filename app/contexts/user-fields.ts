@@ -22,6 +22,7 @@ export interface Exec {
   readonly command?: string;
   readonly args?: readonly string[] | null;
   readonly env?: readonly { name: string; value: string }[] | null;
+  readonly installHint?: string | null;
   readonly provideClusterInfo?: boolean;
 }
 

@@ -61,7 +61,7 @@ export class Application {
   readonly #development: Development | undefined;
   readonly #clock = new RealClock();
   readonly #life = new DisposableStore();
-  readonly #notices: Notice[] = [];
+  #notices: Notice[] = [];
   readonly #settings: SettingsFile;
   readonly #cluster: Supervisor;
   readonly #terminal: Supervisor;
@@ -250,6 +250,7 @@ export class Application {
   #forward(message: Extract<FromHost, { type: 'push' }>): void {
     this.#unsaved.notePush(message.channel, message.value);
     if (message.channel === 'terminal:command') void this.#cluster.request('journey:mark', message.value);
+    if (message.channel === 'notice:withdrawn') this.#notices = this.#notices.filter(({ id }) => id !== message.value);
     if (message.channel === 'notice') this.#notify(message.value);
     else this.#push(message.channel, message.value as never);
   }

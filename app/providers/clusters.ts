@@ -320,6 +320,7 @@ export class Clusters {
     return new ContextCluster({
       name,
       config: readKubeconfig(environment),
+      reread: () => readKubeconfig(environment),
       kubeconfigPath: accessTo(folders.data, platform, id).kubeconfig,
       clock,
       mayChange,

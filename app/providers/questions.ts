@@ -40,16 +40,18 @@ export class Questions implements Prompter {
     });
   }
 
-  /** A prompter whose questions are withdrawn when `end` aborts. */
+  /** A prompter whose questions, and whose notices that can become outdated, are withdrawn when `end` aborts. */
   until(end: AbortSignal): Prompter {
     return {
       ask: (question, signal) => this.ask(question, signal ? AbortSignal.any([signal, end]) : end),
-      notify: (notice) => this.notify(notice),
+      notify: (notice, outdated) => this.notify(notice, outdated && AbortSignal.any([outdated, end])),
     };
   }
 
-  notify(notice: Notice): void {
+  notify(notice: Notice, outdated?: AbortSignal): void {
+    if (outdated?.aborted) return;
     this.#push('notice', notice);
+    outdated?.addEventListener('abort', () => this.#push('notice:withdrawn', notice.id));
   }
 
   /** Offers wait behind the questions that hold work up. */

@@ -117,6 +117,7 @@ export class AppState {
     bridge.on('lab:changed', (view) => this.#updateSummary(view));
     bridge.on('hosts:changed', (hosts) => this.#hostsChanged(hosts));
     bridge.on('notice', (notice) => notices.show(notice));
+    bridge.on('notice:withdrawn', (id) => notices.dismiss(id));
     bridge.on('app:screen-reader', (is) => (this.screenReader = is));
     bridge.on('settings:changed', (settings) => this.#apply(settings));
     bridge.on('workspace:changed', (workspace) => this.#workspaceChanged(workspace));

@@ -32,7 +32,8 @@ export interface Operation {
 export interface Prompter {
   /** Resolves to false if they decline, or when the signal aborts. */
   ask(question: Omit<ClusterQuestion, 'id'>, signal?: AbortSignal): Promise<boolean>;
-  notify(notice: Notice): void;
+  /** With a signal, the notice is withdrawn when that aborts. */
+  notify(notice: Notice, outdated?: AbortSignal): void;
 }
 
 /** Without a window, nothing that needs consent is done. */

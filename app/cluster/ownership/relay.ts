@@ -9,16 +9,12 @@ import type { TLSSocket } from 'node:tls';
 import { OrreryError, toErrorData } from '../../base/errors/index.ts';
 import type { Disposable } from '../../base/lifecycle/index.ts';
 import { MAX_HEADER_BYTES, textOf, type Channel, type Exchange } from '../kube-client/connection.ts';
+import { refusalFor } from '../kube-client/refusal.ts';
 import { writtenBy } from './recorder.ts';
 
 const HOP_BY_HOP = /^(connection|keep-alive|transfer-encoding|upgrade|host|expect)$/;
 /** The API server adds this to every user whom it knows by a certificate. */
 const CREDENTIAL_ID = 'impersonate-extra-authentication.kubernetes.io%2fcredential-id';
-const STATUSES: Readonly<Record<string, readonly [number, string]>> = {
-  unauthorized: [401, 'Unauthorized'],
-  'in-the-way': [403, 'Forbidden'],
-  forbidden: [403, 'Forbidden'],
-};
 
 type Headers = Record<string, string | string[]>;
 
@@ -122,8 +118,8 @@ export class Relay implements Disposable {
     } catch (error) {
       // An API server that does not answer looks the same through the relay.
       if (response.headersSent || isNetworkError(error)) return void response.destroy();
-      const status = statusOf(error);
-      response.writeHead(status.code, { 'content-type': 'application/json' }).end(JSON.stringify(status));
+      const refusal = refusalFor(toErrorData(error));
+      response.writeHead(refusal.code, refusal.headers).end(refusal.body);
     }
   }
 
@@ -158,8 +154,8 @@ export class Relay implements Disposable {
       socket.pipe(upstream).pipe(socket);
     } catch (error) {
       if (isNetworkError(error)) return void socket.destroy();
-      const status = statusOf(error);
-      refuse(status.code, { 'content-type': 'application/json' }, Buffer.from(JSON.stringify(status)));
+      const refusal = refusalFor(toErrorData(error));
+      refuse(refusal.code, refusal.headers, refusal.body);
     }
   }
 
@@ -218,11 +214,3 @@ const endToEnd = (headers: NodeJS.Dict<string | string[]>): Headers =>
 
 const isNetworkError = (error: unknown): boolean =>
   /^(ECONN|EPIPE|ETIMEDOUT|EHOST|ENET|ABORT_ERR)/.test(String((error as NodeJS.ErrnoException).code));
-
-/** As an API server refuses, so that kubectl prints it. */
-function statusOf(error: unknown): { code: number } {
-  const { code: name, message } = toErrorData(error);
-  const [code, reason] = STATUSES[name] ?? [503, 'ServiceUnavailable'];
-  const status = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message, reason, code };
-  return status;
-}

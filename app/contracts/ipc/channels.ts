@@ -215,6 +215,8 @@ export interface Pushes
   'lab:folder-changed': ChapterFolderView;
   'hosts:changed': readonly HostState[];
   notice: Notice;
+  /** The id of a notice that is no longer true. */
+  'notice:withdrawn': string;
   'not-simulated': NotSimulated;
   'stand-ins:changed': readonly string[];
   /** `lab traffic start` has started visitors. */

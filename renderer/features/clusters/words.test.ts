@@ -19,7 +19,7 @@ it.each<[Partial<ClusterSnapshot>, string]>([
   [{}, `simulated cluster ${INITIAL_RELEASE} · running`],
   [{ state: 'degraded' }, `simulated cluster ${INITIAL_RELEASE} · components stopped`],
   [{ provider: 'kind', name: 'one' }, `kind one ${INITIAL_RELEASE} · running`],
-  [{ provider: 'context', name: 'prod', state: 'degraded' }, `prod ${INITIAL_RELEASE} · not responding`],
+  [{ provider: 'context', name: 'prod', state: 'degraded' }, `prod ${INITIAL_RELEASE} · not connected`],
 ])('%j', (more, text) => expect(titleOf(snapshot(more))).toBe(text));
 
 const entry = (more: Partial<ClusterEntry>): ClusterEntry => ({

@@ -20,7 +20,7 @@ export const shortNameOf = (cluster: ClusterSnapshot): string =>
 /** Its name, version and state. */
 export function titleOf(cluster: ClusterSnapshot, isPaused = false): string {
   const { provider, version, state } = cluster;
-  const how = provider === 'context' && state === 'degraded' ? 'not responding' : STATES[state];
+  const how = provider === 'context' && state === 'degraded' ? 'not connected' : STATES[state];
   return `${nameOf(cluster)} ${version} · ${isPaused && state === 'running' ? 'paused' : how}`;
 }
 
