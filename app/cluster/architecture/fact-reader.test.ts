@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { OrreryError } from '../../base/errors/index.ts';
 import { FactReader } from './fact-reader.ts';
 import { readArchitecture } from './read-architecture.ts';
 import { KUBEADM } from './testing.ts';
@@ -41,4 +42,12 @@ it.each([401, 502])('takes %i for an outage, which keeps the places and fails no
   expect(components).toMatchObject(before.components.map(({ place }) => ({ place, state: 'unknown' })));
   code = 200;
   expect(readArchitecture(await reader.read(String))).toEqual(before);
+});
+
+it('takes a sign-in that expires in the middle of a reading for an outage', async () => {
+  const reader = readerOf((path) => {
+    if (path.startsWith('/api')) throw new OrreryError('credential-command', 'Your sign-in has expired.');
+    return 200;
+  });
+  expect((await reader.read(String)).outage).toContain('Your sign-in has expired.');
 });

@@ -19,6 +19,7 @@ interface FactSources {
 const PATIENCE_MS = 10_000;
 /** The Date header has whole seconds, and takes a while to arrive. */
 const LEAST_OFFSET_MS = 3_000;
+const NOT_SIGNED_IN = ['http-401', 'credential-command'];
 const leasesIn = (namespace: string): string => `/apis/coordination.k8s.io/v1/namespaces/${namespace}/leases`;
 
 /** Asks the API for the facts. It only reads, and does not ask again for what is forbidden. */
@@ -44,7 +45,7 @@ export class FactReader {
       // Taken before the lists, so that a slow answer cannot age a Lease.
       const serverTime = this.#sources.time?.state.now ?? dated;
       const objects = await this.#objects().catch((error: unknown) => {
-        if (error instanceof OrreryError && error.code === 'http-401') throw error;
+        if (error instanceof OrreryError && NOT_SIGNED_IN.includes(error.code)) throw error;
         return { ...this.#last, isOutdated: true };
       });
       const leases = [...(objects.leases ?? []), ...(objects.nodeLeases ?? [])];
