@@ -11,6 +11,7 @@ import { TaskLibrary } from '../../app/practice/tasks/library.ts';
 const ROOT = path.join(import.meta.dirname, '../..');
 const LABS = path.join(ROOT, 'labs');
 const REGENERATE = 'A generated table differs from its source. Run: npm run unit -- checks/manual -u';
+const chapters = builtInChapters().map(({ chapter }) => chapter);
 
 /** @param {string[]} headings @param {string[][]} rows @returns {string} */
 const table = (headings, rows) =>
@@ -43,7 +44,6 @@ function labCommands() {
 
 /** @returns {string} */
 function chaptersOnKind() {
-  const chapters = builtInChapters().map(({ chapter }) => chapter);
   const onKind = chapters.filter(({ backends }) => backends.includes('kind'));
   const rows = chapters.flatMap((chapter) => {
     if (!onKind.includes(chapter)) return [[chapter.title, 'all', chapter.whySimulatorOnly ?? '']];
@@ -87,7 +87,7 @@ test('the tables of lab are those of its help', async () => {
 });
 
 test('the README gives the number of chapters', () => {
-  expect(readFileSync(path.join(ROOT, 'README.md'), 'utf8')).toContain(`of ${builtInChapters().length} chapters`);
+  expect(readFileSync(path.join(ROOT, 'README.md'), 'utf8')).toContain(`of ${chapters.length} chapters`);
 });
 
 test('what runs on kind follows from the chapters and tasks', async () => {
