@@ -14,7 +14,6 @@ it('gives the spare cluster to one new workspace of its shape, which is then sav
   const clock = new RealClock();
   const kubeconfigPath = path.join(folder, 'kubeconfig');
   const simulator = new WorkspaceSimulator({ kubeconfigPath, workers: 1, clock, notify() {} });
-  await simulator.warmUp([{}, { workers: 0 }]);
   const builds = vi.spyOn(SimCluster, 'create');
   /** @returns whether the spare was taken */
   async function visit(name: string, shape = {}, use = async (_: ReturnType<typeof simulator.create>) => {}) {

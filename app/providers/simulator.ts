@@ -6,7 +6,7 @@ import type { Disposable } from '../base/lifecycle/index.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Notice } from '../contracts/ipc/index.ts';
 import { HEAD_START_MS } from '../grading/settle.ts';
-import { ClusterTemplates } from '../sim/assembly/cluster-templates.ts';
+import { ClusterTemplates, type TemplateBuilder } from '../sim/assembly/cluster-templates.ts';
 import type { Shape } from '../sim/assembly/shape.ts';
 import { MAX_WAIT_MS, PreparedCluster } from '../sim/assembly/prepared-cluster.ts';
 import { openDataFolder, type DataFolder } from '../sim/durability/data-folder.ts';
@@ -55,9 +55,9 @@ export class WorkspaceSimulator implements Simulator {
   }
 
   /** Builds templates ahead of time, so that the first cluster of a shape opens as fast as later ones. */
-  async warmUp(shapes: readonly SimulatedShape[], giveWay?: () => Promise<void>): Promise<void> {
+  async warmUp(shapes: readonly SimulatedShape[], builder: TemplateBuilder): Promise<void> {
     const withWorkers = shapes.map((shape) => ({ workers: this.#options.workers, ...shape }));
-    await this.#templates.keep(withWorkers, giveWay);
+    await this.#templates.keep(withWorkers, builder);
   }
 
   /** Starts the cluster that the next new workspace of the usual shape takes over. */

@@ -42,6 +42,7 @@ import { WorkspaceStore } from '../../workspaces/store.ts';
 import { Workspaces } from '../../workspaces/workspaces.ts';
 import type { HostPort } from '../protocol/messages.ts';
 import { serve, type Served } from '../protocol/serve.ts';
+import { TemplateProcess } from '../templates/template-process.ts';
 import { TASK_SHAPES } from './task-shapes.ts';
 import { serveFinishedPlans } from './serve-finished-plans.ts';
 
@@ -160,13 +161,15 @@ export async function startClusterHost(
   exams.resume();
   const chapterFolder = serveChapterFolder(course, folders.data, push);
 
+  const templateProcess = new TemplateProcess(runtime, [path.join(import.meta.dirname, 'build-templates.cjs')]);
   const warmUps = {
     // Every chapter asks for the glossary as it opens.
     last: () => workspaces.prepareLast().then(() => void course.glossary),
     usual: () => simulator.keepSpare(),
     async all() {
       const giveWay = givingWayTo(workspaces, clock);
-      await simulator.warmUp([...course.chapters.map(({ chapter }) => shapeFor(chapter)), ...TASK_SHAPES], giveWay);
+      const shapes = [...course.chapters.map(({ chapter }) => shapeFor(chapter)), ...TASK_SHAPES];
+      await simulator.warmUp(shapes, (specs) => templateProcess.build(specs));
       await warmUpFigures(course.chapters, giveWay);
     },
   };
@@ -189,6 +192,7 @@ export async function startClusterHost(
   return {
     answer: (channel, payload) => answerRequest(workspaces, handlers, channel, payload),
     async dispose() {
+      templateProcess.dispose();
       await plans.dispose();
       for (const service of [practice, workspaceChanges, courseRequests, chapterFolder]) service.dispose();
       course.dispose();

@@ -1,12 +1,11 @@
 import type { Clock } from '../../base/clock/index.ts';
+import { Turns } from '../../base/lifecycle/index.ts';
 import type { Image } from '../durability/image.ts';
 import { withDefaults, type Shape } from './shape.ts';
 import { SimCluster } from './sim-cluster.ts';
 
 /** metrics-server is the last to get ready: its readiness probe begins after 20 seconds and repeats every 10. */
 const SETTLE_MS = 40_000;
-/** A build in the background can be interrupted this often. */
-const STRIDE_MS = 250;
 /** A template's life is over before any cluster made from it begins. */
 const AGE_MS = 120_000;
 /** Beside those that `keep` names. */
@@ -18,10 +17,24 @@ export function fullShape({ addons = ['all'], cloud = true, storage = true, ...m
 
 const keyOf = (shape: Shape): string => JSON.stringify(fullShape(shape));
 
-interface Template {
-  readonly image: Promise<Image>;
-  /** Somebody waits for it, so its build no longer gives way. */
-  hurry(): void;
+/** All that a template is built from. It is plain data, so that another process can build it. */
+export interface TemplateSpec {
+  readonly shape: Shape;
+  readonly seed: number;
+  readonly startAt: number;
+}
+
+/** Yields the templates in the order of their specs. It may end early. */
+export type TemplateBuilder = (specs: readonly TemplateSpec[]) => AsyncIterable<Image>;
+
+export async function buildTemplate({ shape, seed, startAt }: TemplateSpec): Promise<Image> {
+  const cluster = await SimCluster.create({ ...shape, seed, speed: 1, paused: true, startAt });
+  try {
+    await cluster.clock.advance(SETTLE_MS);
+  } finally {
+    await cluster.close();
+  }
+  return cluster.timeline.imageAt();
 }
 
 /** The state of a settled, empty cluster of each shape. Starting from one takes a fraction of the time of an install. */
@@ -29,7 +42,8 @@ export class ClusterTemplates {
   readonly #clock: Clock;
   readonly #seed: number;
   /** Least recently used first. */
-  readonly #templates = new Map<string, Template>();
+  readonly #templates = new Map<string, Promise<Image>>();
+  readonly #turns = new Turns();
   #kept = new Set<string>();
 
   constructor(clock: Clock, seed: number) {
@@ -37,28 +51,25 @@ export class ClusterTemplates {
     this.#seed = seed;
   }
 
-  /**
-   * Builds these templates one after another, and keeps them until the next call.
-   * @param giveWay resolves when nothing more urgent needs the thread
-   */
-  async keep(shapes: readonly Shape[], giveWay = (): Promise<void> => Promise.resolve()): Promise<void> {
-    this.#kept = new Set(shapes.map(keyOf));
-    for (const shape of shapes) {
-      await giveWay();
-      await this.#templateOf(shape, giveWay).image;
-    }
+  /** Has the missing ones of these templates built, and keeps them all until the next call. */
+  keep(shapes: readonly Shape[], builder: TemplateBuilder): Promise<void> {
+    return this.#turns.take(async () => {
+      const byKey = new Map(shapes.map((shape) => [keyOf(shape), shape]));
+      this.#kept = new Set(byKey.keys());
+      const missing = [...byKey].filter(([key]) => !this.#templates.has(key));
+      if (missing.length === 0) return;
+      for await (const image of builder(missing.map(([, shape]) => this.#specOf(shape)))) {
+        const [key] = missing.shift()!;
+        if (!this.#templates.has(key)) this.#templates.set(key, Promise.resolve(image));
+      }
+    });
   }
 
+  /** Builds a missing template on this thread, because the builder of `keep` may be far from reaching it. */
   get(shape: Shape): Promise<Image> {
-    const template = this.#templateOf(shape);
-    template.hurry();
-    return template.image;
-  }
-
-  #templateOf(shape: Shape, giveWay?: () => Promise<void>): Template {
     const key = keyOf(shape);
-    const template = this.#templates.get(key) ?? this.#start(fullShape(shape), giveWay);
-    template.image.catch(() => this.#templates.delete(key));
+    const template = this.#templates.get(key) ?? buildTemplate(this.#specOf(shape));
+    template.catch(() => this.#templates.delete(key));
     this.#templates.delete(key);
     this.#templates.set(key, template);
     const others = [...this.#templates.keys()].filter((known) => !this.#kept.has(known));
@@ -66,23 +77,7 @@ export class ClusterTemplates {
     return template;
   }
 
-  #start(shape: Shape, giveWay?: () => Promise<void>): Template {
-    let hurry!: () => void;
-    const hurried = new Promise<void>((resolve) => (hurry = resolve));
-    return { image: this.#build(shape, () => Promise.race([hurried, giveWay?.()])), hurry };
-  }
-
-  async #build(shape: Shape, giveWay: () => Promise<void>): Promise<Image> {
-    const startAt = this.#clock.now() - AGE_MS;
-    const cluster = await SimCluster.create({ ...shape, seed: this.#seed, speed: 1, paused: true, startAt });
-    try {
-      for (let passed = 0; passed < SETTLE_MS; passed += STRIDE_MS) {
-        await giveWay();
-        await cluster.clock.advance(STRIDE_MS);
-      }
-    } finally {
-      await cluster.close();
-    }
-    return cluster.timeline.imageAt();
+  #specOf(shape: Shape): TemplateSpec {
+    return { shape: fullShape(shape), seed: this.#seed, startAt: this.#clock.now() - AGE_MS };
   }
 }

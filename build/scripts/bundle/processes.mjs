@@ -62,6 +62,7 @@ export function processBuilds(out, main = 'app/main/main.ts') {
     updates: script('app/main/updates/electron.ts', 'main/updates.cjs'),
     preload: script('app/preload/preload.ts', 'preload/preload.cjs'),
     'cluster-host': program('app/hosts/cluster-host/cluster-host.ts'),
+    'build-templates': program('app/hosts/templates/build-templates.ts'),
     challenge: program('app/hosts/challenge.ts'),
     'client-node': program('app/cli/program-runtime/client-node.ts'),
     'program-runtime': script('app/cli/program-runtime/main.ts', 'hosts/program-runtime.mjs'),
