@@ -40,3 +40,22 @@ test('a program that has exited gives its reason', () => {
   expect([logs.isRestarted('kube-apiserver'), logs.isRestarted('etcd')]).toEqual([true, false]);
   expect(logs.exitReason('kube-apiserver')).toBe('unknown flag: --no-such-flag');
 });
+
+test.each([
+  ['auto-restart', 1, '03:29:59', true],
+  ['auto-restart-queued', 40, '03:29:59', true],
+  ['start-pre', 40, '03:29:58', true],
+  ['running', 40, '03:29:59', true],
+  ['running', 40, '03:29:00', false],
+  ['running', 0, '03:29:59', false],
+  ['start-pre', 0, '03:00:00', false],
+  ['dead', 40, '03:29:59', false],
+])(
+  'a unit that is %s after %i restarts, last started at %s, is in a crash loop: %s',
+  (state, count, time, isLooping) => {
+    const start = `ExecMainStartTimestamp Sun 2027-01-03 ${time}.237278 UTC`;
+    const lines = [`SubState ${state}`, `NRestarts ${count}`, start].map((line) => `unit kubelet ${line}`);
+    const logs = logsAt('03:30:00', ...lines);
+    expect([logs.keepsRestarting('kubelet'), logs.keepsRestarting('containerd')]).toEqual([isLooping, false]);
+  },
+);

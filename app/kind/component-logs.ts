@@ -2,6 +2,7 @@
 import type { ApiRefusal } from '../cluster/cluster.ts';
 import { exitReason } from '../cluster/exit-reason.ts';
 import { CONTROL_PLANE_PODS, MANIFESTS } from './static-pods.ts';
+import { keepsRestarting } from './unit-state.ts';
 
 /** client-go waits at most a minute between two tries. */
 const LONGEST_RETRY_SECONDS = 65;
@@ -31,7 +32,7 @@ for u in ${CONTROL_PLANE_PODS.join(' ')} kube-proxy; do
 done
 grep -qs ':${API_PORT_IN_HEX} 0*:0000 0A' /proc/net/tcp /proc/net/tcp6 && echo "listens kube-apiserver yes"
 for u in kubelet containerd; do
-  [ "$(systemctl show -p SubState --value $u)" != auto-restart ] || echo "restarted $u yes"
+  systemctl show $u --timestamp=us+utc -p SubState,NRestarts,ExecMainStartTimestamp | sed "s/^/unit $u /; s/=/ /"
 done
 journalctl -u kubelet "_PID=$(systemctl show -p MainPID --value kubelet)" -n 40 -o short-iso --no-pager 2>/dev/null |
   grep -E '${RETRIED}' | tail -n 8 | sed 's/^/error kubelet /'`;
@@ -70,6 +71,11 @@ export class ComponentLogs {
   /** Of a program that does not run: it has exited, and is being started again. */
   isRestarted(program: string): boolean {
     return this.#after(`restarted ${program}`).length > 0;
+  }
+
+  /** Of a systemd unit, whose program may be running for a moment. */
+  keepsRestarting(unit: string): boolean {
+    return keepsRestarting((name) => this.#after(`unit ${unit} ${name}`)[0], this.now);
   }
 
   awaitsLease(program: string): boolean {

@@ -1,5 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { RealClock } from '../base/clock/index.ts';
+import { healthIn } from '../shared/component-health.ts';
 import { KindMachines } from './machines.ts';
 import { NodeParts } from './parts.ts';
 import type { KindProvider } from './provider.ts';
@@ -54,4 +55,19 @@ it.each([
   [['kube-apiserver', 'etcd/c'], 'kube-apiserver/a'],
 ])('with %j stopped, the component to start is %s', async (ids, blocking) => {
   expect((await afterStopping(ids, ['a', 'b', 'c'])).blockingComponent).toBe(blocking);
+});
+
+it.each([
+  ['off', 'start-pre', 'crashing'],
+  ['on', 'auto-restart', 'crashing'],
+  ['off', 'dead', 'stopped'],
+])('a kubelet that is %s at the start of a survey, and %s at its end, is %s', async (power, state, health) => {
+  const output = `${power} kubelet\r\nunit kubelet SubState ${state}\r\nunit kubelet NRestarts 40`;
+  const exec = () => ({ start: () => [Buffer.from(output)], inspect: () => ({ ExitCode: 0 }) });
+  const nodes = [{ name: 'a', role: 'worker', state: 'running' }];
+  const kind = { get: () => ({ nodes }), container: () => ({ exec }) } as unknown as KindProvider;
+  const parts = new NodeParts({ kind, name: 'test', clock: new RealClock(), onLook() {}, onTrouble: expect.fail });
+  onTestFinished(() => parts.dispose());
+  await parts.refresh();
+  expect(healthIn(parts.list(), 'kubelet/a')).toBe(health);
 });

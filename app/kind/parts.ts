@@ -239,7 +239,8 @@ export class NodeParts implements ComponentsCapability, Disposable {
     return output.split('\n').flatMap((line): PartView[] => {
       const [, power, unit, alive] = /^(on|off|booting|missing|ended) (\S+)( alive)?$/.exec(line.trim()) ?? [];
       if (!unit) return [];
-      const isRestarted = logs.isRestarted(SYSTEMD_UNITS.get(unit) ?? unit);
+      const isLooping = logs.keepsRestarting(SYSTEMD_UNITS.get(unit) ?? unit);
+      const isRestarted = logs.isRestarted(unit);
       // A cluster may have no kube-proxy at all.
       if (power === 'ended' && !isRestarted) return [];
       const isOnEveryNode = SYSTEMD_UNITS.has(unit) || unit === PROXY;
@@ -248,11 +249,11 @@ export class NodeParts implements ComponentsCapability, Disposable {
       if (!this.#places.has(id)) this.#places.set(id, { node, unit });
       const isWanted = power !== 'off' && power !== 'missing';
       this.#isWanted.set(id, isWanted);
-      const running = CONTROL_PLANE_PODS.includes(unit) ? alive !== undefined : power === 'on';
+      const running = CONTROL_PLANE_PODS.includes(unit) ? alive !== undefined : power === 'on' && !isLooping;
       const own = roleIn(output, unit) ?? (!hasInstances && logs.awaitsLease(unit) ? 'standby' : undefined);
       if (running) return [{ id, running, now: isWanted ? (own ?? 'running') : 'stopping', ...(own && { role: own }) }];
       if (power === 'missing') return [{ id, running, now: `stopped: ${MANIFESTS}/${unit}.yaml is missing` }];
-      if (isRestarted && (isWanted || SYSTEMD_UNITS.has(unit)))
+      if (isLooping || (isRestarted && isWanted))
         return [{ id, running, isCrashing: true, now: 'has exited, and will be started again' }];
       return [{ id, running, now: isWanted ? 'starting' : 'switched off' }];
     });

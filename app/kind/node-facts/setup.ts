@@ -1,5 +1,4 @@
 import path from 'node:path';
-import { parseTime } from '../../base/clock/index.ts';
 import { podNetworkIn } from '../../cluster/node-facts/cni.ts';
 import {
   CERTIFICATE_FILES,
@@ -19,11 +18,10 @@ import type {
   UnitActivity,
   UnitFacts,
 } from '../../contracts/inspection/node-facts.ts';
+import { keepsRestarting, startOf } from '../unit-state.ts';
 import { KUBECONFIG, KUBELET_CONFIG, RUNTIME_CONFIG } from './scripts.ts';
 import type { Sections } from './sections.ts';
 
-/** A program that keeps exiting runs for a moment at each try. */
-const SETTLES_MS = 3_000;
 const SET_BY_ENGINE = { unreadable: 'A kind node is a container, and gets this setting from outside.' };
 const OVERWRITTEN = { unreadable: 'The file has changed since the program read it.' };
 const NOT_ASKED = { unreadable: 'On kind, only the certificate in the file is read.' };
@@ -58,18 +56,11 @@ export function connectionsOf(sections: Sections): Pick<NodeSetup, 'servesCri' |
 }
 
 export function activityOf(sections: Sections, unit: UnitName): UnitActivity {
-  const state = sections.value(`unit ${unit}`, 'SubState') ?? '';
-  const isNew = Number(sections.text('now')) * 1_000 - startOf(sections, unit) < SETTLES_MS;
-  const isAnotherTry = state.startsWith('start') || (state === 'running' && isNew);
-  if (isAnotherTry && Number(sections.value(`unit ${unit}`, 'NRestarts')) > 1) return 'failing';
+  const property = (name: string): string | undefined => sections.value(`unit ${unit}`, name);
+  const state = property('SubState');
+  if (state === 'failed' || keepsRestarting(property, Number(sections.text('now')))) return 'failing';
   if (state === 'running') return 'running';
-  if (sections.value(`unit ${unit}`, 'LoadState') === 'not-found') return 'not-installed';
-  return /^(failed|auto-restart)/.test(state) ? 'failing' : 'stopped';
-}
-
-function startOf(sections: Sections, unit: UnitName): number {
-  const [, day, time] = sections.value(`unit ${unit}`, 'ExecMainStartTimestamp')?.split(' ') ?? [];
-  return parseTime(`${day}T${time}Z`);
+  return property('LoadState') === 'not-found' ? 'not-installed' : 'stopped';
 }
 
 function versionOf(sections: Sections, program: string): string | undefined {
@@ -80,7 +71,7 @@ function unitFacts(sections: Sections, unit: UnitName): UnitFacts {
   const property = (name: string): string => sections.value(`unit ${unit}`, name) ?? '';
   const activity = activityOf(sections, unit);
   const isRunning = activity === 'running';
-  const startedAt = startOf(sections, unit);
+  const startedAt = startOf(property);
   const lastWords = sections
     .text(`error ${unit}`)
     .replace(/.* err="(.*)"$/, '$1')
