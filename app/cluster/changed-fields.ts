@@ -6,16 +6,17 @@ import { clipText } from './object-change.ts';
 const MOST_FIELDS = 3;
 const DEEPEST = 12;
 /** Bookkeeping that changes with every write, and a copy of the other fields. */
-const IGNORED = new Set([
+export const IGNORED = new Set([
   'metadata.managedFields',
   'metadata.resourceVersion',
   'metadata.generation',
   'metadata.annotations.kubectl.kubernetes.io/last-applied-configuration',
 ]);
 
-type Fields = Readonly<Record<string, unknown>>;
+export type Fields = Readonly<Record<string, unknown>>;
 
-const isMap = (value: unknown): value is Fields => typeof value === 'object' && value !== null && !Array.isArray(value);
+export const isMap = (value: unknown): value is Fields =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** The paths of the first few fields that a write changed. It names no value, because values can be secrets. */
 export function changedFields(before: KubeObject, after: KubeObject): string[] {

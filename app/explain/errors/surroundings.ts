@@ -13,6 +13,7 @@ import type { KubeObject } from '../../contracts/k8s/index.ts';
 import type { SchemaSource } from '../../manifest/schema.ts';
 import type { ServedKind } from '../objects/kinds.ts';
 import type { Explanations } from '../explanations.ts';
+import { NO_OBJECTS } from '../graph/references.ts';
 import type { ObjectSource } from '../objects/object-source.ts';
 import type { RequestRecord } from '../request/recent-requests.ts';
 import { ClusterSchemas } from '../schemas/cluster-schemas.ts';
@@ -24,7 +25,7 @@ import { shellOf } from './command/shells.ts';
 export interface Surroundings {
   /** Empty when the command used another cluster, or the API server has never answered. */
   readonly kinds: readonly ServedKind[];
-  readonly objects: Pick<ObjectSource, 'list' | 'get' | 'knows' | 'cells'>;
+  readonly objects: ObjectSource;
   readonly schemas: SchemaSource;
   readonly shell: ShellDialect;
   /** The node in whose shell the command ran. */
@@ -135,12 +136,6 @@ function readKubeconfig(files: Files, variable: string, chosenContext?: string):
   return facts ?? { namespace: 'default', contexts: [] };
 }
 
-const NO_OBJECTS: Surroundings['objects'] = {
-  list: () => [],
-  get: () => undefined,
-  knows: () => false,
-  cells: () => ({}),
-};
 const schemasByCluster = new WeakMap<Cluster, ClusterSchemas>();
 
 const orNothing = <T>(answer: Promise<T>): Promise<T | undefined> =>

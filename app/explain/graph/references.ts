@@ -7,7 +7,7 @@ import { linkTo, linkToClusterObject, type Link } from './links/link.ts';
 import { specLinks } from './links/pods.ts';
 
 /** With no other object in view, a selector matches nothing and no link is left out for the picture's sake. */
-const NO_OBJECTS: ObjectSource = {
+export const NO_OBJECTS: ObjectSource = {
   all: () => [],
   list: () => [],
   get: () => undefined,

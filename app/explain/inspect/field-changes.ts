@@ -1,19 +1,9 @@
 import { stringify } from 'yaml';
+import { IGNORED, isMap, type Fields } from '../../cluster/changed-fields.ts';
 import type { FieldChange } from '../../contracts/explain/object-details.ts';
 import type { KubeObject } from '../../contracts/k8s/index.ts';
-import { LAST_APPLIED } from './manifest.ts';
 
 const MAX_VALUE_LENGTH = 2_000;
-
-/** Bookkeeping that changes with every write, and copies of other fields. */
-const IGNORED = new Set([
-  'metadata.managedFields',
-  'metadata.resourceVersion',
-  'metadata.generation',
-  `metadata.annotations.${LAST_APPLIED}`,
-]);
-
-type Fields = Readonly<Record<string, unknown>>;
 
 /** A field manager with the part of its `fieldsV1` tree that lies at the current path. */
 interface Owner {
@@ -21,7 +11,6 @@ interface Owner {
   readonly fields: Fields;
 }
 
-const isMap = (value: unknown): value is Fields => typeof value === 'object' && value !== null && !Array.isArray(value);
 const isEqual = (one: unknown, other: unknown): boolean =>
   one === other || JSON.stringify(one) === JSON.stringify(other);
 

@@ -7,6 +7,7 @@ import type {
   Service,
   Stored,
 } from '../../contracts/k8s/index.ts';
+import { groupBy } from '../../shared/diagram/group-by.ts';
 import type { ObjectSource } from './object-source.ts';
 import { isActive } from './pods.ts';
 import { matchesSelector } from './selectors.ts';
@@ -18,8 +19,8 @@ export function eventTime({ series, lastTimestamp, eventTime, metadata }: Stored
 /** Lookups across objects, for one query: each index is built on first use and does not follow later changes. */
 export class ObjectIndex {
   readonly objects: ObjectSource;
-  #children: Map<string, Stored<KubeObject>[]> | undefined;
-  #events: Map<string, Stored<CoreV1Event>[]> | undefined;
+  #children: Map<string, { uid: string; child: Stored<KubeObject> }[]> | undefined;
+  #events: Map<string | undefined, Stored<CoreV1Event>[]> | undefined;
   #pods: Map<string, Stored<Pod>[]> | undefined;
 
   constructor(objects: ObjectSource) {
@@ -27,10 +28,11 @@ export class ObjectIndex {
   }
 
   children<T = KubeObject>(owner: KubeObject, kind?: string): Stored<T>[] {
-    this.#children ??= groupBy(this.objects.all(), ({ metadata }) => metadata.ownerReferences?.map(({ uid }) => uid));
-    return (this.#children.get(owner.metadata.uid) ?? []).filter(
-      (child) => !kind || child.kind === kind,
-    ) as Stored<T>[];
+    const ownedBy = (child: Stored<KubeObject>) =>
+      (child.metadata.ownerReferences ?? []).map(({ uid }) => ({ uid, child }));
+    this.#children ??= groupBy(this.objects.all().flatMap(ownedBy), ({ uid }) => uid);
+    const children = (this.#children.get(owner.metadata.uid) ?? []).map(({ child }) => child);
+    return children.filter((child) => !kind || child.kind === kind) as Stored<T>[];
   }
 
   /** The object's owner, that one's owner, and so on. */
@@ -48,9 +50,9 @@ export class ObjectIndex {
   /** Newest first. */
   events({ kind, metadata }: KubeObject): Stored<CoreV1Event>[] {
     // The kubelet refers to its node by name, and to a static Pod by the hash of its manifest.
-    this.#events ??= groupBy(this.objects.list<CoreV1Event>('Event'), ({ involvedObject: about }) => [
-      (about.kind === 'Node' ? about.name : about.uid) ?? '',
-    ]);
+    this.#events ??= groupBy(this.objects.list<CoreV1Event>('Event'), ({ involvedObject: about }) =>
+      about.kind === 'Node' ? about.name : about.uid,
+    );
     const key =
       kind === 'Node' ? metadata.name : (metadata.annotations?.['kubernetes.io/config.mirror'] ?? metadata.uid);
     return (this.#events.get(key) ?? []).toReversed().sort((a, b) => eventTime(b) - eventTime(a));
@@ -58,9 +60,7 @@ export class ObjectIndex {
 
   /** The Pods that match and are neither finished nor being deleted. */
   activePods(namespace: string | undefined, selector: LabelSelector = {}): Stored<Pod>[] {
-    this.#pods ??= groupBy(this.objects.list<Pod>('Pod').filter(isActive), ({ metadata }) => [
-      metadata.namespace ?? '',
-    ]);
+    this.#pods ??= groupBy(this.objects.list<Pod>('Pod').filter(isActive), ({ metadata }) => metadata.namespace ?? '');
     return (this.#pods.get(namespace ?? '') ?? []).filter(({ metadata }) => matchesSelector(metadata.labels, selector));
   }
 
@@ -81,16 +81,4 @@ export class ObjectIndex {
       return port === undefined ? [] : ready.map(({ addresses }) => `${addresses[0]}:${port}`);
     });
   }
-}
-
-export function groupBy<T>(items: readonly T[], keysOf: (item: T) => readonly string[] | undefined): Map<string, T[]> {
-  const groups = new Map<string, T[]>();
-  for (const item of items) {
-    for (const key of keysOf(item) ?? []) {
-      const group = groups.get(key);
-      if (group) group.push(item);
-      else groups.set(key, [item]);
-    }
-  }
-  return groups;
 }

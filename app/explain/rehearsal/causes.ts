@@ -1,5 +1,5 @@
 // A rehearsal has no diagnosis of its own. It chooses among Why's findings, and shortens them.
-import { groupBy } from '../objects/object-index.ts';
+import { groupBy } from '../../shared/diagram/group-by.ts';
 import { chainOf, firstFinding, rootOf, type Finding, type Moment } from '../why/finding.ts';
 import { plainText } from '../why/why.ts';
 import { isSettled } from './app.ts';
@@ -13,8 +13,9 @@ const NOT_KNOWN = 'The cause is not known.';
 export function causeOfFailures(failures: readonly Sample[], trial: Trial): Cause {
   const byCause = groupBy(failures, ({ finding }) => {
     const [first] = chainUpToScenario(finding?.because, trial);
-    return first && (first.because ?? !first.state) ? [first.summary] : [];
+    return first && (first.because ?? !first.state) ? first.summary : undefined;
   });
+  byCause.delete(undefined);
   // Extra requests are sent during a race, so a count alone would put it before a long outage.
   const [longest, next] = [...byCause.values()].sort((a, b) => secondsWith(b) - secondsWith(a) || b.length - a.length);
   if (!longest) {
@@ -96,5 +97,5 @@ function causeOfChain(chain: readonly Finding[]): Cause {
 }
 
 function largestGroup<T>(items: readonly T[], keyOf: (item: T) => string): T[] {
-  return [...groupBy(items, (item) => [keyOf(item)]).values()].sort((a, b) => b.length - a.length)[0]!;
+  return [...groupBy(items, keyOf).values()].sort((a, b) => b.length - a.length)[0]!;
 }

@@ -1,6 +1,6 @@
 import type { ScenarioResult } from '../../contracts/explain/rehearsal.ts';
 import { waited } from '../../shared/elapsed.ts';
-import { groupBy } from '../objects/object-index.ts';
+import { groupBy } from '../../shared/diagram/group-by.ts';
 import type { Moment } from '../why/finding.ts';
 import { listed } from '../why/words.ts';
 import { causeOfFailures } from './causes.ts';
@@ -41,7 +41,7 @@ export function judge(ending: Ending, trial: Trial): Judgement {
     });
   const unforgiven = failures.filter(({ at }) => at >= (ending.forgivenUntil ?? 0));
   if (unforgiven.length > 0) {
-    const byPage = groupBy(unforgiven, ({ page }) => [page]);
+    const byPage = groupBy(unforgiven, ({ page }) => page);
     const [page, worst] = [...byPage].sort(([, a], [, b]) => b.length - a.length)[0]!;
     const cause = causeOfFailures(worst, trial);
     const where = trial.pages.length > 1 && `Requests for ${page} failed.`;

@@ -1,4 +1,5 @@
 import type { Container, Pod, Stored } from '../../../contracts/k8s/index.ts';
+import { lastWriteOf } from '../../objects/last-write.ts';
 import { claimsOf, configReferencesOf, containerStatusesOf, isActive } from '../../objects/pods.ts';
 import { about, firstFinding, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
@@ -17,10 +18,7 @@ export function changedPassword(
   const secrets = readAtStart(client, container).filter(({ kind }) => kind === 'Secret');
   return firstFinding(secrets, (source) => {
     const secret = context.objects.get({ ...source, namespace });
-    const changedAt = secret?.metadata.managedFields
-      ?.map(({ time = '' }) => time)
-      .sort()
-      .at(-1);
+    const changedAt = secret && lastWriteOf(secret);
     if (!secret || !changedAt || isOlder(client, changedAt, context)) return undefined;
     const server = context.objects
       .list<Pod>('Pod', namespace)
@@ -40,8 +38,8 @@ export function changedPassword(
 }
 
 /** Its program has run since before that time, or its data has existed. */
-function isOlder(pod: Stored<Pod>, time: string, context: Investigation): boolean {
+function isOlder(pod: Stored<Pod>, time: number, context: Investigation): boolean {
   const starts = containerStatusesOf(pod).map(({ state }) => state?.running?.startedAt);
   const claims = claimsOf(pod).map((ref) => context.objects.get(ref)?.metadata.creationTimestamp);
-  return [...starts, ...claims].some((since) => since && since < time);
+  return [...starts, ...claims].some((since) => since && Date.parse(since) < time);
 }

@@ -6,7 +6,7 @@ import { kubectl } from '../../../shared/kubectl.ts';
 import { formatAge } from '../../inspect/age.ts';
 import { fieldChanges } from '../../inspect/field-changes.ts';
 import { isSecret } from '../../inspect/manifest.ts';
-import { groupBy } from '../../objects/object-index.ts';
+import { groupBy } from '../../../shared/diagram/group-by.ts';
 import { refOf } from '../../objects/object-source.ts';
 import { about, firstFinding, type Finding } from '../finding.ts';
 import { applierOf, type FluxObject } from '../flux/objects.ts';
@@ -35,7 +35,7 @@ const isByHand = ({ manager }: Write): boolean => /^(kubectl|helm$|orrery$)/.tes
 
 /** Two writers that take turns at one field of an object, according to its stored versions. */
 export function rivalWriters(object: Stored<KubeObject>, context: Investigation): Finding | undefined {
-  const byField = [...groupBy(recentWrites(object, context), ({ path }) => [path])];
+  const byField = [...groupBy(recentWrites(object, context), ({ path }) => path)];
   // A label says less than the field that changes with it.
   byField.sort(([one], [other]) => Number(one.startsWith('metadata')) - Number(other.startsWith('metadata')));
   return firstFinding(byField, ([, ofField]) => {

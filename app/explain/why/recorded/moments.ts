@@ -1,5 +1,5 @@
 import type { ContainerEvent } from '../../../cluster/node-history.ts';
-import { groupBy } from '../../objects/object-index.ts';
+import { groupBy } from '../../../shared/diagram/group-by.ts';
 import type { Moment } from '../finding.ts';
 import { listed, named } from '../words.ts';
 import type { History, PodRecord } from './history.ts';
@@ -23,7 +23,7 @@ export function readinessMoments({ pod, serving, deletedAt = Infinity }: PodReco
 }
 
 function ruleMoments({ nodes }: History, { pod, address = '' }: PodRecord): Moment[] {
-  const together = groupBy(nodes.ruleEvents(address), ({ at, isRouted }) => [`${at} ${isRouted}`]);
+  const together = groupBy(nodes.ruleEvents(address), ({ at, isRouted }) => `${at} ${isRouted}`);
   return [...together.values()].map((events) => {
     const { at, isRouted } = events[0]!;
     const names = listed(events.map(({ node }) => node).sort());
