@@ -31,6 +31,8 @@ export interface AppActivity {
 
 export interface ContainerActivity {
   readonly app: AppActivity;
+  /** It lacks files or programs of the real image. The model of another version does not count. */
+  readonly isStandIn: boolean;
   /** The longest that its CPU limit has held a process back. */
   readonly longestCpuWaitMs: number;
   /** `address:port` of the destinations that it did not reach at its latest try. */
@@ -85,6 +87,8 @@ export interface DiagnosticsCapability {
   unitFailure?(node: string, unit: string): { readonly at: number; readonly retryAt: number } | undefined;
   /** Whether the learner has added this image, or pushed it if its name is for the registry. */
   hasOwnImage?(image: string): boolean;
+  /** When a kubelet drops a condition such as `DiskPressure`. Undefined while the node is still short of the resource. */
+  pressureEndsAt?(node: string, condition: string): number | undefined;
   /** Whether a kubelet has registered its Node since it started. */
   hasRegistered?(node: string): boolean;
   /** Why a running kubelet turns the API server's calls away. */

@@ -4,25 +4,25 @@ import { isSame } from '../journey/beats/fact-list.ts';
 import { isFailure, type FoldedFact } from '../journey/beats/fact.ts';
 import type { Journey } from '../journey/journey.ts';
 
-const METADATA = /metadata\.(labels|annotations)/;
-
 const writesOf = ({ facts }: Journey): FoldedFact[] => facts.all.filter(({ type }) => type === 'asked');
-
-/** Scaling, or deleting a Pod, only brings about more Pods from a template that another command wrote. */
-function defines({ variant, fields, objects }: FoldedFact, object: ObjectRef): boolean {
-  if (variant !== 'change') return variant === 'create' || objects.some((one) => isSame(one, object));
-  return object.kind === 'Namespace' || !fields?.every((field) => METADATA.test(field));
-}
+const isTrouble = (fact: FoldedFact): boolean => isFailure(fact) || /^(unmatched|unrouted)$/.test(fact.type);
+const isRecovery = ({ type }: FoldedFact): boolean => /^(ready|settled|routed|bound|nodeReady)$/.test(type);
 
 /** False if the fault may be older than the command, or the work of a later one. @param all oldest first */
-export function isAuthor(origin: Journey, object: ObjectRef, all: readonly Journey[]): boolean {
-  const write = writesOf(origin).find((one) => defines(one, object));
+export function isAuthor(origin: Journey, family: readonly ObjectRef[], all: readonly Journey[]): boolean {
+  const [object] = family;
+  const write = writesOf(origin).find(({ objects }) => objects.some((one) => family.some((own) => isSame(one, own))));
   if (!write) return origin.facts.all.some(({ type }) => type === 'git');
-  if (write.variant === 'delete') return true;
-  const isOfSubject = ({ subject }: FoldedFact): boolean => isSame(subject, write.subject);
-  const previous = all.findLast((one) => one.id < origin.id && writesOf(one).some(isOfSubject));
-  if (write.variant === 'change' && previous?.facts.all.filter(isOfSubject).some(isFailure)) return false;
+  const story = ({ facts }: Journey): FoldedFact[] => facts.all.filter(({ subject }) => isSame(subject, write.subject));
+  const earlier = all.filter(({ id }) => id < origin.id).flatMap(story);
+  if (write.variant !== 'create') {
+    if (earlier.findLastIndex(isTrouble) > earlier.findLastIndex(isRecovery)) return false;
+    // An edit may be about any other part of the object. Scaling only repeats a template that another command wrote.
+    const isDirect = write.objects.some((one) => isSame(one, object));
+    if (!(write.variant === 'change' ? story(origin).some(isTrouble) : isDirect)) return false;
+    if (write.variant === 'delete') return true;
+  }
   const isRival = ({ variant, object: other }: FoldedFact): boolean =>
-    variant !== 'create' && (other?.namespace ?? object.namespace) === object.namespace;
+    variant !== 'create' && (other?.namespace ?? object?.namespace) === object?.namespace;
   return !all.some((one) => one.id > origin.id && writesOf(one).some(isRival));
 }

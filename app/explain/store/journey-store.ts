@@ -102,9 +102,9 @@ export class JourneyStore implements Disposable {
   }
 
   /** The command that made an object what it is, directly or through controllers. Undefined if that is in doubt. */
-  commandFor(object: ObjectRef): JourneySummary | undefined {
+  commandFor(object: ObjectRef, owners: readonly ObjectRef[] = []): JourneySummary | undefined {
     const origin = this.#history.origins.get(keyOf(object));
-    return origin && isAuthor(origin, object, this.#history.journeys.all) ? origin.summary : undefined;
+    return origin && isAuthor(origin, [object, ...owners], this.#history.journeys.all) ? origin.summary : undefined;
   }
 
   /** The command that last stopped or started a component. */

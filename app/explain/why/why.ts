@@ -1,10 +1,12 @@
 import { OrreryError } from '../../base/errors/index.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { Diagnosis, DiagnosisCause, Problem } from '../../contracts/explain/diagnosis.ts';
+import type { JourneySummary } from '../../contracts/explain/journey.ts';
 import type { LogQuery } from '../../contracts/explain/object-details.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import type { KubeObject, Pod } from '../../contracts/k8s/index.ts';
 import { groupedByCause } from '../../shared/problem-groups.ts';
+import { conditionsOf } from '../objects/conditions.ts';
 import { readLog } from '../objects/logs.ts';
 import type { ObjectCache } from '../objects/object-cache.ts';
 import { refOf } from '../objects/object-source.ts';
@@ -61,7 +63,7 @@ export class Why {
   async diagnose(ref: ObjectRef): Promise<Diagnosis> {
     const cache = this.#sources.objects;
     const cached = await this.investigation();
-    const first = this.outage(cached) ? await this.#withFactsOfOutage() : cached;
+    const first = this.outage(cached) ? await this.#withNodeFacts((context) => this.outage(context)) : cached;
     const unreachable = this.outage(first);
     if (unreachable)
       return { ...(await this.#report(outdated(ref, 'read', unreachable, first), first)), isStale: true };
@@ -86,10 +88,10 @@ export class Why {
     return { healthy: true, verdict: 'healthy', summary, causes: [], commands: [] };
   }
 
-  /** On a real cluster, only the nodes' own files show why the control plane is down. */
-  async #withFactsOfOutage(): Promise<Investigation> {
+  /** Reads from the nodes what a question needs. On a real cluster, only they show why the control plane is down. */
+  async #withNodeFacts(question: (context: Investigation) => unknown): Promise<Investigation> {
     const lookUps = new LookUps();
-    this.outage(this.lastKnown(undefined, lookUps.get));
+    question(this.lastKnown(undefined, lookUps.get));
     await lookUps.read();
     return this.lastKnown(undefined, lookUps.get);
   }
@@ -109,15 +111,11 @@ export class Why {
 
   /** The command that shows a component's log now, if one does. */
   async logOf(component: string): Promise<ComponentLog | undefined> {
-    const lookUps = new LookUps();
     const find = (context: Investigation): ComponentLog | undefined =>
       componentLog(component, context, !this.outage(context));
     // An inspector must not wait for an API server that is away.
     if (!this.#sources.objects.knows('Pod')) await this.#sources.objects.sync();
-    const log = find(this.lastKnown(undefined, lookUps.get));
-    if (lookUps.isComplete) return log;
-    await lookUps.read();
-    return find(this.lastKnown(undefined, lookUps.get));
+    return find(await this.#withNodeFacts(find));
   }
 
   /** What shows a chain's evidence, with the logs of the components that it names. */
@@ -224,6 +222,7 @@ export class Why {
     if (verdict === 'waiting' && this.#cluster.capability('time')?.state.paused) chain.push(PAUSED);
     const summary = plainText(root === finding ? root.summary : `${finding.summary} ${root.summary}`);
     const origin = verdict === 'broken' && gitOrigin(chain, context);
+    const command = verdict === 'broken' && !root.isLimit ? this.#commandBehind(chain, context) : undefined;
     return {
       healthy: false,
       verdict,
@@ -232,21 +231,35 @@ export class Why {
         causeOf(origin && one === finding ? { ...one, evidence: [...(one.evidence ?? []), origin] } : one),
       ),
       commands: await this.commandsOf(chain),
-      changedBy: verdict === 'broken' && !root.isLimit ? this.#commandBehind(chain, context) : undefined,
+      changedBy: command && command.at <= troubleBegan(chain, context) ? command.command : undefined,
     };
   }
 
-  #commandBehind(chain: readonly Finding[], context: Investigation): string | undefined {
+  #commandBehind(chain: readonly Finding[], context: Investigation): JourneySummary | undefined {
     const { journeys } = this.#sources;
     const [root, referrer] = chain.toReversed();
-    // The command that started a component that still runs did not break it.
-    if (context.components.some(({ id, running }) => id === root?.component && running)) return undefined;
-    if (root?.component) return journeys.commandForComponent(root.component)?.command;
+    // A command that starts a component has not written what makes it fail.
+    const isSwitchedOff = /^(stopped|off)$/.test(context.healthOf(root?.component ?? '') ?? 'stopped');
+    if (root?.component) return isSwitchedOff ? journeys.commandForComponent(root.component) : undefined;
     if (!root?.object || root.isOnlyObserved) return undefined;
+    const authorOf = (ref: ObjectRef) => journeys.commandFor(ref, familyOf(ref, context).map(refOf));
     // An object that never existed was asked for by the command behind the object that refers to it.
     const asker = context.objects.get(root.object) ? undefined : referrer?.object;
-    return (journeys.commandFor(root.object) ?? (asker && journeys.commandFor(asker)))?.command;
+    return authorOf(root.object) ?? (asker && authorOf(asker));
   }
+}
+
+function familyOf(ref: ObjectRef | undefined, context: Investigation): KubeObject[] {
+  const object = ref && context.objects.get(ref);
+  return object ? [object, ...context.owners(object)] : [];
+}
+
+/** The first time at which one of a chain's objects reported a failure that still stands. */
+function troubleBegan(chain: readonly Finding[], context: Investigation): number {
+  const conditions = chain.flatMap(({ object }) => familyOf(object, context)).flatMap(conditionsOf);
+  const failing = conditions.filter(({ type, status }) => /^(Ready|Available)$/.test(type) && status !== 'True');
+  // A condition has its time to the second.
+  return Math.min(...failing.map(({ lastTransitionTime = '' }) => Date.parse(lastTransitionTime) + 999));
 }
 
 /** What can be said of an object while the control plane keeps its status from being current. */

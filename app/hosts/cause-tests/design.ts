@@ -86,3 +86,6 @@ export function manifestsOf(...changes: Change[]): Manifest[] {
   const kind = all.findLast((change) => change.kind)?.kind ?? workload.kind;
   return [...all.flatMap(({ objects = [] }) => objects), service(merged('service')), { ...workload, kind }];
 }
+
+/** For a node's shell. It leaves 1000 MiB free. */
+export const FILL_DISK = `fallocate -l $(df -k / | awk '/^.dev/ { print int($4 / 1024) - 1000 }')M /var/log/dump`;

@@ -2,6 +2,7 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { DELIVERY, deployment, manifest, podSpec, script, service, TestLab } from '../../lab-server/testing.ts';
 import { typeOnNode } from '../../sim/addons/control-plane/testing.ts';
+import { FILL_DISK } from './design.ts';
 
 const CORE = '/api/v1/namespaces/default';
 const DEPLOYMENTS = '/apis/apps/v1/namespaces/default/deployments';
@@ -26,6 +27,11 @@ const set = (name: string, fields: object) =>
   patch(name, { template: { spec: { containers: [{ name: 'app', ...fields }] } } });
 const expose = (spec = {}) => kubectl('expose', 'POST', `${CORE}/services`, service(spec));
 const stopContainer = () => typeOnNode(lab.cluster.sim, 'crictl stop $(crictl ps --name app -q)', 1, 1_000);
+
+const onWorker = (line: string) => () => typeOnNode(lab.cluster.sim, line, 1, 1_000);
+const onNode = (name: string, patch: object) => kubectl(name, 'PATCH', '/api/v1/nodes/worker-1', patch);
+const onService = (name: string, spec: object) => kubectl(name, 'PATCH', `${CORE}/services/web`, { spec });
+const annotate = kubectl('annotate', 'PATCH', `${DEPLOYMENTS}/web`, { metadata: { annotations: { team: 'a' } } });
 
 const TYPO = { image: 'nginxx:1.27' };
 const SETTINGS = { envFrom: [{ configMapRef: { name: 'settings' } }] };
@@ -64,6 +70,47 @@ test.each<[string, string, string | undefined, (() => Promise<unknown>)[]]>([
     [
       expose({ selector: { app: 'wbe' } }),
       kubectl('label', 'PATCH', `${CORE}/services/web`, { metadata: { labels: { team: 'a' } } }),
+    ],
+  ],
+  ['a changed selector', 'svc/web', 'select', [create(), expose(), onService('select', { selector: { app: 'wbe' } })]],
+  [
+    'a wrong selector, and another type',
+    'svc/web',
+    undefined,
+    [create(), expose({ selector: { app: 'wbe' } }), onService('patch', { type: 'NodePort' })],
+  ],
+  [
+    'a stuck rollout, an annotation and a new variable',
+    'deploy/web',
+    undefined,
+    [create(), set('set image', TYPO), annotate, set('set env', { env: [{ name: 'A' }] })],
+  ],
+  [
+    'a full disk, and a removed taint',
+    'node/worker-1',
+    undefined,
+    [onWorker(FILL_DISK), onNode('taint', { spec: { taints: [] } })],
+  ],
+  [
+    'a cordon, and a full disk',
+    'node/worker-1',
+    undefined,
+    [onNode('cordon', { spec: { unschedulable: true } }), onWorker(FILL_DISK)],
+  ],
+  [
+    'a stopped kubelet',
+    'node/worker-1',
+    'lab component stop kubelet/worker-1',
+    [() => lab.run('component stop kubelet/worker-1')],
+  ],
+  [
+    'a broken configuration, and a restart of the kubelet',
+    'node/worker-1',
+    undefined,
+    [
+      onWorker('rm /var/lib/kubelet/config.yaml'),
+      () => lab.run('component stop kubelet/worker-1'),
+      () => lab.run('component start kubelet/worker-1'),
     ],
   ],
   ['deleted Pods', 'svc/web', undefined, [create(), expose(), kubectl('delete', 'DELETE', `${DEPLOYMENTS}/web`)]],

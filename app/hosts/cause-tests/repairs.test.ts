@@ -14,7 +14,7 @@ import {
 } from '../../lab-server/testing.ts';
 import type { Manifest } from '../../lab-server/testing.ts';
 import { typeOnNode } from '../../sim/addons/control-plane/testing.ts';
-import { autoscaler } from './design.ts';
+import { autoscaler, FILL_DISK } from './design.ts';
 
 interface Case {
   readonly objects: readonly Manifest[];
@@ -84,7 +84,7 @@ const CASES: Readonly<Record<string, Case>> = {
     objects: [deployment(usesSettings)],
     fault: /ConfigMap settings does not exist/,
     repair: [settings({})],
-    past: /could not start: .*what it names has appeared/,
+    past: /could not start: .*ConfigMap settings has appeared/,
   },
   'an added image': {
     objects: [deployment({ image: 'shop:v1' })],
@@ -92,11 +92,11 @@ const CASES: Readonly<Record<string, Case>> = {
     repair: 'image add shop:v1',
     past: /shop:v1 was missing\. Since then, it has appeared\. Kubernetes will try again in \d/,
   },
-  'a deleted NetworkPolicy': {
+  'a NetworkPolicy that now admits the client': {
     objects: [server, toServer, denyAll('Ingress'), client],
     fault: /NetworkPolicy deny/,
-    repair: { deletes: ['NetworkPolicy', 'deny'] },
-    past: /the path to Service api has changed/,
+    repair: [withSpec('NetworkPolicy', { podSelector: {}, ingress: [{}] })],
+    past: /NetworkPolicy rule has changed/,
   },
 };
 
@@ -264,4 +264,48 @@ test('a folder that was created on the node is a change', async () => {
   await breakWith([deployment({ volumeMounts: [{ name: 'data', mountPath: '/data' }] }, { volumes })], /srv\/data/);
   await typeOnNode(lab.cluster.sim, 'mkdir -p /srv/data', 1);
   expect(await lab.run('why deploy/web')).toContain('Since then, /srv/data has changed');
+});
+
+test('finding no cause is no change', async () => {
+  const impatient = deployment(script('wget -T 2 -qO- http://api:80; sleep 1; exit 1'));
+  await breakWith([server, toServer, denyAll('Ingress'), impatient], /NetworkPolicy deny/);
+  await carryOut({ deletes: ['NetworkPolicy', 'deny'] });
+  await expect.poll(() => lab.rootCause('deploy/web'), DELIVERY).toMatch(/exits with code 1/);
+  expect(await lab.run('why deploy/web')).not.toContain('Since then');
+});
+
+test('a file that the API server does not mount has not appeared', async () => {
+  await typeOnNode(lab.cluster.sim, 'cp /etc/kubernetes/pki/ca.crt /etc/kubernetes/other.crt', 0, 30_000);
+  const edit =
+    'sed -i s,client-ca-file=.*,client-ca-file=/etc/kubernetes/other.crt, /etc/kubernetes/manifests/kube-apiserver.yaml';
+  await typeOnNode(lab.cluster.sim, edit, 0, 120_000);
+  const said = await lab.run('why node/worker-1');
+  expect(said).toMatch(/other.crt: no such file.*That file is on the node.*volumeMounts/);
+  expect(said).not.toContain('Since then');
+});
+
+test('the runtime has not started for a kubelet that dials another socket', async () => {
+  const edit = 'sed -i s,/run/containerd/,/run/other/, /var/lib/kubelet/config.yaml /var/lib/kubelet/kubeadm-flags.env';
+  await typeOnNode(lab.cluster.sim, `${edit}; systemctl restart kubelet`, 1, 60_000);
+  await expect.poll(() => lab.rootCause('node/worker-1'), DELIVERY).toMatch(/fails to start.*run\/other/);
+});
+
+test('after a disk was freed, its node waits for the kubelet', async () => {
+  await typeOnNode(lab.cluster.sim, FILL_DISK, 1, 30_000);
+  await expect.poll(() => lab.rootCause('node/worker-1'), DELIVERY).toMatch(/^Node worker-1 reports DiskPressure/);
+  await typeOnNode(lab.cluster.sim, 'rm /var/log/dump', 1, 30_000);
+  expect(await lab.why('node/worker-1')).toMatchObject({
+    verdict: 'waiting',
+    summary: expect.stringMatching(/The shortage is over.*About 4 min/),
+  });
+  await lab.advance(300);
+  await expect.poll(() => lab.rootCause('node/worker-1'), DELIVERY).toBe('healthy');
+});
+
+test.each([
+  [{ image: 'postgres:9.4' }, /superuser password/, false],
+  [{ ...script('cat /etc/grafana/grafana.ini'), image: 'grafana/grafana:11.0.0' }, /No such file/, true],
+])('Why suspects the image of %j only if no model runs', async (container, fault, isSuspected) => {
+  await breakWith([deployment(container)], fault);
+  expect((await lab.why('deploy/web')).summary.includes('may be the cause')).toBe(isSuspected);
 });

@@ -305,6 +305,10 @@ export class Kubelet implements Component {
     this.#end();
   }
 
+  pressureEndsAt(condition: string): number | undefined {
+    return this.#run?.evictions.endsAt(condition);
+  }
+
   get hasRegistered(): boolean {
     return this.#options.registration.isComplete;
   }

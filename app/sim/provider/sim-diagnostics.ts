@@ -56,6 +56,7 @@ export function simDiagnostics(
     },
     hasOwnImage: (image) =>
       (namesRegistry(image) ? images?.registry.resolve(image) : images?.find(image)) !== undefined,
+    pressureEndsAt: (name, condition) => nodeNamed(name)?.kubelet.pressureEndsAt(condition),
     hasRegistered: (name) => nodeNamed(name)?.kubelet.hasRegistered ?? false,
     kubeletRefusal(name) {
       const kubelet = nodeNamed(name)?.kubelet;

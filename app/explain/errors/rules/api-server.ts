@@ -1,4 +1,5 @@
 import { helpAtLine } from '../command/manifest-sources.ts';
+import { faultIn } from '../command/targets.ts';
 import { immutable } from './immutable.ts';
 import { noConnection, stoppedComponent } from './no-connection.ts';
 import { group, type Rules } from './rule.ts';
@@ -31,9 +32,17 @@ export const API_SERVER: Rules = group(
         (command.output.includes('etcdserver') && 'The API server answers, but etcd behind it does not.'),
     },
     'no-metrics': {
-      when: /Metrics API not available|[Mm]etrics not available/,
+      when: /Metrics API not available/,
       say: 'kubectl top needs metrics-server, and a minute until it has measured new Pods.',
       fix: 'kubectl get deployment metrics-server -n kube-system',
+    },
+    'not-measured': {
+      when: /metrics not available (?:for pod ([^/]+)\/([^,]+)|yet)|podmetrics\S+ "([^/"]+)\/([^"]+)" not found/i,
+      say: async (command, namespace, name = '') => ({
+        explanation:
+          'The Metrics API answers, but has no measurement yet. The first takes a minute, and a container that is not running has none.',
+        cause: await faultIn(command, command.around.objects.get({ kind: 'Pod', namespace, name })),
+      }),
     },
     immutable: {
       when: /(\w+)(?:\.[\w.]+)? "([^"]+)" is invalid:[^]*?([\w.[\]]+): (?:Invalid value|Forbidden): .*(?:is immutable|may not change|cannot change roleRef|updates to statefulset spec)/,

@@ -68,6 +68,11 @@ export const CALLS: Rules = group(
       when: /dial tcp ([\d.]+):10250: /,
       say: (command, address) => kubeletFailed(command, nodeAt(address, command)?.metadata.name ?? address, 'failed'),
     },
+    'kubelet-lacks-pod': {
+      when: /requested resource \( pods\/log |upgrade connection: pod does not exist/,
+      say: "The API server passed this request on to a kubelet, which does not have the Pod. Check that the Pod has started, and that its Node has its own machine's address.",
+      fix: 'kubectl get nodes -o wide',
+    },
     'kubelet-refused': {
       when: KUBELET_REFUSAL,
       // A Pod's own request to a kubelet is refused in the same words.

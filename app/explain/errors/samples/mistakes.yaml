@@ -6255,6 +6255,12 @@ commands:
   - command: "kubectl top pods"
     output: "error: Metrics API not available"
     exitCode: 1
+  - command: "kubectl top pods"
+    output: "error: Metrics not available for pod default/web, age: 2m5.2s"
+    exitCode: 1
+  - command: "kubectl logs web"
+    output: "Error from server (NotFound): the server could not find the requested resource ( pods/log web)"
+    exitCode: 1
   - command: "kubectl run x --image=nginx"
     output: "Error from server (Forbidden): pods \"x\" is forbidden: exceeded quota: small, requested: pods=1, used: pods=2, limited: pods=2"
     exitCode: 1

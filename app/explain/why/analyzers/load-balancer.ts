@@ -5,7 +5,6 @@ import { cloudAccount, controllerDown } from '../causes/components.ts';
 import { outdatedBalancer } from '../causes/outdated-balancer.ts';
 import { provisioning } from '../causes/provisioning.ts';
 import { portForwardTo } from '../causes/way-in.ts';
-import { differs } from '../evidence.ts';
 import { about, resultOf, type Analyzer, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { counted, named } from '../words.ts';
@@ -37,8 +36,9 @@ function notProvisioned(service: Stored<Service>, context: Investigation): Findi
       ...details,
     };
   const failure = about(service, `The last attempt to create the load balancer failed: ${error}.`);
-  const change = account && /quota|unavailable/i.test(error ?? '') && differs("the cloud provider's state");
-  if (error) return context.ifOutdated(failure, change) ?? failure;
+  const was = /Quota|Unavailable/.exec(error ?? '')?.[0];
+  const change = account && was && { subject: "the cloud provider's state", was, is: 'Available' };
+  if (error) return (change && context.ifOutdated(failure, { ...change, has: 'changed' })) || failure;
   if (!account && context.events(service).length === 0)
     return about(
       service,

@@ -1,4 +1,5 @@
 import type { Node, PodDisruptionBudget, Stored } from '../../../contracts/k8s/index.ts';
+import { duration } from '../../../shared/diagram/waits.ts';
 import { conditionsOf, formatCondition } from '../../objects/conditions.ts';
 import { componentDown } from '../causes/components.ts';
 import { etcdFull, quorumLost } from '../causes/etcd.ts';
@@ -8,21 +9,16 @@ import { about, faultOnly, firstFinding, resultOf, type Analyzer, type Finding }
 import type { Investigation } from '../investigation.ts';
 import { named } from '../words.ts';
 
+const KEPT = 'By default, a kubelet keeps that condition for five minutes after the shortage has ended.';
+
 export const nodeAnalyzer: Analyzer<Node> = {
   kinds: ['Node'],
   analyze(node, context) {
     const { name } = node.metadata;
-    const pressure = conditionsOf(node).find(
-      ({ type, status }) => status === 'True' && /Pressure$|Unavailable$/.test(type),
-    );
     return (
       nodeDown(name, context) ??
       (name === apiServerNode(context) ? storeProblem(node, context) : undefined) ??
-      resultOf(
-        pressure && about(node, `It reports ${formatCondition(pressure)}`),
-        node,
-        `${named(node)} is unhealthy.`,
-      ) ??
+      resultOf(underPressure(node, context), node, `${named(node)} is unhealthy.`) ??
       resultOf(
         componentDown(`kube-proxy/${name}`, context) ?? lossyLink(name, context) ?? ownCut(name, context),
         node,
@@ -37,6 +33,23 @@ export const nodeAnalyzer: Analyzer<Node> = {
     );
   },
 };
+
+function underPressure(node: Stored<Node>, { cluster, now }: Investigation): Finding | undefined {
+  const conditions = conditionsOf(node).filter(
+    ({ type, status }) => status === 'True' && /Pressure$|Unavailable$/.test(type),
+  );
+  return firstFinding(conditions, (condition) => {
+    const endsAt = cluster.capability('diagnostics')?.pressureEndsAt?.(node.metadata.name, condition.type);
+    const reports = `${named(node)} reports ${formatCondition(condition)}.`;
+    if (!endsAt)
+      return about(node, reports, {
+        isOnlyObserved: true,
+        evidence: [condition.type.endsWith('Pressure') ? KEPT : undefined],
+      });
+    const wait = `The shortage is over. ${KEPT} About ${duration(Math.max(1_000, endsAt - now))} of that is left.`;
+    return about(node, `${reports} ${wait}`, { state: 'waiting', isPast: true });
+  });
+}
 
 function refusesApiServer(node: string, { cluster }: Investigation): Finding | undefined {
   const clientCa = cluster.capability('diagnostics')?.kubeletRefusal?.(node);

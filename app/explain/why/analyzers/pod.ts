@@ -2,10 +2,10 @@ import { kubectlLogs } from '../../../shared/kubectl.ts';
 import type { Container, ContainerStatus, Pod, Stored } from '../../../contracts/k8s/index.ts';
 import { conditionOf } from '../../objects/conditions.ts';
 import { refOf } from '../../objects/object-source.ts';
-import { claimsOf, containerStatusesOf, containersOf, isReady } from '../../objects/pods.ts';
+import { claimsOf, containerStatusesOf, containersOf, isFinished, isReady } from '../../objects/pods.ts';
 import { ATTACHED_ELSEWHERE, attachedElsewhere } from '../causes/attachments.ts';
 import { componentDown } from '../causes/components.ts';
-import { missingConfiguration } from '../causes/configuration.ts';
+import { changedConfiguration, missingConfiguration } from '../causes/configuration.ts';
 import { nextConnection } from '../causes/container-activity.ts';
 import { eventTime } from '../../objects/object-index.ts';
 import { changedFiles } from '../causes/changes.ts';
@@ -21,7 +21,6 @@ import { notScheduled } from '../causes/scheduling.ts';
 import { outlivesWork } from '../causes/sidecars.ts';
 import { runningSeconds, untilDeadline, wasReady } from '../causes/start-up.ts';
 import { mirrorNote } from '../causes/static-pods.ts';
-import { differs, type Change } from '../evidence.ts';
 import { about, faultOnly, firstFinding, resultOf, type Analyzer, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { named } from '../words.ts';
@@ -29,16 +28,17 @@ import { lockedOut } from '../causes/locked-out.ts';
 
 /** A container that has restarted counts as recovered after running this long, and twice as long as before. */
 const RECOVERY_MS = 30_000;
-const CHECKED_NOW = /(configmap|secret) .*(not found|non-existent)|couldn't find key/;
 
 /** A Pod that is not running and ready. */
 export const podAnalyzer: Analyzer<Pod> = {
   kinds: ['Pod'],
   analyze(pod, context) {
-    const { phase, reason, message } = pod.status ?? {};
-    if (pod.metadata.deletionTimestamp || phase === 'Succeeded') return undefined;
-    if (phase === 'Failed' && reason)
-      return resultOf(about(pod, `${reason}: ${message}`), pod, `${named(pod)} has failed.`);
+    const phase = pod.status?.phase;
+    if (pod.metadata.deletionTimestamp) return undefined;
+    const ending = isFinished(pod) && endedByCluster(pod, context);
+    const outcome = phase === 'Failed' ? 'has failed' : 'shows as Completed, but was stopped';
+    if (ending) return resultOf(about(pod, ending, { isOnlyObserved: true }), pod, `${named(pod)} ${outcome}.`);
+    if (phase === 'Succeeded') return undefined;
     const node = pod.spec?.nodeName;
     const failing = (symptom: string, cause: Finding | undefined, evidence?: string): Finding =>
       about(pod, `${named(pod)} ${symptom}.`, {
@@ -60,6 +60,15 @@ export const podAnalyzer: Analyzer<Pod> = {
   },
 };
 
+/** An evicted Pod whose containers exit with 0 can end as Succeeded, and without a reason. */
+function endedByCluster(pod: Stored<Pod>, context: Investigation): string | undefined {
+  const { phase, reason, message } = pod.status ?? {};
+  if (reason === 'Evicted' || (reason && phase === 'Failed')) return `${reason}: ${message}`;
+  const { reason: by, message: disruption } = conditionOf(pod, 'DisruptionTarget') ?? {};
+  const eviction = by === 'TerminationByKubelet' ? disruption : context.warning(pod, /^Evicted$/);
+  return eviction && `The kubelet on ${pod.spec?.nodeName} evicted the Pod: ${eviction}`;
+}
+
 function symptomOf(pod: Stored<Pod>, context: Investigation): string {
   if (isReady(pod)) return 'has restarted recently';
   if (pod.status?.phase === 'Failed') return 'has failed';
@@ -79,16 +88,15 @@ function containerProblem(pod: Stored<Pod>, status: ContainerStatus, context: In
     return status.ready ? undefined : withWaitingHook(notReady(pod, container, status, context), pod, context);
   }
   const message = waiting?.message ?? '';
-  if (/^Create|Hook/.test(waiting?.reason ?? ''))
+  if (/^Create|Hook/.test(waiting?.reason ?? '')) {
+    const past = about(pod, `Container ${container.name} could not start: ${message}.`);
     return (
       missingConfiguration(pod, context) ??
       unusableProfile(pod, container, message) ??
-      context.ifOutdated(
-        about(pod, `Container ${container.name} could not start: ${message}.`),
-        checkedSince(message, context),
-      ) ??
+      context.ifOutdated({ ...past, ...latestTry(pod, context) }, ...changedConfiguration(pod, message, context)) ??
       about(pod, `Container ${container.name} cannot start: ${message}`)
     );
+  }
   const hook = container.lifecycle?.postStart && context.warning(pod, /^FailedPostStartHook$/);
   if (hook) return about(pod, `The postStart hook of container ${container.name} fails.`, { evidence: [hook] });
   return imageUnavailable(pod, container, status, context) ?? crashCause(pod, container, status, context);
@@ -161,6 +169,11 @@ function notReady(
 /** The kubelet's backoff for a volume ends at two minutes and two seconds. */
 const LONGEST_MOUNT_WAIT_MS = 122_000;
 
+function latestTry(pod: Stored<Pod>, context: Investigation): { at: number | undefined; longestWaitMs: number } {
+  const event = context.events(pod).find(({ type }) => type === 'Warning');
+  return { at: event && eventTime(event), longestWaitMs: LONGEST_MOUNT_WAIT_MS };
+}
+
 function notStarted(pod: Stored<Pod>, context: Investigation): Finding {
   if (pod.status?.phase !== 'Pending') {
     const gate = pod.spec?.readinessGates?.find(
@@ -180,10 +193,13 @@ function notStarted(pod: Stored<Pod>, context: Investigation): Finding {
     context.warning(pod, /^FailedAttachVolume$/) ??
     context.warning(pod, /^Failed(Mount|MapVolume|CreatePodSandBox)$|^NetworkNotReady$/);
   if (latest?.type !== 'Warning' || !failure) return context.inProgress(pod, 'The kubelet is starting its containers.');
-  const timing = { at: eventTime(latest), longestWaitMs: LONGEST_MOUNT_WAIT_MS };
-  const past = { ...about(pod, `The Pod could not be set up on its node: ${failure}.`), ...timing };
+  if (ATTACHED_ELSEWHERE.test(failure)) {
+    const summary = 'The Pod waits for its disk, and Orrery finds no Pod on another node that uses it.';
+    return about(pod, summary, { evidence: [failure], state: 'waiting', isPast: true });
+  }
+  const past = { ...about(pod, `The Pod could not be set up on its node: ${failure}.`), ...latestTry(pod, context) };
   const files = changedFiles(pod.spec?.nodeName ?? '', failure, context);
-  const outdated = context.ifOutdated(past, checkedSince(failure, context), ...files);
+  const outdated = context.ifOutdated(past, ...changedConfiguration(pod, failure, context), ...files);
   if (outdated) return outdated;
   const handler = /no runtime for "(.+?)" is configured/.exec(failure)?.[1];
   if (handler)
@@ -193,11 +209,4 @@ function notStarted(pod: Stored<Pod>, context: Investigation): Finding {
       { evidence: [failure] },
     );
   return about(pod, `The Pod cannot be set up on its node: ${failure}`);
-}
-
-/** ConfigMaps, Secrets and a disk's other users are checked directly. If they could be read, a message about them is out of date. */
-function checkedSince(message: string, { objects }: Investigation): Change {
-  if (ATTACHED_ELSEWHERE.test(message)) return objects.knows('VolumeAttachment') && differs('the use of the disk');
-  const kind = /\bsecret /i.test(message) ? 'Secret' : 'ConfigMap';
-  return CHECKED_NOW.test(message) && objects.knows(kind) && differs('what it names', 'appeared');
 }

@@ -1,11 +1,11 @@
 // What may have happened to the things that a program needs, while it waits to be started again.
+import { posix } from 'node:path';
 import { MANIFESTS } from '../../../contracts/inspection/node-facts.ts';
 import type { ContainerStatus, Pod, Service, Stored } from '../../../contracts/k8s/index.ts';
 import { runsOf } from '../../../shared/inside-node/compare/runs.ts';
 import { configReferencesOf } from '../../objects/pods.ts';
-import { differs, type Change } from '../evidence.ts';
+import type { Change } from '../evidence.ts';
 import type { Investigation } from '../investigation.ts';
-import { named } from '../words.ts';
 import { bindingsOf, parseForbidden, roleRefOf } from './access.ts';
 import { activityOf } from './activity-of.ts';
 import { pathsIn } from './mounts.ts';
@@ -25,7 +25,7 @@ export function changesFor(pod: Stored<Pod>, run: ContainerStatus, log: string[]
   return [
     ...bindings.flatMap((binding) => [binding, context.objects.get(roleRefOf(binding))]),
     ...configReferencesOf(pod).map(({ ref }) => context.objects.get(ref)),
-    missed && !context.diagnose(missed) && differs(`the path to ${named(missed)}`),
+    ...(missed ? [missed, ...context.objects.list('NetworkPolicy', missed.metadata.namespace)] : []),
     ...services.filter(({ metadata, spec }) => words.includes(metadata.name) || words.includes(spec?.clusterIP ?? '')),
     ...(owner?.kind === 'Node' ? changesForComponent(run.name, owner.name, log.at(-1), context) : []),
   ];
@@ -43,11 +43,14 @@ export function changesForComponent(name: string, node: string, error = '', cont
   return [...starts, ...changedFiles(node, `${MANIFESTS}/${name}.yaml ${error}`, context)];
 }
 
-/** Of the files on a node that an error names. One that was moved back has kept its old time. */
-export const changedFiles = (node: string, error: string, { cluster }: Investigation): Change[] =>
-  pathsIn(error).map((path) => {
-    const at = cluster.capability('diagnostics')?.nodeFileTime?.(node, path);
-    return at && error.includes(`${path}: no such file`)
-      ? differs(path, 'appeared')
-      : { subject: path, has: 'changed', at };
+/** Of the files on a node that an error names. Moving one back leaves a new time only on its folder. */
+export function changedFiles(node: string, error: string, { cluster }: Investigation): Change[] {
+  const timeOf = (path: string): number | undefined => cluster.capability('diagnostics')?.nodeFileTime?.(node, path);
+  return pathsIn(error).flatMap((path): Change[] => {
+    const mayBeMovedBack = timeOf(path) !== undefined && error.includes(`${path}: no such file`);
+    return [
+      { subject: path, has: 'changed', at: timeOf(path) },
+      mayBeMovedBack && { subject: `the folder of ${path}`, has: 'changed', at: timeOf(posix.dirname(path)) },
+    ];
   });
+}

@@ -146,7 +146,10 @@ function startFailure(
   const exit = { ...details, summary: `${title} exited with an error.`, evidence: [error], at, retryAt };
   const past = at && context.ifOutdated(exit, ...changesForComponent(name, machine, error, context));
   if (past) return past;
-  if (error) return { summary: `${title} fails to start: ${error}`, ...details };
+  const unseen = /(\/\S+): no such file/.exec(error ?? '')?.[1];
+  const mounts = `. That file is on the node, but a container sees only what its Pod mounts. Check volumes and volumeMounts in ${name}.yaml.`;
+  const hint = unseen && diagnostics?.nodeFileTime?.(machine, unseen) ? mounts : '';
+  if (error) return { summary: `${title} fails to start: ${error}${hint}`, ...details };
   if (diagnostics && !diagnostics.endedWithContainer(id)) return undefined;
   if (id.startsWith('kube-proxy/')) {
     const cause =

@@ -1,5 +1,6 @@
 import type { ConfigMap, Pod, Stored } from '../../../contracts/k8s/index.ts';
 import { configReferencesOf } from '../../objects/pods.ts';
+import { existence, type Change } from '../evidence.ts';
 import { about, firstFinding, resultOf, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { listed, named } from '../words.ts';
@@ -16,6 +17,13 @@ export function missingConfiguration(pod: Stored<Pod>, context: Investigation): 
     return resultOf(cause, pod, `It needs ${ref.kind} ${ref.name} for ${usedFor}.`);
   });
 }
+
+/** Of the ConfigMaps and Secrets that the kubelet missed, or in which it missed a key. */
+export const changedConfiguration = (pod: Stored<Pod>, message: string, context: Investigation): Change[] =>
+  configReferencesOf(pod).flatMap(({ ref }) => [
+    message.includes(`${ref.kind.toLowerCase()} "${ref.name}" not found`) && existence(ref, false, context),
+    /find key|non-existent/.test(message) && context.objects.get(ref),
+  ]);
 
 function missingKey(source: Stored<ConfigMap>, keys: readonly string[], pod: Stored<Pod>): Finding | undefined {
   // A real cluster's Secrets are watched without their data, so only the kubelet knows their keys.

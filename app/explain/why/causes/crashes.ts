@@ -9,6 +9,7 @@ import type {
 import { refOf } from '../../objects/object-source.ts';
 import { about, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
+import { activityOf } from './activity-of.ts';
 import { changesFor } from './changes.ts';
 import { commandHint, startError } from './commands.ts';
 import { nextConnection } from './container-activity.ts';
@@ -17,7 +18,7 @@ import { withWaitingHook } from './helm.ts';
 import { causeInLog, ERROR_LINE, isNotice } from './log-causes.ts';
 import { allowanceSeconds, failingProbe, mayBeStarting } from './probes.ts';
 import { killedBySeccomp, unusableProfile } from './profiles.ts';
-import { runsStandIn, toldTo } from './simulator-limits.ts';
+import { toldTo } from './simulator-limits.ts';
 import { CONTROL_PLANE_PODS } from '../../../contracts/inspection/node-facts.ts';
 
 /** Why a container ended the last time. */
@@ -90,7 +91,7 @@ export function crashCause(
   const error = own.findLast((line) => ERROR_LINE.test(line)) ?? own.at(-1) ?? end.message;
   const exit = `Container ${name} exits with code ${end.exitCode}`;
   if (because) return about(pod, `${exit}.`, { ...details, because });
-  const isStandIn = runsStandIn(pod, context);
+  const isStandIn = activityOf(pod, container, context).some((run) => run.isStandIn);
   const caveat = isStandIn
     ? " It is a stand-in without the real image's files and programs, which may be the cause."
     : '';

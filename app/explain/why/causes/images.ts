@@ -1,7 +1,6 @@
 import { fullImageName } from '../../../base/k8s/image-name.ts';
 import type { Container, ContainerStatus, Node, Pod, Stored } from '../../../contracts/k8s/index.ts';
 import { namesRegistry } from '../../../shared/registry.ts';
-import { differs } from '../evidence.ts';
 import { about, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { revisionsOf } from './helm.ts';
@@ -79,7 +78,8 @@ function pullFailure(
   const evidence = [error];
   const isUnknown = /not found|manifest unknown|simulator knows only/.test(error);
   const isAdded = isUnknown && context.cluster.capability('diagnostics')?.hasOwnImage?.(image);
-  if (isAdded) return context.ifOutdated(about(pod, `Image ${image} was missing.`), differs('it', 'appeared'));
+  const presence = { subject: 'it', has: 'appeared', was: !isUnknown, is: isAdded } as const;
+  if (isAdded) return context.ifOutdated(about(pod, `Image ${image} was missing.`), presence);
   const unreadable = unreadablePullSecret(pod, context);
   if (unreadable) return about(pod, `Image ${image} cannot be pulled.`, { evidence, because: unreadable });
   if (/not simulated/.test(error))

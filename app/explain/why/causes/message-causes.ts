@@ -1,6 +1,6 @@
 import type { CustomResourceDefinition, KubeObject } from '../../../contracts/k8s/index.ts';
+import { conditionsOf } from '../../objects/conditions.ts';
 import { groupOf } from '../../objects/kinds.ts';
-import { differs } from '../evidence.ts';
 import { about, faultOnly, firstFinding, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { listed, named } from '../words.ts';
@@ -50,7 +50,8 @@ function unservedKind(object: KubeObject, message: string, context: Investigatio
     return about(object, summary, { commands });
   }
   const versions = definition.spec.versions.filter(({ served }) => served).map(({ name }) => name);
+  const at = Date.parse(conditionsOf(object).find((one) => one.message === message)?.lastTransitionTime ?? '');
   return versions.some((version) => apiVersion.endsWith(`/${version}`))
-    ? context.ifOutdated(about(definition, `${apiVersion} was not served.`), differs(named(definition), 'appeared'))
+    ? context.ifOutdated({ ...about(definition, `${apiVersion} was not served.`), at }, definition)
     : about(definition, `${named(definition)} serves ${listed(versions)}, and not ${apiVersion}.`, { commands });
 }

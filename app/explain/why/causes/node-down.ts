@@ -1,9 +1,10 @@
+import { CNI_FOLDER } from '../../../cluster/node-facts/cni.ts';
 import type { Node } from '../../../contracts/k8s/index.ts';
 import { podNetworkGroup } from '../../../shared/inside-node/setup/machine.ts';
 import { conditionOf, formatCondition, type StatusCondition } from '../../objects/conditions.ts';
-import { differs } from '../evidence.ts';
 import { about, resultOf, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
+import { changedFiles } from './changes.ts';
 import { componentDown, instanceDown, serverDown } from './components.ts';
 import { deletedNodes } from './deleted-nodes.ts';
 import { pausedEvictions } from './evictions.ts';
@@ -43,14 +44,18 @@ export function nodeDown(name: string | undefined, context: Investigation): Find
 function earlierReport(node: string, ready: StatusCondition | undefined, context: Investigation): Finding | undefined {
   const setup = context.onNode('setup', node);
   if (setup?.reachesApiServer !== true || setup.kubelet.error || lossyLink(node, context)) return undefined;
-  const { status, message = '' } = ready ?? {};
+  const { message = '', lastTransitionTime = '' } = ready ?? {};
+  const cni = message.includes('NetworkPluginNotReady') && setup.podNetwork.usedFile;
+  const failure = { summary: `The kubelet on ${node} did not report it as Ready.`, component: `kubelet/${node}` };
   return context.ifOutdated(
-    { summary: `The kubelet on ${node} did not report it as Ready.`, component: `kubelet/${node}` },
-    status === 'Unknown' && differs('its connection to the API server'),
-    message.includes('NetworkPluginNotReady') &&
-      !podNetworkGroup(setup).head.problem &&
-      differs('its CNI configuration'),
-    message === 'container runtime is down' && setup.servesCri && differs('its runtime', 'started'),
+    { ...failure, at: Date.parse(lastTransitionTime), longestWaitMs: 60_000 },
+    message === 'container runtime is down' && {
+      subject: 'its runtime',
+      has: 'started',
+      was: false,
+      is: setup.servesCri,
+    },
+    ...(cni ? changedFiles(node, `${CNI_FOLDER}/${cni} ${CNI_FOLDER}`, context) : []),
   );
 }
 

@@ -2,7 +2,6 @@ import { repositoryOf } from '../../../base/k8s/image-name.ts';
 import { isPullSecret, loginsFor, readPullSecret } from '../../../base/k8s/pull-secrets.ts';
 import type { Pod, Secret, ServiceAccount, Stored } from '../../../contracts/k8s/index.ts';
 import { eventTime } from '../../objects/object-index.ts';
-import { differs } from '../evidence.ts';
 import { about, firstFinding, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { listed, named } from '../words.ts';
@@ -63,8 +62,8 @@ function secretProblem(pod: Stored<Pod>, image: string, error: string, context: 
     const pull = context.events(pod).find(({ reason }) => reason === 'Pulling');
     const timing = { at: pull && eventTime(pull), longestWaitMs: LONGEST_BACKOFF_MS };
     const failure = about(pod, `The registry refused image ${image}.`, { evidence: [error] });
-    const hasLogin = SENT_NO_LOGIN.test(error) && differs(`a login in ${named(secret)}`, 'appeared');
-    const past = context.ifOutdated({ ...failure, ...timing }, hasLogin, secret);
+    const login = { subject: `a login in ${named(secret)}`, was: !SENT_NO_LOGIN.test(error), is: true };
+    const past = context.ifOutdated({ ...failure, ...timing }, { ...login, has: 'appeared' }, secret);
     if (past) return past;
     const refused = `The registry refused the login for ${server} in ${named(secret)}.`;
     if (isOverridden)

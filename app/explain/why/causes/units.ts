@@ -1,5 +1,4 @@
 import { compareUnit } from '../../../shared/inside-node/compare/unit.ts';
-import { differs } from '../evidence.ts';
 import type { Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { changedFiles } from './changes.ts';
@@ -18,6 +17,9 @@ const STATES: Readonly<Record<string, string>> = {
   'not-installed': 'is not installed',
   'no-files': 'cannot run until kubeadm has written its files',
 };
+
+/** A kubelet that dials another socket says nothing about containerd. */
+const NO_RUNTIME = /unix (\/var)?\/run\/containerd\/containerd\.sock: connect/;
 
 export const isUnit = (name: string): name is keyof typeof UNITS => Object.hasOwn(UNITS, name);
 
@@ -51,9 +53,9 @@ export function unitDown(name: keyof typeof UNITS, node: string, context: Invest
     const failure = { summary: `${title} on ${node} failed to start.`, component: id, evidence: [error], commands };
     const timing = { ...context.cluster.capability('diagnostics')?.unitFailure?.(node, unit), retriedBy: 'systemd' };
     const files = changedFiles(node, [error, ...(facts?.files ?? []).map(({ path }) => path)].join(' '), context);
-    const hasRuntime =
-      error?.includes('containerd.sock: connect') && setup?.servesCri && differs('its runtime', 'started');
-    const past = error && context.ifOutdated({ ...failure, ...timing }, hasRuntime, ...files);
+    const runtimeStart = { subject: 'its runtime', has: 'started', was: false, is: setup?.servesCri } as const;
+    const past =
+      error && context.ifOutdated({ ...failure, ...timing }, NO_RUNTIME.test(error) && runtimeStart, ...files);
     if (past) return past;
     return {
       summary: `${title} on ${node} ${STATES[difference] ?? context.downPhrase(id)}, so ${consequence}.${atBoot}`,

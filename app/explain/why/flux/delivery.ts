@@ -1,6 +1,5 @@
 import { conditionOf } from '../../objects/conditions.ts';
 import { causeInMessage } from '../causes/message-causes.ts';
-import { differs } from '../evidence.ts';
 import { about, resultOf, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { named } from '../words.ts';
@@ -54,17 +53,15 @@ function causeOfFailure(
   message: string,
   context: Investigation,
 ): Finding | undefined {
-  const waited = { ...about(object, 'It had to wait.'), retriedBy: 'Flux' };
+  const waited = (other: FluxObject): Finding =>
+    about(object, `It had to wait for ${named(other)}. Flux will try again.`, { state: 'waiting', isPast: true });
   const [, namespace, name] = /^dependency '([^/']+)\/([^']+)'/.exec(message) ?? [];
   if (name) {
     const ref = { kind: object.kind, namespace, name };
     const dependency = context.objects.get(ref);
-    return dependency
-      ? (context.waitsFor(dependency) ?? context.ifOutdated(waited, differs(named(dependency))))
-      : context.missing(ref);
+    return dependency ? (context.waitsFor(dependency) ?? waited(dependency)) : context.missing(ref);
   }
-  if (source && /^(Source artifact|GitRepository\S* "\S+") not found/.test(message))
-    return context.ifOutdated(waited, differs(named(source)));
+  if (source && /^(Source artifact|GitRepository\S* "\S+") not found/.test(message)) return waited(source);
   if (source && message.startsWith('kustomization path not found')) return missingFolder(object, source, context);
   if (message.includes('repository not found')) return missingRepository(object, context);
   const ref = /couldn't find remote ref "([^"]+)"/.exec(message)?.[1];

@@ -1,6 +1,5 @@
 // What the repositories that Orrery keeps really contain, beside what Flux's objects ask of them.
 import { posix } from 'node:path';
-import { differs } from '../evidence.ts';
 import { about, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { isSimilar, listed, named } from '../words.ts';
@@ -20,7 +19,8 @@ export function missingRef(source: FluxObject, ref: string, context: Investigati
   const [folder, word] = ref.startsWith('refs/tags/') ? ['refs/tags/', 'tag'] : ['refs/heads/', 'branch'];
   const wanted = `${word} ${ref.slice(folder.length)}`;
   const missing = { ...about(source, `The ${wanted} was missing.`), retriedBy: 'Flux' };
-  if (refs[ref]) return context.ifOutdated(missing, differs('it', 'appeared'));
+  const past = context.ifOutdated(missing, { subject: 'it', has: 'appeared', was: false, is: ref in refs });
+  if (past) return past;
   const others = Object.keys(refs).flatMap((one) => (one.startsWith(folder) ? one.slice(folder.length) : []));
   const asks = source.spec?.ref ? `names the ${wanted} in spec.ref` : `has no spec.ref, so Flux asks for the ${wanted}`;
   return about(source, `${named(source)} ${asks}, which the repository lacks. It has: ${listed(others)}.`);

@@ -49,7 +49,7 @@ import { imageUser, userOf, type ContainerUser } from './user.ts';
 import { findProgram, spawn } from '../../linux/processes/world.ts';
 import type { ContainerStep } from '../../../cluster/node-history.ts';
 import { HELD_MESSAGE, type ProgramControls } from '../../linux/processes/controls.ts';
-import { announceStandIn } from '../../images/stand-in/program.ts';
+import { announceStandIn, lacksRealProgram } from '../../images/stand-in/program.ts';
 import type { ContainerActivity, ContainerInputs } from '../../../cluster/diagnostics.ts';
 
 export interface ContainerOptions {
@@ -492,7 +492,9 @@ export class Container {
   get activity(): ContainerActivity {
     const { failedConnections, failedLookups } = this.#network;
     const { longestCpuWaitMs } = this.cgroup;
-    return { app: this.#appRecord.activity, longestCpuWaitMs, failedConnections, failedLookups };
+    const { standIn } = this.#options.image;
+    const isStandIn = (standIn && !standIn.modelVersion) || lacksRealProgram(this.cgroup);
+    return { app: this.#appRecord.activity, isStandIn, longestCpuWaitMs, failedConnections, failedLookups };
   }
 
   #outOfMemory(): void {

@@ -38,7 +38,8 @@ export class EvictionManager {
   readonly #options: EvictionOptions;
   /** Seen once over its limit; the second time it goes: usage is measured now and then only. */
   readonly #suspects = new Set<string>();
-  readonly #lastObserved = new Map<PressureCondition, number>();
+  readonly #lastObserved = new Map<string, number>();
+  #metAtLastCheck: readonly ThresholdMet[] = [];
 
   constructor(options: EvictionOptions) {
     this.#options = options;
@@ -48,6 +49,13 @@ export class EvictionManager {
   has(condition: PressureCondition): boolean {
     const at = this.#lastObserved.get(condition);
     return at !== undefined && this.#options.now() - at < TRANSITION_MS;
+  }
+
+  /** When a condition ends whose threshold is no longer met. */
+  endsAt(condition: string): number | undefined {
+    const at = this.#lastObserved.get(condition);
+    const isMet = this.#metAtLastCheck.some((one) => one.condition === condition);
+    return at === undefined || isMet ? undefined : at + TRANSITION_MS;
   }
 
   /** Why a node under pressure does not take a Pod. models eviction manager: Admit */
@@ -132,6 +140,7 @@ export class EvictionManager {
       );
     };
     const met = look();
+    this.#metAtLastCheck = met;
     for (const { condition } of met) this.#lastObserved.set(condition, now());
     const [first] = met;
     if (!first || isOneGone) return;
