@@ -1,7 +1,6 @@
 import { OrreryError } from '../../base/errors/index.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { Diagnosis, DiagnosisCause, Problem } from '../../contracts/explain/diagnosis.ts';
-import type { JourneySummary } from '../../contracts/explain/journey.ts';
 import type { LogQuery } from '../../contracts/explain/object-details.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import type { KubeObject, Pod } from '../../contracts/k8s/index.ts';
@@ -222,7 +221,6 @@ export class Why {
     if (verdict === 'waiting' && this.#cluster.capability('time')?.state.paused) chain.push(PAUSED);
     const summary = plainText(root === finding ? root.summary : `${finding.summary} ${root.summary}`);
     const origin = verdict === 'broken' && gitOrigin(chain, context);
-    const command = verdict === 'broken' && !root.isLimit ? this.#commandBehind(chain, context) : undefined;
     return {
       healthy: false,
       verdict,
@@ -231,21 +229,22 @@ export class Why {
         causeOf(origin && one === finding ? { ...one, evidence: [...(one.evidence ?? []), origin] } : one),
       ),
       commands: await this.commandsOf(chain),
-      changedBy: command && command.at <= troubleBegan(chain, context) ? command.command : undefined,
+      changedBy: verdict === 'broken' && !root.isLimit ? this.#commandBehind(chain, context) : undefined,
     };
   }
 
-  #commandBehind(chain: readonly Finding[], context: Investigation): JourneySummary | undefined {
+  #commandBehind(chain: readonly Finding[], context: Investigation): string | undefined {
     const { journeys } = this.#sources;
     const [root, referrer] = chain.toReversed();
     // A command that starts a component has not written what makes it fail.
     const isSwitchedOff = /^(stopped|off)$/.test(context.healthOf(root?.component ?? '') ?? 'stopped');
-    if (root?.component) return isSwitchedOff ? journeys.commandForComponent(root.component) : undefined;
+    if (root?.component) return isSwitchedOff ? journeys.commandForComponent(root.component)?.command : undefined;
     if (!root?.object || root.isOnlyObserved) return undefined;
     const authorOf = (ref: ObjectRef) => journeys.commandFor(ref, familyOf(ref, context).map(refOf));
     // An object that never existed was asked for by the command behind the object that refers to it.
     const asker = context.objects.get(root.object) ? undefined : referrer?.object;
-    return authorOf(root.object) ?? (asker && authorOf(asker));
+    const author = authorOf(root.object) ?? (asker && authorOf(asker));
+    return author && author.at <= troubleBegan(chain, context) ? author.command : undefined;
   }
 }
 
