@@ -266,11 +266,6 @@ const CASES: Record<string, [target: string, rootCause: string, ...Manifest[]]> 
     'hostPort 8099',
     deployment({ ports: [{ containerPort: 80, hostPort: 8099 }] }, {}, { replicas: 3 }),
   ],
-  daemon: [
-    'ds/web',
-    'nodeSelector disk=ssd',
-    { ...deployment({}, { nodeSelector: { disk: 'ssd' } }), kind: 'DaemonSet' },
-  ],
   stateful: [
     'sts/web',
     'ServiceAccount db does not exist',
@@ -326,13 +321,6 @@ const CASES: Record<string, [target: string, rootCause: string, ...Manifest[]]> 
     'exits with code 2',
     withSpec('CronJob', { schedule: '* * * * *', jobTemplate: { spec: jobSpec('exit 2') } }),
   ],
-  budget: [
-    'pdb/web',
-    'minAvailable: 1',
-    deployment(),
-    withSpec('PodDisruptionBudget', { minAvailable: 1, selector: web }),
-  ],
-  role: ['sa/default', 'Role reader does not exist', binding],
   rbac: [
     'deploy/web',
     'Role reader has no rule that allows list pods',
@@ -347,10 +335,27 @@ const CASES: Record<string, [target: string, rootCause: string, ...Manifest[]]> 
   routed: ['ing/web', 'healthy', deployment(), service(), ingress()],
 };
 
+const NOTES: typeof CASES = {
+  daemon: [
+    'ds/web',
+    'nodeSelector disk=ssd',
+    { ...deployment({}, { nodeSelector: { disk: 'ssd' } }), kind: 'DaemonSet' },
+  ],
+  budget: [
+    'pdb/web',
+    'minAvailable: 1',
+    deployment(),
+    withSpec('PodDisruptionBudget', { minAvailable: 1, selector: web }),
+  ],
+  role: ['sa/default', 'Role reader does not exist', binding],
+  'unused-dns': ['deploy/web', 'egress to cluster DNS', denyAll('Egress'), deployment()],
+};
+
 let lab: TestLab;
 beforeAll(async () => {
   lab = await TestLab.start();
-  for (const [namespace, [, , ...manifests]] of Object.entries(CASES)) await lab.apply(namespace, ...manifests);
+  for (const [namespace, [, , ...manifests]] of Object.entries({ ...CASES, ...NOTES }))
+    await lab.apply(namespace, ...manifests);
   await lab.advance(120);
 }, 120_000);
 // The tests share a running cluster.
@@ -359,6 +364,11 @@ afterAll(() => lab.close());
 
 it.each(Object.entries(CASES))('diagnoses the case %s', async (namespace, [target, rootCause]) => {
   await expect.poll(() => lab.rootCause(`${target} -n ${namespace}`), DELIVERY).toContain(rootCause);
+});
+
+it.each(Object.entries(NOTES))('has only a note on the case %s', async (namespace, [target, words]) => {
+  const note = { verdict: 'healthy', summary: expect.stringMatching(`Note: .*${words}`) as string };
+  await expect.poll(() => lab.why(`${target} -n ${namespace}`), DELIVERY).toMatchObject(note);
 });
 
 it('names the one port of a Service that fails', async () => {

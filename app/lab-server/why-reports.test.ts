@@ -306,11 +306,11 @@ it.each(Object.entries(CASES))('diagnoses the case %s', async (namespace, [targe
   await expect.poll(answer, DELIVERY).toMatch(expected);
 });
 
-it('lists a blocked client and a budget that blocks drains', async () => {
+it('lists a blocked client, but not a budget that would block a drain', async () => {
   const { problems } = JSON.parse(await lab.run('why -n listed --json')) as {
     problems: { object: { kind: string } }[];
   };
-  expect(problems.map(({ object }) => object.kind)).toEqual(['Pod', 'Service', 'PodDisruptionBudget']);
+  expect(problems.map(({ object }) => object.kind)).toEqual(['Pod', 'Service']);
 });
 
 it('says that a subPath mount has missed a change', async () => {

@@ -44,14 +44,15 @@ async function* play(loaded: LoadedChapter, bench: Bench, isInCourse: boolean): 
   for (const { id, inject } of unnamed) yield `no root cause points at fault ${id}: ${JSON.stringify(inject)}`;
 }
 
-function chainsOfFaults(context: Investigation): Finding[][] {
-  const findings = context.objects.all().flatMap((object) => faultOnly(context.diagnose(object)) ?? []);
+function chainsOf(context: Investigation, examine: Investigation['diagnose']): Finding[][] {
+  const findings = context.objects.all().flatMap((object) => faultOnly(examine(object)) ?? []);
   return findings.map(chainOf);
 }
 
 async function isNamed({ inject }: Fault, bench: Bench): Promise<boolean> {
   const context = await bench.explanations.why.investigation();
-  const roots = chainsOfFaults(context).map((chain) => chain.slice(-2).toReversed());
+  // A fault that nothing has run into yet, such as a binding with the wrong subject, is named by a note.
+  const roots = chainsOf(context, context.suspect).map((chain) => chain.slice(-2).toReversed());
   const stopped = inject.find((action) => action['component.stop'])?.['component.stop'];
   if (stopped) return roots.some(([root]) => root?.component === stopped);
   const cut = ownCut(inject.find((action) => action['network.cut'])?.['network.cut']?.[0], context);
@@ -100,7 +101,7 @@ async function falseAlarms(bench: Bench): Promise<string[]> {
     const isUnready = object.kind === 'Pod' && !isReady(object) && (object as Pod).status?.phase !== 'Succeeded';
     return hasFailed || isUnready;
   };
-  return chainsOfFaults(context)
+  return chainsOf(context, context.diagnose)
     .filter((chain) => !chain.some(isConfirmed))
     .map((chain) => `alarm on the solved chapter: ${chain.map(({ summary }) => summary).join(' ← ')}`);
 }

@@ -42,13 +42,11 @@ export function describeBinding(
   // The built-in bindings also name controllers that a cluster does not run.
   if (/^(system|kubeadm):/.test(metadata.name)) return stateless(grant);
   const noRole = absence(roleRef.kind, roleRef.kind === 'Role' ? metadata.namespace : undefined, roleRef.name);
-  if (noRole.length > 0) return { health: 'failed', status: 'grants nothing', rules: noRole };
+  if (noRole.length > 0) return { health: 'idle', status: 'grants nothing', rules: noRole };
   const noAccounts = subjects.flatMap(({ kind, namespace = metadata.namespace, name }) =>
     kind === 'ServiceAccount' ? absence(kind, namespace, name) : [],
   );
-  return noAccounts.length > 0
-    ? { health: 'failed', status: 'subject is missing', rules: noAccounts }
-    : stateless(grant);
+  return noAccounts.length > 0 ? { health: 'idle', status: 'subject is missing', rules: noAccounts } : stateless(grant);
 }
 
 /** In the words of `kubectl get csr`. */

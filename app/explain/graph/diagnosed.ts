@@ -46,10 +46,10 @@ export function blockedTraffic(context: Investigation): Diagnosed['blocked'] {
   return [
     ...objects
       .list<Service>('Service')
-      .filter((service) => policyBlocksEveryone(service, context))
+      .filter((service) => context.diagnose(service) && policyBlocksEveryone(service, context))
       .map((service) => ({ from: refOf(service) })),
     ...routes.flatMap(({ owner, backends, proxies }) =>
-      backends
+      (context.diagnose(owner) ? backends : [])
         .filter(
           ({ service, port }) => routeBackendProblem(service, port, proxies, context)?.object?.kind === 'NetworkPolicy',
         )

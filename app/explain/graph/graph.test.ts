@@ -79,7 +79,6 @@ test('links an Ingress, a Service and owners to Pods', () => {
 
 test.each<[string, Fixture[]]>([
   ['Pod No matching Pods: selector app=shopp matches no Pod', [pod(), service({ selector: { app: 'shopp' } })]],
-  ['Port http: no selected Pod has a port named http', [pod(), service({ ports: [{ port: 80, targetPort: 'http' }] })]],
   ['Service svc: does not exist', [ingress(80)]],
   ['Port svc:81: Service svc has no port 81', [pod(), service(), ingress(81)]],
   [
@@ -87,10 +86,6 @@ test.each<[string, Fixture[]]>([
     [make('HTTPRoute.gateway.networking.k8s.io', 'r', { spec: { parentRefs: [{ name: 'edge' }] } })],
   ],
   ['Secret s: does not exist', [pod({}, { volumes: [{ name: 'v', secret: { secretName: 's' } }] })]],
-  [
-    'Key k: ConfigMap c has no key k',
-    [make('ConfigMap', 'c'), pod({ env: [{ valueFrom: { configMapKeyRef: { name: 'c', key: 'k' } } }] })],
-  ],
   [
     'PersistentVolumeClaim d: does not exist',
     [pod({}, { volumes: [{ name: 'v', persistentVolumeClaim: { claimName: 'd' } }] })],
@@ -119,6 +114,22 @@ test.each<[string, Fixture[]]>([
   ],
 ])('reports %s', (reason, objects) => {
   expect(graphOf(objects).broken).toEqual([reason]);
+});
+
+test.each([
+  ['True', 'idle', 'inactive'],
+  ['False', 'failed', 'broken'],
+])('beside a Pod whose Ready is %s, a missing pull Secret is %s', (ready, health, state) => {
+  const containerStatuses = [{ ready: ready === 'True', state: { running: {} } }];
+  const status = { phase: 'Running', conditions: [{ type: 'Ready', status: ready }], containerStatuses };
+  const { nodes, edges } = graphOf([{ ...pod({}, { imagePullSecrets: [{ name: 's' }] }), status } as Fixture]);
+  expect(nodes.find(({ isMissing }) => isMissing)?.health).toBe(health);
+  expect(edges).toEqual([`p uses s: ${state}`]);
+});
+
+test("does not miss a key of a Secret, whose data a real cluster's watch leaves out", () => {
+  const reader = pod({ env: [{ valueFrom: { secretKeyRef: { name: 's', key: 'password' } } }] });
+  expect(graphOf([reader, make('Secret', 's')]).broken).toEqual([]);
 });
 
 test('raises no alarm for optional references, Services without selectors or kinds it may not list', () => {

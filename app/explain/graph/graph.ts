@@ -22,7 +22,7 @@ const collator = new Intl.Collator('en', { numeric: true });
  *
  * Invariants
  * 1. Both ends of every edge are nodes. A dangling reference ends at a placeholder that gives the reason.
- * 2. An object is reported missing only if its kind could be listed.
+ * 2. An object is reported missing only if its kind could be listed, and is red only beside an object in trouble.
  * 3. No Secret's value is part of the graph.
  * 4. Each object in `diagnosed.problems` is drawn as waiting or failed, unless the scope is another namespace.
  */
@@ -52,14 +52,14 @@ export function buildGraph(source: ObjectSource, scope: Scope, diagnosed?: Diagn
       const [from, to] = link.isIncoming ? [target.id, id] : [id, target.id];
       const isBlocked = link.relation === 'routes' && (blocked.has(from) || blocked.has(`${from} ${to}`));
       const workingState = isBlocked ? 'blocked' : 'active';
-      const unbrokenState = link.isInactive ? 'inactive' : workingState;
+      const state = link.isInactive || target.isMissing ? 'inactive' : workingState;
       const verbs = new Set(edges.get(`${from} ${to}`)?.verbs).add(link.verb ?? VERBS[link.relation]);
       edges.set(`${from} ${to}`, {
         from,
         to,
         relation: link.relation,
         verbs: [...verbs],
-        state: target.isMissing ? 'broken' : unbrokenState,
+        state,
       });
     }
   }
@@ -67,13 +67,19 @@ export function buildGraph(source: ObjectSource, scope: Scope, diagnosed?: Diagn
     const object = source.get(ref);
     const node = nodes.get(idOf(ref)) ?? (object && !scope.namespace ? objectNode(object, source, members) : undefined);
     // A description that admits the trouble keeps the words and the colour that it has on the map.
-    const saysSo = node?.health === 'failed' || node?.health === 'waiting';
     if (node)
       nodes.set(node.id, {
         ...node,
-        ...(!saysSo && { health: isWaiting ? 'waiting' : 'failed', status: summary }),
+        ...(!isInTrouble(node) && { health: isWaiting ? 'waiting' : 'failed', status: summary }),
         cause,
       });
+  }
+  for (const [key, edge] of edges) {
+    const ends = [nodes.get(edge.from)!, nodes.get(edge.to)!];
+    const missing = ends.find(({ isMissing }) => isMissing);
+    if (!missing || !ends.some((end) => end !== missing && isInTrouble(end))) continue;
+    nodes.set(missing.id, { ...missing, health: 'failed' });
+    edges.set(key, { ...edge, state: 'broken' });
   }
   const used = new Set([...nodes.values()].map(({ ref }) => ref.namespace));
   const emptyNamespaces = source
@@ -82,6 +88,8 @@ export function buildGraph(source: ObjectSource, scope: Scope, diagnosed?: Diagn
     .filter((name) => name !== 'default' && !used.has(name) && isInScope(name, { ...scope, showSystem: false }));
   return { nodes: [...nodes.values()], edges: [...edges.values()], emptyNamespaces };
 }
+
+const isInTrouble = ({ health }: GraphNode): boolean => health === 'failed' || health === 'waiting';
 
 export function idOf(ref: ObjectRef): string {
   return `${qualifiedKind(ref)}/${ref.namespace ?? ''}/${ref.name}`;
@@ -104,5 +112,5 @@ function placeholder({ target, problem, isExternal }: Link, referrer: ObjectRef,
   if (isExternal) return { ...node, health: 'none', status: '' };
   if (!problem && !source.knows(target.kind, target.namespace))
     return { ...node, health: 'none', status: 'Cannot be listed' };
-  return { ...node, health: 'failed', isMissing: true, status: problem ?? 'does not exist' };
+  return { ...node, health: 'idle', isMissing: true, status: problem ?? 'does not exist' };
 }

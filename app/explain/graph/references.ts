@@ -36,7 +36,7 @@ function podSpecOf(object: KubeObject): PodSpec | undefined {
 function podSpecLinks(object: KubeObject): Link[] {
   const spec = podSpecOf(object);
   return [
-    ...specLinks(object, spec, NO_OBJECTS),
+    ...specLinks(object, spec),
     ...linkToClusterObject('PriorityClass', spec?.priorityClassName),
     ...linkToClusterObject('RuntimeClass', spec?.runtimeClassName),
   ];

@@ -42,8 +42,8 @@ const ingress = make(NETWORKING, 'Ingress', 'shop', {
 it.each<[string, Fixture[]]>([
   ['none; allows get, list on pods in the core group', [role()]],
   ['none; grants Role reader to ServiceAccount robot', [binding, role(), robot]],
-  ['failed; grants nothing; no Role reader in its namespace', [binding, role('team'), robot]],
-  ['failed; subject is missing; no ServiceAccount robot in its namespace', [binding, role()]],
+  ['idle; grants nothing; no Role reader in its namespace', [binding, role('team'), robot]],
+  ['idle; subject is missing; no ServiceAccount robot in its namespace', [binding, role()]],
   ['waiting; Approved; waits for its signer', [request('Approved')]],
   ['ready; Approved, Issued', [request('Approved', 'PEM')]],
   ['failed; Denied; gets no certificate', [request('Denied')]],

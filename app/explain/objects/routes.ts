@@ -53,7 +53,8 @@ export function ingressBackends({ metadata: { namespace }, spec }: Stored<Ingres
     })),
   );
   return [...rules, { backend: spec?.defaultBackend }].flatMap(({ backend, ...match }) => {
-    if (!backend?.service) return [];
+    // With this port, the name is that of an action in an annotation for AWS's load balancer, and no Service's.
+    if (!backend?.service || backend.service.port?.name === 'use-annotation') return [];
     const { name, port } = backend.service;
     return {
       ...match,

@@ -26,6 +26,8 @@ export interface Finding {
   readonly because?: Finding;
   /** On the last finding of a chain, when it is not a fault: work is in progress, or the cause was not found. */
   readonly state?: 'waiting' | 'unknown';
+  /** A specification only suggests it. It raises no alarm, but may be the cause of a failure that was seen. */
+  readonly isNote?: boolean | undefined;
   /** A failure whose evidence is out of date. It waits for the next try. */
   readonly isPast?: boolean;
   /** A limit of the simulator, for which no command of the learner is to blame. */
@@ -58,10 +60,18 @@ export function about(object: KubeObject, summary: string, details: Partial<Find
   return { summary, object: ref, commands: [kubectl('describe', ref)], ...details };
 }
 
-/** `summary` as the consequence of `because`; nothing if there is no such cause. */
+/** `summary` as the consequence of `because`; nothing if there is no such cause. What follows from a note is a note. */
 export function resultOf(because: Finding | undefined, object: KubeObject, summary: string): Finding | undefined {
-  return because && about(object, summary, { because });
+  return because && about(object, summary, { because, isNote: because.isNote });
 }
+
+/** Marks a finding as a note, unless the cluster has reported a failure that confirms it. */
+export const asNote = (finding: Finding | undefined, isReported = false): Finding | undefined =>
+  finding && { ...finding, isNote: !isReported };
+
+/** Like `??`, except that a note hides no failure. */
+export const failureFirst = (...findings: (Finding | undefined)[]): Finding | undefined =>
+  findings.find((finding) => finding && !finding.isNote) ?? findings.find(Boolean);
 
 export function chainOf(finding: Finding | undefined): Finding[] {
   return finding ? [finding, ...chainOf(finding.because)] : [];
@@ -80,7 +90,7 @@ export function faultOnly(finding: Finding | undefined): Finding | undefined {
   return finding && rootOf(finding).state !== 'waiting' ? finding : undefined;
 }
 
-/** The first finding with a known cause; failing that, the first finding. */
+/** The first failure with a known cause; failing that, the first failure, and then the first note. */
 export function firstFinding<T>(
   items: Iterable<T> | undefined,
   examine: (item: T) => Finding | undefined,
@@ -88,8 +98,8 @@ export function firstFinding<T>(
   let fallback: Finding | undefined;
   for (const item of items ?? []) {
     const finding = examine(item);
-    if (finding && !rootOf(finding).state) return finding;
-    fallback ??= finding;
+    if (finding && !finding.isNote && !rootOf(finding).state) return finding;
+    fallback = failureFirst(fallback, finding);
   }
   return fallback;
 }

@@ -1,15 +1,13 @@
-import type { Job, KubeObject, Node, Pod, Service, StatefulSet, Stored } from '../../contracts/k8s/index.ts';
+import type { Job, KubeObject, Node, Pod, Service, Stored } from '../../contracts/k8s/index.ts';
 import { setupProblem } from '../../shared/inside-node/setup/setup-scene.ts';
 import { refOf } from '../objects/object-source.ts';
 import { isActive, isReady } from '../objects/pods.ts';
-import { replicasConflict } from './analyzers/applied-replicas.ts';
 import { electionNote } from './analyzers/control-plane.ts';
 import { ANALYZERS } from './analyzers/index.ts';
 import { bindingsOf, formatPolicyRule, knowsAllGrants, rulesGrantedBy } from './causes/access.ts';
 import { reusedTagNote } from './causes/builds.ts';
 import { scaledToZero } from './causes/empty-selector.ts';
 import { failedReleaseNote } from './causes/helm.ts';
-import { idleSetBehind, idleSummary } from './causes/idle-daemon-sets.ts';
 import { policiesFor } from './causes/network-policies.ts';
 import { olderTemplate } from './causes/older-template.ts';
 import { listeningNote, unmappedPort } from './causes/ports.ts';
@@ -21,17 +19,19 @@ import { ignoredSettingsNote, podsServing, standInNote } from './causes/simulato
 import { secondCopyNote, stoppedControllerNote } from './causes/unattended.ts';
 import { unreconciledNote } from './causes/unreconciled.ts';
 import { overlookedVolume } from './causes/volume-fit.ts';
-import { firstFinding } from './finding.ts';
+import { chainOf, firstFinding } from './finding.ts';
 import { deliveryNote } from './flux/origin.ts';
 import type { Investigation } from './investigation.ts';
-import { counted, listed, named } from './words.ts';
+import { counted, listed, named, plainText } from './words.ts';
 
 /** What to say about an object in which no analyzer found a fault. It claims no more than was checked. */
 export function healthySummary(object: Stored<KubeObject>, context: Investigation): string {
   const pods = object.kind === 'Node' ? [] : podsServing(object, context).filter(isActive);
   const older = firstFinding(pods, (pod) => olderTemplate(pod, context));
+  const note = [object, ...pods].map(context.suspect).find((finding) => finding?.isNote);
   return [
-    stateOf(object, context),
+    context.suspect(object) ? `Orrery has seen no failure of ${named(object)}.` : stateOf(object, context),
+    note && plainText(['Note:', ...chainOf(note).map(({ summary }) => summary)].join(' ')),
     listeningNote(pods, context),
     unreconciledNote(object, context),
     older && `But ${older.summary}`,
@@ -47,7 +47,6 @@ export function healthySummary(object: Stored<KubeObject>, context: Investigatio
     failedReleaseNote(object, context),
     deliveryNote(object, context),
     undoneEditNote(object, context),
-    replicasConflict(object, context)?.text,
     ...recordedFacts(pods, context),
     pods.some(isReady) && 'This check sent no request, and being ready does not show that an app works.',
   ]
@@ -57,7 +56,6 @@ export function healthySummary(object: Stored<KubeObject>, context: Investigatio
 
 /** What works, and is probably not what its author meant. */
 function reservationAbout(object: Stored<KubeObject>, context: Investigation): string | undefined {
-  const { namespace } = object.metadata;
   switch (object.kind) {
     case 'PersistentVolumeClaim':
       return overlookedVolume(object, context)?.summary;
@@ -76,12 +74,6 @@ function reservationAbout(object: Stored<KubeObject>, context: Investigation): s
     }
     case 'Ingress':
       return pathNotServed(object, context);
-    case 'StatefulSet': {
-      const name = (object as StatefulSet).spec?.serviceName ?? '';
-      const service = context.objects.get<Service>({ kind: 'Service', namespace, name });
-      if (!service || service.spec?.clusterIP === 'None') return undefined;
-      return `But ${named(service)} is not headless: its name gives one cluster IP, not the Pods' addresses, and Kubernetes promises DNS names for the Pods only with clusterIP: None.`;
-    }
     default:
       return undefined;
   }
@@ -98,9 +90,7 @@ function stateOf(object: Stored<KubeObject>, context: Investigation): string {
     case 'ReplicationController':
     case 'StatefulSet':
     case 'DaemonSet':
-      return (
-        scaledToZero(object)?.summary ?? idleSummary(object, context) ?? `${name} is healthy: all its Pods are ready.`
-      );
+      return scaledToZero(object)?.summary ?? `${name} is healthy: all its Pods are ready.`;
     case 'Job':
       return `${name} ${(object as Job).status?.active ? 'is running' : 'has completed'}.`;
     case 'Node':
@@ -131,8 +121,6 @@ function stateOf(object: Stored<KubeObject>, context: Investigation): string {
 
 function serviceSummary(service: Stored<Service>, context: Investigation): string {
   if (service.spec?.externalName) return `${named(service)} is a DNS alias for ${service.spec.externalName}.`;
-  const idle = idleSetBehind(service, context);
-  if (idle) return `${named(service)} has no endpoints. ${idleSummary(idle, context) ?? ''}`.trim();
   const pods = context.podsBehind(service);
   if (!pods[0]) return `No problem found with ${named(service)}.`;
   const policies = policiesFor(pods[0], 'ingress', context).map(({ metadata }) => metadata.name);

@@ -12,7 +12,7 @@ import { ObjectIndex } from '../objects/object-index.ts';
 import type { ObjectSource } from '../objects/object-source.ts';
 import { notYetInstalled } from './causes/helm.ts';
 import { ifOutdated, type Change, type Failure } from './evidence.ts';
-import { about, firstFinding, type Analyzer, type Finding } from './finding.ts';
+import { about, asNote, firstFinding, type Analyzer, type Finding } from './finding.ts';
 import type { LookUp } from './look-ups.ts';
 import { isSimilar, listed, named } from './words.ts';
 
@@ -108,8 +108,14 @@ export class Investigation extends ObjectIndex {
     return this.#findings.get(key);
   }
 
-  /** What is wrong with an object. */
-  readonly diagnose = (object: Stored<KubeObject>): Finding | undefined =>
+  /** The failure of an object. Every alarm comes from here, so a note never does. */
+  readonly diagnose = (object: Stored<KubeObject>): Finding | undefined => {
+    const finding = this.suspect(object);
+    return finding?.isNote ? undefined : finding;
+  };
+
+  /** The failure of an object or, without one, its note. Either may be the cause of another failure. */
+  readonly suspect = (object: Stored<KubeObject>): Finding | undefined =>
     this.once(object.metadata.uid, () => {
       this.#path.push(object);
       const finding = firstFinding(this.#analyzers, (analyzer) =>
@@ -119,10 +125,10 @@ export class Investigation extends ObjectIndex {
       return finding;
     });
 
-  /** Like {@link diagnose}, for an object without which the asker cannot work. A circle of such objects is a deadlock. */
+  /** Like {@link suspect}, for an object without which the asker cannot work. A circle of such objects is a deadlock. */
   readonly waitsFor = (object: Stored<KubeObject>): Finding | undefined => {
     const start = this.#path.findIndex(({ metadata }) => metadata.uid === object.metadata.uid);
-    if (start < 0) return this.diagnose(object);
+    if (start < 0) return this.suspect(object);
     const awaited = [...this.#path.slice(start + 1), object].map(named).join(', which waits for ');
     return about(
       object,
@@ -130,11 +136,15 @@ export class Investigation extends ObjectIndex {
     );
   };
 
-  /** What is wrong with an object that another one refers to, including that it does not exist. */
+  /** Like {@link suspect}, for an object that another one refers to, and that may not exist. */
   readonly follow = (ref: ObjectRef): Finding | undefined => {
     const object = this.objects.get(ref);
-    return object ? this.diagnose(object) : this.missing(ref);
+    return object ? this.suspect(object) : this.missing(ref);
   };
+
+  /** For what depends on a cluster's add-ons, such as whether policies are enforced. Orrery knows only its own. */
+  readonly noteOnContext = (finding: Finding | undefined): Finding | undefined =>
+    this.cluster.provider === 'context' ? asNote(finding) : finding;
 
   /** A finding if the object is known not to exist. */
   missing(ref: ObjectRef): Finding | undefined {

@@ -48,33 +48,22 @@ const BACKENDS = [
 ];
 
 describe('a DaemonSet that matches no node', () => {
-  const setOf = (nodeSelector: object, namespace = 'default'): KubeObject =>
-    objectOf(
-      'DaemonSet',
-      'agent',
-      {
-        spec: { template: { metadata: { labels: { app: 'web' } }, spec: { nodeSelector, containers: [] } } },
-        status: { desiredNumberScheduled: 0 },
-      },
-      { namespace },
-    );
+  const setOf = (nodeSelector: object): KubeObject =>
+    objectOf('DaemonSet', 'agent', {
+      spec: { template: { metadata: { labels: { app: 'web' } }, spec: { nodeSelector, containers: [] } } },
+      status: { desiredNumberScheduled: 0 },
+    });
 
-  test.each([
-    ['context', 'kube-system', { ready: 'true' }, true],
-    ['context', 'gmp-system', { ready: 'true' }, true],
-    ['context', 'gpu', { 'example.com/gpu': 'true' }, true],
-    ['context', 'shop', { disk: 'sdd' }, false],
-    ['kind', 'kube-system', { 'kubernetes.io/os': 'windows' }, true],
-    ['sim', 'kube-system', { 'kubernetes.io/os': 'linus' }, false],
-  ] as const)('on %s, in %s, with %o: healthy is %s', async (provider, namespace, selector, isHealthy) => {
-    const { healthy, summary } = await whyAbout([setOf(selector, namespace)], { provider });
-    expect(healthy).toBe(isHealthy);
-    expect(summary).toContain(Object.keys(selector)[0]);
+  test.each(['context', 'kind', 'sim'] as const)('on %s, has a note that names its selector', async (provider) => {
+    const { healthy, summary } = await whyAbout([setOf({ disk: 'sdd' })], { provider });
+    expect(healthy).toBe(true);
+    expect(summary).toMatch(/Note: DaemonSet agent wants no Pod.*disk=sdd/);
   });
 
-  test('leaves its Service without endpoints, which is no alarm either', async () => {
+  test('leaves its Service without endpoints, which is no alarm on a context', async () => {
     const objects = [serviceOf(), setOf({ 'example.com/gpu': 'true' }), objectOf('EndpointSlice', 'other')];
     expect(await whyOver(objects, CONTEXT).problems()).toEqual([]);
+    expect((await whyAbout(objects)).summary).toMatch(/^Service web has no ready endpoints.*example.com\/gpu=true/);
   });
 });
 
@@ -84,7 +73,7 @@ describe('a controller outside the cluster', () => {
 
   test.each([
     [4, SYNC, 'waiting', 'several minutes'],
-    [40, SYNC, 'unknown', 'does not know the cause'],
+    [40, SYNC, 'healthy', 'Note: Ingress web has no address'],
     [4, { type: 'Warning', message: 'quota exceeded' }, 'broken', 'quota exceeded'],
     [4, { source: { component: 'cert-manager-ingress-shim' } }, 'broken', 'IngressClass cloud does not exist'],
   ])('an Ingress of %i minutes with the event %o is %s', async (minutes, event, verdict, words) => {
@@ -148,8 +137,9 @@ test('a policy that admits namespaces which cannot be seen does not block everyo
   const ingress = [{ from: [{ namespaceSelector: {}, podSelector: { matchLabels: { app: 'proxy' } } }] }];
   const policy = objectOf('NetworkPolicy', 'web', { spec: { podSelector: {}, policyTypes: ['Ingress'], ingress } });
   const objects = [serviceOf(), ...BACKENDS, policy];
-  expect((await whyAbout(objects, CONTEXT)).healthy).toBe(true);
-  expect((await whyAbout([...objects, objectOf('Namespace', 'default')], CONTEXT)).healthy).toBe(false);
+  expect((await whyAbout(objects, CONTEXT)).summary).not.toContain('No Pod can connect');
+  const seen = await whyAbout([...objects, objectOf('Namespace', 'default')], CONTEXT);
+  expect(seen.summary).toContain('Note: No Pod can connect');
 });
 
 test.each(['Container', 'Init container'])('a probe is blamed after "%s app failed liveness probe"', async (words) => {

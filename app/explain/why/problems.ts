@@ -24,16 +24,12 @@ const LISTED_KINDS = [
   'PersistentVolumeClaim',
   'HorizontalPodAutoscaler',
   'PodDisruptionBudget',
-  'NetworkPolicy',
   'PersistentVolume',
-  'RoleBinding',
   'APIService',
   'Namespace',
   ...WEBHOOK_KINDS,
   ...FLUX_KINDS,
 ];
-
-const BLAMED_KINDS = ['NetworkPolicy', 'PersistentVolume'];
 
 type Listed = [Stored<KubeObject>, Finding];
 
@@ -51,8 +47,8 @@ export function listProblems(context: Investigation, namespace?: string, isWante
     .filter(({ metadata }) => !metadata.ownerReferences?.some(isListed))
     .flatMap((object): Listed[] => {
       const finding = context.diagnose(object);
-      // A policy or volume that is only blamed for another object's fault would give that cause away.
-      const isOwn = !BLAMED_KINDS.includes(object.kind) || finding?.object?.kind === object.kind;
+      // A volume that is only blamed for another object's fault would give that cause away.
+      const isOwn = object.kind !== 'PersistentVolume' || finding?.object?.kind === object.kind;
       return finding && isOwn && isWanted(finding) ? [[object, finding]] : [];
     });
 }

@@ -20,7 +20,7 @@ export function objectText(node: GraphNode): Words[] {
 export function failureOf({ workload, members, needs, isBlocked }: App): string | undefined {
   const cause = workload.cause ?? members.find((member) => member.cause)?.cause;
   if (cause) return cause;
-  const missing = needs.find(({ isMissing }) => isMissing);
+  const missing = needs.find(({ isMissing, health }) => isMissing && health === 'failed');
   if (missing) return `${missing.ref.kind} ${missing.ref.name}: ${missing.status}`;
   const failed = members.filter(({ health }) => health === 'failed');
   // An evicted Pod, or a Job's failed attempt, stays listed after another has taken its place.

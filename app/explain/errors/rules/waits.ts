@@ -10,7 +10,7 @@ import { plainText } from '../../why/why.ts';
 import { awaitedBy } from '../command/awaited.ts';
 import { namespaceIn, type Command } from '../command/command.ts';
 import { askWhy, targetOf } from '../command/targets.ts';
-import { listOf } from '../wording.ts';
+import { bothEnds, listOf } from '../wording.ts';
 import type { Advice, Rules } from './rule.ts';
 
 const WAITING_COMMANDS =
@@ -62,8 +62,9 @@ function outcomeOf(command: Command, object: KubeObject): string {
 
 async function causeOf({ around }: Command, object: ObjectRef): Promise<string | undefined> {
   const diagnosis = await around.diagnose(object);
-  if (diagnosis?.healthy) return `At present: ${diagnosis.summary}`;
-  return diagnosis?.summary;
+  if (!diagnosis?.healthy) return diagnosis?.summary;
+  // The wait has failed, so a note is what matters.
+  return `At present: ${bothEnds(around.investigate()?.follow(object)) ?? diagnosis.summary}`;
 }
 
 async function failedWait(command: Command): Promise<Advice> {

@@ -1,7 +1,7 @@
 import type { ObjectRef } from '../../../contracts/explain/object-ref.ts';
 import type { Ingress, KubeObject, Service, Stored } from '../../../contracts/k8s/index.ts';
 import type { ObjectSource } from '../../objects/object-source.ts';
-import { routeParents, type GatewayRoute, type RouteReference } from '../../objects/routes.ts';
+import { ingressBackends, routeParents, type GatewayRoute, type RouteReference } from '../../objects/routes.ts';
 import { linkTo, linkToClusterObject, type Link } from './link.ts';
 
 interface Gateway extends KubeObject {
@@ -9,15 +9,11 @@ interface Gateway extends KubeObject {
 }
 
 export function ingressLinks(ingress: Stored<Ingress>, source: ObjectSource): Link[] {
-  const { defaultBackend, rules = [], tls = [], ingressClassName } = ingress.spec ?? {};
-  const backends = [defaultBackend, ...rules.flatMap(({ http }) => http?.paths.map(({ backend }) => backend) ?? [])];
-  const services = backends.flatMap((backend) => backend?.service ?? []);
+  const { tls = [], ingressClassName } = ingress.spec ?? {};
   // Some controllers serve their class without an IngressClass.
   const isServed = ingress.status?.loadBalancer?.ingress?.length;
   return [
-    ...services.map(({ name, port }) =>
-      backendLink(resolve(ingress, { name }, 'Service'), port?.number ?? port?.name, source),
-    ),
+    ...ingressBackends(ingress).map(({ service, port }) => backendLink(service, port, source)),
     ...tls.flatMap(({ secretName }) => linkTo(ingress, 'uses', 'Secret', secretName)),
     ...(isServed ? [] : missingClass('IngressClass', ingressClassName, source)),
   ];

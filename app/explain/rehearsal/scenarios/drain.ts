@@ -87,7 +87,7 @@ function whyKept(trial: Trial, pod: Stored<Pod>, refusal: string | undefined): s
   const budgets = context.objects
     .list<PodDisruptionBudget>('PodDisruptionBudget', pod.metadata.namespace)
     .filter(({ spec }) => spec?.selector && matchesSelector(pod.metadata.labels, spec.selector));
-  const exhausted = refusal.includes('would violate') && budgets[0] && context.diagnose(budgets[0]);
+  const exhausted = refusal.includes('would violate') && budgets[0] && context.suspect(budgets[0]);
   if (exhausted) return explained(exhausted, trial);
   const names =
     budgets.length > 1 ? `, which the budgets ${listed(budgets.map(({ metadata }) => metadata.name))} select` : '';

@@ -1,43 +1,29 @@
-import type { Deployment, KubeObject, Stored, V2HorizontalPodAutoscaler } from '../../../contracts/k8s/index.ts';
-import { about, resultOf, type Analyzer } from '../finding.ts';
-import type { Investigation } from '../investigation.ts';
+import type { Deployment, Stored, V2HorizontalPodAutoscaler } from '../../../contracts/k8s/index.ts';
+import { about, asNote, firstFinding, resultOf, type Analyzer } from '../finding.ts';
 import { named } from '../words.ts';
 
-interface Conflict {
-  readonly autoscaler: Stored<V2HorizontalPodAutoscaler>;
-  readonly workload: Stored<Deployment>;
-  readonly applied: number;
-  readonly text: string;
-}
-
-/** An apply that has taken a workload below its autoscaler's minimum. */
+/** A manifest and an autoscaler that both set replicas: a note, until an apply takes the workload below its minimum. */
 export const appliedReplicasAnalyzer: Analyzer = {
   kinds: ['Deployment', 'StatefulSet', 'HorizontalPodAutoscaler'],
-  analyze(object, context) {
-    const conflict = replicasConflict(object, context);
-    if (!conflict) return undefined;
-    const { autoscaler, workload, applied, text } = conflict;
-    const minimum = autoscaler.spec?.minReplicas ?? 1;
-    const hasScaled = Boolean(autoscaler.status?.desiredReplicas);
-    if (!hasScaled || workload.spec?.replicas !== applied || applied >= minimum) return undefined;
-    const summary = `${named(workload)} is below the ${minimum} replicas that ${named(autoscaler)} has as its minimum.`;
-    return resultOf(about(workload, text), object, summary);
+  analyze(object, { objects }) {
+    const { namespace, uid } = object.metadata;
+    return firstFinding(objects.list<V2HorizontalPodAutoscaler>('HorizontalPodAutoscaler', namespace), (autoscaler) => {
+      const workload = autoscaler.spec && objects.get<Deployment>({ ...autoscaler.spec.scaleTargetRef, namespace });
+      if (!workload || ![autoscaler, workload].some(({ metadata }) => metadata.uid === uid)) return undefined;
+      const applied = appliedReplicas(workload);
+      if (applied === undefined) return undefined;
+      const conflict = about(
+        workload,
+        `The manifest of ${named(workload)} has replicas: ${applied}, so each apply overrides ${named(autoscaler)}. Remove that field.`,
+      );
+      const minimum = autoscaler.spec?.minReplicas ?? 1;
+      const hasScaled = Boolean(autoscaler.status?.desiredReplicas);
+      if (!hasScaled || workload.spec?.replicas !== applied || applied >= minimum) return asNote(conflict);
+      const summary = `${named(workload)} is below the ${minimum} replicas that ${named(autoscaler)} has as its minimum.`;
+      return resultOf(conflict, object, summary);
+    });
   },
 };
-
-/** A manifest and an autoscaler that both set replicas. @param object either of the two */
-export function replicasConflict(object: KubeObject, { objects }: Investigation): Conflict | undefined {
-  const { namespace, uid } = object.metadata;
-  for (const autoscaler of objects.list<V2HorizontalPodAutoscaler>('HorizontalPodAutoscaler', namespace)) {
-    const workload = autoscaler.spec && objects.get<Deployment>({ ...autoscaler.spec.scaleTargetRef, namespace });
-    if (!workload || ![autoscaler, workload].some(({ metadata }) => metadata.uid === uid)) continue;
-    const applied = appliedReplicas(workload);
-    if (applied === undefined) continue;
-    const text = `The manifest of ${named(workload)} has replicas: ${applied}, so each apply overrides ${named(autoscaler)}. Remove that field.`;
-    return { autoscaler, workload, applied, text };
-  }
-  return undefined;
-}
 
 function appliedReplicas({ metadata, spec }: Stored<Deployment>): number | undefined {
   const isAppliedOnServer = metadata.managedFields?.some(

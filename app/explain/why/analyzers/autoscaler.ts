@@ -4,7 +4,7 @@ import { conditionsOf, formatCondition, type StatusCondition } from '../../objec
 import { podTemplateOf } from '../../objects/pods.ts';
 import { controllerDown } from '../causes/components.ts';
 import { scaledToZero } from '../causes/empty-selector.ts';
-import { about, faultOnly, firstFinding, type Analyzer, type Finding } from '../finding.ts';
+import { about, faultOnly, firstFinding, rootOf, type Analyzer, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { named } from '../words.ts';
 
@@ -25,13 +25,11 @@ export const autoscalerAnalyzer: Analyzer<V2HorizontalPodAutoscaler> = {
       cannotMeasure(autoscaler, target, context) ??
       (target && faultOnly(context.diagnose(target))) ??
       (failed && reportedFailure(autoscaler, failed, context));
-    return (
-      because &&
-      about(autoscaler, `${named(autoscaler)} cannot scale ${kind} ${name}.`, {
-        because,
-        evidence: [failed && formatCondition(failed)],
-      })
-    );
+    if (!because) return undefined;
+    // Zero replicas switch an autoscaler off. A stopped controller leaves its conditions as they were.
+    const isNote = (!failed || failed.reason === 'ScalingDisabled') && !rootOf(because).component;
+    const evidence = [failed && formatCondition(failed)];
+    return about(autoscaler, `${named(autoscaler)} cannot scale ${kind} ${name}.`, { because, evidence, isNote });
   },
 };
 

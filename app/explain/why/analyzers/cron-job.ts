@@ -12,14 +12,15 @@ const PILE_SIZE = 3;
 export const cronJobAnalyzer: Analyzer<CronJob> = {
   kinds: ['CronJob'],
   analyze(cronJob, context) {
-    const suspended = cronJob.spec?.suspend
-      ? about(cronJob, `${named(cronJob)} is suspended (spec.suspend: true).`)
-      : undefined;
+    if (cronJob.spec?.suspend)
+      return about(cronJob, `${named(cronJob)} is suspended (spec.suspend: true), so it starts no Jobs.`, {
+        isNote: true,
+      });
     const [event] = context.events(cronJob);
     const isInvalid = /^(UnknownTimeZone|InvalidSchedule|Unparseable(CronJob)?Schedule)$/i.test(event?.reason ?? '');
     const invalid = isInvalid ? about(cronJob, `${event?.message}`) : undefined;
     const refused = event?.reason === 'FailedCreate' ? creationRefused(cronJob, context) : undefined;
-    const idle = suspended ?? controllerDown('cronjob', context) ?? invalid ?? refused;
+    const idle = controllerDown('cronjob', context) ?? invalid ?? refused;
     if (idle) return resultOf(idle, cronJob, `${named(cronJob)} starts no Jobs.`);
     const jobs = context
       .children<Job>(cronJob, 'Job')

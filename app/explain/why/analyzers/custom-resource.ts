@@ -1,7 +1,7 @@
 import { conditionsOf, formatCondition } from '../../objects/conditions.ts';
 import { causeInMessage } from '../causes/message-causes.ts';
 import { definitionOf, operatorDown } from '../causes/operators.ts';
-import { about, firstFinding, resultOf, type Analyzer } from '../finding.ts';
+import { about, failureFirst, firstFinding, resultOf, type Analyzer } from '../finding.ts';
 import { FLUX_KINDS, isOfFlux } from '../flux/objects.ts';
 import { named } from '../words.ts';
 
@@ -23,17 +23,17 @@ export const customResourceAnalyzer: Analyzer = {
       const summary = `${object.kind} is not simulated. Of Flux's kinds, only GitRepository and Kustomization are.`;
       return resultOf(about(object, summary, { isLimit: true }), object, `No controller reconciles ${named(object)}.`);
     }
-    return (
+    return failureFirst(
       resultOf(
         stopped ?? operatorDown(definition.spec.group, plural, context),
         object,
         `The controller for ${named(object)} is not working.`,
-      ) ??
+      ),
       resultOf(
         firstFinding(context.children(object), context.diagnose),
         object,
         `${named(object)} owns an object that is not ready.`,
-      ) ??
+      ),
       resultOf(
         failed &&
           about(object, `${controller} reports ${formatCondition(failed)}`, {
@@ -41,7 +41,7 @@ export const customResourceAnalyzer: Analyzer = {
           }),
         object,
         `${named(object)} is not ready.`,
-      )
+      ),
     );
   },
 };

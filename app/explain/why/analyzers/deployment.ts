@@ -1,11 +1,14 @@
+import { isDeepStrictEqual } from 'node:util';
 import { kubectl } from '../../../shared/kubectl.ts';
 import type { CoreV1Event, Deployment, KubeObject, Pod, ReplicaSet, Stored } from '../../../contracts/k8s/index.ts';
 import { conditionOf, formatCondition } from '../../objects/conditions.ts';
 import { refOf } from '../../objects/object-source.ts';
+import { WEBHOOK_KINDS } from '../causes/admission.ts';
 import { controllerDown } from '../causes/components.ts';
+import { clusterDnsProblem } from '../causes/dns.ts';
 import { scaledToZero } from '../causes/empty-selector.ts';
 import { replicasProblem, workloadSymptom } from '../causes/replicas.ts';
-import { about, faultOnly, firstFinding, type Analyzer, type Finding } from '../finding.ts';
+import { about, failureFirst, faultOnly, firstFinding, rootOf, type Analyzer, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { counted, named } from '../words.ts';
 
@@ -25,21 +28,17 @@ export const deploymentAnalyzer: Analyzer<Deployment> = {
     const isBehind =
       isRolling || (status?.observedGeneration ?? 0) < (metadata.generation ?? 0) || newest?.spec?.replicas !== wanted;
     const isHeld = spec?.paused && (status?.updatedReplicas ?? 0) < wanted;
+    const held = `The rollout of ${named(deployment)} is paused, so its current Pod template is not applied.`;
+    const paused = isHeld ? about(deployment, held, { isNote: (status?.readyReplicas ?? 0) >= wanted }) : undefined;
     const terminating = pods.filter((pod) => pod.metadata.deletionTimestamp);
     const because =
       (isBehind ? controllerDown('deployment', context) : undefined) ??
-      (isHeld
-        ? about(
-            deployment,
-            `The rollout of ${named(deployment)} is paused, so its current Pod template is not applied.`,
-          )
-        : undefined) ??
-      (metadata.namespace === 'kube-system' ? scaledToZero(deployment) : undefined) ??
+      neededAtZero(deployment, context) ??
       // Faults of old Pods do not matter while new ones are on their way to replace them.
-      (newest && replicasProblem(newest, newest.spec?.replicas ?? 0, context)) ??
+      failureFirst(paused, newest && replicasProblem(newest, newest.spec?.replicas ?? 0, context)) ??
       (isBehind ? (firstFinding(terminating, context.diagnose) ?? notProgressing(deployment, context)) : undefined);
     if (!because) return undefined;
-    if (wanted === 0 && !isBehind) return because;
+    if (because.isNote || (wanted === 0 && !isBehind)) return because;
     if (!isRolling || !newest) return workloadSymptom(deployment, pods, wanted, because);
     const progressing = conditionOf(deployment, 'Progressing');
     return about(
@@ -57,6 +56,15 @@ export const deploymentAnalyzer: Analyzer<Deployment> = {
     );
   },
 };
+
+/** Zero replicas are a choice, unless they are why DNS, an APIService or a webhook fails. */
+function neededAtZero(deployment: Stored<Deployment>, context: Investigation): Finding | undefined {
+  const zero = scaledToZero(deployment);
+  if (!zero) return undefined;
+  const callers = ['APIService', ...WEBHOOK_KINDS].flatMap((kind) => context.objects.list(kind));
+  const failures = [clusterDnsProblem(context), ...callers.map(context.diagnose)];
+  return failures.some((failure) => failure && isDeepStrictEqual(rootOf(failure), zero)) ? zero : undefined;
+}
 
 /** Whether the previous revision has warnings, and never replaced those before it. A new template is only a change. */
 function hasFailed([previous, ...earlier]: readonly Stored<ReplicaSet>[], { objects }: Investigation): boolean {

@@ -1,7 +1,7 @@
 import { conditionOf } from '../../objects/conditions.ts';
 import { causeInMessage } from '../causes/message-causes.ts';
 import { rivalWriters } from '../causes/rival-writers.ts';
-import { about, faultOnly, firstFinding, resultOf, type Analyzer, type Finding } from '../finding.ts';
+import { about, asNote, faultOnly, firstFinding, resultOf, type Analyzer, type Finding } from '../finding.ts';
 import { deliveryProblem } from '../flux/delivery.ts';
 import { awaitsHealth, commitOf, FLUX_KINDS, inventoryOf, isOfFlux, type FluxObject } from '../flux/objects.ts';
 import type { Investigation } from '../investigation.ts';
@@ -11,7 +11,9 @@ export const fluxAnalyzer: Analyzer = {
   kinds: FLUX_KINDS,
   analyze(object, context) {
     if (!isOfFlux(object)) return undefined;
-    return deliveryProblem(object, context) ?? overwritten(object, context) ?? unfinished(object, context);
+    const problem = deliveryProblem(object, context);
+    if (problem?.isNote) return asNote(problem, conditionOf(object, 'Ready')?.status === 'False');
+    return problem ?? overwritten(object, context) ?? unfinished(object, context);
   },
 };
 
@@ -33,7 +35,8 @@ function unfinished(object: FluxObject, context: Investigation): Finding | undef
         faultOnly(context.follow(ref)),
       ))
     : undefined;
-  if (unhealthy) return resultOf(unhealthy, object, `${name} applied ${commit}, and the result is not healthy.`);
+  if (unhealthy && !unhealthy.isNote)
+    return resultOf(unhealthy, object, `${name} applied ${commit}, and the result is not healthy.`);
   return status === 'False'
     ? about(object, `${name} fails at ${commit}: ${message}`)
     : context.inProgress(object, `Flux is reconciling ${name}.`);

@@ -2,7 +2,7 @@ import { formatCondition } from '../../objects/conditions.ts';
 import { GATEWAY_GROUP, routeBackends, routeParents, type GatewayRoute } from '../../objects/routes.ts';
 import { operatorsOf } from '../causes/operators.ts';
 import { routeBackendProblem } from '../causes/routes.ts';
-import { about, firstFinding, resultOf, type Analyzer } from '../finding.ts';
+import { about, failureFirst, firstFinding, resultOf, type Analyzer } from '../finding.ts';
 import { named } from '../words.ts';
 
 export const gatewayRouteAnalyzer: Analyzer<GatewayRoute> = {
@@ -13,11 +13,13 @@ export const gatewayRouteAnalyzer: Analyzer<GatewayRoute> = {
     const refusal = route.status?.parents
       ?.flatMap(({ conditions }) => conditions ?? [])
       .find(({ status }) => status === 'False');
-    const cause =
-      (parents.length === 0 ? about(route, 'It has no parentRefs, so it is attached to no Gateway.') : undefined) ??
-      firstFinding(parents, context.follow) ??
-      firstFinding(routeBackends(route), ({ service, port }) => routeBackendProblem(service, port, proxies, context)) ??
-      (refusal && about(route, `The Gateway controller reports ${formatCondition(refusal)}`));
+    if (parents.length === 0)
+      return about(route, `${named(route)} has no parentRefs, so it is attached to no Gateway.`, { isNote: true });
+    const cause = failureFirst(
+      firstFinding(parents, context.follow),
+      firstFinding(routeBackends(route), ({ service, port }) => routeBackendProblem(service, port, proxies, context)),
+      refusal && about(route, `The Gateway controller reports ${formatCondition(refusal)}`),
+    );
     return resultOf(cause, route, `${named(route)} cannot deliver requests.`);
   },
 };

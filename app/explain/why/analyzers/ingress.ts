@@ -7,7 +7,7 @@ import { operatorDown, operatorsOf } from '../causes/operators.ts';
 import { provisioning } from '../causes/provisioning.ts';
 import { routeBackendProblem } from '../causes/routes.ts';
 import { portForwardTo } from '../causes/way-in.ts';
-import { about, firstFinding, resultOf, type Analyzer, type Finding } from '../finding.ts';
+import { about, asNote, failureFirst, firstFinding, resultOf, type Analyzer, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { named } from '../words.ts';
 
@@ -29,6 +29,7 @@ export const ingressAnalyzer: Analyzer<Ingress> = {
     if (unserved)
       return about(ingress, `No Ingress controller serves ${named(ingress)}.`, {
         because: unserved,
+        isNote: unserved.isNote,
         commands: [kubectl('describe', refOf(ingress)), ...bypass(ingress, context)],
       });
     const proxies = operatorsOf(...CONTROLLER_ACCESS, context);
@@ -45,10 +46,12 @@ export const ingressAnalyzer: Analyzer<Ingress> = {
     const pending = hasAddress
       ? undefined
       : (underWay ?? context.inProgress(ingress, 'The Ingress controller has not published one yet.'));
-    return (
-      backend ??
-      resultOf(certificate, ingress, `${named(ingress)} has no TLS certificate.`) ??
-      resultOf(pending, ingress, `${named(ingress)} has no address.`)
+    // Not every controller publishes an address.
+    const unpublished = pending?.state === 'unknown' ? context.noteOnContext(pending) : pending;
+    return failureFirst(
+      backend,
+      asNote(resultOf(certificate, ingress, `${named(ingress)} has no TLS certificate.`)),
+      resultOf(unpublished, ingress, `${named(ingress)} has no address.`),
     );
   },
 };
@@ -68,7 +71,6 @@ function classProblem(ingress: Stored<Ingress>, hasAddress: boolean, context: In
   if (hasAddress) return undefined;
   const annotated = ingress.metadata.annotations?.['kubernetes.io/ingress.class'];
   if (annotated) return context.missing({ kind: 'IngressClass', name: annotated });
-  return about(ingress, 'It has no ingressClassName, and there was no default IngressClass when it was created.', {
-    commands: ['kubectl get ingressclass'],
-  });
+  const summary = 'It has no ingressClassName, and there was no default IngressClass when it was created.';
+  return context.noteOnContext(about(ingress, summary, { commands: ['kubectl get ingressclass'] }));
 }

@@ -31,14 +31,10 @@ export const jobAnalyzer: Analyzer<Job> = {
         because: failure.reason === 'DeadlineExceeded' ? timedOut : (failedPod ?? gone),
       });
     }
-    if (job.spec?.suspend)
-      return resultOf(
-        about(job, `${named(job)} is suspended (spec.suspend: true).`),
-        job,
-        `${named(job)} runs no Pods.`,
-      );
-    if (job.spec?.parallelism === 0)
-      return resultOf(about(job, 'Its parallelism is 0.'), job, `${named(job)} runs no Pods.`);
+    const idle = job.spec?.suspend
+      ? 'is suspended (spec.suspend: true)'
+      : job.spec?.parallelism === 0 && 'has parallelism: 0';
+    if (idle) return about(job, `${named(job)} ${idle}, so it runs no Pods.`, { isNote: true });
     const problem = replicasProblem(job, Math.max(1, pods.filter(isActive).length), context);
     return resultOf(problem && (faultOnly(problem) ?? failedPod ?? problem), job, `${named(job)} has not completed.`);
   },

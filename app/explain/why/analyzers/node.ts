@@ -79,7 +79,7 @@ function drainBlocked(node: Stored<Node>, context: Investigation): Finding | und
         spec?.selector &&
         context.activePods(metadata.namespace, spec.selector).some((pod) => pod.spec?.nodeName === node.metadata.name),
     );
-  const because = firstFinding(budgets, context.diagnose);
+  const because = firstFinding(budgets, context.suspect);
   const effect = faultOnly(because) ? ' and cannot be drained' : ', and a drain has to wait until more Pods are ready';
   return resultOf(because, node, `${named(node)} is cordoned${effect}.`);
 }

@@ -3,7 +3,7 @@ import { replicasProblem, workloadSymptom } from '../causes/replicas.ts';
 import type { Analyzer } from '../finding.ts';
 
 export const replicaSetAnalyzer: Analyzer<ReplicaSet> = {
-  kinds: ['ReplicaSet', 'ReplicationController'],
+  kinds: ['ReplicaSet', 'ReplicationController', 'StatefulSet'],
   analyze(set, context) {
     const wanted = set.spec?.replicas ?? 1;
     const because = replicasProblem(set, wanted, context);

@@ -7,7 +7,7 @@ import { policyBlocksDns } from '../causes/dns.ts';
 import { causeInLog } from '../causes/log-causes.ts';
 import { allowanceSeconds, failingProbe, mayBeStarting } from '../causes/probes.ts';
 import { runningSeconds } from '../causes/start-up.ts';
-import { about, firstFinding, resultOf, type Analyzer, type Finding } from '../finding.ts';
+import { about, asNote, firstFinding, resultOf, type Analyzer, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { named } from '../words.ts';
 
@@ -21,10 +21,12 @@ export const runningPodAnalyzer: Analyzer<Pod> = {
   analyze(pod, context) {
     if (!isActive(pod) || !isReady(pod)) return undefined;
     return (
-      resultOf(missingConfiguration(pod, context), pod, `${named(pod)} is running, but could not be started again.`) ??
       firstFinding(pod.spec?.containers, (container) => loggedError(pod, container, context)) ??
       firstFinding(pod.spec?.containers, (container) => aboutToRestart(pod, container, context)) ??
-      resultOf(policyBlocksDns(pod, context), pod, `${named(pod)} is running, but cannot resolve DNS names.`)
+      asNote(
+        resultOf(missingConfiguration(pod, context), pod, `${named(pod)} is running, but could not be started again.`),
+      ) ??
+      asNote(resultOf(policyBlocksDns(pod, context), pod, `${named(pod)} is running, but cannot resolve DNS names.`))
     );
   },
 };

@@ -12,12 +12,13 @@ export const serviceAccountAnalyzer: Analyzer = {
     const hasPermissions = bindings.some((binding) => rulesGrantedBy(binding, context).length > 0);
     const because = hasPermissions
       ? undefined
-      : (firstFinding(bindings, context.diagnose) ?? misdirectedBinding(ref, context));
+      : (firstFinding(bindings, context.suspect) ?? misdirectedBinding(ref, context));
     const commands = [`kubectl auth can-i --list${namespaceFlag(ref.namespace)} --as=${userNameOf(ref)}`];
-    if (because) return about(account, `${named(account)} has no permissions of its own.`, { because, commands });
     const pods = context.activePods(ref.namespace).filter(({ spec }) => spec?.serviceAccountName === ref.name);
-    return firstFinding(pods, (pod) =>
+    const refusal = firstFinding(pods, (pod) =>
       chainOf(context.diagnose(pod)).find(({ object }) => object?.kind === 'ServiceAccount'),
     );
+    if (!because) return refusal;
+    return about(account, `${named(account)} has no permissions of its own.`, { because, commands, isNote: !refusal });
   },
 };

@@ -2,11 +2,10 @@ import type { Service } from '../../../contracts/k8s/index.ts';
 import { isReady } from '../../objects/pods.ts';
 import { endpointsProblem } from '../causes/backends.ts';
 import { serviceRefOf } from '../causes/dns.ts';
-import { idleSetBehind } from '../causes/idle-daemon-sets.ts';
 import { ownCut } from '../causes/machines.ts';
 import { policyBlocksEveryone } from '../causes/network-policies.ts';
 import { lossyLink } from '../causes/node-down.ts';
-import { firstFinding, resultOf, type Analyzer } from '../finding.ts';
+import { asNote, failureFirst, firstFinding, resultOf, type Analyzer } from '../finding.ts';
 import { named } from '../words.ts';
 
 /** Selectors, ports, and the policies and links between clients and the Pods. */
@@ -14,25 +13,22 @@ export const serviceAnalyzer: Analyzer<Service> = {
   kinds: ['Service'],
   analyze(service, context) {
     const { externalName } = service.spec ?? {};
-    if (externalName?.includes('.svc'))
-      return resultOf(
-        context.follow(serviceRefOf(externalName)),
-        service,
-        `${named(service)} is an alias for ${externalName}, which does not work.`,
+    if (externalName?.includes('.svc')) {
+      const target = context.follow(serviceRefOf(externalName));
+      return asNote(
+        resultOf(target, service, `${named(service)} is an alias for ${externalName}, which does not work.`),
       );
-    if (idleSetBehind(service, context)) return undefined;
-    return (
-      endpointsProblem(service, context) ??
-      resultOf(policyBlocksEveryone(service, context), service, `No Pod can connect to ${named(service)}.`) ??
-      resultOf(
-        firstFinding(
-          context.podsBehind(service),
-          (pod) =>
-            lossyLink(pod.spec?.nodeName, context) ?? (isReady(pod) ? ownCut(pod.spec?.nodeName, context) : undefined),
-        ),
-        service,
-        `Some connections to ${named(service)} fail.`,
-      )
+    }
+    const denial = context.noteOnContext(policyBlocksEveryone(service, context));
+    const link = firstFinding(
+      context.podsBehind(service),
+      (pod) =>
+        lossyLink(pod.spec?.nodeName, context) ?? (isReady(pod) ? ownCut(pod.spec?.nodeName, context) : undefined),
+    );
+    return failureFirst(
+      endpointsProblem(service, context),
+      resultOf(denial, service, `No Pod can connect to ${named(service)}.`),
+      resultOf(link, service, `Some connections to ${named(service)} fail.`),
     );
   },
 };

@@ -1,17 +1,17 @@
-import type { Pod, StatefulSet } from '../../../contracts/k8s/index.ts';
-import { replicasProblem, workloadSymptom } from '../causes/replicas.ts';
-import { resultOf, type Analyzer } from '../finding.ts';
+import type { Service, StatefulSet } from '../../../contracts/k8s/index.ts';
+import { about, asNote, resultOf, type Analyzer } from '../finding.ts';
 import { named } from '../words.ts';
 
+/** Notes on its Service. Its Pods are counted as a ReplicaSet's are. */
 export const statefulSetAnalyzer: Analyzer<StatefulSet> = {
   kinds: ['StatefulSet'],
   analyze(set, context) {
-    const wanted = set.spec?.replicas ?? 1;
-    const pods = context.children<Pod>(set, 'Pod');
-    const because = replicasProblem(set, wanted, context);
-    if (because) return workloadSymptom(set, pods, wanted, because);
-    const name = set.spec?.serviceName;
-    const missing = name ? context.missing({ kind: 'Service', namespace: set.metadata.namespace, name }) : undefined;
-    return resultOf(missing, set, `The Pods of ${named(set)} are ready, but have no DNS names.`);
+    if (!set.spec?.serviceName || set.spec.replicas === 0) return undefined;
+    const ref = { kind: 'Service', namespace: set.metadata.namespace, name: set.spec.serviceName };
+    const service = context.objects.get<Service>(ref);
+    if (!service)
+      return asNote(resultOf(context.missing(ref), set, `The Pods of ${named(set)} are ready, but have no DNS names.`));
+    const summary = `${named(service)} is not headless: its name gives one cluster IP, not the Pods' addresses, and Kubernetes promises DNS names for the Pods only with clusterIP: None.`;
+    return service.spec?.clusterIP === 'None' ? undefined : asNote(about(set, summary));
   },
 };

@@ -34,7 +34,7 @@ export function callFails(called: CalledService, context: Investigation): Findin
     const flow = { from, to, port: portNumber(to, targetPort) ?? port, protocol: 'TCP' };
     return policyDenial('ingress', flow, context, `the API server (${from})`);
   });
-  return denial ?? unreachableByRule(service, port, node, context);
+  return context.noteOnContext(denial) ?? unreachableByRule(service, port, node, context);
 }
 
 /** A rule that only lacks a new replica does no harm. */

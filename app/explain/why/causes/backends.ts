@@ -1,7 +1,7 @@
 import { namespaceFlag } from '../../../shared/kubectl.ts';
 import type { Pod, Service, ServicePort, Stored } from '../../../contracts/k8s/index.ts';
-import { isReady } from '../../objects/pods.ts';
-import { about, firstFinding, resultOf, rootOf, type Finding } from '../finding.ts';
+import { isReady, portNumber } from '../../objects/pods.ts';
+import { about, failureFirst, firstFinding, resultOf, rootOf, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { listed, named } from '../words.ts';
 import { controllerDown } from './components.ts';
@@ -48,31 +48,47 @@ export function endpointsProblem(
   const used = ports.filter(({ port, name }) => clusterIP !== 'None' && [port, name].includes(wanted ?? port));
   const problems = used.map((port) =>
     firstFinding(
-      readyPods,
+      podsOnPort(service, port, readyPods, context),
       (pod) => nodeSilent(pod.spec?.nodeName, context) ?? portRefused(service, port, pod, context),
     ),
   );
   const portProblem = firstFinding(problems, (problem) => problem);
   const { name, namespace } = service.metadata;
-  if (ready.length === 0)
-    return about(service, `${named(service)} has no ready endpoints.`, {
-      commands: [`kubectl get endpointslices${namespaceFlag(namespace)} -l kubernetes.io/service-name=${name}`],
-      because: portProblem ?? noReadyPods(service, pods, context),
-    });
-  if (portProblem) {
-    const { object, state } = rootOf(portProblem);
-    const onlyPort =
-      problems.filter(Boolean).length < ports.length ? used[problems.indexOf(portProblem)]?.port : undefined;
-    const target = onlyPort ? `port ${onlyPort} of ${named(service)}` : named(service);
-    const summary = `Connections to ${target} ${object?.kind === 'Service' && !state ? 'fail' : 'may fail'}.`;
-    return about(service, summary, { because: portProblem, onlyPort });
+  if (ready.length === 0) {
+    const because = (portProblem?.isNote ? undefined : portProblem) ?? noReadyPods(service, pods, context);
+    const commands = [`kubectl get endpointslices${namespaceFlag(namespace)} -l kubernetes.io/service-name=${name}`];
+    const finding = about(service, `${named(service)} has no ready endpoints.`, { commands, because });
+    // Providers and charts ship a Service with each DaemonSet for nodes that the cluster may get later.
+    const isIdle = because.isNote && because.object?.kind === 'DaemonSet';
+    return isIdle ? context.noteOnContext(finding) : { ...finding, isNote: !selector };
   }
   const addresses = new Set(ready.map((endpoint) => endpoint.addresses[0]));
   const isOutdated =
     selector && (addresses.size !== readyPods.length || readyPods.some(({ status }) => !addresses.has(status?.podIP)));
-  return isOutdated
-    ? resultOf(controllerDown('endpointslice', context), service, `The endpoints of ${named(service)} are out of date.`)
-    : undefined;
+  const stopped = isOutdated ? controllerDown('endpointslice', context) : undefined;
+  const outdated = resultOf(stopped, service, `The endpoints of ${named(service)} are out of date.`);
+  if (!portProblem) return outdated;
+  const { object, state } = rootOf(portProblem);
+  const onlyPort =
+    problems.filter(Boolean).length < ports.length ? used[problems.indexOf(portProblem)]?.port : undefined;
+  const target = onlyPort ? `port ${onlyPort} of ${named(service)}` : named(service);
+  const summary = `Connections to ${target} ${object?.kind === 'Service' && !state ? 'fail' : 'may fail'}.`;
+  return failureFirst(
+    about(service, summary, { because: portProblem, onlyPort, isNote: portProblem.isNote }),
+    outdated,
+  );
+}
+
+/** The Pods that the EndpointSlices list for a port. If they list none, any of these Pods may show why. */
+function podsOnPort(
+  service: Stored<Service>,
+  { name, port, targetPort = port }: ServicePort,
+  pods: readonly Stored<Pod>[],
+  context: Investigation,
+): readonly Stored<Pod>[] {
+  const published = new Set(context.endpoints(service, name));
+  const served = pods.filter((pod) => published.has(`${pod.status?.podIP}:${portNumber(pod, targetPort)}`));
+  return served.length > 0 ? served : pods;
 }
 
 /** On a node that is down, a container that has ended stays ended, whatever its Pod's status says. */

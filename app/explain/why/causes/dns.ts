@@ -33,7 +33,7 @@ export function clusterDnsProblem(context: Investigation): Finding | undefined {
       startedWithoutApi(service, context) ??
       (isStandard && context.podsBehind(service).length === 0 ? context.missing(DNS_DEPLOYMENT) : undefined) ??
       noEndpoints(service, context) ??
-      policyBlocksEveryone(service, context) ??
+      context.noteOnContext(policyBlocksEveryone(service, context)) ??
       (isStandard ? wrongZone(config) : undefined)
     );
   });
@@ -42,6 +42,7 @@ export function clusterDnsProblem(context: Investigation): Finding | undefined {
 /** During an outage, a Pod's last known status explains nothing, because nobody can update it. */
 function noEndpoints(service: Stored<Service>, context: Investigation): Finding | undefined {
   const found = faultOnly(endpointsProblem(service, context));
+  if (found?.isNote) return undefined;
   if (!found || rootOf(found).state !== 'unknown') return found;
   return resultOf(apiDown(context), service, `${found.summary} It cannot get any without the API server.`) ?? found;
 }

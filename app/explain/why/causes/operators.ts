@@ -40,7 +40,7 @@ export function operatorDown(group: string, resource: string, context: Investiga
   return context.once(`operator ${resource}.${group}`, () => {
     const findings = operatorsOf(group, resource, context).map(
       (workload) =>
-        scaledToZero(workload) ??
+        context.noteOnContext(scaledToZero(workload)) ??
         (hasWorkingPod(workload, context) ? undefined : faultOnly(context.diagnose(workload))),
     );
     return findings.every(Boolean) ? findings[0] : undefined;

@@ -132,7 +132,7 @@ export function wrongTargetPort(
     const numbers = declared.map(({ containerPort }) => containerPort);
     if (numbers.length === 0 || numbers.includes(number)) return undefined;
     const summary = `${target}, but ${named(pod)} declares port ${listed(numbers)}. Orrery has not seen which ports are open.`;
-    return about(service, summary, { commands, state: 'unknown' });
+    return about(service, summary, { commands, state: 'unknown', isNote: true });
   }
   const onPort = sockets.filter(({ port }) => port === number);
   const matching = onPort.filter((socket) => socket.protocol === protocol.toLowerCase());

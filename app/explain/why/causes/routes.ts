@@ -17,7 +17,7 @@ export function routeBackendProblem(
   const service = context.objects.get<Service>(ref);
   if (problem || !service) return problem;
   // On other clusters, the controller's Pods need not be the ones that carry the traffic.
-  if (context.cluster.provider !== 'sim') return policyBlocksEveryone(service, context);
+  if (context.cluster.provider !== 'sim') return context.noteOnContext(policyBlocksEveryone(service, context));
   const pods = proxies.flatMap((proxy) =>
     context.activePods(proxy.metadata.namespace, { matchLabels: podTemplateOf(proxy)?.metadata?.labels }),
   );

@@ -27,7 +27,7 @@ function notWorking(deployment: Stored<KubeObject>, context: Investigation): Fin
   const pods = podsOf(deployment, context).filter(
     (pod) => isActive(pod) && isReady(pod) && !nodeSilent(pod.spec?.nodeName, context),
   );
-  if (pods.length === 0) return scaledToZero(deployment) ?? context.diagnose(deployment);
+  if (pods.length === 0) return context.noteOnContext(scaledToZero(deployment)) ?? context.diagnose(deployment);
   if (!pods.every((pod) => runsStandIn(pod, context))) return undefined;
   const image = pods[0]?.spec?.containers[0]?.image;
   const summary = `${named(deployment)} runs a stand-in, because ${image} is not simulated. Versions 1.x from ghcr.io/fluxcd are.`;
