@@ -77,7 +77,7 @@ function loadBalancerHops(
         station: BALANCER_STATION,
         summary: 'No node passes its health check.',
         isDropped: true,
-        explain: (fresh) => fresh.diagnose(service),
+        explain: (fresh) => fresh.suspect(service),
       },
     ];
   return [

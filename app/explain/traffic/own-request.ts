@@ -67,7 +67,7 @@ export function drawUnobserved(
     ...mapTraffic(entry, context),
     asked,
     request: { path: [clientStation(entry, client)], failure, summary },
-    explain: (fresh) => asked && fresh.diagnose(asked),
+    explain: (fresh) => asked && fresh.suspect(asked),
   };
 }
 

@@ -2,6 +2,7 @@ import { kindWord } from '../../../shared/kubectl.ts';
 import type { ObjectRef } from '../../../contracts/explain/object-ref.ts';
 import type { KubeObject, Pod } from '../../../contracts/k8s/index.ts';
 import { refOf } from '../../objects/object-source.ts';
+import { bothEnds } from '../wording.ts';
 import type { Command } from './command.ts';
 import { containersOf } from './images.ts';
 import type { Word } from './words.ts';
@@ -108,10 +109,11 @@ export function failingContainer(command: Command): string | undefined {
   return new Set(names).size === 1 ? names[0] : undefined;
 }
 
-/** What Why finds wrong with an object. */
+/** What Why finds wrong with an object. A command has failed, so a note may be the cause too. */
 export async function faultIn({ around }: Command, object: KubeObject | undefined): Promise<string | undefined> {
-  const diagnosis = object && (await around.diagnose(refOf(object)));
-  return diagnosis?.healthy ? undefined : diagnosis?.summary;
+  if (!object) return undefined;
+  const diagnosis = await around.diagnose(refOf(object));
+  return diagnosis?.healthy ? bothEnds(around.investigate()?.follow(refOf(object))) : diagnosis?.summary;
 }
 
 /** The command that asks Why about an object, where the advice may diagnose. */
