@@ -20,14 +20,16 @@ export const autoscalerAnalyzer: Analyzer<V2HorizontalPodAutoscaler> = {
     const ref = { kind, name, namespace: autoscaler.metadata.namespace };
     const target = context.objects.get(ref);
     const failed = conditionsOf(autoscaler).find(({ type, status }) => type !== 'ScalingLimited' && status === 'False');
+    const ofTarget = target && faultOnly(context.diagnose(target));
     const because =
       context.missing(ref) ??
       cannotMeasure(autoscaler, target, context) ??
-      (target && faultOnly(context.diagnose(target))) ??
+      ofTarget ??
       (failed && reportedFailure(autoscaler, failed, context));
     if (!because) return undefined;
     // Zero replicas switch an autoscaler off. A stopped controller leaves its conditions as they were.
-    const isNote = (!failed || failed.reason === 'ScalingDisabled') && !rootOf(because).component;
+    const isReported = failed !== undefined && failed.reason !== 'ScalingDisabled';
+    const isNote = !isReported && because !== ofTarget && !rootOf(because).component;
     const evidence = [failed && formatCondition(failed)];
     return about(autoscaler, `${named(autoscaler)} cannot scale ${kind} ${name}.`, { because, evidence, isNote });
   },
