@@ -5,6 +5,7 @@ import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 
 import { RealClock } from '../base/clock/index.ts';
 import { findCommandFile } from '../base/programs/command-file.ts';
 import { loopbackCertificate } from '../cluster/ownership/loopback-certificate.ts';
+import { INITIAL_RELEASE } from '../contracts/kubernetes.ts';
 import { ContextConnection } from './connection.ts';
 import { ContextCluster } from './context-cluster.ts';
 import { only, readKubeconfig } from './kubeconfig.ts';
@@ -32,7 +33,9 @@ beforeEach(async () => {
     response.statusCode = headers.authorization === `Bearer ${acceptedToken}` ? 200 : 401;
     response.setHeader('content-type', 'application/json');
     if (url.includes('watch=true') && response.statusCode === 200) return response.flushHeaders();
-    response.end(JSON.stringify({ gitVersion: 'v1.36.0', metadata: { resourceVersion: '1' }, items: [], rows: [] }));
+    response.end(
+      JSON.stringify({ gitVersion: INITIAL_RELEASE, metadata: { resourceVersion: '1' }, items: [], rows: [] }),
+    );
   });
   cluster = { server: `https://127.0.0.1:${await listen(server)}`, 'certificate-authority-data': btoa(cert) };
   writeKubeconfig(at('config'), cluster, { exec: EXEC });
@@ -112,7 +115,7 @@ describe.skipIf(process.platform === 'win32')('signing in', () => {
     expect(await outageOf(context)).toBeUndefined();
     expect(context.status.state).toBe('running');
     expect([...notices]).toEqual([]);
-    expect((await kubectl(terminal, 'version')).output).toContain('Server Version: v1.36.0');
+    expect((await kubectl(terminal, 'version')).output).toContain(`Server Version: ${INITIAL_RELEASE}`);
   });
 
   it('tells a request what the credential command waits for, and lets the command go on', async () => {
