@@ -24,7 +24,8 @@ it('skips a bounded number of seconds', async () => {
   for (const seconds of ['0.25', '600s', '1m30s', '1h', '3601', '1h1s', '0', '-1', 'soon', '5ms', ''])
     codes.push((await runLabCommand(['clock', 'skip', seconds], context)).code);
   expect(codes).toEqual([0, 0, 0, 0, 1, 1, 1, 1, 1, 1, 1]);
-  expect(skipped).toEqual([250, 600_000, 90_000, 3_600_000]);
+  const hourByMinutes = Array.from({ length: 60 }, () => 60_000);
+  expect(skipped).toEqual([250, 600_000, 90_000, ...hourByMinutes]);
 });
 
 it.each([['clock'], ['clock', 'speed', '20'], ['clock', 'pause']])(
