@@ -46,7 +46,7 @@ it.each<[string, string, Facts]>([
   ['frame/control-plane', 'Control plane outside your nodes', managed()],
   ['frame/control-plane', 'Control plane mostly outside', WITH_OWN_CLOUD],
   ['cloud-controller-manager', 'cloud-controller-manager in a Pod on your nodes', WITH_OWN_CLOUD],
-  ['kube-scheduler', 'kube-scheduler not shown, has placed Pods', WITHOUT_ELECTIONS],
+  ['kube-scheduler', 'kube-scheduler no status, has placed Pods', WITHOUT_ELECTIONS],
   ['kube-proxy/a', 'SDN', OPENSHIFT],
   ['kube-apiserver', 'API endpoint 3 of 3 API servers ready', OPENSHIFT],
   ['kube-proxy/a', 'Cilium', managed('cilium')],

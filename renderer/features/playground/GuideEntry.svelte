@@ -27,7 +27,7 @@
   const { title } = $derived(partInfo(component.name));
   const verdict = $derived.by(() => {
     if (!component.isNormal) return VERDICTS[component.state];
-    return component.place === 'absent' ? 'None (normal)' : 'Not shown (normal)';
+    return component.place === 'absent' ? 'None (normal)' : 'No status (normal)';
   });
   const summary = $derived.by(() => {
     const { state, brief, onNodes = {} } = component;

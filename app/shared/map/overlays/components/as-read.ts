@@ -39,7 +39,7 @@ export function stateAsRead(
   // The frame around it says that the control plane is outside the nodes.
   if (nodes && readingOf(API_SERVER, architecture)?.place === 'outside')
     return { ...common, presence, captions: [place === 'pod' ? 'in a Pod on your nodes' : 'on your nodes'] };
-  if (isNormal && place === 'unknown') return { ...common, presence, captions: [`not shown, ${brief}`, brief] };
+  if (isNormal && place === 'unknown') return { ...common, presence, captions: [`no status, ${brief}`, brief] };
   return { ...common, presence, captions: container ? [`${container}, ${brief}`, container] : [brief] };
 }
 
