@@ -75,7 +75,9 @@ export function podFace(
   const suffix = quiet(hasNamesake ? type.shortened(`in ${pod.namespace}`, width, 'caption') : generated);
   const names = [...(figure.width >= 60 ? [heading(app)] : []), strong(app), label(app, 'ink')];
   const inOneLine = names.find((name) => type.width(name, hasNamesake ? suffix : WIDE_SUFFIX) <= width);
-  const forTrouble = captions.filter(({ tone }) => tone !== 'muted').length;
+  // Terminating is written quietly, but matters more than the suffix.
+  const forStatus = pod.health === 'terminating' ? 1 : 0;
+  const forTrouble = Math.max(forStatus, captions.filter(({ tone }) => tone !== 'muted').length);
   const block = new TextBlock(arrangement, type);
   if (inOneLine && suffix.text) block.line([[inOneLine, suffix], [inOneLine]]);
   else {
