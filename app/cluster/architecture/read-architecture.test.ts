@@ -21,6 +21,7 @@ const MARKS = { working: '+', failing: '!', unknown: '?' };
 const CRASHING = { waiting: 'CrashLoopBackOff' };
 const CLOUD = 'cloud-controller-manager';
 const CILIUM = daemons('cilium', ['a']);
+const NEW_AND_CRASHING = daemons('kube-vip', ['a'], { ...CRASHING, ageSeconds: 30 });
 const kubeadm = (more: Parameters<typeof withObjects>[1]): Facts => withObjects(KUBEADM, more);
 
 const renamed = ({ metadata, spec, status }: Pod, name: string): Pod => ({
@@ -249,6 +250,7 @@ const readingOf = (name: string, facts: Facts) => readArchitecture(facts).compon
 
 it.each<[string, Facts, boolean, string]>([
   ['kube-scheduler', WITHOUT_ELECTIONS, true, 'kube-proxy-a5x was given a node, and none is left waiting'],
+  ['kube-scheduler', withObjects(WITHOUT_ELECTIONS, { pods: NEW_AND_CRASHING }), true, 'kube-proxy-a5x was given'],
   ['kube-controller-manager', WITHOUT_ELECTIONS, true, 'its DaemonSet controller created kube-proxy-a5x'],
   [CLOUD, WITHOUT_ELECTIONS, true, 'No node has the taint'],
   ['kube-proxy', k3s({}, daemons('kube-dns', ['a'])), true, 'Cluster DNS is ready'],

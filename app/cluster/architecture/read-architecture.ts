@@ -60,5 +60,5 @@ function hiddenIn({ nodes, pods, hasAllPods, leases, nodeLeases }: Facts): strin
   ].filter((words) => typeof words === 'string');
   if (hidden.length === 0) return undefined;
   const listed = new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(hidden);
-  return `You may not list ${listed}, so what only they would show is unknown.`;
+  return `You may not list ${listed}, so Orrery cannot tell what they would show.`;
 }

@@ -44,5 +44,5 @@ function whyNormal(name: ComponentName, { program }: Placement, facts: Facts): s
     return 'a single server holds no election, so there is no Lease';
   if (program) return `the parts of ${program} have no status of their own`;
   if (name === 'cloud-controller-manager') return 'a provider may hide it, and many clusters have none';
-  return hasCorePods(facts) ? undefined : 'it needs no Pod, and a single copy needs no Lease';
+  return hasCorePods(facts) ? undefined : 'it needs no Pod, and has a Lease only if it holds elections';
 }

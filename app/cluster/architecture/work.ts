@@ -13,6 +13,8 @@ const AWAITS_CLOUD = 'node.cloudprovider.kubernetes.io/uninitialized';
 const DECISION_MS = 60_000;
 
 const createdAt = ({ metadata }: Pod): number => Date.parse(metadata?.creationTimestamp ?? '') || 0;
+const isReady = ({ status }: Pod): boolean =>
+  status?.conditions?.find(({ type }) => type === 'Ready')?.status === 'True';
 const describe = (pod: Pod): string => `kubectl describe pod ${nameOf(pod)} -n ${pod.metadata?.namespace}`;
 const usesDefaultScheduler = ({ spec }: Pod): boolean =>
   (spec?.schedulerName ?? 'default-scheduler') === 'default-scheduler';
@@ -57,7 +59,8 @@ export function waitsFor(name: ComponentName, { pods = [], nodes = [], now }: Fa
 export function signOfWork(name: ComponentName, facts: Facts): Sign | undefined {
   if (name === 'cloud-controller-manager') return signOfCloud(facts);
   if (name === 'kube-proxy') return signOfServices(facts);
-  const pod = newestPodBy(name, facts);
+  // A failing Pod would look like this component's fault.
+  const pod = newestPodBy(name, { ...facts, pods: facts.pods?.filter(isReady) }) ?? newestPodBy(name, facts);
   if (!pod) return undefined;
   const noneWaits = facts.hasAllPods ? ', and none is left waiting for a decision' : '';
   if (name === 'kube-scheduler')
