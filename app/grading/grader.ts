@@ -4,6 +4,7 @@ import { remarkOnAnswer } from './advice/wrong-answer.ts';
 import { rightAnswers } from './checks/answer.ts';
 import { evaluateOver, fillExpressions } from './checks/expression.ts';
 import { runCheck, type CheckContext, type CheckResult } from './checks/index.ts';
+import { hurriedLister } from './checks/named-objects.ts';
 import { listObjects } from './checks/objects.ts';
 import type { Goal, Scene } from './scene.ts';
 
@@ -18,7 +19,6 @@ export interface Grade extends CheckResult {
   readonly outage?: 'etcd' | 'kube-apiserver' | undefined;
 }
 
-const REMARK_TIMEOUT_MS = 1_000;
 const WAS_BROKEN = { fallback: 'This stopped being true at some point during the step.' };
 
 type Graded = readonly [Check, Grade];
@@ -196,13 +196,11 @@ async function answerRemark(
   given: string,
   context: CheckContext,
 ): Promise<string | undefined> {
-  const { cluster, memory } = context;
+  const { memory } = context;
   const right = await rightAnswers(spec, context).catch(() => []);
   const key = JSON.stringify([given, right]);
   if (memory.get('remarkedOn') !== key) {
-    // The verdict must not wait for a cluster that the chapter has broken.
-    const signal = AbortSignal.any([context.signal, AbortSignal.timeout(REMARK_TIMEOUT_MS)]);
-    const remark = await remarkOnAnswer(given, right, spec, (kind) => listObjects({ kind }, { cluster, signal }));
+    const remark = await remarkOnAnswer(given, right, spec, hurriedLister(context));
     if (context.signal.aborted) return remark;
     memory.set('remarkedOn', key).set('remark', remark);
   }

@@ -20,6 +20,8 @@ it.each([
   ['somewhere', '/etc/hosts', 'path', 'starts with `/`'],
   ['api', 'DB_HOST', 'name', '`api` is the name of a Deployment.'],
   ['worker-1', 'worker-2', 'name', 'There is a Node `worker-1`, but it is not the one'],
+  ['f256e5a1b2c3d   Running   nginx   0   9c1d07e4b6a55', 'f256e5a1b2c3d', 'name', 'only the part of the output'],
+  ['f2', 'f256e5a1b2c3d', 'name', 'at least 4 characters'],
   ['nodeNmae', 'nodeName', 'name', 'spelling'],
 ] as const)('says what is wrong with %s for %s', async (given, right, type, expected) => {
   const remark = await remarkOnAnswer(given, [right], { question, type }, list);

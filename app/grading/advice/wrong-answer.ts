@@ -1,16 +1,16 @@
-import type { KubeObject } from '../../contracts/k8s/index.ts';
 import type { CheckSpecs } from '../../contracts/lab/index.ts';
+import { listNamedKinds, NAMED_KINDS, type ListObjects } from '../checks/named-objects.ts';
+import { looksLikeOutput, SHORTEST_ID } from '../checks/pasted-line.ts';
 import { inferType, numberIn, secondsIn } from '../checks/typed-answer.ts';
 import { nearAnswer } from './near-answer.ts';
 
 type Question = Pick<CheckSpecs['answer'], 'question' | 'type' | 'point'>;
-type ListObjects = (kind: string) => Promise<readonly KubeObject[]>;
 
-/** The kinds whose names a learner is likely to copy from the terminal. */
-const KINDS = ['Deployment', 'Pod', 'Node', 'Service', 'Namespace', 'ReplicaSet', 'StatefulSet', 'DaemonSet', 'Job'];
 const OBJECT_NAME = /^[a-z\d][a-z\d.-]*$/;
 /** Such an ID can consist of digits alone. */
 const HEX_ID = /^[\da-f]{8,}$/;
+/** A key with its value has fewer. */
+const WORDS_OF_A_ROW = 5;
 const COMMAND = /^(?:\$ )?(?:kubectl|helm|lab) [a-z]+ \S/;
 
 /** Something true about a wrong typed answer, or nothing. It never names the right one. */
@@ -36,6 +36,10 @@ function wrongForm(given: string, right: readonly string[], { question, type }: 
     return secondsIn(given, question) === undefined ? 'The answer is one length of time, with its unit.' : undefined;
   if (/\S or \S/i.test(given) && !right.some((one) => / or /i.test(one)))
     return 'Give one answer, not a choice of several.';
+  if (looksLikeOutput(given) && given.split(/\s+/).length >= WORDS_OF_A_ROW)
+    return 'Give only the part of the output that the question asks for.';
+  if (given.length < SHORTEST_ID && /^[\da-f]+$/.test(given) && right.some((one) => HEX_ID.test(one)))
+    return `Give at least ${SHORTEST_ID} characters of the ID.`;
   if (/^\d+$/.test(given) && right.every((one) => /[a-z]/i.test(one) && !/\b\d/.test(one) && !HEX_ID.test(one)))
     return `The answer is ${type === 'name' || type === 'path' ? `a ${type}` : 'text'}, not a number.`;
   if (right.every((one) => one.startsWith('/')) && !given.includes('/'))
@@ -52,9 +56,9 @@ async function otherObject(
   list: ListObjects,
 ): Promise<string | undefined> {
   if (!OBJECT_NAME.test(given) || !/[a-z]/.test(given)) return undefined;
-  const lists = await Promise.all(KINDS.map((kind) => list(kind).catch(() => [])));
+  const lists = await listNamedKinds(list);
   const kindsNamed = (names: readonly string[]): string[] =>
-    KINDS.filter((_, index) => lists[index]!.some(({ metadata }) => names.includes(metadata.name)));
+    NAMED_KINDS.filter((_, index) => lists[index]!.some(({ metadata }) => names.includes(metadata.name)));
   const kinds = kindsNamed([given]);
   if (kinds.length === 0) return undefined;
   const shared =

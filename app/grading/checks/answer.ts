@@ -1,7 +1,9 @@
 import type { CheckSpecs } from '../../contracts/lab/index.ts';
 import type { CheckContext, CheckType } from './check.ts';
 import { evaluateOver } from './expression.ts';
-import { matchesAnswer } from './typed-answer.ts';
+import { hurriedLister, namesListedBeside } from './named-objects.ts';
+import { looksLikeOutput } from './pasted-line.ts';
+import { matchesAnswer, mentionsAny } from './typed-answer.ts';
 
 /** The right answers that the chapter lists, then those read from the cluster. @throws when there is none yet */
 export async function rightAnswers(
@@ -19,13 +21,27 @@ export const answer: CheckType<'answer'> = {
   kind: 'answer',
   async run(spec, context) {
     const { given = '' } = context;
-    const passed = given.length > 0 && isRight(spec, given, await rightAnswers(spec, context));
+    const passed = given.length > 0 && (await isRightHere(spec, given, context));
     if (passed || !context.wantsFindings) return { passed, expected: '', observed: '' };
     const right = await rightAnswers(spec, context);
     const expected = spec.kind === 'order' ? right.join(', ') : right[0]!;
     return { passed, expected, observed: [given].flat().join(', ') || 'no answer' };
   },
 };
+
+async function isRightHere(
+  spec: CheckSpecs['answer'],
+  given: string | readonly string[],
+  context: CheckContext,
+): Promise<boolean> {
+  const right = await rightAnswers(spec, context);
+  if (!isRight(spec, given, right)) return false;
+  if (spec.kind !== 'text' || !looksLikeOutput(String(given))) return true;
+  // The answer's field turns a pasted listing into one line, so only the cluster can tell that it has several rows.
+  const others = await namesListedBeside(right, hurriedLister(context));
+  const unasked = others.filter((name) => !mentionsAny(spec.question, [name]));
+  return !mentionsAny(String(given), unasked);
+}
 
 export function isRight(
   spec: CheckSpecs['answer'],

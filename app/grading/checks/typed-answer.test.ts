@@ -56,6 +56,59 @@ const CASES: readonly (readonly [string, string, string[], string[]])[] = [
   ['Which version?', '3.6.0', ['v3.6.0'], ['3.6.1']],
   ['Which address?', '10.96.0.10', ['10.96.0.10:53', 'Address: 10.96.0.10#53'], ['10.96.0.1', '10.96.0.100']],
   ['Which rule?', 'runAsNonRoot=true', ['runAsNonRoot: true'], ['runAsNonRoot=false']],
+  [
+    'What follows `Active:` in the output?',
+    'active (running)',
+    ['active (running) since Mon 2027-01-04 11:35:12 UTC; 9min 20s ago', 'Active: active (running) since Mon'],
+    ['inactive (dead) since Mon 2027-01-04 11:35:12 UTC; 9min 20s ago', 'active (running) or inactive (dead)'],
+  ],
+  [
+    'What is the ID of the container?',
+    'f256e5a1b2c3d',
+    ['f256', 'F256E5', 'the ID is f256e5a1', 'f256e5a1b2c3d 2 minutes ago Running nginx'],
+    [
+      'f25',
+      '256e5a',
+      'f256e6',
+      'f256e5a1b2c3d0',
+      'f256 9c1d',
+      'f256e5a1b2c3d   Running   nginx   0   9c1d07e4b6a55   web',
+    ],
+  ],
+  [
+    'Which range?',
+    '10.244.2.0/24',
+    ['10.244.2.0/24 via 172.18.0.3 dev eth0'],
+    ['10.244.0.0/24 via 172.18.0.2 dev eth0 10.244.2.0/24 via 172.18.0.3 dev eth0', '10.244.2.0/24 is not it'],
+  ],
+  [
+    'What is the address of the DNS server?',
+    '10.96.0.10',
+    ['nameserver 10.96.0.10', 'NAME   CLUSTER-IP\nkube-dns   10.96.0.10'],
+    ['Server: 10.96.0.10 Name: web Address: 10.96.4.7', '10.96.0.10 10.96.0.1'],
+  ],
+  [
+    'Which file is missing?',
+    '/etc/kubernetes/old.conf',
+    [
+      'E0104 11:35:12.000123 1 run.go:72] "command failed" err="stat /etc/kubernetes/old.conf: no such file or directory"',
+    ],
+    ['/etc/kubernetes/old.conf /etc/kubernetes/scheduler.conf', 'file: /etc/kubernetes/old.conf or another'],
+  ],
+  ['Which file signs?', 'ca.key', ['-rw------- 1 root root 1675 Jan 4 11:35 ca.key'], ['ca.crt   ca.key   sa.key']],
+  [
+    'On which port?',
+    '2379',
+    ['W0104 11:35:12.000123 1 logging.go:55] Err: dial tcp 127.0.0.1:2379: connect: connection refused'],
+    ['ports: 2379 2380', 'port: not 2379', 'dial tcp 127.0.0.1:6443: connect: connection refused'],
+  ],
+  [
+    'How many nodes lack CPU?',
+    '2',
+    ['2 Insufficient cpu', '2027-01-04T11:35:12Z 2 Insufficient cpu'],
+    ['0/3 nodes are available: 1 node(s) had untolerated taint(s), 2 Insufficient cpu'],
+  ],
+  ['Which Pod uses the most?', 'indexer', ['indexer 3m 200Mi'], ['indexer mailer', 'indexer 3m 200Mi\nmailer 1m 9Mi']],
 ];
 
 describe.each(CASES)('%s %s', (question, correct, accepted, refused) => {

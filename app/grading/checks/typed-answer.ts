@@ -1,5 +1,14 @@
 // Reads a typed answer as a teacher would: the form is forgiven, a wrong or hedged answer is not.
 import type { CheckSpecs } from '../../contracts/lab/index.ts';
+import {
+  hasForm,
+  isLookalike,
+  isOneLine,
+  isStartOfId,
+  looksLikeOutput,
+  SHORTEST_ID,
+  withoutTimes,
+} from './pasted-line.ts';
 
 type Question = Pick<CheckSpecs['answer'], 'question' | 'type' | 'wrong'>;
 
@@ -38,12 +47,17 @@ export function matchesAnswer(typed: string, correct: string, question: Question
   const type = question.type ?? inferType(correct, question.question);
   return [given, ...askedValue(given, question.question), ...fieldOfPair(given, question)].some((text) => {
     if (type !== 'number' && type !== 'duration') return matchesWords(text, correct, question);
+    if (type === 'number' && holdsOnlyLongNumber(text, correct, question)) return true;
     if (tokensOf(text).some((token) => HEDGES.has(token))) return false;
     const read = (one: string): number | undefined =>
       type === 'number' ? numberIn(one) : secondsIn(one, question.question);
     return read(text) !== undefined && read(text) === read(correct);
   });
 }
+
+/** Whether one of the names stands in the text as a word of its own. */
+export const mentionsAny = (text: string, names: readonly string[]): boolean =>
+  tokensOf(text).some((token) => names.includes(token));
 
 export function inferType(correct: string, question: string): Question['type'] {
   if (!/^\d+$/.test(correct) && !NUMBER_WORDS.includes(correct)) return 'text';
@@ -87,7 +101,7 @@ function withDigits(text: string): string {
 
 /** The one number that the text states. A remark in brackets and the total in "2 of 3" do not count. */
 export function numberIn(text: string): number | undefined {
-  const statement = withDigits(text)
+  const statement = withDigits(withoutTimes(text))
     .replace(/\bnone\b/, '0')
     .replace(/(?<=\d.*)\([^)]*\)/, '')
     .replace(/(?<=\d)( out)? of (the )?\d+|(?<=\d)\/\d+/, '')
@@ -97,6 +111,22 @@ export function numberIn(text: string): number | undefined {
   const figures = tokensOf(statement).filter((token) => /^-?\d+(\.\d+)?[%x×]?$/.test(token));
   const numbers = new Set(figures.map((figure) => Number.parseFloat(figure)));
   return numbers.size === 1 ? [...numbers][0] : undefined;
+}
+
+/** A log line has small numbers of its own, such as a PID. They are no candidates for a port or a status code. */
+function holdsOnlyLongNumber(text: string, correct: string, { wrong = {} }: Question): boolean {
+  if (!looksLikeOutput(text) || !isOneLine(text)) return false;
+  const tokens = tokensOf(withoutTimes(text));
+  const long = new Set(tokens.filter((token) => /^\d{3,}$/.test(token)));
+  if (long.size !== 1 || !long.has(correct) || mentionsAny(withoutTimes(text), Object.keys(wrong))) return false;
+  const place = tokens.indexOf(correct);
+  return !isHedged(tokens.slice(0, place), tokens.slice(place + 1));
+}
+
+/** The words next to the answer deny it, or offer another. Further away, "or" is part of a message. */
+function isHedged(before: readonly string[], after: readonly string[]): boolean {
+  const isTelling = (token: string): boolean => !FILLER.has(token);
+  return HEDGES.has(before.findLast(isTelling) ?? '') || after.find(isTelling) === 'or';
 }
 
 const secondsPer = (unit: string): number | undefined => SECONDS.find(([names]) => names.test(unit))?.[1];
@@ -126,15 +156,15 @@ function matchesWords(given: string, correct: string, { question, wrong = {} }: 
   const span = findSpan(tokens, correct, asked);
   if (!span) return false;
   const before = tokens.slice(0, span.start);
-  const rest = [...before, ...tokens.slice(span.end)];
-  const leadIn = before.findLast((token) => !FILLER.has(token)) ?? '';
-  if (HEDGES.has(leadIn) || rest.includes('or')) return false;
+  const after = tokens.slice(span.end);
+  const rest = [...before, ...after];
+  if (isHedged(before, after)) return false;
   if (Object.keys(wrong).some((rival) => findSpan(rest, rival, asked))) return false;
   if (rest.every((token) => FILLER.has(token) || asked.has(token))) return true;
   // One line of a command's output carries words of its own; a whole listing would hold every candidate.
-  const isPasted = /\w=\S|\w"?: +\S|\S {3,}\S|\t|\w "\S+" \w/.test(given);
-  const isCounterLine = /^[a-z]+_\w+ \d+$/.test(given);
-  return (isPasted || isCounterLine) && !given.includes('\n');
+  const answer = tokensOf(correct).join(' ');
+  if (!isOneLine(given) || rest.some((token) => isLookalike(token, answer))) return false;
+  return looksLikeOutput(given) || (hasForm(answer) && !rest.some((token) => HEDGES.has(token)));
 }
 
 function findSpan(
@@ -149,6 +179,7 @@ function findSpan(
   const isQualifier = (prefix: string): boolean => QUALIFIERS.has(prefix) || asked.has(prefix);
   const isSame = (token: string): boolean => {
     if (token === wanted || token === words.join('-') || `/${token}` === wanted) return true;
+    if (token.length >= SHORTEST_ID && isStartOfId(token, wanted)) return true;
     if (wanted.length > 5 && /^[a-z]+[^s]s$/.test(wanted) && `${token}s` === wanted) return true;
     if (isKind && (token === `${wanted}s` || token.startsWith(`${wanted}/`))) return true;
     const prefix = token.slice(0, -wanted.length - 1);
