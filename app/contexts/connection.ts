@@ -8,7 +8,7 @@ import {
   type Channel,
   type Exchange,
 } from '../cluster/kube-client/connection.ts';
-import { correctSocksAgent, proxyFailure } from './proxy.ts';
+import { correctProxyAgent, proxyFailure } from './proxy.ts';
 import { unreachable } from './reasons.ts';
 import { SignIn, type Session, type SignInOptions } from './sign-in.ts';
 import { systemAuthorities } from './system-trust.ts';
@@ -96,7 +96,7 @@ export class ContextConnection implements Channel {
     const agent = options.agent as Agent;
     if (!this.#agents.has(agent)) {
       Object.assign(agent.options, trust);
-      correctSocksAgent(agent, config.getCurrentCluster()!);
+      correctProxyAgent(agent, config.getCurrentCluster()!);
     }
     this.#agents.add(agent);
     return { ...options, ...trust };

@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { runCredentialCommand, type IssuedCredential } from './credential-command.ts';
@@ -41,6 +41,31 @@ describe.skipIf(process.platform === 'win32')('a credential command', () => {
   ])('is named when it is missing, with the hint %j', async (installHint, remedy) => {
     const message = 'The credential command get-token was not found.';
     await expect(run({ command: 'get-token', installHint })).rejects.toMatchObject({ message, remedy });
+  });
+
+  describe('that leaves a browser running with its stderr', () => {
+    /** It writes to stderr once the test lets it, and ends by itself when the test's folder is gone. */
+    const OPEN_BROWSER = `(while [ -e "$0" ] && [ ! -e "$0.go" ]; do /bin/sleep 0.05; done; echo noise >&2; : > "$0.survived") >/dev/null &`;
+
+    it('is finished at its exit, and the browser goes on unheard', async () => {
+      writeScript(at('login'), `${OPEN_BROWSER}\n${RECORD_AND_ISSUE}`);
+      const onOutput = vi.fn();
+      const options = { environment: {}, platform: 'linux', onOutput, signal: new AbortController().signal };
+      expect(await runCredentialCommand({ command: at('login') }, options)).toEqual({ token: 'issued' });
+      writeFileSync(at('login.go'), '');
+      await expect.poll(() => existsSync(at('login.survived')), { timeout: 10_000 }).toBe(true);
+      expect(onOutput).not.toHaveBeenCalled();
+    });
+
+    it('fails with its own message', async () => {
+      writeScript(at('login'), `${OPEN_BROWSER}\necho Denied. >&2; exit 1`);
+      await expect(run({ command: 'login' })).rejects.toThrow('login failed: Denied.');
+    });
+  });
+
+  it('is waited for until its stdout ends, also after its exit', async () => {
+    writeScript(at('login'), `(/bin/sleep 0.1; ${RECORD_AND_ISSUE}) &`);
+    expect(await run({ command: 'login' })).toEqual({ token: 'issued' });
   });
 
   it('is not called missing when it cannot start', async () => {

@@ -1,11 +1,11 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { homedir } from 'node:os';
 import path from 'node:path';
 import { KubeConfig } from '@kubernetes/client-node';
 import { OrreryError } from '../base/errors/index.ts';
+import { defaultKubeconfig } from '../base/files/default-kubeconfig.ts';
 import { readYaml } from '../base/yaml/read-yaml.ts';
 import { isProxyUrl, proxyFor } from './proxy.ts';
-import { completeCluster, completeUser, type FullUser } from './user-fields.ts';
+import { completeCluster, completeUser, hasStaticCredential, type FullUser } from './user-fields.ts';
 
 /** A context of the user's kubeconfig, without any secret. */
 export interface UserContext {
@@ -23,7 +23,7 @@ export interface UserContext {
 /** The files that kubectl would read: $KUBECONFIG, otherwise ~/.kube/config. */
 export function kubeconfigFiles(environment: Readonly<Record<string, string | undefined>>): string[] {
   const named = environment['KUBECONFIG']?.split(path.delimiter).filter((file) => file !== '') ?? [];
-  return named.length > 0 ? named : [path.join(environment['HOME'] ?? homedir(), '.kube/config')];
+  return named.length > 0 ? named : [defaultKubeconfig(environment, process.platform)];
 }
 
 /**
@@ -90,7 +90,7 @@ function problemOf(config: KubeConfig, cluster: string, user: string, server: st
 
 function authenticationOf(config: KubeConfig, name: string): UserContext['authentication'] {
   const user: FullUser | null = config.getUser(name);
-  if (user?.exec ?? user?.authProvider) return 'command';
+  if (user?.authProvider || (user?.exec && !hasStaticCredential(user))) return 'command';
   if (user?.certData ?? user?.certFile) return 'certificate';
   if (user?.token ?? user?.extra?.tokenFile) return 'token';
   return user?.username ? 'password' : 'none';

@@ -55,6 +55,18 @@ async function serveSocks(socks: Socks = {}, host?: string): Promise<{ port: num
   return { port: await listen(server, host), asked };
 }
 
+/** Whatever host is asked for, it connects to that port of 127.0.0.1. */
+async function serveHttpProxy(host?: string): Promise<{ port: number; asked: string[] }> {
+  const asked: string[] = [];
+  const server = createHttpServer().on('connect', ({ url = '' }, socket) => {
+    const colon = url.lastIndexOf(':');
+    asked.push(url.slice(0, colon));
+    socket.write('HTTP/1.1 200 OK\r\n\r\n');
+    pipeline(socket, connect(Number(url.slice(colon + 1)), '127.0.0.1'), socket, () => socket.destroy());
+  });
+  return { port: await listen(server, host), asked };
+}
+
 interface Target {
   readonly host?: string;
   readonly certificate?: typeof FOR_NAMES;
@@ -94,6 +106,24 @@ it('reaches a server by its IP address through SOCKS, as kubectl does', async ()
 it.runIf(hasIpv6)('reaches a SOCKS proxy by its IPv6 address, as kubectl does', async () => {
   const { port } = await serveSocks({}, '::1');
   await expectBothToConnect({ cluster: { 'proxy-url': `socks5://[::1]:${port}` } });
+});
+
+it.each(['127.0.0.1', '[::1]'])('asks an HTTP proxy for %s, as kubectl does', async (host) => {
+  const { port, asked } = await serveHttpProxy();
+  const cluster = { 'proxy-url': `http://127.0.0.1:${port}`, 'tls-server-name': 'kubernetes' };
+  await expectBothToConnect({ host, certificate: FOR_NAMES, cluster });
+  expect(asked).toEqual([host, host]);
+});
+
+it.runIf(hasIpv6)('reaches an HTTP proxy by its IPv6 address, as kubectl does', async () => {
+  const { port } = await serveHttpProxy('::1');
+  await expectBothToConnect({ cluster: { 'proxy-url': `http://[::1]:${port}` } });
+});
+
+it('checks the certificate against an IPv6 address behind an HTTP proxy, without its brackets', async () => {
+  const cluster = { 'proxy-url': `http://127.0.0.1:${(await serveHttpProxy()).port}` };
+  const { connection } = await setUp({ host: '[::1]', certificate: FOR_NAMES, cluster });
+  await expect(connection.open(GET)).rejects.toMatchObject({ code: 'ERR_TLS_CERT_ALTNAME_INVALID', host: '::1' });
 });
 
 it.each(['proxy-url', 'HTTPS_PROXY'])(

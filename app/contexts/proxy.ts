@@ -5,6 +5,8 @@ import type { Cluster } from '@kubernetes/client-node';
 import type { Reason } from './reasons.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
+type SocksAgent = Agent & { readonly proxy: { host: string } };
+type HttpAgent = Agent & { proxy: Pick<URL, 'protocol' | 'hostname' | 'port' | 'username' | 'password'> };
 
 /** Go never sends these through a proxy. */
 const LOOPBACK = ['localhost', '127.0.0.0/8', '::1'];
@@ -34,15 +36,28 @@ export function withRemoteLookup(cluster: Cluster): Cluster {
   return cluster.proxyUrl ? { ...cluster, proxyUrl: cluster.proxyUrl.replace(/^socks5h?:/i, 'socks5h:') } : cluster;
 }
 
-/** Corrects how the client library's SOCKS agent treats IP addresses. Other agents stay as they are. */
-export function correctSocksAgent(agent: Agent, { server, tlsServerName, proxyUrl }: Cluster): void {
-  if (!proxyUrl?.startsWith('socks')) return;
-  // For a server that is given by its address, it would check the certificate against `localhost`.
-  const name = tlsServerName || withoutBrackets(new URL(server).hostname);
+/** Corrects how the client library's proxy agents treat IP addresses. */
+export function correctProxyAgent(agent: Agent, { server, tlsServerName, proxyUrl }: Cluster): void {
+  if (!proxyUrl) return;
+  const { hostname } = new URL(server);
+  // For a server that is given by its address, they would check the certificate against another name.
+  const name = tlsServerName || withoutBrackets(hostname);
   agent.options.checkServerIdentity = (_, certificate) => checkServerIdentity(name, certificate);
-  // It would look up a proxy's IPv6 address, with the brackets, as a name.
-  const { proxy } = agent as Agent & { proxy: { host: string } };
+  if (proxyUrl.startsWith('socks')) correctSocksAgent(agent as SocksAgent);
+  else correctHttpAgent(agent as HttpAgent, hostname);
+}
+
+/** It would look up a proxy's IPv6 address, with the brackets, as a name. */
+function correctSocksAgent({ proxy }: SocksAgent): void {
   proxy.host = withoutBrackets(proxy.host);
+}
+
+/** It would do the same, and leave the brackets out of `CONNECT [::1]:6443`, where they are needed. */
+function correctHttpAgent(agent: HttpAgent, serverHost: string): void {
+  const { protocol, hostname, port, username, password } = agent.proxy;
+  agent.proxy = { protocol, hostname: withoutBrackets(hostname), port, username, password };
+  const connect = agent.createConnection.bind(agent);
+  agent.createConnection = (options, callback) => connect({ ...options, host: serverHost }, callback);
 }
 
 /** Undefined unless a request failed at this proxy. It names the proxy without its credentials. */

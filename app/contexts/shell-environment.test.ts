@@ -1,6 +1,6 @@
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { findCommandFile } from '../base/programs/command-file.ts';
 import { withShellVariables } from './shell-environment.ts';
 import { temporaryFolder, writeScript } from './testing.ts';
@@ -13,6 +13,9 @@ function homeWith(file: string): string {
   const home = temporaryFolder();
   mkdirSync(path.dirname(path.join(home, file)), { recursive: true });
   writeFileSync(path.join(home, file), EXPORTS);
+  // Otherwise fish starts to make completions from every manual page.
+  for (const base of ['.local/share', '.cache'])
+    mkdirSync(path.join(home, base, 'fish/generated_completions'), { recursive: true });
   return home;
 }
 
@@ -26,12 +29,28 @@ describe.skipIf(process.platform === 'win32')('the variables of the user’s she
     const SHELL = findCommandFile(name, process.env);
     it.runIf(SHELL)(`include those of ${file}`, async () => {
       const HOME = homeWith(file);
-      // Otherwise fish starts to make completions from every manual page.
-      for (const base of ['.local/share', '.cache'])
-        mkdirSync(path.join(HOME, base, 'fish/generated_completions'), { recursive: true });
       const variables = await withShellVariables({ SHELL, HOME, PATH, AWS_PROFILE: 'inherited' }, 'linux', signal);
       expect(variables['PATH']?.split(':')[0]).toBe(`${HOME}/plug-ins`);
       expect(variables['AWS_PROFILE']).toBe('a=b\nc');
+    });
+  }
+
+  for (const [lastLine, nextFile] of [
+    ['exec sh', '.bashrc'],
+    ['exec zsh', '.zshrc'],
+    ['zsh', '.zshrc'],
+    ['exec fish', '.config/fish/config.fish'],
+  ] as const) {
+    const next = findCommandFile(lastLine.replace('exec ', ''), process.env);
+    it.runIf(next)(`include those of ${nextFile} when .bashrc ends with "${lastLine}"`, async () => {
+      const HOME = homeWith(nextFile);
+      appendFileSync(path.join(HOME, '.bashrc'), `export FROM_BASH=yes\n${lastLine}\n`);
+      const onSilence = vi.fn();
+      const inherited = { SHELL: findCommandFile('bash', process.env), HOME, PATH: `${PATH}:${path.dirname(next!)}` };
+      const variables = await withShellVariables(inherited, 'linux', signal, onSilence);
+      expect(variables['PATH']).toContain(`${HOME}/plug-ins`);
+      expect(variables['FROM_BASH']).toBe('yes');
+      expect(onSilence).not.toHaveBeenCalled();
     });
   }
 

@@ -7,19 +7,29 @@ export type Environment = Readonly<Record<string, string | undefined>>;
 /** Start-up files may print anything before the variables. */
 const MARK = '__ORRERY_VARIABLES__';
 const PRINT_VARIABLES = `echo ${MARK}; /usr/bin/env -0; echo ${MARK}`;
+/**
+ * A start-up file may start another shell, as with `exec fish`, which never sees `-c` and reads this instead.
+ * Without a terminal, zsh skips .zshrc, so it is asked once more as an interactive shell.
+ */
+const INPUT_FOR_NEXT_SHELL = `test -n "$ZSH_VERSION" && zsh -i -c '${PRINT_VARIABLES}' </dev/null; ${PRINT_VARIABLES}\n`;
 /** Version managers such as nvm take seconds on a slow disk. */
 const SHELL_LIMIT_MS = 10_000;
 
-/** The variables that kubectl would have in the user's terminal. If the shell does not tell them, those inherited. */
+/**
+ * The variables that kubectl would have in the user's terminal.
+ * If the shell does not tell them, it calls `onSilence` and returns those inherited.
+ */
 export async function withShellVariables(
   inherited: Environment,
   platform: string,
   signal: AbortSignal,
+  onSilence?: () => void,
 ): Promise<Environment> {
   const shell = inherited['SHELL'];
   // Windows gives every program the user's variables.
   if (platform === 'win32' || !shell) return inherited;
   const exported = await askShell(shell, inherited, AbortSignal.any([signal, AbortSignal.timeout(SHELL_LIMIT_MS)]));
+  if (Object.keys(exported).length === 0) onSilence?.();
   // What the user set in the terminal that started Orrery is newer than their start-up files.
   const isFromTerminal = inherited['TERM'] !== undefined;
   const [preferred, other] = isFromTerminal ? [inherited, exported] : [exported, inherited];
@@ -33,12 +43,14 @@ function askShell(shell: string, env: Environment, signal: AbortSignal): Promise
   // Without a session of its own, an interactive shell would take over the terminal that started Orrery.
   const child = spawn(shell, [...flags, '-c', PRINT_VARIABLES], {
     env,
-    stdio: ['ignore', 'pipe', 'ignore'],
+    stdio: ['pipe', 'pipe', 'ignore'],
     detached: true,
     signal,
     // An interactive shell ignores SIGTERM.
     killSignal: 'SIGKILL',
   });
+  // Most shells exit without reading it.
+  child.stdin.on('error', () => undefined).end(INPUT_FOR_NEXT_SHELL);
   return new Promise<Environment>((resolve) => {
     let printed = '';
     // A program that a start-up file leaves running keeps the pipe open, so its end is not waited for.

@@ -8,7 +8,7 @@ import { loopbackCertificate } from '../cluster/ownership/loopback-certificate.t
 import { INITIAL_RELEASE } from '../contracts/kubernetes.ts';
 import { ContextConnection } from './connection.ts';
 import { ContextCluster } from './context-cluster.ts';
-import { only, readKubeconfig } from './kubeconfig.ts';
+import { listContexts, only, readKubeconfig } from './kubeconfig.ts';
 import { kubectl, listen, temporaryFolder, writeKubeconfig, writeScript } from './testing.ts';
 
 const { key, cert } = await loopbackCertificate(Date.now());
@@ -86,6 +86,34 @@ describe.skipIf(process.platform === 'win32')('signing in', () => {
     vi.stubEnv('SHELL', findCommandFile('bash', process.env));
     vi.stubEnv('HOME', folder);
     expect((await openContext()).status.state).toBe('running');
+  });
+
+  it('says that the shell could not be asked, when .bashrc starts a program that is no shell', async () => {
+    writeScript(at('plug-ins/get-token'), issue('first'));
+    writeFileSync(at('.bashrc'), 'PATH="$HOME/plug-ins:$PATH"; exec false');
+    writeKubeconfig(at('config'), cluster, { exec: { ...EXEC, command: 'get-token' } });
+    vi.stubEnv('SHELL', findCommandFile('bash', process.env));
+    vi.stubEnv('HOME', folder);
+    await expect(openContext()).rejects.toThrow('your shell could not be asked');
+  });
+
+  it.each([
+    [{ token: 'first' }, 'token'],
+    [{ tokenFile: 'token' }, 'token'],
+    [{ username: 'ada', password: 'secret' }, 'password'],
+    [{ 'client-certificate-data': btoa(cert), 'client-key-data': btoa(key) }, 'certificate'],
+  ])('runs no credential command beside a static credential, as kubectl does (%#)', async (user, authentication) => {
+    writeFileSync(at('token'), 'first');
+    writeScript(at('login'), `: > "$0.ran"; ${issue('other')}`);
+    writeKubeconfig(at('config'), cluster, { ...user, exec: EXEC });
+    const connection = new ContextConnection(only(reread(), 'work'));
+    onTestFinished(() => connection.dispose());
+    const { statusCode } = (await connection.open({ method: 'GET', path: '/version' })).resume();
+    const direct = await kubectl({ KUBECONFIG: at('config') }, 'get', '--raw', '/version');
+    // The server accepts only the token.
+    expect([statusCode === 200, direct.isOk]).toEqual([authentication === 'token', authentication === 'token']);
+    expect(existsSync(at('login.ran'))).toBe(false);
+    expect(listContexts(reread())[0]?.authentication).toBe(authentication);
   });
 
   it('does not call a sign-in expired that it never had', async () => {

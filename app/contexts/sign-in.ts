@@ -39,6 +39,7 @@ export class SignIn {
   #nextSession: Promise<Session> | undefined;
   #attempt: Attempt | undefined;
   #environment: Promise<Environment> | undefined;
+  #isShellSilent = false;
 
   constructor(config: KubeConfig, options: SignInOptions) {
     this.#config = config;
@@ -107,8 +108,11 @@ export class SignIn {
       this.#options.onPrompt?.(text);
     };
     try {
-      const environment = await (this.#environment ??= withShellVariables(withUsersNodeOptions(env), platform, signal));
-      return await runCredentialCommand(exec, { environment, platform, onOutput, signal });
+      const onSilence = (): void => void (this.#isShellSilent = true);
+      this.#environment ??= withShellVariables(withUsersNodeOptions(env), platform, signal, onSilence);
+      const environment = await this.#environment;
+      const isShellSilent = this.#isShellSilent;
+      return await runCredentialCommand(exec, { environment, isShellSilent, platform, onOutput, signal });
     } catch (error) {
       throw error instanceof OrreryError ? this.#failure(error.message, error.remedy) : error;
     } finally {

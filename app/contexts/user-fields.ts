@@ -60,10 +60,16 @@ export function extraHeaders({ extra = {}, token }: FullUser): Record<string, st
   return headers;
 }
 
+/** client-go runs no credential command for a user who has one of these. A certificate counts only with its key. */
+export function hasStaticCredential(user: FullUser): boolean {
+  const hasCertificate = (user.certData || user.certFile) && (user.keyData || user.keyFile);
+  return Boolean(user.token || user.extra?.tokenFile || user.username || hasCertificate);
+}
+
 /** The current context's credential command, with KUBERNETES_EXEC_INFO in its environment. */
 export function execOf(config: KubeConfig): Exec | undefined {
   const user: FullUser | null = config.getCurrentUser();
-  if (!user?.exec) return undefined;
+  if (!user?.exec || hasStaticCredential(user)) return undefined;
   const { apiVersion, provideClusterInfo } = user.exec;
   const cluster = provideClusterInfo ? clusterInfo(config.getCurrentCluster()!) : undefined;
   const value = JSON.stringify({ kind: 'ExecCredential', apiVersion, spec: { cluster, interactive: false } });

@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { connect } from 'node:net';
-import { homedir } from 'node:os';
 import path from 'node:path';
 import { OrreryError } from '../base/errors/index.ts';
+import { defaultKubeconfig } from '../base/files/default-kubeconfig.ts';
 import { socketBesideKubeconfig } from '../cluster/access.ts';
 import { prepareSocketFolder, socketForKey } from '../cluster/socket-paths.ts';
 import { readYaml } from '../base/yaml/read-yaml.ts';
@@ -45,7 +45,7 @@ export function headlessSocket(kubeconfigFile: string): string {
 /** The socket of the running Orrery cluster that `KUBECONFIG` names: a headless one, or the app's. */
 export async function findClusterSocket(kubeconfigVariable: string | undefined): Promise<string> {
   const listed = kubeconfigVariable?.split(path.delimiter).filter(Boolean) ?? [];
-  const { file, identity } = currentCluster(listed.length > 0 ? listed : [path.join(homedir(), '.kube', 'config')]);
+  const { file, identity } = currentCluster(listed.length > 0 ? listed : [defaultKubeconfig(process.env, process.platform)]);
   const candidates = [
     socketForKey(identity, process.platform),
     socketBesideKubeconfig(path.resolve(file), process.platform),
