@@ -47,6 +47,8 @@ export interface Image {
   readonly layers?: readonly ((tree: FileTree) => void)[];
   /** What a version changes. */
   withVersion?(version: string): Partial<Image>;
+  /** The id of the image's own user and group in its Alpine variant, where that differs. */
+  readonly idOnAlpine?: { readonly from: number; readonly to: number };
 }
 
 export interface ImageTag {

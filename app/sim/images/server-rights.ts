@@ -2,9 +2,13 @@ import { FileError } from '../linux/filesystem/errors.ts';
 import { ROOT, type FileSystem } from '../linux/filesystem/filesystem.ts';
 import type { Process } from '../linux/processes/process.ts';
 
-/** The user and group of the server in the official images of PostgreSQL and MySQL. */
+/** The user and group of the server in the official images of PostgreSQL and MySQL, except on Alpine. */
 export const SERVER_ID = 999;
 const LIST = 0o5;
+
+export function serverIdOf({ world: { image } }: Process): number {
+  return image.userland === 'busybox' ? (image.idOnAlpine?.to ?? SERVER_ID) : SERVER_ID;
+}
 
 /** An entry point that starts as root changes to the server's user, which needs capabilities. models tianon/gosu */
 export function userSwitchRefusal({ world: { user, capabilities } }: Process, name: string): string | undefined {
@@ -25,14 +29,15 @@ export function isReadOnly({ world: { files } }: Process, folder: string): boole
 export function handOver(process: Process, folders: readonly string[]): string | undefined {
   const { files, capabilities, isResumed } = process.world;
   const all = files.as(ROOT);
+  const id = serverIdOf(process);
   // A resumed container passed this when it started, and may have lost its access to the folders by doing so.
   const mayList = (path: string): boolean => isResumed || capabilities.has('DAC_READ_SEARCH') || files.may(path, LIST);
   const paths = folders.filter((folder) => all.exists(folder)).flatMap((folder) => walk(all, folder));
   const closed = paths.find((path) => all.lstat(path).type === 'directory' && !mayList(path));
   if (closed) return `find: ‘${closed}’: Permission denied`;
-  for (const path of paths.filter((one) => all.lstat(one).uid !== SERVER_ID)) {
+  for (const path of paths.filter((one) => all.lstat(one).uid !== id)) {
     try {
-      all.as({ ...ROOT, chown: capabilities.has('CHOWN') }).changeOwner(path, SERVER_ID, undefined, false);
+      all.as({ ...ROOT, chown: capabilities.has('CHOWN') }).changeOwner(path, id, undefined, false);
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
       if (!isResumed) return `chown: changing ownership of '${path}': ${error.message}`;
@@ -41,7 +46,7 @@ export function handOver(process: Process, folders: readonly string[]): string |
   return undefined;
 }
 
-function walk(files: FileSystem, path: string): string[] {
+export function walk(files: FileSystem, path: string): string[] {
   const names = files.lstat(path).type === 'directory' ? files.list(path) : [];
   return [path, ...names.flatMap((name) => walk(files, `${path}/${name}`))];
 }
@@ -49,7 +54,8 @@ function walk(files: FileSystem, path: string): string[] {
 /** Goes on as the server's user. @returns gosu's error */
 export function switchUser(process: Process, name: string): string | undefined {
   const refusal = userSwitchRefusal(process, name);
-  if (!refusal) process.actAs({ uid: SERVER_ID, gid: SERVER_ID, groups: [SERVER_ID] });
+  const id = serverIdOf(process);
+  if (!refusal) process.actAs({ uid: id, gid: id, groups: [id] });
   return refusal;
 }
 

@@ -10,6 +10,8 @@ export const defaultDataDirectory = (major: number): string => (major >= 18 ? `$
 
 export const dataDirectoryOf = ({ env }: Process): string => env['PGDATA'] ?? DATA;
 
+export const controlFile = (process: Process): string => `${dataDirectoryOf(process)}/global/pg_control`;
+
 const majorOf = (process: Process): number => parseInt(versionOf(process));
 
 const usesVersionedFolder = (process: Process): boolean =>

@@ -12,6 +12,7 @@ import { psql } from './client.ts';
 import {
   adoptEarlierData,
   announceEarlierTag,
+  controlFile,
   dataDirectoryOf,
   defaultDataDirectory,
   HOME,
@@ -20,7 +21,7 @@ import {
   versionRefusal,
   writeVersionFile,
 } from './data-directory.ts';
-import { accessRefusal, firstStartRefusal, prepareDirectories, SOCKETS, startRefusal } from './rights.ts';
+import { accessRefusal, firstStartRefusal, prepareDirectories, renumberEarlierData, SOCKETS, startRefusal } from './rights.ts';
 import { SERVER_ID, unlessExcused } from '../server-rights.ts';
 import { alterRole, DATA, ownerOf, rolesOf } from './roles.ts';
 import { buildOf, knownTo, serveClient, storeOf, versionOf, wordsOf } from './session.ts';
@@ -35,9 +36,9 @@ interface Control {
   readonly state: 'shut down' | 'in production';
   /** `2026-11-24 10:00:00 UTC` */
   readonly at: string;
+  /** The server's user. Releases up to 0.12.0 left it out. */
+  readonly uid?: number;
 }
-
-const controlFile = ({ env }: Process): string => `${env['PGDATA'] ?? DATA}/global/pg_control`;
 
 /** New data were made by a server that has just been shut down. */
 function controlOf(process: Process): Control {
@@ -49,10 +50,10 @@ function controlOf(process: Process): Control {
 }
 
 function setControl(process: Process, state: Control['state']): void {
-  const { files, clock } = process.world;
+  const { files, clock, user } = process.world;
   const path = controlFile(process);
   files.makeDirectories(path.slice(0, path.lastIndexOf('/')), 0o700);
-  files.write(path, JSON.stringify({ state, at: `${stamp(clock.now())} UTC` } satisfies Control));
+  files.write(path, JSON.stringify({ state, at: `${stamp(clock.now())} UTC`, uid: user.uid } satisfies Control));
 }
 
 function stamp(now: number): string {
@@ -74,6 +75,7 @@ async function entrypoint(process: Process): Promise<number> {
   if (!readFileVariables(process, /^POSTGRES_/)) return 1;
   announceEarlierTag(process);
   adoptEarlierData(process);
+  renumberEarlierData(process);
   const unprepared = prepareDirectories(process);
   if (unprepared) return (process.error(`${unprepared}\n`), 1);
   const store = storeOf(process);
@@ -170,6 +172,7 @@ function serverCommand(process: Process): Promise<number> | number {
     );
     return 1;
   }
+  renumberEarlierData(process);
   if (!storeOf(process).isNew) return serve(process);
   process.error(
     `postgres: could not access the server configuration file "${process.env['PGDATA'] ?? DATA}/postgresql.conf": No such file or directory\n`,
@@ -256,6 +259,7 @@ export const postgres = image({
   links: DEBIAN_LINKS,
   ...volumeAt(DATA),
   userland: 'debian',
+  idOnAlpine: { from: SERVER_ID, to: 70 },
   packages: ['bash'],
   programs: {
     'docker-entrypoint.sh': entrypoint,

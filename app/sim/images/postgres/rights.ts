@@ -2,13 +2,30 @@
 import { FileError } from '../../linux/filesystem/errors.ts';
 import { ROOT } from '../../linux/filesystem/filesystem.ts';
 import type { Process } from '../../linux/processes/process.ts';
-import { handOver, isReadOnly, keepsEarlierRights, switchUser, userSwitchRefusal } from '../server-rights.ts';
-import { dataDirectoryOf } from './data-directory.ts';
+import { handOver, isReadOnly, keepsEarlierRights, SERVER_ID, serverIdOf, switchUser, userSwitchRefusal, walk } from '../server-rights.ts';
+import { controlFile, dataDirectoryOf } from './data-directory.ts';
 
 export const SOCKETS = '/var/run/postgresql';
 const LIST = 0o5;
 
 const isBitnami = ({ world }: Process): boolean => 'BITNAMI_APP_NAME' in world.image.env;
+
+/**
+ * Releases up to 0.12.0 ran Alpine's server as user 999 too. Their data goes to the user who really would have written it,
+ * whatever rights the Pod has. A Pod that asks for user 999 keeps it as it is.
+ */
+export function renumberEarlierData(process: Process): void {
+  const { files, user } = process.world;
+  const all = files.as(ROOT);
+  const id = serverIdOf(process);
+  const [folder, control] = [dataDirectoryOf(process), controlFile(process)];
+  if (id === SERVER_ID || ![0, id].includes(user.uid) || isReadOnly(process, folder)) return;
+  if (!all.isFile(control) || all.readText(control).includes('"uid"')) return;
+  for (const path of walk(all, folder)) {
+    const { uid, gid } = all.lstat(path);
+    if (uid === SERVER_ID) all.changeOwner(path, id, gid === SERVER_ID ? id : undefined, false);
+  }
+}
 
 /**
  * Runs at every start, before the entry point looks for a database.
