@@ -45,7 +45,9 @@ export function headlessSocket(kubeconfigFile: string): string {
 /** The socket of the running Orrery cluster that `KUBECONFIG` names: a headless one, or the app's. */
 export async function findClusterSocket(kubeconfigVariable: string | undefined): Promise<string> {
   const listed = kubeconfigVariable?.split(path.delimiter).filter(Boolean) ?? [];
-  const { file, identity } = currentCluster(listed.length > 0 ? listed : [defaultKubeconfig(process.env, process.platform)]);
+  const { file, identity } = currentCluster(
+    listed.length > 0 ? listed : [defaultKubeconfig(process.env, process.platform)],
+  );
   const candidates = [
     socketForKey(identity, process.platform),
     socketBesideKubeconfig(path.resolve(file), process.platform),

@@ -175,7 +175,10 @@ export const QUESTIONS: readonly Question[] = [
           "The Pod's address fails only between nodes",
           'rule out a NetworkPolicy, then suspect the network plugin or a firewall.',
         ],
-        ['The Pod answers, but not the Service', "if its endpoints have ports, suspect kube-proxy on the caller's node, or what replaces it."],
+        [
+          'The Pod answers, but not the Service',
+          "if its endpoints have ports, suspect kube-proxy on the caller's node, or what replaces it.",
+        ],
         [
           'Only the name fails',
           "check its spelling, its namespace, and that policies allow port 53. Then suspect the server in the Pod's `resolv.conf`: CoreDNS, or a cache on the node.",

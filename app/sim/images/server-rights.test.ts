@@ -21,7 +21,11 @@ const SWITCH = ['SETUID', 'SETGID'];
 const newVolume = (): MemoryVolume =>
   new MemoryVolumeStore({ clock: { now: () => 0 } }).create('uid/volumes/disk/a', 'disk');
 
-async function start(image: keyof typeof DATA, source: MemoryVolume | undefined, rights: Rights): Promise<TestContainer> {
+async function start(
+  image: keyof typeof DATA,
+  source: MemoryVolume | undefined,
+  rights: Rights,
+): Promise<TestContainer> {
   const mounts = source ? [{ containerPath: DATA[image], source, readOnly: false }] : [];
   const securityContext = { privileged: false, supplementalGroups: [], readonlyRootfs: false, ...rights };
   const box = new TestContainer(image, { command: [], env: ENV, mounts, securityContext });
@@ -91,7 +95,8 @@ async function dataOfUser999(isEarlier: boolean): Promise<MemoryVolume> {
   const source = newVolume();
   const box = await start('postgres:17', source, {});
   await box.exec(['psql', '-U', 'postgres', '-c', 'create table kept (id int); insert into kept values (7)']);
-  if (isEarlier) await box.sh(`echo '{"state":"shut down","at":"2026-01-01 00:00:00 UTC"}' > $PGDATA/global/pg_control`);
+  if (isEarlier)
+    await box.sh(`echo '{"state":"shut down","at":"2026-01-01 00:00:00 UTC"}' > $PGDATA/global/pg_control`);
   box.container.losePower();
   return source;
 }

@@ -29,6 +29,7 @@ import { serviceNameAnalyzer } from './service-name.ts';
 import { serviceNodesAnalyzer } from './service-nodes.ts';
 import { serviceRulesAnalyzer } from './service-rules.ts';
 import { serviceAnalyzer } from './service.ts';
+import { sharedDataAnalyzer } from './shared-data.ts';
 import { statefulSetAnalyzer } from './stateful-set.ts';
 import { staticPodAnalyzer } from './static-pod.ts';
 import { volumeAnalyzer } from './volume.ts';
@@ -39,6 +40,7 @@ export const ANALYZERS: readonly Analyzer[] = [
   deletionAnalyzer,
   staticPodAnalyzer,
   controlPlanePodAnalyzer,
+  sharedDataAnalyzer,
   podAnalyzer,
   runningPodAnalyzer,
   deploymentAnalyzer,

@@ -7,6 +7,8 @@ import { releases } from '../releases.ts';
 import { InitScripts } from '../sql/init-script.ts';
 import { serveUntilTold } from '../until-told.ts';
 import { debianFiles, DEBIAN_LINKS, SHARED_MODES } from '../userlands.ts';
+import { tryLock } from '../sql/data-lock.ts';
+import { waitForLock } from './lock.ts';
 import { mysql } from './client.ts';
 import { warnOfReplication } from './settings.ts';
 import { mysqladmin, mysqldump } from './tools.ts';
@@ -41,6 +43,12 @@ const entrypoint =
     if (!readFileVariables(process, prefix, { refusal: logged('ERROR', 'Both') })) return 1;
     const unprepared = prepareDirectories(process, note);
     if (unprepared) return fail(unprepared);
+    const serverArguments = command[0] === server ? command : [server, ...command];
+    // The server that has the folder also sets it up.
+    if (!tryLock(process, DATA)) {
+      process.argv = serverArguments;
+      return serve(process);
+    }
     const store = storeOf(process);
     const given = (name: string): string | undefined => variableOf(process, name);
     // Only in a cluster of an earlier release is the entry point still root here.
@@ -86,7 +94,7 @@ const entrypoint =
       note(`${title} init process done. Ready for start up.`);
     }
     usersOf(process).initialize();
-    process.argv = command[0] === server ? command : [server, ...command];
+    process.argv = serverArguments;
     return serve(process);
   };
 
@@ -139,7 +147,10 @@ function serverCommand(process: Process): Promise<number> | number {
     return (process.print(`${program}  Ver ${versionOf(process)} for Linux on x86_64\n`), 0);
   if (options.some((option) => option.startsWith('--initialize')))
     throw new NotSimulatedError('flag', 'mysqld --initialize', "Let the image's entry point initialize the database.");
-  if (!storeOf(process).isNew) return serve(process);
+  return storeOf(process).isNew ? failWithoutData(process) : serve(process);
+}
+
+function failWithoutData(process: Process): number {
   const reason = isMariaDb(process)
     ? "Fatal error: Can't open and lock privilege tables: Table 'mysql.db' doesn't exist"
     : 'Failed to find valid data directory.';
@@ -147,7 +158,7 @@ function serverCommand(process: Process): Promise<number> | number {
   return 1;
 }
 
-function serve(process: Process): Promise<number> | number {
+async function serve(process: Process): Promise<number> {
   const refusal = unlessExcused(process, writeRefusal(process));
   if (refusal) return (process.error(`${stamp(process)} [ERROR] ${refusal}\n`), 1);
   warnOfReplication(process);
@@ -157,12 +168,17 @@ function serve(process: Process): Promise<number> | number {
       `${stamp(process).replace(' ', 'T').replace('+00:00', '.000000Z')} 0 [System] [${code}] [Server] ${text}\n`,
     );
   system('MY-010116', `/usr/sbin/mysqld (mysqld ${version}) starting as process 1`);
+  // The server blocks signals until it has started.
+  let isToldToStop = false;
+  process.onSignal('SIGTERM', () => (isToldToStop = true));
+  if (!tryLock(process, DATA) && !(await waitForLock(process))) return 1;
+  if (storeOf(process).isNew) return failWithoutData(process);
   system(
     'MY-010931',
     `/usr/sbin/mysqld: ready for connections. Version: '${version}'  socket: '/var/run/mysqld/mysqld.sock'  port: 3306  MySQL Community Server - GPL.`,
   );
   process.settle(370, 6);
-  return serveUntilTold(
+  const exit = serveUntilTold(
     process,
     3306,
     (connection) => void serveClient(process, connection),
@@ -172,6 +188,8 @@ function serve(process: Process): Promise<number> | number {
       return 0;
     },
   );
+  if (isToldToStop) process.kill('SIGTERM');
+  return exit;
 }
 
 /** Users, tables and rows in a file of the data directory; clients talk to it over the network, from any Pod. */

@@ -21,10 +21,18 @@ import {
   versionRefusal,
   writeVersionFile,
 } from './data-directory.ts';
-import { accessRefusal, firstStartRefusal, prepareDirectories, renumberEarlierData, SOCKETS, startRefusal } from './rights.ts';
+import {
+  accessRefusal,
+  firstStartRefusal,
+  prepareDirectories,
+  renumberEarlierData,
+  SOCKETS,
+  startRefusal,
+} from './rights.ts';
 import { SERVER_ID, unlessExcused } from '../server-rights.ts';
 import { alterRole, DATA, ownerOf, rolesOf } from './roles.ts';
 import { buildOf, knownTo, serveClient, storeOf, versionOf, wordsOf } from './session.ts';
+import { claimDataDirectory } from './second-server.ts';
 import { postgresTools } from './tools.ts';
 import { readFileVariables } from '../file-variables.ts';
 
@@ -181,7 +189,8 @@ function serverCommand(process: Process): Promise<number> | number {
 }
 
 function serve(process: Process): Promise<number> | number {
-  const refusal = versionRefusal(process) ?? unlessExcused(process, startRefusal(process));
+  const refusal =
+    versionRefusal(process) ?? unlessExcused(process, startRefusal(process)) ?? claimDataDirectory(process);
   if (refusal) return (log(process, 1, refusal), 1);
   log(process, 1, `starting ${buildOf(process)}`);
   log(process, 1, 'listening on IPv4 address "0.0.0.0", port 5432');

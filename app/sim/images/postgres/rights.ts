@@ -2,7 +2,16 @@
 import { FileError } from '../../linux/filesystem/errors.ts';
 import { ROOT } from '../../linux/filesystem/filesystem.ts';
 import type { Process } from '../../linux/processes/process.ts';
-import { handOver, isReadOnly, keepsEarlierRights, SERVER_ID, serverIdOf, switchUser, userSwitchRefusal, walk } from '../server-rights.ts';
+import {
+  handOver,
+  isReadOnly,
+  keepsEarlierRights,
+  SERVER_ID,
+  serverIdOf,
+  switchUser,
+  userSwitchRefusal,
+  walk,
+} from '../server-rights.ts';
 import { controlFile, dataDirectoryOf } from './data-directory.ts';
 
 export const SOCKETS = '/var/run/postgresql';
