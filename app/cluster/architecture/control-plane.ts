@@ -90,6 +90,8 @@ function withoutPods(
     if (holdsElections(name) && holders.includes(node)) return { ...state, role: 'leader' };
     if (nodes.length === 1 || (holdsElections(name) && state.state === 'failing')) return state;
     const command = `kubectl describe node ${node}`;
+    if (!program && !holders.includes(node))
+      return unknown(`The Endpoints kubernetes list ${node}. The API shows no more of this copy.`, command, 'listed');
     if (!program)
       return {
         state: 'working',

@@ -4,10 +4,12 @@ import { FactReader } from './fact-reader.ts';
 import { readArchitecture } from './read-architecture.ts';
 import { KUBEADM } from './testing.ts';
 
+const ENDPOINTS = [{ subsets: [{ addresses: [{ ip: '192.0.2.1' }, { ip: '192.0.2.2' }] }] }];
+
 /** Its clock stands at the fixture's time, far from this computer's. */
 function readerOf(codeOf: (path: string) => number): FactReader {
   const { nodes, pods, leases, nodeLeases, health, now } = KUBEADM;
-  const lists = Object.entries({ nodes, pods, 'kube-system/leases': leases, 'kube-node-lease/leases': nodeLeases });
+  const lists = Object.entries({ nodes, pods, 'kube-system/leases': leases, 'kube-node-lease/leases': nodeLeases, kubernetes: ENDPOINTS });
   const raw = (_: string, path: string) => {
     const items = lists.find(([end]) => path.endsWith(end))?.[1];
     const body = items ? JSON.stringify({ items }) : health!.body;
@@ -18,6 +20,12 @@ function readerOf(codeOf: (path: string) => number): FactReader {
 
 it('judges Leases by the server’s clock', async () => {
   expect(readArchitecture(await readerOf(() => 200).read(String))).toEqual(readArchitecture(KUBEADM));
+});
+
+it.each([403, 404])('reads the API servers’ addresses, and does without them after a %i', async (code) => {
+  expect((await readerOf(() => 200).read(String)).apiAddresses).toEqual(['192.0.2.1', '192.0.2.2']);
+  const facts = await readerOf((path) => (path.includes('endpoints') ? code : 200)).read(String);
+  expect(readArchitecture(facts)).toEqual(readArchitecture(KUBEADM));
 });
 
 it('asks only once for what is forbidden', async () => {

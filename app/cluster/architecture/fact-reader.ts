@@ -1,5 +1,5 @@
 import { OrreryError } from '../../base/errors/index.ts';
-import type { Lease, Node, Pod } from '../../contracts/k8s/index.ts';
+import type { Endpoints, Lease, Node, Pod } from '../../contracts/k8s/index.ts';
 import type { KubeClient, TimeCapability } from '../cluster.ts';
 import { NODE_LEASES } from '../map/heartbeats.ts';
 import { failedChecks } from './control-plane.ts';
@@ -20,6 +20,7 @@ const PATIENCE_MS = 10_000;
 /** The Date header has whole seconds, and takes a while to arrive. */
 const LEAST_OFFSET_MS = 3_000;
 const NOT_SIGNED_IN = ['http-401', 'credential-command'];
+const API_ENDPOINTS = '/api/v1/namespaces/default/endpoints?fieldSelector=metadata.name%3Dkubernetes';
 const leasesIn = (namespace: string): string => `/apis/coordination.k8s.io/v1/namespaces/${namespace}/leases`;
 
 /** Asks the API for the facts. It only reads, and does not ask again for what is forbidden. */
@@ -66,14 +67,25 @@ export class FactReader {
   }
 
   async #objects(): Promise<Omit<Facts, 'now'>> {
-    const [nodes, allPods, leases, nodeLeases] = await Promise.all([
+    const [nodes, allPods, leases, nodeLeases, apiAddresses] = await Promise.all([
       this.#all<Node>('nodes'),
       this.#all<Pod>('pods'),
       this.#list<Lease>(leasesIn(SYSTEM)),
       this.#list<Lease>(leasesIn(NODE_LEASES)),
+      this.#apiAddresses(),
     ]);
     const pods = allPods ?? (await this.#list<Pod>(`/api/v1/namespaces/${SYSTEM}/pods`));
-    return { nodes, pods, hasAllPods: allPods !== undefined, leases, nodeLeases };
+    return { nodes, pods, hasAllPods: allPods !== undefined, leases, nodeLeases, apiAddresses };
+  }
+
+  /** They only help to find a place, so a failure to read them outdates nothing else. */
+  async #apiAddresses(): Promise<Facts['apiAddresses']> {
+    try {
+      const subsets = (await this.#list<Endpoints>(API_ENDPOINTS))?.flatMap((one) => one.subsets ?? []);
+      return subsets?.flatMap(({ addresses = [] }) => addresses.map(({ ip }) => ip));
+    } catch {
+      return this.#last.apiAddresses;
+    }
   }
 
   async #all<T>(resource: 'nodes' | 'pods'): Promise<readonly T[] | undefined> {

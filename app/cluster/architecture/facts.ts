@@ -15,6 +15,8 @@ export interface Facts {
   /** Those of kube-system. */
   readonly leases?: readonly Lease[] | undefined;
   readonly nodeLeases?: readonly Lease[] | undefined;
+  /** Those of the Endpoints `kubernetes`, in which each API server enters its own address. */
+  readonly apiAddresses?: readonly string[] | undefined;
   /** A list has failed, though it is not forbidden. The objects are those last read. */
   readonly isOutdated?: boolean | undefined;
   /** Why nothing at all could be read. */

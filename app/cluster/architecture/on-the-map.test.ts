@@ -98,7 +98,8 @@ it.each<[string, string, string, Facts]>([
     withObjects(OPENSHIFT, { pods: [pod('etcd', 's1', { waiting: 'CrashLoopBackOff' })] }),
   ],
   ['etcd elsewhere', 'etcd', '', withoutPods(OPENSHIFT, 'etcd')],
-  ['masters without Pods', 'kube-apiserver', 'unknown, unknown, unknown', { ...OPENSHIFT, pods: [] }],
+  ['masters without Pods', 'kube-apiserver', '', { ...OPENSHIFT, pods: [] }],
+  ['a master without a scheduler', 'kube-scheduler', 'running, running', withoutPods(OPENSHIFT, 'kube-scheduler-s2')],
   ['servers without a label', 'kube-apiserver', 'running, running, running', UNLABELLED],
   ['a user who may not list Nodes', 'kube-apiserver', 'ready, ready, ready', { ...OPENSHIFT, nodes: undefined }],
   ['a lost connection', 'kube-apiserver', 'unknown, unknown, unknown', { ...OPENSHIFT, outage: 'Lost.' }],
@@ -107,6 +108,38 @@ it.each<[string, string, string, Facts]>([
   const copies = SERVERS.flatMap((name) => itemIn(scene, `${kind}/${name}`)?.label?.split(', ').at(-1) ?? []);
   expect(copies.join(', ')).toBe(expected);
   expect(legibilityProblems(scene)).toEqual([]);
+});
+
+it.each<[string, Facts]>([
+  ['runs outside any Pod', withoutPods(OPENSHIFT, 'etcd')],
+  ['has machines of its own', withObjects(withoutPods(OPENSHIFT, 'etcd'), { nodes: [node('e')], pods: [pod('etcd', 'e')] })],
+  ['is not seen, nor are the servers’ Pods', UNLABELLED],
+])('a database that %s is joined to each API server', (_, facts) => {
+  const { links } = sceneOf(snapshotOf(facts), { overlays: ['components'] });
+  const joined = links.filter(({ from, state }) => from === 'etcd' && state === 'wire').map(({ to }) => to);
+  expect(joined).toEqual(SERVERS.map((name) => `kube-apiserver/${name}`));
+});
+
+it('draws a scheduler without any known copy once, outside the nodes', () => {
+  const scene = sceneOf(snapshotOf(UNLABELLED), { overlays: ['components'] });
+  expect(scene.items.map(({ id }) => id).filter((id) => id.startsWith('kube-scheduler'))).toEqual(['kube-scheduler']);
+  expect(legibilityProblems(scene)).toEqual([]);
+});
+
+it('puts no control plane into the nodes that a virtual cluster lists of its host', () => {
+  const cluster = snapshotOf({ ...OPENSHIFT, pods: [], apiAddresses: ['192.0.2.9'] });
+  const scene = sceneOf(cluster, { overlays: ['components'] });
+  expect(wordsOf(itemIn(scene, 'frame/control-plane'))).toBe('Control plane place unknown');
+  expect(scene.links.map(({ id }) => id)).toContain('etcd kube-apiserver');
+  expect(JSON.stringify(cluster.architecture)).not.toContain('probably');
+  expect(legibilityProblems(scene)).toEqual([]);
+});
+
+it('does not call the database of a context empty', () => {
+  const cluster = snapshotOf(KUBEADM);
+  const hintOn = (one: ClusterSnapshot) => itemIn(sceneOf(one, { records: [] }), 'no-cards');
+  expect(hintOn({ ...cluster, provider: 'sim' })).toBeDefined();
+  expect(hintOn(cluster)).toBeUndefined();
 });
 
 it('counts the servers of a cluster without workers, which is drawn with one control plane', () => {

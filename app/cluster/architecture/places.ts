@@ -1,7 +1,7 @@
 // Where a component of the control plane runs. A missing Pod alone proves nothing: its manifest may have been moved.
 import { isIP } from 'node:net';
 import type { ComponentReading } from '../../contracts/explain/architecture.ts';
-import type { Pod } from '../../contracts/k8s/index.ts';
+import type { Node, Pod } from '../../contracts/k8s/index.ts';
 import type { ComponentName } from '../../contracts/lab/view.ts';
 import { controlPlaneNodes, hasRole, nameOf, nodeWithHost, type Facts } from './facts.ts';
 import { holdersOf, hostOf, leaseOf } from './leases.ts';
@@ -40,11 +40,13 @@ export function placeInControlPlane(name: ComponentName, facts: Facts): Placemen
   if (servers.length > 0) return inK3s(servers);
   if (!facts.nodes || !facts.pods) return NOT_VISIBLE;
   if (name === 'etcd') return placeOfDatabase(facts);
-  if (!facts.leases) return somewhere('Orrery found no Pod of it, and the Lease that would show more cannot be seen.');
 
-  const lease = leaseOf(name, facts);
   const holders = holdersOf(name, facts);
   if (holders.length > 0) return placeOfHolders(name, holders, facts);
+  const advertised = name === 'kube-apiserver' ? nodesAtApiAddresses(facts) : [];
+  if (advertised.length > 0) return placeOfAdvertised(advertised, facts);
+  if (!facts.leases) return somewhere('Orrery found no Pod of it, and the Lease that would show more cannot be seen.');
+  const lease = leaseOf(name, facts);
   const isOutside = isControlPlaneOutside(facts);
   if (isOutside && name === 'kube-apiserver')
     return {
@@ -67,16 +69,30 @@ function placeOfHolders(name: ComponentName, nodes: readonly string[], facts: Fa
   return { place: 'node', nodes, where };
 }
 
+function placeOfAdvertised(nodes: readonly string[], facts: Facts): Placement {
+  const where = `The Endpoints kubernetes give the address of ${nodesCalled(nodes)}, where Orrery found no Pod of it.`;
+  // Among static Pods, it may have one under another name.
+  return hasCorePods(facts) ? { ...somewhere(where), nodes } : { place: 'node', nodes, where };
+}
+
+/** The nodes whose address or name an API server gives as its own. Every machine has the loopback address. */
+function nodesAtApiAddresses({ nodes = [], apiAddresses = [] }: Facts): string[] {
+  const given = apiAddresses.filter((address) => !isLoopback(address));
+  const namesOf = (node: Node): string[] => [nameOf(node), ...(node.status?.addresses ?? []).map(({ address }) => address)];
+  return nodes.filter((node) => namesOf(node).some((name) => given.includes(name))).map(nameOf);
+}
+
 function guessedPlace(isOutside: boolean, facts: Facts): string {
   if (isOutside) return ' It probably runs outside your nodes, beside the API server.';
   if (hasCorePods(facts)) return '';
-  const planes = controlPlaneNodes(facts).map(nameOf);
-  if (planes.length === 0) return ' It may run outside your nodes, or on one of them outside any Pod.';
-  return ` It probably runs on the control plane ${planes.length > 1 ? 'nodes' : 'node'}, outside any Pod.`;
+  // A node's role label is no evidence: a virtual cluster lists the nodes of its host.
+  if (nodesAtApiAddresses(facts).length > 0) return ' It probably runs beside the API server, outside any Pod.';
+  return ' It may run outside your nodes, or on one of them outside any Pod.';
 }
 
 function isControlPlaneOutside(facts: Facts): boolean {
   if (controlPlaneNodes(facts).length > 0 || podsOf('kube-apiserver', facts).length > 0) return false;
+  if (nodesAtApiAddresses(facts).length > 0) return false;
   const leases = CORE.flatMap((name) => leaseOf(name, facts) ?? []);
   return leases.length > 0 && !leases.some((lease) => nodeWithHost(hostOf(lease), facts));
 }

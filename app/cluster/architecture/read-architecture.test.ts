@@ -63,6 +63,13 @@ const summaryOf = (facts: Facts, only?: string): string =>
     .map(({ place, state }) => place + MARKS[state])
     .join(' ');
 
+/** It looks managed, and the Endpoints kubernetes have one address. */
+function advertising(apiAddress: string, addressOfNode: string): Facts {
+  const own = node('a');
+  const status = { ...own.status, addresses: [{ type: 'InternalIP', address: addressOfNode }] };
+  return { ...withObjects(managed(), { nodes: [{ ...own, status }] }), apiAddresses: [apiAddress] };
+}
+
 type Case = [title: string, facts: Facts, expected: string];
 
 it.each<Case>([
@@ -70,6 +77,14 @@ it.each<Case>([
   ['no elections', { ...KUBEADM, leases: [] }, 'pod+ pod+ pod+ pod+ absent? node+ node+ pod+'],
   ['k3s', k3s(), 'node+ unknown+ node? node? node? node+ node+ node?'],
   ['a provider', managed(), 'outside+ outside+ outside+ outside+ outside+ node+ node+ pod+'],
+  ['a provider’s address', advertising('192.0.2.9', '192.0.2.1'), 'outside+ outside+ outside+ outside+ outside+ node+ node+ pod+'],
+  ['a loopback address', advertising('127.0.0.1', '127.0.0.1'), 'outside+ outside+ outside+ outside+ outside+ node+ node+ pod+'],
+  ['a node’s address', advertising('192.0.2.1', '192.0.2.1'), 'node+ unknown+ unknown+ unknown+ unknown+ node+ node+ pod+'],
+  [
+    'a node’s name',
+    { ...managed('kube-proxy', ['192.0.2.1', 'b']), apiAddresses: ['192.0.2.1'] },
+    'node+ unknown+ unknown+ unknown+ unknown+ node+ node+ pod+',
+  ],
   ['OpenShift', OPENSHIFT, 'pod+ pod+ pod+ pod+ absent? node+ node+ replaced+'],
   ['a shared static Pod', sharedPod(), 'pod+ unknown+ pod+ pod+ absent? node+ node+ unknown?'],
   [

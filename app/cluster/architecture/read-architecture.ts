@@ -33,11 +33,15 @@ function inState(component: ComponentReading, unread: StateReading, checked = un
   return { ...component, ...checked, isNormal: undefined, onNodes: component.onNodes && Object.fromEntries(instances) };
 }
 
-/** A node has a role by its label, or because the API server or etcd was found on it. */
+/**
+ * A node has a role by its label, or because the API server or etcd was found on it.
+ * The map draws the control plane inside a node with that role, so the label counts only once an API server was found on a node.
+ */
 function rolesIn(components: readonly ComponentReading[], facts: Facts): Architecture['roles'] {
   const hostsOf = (name: ComponentName): readonly string[] => components.find((one) => one.name === name)?.nodes ?? [];
   const members = [...(facts.nodes ?? []).filter((node) => hasRole(node, 'etcd')).map(nameOf), ...hostsOf('etcd')];
-  const planes = [...controlPlaneNodes(facts).map(nameOf), ...hostsOf('kube-apiserver')];
+  const servers = hostsOf('kube-apiserver');
+  const planes = servers.length > 0 ? [...controlPlaneNodes(facts).map(nameOf), ...servers] : [];
   return {
     ...Object.fromEntries(members.map((node) => [node, 'etcd'] as const)),
     ...Object.fromEntries(planes.map((node) => [node, 'control-plane'] as const)),

@@ -126,6 +126,8 @@ function facesOf(
 function drawHint(area: Box, sheet: Sheet): void {
   const { type, input } = sheet;
   if (area.height < 3 * LINE || input.cluster.nodes.length === 0 || input.story || !input.records) return;
+  // The database of somebody's own cluster holds plenty that has no card.
+  if (input.cluster.provider === 'context') return;
   const hint = quiet('What you ask for will be kept here');
   const texts = type.paragraph([hint], { x: 8, y: 0, width: area.width - 16 }, 'middle');
   const height = texts.length * LINE;

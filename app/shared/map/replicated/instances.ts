@@ -7,7 +7,7 @@ import { poweredOffNodes } from '../../diagram/workloads.ts';
 import { isCut, OUTSIDE } from '../../network-cuts.ts';
 import { API_SERVER } from '../identity.ts';
 import type { Item } from '../item.ts';
-import { isOutOfService, readingOf } from '../../diagram/architecture.ts';
+import { readingOf } from '../../diagram/architecture.ts';
 import { healthOf } from '../../component-health.ts';
 
 /** `running`: its role is not known. `embedded`: only the program that contains it is known to run. */
@@ -45,16 +45,11 @@ function instanceAsRead(kind: Instance['kind'], node: DrawnNode, cluster: Cluste
   return status && { id, kind, node: node.name, target: id, status };
 }
 
-/** Undefined: no copy is expected on this node. */
-function statusAsRead(component: ComponentReading, node: DrawnNode): InstanceStatus | undefined {
-  const { name, program, onNodes = {} } = component;
-  if (Object.hasOwn(onNodes, node.name)) {
-    const { state, role } = onNodes[node.name]!;
-    return role ?? (state === 'working' ? 'running' : state);
-  }
-  // etcd often has machines of its own, and k3s says which components a server leaves out.
-  if (name === 'etcd' || node.role === 'etcd' || program) return undefined;
-  return name !== API_SERVER && isOutOfService(component) && !component.onNodes ? 'failing' : 'unknown';
+/** Undefined: the reading, which the guide shows too, knows of no copy on this node. */
+function statusAsRead({ onNodes = {} }: ComponentReading, node: DrawnNode): InstanceStatus | undefined {
+  if (!Object.hasOwn(onNodes, node.name)) return undefined;
+  const { state, role } = onNodes[node.name]!;
+  return role ?? (state === 'working' ? 'running' : state);
 }
 
 /** On the simulator and on kind, which know more than their API shows. */

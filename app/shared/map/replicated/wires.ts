@@ -16,6 +16,9 @@ export function connectInstances(sheet: Sheet): void {
     if (instance.kind === API_SERVER) connectToBalancer(instance, sheet);
     else connectToServer(instance, sheet);
   }
+  const hasMember = (node: string): boolean => sheet.items.has(`etcd/${node}`);
+  for (const server of sheet.contents.instances)
+    if (server.kind === API_SERVER && !hasMember(server.node)) connectToStore(server, sheet);
   const members = known.filter(({ kind }) => kind === 'etcd');
   for (const [index, upper] of members.entries())
     for (const [between, lower] of members.slice(index + 1).entries())
@@ -47,8 +50,7 @@ function connectToServer({ id, kind, node, status }: Instance, sheet: Sheet): vo
   if (!to) return;
   // etcd's line keeps apart, because no other component reaches etcd.
   const isStore = kind === 'etcd';
-  const room = from.y - bottom(sheet.layout.nodes.get(node)!.header);
-  const y = from.y - Math.round(Math.min(18, room) * (isStore ? 0.8 : 0.45));
+  const y = levelAbove(from, node, isStore, sheet);
   const x = center(to).x + (isStore ? 3 : -3);
   const points = [
     { x: center(from).x, y: from.y + 1 },
@@ -59,6 +61,25 @@ function connectToServer({ id, kind, node, status }: Instance, sheet: Sheet): vo
   connect(id, server, points, sheet);
   // A message that names no instance is the leader's.
   if (status === 'leader' && !isStore) sheet.wires.set(`${kind} ${API_SERVER}`, points);
+}
+
+function levelAbove(figure: Box, node: string, isStore: boolean, sheet: Sheet): number {
+  const room = figure.y - bottom(sheet.layout.nodes.get(node)!.header);
+  return figure.y - Math.round(Math.min(18, room) * (isStore ? 0.8 : 0.45));
+}
+
+/** An API server without a member on its node still uses the database, wherever that runs. */
+function connectToStore({ id, node }: Instance, sheet: Sheet): void {
+  const to = figureOf(id, sheet)!;
+  const start = { x: right(sheet.store), y: center(sheet.items.get('etcd')!.box).y };
+  // Between the store and the nodes, clear of the lines of members and managers.
+  const trunk = start.x + 4;
+  const y = levelAbove(to, node, true, sheet);
+  const x = center(to).x + 3;
+  const points = [start, { x: trunk, y: start.y }, { x: trunk, y }, { x, y }, { x, y: to.y + 1 }];
+  const link = connect('etcd', id, points, sheet)!;
+  // Of a copy whose state is not known, it is not known either that it has lost the database.
+  if (sheet.items.get(id)!.state === 'missing') sheet.link({ ...link, verb: 'is used by', state: 'wire', hue: 'etcd' });
 }
 
 function connectMembers(upper: Instance, lower: Instance, areNeighbours: boolean, sheet: Sheet): void {

@@ -1,6 +1,6 @@
 // Who does the work. Every component has one wire, to the API server.
 import { bottom, center, right, type Point } from '../../../diagram/geometry.ts';
-import { kindOf } from '../../../diagram/parts.ts';
+import { kindOf, REPLICATED } from '../../../diagram/parts.ts';
 import { STORE_TITLE } from '../../base/store.ts';
 import { textBeside } from '../../figure.ts';
 import { API_SERVER } from '../../identity.ts';
@@ -69,7 +69,8 @@ function drawManagers(sheet: Sheet): void {
   const { cluster, story } = sheet.input;
   const runsOnce = (id: string): boolean =>
     !sheet.contents.instances.some(({ kind }) => kind === id) &&
-    ['running', 'stopped', 'failing'].includes(stateOf(id, sheet).presence);
+    // Every cluster has these, also if no copy is known.
+    (REPLICATED.some((kind) => kind === id) || ['running', 'stopped', 'failing'].includes(stateOf(id, sheet).presence));
   const ids = managersWith(programOf(cluster, story), cluster).filter(
     (id) => isTaught(id, sheet) && (!sheet.layout.isReplicated || runsOnce(id)),
   );
