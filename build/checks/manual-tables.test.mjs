@@ -50,11 +50,13 @@ function chaptersOnKind() {
     const parts = { step: chapter.steps, incident: chapter.drills.flatMap(({ pool }) => pool) };
     return Object.entries(parts).flatMap(([noun, all]) => {
       const reasons = all.flatMap((one) => one.whySimulatorOnly ?? []);
-      const count = `${reasons.length} ${noun}${reasons.length === 1 ? '' : 's'}`;
-      return reasons.length === 0 ? [] : [[chapter.title, count, [...new Set(reasons)].join(' ')]];
+      return [...new Set(reasons)].map((reason) => {
+        const { length } = reasons.filter((one) => one === reason);
+        return [chapter.title, `${length} ${noun}${length === 1 ? '' : 's'}`, reason];
+      });
     });
   });
-  const summary = `Of the ${chapters.length} chapters, ${onKind.length} run on kind. This table lists what is left out.`;
+  const summary = `${onKind.length} chapters run on kind. This table lists what is left out.`;
   return `${summary}\n\n${table(['chapter', 'not on kind', 'why'], rows)}`;
 }
 

@@ -136,7 +136,7 @@ it('puts no control plane into the nodes that a virtual cluster lists of its hos
 });
 
 it('does not call the database of a context empty', () => {
-  const cluster = snapshotOf(KUBEADM);
+  const cluster = snapshotOf(KUBEADM, []);
   const hintOn = (one: ClusterSnapshot) => itemIn(sceneOf(one, { records: [] }), 'no-cards');
   expect(hintOn({ ...cluster, provider: 'sim' })).toBeDefined();
   expect(hintOn(cluster)).toBeUndefined();
