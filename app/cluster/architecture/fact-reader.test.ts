@@ -9,7 +9,13 @@ const ENDPOINTS = [{ subsets: [{ addresses: [{ ip: '192.0.2.1' }, { ip: '192.0.2
 /** Its clock stands at the fixture's time, far from this computer's. */
 function readerOf(codeOf: (path: string) => number): FactReader {
   const { nodes, pods, leases, nodeLeases, health, now } = KUBEADM;
-  const lists = Object.entries({ nodes, pods, 'kube-system/leases': leases, 'kube-node-lease/leases': nodeLeases, kubernetes: ENDPOINTS });
+  const lists = Object.entries({
+    nodes,
+    pods,
+    'kube-system/leases': leases,
+    'kube-node-lease/leases': nodeLeases,
+    kubernetes: ENDPOINTS,
+  });
   const raw = (_: string, path: string) => {
     const items = lists.find(([end]) => path.endsWith(end))?.[1];
     const body = items ? JSON.stringify({ items }) : health!.body;

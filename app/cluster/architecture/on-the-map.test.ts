@@ -112,7 +112,10 @@ it.each<[string, string, string, Facts]>([
 
 it.each<[string, Facts]>([
   ['runs outside any Pod', withoutPods(OPENSHIFT, 'etcd')],
-  ['has machines of its own', withObjects(withoutPods(OPENSHIFT, 'etcd'), { nodes: [node('e')], pods: [pod('etcd', 'e')] })],
+  [
+    'has machines of its own',
+    withObjects(withoutPods(OPENSHIFT, 'etcd'), { nodes: [node('e')], pods: [pod('etcd', 'e')] }),
+  ],
   ['is not seen, nor are the servers’ Pods', UNLABELLED],
 ])('a database that %s is joined to each API server', (_, facts) => {
   const { links } = sceneOf(snapshotOf(facts), { overlays: ['components'] });

@@ -78,7 +78,10 @@ function placeOfAdvertised(nodes: readonly string[], facts: Facts): Placement {
 /** The nodes whose address or name an API server gives as its own. Every machine has the loopback address. */
 function nodesAtApiAddresses({ nodes = [], apiAddresses = [] }: Facts): string[] {
   const given = apiAddresses.filter((address) => !isLoopback(address));
-  const namesOf = (node: Node): string[] => [nameOf(node), ...(node.status?.addresses ?? []).map(({ address }) => address)];
+  const namesOf = (node: Node): string[] => [
+    nameOf(node),
+    ...(node.status?.addresses ?? []).map(({ address }) => address),
+  ];
   return nodes.filter((node) => namesOf(node).some((name) => given.includes(name))).map(nameOf);
 }
 

@@ -77,9 +77,21 @@ it.each<Case>([
   ['no elections', { ...KUBEADM, leases: [] }, 'pod+ pod+ pod+ pod+ absent? node+ node+ pod+'],
   ['k3s', k3s(), 'node+ unknown+ node? node? node? node+ node+ node?'],
   ['a provider', managed(), 'outside+ outside+ outside+ outside+ outside+ node+ node+ pod+'],
-  ['a provider’s address', advertising('192.0.2.9', '192.0.2.1'), 'outside+ outside+ outside+ outside+ outside+ node+ node+ pod+'],
-  ['a loopback address', advertising('127.0.0.1', '127.0.0.1'), 'outside+ outside+ outside+ outside+ outside+ node+ node+ pod+'],
-  ['a node’s address', advertising('192.0.2.1', '192.0.2.1'), 'node+ unknown+ unknown+ unknown+ unknown+ node+ node+ pod+'],
+  [
+    'a provider’s address',
+    advertising('192.0.2.9', '192.0.2.1'),
+    'outside+ outside+ outside+ outside+ outside+ node+ node+ pod+',
+  ],
+  [
+    'a loopback address',
+    advertising('127.0.0.1', '127.0.0.1'),
+    'outside+ outside+ outside+ outside+ outside+ node+ node+ pod+',
+  ],
+  [
+    'a node’s address',
+    advertising('192.0.2.1', '192.0.2.1'),
+    'node+ unknown+ unknown+ unknown+ unknown+ node+ node+ pod+',
+  ],
   [
     'a node’s name',
     { ...managed('kube-proxy', ['192.0.2.1', 'b']), apiAddresses: ['192.0.2.1'] },
