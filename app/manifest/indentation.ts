@@ -44,6 +44,8 @@ export async function indentationAdvice(text: string, source: SchemaSource): Pro
   const schemas = inAnyVersion(source);
   const all = rowsAround(text, problem.from);
   const reported = all.findLastIndex(({ offset }) => offset <= problem.from);
+  // The error is in a line that is no row, such as one that starts with a tab or a byte order mark.
+  if (reported < 0) return undefined;
   const rows = beforeSecondBreak(all, reported);
   const { best, cost } = await bestMoves(rows, reported, schemas);
   return best.length > 0 ? { ...describe(rows, best), isComplete: rows === all && cost < COST.error } : undefined;

@@ -13,6 +13,7 @@ import {
 import { limit, limitMessage } from '../limits/index.ts';
 import { decodeText } from './decode-text.ts';
 import { plainScalar } from './plain-scalar.ts';
+import { inStandardSpelling } from './standard-spelling.ts';
 
 /** The message is worded like go-yaml's, without its `yaml: ` prefix. */
 export class YamlError extends Error {}
@@ -42,8 +43,10 @@ export function readYamlDocuments(source: string | Uint8Array): unknown[] {
 function* documentsIn(source: string | Uint8Array): Generator<YamlDocument> {
   const decoded = typeof source === 'string' ? source : decodeText(source);
   const text = decoded.replace(/^\uFEFF/, '').replaceAll(/\r\n?/g, '\n');
-  const lineCounter = new LineCounter();
-  for (const { errors, contents } of parseDocuments(text, lineCounter)) {
+  const asWritten = parseDocuments(text);
+  const isStandard = asWritten.documents.every(({ errors }) => errors.length === 0);
+  const { documents, lineCounter } = isStandard ? asWritten : parseDocuments(inStandardSpelling(text));
+  for (const { errors, contents } of documents) {
     if (errors[0]) throw new YamlError(describeError(errors[0], lineCounter));
     const converter = new Converter(lineCounter);
     const value = converter.convert(contents, 1);
@@ -51,15 +54,22 @@ function* documentsIn(source: string | Uint8Array): Generator<YamlDocument> {
   }
 }
 
-function parseDocuments(text: string, lineCounter: LineCounter): readonly { errors: YAMLError[]; contents: unknown }[] {
+interface Parsed {
+  readonly documents: readonly { errors: YAMLError[]; contents: unknown }[];
+  readonly lineCounter: LineCounter;
+}
+
+function parseDocuments(text: string): Parsed {
+  const lineCounter = new LineCounter();
   try {
-    return parseAllDocuments(text, {
+    const documents = parseAllDocuments(text, {
       schema: 'failsafe',
       resolveKnownTags: false,
       uniqueKeys: false,
       prettyErrors: false,
       lineCounter,
     });
+    return { documents, lineCounter };
   } catch (error) {
     throw error instanceof RangeError ? new YamlError(limitMessage('nesting')) : error;
   }
