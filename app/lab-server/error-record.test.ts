@@ -1,6 +1,6 @@
 // Advice from the record of what the real kubectl sent.
 import { execFile } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
 import { setDisposableTracker } from '../base/lifecycle/index.ts';
@@ -156,4 +156,32 @@ it('tells a kubelet’s 401 from the API server’s', async () => {
 it('names the call that an interrupted command waited for', async () => {
   await lab.run('network cut worker-1');
   expect(await advice(await interrupted('logs client'))).toMatch(/kubelet on worker-1, and has had no answer.*cut/);
+});
+
+it('says when one apply writes an object twice, although it succeeds', async () => {
+  const folder = path.join(lab.folder, 'twice');
+  const write = (file: string, size: string, namespace = 'default'): void => {
+    mkdirSync(path.dirname(path.join(folder, file)), { recursive: true });
+    const map = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'size', namespace }, data: { size } };
+    writeFileSync(path.join(folder, file), JSON.stringify(map));
+  };
+  write('map.yaml', '1');
+  write('map_backup.yaml', '1');
+  expect(await advice(await kubectl(`apply -f ${folder}`))).toBe('');
+  write('map.yaml', '2');
+  expect(await advice(await kubectl(`apply -f ${folder}`))).toMatch(/size twice, from .*map_backup.yaml came last/);
+  write('map_backup.yaml', '3', 'mute');
+  await kubectl(`apply -f ${folder}`);
+  write('map_backup.yaml', '4', 'mute');
+  expect(await advice(await kubectl(`apply -f ${folder}`))).toBe('');
+
+  // Only the record shows what a subfolder added.
+  write('map_backup.yaml', '2');
+  write('old/map.yaml', '1');
+  expect(await advice(await kubectl(`apply -R -f ${folder}`))).toMatch(/several times, and the last definition wins/);
+  const [first, second] = [await kubectl(`apply -f ${folder}/map.yaml`), await kubectl(`apply -f ${folder}/old`)];
+  const commandLine = `${first.commandLine}; ${second.commandLine}`;
+  expect(await advice({ ...first, commandLine, output: first.output + second.output, endedAt: second.endedAt })).toBe(
+    '',
+  );
 });

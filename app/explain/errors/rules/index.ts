@@ -1,5 +1,6 @@
 import { ACCESS, ACCESS_WHILE_RUNNING } from './access.ts';
 import { API_SERVER } from './api-server.ts';
+import { APPLIED_TWICE } from './applied-twice.ts';
 import { CALLS } from './calls.ts';
 import { CONTAINER, OPEN_SESSION } from './container.ts';
 import { EMPTY_LIST } from './empty-list.ts';
@@ -58,6 +59,7 @@ export const OTHERWISE: Rules = {
   ...HIDDEN_EVENTS,
   ...ABANDONED_WAIT,
   ...LAST_RESORT,
+  ...APPLIED_TWICE,
 };
 
 export const AFTER_INTERRUPT: Rules = { ...ACCESS_WHILE_RUNNING, ...ABANDONED_WAIT, ...FROM_OUTSIDE };

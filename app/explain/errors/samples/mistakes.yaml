@@ -7,6 +7,8 @@ files:
   overlay/flux/sync.yaml: "apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\nmetadata:\n  name: site\nspec:\n  interval: 30\n  sourceRef: { kind: GitRepository, name: site }\n"
   overlay/flux/mixed.yaml: "apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization\nmetadata:\n  name: site\nspec:\n  interval: 30\n  sourceRef: { kind: GitRepository, name: site }\n"
   overlay/ci.yaml: "serviceAccount: ci\nnamespace: shop\nsteps: [kubectl rollout status deployment/cart]\nonFailure: [kubectl rollout undo deployment/cart]\n"
+  overlay/copies/map.yaml: "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: size\ndata:\n  size: large\n"
+  overlay/copies/map_old.yaml: "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: size\ndata:\n  size: small\n"
   startup.yaml: |
     spec:
       replicas: 2
@@ -6524,3 +6526,6 @@ commands:
   - command: "kubectl exec web -- kill 1"
     output: "error: Internal error occurred: OCI runtime exec failed: exec failed: unable to start container process: exec: \"kill\": executable file not found in $PATH: unknown"
     exitCode: 1
+  - command: "kubectl apply -f overlay/copies"
+    output: "configmap/size created\nconfigmap/size configured"
+    exitCode: 0
