@@ -79,6 +79,8 @@ const kustomized = (files: Record<string, string>, more: object = {}): Record<st
   ...files,
   'kustomization.yaml': stringify({ resources: Object.keys(files), ...more }),
 });
+const object = (apiVersion: string, kind: string, rest: string): string =>
+  `apiVersion: ${apiVersion}\nkind: ${kind}\nmetadata: { name: extra }\n${rest}\n`;
 const OLD = edited('shop.yaml', 'shop:v1', 'shop:v0');
 const STATEFUL = SHOP['db.yaml']!.replace('Deployment', 'StatefulSet')
   .replace(/ {6}volumes:[^]*claimName: db\n/, '')
@@ -113,6 +115,30 @@ describe('right work', () => {
     expect(await verdict()).toBe(AGREES);
   });
 
+  test('a saved claim counts only once it is untied from its volume', async () => {
+    await deploy(SHOP);
+    await lab.advance(30);
+    const saved = await kubectl('get pvc db -o yaml');
+    const withoutVolume = saved.replace(/ +volumeName:.*\n/, '');
+    layOut({ ...SHOP, 'db-claim.yaml': saved });
+    expect(await verdict()).toMatch(/names the volume `pvc-.*Remove `spec.volumeName` and the annotation/);
+    expect(await verdict(IMAGE)).toBe(AGREES);
+    layOut({ ...SHOP, 'db-claim.yaml': withoutVolume });
+    expect(await verdict()).toContain('has the annotation `pv.kubernetes.io/bind-completed`');
+    layOut({ ...SHOP, 'db-claim.yaml': withoutVolume.replace(/.*bind-completed.*\n/, '') });
+    expect(await verdict()).toBe(AGREES);
+  });
+
+  test('a quota that is used up neither refuses a file nor hides a difference', async () => {
+    const hard = '{ persistentvolumeclaims: 1, services: 2, secrets: 1, count/deployments.apps: 2 }';
+    await deploy({ ...SHOP, 'z.yaml': object('v1', 'ResourceQuota', `spec: { hard: ${hard} }`) });
+    await lab.advance(20);
+    await expect(kubectl('create secret generic more')).rejects.toThrow('exceeded quota');
+    expect(await verdict()).toBe(AGREES);
+    layOut(edited('shop-service.yaml', '8080', '9090'));
+    expect(await verdict()).toContain('targetPort: 9090`. In the cluster it is `8080`');
+  });
+
   test.each<[string, Files, string?]>([
     ['a file for each object', SHOP],
     ['one file, with comments and empty documents', { 'all.yml': `---\n# The shop\n${TEXTS.join('---\n---\n')}---\n` }],
@@ -129,7 +155,23 @@ describe('right work', () => {
     ['server-side apply', SHOP, 'apply --server-side -f deploy'],
     ['subfolders', { ...under('db', only(/^db/)), ...under('web', only(/^[sr]/)) }, 'apply -R -f deploy'],
     ['backups and notes', { ...SHOP, ...under('old', OLD), 'old/x.yaml': ':\n[', 'shop.yaml.bak': 'x', 'a.md': '{' }],
-    ['an older copy that is applied first', { ...SHOP, 'shop-old.yaml': OLD['shop.yaml']! }],
+    [
+      'copies that differ at most in spelling',
+      { ...SHOP, 'a.yaml': SHOP['shop.yaml']!, 'z.yaml': `${SHOP['db-service.yaml']}  type: ClusterIP\n` },
+    ],
+    [
+      'conflicting copies among the backups',
+      { ...SHOP, 'old/1.yaml': SHOP['shop.yaml']!, 'old/2.yaml': OLD['shop.yaml']! },
+    ],
+    ['dot files', each((name, text) => [`.${name}`, text])],
+    [
+      "subfolders, and an editor's history",
+      { ...under('db', only(/^db/)), ...under('web', only(/^[sr]/)), '.history/db.yaml': '[' },
+      'apply -f deploy/db -f deploy/web',
+    ],
+    ['joined files that each have a BOM', { 'all.yaml': TEXTS.map((text) => `\uFEFF${text}`).join('---\n') }],
+    ['a wrapped list, and a comment without a space', edited('db.yaml', /"yes", (.*)/, '"yes",\n$1# Redis')],
+    ['an object that is not compared', { ...SHOP, 'z.yaml': object('v1', 'ServiceAccount', '') }],
     [
       'anchors and other spellings',
       edited(
@@ -214,7 +256,25 @@ describe('a folder that differs from the cluster', () => {
       '`deploy/route.yaml` puts Ingress `shop` in the namespace `other`, not in `shop-',
     ],
     [{ ...OLD, ...under('backup') }, 'In `deploy/shop.yaml`, Deployment `shop` has'],
-    [{ ...SHOP, 'shop2.yaml': OLD['shop.yaml']! }, 'In `deploy/shop2.yaml`, Deployment `shop` has'],
+    [{ ...SHOP, 'shop2.yaml': OLD['shop.yaml']! }, 'so `deploy/shop2.yaml` wins.'],
+    [
+      { ...SHOP, 'shop-old.yaml': OLD['shop.yaml']! },
+      '`deploy/shop-old.yaml` and `deploy/shop.yaml` define Deployment `shop` differently. kubectl applies a folder in the order of the names, so `deploy/shop.yaml` wins.',
+    ],
+    [edited('shop.yaml', /^/, `${OLD['shop.yaml']}---\n`), '`deploy/shop.yaml` defines Deployment `shop` twice'],
+    [
+      edited('db.yaml', 'image:', 'livenessProbe: { tcpSocket: { port: 1 } }\n          image:'),
+      'livenessProbe: { tcpSocket: { port: 1 } }`, but the cluster does not.',
+    ],
+    [edited('shop-service.yaml', /$/, '      nodePort: 30082\n'), 'may not be used when `type` is'],
+    [edited('shop-service.yaml', /$/, '      nodePort: 80\n  type: NodePort\n'), 'not in the valid range'],
+    [edited('db.yaml', '\nspec:', '\n\t\nspec:'), '`deploy/db.yaml`'],
+    [{ ...SHOP, 'z.yaml': object('policy/v1', 'PodDisruptionBudget', 'spec: { min: 1 }') }, 'Unknown field "min"'],
+    [{ ...SHOP, 'z.yaml': object('policy/v1beta1', 'PodDisruptionBudget', '') }, 'no kind PodDisruptionBudget'],
+    [{ ...SHOP, 'z.yaml': 'kind: ServiceAccount\nmetadata: { name: a }' }, 'Missing required field "apiVersion"'],
+    [edited('db.yaml', /$/, '---\nThe database'), '`deploy/db.yaml` has a document without'],
+    [{ ...SHOP, 'z.yaml': object('authentication.k8s.io/v1', 'TokenReview', 'specs: 1') }, '`deploy/z.yaml`'],
+    [{ ...SHOP, 'z.yaml': '\uFEFF\uFEFF\uFEFFkind: [' }, '`deploy/z.yaml`'],
     [kustomized(SHOP, { images: [{ name: 'shop', newTag: 'v2' }] }), 'In `deploy/kustomization.yaml`, Deployment'],
     [kustomized(SHOP, { resources: ['gone.yaml'] }), 'deploy/gone.yaml does not exist'],
     [kustomized(SHOP, { helmCharts: [] }), 'this check does not run plug-ins'],
@@ -247,8 +307,66 @@ describe('a folder that differs from the cluster', () => {
     expect(await verdict(IMAGE)).toContain('containers[web]');
   });
 
+  test('a step about some fields minds conflicting copies, but no mistake in a file about something else', async () => {
+    layOut({ ...SHOP, 'notes.yaml': ':\n[', 'z.yaml': object('v1', 'Nonsense', '') });
+    expect(await verdict(IMAGE)).toBe(AGREES);
+    layOut({ ...SHOP, 'shop2.yaml': `${SHOP['shop.yaml']}[` });
+    expect(await verdict(IMAGE)).toContain('`deploy/shop2.yaml`');
+    layOut({ ...SHOP, 'shop-old.yaml': SHOP['shop.yaml']!.replace('DB_HOST', 'DB_HOTS') });
+    expect(await verdict(IMAGE)).toContain('define Deployment `shop` differently');
+  });
+
   test('nothing to compare is no agreement', async () => {
     layOut({});
     expect(await verdict({ objects: ['StatefulSet/*'] })).toBe('`deploy` defines none of `StatefulSet/*`.');
+  });
+});
+
+describe('a field that only the cluster has', () => {
+  const REMEDY = /remove it with `kubectl (.*) -n shop-\d+`/;
+  const patch = (spec: object): string => `patch deployment shop -p ${JSON.stringify({ spec })}`;
+  const patchPod = (spec: object): string => patch({ template: { spec } });
+
+  test.each<[string, Files, string, string]>([
+    ['a new field', SHOP, 'apply -f deploy', patch({ minReadySeconds: 5 })],
+    ['in place of a default', SHOP, 'apply -f deploy', patch({ revisionHistoryLimit: 3 })],
+    ['after create', SHOP, 'create -f deploy', 'set env deployment/shop DEBUG=1'],
+    ['after server-side apply', SHOP, 'apply --server-side -f deploy', 'set env deployment/shop DEBUG=1'],
+    ["a Secret's key", SHOP, 'apply -f deploy', 'patch secret db -p {"stringData":{"OLD":"x"}}'],
+    ['with Kustomize', kustomized(only(/^(?!db-claim|route)/)), 'apply -k deploy', patch({ minReadySeconds: 5 })],
+  ])('outlasts an apply, and the named command removes it: %s', async (_, files, command, detour) => {
+    await deploy(files, command);
+    await kubectl(detour);
+    await kubectl(command.replace('create', 'apply'));
+    const observed = await verdict();
+    expect(observed).toMatch(REMEDY);
+    await kubectl(REMEDY.exec(observed)![1]!);
+    expect(await verdict()).toBe(AGREES);
+  });
+
+  test('is removed with an editor if its file also has a claim, which cannot be replaced', async () => {
+    await deploy({ 'all.yaml': TEXTS.join('---\n') });
+    await kubectl(patch({ minReadySeconds: 5 }));
+    expect(REMEDY.exec(await verdict())?.[1]).toBe('edit deployment shop');
+  });
+
+  test('is not called a leftover if an apply removes it', async () => {
+    const files = edited('shop.yaml', '      containers:', '      tolerations: [{ key: a }]\n      containers:');
+    await deploy({ ...files, 'shop.yaml': files['shop.yaml']!.replace('spec:', 'spec:\n  minReadySeconds: 5') });
+    await kubectl(patchPod({ tolerations: [{ key: 'a' }, { key: 'b' }] }));
+    layOut(files);
+    const observed = await verdict();
+    expect(observed).toMatch(/minReadySeconds.*tolerations|tolerations.*minReadySeconds/);
+    expect(observed).not.toMatch(REMEDY);
+    await kubectl('apply -f deploy');
+    expect(await verdict()).toBe(AGREES);
+  });
+
+  test("does not put the server's default into the file", async () => {
+    await deploy(SHOP);
+    layOut(edited('db.yaml', / {2}strategy:\n.*\n/, ''));
+    expect(await verdict()).toBe(
+      'In `deploy/db.yaml`, Deployment `db` leaves out `spec.strategy.type`, which makes it `RollingUpdate`. In the cluster it is `Recreate`.',
+    );
   });
 });

@@ -2,6 +2,7 @@
 import { existsSync, lstatSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import { parseAllDocuments } from 'yaml';
+import { asStandardYaml } from '../base/yaml/read-manifest-file.ts';
 import { readInside } from './files.ts';
 
 /** A learner may have unpacked anything into the folder. */
@@ -9,19 +10,37 @@ const MAX_FILES = 500;
 
 export const isManifestName = (name: string): boolean => /\.(ya?ml|json)$/i.test(name);
 
-function* namesBelow(folder: string, name: string): Generator<string> {
-  const full = path.join(folder, name);
-  if (!existsSync(full)) return;
-  if (!lstatSync(full).isDirectory()) return yield name;
-  for (const entry of readdirSync(full)) {
-    if (!entry.startsWith('.')) yield* namesBelow(folder, path.posix.join(name, entry));
+export interface FolderOptions {
+  /** Also names that start with a dot, which kubectl and Helm read. */
+  readonly withHidden?: boolean;
+}
+
+const isHidden = (entry: string): boolean => entry.startsWith('.');
+
+function entriesOf(directory: string): string[] {
+  try {
+    return readdirSync(directory);
+  } catch {
+    // It may not be read, or was removed just now.
+    return [];
   }
 }
 
+function* namesBelow(folder: string, name: string, options: FolderOptions): Generator<string> {
+  const full = path.join(folder, name);
+  if (!existsSync(full)) return;
+  if (!lstatSync(full).isDirectory()) return yield name;
+  const entries = entriesOf(full);
+  // They come last, so that a tool's cache does not use up the number of files.
+  const hidden = options.withHidden ? entries.filter((entry) => isHidden(entry) && entry !== '.git') : [];
+  for (const entry of [...entries.filter((one) => !isHidden(one)), ...hidden])
+    yield* namesBelow(folder, path.posix.join(name, entry), options);
+}
+
 /** The text of a file in the learner's folder, or of the files below a directory there, by relative path. */
-export function readFolder(folder: string, name: string): Map<string, string> {
+export function readFolder(folder: string, name: string, options: FolderOptions = {}): Map<string, string> {
   const texts = new Map<string, string>();
-  for (const file of namesBelow(folder, name)) {
+  for (const file of namesBelow(folder, name, options)) {
     try {
       // kubectl reads a manifest whose comments are in another encoding.
       texts.set(file, readInside(folder, file, { replacesBadBytes: isManifestName(file) }));
@@ -36,7 +55,7 @@ export function readFolder(folder: string, name: string): Map<string, string> {
 /** The YAML or JSON documents of a text. None if it is malformed. */
 export function parseDocuments(text: string): unknown[] {
   try {
-    const documents = parseAllDocuments(text, { uniqueKeys: false });
+    const documents = parseAllDocuments(asStandardYaml(text), { uniqueKeys: false });
     if (documents.some(({ errors }) => errors.length > 0)) return [];
     return documents.map((document): unknown => document.toJS()).filter((value) => value !== null);
   } catch {

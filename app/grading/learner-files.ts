@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import type { Cluster } from '../cluster/cluster.ts';
 import { TASK_HOME } from '../contracts/practice/exam-conditions.ts';
 import type { CheckContext } from './checks/check.ts';
-import { readFolder } from './host-files.ts';
+import { readFolder, type FolderOptions } from './host-files.ts';
 
 /** The text of a node's file, or of the files below a directory there, by path. */
 export function readOnNode(cluster: Cluster, node: string, path: string): [string, string][] {
@@ -15,10 +15,11 @@ export function readOnNode(cluster: Cluster, node: string, path: string): [strin
 export function readLearnerFiles(
   { cluster, files, host }: Pick<CheckContext, 'cluster' | 'files' | 'host'>,
   name: string,
+  options: FolderOptions = {},
 ): [string, string][] {
-  if (host === undefined) return files === undefined ? [] : [...readFolder(files, name)];
+  if (host === undefined) return files === undefined ? [] : [...readFolder(files, name, options)];
   const root = posix.join(TASK_HOME, name);
   return readOnNode(cluster, host, root)
-    .filter(([path]) => !path.slice(root.length).includes('/.'))
+    .filter(([path]) => options.withHidden || !path.slice(root.length).includes('/.'))
     .map(([path, text]) => [posix.relative(TASK_HOME, path), text]);
 }

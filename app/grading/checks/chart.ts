@@ -2,6 +2,7 @@ import { posix } from 'node:path';
 import { readYamlDocuments, YamlError } from '../../base/yaml/read-yaml.ts';
 import type { CheckSpecs } from '../../contracts/lab/index.ts';
 import { readLearnerFiles } from '../learner-files.ts';
+import { renderedTwice } from '../manifests/rendered-twice.ts';
 import { runOnCopies } from '../run-on-copies.ts';
 import { withFullStop } from '../sightings/sighting.ts';
 import type { CheckContext, CheckType } from './check.ts';
@@ -9,12 +10,12 @@ import { evaluateOver } from './expression.ts';
 
 type Spec = CheckSpecs['chart'];
 type Files = readonly (readonly [string, string])[];
-type Rendered = { readonly renders: unknown[][] } | { readonly fault: string };
+type Rendered = { readonly renders: unknown[][] } | { readonly fault: string } | { readonly copies: string };
 
 /** A chart's schema may refer to URLs and files, so it is not used. */
 const TEMPLATE = ['template', 'trial', './chart', '--values', 'values.json', '--skip-schema-validation'];
 
-async function renderAll({ values }: Spec, files: Files, context: CheckContext): Promise<Rendered> {
+async function renderAll({ path, values }: Spec, files: Files, context: CheckContext): Promise<Rendered> {
   const renders: unknown[][] = [];
   for (const one of values) {
     const json = JSON.stringify(one);
@@ -23,6 +24,8 @@ async function renderAll({ values }: Spec, files: Files, context: CheckContext):
     if ('refusal' in result) return failed(result.refusal.replace(/Use --debug.*/s, '').trim());
     try {
       renders.push(readYamlDocuments(result.output));
+      const copies = renderedTwice(result.output, path);
+      if (copies) return { copies };
     } catch (error) {
       if (error instanceof YamlError) return failed(error.message);
       throw error;
@@ -34,7 +37,7 @@ async function renderAll({ values }: Spec, files: Files, context: CheckContext):
 /** Grading repeats a check every second, so Helm runs only when a file has changed. */
 async function renderIfChanged(spec: Spec, context: CheckContext): Promise<Rendered> {
   const { memory } = context;
-  const files: Files = readLearnerFiles(context, spec.path).map(([name, text]) => [
+  const files: Files = readLearnerFiles(context, spec.path, { withHidden: true }).map(([name, text]) => [
     posix.join('chart', posix.relative(spec.path, name)),
     text,
   ]);
@@ -54,6 +57,17 @@ export const chart: CheckType<'chart'> = {
       // The learner wrote the chart, so Helm's message gives nothing away.
       const seen = { symptom: withFullStop(`Found: ${rendered.fault}`) };
       return { passed: false, expected: `Helm renders ${spec.path}`, observed: rendered.fault, seen };
+    }
+    if ('copies' in rendered) {
+      const { copies } = rendered;
+      // The author's message is about a template, and the learner's may be right.
+      return {
+        passed: false,
+        expected: `${spec.path} renders each object once`,
+        observed: copies,
+        seen: { symptom: copies },
+        hasNothingToJudge: true,
+      };
     }
     const { renders } = rendered;
     const passed = (await evaluateOver(spec.cel, context, { renders, documents: renders[0] })) === true;

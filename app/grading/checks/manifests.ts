@@ -1,6 +1,6 @@
 import type { CheckSpecs } from '../../contracts/lab/index.ts';
 import { DryRunError } from '../manifests/as-stored.ts';
-import { mismatchesOf, type Mismatch } from '../manifests/compare.ts';
+import { mismatchesOf, unreadableIn, type Mismatch } from '../manifests/compare.ts';
 import { readManifests, type ManifestFolder } from '../manifests/read-manifests.ts';
 import { cannotRead, editorMessage } from '../manifests/words.ts';
 import type { CheckContext, CheckType } from './check.ts';
@@ -14,7 +14,7 @@ async function faultOf(spec: CheckSpecs['manifests'], context: CheckContext): Pr
   let nearest: readonly Mismatch[] | undefined;
   for (const reading of folder.readings) {
     // A malformed file in a subfolder is mentioned only if a manifest is missing.
-    if (nearest && reading.unreadable.length > 0) continue;
+    if (nearest && unreadableIn(reading, spec).length > 0) continue;
     const mismatches = await mismatchesOf(reading, spec, context);
     if (mismatches.length === 0) return undefined;
     if (!nearest || isNearer(mismatches, nearest)) nearest = mismatches;
@@ -36,7 +36,11 @@ async function inWords(
   const messageOn = (file: string): Promise<string | undefined> => editorMessage(file, texts.get(file) ?? '', context);
   const refused = mismatches.find(({ refusedFile }) => refusedFile);
   if (refused) return (await messageOn(refused.refusedFile!)) ?? refused.text;
-  const sentences = mismatches.slice(0, MOST_NAMED).map(({ text }) => text);
+  const named = mismatches.slice(0, MOST_NAMED);
+  // One remedy is enough to read, and it follows the last difference that it cures.
+  const remedy = named.find((one) => one.remedy)?.remedy;
+  const cured = named.findLast((one) => remedy && one.remedy === remedy);
+  const sentences = named.map((one) => (one === cured ? `${one.text} ${remedy}` : one.text));
   const more = mismatches.length - MOST_NAMED;
   if (more > 0) sentences.push(more === 1 ? 'There is one more difference.' : `There are ${more} more differences.`);
   if (mismatches.some(({ lacksManifest }) => lacksManifest)) {

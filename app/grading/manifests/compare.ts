@@ -2,12 +2,22 @@
 import type { KubeObject } from '../../contracts/k8s/index.ts';
 import type { CheckSpecs } from '../../contracts/lab/index.ts';
 import type { CheckContext } from '../checks/check.ts';
-import { asStored, authored, without } from './as-stored.ts';
-import { concerns, differences } from './field-differences.ts';
+import { authored, storedForm, without } from './as-stored.ts';
+import { conflictingCopies } from './copies.ts';
+import { concerns, differences, isLeftOut } from './field-differences.ts';
+import { leftovers } from './leftovers.ts';
 import { isAutoscaled, liveObjects, namesNeedingManifest } from './live-objects.ts';
-import { keyOf, type Definition, type Reading } from './read-manifests.ts';
-import { remembered } from './remembered.ts';
-import { cannotRead, code, differenceInWords, subjectOf } from './words.ts';
+import { keyOf, namespaceOf, type Definition, type Reading, type Unreadable } from './read-manifests.ts';
+import { unusableManifests } from './unusable.ts';
+import {
+  cannotRead,
+  code,
+  copiesInWords,
+  differenceInWords,
+  leftoverRemedy,
+  subjectOf,
+  unservedKind,
+} from './words.ts';
 
 type Spec = CheckSpecs['manifests'];
 
@@ -17,23 +27,41 @@ export interface Mismatch {
   readonly refusedFile?: string;
   /** No file defines the object, perhaps because of a mistake in one. */
   readonly lacksManifest?: boolean;
+  /** The way out, if applying the file is none. */
+  readonly remedy?: string;
 }
 
 /** Empty only if at least one object was compared, and all agree. */
 export async function mismatchesOf(reading: Reading, spec: Spec, context: CheckContext): Promise<Mismatch[]> {
-  if (reading.unreadable.length > 0)
-    return reading.unreadable.map((one) => ({ text: cannotRead(one), refusedFile: one.file }));
-  const here = reading.definitions.filter(
-    ({ object }) => (object.metadata.namespace || spec.namespace) === spec.namespace,
-  );
+  const unreadable = unreadableIn(reading, spec);
+  if (unreadable.length > 0) return unreadable.map((one) => ({ text: cannotRead(one), refusedFile: one.file }));
+  // Until it is clear which copy is meant, a difference would point at the wrong file.
+  const copies = await conflictingCopies(reading.definitions, spec.namespace, context);
+  if (copies.length > 0) return copies.map((pair) => ({ text: copiesInWords(pair) }));
+  const here = reading.definitions.filter(({ object }) => namespaceOf(object, spec.namespace) === spec.namespace);
   const keys = new Set((await Promise.all(spec.objects.map((key) => expanded(key, here, spec, context)))).flat());
   if (keys.size === 0)
     return [{ text: `${code(spec.path)} defines none of ${spec.objects.map(code).join(', ')}.`, lacksManifest: true }];
-  const compared = [...keys].map((key) => {
-    const definition = here.findLast(({ object }) => keyOf(object) === key);
-    return definition ? compare(definition, spec, context) : Promise.resolve([lackOf(key, reading, spec)]);
+  const definitions = [...keys].map((key) => here.findLast(({ object }) => keyOf(object) === key));
+  const compared = [...keys].map((key, index) => {
+    const definition = definitions[index];
+    return definition ? compare(definition, reading, spec, context) : Promise.resolve([lackOf(key, reading, spec)]);
   });
-  return (await Promise.all(compared)).flat();
+  const mismatches = (await Promise.all(compared)).flat();
+  if (mismatches.length > 0 || spec.fields) return mismatches;
+  return unusableManifests(
+    reading,
+    definitions.filter((one) => !!one),
+    spec.namespace,
+    context,
+  );
+}
+
+/** A step about a few fields is not held up by a file that cannot be about its objects. */
+export function unreadableIn({ unreadable }: Reading, { fields, objects }: Spec): readonly Unreadable[] {
+  const mentions = (text: string, key: string): boolean =>
+    key.split('/').every((word) => word === '*' || text.includes(word));
+  return unreadable.filter(({ text }) => !fields || text === undefined || objects.some((key) => mentions(text, key)));
 }
 
 /** `KIND/*` stands for the objects of both sides. A cluster that does not serve the kind cannot have any. */
@@ -63,18 +91,20 @@ function lackOf(key: string, { definitions }: Reading, { path, namespace, object
   return { text, lacksManifest: true };
 }
 
-async function compare(definition: Definition, spec: Spec, context: CheckContext): Promise<Mismatch[]> {
+async function compare(
+  definition: Definition,
+  { definitions }: Reading,
+  spec: Spec,
+  context: CheckContext,
+): Promise<Mismatch[]> {
   const { file, object } = definition;
   const { apiVersion, kind, metadata } = object;
   const subject = subjectOf(keyOf(object));
   const all = await liveObjects({ apiVersion, kind, namespace: spec.namespace }, context);
-  if (!all) return [{ text: `${code(file)}: this cluster has no kind ${kind} in ${apiVersion}.`, refusedFile: file }];
+  if (!all) return [{ text: unservedKind(definition), refusedFile: file }];
   const live = all.find((one) => one.metadata.name === metadata.name);
   const written = JSON.stringify(object);
-  // A default, such as the storage class, may have changed by the time that the object is created again.
-  const trial = await remembered(context, `try ${file} ${subject}`, `${live?.metadata.uid} ${written}`, () =>
-    asStored(definition, spec.namespace, context),
-  );
+  const trial = await storedForm(definition, spec.namespace, live, context);
   if ('refusal' in trial) return [{ text: `${code(file)}: ${trial.refusal}`, refusedFile: file }];
   if (!live) return [{ text: `${code(file)} defines ${subject}, but the cluster does not have it.` }];
   const ignored = [
@@ -83,7 +113,14 @@ async function compare(definition: Definition, spec: Spec, context: CheckContext
     ...(written.includes('"imagePullPolicy"') ? [] : ['imagePullPolicy']),
   ];
   const comparable = (one: KubeObject): unknown => without(authored(one), (key) => ignored.includes(key));
-  return differences(comparable(trial.stored), comparable(live))
-    .filter((difference) => !spec.fields || concerns(difference, spec.fields))
-    .map((difference) => ({ text: differenceInWords(definition, difference) }));
+  const found = differences(comparable(trial.stored), comparable(live)).filter(
+    (difference) => !spec.fields || concerns(difference, spec.fields),
+  );
+  // A default that the cluster lacks follows from another difference, as `rollingUpdate` does from a strategy's type.
+  const causes = found.filter((one) => one.inCluster !== undefined || !isLeftOut(object, one));
+  const kept = await leftovers(causes, definition, live, context);
+  return (causes.length > 0 ? causes : found).map((difference) => ({
+    text: differenceInWords(definition, difference),
+    ...(kept.includes(difference) && { remedy: leftoverRemedy(definition, definitions, spec.namespace) }),
+  }));
 }

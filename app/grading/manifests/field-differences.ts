@@ -75,6 +75,12 @@ export function valueAt(value: unknown, path: readonly Segment[]): unknown {
   }, value);
 }
 
+/** Whether the manifest says nothing about the field, so that the file's side is at most the server's default. */
+export function isLeftOut(manifest: unknown, { path }: Difference): boolean {
+  const isStringData = path[0] === 'data' && valueAt(manifest, ['stringData', ...path.slice(1)]) !== undefined;
+  return !isStringData && (valueAt(manifest, path) ?? undefined) === undefined;
+}
+
 /** `spec.template.spec.containers[shop].image` */
 export function pathInWords(path: readonly Segment[]): string {
   const parts = path.map((segment) => {

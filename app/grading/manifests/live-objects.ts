@@ -20,6 +20,8 @@ export async function liveObjects(
   try {
     return (await listObjects(query, context)).filter(({ metadata }) => !metadata.deletionTimestamp);
   } catch (error) {
+    // Some kinds, such as Binding, can only be created.
+    if (error instanceof OrreryError && error.code === 'http-405') return [];
     if (!(error instanceof OrreryError) || error.code !== 'unknown-kind') throw error;
     context.memory.set(key, context.now + UNSERVED_FOR_MS);
     return undefined;

@@ -1,12 +1,15 @@
 // The objects that a learner's folder defines, in each of the ways in which it could be applied.
 import { posix } from 'node:path';
 import { isKustomizationName } from '../../base/real-programs/kustomization.ts';
-import { readYamlDocuments, YamlError } from '../../base/yaml/read-yaml.ts';
+import { readManifestFile } from '../../base/yaml/read-manifest-file.ts';
+import { YamlError } from '../../base/yaml/read-yaml.ts';
 import type { KubeObject } from '../../contracts/k8s/index.ts';
+import { groupBy } from '../../shared/diagram/group-by.ts';
 import type { CheckContext } from '../checks/check.ts';
 import { isManifestName } from '../host-files.ts';
 import { readLearnerFiles } from '../learner-files.ts';
 import { OverlayError, render, sourcesOf } from '../render-overlay.ts';
+import { valueAt } from './field-differences.ts';
 import { remembered } from './remembered.ts';
 
 export interface Definition {
@@ -18,12 +21,16 @@ export interface Definition {
 export interface Unreadable {
   readonly file: string;
   readonly reason: string;
+  /** Of a plain file. */
+  readonly text?: string;
 }
 
 /** What one `kubectl apply` would send. Of two definitions of an object, the later one takes effect. */
 export interface Reading {
   readonly definitions: readonly Definition[];
   readonly unreadable: readonly Unreadable[];
+  /** The manifests with a document that lacks its version, kind or name. */
+  readonly incomplete?: readonly string[];
 }
 
 export interface ManifestFolder {
@@ -36,6 +43,16 @@ export interface ManifestFolder {
 /** `Service/db` */
 export const keyOf = ({ kind, metadata }: KubeObject): string => `${kind}/${metadata.name}`;
 
+export const namespaceOf = ({ metadata }: KubeObject, byDefault: string): string =>
+  String(metadata.namespace || byDefault);
+
+/** The definitions of each object, in their order. */
+export function byObject(definitions: readonly Definition[], defaultNamespace: string): Definition[][] {
+  return [
+    ...groupBy(definitions, ({ object }) => `${namespaceOf(object, defaultNamespace)} ${keyOf(object)}`).values(),
+  ];
+}
+
 interface Kustomization extends Reading {
   readonly file: string;
   /** The files that it reads, with itself. */
@@ -47,7 +64,7 @@ interface Kustomization extends Reading {
  * reading. What the folder itself defines counts in all of them: a backup in a subfolder cannot stand in for it.
  */
 export async function readManifests(folder: string, context: CheckContext): Promise<ManifestFolder> {
-  const all = readLearnerFiles(context, folder).sort(([one], [other]) => (one < other ? -1 : 1));
+  const all = readLearnerFiles(context, folder, { withHidden: true }).sort(([one], [other]) => (one < other ? -1 : 1));
   const names = all.map(([file]) => file).filter((file) => isKustomizationName(posix.basename(file)));
   const kustomizations = await Promise.all(names.map((file) => readKustomization(file, context)));
   const used = new Set(kustomizations.flatMap(({ uses }) => uses));
@@ -69,7 +86,10 @@ export async function readManifests(folder: string, context: CheckContext): Prom
   const outermost = others.filter(
     (one) => !kustomizations.some((user) => user !== one && user.uses.includes(one.file)),
   );
-  const additions = [...others, ...loose, joined([...loose, ...outermost])];
+  // An editor may keep old versions in a hidden folder, which only `-R` would apply.
+  const visible = [...directories].filter((directory) => !directory.slice(folder.length).includes('/.')).map(plainIn);
+  const trees = visible.length < loose.length ? [visible, loose] : [loose];
+  const additions = [...others, ...loose, ...trees.map((tree) => joined([...tree, ...outermost]))];
   return { readings: [own, ...additions.map((addition) => joined([addition, own]))], texts };
 }
 
@@ -77,16 +97,19 @@ function joined(readings: readonly Reading[]): Reading {
   return {
     definitions: readings.flatMap(({ definitions }) => definitions),
     unreadable: readings.flatMap(({ unreadable }) => unreadable),
+    incomplete: readings.flatMap(({ incomplete = [] }) => incomplete),
   };
 }
 
 function readFile(file: string, text: string): Reading {
-  // kubectl reads JSON objects that follow one another, as `-o json >> FILE` leaves them.
-  const documents = text.trimStart().startsWith('{') ? text.replaceAll(/\}\s*\n(?=\{)/g, '}\n---\n') : text;
   try {
-    return { definitions: definitionsIn(file, readYamlDocuments(documents)), unreadable: [] };
+    const documents = readManifestFile(text);
+    // A file of notes is no manifest at all.
+    const isManifest = documents.some((document) => valueAt(document, ['metadata']) !== undefined);
+    const incomplete = isManifest && !documents.every(isComplete) ? [file] : [];
+    return { definitions: definitionsIn(file, documents), unreadable: [], incomplete };
   } catch (error) {
-    if (error instanceof YamlError) return { definitions: [], unreadable: [{ file, reason: error.message }] };
+    if (error instanceof YamlError) return { definitions: [], unreadable: [{ file, reason: error.message, text }] };
     throw error;
   }
 }
@@ -124,8 +147,14 @@ async function readKustomization(file: string, context: CheckContext): Promise<K
   }
 }
 
+function isComplete(document: unknown): boolean {
+  const { apiVersion, kind, metadata, items } = document as Record<string, unknown>;
+  const { name, generateName } = (metadata ?? {}) as Record<string, unknown>;
+  return Boolean(apiVersion && kind && (name || generateName || items));
+}
+
 /** A document that is no object of Kubernetes, such as a list of notes, defines nothing. */
-function definitionsIn(file: string, documents: readonly unknown[]): Definition[] {
+export function definitionsIn(file: string, documents: readonly unknown[]): Definition[] {
   return documents.flatMap((document) => {
     const { apiVersion, kind, metadata, items } = (document ?? {}) as Record<string, unknown>;
     if (typeof apiVersion !== 'string' || typeof kind !== 'string') return [];

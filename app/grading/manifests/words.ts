@@ -1,13 +1,19 @@
 // What the check `manifests` tells the learner.
+import { posix } from 'node:path';
 import { stringify } from 'yaml';
+import { isKustomizationName } from '../../base/real-programs/kustomization.ts';
+import { asStandardYaml } from '../../base/yaml/read-manifest-file.ts';
 import { ClusterSchemas } from '../../explain/schemas/cluster-schemas.ts';
 import { findProblemsAtCause } from '../../manifest/cause.ts';
 import type { CheckContext } from '../checks/check.ts';
-import { pathInWords, valueAt, type Difference } from './field-differences.ts';
+import type { Copies } from './copies.ts';
+import { isLeftOut, pathInWords, valueAt, type Difference } from './field-differences.ts';
 import { keyOf, type Definition, type Unreadable } from './read-manifests.ts';
 import { remembered } from './remembered.ts';
 
 const LONGEST_VALUE = 90;
+/** `kubectl replace` fails on these or drops their class, because the cluster fills fields in when it creates them. */
+const IRREPLACEABLE = ['PersistentVolumeClaim', 'Ingress', 'Job', 'Pod'];
 
 /** A backtick or a line break in the learner's text would end the code early. */
 export const code = (text: string): string => `\`${text.replaceAll('`', "'").replaceAll(/\s+/g, ' ')}\``;
@@ -16,8 +22,10 @@ export const code = (text: string): string => `\`${text.replaceAll('`', "'").rep
 export const subjectOf = (key: string): string => key.replace(/\/(.*)/s, (_, name: string) => ` ${code(name)}`);
 
 /** The first problem that the editor marks in a file, with its line. */
-export function editorMessage(file: string, text: string, context: CheckContext): Promise<string | undefined> {
-  return remembered(context, `problems ${file}`, text, async () => {
+export function editorMessage(file: string, written: string, context: CheckContext): Promise<string | undefined> {
+  return remembered(context, `problems ${file}`, written, async () => {
+    // The editor also marks spellings that kubectl accepts.
+    const text = asStandardYaml(written);
     const schemas = remembered(context, 'schemas', '', () => new ClusterSchemas(() => context.cluster.client));
     const problems = (await findProblemsAtCause(text, schemas)).filter(({ isRepeatedKey }) => !isRepeatedKey);
     const problem = problems.find(({ severity }) => severity === 'error') ?? problems[0];
@@ -30,19 +38,50 @@ function shown(value: unknown): string {
   return text.length > LONGEST_VALUE ? `${text.slice(0, LONGEST_VALUE)}…` : text.trim();
 }
 
-export function differenceInWords({ file, object }: Definition, { path, inFile, inCluster }: Difference): string {
+export function differenceInWords({ file, object }: Definition, difference: Difference): string {
+  const { path, inFile, inCluster } = difference;
   const [source, subject, field] = [code(file), subjectOf(keyOf(object)), pathInWords(path)];
   // A Secret's values stay off the screen.
   const isSecret = object.kind === 'Secret' && path[0] === 'data';
   const setting = (value: unknown): string => code(isSecret ? field : `${field}: ${shown(value)}`);
   if (inFile === undefined) return `In the cluster, ${subject} has ${setting(inCluster)}, but ${source} does not.`;
-  if (inCluster === undefined) return `In ${source}, ${subject} has ${setting(inFile)}, but the cluster does not.`;
+  if (isLeftOut(object, difference)) {
+    const actual =
+      inCluster === undefined
+        ? 'The cluster does not have it. Add it to the file, and apply that'
+        : `In the cluster it is ${code(shown(inCluster))}`;
+    return `In ${source}, ${subject} leaves out ${code(field)}, which makes it ${code(shown(inFile))}. ${actual}.`;
+  }
+  // The server fills a map or a list with its defaults.
+  const written = typeof inFile === 'object' ? valueAt(object, path) : inFile;
+  if (inCluster === undefined) return `In ${source}, ${subject} has ${setting(written)}, but the cluster does not.`;
   if (isSecret) return `In ${source}, ${subject} has another value for ${code(field)} than in the cluster.`;
-  const written =
-    valueAt(object, path) === undefined
-      ? `leaves out ${code(field)}, which makes it ${code(shown(inFile))}`
-      : `has ${setting(inFile)}`;
-  return `In ${source}, ${subject} ${written}. In the cluster it is ${code(shown(inCluster))}.`;
+  return `In ${source}, ${subject} has ${setting(written)}. In the cluster it is ${code(shown(inCluster))}.`;
 }
+
+/** What to do about a field that `kubectl apply` keeps. */
+export function leftoverRemedy({ file, object }: Definition, all: readonly Definition[], namespace: string): string {
+  const word = (text: string): string => (/^[\w./-]+$/.test(text) ? text : `"${text}"`);
+  const source = isKustomizationName(posix.basename(file)) ? `-k ${word(posix.dirname(file))}` : `-f ${word(file)}`;
+  const isReplaceable = all
+    .filter((one) => one.file === file)
+    .every(({ object: { kind, metadata } }) => !IRREPLACEABLE.includes(kind) && !metadata.resourceVersion);
+  // Without --save-config, the next apply would not know what the file had.
+  const command = isReplaceable
+    ? `kubectl replace ${source} --save-config`
+    : `kubectl edit ${object.kind.toLowerCase()} ${object.metadata.name}`;
+  const removal = code(namespace === 'default' ? command : `${command} -n ${namespace}`);
+  return `Applying the file again will not help: \`kubectl apply\` keeps a field that an earlier command left behind. Add the field to the file if you want it, or remove it with ${removal}.`;
+}
+
+export function copiesInWords({ earlier, winner }: Copies): string {
+  const subject = subjectOf(keyOf(winner.object));
+  if (earlier.file === winner.file)
+    return `${code(winner.file)} defines ${subject} twice, and differently. kubectl applies both, so the later one wins. Keep only one.`;
+  return `${code(earlier.file)} and ${code(winner.file)} define ${subject} differently. kubectl applies a folder in the order of the names, so ${code(winner.file)} wins. Keep one definition, and move the other out of the folder.`;
+}
+
+export const unservedKind = ({ file, object: { kind, apiVersion } }: Definition): string =>
+  `${code(file)}: this cluster has no kind ${kind} in ${apiVersion}.`;
 
 export const cannotRead = ({ file, reason }: Unreadable): string => `${code(file)} cannot be read: ${reason}.`;
