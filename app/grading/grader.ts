@@ -1,5 +1,6 @@
 import type { Check, CheckSpecs } from '../contracts/lab/index.ts';
 import { adviseOn } from './advice/advise.ts';
+import { unappliedFile } from './advice/unapplied-file.ts';
 import { remarkOnAnswer } from './advice/wrong-answer.ts';
 import { rightAnswers } from './checks/answer.ts';
 import { evaluateOver, fillExpressions } from './checks/expression.ts';
@@ -13,6 +14,8 @@ export interface Grade extends CheckResult {
   readonly hint?: string | undefined;
   /** The remark did not apply when the step began, so it is about something that the learner did. */
   readonly isHintNew?: boolean;
+  /** Markdown. One of the step's manifests has not been applied as it is now. */
+  readonly unapplied?: string | undefined;
   /** An `always` check was broken. */
   readonly needsReset?: boolean;
   /** It failed while this component, without which the API serves nothing, did not run. */
@@ -30,7 +33,7 @@ export type Results = ReadonlyMap<string, Grade>;
 export class Grader {
   readonly #scene: Scene;
   readonly #grades = new Map<Check, Grade>();
-  readonly #memories = new Map<Check, Map<string, unknown>>();
+  readonly #memories = new Map<Check | Goal['applies'], Map<string, unknown>>();
   readonly #progress = new Map<Check, string>();
   /** By step: the learner's requests from before its work was done. */
   readonly #earlyRequests = new Map<string, CheckContext['requests']>();
@@ -89,7 +92,13 @@ export class Grader {
       return grades.every(([, { passed }]) => passed);
     };
     const work = step.checks.filter((check) => !check.answer && !check.requested);
-    const isWorkDone = await gradeAll(work, true);
+    const kept = work.filter((check) => check.keeps);
+    const own = work.filter((check) => !check.keeps);
+    const isOwnWorkDone = await gradeAll(own, true);
+    // While the learner takes things apart, nothing is lost yet. Repeated checks may also take seconds.
+    const isKeptDue = own.every((check) => check.manifests ?? this.#grades.get(check)?.passed);
+    if (!isKeptDue) for (const check of kept) this.#forget(check);
+    const isWorkDone = isKeptDue && (await gradeAll(kept, false)) && isOwnWorkDone;
     if (!isWorkDone) this.#earlyRequests.set(step.id, context.requests);
     const experiments = step.checks.filter((check) => check.requested);
     const isReached = (await gradeAll(experiments, false)) && isWorkDone;
@@ -110,6 +119,17 @@ export class Grader {
     this.#progress.delete(check);
   }
 
+  #forget(check: Check): void {
+    this.#grades.delete(check);
+    this.#progress.delete(check);
+  }
+
+  #memoryOf(owner: Check | Goal['applies']): CheckContext['memory'] {
+    const memory = this.#memories.get(owner) ?? new Map<string, unknown>();
+    this.#memories.set(owner, memory);
+    return memory;
+  }
+
   async #advised(step: Goal, graded: readonly Graded[], context: CheckContext): Promise<readonly Graded[]> {
     const failing = graded
       .filter(([, { passed, isUnreachable, needsReset }]) => !passed && !isUnreachable && !needsReset)
@@ -120,12 +140,23 @@ export class Grader {
       (kind) => listObjects({ kind }, context),
       (check, current) => (context.signal.aborted ? current : this.#firstHint(`${step.id}/${check.id}/near`, current)),
     ).catch(() => undefined);
-    return graded.map(([check, grade]) => [check, { ...grade, ...advice?.get(check) }]);
+    // Applying a file does not help with a rehearsal that the learner has yet to run.
+    const aboutCluster = failing.map(({ check }) => check).filter((check) => !check.rehearsal?.byLearner);
+    const unapplied = await this.#unapplied(step, aboutCluster, context);
+    return graded.map(([check, grade]) => [
+      check,
+      { ...grade, ...advice?.get(check), ...(unapplied && check === aboutCluster[0] && { unapplied }) },
+    ]);
+  }
+
+  async #unapplied({ applies }: Goal, failing: readonly Check[], context: CheckContext): Promise<string | undefined> {
+    // A check of the files names the difference itself.
+    if (!applies || failing.length === 0 || failing.some((check) => check.manifests)) return undefined;
+    return unappliedFile(applies, { ...context, memory: this.#memoryOf(applies) }).catch(() => undefined);
   }
 
   async #judge(step: Goal, check: Check, context: CheckContext): Promise<Grade> {
-    const memory = this.#memories.get(check) ?? new Map<string, unknown>();
-    this.#memories.set(check, memory);
+    const memory = this.#memoryOf(check);
     const key = `${step.id}/${check.id}`;
     const reportProgress = (text: string): void => {
       if (context.signal.aborted || this.#progress.get(check) === text) return;

@@ -11,7 +11,7 @@ import { switchBackOn } from './faults/switch-back-on.ts';
 import { settle } from './settle.ts';
 
 /** What is graded together: a step of a chapter, or a whole task. */
-export type Goal = Pick<Step, 'id' | 'checks' | 'constraints' | 'capture'>;
+export type Goal = Pick<Step, 'id' | 'checks' | 'constraints' | 'capture' | 'applies'>;
 
 /** A task has no steps or faults. */
 type Scenario = Pick<Chapter, 'id' | 'steps' | 'faults' | 'removedSteps'> & Partial<Pick<Chapter, 'setup'>>;

@@ -9,14 +9,7 @@ import type { Cluster, ClusterShape } from '../../cluster/cluster.ts';
 import type { SolutionLine, Step, StepView } from '../../contracts/lab/index.ts';
 import { Explanations } from '../../explain/explanations.ts';
 import { rightAnswers } from '../../grading/checks/answer.ts';
-import {
-  ChapterRun,
-  emptyChapter,
-  HEAD_START_MS,
-  memorySlot,
-  shapeFor,
-  type LoadedChapter,
-} from '../../course/index.ts';
+import { ChapterRun, emptyChapter, HEAD_START_MS, memorySlot, shapeFor } from '../../course/index.ts';
 import { timeLimitOf } from '../../course/run/catch-up.ts';
 import type { Results } from '../../grading/grader.ts';
 import { strides } from '../../grading/pace.ts';
@@ -35,6 +28,7 @@ import {
 } from '../../course/solution-shell/script-shell.ts';
 import { solutionRunner } from '../../course/solution-shell/solution-runner.ts';
 import { HostShell } from './host-shell.ts';
+import type { ProvedChapter } from './proof-inputs.ts';
 
 /** The cluster's time between two commands: nobody types faster. */
 const TYPING_MS = 2_000;
@@ -121,7 +115,7 @@ export class Bench {
 
   /** The chapter on a fresh, settled cluster. */
   async open(
-    loaded: LoadedChapter,
+    loaded: ProvedChapter,
     { seed = 7, progress = emptyChapter(), shape = shapeFor(loaded.chapter), waitsForReader = false } = {},
   ): Promise<ChapterRun> {
     await this.#clear(shape);
@@ -136,6 +130,7 @@ export class Bench {
       notify: ({ title, message }) => console.error(`       ${loaded.chapter.id}: ${title}: ${message}`),
       autoCheck: false,
       waitsForReader,
+      continued: loaded.continued?.map((chapter) => ({ chapter, didStep: () => true })),
     });
     this.run.rehearsals = this.#labContext.explanations.rehearsals;
     this.run.requests = () => this.explanations.sentRequests.latest;

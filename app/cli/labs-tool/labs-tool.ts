@@ -25,7 +25,7 @@ import { misnamedChapters } from './misnamed-chapters.ts';
 import { changedTasks, mutationJobs } from './mutation-proof.ts';
 import { newChapter } from './new.ts';
 import { ProofCache } from './proof-cache.ts';
-import { chapterInputs, playedPart } from './proof-inputs.ts';
+import { chapterInputs, provedChapter } from './proof-inputs.ts';
 import { proofsOf, routesAndSolutionPass, solutionPasses } from './proofs.ts';
 import { repJobs } from './rep-jobs.ts';
 import { parseShard, shareOf } from './shard.ts';
@@ -202,7 +202,7 @@ function chapterJobs(names: readonly string[], flags: Flags): Job[] {
   const jobs: Job[] = [];
   // Later chapters take longer; starting with them keeps all lanes busy to the end.
   const ordered = flags.course ? scanned.chapters.filter((one) => chosen.includes(one)) : [...chosen].reverse();
-  for (const loaded of flags.text ? [] : ordered.map(playedPart)) {
+  for (const loaded of flags.text ? [] : ordered.map((one) => provedChapter(one, scanned.chapters))) {
     const { id, backends } = loaded.chapter;
     // A real cluster is an input that no hash covers.
     const inputs = kind === undefined && only === undefined ? chapterInputs(loaded) : {};

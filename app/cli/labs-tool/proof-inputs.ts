@@ -1,11 +1,21 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
-import type { Check, Step } from '../../contracts/lab/index.ts';
+import type { Chapter, Check, Step } from '../../contracts/lab/index.ts';
+import { continuedChapters } from '../../course/gains.ts';
 import type { LoadedChapter } from '../../course/index.ts';
 import type { CachedProof } from './proof-cache.ts';
 
 /** Of a chapter's folder. The text counts as it was parsed, and figures have their own proofs. */
 const NOT_PLAYED = ['chapter.md', 'figures'];
+
+/** The example of a chapter is the result of every step of those that it continues, so the proofs count all as done. */
+export type ProvedChapter = LoadedChapter & { readonly continued?: readonly Chapter[] };
+
+/** The {@link playedPart} of a chapter and of those that it continues. */
+export function provedChapter(loaded: LoadedChapter, all: readonly LoadedChapter[]): ProvedChapter {
+  const continued = continuedChapters(loaded.chapter, all).map((one) => playedPart(one).chapter);
+  return { ...playedPart(loaded), continued };
+}
 
 /** A task's file, and whatever stands beside it that is not another task. */
 export function taskInputs(file: string): string[] {
@@ -15,9 +25,9 @@ export function taskInputs(file: string): string[] {
 }
 
 /** What a proof of a chapter's {@link playedPart} reads. */
-export function chapterInputs({ folder, chapter, blocks }: LoadedChapter): Omit<CachedProof, 'title'> {
+export function chapterInputs({ folder, chapter, blocks, continued }: ProvedChapter): Omit<CachedProof, 'title'> {
   const names = readdirSync(folder).filter((name) => !NOT_PLAYED.includes(name));
-  return { inputs: names.sort().map((name) => path.join(folder, name)), content: { chapter, blocks } };
+  return { inputs: names.sort().map((name) => path.join(folder, name)), content: { chapter, blocks, continued } };
 }
 
 /**

@@ -13,6 +13,7 @@ import { termFinder } from '../../shared/term-finder.ts';
 import { matchesAnswer } from '../../grading/checks/typed-answer.ts';
 import { needsWords } from '../../grading/sightings/needs-words.ts';
 import type { LoadedChapter } from '../../course/index.ts';
+import { keptChecksExist } from '../../course/gains.ts';
 import { formatProblem } from '../../course/loader/front-matter.ts';
 import { warningsOf } from '../../course/loader/loader.ts';
 import { inlineHtml } from '../../course/loader/text.ts';
@@ -203,6 +204,7 @@ export function* failedChecksSpeak({ chapter }: LoadedChapter): Iterable<string>
 export function textProofs(loaded: LoadedChapter, isInCourse = false): Readonly<Record<string, TextProof>> {
   return {
     'names exist': namesExist,
+    'kept checks exist': keptChecksExist,
     'hints do not tell': hintsDoNotTell,
     'the text suffices': textSuffices,
     'machines exist': machinesExist,

@@ -62,6 +62,13 @@ const containerTarget = {
 const hasOneTarget = (spec: object): boolean => ['pod', 'deployment', 'job'].filter((key) => key in spec).length === 1;
 const ONE_TARGET = 'needs exactly one of pod, deployment, job';
 
+/** A file or folder of the learner's with manifests. */
+const manifestSource = {
+  path: relativePath.transform((folder) => folder.replace(/^\.\/(?=.)|\/+$/g, '')),
+  /** Where the objects are, and where a manifest without a namespace goes. */
+  namespace: z.string().default('default'),
+};
+
 /** What each kind of check is told. One of these keys makes the check. */
 export const checkSpecs = {
   ...taskCheckSpecs,
@@ -117,13 +124,15 @@ export const checkSpecs = {
   pushed: z.strictObject({ repository: z.string(), path: relativePath, cel: z.string() }),
   /** These objects are the same in the cluster as in the manifests of a folder of the learner's. */
   manifests: z.strictObject({
-    path: relativePath.transform((folder) => folder.replace(/^\.\/(?=.)|\/+$/g, '')),
-    /** Where the objects are, and where a manifest without a namespace goes. */
-    namespace: z.string().default('default'),
+    ...manifestSource,
     objects: z.array(z.string().regex(/^[A-Z]\w+\/(\*|[^\s/*]+)$/, 'needs the form KIND/NAME or KIND/*')).min(1),
     /** Only differences in or below fields of these names count. */
     fields: z.array(z.string()).min(1).optional(),
   }),
+  /** These checks of earlier steps still hold, as far as the learner did those steps. */
+  keeps: z
+    .array(z.string().regex(/^[a-z0-9-]+(\/[a-z0-9-]+){1,2}$/, 'needs the form STEP/CHECK or CHAPTER/STEP/CHECK'))
+    .min(1),
   /** The learner's Helm chart is rendered with each set of values. CEL sees all `renders`, and the first as `documents`. */
   chart: z.strictObject({
     path: relativePath,
@@ -247,6 +256,14 @@ export const check = z
     /** The symptom whenever it fails, with no cause and no remedy. It is told where the check's type has no detail to tell. */
     seen: z.string().optional(),
     failure_message: z.string().optional(),
+    /** Replaces these fields where a later step `keeps` the check, if less than all of it has to last. */
+    keptAs: z
+      .strictObject({
+        name: z.string().exactOptional(),
+        cel: z.string().exactOptional(),
+        failure_message: z.string().exactOptional(),
+      })
+      .optional(),
     hints_when: z.array(z.strictObject({ cel: z.string(), say: z.string() })).default([]),
     ...(Object.fromEntries(Object.entries(checkSpecs).map(([key, schema]) => [key, schema.optional()])) as {
       [K in CheckKind]: z.ZodOptional<(typeof checkSpecs)[K]>;
@@ -255,7 +272,8 @@ export const check = z
   .refine(
     (value) => Object.keys(checkSpecs).filter((key) => value[key as CheckKind] !== undefined).length === 1,
     `needs exactly one of ${Object.keys(checkSpecs).join(', ')}`,
-  );
+  )
+  .refine(({ cel, keptAs }) => !keptAs?.cel || cel !== undefined, 'keptAs can replace only a cel that the check has');
 export type Check = z.infer<typeof check>;
 
 /** The wires between two nodes (any, when left out), one way. */
@@ -428,6 +446,8 @@ const step = z.strictObject({
   whySimulatorOnly: z.string().optional(),
   /** The same for a context, which may be built in any way, and whose nodes Orrery cannot reach. */
   whyNotOnContext: z.string().optional(),
+  /** What the learner edits and applies in this step. A check that fails says so if that has not been applied. */
+  applies: z.strictObject(manifestSource).optional(),
   /** Run once, when the reader reaches the step. */
   setup: actions.optional(),
   faults: z.array(id).default([]),

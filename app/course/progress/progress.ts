@@ -21,6 +21,8 @@ const stepProgress = z.object({
   earlierAnswers: z.array(z.union([z.string(), z.array(z.string())])).optional(),
   /** The answer was right when it was given. It stays right when the cluster moves on. */
   isRight: z.boolean().optional(),
+  /** It was ticked elsewhere, and the learner went on without doing it on this cluster. */
+  wasCaughtUp: z.boolean().optional(),
   /** The learner was already past this place when the step was added. */
   isNew: z.boolean().optional(),
 });

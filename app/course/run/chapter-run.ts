@@ -16,6 +16,7 @@ import { progressForNextPlay, startOfNextPlay } from '../play-again.ts';
 import { installExpectedFalco } from '../../grading/earlier-falco.ts';
 import { act, type ActionContext } from '../../grading/faults/actions.ts';
 import { withFigures } from '../figures/figures.ts';
+import { gainOf, isOwnWork, type PlayedChapter } from '../gains.ts';
 import type { LoadedChapter } from '../loader/loader.ts';
 import { inlineHtml } from '../loader/text.ts';
 import { namesOfNodes, whyElsewhere } from '../place.ts';
@@ -66,6 +67,8 @@ export interface ChapterRunOptions {
   readonly notify: (notice: Notice) => void;
   /** The chapters that were split off this one. */
   readonly laterHalves?: readonly Chapter[];
+  /** The chapters that this one continues, whose checks a step may keep. */
+  readonly continued?: readonly PlayedChapter[] | undefined;
   /** False: checks run only when `check` is called. */
   readonly autoCheck?: boolean;
   /** After a step is done, the next one changes the cluster only when `reach` is called. */
@@ -311,7 +314,12 @@ export class ChapterRun implements Disposable {
   }
 
   async catchUp(run?: RunLine): Promise<ChapterView> {
+    const seen = this.#scene.note.states;
+    const unseen = this.chapter.steps.filter(({ id }) => this.#stateOf(id) === 'done' && seen?.[id] !== 'done');
+    const wasBehind = this.#setup.state === 'behind';
     await this.#reset.catchUp(run);
+    if (wasBehind && this.#setup.state === 'ready')
+      for (const { id } of unseen) this.#updateStep(id, { wasCaughtUp: true });
     return this.#announce();
   }
 
@@ -377,6 +385,7 @@ export class ChapterRun implements Disposable {
       signal: this.#abort.signal,
       rehearsals: this.rehearsals,
       requests: this.requests?.(),
+      gainOf: (reference) => gainOf(reference, this.#playedChapters),
       traceFrom: this.#traceFrom,
       captured: step && this.#scene.note.captured[step.id],
       given: undefined,
@@ -402,6 +411,11 @@ export class ChapterRun implements Disposable {
     const { state, isRight } = this.#progressOf(step.id);
     const isUnasked = this.#scene.beganUnasked(step.id) || (state === 'done' && !isRight);
     return isUnasked && this.#incidents.includes(step) ? withoutDiagnosis(step) : step;
+  }
+
+  get #playedChapters(): readonly PlayedChapter[] {
+    const didStep = (id: string): boolean => isOwnWork(this.#progressOf(id));
+    return [{ chapter: this.chapter, didStep }, ...(this.#options.continued ?? [])];
   }
 
   get #begunSteps(): readonly Step[] {

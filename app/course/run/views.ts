@@ -170,6 +170,7 @@ export function chapterCheckView(
   const isOwnMessage = (check.rehearsal ?? check.hang) && !check.failure_message && !check.seen && grade.observed;
   // Only the learner can have broken a rule, so its details are no secret.
   const telling = { isHidden: isHidden && role === 'goal', hasMessage: view.message !== undefined };
+  if (isOwnMessage && grade.unapplied) return view;
   const seen = isOwnMessage ? inlineHtml(grade.observed) : seenBy(check, grade, telling);
   return seen ? { ...view, seen } : view;
 }
@@ -180,18 +181,21 @@ function nameOf({ name, id, answer }: Check): string {
 
 function failure(
   check: Check,
-  { expected, observed, hint, isHintNew, needsReset, error, isUnderway, lasting, outage, hasNothingToJudge }: ToldGrade,
+  { advice, unapplied, ...grade }: ToldGrade,
   role: CheckView['role'],
 ): Omit<CheckView, 'id' | 'name' | 'role'> {
+  const { expected, observed, hint, isHintNew, needsReset, error, isUnderway, lasting, outage, hasNothingToJudge } =
+    grade;
   const renderFailure = check.chart && observed ? 'Helm cannot render the chart.' : undefined;
   // The author's message is for a state that is wrong, not for one that only has to last.
   const reason =
     isUnderway && check.over && !check.requires
       ? `Nothing is wrong so far. It has to stay that way for ${milliseconds(check.over.duration) / 1_000} seconds.`
       : (renderFailure ?? check.failure_message ?? ((check.rehearsal ?? check.hang) && observed));
-  // The author's words assume a cluster that answers.
-  const afterOutage = (text: string | undefined): string => [outage && OUTAGES[outage], text].filter(Boolean).join(' ');
-  const message = afterOutage(hasNothingToJudge && role === 'goal' ? undefined : reason);
+  // The author's words assume a cluster that answers, and files that were applied.
+  const afterOutage = (...texts: (string | undefined)[]): string =>
+    [outage && OUTAGES[outage], unapplied, ...texts].filter(Boolean).join(' ');
+  const message = afterOutage(hasNothingToJudge && role === 'goal' ? undefined : reason, advice);
   return {
     // A rule that could not be evaluated is not known to be broken.
     state: role === 'constraint' && error ? 'unknown' : 'failing',

@@ -1,10 +1,17 @@
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { KubeObject } from '../../contracts/k8s/index.ts';
-import type { CheckKind, CheckSpecs } from '../../contracts/lab/index.ts';
+import type { Check, CheckKind, CheckSpecs } from '../../contracts/lab/index.ts';
 import type { Rehearsals } from '../../explain/rehearsal/rehearsals.ts';
 import type { SentRequest } from '../../explain/traffic/sent-requests.ts';
 import type { Sighting } from '../sightings/sighting.ts';
 import type { KeptLists } from './kept-lists.ts';
+
+/** A check that passed in an earlier step, with the titles of that step and, if it is another one, of its chapter. */
+export interface Gain {
+  readonly step: string;
+  readonly chapter: string | undefined;
+  readonly check: Check;
+}
 
 /** What a check sees. */
 export interface CheckContext {
@@ -20,6 +27,8 @@ export interface CheckContext {
   readonly rehearsals?: Pick<Rehearsals, 'latestResult'> | undefined;
   /** The learner's own, as they were when this round began. */
   readonly requests?: readonly SentRequest[] | undefined;
+  /** What an entry of `keeps` stands for. Nothing, unless the learner did that step. */
+  readonly gainOf?: (reference: string) => Gain | undefined;
   /** A constraint holds from the start, also for something that the learner has yet to create. */
   readonly isConstraint?: boolean;
   /** Trace events after this one belong to the attempt. */
@@ -56,6 +65,8 @@ export interface CheckResult {
   readonly observed: string;
   /** What a chapter tells the learner when it fails. Default: `observed`, as a detail. */
   readonly seen?: Sighting;
+  /** Markdown. The author's message for a check that this one repeats. It follows this one's own. */
+  readonly advice?: string | undefined;
   /** Its file is missing or empty, so advice about the content would be a guess. */
   readonly hasNothingToJudge?: boolean;
   /** What it would test with is gone, as `observed` says. The author's message is about something else. */

@@ -17,6 +17,7 @@ import { hang } from './hang.ts';
 import { http } from './http.ts';
 import { inPod } from './in-pod.ts';
 import { intact } from './intact.ts';
+import { keeps } from './keeps.ts';
 import { loaded } from './loaded.ts';
 import { logs } from './logs.ts';
 import { machine } from './machine.ts';
@@ -53,6 +54,7 @@ export const checkTypes: { readonly [K in CheckKind]: CheckType<K> } = {
   http,
   inPod,
   intact,
+  keeps: keeps(runCheck),
   loaded,
   logs,
   machine,

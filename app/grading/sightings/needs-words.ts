@@ -13,6 +13,7 @@ const ALWAYS_SPEAK: readonly CheckKind[] = [
   'count',
   'hang',
   'http',
+  'keeps',
   'loaded',
   'machine',
   'over',
