@@ -29,6 +29,7 @@ export const SLOW_HOST_TESTS = [
   'app/cli/labs-tool/held/command-pace.test.ts',
   'app/cli/labs-tool/map-state.test.ts',
   'app/cli/labs-tool/reference-examples.test.ts',
+  'app/cli/labs-tool/shop-detours.test.ts',
   'app/cli/labs-tool/switched-off-setup.test.ts',
   'app/contexts/ownership.test.ts',
   'app/hosts/cause-tests/causes.test.ts',
