@@ -9,7 +9,7 @@ async function outputOf(image: string, script: string): Promise<string> {
 
 /** `start` runs the server with variables, after stopping the one before. `login` prints the passwords that work. */
 const functions = (server: string, client: string): string => `
-  start() { [ -z "$pid" ] || { kill $pid; sleep 1; }; env "$@" ${server} >/dev/null 2>&1 & pid=$!; sleep 6; }
+  start() { [ -z "$pid" ] || { kill $pid; sleep 1; }; { export "$@"; exec ${server}; } >/dev/null 2>&1 & pid=$!; sleep 6; }
   login() { for p in old new; do ${client} >/dev/null 2>&1 && printf $p; done; echo; }`;
 
 it.each([
