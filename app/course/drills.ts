@@ -1,6 +1,7 @@
 import type { Call, Chapter, Drill, DrillView, Step } from '../contracts/lab/index.ts';
 import type { Drawn } from './incident-draw.ts';
 import { htmlOfText, inlineHtml } from './loader/text.ts';
+import { earnedPoint, wasHelped } from './progress/incident-help.ts';
 import type { ChapterProgress, StepProgress } from './progress/progress.ts';
 
 interface Played {
@@ -88,7 +89,7 @@ export function playedIncidents(drill: Drill, { steps, drawn }: ChapterProgress)
   }));
 }
 
-export const scores = ({ progress }: Played): boolean => progress?.state === 'done' && !wasHelped(progress);
+export const scores = ({ progress }: Played): boolean => earnedPoint(progress);
 
 const isClosed = (progress: StepProgress | undefined): boolean => (progress?.state ?? 'open') !== 'open';
 
@@ -134,8 +135,4 @@ function resultOf(played: Played, index: number): NonNullable<DrillView['results
 
 function callsOf({ id, pool }: Drill, drawn: Drawn): Call[] {
   return (drawn[id] ?? []).flatMap((name) => pool.find((call) => call.id === name) ?? []);
-}
-
-function wasHelped(progress: StepProgress | undefined): boolean {
-  return progress !== undefined && ((progress.solutionShown && !progress.wasUnaided) || progress.hints > 0);
 }

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { brotliDecompressSync, gunzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
-import { stepIds } from '../drills.ts';
+import { playedIncidents, scores, stepIds } from '../drills.ts';
 import { builtInChapters } from '../loader/testing.ts';
 import { summaryOf } from '../run/views.ts';
 import { mergedProgress } from './merged-progress.ts';
@@ -54,6 +54,30 @@ const doneIn = ({ steps }: ChapterProgress) => Object.keys(steps).filter((id) =>
 const chapterNamed = (id: string) => course.find(({ chapter }) => chapter.id === id)!.chapter;
 const poolOf = (id: string) => chapterNamed(id).drills[0]!.pool.map((one) => one.id);
 
+const HELP = [{}, {}, { hints: 1 }, { hints: 3, solutionShown: true }, { solutionShown: true, wasUnaided: true }];
+
+/** By chapter and id: the incidents that score in the current draw, and those that scored in any play. */
+function pointsIn(progress: Progress) {
+  const drills = course.flatMap(({ chapter }) => chapter.drills.map((drill) => ({ key: chapter.id, drill })));
+  const shown = drills.flatMap(({ key, drill }) =>
+    playedIncidents(drill, progress.get(key))
+      .filter(scores)
+      .map(({ call }) => `${key}/${call.id}`),
+  );
+  const earlier = drills.flatMap(({ key, drill }) =>
+    (progress.get(key).scored?.[drill.id] ?? []).map((id) => `${key}/${id}`),
+  );
+  return { shown, all: [...shown, ...earlier] };
+}
+
+/** The saved cluster has the names and the incidents of `had`, unless it is told that an incident was replaced. */
+function expectToFitCluster(had: ChapterProgress, has: ChapterProgress, key: string) {
+  expect(has.vars, key).toMatchObject(had.vars);
+  for (const [drill, ids] of Object.entries(had.drawn))
+    for (const [index, id] of ids.entries())
+      if (has.drawn[drill]?.[index] !== id) expect(has.redrawn, key).toContain(`${drill}-${index + 1}`);
+}
+
 const released = readdirSync(SAMPLES)
   .filter((name) => /-(data\.tar\.(br|gz)|progress\.json)$/.test(name))
   .map(progressIn);
@@ -62,7 +86,7 @@ const released = readdirSync(SAMPLES)
 const partway = (version: 1 | 2) =>
   fc
     .tuple(
-      ...['first-app', 'roll-out', 'on-call', 'find-the-fault', 'find-the-component'].flatMap((id) => {
+      ...['first-app', 'roll-out', 'scheduler', 'on-call', 'find-the-fault', 'find-the-component'].flatMap((id) => {
         const chapter = chapterNamed(id);
         const steps = version === 1 ? releasedEditions(id, 'sim').at(-1)?.steps : stepIds(chapter);
         if (!steps) return [];
@@ -71,16 +95,22 @@ const partway = (version: 1 | 2) =>
           ? [...poolOf(id), ...(version === 1 && id === 'on-call' ? poolOf('find-the-fault') : [])]
           : [];
         const take = drill?.take ?? 0;
+        const names = Object.entries(chapter.vars).map(([name, { pick }]) => [name, fc.constantFrom(...pick)] as const);
         return fc
           .record({
+            vars: fc.record(Object.fromEntries(names)),
+            help: fc.array(fc.constantFrom(...HELP), { minLength: steps.length, maxLength: steps.length }),
+            scored: fc.option(fc.subarray(pool), { freq: 2 }),
             done: fc.oneof(fc.subarray(steps), fc.constant(steps)),
             draw: fc.shuffledSubarray(pool, { minLength: take, maxLength: take }),
             quiz: fc.constantFrom({}, { 0: 'one answer' }, { 1: 'another answer' }),
           })
-          .map(({ done, draw, quiz }) => [
+          .map(({ vars, help, scored, done, draw, quiz }) => [
             id,
             {
-              steps: ticks(done),
+              vars,
+              steps: Object.fromEntries(done.map((step, index) => [step, { state: 'done', ...help[index] }])),
+              ...(drill && scored && { scored: { [drill.id]: scored } }),
               quiz,
               drawn: drill ? { [drill.id]: draw } : {},
               ...(version === 2 && { outline: 'today' }),
@@ -95,6 +125,7 @@ function expectImportToLoseNothing(own: string, exported: string) {
   const before = Object.entries(progress.toJSON().chapters);
   const shown = (one: Progress) => course.map((loaded) => summaryOf(loaded, one.get(loaded.chapter.id), true));
   const shownBefore = shown(progress);
+  const pointsBefore = pointsIn(progress);
   progress.importText(exported);
   const once = progress.exportText();
   expect(progress.importText(exported)).toEqual([]);
@@ -105,16 +136,21 @@ function expectImportToLoseNothing(own: string, exported: string) {
     const has = reopened.get(key);
     expect(doneIn(has), key).toEqual(expect.arrayContaining(doneIn(had)));
     expect(has, key).toMatchObject({ quiz: had.quiz, predictions: had.predictions });
+    expectToFitCluster(had, has, key);
   }
+  const pointsAfter = pointsIn(reopened);
   const shownAfter = shown(reopened);
-  const shownElsewhere = shown(openWith(exported));
+  const elsewhere = openWith(exported);
+  const shownElsewhere = shown(elsewhere);
+  expect(pointsAfter.shown).toEqual(expect.arrayContaining(pointsBefore.shown));
+  expect(pointsAfter.all).toEqual(expect.arrayContaining([...pointsBefore.all, ...pointsIn(elsewhere).all]));
   for (const [index, { id, stepsDone, isFinished }] of shownAfter.entries()) {
     expect(stepsDone, id).toBeGreaterThanOrEqual(shownBefore[index]!.stepsDone);
     if (shownBefore[index]!.isFinished || shownElsewhere[index]!.isFinished) expect(isFinished, id).toBe(true);
   }
 }
 
-test('an import keeps every tick, answer and finish, and importing again changes nothing', () => {
+test('an import keeps every tick, answer, point, name and finish, and importing again changes nothing', () => {
   expect(released.length).toBeGreaterThanOrEqual(16);
   const anyProgress = fc.oneof(fc.constantFrom(...released), partway(1), partway(2));
   fc.assert(fc.property(anyProgress, anyProgress, expectImportToLoseNothing), { numRuns: 80 });
@@ -145,7 +181,21 @@ test('incidents inherited from a finished on-call do not replace five steps, and
 test('a tick stays with its incident, and the saved cluster learns of a replaced draw', () => {
   const own = { ...emptyChapter(), steps: ticks(['shift-2']), drawn: { shift: ['a', 'b'] } };
   const other = { ...emptyChapter(), steps: ticks(['intro', 'shift-1']), drawn: { shift: ['c', 'b'] } };
-  expect(mergedProgress(own, other)).toEqual({ ...own, steps: ticks(['intro', 'shift-2']) });
+  expect(mergedProgress(own, other)).toEqual({ ...own, steps: ticks(['intro', 'shift-2']), scored: { shift: ['c'] } });
   const further = { ...other, steps: ticks(['shift-1', 'shift-2']) };
   expect(mergedProgress(own, further)).toEqual({ ...further, redrawn: ['shift-1'] });
+});
+
+test('an older play with more ticks does not replace the incidents that scored here', () => {
+  const own = { ...emptyChapter(), steps: ticks(['shift-1', 'shift-2']), drawn: { shift: ['a', 'b', 'c'] } };
+  const helped = { ...emptyStep(), state: 'done' as const, hints: 3 };
+  const steps = { 'shift-1': helped, 'shift-2': helped, 'shift-3': helped };
+  expect(mergedProgress(own, { ...own, steps, drawn: { shift: ['d', 'e', 'f'] } })).toEqual(own);
+  expect(mergedProgress(own, { ...own, steps })).toEqual(own);
+});
+
+test('an import does not erase the help that an open incident has had', () => {
+  const own = { ...emptyChapter(), steps: { 'shift-1': { ...emptyStep(), hints: 2 } }, drawn: { shift: ['a', 'b'] } };
+  const other = { ...emptyChapter(), steps: ticks(['shift-1']), drawn: { shift: ['c', 'a'] } };
+  expect(mergedProgress(own, other).steps['shift-2']).toMatchObject({ state: 'open', hints: 2 });
 });

@@ -1,5 +1,6 @@
 // Joins two records of one chapter, as after an import. Nothing that is done or answered on this computer is lost.
 import { isStillNew } from './finished-chapter.ts';
+import { hasUnmatchedIncident, withHelpOf, withPointsOf } from './merged-incidents.ts';
 import { stepAt } from './moved-incidents.ts';
 import type { ChapterProgress } from './progress.ts';
 
@@ -22,7 +23,9 @@ const picked = <T>(record: Readonly<Record<string, T>>, keys: readonly string[])
 function withOwnWork(further: ChapterProgress, own: ChapterProgress): ChapterProgress {
   const onlyOwn = doneSteps(own).filter((id) => further.steps[id]?.state !== 'done');
   // A tick belongs to the incident in its place, so a drill is taken whole from one record.
-  const ownDrills = Object.keys(own.drawn).filter((drill) => placesOf(drill, own).some((id) => onlyOwn.includes(id)));
+  const ownDrills = Object.keys(own.drawn).filter(
+    (drill) => placesOf(drill, own).some((id) => onlyOwn.includes(id)) || hasUnmatchedIncident(drill, own, further),
+  );
   const ownPlaces = ownDrills.flatMap((drill) => [...placesOf(drill, own), ...placesOf(drill, further)]);
   const ownSteps = [...onlyOwn, ...ownPlaces];
   const otherSteps = Object.keys(further.steps).filter((id) => !ownSteps.includes(id));
@@ -39,6 +42,8 @@ function withOwnWork(further: ChapterProgress, own: ChapterProgress): ChapterPro
   const questions = { ...further.questions, ...picked(own.questions ?? {}, ownQuestions) };
   return {
     ...further,
+    // The saved cluster and the learner's files have this computer's names.
+    vars: { ...further.vars, ...own.vars },
     steps: { ...picked(further.steps, otherSteps), ...picked(own.steps, ownSteps) },
     quiz: { ...further.quiz, ...own.quiz },
     predictions: { ...further.predictions, ...own.predictions },
@@ -60,5 +65,7 @@ function withFinishOf(other: ChapterProgress, kept: ChapterProgress): ChapterPro
 export function mergedProgress(own: ChapterProgress | undefined, other: ChapterProgress): ChapterProgress {
   if (!own) return other;
   const isOtherFurther = isUntouched(own) || doneSteps(other).length > doneSteps(own).length;
-  return isOtherFurther ? withFinishOf(own, withOwnWork(other, own)) : withFinishOf(other, own);
+  if (!isOtherFurther) return withPointsOf(other, withFinishOf(other, own));
+  const joined = withHelpOf(own, withFinishOf(own, withOwnWork(other, own)));
+  return withPointsOf(other, withPointsOf(own, joined));
 }

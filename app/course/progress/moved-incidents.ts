@@ -2,7 +2,7 @@
 import type { Chapter, Drill } from '../../contracts/lab/index.ts';
 import type { ChapterProgress, StepProgress } from './progress.ts';
 
-interface Incident {
+export interface Incident {
   readonly id: string;
   readonly progress: StepProgress | undefined;
 }
@@ -11,9 +11,9 @@ export const stepAt = (drill: string, index: number): string => `${drill}-${inde
 
 const isInPool = ({ pool }: Drill, { id }: Incident): boolean => pool.some((call) => call.id === id);
 
-const isSolved = ({ progress }: Incident): boolean => progress?.state === 'done';
+export const isSolved = ({ progress }: Incident): boolean => progress?.state === 'done';
 
-const incidentsOf = (drill: string, { drawn, steps }: ChapterProgress): Incident[] =>
+export const incidentsOf = (drill: string, { drawn, steps }: ChapterProgress): Incident[] =>
   (drawn[drill] ?? []).map((id, index) => ({ id, progress: steps[stepAt(drill, index)] }));
 
 /** Makes these the beginning of the draw. The rest is drawn when the chapter opens. */

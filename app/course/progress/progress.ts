@@ -32,7 +32,7 @@ const chapterProgress = z.object({
   quiz: z.record(z.string(), z.string()).default({}),
   predictions: z.record(z.string(), z.string()).default({}),
   position: z.number().optional(),
-  /** By drill, from the first Play again on: the incidents that scored when they were last played. */
+  /** By drill, from the first Play again or import on: the incidents that scored in another play than this one. */
   scored: z.record(z.string(), z.array(z.string())).optional(),
   /** The calls that each drill drew, in order. */
   drawn: z.record(z.string(), z.array(z.string())).default({}),

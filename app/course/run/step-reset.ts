@@ -3,6 +3,8 @@ import { OrreryError, toErrorData } from '../../base/errors/index.ts';
 import type { Notice, ResetPreview } from '../../contracts/ipc/index.ts';
 import type { Chapter, ChapterView, Step } from '../../contracts/lab/index.ts';
 import type { CheckContext } from '../../grading/checks/index.ts';
+import { incidentStepIds } from '../drills.ts';
+import { helpSoFar } from '../progress/incident-help.ts';
 import { emptyStep, type ChapterProgress, type StepProgress } from '../progress/progress.ts';
 import { layOutFiles } from '../workspace.ts';
 import { replaySteps } from './catch-up.ts';
@@ -137,12 +139,16 @@ export class StepReset {
     if (!this.#run.scene.note.states) this.#run.scene.recall();
     if (startsOver) await this.#run.undo.undoChapter(this.#run.report);
     else if (!(await this.#run.undo.undoSteps(ids))) notify(CHANGES_STAY);
-    // A step that is optional for this learner stays so.
-    const emptied = Object.fromEntries(
-      ids.map((id) => [id, { ...emptyStep(), isNew: this.#run.progressOf(id).isNew }]),
-    );
+    const emptied = Object.fromEntries(ids.map((id) => [id, this.#emptied(id)]));
     this.#run.update({ steps: { ...progress.get().steps, ...this.#skippedAgain(), ...emptied } });
     layOutFiles(path.join(loaded.folder, 'files'), files, false);
+  }
+
+  /** A step that is optional for this learner stays so. An incident stays the same one, so its help still counts. */
+  #emptied(id: string): StepProgress {
+    const before = this.#run.progressOf(id);
+    const isIncident = this.#run.chapter.drills.flatMap(incidentStepIds).includes(id);
+    return { ...emptyStep(), isNew: before.isNew, ...(isIncident && helpSoFar(before)) };
   }
 
   /** After a rewind, work on a step that was resumed since then is gone. */

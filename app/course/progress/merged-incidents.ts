@@ -1,0 +1,44 @@
+// Compares the incidents of two records of one chapter by their ids, because each record has its own draw.
+import { earnedPoint, helpSoFar } from './incident-help.ts';
+import { incidentsOf, isSolved, stepAt, type Incident } from './moved-incidents.ts';
+import { emptyStep, type ChapterProgress } from './progress.ts';
+
+const hasPoint = ({ progress }: Incident): boolean => earnedPoint(progress);
+
+/** The incidents that scored in this play or an earlier one. */
+function pointsOf(drill: string, record: ChapterProgress): string[] {
+  const inThisPlay = incidentsOf(drill, record).filter(hasPoint);
+  return [...(record.scored?.[drill] ?? []), ...inThisPlay.map(({ id }) => id)];
+}
+
+/** Whether `own` has solved an incident that `other` has not solved, or only with more help. */
+export function hasUnmatchedIncident(drill: string, own: ChapterProgress, other: ChapterProgress): boolean {
+  const solvedThere = incidentsOf(drill, other).filter(isSolved);
+  const isMatched = (one: Incident): boolean =>
+    solvedThere.some((there) => there.id === one.id && (hasPoint(there) || !hasPoint(one)));
+  return !incidentsOf(drill, own).filter(isSolved).every(isMatched);
+}
+
+/** Lists under `scored` the points of `source` that `kept` does not have. */
+export function withPointsOf(source: ChapterProgress, kept: ChapterProgress): ChapterProgress {
+  const scored = { ...kept.scored };
+  for (const drill of Object.keys({ ...source.drawn, ...source.scored })) {
+    const missing = pointsOf(drill, source).filter((id) => !pointsOf(drill, kept).includes(id));
+    if (missing.length > 0) scored[drill] = [...new Set([...(scored[drill] ?? []), ...missing])];
+  }
+  return Object.keys(scored).length > 0 ? { ...kept, scored } : kept;
+}
+
+/** An incident that is still to be solved keeps the help that it had in `source`. */
+export function withHelpOf(source: ChapterProgress, kept: ChapterProgress): ChapterProgress {
+  const steps = { ...kept.steps };
+  for (const drill of Object.keys(kept.drawn)) {
+    for (const [index, { id, progress = emptyStep() }] of incidentsOf(drill, kept).entries()) {
+      const before = incidentsOf(drill, source).find((one) => one.id === id)?.progress;
+      const { hints } = helpSoFar(before ?? emptyStep());
+      const hasLostHelp = progress.state === 'open' && progress.hints < hints;
+      if (hasLostHelp) steps[stepAt(drill, index)] = { ...progress, hints };
+    }
+  }
+  return { ...kept, steps };
+}
