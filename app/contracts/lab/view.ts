@@ -121,6 +121,8 @@ export interface ChapterSummary {
   readonly stepsTotal: number;
   /** It was finished once, though steps may be open again. */
   readonly isFinished?: boolean | undefined;
+  /** The incidents of a finished chapter that are open again, as after Play again. */
+  readonly incidentsLeft?: number | undefined;
   /** Controls that have not been taught when it begins. */
   readonly hides?: readonly ControlGroup[];
   readonly enlarges?: MapSide;

@@ -20,7 +20,7 @@ import { gainOf, isOwnWork, type PlayedChapter } from '../gains.ts';
 import type { LoadedChapter } from '../loader/loader.ts';
 import { inlineHtml } from '../loader/text.ts';
 import { namesOfNodes, whyElsewhere } from '../place.ts';
-import { hintsOpened, withNextHint, withOtherHelp } from '../progress/incident-help.ts';
+import { helpSoFar, hintsOpened, withNextHint, withOtherHelp } from '../progress/incident-help.ts';
 import { emptyStep, type ChapterProgress, type ProgressSlot, type StepProgress } from '../progress/progress.ts';
 import { currentWording, withAddedSteps, withCurrentPosition } from '../progress/revised-chapter.ts';
 import { layOutProject } from '../project-files.ts';
@@ -397,13 +397,21 @@ export class ChapterRun implements Disposable {
   #stepView(step: Step): StepView {
     const saved = this.#progressOf(step.id);
     const progress = this.#incidents.includes(step) ? { ...saved, hints: hintsOpened(saved) } : saved;
-    const view = stepView(this.#asBegun(step), progress, isActive(step, this.#stateOf), this.grader);
+    const shown = this.#isOfEarlierPlay(step) ? { ...step, visitors: undefined } : this.#asBegun(step);
+    const view = stepView(shown, progress, isActive(step, this.#stateOf), this.grader);
     return {
       ...view,
       ...(this.#waiting.has(step.id) ? { waitsForReader: true } : {}),
       // Their counts would tell the incidents apart.
       ...(holdsClues(view) && this.#incidents.includes(step) ? { visitors: false } : {}),
     };
+  }
+
+  /** Play again begins on a fresh cluster, which lacks the apps that the faults of the steps before the drill brought. */
+  #isOfEarlierPlay(step: Step): boolean {
+    const isClosedStep = this.#stateOf(step.id) !== 'open' && !this.#incidents.includes(step);
+    const lacksFault = step.faults.some((id) => !(id in this.#scene.note.footprints));
+    return this.#options.progress.get().scored !== undefined && isClosedStep && lacksFault;
   }
 
   /** An incident that was started or finished before it had questions gets none. */
@@ -473,7 +481,7 @@ export class ChapterRun implements Disposable {
     if (seen && this.#setup.state === 'ready') {
       // The learner travelled in time: the ticks follow the cluster.
       const stateThen: StateOf = (id) => seen[id] ?? (this.#progressOf(id).isNew ? 'skipped' : 'open');
-      const entries = steps.map(({ id }) => [id, { ...this.#progressOf(id), state: stateThen(id) }] as const);
+      const entries = steps.map((step) => [step.id, this.#movedTo(step, stateThen(step.id))] as const);
       this.#update({ steps: Object.fromEntries(entries) });
     }
     const nextPlay = startOfNextPlay(this.chapter, this.#options.progress.get());
@@ -490,6 +498,13 @@ export class ChapterRun implements Disposable {
     await this.#markActiveSteps();
     signal.throwIfAborted();
     this.#setState({ state: 'ready' });
+  }
+
+  /** Going back in time does not make the learner forget the cause of an incident that they skipped. */
+  #movedTo(step: Step, state: StepProgress['state']): StepProgress {
+    const before = this.#progressOf(step.id);
+    const isReopened = state === 'open' && before.state === 'skipped' && this.#incidents.includes(step);
+    return { ...before, ...(isReopened && helpSoFar(before)), state };
   }
 
   #compareWithChapter(): void {

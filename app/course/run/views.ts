@@ -14,7 +14,7 @@ import type {
 import { feedbackFor } from '../../grading/checks/answer.ts';
 import { milliseconds } from '../../grading/checks/duration.ts';
 import { fill } from '../../grading/fill.ts';
-import { stepIds } from '../drills.ts';
+import { incidentStepIds, stepIds } from '../drills.ts';
 import type { LoadedChapter } from '../loader/loader.ts';
 import { inlineHtml } from '../loader/text.ts';
 import type { ChapterProgress, StepProgress } from '../progress/progress.ts';
@@ -42,6 +42,8 @@ export function summaryOf(
   const { steps } = withAddedSteps(chapter, progress);
   const all = stepIds(chapter).map((step) => steps[step]);
   const states = all.filter((step) => !isStillNew(step)).map((step) => step?.state);
+  const incidents = chapter.drills.flatMap(incidentStepIds).map((step) => steps[step]);
+  const incidentsLeft = incidents.filter((step) => !isStillNew(step) && (step?.state ?? 'open') === 'open').length;
   return {
     id,
     number,
@@ -56,6 +58,7 @@ export function summaryOf(
     stepsTotal: states.length,
     stepsNew: all.length - states.length,
     ...(progress.finishedWith ? { isFinished: true } : {}),
+    ...(progress.finishedWith && incidentsLeft > 0 ? { incidentsLeft } : {}),
     ...(chapter.enlarges ? { enlarges: chapter.enlarges } : {}),
     ...(chapter.switches ? { switches: true } : {}),
     ...(chapter.setup.some((action) => action['git.create']) ? { usesGit: true } : {}),

@@ -16,7 +16,7 @@ export type ChapterRecord = Pick<
   ChapterSummary,
   'id' | 'title' | 'summary' | 'minutes' | 'problem' | 'stepsDone' | 'stepsSkipped' | 'stepsTotal'
 > &
-  Partial<Pick<ChapterSummary, 'track' | 'isFinished'>>;
+  Partial<Pick<ChapterSummary, 'track' | 'isFinished' | 'incidentsLeft'>>;
 export type SkillRecord = Pick<Skill, 'id' | 'chapter' | 'main'>;
 export type ExamResult = Pick<AttemptView['tasks'][number], 'id' | 'score' | 'problem' | 'isVisited' | 'hasBrokenRule'>;
 export type ExamRecord = Pick<AttemptView, 'exam' | 'score'> & { readonly tasks: readonly ExamResult[] };

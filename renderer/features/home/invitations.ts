@@ -76,9 +76,26 @@ function endInvitation({ plan, onopen }: Situation): Invitation {
   return { open: () => onopen(DEFAULT_PLAYGROUND), eyebrow, title, text, action: 'Open the playground' };
 }
 
+/** Incidents that are played again. The plan counts their chapter as done, so it would not offer them. */
+function playAgainInvitation({ plan, last, onopen }: Situation): Invitation | undefined {
+  const chapter = plan.records.chapters.find(({ id }) => last?.kind === 'chapter' && id === last.id);
+  if (!chapter?.incidentsLeft) return undefined;
+  return {
+    open: () => onopen(chapter.id),
+    eyebrow: 'Where you left off',
+    title: chapter.title,
+    text: `You have finished this chapter before. This time, you have ${count(chapter.incidentsLeft, 'incident')} to go.`,
+    action: 'Continue',
+    link: `Go on with “${chapter.title}”`,
+  };
+}
+
 /** It leads if it is half done, or if there is no goal to lead instead. Undefined: it is finished. */
-function lastWork({ plan, last, onopen }: Situation): { invitation: Invitation; leads: boolean } | undefined {
+function lastWork(situation: Situation): { invitation: Invitation; leads: boolean } | undefined {
+  const { plan, last, onopen } = situation;
   if (!last) return undefined;
+  const playAgain = playAgainInvitation(situation);
+  if (playAgain) return { invitation: playAgain, leads: true };
   const { kind, id, title } = last;
   if (kind === 'chapter' || kind === 'task' || kind === 'challenge') {
     const item =
