@@ -8,6 +8,7 @@ import { contains } from './contains.ts';
 import { isPodOf, isRolledOut } from './deployments.ts';
 import { helmRelease } from './helm-release.ts';
 import { mapFields } from './map-fields.ts';
+import { matchesTemplate, nextPod, targetPorts } from './next-pod.ts';
 import { listCustomResources, listObjects } from './objects.ts';
 import { compilePattern } from './pattern.ts';
 import { reveals } from './reveals.ts';
@@ -84,6 +85,11 @@ const environment = new Environment({ unlistedVariablesAreDyn: true, enableOptio
   .registerFunction('unsafe(dyn): bool', (object: Fields) => unsafeSettings(object).length > 0)
   .registerFunction('rolledOut(dyn): bool', isRolledOut)
   .registerFunction('podOf(dyn, string, string): bool', isPodOf)
+  .registerFunction('nextPod(dyn, dyn): dyn', (...args: Parameters<typeof nextPod>) => withIntegers(nextPod(...args)))
+  .registerFunction('targetPorts(dyn, dyn): dyn', (...args: Parameters<typeof targetPorts>) =>
+    withIntegers(targetPorts(...args)),
+  )
+  .registerFunction('matchesTemplate(dyn, dyn): bool', matchesTemplate)
   .registerFunction('named(dyn, string, string): bool', (object: unknown, namespace: string, name: string) =>
     contains(object, { metadata: { namespace, name } }),
   )
