@@ -39,5 +39,5 @@ test('the first two steps of the course, by ear', async ({ orrery }, testInfo) =
   ];
   expect(story.map(timesSaid)).toEqual(story.map(() => 1));
   expect(story.toSorted((a, b) => orca.speech.indexOf(a) - orca.speech.indexOf(b))).toEqual(story);
-  expect(orca.speech).not.toMatch(/original Pod is gone|4 ready replicas/);
+  expect(orca.speech).not.toMatch(/Pod of .?hello.? has been deleted|4 ready replicas/);
 });

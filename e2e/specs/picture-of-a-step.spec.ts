@@ -135,6 +135,9 @@ test('a picture that would give the answer away comes with the right answer', as
   await expect(learner.step('find-the-key')).toContainText('Not quite');
   await expect(inside).toBeHidden();
 
+  const pki = '/etc/kubernetes/pki/etcd';
+  const etcdctl = `etcdctl --cacert=${pki}/ca.crt --cert=${pki}/server.crt --key=${pki}/server.key`;
+  await learner.run(`k exec -n kube-system etcd-control-plane -- ${etcdctl} get ${key} --keys-only`, /^\/registry/m);
   await learner.answer('find-the-key', key);
   await expect(inside).toContainText(key);
   await learner.step('lose-the-memory').scrollIntoViewIfNeeded();

@@ -593,10 +593,15 @@ export class ChapterRun implements Disposable {
     if (this.#stateOf(step.id) !== 'open') return;
     if (this.#options.waitsForReader) this.#letNextStepsWait(step, state);
     this.#updateStep(step.id, { state });
-    for (const { id, needs, checks } of state === 'skipped' ? this.chapter.steps : [])
+    for (const { id, needs, checks } of this.#restsOnSkip(step.id) ? this.chapter.steps : [])
       if (needs.includes(step.id) && checks.every(({ given }) => given)) this.#mayBeNeedless.add(id);
     if (this.#setup.state === 'ready') await this.#follow();
     this.#listAgainSoon();
+  }
+
+  /** The step was skipped, or one that leads up to it. What a later step removes may then never have been there. */
+  #restsOnSkip(id: string): boolean {
+    return this.#stateOf(id) === 'skipped' || this.step(id).needs.some((need) => this.#restsOnSkip(need));
   }
 
   /**

@@ -81,8 +81,13 @@ it.each([
   [{ cel: 'pods.all(p, ready(p))' }, 'Pod `job` does not meet this.', 'At least one Pod does not meet this.'],
   [
     { cel: 'size(pods.filter(p, ready(p))) >= 2' },
-    'There are no such Pods at the moment.',
-    'The number of such Pods is not right yet.',
+    'No Pod meets this at the moment.',
+    'The number of Pods that meet this is not right yet.',
+  ],
+  [
+    { cel: "endpointslices.exists(e, labelled(e, 'kubernetes.io/service-name', 'late') && has(e.endpoints))" },
+    'The Service is missing, or does not lead to the right Pods.',
+    'The Service is missing, or does not lead to the right Pods.',
   ],
   [
     { assert: { kind: 'Pod', metadata: { name: 'job' }, status: { phase: 'Running' } } },

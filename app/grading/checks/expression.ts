@@ -134,6 +134,10 @@ export async function variablesOf(
   if (words.has('customresources')) variables['customresources'] = withIntegers(await listCustomResources(context));
   if (words.has('components'))
     variables['components'] = withIntegers(context.cluster.capability('diagnostics')?.componentSettings('now'));
+  if (words.has('stopped')) {
+    const components = context.cluster.capability('components')?.list() ?? [];
+    variables['stopped'] = components.filter(({ running }) => !running).map(({ id }) => id);
+  }
   if (words.has('writes')) variables['writes'] = withIntegers(context.cluster.capability('snapshots')?.writes());
   return variables;
 }

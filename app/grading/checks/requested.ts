@@ -7,12 +7,15 @@ export const requested: CheckType<'requested'> = {
   kind: 'requested',
   async run({ to = [], from, reads = [] }, context) {
     const all = context.requests ?? [];
-    if (all.some(({ resource }) => resource && reads.includes(resource)))
+    // A real cluster's audit log may be off, and leaves out some reads. There, the learner is trusted.
+    const isTrusted = reads.length > 0 && context.cluster.provider !== 'sim';
+    if (isTrusted || all.some(({ resource }) => resource && reads.includes(resource)))
       return { passed: true, expected: '', observed: '' };
     const sent = all.filter(({ node, resource }) => !resource && (from === undefined || node === from));
     for (const written of sent.length > 0 ? to : []) {
-      const wanted = await fillExpressions(written, context);
-      const passed = sent.some(({ host }) => host === wanted || host.startsWith(`${wanted}.`));
+      // An expression may give a list of hosts.
+      const wanted = (await fillExpressions(written, context)).split(',');
+      const passed = sent.some(({ host }) => wanted.some((one) => host === one || host.startsWith(`${one}.`)));
       if (passed) return { passed, expected: '', observed: '' };
     }
     const seen = { fallback: 'Orrery has seen no such request from you since the other checks passed.' };

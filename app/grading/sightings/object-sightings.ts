@@ -23,9 +23,10 @@ const textOf = (value: unknown): string | undefined =>
   ['string', 'number', 'bigint', 'boolean'].includes(typeof value) && value !== '' ? String(value) : undefined;
 
 export function missingSighting({ kind, name, namespace }: Sought): Sighting {
-  if (kind === 'EndpointSlice') return { fallback: 'The Service does not send its traffic to the right Pods.' };
+  if (kind === 'EndpointSlice') return { fallback: 'The Service is missing, or does not lead to the right Pods.' };
+  // Objects of the kind may well exist. All that is known is that none passed the check's conditions.
+  if (name === undefined) return { fallback: `No ${kind} meets this at the moment.` };
   const fallback = `There is no such ${kind} at the moment.`;
-  if (name === undefined) return { fallback };
   const where = namespace ? ` in namespace ${code(namespace)}` : '';
   return { detail: `There is no ${kind} ${code(name)}${where}.`, about: name, fallback };
 }
@@ -76,7 +77,7 @@ function shortfallAt(path: string): string {
 
 /** @param path of the field that decides the check, if that is known */
 export function mismatchSighting(kind: string, object: Found, path = '', value?: unknown): Sighting {
-  if (kind === 'EndpointSlice') return missingSighting({ kind });
+  if (kind === 'EndpointSlice') return { fallback: 'The Service does not send its traffic to the right Pods.' };
   const fallback = `The ${kind} exists, but ${shortfallAt(path)}.`;
   const detail = fieldDetail(kind, object, path, value);
   return detail ? { detail, fallback } : { fallback };
@@ -90,11 +91,12 @@ export function unwantedSighting(kind: string, object: Found, mustNotExist: bool
   return { detail: `${label} ${mustNotExist ? 'still exists' : 'does not meet this'}.`, about: kind, fallback };
 }
 
+/** @param count of the objects that pass the check's conditions, which says nothing about how many exist */
 export function countSighting(kind: string, count: number): Sighting {
-  const detail = count === 1 ? `There is 1 such ${kind}` : `There are ${count || 'no'} such ${pluralOf(kind)}`;
+  const detail = count > 1 ? `${count} ${pluralOf(kind)} meet this` : `${count || 'No'} ${kind} meets this`;
   return {
     detail: `${detail} at the moment.`,
     about: kind,
-    fallback: `The number of such ${pluralOf(kind)} is not right yet.`,
+    fallback: `The number of ${pluralOf(kind)} that meet this is not right yet.`,
   };
 }

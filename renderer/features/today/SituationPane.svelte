@@ -132,6 +132,7 @@
       {#if uncounted}{UNCOUNTED_WORDS[uncounted]}{/if}
       {#if situation.isChanged}The situation will play on a fresh cluster.
       {:else}The map shows the cluster before all this.{/if}
+      {#if !uncounted}Look around as you like, but if you change the cluster first, your prediction does not count.{/if}
       {#if unread.length > 0}
         It helps to have read {new Intl.ListFormat('en').format(unread.map(({ title }) => `“${title}”`))}.
       {/if}

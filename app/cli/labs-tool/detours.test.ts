@@ -1,0 +1,26 @@
+// Steps of the course, reached by another route than the author's. `npm run labs -- grade` plays the same file.
+import path from 'node:path';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { Bench } from './bench.ts';
+import { scanChapters } from './built-chapters.ts';
+import { gradeCase, readCases } from './grade.ts';
+import { simulated } from './ground.ts';
+
+const { chapters } = scanChapters(path.resolve('labs'));
+const CASES = readCases(path.join(import.meta.dirname, 'samples/detours.json')).filter((one) => 'chapter' in one);
+const TOOLS = {
+  tools: path.resolve('.cache/tools'),
+  labCommand: path.resolve('out/hosts/lab.mjs'),
+  runtime: process.execPath,
+};
+
+let bench: Bench;
+beforeEach(() => (bench = new Bench(TOOLS, simulated)).start());
+afterEach(() => bench.dispose());
+
+test.each(CASES)('$chapter/$step: $id should $should', async (attempt) => {
+  const loaded = chapters.find(({ chapter }) => chapter.id === attempt.chapter)!;
+  const complaints: string[] = [];
+  for await (const complaint of gradeCase(attempt, loaded, bench)) complaints.push(complaint);
+  expect(complaints).toEqual([]);
+});
