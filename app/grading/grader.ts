@@ -37,6 +37,7 @@ export class Grader {
   readonly #progress = new Map<Check, string>();
   /** By step: the learner's requests from before its work was done. */
   readonly #earlyRequests = new Map<string, CheckContext['requests']>();
+  #forgottenRequests: NonNullable<CheckContext['requests']> = [];
   readonly #onProgress: (() => void) | undefined;
 
   /** @param onProgress called in the middle of a round, when a slow check reports something new */
@@ -65,7 +66,9 @@ export class Grader {
     return results;
   }
 
-  clear(): void {
+  /** @param sentSoFar the learner's requests, which count for no step from now on */
+  clear(sentSoFar?: CheckContext['requests']): void {
+    this.#forgottenRequests = sentSoFar ?? this.#forgottenRequests;
     this.#grades.clear();
     this.#memories.clear();
     this.#progress.clear();
@@ -76,7 +79,7 @@ export class Grader {
     await this.#scene.capture(step);
     const captured = this.#scene.note.captured[step.id];
     const gradeAll = async (checks: readonly Check[], withAdvice: boolean): Promise<boolean> => {
-      const early = this.#earlyRequests.get(step.id) ?? [];
+      const early = [...this.#forgottenRequests, ...(this.#earlyRequests.get(step.id) ?? [])];
       const requests = context.requests?.filter((request) => !early.includes(request));
       const round = { ...context, captured, requests, lists: new Map() };
       const graded = await Promise.all(

@@ -456,7 +456,7 @@ export class ChapterRun implements Disposable {
     const { cluster, clock } = this.#options;
     const { signal } = this.#abort;
     const { steps, setup } = this.chapter;
-    this.grader.clear();
+    this.grader.clear(this.requests?.());
     this.#waiting.clear();
     const hasNewObjects = await this.#enter();
     const isResumed = this.#scene.recall();
