@@ -24,3 +24,18 @@ test.each(CASES)('$chapter/$step: $id should $should', async (attempt) => {
   for await (const complaint of gradeCase(attempt, loaded, bench)) complaints.push(complaint);
   expect(complaints).toEqual([]);
 });
+
+test('Reset step forgets the requests that were sent for it', async () => {
+  const run = await bench.open(chapters.find(({ chapter }) => chapter.id === 'scheduler')!);
+  await run.skip('silence');
+  const step = run.step('idle-lease');
+  const reset = bench.checkpoint(step);
+  const hasLooked = async (): Promise<boolean | undefined> => {
+    await bench.check();
+    return run.grader.resultsOf(step).get('looked')?.passed;
+  };
+  await bench.play(step.solve);
+  expect(await hasLooked()).toBe(true);
+  await reset();
+  expect(await hasLooked()).toBe(false);
+});
