@@ -1,12 +1,12 @@
 // Steps of the course, reached by another route than the author's. `npm run labs -- grade` plays the same file.
+import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { loadChapter, type LoadedChapter } from '../../course/loader/loader.ts';
 import { Bench } from './bench.ts';
-import { scanChapters } from './built-chapters.ts';
-import { gradeCase, readCases } from './grade.ts';
+import { gradeInChapter, readCases } from './grade.ts';
 import { simulated } from './ground.ts';
 
-const { chapters } = scanChapters(path.resolve('labs'));
 const CASES = readCases(path.join(import.meta.dirname, 'samples/detours.json')).filter((one) => 'chapter' in one);
 const TOOLS = {
   tools: path.resolve('.cache/tools'),
@@ -14,19 +14,23 @@ const TOOLS = {
   runtime: process.execPath,
 };
 
+function chapterOf(id: string): LoadedChapter {
+  const folder = readdirSync('labs').find((name) => name.replace(/^\d+-/, '') === id)!;
+  return loadChapter(path.resolve('labs', folder));
+}
+
 let bench: Bench;
 beforeEach(() => (bench = new Bench(TOOLS, simulated)).start());
 afterEach(() => bench.dispose());
 
 test.each(CASES)('$chapter/$step: $id should $should', async (attempt) => {
-  const loaded = chapters.find(({ chapter }) => chapter.id === attempt.chapter)!;
   const complaints: string[] = [];
-  for await (const complaint of gradeCase(attempt, loaded, bench)) complaints.push(complaint);
+  for await (const complaint of gradeInChapter(attempt, chapterOf(attempt.chapter), bench)) complaints.push(complaint);
   expect(complaints).toEqual([]);
 });
 
 test('Reset step forgets the requests that were sent for it', async () => {
-  const run = await bench.open(chapters.find(({ chapter }) => chapter.id === 'scheduler')!);
+  const run = await bench.open(chapterOf('scheduler'));
   await run.skip('silence');
   const step = run.step('idle-lease');
   const reset = bench.checkpoint(step);

@@ -70,6 +70,15 @@ export async function* gradeCase(recorded: GradingCase, named: LoadedChapter, be
   const course = chapters.map(({ chapter }) => chapter);
   const attempt = afterMovedIncidents(afterSplits(recorded, course), course);
   const loaded = chapters.find(({ chapter }) => chapter.id === attempt.chapter) ?? named;
+  yield* gradeInChapter(attempt, loaded, bench);
+}
+
+/** For a case that names the chapter in which its step stands today. */
+export async function* gradeInChapter(
+  attempt: GradingCase,
+  loaded: LoadedChapter,
+  bench: Bench,
+): AsyncIterable<string> {
   const steps = loaded.chapter.steps.map((one) =>
     attempt.whole && one.id === attempt.step ? one : withoutRequests(one),
   );

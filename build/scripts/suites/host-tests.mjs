@@ -23,6 +23,7 @@ export const HOST_TESTS = [
 /** The host tests that take more than half a minute on two slow cores, except those about stored data. The landing run leaves them out. */
 export const SLOW_HOST_TESTS = [
   'app/cli/labs-tool/container-checks.test.ts',
+  'app/cli/labs-tool/detours.test.ts',
   'app/cli/labs-tool/figures/record.test.ts',
   'app/cli/labs-tool/find-the-component.test.ts',
   'app/cli/labs-tool/find-the-fault.test.ts',
