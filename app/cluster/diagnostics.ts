@@ -47,6 +47,7 @@ export interface ContainerInputs {
     readonly entrypoint: readonly string[];
     readonly command: readonly string[];
     readonly user: string;
+    readonly exposedPorts?: readonly number[] | undefined;
   };
   /** These two are the Pod's, with their variables filled in. */
   readonly command: readonly string[];

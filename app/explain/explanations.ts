@@ -51,6 +51,11 @@ export class Explanations implements Disposable {
   readonly versions = (object: KubeObject): readonly ObjectVersion[] =>
     (this.cluster.capability('diagnostics') ?? this.#observed)?.versions(object) ?? [];
 
+  readonly requestedAt = ({ metadata: { uid } }: KubeObject): number | undefined => {
+    const visit = this.visitors.recent.at(-1);
+    return visit?.failure && visit.entry.service?.metadata.uid === uid ? Infinity : this.latestRequest.sentAt.get(uid);
+  };
+
   /** The cache, if something has used it. */
   get existingObjects(): ObjectCache | undefined {
     return this.#objects;

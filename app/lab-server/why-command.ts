@@ -1,6 +1,7 @@
 import { OrreryError } from '../base/errors/index.ts';
 import type { Diagnosis, DiagnosisCause, Problem } from '../contracts/explain/diagnosis.ts';
 import { kindWord, namespaceFlag } from '../shared/kubectl.ts';
+import { groupBy } from '../shared/diagram/group-by.ts';
 import { groupedByCause } from '../shared/problem-groups.ts';
 import type { ObjectRef } from '../contracts/explain/object-ref.ts';
 import type { Explanations } from '../explain/explanations.ts';
@@ -63,7 +64,8 @@ async function explain(args: readonly string[], { explanations, gate }: LabConte
     const undecided = formatInProgress(await why.inProgress(namespace), problems);
     const found = formatProblems(problems, onlyNamespace);
     // An empty list comes last, so that the first line never reassures too early.
-    const sections = problems.length > 0 ? [found, ...undecided] : [...undecided, found];
+    const sections =
+      problems.length > 0 ? [found, ...undecided] : [...undecided, found, ...formatNoted(await why.noted(namespace))];
     return [...failing, ...sections, ...hidden].join('\n\n') + hint;
   }
   const diagnosis = await why.diagnose(await parseTarget(positionals.join('/'), namespace, explanations));
@@ -98,7 +100,7 @@ async function parseTarget(
   };
 }
 
-const commandFor = ({ object: { kind, name, namespace } }: Problem): string =>
+const commandFor = ({ object: { kind, name, namespace } }: Pick<Problem, 'object'>): string =>
   `lab why ${kindWord(kind)}/${name}${namespaceFlag(namespace)}`;
 
 const linesOf = (problem: Problem): string[] => [problem.summary, `  ${commandFor(problem)}`];
@@ -112,6 +114,18 @@ function formatInProgress(inProgress: readonly Problem[], problems: readonly Pro
   const listed = new Set(problems.map(commandFor));
   const others = inProgress.filter((one) => !listed.has(commandFor(one)));
   return others.length > 0 ? [under('Still in progress, so it is too early to tell:', others)] : [];
+}
+
+/** A real cluster has many notes, so each namespace gets one line. */
+function formatNoted(noted: readonly ObjectRef[]): string[] {
+  if (!noted[0]) return [];
+  const lines = [...groupBy(noted, ({ namespace }) => namespace ?? 'cluster-wide')].map(
+    ([namespace, objects]) =>
+      `  ${namespace}: ${objects.map(({ kind, name }) => `${kindWord(kind)}/${name}`).join(', ')}`,
+  );
+  const example = noted.find(({ kind }) => kind === 'Service') ?? noted[0];
+  const heading = 'These objects have a note on something that may be a mistake:';
+  return [[heading, ...lines.sort(), `To read one: ${commandFor({ object: example })}`].join('\n')];
 }
 
 function formatProblems(problems: readonly Problem[], onlyNamespace: string | undefined): string {

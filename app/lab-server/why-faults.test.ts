@@ -295,7 +295,7 @@ const CASES: Record<string, [target: string, rootCause: string, ...Manifest[]]> 
   priority: ['deploy/web', 'PriorityClass high does not exist', deployment({}, { priorityClassName: 'high' })],
   webhook: ['deploy/web', 'Service guard does not exist', webhook, deployment()],
   paused: ['deploy/web', 'is paused', deployment({}, {}, { paused: true })],
-  zero: ['svc/web', 'scaled to 0', deployment({}, {}, { replicas: 0 }), service()],
+  'routed-zero': ['svc/web', 'scaled to 0', deployment({}, {}, { replicas: 0 }), service(), ingress()],
   'port-name': [
     'svc/web',
     'no port with that name',
@@ -336,6 +336,7 @@ const CASES: Record<string, [target: string, rootCause: string, ...Manifest[]]> 
 };
 
 const NOTES: typeof CASES = {
+  zero: ['svc/web', 'scaled to 0', deployment({}, {}, { replicas: 0 }), service()],
   daemon: [
     'ds/web',
     'nodeSelector disk=ssd',

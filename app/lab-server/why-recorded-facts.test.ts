@@ -141,7 +141,9 @@ it('tells of a changed file until the program itself reads it again', async () =
 
 it('names the port of a container between its restarts, and suggests a delay only for a late start', async () => {
   await untilBackOff('wrong-port');
-  await said('wrong-port').toMatch(/^broken: .* The container last listened on port 80, not on 8080\.$/);
+  await said('wrong-port').toMatch(
+    /^broken: .* The container last listened on port 80, not on 8080\. Its log ends with: /,
+  );
   await untilBackOff('slow');
   await said('slow').toContain('add a startupProbe');
 }, 60_000);

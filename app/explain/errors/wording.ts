@@ -1,8 +1,8 @@
-import { rootOf, type Finding } from '../why/finding.ts';
+import { gistOf, type Finding } from '../why/finding.ts';
+import { toldAsOne } from '../why/words.ts';
 
-/** A finding's symptom and its root cause. */
-export const bothEnds = (finding: Finding | undefined): string | undefined =>
-  finding && [...new Set([finding.summary, rootOf(finding).summary])].join(' ');
+/** A finding's symptom and its root cause, with a failed program's last words. */
+export const bothEnds = (finding: Finding | undefined): string | undefined => finding && toldAsOne(gistOf(finding));
 
 /** `a, b and c`; a long list ends in `and 3 more`. */
 export function listOf(items: readonly string[], conjunction = 'and'): string {

@@ -21,6 +21,7 @@ export class ObjectIndex {
   readonly objects: ObjectSource;
   #children: Map<string, { uid: string; child: Stored<KubeObject> }[]> | undefined;
   #events: Map<string | undefined, Stored<CoreV1Event>[]> | undefined;
+  #evictions: Stored<CoreV1Event>[] | undefined;
   #pods: Map<string, Stored<Pod>[]> | undefined;
 
   constructor(objects: ObjectSource) {
@@ -56,6 +57,11 @@ export class ObjectIndex {
     const key =
       kind === 'Node' ? metadata.name : (metadata.annotations?.['kubernetes.io/config.mirror'] ?? metadata.uid);
     return (this.#events.get(key) ?? []).toReversed().sort((a, b) => eventTime(b) - eventTime(a));
+  }
+
+  /** The kubelets' events about the Pods that they evicted, which may be gone by now. */
+  get evictions(): Stored<CoreV1Event>[] {
+    return (this.#evictions ??= this.objects.list<CoreV1Event>('Event').filter(({ reason }) => reason === 'Evicted'));
   }
 
   /** The Pods that match and are neither finished nor being deleted. */

@@ -25,7 +25,7 @@ export function portsOf(service: Stored<Service>, allSlices: readonly Stored<End
     address,
     port,
     nodePort,
-    changedAt: Math.max(...[service, ...slices].map(lastWriteOf)),
+    changedAt: Math.max(...[service, ...slices].map((one) => lastWriteOf(one))),
     hasAffinity: sessionAffinity === 'ClientIP',
     prefersNearEndpoints: internalTrafficPolicy === 'Local' || hasHints,
     endpoints: slices.flatMap((slice) => endpointsOf(slice, name)),

@@ -1,7 +1,7 @@
 // A rehearsal has no diagnosis of its own. It chooses among Why's findings, and shortens them.
 import { groupBy } from '../../shared/diagram/group-by.ts';
 import { chainOf, firstFinding, rootOf, type Finding, type Moment } from '../why/finding.ts';
-import { plainText } from '../why/why.ts';
+import { joined, plainText } from '../why/words.ts';
 import { isSettled } from './app.ts';
 import type { Cause } from './cures.ts';
 import type { Sample } from './requests.ts';
@@ -70,7 +70,7 @@ export function whyUnsettled(trial: Trial): string {
   const context = trial.investigate();
   const { front, workloads } = trial.app;
   const finding = firstFinding([...workloads.filter((one) => !isSettled(one, context)), ...front], context.follow);
-  return explained(finding && rootOf(finding), trial);
+  return explained(finding && (chainOf(finding).find(({ quotesLog }) => quotesLog) ?? rootOf(finding)), trial);
 }
 
 /** That a node was drained or switched off is the scenario itself, and no news. */
@@ -80,16 +80,16 @@ function chainUpToScenario(finding: Finding | undefined, { victims }: Trial): Fi
   return end < 0 ? chain : chain.slice(0, end);
 }
 
-/** Both ends of a chain, and the links at which the learner can break it. */
+/** Both ends of a chain, a program's last words, and the links at which the learner can break it. */
 const headlines = (chain: readonly Finding[]): Finding[] =>
-  chain.filter(({ remedy }, index) => remedy ?? (index === 0 || index === chain.length - 1));
+  chain.filter(({ remedy, quotesLog }, index) => remedy ?? quotesLog ?? (index === 0 || index === chain.length - 1));
 
 function causeOfChain(chain: readonly Finding[]): Cause {
   const last = chain.at(-1)!;
   const sentences = headlines(chain).map(({ summary }) => plainText(summary));
   const isOpen = last.state !== undefined && !last.because;
   return {
-    summary: [...sentences, ...(isOpen ? ['No further cause is known.'] : [])].join(' '),
+    summary: joined([...sentences, ...(isOpen ? ['No further cause is known.'] : [])]),
     cure: chain.find(({ remedy }) => remedy)?.remedy?.topic,
     advice: last.remedy?.advice,
     moments: chain.flatMap(({ moments }) => moments?.() ?? []),

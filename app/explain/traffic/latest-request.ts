@@ -32,6 +32,8 @@ export class LatestRequest implements Disposable {
   #isMapping = false;
   /** Where it went. This outlasts the request, so that the map does not jump to another Service. */
   lastTarget: string | undefined;
+  /** When the learner last sent a request to an object, by its uid. */
+  readonly sentAt = new Map<string, number>();
 
   constructor({ cluster, why, visitors }: Pick<Explanations, 'cluster' | 'why' | 'visitors'>) {
     this.#visitors = visitors;
@@ -54,6 +56,7 @@ export class LatestRequest implements Disposable {
     const paths = pathsOf(drawn.map);
     latest.paths ??= paths;
     latest.firstDrawnAt ??= context.now;
+    if (drawn.asked) this.sentAt.set(drawn.asked.metadata.uid, latest.firstDrawnAt);
     const isOld = this.#visitors.state === 'on' && context.now - latest.firstDrawnAt > HIDES_VISITORS_MS;
     const yieldsToVisitors = isOld || (latest.isLabHttp && this.#goesWithVisitors(drawn.map, context));
     if (latest.paths === paths && !yieldsToVisitors) return drawn;

@@ -5,7 +5,7 @@ import { duration } from '../../shared/diagram/waits.ts';
 import { lastWriteOf } from '../objects/last-write.ts';
 import type { Finding } from './finding.ts';
 import type { Investigation } from './investigation.ts';
-import { named } from './words.ts';
+import { joined, named } from './words.ts';
 
 /** A failure that was recorded `at` some time, in the past tense. Without that time, only two readings can outdate it. */
 export interface Failure extends Finding {
@@ -45,13 +45,17 @@ export function ifOutdated(failure: Failure, changes: readonly Change[], context
   if (!news) return undefined;
   const left = (retryAt ?? nextTryOf(past, context) ?? NaN) - context.now;
   const retry = left <= 0 ? 'is trying again' : `will try again${left > 0 ? ` in ${duration(left)}` : ''}`;
-  const summary = `${past.summary} Since then, ${news.subject} has ${news.has}. ${retriedBy} ${retry}.`;
+  const summary = joined([past.summary, `Since then, ${news.subject} has ${news.has}. ${retriedBy} ${retry}.`]);
   return { ...past, summary, state: 'waiting', isPast: true };
 }
 
 function lastWriteTo(object: KubeObject, context: Investigation): Timed {
   const slices = object.kind === 'Service' ? context.slices(object as Stored<Service>) : [];
-  return { subject: named(object), has: 'changed', at: Math.max(...[object, ...slices].map(lastWriteOf)) };
+  return {
+    subject: named(object),
+    has: 'changed',
+    at: Math.max(...[object, ...slices].map((one) => lastWriteOf(one))),
+  };
 }
 
 function nextTryOf({ object: pod }: Finding, { cluster }: Investigation): number | undefined {

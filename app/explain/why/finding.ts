@@ -1,6 +1,6 @@
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import { kubectl } from '../../shared/kubectl.ts';
-import type { KubeObject, Stored } from '../../contracts/k8s/index.ts';
+import type { Container, KubeObject, Pod, Stored } from '../../contracts/k8s/index.ts';
 import { refOf } from '../objects/object-source.ts';
 import type { Investigation } from './investigation.ts';
 
@@ -30,6 +30,8 @@ export interface Finding {
   readonly isNote?: boolean | undefined;
   /** A failure whose evidence is out of date. It waits for the next try. */
   readonly isPast?: boolean;
+  /** Its summary ends with a program's last words, which stand beside any cause of its failure. */
+  readonly quotesLog?: boolean;
   /** A limit of the simulator, for which no command of the learner is to blame. */
   readonly isLimit?: boolean;
   /** It is about what happened to the object, which the command that wrote the object may not have caused. */
@@ -53,6 +55,14 @@ export interface Analyzer<T = KubeObject> {
   /** Undefined: nothing is wrong in this analyzer's area. */
   analyze(object: Stored<T>, context: Investigation): Finding | undefined;
 }
+
+/** Follows one line of a container's log to a cause that the cluster's current state confirms. */
+export type LogRule = (
+  pod: Stored<Pod>,
+  container: Container,
+  line: string,
+  context: Investigation,
+) => Finding | undefined;
 
 /** A finding about an object. Unless `details` has other commands, `kubectl describe` shows its evidence. */
 export function about(object: KubeObject, summary: string, details: Partial<Finding> = {}): Finding {
@@ -79,6 +89,11 @@ export function chainOf(finding: Finding | undefined): Finding[] {
 
 export function rootOf(finding: Finding): Finding {
   return finding.because ? rootOf(finding.because) : finding;
+}
+
+/** A symptom, the last words of the programs that failed, and the root cause. */
+export function gistOf(finding: Finding): Finding[] {
+  return chainOf(finding).filter((one) => one === finding || one.quotesLog || !one.because);
 }
 
 /** A failure has been followed by a change, and no try has decided yet. */

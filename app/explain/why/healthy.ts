@@ -19,18 +19,26 @@ import { ignoredSettingsNote, podsServing, standInNote } from './causes/simulato
 import { secondCopyNote, stoppedControllerNote } from './causes/unattended.ts';
 import { unreconciledNote } from './causes/unreconciled.ts';
 import { overlookedVolume } from './causes/volume-fit.ts';
-import { chainOf, firstFinding } from './finding.ts';
+import { chainOf, firstFinding, type Finding } from './finding.ts';
 import { deliveryNote } from './flux/origin.ts';
 import type { Investigation } from './investigation.ts';
 import { counted, listed, named, plainText } from './words.ts';
 
+const activePodsOf = (object: Stored<KubeObject>, context: Investigation): Stored<Pod>[] =>
+  object.kind === 'Node' ? [] : podsServing(object, context).filter(isActive);
+
+/** The note on an object, or on one of its Pods. */
+export const noteOn = (object: Stored<KubeObject>, context: Investigation): Finding | undefined =>
+  [object, ...activePodsOf(object, context)].map(context.suspect).find((finding) => finding?.isNote);
+
 /** What to say about an object in which no analyzer found a fault. It claims no more than was checked. */
 export function healthySummary(object: Stored<KubeObject>, context: Investigation): string {
-  const pods = object.kind === 'Node' ? [] : podsServing(object, context).filter(isActive);
+  const pods = activePodsOf(object, context);
   const older = firstFinding(pods, (pod) => olderTemplate(pod, context));
-  const note = [object, ...pods].map(context.suspect).find((finding) => finding?.isNote);
+  const note = noteOn(object, context);
   return [
-    context.suspect(object) ? `Orrery has seen no failure of ${named(object)}.` : stateOf(object, context),
+    // What follows may well tell of a failure, so this claims only the verdict.
+    context.suspect(object) ? `${named(object)} is not counted as unhealthy.` : stateOf(object, context),
     note && plainText(['Note:', ...chainOf(note).map(({ summary }) => summary)].join(' ')),
     listeningNote(pods, context),
     unreconciledNote(object, context),

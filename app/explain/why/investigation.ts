@@ -30,6 +30,8 @@ export interface InvestigationOptions {
   readonly read?: (ref: ObjectRef) => Promise<KubeObject | undefined>;
   /** Oldest first. */
   readonly versions?: (object: KubeObject) => readonly ObjectVersion[];
+  /** When the learner or the visitors last sent a request to it. */
+  readonly requestedAt?: (service: KubeObject) => number | undefined;
 }
 
 /** What analyzers see of a cluster at one moment. Each object is analyzed once. */
@@ -39,6 +41,9 @@ export class Investigation extends ObjectIndex {
   readonly lookUp: LookUp;
   readonly read: NonNullable<InvestigationOptions['read']>;
   readonly versions: NonNullable<InvestigationOptions['versions']>;
+  readonly requestedAt: InvestigationOptions['requestedAt'];
+  /** The window asks again and again, so costly questions are left out. */
+  readonly isPolled: boolean;
   readonly now: number;
   readonly components: readonly PartView[];
   readonly stoppedComponents: ReadonlySet<string>;
@@ -52,22 +57,17 @@ export class Investigation extends ObjectIndex {
   /** The objects whose diagnoses are under way, the first asked first. */
   readonly #path: KubeObject[] = [];
 
-  constructor({
-    cluster,
-    objects,
-    analyzers,
-    now,
-    log = () => undefined,
-    lookUp = () => undefined,
-    read,
-    versions,
-  }: InvestigationOptions) {
+  constructor(options: InvestigationOptions) {
+    const { cluster, objects, analyzers, now, log = () => undefined, lookUp, read, versions = () => [] } = options;
     super(objects);
     this.cluster = cluster;
     this.logIfRead = log;
-    this.lookUp = lookUp;
+    this.lookUp = lookUp ?? (() => undefined);
+    this.isPolled = !lookUp;
     this.read = read ?? (() => Promise.resolve(undefined));
-    this.versions = versions ?? (() => []);
+    const known = new Map<KubeObject, readonly ObjectVersion[]>();
+    this.versions = (object) => known.get(object) ?? known.set(object, versions(object)).get(object)!;
+    this.requestedAt = options.requestedAt;
     this.now = now;
     this.#analyzers = analyzers;
     this.standIns = new Set(cluster.capability('standIns')?.list());

@@ -107,8 +107,14 @@ describe('zero replicas', () => {
   const service = { namespace: 'default', name: 'web', port: 80 };
   const webhooks = [{ name: 'guard', clientConfig: { service } }];
 
-  test('leave a selector without endpoints, which counts only for the Service', async () => {
-    expect(await listed([...atZero(), serviceOf()])).toEqual(['Service']);
+  test('leave a Service without endpoints, which is only a note', async () => {
+    const objects = [...atZero(), serviceOf()];
+    expect(await listed(objects)).toEqual([]);
+    expect(await whyOver([...objects, ...KNOWN_KINDS], CONTEXT).noted()).toMatchObject([{ kind: 'Service' }]);
+  });
+
+  test('count for a Service behind an Ingress', async () => {
+    expect(await listed([...atZero(), serviceOf(), ingressOf()])).toEqual(['Service', 'Ingress']);
   });
 
   test.each([

@@ -19,13 +19,13 @@ import { etcdFull, leftoverMembers } from './causes/etcd.ts';
 import { showStrayReturns } from './causes/line-ends.ts';
 import { adminLockedOut } from './causes/lost-data.ts';
 import { apiServerNode } from './causes/machines.ts';
-import { awaitsNextTry, chainOf, rootOf, type Finding } from './finding.ts';
+import { awaitsNextTry, chainOf, gistOf, rootOf, type Finding } from './finding.ts';
 import { gitOrigin } from './flux/origin.ts';
 import { healthySummary } from './healthy.ts';
 import { Investigation } from './investigation.ts';
 import { LookUps, type LookUp } from './look-ups.ts';
-import { isProblem, listProblems } from './problems.ts';
-import { plainText } from './words.ts';
+import { isProblem, listNoted, listProblems } from './problems.ts';
+import { joined, plainText, toldAsOne } from './words.ts';
 import type { ComponentLog } from '../../contracts/explain/component-log.ts';
 import { componentLog, withLog } from './component-log.ts';
 
@@ -42,6 +42,7 @@ interface WhySources {
   readonly objects: ObjectCache;
   readonly journeys: JourneyStore;
   readonly versions?: Investigation['versions'];
+  readonly requestedAt?: Investigation['requestedAt'];
 }
 
 export function clusterTime(cluster: Cluster): number {
@@ -144,6 +145,11 @@ export class Why {
     return listProblems(await this.investigation(), namespace, (finding) => !isProblem(finding)).map(problemOf);
   }
 
+  /** The objects without a failure that have a note. */
+  async noted(namespace?: string): Promise<ObjectRef[]> {
+    return listNoted(await this.investigation(), namespace).map(refOf);
+  }
+
   /** Also finds what shows only in logs, by reading those of one Pod of each workload. */
   async problemsWithLogs(namespace?: string): Promise<Problem[]> {
     const lookUps = new LookUps();
@@ -174,10 +180,11 @@ export class Why {
   /** Without waiting for the API server. */
   lastKnown(log?: Investigation['logIfRead'], lookUp?: LookUp): Investigation {
     const cluster = this.#cluster;
-    const { objects, versions } = this.#sources;
+    const { objects, versions, requestedAt } = this.#sources;
     // What the window polls reads nothing but the cache.
-    const readers = lookUp && { lookUp, versions, read: (ref: ObjectRef) => objects.read(ref) };
-    return new Investigation({ cluster, objects, analyzers: ANALYZERS, now: clusterTime(cluster), log, ...readers });
+    const readers = lookUp && { lookUp, read: (ref: ObjectRef) => objects.read(ref) };
+    const sources = { cluster, objects, log, versions, requestedAt, ...readers };
+    return new Investigation({ ...sources, analyzers: ANALYZERS, now: clusterTime(cluster) });
   }
 
   /** Answers a question, reading the container logs and other facts that it turns out to need. */
@@ -219,12 +226,12 @@ export class Why {
     const root = rootOf(finding);
     const verdict = root.state ?? 'broken';
     if (verdict === 'waiting' && this.#cluster.capability('time')?.state.paused) chain.push(PAUSED);
-    const summary = plainText(root === finding ? root.summary : `${finding.summary} ${root.summary}`);
+    const summary = toldAsOne(gistOf(finding));
     const origin = verdict === 'broken' && gitOrigin(chain, context);
     return {
       healthy: false,
       verdict,
-      summary: origin ? `${summary} ${plainText(origin)}` : summary,
+      summary: origin ? joined([summary, plainText(origin)]) : summary,
       causes: chain.map((one) =>
         causeOf(origin && one === finding ? { ...one, evidence: [...(one.evidence ?? []), origin] } : one),
       ),
@@ -280,11 +287,12 @@ function problemOf([object, finding]: readonly [KubeObject, Finding]): Problem {
   if (awaitsNextTry(finding))
     return {
       object: refOf(object),
-      summary: `${plainText(finding.summary)} It waits for the next try.`,
+      summary: joined([plainText(finding.summary), 'It waits for the next try.']),
       isWaiting: true,
     };
   const cause = root !== finding && !root.state && causeOf({ ...root, evidence: [] });
-  return { object: refOf(object), summary: plainText(finding.summary), ...(cause && { cause }) };
+  const symptom = gistOf(finding).filter((one) => one === finding || one !== root);
+  return { object: refOf(object), summary: toldAsOne(symptom), ...(cause && { cause }) };
 }
 
 /** The problems of machines that have no Node, by their names. */
@@ -308,5 +316,10 @@ export function causeOf({ summary, object, component, evidence = [] }: Finding):
   return { summary: plainText(summary), object, component, evidence: lines.length > 0 ? lines : undefined };
 }
 
+/** A line that was indented keeps one space, because it continues the line before it. */
 export const logLinesOf = (text: string): string[] =>
-  showStrayReturns(text).split('\n').map(plainText).filter(Boolean).slice(-LOG_LINES);
+  showStrayReturns(text)
+    .split('\n')
+    .filter(plainText)
+    .map((line) => (/^[ \t]/.test(line) ? ' ' : '') + plainText(line))
+    .slice(-LOG_LINES);

@@ -19,7 +19,15 @@ export function isSimilar(one: string, other: string): boolean {
   return diffChars(one, other, { maxEditLength, ignoreCase: true }) !== undefined;
 }
 
+/** A sentence that ends in a quoted log line gets a full stop before the next. */
+export const joined = (sentences: readonly string[]): string =>
+  [...new Set(sentences)].reduce((text, next) => `${text}${/[.!?]$/.test(text) ? '' : '.'} ${next}`);
+
 const MAX_TEXT_LENGTH = 500;
+
+/** The summaries of these findings as one text. */
+export const toldAsOne = (findings: readonly { summary: string }[]): string =>
+  joined(findings.map(({ summary }) => plainText(summary)));
 
 /** Logs and events can hold escape sequences, and this text is printed in a terminal. */
 export function plainText(text: string): string {

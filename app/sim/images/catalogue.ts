@@ -43,7 +43,7 @@ import {
 } from './stand-in/known.ts';
 
 /** Every image that the simulated registries hold. */
-const IMAGES: readonly Image[] = [
+export const IMAGES: readonly Image[] = [
   agnhost,
   alpine,
   bash,

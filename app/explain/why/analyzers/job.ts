@@ -2,7 +2,7 @@ import type { Job, Pod } from '../../../contracts/k8s/index.ts';
 import { conditionsOf } from '../../objects/conditions.ts';
 import { isActive } from '../../objects/pods.ts';
 import { replicasProblem } from '../causes/replicas.ts';
-import { about, faultOnly, firstFinding, resultOf, type Analyzer } from '../finding.ts';
+import { about, faultOnly, firstFinding, resultOf, rootOf, type Analyzer } from '../finding.ts';
 import { named } from '../words.ts';
 
 export const jobAnalyzer: Analyzer<Job> = {
@@ -36,6 +36,9 @@ export const jobAnalyzer: Analyzer<Job> = {
       : job.spec?.parallelism === 0 && 'has parallelism: 0';
     if (idle) return about(job, `${named(job)} ${idle}, so it runs no Pods.`, { isNote: true });
     const problem = replicasProblem(job, Math.max(1, pods.filter(isActive).length), context);
-    return resultOf(problem && (faultOnly(problem) ?? failedPod ?? problem), job, `${named(job)} has not completed.`);
+    // A Job that waits for its next try has no Pod, which its last failure explains.
+    const because =
+      problem && rootOf(problem).state && !(pods.some(isActive) && faultOnly(problem)) ? failedPod : undefined;
+    return resultOf(because ?? problem, job, `${named(job)} has not completed.`);
   },
 };

@@ -13,10 +13,12 @@ import { crashCause } from '../causes/crashes.ts';
 import { withWaitingHook } from '../causes/helm.ts';
 import { imageUnavailable } from '../causes/images.ts';
 import { causeInLog } from '../causes/log-causes.ts';
+import { isRepeated, lastingErrors } from '../causes/log-lines.ts';
 import { nodeDown } from '../causes/node-down.ts';
 import { olderTemplate } from '../causes/older-template.ts';
-import { allowanceSeconds, failingProbe, mayBeStarting } from '../causes/probes.ts';
+import { allowanceSeconds, failingProbe, hasOutlastedProbe, killedBy, mayBeStarting } from '../causes/probes.ts';
 import { unusableProfile } from '../causes/profiles.ts';
+import { hasRecovered } from '../causes/repeated-failures.ts';
 import { notScheduled } from '../causes/scheduling.ts';
 import { outlivesWork } from '../causes/sidecars.ts';
 import { runningSeconds, untilDeadline, wasReady } from '../causes/start-up.ts';
@@ -25,9 +27,6 @@ import { about, faultOnly, firstFinding, resultOf, type Analyzer, type Finding }
 import type { Investigation } from '../investigation.ts';
 import { named } from '../words.ts';
 import { lockedOut } from '../causes/locked-out.ts';
-
-/** A container that has restarted counts as recovered after running this long, and twice as long as before. */
-const RECOVERY_MS = 30_000;
 
 /** A Pod that is not running and ready. */
 export const podAnalyzer: Analyzer<Pod> = {
@@ -83,7 +82,7 @@ function containerProblem(pod: Stored<Pod>, status: ContainerStatus, context: In
   const isInit = Boolean(pod.spec?.initContainers?.includes(container)) && container.restartPolicy !== 'Always';
   if (terminated?.exitCode === 0 && (isInit || pod.spec?.restartPolicy !== 'Always')) return undefined;
   if (running) {
-    if (isFlapping(status, context)) return crashCause(pod, container, status, context);
+    if (isFlapping(pod, container, status, context)) return crashCause(pod, container, status, context);
     if (isInit) return withWaitingHook(initRunning(pod, container, context), pod, context);
     return status.ready ? undefined : withWaitingHook(notReady(pod, container, status, context), pod, context);
   }
@@ -116,14 +115,15 @@ function componentBehind({ metadata, spec }: Stored<Pod>, context: Investigation
 }
 
 /** A container in a crash loop is running for part of the time. */
-function isFlapping({ state, lastState, restartCount, ready }: ContainerStatus, context: Investigation): boolean {
-  const last = lastState?.terminated;
-  if (!last || (ready && restartCount < 2 && last.reason !== 'OOMKilled')) return false;
+function isFlapping(pod: Stored<Pod>, container: Container, status: ContainerStatus, context: Investigation): boolean {
+  const last = status.lastState?.terminated;
   // containerd gives this reason to the containers that it finds dead when their node has booted.
-  if (last.reason === 'Unknown') return false;
+  if (!last || last.reason === 'Unknown') return false;
+  const hasNeverPassed =
+    killedBy('liveness', pod, container, context) && !hasOutlastedProbe(pod, container.livenessProbe, last);
+  if (status.ready && status.restartCount < 2 && last.reason !== 'OOMKilled' && !hasNeverPassed) return false;
   const lastRunMs = context.ageMs(last.startedAt) - context.ageMs(last.finishedAt);
-  const recoveryMs = Math.min(10 * RECOVERY_MS, Math.max(RECOVERY_MS, 2 * lastRunMs));
-  return context.ageMs(state?.running?.startedAt) < recoveryMs;
+  return !hasRecovered(context.ageMs(status.state?.running?.startedAt), lastRunMs);
 }
 
 function initRunning(pod: Stored<Pod>, container: Container, context: Investigation): Finding {
@@ -134,7 +134,7 @@ function initRunning(pod: Stored<Pod>, container: Container, context: Investigat
     {
       evidence: lines.slice(-3),
       commands: [kubectlLogs(refOf(pod), container.name, false)],
-      because: causeInLog(pod, container, lines, context) ?? nextConnection(pod, container, context),
+      because: causeInLog(pod, container, lastingErrors(lines), context) ?? nextConnection(pod, container, context),
     },
   );
   return finding.because ? finding : untilDeadline(finding, pod, container, context);
@@ -157,7 +157,10 @@ function notReady(
   }
   const lines = context.log({ pod: refOf(pod), container: container.name, previous: false });
   const output = context.warning(pod, /^Unhealthy$/) ?? '';
-  const because = reported.because ?? causeInLog(pod, container, probe.exec ? [...lines, output] : lines, context);
+  // A program that is up is stuck at no error.
+  const isUp = !probe.exec && !mayBeStarting(reported, pod, container, context);
+  const errors = lastingErrors(lines).filter((line) => !isUp || isRepeated(line, lines));
+  const because = reported.because ?? causeInLog(pod, container, probe.exec ? [...errors, output] : errors, context);
   const failure = { ...reported, because };
   if (type === 'readiness' && mayBeStarting(failure, pod, container, context) && !wasReady(pod, container, context))
     return untilDeadline(failure, pod, container, context);

@@ -1,19 +1,20 @@
 import { kubectlLogs } from '../../../shared/kubectl.ts';
 import type { Container, Pod, Stored } from '../../../contracts/k8s/index.ts';
+import { eventTime } from '../../objects/object-index.ts';
 import { refOf } from '../../objects/object-source.ts';
 import { isActive, isReady } from '../../objects/pods.ts';
 import { missingConfiguration } from '../causes/configuration.ts';
 import { policyBlocksDns } from '../causes/dns.ts';
 import { causeInLog } from '../causes/log-causes.ts';
-import { allowanceSeconds, failingProbe, mayBeStarting } from '../causes/probes.ts';
+import { lastingErrors } from '../causes/log-lines.ts';
+import { allowanceSeconds, failingProbe, killedBy, mayBeStarting } from '../causes/probes.ts';
 import { runningSeconds } from '../causes/start-up.ts';
 import { about, asNote, firstFinding, resultOf, type Analyzer, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { named } from '../words.ts';
 
 /** A program that keeps running has coped with these. */
-const COPED_WITH =
-  /read-only file system|not simulated|no such file|in use|not permitted|\b(info|warn(ing)?)\b.*denied/i;
+const COPED_WITH = /read-only file system|not simulated|no such file|in use|not permitted|\bwarn(ing)?\b.*denied/i;
 
 /** A Pod that Kubernetes reports as ready, and that cannot do its work. */
 export const runningPodAnalyzer: Analyzer<Pod> = {
@@ -31,12 +32,18 @@ export const runningPodAnalyzer: Analyzer<Pod> = {
   },
 };
 
-/** A liveness probe whose last run failed, before it has reached its failureThreshold. */
+/** A liveness probe whose last run failed, while the container still runs. */
 function aboutToRestart(pod: Stored<Pod>, container: Container, context: Investigation): Finding | undefined {
   const { livenessProbe: probe, name } = container;
   const startedAt = pod.status?.containerStatuses?.find((status) => status.name === name)?.state?.running?.startedAt;
   if (!probe || !startedAt) return undefined;
   const { periodSeconds = 10, timeoutSeconds = 1, failureThreshold = 3 } = probe;
+  const kill = killedBy('liveness', pod, container, context);
+  // The kubelet no longer probes a container that it waits for.
+  if (kill && eventTime(kill) > Date.parse(startedAt)) {
+    const summary = `${named(pod)} is running, but the kubelet is stopping container ${name} to restart it.`;
+    return resultOf(failingProbe(pod, container, 'liveness', context), pod, summary);
+  }
   // Times of events are rounded to seconds.
   const since = Math.max(Date.parse(startedAt), context.now - (periodSeconds + timeoutSeconds + 2) * 1_000);
   const failure = failingProbe(pod, container, 'liveness', context, new Date(since).toISOString());
@@ -58,13 +65,15 @@ function loggedError(pod: Stored<Pod>, container: Container, context: Investigat
   const lines = context.log({ pod: refOf(pod), container: container.name, previous: false });
   // A request that succeeded since shows that an earlier 403 was fixed.
   const lastServed = lines.findLastIndex((line) => /"GET \/ HTTP\S+" [23]\d\d /.test(line));
+  const lasting = lastingErrors(lines);
+  const isCopedWith = (line: string): boolean =>
+    COPED_WITH.test(line) || (/permission denied/i.test(line) && !lasting.includes(line));
   const errors = lines.filter((line, index) =>
-    line.includes('directory index of') ? index > lastServed : !COPED_WITH.test(line),
+    line.includes('directory index of') ? index > lastServed : !isCopedWith(line),
   );
   const because = causeInLog(pod, container, errors, context);
   if (!because) return undefined;
   return about(pod, `${named(pod)} is running, but container ${container.name} logs errors.`, {
-    evidence: [errors.findLast((line) => causeInLog(pod, container, [line], context))],
     commands: [kubectlLogs(refOf(pod), container.name, false)],
     because,
   });

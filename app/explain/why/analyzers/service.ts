@@ -2,9 +2,11 @@ import type { Service } from '../../../contracts/k8s/index.ts';
 import { isReady } from '../../objects/pods.ts';
 import { endpointsProblem } from '../causes/backends.ts';
 import { serviceRefOf } from '../causes/dns.ts';
+import { unlessIdle } from '../causes/idle-service.ts';
 import { ownCut } from '../causes/machines.ts';
 import { policyBlocksEveryone } from '../causes/network-policies.ts';
 import { lossyLink } from '../causes/node-down.ts';
+import { standInPort } from '../causes/ports.ts';
 import { asNote, failureFirst, firstFinding, resultOf, type Analyzer } from '../finding.ts';
 import { named } from '../words.ts';
 
@@ -26,9 +28,10 @@ export const serviceAnalyzer: Analyzer<Service> = {
         lossyLink(pod.spec?.nodeName, context) ?? (isReady(pod) ? ownCut(pod.spec?.nodeName, context) : undefined),
     );
     return failureFirst(
-      endpointsProblem(service, context),
+      unlessIdle(endpointsProblem(service, context), service, context),
       resultOf(denial, service, `No Pod can connect to ${named(service)}.`),
       resultOf(link, service, `Some connections to ${named(service)} fail.`),
+      standInPort(service, context),
     );
   },
 };

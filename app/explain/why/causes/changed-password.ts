@@ -1,10 +1,9 @@
 import type { Container, Pod, Stored } from '../../../contracts/k8s/index.ts';
-import { lastWriteOf } from '../../objects/last-write.ts';
 import { claimsOf, configReferencesOf, containerStatusesOf, isActive } from '../../objects/pods.ts';
 import { about, firstFinding, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { named } from '../words.ts';
-import { readAtStart } from './reservations.ts';
+import { configReadBy, dataChangedAt } from './config-changes.ts';
 
 const HELM_ADVICE = 'A chart that generates a random password makes a new one at each upgrade, unless it uses lookup.';
 
@@ -15,10 +14,10 @@ export function changedPassword(
   context: Investigation,
 ): Finding | undefined {
   const { namespace } = client.metadata;
-  const secrets = readAtStart(client, container).filter(({ kind }) => kind === 'Secret');
-  return firstFinding(secrets, (source) => {
-    const secret = context.objects.get({ ...source, namespace });
-    const changedAt = secret && lastWriteOf(secret);
+  const secrets = configReadBy(client, container, true).filter(({ ref }) => ref.kind === 'Secret');
+  return firstFinding(secrets, (read) => {
+    const secret = context.objects.get(read.ref);
+    const changedAt = dataChangedAt(read, 0, context);
     if (!secret || !changedAt || isOlder(client, changedAt, context)) return undefined;
     const server = context.objects
       .list<Pod>('Pod', namespace)
@@ -26,7 +25,7 @@ export function changedPassword(
       .filter(
         ({ spec }) => !spec?.containers.some(({ name, image }) => name === container.name && image === container.image),
       )
-      .find((pod) => configReferencesOf(pod).some(({ ref }) => ref.kind === 'Secret' && ref.name === source.name));
+      .find((pod) => configReferencesOf(pod).some(({ ref }) => ref.kind === 'Secret' && ref.name === read.ref.name));
     if (!server) return undefined;
     const helm = secret.metadata.annotations?.['meta.helm.sh/release-name'] ? ` ${HELM_ADVICE}` : '';
     return about(

@@ -102,7 +102,10 @@ export function nameUnresolved(
   const problem =
     (pod && policyBlocksDns(pod, context)) ?? cutFromDns(node, context) ?? clusterDnsProblem(context) ?? outside;
   if (problem) return problem;
-  const ref = serviceRefOf(host, pod?.metadata.namespace);
+  const namespace = pod?.metadata.namespace ?? 'default';
+  // `db-0.db` is a Pod's name in its subdomain, and no Service in a namespace.
+  const isOfPod = context.activePods(namespace).some(({ spec }) => host === `${spec?.hostname}.${spec?.subdomain}`);
+  const ref = serviceRefOf(isOfPod ? `${host}.${namespace}` : host, namespace);
   const service = context.objects.get<Service>(ref);
   if (service) return service.spec?.clusterIP === 'None' ? endpointsProblem(service, context) : undefined;
   const isClusterName = host.includes('.svc') || context.objects.get({ kind: 'Namespace', name: ref.namespace ?? '' });

@@ -1,5 +1,5 @@
 import type { Container, Pod, Secret, Service, Stored } from '../../../contracts/k8s/index.ts';
-import { about, firstFinding, type Finding } from '../finding.ts';
+import { about, firstFinding, type Finding, type LogRule } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { named } from '../words.ts';
 
@@ -23,12 +23,7 @@ const REFERENCE = /(?<!\$)\$\(([A-Za-z_][\w.-]*)\)/g;
 const CREDENTIAL = /pass|pwd|user|login|auth|:\/\/[^/]*\$\([^/]*@/i;
 
 /** `$(NAME)` stays as it is unless NAME is defined earlier. It is a cause if the error quotes it, or a login used it. */
-export function unexpandedVariable(
-  pod: Stored<Pod>,
-  container: Container,
-  line: string,
-  context: Investigation,
-): Finding | undefined {
+export const unexpandedVariable: LogRule = (pod, container, line, context) => {
   const { env = [] } = container;
   const names = env.map(({ name }) => name);
   const references = env.flatMap(({ name, value = '' }, index) =>
@@ -45,12 +40,9 @@ export function unexpandedVariable(
     return about(
       pod,
       `${text} in the variable ${name} of container ${container.name} is not expanded, because ${reason}.`,
-      {
-        evidence: [line],
-      },
     );
   });
-}
+};
 
 /** From envFrom, or from a Service. */
 function mayBeImported(
@@ -68,33 +60,23 @@ function mayBeImported(
 }
 
 /** The kubelet sets NAME_PORT to a URL for each Service, and many programs expect a number there. */
-export function serviceLink(
-  pod: Stored<Pod>,
-  container: Container,
-  lines: readonly string[],
-  context: Investigation,
-): Finding | undefined {
+export const serviceLink: LogRule = (pod, container, line, context) => {
   if (pod.spec?.enableServiceLinks === false) return undefined;
   return firstFinding(context.objects.list<Service>('Service', pod.metadata.namespace), (service) => {
     const variable = `${service.metadata.name.toUpperCase().replaceAll('-', '_')}_PORT`;
     const url = `tcp://${service.spec?.clusterIP}:${service.spec?.ports?.[0]?.port}`;
-    const isRejected = lines.some((line) => line.includes(url) && /invalid|integer|number|NaN|EACCES|>>>/i.test(line));
+    const isRejected = line.includes(url) && /invalid|integer|number|NaN|EACCES|>>>/i.test(line);
     if (!isRejected || container.env?.some(({ name }) => name === variable)) return undefined;
     return about(
       pod,
       `Because ${named(service)} exists, the kubelet sets ${variable} to ${url}, which is not a port number. Set that variable yourself, or enableServiceLinks: false.`,
     );
   });
-}
+};
 
 /** `--from-file` makes one key of a whole file, so its lines do not become variables. */
-export function fileAsOneKey(
-  pod: Stored<Pod>,
-  { envFrom, env = [] }: Container,
-  lines: readonly string[],
-  { objects }: Investigation,
-): Finding | undefined {
-  const logged = new Set(lines.join(' ').match(/\w+/g));
+export const fileAsOneKey: LogRule = (pod, { envFrom, env = [] }, line, { objects }) => {
+  const logged = new Set(line.match(/\w+/g));
   return firstFinding(envFrom, ({ configMapRef, secretRef }) => {
     const ref = { kind: configMapRef ? 'ConfigMap' : 'Secret', name: (configMapRef ?? secretRef)?.name ?? '' };
     const source = objects.get<Secret>({ ...ref, namespace: pod.metadata.namespace });
@@ -110,4 +92,4 @@ export function fileAsOneKey(
       );
     });
   });
-}
+};

@@ -1,18 +1,11 @@
-import type { Container, Pod, Stored } from '../../../contracts/k8s/index.ts';
-import { about, type Finding } from '../finding.ts';
-import type { Investigation } from '../investigation.ts';
+import { about, type LogRule } from '../finding.ts';
 import { mountAt, pathsIn } from './mounts.ts';
 
 /** A carriage return inside a word that a program quotes. One that ends a line or redraws it is harmless. */
 export const showStrayReturns = (log: string): string => log.replace(/\r(?=['":])|(?<=option -)\r/g, '^M');
 
 /** A log line shows that a program took the CR of a Windows line end for text. */
-export function windowsLineEnds(
-  pod: Stored<Pod>,
-  container: Container,
-  line: string,
-  context: Investigation,
-): Finding | undefined {
+export const windowsLineEnds: LogRule = (pod, container, line, context) => {
   const showsReturn = /\^M|\$'[^']*\\r'/.test(line);
   if (!showsReturn && !/syntax error/i.test(line)) return undefined;
   const { command = [], args = [] } = container;
@@ -21,7 +14,5 @@ export function windowsLineEnds(
     .find((mounted) => mounted?.files?.text?.includes('\r\n'));
   if (!script && !showsReturn) return undefined;
   const file = script ? `${script.path} in ${script.source}` : `A script or setting of container ${container.name}`;
-  return about(pod, `${file} has Windows line ends (CRLF), and Linux takes the CR for text. Save it with LF.`, {
-    evidence: [line],
-  });
-}
+  return about(pod, `${file} has Windows line ends (CRLF), and Linux takes the CR for text. Save it with LF.`);
+};

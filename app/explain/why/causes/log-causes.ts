@@ -1,6 +1,6 @@
 import type { Container, Pod, Service, Stored } from '../../../contracts/k8s/index.ts';
 import { isReady } from '../../objects/pods.ts';
-import { about, faultOnly, firstFinding, type Finding } from '../finding.ts';
+import { about, faultOnly, firstFinding, type Finding, type LogRule } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { accessDenied, parseForbidden } from './access.ts';
 import { changedPassword } from './changed-password.ts';
@@ -8,29 +8,33 @@ import { cannotConnect } from './container-activity.ts';
 import { nameUnresolved, serviceRefOf } from './dns.ts';
 import { LOGIN_FAILED, trailingNewline, unexpandedVariable } from './environment.ts';
 import { windowsLineEnds } from './line-ends.ts';
+import { isError, isHarmless, NETWORK_ERROR } from './log-lines.ts';
 import { fileNotMounted, hiddenProgram, missingInterpreter, mountAt, noIndexPage, pathsIn } from './mounts.ts';
 import { permissionDenied } from './permissions.ts';
 import { portTaken, wrongLocalhost } from './ports.ts';
 import { deniedByProfile } from './profiles.ts';
 import { noInternet, standInNeighbour } from './simulator-limits.ts';
 
-export const ERROR_LINE =
-  /error|fatal|emerg|panic|denied|not found|no such|cannot|can't|fail|refused|missing|required|not set|not permitted|unknown|invalid/i;
-/** The simulator says so where a program went on without something. */
-const NOTICE =
-  /is not simulated\. (It has no effect|It was skipped|A stand-in|A placeholder|The model of|To reach)|^\[stand-in\](?!.*is not simulated)/;
-
-export const isNotice = (line: string): boolean => NOTICE.test(line);
-
-const NETWORK_ERROR =
-  /bad address|could not resolve|can't resolve|can't find|no such host|host not found|not known|translate host name|unknown \w+ server host|refused|timed out|unreachable|(?:can't|could not|failed to|unable to) connect/i;
 const NOT_EMPTY =
   'The database needs an empty data directory, and this one has files. The root of a disk, for one, holds lost+found: mount the volume with a subPath.';
 const OLD_LAYOUT =
   'This image is PostgreSQL 18 or later, which refuses a volume at /var/lib/postgresql/data and the data of older versions. For a new database, mount the volume at /var/lib/postgresql. For existing data, use the version that wrote it, such as postgres:17.';
+const NO_INTERPRETER_LINE =
+  'Linux cannot run the command: it is a script that does not begin with a #! line, or a binary for another processor.';
 const NO_PROGRAM = /([^\s":]+)"?: (?:command |executable file )?not found/;
 const UNRESOLVED_NAME =
   /(?:bad address|resolve host:?|can't resolve|can't find|lookup|not found in upstream|translate host name|server host) ['"]?([a-z][\w.-]*)/i;
+
+/** The cause that rests on the latest of these lines, with that line as its evidence. */
+export function restingOn(
+  lines: readonly string[],
+  examine: (line: string) => Finding | undefined,
+): Finding | undefined {
+  return firstFinding(new Set(lines.toReversed()), (line) => {
+    const cause = isHarmless(line) ? undefined : examine(line);
+    return cause && { ...cause, evidence: [line, ...(cause.evidence ?? [])] };
+  });
+}
 
 /** Follows an error in a container's log to a cause that the cluster's current state confirms. */
 export function causeInLog(
@@ -39,14 +43,12 @@ export function causeInLog(
   lines: readonly string[],
   context: Investigation,
 ): Finding | undefined {
-  return firstFinding(new Set(lines.toReversed()), (line) => {
-    if (isNotice(line)) return undefined;
+  return restingOn(lines, (line) => {
     if (/is not simulated/.test(line))
       return about(pod, `This is a limit of the simulator: ${line}`, { isLimit: true });
-    const isError = [ERROR_LINE, NETWORK_ERROR, LOGIN_FAILED].some((pattern) => pattern.test(line));
     const garbled =
       windowsLineEnds(pod, container, line, context) ??
-      (isError ? unexpandedVariable(pod, container, line, context) : undefined);
+      (isError(line) ? unexpandedVariable(pod, container, line, context) : undefined);
     if (garbled) return garbled;
     if (/address (already )?in use|EADDRINUSE/i.test(line)) return portTaken(pod, container, line);
     if (/permission denied|operation not permitted/i.test(line))
@@ -54,7 +56,7 @@ export function causeInLog(
     if (/contains a lost\+found|data directory has files in it/.test(line)) return about(pod, NOT_EMPTY);
     if (line.includes('there appears to be PostgreSQL data in')) return about(pod, OLD_LAYOUT);
     if (line.startsWith('"root" execution of the PostgreSQL')) return entrypointReplaced(pod, container);
-    if (/^exec \S+: exec format error/.test(line)) return noInterpreterLine(pod, line);
+    if (/^exec \S+: exec format error/.test(line)) return about(pod, NO_INTERPRETER_LINE);
     const program = NO_PROGRAM.exec(line)?.[1];
     const hidden = program && hiddenProgram(program, pod, container, context);
     if (hidden) return hidden;
@@ -69,12 +71,7 @@ export function causeInLog(
   });
 }
 
-function missingFile(
-  pod: Stored<Pod>,
-  container: Container,
-  line: string,
-  context: Investigation,
-): Finding | undefined {
+const missingFile: LogRule = (pod, container, line, context) => {
   // A line may begin with the path of the program that prints it.
   const [path] = pathsIn(line.replace(/^\/\S+: (?=.*\/)/, ''));
   const mounted = path === undefined ? undefined : mountAt(path, pod, container, context);
@@ -84,20 +81,12 @@ function missingFile(
   if (neighbour) return neighbour;
   if (line.includes('directory index of')) return noIndexPage(mounted, pod);
   return (line.startsWith('exec ') ? missingInterpreter(mounted, pod) : undefined) ?? fileNotMounted(mounted, pod);
-}
+};
 
 function interpreterNotFound(pod: Stored<Pod>, path = 'The command'): Finding {
   return about(
     pod,
     `${path} exists, but its interpreter does not. A script's #! line may end in a Windows line end (CRLF) or name a shell that the image lacks; a binary may need another C library.`,
-  );
-}
-
-function noInterpreterLine(pod: Stored<Pod>, line: string): Finding {
-  return about(
-    pod,
-    'Linux cannot run the command: it is a script that does not begin with a #! line, or a binary for another processor.',
-    { evidence: [line] },
   );
 }
 
@@ -124,12 +113,7 @@ function readOnlyMount(pod: Stored<Pod>, container: Container, line: string): Fi
   return about(pod, `Container ${container.name} has readOnlyRootFilesystem: true, and writes outside its volumes.`);
 }
 
-function failedConnection(
-  pod: Stored<Pod>,
-  container: Container,
-  line: string,
-  context: Investigation,
-): Finding | undefined {
+const failedConnection: LogRule = (pod, container, line, context) => {
   const { namespace } = pod.metadata;
   const name = UNRESOLVED_NAME.exec(line)?.[1];
   if (name) return faultOnly(nameUnresolved(name, pod, context));
@@ -154,4 +138,4 @@ function failedConnection(
       return isOwnName && !isReady(pod) ? undefined : cannotConnect(pod, service, port, context);
     })
   );
-}
+};

@@ -1,6 +1,6 @@
 import type { Container, PersistentVolume, PersistentVolumeClaim, Pod, Stored } from '../../../contracts/k8s/index.ts';
 import { containerStatusesOf } from '../../objects/pods.ts';
-import { about, type Finding } from '../finding.ts';
+import { about, type Finding, type LogRule } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { listed } from '../words.ts';
 import { mountAt, pathsIn, type MountedPath } from './mounts.ts';
@@ -22,12 +22,7 @@ export function notExecutable({ path, source, files }: MountedPath, pod: Stored<
 }
 
 /** Why a line of a log says "Permission denied" or "Operation not permitted". */
-export function permissionDenied(
-  pod: Stored<Pod>,
-  container: Container,
-  line: string,
-  context: Investigation,
-): Finding | undefined {
+export const permissionDenied: LogRule = (pod, container, line, context) => {
   const user = userOf(pod, container);
   // The last path is the one that was refused; an earlier one is often the program's own.
   const path = pathsIn(line).at(-1);
@@ -56,7 +51,7 @@ export function permissionDenied(
     pod,
     needsGroup ? `${denied} A new disk belongs to root unless the Pod sets securityContext.fsGroup.` : denied,
   );
-}
+};
 
 function unreadable(
   { path, source, files }: MountedPath,

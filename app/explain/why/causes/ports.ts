@@ -4,9 +4,10 @@ import type { Container, Pod, Service, ServicePort, Stored } from '../../../cont
 import { conditionOf } from '../../objects/conditions.ts';
 import { refOf } from '../../objects/object-source.ts';
 import { containersOf, isReady, portNumber } from '../../objects/pods.ts';
-import { about, type Finding } from '../finding.ts';
+import { about, firstFinding, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { listed, named } from '../words.ts';
+import { runsStandIn } from './simulator-limits.ts';
 
 const isLoopback = ({ address }: ListeningSocket): boolean => address.startsWith('127.') || address === '::1';
 
@@ -77,20 +78,15 @@ export function loopbackOnNode(address: string, port: number, context: Investiga
 
 /** Who else has the port that a container could not bind. */
 export function portTaken(pod: Stored<Pod>, container: Container, line: string): Finding | undefined {
-  const number = /(?:\.\d+|[\]*:]):(\d+)\b/.exec(line)?.[1] ?? container.ports?.[0]?.containerPort;
+  const number = /(?:(?:\.\d+|[\]*:]|localhost|tcp6? ):|\bport[ =])(\d+)\b/i.exec(line)?.[1];
   const port = number === undefined ? 'its port' : `port ${number}`;
   const taken = `Container ${container.name} cannot listen on ${port}, which is already in use`;
   const others = (pod.spec?.containers ?? []).map(({ name }) => name).filter((name) => name !== container.name);
   if (pod.spec?.hostNetwork)
-    return about(pod, `${taken}: with hostNetwork, it shares the ports of node ${pod.spec.nodeName}.`, {
-      evidence: [line],
-    });
+    return about(pod, `${taken}: with hostNetwork, it shares the ports of node ${pod.spec.nodeName}.`);
   if (others.length === 0) return undefined;
   return about(pod, `${taken}: it shares the Pod's network with container ${listed(others)}.`, {
-    evidence: [
-      line,
-      'containerPort only documents a port. Change the port in the configuration of one of the programs.',
-    ],
+    evidence: ['containerPort only documents a port. Change the port in the configuration of one of the programs.'],
   });
 }
 
@@ -128,12 +124,7 @@ export function wrongTargetPort(
     });
   const isVisible = protocol !== 'SCTP' || context.cluster.provider === 'sim';
   const sockets = isVisible ? socketsOf(pod, context) : undefined;
-  if (!sockets) {
-    const numbers = declared.map(({ containerPort }) => containerPort);
-    if (numbers.length === 0 || numbers.includes(number)) return undefined;
-    const summary = `${target}, but ${named(pod)} declares port ${listed(numbers)}. Orrery has not seen which ports are open.`;
-    return about(service, summary, { commands, state: 'unknown', isNote: true });
-  }
+  if (!sockets) return undeclaredPort(service, servicePort, pod, 'Orrery has not seen which ports are open.');
   const onPort = sockets.filter(({ port }) => port === number);
   const matching = onPort.filter((socket) => socket.protocol === protocol.toLowerCase());
   if (!matching.every(isLoopback)) return undefined;
@@ -157,6 +148,35 @@ export function wrongTargetPort(
     ...(sockets.length > 0 && { mark: [`nothing listens on targetPort ${number}`, 'wrong targetPort'] }),
     state: isStarting ? 'waiting' : undefined,
   });
+}
+
+/** A note for a Pod whose real ports are not known. @param exposed by its image */
+function undeclaredPort(
+  service: Stored<Service>,
+  { port, targetPort = port }: ServicePort,
+  pod: Stored<Pod>,
+  caveat: string,
+  exposed: readonly number[] = [],
+): Finding | undefined {
+  const declared = containersOf(pod.spec).flatMap(({ ports = [] }) => ports.map(({ containerPort }) => containerPort));
+  const numbers = [...declared, ...exposed];
+  if (numbers.length === 0 || typeof targetPort !== 'number' || numbers.includes(targetPort)) return undefined;
+  const summary = `The targetPort of ${named(service)} is ${targetPort}, but ${named(pod)} declares port ${listed(numbers)}. ${caveat}`;
+  const commands = [kubectl('describe', refOf(service)), kubectl('describe', refOf(pod))];
+  return about(service, summary, { commands, state: 'unknown', isNote: true });
+}
+
+/** A stand-in accepts the connection, so this is a note, and never the cause of a failed request. */
+export function standInPort(service: Stored<Service>, context: Investigation): Finding | undefined {
+  const pod = context.podsBehind(service).find(isReady);
+  if (!pod?.spec?.nodeName || !runsStandIn(pod, context) || service.spec?.clusterIP === 'None') return undefined;
+  const { nodeName, containers } = pod.spec;
+  const inputs = containers.map(({ name }) =>
+    context.cluster.capability('diagnostics')?.containerInputs(nodeName, pod.metadata.uid, name),
+  );
+  const exposed = inputs.flatMap((one) => one?.image.exposedPorts ?? []);
+  const caveat = 'Its stand-in opens any port that a Service asks for, but the real program may refuse it.';
+  return firstFinding(service.spec?.ports, (port) => undeclaredPort(service, port, pod, caveat, exposed));
 }
 
 /** A client that dials the port of a headless Service, whose Pods listen on another. */

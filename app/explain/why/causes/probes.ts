@@ -1,4 +1,11 @@
-import type { Container, Pod, Probe, Stored } from '../../../contracts/k8s/index.ts';
+import type {
+  Container,
+  ContainerStateTerminated,
+  CoreV1Event,
+  Pod,
+  Probe,
+  Stored,
+} from '../../../contracts/k8s/index.ts';
 import { eventTime } from '../../objects/object-index.ts';
 import { refOf } from '../../objects/object-source.ts';
 import { about, type Finding } from '../finding.ts';
@@ -6,6 +13,7 @@ import type { Investigation } from '../investigation.ts';
 import { activityOf } from './activity-of.ts';
 import { nextConnection, throttled } from './container-activity.ts';
 import { causeInLog } from './log-causes.ts';
+import { lastingErrors } from './log-lines.ts';
 import { listeningOn, loopbackOnly, portsText, servesAPort } from './ports.ts';
 import { ignoredSetting, standInBehindProbe } from './simulator-limits.ts';
 
@@ -37,8 +45,7 @@ export function failingProbe(
   const hasTimedOut = TIMEOUT.test(message);
   // The probe reached the program, so the cause lies in what the program does.
   const isSymptom = hasTimedOut || /statuscode: 5/.test(message);
-  const inLog = (): Finding | undefined =>
-    causeInLog(pod, container, context.log({ pod: refOf(pod), container: container.name, previous: false }), context);
+  const log = (): readonly string[] => context.log({ pod: refOf(pod), container: container.name, previous: false });
   return about(
     pod,
     `The ${type} probe of container ${container.name} (${actionOf(probe)}) fails${outcomeOf(message, probe)}.${elsewhere}`,
@@ -50,7 +57,7 @@ export function failingProbe(
         (hasTimedOut ? throttled(pod, container, (probe.timeoutSeconds ?? 1) * 1000, context) : undefined) ??
         (isSymptom || probe.exec ? nextConnection(pod, container, context) : undefined) ??
         standInBehindProbe(pod, container, message, context) ??
-        (isSymptom ? inLog() : undefined),
+        (isSymptom ? causeInLog(pod, container, lastingErrors(log()), context) : undefined),
       state: isSymptom ? 'unknown' : undefined,
       evidence: [
         message,
@@ -61,6 +68,24 @@ export function failingProbe(
       ],
     },
   );
+}
+
+/** The kubelet's latest event that it kills a container because of this probe. */
+export function killedBy(
+  type: ProbeType,
+  pod: Stored<Pod>,
+  { name }: Container,
+  context: Investigation,
+): Stored<CoreV1Event> | undefined {
+  return context
+    .events(pod)
+    .find(({ message }) => message?.toLowerCase().includes(`container ${name} failed ${type} probe`));
+}
+
+/** A run that lasted longer than the probe and the grace period allow has passed that probe at first. */
+export function hasOutlastedProbe(pod: Stored<Pod>, probe: Probe = {}, end: ContainerStateTerminated): boolean {
+  const longestSeconds = allowanceSeconds(probe) + (pod.spec?.terminationGracePeriodSeconds ?? 30) + 5;
+  return Date.parse(end.finishedAt ?? '') - Date.parse(end.startedAt ?? '') > longestSeconds * 1_000;
 }
 
 /** Whether a slow start explains this failure. A program that is starting answers at most 502 or 503, and serves no other port. */

@@ -8,6 +8,7 @@ import { counted, named } from '../words.ts';
 import { creationRefused } from './admission.ts';
 import { controllerDown } from './components.ts';
 import { refusedPods } from './pod-flood.ts';
+import { repeatedFailure } from './repeated-failures.ts';
 
 /** Why a controller that owns Pods directly does not have `wanted` healthy ones. */
 export function replicasProblem(
@@ -17,10 +18,8 @@ export function replicasProblem(
 ): Finding | undefined {
   const pods = context.children<Pod>(owner, 'Pod').filter((pod) => !isFinished(pod));
   const active = pods.filter(isActive);
-  const podProblem = firstFinding(
-    [...active.filter((pod) => !isReady(pod)), ...active.filter(isReady)],
-    context.diagnose,
-  );
+  const present = firstFinding([...active.filter((pod) => !isReady(pod)), ...active.filter(isReady)], context.diagnose);
+  const podProblem = faultOnly(present) ?? (wanted > 0 ? repeatedFailure(owner, context) : undefined) ?? present;
   const { observedGeneration = 0 } = (owner as ReplicaSet).status ?? {};
   const isObserved = owner.kind === 'Job' || observedGeneration >= (owner.metadata.generation ?? 0);
   if (active.length === wanted && isObserved) return refusedPods(owner, wanted, context) ?? podProblem;

@@ -1,26 +1,9 @@
-import type { Container, Ingress, KubeObject, Pod, Service, Stored } from '../../../contracts/k8s/index.ts';
+import type { Ingress, KubeObject, Pod, Service, Stored } from '../../../contracts/k8s/index.ts';
 import { refOf } from '../../objects/object-source.ts';
 import type { Investigation } from '../investigation.ts';
 import { named } from '../words.ts';
+import { configReadBy, dataChangedAt } from './config-changes.ts';
 import { podsOf } from './simulator-limits.ts';
-
-/** The ConfigMaps and Secrets that a container reads once, at its start. */
-export function readAtStart(
-  { spec }: Stored<Pod>,
-  { env = [], envFrom = [], volumeMounts = [] }: Container,
-): { kind: string; name: string }[] {
-  const volumes =
-    spec?.volumes?.filter(({ name }) => volumeMounts.some((mount) => mount.name === name && mount.subPath)) ?? [];
-  const pairs = [
-    ...env.map(({ valueFrom }) => [valueFrom?.configMapKeyRef?.name, valueFrom?.secretKeyRef?.name]),
-    ...envFrom.map(({ configMapRef, secretRef }) => [configMapRef?.name, secretRef?.name]),
-    ...volumes.map(({ configMap, secret }) => [configMap?.name, secret?.secretName]),
-  ];
-  return pairs.map(([configMap, secret = '']) => ({
-    kind: configMap ? 'ConfigMap' : 'Secret',
-    name: configMap ?? secret,
-  }));
-}
 
 /** A ConfigMap or Secret that changed while a container that does not see changes was running. */
 export function staleConfiguration(object: Stored<KubeObject>, context: Investigation): string | undefined {
@@ -28,11 +11,11 @@ export function staleConfiguration(object: Stored<KubeObject>, context: Investig
     for (const container of pod.spec?.containers ?? []) {
       const startedAt = pod.status?.containerStatuses?.find(({ name }) => name === container.name)?.state?.running
         ?.startedAt;
-      const changed = readAtStart(pod, container)
-        .map((ref) => context.objects.get({ ...ref, namespace: pod.metadata.namespace }))
-        .find((source) => source?.metadata.managedFields?.some(({ time }) => startedAt && time && time > startedAt));
+      const changed = configReadBy(pod, container, true).find(
+        (read) => startedAt && dataChangedAt(read, Date.parse(startedAt), context),
+      )?.ref;
       if (changed)
-        return `But ${named(changed)} changed after container ${container.name} started. Variables and subPath mounts keep the old values until it restarts.`;
+        return `But ${changed.kind} ${changed.name} changed after container ${container.name} started. Variables and subPath mounts keep the old values until it restarts.`;
     }
   return undefined;
 }

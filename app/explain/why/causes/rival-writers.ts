@@ -53,7 +53,7 @@ export function undoneEditNote(object: Stored<KubeObject>, context: Investigatio
 }
 
 function recentWrites(object: Stored<KubeObject>, context: Investigation): Write[] {
-  if (BUSY_KINDS.includes(object.kind)) return [];
+  if (BUSY_KINDS.includes(object.kind) || context.isPolled) return [];
   // Reading the versions goes through the whole timeline.
   const writtenAt = lastWriteOf(object);
   const isUntouched = writtenAt === Date.parse(object.metadata.creationTimestamp);

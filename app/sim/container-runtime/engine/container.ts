@@ -214,7 +214,7 @@ export class Container {
 
   get imageDefaults(): ContainerInputs['image'] {
     const { image, info } = this.#options;
-    return { entrypoint: image.entrypoint, command: image.command, user: info.user };
+    return { entrypoint: image.entrypoint, command: image.command, user: info.user, exposedPorts: image.exposedPorts };
   }
 
   get main(): Process | undefined {
