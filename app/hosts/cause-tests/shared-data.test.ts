@@ -50,7 +50,9 @@ test.each([
   for (let sample = 0; sample < 12; sample++) {
     await lab.advance(23);
     expect(await summary()).toMatch(
-      new RegExp(`is stuck. Pod ${old!.metadata.name} runs .* in claim data.* set the strategy to Recreate`),
+      new RegExp(
+        `is stuck. .* Its log says: .*lock.* Pod ${old!.metadata.name} runs .* in claim data.* set the strategy to Recreate`,
+      ),
     );
   }
   await play(100, database(image, { container, revision: '2', spec: RECREATE }));

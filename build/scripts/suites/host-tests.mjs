@@ -38,6 +38,7 @@ export const SLOW_HOST_TESTS = [
   'app/hosts/cause-tests/overlooked.test.ts',
   'app/hosts/cause-tests/repairs.test.ts',
   'app/hosts/cause-tests/several-control-planes.test.ts',
+  'app/hosts/cause-tests/shared-data.test.ts',
   'app/hosts/cluster-host/today-host.test.ts',
   'app/hosts/finished-shop.test.ts',
   'app/hosts/outcome-tests/outcomes.test.ts',

@@ -11,6 +11,7 @@ import type {
 import { kubectl, kubectlLogs } from '../../../shared/kubectl.ts';
 import { refOf } from '../../objects/object-source.ts';
 import { isActive, isReady } from '../../objects/pods.ts';
+import { lastErrors, lastWordsOf } from '../causes/log-lines.ts';
 import { about, asNote, firstFinding, type Analyzer, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { named } from '../words.ts';
@@ -30,6 +31,7 @@ const MYSQL_DATA = '/var/lib/mysql';
 const POSTGRES_HOME = '/var/lib/postgresql';
 const BITNAMI_VOLUME = '/bitnami/postgresql';
 const LOCK_REFUSED = /Unable to lock \S*ibdata1,? error: 11|Can't lock aria control file .* error: 11/;
+const HAS_STARTED = /ready for connections|initialization has ended/;
 
 export const sharedDataAnalyzer: Analyzer<Pod> = {
   kinds: ['Pod'],
@@ -44,8 +46,9 @@ export const sharedDataAnalyzer: Analyzer<Pod> = {
 function lockedOut(server: Server, context: Investigation): Finding | undefined {
   const { pod, container } = server;
   const lines = context.log({ pod: refOf(pod), container: container.name, previous: false });
-  const refusal = lastErrors(lines).findLast((line) => LOCK_REFUSED.test(line));
-  if (!refusal) return undefined;
+  const errors = lastErrors(lines);
+  const refusal = errors.findLast((line) => LOCK_REFUSED.test(line));
+  if (!refusal || lines.slice(lines.lastIndexOf(refusal)).some((line) => HAS_STARTED.test(line))) return undefined;
   const isWaiting = startOf(server) !== undefined;
   const holder = othersBeside(server, context)[0];
   // A holder that is on its way out frees the lock in a moment.
@@ -54,22 +57,14 @@ function lockedOut(server: Server, context: Investigation): Finding | undefined 
     ? 'waits for the lock on its data files'
     : 'exited because it could not lock its data files';
   const gone = `Another process held the lock. No other database runs on ${server.volume} now, so the next try may succeed.`;
-  return about(pod, `The database in ${named(pod)} ${symptom}.`, {
+  return about(pod, `The database in ${named(pod)} ${symptom}. ${lastWordsOf(lines, errors, true)}`, {
+    quotesLog: true,
     evidence: [refusal],
     commands: [kubectlLogs(refOf(pod), container.name, false)],
     because: holder
       ? sharing(server, holder, 'Only one server can have it open.', context)
       : about(pod, gone, { isOnlyObserved: true }),
   });
-}
-
-/** The last unbroken run of errors, unless the server has started since. It logs its shutdown after them. */
-function lastErrors(lines: readonly string[]): readonly string[] {
-  const isError = (line: string): boolean => line.includes('[ERROR]');
-  const end = lines.findLastIndex(isError) + 1;
-  if (lines.slice(end).some((line) => /ready for connections|initialization has ended/.test(line))) return [];
-  const upToEnd = lines.slice(0, end);
-  return upToEnd.slice(upToEnd.findLastIndex((line) => !isError(line)) + 1);
 }
 
 function secondPostgres(server: Server, context: Investigation): Finding | undefined {
