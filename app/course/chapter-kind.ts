@@ -13,7 +13,7 @@ import type {
 import { carryOn } from './carry-on.ts';
 import { ChapterActivity } from './chapter-activity.ts';
 import type { Course } from './course.ts';
-import { continuedChapters, isOwnWork } from './gains.ts';
+import { playedBefore } from './gains.ts';
 import type { LoadedChapter } from './loader/loader.ts';
 import { hasPacedChecks } from './paced-checks.ts';
 import { shapeFor } from './place.ts';
@@ -22,7 +22,6 @@ import { completeSplit } from './progress/split-workspace.ts';
 import { keptFolders } from './project-files.ts';
 import { ChapterRun } from './run/chapter-run.ts';
 import type { RunLine } from './run/solution.ts';
-import { chapterOn } from './simulator-only-steps.ts';
 import type { ShellTools } from './solution-shell/script-shell.ts';
 import { solutionRunner } from './solution-shell/solution-runner.ts';
 
@@ -93,14 +92,7 @@ export class ChapterKind implements WorkspaceKind {
       freshFiles,
       keptFolders: keptFolders(id, course.chapters),
       laterHalves: course.chapters.map(({ chapter }) => chapter).filter(({ splitFrom }) => splitFrom?.chapter === id),
-      continued: continuedChapters(loaded.chapter, course.chapters).map((one) => ({
-        chapter: chapterOn(cluster.provider, one).chapter,
-        // A chapter has one folder, on whichever cluster it is played.
-        didStep: (step) =>
-          one.chapter.backends.some((provider) =>
-            isOwnWork(progress.get(progressKey(one.chapter.id, provider)).steps[step]),
-          ),
-      })),
+      continued: playedBefore(loaded.chapter, course.chapters, progress, cluster.provider),
       waitsForReader: true,
       autoCheck: !hasPacedChecks(cluster),
       tools: shellTools.tools,

@@ -1,8 +1,10 @@
 // What the check `keeps` repeats: checks of steps that the learner did, here or in the chapters that this one continues.
+import type { Cluster } from '../cluster/cluster.ts';
 import type { Chapter, Check, Step } from '../contracts/lab/index.ts';
 import type { Gain } from '../grading/checks/check.ts';
 import type { LoadedChapter } from './loader/loader.ts';
-import type { StepProgress } from './progress/progress.ts';
+import { progressKey, type Progress, type StepProgress } from './progress/progress.ts';
+import { chapterOn } from './simulator-only-steps.ts';
 
 /** A chapter, and what the learner has done in it. */
 export interface PlayedChapter {
@@ -22,6 +24,20 @@ export function continuedChapters(chapter: Chapter, all: readonly LoadedChapter[
     found.push(earlier);
   }
   return found;
+}
+
+/** The continued chapters, with the steps that this cluster can check. Each has one folder, wherever it was played. */
+export function playedBefore(
+  chapter: Chapter,
+  all: readonly LoadedChapter[],
+  progress: Pick<Progress, 'get'>,
+  provider: Cluster['provider'],
+): PlayedChapter[] {
+  return continuedChapters(chapter, all).map((loaded) => {
+    const keys = loaded.chapter.backends.map((backend) => progressKey(loaded.chapter.id, backend));
+    const didStep = (id: string): boolean => keys.some((key) => isOwnWork(progress.get(key).steps[id]));
+    return { chapter: chapterOn(provider, loaded).chapter, didStep };
+  });
 }
 
 /** `STEP/CHECK` is in the first of the chapters, and `CHAPTER/STEP/CHECK` in the one that it names. */

@@ -1,4 +1,5 @@
 // The shop's chapters off the author's route, where a wrong solution cannot go: it starts after the earlier solutions.
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { CheckView, SolutionLine } from '../../contracts/lab/index.ts';
@@ -41,6 +42,19 @@ describe('the shop after a detour', { timeout: 120_000 }, () => {
     );
 
     await bench.play([{ edit: 'deploy/route.yaml', replace: 'number: 8080', with: 'number: 80' }, APPLY]);
+    expect(await completes('rebuild')).toBe(true);
+  });
+
+  test('the rebuild accepts a dot file, joined files with byte order marks, and a loosely wrapped list', async () => {
+    await open('039-run-the-shop');
+    await bench.play(editsOf('serve', 'database'));
+    const [secret, db] = [path.join(bench.files, 'deploy/secret.yaml'), path.join(bench.files, 'deploy/db.yaml')];
+    const joined = [secret, db].map((file) => `\uFEFF${readFileSync(file, 'utf8')}`).join('---\n');
+    writeFileSync(path.join(bench.files, 'deploy/.db.yaml'), joined.replace('"yes", ', '"yes",\n          '));
+    for (const file of [secret, db]) rmSync(file);
+    await bench.play([APPLY]);
+    for (const { id } of bench.run.chapter.steps.slice(0, -1)) await bench.run.skip(id);
+    await bench.play(['kubectl delete -f deploy', APPLY]);
     expect(await completes('rebuild')).toBe(true);
   });
 
