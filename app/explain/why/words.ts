@@ -21,7 +21,9 @@ export function isSimilar(one: string, other: string): boolean {
 
 /** A sentence that ends in a quoted log line gets a full stop before the next. */
 export const joined = (sentences: readonly string[]): string =>
-  [...new Set(sentences)].reduce((text, next) => `${text}${/[.!?]$/.test(text) ? '' : '.'} ${next}`);
+  [...new Set(sentences)].reduce(
+    (text, next) => `${/[.!?]$/.test(text) ? text : text.replace(/[,;:]?$/, '.')} ${next}`,
+  );
 
 const MAX_TEXT_LENGTH = 500;
 
