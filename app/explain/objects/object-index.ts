@@ -61,7 +61,8 @@ export class ObjectIndex {
 
   /** The kubelets' events about the Pods that they evicted, which may be gone by now. */
   get evictions(): Stored<CoreV1Event>[] {
-    return (this.#evictions ??= this.objects.list<CoreV1Event>('Event').filter(({ reason }) => reason === 'Evicted'));
+    const isEviction = ({ type, reason }: CoreV1Event): boolean => type === 'Warning' && reason === 'Evicted';
+    return (this.#evictions ??= this.objects.list<CoreV1Event>('Event').filter(isEviction));
   }
 
   /** The Pods that match and are neither finished nor being deleted. */
