@@ -10,7 +10,7 @@ import type { RequestPath } from '../contracts/explain/request-path.ts';
 import { followRequest } from '../explain/request/follow.ts';
 import { httpRules, rulesOfHost } from '../explain/request/http-rules.ts';
 import { findSource, INTERNET } from '../explain/request/source.ts';
-import { serviceRefOf } from '../explain/why/causes/dns.ts';
+import { serviceRefOf } from '../explain/objects/routes.ts';
 import type { Investigation } from '../explain/why/investigation.ts';
 import { named } from '../explain/why/words.ts';
 import { kindWord } from '../shared/kubectl.ts';

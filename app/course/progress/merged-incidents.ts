@@ -1,7 +1,9 @@
 // Compares the incidents of two records of one chapter by their ids, because each record has its own draw.
 import { earnedPoint, helpSoFar } from './incident-help.ts';
 import { incidentsOf, isSolved, stepAt, type Incident } from './moved-incidents.ts';
-import { emptyStep, type ChapterProgress } from './progress.ts';
+import type { ChapterProgress, StepProgress } from './progress.ts';
+
+const NOT_BEGUN: StepProgress = { state: 'open', hints: 0, solutionShown: false };
 
 const hasPoint = ({ progress }: Incident): boolean => earnedPoint(progress);
 
@@ -33,9 +35,9 @@ export function withPointsOf(source: ChapterProgress, kept: ChapterProgress): Ch
 export function withHelpOf(source: ChapterProgress, kept: ChapterProgress): ChapterProgress {
   const steps = { ...kept.steps };
   for (const drill of Object.keys(kept.drawn)) {
-    for (const [index, { id, progress = emptyStep() }] of incidentsOf(drill, kept).entries()) {
+    for (const [index, { id, progress = NOT_BEGUN }] of incidentsOf(drill, kept).entries()) {
       const before = incidentsOf(drill, source).find((one) => one.id === id)?.progress;
-      const { hints } = helpSoFar(before ?? emptyStep());
+      const { hints } = helpSoFar(before ?? NOT_BEGUN);
       const hasLostHelp = progress.state === 'open' && progress.hints < hints;
       if (hasLostHelp) steps[stepAt(drill, index)] = { ...progress, hints };
     }

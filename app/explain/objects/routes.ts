@@ -81,3 +81,10 @@ export function routeParents({ metadata, spec }: Stored<GatewayRoute>): ObjectRe
     name,
   }));
 }
+
+/** The Service that `web`, `web.shop` or `db-0.db.shop.svc.cluster.local` means to a client in `namespace`. */
+export function serviceRefOf(host: string, namespace = 'default'): ObjectRef {
+  const labels = host.replace(/\.svc(\..*)?$/, '').split('.');
+  const [name = '', given = namespace] = labels.slice(-2);
+  return { apiVersion: 'v1', kind: 'Service', namespace: given, name };
+}

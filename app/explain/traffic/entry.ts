@@ -6,13 +6,12 @@ import { isSystemNamespace } from '../../shared/namespaces.ts';
 import type { TrafficTarget, TrafficView } from '../../contracts/explain/traffic.ts';
 import type { Node, Pod, Service, ServicePort, Stored } from '../../contracts/k8s/index.ts';
 import { isFinished } from '../objects/pods.ts';
-import { balancerAddress, portByName, tcpPorts } from '../objects/routes.ts';
+import { balancerAddress, portByName, tcpPorts, serviceRefOf } from '../objects/routes.ts';
 import { WEB_PORTS } from '../preview/targets.ts';
 import { nodeAddress, nodeAt } from '../request/hops.ts';
 import { addressOfHost, httpRules, matchingRule, urlOfRule, type HttpRule } from '../request/http-rules.ts';
 import { isOutsideBalancer } from '../request/outside-balancer.ts';
 import { INTERNET, parseUrl } from '../request/source.ts';
-import { serviceRefOf } from '../why/causes/dns.ts';
 import { isWorker, nodesOf } from '../why/causes/placement.ts';
 import type { Investigation } from '../why/investigation.ts';
 

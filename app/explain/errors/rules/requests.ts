@@ -2,7 +2,7 @@
 import { closest } from '../../../base/text/similar.ts';
 import type { Pod, Service, Stored } from '../../../contracts/k8s/index.ts';
 import { refOf } from '../../objects/object-source.ts';
-import { serviceRefOf } from '../../why/causes/dns.ts';
+import { serviceRefOf } from '../../objects/routes.ts';
 import { listeningOn, unmappedPort } from '../../why/causes/ports.ts';
 import { replace, type Command } from '../command/command.ts';
 import { askWhy, faultIn, namesOf, objectsOf, podsOf, targetObject } from '../command/targets.ts';

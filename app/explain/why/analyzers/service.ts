@@ -1,7 +1,7 @@
 import type { Service } from '../../../contracts/k8s/index.ts';
 import { isReady } from '../../objects/pods.ts';
 import { endpointsProblem } from '../causes/backends.ts';
-import { serviceRefOf } from '../causes/dns.ts';
+import { serviceRefOf } from '../../objects/routes.ts';
 import { unlessIdle } from '../causes/idle-service.ts';
 import { ownCut } from '../causes/machines.ts';
 import { policyBlocksEveryone } from '../causes/network-policies.ts';

@@ -8,7 +8,7 @@ import type { Investigation } from '../investigation.ts';
 import { bindingsOf, parseForbidden, roleRefOf } from './access.ts';
 import { activityOf } from './activity-of.ts';
 import { configReadBy, dataChangedAt } from './config-changes.ts';
-import { serviceRefOf } from './dns.ts';
+import { serviceRefOf } from '../../objects/routes.ts';
 import { pathsIn } from './mounts.ts';
 
 /** Call it once the present has confirmed none of the errors in the log. */

@@ -2,6 +2,7 @@ import { isOnInternet } from '../../../base/k8s/internet.ts';
 import type { ObjectRef } from '../../../contracts/explain/object-ref.ts';
 import type { ConfigMap, Pod, Service, Stored } from '../../../contracts/k8s/index.ts';
 import { isReady } from '../../objects/pods.ts';
+import { serviceRefOf } from '../../objects/routes.ts';
 import { about, faultOnly, firstFinding, resultOf, rootOf, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { listed, named } from '../words.ts';
@@ -13,13 +14,6 @@ import { noInternet } from './simulator-limits.ts';
 
 export const DNS_SERVICE: ObjectRef = { apiVersion: 'v1', kind: 'Service', namespace: 'kube-system', name: 'kube-dns' };
 const DNS_DEPLOYMENT: ObjectRef = { kind: 'Deployment', namespace: 'kube-system', name: 'coredns' };
-
-/** The Service that `web`, `web.shop` or `db-0.db.shop.svc.cluster.local` means to a client in `namespace`. */
-export function serviceRefOf(host: string, namespace = 'default'): ObjectRef {
-  const labels = host.replace(/\.svc(\..*)?$/, '').split('.');
-  const [name = '', given = namespace] = labels.slice(-2);
-  return { apiVersion: 'v1', kind: 'Service', namespace: given, name };
-}
 
 /** Why cluster DNS resolves no Service names. */
 export function clusterDnsProblem(context: Investigation): Finding | undefined {

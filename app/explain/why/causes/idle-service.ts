@@ -1,11 +1,11 @@
 import type * as k8s from '../../../contracts/k8s/index.ts';
 import { lastWriteOf } from '../../objects/last-write.ts';
-import { ingressBackends, routeBackends } from '../../objects/routes.ts';
+import { ingressBackends, routeBackends, serviceRefOf } from '../../objects/routes.ts';
 import { asNote, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { failedCallsOf } from './activity-of.ts';
 import { WEBHOOK_KINDS } from './admission.ts';
-import { DNS_SERVICE, serviceRefOf } from './dns.ts';
+import { DNS_SERVICE } from './dns.ts';
 
 type Service = k8s.Stored<k8s.Service>;
 
