@@ -137,3 +137,11 @@ test('the list names the objects with notes, and an idle Service is a fault once
   await lab.run('http web');
   await root('svc/web').toBe('Deployment web is scaled to 0 replicas.');
 });
+
+test('a server that has opened its port since the last probe is still starting', async () => {
+  const readinessProbe = { httpGet: { port: 80 }, periodSeconds: 20, failureThreshold: 1 };
+  await lab.apply('default', deployment({ ...script('sleep 25; exec httpd -f'), readinessProbe }));
+  await lab.advance(34);
+  await said('why deploy/web').toContain('The Pod listens on port 80');
+  await root('deploy/web').toBe('waiting');
+});

@@ -51,10 +51,16 @@ export function listeningOn(pod: Stored<Pod>, context: Investigation): string | 
   return sockets?.length ? `The Pod listens on ${portsText(sockets)}.` : undefined;
 }
 
-/** The containers share their sockets, so a port that another one declares does not count. */
-export function servesAPort(pod: Stored<Pod>, container: Container, context: Investigation): boolean {
+/** Instead of the refused port. The containers share their sockets, so one that another declares does not count. */
+export function servesOtherPort(
+  pod: Stored<Pod>,
+  container: Container,
+  refused: number,
+  context: Investigation,
+): boolean {
   const others = containersOf(pod.spec).flatMap((one) => (one === container ? [] : (one.ports ?? [])));
-  return socketsOf(pod, context)?.some(({ port }) => !others.some((one) => one.containerPort === port)) ?? false;
+  const ports = socketsOf(pod, context)?.map(({ port }) => port) ?? [];
+  return !ports.includes(refused) && ports.some((port) => !others.some((one) => one.containerPort === port));
 }
 
 /** Probes, like other Pods, connect to the Pod's IP address. */

@@ -14,12 +14,14 @@ import { activityOf } from './activity-of.ts';
 import { nextConnection, throttled } from './container-activity.ts';
 import { causeInLog } from './log-causes.ts';
 import { lastingErrors } from './log-lines.ts';
-import { listeningOn, loopbackOnly, portsText, servesAPort } from './ports.ts';
+import { listeningOn, loopbackOnly, portsText, servesOtherPort } from './ports.ts';
 import { ignoredSetting, standInBehindProbe } from './simulator-limits.ts';
 
 type ProbeType = 'readiness' | 'liveness' | 'startup';
 
 const TIMEOUT = /timeout|timed out|deadline/i;
+
+const refusedPort = (message: string): number => Number(/:(\d+): connect: connection refused/.exec(message)?.[1]);
 
 /** A probe of this container that the kubelet has reported as failing since `since`. */
 export function failingProbe(
@@ -99,12 +101,12 @@ export function mayBeStarting(
   if (failure.because || /statuscode: (?!50[23])|not found|no such file or directory"?: unknown|errored/.test(message))
     return false;
   if (listenedElsewhere(pod, container, message, context)) return false;
-  return !/refused/.test(message) || !servesAPort(pod, container, context);
+  return !/refused/.test(message) || !servesOtherPort(pod, container, refusedPort(message), context);
 }
 
 /** A sentence to append if the container had only other ports than the refused one. The record outlasts a restart. */
 function listenedElsewhere(pod: Stored<Pod>, container: Container, message: string, context: Investigation): string {
-  const refused = Number(/:(\d+): connect: connection refused/.exec(message)?.[1]);
+  const refused = refusedPort(message);
   const runs = activityOf(pod, container, context).map(({ app }) => app.lastSockets);
   const sockets = runs.findLast((run) => run.length > 0);
   if (!refused || !sockets || sockets.some(({ port }) => port === refused)) return '';
