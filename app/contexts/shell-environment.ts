@@ -12,6 +12,8 @@ const PRINT_VARIABLES = `echo ${MARK}; /usr/bin/env -0; echo ${MARK}`;
  * Without a terminal, zsh skips .zshrc, so it is asked once more as an interactive shell.
  */
 const INPUT_FOR_NEXT_SHELL = `test -n "$ZSH_VERSION" && zsh -i -c '${PRINT_VARIABLES}' </dev/null; ${PRINT_VARIABLES}\n`;
+/** Node.js would pass that input through a socket, which fish 3.6 refuses to read. */
+const START_WITH_INPUT = `exec "$@" <<'END'\n${INPUT_FOR_NEXT_SHELL}END`;
 /** Version managers such as nvm take seconds on a slow disk. */
 const SHELL_LIMIT_MS = 10_000;
 
@@ -41,16 +43,14 @@ export async function withShellVariables(
 function askShell(shell: string, env: Environment, signal: AbortSignal): Promise<Environment> {
   const flags = path.basename(shell) === 'zsh' ? ['-l', '-i'] : ['-i'];
   // Without a session of its own, an interactive shell would take over the terminal that started Orrery.
-  const child = spawn(shell, [...flags, '-c', PRINT_VARIABLES], {
+  const child = spawn('/bin/sh', ['-c', START_WITH_INPUT, 'sh', shell, ...flags, '-c', PRINT_VARIABLES], {
     env,
-    stdio: ['pipe', 'pipe', 'ignore'],
+    stdio: ['ignore', 'pipe', 'ignore'],
     detached: true,
     signal,
     // An interactive shell ignores SIGTERM.
     killSignal: 'SIGKILL',
   });
-  // Most shells exit without reading it.
-  child.stdin.on('error', () => undefined).end(INPUT_FOR_NEXT_SHELL);
   return new Promise<Environment>((resolve) => {
     let printed = '';
     // A program that a start-up file leaves running keeps the pipe open, so its end is not waited for.
