@@ -1,4 +1,4 @@
-// Every verdict and value is that of kubectl 1.36.
+// Every verdict and value is that of the real kubectl.
 import { expect, it } from 'vitest';
 import { readManifestFile } from './read-manifest-file.ts';
 
