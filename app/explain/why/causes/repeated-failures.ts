@@ -57,7 +57,9 @@ function evictions(owner: Stored<KubeObject>, context: Investigation): FailedPod
   const suffix = owner.kind === 'StatefulSet' ? /^-\d+$/ : /^-[a-z\d]{5}$/;
   const isOwn = ({ involvedObject: pod }: Stored<CoreV1Event>): boolean =>
     pod.namespace === namespace && pod.name!.startsWith(name) && suffix.test(pod.name!.slice(name.length));
-  return context.evictions.filter(isOwn).map((event) => {
+  // A Pod that its node refused never ran, and `refusedPods` tells of those.
+  const ofRunning = context.evictions.filter(({ message }) => !message?.startsWith('The node had condition'));
+  return ofRunning.filter(isOwn).map((event) => {
     const gone = { kind: 'Pod', metadata: event.involvedObject } as Stored<Pod>;
     const pod = context.children<Pod>(owner, 'Pod').find(({ metadata }) => metadata.uid === gone.metadata.uid);
     const createdAt = Math.min(...context.events(gone).map(({ metadata }) => Date.parse(metadata.creationTimestamp)));
