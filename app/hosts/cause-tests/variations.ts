@@ -49,7 +49,7 @@ export const VARIATIONS: Readonly<Record<string, (app: App) => App>> = {
 const variables = (values: Record<string, string>): object => ({
   env: Object.entries(values).map(([name, value]) => ({ name, value })),
 });
-const CURL = { container: { command: ['curl', '--insecure', 'https://kubernetes.default/version'] } };
+const CURL = { container: { args: ['--insecure', 'https://kubernetes.default/version'] } };
 const MYSQL = {
   files: { folder: '/etc/mysql/conf.d', data: { 'own.cnf': '[mysqld]\nmax_connections=50\n' } },
   container: variables({ MYSQL_ROOT_PASSWORD: 'example' }),

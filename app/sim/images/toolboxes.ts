@@ -51,7 +51,7 @@ export const toolboxes: readonly Image[] = [
     repository: 'docker.io/alpine/curl',
     tags: tags('8.14.1', 5_600_000, ['latest', '8.14.1', '8.12.1', '8.5.0', '3.14']),
     user: '',
-    entrypoint: ['/usr/bin/curl'],
+    entrypoint: ['curl'],
     command: [],
     programs: {},
   }),
