@@ -51,7 +51,7 @@ test.each([
     await lab.advance(23);
     expect(await summary()).toMatch(
       new RegExp(
-        `is stuck. .* Its log says: .*lock.* Pod ${old!.metadata.name} runs .* in claim data.* set the strategy to Recreate`,
+        `is stuck. .* Its log says: .*ERROR.* Pod ${old!.metadata.name} runs .* in claim data.* set the strategy to Recreate`,
       ),
     );
   }
