@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { answer } from './answer.ts';
 import type { CheckContext } from './check.ts';
 
@@ -20,4 +20,10 @@ it('accepts a pasted row, but not a listing that names other objects of the kind
 
 it('accepts a pasted row while the cluster does not answer', async () => {
   expect(await isAccepted(ETCD_ROW, () => Promise.reject(new Error('connection refused')))).toBe(true);
+});
+
+it('judges an answer in words without asking the cluster', async () => {
+  const list = vi.fn(() => ({ items: NODES }));
+  expect(await isAccepted('on control-plane', list)).toBe(true);
+  expect(list).not.toHaveBeenCalled();
 });

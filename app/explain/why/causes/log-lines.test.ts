@@ -30,6 +30,7 @@ test.each([
   ["a script's own verdict belongs to it", [DENIED, 'ERROR: failed', 'bye'], [DENIED, 'ERROR: failed']],
   ['continuations belong to it', ['Error: no', ' see the manual', 'bye'], ['Error: no', ' see the manual']],
   ['those of a harmless line do not', [DENIED, 'INFO settings:', ' on error: stop'], [DENIED]],
+  ['the log may begin with a continuation', ['  at main (app.js:1)', 'starting', DENIED], [DENIED]],
   ['one warning was survived', [`WARN ${REFUSED}`, 'FATAL: bad'], ['FATAL: bad']],
   ['a last warning was not', ['starting', `WARN ${REFUSED}`], [`WARN ${REFUSED}`]],
   ['retries do not break it', [REFUSED, RETRY, REFUSED, RETRY, 'fatal'], [REFUSED, REFUSED, 'fatal']],
