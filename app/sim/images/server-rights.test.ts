@@ -83,6 +83,13 @@ it.each<[keyof typeof DATA, string, Rights[], RegExp]>([
   expect(READY.test(log)).toBe(expected.source.includes('ready'));
 });
 
+it.each([
+  ['postgres:17', /PostgreSQL 17.6 \(Debian 17.6-.*-linux-gnu/],
+  ['postgres:17-alpine', /PostgreSQL 17.6 on x86_64-pc-linux-musl/],
+])('%s names its own build', async (image, build) => {
+  expect(logOf(await start(image, undefined, {}))).toMatch(build);
+});
+
 it('runs Alpine’s PostgreSQL as user 70, also without a volume', async () => {
   const box = await start('postgres:17-alpine', undefined, { runAsUser: 70 });
   expect(logOf(box)).toMatch(READY);

@@ -4,7 +4,7 @@ import type { Process } from '../../linux/processes/process.ts';
 import { readAll, readLine, toolName } from '../../userland/tools/input.ts';
 import type { Rows, SqlResult } from '../sql/engine.ts';
 import { statementsOf } from '../sql/statements.ts';
-import type { Catalogue, Greeting, Reply } from './session.ts';
+import { releaseOf, type Catalogue, type Greeting, type Reply } from './session.ts';
 import { notSimulatedOption } from '../../userland/tools/real-flags.ts';
 
 export interface Options {
@@ -293,9 +293,7 @@ class Psql {
 
   async #converse(): Promise<number> {
     const process = this.#process;
-    process.print(
-      `psql (${process.world.image.env['PG_VERSION']?.split('-')[0] ?? '17.6'} (Debian ${process.world.image.env['PG_VERSION'] ?? '17.6-1.pgdg12+1'}))\nType "help" for help.\n\n`,
-    );
+    process.print(`psql (${releaseOf(process)})\nType "help" for help.\n\n`);
     let pending = '';
     for (;;) {
       await process.pace(0.02);

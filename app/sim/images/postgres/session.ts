@@ -209,8 +209,19 @@ export function versionOf({ world }: Process): string {
   return world.image.env['PG_VERSION']!.split('-')[0]!;
 }
 
-export function buildOf({ world }: Process): string {
-  return `PostgreSQL ${world.image.env['PG_VERSION']!.split('-')[0]} (Debian ${world.image.env['PG_VERSION']}) on x86_64-pc-linux-gnu, compiled by gcc (Debian 12.2.0-14+deb12u1) 12.2.0, 64-bit`;
+/** Debian's package adds its own version. On Alpine, PostgreSQL is built from source. */
+export function releaseOf({ world: { image } }: Process): string {
+  const debian = image.env['PG_VERSION'] ?? '17.6-1.pgdg12+1';
+  const version = debian.split('-')[0]!;
+  return image.userland === 'busybox' ? version : `${version} (Debian ${debian})`;
+}
+
+export function buildOf(process: Process): string {
+  const toolchain =
+    process.world.image.userland === 'busybox'
+      ? 'linux-musl, compiled by gcc (Alpine 14.2.0) 14.2.0'
+      : 'linux-gnu, compiled by gcc (Debian 12.2.0-14+deb12u1) 12.2.0';
+  return `PostgreSQL ${releaseOf(process)} on x86_64-pc-${toolchain}, 64-bit`;
 }
 
 export function knownTo(process: Process, name: string, database: string, user: string): string | null | undefined {
