@@ -5,6 +5,12 @@ import type { Investigation } from '../investigation.ts';
 import { listed } from '../words.ts';
 import { mountAt, pathsIn, type MountedPath } from './mounts.ts';
 
+const MODE_REFUSED = /(?:chmod|chang(?:e|ing) permissions).*not permitted/i;
+const NOT_THE_OWNER =
+  'Only the owner may change its mode, and fsGroup sets only the group. On a new volume, let the program create a directory of its own below the mount, as PGDATA does for PostgreSQL. For existing data, run as the user who wrote it.';
+const ON_THE_NODE =
+  'That is a hostPath, a folder on the node, so fsGroup has no effect. For existing data, run as the user who wrote it. A new hostPath belongs to root: change its owner in an init container with runAsUser: 0.';
+
 const octal = (mode: number): string => mode.toString(8).padStart(4, '0');
 
 /** Undefined: the cluster does not report the image's user. */
@@ -34,18 +40,18 @@ export const permissionDenied: LogRule = (pod, container, line, context) => {
     return dropped.length > 0
       ? about(pod, `Container ${container.name} drops the capabilities ${listed(dropped)}, and its program needs one.`)
       : undefined;
-  if (/chown|changing ownership/.test(line)) return about(pod, `${runsAs}, and only root may change a file's owner.`);
+  if (/chown|changing ownership/.test(line)) {
+    const cure = pod.spec?.initContainers?.includes(container) ? ' Set runAsUser: 0 on this init container.' : '';
+    return about(pod, `${runsAs}, and only root may change a file's owner.${cure}`);
+  }
   if (path === undefined) return undefined;
   if (!mounted)
     return about(pod, `${runsAs}, which has no permission for ${path} in its image.`, {
       evidence: ['To write there, mount an emptyDir, or use an image that is made for a non-root user.'],
     });
   const denied = `${runsAs}, which has no permission for ${path} in ${mounted.source}.`;
-  if (isHostPath(mounted, pod, context))
-    return about(
-      pod,
-      `${denied} A new hostPath belongs to root, and fsGroup has no effect on it: change its owner in an init container.`,
-    );
+  if (MODE_REFUSED.test(line)) return about(pod, `${denied} ${NOT_THE_OWNER}`);
+  if (isHostPath(mounted, pod, context)) return about(pod, `${denied} ${ON_THE_NODE}`);
   const needsGroup = pod.spec?.securityContext?.fsGroup === undefined && !mounted.volume.emptyDir;
   return about(
     pod,
