@@ -59,6 +59,15 @@ test.each([
   await expect.poll(async () => (await lab.advance(20), rootCause())).toBe('healthy');
 });
 
+test('a server that has the lock at last is not said to fail now', async () => {
+  const container = { readinessProbe: PROBE };
+  await play(45, database('mysql', { container }));
+  await play(240, database('mysql', { container, revision: '2' }));
+  await play(20, database('mysql', { container, revision: '2', spec: RECREATE }));
+  await expect.poll(summary).toMatch(/Unable to lock|Aborting/);
+  await expect.poll(summary).toContain('That was its previous run. It is ready now');
+});
+
 test('without a probe, the old Pod ends and the new one gets the lock', async () => {
   await play(45, database('mysql'));
   await play(15, database('mysql', { revision: '2' }));

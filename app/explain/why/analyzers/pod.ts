@@ -25,7 +25,7 @@ import { runningSeconds, untilDeadline, wasReady } from '../causes/start-up.ts';
 import { mirrorNote } from '../causes/static-pods.ts';
 import { about, faultOnly, firstFinding, resultOf, type Analyzer, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
-import { named } from '../words.ts';
+import { joined, named } from '../words.ts';
 import { lockedOut } from '../causes/locked-out.ts';
 
 /** A Pod that is not running and ready. */
@@ -82,7 +82,7 @@ function containerProblem(pod: Stored<Pod>, status: ContainerStatus, context: In
   const isInit = Boolean(pod.spec?.initContainers?.includes(container)) && container.restartPolicy !== 'Always';
   if (terminated?.exitCode === 0 && (isInit || pod.spec?.restartPolicy !== 'Always')) return undefined;
   if (running) {
-    if (isFlapping(pod, container, status, context)) return crashCause(pod, container, status, context);
+    if (isFlapping(pod, container, status, context)) return previousCrash(pod, container, status, context);
     if (isInit) return withWaitingHook(initRunning(pod, container, context), pod, context);
     return status.ready ? undefined : withWaitingHook(notReady(pod, container, status, context), pod, context);
   }
@@ -124,6 +124,20 @@ function isFlapping(pod: Stored<Pod>, container: Container, status: ContainerSta
   if (status.ready && status.restartCount < 2 && last.reason !== 'OOMKilled' && !hasNeverPassed) return false;
   const lastRunMs = context.ageMs(last.startedAt) - context.ageMs(last.finishedAt);
   return !hasRecovered(context.ageMs(status.state?.running?.startedAt), lastRunMs);
+}
+
+/** A failure that only the previous log explains may be over, although it still counts. */
+function previousCrash(
+  pod: Stored<Pod>,
+  container: Container,
+  status: ContainerStatus,
+  context: Investigation,
+): Finding | undefined {
+  const crash = crashCause(pod, container, status, context);
+  if (!status.ready || !crash?.quotesLog || crash.because || crash.state) return crash;
+  const since =
+    'That was its previous run. It is ready now, and counts as recovered once it has kept running for a while.';
+  return { ...crash, summary: joined([crash.summary, since]) };
 }
 
 function initRunning(pod: Stored<Pod>, container: Container, context: Investigation): Finding {
