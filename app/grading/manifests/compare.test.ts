@@ -1,37 +1,51 @@
-import { mkdtempSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { stringify } from 'yaml';
-import { manifest, TestLab } from '../../lab-server/testing.ts';
 import type { CheckContext } from '../checks/check.ts';
 import { mismatchesOf } from './compare.ts';
 import { readManifests } from './read-manifests.ts';
 
-const service = (port: object) => manifest('Service', 'web', { apiVersion: 'v1', spec: { ports: [port] } });
+const service = (port: { port: number; targetPort?: number; protocol?: string }) => ({
+  apiVersion: 'v1',
+  kind: 'Service',
+  metadata: { name: 'web' },
+  spec: { ports: [port] },
+});
 const LIVE = service({ port: 80 });
 
-let lab: TestLab;
-beforeEach(async () => {
-  lab = await TestLab.start(1, { addons: [], cloud: false, storage: false });
-  await lab.apply('default', LIVE);
-});
-afterEach(() => lab.close());
+/** The API server's defaults for the port of a Service. */
+function defaulted(object: typeof LIVE): object {
+  const ports = object.spec.ports.map((port) => ({ protocol: 'TCP', targetPort: port.port, ...port }));
+  return { ...object, spec: { ports } };
+}
+
+const client = {
+  resolveKind: (_: unknown, kind: string) => ({ group: '', version: 'v1', resource: `${kind.toLowerCase()}s` }),
+  list: ({ resource }: { resource: string }) => ({ items: resource === 'services' ? [defaulted(LIVE)] : [] }),
+  raw: (_method: string, _path: string, { body }: { body: typeof LIVE }) => ({
+    code: 201,
+    body: JSON.stringify(defaulted(body)),
+  }),
+};
 
 /** What keeps a folder with these files from agreeing with the cluster. */
 async function mismatchesIn(documents: Record<string, object>): Promise<string[]> {
-  const folder = mkdtempSync(path.join(lab.folder, 'shop-'));
-  for (const [name, document] of Object.entries(documents)) writeFileSync(path.join(folder, name), stringify(document));
-  const { signal } = new AbortController();
-  const context = { cluster: lab.cluster, files: lab.folder, memory: new Map(), now: 0, signal };
-  const spec = { path: path.basename(folder), namespace: 'default', objects: ['Service/web'] };
-  const { readings } = await readManifests(spec.path, context as unknown as CheckContext);
-  const mismatches = await mismatchesOf(readings[0]!, spec, context as unknown as CheckContext);
-  return mismatches.map(({ text }) => text.replaceAll(`${spec.path}/`, ''));
+  const files = mkdtempSync(path.join(tmpdir(), 'orrery-compare-test-'));
+  onTestFinished(() => rmSync(files, { recursive: true }));
+  mkdirSync(path.join(files, 'shop'));
+  for (const [name, document] of Object.entries(documents))
+    writeFileSync(path.join(files, 'shop', name), stringify(document));
+  const context = { cluster: { client }, files, memory: new Map(), now: 0 } as unknown as CheckContext;
+  const { readings } = await readManifests('shop', context);
+  const spec = { path: 'shop', namespace: 'default', objects: ['Service/web'] };
+  return (await mismatchesOf(readings[0]!, spec, context)).map(({ text }) => text);
 }
 
 test('a copy that differs is named, although the one that wins agrees with the cluster', async () => {
   expect(await mismatchesIn({ 'old.yaml': service({ port: 81 }), 'web.yaml': LIVE })).toEqual([
-    expect.stringContaining('`old.yaml` and `web.yaml` define Service `web` differently'),
+    expect.stringContaining('`shop/old.yaml` and `shop/web.yaml` define Service `web` differently'),
   ]);
 });
 
@@ -44,6 +58,6 @@ test('a manifest without a name is refused, but a file of notes is not', async (
   expect(await mismatchesIn({ 'notes.yaml': { todo: 'add a probe' }, 'web.yaml': LIVE })).toEqual([]);
   const nameless = { apiVersion: 'v1', kind: 'ConfigMap', metadata: {} };
   expect(await mismatchesIn({ 'map.yaml': nameless, 'web.yaml': LIVE })).toEqual([
-    expect.stringContaining('`map.yaml` has a document without'),
+    expect.stringContaining('`shop/map.yaml` has a document without'),
   ]);
 });

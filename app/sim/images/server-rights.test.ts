@@ -86,7 +86,7 @@ it.each<[keyof typeof DATA, string, Rights[], RegExp]>([
 it.each([
   ['postgres:17', /PostgreSQL 17.6 \(Debian 17.6-.*-linux-gnu/],
   ['postgres:17-alpine', /PostgreSQL 17.6 on x86_64-pc-linux-musl/],
-])('%s names its own build', async (image, build) => {
+] as const)('%s names its own build', async (image, build) => {
   expect(logOf(await start(image, undefined, {}))).toMatch(build);
 });
 
