@@ -9,6 +9,8 @@ export interface Clock {
   now(): number;
   /** Calls back once, `delayMs` from now. Equal times fire in the order in which they were scheduled. */
   schedule(delayMs: number, callback: () => void): Disposable;
+  /** Like `schedule`, but it ends with the clock. For the timer of a request, which a stopped cluster never finishes. */
+  scheduleInFlight(delayMs: number, callback: () => void): Disposable;
   /** Resolves after `delayMs`; rejects with the signal's reason when aborted before. */
   sleep(delayMs: number, signal?: AbortSignal): Promise<void>;
   /** Counts one piece of work; a promise when others must have their turn first. Time does not pass meanwhile. */

@@ -16,6 +16,10 @@ export class RealClock implements Clock {
     return handle;
   }
 
+  scheduleInFlight(delayMs: number, callback: () => void): Disposable {
+    return this.schedule(delayMs, callback);
+  }
+
   sleep(delayMs: number, signal?: AbortSignal): Promise<void> {
     return sleepOn(this, delayMs, signal);
   }

@@ -70,8 +70,8 @@ export class VirtualClock implements Clock, Disposable {
   #anchorVirtual: number;
   #speed: number;
   #paused: boolean;
-  /** Nobody holds a sleep but the clock itself: with the clock it goes, and its sleeper never wakes. */
-  readonly #sleeps = new Set<Timer>();
+  /** Sleeps and the timers of requests. They go with the clock, and those who wait for them never wake. */
+  readonly #inFlight = new Set<Timer>();
   #outside: Promise<unknown> | undefined;
   #order = 0;
   #wakeUp: Disposable | undefined;
@@ -120,23 +120,23 @@ export class VirtualClock implements Clock, Disposable {
   }
 
   readonly #cancel = (timer: Timer): void => {
-    this.#sleeps.delete(timer);
+    this.#inFlight.delete(timer);
     const wasNext = this.#heap.peek() === timer;
     if (this.#heap.remove(timer) && wasNext) this.#arm();
   };
 
   sleep(delayMs: number, signal?: AbortSignal): Promise<void> {
-    return sleepOn({ schedule: (delay, wake) => this.#scheduleSleep(delay, wake) }, delayMs, signal);
+    return sleepOn({ schedule: (delay, wake) => this.scheduleInFlight(delay, wake) }, delayMs, signal);
   }
 
   breathe(): Promise<void> | undefined {
     return this.#breather.breathe();
   }
 
-  #scheduleSleep(delayMs: number, wake: () => void): Disposable {
+  scheduleInFlight(delayMs: number, callback: () => void): Disposable {
     if (this.#disposed) return { dispose() {} };
-    const timer = this.#schedule(delayMs, wake);
-    this.#sleeps.add(timer);
+    const timer = this.#schedule(delayMs, callback);
+    this.#inFlight.add(timer);
     return timer;
   }
 
@@ -222,8 +222,8 @@ export class VirtualClock implements Clock, Disposable {
     this.#disposed = true;
     this.#wakeUp?.dispose();
     this.#wakeUp = undefined;
-    for (const sleep of this.#sleeps) sleep.dispose();
-    this.#sleeps.clear();
+    for (const timer of this.#inFlight) timer.dispose();
+    this.#inFlight.clear();
     for (let next = this.#heap.peek(); next; next = this.#heap.peek()) this.#heap.remove(next);
     this.#onDidChange.dispose();
   }

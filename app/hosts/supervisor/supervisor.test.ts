@@ -117,6 +117,7 @@ test('a machine that slept finds its processes alive', () => {
   const clock: Clock = {
     now: () => now,
     schedule: (_delay, callback) => (due.push(callback), { dispose() {} }),
+    scheduleInFlight: (delay, callback) => clock.schedule(delay, callback),
     sleep: () => Promise.resolve(),
     breathe: () => undefined,
   };

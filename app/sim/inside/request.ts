@@ -116,7 +116,7 @@ function fetchInTime(
   clock: Clock,
 ): Promise<FetchResult> {
   return new Promise((resolve, reject) => {
-    const timer = clock.schedule(RESPONSE_TIMEOUT_MS, () => {
+    const timer = clock.scheduleInFlight(RESPONSE_TIMEOUT_MS, () => {
       reject(new Error(`connected, but got no HTTP response within ${RESPONSE_TIMEOUT_MS / 1000} s`));
       connection.close();
     });

@@ -76,7 +76,7 @@ async function statusOf(
   const url = new URL(request.url);
   const leave = new AbortController();
   const left = new Promise<undefined>((resolve) => leave.signal.addEventListener('abort', () => resolve(undefined)));
-  const deadline = clock.schedule(REQUEST_TIMEOUT_MS, () => leave.abort());
+  const deadline = clock.scheduleInFlight(REQUEST_TIMEOUT_MS, () => leave.abort());
 
   async function exchange(): Promise<number> {
     const dial: typeof namespace.dial = (host, port, signal, protocol) =>
@@ -84,7 +84,7 @@ async function statusOf(
     const address =
       request.address ?? (resolver ? await resolveBy({ dial }, clock, resolver, url.hostname) : url.hostname);
     leave.signal.throwIfAborted();
-    const connecting = clock.schedule(CONNECT_TIMEOUT_MS, () => leave.abort());
+    const connecting = clock.scheduleInFlight(CONNECT_TIMEOUT_MS, () => leave.abort());
     const connection = await namespace
       .dial(address, Number(url.port || 80), leave.signal, 'tcp', capture)
       .finally(() => connecting.dispose());

@@ -84,7 +84,7 @@ async function forward(error: SpdyStream, data: SpdyStream, dial: DialPort, cloc
  */
 function firstBytes(data: SpdyStream, clock: Clock): Promise<void> {
   return new Promise((resolve) => {
-    const timer = clock.schedule(FIRST_BYTES_PATIENCE_MS, resolve);
+    const timer = clock.scheduleInFlight(FIRST_BYTES_PATIENCE_MS, resolve);
     void data.input.read().then(() => {
       timer.dispose();
       data.input.abandon();

@@ -36,7 +36,7 @@ export async function probeGrpc({
   const abort = new AbortController();
   let connection: Connection | undefined;
   let phase: 'connecting' | 'asking' = 'connecting';
-  const timer = clock.schedule(timeoutSeconds * 1000, () => {
+  const timer = clock.scheduleInFlight(timeoutSeconds * 1000, () => {
     abort.abort();
     connection?.close();
   });

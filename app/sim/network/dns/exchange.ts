@@ -12,7 +12,7 @@ export async function exchange(
 ): Promise<Uint8Array> {
   const connection = await network.dial(host, port, undefined, 'udp');
   let timedOut = false;
-  const timer = clock.schedule(timeoutMs, () => {
+  const timer = clock.scheduleInFlight(timeoutMs, () => {
     timedOut = true;
     connection.input.end();
   });

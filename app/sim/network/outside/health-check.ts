@@ -38,7 +38,7 @@ export class HealthCheck implements Disposable {
   async #round(): Promise<void> {
     this.#next = this.#clock.schedule(PERIOD_MS, () => void this.#round());
     const asking = (this.#asking = new AbortController());
-    const timeout = this.#clock.schedule(TIMEOUT_MS, () => asking.abort());
+    const timeout = this.#clock.scheduleInFlight(TIMEOUT_MS, () => asking.abort());
     const trouble = await this.#ask(asking.signal);
     timeout.dispose();
     this.#failures = trouble === undefined ? 0 : this.#failures + 1;

@@ -164,7 +164,7 @@ export class LoadBalancers implements Disposable {
     capture: Capture | undefined,
   ): Promise<Connection | 'refused' | undefined> {
     const abort = new AbortController();
-    const timer = this.#options.clock.schedule(CONNECT_TIMEOUT_MS, () => abort.abort(new Error('no answer')));
+    const timer = this.#options.clock.scheduleInFlight(CONNECT_TIMEOUT_MS, () => abort.abort(new Error('no answer')));
     try {
       return await namespace.dial(address, port, abort.signal, protocol, capture);
     } catch (error) {

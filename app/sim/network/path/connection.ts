@@ -47,14 +47,14 @@ class Wire extends BytePipe {
 
   #deliver(chunk: Uint8Array): boolean {
     if (this.#delayMs === 0 || this.closed) return super.write(chunk);
-    this.#clock.schedule(this.#delayMs, () => super.write(chunk));
+    this.#clock.scheduleInFlight(this.#delayMs, () => super.write(chunk));
     return true;
   }
 
   /** A reader that closes its own socket needs no link for that. */
   endAtReader(): void {
     if (this.#delayMs === 0) this.#close();
-    else this.#clock.schedule(this.#delayMs, () => this.#close());
+    else this.#clock.scheduleInFlight(this.#delayMs, () => this.#close());
   }
 
   override abandon(): void {
